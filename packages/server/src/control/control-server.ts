@@ -9,6 +9,7 @@ import { ApiError, composeError } from './api-error.ts'
 import type { Caller } from './caller.ts'
 import { addChallengeRoutes } from './challenge-routes.ts'
 import { addClientsRoute } from './clients-route.ts'
+import { addEarlierRoutes } from './earlier-routes.ts'
 import { addEventsRoute } from './events-route.ts'
 import { type GuardRules, guard } from './guard.ts'
 import { addHistoryRoutes } from './history-routes.ts'
@@ -45,7 +46,7 @@ export function createControlServer(
     const { method, headers, routeOptions, params, socket } = request
     const key = `${method === 'HEAD' ? 'GET' : method} ${routeOptions.url ?? ''}`
     const { check } = params as { readonly check?: string }
-    const needs = NEEDS.has(key) ? NEEDS.get(key) : 'read'
+    const needs = NEEDS.has(key) ? NEEDS.get(key) : (routeOptions.config.needs ?? 'read')
     request.caller = guard({ method, headers, remote: socket.remoteAddress ?? '', needs, check }, rules)
   })
   server.addHook('onSend', async (_request, reply) => {
@@ -73,6 +74,7 @@ export function createControlServer(
       .send(composeError(404, `no such path: ${request.method} ${request.url.slice(0, 200)}`))
   })
 
+  addEarlierRoutes(server)
   addWatchRoutes(server, {
     readiness: () => parts.readiness.waitingFor(),
     metrics: () => collectMetrics(parts),
@@ -98,6 +100,10 @@ export function createControlServer(
 }
 
 declare module 'fastify' {
+  interface FastifyContextConfig {
+    /** The role that a route needs, if it is not one of today's API. */
+    needs?: Role
+  }
   interface FastifyRequest {
     /** The authenticated caller, if any. */
     caller: Caller | undefined
