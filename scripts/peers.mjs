@@ -30,10 +30,11 @@ const PEERS = {
 }
 
 /** Makes sure that all peers are there. Without root, or off Debian, says what is missing and ends with 1. */
-export function installPeers() {
-  const missing = missingPeers()
+export function installPeers(more = {}) {
+  const peers = { ...PEERS, ...more }
+  const missing = missingPeers(peers)
   if (missing.length === 0) return
-  const packages = [...new Set(missing.map((program) => PEERS[program]))]
+  const packages = [...new Set(missing.map((program) => peers[program]))]
   const command = `apt-get install -y --no-install-recommends ${packages.join(' ')}`
   if (process.getuid?.() !== 0 || !onPath('apt-get')) {
     console.error(`The tests need ${missing.join(', ')}. On Debian, as root: ${command}`)
@@ -45,15 +46,15 @@ export function installPeers() {
       DEBIAN_FRONTEND: 'noninteractive',
     })
   })
-  const still = missingPeers()
+  const still = missingPeers(peers)
   if (still.length > 0) {
     console.error(`${still.join(', ')} still missing after: ${command}`)
     process.exit(1)
   }
 }
 
-function missingPeers() {
-  return Object.keys(PEERS).filter((program) => !onPath(program))
+function missingPeers(peers) {
+  return Object.keys(peers).filter((program) => !onPath(program))
 }
 
 function onPath(program) {

@@ -1,5 +1,5 @@
 /**
- * Installs what the tests need and runs them all; arguments go to jest.
+ * Installs what the tests need and runs all but those in test/peers; arguments go to jest.
  *
  * One more file at a time than there are cores: what starts servers mostly waits.
  */
@@ -10,4 +10,7 @@ import { runInstalled } from './run.mjs'
 
 installPeers()
 const args = process.argv.slice(2)
-runInstalled('jest/bin/jest.js', args.length > 0 ? args : [`--maxWorkers=${availableParallelism() + 1}`])
+runInstalled('jest/bin/jest.js', [
+  ...(args.length > 0 ? args : [`--maxWorkers=${availableParallelism() + 1}`]),
+  '--testPathIgnorePatterns=<rootDir>/test/peers/',
+])
