@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
+import { PARTS } from '@windrose/fleet'
 import { BEAT_MS, packDetails, packWords, type TargetDetail, Word } from '@windrose/health'
 import { Exchange, openRedis, type Writer, writerKey } from '@windrose/store'
 import { median } from '../measure/statistics.ts'
@@ -144,6 +145,7 @@ class BenchFleet {
 
   #join(self: Writer): Exchange {
     return new Exchange({
+      parts: PARTS,
       self,
       namespace: NAMESPACE,
       stores: this.#urls.map((url) => openRedis({ url }, { namespace: NAMESPACE, name: writerKey(self) })),

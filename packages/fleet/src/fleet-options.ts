@@ -1,6 +1,6 @@
 import type { KeyObject } from 'node:crypto'
 import type { Prober, ProberMemory } from '@windrose/agent'
-import type { Challenge, LivedClock, Override } from '@windrose/health'
+import type { Challenge, LivedClock, Override, Revocation } from '@windrose/health'
 import type { ExchangeMemory, FleetKeys, Store, StoreProblem } from '@windrose/store'
 import type { SavedSet } from './fleet-set.ts'
 import type { CountedAnswers } from './load-sharing.ts'
@@ -14,6 +14,8 @@ export interface SavedFleet {
   readonly verdicts: SavedVerdicts
   readonly overrides: SavedSet<Override>
   readonly challenges: SavedSet<Challenge>
+  /** Missing in the files of release b7b9a8c8. */
+  readonly revoked?: SavedSet<Revocation>
   readonly pushes: SavedPushes
   /** The shares of clients that full sites keep and take. */
   readonly shares: unknown

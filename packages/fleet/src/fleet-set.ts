@@ -11,6 +11,7 @@ import {
 } from '@windrose/health'
 import type { Exchange, Heard } from '@windrose/store'
 import { onceEach } from './once-each.ts'
+import type { PartName } from './parts.ts'
 import { fieldsOf } from './server-body.ts'
 
 /** The form in which servers exchange a set and keep it on disk. */
@@ -30,7 +31,7 @@ export interface SavedSet<T extends Instruction> {
  */
 export class FleetSet<T extends Instruction> {
   readonly #exchange: Pick<Exchange, 'sayPart' | 'heard'>
-  readonly #part: string
+  readonly #part: PartName
   readonly #isOne: (value: unknown) => value is T
   readonly #isUnread = onceEach()
   readonly #followers: (() => void)[] = []
@@ -41,7 +42,7 @@ export class FleetSet<T extends Instruction> {
   #lookedAt = 0
 
   /** `part` is the name under which servers exchange the set. Malformed entries are ignored. */
-  constructor(exchange: Pick<Exchange, 'sayPart' | 'heard'>, part: string, isOne: (value: unknown) => value is T) {
+  constructor(exchange: Pick<Exchange, 'sayPart' | 'heard'>, part: PartName, isOne: (value: unknown) => value is T) {
     this.#exchange = exchange
     this.#part = part
     this.#isOne = isOne

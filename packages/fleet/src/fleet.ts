@@ -4,11 +4,11 @@ import {
   type Clearing,
   countVotes,
   type DetailLookup,
-  drainAfterFall,
   type Instruction,
   type Override,
   type ProbeTarget,
   type Push,
+  type Revocation,
   SILENCE_MS,
   type Voice,
   type Votes,
@@ -20,11 +20,12 @@ import type { FleetOptions, FleetProber, SavedFleet } from './fleet-options.ts'
 import { findDifferences, findFleetProblems, findFullSites, findServiceProblems } from './fleet-problems.ts'
 import { FleetSet, type SavedSet } from './fleet-set.ts'
 import { type CountedAnswers, LoadSharing } from './load-sharing.ts'
-import { findFailedPools } from './manual-failback.ts'
+import { ManualFailback } from './manual-failback.ts'
 import { onceEach } from './once-each.ts'
+import { PARTS, type PartName } from './parts.ts'
 import { type ProblemClock, Problems } from './problems.ts'
 import { Pushes } from './pushes.ts'
-import { isChallenge, isOverride, logOverride } from './read-instruction.ts'
+import { isChallenge, isOverride, isRevocation, logOverride } from './read-instruction.ts'
 import { readServerBody } from './server-body.ts'
 import { StateSaver } from './state-saver.ts'
 import { countTargets } from './unseen-targets.ts'
@@ -50,12 +51,13 @@ export class Fleet {
   readonly #saver: StateSaver
   readonly overrides: FleetSet<Override>
   readonly challenges: FleetSet<Challenge>
+  readonly revoked: FleetSet<Revocation>
   readonly problems: Problems
   readonly capacity: LoadSharing
   #watched: Watched
   #votes: Votes = countVotes([], new Uint8Array())
   #known: readonly Witness[] = []
-  #failedPools: ReadonlySet<string> | undefined
+  readonly #failback: ManualFailback
   /** The overrides in force when problems of services were last checked. */
   #judged: readonly Override[] | undefined
   /** Services whose answers may have changed, but whose epochs were not moved yet. */
@@ -72,6 +74,7 @@ export class Fleet {
     this.#options = options
     this.#watched = watched
     this.problems = new Problems(log, this.clock)
+    this.#failback = new ManualFailback(log)
     this.capacity = new LoadSharing(options.counted ?? (() => NOTHING_COUNTED), saved?.shares)
     this.#saver = new StateSaver({ ...options, problems: this.problems, state: () => this.#saveInSteps() })
     this.#verdicts = new Verdicts(saved?.verdicts ?? {}, clock.now())
@@ -89,30 +92,30 @@ export class Fleet {
       self: { kind: 'server', ...self },
       namespace,
       stores,
+      parts: PARTS,
       clock: () => clock.now(),
       startedAt: options.startedAt,
       remembered: saved?.exchange,
       onHeard: stepSoon,
       onOwnPart: (part, body) => {
-        if (part === 'overrides') this.overrides.merge(body, timeMs())
-        if (part === 'challenges') this.challenges.merge(body, timeMs())
+        for (const name of SET_NAMES) if (name === part) this[name].merge(body, timeMs())
       },
       onProblem: (problem) => {
         if (problem.event === 'entry_refused') this.#refused++
         onStoreProblem?.(problem)
       },
-      ...(sign === undefined ? {} : { sign }),
-      ...(trust === undefined ? {} : { trust }),
-      ...(later === undefined ? {} : { later }),
+      sign,
+      trust,
+      later,
     })
     this.#prober = options.startProber(saved?.prober, stepSoon)
     this.#announcer = new Announcer(this.#exchange, this.#prober, options)
     this.#witnesses = new Witnesses(() => this.#exchange.heard)
     this.#pushes.merge(saved?.pushes, clock.now())
     this.overrides = new FleetSet(this.#exchange, 'overrides', isOverride)
-    this.overrides.begin(saved?.overrides, timeMs())
     this.challenges = new FleetSet(this.#exchange, 'challenges', isChallenge)
-    this.challenges.begin(saved?.challenges, timeMs())
+    this.revoked = new FleetSet(this.#exchange, 'revoked', isRevocation)
+    for (const name of SET_NAMES) this[name].begin(saved?.[name], timeMs())
     this.#sayPushes(false)
     this.adopt(watched)
   }
@@ -127,7 +130,8 @@ export class Fleet {
       if (watched.list === before.list) return
     } else {
       this.#verdicts.reset(watched, before)
-      this.#failedPools = undefined
+      this.#failback.reset()
+      this.#judged = undefined
     }
     this.#pushes.forgetGone(before, watched)
     this.#witnesses.setList(watched.list)
@@ -177,8 +181,10 @@ export class Fleet {
     }
     const turns = this.#verdicts.step(this.#watched, situation, this.#moved)
     const hasTurned = turns.length > 0 || this.#verdicts.isRestless
-    const isNews = hasTurned || this.#failedPools === undefined || this.overrides.inForce !== this.#judged
-    if (isNews) this.#keepFallenPools(epochMs)
+    const isNews = hasTurned || this.overrides.inForce !== this.#judged
+    const drains = isNews ? this.#failback.step(this.#watched, this.overrides.set, this.#prober.isCut, epochMs) : []
+    // In one change, so that a service with several such pools is decided again only once.
+    if (drains.length > 0) void this.change(this.overrides, { made: drains })
     const servers = this.#known.filter(({ kind, isAlive }) => kind === 'server' && isAlive)
     for (const service of this.capacity.step(this, this.#options.self, servers, now)) this.#moved.add(service)
     this.#moveEpochs()
@@ -225,8 +231,13 @@ export class Fleet {
     this.#judgePushes()
   }
 
-  /** Data of other processes, and a way to send them more. */
-  get exchange(): Pick<Exchange, 'heard' | 'sayPart' | 'hasReadStores'> {
+  /** Sends a part to the others; `partOf` reads theirs. */
+  publish(part: PartName, body: object, isUrgent = false): void {
+    this.#exchange.sayPart(part, body, isUrgent)
+  }
+
+  /** Data of other processes. */
+  get exchange(): Pick<Exchange, 'heard' | 'hasReadStores'> {
     return this.#exchange
   }
   get watched(): Watched {
@@ -305,6 +316,7 @@ export class Fleet {
       verdicts,
       overrides: this.overrides.saved,
       challenges: this.challenges.saved,
+      revoked: this.revoked.saved,
       pushes: this.#pushes.save(this.#watched, now),
       shares: this.capacity.state,
       prober: this.#prober.memory(),
@@ -313,10 +325,11 @@ export class Fleet {
   }
 
   /** Adds what operators and targets told the previous process after it handed over its `state`. */
-  async recall({ overrides, challenges, pushes }: SavedFleet): Promise<void> {
+  async recall({ overrides, challenges, revoked = { made: [], cleared: [] }, pushes }: SavedFleet): Promise<void> {
     if (this.#pushes.merge(pushes, this.#options.clock.now())) this.step()
     await this.change(this.overrides, overrides)
     await this.change(this.challenges, challenges)
+    await this.change(this.revoked, revoked)
   }
 
   /** Resolves when the present state is in the state file, or cannot be written. */
@@ -343,13 +356,12 @@ export class Fleet {
     this.#moved.clear()
   }
 
-  /** Reads the overrides, challenges and pushes of other servers. */
+  /** Reads the instructions and pushes of other servers. */
   #hearParts(epochMs: number): void {
     for (const heard of this.#exchange.heard.values()) {
       const { kind, parts, body, heardAt } = heard
       if (kind !== 'server') continue
-      if (this.overrides.hear(heard, epochMs)) this.#saver.noteNews()
-      if (this.challenges.hear(heard, epochMs)) this.#saver.noteNews()
+      for (const name of SET_NAMES) if (this[name].hear(heard, epochMs)) this.#saver.noteNews()
       const pushes = parts.get('pushes')
       // The age of an entry is known only after its writer was seen to write again.
       if (pushes === undefined || !Number.isFinite(heardAt) || !this.#isUnread(pushes)) continue
@@ -361,22 +373,6 @@ export class Fleet {
     const { now, timeMs } = this.clock
     const body = this.#announcer.say(this.#watched, this.capacity.said, { now: now(), timeMs: timeMs() })
     this.problems.set('servers_differ', findDifferences(body, this.#known))
-  }
-
-  /** Drains pools with manual failback that fail, until an operator clears the drain. */
-  #keepFallenPools(epochMs: number): void {
-    const failed = findFailedPools(this.#watched)
-    const fallen = [...failed].filter(([name]) => this.#failedPools?.has(name) === false)
-    this.#failedPools = new Set(failed.keys())
-    if (this.#prober.isCut) return
-    const drains = fallen.flatMap(([name, pool]) => {
-      const drain = drainAfterFall(pool, this.overrides.set, epochMs)
-      if (drain === undefined) return []
-      this.#options.log.warn({ event: 'failback_waits', pool: name }, `pool ${name} drained: ${drain.reason}`)
-      return [drain]
-    })
-    // In one change, so that a service with several such pools is decided again only once.
-    if (drains.length > 0) void this.change(this.overrides, { made: drains })
   }
 
   #lookForProblems(): void {
@@ -394,6 +390,8 @@ export class Fleet {
   }
 }
 
+/** Each name is also that of a part, and of a field of the state file. */
+const SET_NAMES = ['overrides', 'challenges', 'revoked'] as const
 const STEP_MS = 50
 const MANY_TARGETS = 500
 const NOTHING_COUNTED: CountedAnswers = { pools: [], moved: [] }

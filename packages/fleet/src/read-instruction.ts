@@ -1,4 +1,4 @@
-import { type Challenge, type Override, printOverrideTarget } from '@windrose/health'
+import { type Challenge, type Override, printOverrideTarget, type Revocation } from '@windrose/health'
 import type { Log } from './log.ts'
 import { fieldsOf, isTime } from './server-body.ts'
 
@@ -32,6 +32,12 @@ export function isChallenge(value: unknown): value is Challenge {
   const { id, name, value: text, author, createdAt, expiresAt } = fieldsOf(value)
   const hasTexts = [id, name, text, author].every((one) => typeof one === 'string')
   return hasTexts && isTime(createdAt) && isTime(expiresAt)
+}
+
+/** Checks a revocation that another server sent. */
+export function isRevocation(value: unknown): value is Revocation {
+  const { id, sha256, createdAt } = fieldsOf(value)
+  return typeof id === 'string' && typeof sha256 === 'string' && isTime(createdAt)
 }
 
 const TARGETS: ReadonlyMap<unknown, readonly string[]> = new Map([

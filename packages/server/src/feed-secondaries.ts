@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { Answering } from '@windrose/answering'
 import type { SocketAddress } from '@windrose/config'
 import { type Name, readName } from '@windrose/dns'
-import type { Fleet } from '@windrose/fleet'
+import { type Fleet, partOf } from '@windrose/fleet'
 import { isWildcard } from '@windrose/ip'
 import {
   type CompiledCopy,
@@ -22,7 +22,7 @@ import type { Logger } from './log.ts'
 
 interface Surroundings {
   readonly files: FileSource
-  readonly fleet: Pick<Fleet, 'exchange'>
+  readonly fleet: Pick<Fleet, 'exchange' | 'publish'>
   readonly answering: Source<Answering | undefined>
   readonly log: Logger
   /** Epoch milliseconds. */
@@ -42,7 +42,7 @@ export function feedSecondaries({ files, fleet, answering, log, now }: Surroundi
   function keepSerials(): void {
     const { copies } = files.current
     if (copies.length === 0) return
-    const bodies = [...fleet.exchange.heard.values()].map(({ parts }) => parts.get(PART)?.body)
+    const bodies = [...fleet.exchange.heard.values()].map((heard) => partOf(heard, 'serials'))
     const next = Object.fromEntries(
       copies.map(({ apex, hash, serial }) => {
         const heard = bodies.flatMap((body) => readContents(body, apex, now() / 1000))
@@ -54,7 +54,7 @@ export function feedSecondaries({ files, fleet, answering, log, now }: Surroundi
     isSaid = true
     serials = next
     save(next)
-    fleet.exchange.sayPart(PART, Object.fromEntries(copies.map(({ apex, hash, serial }) => [apex, { hash, serial }])))
+    fleet.publish('serials', Object.fromEntries(copies.map(({ apex, hash, serial }) => [apex, { hash, serial }])))
     const isBehind = copies.some(({ apex, hash, serial }) => serialFor(hash, next[apex], now() / 1000) !== serial)
     if (isBehind) void files.renewZones()
   }
@@ -110,5 +110,4 @@ export function notifySource(listen: readonly SocketAddress[], to: SocketAddress
   return listen.find(({ address, family }) => family === to.family && isUsable(address))?.address
 }
 
-const PART = 'serials'
 const LOOK_MS = 500

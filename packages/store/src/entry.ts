@@ -21,7 +21,7 @@ export interface Beat extends Version, Body {
   /** Epoch milliseconds at which its process started. */
   readonly start: number
   /** Versions of the writer's parts, by name. */
-  readonly versions: Readonly<Record<string, number>>
+  readonly versions: ReadonlyMap<string, number>
 }
 
 /** A larger piece of content that changes less often than the beat. */
@@ -32,11 +32,32 @@ export interface Part extends Body {
 
 /** Reads a beat, or returns a sentence that says why it is not one. `like` are known beats whose body this one may repeat. */
 export function readBeat(json: Buffer, like: readonly Body[]): Beat | string {
-  return readEntry(json, like, ({ life, beat, start, parts }, said) => {
-    const isWhole = isCount(life) && isCount(beat) && typeof start === 'number' && isPartList(parts)
-    return isWhole ? { life, beat, start, versions: parts, ...said } : undefined
+  return readEntry(json, like, ({ life, beat, start, parts, more }, said) => {
+    if (!isCount(life) || !isCount(beat) || typeof start !== 'number' || !isObject(parts)) return undefined
+    const listed = [...Object.entries(parts), ...Object.entries(isObject(more) ? more : {})]
+    const versions = listed.filter(isPartVersion).slice(0, PARTS_MAX)
+    return { life, beat, start, versions: new Map(versions), ...said }
   })
 }
+
+/** The fields of a beat that list the versions of its parts, as JSON without braces. */
+export function printVersions(versions: readonly PartVersion[]): string {
+  const parts = Object.fromEntries(versions.filter(([name]) => isReadByAllReleases(name)))
+  const more = versions.filter(([name]) => !isReadByAllReleases(name))
+  return JSON.stringify({ parts, more: more.length === 0 ? undefined : Object.fromEntries(more) }).slice(1, -1)
+}
+
+/**
+ * Release b7b9a8c8 refuses a beat with more than eight names in `parts`. So only its own eight stand there, and all others in
+ * `more`, which it ignores. It does not copy those to other stores either.
+ */
+export function isReadByAllReleases(part: string): boolean {
+  return FIRST_PARTS.has(part)
+}
+
+const FIRST_PARTS = new Set(['checks', 'detail', 'overrides', 'challenges', 'pushes', 'told', 'page', 'serials'])
+
+type PartVersion = readonly [name: string, version: number]
 
 export function readPart(json: Buffer, like: readonly Body[]): Part | string {
   return readEntry(json, like, ({ life, part }, said) =>
@@ -78,10 +99,12 @@ function parseFields(json: string): Fields | string {
   }
 }
 
-function isPartList(value: unknown): value is Readonly<Record<string, number>> {
-  if (typeof value !== 'object' || value === null) return false
-  const parts = Object.entries(value)
-  return parts.length <= PARTS_MOST && parts.every(([name, part]) => /^[a-z]{1,20}$/.test(name) && isCount(part))
+function isObject(value: unknown): value is Fields {
+  return typeof value === 'object' && value !== null
+}
+
+function isPartVersion(entry: [string, unknown]): entry is [string, number] {
+  return /^[a-z]{1,20}$/.test(entry[0]) && isCount(entry[1])
 }
 
 function isCount(value: unknown): value is number {
@@ -91,4 +114,5 @@ function isCount(value: unknown): value is number {
 /** These octets cannot occur inside a JSON string, where quotes are escaped. */
 const BODY = ',"body":'
 const FORMAT = 1
-const PARTS_MOST = 8
+/** Further parts of a beat are skipped. */
+const PARTS_MAX = 256

@@ -1,5 +1,5 @@
 import { BEAT_MS, SILENCE_MS } from '@windrose/health'
-import { AMS, ORD, PROBE, type Process, SIN, settled, World } from './world.fixture.ts'
+import { AMS, ORD, PARTS, PROBE, type Process, SIN, settled, World } from './world.fixture.ts'
 
 let world: World
 beforeEach(() => {
@@ -76,7 +76,7 @@ describe('an entry', () => {
 
   test('an entry is read again only by processes that want it, and only when it is newer', async () => {
     const a = world.start(AMS)
-    const b = world.start(PROBE, { wants: (_, name) => name === 'checks' })
+    const b = world.start(PROBE, { parts: { checks: PARTS.checks } })
     a.exchange.sayPart('checks', { list: 'one' })
     a.exchange.sayPart('detail', { reasons: [] })
     const reads: string[] = []
@@ -274,5 +274,56 @@ describe('a quiet agent', () => {
     expect(part(agent, AMS, 'checks')).toEqual({ list: 'new' })
     expect(agent.exchange.heard.size).toBe(3)
     expect(world.now - agent.hears(AMS)!.heardAt).toBeLessThanOrEqual(5 * BEAT_MS)
+  })
+})
+
+describe('more than eight parts', () => {
+  const unknown = [...'abcdefghijklmnopqrst'].map((letter) => `later${letter}`)
+
+  test('a writer with twenty unknown parts is heard, and only its known parts are read', async () => {
+    const [a, b] = [world.start(AMS), world.start(ORD)]
+    a.exchange.say({ cut: false })
+    for (const name of [...unknown, 'constructor', 'checks', 'revoked']) a.exchange.sayPart(name, { name })
+    await world.beats(3, a, b)
+    expect(isAlive(b, AMS)).toBe(true)
+    expect([...b.hears(AMS)!.parts.keys()].sort()).toEqual(['checks', 'revoked'])
+    expect(b.problems).toEqual([])
+  })
+
+  test('a beat lists only the parts of release b7b9a8c8 where that release counts them', async () => {
+    const a = world.start(AMS)
+    for (const name of [...unknown, 'checks', 'revoked']) a.exchange.sayPart(name, {})
+    await world.beats(1, a)
+    const [octets] = await a.stores[0]!.read([AMS], 10_000)
+    const { parts, more } = JSON.parse(Buffer.from(octets as Uint8Array).toString())
+    expect(parts).toEqual({ checks: 1 })
+    expect(Object.keys(more)).toEqual([...unknown, 'revoked'])
+  })
+
+  test('a part that was left behind by a server that copies entries delays neither other parts nor copying', async () => {
+    world = new World(3)
+    // ord reads no "revoked", so it copies the entry of ams without it, as release b7b9a8c8 does.
+    const [a, old] = [world.start(AMS), world.start(ORD, { parts: { overrides: PARTS.overrides } })]
+    const [c, d] = [world.start(SIN), world.start('server:syd/ns4')]
+    a.reach(0)
+    old.reach(0, 1)
+    c.reach(1, 2)
+    d.reach(2)
+    a.exchange.sayPart('revoked', {})
+    for (const drained of ['fra', 'iad', 'sin']) {
+      a.exchange.sayPart('overrides', { drained })
+      await world.beats(8, a, old, c, d)
+      expect([c, d].map((one) => part(one, AMS, 'overrides'))).toEqual([{ drained }, { drained }])
+    }
+  })
+
+  test('a writer notices a part that is too large for its readers', async () => {
+    const parts = { checks: { maxOctets: 1000 } }
+    const [a, b] = [world.start(AMS, { parts }), world.start(ORD, { parts })]
+    a.exchange.sayPart('checks', { list: 'x'.repeat(1000) })
+    await world.beats(3, a, b)
+    expect(a.problems).toMatchObject([{ event: 'part_too_large', key: `${AMS}:checks` }])
+    expect(isAlive(b, AMS)).toBe(true)
+    expect(part(b, AMS, 'checks')).toBeUndefined()
   })
 })

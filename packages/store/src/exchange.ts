@@ -34,14 +34,16 @@ export interface ExchangeOptions {
   readonly onOwnPart?: ((part: string, body: unknown) => void) | undefined
   /** A lasting problem is reported once a minute. */
   readonly onProblem: (problem: StoreProblem) => void
-  /** Which parts to read; default: all. */
-  readonly wants?: ((writer: Writer, part: string) => boolean) | undefined
+  /** The parts that this process knows, by name. It skips all others: a later release may publish them. */
+  readonly parts: PartLimits
   /** Default: `setTimeout`. Simulations pass their own. */
   readonly later?: Later | undefined
 }
 
+export type PartLimits = Readonly<Record<string, { readonly maxOctets: number }>>
+
 export interface StoreProblem {
-  readonly event: 'entry_refused' | 'name_in_use' | 'own_key_not_trusted'
+  readonly event: 'entry_refused' | 'name_in_use' | 'own_key_not_trusted' | 'part_too_large'
   /** The key of the entry, such as `agent:eu-west/probe-1`. */
   readonly key: string
   readonly message: string
@@ -72,7 +74,7 @@ export class Exchange {
   #turn = 0
 
   constructor(options: ExchangeOptions) {
-    const { self, stores, clock, startedAt, remembered, wants = () => true, onHeard, later = laterByTimer } = options
+    const { self, stores, clock, startedAt, remembered, parts, onHeard, later = laterByTimer } = options
     const { onOwnPart = () => undefined } = options
     this.#options = options
     this.#key = writerKey(self)
@@ -82,13 +84,14 @@ export class Exchange {
     this.#entries = new HeardEntries({
       seal,
       recentMs: isAgent ? AGENT_RECENT_MS : SILENCE_MS,
-      wants,
+      wants: (part) => Object.hasOwn(parts, part),
       onRefused: (key, problem) =>
         this.#tell({ event: 'entry_refused', key, message: `${key} is ignored: ${problem}` }),
     })
     this.#entries.recall(remembered?.entries ?? {}, clock())
     const context: SessionContext = {
       ...{ key: this.#key, isAgent, own: this.#own, entries: this.#entries, clock, later, onHeard, onOwnPart },
+      maxOctets: (part) => this.#maxOctets(part),
       members: () => this.#members(),
       isMember: (key) => this.#isMember(key),
     }
@@ -119,8 +122,13 @@ export class Exchange {
 
   /** Sets a part: larger data that changes less often. Its name has lower-case letters only. */
   sayPart(part: string, body: object, isUrgent = false): void {
-    this.#own.sayPart(part, body)
+    const text = JSON.stringify(body)
+    this.#own.sayPart(part, text)
     if (isUrgent) this.#sayNow.ask()
+    const [octets, max] = [Buffer.byteLength(text) + ENVELOPE_OCTETS, this.#maxOctets(part)]
+    if (octets <= max) return
+    const key = `${this.#key}:${part}`
+    this.#tell({ event: 'part_too_large', key, message: `others ignore ${key}: ${octets} octets, the limit is ${max}` })
   }
 
   /**
@@ -150,6 +158,10 @@ export class Exchange {
       await Promise.race([Promise.all(this.#sessions.map((session) => session.say())), isTooLong])
     }
     await Promise.all(this.#options.stores.map((store) => store.close()))
+  }
+
+  #maxOctets(part: string): number {
+    return this.#options.parts[part]?.maxOctets ?? PART_OCTETS
   }
 
   #sayUrgently(): void {
@@ -193,6 +205,10 @@ export class Exchange {
   }
 }
 
+/** The limit of a part that this process writes but does not read. */
+const PART_OCTETS = 4 * 1024 * 1024
+/** The head and the signature of a part. */
+const ENVELOPE_OCTETS = 200
 const URGENT_MS = 50
 const FAREWELL_MS = 500
 /** An agent reads each server only once in a while. */

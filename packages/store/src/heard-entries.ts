@@ -1,9 +1,9 @@
 import { BEAT_MS } from '@windrose/health'
-import { type Beat, isNewer, type Part, readBeat, readPart } from './entry.ts'
+import { type Beat, isNewer, isReadByAllReleases, type Part, readBeat, readPart } from './entry.ts'
 import type { Heard } from './heard.ts'
 import type { Seal } from './seal.ts'
 import type { ReadValue, StoreEntry } from './store.ts'
-import { readWriterKey, type Writer } from './writer.ts'
+import { readWriterKey } from './writer.ts'
 
 /** What one store contained at the last read, by writer key. */
 export type Shelf = Map<string, Sight>
@@ -15,8 +15,8 @@ interface Sight {
   /** Milliseconds of LivedClock. */
   lookedAt: number
   readonly changedAt: number
-  /** Do not read parts from this store before this time, because one was missing. */
-  partsAfter: number
+  /** By name: do not read a part from this store before this time, because it was missing. */
+  readonly missingUntil: Map<string, number>
 }
 
 interface Known extends Heard, Beat {
@@ -28,6 +28,8 @@ interface Known extends Heard, Beat {
    * When a part may be read again, by name. Prevents a second read while one is running, and soon after a refused or large part.
    */
   readonly readAgainAt: Map<string, number>
+  /** Parts that a store lacked, maybe because an earlier release copied the beat without them. They may never arrive. */
+  readonly leftBehind: Set<string>
 }
 
 interface KnownPart extends Part {
@@ -38,7 +40,7 @@ export interface HeardOptions {
   readonly seal: Seal
   /** A store that was read within this time, in milliseconds of LivedClock, counts as recently read. */
   readonly recentMs: number
-  readonly wants: (writer: Writer, part: string) => boolean
+  readonly wants: (part: string) => boolean
   readonly onRefused: (key: string, problem: string) => void
 }
 
@@ -73,7 +75,7 @@ export class HeardEntries {
     const octets = isKnown ? known.octets : found && Buffer.from(found)
     const like = known === undefined ? [] : [known]
     const beat = isKnown ? known : octets && this.#open(key, key, octets, (json) => readBeat(json, like))
-    shelf.set(key, { octets, beat, lookedAt: now, changedAt: now, partsAfter: before?.partsAfter ?? now })
+    shelf.set(key, { octets, beat, lookedAt: now, changedAt: now, missingUntil: before?.missingUntil ?? new Map() })
     if (octets === undefined || beat === undefined || (known !== undefined && !isNewer(beat, known))) return undefined
     // An entry that is seen for the first time may be old, from a process that is gone.
     const isRecent = before?.beat !== undefined && now - before.lookedAt <= this.#options.recentMs
@@ -109,15 +111,16 @@ export class HeardEntries {
     const known = this.#known.get(key)
     if (known === undefined || !this.#lacks(known, name)) return undefined
     known.readAgainAt.delete(name)
+    if (!isReadByAllReleases(name)) known.leftBehind.add(name)
     if (value === undefined) {
-      const sight = shelf.get(key)
-      if (sight !== undefined) sight.partsAfter = now + MISSING_MS
+      shelf.get(key)?.missingUntil.set(name, now + MISSING_MS)
       return undefined
     }
     const part = this.#openPart(key, name, value)
     known.readAgainAt.set(name, now + (part === undefined ? REFUSED_MS : part.octets.length / OCTETS_PER_MS))
     // Accept only the version that the beat names, or a newer one: an older part may be a replay.
-    if (part?.life !== known.life || part.part < known.versions[name]!) return undefined
+    if (part?.life !== known.life || part.part < known.versions.get(name)!) return undefined
+    known.leftBehind.delete(name)
     known.parts.set(name, part)
     return known
   }
@@ -136,12 +139,12 @@ export class HeardEntries {
       // Write parts before the beat that names them.
       if ((!isMissing && !isBehind) || this.#awaitsParts(known, now)) continue
       for (const [name, part] of known.parts) {
-        const isThere = found?.life === part.life && found.versions[name] === part.part
+        const isThere = found?.life === part.life && found.versions.get(name) === part.part
         if (!isThere) entries.push([`${key}:${name}`, part.octets])
       }
       entries.push([key, known.octets])
       if (found === undefined) unknown.push(key)
-      shelf.set(key, { octets: known.octets, beat: known, lookedAt: now, changedAt: now, partsAfter: now })
+      shelf.set(key, { octets: known.octets, beat: known, lookedAt: now, changedAt: now, missingUntil: new Map() })
     }
     return { entries, unknown }
   }
@@ -186,12 +189,13 @@ export class HeardEntries {
       return undefined
     }
     const { parts = new Map<string, KnownPart>(), readAgainAt = new Map<string, number>(), since = now } = known ?? {}
-    for (const name of parts.keys()) if (!(name in beat.versions)) parts.delete(name)
+    const leftBehind = known?.leftBehind ?? new Set<string>()
+    for (const name of parts.keys()) if (!beat.versions.has(name)) parts.delete(name)
     // Assign field by field: this runs for every writer at every beat, and spreading takes ten times as long.
     const { kind, vantage, name } = writer
     const { life, beat: number, start, versions, body, tail } = beat
     const said = { life, beat: number, start, versions, body, tail, octets, heardAt }
-    const heard: Known = Object.assign(said, { kind, vantage, name, key, since, parts, readAgainAt })
+    const heard: Known = Object.assign(said, { kind, vantage, name, key, since, parts, readAgainAt, leftBehind })
     this.#known.set(key, heard)
     return heard
   }
@@ -209,10 +213,11 @@ export class HeardEntries {
 
   *#newerParts(shelf: Shelf, now: number): Generator<readonly [Known, name: string]> {
     for (const [key, known] of this.#known) {
-      const { beat: found, partsAfter } = shelf.get(key) ?? {}
-      if (found?.life !== known.life || now < partsAfter!) continue
-      for (const [name, part] of Object.entries(known.versions)) {
-        if ((found.versions[name] ?? 0) >= part && this.#lacks(known, name)) yield [known, name]
+      const { beat: found, missingUntil } = shelf.get(key) ?? {}
+      if (found?.life !== known.life) continue
+      for (const [name, part] of known.versions) {
+        const isThere = (found.versions.get(name) ?? 0) >= part && now >= (missingUntil!.get(name) ?? now)
+        if (isThere && this.#lacks(known, name)) yield [known, name]
       }
     }
   }
@@ -220,14 +225,15 @@ export class HeardEntries {
   /** Whether a part is wanted, but not known in the version that the beat names. */
   #lacks(known: Known, name: string): boolean {
     const part = known.parts.get(name)
-    const isKnown = part?.life === known.life && part.part >= known.versions[name]!
-    return name in known.versions && !isKnown && this.#options.wants(known, name)
+    const isKnown = part?.life === known.life && part.part >= known.versions.get(name)!
+    return known.versions.has(name) && !isKnown && this.#options.wants(name)
   }
 
   /** Whether a part may arrive soon. */
   #awaitsParts(known: Known, now: number): boolean {
-    const isSoon = (name: string) => (known.readAgainAt.get(name) ?? now) <= now + BEAT_MS
-    return Object.keys(known.versions).some((name) => isSoon(name) && this.#lacks(known, name))
+    const isSoon = (name: string) =>
+      !known.leftBehind.has(name) && (known.readAgainAt.get(name) ?? now) <= now + BEAT_MS
+    return [...known.versions.keys()].some((name) => isSoon(name) && this.#lacks(known, name))
   }
 
   #openPart(key: string, name: string, value: ReadValue): KnownPart | undefined {

@@ -1,6 +1,6 @@
 import type { KeyObject } from 'node:crypto'
 import { BEAT_MS, SILENCE_MS } from '@windrose/health'
-import { isNewer, type Part, readBeat, readPart, type Version } from './entry.ts'
+import { isNewer, type Part, printVersions, readBeat, readPart, type Version } from './entry.ts'
 import type { Seal } from './seal.ts'
 import type { ReadValue, StoreEntry } from './store.ts'
 
@@ -71,8 +71,8 @@ export class OwnEntry {
     this.renew()
   }
 
-  sayPart(name: string, body: object): void {
-    const text = JSON.stringify(body)
+  /** `text` is JSON. */
+  sayPart(name: string, text: string): void {
     const known = this.#parts.get(name)
     if (known?.body === text) return
     this.#parts.set(name, { part: (known?.part ?? 0) + 1, body: text })
@@ -144,9 +144,9 @@ export class OwnEntry {
 
   #sealBeat(): Buffer {
     this.#beat++
-    const parts = JSON.stringify(Object.fromEntries([...this.#parts].map(([name, { part }]) => [name, part])))
+    const parts = printVersions([...this.#parts].map(([name, { part }]) => [name, part]))
     const head = `"format":1,"life":${this.#life},"beat":${this.#beat},"start":${this.#start}`
-    return this.#seal.close(this.#key, `{${head},"parts":${parts},"body":${this.#body}}`)
+    return this.#seal.close(this.#key, `{${head},${parts},"body":${this.#body}}`)
   }
 
   #riseAbove(life: number): void {

@@ -16,6 +16,8 @@ export interface SessionContext {
   /** Milliseconds of LivedClock. */
   readonly clock: () => number
   readonly later: Later
+  /** The size limit of a part, by its name. */
+  readonly maxOctets: (part: string) => number
   /** Keys of the writers to read; undefined if the writers have to be searched for in the store. */
   readonly members: () => readonly string[] | undefined
   /** Whether entries under this key are read. */
@@ -110,12 +112,12 @@ export class StoreSession {
 
   /** Before the first write replaces them: a process that has lost its disk finds its earlier parts only here. */
   async #readOwnParts(): Promise<void> {
-    const { key, own, onOwnPart } = this.#context
+    const { key, own, onOwnPart, maxOctets } = this.#context
     const names = own.partNames
     const values = await this.#store
       .read(
         names.map((name) => `${key}:${name}`),
-        PART_OCTETS,
+        Math.max(0, ...names.map(maxOctets)),
       )
       .catch(() => [])
     for (const [i, name] of names.entries()) {
@@ -179,9 +181,8 @@ export class StoreSession {
   }
 
   async #readPart(writer: string, name: string): Promise<void> {
-    const { entries, clock, onHeard } = this.#context
-    const most = name === 'checks' ? CHECKS_OCTETS : PART_OCTETS
-    const values = await this.#store.read([`${writer}:${name}`], most).catch(() => [])
+    const { entries, clock, onHeard, maxOctets } = this.#context
+    const values = await this.#store.read([`${writer}:${name}`], maxOctets(name)).catch(() => [])
     const heard = entries.takePart(this.shelf, writer, name, values[0], clock())
     if (heard !== undefined) onHeard([heard])
   }
@@ -209,7 +210,5 @@ const HINTS_MOST = 100
 /** Maximum size of one beat, and of all beats in one read. */
 const BEAT_OCTETS = 256 * 1024
 const ALL_OCTETS = 64 * 1024 * 1024
-const CHECKS_OCTETS = 16 * 1024 * 1024
-const PART_OCTETS = 4 * 1024 * 1024
 const PARTS_AT_ONCE = 32
 const PARTS_ROUNDS = 3

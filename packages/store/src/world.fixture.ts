@@ -9,6 +9,9 @@ export const ORD = 'server:ord/ns2'
 export const SIN = 'server:sin/ns3'
 export const PROBE = 'agent:fra/probe-1'
 
+const limit = { maxOctets: 4 * 1024 * 1024 }
+export const PARTS = { checks: limit, detail: limit, overrides: limit, revoked: limit }
+
 /** Processes and their shared stores, with a simulated clock. */
 export class World {
   readonly memories: readonly SharedMemory[]
@@ -65,6 +68,7 @@ export class Process {
       self: readWriterKey(key)!,
       namespace: 'test',
       stores: this.stores,
+      parts: PARTS,
       clock: () => world.now,
       startedAt: 1_000_000 + world.now,
       later: (run, ms) => world.later(run, ms),

@@ -1,4 +1,5 @@
 import type { ProberStats } from '@windrose/agent'
+import { PARTS } from '@windrose/fleet'
 import {
   CHECK_DEFAULTS,
   type Check,
@@ -84,6 +85,7 @@ class Fleet {
 
   #join(kind: 'agent' | 'server', name: string): Exchange {
     return new Exchange({
+      parts: PARTS,
       self: { kind, vantage: 'here', name },
       namespace: 'test',
       stores: [new MemoryStore(this.memory)],

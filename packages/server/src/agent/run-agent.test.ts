@@ -3,6 +3,7 @@ import { type AddressInfo, createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
+import { PARTS } from '@windrose/fleet'
 import { CHECK_DEFAULTS, type Check, listTargets, makeProbeTarget, packWords } from '@windrose/health'
 import { Exchange, openRedis } from '@windrose/store'
 import { pino } from 'pino'
@@ -58,6 +59,7 @@ async function until(happened: () => unknown): Promise<void> {
 /** What a server of the same namespace does by itself. */
 function serve(): Exchange {
   const exchange = new Exchange({
+    parts: PARTS,
     self: { kind: 'server', vantage: 'eu', name: 'ns1' },
     namespace: 'test',
     stores: [openRedis({ url: redis.url }, { namespace: 'test', name: 'ns1' })],

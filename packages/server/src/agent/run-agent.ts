@@ -1,6 +1,6 @@
 import { startProber } from '@windrose/agent'
 import { ROOT_SERVERS, readSocketAddress, type SocketAddress } from '@windrose/config'
-import { Problems } from '@windrose/fleet'
+import { AGENT_PARTS, Problems } from '@windrose/fleet'
 import { BEAT_MS, LivedClock } from '@windrose/health'
 import { StartRefused } from '@windrose/snapshot'
 import { Exchange, isName, nameProblem, openRedis, type StoreAccess, storeAccessProblem } from '@windrose/store'
@@ -88,7 +88,7 @@ export async function runAgent(options: AgentOptions): Promise<RunningAgent> {
     remembered: state.saved.exchange,
     onHeard: () => loop.hear(),
     onProblem: ({ event, key, message }) => log[event === 'name_in_use' ? 'error' : 'warn']({ event, key }, message),
-    wants: (_writer, part) => part === 'checks',
+    parts: AGENT_PARTS,
   })
   const loop = new AgentLoop({
     exchange,

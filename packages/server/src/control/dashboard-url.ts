@@ -1,6 +1,6 @@
 import { printListenAddress } from '@windrose/answering'
 import type { Configuration } from '@windrose/config'
-import type { Fleet } from '@windrose/fleet'
+import { type Fleet, partOf } from '@windrose/fleet'
 import type { FileSource } from '@windrose/snapshot'
 import { isLoopback } from './guard.ts'
 
@@ -21,17 +21,12 @@ export function openDashboardUrl(control: Control): string | null {
 
 /** Tells the other servers where this one's dashboard is, so that theirs can link to it. */
 export function shareDashboardUrl(files: FileSource, fleet: Fleet): void {
-  const tell = (): void =>
-    fleet.exchange.sayPart(PART, { url: openDashboardUrl(files.current.configuration.control) }, true)
+  const tell = (): void => fleet.publish('page', { url: openDashboardUrl(files.current.configuration.control) }, true)
   files.follow(tell)
   tell()
 }
 
 /** The dashboard of another server; null if it has told none. */
 export function dashboardOf(fleet: Fleet, key: string): string | null {
-  const { url } = (fleet.exchange.heard.get(key)?.parts.get(PART)?.body ?? {}) as { readonly url?: unknown }
-  // Only links that a browser opens as a page: another release, or a foreign hand, wrote this.
-  return typeof url === 'string' && /^https?:\/\//.test(url) && URL.canParse(url) ? url : null
+  return partOf(fleet.exchange.heard.get(key), 'page').url
 }
-
-const PART = 'page'

@@ -1,6 +1,6 @@
 import type { NotifyTarget } from '@windrose/config'
-import type { Incident } from '@windrose/fleet'
-import { Notifier, type Told } from './notifier.ts'
+import type { Incident, Told } from '@windrose/fleet'
+import { Notifier } from './notifier.ts'
 
 const SLACK: NotifyTarget = { kind: 'url', url: 'https://hooks.example.com/secret', format: 'slack' }
 const SECOND = 1000

@@ -1,11 +1,8 @@
 import { createHash } from 'node:crypto'
 import type { NotifyTarget } from '@windrose/config'
-import type { Incident } from '@windrose/fleet'
+import type { Incident, Told } from '@windrose/fleet'
 import type { Logger } from '../log.ts'
 import type { Notice } from './compose-notice.ts'
-
-/** The last message for each target and site, by `TARGET/SITE`. */
-export type Told = Readonly<Record<string, { readonly status: Notice['status']; readonly at: number }>>
 
 export interface Fellows {
   /** Number of servers that try to send before this one. */

@@ -1,12 +1,12 @@
 import { judge } from '@windrose/api/judge'
-import type { Fleet } from '@windrose/fleet'
+import { type Fleet, PARTS, partOf } from '@windrose/fleet'
 import type { FileSource } from '@windrose/snapshot'
 import { dashboardUrl } from '../control/dashboard-url.ts'
 import { printIncident } from '../control/print-values.ts'
 import type { History } from '../history/history.ts'
 import type { Logger } from '../log.ts'
 import { composeNotice } from './compose-notice.ts'
-import { type Fellows, Notifier, type Told } from './notifier.ts'
+import { type Fellows, Notifier } from './notifier.ts'
 import { sendNotice } from './send-notice.ts'
 
 interface Sources {
@@ -27,7 +27,7 @@ export function openNotifier({ files, fleet, server, history, summary, log, now 
     targets: () => files.current.configuration.notify,
     fellows: () => findFellows(fleet, server),
     publish: (told) => {
-      fleet.exchange.sayPart(PART, told, true)
+      fleet.publish('told', told, true)
       history.addTold(told)
     },
     compose: (incident) =>
@@ -40,11 +40,9 @@ export function openNotifier({ files, fleet, server, history, summary, log, now 
     log,
     now,
   })
-  void history.told().then((told) => notifier.learn(readTold(told)))
+  void history.told().then((told) => notifier.learn(PARTS.told.read(told)))
   return notifier
 }
-
-const PART = 'told'
 
 /** Servers that are cut off cannot reach any receiver, so they come last. */
 function findFellows(fleet: Fleet, server: string): Fellows {
@@ -55,17 +53,6 @@ function findFellows(fleet: Fleet, server: string): Fellows {
     .map(({ vantage, name }) => `${vantage}/${name}`)
   return {
     rank: able.filter((other) => prober.isCut || other < server).length,
-    told: others.map(({ key }) => readTold(fleet.exchange.heard.get(key)?.parts.get(PART)?.body)),
+    told: others.map(({ key }) => partOf(fleet.exchange.heard.get(key), 'told')),
   }
-}
-
-/** Reads what another server or an earlier process wrote; drops malformed entries. */
-function readTold(value: unknown): Told {
-  if (typeof value !== 'object' || value === null) return {}
-  return Object.fromEntries(
-    Object.entries(value).filter(([, one]) => {
-      const { status, at } = (one ?? {}) as Readonly<Record<string, unknown>>
-      return (status === 'down' || status === 'up') && Number.isFinite(at)
-    }),
-  )
 }

@@ -4,6 +4,7 @@ import { Exchange } from '../exchange.ts'
 import { RedisServer } from '../redis-server.fixture.ts'
 import type { Store } from '../store.ts'
 import { until } from '../until.fixture.ts'
+import { PARTS } from '../world.fixture.ts'
 import { readWriterKey } from '../writer.ts'
 import { openRedis } from './open-redis.ts'
 import { agentAcl, STORE_LIMITS, serverAcl } from './redis-acl.ts'
@@ -54,7 +55,10 @@ test('the printed rules allow everything that a server and an agent do', async (
       clock: () => now,
       startedAt: Date.now(),
     }
-    return { store, exchange: new Exchange({ ...options, onHeard: () => undefined, onProblem: () => undefined }) }
+    return {
+      store,
+      exchange: new Exchange({ ...options, parts: PARTS, onHeard: () => undefined, onProblem: () => undefined }),
+    }
   }
   const [server, agent] = [await start(SERVER), await start(AGENT)]
   server.exchange.sayPart('checks', { list: 'one' })

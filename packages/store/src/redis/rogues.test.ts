@@ -5,6 +5,7 @@ import { Exchange, type StoreProblem } from '../exchange.ts'
 import { RedisServer } from '../redis-server.fixture.ts'
 import type { Store } from '../store.ts'
 import { until } from '../until.fixture.ts'
+import { PARTS } from '../world.fixture.ts'
 import { readWriterKey } from '../writer.ts'
 import { openRedis } from './open-redis.ts'
 
@@ -29,6 +30,7 @@ async function start(name: string): Promise<Exchange> {
   stores.push(store)
   await until(() => store.link.up)
   return new Exchange({
+    parts: PARTS,
     self: readWriterKey(name)!,
     namespace: 'test',
     stores: [store],

@@ -1,0 +1,75 @@
+import type { Heard } from '@windrose/store'
+import { fieldsOf } from './server-body.ts'
+
+const MIB = 1024 * 1024
+
+/**
+ * All parts that servers publish beside their beats, each with its size limit and its reader. A reader takes what another process
+ * or release wrote, and drops what is malformed; where it only gives the fields, the owner of the part checks their values.
+ *
+ * A new part is a new row. Releases that do not know it skip it.
+ */
+export const PARTS: { readonly [Name in PartName]: PartKind<PartBodies[Name]> } = {
+  checks: { maxOctets: 16 * MIB, read: fieldsOf },
+  detail: { maxOctets: 4 * MIB, read: fieldsOf },
+  overrides: { maxOctets: 4 * MIB, read: fieldsOf },
+  challenges: { maxOctets: 4 * MIB, read: fieldsOf },
+  pushes: { maxOctets: 4 * MIB, read: fieldsOf },
+  told: { maxOctets: 4 * MIB, read: readTold },
+  page: { maxOctets: 4096, read: readPage },
+  serials: { maxOctets: 4 * MIB, read: fieldsOf },
+  revoked: { maxOctets: 4 * MIB, read: fieldsOf },
+}
+
+/** An agent reads only what to probe. */
+export const AGENT_PARTS: Pick<typeof PARTS, 'checks'> = { checks: PARTS.checks }
+
+interface PartKind<Body> {
+  readonly maxOctets: number
+  readonly read: (body: unknown) => Body
+}
+
+type Fields = Readonly<Record<string, unknown>>
+
+interface PartBodies {
+  /** The targets that the server wants to have probed. */
+  readonly checks: Fields
+  /** Reasons, latencies and loads of targets. */
+  readonly detail: Fields
+  readonly overrides: Fields
+  /** The records for ACME. */
+  readonly challenges: Fields
+  /** The states that targets have pushed. */
+  readonly pushes: Fields
+  readonly told: Told
+  /** Where people open the dashboard of the server. */
+  readonly page: { readonly url: string | null }
+  /** The serials of zones that have secondaries. */
+  readonly serials: Fields
+  /** Revoked tokens of the control API. */
+  readonly revoked: Fields
+}
+
+export type PartName = keyof PartBodies
+
+/** The notices that were sent, by incident and receiver. */
+export type Told = Readonly<Record<string, { readonly status: 'down' | 'up'; readonly at: number }>>
+
+/** Reads a part of another process. A part that it has not published reads as an empty one. */
+export function partOf<Name extends PartName>(heard: Heard | undefined, name: Name): PartBodies[Name] {
+  return PARTS[name].read(heard?.parts.get(name)?.body)
+}
+
+function readTold(body: unknown): Told {
+  const isWhole = ([, one]: readonly [string, unknown]): boolean => {
+    const { status, at } = fieldsOf(one)
+    return (status === 'down' || status === 'up') && Number.isFinite(at)
+  }
+  return Object.fromEntries(Object.entries(fieldsOf(body)).filter(isWhole)) as Told
+}
+
+/** Only links that a browser opens as a page. */
+function readPage(body: unknown): PartBodies['page'] {
+  const { url } = fieldsOf(body)
+  return { url: typeof url === 'string' && /^https?:\/\//.test(url) && URL.canParse(url) ? url : null }
+}
