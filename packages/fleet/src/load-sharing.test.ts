@@ -1,5 +1,5 @@
 import { SharedMemory } from '../../store/src/memory-store.fixture.ts'
-import { passTogether, TestServer } from './fleet.fixture.ts'
+import { EPOCH, passTogether, TestServer } from './fleet.fixture.ts'
 
 /** All clients prefer fra, which can take 50 answers a second. */
 const LIMITED = { sites: ['fra', 'iad'], capacity: 50 }
@@ -58,6 +58,17 @@ test('a full site refuses guests at once when the site of the deciding server fa
   const isDeciding = () => second.fleet.capacity.said.shares !== undefined
   while (!isDeciding()) await second.answer(80, 2)
   expect(second.fleet.capacity.state.sites['fra']!.isUp).toBe(false)
+})
+
+test('a drained site counts as having no room, although its checks pass', async () => {
+  const server = startServer('ams', new SharedMemory())
+  const areUp = () => LIMITED.sites.map((site) => server.fleet.capacity.state.sites[site]!.isUp)
+  await server.answer(10, 20)
+  expect(areUp()).toEqual([true, true])
+  const target = { kind: 'site', site: 'iad' } as const
+  await server.fleet.override({ id: 'o', target, action: 'drain', reason: '', author: '', createdAt: EPOCH })
+  expect(server.verdicts()).toBe('up up/drained')
+  expect(areUp()).toEqual([true, false])
 })
 
 test('a server that starts continues with the shares in force, even if it is the first by name', async () => {

@@ -2,7 +2,7 @@ import { packDetails } from '@windrose/health'
 import fc from 'fast-check'
 import { MemoryStore, SharedMemory } from '../../store/src/memory-store.fixture.ts'
 import { createReporter } from './endpoint-report.ts'
-import { passTogether, TestServer } from './fleet.fixture.ts'
+import { EPOCH, passTogether, TestServer } from './fleet.fixture.ts'
 import { wordsFor } from './witnesses.ts'
 
 const SETTINGS = { sites: ['ams', 'ord'], capacity: 100, isReported: true }
@@ -108,4 +108,19 @@ test('a server ignores invalid shares of the server that decides on load, and ta
   await decide(sharesOf({ keeps: 0.5, takes: 1 }))
   expect(server.kept).toBeCloseTo(0.75, 4)
   expect(server.fleet.capacity.said.shares).toBeDefined()
+})
+
+test('a server takes overrides and ACME records from other servers, but not from agents', async () => {
+  const { server, read, write } = await startWorld()
+  const made = { author: '', createdAt: EPOCH, expiresAt: EPOCH + 3_600_000 }
+  const partsOf = (id: string) => ({
+    overrides: { made: [{ ...made, id, target: { kind: 'site', site: 'ams' }, action: 'drain', reason: '' }] },
+    challenges: { made: [{ ...made, id, name: '_acme-challenge.example.', value: id }] },
+  })
+  write('agent:sin/probe', { body: { cut: false, words: {}, version: '1' }, ...partsOf('agent') })
+  write('server:sin/ns', { body: read('server:ord/ord'), ...partsOf('server') })
+  await server.pass(4)
+  expect([...server.fleet.exchange.heard.get('agent:sin/probe')!.parts.keys()]).toEqual(['overrides', 'challenges'])
+  expect(server.fleet.overrides.inForce.map(({ id }) => id)).toEqual(['server'])
+  expect(server.fleet.challenges.inForce.map(({ id }) => id)).toEqual(['server'])
 })

@@ -12,7 +12,7 @@ import {
 import type { TsigKey } from '@windrose/nameserver'
 import { type ReceivedZone, receiveZone, type ZoneRequest } from './receive-zone.ts'
 import { readSoaTimes } from './soa-times.ts'
-import { TsigSession } from './tsig.ts'
+import { openQuery, TsigSession } from './tsig.ts'
 import { readTsigKey } from './tsig-key.ts'
 
 const nameOf = (text: string): Name => readName(text) as Name
@@ -31,17 +31,22 @@ const soa = (serial: number): Rr =>
   record('example.org.', Rtype.SOA, [0, 0, 0, 0, 0, serial, 0, 0, 0, 10, 0, 0, 0, 5, 0, 0, 0, 99, 0, 0, 0, 60])
 const A = record('www.example.org.', Rtype.A, [192, 0, 2, 1])
 
-/** A primary that answers an AXFR with `send`. */
+/** A primary that answers an AXFR with `send`. With a key, it signs the first `count` messages of each answer. */
 async function withPrimary(
   send: (socket: Socket, answer: (...records: Rr[]) => Buffer) => void,
   request: Partial<ZoneRequest> = {},
+  signing?: { key: TsigKey; count: number },
 ): Promise<ReceivedZone> {
   const server: Server = createServer((socket) => {
     socket.on('error', () => undefined)
     socket.on('data', (octets) => {
       const { id, questions } = parseMessage(octets.subarray(2)) as Message
-      const answer = (...answers: Rr[]): Buffer =>
-        framed({ ...queryMessage({ ...questions[0]!, id }), qr: true, answers })
+      const session = signing && openQuery(octets.subarray(2), [signing.key], Date.now)!.session!
+      let sent = 0
+      const answer = (...answers: Rr[]): Buffer => {
+        const message = composeMessage({ ...queryMessage({ ...questions[0]!, id }), qr: true, answers })
+        return framed(session && sent++ < signing.count ? session.sign(message) : message)
+      }
       if (questions[0]!.qtype === Rtype.SOA) socket.write(answer(soa(7)))
       else send(socket, answer)
     })
@@ -58,8 +63,7 @@ async function withPrimary(
   }
 }
 
-function framed(message: Message): Buffer {
-  const octets = composeMessage(message)
+function framed(octets: Uint8Array): Buffer {
   return Buffer.concat([Buffer.of(octets.length >> 8, octets.length & 255), octets])
 }
 
@@ -119,6 +123,18 @@ test('a transfer without an end is aborted at 128 MiB', async () => {
 test('an unsigned answer is refused if a key is configured', async () => {
   const received = await withPrimary(() => undefined, { key: keyOf('c2VjcmV0') })
   expect(received).toEqual({ kind: 'failed', reason: expect.stringContaining('not signed') })
+})
+
+test('a signed transfer is refused if its last message is not signed', async () => {
+  const key = keyOf('c2VjcmV0')
+  const signing = (count: number): Promise<ReceivedZone> =>
+    withPrimary(
+      (socket, answer) => socket.write(Buffer.concat([answer(soa(7)), answer(A, soa(7))])),
+      { key },
+      { key, count },
+    )
+  expect(await signing(2)).toMatchObject({ kind: 'new' })
+  expect(await signing(1)).toEqual({ kind: 'failed', reason: 'the last message is not signed' })
 })
 
 describe('signatures', () => {

@@ -100,6 +100,14 @@ test.each<[string, Omit<ZoneCopy, 'image'>, Asking, string]>([
   expect(events).toEqual(reason === '' ? [] : [`refused to transfer example.org. to 192.0.2.7: ${reason}`])
 })
 
+test('a zone with its own key is not transferred with the key of another zone of the server', () => {
+  const own = keyOf('own', 'b3du')
+  const copy = copyOf('', { key: own })
+  expect(ask(copy, { session: new TsigSession(fleet, () => NOW) })).toBeUndefined()
+  expect(events).toEqual(['refused to transfer example.org. to 192.0.2.7: BADKEY, unknown key'])
+  expect(ask(copy, { session: new TsigSession(own, () => NOW) })).toHaveLength(1)
+})
+
 test('a transfer is reported when its last message was taken', () => {
   ask(copyOf(''))
   expect(events).toEqual(['transferred example.org. to 192.0.2.7: serial 7'])

@@ -108,6 +108,26 @@ test('a notice follows a redirection that repeats the request, as from http to h
   expect(received).toMatchObject([{ path: '/' }, { path: '/alerts', body: DOWN }])
 })
 
+test.each([
+  [307, 'http'],
+  [308, 'https'],
+])('a notice and its password do not follow status %d to another host over %s', async (redirect, scheme) => {
+  let connections = 0
+  const other = createServer().on('connection', (socket) => {
+    connections++
+    socket.destroy()
+  })
+  await new Promise<void>((resolve) => other.listen(0, '127.0.0.2', resolve))
+  const origin = `${scheme}://127.0.0.2:${(other.address() as AddressInfo).port}`
+  status = redirect
+  location = { location: `${origin}/alerts` }
+  const target = { kind: 'url', url: url().replace('//', '//oncall:secret@'), format: 'json' } as const
+  const error = await sendNotice(target, DOWN).catch((reason) => reason)
+  other.close()
+  expect(connections).toBe(0)
+  expect(error.message).toBe(`status ${redirect}, redirected to ${origin}: configure the new URL`)
+})
+
 test('a command reads the notice as JSON', async () => {
   const command = join(folder, 'page')
   writeFileSync(command, `#!/bin/sh\ncat >${folder}/read\n`)
