@@ -1,0 +1,62 @@
+import { readFileSync } from 'node:fs'
+import { createProgram } from '../../packages/cli/src/program.ts'
+import { ROOT } from '../source-files.ts'
+import { WINDROSE } from '../support/processes.ts'
+import { Facts } from './facts.ts'
+import { addListed } from './listed-facts.ts'
+import { play } from './play.ts'
+import { type Exceptions, fileOf, frozenReleases, readPart, type Stored, type Tour } from './release.ts'
+import { Stage } from './stage.ts'
+import { addRecordingRules, addUnlisted } from './unlisted-facts.ts'
+
+/** As `--help` prints it, without a process for each verb. */
+function help(words: readonly string[]): string {
+  const program = createProgram(() => undefined)
+  return words.reduce((verb, word) => verb.commands.find((one) => one.name() === word)!, program).helpInformation()
+}
+
+function matches(fact: string, exception: string): boolean {
+  return new RegExp(`^${exception.replace(/[^\w\s*]/g, '\\$&').replaceAll('*', '.*')}$`).test(fact)
+}
+
+describe.each(frozenReleases())('release %s', (release) => {
+  const tour = readPart<Tour>(release, 'tour')!
+  const stored = readPart<Stored>(release, 'stored')!
+  const offered = Facts.read(readFileSync(fileOf(release, 'offered'), 'utf8'))
+  const exceptions = (readPart<Exceptions>(release, 'exceptions') ?? []).flatMap(({ facts }) => facts)
+  const today = new Facts()
+  const broken = (subjects?: readonly string[]): string[] =>
+    offered.lostIn(today, subjects).filter((fact) => !exceptions.some((exception) => matches(fact, exception)))
+  const failures: string[] = []
+
+  beforeAll(async () => {
+    addListed(today, ROOT, help)
+    addUnlisted(today, offered, tour)
+    addRecordingRules(today, offered)
+    const scenes = Object.entries(tour.scenes).map(async ([scene, { without, steps }]) => {
+      const stage = await Stage.open(WINDROSE, tour, false)
+      try {
+        await stage.restore(stored, without)
+        await play(stage, scene, steps, today, (subject) => broken([subject]).length > 0)
+      } catch (error) {
+        failures.push(`${scene}: ${(error as Error).message}`)
+      } finally {
+        await stage.close()
+      }
+    })
+    await Promise.all(scenes)
+  }, 600_000)
+
+  test('windrose starts with the configurations, flags and stored files of the release', () => {
+    expect(failures).toEqual([])
+  })
+
+  test('windrose offers all that the release offered, and shows all that it stored', () => {
+    expect(broken()).toEqual([])
+  })
+
+  test('every exception for the release is still needed', () => {
+    const lost = offered.lostIn(today)
+    expect(exceptions.filter((exception) => !lost.some((fact) => matches(fact, exception)))).toEqual([])
+  })
+})

@@ -1,0 +1,94 @@
+import { copyFileSync, mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { gzipSync } from 'node:zlib'
+import { freePort } from '../../packages/store/src/free-port.fixture.ts'
+import { RedisServer } from '../../packages/store/src/redis-server.fixture.ts'
+import { ROOT } from '../source-files.ts'
+import { Origin } from '../support/origins.ts'
+import { Running } from '../support/processes.ts'
+import { RELEASES, type Scene, type Stored, type Text, type Tour } from './release.ts'
+import { restoreStore, toOctets } from './stored.ts'
+
+/** Placeholders for free ports on 127.0.0.1. Nothing listens on `closed`. */
+const PORTS = ['dns', 'control', 'agent', 'origin', 'primary', 'primaryControl', 'closed']
+/** A scene begins this long after the release stored its files, whatever the date is. */
+const LATER_MS = 60_000
+
+/** A folder with the files of a tour, a Redis server, an HTTP origin, and the windrose processes that run there. */
+export class Stage {
+  readonly folder: string = mkdtempSync(join(tmpdir(), 'windrose-release-'))
+  /** The values of placeholders. */
+  readonly values: Map<string, string> = new Map([['folder', this.folder]])
+  readonly daemons: Running[] = []
+  readonly redis: RedisServer
+  readonly #program: string
+  #origin: Origin | undefined
+  #shiftMs = 0
+
+  private constructor(program: string, redis: RedisServer) {
+    this.#program = program
+    this.redis = redis
+  }
+
+  /** `isRelease`: the program is the release that the tour was written for. */
+  static async open(program: string, { files, later = {} }: Tour, isRelease: boolean): Promise<Stage> {
+    const stage = new Stage(program, await RedisServer.start())
+    const { values } = stage
+    values.set('redis', `${stage.redis.port}`)
+    for (const name of PORTS) values.set(name, `${await freePort()}`)
+    for (const [name, text] of Object.entries(later)) values.set(name, isRelease ? '' : text)
+    for (const [name, text] of Object.entries(files)) stage.#write(name, text)
+    copyFileSync(join(ROOT, 'geo-data/test.mmdb'), join(stage.folder, 'test.mmdb'))
+    stage.#origin = Origin.http('127.0.0.1', Number(values.get('origin')))
+    await stage.#origin.open()
+    return stage
+  }
+
+  /** Puts back what a release stored, and sets the clock of all processes to that time. */
+  async restore({ at, remembered, files, store }: Stored, without: Scene['without']): Promise<void> {
+    this.#shiftMs = Date.now() - Date.parse(at) - LATER_MS
+    for (const [name, value] of Object.entries(remembered)) this.values.set(name, value)
+    for (const [name, text] of Object.entries(files)) {
+      if (without === 'state' && name.startsWith('state')) continue
+      utimesSync(this.#write(name, text), new Date(at), new Date(at))
+    }
+    if (without !== 'store') await restoreStore(this.redis, store)
+  }
+
+  fill(text: string): string {
+    return text.replace(/\{\{(\w+)\}\}/g, (placeholder, name: string) => this.values.get(name) ?? placeholder)
+  }
+
+  /** Starts windrose with arguments that are separated by spaces. */
+  spawn(line: string): Running {
+    const env = {
+      WINDROSE_API: this.fill('http://127.0.0.1:{{control}}'),
+      // The default state directory.
+      STATE_DIRECTORY: join(this.folder, 'scratch'),
+      CLOCK_SHIFT_MS: `${this.#shiftMs}`,
+      NODE_OPTIONS: `--require ${JSON.stringify(join(RELEASES, 'shift-clock.cjs'))}`,
+    }
+    const args = this.fill(line).trim().split(/\s+/)
+    return new Running(process.execPath, [this.#program, ...args], { cwd: this.folder, env })
+  }
+
+  async stopDaemons(): Promise<void> {
+    await Promise.all(this.daemons.splice(0).map((daemon) => daemon.stop()))
+  }
+
+  async close(): Promise<void> {
+    await this.stopDaemons()
+    await Promise.all([this.redis.stop(), this.#origin?.close()])
+    rmSync(this.folder, { recursive: true, force: true })
+  }
+
+  #write(name: string, text: Text): string {
+    const file = join(this.folder, name)
+    mkdirSync(dirname(file), { recursive: true, mode: 0o700 })
+    const isScript = typeof text === 'string' && text.startsWith('#!')
+    const content = typeof text === 'string' ? this.fill(text) : toOctets(text)
+    writeFileSync(file, name.endsWith('.gz') ? gzipSync(content) : content, { mode: isScript ? 0o700 : 0o600 })
+    return file
+  }
+}
