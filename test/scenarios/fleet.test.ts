@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process'
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { RedisServer } from '../../packages/store/src/redis-server.fixture.ts'
@@ -13,6 +13,7 @@ describe('two servers and an agent with keys, and a store whose users have the p
   const folder = mkdtempSync(join(tmpdir(), 'windrose-fleet-'))
   const file = (name: string): string => join(folder, name)
   const servers: TestServer[] = []
+  const tokens: Record<string, string> = {}
   let redis: RedisServer
   let agent: Running
 
@@ -21,14 +22,18 @@ describe('two servers and an agent with keys, and a store whose users have the p
 
   beforeAll(async () => {
     await windrose('keys', 'fleet', 'ams/ns1', 'ord/ns1', '--agent', 'sin/probe-1', '--dir', folder)
-    writeFileSync(file('password'), 'secret\n')
     redis = await RedisServer.start()
     for (const whose of [[], ['--agent', 'sin/probe-1']]) {
-      const { output } = await windrose('store', 'acl', ...whose)
-      const rule = output.split('\n').find((line) => line.startsWith('ACL SETUSER'))!
-      expect(redisCli(rule.replace('PASSWORD', 'secret'))).toBe('OK\n')
+      const { output } = await windrose('store', 'acl', '--password-file', file('password'), ...whose)
+      expect(output).not.toContain(readFileSync(file('password'), 'utf8').trim())
+      expect(redisCli(output.split('\n').find((line) => line.startsWith('ACL SETUSER'))!)).toBe('OK\n')
     }
-    for (const vantage of ['ams', 'ord']) servers.push(await startServer(filesOf(vantage)))
+    for (const name of ['alice', 'bob']) {
+      const { output } = await windrose('keys', 'token', name, '--role', 'operate', '--file', file('tokens.yaml'))
+      tokens[name] = /^[\w-]{43}$/m.exec(output)![0]
+    }
+    for (const vantage of ['ams', 'ord'])
+      servers.push(await startServer(filesOf(vantage), { control: (own) => `listen: ${own}, tokens: tokens.yaml` }))
     const login = [
       '--store',
       redis.url,
@@ -62,6 +67,7 @@ health:
   keys: ${file('fleet.yaml')}
   signing_key: ${file(`server-${vantage}-ns1.pem`)}
 `,
+    'tokens.yaml': readFileSync(file('tokens.yaml'), 'utf8'),
     zone: '@ 60 IN SOA ns hostmaster 1 1h 15m 1w 30s\n  60 IN NS ns.invalid.\n',
   })
 
@@ -83,6 +89,32 @@ health:
     await eventually(
       async () => (await statusOf(servers[1]!)).overrides,
       (overrides) => overrides.some(({ reason }) => reason === 'works'),
+    )
+  })
+
+  test('a token that is revoked on one server ends on the other, also after a restart without the first', async () => {
+    const [ams, ord] = servers as [TestServer, TestServer]
+    const signIn = async (name: string) =>
+      (
+        await fetch(`${ord.api}/api/v1/session`, {
+          method: 'POST',
+          headers: { authorization: `Bearer ${tokens[name]}` },
+        })
+      ).status
+    expect(await signIn('bob')).toBe(200)
+    await windrose('keys', 'revoke', 'bob', '--file', join(ams.folder, 'tokens.yaml'))
+    await eventually(
+      () => signIn('bob'),
+      (status) => status === 401,
+    )
+    await Promise.all([ams.halt(), ord.halt()])
+    expect(redisCli('FLUSHALL')).toBe('OK\n')
+    await ord.start()
+    expect([await signIn('alice'), await signIn('bob')]).toEqual([200, 401])
+    await ams.start()
+    await eventually(
+      async () => (await Promise.all(servers.map((one) => statusOf(one)))).flatMap((status) => status.servers),
+      (known) => known.filter(({ state }) => state === 'voting').length === 4,
     )
   })
 

@@ -1,7 +1,7 @@
 import { isAbsolute } from 'node:path'
 import { readAreaKey, readDuration } from '@windrose/config'
 import { ROOT, readName, rtypeOf } from '@windrose/dns'
-import { PUSH_STATUSES } from '@windrose/health'
+import { PUSH_STATUSES, printableText } from '@windrose/health'
 import { readAddress, readClientCode } from '@windrose/ip'
 import * as z from 'zod'
 import type { Unchanged, Value } from './fields.ts'
@@ -45,10 +45,12 @@ function wholeNumber(least: number, most: number) {
 const line = z
   .string()
   .max(500)
-  .transform((text) => text.replace(/\p{Cc}+/gu, ' ').trim())
+  .transform((text) => printableText(text, 500))
 
 const target = z
   .string()
+  .max(1000)
+  .refine((text) => !/[\p{Cc}\p{Bidi_Control}]/u.test(text))
   .describe('a site, a service, service/site or service/site/endpoint; * stands for any characters')
 const moment = z.iso
   .datetime({ offset: true })
@@ -57,7 +59,23 @@ const moment = z.iso
   .describe('a time such as 2026-03-01T12:00:00Z')
 const limit = wholeNumber(1, 1000).default(100).describe('a number from 1 to 1000')
 const RECORDED = 'recorded queries, one a line'
-const configuration = z.string().refine(isAbsolute).describe('the absolute path of a configuration on the server')
+const configuration = z
+  .string()
+  .max(4096)
+  .describe('the absolute path of a configuration on the server; with "files", the name of one of them')
+const files = z
+  .record(z.string().max(4096), z.string())
+  .optional()
+  .describe(
+    'the texts of a configuration and of the files that it names, by path; others are taken from the one in force',
+  )
+
+/** A relative path would depend on where the server was started. */
+function namesConfiguration({ config, files }: { config?: string | undefined; files?: object | undefined }): boolean {
+  if (files !== undefined) return config !== undefined && Object.hasOwn(files, config)
+  return config === undefined || isAbsolute(config)
+}
+const NO_CONFIGURATION = { path: ['config'] }
 
 const MetricsRequest = z.strictObject({
   endpoints: z.enum(['on', 'off']).default('on').describe('on or off; off leaves out the series of single endpoints'),
@@ -203,16 +221,20 @@ export const SimulationRequest = z
       .array(z.strictObject({ target, state: z.enum(['up', 'down', 'drained']) }))
       .default([])
       .describe('a list of { target, state }, where state is up, down or drained'),
-    config: configuration.optional().describe('the absolute path of another configuration on the server'),
+    config: configuration.optional().describe(configuration.description!),
+    files,
     queries: z.string().optional().describe(RECORDED),
   })
   .refine(
     ({ service, name }) => service === undefined || name === undefined,
     'send either "service" or "name", not both',
   )
+  .refine(namesConfiguration, NO_CONFIGURATION)
 
 export type ReplayRequest = Sent<typeof ReplayRequest>
-export const ReplayRequest = z.strictObject({ config: configuration, queries: z.string().describe(RECORDED) })
+export const ReplayRequest = z
+  .strictObject({ config: configuration, files, queries: z.string().describe(RECORDED) })
+  .refine(namesConfiguration, NO_CONFIGURATION)
 
 /**
  * The parameters and bodies of each route. Fields that are not in the path come from the query of GET and DELETE, and from the

@@ -88,7 +88,7 @@ export const ROUTES = {
     summary: 'Set an _acme-challenge record; one name may have several',
     answer: ChallengeSetBody,
     statuses: [201],
-    errors: [404],
+    errors: [404, 429],
   },
   'DELETE /api/v1/acme/{name}': {
     summary: 'Remove the _acme-challenge records of a name, or the one with a value',

@@ -1,3 +1,4 @@
+import { findExposure } from '@windrose/config/exposed-secret'
 import { createLog, ListenRefused, notifySystemd, type RunningAgent, runAgent } from '@windrose/server'
 import { StartRefused } from '@windrose/snapshot'
 import { CommandFailure, ExitCode } from './exit-code.ts'
@@ -11,6 +12,8 @@ export interface AgentWish {
   readonly namespace: string
   readonly username?: string | undefined
   readonly passwordFile?: string | undefined
+  readonly sentinelUsername?: string | undefined
+  readonly sentinelPasswordFile?: string | undefined
   readonly caFile?: string | undefined
   readonly certFile?: string | undefined
   readonly keyFile?: string | undefined
@@ -28,12 +31,18 @@ export interface AgentWish {
 /** Runs an agent until a signal ends it. */
 export async function agent(wish: AgentWish): Promise<void> {
   const { store, username, passwordFile, caFile, certFile, keyFile, serverName, keys, signingKey, control } = wish
+  const { sentinelUsername, sentinelPasswordFile } = wish
+  const login = { username, passwordFile, sentinelUsername, sentinelPasswordFile }
   const log = await createLog()
+  for (const file of [passwordFile, sentinelPasswordFile, keyFile, signingKey]) {
+    const exposure = file === undefined ? undefined : findExposure(file)
+    if (exposure !== undefined) log.warn({ event: 'secret_exposed', file }, `${exposure.problem}; ${exposure.hint}`)
+  }
   let running: RunningAgent
   try {
     running = await runAgent({
       ...wish,
-      stores: store.map((url) => ({ url, username, passwordFile, caFile, certFile, keyFile, serverName })),
+      stores: store.map((url) => ({ url, ...login, caFile, certFile, keyFile, serverName })),
       keysFile: keys,
       signingKeyFile: signingKey,
       control: control === false ? [] : control,

@@ -1,8 +1,9 @@
-import { printProblems, readConfiguration } from '@windrose/config'
+import { readConfiguration } from '@windrose/config'
 import { warnOfLostNames } from '@windrose/snapshot'
 import { count } from './count.ts'
 import { ExitCode } from './exit-code.ts'
-import { print, printJson, say } from './output.ts'
+import { print, printJson } from './output.ts'
+import { sayProblems } from './say-problems.ts'
 
 /** `windrose check FILE`: reports exactly what `serve` would refuse, with the same code. Returns the exit code. */
 export async function check(file: string, json: boolean): Promise<ExitCode> {
@@ -12,7 +13,7 @@ export async function check(file: string, json: boolean): Promise<ExitCode> {
   const warnings = problems.length - errors
   if (json) printJson({ ok: configuration !== undefined, errors, warnings, problems })
   else {
-    if (problems.length > 0) say(printProblems(problems, { color: process.stderr.isTTY }))
+    sayProblems(problems)
     const warned = count(warnings, 'warning')
     print(`${file}: ${configuration === undefined ? `refused, ${count(errors, 'error')}` : 'valid'}, ${warned}`)
   }

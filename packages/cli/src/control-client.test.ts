@@ -36,7 +36,7 @@ beforeAll(async () => {
   const bound = await control.listen(new HeldSockets())
   ;[host, metrics] = bound.map((address) => address.replace('0.0.0.0', '127.0.0.1')) as [string, string]
   for (const name of ['reader', 'operator'])
-    writeFileSync(file(name), `token-of-a${name === 'reader' ? '' : 'n'}-${name}\n`)
+    writeFileSync(file(name), `token-of-a${name === 'reader' ? '' : 'n'}-${name}\n`, { mode: 0o600 })
 })
 afterAll(async () => {
   await control.close()

@@ -3,8 +3,9 @@ import http, { type IncomingMessage } from 'node:http'
 import https from 'node:https'
 import type { PeerCertificate } from 'node:tls'
 import type { ErrorBody } from '@windrose/api'
+import { findExposure } from '@windrose/config/exposed-secret'
 import { CommandFailure, ExitCode } from './exit-code.ts'
-import { say } from './output.ts'
+import { say, withForeignTexts } from './output.ts'
 import { readServerToken } from './read-server-token.ts'
 
 /** How a command reaches the control API of a running server. */
@@ -17,6 +18,9 @@ interface ControlOptions {
   readonly caFile?: string | undefined
 }
 
+/** The token is known, and its role is not enough. */
+export class Forbidden extends CommandFailure {}
+
 /** A client for the control API of a running server. */
 export class ControlClient {
   readonly #options: ControlOptions
@@ -24,10 +28,12 @@ export class ControlClient {
   constructor(options: ControlOptions) {
     const { api } = options
     if (!/^https?:$/.test(URL.parse(api)?.protocol ?? '')) {
-      const message = `invalid API address "${api}": expected a URL, such as https://ns1.example.com:8053`
+      const message = `invalid API address "${api.replace(/[^/]*@/, '***@')}": expected a URL, such as https://ns1.example.com:8053`
       throw new CommandFailure(message, ExitCode.usage)
     }
     this.#options = options
+    const exposure = options.tokenFile === undefined ? undefined : findExposure(options.tokenFile)
+    if (exposure !== undefined) say(`warning: ${exposure.problem}; ${exposure.hint}`)
   }
 
   /** Sends the token only if one was given: other machines need it even for reading. */
@@ -57,7 +63,7 @@ export class ControlClient {
     }
     if (token !== undefined) return token.trim()
     throw new CommandFailure(
-      `the program at ${this.#options.api} names the token ${file}, but no running server has locked that directory. ` +
+      `the program at ${new URL(this.#options.api).origin} names the token ${file}, but no running server has locked that directory. ` +
         'If it is your server, started in a container, add --token-file with the path of its token',
       ExitCode.unreachable,
     )
@@ -92,7 +98,8 @@ export class ControlClient {
       throw new CommandFailure(`${url.host} needs a token: name its file with --token-file`, ExitCode.unreachable)
     }
     const code = status === 503 ? ExitCode.unreachable : ExitCode.refused
-    throw new CommandFailure(answer.detail ?? `the server answered with status ${status}`, code)
+    const detail = answer.detail ?? `the server answered with status ${status}`
+    throw status === 403 ? new Forbidden(detail, code) : new CommandFailure(detail, code)
   }
 
   /** Does not use `fetch`, which cannot trust a private authority. */
@@ -132,10 +139,10 @@ async function readText(response: IncomingMessage): Promise<string> {
   return Buffer.concat(chunks).toString()
 }
 
-/** Undefined if the text is not JSON. */
+/** An empty object if the text is not JSON. */
 function readJson(text: string): unknown {
   try {
-    return JSON.parse(text)
+    return withForeignTexts(JSON.parse(text))
   } catch {
     return {}
   }

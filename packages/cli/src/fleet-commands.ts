@@ -2,6 +2,7 @@ import type { Role } from '@windrose/config'
 import { type Command, Option } from 'commander'
 import type { AgentWish } from './agent-verb.ts'
 import { addZoneKeys } from './dnssec-commands.ts'
+import type { AclWish } from './store-acl-verb.ts'
 import { numberAboveZero } from './whole-number.ts'
 
 /** The commands for a fleet of servers and agents with common stores. */
@@ -20,6 +21,8 @@ export function addFleet(program: Command): void {
     .option('--namespace <name>', 'health.namespace of the servers', DEFAULT_NAMESPACE)
     .option('--username <name>', 'user name for the stores')
     .option('--password-file <file>', 'password for the stores')
+    .option('--sentinel-username <name>', 'user name for Sentinels')
+    .option('--sentinel-password-file <file>', 'password for Sentinels')
     .option('--ca-file <file>', 'PEM: authorities that may sign certificates of the stores')
     .option('--cert-file <file>', 'PEM: client certificate')
     .option('--key-file <file>', 'PEM: key of the client certificate')
@@ -46,8 +49,9 @@ export function addFleet(program: Command): void {
     .command('acl')
     .description('print Redis ACL rules with least privilege for servers and agents')
     .option('--agent <vantage/name>', 'only for this agent')
+    .option('--password-file <file>', 'password of the user; made if it is missing (default: USER.password)')
     .option('--namespace <name>', 'health.namespace of the servers', DEFAULT_NAMESPACE)
-    .action(async (options: AclOptions) => {
+    .action(async (options: AclWish) => {
       const { showAcl } = await import('./store-acl-verb.ts')
       showAcl(options)
     })
@@ -75,8 +79,9 @@ function addTokens(keys: Command): void {
     .argument('<name>', 'who uses it, for the log')
     .addOption(new Option('--role <role>', 'what it may do').choices(ROLES).makeOptionMandatory())
     .option('--check <name>', 'with the role push: the only check that it reports to')
+    .option('--for <duration>', 'let the token expire after this time, such as 90d (default: never)')
     .option(...file)
-    .action(async (name: string, options: { role: Role; check?: string; file: string }) => {
+    .action(async (name: string, options: { role: Role; check?: string; for?: string; file: string }) => {
       const { makeToken } = await import('./keys-token-verbs.ts')
       makeToken({ name, check: undefined, ...options })
     })
@@ -101,12 +106,6 @@ function addTokens(keys: Command): void {
 
 /** A copy of the list in the configuration package, which takes a while to load. */
 const ROLES: readonly Role[] = ['read', 'push', 'acme', 'operate', 'administer']
-
-interface AclOptions {
-  /** `VANTAGE/NAME` */
-  readonly agent?: string
-  readonly namespace: string
-}
 
 const DEFAULT_NAMESPACE = 'default'
 

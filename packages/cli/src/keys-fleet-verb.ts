@@ -1,5 +1,5 @@
 import { generateKeyPairSync, type KeyObject } from 'node:crypto'
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { printFleetKeys, readFleetKeys, readWriterKey } from '@windrose/store'
 import { CommandFailure, ExitCode } from './exit-code.ts'
@@ -25,6 +25,11 @@ export function makeFleetKeys({ servers, agents, dir, isRotation }: FleetKeysWis
     if (readWriterKey(member) === undefined) {
       throw new CommandFailure(`invalid name "${name}": expected VANTAGE/NAME, such as ams/ns1`, ExitCode.usage)
     }
+  }
+  if (existsSync(dir) && readdirSync(dir).some((name) => /^K.*\.private$/.test(name))) {
+    say(
+      `warning: ${dir} has DNSSEC keys, which go to every server; fleet keys must not. Move them out before you copy it`,
+    )
   }
   const fleetFile = join(dir, 'fleet.yaml')
   const keys = new Map(readKnown(fleetFile))

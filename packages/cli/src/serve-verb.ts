@@ -2,7 +2,6 @@ import { ListenError, yieldHelpers } from '@windrose/answering'
 import { createLog, handleSignals, type RunningServer, startServer } from '@windrose/server'
 import { ConfigurationRefused, StartRefused } from '@windrose/snapshot'
 import { CommandFailure, ExitCode } from './exit-code.ts'
-import { say } from './output.ts'
 import type { ServeTransport } from './serve-transports.ts'
 
 /** Options of `windrose serve`. */
@@ -46,8 +45,8 @@ export async function serve(wish: ServeWish): Promise<RunningServer> {
 
 async function startFailure(error: unknown): Promise<unknown> {
   if (error instanceof ConfigurationRefused) {
-    const { printProblems } = await import('@windrose/config')
-    say(printProblems(error.problems, { color: process.stderr.isTTY }))
+    const { sayProblems } = await import('./say-problems.ts')
+    sayProblems(error.problems)
     return new CommandFailure(`not started: ${error.message}`, ExitCode.refused)
   }
   if (error instanceof ListenError) return new CommandFailure(`not started: ${error.message}`, ExitCode.unreachable)

@@ -1,21 +1,15 @@
 import type { KeyObject } from 'node:crypto'
 import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
-import { printProblems } from '@windrose/config'
 import { signWithKey } from '@windrose/config/sign-with-key'
 import { exportZone } from '@windrose/snapshot'
-import { say } from './output.ts'
+import { sayProblems } from './say-problems.ts'
 import { fromConfiguration } from './what-if/from-configuration.ts'
 
 /** `windrose zone export ZONE`: writes as fast as the output is read. */
 export async function printZone(file: string, zone: string): Promise<void> {
   await fromConfiguration(async () => {
-    const lines = exportZone(
-      file,
-      zone,
-      (handle, data) => signWithKey(handle as KeyObject, data),
-      (problems) => say(printProblems(problems, { color: process.stderr.isTTY })),
-    )
+    const lines = exportZone(file, zone, (handle, data) => signWithKey(handle as KeyObject, data), sayProblems)
     await pipeline(Readable.from(lines), process.stdout, { end: false }).catch((error: NodeJS.ErrnoException) => {
       // The reader has closed the pipe, as `head` does.
       if (error.code !== 'EPIPE') throw error

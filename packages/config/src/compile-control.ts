@@ -5,7 +5,8 @@ import { sameSocket } from './compile-listen.ts'
 import type { ControlConfiguration } from './configuration.ts'
 import { readTokens } from './control-tokens.ts'
 import type { DocumentPath } from './document-path.ts'
-import { readOwnFile } from './own-file.ts'
+import { modeOf } from './exposed-secret.ts'
+import { readOwnFile, readSecretFile } from './own-file.ts'
 import { readPrefixes } from './read-prefixes.ts'
 import type { Settings } from './schema.ts'
 import { isLoopback, printSocketAddress, readSocketAddress, type SocketAddress } from './socket-address.ts'
@@ -81,7 +82,7 @@ function compileTls(compilation: Compilation): ControlConfiguration['tls'] {
     return undefined
   }
   const certFile = readOwnFile(compilation, ['control', 'cert_file'], cert)
-  const keyFile = readOwnFile(compilation, ['control', 'key_file'], key)
+  const keyFile = readSecretFile(compilation, ['control', 'key_file'], key)
   if (certFile.text !== undefined && keyFile.text !== undefined) {
     try {
       createSecureContext({ cert: certFile.text, key: keyFile.text })
@@ -97,5 +98,10 @@ function checkTokens(compilation: Compilation, name: string): string {
   const { file, text } = readOwnFile(compilation, path, name, 'error')
   const tokens = text === undefined ? [] : readTokens(text)
   if ('problem' in tokens) reportError(compilation, path, `${file}: ${tokens.problem}`)
+  // It holds only hashes, which everybody may read.
+  if (text !== undefined && (modeOf(file) & 0o002) !== 0) {
+    const message = `${file} can be changed by everybody on this machine`
+    report(compilation, { severity: 'warning', path, message, hint: `run: chmod o-w ${file}` })
+  }
   return file
 }

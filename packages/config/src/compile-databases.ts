@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs'
-import { resolve } from 'node:path'
+import { basename, resolve } from 'node:path'
 import {
   asksForPlaces,
   type Database,
@@ -48,8 +48,9 @@ function openDefault(compilation: Compilation, updated: string | undefined): Dat
   }
   const database = openDatabase(path, { keep: true })
   if ('problem' in database) return refuse(database.problem)
-  if (updated === undefined || !existsSync(updated)) return [database]
-  const newer = openDatabase(updated)
+  const file = updated && allowedDatabase(compilation, updated)
+  if (file === undefined || !existsSync(file)) return [database]
+  const newer = openDatabase(file)
   if ('problem' in newer) {
     const message = `${newer.problem}; using the database that comes with windrose`
     report(compilation, { severity: 'warning', path: ['geo'], message, hint: 'run "windrose geo update" again' })
@@ -60,13 +61,19 @@ function openDefault(compilation: Compilation, updated: string | undefined): Dat
 
 function openNamed(compilation: Compilation, names: readonly string[]): Database[] | undefined {
   const opened = names.map((name, i) => {
-    const database = openDatabase(relativeFile(compilation.document.source.file, name))
+    const file = allowedDatabase(compilation, relativeFile(compilation.document.source.file, name))
+    const database =
+      file === undefined ? { problem: `the server does not use a database ${basename(name)}` } : openDatabase(file)
     if (!('problem' in database)) return database
     reportError(compilation, [...DATABASES, i], database.problem)
     return undefined
   })
   const usable = opened.filter((database) => database !== undefined)
   return usable.length === names.length ? usable : undefined
+}
+
+function allowedDatabase({ reader: { sandbox } }: Compilation, file: string): string | undefined {
+  return sandbox === undefined ? file : sandbox.databases.find((one) => basename(one) === basename(file))
 }
 
 function warnOfMissingFamilies(compilation: Compilation, databases: readonly Database[]): void {

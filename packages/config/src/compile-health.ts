@@ -5,7 +5,7 @@ import { compileStores } from './compile-stores.ts'
 import type { CompiledViews } from './compile-views.ts'
 import type { HealthConfiguration } from './health-configuration.ts'
 import { localDirOf } from './local-file.ts'
-import { readOwnFile } from './own-file.ts'
+import { readOwnFile, readSecretFile } from './own-file.ts'
 import { ROOT_SERVERS } from './root-servers.ts'
 import { isLoopback, printSocketAddress, readSocketAddress, type SocketAddress } from './socket-address.ts'
 import { warnOfSinglePoints } from './warn-of-single-points.ts'
@@ -41,7 +41,10 @@ function compileKeys(compilation: Compilation): Pick<HealthConfiguration, 'keysF
   const { keys, signing_key: signingKey } = compilation.settings.health
   const read = (key: 'keys' | 'signing_key', name: string, readText: (text: string) => object): string => {
     const path = ['health', key]
-    const { file, text } = readOwnFile(compilation, path, name, key === 'keys' ? 'error' : 'error if it exists')
+    const { file, text } =
+      key === 'keys'
+        ? readOwnFile(compilation, path, name, 'error')
+        : readSecretFile(compilation, path, name, 'error if it exists')
     const content = text === undefined ? {} : readText(text)
     if ('problem' in content) reportError(compilation, path, `${file}: ${content.problem}`)
     return file

@@ -3,7 +3,7 @@ import { resolve } from 'node:path'
 import { type Compilation, report, reportAtKey, reportError } from './compilation.ts'
 import type { NotifyTarget } from './configuration.ts'
 import type { DocumentPath } from './document-path.ts'
-import { readOwnFile } from './own-file.ts'
+import { readSecretFile } from './own-file.ts'
 import { reasonOf } from './read-regular-file.ts'
 import { relativeFile } from './relative-file.ts'
 import { sourceOf } from './source-document.ts'
@@ -25,10 +25,15 @@ export function compileNotify(compilation: Compilation): readonly NotifyTarget[]
     }
     const shared = { kind: 'url', format: format ?? 'json' } as const
     if (urlFile !== undefined) {
-      return [{ ...shared, urlFile: readOwnFile(compilation, [...path, 'url_file'], urlFile).file }]
+      return [{ ...shared, urlFile: readSecretFile(compilation, [...path, 'url_file'], urlFile).file }]
     }
     if (/^https?:$/.test(URL.parse(url!)?.protocol ?? '')) return [{ ...shared, url: url! }]
-    reportError(compilation, [...path, 'url'], `not a URL: "${url}"`, 'for example https://hooks.example.com/oncall')
+    reportError(
+      compilation,
+      [...path, 'url'],
+      'invalid URL: expected http:// or https://',
+      'for example https://hooks.example.com/oncall',
+    )
     return []
   })
 }
@@ -37,6 +42,7 @@ export function compileNotify(compilation: Compilation): readonly NotifyTarget[]
 function findCommand(compilation: Compilation, path: DocumentPath, command: string): string {
   if (!command.includes('/')) return command
   const file = resolve(relativeFile(sourceOf(compilation.document, path).file, command))
+  if (compilation.reader.sandbox !== undefined) return file
   try {
     accessSync(file, constants.X_OK)
   } catch (error) {

@@ -6,7 +6,7 @@ import { type Compilation, reportError } from './compilation.ts'
 import type { Secondaries } from './compile-secondaries.ts'
 import type { TransferredZone } from './compile-transfer.ts'
 import type { ServerConfiguration } from './configuration.ts'
-import { readOwnFile } from './own-file.ts'
+import { readSecretFile } from './own-file.ts'
 import { listAny, readPrefixes } from './read-prefixes.ts'
 import { relativeFile } from './relative-file.ts'
 import type { ServerSettings } from './schema/server.ts'
@@ -59,7 +59,7 @@ export function compileServer(
 
 function compileCookieSecret(compilation: Compilation, name: string, i: number): Uint8Array[] {
   const path = ['server', 'cookie_secrets', i]
-  const { file, text } = readOwnFile(compilation, path, name, 'error')
+  const { file, text } = readSecretFile(compilation, path, name, 'error')
   if (text === undefined) return []
   if (/^[0-9a-fA-F]{32}\s*$/.test(text)) return [Uint8Array.from(Buffer.from(text.trim(), 'hex'))]
   reportError(compilation, path, `${file} does not hold 32 hexadecimal digits`, 'make one with "openssl rand -hex 16"')

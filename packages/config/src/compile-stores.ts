@@ -2,7 +2,7 @@ import type { StoreAccess } from '@windrose/store'
 import { readRedisUrl } from '@windrose/store/redis/read-redis-url'
 import { type Compilation, report, reportAtKey, reportError } from './compilation.ts'
 import type { DocumentPath } from './document-path.ts'
-import { readOwnFile } from './own-file.ts'
+import { readOwnFile, readSecretFile } from './own-file.ts'
 import type { StoreSettings } from './schema/store.ts'
 import { valueAt } from './value-at.ts'
 import { withoutUndefined } from './without-undefined.ts'
@@ -19,14 +19,14 @@ function compileStore(compilation: Compilation, store: StoreSettings, path: Docu
     const message = `"${key}" needs "${needed}" beside it`
     reportAtKey(compilation, { severity: 'error', path: [...path, key], message })
   }
-  const file = (key: FileKey): string | undefined =>
-    store[key] === undefined ? undefined : readOwnFile(compilation, [...path, key], store[key]).file
+  const file = (key: FileKey, read = readSecretFile): string | undefined =>
+    store[key] === undefined ? undefined : read(compilation, [...path, key], store[key]).file
   return withoutUndefined({
     url: store.url,
     username: store.username,
     passwordFile: file('password_file'),
-    caFile: file('ca_file'),
-    certFile: file('cert_file'),
+    caFile: file('ca_file', readOwnFile),
+    certFile: file('cert_file', readOwnFile),
     keyFile: file('key_file'),
     serverName: store.server_name,
     sentinelUsername: store.sentinel_username,

@@ -22,6 +22,8 @@ export interface Grant {
 export interface KeptToken extends Grant {
   /** SHA-256 in hexadecimal digits. This is enough for 256 random bits; a password would need more. */
   readonly sha256: string
+  /** When the token stops working, in ISO 8601 with a time zone. Default: never. */
+  readonly expires?: string
 }
 
 const schema = z.record(
@@ -31,6 +33,7 @@ const schema = z.record(
       role: z.enum(ROLES),
       check: z.string().exactOptional(),
       sha256: z.string().regex(/^[0-9a-f]{64}$/),
+      expires: z.iso.datetime({ offset: true }).exactOptional(),
     })
     .refine(({ role, check }) => (role === 'push') === (check !== undefined)),
 )
@@ -39,14 +42,17 @@ const schema = z.record(
 export function readTokens(text: string): readonly KeptToken[] | { readonly problem: string } {
   let document: unknown
   try {
-    document = parse(text) ?? {}
+    document = parse(text.replace(/\r\n?/g, '\n')) ?? {}
   } catch (error) {
     return { problem: (error as Error).message.split('\n')[0]! }
   }
   const read = schema.safeParse(document)
   if (read.success) return Object.entries(read.data).map(([name, token]) => ({ name, ...token }))
-  const [name] = read.error.issues[0]!.path
+  const [name, field] = read.error.issues[0]!.path
   if (name === undefined) return { problem: 'expected tokens by name' }
+  if (field === 'expires') {
+    return { problem: `invalid "expires" of token "${String(name)}": expected a time such as 2027-03-01T00:00:00Z` }
+  }
   return {
     problem: `invalid token "${String(name)}": expected a role (${ROLES.join(', ')}), a sha256, and for push a check`,
   }
@@ -54,6 +60,10 @@ export function readTokens(text: string): readonly KeptToken[] | { readonly prob
 
 export function printTokens(tokens: readonly KeptToken[]): string {
   return stringify(Object.fromEntries(tokens.map(({ name, ...token }) => [name, token])))
+}
+
+export function hasExpired({ expires }: KeptToken, nowMs: number): boolean {
+  return expires !== undefined && Date.parse(expires) <= nowMs
 }
 
 /** The hash under which a token is stored. */

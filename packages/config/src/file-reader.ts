@@ -6,6 +6,7 @@ import { readRegularFile, reasonOf } from './read-regular-file.ts'
 
 /** Reads text files and records their names: the revision covers all of them, and the watcher watches them. */
 export interface FileReader {
+  readonly sandbox: Sandbox | undefined
   /** With `mayHoldOctets` the file does not have to be UTF-8: see `readMasterFile`. */
   readonly read: (
     path: string,
@@ -30,6 +31,15 @@ export interface FileReader {
   readonly revision: (file: string, instead: string) => string
 }
 
+/**
+ * For a configuration from somebody who may not read this machine's files. It is compiled from given contents alone, without
+ * secrets, so it can be asked for its answers but not served.
+ */
+export interface Sandbox {
+  /** The geo databases that it may use. Each stands for any database with its file name. */
+  readonly databases: readonly string[]
+}
+
 /** The octets of files by absolute path. */
 export type FileContents = ReadonlyMap<string, Uint8Array>
 
@@ -37,9 +47,13 @@ export type FileContents = ReadonlyMap<string, Uint8Array>
  * Each file is read from the disk once, so one compilation sees one state of it. Only regular files are read, and at most
  * `octetsMax` in total: so reading always ends and fits into memory, whatever a file names.
  *
- * Files in `given` are not read from the disk.
+ * Files in `given` are not read from the disk; in a sandbox no others are read at all.
  */
-export function createFileReader(octetsMax: number = OCTETS_MAX, given: FileContents = new Map()): FileReader {
+export function createFileReader(
+  octetsMax: number = OCTETS_MAX,
+  given: FileContents = new Map(),
+  sandbox?: Sandbox,
+): FileReader {
   const contents = new Map<string, Content>()
   /** Files that do not count for the revision. */
   const apart = new Set<string>()
@@ -49,7 +63,8 @@ export function createFileReader(octetsMax: number = OCTETS_MAX, given: FileCont
     const absolute = resolve(path)
     let content = contents.get(absolute)
     if (content === undefined) {
-      content = readContent(absolute, given.get(absolute) ?? readRegularFile(absolute, octetsLeft))
+      const octets = given.get(absolute) ?? (sandbox ? NOT_SENT : readRegularFile(absolute, octetsLeft))
+      content = readContent(absolute, octets)
       contents.set(absolute, content)
       if ('octets' in content) octetsLeft -= content.octets.length
     }
@@ -62,7 +77,9 @@ export function createFileReader(octetsMax: number = OCTETS_MAX, given: FileCont
   function list(pattern: string): readonly string[] | { problem: string } {
     const listing = resolve(pattern)
     const isPattern = basename(pattern).includes('*')
-    const names = isPattern ? (given.get(listing) ?? matchNames(pattern)) : Buffer.from(basename(pattern))
+    const names = isPattern
+      ? (given.get(listing) ?? matchNames(pattern, sandbox && given))
+      : Buffer.from(basename(pattern))
     if ('problem' in names) return names
     if (isPattern) contents.set(listing, readContent(listing, names))
     // Given names may come from another thread, as plain octets.
@@ -91,6 +108,7 @@ export function createFileReader(octetsMax: number = OCTETS_MAX, given: FileCont
   }
 
   return {
+    sandbox,
     read,
     list,
     readOwn: (path) => {
@@ -113,15 +131,25 @@ export function createFileReader(octetsMax: number = OCTETS_MAX, given: FileCont
  * The matching files in the folder of a pattern, one a line. Hidden files are skipped, as in a shell. A missing folder is a
  * problem: it may be a lost mount, and the zones in it must not disappear.
  */
-function matchNames(pattern: string): Uint8Array | { problem: string } {
+function matchNames(pattern: string, only: FileContents | undefined): Uint8Array | { problem: string } {
   const folder = dirname(pattern)
   try {
-    const names = readdirSync(folder).filter((name) => !name.startsWith('.') && matchGlob(basename(pattern), name))
+    const all = only === undefined ? readdirSync(folder) : namesIn(only, resolve(folder))
+    const names = all.filter((name) => !name.startsWith('.') && matchGlob(basename(pattern), name))
     return Buffer.from(names.sort().join('\n'))
   } catch (error) {
     return { problem: `cannot read the folder ${folder}: ${reasonOf(error)}` }
   }
 }
+
+function namesIn(files: FileContents, folder: string): string[] {
+  // The results of patterns are among the contents.
+  return [...files.keys()]
+    .filter((path) => dirname(path) === folder && !path.includes('*'))
+    .map((path) => basename(path))
+}
+
+const NOT_SENT = { problem: 'it was not sent, and the configuration in force does not have it' }
 
 type Content =
   | { readonly text: string; readonly isUtf8: boolean; readonly octets: Uint8Array }

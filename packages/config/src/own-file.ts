@@ -1,6 +1,7 @@
 import { resolve } from 'node:path'
 import { type Compilation, report } from './compilation.ts'
 import type { DocumentPath } from './document-path.ts'
+import { findExposure } from './exposed-secret.ts'
 import { createFileReader } from './file-reader.ts'
 import { reasonOf } from './read-regular-file.ts'
 import { relativeFile } from './relative-file.ts'
@@ -25,10 +26,21 @@ export function readOwnFile(
   wanted: 'warning' | 'error' | 'error if it exists' = 'warning',
 ): OwnFile {
   const file = resolve(relativeFile(sourceOf(compilation.document, path).file, name))
+  if (compilation.reader.sandbox !== undefined) return { file, text: undefined }
   const read = createFileReader().read(file)
   if (!('problem' in read)) return { file, text: read.text }
   const isMissing = read.problem.endsWith(reasonOf({ code: 'ENOENT' }))
   const severity = wanted !== 'error if it exists' ? wanted : isMissing ? 'warning' : 'error'
   report(compilation, { severity, path, message: read.problem, hint: 'the server needs this file' })
   return { file, text: undefined }
+}
+
+/** The same for a secret: warns if everybody on the machine can read it. */
+export function readSecretFile(...asked: Parameters<typeof readOwnFile>): OwnFile {
+  const [compilation, path] = asked
+  const read = readOwnFile(...asked)
+  const exposure = read.text === undefined ? undefined : findExposure(read.file)
+  if (exposure !== undefined)
+    report(compilation, { severity: 'warning', path, message: exposure.problem, hint: exposure.hint })
+  return read
 }

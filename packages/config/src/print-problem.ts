@@ -15,7 +15,7 @@ export function printProblem(problem: Problem, options: { readonly color?: boole
   const paint: Paint = (style, text) =>
     options.color === true ? styleText(style, text, { validateStream: false }) : text
   const { file, line, column } = problem.position
-  const where = paint('bold', `${file}:${line}:${column}:`)
+  const where = paint('bold', `${printable(file)}:${line}:${column}:`)
   const severity = problem.severity === 'warning' ? `${paint('yellow', 'warning:')} ` : ''
   const lines = [`${where} ${severity}${printable(problem.message)}`]
   if (problem.sourceLine !== undefined && problem.sourceLine.trim() !== '') {

@@ -3,7 +3,7 @@ import type { Problem } from '@windrose/dns'
 import type { Compilation, ConfigurationOptions } from './compilation.ts'
 import { compileConfiguration } from './compile-configuration.ts'
 import type { Configuration } from './configuration.ts'
-import { createFileReader, type FileContents, type FileReader } from './file-reader.ts'
+import { createFileReader, type FileContents, type FileReader, type Sandbox } from './file-reader.ts'
 import { hideForeignText } from './hide-foreign-text.ts'
 import { includeParts } from './include-parts.ts'
 import { withMachineSettings } from './machine-settings.ts'
@@ -30,12 +30,16 @@ export interface ReadConfiguration {
  */
 export async function readConfiguration(
   file: string,
-  options: ConfigurationOptions & { readonly contents?: FileContents } = {},
+  options: ConfigurationOptions & {
+    readonly contents?: FileContents | undefined
+    readonly sandbox?: Sandbox | undefined
+  } = {},
 ): Promise<ReadConfiguration> {
-  const reader = createFileReader(undefined, options.contents)
+  const reader = createFileReader(undefined, options.contents, options.sandbox)
   const problems: Problem[] = []
   const configuration = compileFile(file, options, { reader, problems })
-  const sorted = sortProblems(hideForeignText(withSourceLines(problems, reader), file), reader)
+  const quoted = withSourceLines(problems, reader)
+  const sorted = sortProblems(reader.sandbox === undefined ? hideForeignText(quoted, file) : quoted, reader)
   const isRefused = configuration === undefined || problems.some(({ severity }) => severity === 'error')
   return { ...(isRefused ? {} : { configuration }), contents: reader.contents(), problems: sorted }
 }

@@ -1,7 +1,8 @@
+import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { type FileRr, type Name, type Position, printName, Rtype } from '@windrose/dns'
 import type { Zone } from '@windrose/zone'
-import { type Compilation, reportError } from './compilation.ts'
+import { type Compilation, report, reportError } from './compilation.ts'
 import type { Secondaries } from './compile-secondaries.ts'
 import type { DocumentPath } from './document-path.ts'
 import { relativeFile } from './relative-file.ts'
@@ -22,11 +23,18 @@ export function signZone(
   apex: Name,
   folder: string,
 ): ZoneSigning | undefined {
+  if (compilation.reader.sandbox !== undefined) return undefined
   const directory = relativeFile(sourceOf(compilation.document, path).file, folder)
   const keys = readKeyFolder(directory, apex)
   if ('problem' in keys) {
     reportError(compilation, path, keys.problem, keys.hint)
     return undefined
+  }
+  const [fleetKey] = readdirSync(directory).filter((name) => /^(server|agent)-.*\.pem$/.test(name))
+  if (fleetKey !== undefined) {
+    const message = `${folder} goes to every server, and has the private fleet key ${fleetKey}`
+    const hint = 'keep fleet keys in another folder, each on its own machine; replace those that were copied'
+    report(compilation, { severity: 'warning', path, message, hint })
   }
   // The public halves count for the revision, so that servers with different keys notice each other: resolvers that ask both
   // would get answers that do not validate.

@@ -24,6 +24,7 @@ export const PROBLEM_KINDS = [
   'servers_differ',
   'site_full',
   'state_not_saved',
+  'tokens_unusable',
   'key_ends',
   'zone_not_refreshed',
   'delegation',

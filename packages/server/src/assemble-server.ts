@@ -3,7 +3,7 @@ import { checkListen, chooseTransport, printListenAddress } from '@windrose/answ
 import type { Fleet, Problems } from '@windrose/fleet'
 import { Value } from '@windrose/snapshot'
 import { Closers } from './closers.ts'
-import { followGrants } from './control/follow-grants.ts'
+import { followGrants } from './control/access/follow-grants.ts'
 import { createControl } from './control/open-control.ts'
 import { compileFirst, followToken } from './first-load.ts'
 import { findBeginning, refuseSecond } from './hand-over/begin.ts'
@@ -32,7 +32,7 @@ export async function assembleServer(options: AssemblyOptions): Promise<RunningS
       await refuseSecond(stateDir)
       closers.add(lockStateDir(stateDir))
     }
-    const grants = followGrants(followToken(stateDir, log, closers), wanted.tokensFile, log)
+    const ownToken = followToken(stateDir, log, closers)
     await checkListen(configuration.listen, held, patienceMs)
     const answering = new Value<Answering | undefined>(undefined)
     const { own, leave, ...parts } = openParts(compiled, options, predecessor?.state, answering, closers)
@@ -41,6 +41,8 @@ export async function assembleServer(options: AssemblyOptions): Promise<RunningS
     // After a takeover the verdicts of the previous server are used, so there is no wait.
     if (predecessor === undefined) readiness.waitFor('health', () => sayHealth(fleet))
     readiness.waitFor('answering', () => 'DNS: not answering queries yet')
+    const grants = followGrants(ownToken, parts)
+    closers.add(() => grants.stop())
     const control = createControl(parts, wanted, grants)
     closers.add(() => control.close())
     // While another server still answers, it keeps the control API.

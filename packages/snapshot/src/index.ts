@@ -7,6 +7,7 @@ export type {
   Compiled,
   CompileRefusal,
   Compiler,
+  ConfigurationFiles,
   DatabaseSummary,
   Geography,
   ServedConfiguration,

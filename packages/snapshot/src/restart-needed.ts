@@ -10,8 +10,6 @@ export function changedAtStart(started: ServedConfiguration, now: ServedConfigur
     ...(differs(({ control }) => control.listen) ? ['control.listen'] : []),
     ...(differs(({ control }) => control.metrics) ? ['control.metrics'] : []),
     ...(differs(({ control }) => control.tls) ? ['control.cert_file'] : []),
-    ...(differs(({ control }) => control.tokensFile) ? ['control.tokens'] : []),
-    ...(differs(({ control }) => [control.readers, control.proxy]) ? ['control.readers'] : []),
     ...(differs(({ server }) => server.udpThreads) ? ['server.udp_threads'] : []),
     ...(differs(({ server }) => server.tcp) ? ['server.tcp'] : []),
     // The memory for packets is allocated at the start and cannot grow.

@@ -1,6 +1,6 @@
 import type { Override } from '@windrose/health'
 import type { Snapshot } from '@windrose/nameserver'
-import type { Compiled, CompileRefusal, Geographies } from '@windrose/snapshot'
+import type { Compiled, CompileRefusal, ConfigurationFiles, Geographies } from '@windrose/snapshot'
 import { buildSnapshot, compileEverything } from '@windrose/snapshot'
 import { createSiteShares, type HealthTable, type SiteShares } from '@windrose/steering'
 import type { Side } from './side.ts'
@@ -55,13 +55,13 @@ export async function presentFromFile(
  */
 export async function compareStates(
   present: PresentState,
-  candidate: string | undefined,
+  candidate: ConfigurationFiles | undefined,
   wished: WishedChanges | undefined,
   geographies: Geographies,
 ): Promise<ComparedStates | WhatIfRefusal> {
   const { compiled, overrides, nowMs } = present
   geographies.know(compiled.configuration.geo, compiled.geography.maps)
-  const other = candidate === undefined ? compiled : await compileEverything({ file: candidate }, geographies)
+  const other = candidate === undefined ? compiled : await compileEverything(candidate, geographies)
   if ('refusal' in other) return other
   const tried = wished === undefined ? NO_CHANGES : readChanges(wished, other.configuration)
   if ('problem' in tried) return tried
@@ -73,7 +73,7 @@ export async function compareStates(
   return {
     before,
     after,
-    changes: [...(candidate === undefined ? [] : [`configuration ${candidate}`]), ...tried.changes],
+    changes: [...(candidate === undefined ? [] : [`configuration ${candidate.file}`]), ...tried.changes],
     notes: [...tried.warnings, ...say(carried.unknown, UNKNOWN), ...say(forcedBy(tried, after), FORCED)],
   }
 }

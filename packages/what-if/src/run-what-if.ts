@@ -10,11 +10,11 @@ import type { WhatIfResult, WhatIfTask } from './what-if-task.ts'
 export function runWhatIf(task: WhatIfTask): Promise<WhatIfResult> {
   switch (task.kind) {
     case 'simulate':
-      return runSimulation(task.present, task.whatIf, CLOCK)
+      return runSimulation(task.present, task.whatIf, CLOCK, task.candidate)
     case 'clients':
       return runClients(task.present, task.asked, task.counted)
     case 'replay':
-      return runReplay(task.present, task.request, CLOCK)
+      return runReplay(task.present, task.request, CLOCK, task.candidate)
     case 'explain':
       return runExplainArea(task.present, task.question)
     case 'past':

@@ -7,6 +7,7 @@ import type {
   SimulationBody,
   WhatIf,
 } from '@windrose/api'
+import type { ConfigurationFiles } from '@windrose/snapshot'
 import type { PresentState, WhatIfRefusal } from './compare-states.ts'
 import type { AskedQuestion } from './explain.ts'
 import type { AreaQuestion } from './explain-area/explain-area.ts'
@@ -15,11 +16,16 @@ import type { CountedClients } from './simulate/run-clients.ts'
 
 /** A task for the what-if thread: a question about another state, or one about very many clients. */
 export type WhatIfTask =
-  | { readonly kind: 'simulate'; readonly present: PresentState; readonly whatIf: WhatIf }
+  | ({ readonly kind: 'simulate'; readonly present: PresentState; readonly whatIf: WhatIf } & Candidate)
   | ClientsTask
-  | { readonly kind: 'replay'; readonly present: PresentState; readonly request: ReplayRequest }
+  | ({ readonly kind: 'replay'; readonly present: PresentState; readonly request: ReplayRequest } & Candidate)
   | { readonly kind: 'explain'; readonly present: PresentState; readonly question: AreaQuestion }
   | { readonly kind: 'past'; readonly past: PastState; readonly question: AskedQuestion }
+
+interface Candidate {
+  /** Replaces the path in the request. */
+  readonly candidate?: ConfigurationFiles | undefined
+}
 
 export interface ClientsTask {
   readonly kind: 'clients'

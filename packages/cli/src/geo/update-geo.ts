@@ -1,12 +1,13 @@
 import { mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
-import { printProblems, readConfiguration } from '@windrose/config'
+import { readConfiguration } from '@windrose/config'
 import { type Database, missingFamilies, openDatabase } from '@windrose/geo'
 import { simulateDatabase } from '@windrose/what-if'
 import type { ControlClient } from '../control-client.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, say } from '../output.ts'
 import { reload } from '../reload-verb.ts'
+import { sayProblems } from '../say-problems.ts'
 import { downloadDatabase, type GeoSource } from './download.ts'
 
 interface GeoUpdateWish extends GeoSource {
@@ -26,7 +27,7 @@ export async function updateGeo(client: ControlClient, wish: GeoUpdateWish): Pro
   }
   const { configuration, problems } = await readConfiguration(wish.config)
   if (configuration === undefined) {
-    say(printProblems(problems, { color: process.stderr.isTTY }))
+    sayProblems(problems)
     throw new CommandFailure(`cannot read ${wish.config}: name your configuration with --config, or a file with --to`)
   }
   const { updated, databases } = configuration.geo

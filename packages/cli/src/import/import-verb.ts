@@ -9,7 +9,7 @@ import {
   readText,
 } from '@windrose/importers'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
-import { print, printJson, say } from '../output.ts'
+import { ownStyles, print, printJson, say } from '../output.ts'
 import type { ImportSource } from './import-sources.ts'
 
 /** Options of `windrose import`. */
@@ -80,7 +80,7 @@ function printFindings(findings: readonly Finding[]): string {
     ...(hint === undefined ? {} : { hint }),
     sourceLine: linesOf(position.file)[position.line - 1] ?? '',
   }))
-  return printProblems(problems, { color: process.stderr.isTTY })
+  return ownStyles(printProblems(problems, { color: process.stderr.isTTY }))
 }
 
 function summaryOf({ counts, findings, files }: ImportResult, where: string): string {

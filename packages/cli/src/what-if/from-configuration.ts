@@ -1,28 +1,49 @@
-import { printProblems } from '@windrose/config'
+import { readConfiguration } from '@windrose/config'
 import { ConfigurationRefused } from '@windrose/snapshot'
+import { type ControlClient, Forbidden } from '../control-client.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
-import { say } from '../output.ts'
+import { withForeignTexts } from '../output.ts'
+import { sayProblems } from '../say-problems.ts'
 
 /**
  * Runs a what-if question on a configuration, without a server. Problems of the configuration are printed as `check` prints them.
  */
 export async function fromConfiguration<Body>(compute: () => Promise<Body>): Promise<Body> {
   try {
-    return await compute()
+    return withForeignTexts(await compute())
   } catch (error) {
-    if (error instanceof ConfigurationRefused) say(printProblems(error.problems, { color: process.stderr.isTTY }))
+    if (error instanceof ConfigurationRefused) sayProblems(error.problems)
     throw new CommandFailure(error instanceof Error ? error.message : String(error), ExitCode.refused)
   }
 }
 
-/** Sends the question to the server. If none runs, the error says how to work without one. */
-export async function fromServer<Body>(ask: () => Promise<Body>, without: string): Promise<Body> {
+/**
+ * Sends the question to the server. If none runs, the error says how to work without one. If the token may not name the path of
+ * the candidate, its texts are sent instead.
+ */
+export async function fromServer<Body>(
+  client: ControlClient,
+  path: string,
+  request: { readonly config?: string | undefined },
+  without: string,
+): Promise<Body> {
+  const ask = (body: object): Promise<Body> => client.send<Body>('POST', path, body, WHAT_IF_TIMEOUT_MS)
   try {
-    return await ask()
+    return await ask(request).catch(async (error: unknown) => {
+      if (!(error instanceof Forbidden) || request.config === undefined) throw error
+      return ask({ ...request, files: await readTexts(request.config) })
+    })
   } catch (error) {
     if (!(error instanceof CommandFailure) || error.code !== ExitCode.unreachable) throw error
     throw new CommandFailure(`${error.message}; ${without}`, ExitCode.unreachable)
   }
+}
+
+/** Errors are left to the server: this machine may lack secrets and databases that the server does not need from it. */
+async function readTexts(file: string): Promise<Readonly<Record<string, string>>> {
+  const { contents, problems } = await readConfiguration(file)
+  if (!contents.has(file)) throw new CommandFailure(problems[0]!.message)
+  return Object.fromEntries([...contents].map(([path, octets]) => [path, Buffer.from(octets).toString()]))
 }
 
 /** A little longer than the limit of the server. */

@@ -4,7 +4,7 @@ import { replayFromFile } from '@windrose/what-if'
 import type { ControlClient } from '../control-client.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, printJson, say } from '../output.ts'
-import { fromConfiguration, fromServer, WHAT_IF_TIMEOUT_MS } from './from-configuration.ts'
+import { fromConfiguration, fromServer } from './from-configuration.ts'
 import { readTextFile } from './read-text-file.ts'
 import { replayText } from './replay-text.ts'
 
@@ -26,8 +26,10 @@ export async function replay(
   const request: ReplayRequest = { config: resolve(config), queries: readTextFile(file) }
   const body =
     against === 'running'
-      ? await fromServer(
-          () => client.send<ReplayBody>('POST', '/api/v1/replay', request, WHAT_IF_TIMEOUT_MS),
+      ? await fromServer<ReplayBody>(
+          client,
+          '/api/v1/replay',
+          request,
           'or say with --against FILE which configuration to compare with',
         )
       : await fromConfiguration(() => replayFromFile(against, request))

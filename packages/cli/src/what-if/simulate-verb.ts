@@ -4,8 +4,8 @@ import type { SimulationBody, SimulationRequest, StateChange } from '@windrose/a
 import { simulateFromFile } from '@windrose/what-if'
 import type { ControlClient } from '../control-client.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
-import { print, printJson, say } from '../output.ts'
-import { fromConfiguration, fromServer, WHAT_IF_TIMEOUT_MS } from './from-configuration.ts'
+import { print, printJson, say, visible } from '../output.ts'
+import { fromConfiguration, fromServer } from './from-configuration.ts'
 import { readTextFile } from './read-text-file.ts'
 import { simulationText } from './simulation-text.ts'
 
@@ -34,8 +34,10 @@ export async function simulate(client: ControlClient, wish: SimulationWish): Pro
   const { from } = wish
   const body =
     from === undefined
-      ? await fromServer(
-          () => client.send<SimulationBody>('POST', '/api/v1/simulate', request, WHAT_IF_TIMEOUT_MS),
+      ? await fromServer<SimulationBody>(
+          client,
+          '/api/v1/simulate',
+          request,
           'or say with -c FILE which configuration to start from',
         )
       : await fromConfiguration(() => simulateFromFile(from, request))
@@ -87,7 +89,7 @@ async function writePictures(body: SimulationBody, { html, svg }: SimulationWish
 
 function write(file: string, text: string): void {
   try {
-    writeFileSync(file, text)
+    writeFileSync(file, visible(text))
   } catch (error) {
     const why = (error as NodeJS.ErrnoException).code ?? String(error)
     throw new CommandFailure(`cannot write ${file} (${why})`, ExitCode.unreachable)

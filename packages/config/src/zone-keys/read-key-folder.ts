@@ -1,7 +1,7 @@
-import { readdirSync, statSync } from 'node:fs'
+import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { equalNames, type Name, printName } from '@windrose/dns'
-import { describeExposure } from '../exposed-secret.ts'
+import { findExposure } from '../exposed-secret.ts'
 import { readRegularFile } from '../read-regular-file.ts'
 import { keyPrefix, readZoneKey, type ZoneKey } from './zone-key.ts'
 
@@ -20,7 +20,7 @@ export function readKeyFolder(folder: string, apex: Name): readonly ZoneKey[] | 
       if (!file.toLowerCase().startsWith(prefix) || !file.endsWith('.key')) continue
       const name = file.slice(0, -'.key'.length)
       const secret = join(folder, `${name}.private`)
-      const exposure = describeExposure(secret, statSync(secret).mode)
+      const exposure = findExposure(secret)
       if (exposure !== undefined) return exposure
       const key = readZoneKey(name, readKeyFile(join(folder, file)), readKeyFile(secret))
       if ('problem' in key || !equalNames(key.zone, apex)) {

@@ -26,7 +26,7 @@ export function findCaller(
   // A proxy may forward the credentials that it got itself, such as a password (Basic).
   const [, token] = /^Bearer +(\S+) *$/i.exec(String(headers['authorization'])) ?? []
   if (token !== undefined) {
-    const grant = grants.ofToken(token)
+    const grant = grants.ofToken(token, now())
     return grant && { ...grant, by: 'token' }
   }
   if (proxy !== undefined && isAmong(remote, proxy.addresses)) {

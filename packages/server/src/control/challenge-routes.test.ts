@@ -68,3 +68,22 @@ test.each([
   expect([statusCode, json().detail]).toEqual([status, expect.stringContaining(sentence)])
   expect(published()).toEqual({})
 })
+
+test('one author may set 2,000 records in a day, and all together 8,000', async () => {
+  const fill = (author: string) => {
+    const times = { createdAt: server.now() - 2000, expiresAt: server.now() - 1000 }
+    const made = Array.from({ length: 2000 }, (_, i) => ({
+      id: `${author}${i}`,
+      name: 'x.',
+      value: VALUE,
+      author,
+      ...times,
+    }))
+    return server.fleet.change(server.fleet.challenges, { made })
+  }
+  const status = async (author: string) => (await present('gslb.example.com', VALUE, { author })).statusCode
+  await fill('a')
+  expect([await status('a'), await status('b')]).toEqual([429, 201])
+  for (const author of ['c', 'd', 'e']) await fill(author)
+  expect(await status('b')).toBe(429)
+})

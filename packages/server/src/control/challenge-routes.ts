@@ -34,6 +34,7 @@ export function addChallengeRoutes(server: FastifyInstance, parts: RunningParts)
       if (!hasChallenges(served.current.snapshot.zones, owner)) {
         throw new ApiError(404, `${name} is in no zone: list its name under "acme" of the zone, in the configuration`)
       }
+      refuseTooMany([...challenges.set.made.values()], author)
       const createdAt = now()
       const id = randomBytes(5).toString('hex')
       const challenge = { id, name, value, author, createdAt, expiresAt: createdAt + durationMs }
@@ -66,6 +67,19 @@ export function addChallengeRoutes(server: FastifyInstance, parts: RunningParts)
 
 /** The authority may ask any server, so wait until all live servers have the record. */
 const MOST_MS = 5000
+
+/** Servers exchange a record until a day after its end, so removed ones count too. */
+function refuseTooMany(known: readonly Challenge[], author: string): void {
+  const refuse = (whose: string, max: number): never => {
+    throw new ApiError(429, `${whose} set ${max} records that ended less than a day ago: try again later`)
+  }
+  if (known.filter((one) => one.author === author).length >= PER_AUTHOR_MAX) refuse(`${author} has`, PER_AUTHOR_MAX)
+  if (known.length >= RECORDS_MAX) refuse('all callers together have', RECORDS_MAX)
+}
+
+const PER_AUTHOR_MAX = 2000
+/** As many as fit into the part that servers exchange. */
+const RECORDS_MAX = 8000
 
 function readOwner(text: string): Name {
   const name = readChallengeName(text, ROOT)

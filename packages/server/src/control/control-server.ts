@@ -1,9 +1,19 @@
+import { connectionShares, descriptorLimit } from '@windrose/answering'
 import { NEEDED_ROLES } from '@windrose/api'
 import type { Role } from '@windrose/config'
-import { type FastifyError, type FastifyInstance, type FastifyReply, type FastifyServerOptions, fastify } from 'fastify'
+import {
+  type FastifyError,
+  type FastifyInstance,
+  type FastifyReply,
+  type FastifyRequest,
+  type FastifyServerOptions,
+  fastify,
+} from 'fastify'
 import { collectMetrics } from '../metrics/collect-metrics.ts'
 import type { RunningParts } from '../running-parts.ts'
 import { VERSION } from '../version.ts'
+import { limitBodies, printBodyLimit, USUAL_KIB } from './access/limit-bodies.ts'
+import { limitCallers } from './access/limit-callers.ts'
 import { urlOf } from './add-route.ts'
 import { ApiError, composeError } from './api-error.ts'
 import type { Caller } from './caller.ts'
@@ -32,8 +42,7 @@ export function createControlServer(
 ): FastifyInstance {
   const options = {
     ...HTTP_OPTIONS,
-    // Large enough for half a million recorded queries. Without the token no body is accepted.
-    bodyLimit: MOST_MIB * 1024 * 1024,
+    bodyLimit: USUAL_KIB * 1024,
     // Use our error body for undecodable paths too.
     frameworkErrors: (error: FastifyError, _request: unknown, reply: FastifyReply) => {
       reply.code(400).type(PROBLEM).send(composeError(400, error.message))
@@ -42,20 +51,28 @@ export function createControlServer(
   const server =
     tls === undefined ? fastify(options) : (fastify({ ...options, https: tls }) as unknown as FastifyInstance)
   server.decorateRequest('caller', undefined)
-  server.addHook('onRequest', async (request) => {
-    const { method, headers, routeOptions, params, socket } = request
+  const admit = ({ method, headers, routeOptions, params, socket }: FastifyRequest): Caller | undefined => {
     const key = `${method === 'HEAD' ? 'GET' : method} ${routeOptions.url ?? ''}`
     const { check } = params as { readonly check?: string }
     const needs = NEEDS.has(key) ? NEEDS.get(key) : (routeOptions.config.needs ?? 'read')
-    request.caller = guard({ method, headers, remote: socket.remoteAddress ?? '', needs, check }, rules)
+    return guard({ method, headers, remote: socket.remoteAddress ?? '', needs, check }, rules)
+  }
+  server.addHook('onRequest', async (request) => {
+    request.caller = admit(request)
   })
+  // A body may take half a minute to arrive, and the token may end meanwhile.
+  server.addHook('preHandler', async (request) => {
+    if (request.body !== undefined) admit(request)
+  })
+  limitCallers(server, connectionShares(descriptorLimit()).control)
+  limitBodies(server)
   server.addHook('onSend', async (_request, reply) => {
     if (!reply.hasHeader('cache-control')) reply.header('cache-control', 'no-store')
     reply.header('x-content-type-options', 'nosniff')
   })
   server.setErrorHandler<FastifyError>((error, request, reply) => {
-    const { status, detail } = explain(error)
-    if (status >= 500)
+    const { status, detail } = explain(error, request)
+    if (status >= 500 && !(error instanceof ApiError))
       parts.log.error(
         { event: 'request_failed', err: error, path: request.url },
         `request failed: ${request.method} ${request.url}`,
@@ -87,7 +104,7 @@ export function createControlServer(
   addPageRoutes(server)
   addSessionRoutes(server, parts, rules)
   addStatusRoute(server, parts)
-  addEventsRoute(server, parts)
+  addEventsRoute(server, parts, admit)
   addClientsRoute(server, parts)
   addServiceRoutes(server, parts)
   addHistoryRoutes(server, parts)
@@ -120,11 +137,13 @@ const NEEDS = new Map<string, Role | undefined>([
   ['GET /assets/:file', undefined],
 ])
 
-const MOST_MIB = 32
 const PROBLEM = 'application/problem+json; charset=utf-8'
 
-function explain(error: FastifyError | ApiError): { status: number; detail: string } {
+function explain(error: FastifyError | ApiError, { routeOptions }: FastifyRequest): { status: number; detail: string } {
   if (error instanceof ApiError) return { status: error.status, detail: error.message }
+  if (error.code === 'FST_ERR_CTP_BODY_TOO_LARGE') {
+    return { status: 413, detail: `the body is larger than ${printBodyLimit(routeOptions.url ?? '')}` }
+  }
   const detail = SENTENCES[error.code]
   if (detail !== undefined) return { status: error.statusCode ?? 400, detail }
   const status = error.statusCode ?? 500
@@ -132,7 +151,6 @@ function explain(error: FastifyError | ApiError): { status: number; detail: stri
 }
 
 const SENTENCES: Readonly<Record<string, string>> = {
-  FST_ERR_CTP_BODY_TOO_LARGE: `the body is larger than ${MOST_MIB} MiB`,
   FST_ERR_CTP_INVALID_MEDIA_TYPE: 'the body must be JSON: send "Content-Type: application/json"',
   FST_ERR_CTP_EMPTY_JSON_BODY: 'the body is empty',
   FST_ERR_CTP_INVALID_JSON_BODY: 'the body is not JSON',

@@ -1,28 +1,41 @@
 import { Readable } from 'node:stream'
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { FastifyInstance } from 'fastify'
+import type { FastifyInstance, FastifyRequest } from 'fastify'
 import type { RunningParts } from '../running-parts.ts'
 import { buildSummary } from './build-status.ts'
 import { printControl } from './print-values.ts'
 
 /**
  * Sends the status as server-sent events, for pages that stay open. Every event contains the whole status, so a client that was
- * disconnected has missed nothing.
+ * disconnected has missed nothing. A stream ends as soon as `admit` throws for its request: sessions end and tokens are revoked.
  */
-export function addEventsRoute(server: FastifyInstance, parts: RunningParts): void {
+export function addEventsRoute(
+  server: FastifyInstance,
+  parts: RunningParts,
+  admit: (request: FastifyRequest) => void,
+): void {
   // All clients get the same text.
   let last = { mark: '', at: Number.NEGATIVE_INFINITY, text: '' }
 
-  server.get('/api/v1/events', async ({ socket }, reply) => {
-    const control = printControl(socket)
+  server.get('/api/v1/events', async (request, reply) => {
     // Without this header, nginx would buffer several kilobytes of events.
     reply.type('text/event-stream').header('x-accel-buffering', 'no')
-    return Readable.from(follow(control))
+    return Readable.from(follow(request))
   })
 
-  async function* follow(control: string): AsyncGenerator<string> {
+  function isAllowed(request: FastifyRequest): boolean {
+    try {
+      admit(request)
+      return true
+    } catch {
+      return false
+    }
+  }
+
+  async function* follow(request: FastifyRequest): AsyncGenerator<string> {
+    const control = printControl(request.socket)
     let sent: typeof last | undefined
-    for (const end = performance.now() + STREAM_MS; performance.now() < end; ) {
+    for (const end = performance.now() + STREAM_MS; performance.now() < end && isAllowed(request); ) {
       const mark = markOf(parts)
       if (mark !== last.mark || performance.now() - last.at >= BEAT_MS) {
         const data = JSON.stringify({ ...buildSummary(parts, control), endpoints: [] })
@@ -45,5 +58,5 @@ export function markOf({ served, fleet, transitions, incidents, readiness }: Run
 
 const BEAT_MS = 2000
 const LOOK_MS = 200
-/** After that the page must connect again. This checks its access, because sessions end and tokens are revoked. */
+/** After that the page must connect again. So a proxy in front of the server checks its user again. */
 const STREAM_MS = 600_000

@@ -13,7 +13,10 @@ interface GuardedRequest extends Shown {
   readonly check?: string | undefined
 }
 
-export interface GuardRules extends Pick<ControlConfiguration, 'readers' | 'proxy'> {
+export interface GuardRules {
+  /** `readers` and `proxy` are read for each request: a reload may change them. */
+  readonly readers: ControlConfiguration['readers']
+  readonly proxy?: ControlConfiguration['proxy']
   /** The address in the configuration of the API. */
   readonly address: string
   /** True if only this machine can reach the API, over HTTP. Otherwise it uses HTTPS, and reading needs a role too. */
@@ -47,7 +50,12 @@ export function guard(request: GuardedRequest, rules: GuardRules): Caller | unde
   if (needs === undefined || (SAFE_METHODS.has(method) && isFreeToRead(request, rules))) return caller
   if (caller === undefined) {
     const isWrong = headers['authorization'] !== undefined
-    throw new ApiError(401, isWrong ? 'wrong token for this server' : 'sign in, or send "Authorization: Bearer TOKEN"')
+    throw new ApiError(
+      401,
+      isWrong
+        ? 'wrong token for this server, or an expired or revoked one'
+        : 'sign in, or send "Authorization: Bearer TOKEN"',
+    )
   }
   // Browsers send it with every change.
   if (caller.by === 'session' && !SAFE_METHODS.has(method) && origin === undefined) {

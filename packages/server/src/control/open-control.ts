@@ -28,17 +28,26 @@ export interface Control {
 /** Uses HTTP on loopback addresses, and HTTPS on others. Throws a StartRefused if the certificate is unusable. */
 export function createControl(
   parts: RunningParts,
-  { listen, tls, metrics, readers, proxy }: Wanted,
+  { listen, tls, metrics }: Wanted,
   grants: GuardRules['grants'],
 ): Control {
   const pair = tls && readPair(tls)
+  const present = (): Wanted => parts.files.current.configuration.control
   const apis = listen.map((place) => {
     const isLocal = isLoopback(place.address)
-    const server = createControlServer(
-      parts,
-      { address: place.address, isLocal, grants, readers, now: parts.now, ...(proxy && { proxy }) },
-      isLocal ? undefined : pair,
-    )
+    const rules: GuardRules = {
+      address: place.address,
+      isLocal,
+      grants,
+      now: parts.now,
+      get readers() {
+        return present().readers
+      },
+      get proxy() {
+        return present().proxy
+      },
+    }
+    const server = createControlServer(parts, rules, isLocal ? undefined : pair)
     return { server, place, what: 'the control API', setting: '"control.listen"' }
   })
   const watched = { readiness: () => parts.readiness.waitingFor(), metrics: () => collectMetrics(parts) }

@@ -4,7 +4,7 @@ import type { RunningParts } from '../running-parts.ts'
 import { ApiError } from './api-error.ts'
 import { authorOf } from './caller.ts'
 import { type GuardRules, isFreeToRead } from './guard.ts'
-import { printSessionCookie } from './session-cookie.ts'
+import { printSessionCookie, readSessionCookie } from './session-cookie.ts'
 
 /** Sign-in for browsers: a token is exchanged for a cookie. */
 export function addSessionRoutes(server: FastifyInstance, { log }: Pick<RunningParts, 'log'>, rules: GuardRules): void {
@@ -24,6 +24,7 @@ export function addSessionRoutes(server: FastifyInstance, { log }: Pick<RunningP
   })
 
   server.delete('/api/v1/session', async ({ headers }, reply) => {
+    rules.grants.closeSession(readSessionCookie(headers) ?? '', rules.now())
     reply.code(204).header('set-cookie', printSessionCookie(headers, !rules.isLocal))
   })
 }

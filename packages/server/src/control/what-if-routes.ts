@@ -10,6 +10,7 @@ import {
 import type { FastifyInstance } from 'fastify'
 import { recallState } from '../history/recall-state.ts'
 import type { RunningParts } from '../running-parts.ts'
+import { admitCandidate, type Candidate } from './access/candidate.ts'
 import { addRoute } from './add-route.ts'
 import { ApiError } from './api-error.ts'
 import { mainName } from './main-service.ts'
@@ -37,18 +38,26 @@ export function addWhatIfRoutes(server: FastifyInstance, parts: RunningParts): v
     return orThrow(await whatIf.run({ kind: 'past', past: await recallState(parts, at), question }))
   }
 
-  addRoute(server, 'POST /api/v1/simulate', async (asked) =>
-    orThrow(await whatIf.run({ kind: 'simulate', present: present(), whatIf: asked })),
-  )
-  addRoute(server, 'POST /api/v1/replay', async (request) =>
-    orThrow(await whatIf.run({ kind: 'replay', present: present(), request })),
-  )
+  addRoute(server, 'POST /api/v1/simulate', async ({ files, ...asked }, _reply, caller) => {
+    const { compiled } = served.current
+    const other = asked.config === undefined ? undefined : admitCandidate(asked.config, files, caller, compiled)
+    const result = await whatIf.run({ kind: 'simulate', present: present(), whatIf: asked, candidate: other?.files })
+    return orThrow(result, other?.conceal)
+  })
+  addRoute(server, 'POST /api/v1/replay', async ({ files, ...request }, _reply, caller) => {
+    const other = admitCandidate(request.config, files, caller, served.current.compiled)
+    const result = await whatIf.run({ kind: 'replay', present: present(), request, candidate: other.files })
+    return orThrow(result, other.conceal)
+  })
 }
 
 /** Returns the result, or throws an error with the reason why there is none. */
-export function orThrow<Body extends object>(result: Body | WhatIfRefusal | { readonly unavailable: string }): Body {
+export function orThrow<Body extends object>(
+  result: Body | WhatIfRefusal | { readonly unavailable: string },
+  conceal: Candidate['conceal'] = (problem) => problem,
+): Body {
   if ('unavailable' in result) throw new ApiError(503, result.unavailable)
   if ('problem' in result) throw new ApiError(400, result.problem)
-  if ('refusal' in result) throw new ApiError(422, result.refusal, result.problems.map(flattenProblem))
+  if ('refusal' in result) throw new ApiError(422, result.refusal, result.problems.map(conceal).map(flattenProblem))
   return result
 }

@@ -1,24 +1,14 @@
 import { spawn } from 'node:child_process'
 import { readFileSync } from 'node:fs'
-import querystring from 'node:querystring'
-import type { NotifyTarget } from '@windrose/config'
+import { type NotifyTarget, splitLogin } from '@windrose/config'
 import { type Notice, printNotice } from './compose-notice.ts'
 
 /** Sends a notice. Rejects with the reason if it is not accepted within ten seconds. */
 export async function sendNotice(target: NotifyTarget, notice: Notice): Promise<void> {
   if (target.kind === 'command') return runCommand(target.command, JSON.stringify(notice))
-  const url = new URL(target.url ?? readFileSync(target.urlFile!, 'utf8').trim())
+  const { url, headers: login } = splitLogin(new URL(target.url ?? readFileSync(target.urlFile!, 'utf8').trim()))
   if (target.format === 'alertmanager' && url.pathname === '/') url.pathname = '/api/v2/alerts'
-  const { username, password } = url
-  const headers = new Headers({ 'content-type': 'application/json' })
-  if (username !== '' || password !== '') {
-    // Unlike decodeURIComponent, accepts a password with a bare percent sign.
-    const user = querystring.unescape(`${username}:${password}`)
-    headers.set('authorization', `Basic ${Buffer.from(user).toString('base64')}`)
-    // fetch refuses such a URL, and its error shows the password.
-    url.username = ''
-    url.password = ''
-  }
+  const headers = { ...login, 'content-type': 'application/json' }
   const body = JSON.stringify(printNotice(notice, target.format))
   const signal = AbortSignal.timeout(PATIENCE_MS)
   const post = (to: URL): Promise<Response> =>

@@ -27,10 +27,10 @@ import { proveSnapshot } from './prove-snapshot.ts'
  * already compiled.
  */
 export async function compileEverything(
-  { file, listen, contents: given }: ConfigurationFiles,
+  { file, listen, contents: given, sandbox }: ConfigurationFiles,
   geographies: Pick<Geographies, 'compile'> = new Geographies(),
 ): Promise<Compiled | CompileRefusal> {
-  const options = { ...(listen === undefined ? {} : { listen }), ...(given === undefined ? {} : { contents: given }) }
+  const options = { ...(listen === undefined ? {} : { listen }), contents: given, sandbox }
   const { configuration, contents, problems } = await readConfiguration(file, options)
   if (configuration === undefined || problems.some((problem) => problem.severity === 'error')) {
     return { refusal: countErrors(problems), problems: firstProblems(problems, file) }

@@ -1,4 +1,4 @@
-import type { Configuration, FileContents } from '@windrose/config'
+import type { Configuration, FileContents, Sandbox } from '@windrose/config'
 import type { Problem } from '@windrose/dns'
 import type { BodyImage, Signing } from '@windrose/nameserver'
 import type { ClientMap } from '@windrose/steering'
@@ -89,6 +89,7 @@ export interface ConfigurationFiles {
   readonly listen?: readonly string[] | undefined
   /** Contents to use instead of files on disk. */
   readonly contents?: FileContents
+  readonly sandbox?: Sandbox
 }
 
 /** A request to the compile thread. */

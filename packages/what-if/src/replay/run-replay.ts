@@ -1,5 +1,5 @@
 import type { ReplayBody, ReplayRequest } from '@windrose/api'
-import { Geographies } from '@windrose/snapshot'
+import { type ConfigurationFiles, Geographies } from '@windrose/snapshot'
 import type { Clock } from '../clock.ts'
 import { compareStates, type PresentState, presentFromFile, type WhatIfRefusal } from '../compare-states.ts'
 import { describeSides } from '../describe-sides.ts'
@@ -14,12 +14,13 @@ export async function runReplay(
   from: PresentState | string,
   { config, queries }: ReplayRequest,
   clock: Clock,
+  candidate: ConfigurationFiles = { file: config },
 ): Promise<ReplayBody | WhatIfRefusal> {
   const startedAt = clock.seconds()
   const geographies = new Geographies()
   const present = typeof from === 'string' ? await presentFromFile(from, geographies, clock.now()) : from
   if ('refusal' in present) return present
-  const states = await compareStates(present, config, undefined, geographies)
+  const states = await compareStates(present, candidate, undefined, geographies)
   if (!('before' in states)) return states
   return {
     ...describeSides(states, present.health === undefined),

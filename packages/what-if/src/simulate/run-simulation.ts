@@ -1,7 +1,7 @@
 import type { SimulatedDatabaseBody, SimulationBody, WhatIf } from '@windrose/api'
 import { mapAllNetworks } from '@windrose/geo'
 import type { CompileRefusal } from '@windrose/snapshot'
-import { Geographies, type Places, summariseDatabase } from '@windrose/snapshot'
+import { type ConfigurationFiles, Geographies, type Places, summariseDatabase } from '@windrose/snapshot'
 import type { Clock } from '../clock.ts'
 import { compareStates, type PresentState, presentFromFile, type WhatIfRefusal } from '../compare-states.ts'
 import { describeSides } from '../describe-sides.ts'
@@ -14,12 +14,13 @@ export async function runSimulation(
   from: PresentState | string,
   whatIf: WhatIf,
   clock: Clock,
+  candidate: ConfigurationFiles | undefined = whatIf.config === undefined ? undefined : { file: whatIf.config },
 ): Promise<SimulationBody | WhatIfRefusal> {
   const startedAt = clock.seconds()
   const geographies = new Geographies()
   const present = typeof from === 'string' ? await presentFromFile(from, geographies, clock.now()) : from
   if ('refusal' in present) return present
-  const states = await compareStates(present, whatIf.config, whatIf, geographies)
+  const states = await compareStates(present, candidate, whatIf, geographies)
   if (!('before' in states)) return states
   const places = geographies.places(present.compiled.configuration.geo.databases)
   if ('refusal' in places) return places

@@ -1,0 +1,41 @@
+import { readRegularFile } from '@windrose/config'
+import { type KeptToken, readTokens } from '@windrose/config/control-tokens'
+
+/** What the file of `control.tokens` allows now. */
+export interface TokenFile {
+  readonly tokens: readonly KeptToken[]
+  /** Undefined if the file could not be read. Then nobody knows which tokens were removed from it. */
+  readonly text: string | undefined
+  /** What is wrong with the file, and what follows from it. */
+  readonly problem?: string
+}
+
+export const NO_TOKENS: TokenFile = { tokens: [], text: undefined }
+
+/**
+ * Reads the file again. A mistake in it must neither lock everybody out nor keep a removed token alive: of the `last` tokens,
+ * those stay whose hash is still in the text.
+ */
+export function readTokenFile(file: string, last: TokenFile): TokenFile {
+  const octets = readRegularFile(file, FILE_OCTETS_MAX)
+  // An editor that writes in place, or a full disk, leaves an empty file.
+  if ('problem' in octets || octets.length === 0) {
+    const why = 'problem' in octets ? octets.problem : 'it is empty'
+    return { ...NO_TOKENS, problem: `cannot use the tokens in ${file}: ${why}; this server refuses all of them` }
+  }
+  const text = Buffer.from(octets).toString()
+  if (text === last.text) return last
+  const tokens = readTokens(text)
+  if (!('problem' in tokens)) return { tokens, text }
+  const hashes = hashesIn(text)
+  const problem = `cannot use the tokens in ${file}: ${tokens.problem}; only tokens that worked before and are still in it work`
+  return { tokens: last.tokens.filter(({ sha256 }) => hashes.has(sha256)), text, problem }
+}
+
+/** The hashes in a text that may not be valid YAML. Those in comments do not count. */
+export function hashesIn(text: string): ReadonlySet<string> {
+  return new Set(text.replace(/(^|\s)#.*/gm, '').match(/[0-9a-f]{64}/g))
+}
+
+/** Some 30,000 tokens. */
+const FILE_OCTETS_MAX = 4 * 1024 * 1024
