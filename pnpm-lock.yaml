@@ -44,9 +44,6 @@ importers:
       typescript:
         specifier: 7.0.2
         version: 7.0.2
-      windrose:
-        specifier: workspace:*
-        version: link:packages/cli
       yaml:
         specifier: 2.9.1
         version: 2.9.1

@@ -1,9 +1,27 @@
 /**
  * Makes the packages of this version in release/, all with the same program: for npm, Debian, containers and Kubernetes. They always
  * have the same octets. It needs dpkg-deb and mmdebstrap, on Debian. With --verify it then installs and runs each.
+ * With --only npm it makes the npm package alone, without Debian's tools.
  */
-import './setup.mjs'
+import { parseArgs } from 'node:util'
+
+const USAGE = 'usage: npm run release -- [--verify | --only npm]'
+const { only, verify } = readOptions()
+await import('./setup.mjs')
 
 // With what has just been installed.
-await import('./release/make-packages.mjs')
-if (process.argv.includes('--verify')) await import('./release/verify.mjs')
+await import(only === 'npm' ? './release/make-npm-package.mjs' : './release/make-packages.mjs')
+if (verify) await import('./release/verify.mjs')
+
+function readOptions() {
+  try {
+    const { values } = parseArgs({ options: { only: { type: 'string' }, verify: { type: 'boolean' } } })
+    if (values.only === undefined) return values
+    if (values.only !== 'npm') throw new Error(`invalid --only "${values.only}": expected npm`)
+    if (values.verify) throw new Error('--verify needs all packages: leave out --only')
+    return values
+  } catch (error) {
+    console.error(`${error.message}\n${USAGE}`)
+    process.exit(2)
+  }
+}

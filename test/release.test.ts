@@ -1,6 +1,6 @@
-import { execFileSync } from 'node:child_process'
+import { execFileSync, spawnSync } from 'node:child_process'
 import { Resolver } from 'node:dns/promises'
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createProgram } from '../packages/cli/src/program.ts'
@@ -49,4 +49,20 @@ test('the man page of windrose has every option with its explanation, though doc
   const rows = createProgram(() => undefined).commands.flatMap(rowsOf)
   expect(rows.length).toBeGreaterThan(50)
   expect(rows.filter((row) => !page.includes(row))).toEqual([])
+})
+
+test.each([
+  [['--only', 'debian'], 'invalid --only "debian": expected npm'],
+  [['--only', 'npm', '--verify'], '--verify needs all packages'],
+  [['--npm'], "Unknown option '--npm'"],
+])('release refuses %j before it builds anything', (args, message) => {
+  const release = spawnSync(process.execPath, ['scripts/release.mjs', ...args], { cwd: ROOT, encoding: 'utf8' })
+  expect(release).toMatchObject({ status: 2, stdout: '', stderr: expect.stringContaining(message) })
+})
+
+test('the command of a checkout that is not built says how to build it', () => {
+  const command = join(folder, 'checkout/bin/windrose.mjs')
+  cpSync(join(ROOT, 'bin/windrose.js'), command)
+  const ran = spawnSync(process.execPath, [command], { encoding: 'utf8' })
+  expect(ran).toMatchObject({ status: 1, stderr: expect.stringContaining('npm run setup') })
 })

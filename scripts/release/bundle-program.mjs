@@ -10,6 +10,7 @@ import { build } from 'esbuild'
 import { ROOT } from '../run.mjs'
 import { bundleDashboard } from './bundle-dashboard.mjs'
 import { directImports } from './direct-imports.mjs'
+import { readCommit } from './read-commit.mjs'
 
 /** What a process or thread begins with, and the list of commands; by these names each is found beside what uses it. */
 const ENTRIES = {
@@ -43,6 +44,7 @@ export async function bundleProgram(out, { minify = false } = {}) {
     target: 'node20.19',
     legalComments: 'none',
     logLevel: 'warning',
+    define: { WINDROSE_COMMIT: JSON.stringify(readCommit()) },
     plugins: [directImports],
     // Fastify asks for these only in tests, or for schemas of its own, which no route has.
     external: ['light-my-request', '@fastify/ajv-compiler', '@fastify/fast-json-stringify-compiler'],

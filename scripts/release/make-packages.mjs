@@ -1,6 +1,5 @@
 /** Makes the packages of this version in release/. */
 import { execFileSync } from 'node:child_process'
-import { mkdir, readFile, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { ROOT } from '../run.mjs'
 import { writeSbom, writeSums } from './accompany.mjs'
@@ -8,21 +7,14 @@ import { writeChart } from './chart.mjs'
 import { ARCHITECTURES, NODE, writeDebianPackage } from './debian-package.mjs'
 import { fetchPackage } from './fetch-package.mjs'
 import { writeImage } from './image.mjs'
-import { packPackage, writePackage } from './npm-package.mjs'
+import { file, out, packages, program, version, work } from './make-npm-package.mjs'
 
-const { version } = JSON.parse(await readFile(join(ROOT, 'package.json'), 'utf8'))
 const lastCommit = () => execFileSync('git', ['log', '-1', '--format=%ct'], { cwd: ROOT }).toString().trim()
 // https://reproducible-builds.org/specs/source-date-epoch/
 process.env.SOURCE_DATE_EPOCH ??= lastCommit()
 const date = Number(process.env.SOURCE_DATE_EPOCH)
 
-const out = join(ROOT, 'release')
-const work = join(out, '.work')
-const program = join(work, 'package')
-await rm(program, { recursive: true, force: true })
-await mkdir(work, { recursive: true })
-const packages = await writePackage(program, { version, work })
-const files = [packPackage(program, out)]
+const files = [file]
 /** Of Debian, in the images: name -> version. */
 const libraries = {}
 for (const [processor, architecture] of Object.entries(ARCHITECTURES)) {

@@ -196,6 +196,8 @@ zones:
   test('says whether all servers give the same answers', async () => {
     await page.getByRole('link', { name: 'Fleet' }).click()
     await heading('This server knows no other server.')
+    const build = /\d+\.\d+\.\d+ \((?:[\da-f]{12}|unknown)/
+    expect(await page.locator('footer.foot').textContent()).toMatch(build)
     expect(await findBarriers(page)).toEqual([])
     await page.getByRole('link', { name: 'Now' }).click()
   })

@@ -1,6 +1,7 @@
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { VERSION } from '../../packages/server/src/version.ts'
 import { RedisServer } from '../../packages/store/src/redis-server.fixture.ts'
 import { ROOT } from '../source-files.ts'
 import { askOn } from '../support/ask-on.ts'
@@ -8,6 +9,7 @@ import { endProcess, eventually, Running } from '../support/processes.ts'
 import { startServer, type TestServer } from '../support/server.ts'
 import { statusOf } from '../support/status.ts'
 
+const NEXT = '99.0.0'
 const folder = mkdtempSync(join(tmpdir(), 'windrose-upgrade-'))
 const programOf = (version: string): string => join(folder, version, 'bin/windrose.js')
 const servers: TestServer[] = []
@@ -29,10 +31,10 @@ async function makePackages(): Promise<void> {
     const text = readFileSync(join(program, name), 'utf8')
     const later = text
       .replace(/(say(?:Part)?\((?:\w+,)?(\w+)\)\{[^;}]*?=JSON\.stringify\()\2\)/g, `$1$2,${ADD_FIELD})`)
-      .replace(/"0\.1\.0"/, '"0.2.0"')
+      .replace(`"${VERSION}"`, `"${NEXT}"`)
     if (later === text) continue
     fields += later.split(ADD_FIELD).length - 1
-    if (later.includes('"0.2.0"')) versions++
+    if (later.includes(`"${NEXT}"`)) versions++
     writeFileSync(join(program, name), later)
   }
   expect([fields, versions]).toEqual([2, 1])
@@ -67,8 +69,8 @@ test('the next version takes over under load, works in one fleet with this one, 
   const [ams, ord] = servers as [TestServer, TestServer]
   const stop = askOn(ams.port, 'www.gslb.example')
   for (const [program, version] of [
-    ['next', '0.2.0'],
-    ['now', '0.1.0'],
+    ['next', NEXT],
+    ['now', VERSION],
   ] as const) {
     const upgrade = new Running(process.execPath, [programOf(program), 'upgrade', '--api', ams.api])
     expect([await upgrade.closed, upgrade.output]).toEqual([0, expect.stringContaining(`to ${version} `)])
@@ -86,8 +88,8 @@ test('the next version takes over under load, works in one fleet with this one, 
         () => statusOf(server),
         (status) => status.overrides.filter(({ reason }) => reason === version).length === 2,
       )
-      expect(known.map((one) => one.version).sort()).toEqual(['0.1.0', version].sort())
-      expect(overrides).toHaveLength(version === '0.2.0' ? 2 : 4)
+      expect(known.map((one) => one.version).sort()).toEqual([VERSION, version].sort())
+      expect(overrides).toHaveLength(version === NEXT ? 2 : 4)
     }
   }
   const { asked, lost } = await stop()

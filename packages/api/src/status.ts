@@ -33,6 +33,7 @@ const witness = z.object({
   name: z.string(),
   state: z.enum(['voting', 'cut off', 'silent']).describe('cut off: no control server answers it, so it does not vote'),
   version: z.string(),
+  commit: z.string().optional().describe('version 0.1.0 does not report it'),
   heardSecondsAgo: z.number().nullable().describe('null for this server, and when it was not heard since the start'),
   disagreesOn: z.array(z.string()).describe('endpoints that it sees differently from the majority, at most 5'),
   disagreesOnMore: count.describe('how many more there are'),
@@ -184,6 +185,7 @@ export const StatusBody = ReadyBody.extend({
     .enum(['witnesses', 'own', 'nobody'])
     .describe('the source of verdicts: all servers and agents, this server alone, or none (the last verdicts stay)'),
   version: z.string(),
+  commit: z.string().describe('git commit of the build: 12 hex digits, perhaps with "-dirty"; or "unknown"'),
   pid: z.number(),
   startedAt: time,
   now: time,

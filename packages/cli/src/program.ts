@@ -1,4 +1,4 @@
-import { VERSION } from '@windrose/server/version'
+import { BUILD, printBuild } from '@windrose/server/version'
 import { Command, Option } from 'commander'
 import { addMigration } from './add-migration.ts'
 import { type ApiOptions, clientOf, localApi, withApi } from './api-options.ts'
@@ -17,7 +17,7 @@ import { addZone } from './zone-commands.ts'
 export function createProgram(exit: (code: number) => void): Command {
   const program = new Command('windrose')
     .description('An authoritative DNS server that answers every client with the nearest healthy site.')
-    .version(VERSION)
+    .version(printBuild(BUILD), '-V, --version', 'show the version and the commit')
     .showHelpAfterError('("windrose help" lists the commands)')
     .addHelpText('after', `\n${EXIT_CODES}`)
   addServing(program, exit)

@@ -1,4 +1,5 @@
 import type { OverridesBody, SiteBody, StatusBody } from '@windrose/api'
+import { printBuild } from '@windrose/server/version'
 import { age, paint, table } from './output.ts'
 
 /** Tables of the servers, agents and stores; empty if this server has no store. */
@@ -13,7 +14,7 @@ export function fleetTables({ servers, agents, stores, now }: StatusBody): reado
     rateText(queriesPerSecond?.answered),
     queriesPerSecond?.lost ? paint('red', number(queriesPerSecond.lost)) : rateText(queriesPerSecond?.lost),
     revision,
-    server.version,
+    printBuild(server),
   ])
   const agentRows = agents.map((agent) => [
     `${agent.vantage}/${agent.name}`,
@@ -22,7 +23,7 @@ export function fleetTables({ servers, agents, stores, now }: StatusBody): reado
     String(agent.targets),
     String(agent.skipped ?? '-'),
     String(agent.disagreesOn.length + agent.disagreesOnMore),
-    agent.version,
+    printBuild(agent),
   ])
   const storeRows = stores.map(({ store, up, since, reason }) => [
     store,

@@ -15,6 +15,7 @@ import { SignInDialog, SignInView, WhoIsIt } from './sign-in.tsx'
 import { ThemeButton } from './theme.tsx'
 import { TimelineView } from './timeline-view.tsx'
 import { GapsContext } from './use-answer.ts'
+import { versionText } from './version-text.ts'
 
 interface View {
   /** The title in the menu; empty for views that are reached only by links and the search. */
@@ -77,7 +78,7 @@ export function App(): JSX.Element {
       {status !== undefined && (
         <footer class="wide foot">
           <span>
-            From {status.servers[0]?.vantage}/{status.servers[0]?.name}, windrose {status.version}, revision{' '}
+            From {status.servers[0]?.vantage}/{status.servers[0]?.name}, windrose {versionText(status)}, revision{' '}
             {status.config.revision}
           </span>
           <span>All times are UTC</span>

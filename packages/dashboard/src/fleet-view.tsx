@@ -4,6 +4,7 @@ import type { JSX } from 'preact'
 import { Answer } from './answer.tsx'
 import { tellRate } from './answers-chart.tsx'
 import { judgeFleet } from './judge-fleet.ts'
+import { versionText } from './version-text.ts'
 
 /** Shows whether all servers give the same answers, and which processes check the endpoints. */
 export function FleetView({ status }: { readonly status: StatusBody }): JSX.Element {
@@ -32,7 +33,7 @@ export function FleetView({ status }: { readonly status: StatusBody }): JSX.Elem
               </tr>
             </thead>
             <tbody>
-              {servers.map(({ vantage, name, answersAlike, revision, version, dashboard, ...server }, index) => (
+              {servers.map(({ vantage, name, answersAlike, revision, dashboard, ...server }, index) => (
                 <tr key={`${vantage}/${name}`}>
                   <td>
                     {index > 0 && dashboard !== null ? (
@@ -58,7 +59,7 @@ export function FleetView({ status }: { readonly status: StatusBody }): JSX.Elem
                     {revision !== own && <small>another one</small>}
                   </td>
                   <WitnessCells {...server} />
-                  <td data-label="Version">{version}</td>
+                  <td data-label="Version">{versionText(server)}</td>
                 </tr>
               ))}
             </tbody>
@@ -88,7 +89,7 @@ export function FleetView({ status }: { readonly status: StatusBody }): JSX.Elem
                 </tr>
               </thead>
               <tbody>
-                {agents.map(({ vantage, name, targets, skipped, version, ...agent }) => (
+                {agents.map(({ vantage, name, targets, skipped, ...agent }) => (
                   <tr key={`${vantage}/${name}`}>
                     <td>
                       <b>{name}</b>
@@ -101,7 +102,7 @@ export function FleetView({ status }: { readonly status: StatusBody }): JSX.Elem
                       {skipped?.toLocaleString('en') ?? 'not known'}
                     </td>
                     <WitnessCells {...agent} />
-                    <td data-label="Version">{version}</td>
+                    <td data-label="Version">{versionText(agent)}</td>
                   </tr>
                 ))}
               </tbody>

@@ -14,7 +14,7 @@ import type { RunningServer } from './running-server.ts'
 import type { AssemblyOptions } from './start-options.ts'
 import { makeStateDir } from './state/state-dir.ts'
 import { lockStateDir } from './state/state-lock.ts'
-import { VERSION } from './version.ts'
+import { BUILD, printBuild } from './version.ts'
 
 /** Assembles a server in the order of the dependencies of its parts. If a step fails, the steps before it are undone. */
 export async function assembleServer(options: AssemblyOptions): Promise<RunningServer> {
@@ -47,7 +47,10 @@ export async function assembleServer(options: AssemblyOptions): Promise<RunningS
     closers.add(() => control.close())
     // While another server still answers, it keeps the control API.
     const bound = predecessor === undefined ? await control.listen(held) : wanted.listen.map(printListenAddress)
-    log.info({ component: 'server', event: 'starting', revision, stateDir }, `windrose ${VERSION} starting`)
+    log.info(
+      { component: 'server', event: 'starting', ...BUILD, revision, stateDir },
+      `windrose ${printBuild(BUILD)} starting`,
+    )
     return runServer(parts, {
       options,
       configuration,

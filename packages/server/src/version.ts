@@ -1,2 +1,24 @@
+/** Set when the program is bundled. */
+declare const WINDROSE_COMMIT: string | undefined
+
 /** The version of windrose, as in the package. */
-export const VERSION: string = '0.1.0'
+export const VERSION: string = '0.2.0'
+
+/**
+ * The commit that this program was built from: 12 hex digits, with `-dirty` if the tree had changes. It is `unknown` for
+ * sources without git, and in code that is not bundled.
+ */
+export const COMMIT: string = typeof WINDROSE_COMMIT === 'string' ? WINDROSE_COMMIT : 'unknown'
+
+/** Which program a process runs. Version 0.1.0 reports no commit. */
+export interface Build {
+  readonly version: string
+  readonly commit?: string | undefined
+}
+
+export const BUILD: Build = { version: VERSION, commit: COMMIT }
+
+/** `0.2.0 (3f9c2a71b0de)` */
+export function printBuild({ version, commit }: Build): string {
+  return commit === undefined ? version : `${version} (${commit})`
+}

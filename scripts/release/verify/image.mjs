@@ -66,7 +66,7 @@ export async function verifyArm64(file, folder, version) {
   const command = ['qemu-aarch64-static', '-L', root, join(home, 'node'), join(home, 'bin/windrose.js')]
   const run = (...args) => spawnSync(command[0], [...command.slice(1), ...args], { encoding: 'utf8' })
   const said = run('--version')
-  claim('windrose --version works on arm64', said.stdout === `${version}\n`, said.stderr)
+  claim('windrose --version works on arm64', said.stdout.startsWith(`${version} (`), said.stderr)
   const checked = run('check', join(root, 'etc/windrose/windrose.yaml'))
   claim('windrose check works on arm64', /valid/.test(checked.stdout), checked.stderr)
   claim('windrose serve answers on arm64', Number.isFinite(await firstAnswer(command, folder)))

@@ -9,7 +9,7 @@ import { followKeys } from '../follow-keys.ts'
 import type { Logger } from '../log.ts'
 import { watchLoopLag } from '../metrics/loop-lag.ts'
 import { obtainServerName } from '../state/server-name.ts'
-import { VERSION } from '../version.ts'
+import { BUILD, printBuild, VERSION } from '../version.ts'
 import { type AgentEndpoint, openAgentEndpoint, type WatchedAgent } from './agent-endpoint.ts'
 import { AgentLoop } from './agent-loop.ts'
 import { findAgentProblems } from './agent-problems.ts'
@@ -148,8 +148,8 @@ export async function runAgent(options: AgentOptions): Promise<RunningAgent> {
   if (endpoint !== undefined) log.info({ event: 'metrics_served' }, `metrics at http://${endpoint.address}/metrics`)
   const labels = stores.map(({ label }) => label)
   log.info(
-    { event: 'started', stores: labels },
-    `windrose ${VERSION} agent ${vantage}/${name}, stores: ${labels.join(', ')}`,
+    { event: 'started', ...BUILD, stores: labels },
+    `windrose ${printBuild(BUILD)} agent ${vantage}/${name}, stores: ${labels.join(', ')}`,
   )
   return { stop }
 }

@@ -7,7 +7,7 @@ import { Counter } from '@windrose/nameserver'
 import type { DatabaseSummary, FileSource, ReloadFailure, ServedConfiguration } from '@windrose/snapshot'
 import type { RunningParts } from '../running-parts.ts'
 import { tokenFile } from '../state/token.ts'
-import { VERSION } from '../version.ts'
+import { COMMIT, VERSION } from '../version.ts'
 import { countEndpoints, serviceBodies } from './endpoint-bodies.ts'
 import { agentBodies, lossBodies, problemBodies, serverBodies, storeBodies } from './fleet-bodies.ts'
 import { printIncident, printOverride, printTime, publicProblem } from './print-values.ts'
@@ -38,6 +38,7 @@ export function buildSummary(parts: RunningParts, control: string): Omit<StatusB
     services: serviceBodies(configuration, fleet.watched.table.health.cells),
     zones: configuration.zones,
     version: VERSION,
+    commit: COMMIT,
     pid: process.pid,
     startedAt: printTime(parts.startedAt),
     now: printTime(nowMs),

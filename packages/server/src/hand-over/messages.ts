@@ -1,10 +1,11 @@
 import { openSync } from 'node:fs'
 import type { SavedFleet } from '@windrose/fleet'
+import type { Build } from '../version.ts'
 
 /** Requests of another process to the running server, each a line of JSON. */
 export type HandOverRequest =
   /** The server sends its socket descriptors, then a HandOverState, and keeps answering. */
-  | { readonly ask: 'sockets'; readonly pid: number; readonly version: string }
+  | ({ readonly ask: 'sockets'; readonly pid: number } & Build)
   /** The requesting process answers queries now: the server sends its last HandOverState and ends. */
   | { readonly ask: 'end' }
   /** The requesting process cannot take over. */
@@ -16,16 +17,11 @@ export type HandOverRequest =
   | { readonly ask: 'upgrade'; readonly command: readonly string[]; readonly of: number }
 
 export type HandOverState =
-  | {
-      readonly format: typeof HAND_OVER_FORMAT
-      readonly pid: number
-      readonly version: string
-      readonly state: SavedFleet
-    }
+  | ({ readonly format: typeof HAND_OVER_FORMAT; readonly pid: number; readonly state: SavedFleet } & Build)
   | { readonly problem: string }
 
 export type UpgradeOutcome =
-  | { readonly pid: number; readonly before: string; readonly version: string }
+  | ({ readonly pid: number; readonly before: string; readonly commitBefore?: string } & Build)
   | { readonly problem: string }
 
 /** Unknown fields are ignored, so that neighbouring versions understand each other. */

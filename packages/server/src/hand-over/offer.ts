@@ -3,7 +3,7 @@ import { createServer, type Socket } from 'node:net'
 import { FDS_MAX, type Libc, putBehind, sendWithSockets } from '@windrose/answering'
 import type { SavedFleet } from '@windrose/fleet'
 import type { Logger } from '../log.ts'
-import { VERSION } from '../version.ts'
+import { BUILD, type Build, COMMIT, printBuild, VERSION } from '../version.ts'
 import { readLines } from './lines.ts'
 import {
   HAND_OVER_FORMAT,
@@ -33,7 +33,7 @@ interface Offer {
 export async function offerHandOver(offer: Offer): Promise<() => void> {
   const { libc, stateDir, log } = offer
   /** The process that has the sockets, but does not answer yet. */
-  let next: { readonly pid: number; readonly version: string; readonly socket: Socket } | undefined
+  let next: ({ readonly pid: number; readonly socket: Socket } & Build) | undefined
   let upgrade: { readonly reply: (outcome: UpgradeOutcome) => void; readonly fail: (why: string) => void } | undefined
   let isReplaced = false
 
@@ -43,20 +43,26 @@ export async function offerHandOver(offer: Offer): Promise<() => void> {
     else if (request.ask === 'refuse') upgrade?.fail(request.problem)
     else if (next !== undefined) refuse(socket, `process ${next.pid} is taking over already`)
     else {
-      const { pid, version } = request
-      next = { pid, version, socket }
-      log.info({ event: 'takeover_begun', pid, version }, `windrose ${version} (pid ${pid}) is taking over`)
+      const { pid, version, commit } = request
+      next = { pid, version, commit, socket }
+      log.info(
+        { event: 'takeover_begun', pid, version, commit },
+        `windrose ${printBuild(next)} (pid ${pid}) is taking over`,
+      )
       give(offer, socket)
     }
   }
 
   function end(socket: Socket): void {
     if (next?.socket !== socket) return
-    const { pid, version } = next
+    const { pid, version, commit } = next
     isReplaced = true
     tell(socket, offer.leaveTo(pid))
-    upgrade?.reply({ pid, before: VERSION, version })
-    log.info({ event: 'taken_over', pid, version }, `windrose ${version} (pid ${pid}) answers now; this process ends`)
+    upgrade?.reply({ pid, before: VERSION, commitBefore: COMMIT, version, commit })
+    log.info(
+      { event: 'taken_over', pid, version, commit },
+      `windrose ${printBuild(next)} (pid ${pid}) answers now; this process ends`,
+    )
   }
 
   function startUpgrade(socket: Socket, command: readonly string[], of: number): void {
@@ -145,7 +151,7 @@ function give({ libc, sockets, state }: Offer, socket: Socket): void {
 }
 
 function tell(socket: Socket, state: SavedFleet): void {
-  const told: HandOverState = { format: HAND_OVER_FORMAT, pid: process.pid, version: VERSION, state }
+  const told: HandOverState = { format: HAND_OVER_FORMAT, pid: process.pid, ...BUILD, state }
   socket.write(`${JSON.stringify(told)}\n`)
 }
 

@@ -4,14 +4,13 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { connectUnix, type Libc, receiveWithSockets, sendWithSockets } from '@windrose/answering'
 import type { SavedFleet } from '@windrose/fleet'
 import { StartRefused } from '@windrose/snapshot'
-import { VERSION } from '../version.ts'
+import { BUILD, type Build, printBuild } from '../version.ts'
 import { readLines } from './lines.ts'
 import { HAND_OVER_FORMAT, type HandOverRequest, type HandOverState, handOverPath } from './messages.ts'
 
 /** The server that this process replaces. It keeps running until `end` is called, or if this process dies. */
-export interface Predecessor {
+export interface Predecessor extends Build {
   readonly pid: number
-  readonly version: string
   /** Descriptors of all sockets that it listens on. */
   readonly fds: readonly number[]
   readonly state: SavedFleet
@@ -25,7 +24,7 @@ export interface Predecessor {
 export async function findPredecessor(libc: Libc, stateDir: string): Promise<Predecessor | undefined> {
   const over = connect(libc, stateDir)
   if (over === undefined) return undefined
-  sendWithSockets(libc, over, line({ ask: 'sockets', pid: process.pid, version: VERSION }), [])
+  sendWithSockets(libc, over, line({ ask: 'sockets', pid: process.pid, ...BUILD }), [])
   const fds: number[] = []
   for (let isMore = true; isMore; ) {
     const received = receiveWithSockets(libc, over, 1)
@@ -43,12 +42,13 @@ export async function findPredecessor(libc: Libc, stateDir: string): Promise<Pre
   const first = (await next()) ?? { problem: 'it ended' }
   if ('problem' in first) throw new StartRefused(`cannot take over from the running server: ${first.problem}`)
   if (first.format !== HAND_OVER_FORMAT) {
-    throw new StartRefused(`cannot take over from windrose ${first.version}: stop it, then start this version`)
+    throw new StartRefused(`cannot take over from windrose ${printBuild(first)}: stop it, then start this version`)
   }
-  const { pid, version, state } = first
+  const { pid, version, commit, state } = first
   return {
     pid,
     version,
+    commit,
     fds,
     state,
     end: async () => {

@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs'
-import { VERSION } from '../version.ts'
+import { COMMIT, VERSION } from '../version.ts'
 import type { LoopLag } from './loop-lag.ts'
 import type { Metric } from './metric.ts'
 
@@ -13,8 +13,8 @@ export interface ProcessParts {
 export const BUILD_INFO: Metric<unknown> = {
   name: 'windrose_build_info',
   type: 'gauge',
-  help: '1, with the versions of windrose and Node.',
-  collect: () => [{ labels: { version: VERSION, node: process.versions.node }, value: 1 }],
+  help: '1, with the version and commit of windrose and the version of Node.',
+  collect: () => [{ labels: { version: VERSION, commit: COMMIT, node: process.versions.node }, value: 1 }],
 }
 
 /** Metrics of the process. Names that begin with `process_` are the same in all Prometheus clients. */
