@@ -31,7 +31,7 @@ test.each([
   ['{ format: slack }', 'expected either "url", "url_file" or "command"'],
   ['{ url: "http://a.example", command: /bin/true }', 'expected either "url", "url_file" or "command"'],
   ['{ command: /bin/true, format: slack }', '"format" is for URLs: a command gets JSON'],
-  ['{ url: alertmanager.example.com }', 'not a URL: "alertmanager.example.com"'],
+  ['{ url: alertmanager.example.com }', 'invalid URL: expected http'],
 ])('%s is refused', async (entry, message) => {
   const { problems } = await readWritten(`notify: [${entry}]`)
   expect(problems.filter(({ severity }) => severity === 'error')).toMatchObject([
