@@ -140,6 +140,9 @@ importers:
 
   packages/api:
     dependencies:
+      '@windrose/compat':
+        specifier: workspace:*
+        version: link:../compat
       '@windrose/config':
         specifier: workspace:*
         version: link:../config
@@ -167,6 +170,9 @@ importers:
       '@windrose/api':
         specifier: workspace:*
         version: link:../api
+      '@windrose/compat':
+        specifier: workspace:*
+        version: link:../compat
       '@windrose/config':
         specifier: workspace:*
         version: link:../config
@@ -210,11 +216,23 @@ importers:
         specifier: 14.0.3
         version: 14.0.3
 
+  packages/compat:
+    dependencies:
+      '@windrose/health':
+        specifier: workspace:*
+        version: link:../health
+      '@windrose/store':
+        specifier: workspace:*
+        version: link:../store
+
   packages/config:
     dependencies:
       '@windrose/agent':
         specifier: workspace:*
         version: link:../agent
+      '@windrose/compat':
+        specifier: workspace:*
+        version: link:../compat
       '@windrose/dns':
         specifier: workspace:*
         version: link:../dns
@@ -355,6 +373,9 @@ importers:
       '@windrose/api':
         specifier: workspace:*
         version: link:../api
+      '@windrose/compat':
+        specifier: workspace:*
+        version: link:../compat
       '@windrose/config':
         specifier: workspace:*
         version: link:../config

@@ -8,6 +8,7 @@ packages:
   - packages/geo
   - packages/health
   - packages/store
+  - packages/compat
   - packages/agent
   - packages/transfer
   - packages/config

@@ -1,5 +1,6 @@
 import { isJournal } from '@windrose/server/journal'
 import { CommanderError } from 'commander'
+import { addEarlierVerbs, withTodaysWords } from './earlier-verbs.ts'
 import { CommandFailure, ExitCode } from './exit-code.ts'
 import { say } from './output.ts'
 import { createProgram } from './program.ts'
@@ -14,6 +15,7 @@ process.stdout.on('error', ({ code }: NodeJS.ErrnoException) =>
 const program = createProgram((code) => {
   process.exitCode = code
 })
+addEarlierVerbs(program)
 // Commander prints its own errors; the exit code is set here.
 program.exitOverride()
 for (const command of program.commands) {
@@ -21,7 +23,7 @@ for (const command of program.commands) {
   for (const verb of command.commands) verb.exitOverride()
 }
 try {
-  const args = separateAcmeValue(process.argv.slice(2))
+  const args = separateAcmeValue(withTodaysWords(process.argv.slice(2)))
   const [verb, ...words] = args
   // Commander's own "help" looks only at one word: "help override set" would show the help of "override".
   await program.parseAsync(verb === 'help' ? [...words, '--help'] : args, { from: 'user' })

@@ -111,6 +111,9 @@ async function set(target: string, action: Action, options: WishOptions): Promis
 function clear(author?: string): (which: string, options: JsonOptions) => Promise<void> {
   return async (which, options) => {
     const { clearOverrides } = await import('./override-verbs.ts')
-    await clearOverrides(clientOf(options), which, { ...(author && { author }), json: options.json ?? false })
+    await clearOverrides(clientOf(options), which, {
+      ...(author && { author, more: { pool: which } }),
+      json: options.json ?? false,
+    })
   }
 }

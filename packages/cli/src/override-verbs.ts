@@ -52,19 +52,19 @@ function printEffect({ override, affected, ttlSeconds, servers }: OverrideMadeBo
 
 /**
  * `windrose override clear`: clears an override by its id, or all overrides of a target; with an author only those of this
- * author.
+ * author. `more` are further fields for the JSON.
  */
 export async function clearOverrides(
   client: ControlClient,
   which: string,
-  { author, json }: { readonly author?: string; readonly json: boolean },
+  { author, json, more }: { readonly author?: string; readonly json: boolean; readonly more?: object },
 ): Promise<void> {
   const query = new URLSearchParams({ by: userName(), ...(author === undefined ? {} : { author }) })
   const path = `/api/v1/overrides/${encodeURIComponent(which)}?${query}`
   const effect = await client.send<OverridesClearedBody>('DELETE', path)
   for (const warning of effect.warnings) say(`warning: ${warning}`)
   if (json) {
-    printJson(effect)
+    printJson({ ...effect, ...more })
     return
   }
   for (const { action, target, author, reason } of effect.cleared) {

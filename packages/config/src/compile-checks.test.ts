@@ -278,7 +278,6 @@ describe('the files of a check', () => {
     '{ type: https, tls: { ca: /etc/ca.pem } }',
     '{ type: http, auth: { token: ../token } }',
     '{ type: redis, password: .. }',
-    '{ type: command, command: [/usr/bin/check_it] }',
   ])('refuses a file name with a folder: %s', async (check) => {
     const listing = await listProblems(`checks:\n  a: ${check}\n`)
     expect(listing).toContain('expected a file name without "/"')

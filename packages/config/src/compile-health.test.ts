@@ -106,7 +106,6 @@ describe('health', () => {
   })
 
   test.each<[string, ...string[]]>([
-    ['{ store: redis }', '2:11 health: unknown key "store" (did you mean "stores"?)'],
     [
       '{ stores: [5] }',
       '2:20 health.stores[0]: expected a store (for example rediss://redis.example.net, or { url: ..., password_file: FILE })',

@@ -11,6 +11,7 @@ import { readDocument } from './read-document.ts'
 import { readSettings } from './read-settings.ts'
 import { problemAt } from './source-document.ts'
 import { lineAt, type SourceText, sourceText } from './source-text.ts'
+import { withTodaysKeys } from './with-todays-keys.ts'
 
 /** The configuration, if it has no errors, and all problems including warnings. */
 export interface ReadConfiguration {
@@ -57,7 +58,7 @@ function compileFile(
   const { document: main, problems: syntaxProblems } = readDocument(file, read.text)
   problems.push(...syntaxProblems)
   if (main === undefined) return undefined
-  const document = includeParts(main, { reader, problems })
+  const document = withTodaysKeys(includeParts(main, { reader, problems }), problems)
   const { settings, findings, leftOut } = readSettings(document)
   for (const finding of findings) problems.push(problemAt(document, finding))
   if (settings === undefined) return undefined

@@ -15,6 +15,8 @@ export interface SourceDocument {
   /** Objects, arrays and scalars; undefined if the file is empty. */
   readonly value: unknown
   readonly pairs: KnownPairs
+  /** Where the file has a value of `value`, if keys of an earlier release were translated. */
+  readonly writtenPath?: (path: DocumentPath) => DocumentPath
 }
 
 /** The file that contains the value at a path. */
@@ -49,7 +51,8 @@ export function problemAt(document: SourceDocument, finding: Finding): Problem {
 }
 
 /** The position of the node at a path, or of the nearest node above it. */
-export function positionOf(document: SourceDocument, path: DocumentPath, part: EntryPart): Position {
+export function positionOf(document: SourceDocument, meant: DocumentPath, part: EntryPart): Position {
+  const path = document.writtenPath?.(meant) ?? meant
   let node: unknown = document.yaml.contents
   let offset = startOf(node) ?? 0
   path.forEach((segment, depth) => {
@@ -82,7 +85,7 @@ export function tagAt(document: SourceDocument, path: DocumentPath): string | un
 /** The node at a path with aliases followed, or undefined when there is none. */
 export function nodeAt(document: SourceDocument, path: DocumentPath): unknown {
   let node: unknown = document.yaml.contents
-  for (const segment of path) {
+  for (const segment of document.writtenPath?.(path) ?? path) {
     const target = isAlias(node) ? document.targets.get(node) : node
     if (isMap(target)) node = pairsOf(document, target).get(String(segment))?.value
     else if (isSeq(target)) node = target.items[Number(segment)]

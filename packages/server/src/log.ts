@@ -1,3 +1,4 @@
+import { earlierLogFields } from '@windrose/compat/log-components'
 import type { Logger } from 'pino'
 import { isJournal, withPriority } from './journal.ts'
 import { limitLines } from './limit-lines.ts'
@@ -34,6 +35,7 @@ export async function createLog(options: LogOptions = {}): Promise<Logger> {
       base: null,
       timestamp: pino.stdTimeFunctions.isoTime,
       formatters: { level: (label) => ({ level: label }) },
+      mixin: earlierLogFields,
       hooks: { logMethod: limitLines() },
     },
     destination,

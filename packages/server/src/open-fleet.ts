@@ -1,6 +1,7 @@
 import { join } from 'node:path'
+import { readEarlierVerdicts } from '@windrose/compat'
 import { createReporter, Fleet, type FleetOptions, type SavedFleet, type Turn, type Watched } from '@windrose/fleet'
-import { BEAT_MS, LivedClock } from '@windrose/health'
+import { BEAT_MS, judgeRule, LivedClock, NO_MEMORY, saveMemory, Word } from '@windrose/health'
 import type { ServedConfiguration } from '@windrose/snapshot'
 import { openRedis, type Store } from '@windrose/store'
 import { followKeys } from './follow-keys.ts'
@@ -55,7 +56,7 @@ export function openFleet(
       startProber: (memory, onTurn) => startProberThread({ name, localDir: health.localDir, memory, onTurn, log }),
       clock,
       timeMs: Date.now,
-      saved: saved ?? readState(file, log),
+      saved: saved ?? readState(file, log) ?? earlierState(stateDir, watched),
       save: async (state) => {
         if (isOwn) await writeCheckedFile(file, STATE_FORMAT, state)
       },
@@ -120,6 +121,18 @@ function readState(file: string, log: Logger): SavedFleet | undefined {
     return undefined
   }
   return read.content as unknown as SavedFleet
+}
+
+/** The verdicts that an earlier release saved, for the first start without a state file. */
+function earlierState(stateDir: string, { endpoints }: Watched): SavedFleet | undefined {
+  const words = readEarlierVerdicts(stateDir)
+  if (words.size === 0) return undefined
+  const memories = endpoints.map(({ id, rule }) => {
+    const verdict = judgeRule(rule, ({ target }) => words.get(target) ?? Word.none)
+    return [id, saveMemory({ ...NO_MEMORY, verdict }, 0)] as const
+  })
+  // Like a state file of another release, it may lack parts.
+  return { verdicts: { '': Object.fromEntries(memories) } } as unknown as SavedFleet
 }
 
 export const STATE_FILE = 'state.json'

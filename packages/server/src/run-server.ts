@@ -19,6 +19,7 @@ import type { Logger } from './log.ts'
 import type { RunningParts } from './running-parts.ts'
 import type { RunningServer } from './running-server.ts'
 import type { AssemblyOptions } from './start-options.ts'
+import { Migration } from './state/migrate-state.ts'
 import { keepOwnProgram } from './state/own-program.ts'
 import { passLock, takePassedLock } from './state/state-lock.ts'
 import { findSupervisor } from './supervisor.ts'
@@ -56,6 +57,8 @@ export function runServer(parts: RunningParts, run: RunOptions): RunningServer {
   async function answer(): Promise<void> {
     await Promise.all([
       predecessor === undefined && firstVerdicts(fleet, firstVerdictsMs(configuration), () => isStopping),
+      // A drain in a store must hold from the first answer on.
+      predecessor === undefined && Promise.race([migrate(), sleep(FIRST_READ_MS, undefined, { ref: false })]),
       // Wait only briefly: a resolver that does not answer must not delay the start.
       Promise.race([aliases.settled(), sleep(FIRST_ALIASES_MS, undefined, { ref: false })]),
     ])
@@ -93,6 +96,13 @@ export function runServer(parts: RunningParts, run: RunOptions): RunningServer {
     closers.add(async () => (await kept)())
   }
 
+  /** Call it when this process owns the state directory. */
+  function migrate(): Promise<unknown> {
+    const migration = new Migration(parts, configuration.health)
+    closers.add(() => migration.stop())
+    return migration.tried
+  }
+
   /** Both processes answer now. The old one ends, and this one adds its latest changes. */
   async function replace(before: Predecessor): Promise<void> {
     await control.listen(held)
@@ -102,6 +112,7 @@ export function runServer(parts: RunningParts, run: RunOptions): RunningServer {
     own()
     if (last !== undefined) await fleet.recall(last)
     await fleet.save()
+    void migrate()
     const { pid, version } = before
     log.info({ event: 'took_over', pid, version }, `took over from windrose ${version} (pid ${pid})`)
     // It may have reloaded, or transferred a zone, after this process read the files.

@@ -1,0 +1,65 @@
+import { createHash } from 'node:crypto'
+import { existsSync, readFileSync, statSync } from 'node:fs'
+import { join } from 'node:path'
+import type { Word } from '@windrose/health'
+import { type Fields, isFields } from '../fields.ts'
+import { readPackedVerdict } from './packed-verdict.ts'
+import { readJson, type StoredOverrides, sortOut } from './stored-overrides.ts'
+
+/** The overrides that an earlier release kept in a state directory. */
+export interface EarlierFile extends StoredOverrides {
+  readonly file: string
+  /** The same as long as the file has the same content. */
+  readonly id: string
+}
+
+/**
+ * Reads overrides.json, which a server without a store wrote, or health.json, which one with a store wrote. Of both, only the one
+ * that fits `hasStores` was in force. Undefined if there is neither. Never throws.
+ */
+export function readEarlierOverrides(stateDir: string, hasStores: boolean): EarlierFile | undefined {
+  const names = hasStores ? [HEALTH_FILE, OVERRIDES_FILE] : [OVERRIDES_FILE, HEALTH_FILE]
+  const name = names.find((one) => existsSync(join(stateDir, one)))
+  if (name === undefined) return undefined
+  const file = join(stateDir, name)
+  const read = readContent(stateDir, name)
+  if ('problem' in read) return { file, id: name, overrides: [], problems: [read.problem] }
+  return { file, id: `${name} ${read.digest}`, ...sortOut(read.content['overrides']) }
+}
+
+/** The verdicts in health.json by the id of the target; none if the file is missing or damaged. */
+export function readEarlierVerdicts(stateDir: string): ReadonlyMap<string, Word> {
+  const read = readContent(stateDir, HEALTH_FILE)
+  const targets = 'problem' in read ? [] : read.content['targets']
+  const verdicts = new Map<string, Word>()
+  for (const row of Array.isArray(targets) ? targets : []) {
+    const [id, packed] = Array.isArray(row) ? row : []
+    if (typeof packed === 'string') verdicts.set(String(id), readPackedVerdict(Buffer.from(packed, 'base64')))
+  }
+  return verdicts
+}
+
+const OVERRIDES_FILE = 'overrides.json'
+/** Its first line is the SHA-256 of the rest. */
+const HEALTH_FILE = 'health.json'
+/** Enough for the verdicts of a million targets. */
+const MOST_MIB = 256
+
+function readContent(stateDir: string, name: string): { content: Fields; digest: string } | { problem: string } {
+  let text: string
+  try {
+    const file = join(stateDir, name)
+    const stats = statSync(file)
+    if (!stats.isFile() || stats.size > MOST_MIB * 2 ** 20)
+      return { problem: `expected a regular file of at most ${MOST_MIB} MiB` }
+    text = readFileSync(file, 'utf8')
+  } catch (error) {
+    return { problem: (error as Error).message }
+  }
+  const start = name === HEALTH_FILE ? text.indexOf('\n') + 1 : 0
+  const body = text.slice(start).trimEnd()
+  const digest = createHash('sha256').update(body).digest('hex')
+  if (name === HEALTH_FILE && text.slice(0, start).trim() !== digest) return { problem: 'its checksum is wrong' }
+  const content = readJson(body)
+  return isFields(content) && content['format'] === 1 ? { content, digest } : { problem: 'expected JSON with format 1' }
+}

@@ -1,0 +1,142 @@
+import { join } from 'node:path'
+import { type AuditEntry, earlierAcl, readEarlierOverrides, readEarlierStore, withOwnId } from '@windrose/compat'
+import { type Clearing, isExpired, type Override, printOverrideTarget } from '@windrose/health'
+import type { ServedConfiguration } from '@windrose/snapshot'
+import { type Visit, visitRedis } from '@windrose/store/redis/visit-redis'
+import type { RunningParts } from '../running-parts.ts'
+import { readCheckedFile, writeCheckedFile } from './checked-file.ts'
+
+type Parts = Pick<RunningParts, 'fleet' | 'history' | 'stores' | 'stateDir' | 'log' | 'now'>
+type Health = Pick<ServedConfiguration['health'], 'stores' | 'namespace' | 'keysFile'>
+
+/**
+ * Takes over the overrides and the audit that an earlier release left in the state directory and in the stores. Overrides keep
+ * their ids, so one that is cleared stays cleared if it is read again. A source that was read whole is noted in migrated.json;
+ * the others are read again at the next start.
+ */
+export class Migration {
+  /** Resolves when every source was read, or has failed once. Overrides of the state directory are in force at once. */
+  readonly tried: Promise<unknown>
+  readonly #parts: Parts
+  readonly #health: Health
+  readonly #done: Set<unknown>
+  readonly #stops: (() => void)[] = []
+  #writing: Promise<void> = Promise.resolve()
+
+  constructor(parts: Parts, health: Health) {
+    this.#parts = parts
+    this.#health = health
+    const read = readCheckedFile(join(parts.stateDir, DONE_FILE), DONE_FORMAT)
+    const done = read !== undefined && 'content' in read ? read.content['done'] : []
+    this.#done = new Set(Array.isArray(done) ? done : [])
+    this.tried = Promise.all([this.#takeFile(), ...health.stores.map((_, i) => this.#visitStore(i))])
+  }
+
+  async stop(): Promise<void> {
+    for (const stop of this.#stops) stop()
+    await this.#writing
+  }
+
+  async #takeFile(): Promise<void> {
+    const found = readEarlierOverrides(this.#parts.stateDir, this.#health.stores.length > 0)
+    if (found === undefined || this.#done.has(found.id)) return
+    const { file, id, overrides, problems } = found
+    for (const problem of problems) this.#fail(file, problem, 'repair it, or make its overrides again and remove it')
+    if ((await this.#take(file, overrides, [])) && problems.length === 0) await this.#noteDone(id)
+  }
+
+  async #visitStore(index: number): Promise<void> {
+    const { stores, namespace } = this.#health
+    const { label } = this.#parts.stores[index]!
+    const id = `${label} ${namespace}`
+    if (this.#done.has(id)) return
+    let isReported = false
+    await new Promise<void>((resolve) => {
+      const job = (visit: Visit): Promise<void> => this.#takeStore(visit, label, id).then(resolve)
+      // A store that is unreachable is a problem in `status` already, and is read when it is back.
+      const onFailure = (reason: string, isRefused: boolean): void => {
+        const advice = reason.startsWith('NOPERM') ? `add ${earlierAcl(namespace)} to the ACL` : 'trying again'
+        if (isRefused && !isReported) this.#fail(label, reason, advice)
+        isReported ||= isRefused
+        resolve()
+      }
+      this.#stops.push(visitRedis(stores[index]!, 'migration', job, onFailure), resolve)
+    })
+  }
+
+  async #takeStore(visit: Visit, label: string, id: string): Promise<void> {
+    const { overrides, standing, problems, audit, markTaken } = await readEarlierStore(visit, this.#health.namespace)
+    for (const problem of problems) this.#fail(label, problem, 'make them again, and delete them there')
+    if (this.#health.keysFile !== undefined) {
+      // The old keys are not signed, and with `health.keys` a writer of a store must not be able to change anything.
+      for (const one of this.#unknown(overrides).slice(0, REPORTED_MOST))
+        this.#fail(label, `${describe(one)} is not signed`, 'make it again if it is right')
+    } else {
+      this.#addToHistory(audit)
+      // The copy in the state directory is older if overrides were removed or replaced while this server was stopped.
+      const { made, cleared } = this.#parts.fleet.overrides.set
+      const newer = standing.filter(
+        ({ id, createdAt }) => !cleared.has(id) && (made.get(id)?.createdAt ?? createdAt) < createdAt,
+      )
+      const clearings = [
+        ...audit.flatMap(({ clearing }) => (clearing !== undefined && made.has(clearing.id) ? [clearing] : [])),
+        ...newer.map(({ id, author, createdAt }) => ({ id, by: author, at: createdAt })),
+      ]
+      if (!(await this.#take(label, [...overrides, ...newer.map(withOwnId)], clearings))) return
+      await markTaken()
+    }
+    if (problems.length === 0) await this.#noteDone(id)
+  }
+
+  /** Puts overrides in force, and clears others. True if the result is on the disk. */
+  async #take(source: string, overrides: readonly Override[], cleared: readonly Clearing[]): Promise<boolean> {
+    const { fleet, log } = this.#parts
+    const made = this.#unknown(overrides)
+    for (const one of made)
+      log.warn({ event: 'override_migrated', override: one.id, source }, `migrated from ${source}: ${describe(one)}`)
+    await fleet.change(fleet.overrides, { made, cleared })
+    for (const one of this.#unknown(made)) this.#fail(source, `${describe(one)} is not valid any more`, 'make it again')
+    // Overrides that were known already may have come from another server a moment ago.
+    if (overrides.length > made.length) await fleet.save()
+    return !fleet.problems.all.some(({ kind }) => kind === 'state_not_saved')
+  }
+
+  #unknown(overrides: readonly Override[]): readonly Override[] {
+    const { made, cleared } = this.#parts.fleet.overrides.set
+    return overrides.filter((one) => !made.has(one.id) && !cleared.has(one.id) && !isExpired(one, this.#parts.now()))
+  }
+
+  #addToHistory(audit: readonly AuditEntry[]): void {
+    const { files, week } = this.#parts.history
+    for (const { at, override, clearing } of audit.toReversed()) {
+      if (at < week.from) continue
+      const time = Math.min(at, week.to)
+      files.add({ kind: 'override', at: time, override })
+      if (clearing !== undefined) files.add({ kind: 'clearing', at: time, clearing })
+    }
+  }
+
+  #noteDone(id: string): Promise<void> {
+    const { stateDir, history } = this.#parts
+    this.#done.add(id)
+    this.#writing = this.#writing
+      .then(() => history.flush())
+      .then(() => writeCheckedFile(join(stateDir, DONE_FILE), DONE_FORMAT, { done: [...this.#done] }))
+      // Without the note the source is read again at the next start, which does no harm.
+      .catch(() => undefined)
+    return this.#writing
+  }
+
+  #fail(source: string, problem: string, advice: string): void {
+    const message = `overrides of an earlier release not migrated from ${source}: ${problem}; ${advice}`
+    this.#parts.log.error({ event: 'migration_failed', source }, message)
+  }
+}
+
+function describe({ action, target, author, reason }: Override): string {
+  return `${action} of ${printOverrideTarget(target)} (${author}: ${reason})`
+}
+
+const DONE_FILE = 'migrated.json'
+const DONE_FORMAT = 1
+const REPORTED_MOST = 100

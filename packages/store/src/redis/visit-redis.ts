@@ -1,0 +1,59 @@
+import { Cluster } from 'ioredis'
+import type { RedisClient } from './create-client.ts'
+import { RedisConnection } from './redis-connection.ts'
+import type { StoreAccess } from './store-access.ts'
+
+/** A Redis with all its keys, also those outside the namespace. */
+export interface Visit {
+  /** Sends a command whose first argument is a key. */
+  call(command: string, key: string, ...args: string[]): Promise<unknown>
+  /** The keys that match a pattern, among the first 500,000 of each primary. */
+  findKeys(pattern: string): Promise<readonly string[]>
+}
+
+/**
+ * Runs a job on a connection of its own, which is closed when the job is done. `onFailure` is called if Redis is unreachable, or
+ * if the job rejects (`isRefused`); then the job runs again later. Returns a function that stops trying.
+ */
+export function visitRedis(
+  access: StoreAccess,
+  name: string,
+  job: (visit: Visit) => Promise<void>,
+  onFailure: (reason: string, isRefused: boolean) => void,
+): () => void {
+  const connection: RedisConnection = new RedisConnection(access, name, {
+    onReady: (client) =>
+      void job(openVisit(client, connection)).then(
+        () => connection.close(),
+        ({ name: kind, message }: Error) => {
+          if (kind === 'ReplyError') onFailure(message, true)
+          connection.leave(message, RETRY_MS)
+        },
+      ),
+    onLost: (reason) => onFailure(reason, false),
+  })
+  return () => connection.close()
+}
+
+function openVisit(client: RedisClient, connection: RedisConnection): Visit {
+  return {
+    // In upper case, ioredis leaves the reply of HGETALL as Redis sends it.
+    call: (command, ...args) => client.call(command.toUpperCase(), ...args).finally(() => connection.answered()),
+    findKeys: async (pattern) => {
+      const found: string[] = []
+      for (const node of client instanceof Cluster ? client.nodes('master') : [client]) {
+        let cursor = '0'
+        for (let i = 0; i < SCANS_MOST && (i === 0 || cursor !== '0'); i++) {
+          const [next, keys] = await node.scan(cursor, 'MATCH', pattern, 'COUNT', SCAN_COUNT)
+          found.push(...keys)
+          cursor = next
+        }
+      }
+      return found
+    },
+  }
+}
+
+const RETRY_MS = 30_000
+const SCAN_COUNT = 5000
+const SCANS_MOST = 100
