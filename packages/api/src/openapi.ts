@@ -1,3 +1,4 @@
+import { EARLIER_ROUTES, type EarlierRoute } from '@windrose/compat/api'
 import * as z from 'zod'
 import * as challenges from './challenges.ts'
 import * as clients from './clients.ts'
@@ -54,6 +55,7 @@ export function composeOpenApi(version: string): Json {
     }
     paths[path] = { ...paths[path], [method.toLowerCase()]: operation }
   }
+  for (const route of EARLIER_ROUTES) paths[route.path] = { ...paths[route.path], post: describeEarlier(route, paths) }
   const token = {
     type: 'http',
     scheme: 'bearer',
@@ -61,6 +63,22 @@ export function composeOpenApi(version: string): Json {
   }
   const info = { title: 'windrose control API', version }
   return { openapi: '3.1.0', info, paths, components: { schemas, securitySchemes: { token } } }
+}
+
+function describeEarlier({ summary, today, fields, answer }: EarlierRoute, paths: Record<string, Json>): Json {
+  const [method = '', path = ''] = today.split(' ')
+  const { responses } = paths[path]![method.toLowerCase()] as { readonly responses: Json }
+  const described = describeAnswers('POST', ROUTES[today], answer?.schema ?? {}, true)
+  const done = answer === undefined ? { 200: responses[200] } : {}
+  const properties = Object.fromEntries(fields.map((name) => [name, { type: 'string' }]))
+  return {
+    summary,
+    deprecated: true,
+    description: `Use ${today}. Needs the role ${NEEDED_ROLES[today]}.`,
+    requestBody: { required: true, content: { 'application/json': { schema: { type: 'object', properties } } } },
+    ...described,
+    responses: { ...(described['responses'] as Json), ...done },
+  }
 }
 
 function schemaUri(id: string): string {

@@ -124,7 +124,7 @@ function readState(file: string, log: Logger): SavedFleet | undefined {
 }
 
 /** The verdicts that an earlier release saved, for the first start without a state file. */
-function earlierState(stateDir: string, { endpoints }: Watched): SavedFleet | undefined {
+export function earlierState(stateDir: string, { endpoints }: Watched): SavedFleet | undefined {
   const words = readEarlierVerdicts(stateDir)
   if (words.size === 0) return undefined
   const memories = endpoints.map(({ id, rule }) => {
