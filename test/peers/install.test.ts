@@ -74,7 +74,9 @@ test('npx runs the demo of the npm package from the repository', async () => {
 async function expectSteeringDemo(cwd, ...windrose) {
   expect(await run(cwd, ...windrose, '--version')).toBe(`${VERSION} (${COMMIT})\n`)
   const apart = ['--map-root-user', '--net', '--pid', '--mount-proc', '--kill-child']
-  const start = ['sh', '-c', 'ip link set lo up && exec env "$@" demo', 'sh', ...AS_USER, ...windrose]
+  const states = mkdtempSync(join(room, 'state-'))
+  const command = [...AS_USER, `XDG_STATE_HOME=${states}`, ...windrose]
+  const start = ['sh', '-c', 'ip link set lo up && exec env "$@" demo', 'sh', ...command]
   const demo = new Running('unshare', [...apart, ...start], { cwd })
   try {
     await eventually(
@@ -87,6 +89,8 @@ async function expectSteeringDemo(cwd, ...windrose) {
     const ask = async (client) => (await run(cwd, ...dig, `+subnet=${client}`)).trim().split('\n').sort()
     expect(await ask('81.2.69.0/24')).toEqual(['127.0.1.10', '127.0.1.11'])
     expect(await ask('8.8.8.0/24')).toEqual(['127.0.2.10', '127.0.2.11'])
+    // The user may not be allowed to write beside the package.
+    expect(readdirSync(join(states, 'windrose-demo'))).toContain('token')
   } finally {
     await demo.stop('SIGKILL')
   }

@@ -184,6 +184,10 @@ function addDemo(program: Command): void {
   const demo = program
     .command('demo')
     .description('run three data centres on this machine, with real probes and real failures')
+    .hook('preAction', async () => {
+      const { chooseStateDir } = await import('./demo/choose-state-dir.ts')
+      chooseStateDir()
+    })
     .action(async () => {
       const { runDemo } = await import('./demo/run-demo.ts')
       await runDemo()
