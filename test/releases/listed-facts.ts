@@ -18,9 +18,15 @@ export function addListed(facts: Facts, tree: string, help: Help): void {
     const folder = join('packages', name, 'src')
     for (const file of readdirSync(join(tree, folder), { recursive: true, encoding: 'utf8' })) {
       if (!/^[^.]+\.ts$/.test(file)) continue
-      for (const [, event] of read(join(folder, file)).matchAll(/\bevent: '(\w+)'/g)) facts.add('log events', event!)
+      for (const event of eventsIn(read(join(folder, file)))) facts.add('log events', event)
     }
   }
+}
+
+/** The names of the events that a source file logs. The kind of a problem is also an event. */
+function eventsIn(source: string): readonly string[] {
+  const kinds = /const PROBLEM_KINDS = \[([^\]]*)/.exec(source)?.[1]?.match(/\w+(?=',)/g) ?? []
+  return [...(source.match(/(?<=\bevent: ')\w+/g) ?? []), ...kinds]
 }
 
 function addVerb(facts: Facts, words: readonly string[], help: Help): void {

@@ -24,7 +24,7 @@ export function addUnlisted(today: Facts, offered: Facts, { files, scenes }: Tou
   }
   const used = Object.entries(files)
     .filter(([name]) => name.endsWith('.yaml') && commands.some((command) => command.includes(` ${name} `)))
-    .flatMap(([, text]) => [...valuesIn(parse(text.replace(/\{\{\w+\}\}/g, '')))])
+    .flatMap(([, text]) => [...valuesIn(parse(withoutPlaceholders(text)))])
   for (const [key, traits] of offered.itemsOf('configuration')) {
     const pattern = new RegExp(`^${key.replace(/[.[\]]/g, '\\$&').replaceAll('*', '[^.[]+')}$`)
     const isListed = today.itemsOf('configuration').has(key)
@@ -32,6 +32,10 @@ export function addUnlisted(today: Facts, offered: Facts, { files, scenes }: Tou
       if (pattern.test(path)) today.add('configuration', key, ...(isListed ? [typeOf(value), `=${value}`] : traits))
     }
   }
+}
+
+function withoutPlaceholders(text: string): string {
+  return text.replace(/^ *\{\{\w+\}\}$/gm, '').replace(/\{\{\w+\}\}/g, '1')
 }
 
 /** Adds the earlier metrics that are recording rules now. Prometheus gives those no type. */
