@@ -1,0 +1,166 @@
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { freePort } from '../../packages/store/src/free-port.fixture.ts'
+import { RedisServer } from '../../packages/store/src/redis-server.fixture.ts'
+import { askOn } from '../support/ask-on.ts'
+import { addresses, dig } from '../support/dig.ts'
+import { Origin } from '../support/origins.ts'
+import { endProcess, eventually, Running, WINDROSE, windrose } from '../support/processes.ts'
+import { buildRelease, programIn } from '../support/release-build.ts'
+import { startServer, type TestServer } from '../support/server.ts'
+import { metric, statusOf } from '../support/status.ts'
+
+let earlier: string
+
+// The first run installs and builds the release.
+beforeAll(() => {
+  earlier = programIn(buildRelease('b7b9a8c8'))
+}, 1_800_000)
+
+/** Runs a command of one release against a server. Returns its output. */
+async function verb(program: string, { api }: TestServer, ...args: string[]): Promise<string> {
+  const running = new Running(process.execPath, [program, ...args, '--api', api])
+  expect([await running.closed, running.output]).toEqual([0, expect.any(String)])
+  return running.output
+}
+
+describe.each([
+  ['without keys', false],
+  ['with keys', true],
+])('a fleet of b7b9a8c8 and this release, %s', (_, isSigned) => {
+  const folder = mkdtempSync(join(tmpdir(), 'windrose-two-releases-'))
+  const tokens = join(folder, 'tokens.yaml')
+  const servers: TestServer[] = []
+  let redis: RedisServer
+  let receiver: Origin
+  let ams: TestServer
+  let ord: TestServer
+
+  /** It uses all features that add a part to the entry of a server. Drains of ams, ord and sin show in the answer. */
+  const filesOf = (vantage: string): Record<string, string> => ({
+    'windrose.yaml': `
+sites: { ams: { country: NL }, ord: { country: US }, sin: { country: SG }, syd: { country: AU } }
+checks: { heartbeat: { type: push, ttl: 1h } }
+services:
+  web: { policy: failover, pools: { ams: [192.0.2.1], ord: [192.0.2.2], sin: [192.0.2.3], syd: [192.0.2.4] } }
+  batch: { policy: failover, checks: [heartbeat], pools: { syd: [192.0.2.11], sin: [192.0.2.12] } }
+zones: { gslb.example: { records: zone, steer: { www: web, batch: batch }, secondaries: { allow: [127.0.0.1] } } }
+notify: [{ url: "http://127.0.0.1:${receiver.port}" }]
+server: { udp_threads: 1, stop_delay: 0s }
+health:
+  stores: [${redis.url}]
+  control: []
+  vantage: ${vantage}
+  name: ns1
+  ${isSigned ? `keys: ${folder}/fleet.yaml\n  signing_key: ${folder}/server-${vantage}-ns1.pem` : ''}
+`,
+    zone: '$TTL 1h\n@ SOA ns1 hostmaster 1 1h 15m 1w 30s\n@ NS ns1\nns1 A 127.0.0.1\n',
+  })
+
+  const push = async (address: string, status: string): Promise<void> => {
+    const headers = { authorization: `Bearer ${ams.read('state/token').trim()}`, 'content-type': 'application/json' }
+    const request = { method: 'PUT', headers, body: JSON.stringify({ status }) }
+    expect((await fetch(`${ams.api}/api/v1/push/heartbeat/${address}`, request)).status).toBe(204)
+  }
+
+  const answerOf = async ({ port }: TestServer): Promise<string> =>
+    addresses(await dig('127.0.0.1', port, 'www.gslb.example')).join()
+
+  const untilBothAnswer = async (address: string): Promise<void> => {
+    await eventually(
+      () => Promise.all(servers.map(answerOf)),
+      (answers) => answers.every((answer) => answer === address),
+    )
+  }
+
+  /** Resolves when each server counts the votes of both. */
+  const untilBothHear = async (): Promise<void> => {
+    for (const server of servers) {
+      await eventually(
+        async () => (await statusOf(server)).servers.map(({ vantage, state }) => `${vantage} ${state}`).sort(),
+        (states) => states.join() === 'ams voting,ord voting',
+      )
+      expect(await metric(server, 'windrose_store_entries_refused_total')).toBe(0)
+    }
+  }
+
+  beforeAll(async () => {
+    redis = await RedisServer.start()
+    receiver = Origin.http('127.0.0.1', await freePort())
+    await receiver.open()
+    await windrose('keys', 'fleet', 'ams/ns1', 'ord/ns1', '--dir', folder)
+    for (const name of ['stays', 'leaves']) await windrose('keys', 'token', name, '--role', 'read', '--file', tokens)
+    const control = (own: string): string => `listen: ${own}, tokens: ${tokens}`
+    ams = await startServer(filesOf('ams'), { control, early: true })
+    servers.push(ams)
+    ord = await startServer(filesOf('ord'), { control, early: true, program: earlier })
+    servers.push(ord)
+    for (const address of ['192.0.2.11', '192.0.2.12']) await push(address, 'ok')
+  })
+
+  afterAll(async () => {
+    for (const server of servers) {
+      // After an upgrade, the server is not the process that the test started.
+      await endProcess((await statusOf(server)).pid)
+      await server.stop()
+    }
+    await Promise.all([redis.stop(), receiver.close()])
+    rmSync(folder, { recursive: true })
+  })
+
+  test('both releases hear each other', untilBothHear)
+
+  test('a drain made on either release holds on both', async () => {
+    await verb(WINDROSE, ams, 'drain', 'ams', '--reason', 'made on this release')
+    await untilBothAnswer('192.0.2.2')
+    await verb(earlier, ord, 'drain', 'ord', '--reason', 'made on b7b9a8c8')
+    await untilBothAnswer('192.0.2.3')
+  })
+
+  test('b7b9a8c8 still hears a server that publishes more than eight parts', async () => {
+    // An incident adds the part "told", and a revocation the part "revoked".
+    await push('192.0.2.11', 'critical')
+    expect((await windrose('keys', 'revoke', 'leaves', '--file', tokens)).code).toBe(0)
+    const client = redis.client()
+    const readParts = async (): Promise<string[]> => {
+      const [beat] = (await client.get('windrose:{default}:server:ams/ns1'))!.split('\n')
+      const { parts, more } = JSON.parse(beat!)
+      return Object.keys({ ...parts, ...more })
+    }
+    await eventually(readParts, (parts) => parts.length > 8).finally(() => client.disconnect())
+    // Only a beat that lists all those parts can announce this drain.
+    await verb(WINDROSE, ams, 'drain', 'sin', '--reason', 'made with nine parts')
+    await untilBothAnswer('192.0.2.4')
+    await untilBothHear()
+  })
+
+  test('windrose upgrade goes forward and back, and loses neither a drain nor a query', async () => {
+    const { overrides, version: earlierVersion } = await statusOf(ord)
+    const { version } = await statusOf(ams)
+    const ids = overrides.map(({ id }) => id).sort()
+    expect(ids).not.toEqual([])
+    const answer = await answerOf(ord)
+    // Without the store, the drains can come only from the predecessor.
+    await redis.kill()
+    const stop = askOn(ord.port, 'www.gslb.example')
+    for (const [program, expected] of [
+      [WINDROSE, version],
+      [earlier, earlierVersion],
+    ] as const) {
+      const before = await statusOf(ord)
+      await verb(program, ord, 'upgrade')
+      const after = await statusOf(ord)
+      expect(after.pid).not.toBe(before.pid)
+      expect([after.version, after.overrides.map(({ id }) => id).sort()]).toEqual([expected, ids])
+      expect(await answerOf(ord)).toBe(answer)
+    }
+    const { asked, lost } = await stop()
+    expect(asked).toBeGreaterThan(0)
+    expect(lost).toBe(0)
+    await redis.restart()
+    await verb(earlier, ord, 'override', 'clear', 'ams')
+    await untilBothAnswer('192.0.2.1')
+    await untilBothHear()
+  })
+})
