@@ -92,8 +92,11 @@ export class Migration {
   async #take(source: string, overrides: readonly Override[], cleared: readonly Clearing[]): Promise<boolean> {
     const { fleet, log } = this.#parts
     const made = this.#unknown(overrides)
-    for (const one of made)
-      log.warn({ event: 'override_migrated', override: one.id, source }, `migrated from ${source}: ${describe(one)}`)
+    for (const one of made) {
+      const { id: override, action, author, reason } = one
+      const fields = { override, target: printOverrideTarget(one.target), action, author, reason, source }
+      log.warn({ event: 'override_migrated', ...fields }, `migrated from ${source}: ${describe(one)}`)
+    }
     await fleet.change(fleet.overrides, { made, cleared })
     for (const one of this.#unknown(made)) this.#fail(source, `${describe(one)} is not valid any more`, 'make it again')
     // Overrides that were known already may have come from another server a moment ago.
