@@ -1,4 +1,4 @@
-import { EARLIER_ROUTES, type EarlierRoute } from '@windrose/compat/api'
+import { EARLIER_FIELDS, EARLIER_ROUTES, type EarlierRoute } from '@windrose/compat/api'
 import * as z from 'zod'
 import * as challenges from './challenges.ts'
 import * as clients from './clients.ts'
@@ -40,6 +40,9 @@ export function composeOpenApi(version: string): Json {
   for (const [id, schema] of Object.entries(modules)) if (schema instanceof z.ZodType) named.add(schema, { id })
   const { schemas } = z.toJSONSchema(named, { ...OPTIONS, uri: schemaUri })
   for (const schema of Object.values(schemas)) delete schema.$id
+  for (const [id, fields] of Object.entries(EARLIER_FIELDS)) {
+    for (const [name, { schema }] of Object.entries(fields)) schemas[id]!.properties![name] = schema
+  }
   const paths: Record<string, Json> = {}
   for (const [key, route] of Object.entries<Route>(ROUTES)) {
     const [method = '', path = ''] = key.split(' ')

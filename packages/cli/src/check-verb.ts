@@ -1,3 +1,4 @@
+import { withPlace } from '@windrose/compat/command-line'
 import { readConfiguration } from '@windrose/config'
 import { warnOfLostNames } from '@windrose/snapshot'
 import { count } from './count.ts'
@@ -11,7 +12,7 @@ export async function check(file: string, json: boolean): Promise<ExitCode> {
   const problems = configuration === undefined ? ofFiles : [...ofFiles, ...warnOfLostNames(configuration)]
   const errors = problems.filter(({ severity }) => severity === 'error').length
   const warnings = problems.length - errors
-  if (json) printJson({ ok: configuration !== undefined, errors, warnings, problems })
+  if (json) printJson({ ok: configuration !== undefined, errors, warnings, problems: problems.map(withPlace) })
   else {
     sayProblems(problems)
     const warned = count(warnings, 'warning')

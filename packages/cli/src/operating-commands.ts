@@ -112,7 +112,7 @@ function clear(author?: string): (which: string, options: JsonOptions) => Promis
   return async (which, options) => {
     const { clearOverrides } = await import('./override-verbs.ts')
     await clearOverrides(clientOf(options), which, {
-      ...(author && { author, more: { pool: which } }),
+      ...(author && { author }),
       json: options.json ?? false,
     })
   }

@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { EffectBody, OverrideMadeBody, OverrideRequest, OverridesBody, OverridesClearedBody } from '@windrose/api'
+import { heldPools } from '@windrose/compat/command-line'
 import type { ControlClient } from './control-client.ts'
 import { count } from './count.ts'
 import { readDurationOption } from './duration-option.ts'
@@ -52,19 +53,21 @@ function printEffect({ override, affected, ttlSeconds, servers }: OverrideMadeBo
 
 /**
  * `windrose override clear`: clears an override by its id, or all overrides of a target; with an author only those of this
- * author. `more` are further fields for the JSON.
+ * author.
  */
 export async function clearOverrides(
   client: ControlClient,
   which: string,
-  { author, json, more }: { readonly author?: string; readonly json: boolean; readonly more?: object },
+  { author, json }: { readonly author?: string; readonly json: boolean },
 ): Promise<void> {
   const query = new URLSearchParams({ by: userName(), ...(author === undefined ? {} : { author }) })
   const path = `/api/v1/overrides/${encodeURIComponent(which)}?${query}`
   const effect = await client.send<OverridesClearedBody>('DELETE', path)
   for (const warning of effect.warnings) say(`warning: ${warning}`)
   if (json) {
-    printJson({ ...effect, ...more })
+    // Only `failback` names an author.
+    const left = author === undefined ? undefined : await client.get<OverridesBody>('/api/v1/overrides')
+    printJson({ ...effect, ...(left && { pool: which, held: heldPools(left.overrides) }) })
     return
   }
   for (const { action, target, author, reason } of effect.cleared) {

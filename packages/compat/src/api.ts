@@ -1,4 +1,7 @@
 import { type Fields, isFields } from './fields.ts'
+import { FAILBACK_AUTHOR, heldPools } from './response-fields.ts'
+
+export { addEarlierFields, EARLIER_FIELDS, ROUTES_WITH_EARLIER_FIELDS, withEarlierFields } from './response-fields.ts'
 
 /** A route that is gone, as a call of one of today's. */
 export interface EarlierRoute {
@@ -13,19 +16,9 @@ export interface EarlierRoute {
   /** The response, if it is not today's. `overrides` gives those in force, as the API prints them. */
   readonly answer?: {
     readonly schema: Fields
-    readonly make: (body: Fields, overrides: () => Promise<readonly PrintedOverride[]>) => Promise<Fields>
+    readonly make: (body: Fields, overrides: () => Promise<readonly Fields[]>) => Promise<Fields>
   }
 }
-
-/** The part of an override in a response that matters here. */
-export interface PrintedOverride {
-  readonly kind: string
-  readonly target: string
-  readonly author: string
-}
-
-/** The author of the drain that keeps a pool with manual failback out of service. */
-const FAILBACK_AUTHOR = 'windrose'
 
 const TEXT = { type: 'string' }
 const HELD = { type: 'array', items: { type: 'object', properties: { pool: TEXT, until: { type: 'null' } } } }
@@ -58,9 +51,4 @@ export const EARLIER_ROUTES: readonly EarlierRoute[] = [
 /** Today's parameters for the body of a request to an earlier route. */
 export function readEarlierRequest(route: EarlierRoute, body: unknown): ReturnType<EarlierRoute['ask']> {
   return isFields(body) ? route.ask(body) : { problem: `expected a JSON object with ${route.fields.join(', ')}` }
-}
-
-function heldPools(overrides: readonly PrintedOverride[]): readonly Fields[] {
-  const held = overrides.filter(({ kind, author }) => kind === 'pool' && author === FAILBACK_AUTHOR)
-  return held.map(({ target }) => ({ pool: target, until: null }))
 }

@@ -1,6 +1,8 @@
 import { SIGNING_STEPS } from './keys/key-tables.ts'
 import { DEFAULT_PREFIX, joinNamespace } from './namespace.ts'
 
+export { heldPools } from './response-fields.ts'
+
 /** Today's arguments with a warning for each change, or why there are none. */
 export type TranslatedArguments =
   | { readonly args: readonly string[]; readonly warnings: readonly string[] }
@@ -30,6 +32,11 @@ export function earlierAuditRows<Row extends { readonly kind: string; readonly a
   return rows
     .filter(({ kind, action }) => kind === 'override' && action !== 'began')
     .map((row) => ({ ...row, action: row.action === 'made' ? 'put' : 'remove' }))
+}
+
+/** A problem of `check --json`, with its position under the former name too. */
+export function withPlace<Problem extends { readonly position: unknown }>(problem: Problem): Problem {
+  return { ...problem, place: problem.position }
 }
 
 function joinPool(words: string[]): string | false {

@@ -3,6 +3,7 @@ import type { AddressInfo } from 'node:net'
 import { ErrorBody } from '@windrose/api/errors'
 import { composeOpenApi } from '@windrose/api/openapi'
 import { ROUTES, type Route } from '@windrose/api/routes'
+import { withEarlierFields } from '@windrose/compat/api'
 import { hashToken } from '@windrose/config/control-tokens'
 import type { RunningParts } from '../running-parts.ts'
 import { createControlServer } from './control-server.ts'
@@ -92,5 +93,6 @@ function checkReply(asked: string, { statusCode, body, json }: Reply): void {
   const schema = statuses.includes(statusCode) ? answer : ErrorBody
   const value = type !== undefined ? body : body === '' ? undefined : json()
   // Parsing drops fields that the schema does not have.
-  expect(schema.parse(value)).toEqual(value)
+  const parsed = schema.parse(value)
+  expect(schema === answer ? withEarlierFields(key, parsed) : parsed).toEqual(value)
 }

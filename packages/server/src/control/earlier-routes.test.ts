@@ -61,3 +61,17 @@ test('the OpenAPI document lists the earlier routes as deprecated', async () => 
   expect(paths['/api/v1/failback'].post.deprecated).toBe(true)
   expect(paths['/api/v1/explain'].post.responses[200]).toEqual(paths['/api/v1/explain'].get.responses[200])
 })
+
+test("the status has the fields of the first release beside today's", async () => {
+  await failAndRecover()
+  const { agent, store, held, endpoints, startedAt } = (await api.get('/api/v1/status')).json()
+  expect(agent).toMatchObject({ name: 'ns1', vantage: 'fra', targets: 3, skipped: { stillRunning: 0 } })
+  expect(store).toEqual({ kind: 'memory', up: true, since: startedAt, reason: '', ageSeconds: 0 })
+  expect(held).toEqual([{ pool: 'web/fra', until: null }])
+  expect(endpoints.map(({ real }) => real)).toEqual(endpoints.map(({ checks }) => checks))
+})
+
+test('the response to clearing an override has it under "override" too', async () => {
+  const { override } = (await api.post('/api/v1/overrides', { target: 'fra', action: 'drain', reason: 'work' })).json()
+  expect((await api.clear(override.id)).json()).toMatchObject({ override, cleared: [override] })
+})

@@ -1,13 +1,22 @@
 import { NEEDED_ROLES, type OverridesBody } from '@windrose/api'
-import { EARLIER_ROUTES, readEarlierRequest } from '@windrose/compat/api'
+import { EARLIER_ROUTES, ROUTES_WITH_EARLIER_FIELDS, readEarlierRequest, withEarlierFields } from '@windrose/compat/api'
 import type { FastifyInstance, FastifyReply, FastifyRequest, RouteHandlerMethod } from 'fastify'
 import { urlOf } from './add-route.ts'
 import { ApiError } from './api-error.ts'
 
-/** Adds the routes of earlier releases, which call the handlers of today's. Call it before today's routes are added. */
+/**
+ * Adds the response fields of earlier releases, and their routes, which call the handlers of today's. Call it before today's routes
+ * are added. Fastify does not serialize the status, which is a stream: its route adds the fields itself.
+ */
 export function addEarlierRoutes(server: FastifyInstance): void {
   const handlers = new Map<string, RouteHandlerMethod>()
   server.addHook('onRoute', ({ method, url, handler }) => void handlers.set(`${method} ${url}`, handler))
+
+  const routes = new Map(ROUTES_WITH_EARLIER_FIELDS.map((key) => [urlOf(key), key]))
+  server.addHook('preSerialization', async ({ method, routeOptions }, { statusCode }, body) => {
+    const route = routes.get(`${method} ${routeOptions.url}`)
+    return route === undefined || statusCode >= 300 ? body : withEarlierFields(route, body)
+  })
 
   /** Answers the same caller as if it had sent the parameters to today's route. */
   function forward(key: string, parameters: object, request: FastifyRequest, reply: FastifyReply): unknown {

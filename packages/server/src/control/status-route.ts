@@ -1,6 +1,7 @@
 import { Readable } from 'node:stream'
 import { setImmediate } from 'node:timers/promises'
 import { REQUESTS, readRequest } from '@windrose/api'
+import { addEarlierFields, withEarlierFields } from '@windrose/compat/api'
 import type { FastifyInstance } from 'fastify'
 import type { RunningParts } from '../running-parts.ts'
 import { ApiError } from './api-error.ts'
@@ -32,11 +33,12 @@ const LIMITS = { some: 1000, all: Number.POSITIVE_INFINITY, off: 0 } as const
  */
 async function* streamStatus(parts: RunningParts, control: string, choice: EndpointChoice): AsyncGenerator<string> {
   const { listed, leftOut } = listEndpoints(parts, choice)
-  let text = `${JSON.stringify({ ...buildSummary(parts, control), endpointsLeftOut: leftOut }).slice(0, -1)},"endpoints":[`
+  const summary = withEarlierFields('GET /api/v1/status', buildSummary(parts, control))
+  let text = `${JSON.stringify({ ...summary, endpointsLeftOut: leftOut }).slice(0, -1)},"endpoints":[`
   let separator = ''
   let end = performance.now() + PIECE_MS
   for (const endpoint of listed) {
-    text += separator + JSON.stringify(endpoint)
+    text += separator + JSON.stringify(addEarlierFields('EndpointBody', endpoint))
     separator = ','
     if (performance.now() < end) continue
     yield text
