@@ -1,6 +1,7 @@
 import type { ServiceBody, StatusBody } from '@windrose/api'
 import { incidentText } from '@windrose/api/incident-text'
 import { listLosses } from '@windrose/api/words'
+import { printBuild } from '@windrose/server/version'
 import type { ControlClient } from './control-client.ts'
 import { age, paint, print, printJson, table } from './output.ts'
 import { fleetTables, overrideTable, siteTable } from './status-tables.ts'
@@ -118,7 +119,7 @@ function serverLines(status: StatusBody): readonly string[] {
   const queries = status.threads.reduce((sum, thread) => sum + thread.queries, 0)
   const leftOut = leftOutText(status)
   return [
-    `windrose ${status.version}, pid ${status.pid}, up ${age(status.startedAt, now)}`,
+    `windrose ${printBuild(status)}, pid ${status.pid}, up ${age(status.startedAt, now)}`,
     `config   ${config.file}, revision ${config.revision}, loaded ${age(config.loadedAt, now)} ago`,
     `listen   ${status.listen.join(' ')}, control ${status.control}`,
     `udp      ${transport.name} (${transport.reason}), ${queries} queries so far`,

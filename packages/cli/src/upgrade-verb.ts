@@ -1,6 +1,7 @@
 import { resolve } from 'node:path'
 import type { StatusBody } from '@windrose/api'
 import { requestUpgrade } from '@windrose/server'
+import { printBuild } from '@windrose/server/version'
 import type { ControlClient } from './control-client.ts'
 import { CommandFailure, ExitCode } from './exit-code.ts'
 import { print } from './output.ts'
@@ -11,7 +12,9 @@ export async function upgrade(client: ControlClient): Promise<void> {
   const command = [process.execPath, ...process.execArgv, resolve(process.argv[1]!)]
   const outcome = await requestUpgrade(stateDir, command, running)
   if ('problem' in outcome) throw new CommandFailure(`not upgraded: ${outcome.problem}`, ExitCode.unreachable)
-  const { before, version, pid } = outcome
+  const { pid } = outcome
+  const before = printBuild({ version: outcome.before, commit: outcome.commitBefore })
+  const version = printBuild(outcome)
   print(
     before === version
       ? `windrose ${version} runs in a new process (pid ${pid})`

@@ -17,6 +17,8 @@ const ADVICE: Readonly<Record<string, string>> = {
   servers_differ: 'Load the same configuration on all servers: windrose reload',
   state_not_saved: 'Make room on the disk, or correct the rights of the state directory.',
   unexpected_error: 'Report the error in the log, and restart this server.',
+  tokens_unusable: 'Correct the token file. The token in the state directory still works.',
+  migration_failed: 'Make the missing overrides again, as the message says, then restart this server.',
   key_ends: 'Make the next key: windrose keys dnssec rollover',
   zone_not_refreshed: 'Look at the primary, and the network to it. The last copy is served meanwhile.',
 }

@@ -9,7 +9,7 @@ import type { Watched } from './watched.ts'
 import { wordsFor } from './witnesses.ts'
 
 type Listeners = Pick<Exchange, 'say' | 'sayPart'>
-type About = Pick<FleetOptions, 'version' | 'queryRates'>
+type About = Pick<FleetOptions, 'version' | 'commit' | 'queryRates'>
 type Eyes = Pick<Prober, 'isCut' | 'eyes' | 'detail' | 'revision'>
 
 /** Sends this server's check results and the digest of its verdicts to the others. */
@@ -36,13 +36,24 @@ export class Announcer {
     const { isCut } = this.#prober
     const words = isCut ? {} : wordsFor(list, this.#prober.eyes(list))
     const text = `${isCut} ${Object.values(words)}`
-    const { version, queryRates } = this.#about
+    const { version, commit, queryRates } = this.#about
     const queries = queryRates === undefined ? {} : { queries: queryRates() }
     const { revision } = configuration
     const digest = digestOf(table)
     if (digest !== this.#digest.text) this.#digest = { text: digest, at: timeMs }
     const lived = Math.round(now)
-    const body = { cut: isCut, words, version, revision, digest, digestAt: this.#digest.at, lived, ...queries, ...load }
+    const body = {
+      cut: isCut,
+      words,
+      version,
+      commit,
+      revision,
+      digest,
+      digestAt: this.#digest.at,
+      lived,
+      ...queries,
+      ...load,
+    }
     this.#exchange.say(body, text !== this.#said)
     this.#said = text
     return body

@@ -27,6 +27,7 @@ export interface FleetOptions {
   readonly self: { readonly vantage: string; readonly name: string }
   /** The version of windrose. */
   readonly version: string
+  readonly commit?: string
   /**
    * Start of the process in epoch milliseconds with fractions. If two processes use the same name, the one that started first
    * keeps it.

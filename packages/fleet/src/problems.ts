@@ -25,6 +25,7 @@ export const PROBLEM_KINDS = [
   'site_full',
   'state_not_saved',
   'tokens_unusable',
+  'migration_failed',
   'key_ends',
   'zone_not_refreshed',
   'delegation',

@@ -18,6 +18,8 @@ export interface ServerBody {
   readonly words: Readonly<Record<string, string>>
   /** The version of windrose. */
   readonly version: string
+  /** Release b7b9a8c8 does not send it. */
+  readonly commit?: string | undefined
   /** Only of agents: due probes that were skipped in the last hour. Older releases do not send it. */
   readonly skipped?: number
   readonly revision: string
@@ -37,13 +39,14 @@ export interface ServerBody {
 
 /** Reads the body of another process. Missing fields and those of a wrong type become empty; unknown fields are dropped. */
 export function readServerBody(body: unknown): ServerBody {
-  const { left, cut, words, version, skipped, revision, digest, digestAt, lived, queries, load, shares } =
+  const { left, cut, words, version, commit, skipped, revision, digest, digestAt, lived, queries, load, shares } =
     fieldsOf(body)
   return {
     left: left === true,
     cut: cut === true,
     words: textsOf(words),
     version: textOf(version),
+    ...(commit === undefined ? {} : { commit: textOf(commit) }),
     ...(Number.isFinite(skipped) ? { skipped: numberOf(skipped) } : {}),
     revision: textOf(revision),
     digest: textOf(digest),

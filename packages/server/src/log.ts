@@ -1,4 +1,5 @@
 import { earlierLogFields } from '@windrose/compat/log-components'
+import { printableText } from '@windrose/health'
 import type { Logger } from 'pino'
 import { isJournal, withPriority } from './journal.ts'
 import { limitLines } from './limit-lines.ts'
@@ -46,8 +47,10 @@ export async function createLog(options: LogOptions = {}): Promise<Logger> {
 function textForPeople(line: Record<string, unknown>, messageKey: string): string {
   const { err } = line
   const stack = typeof err === 'object' && err !== null && 'stack' in err ? `\n${String(err.stack)}` : ''
-  return `${String(line[messageKey])}${stack}`
+  return `${printableText(String(line[messageKey]), MESSAGE_MAX)}${stack}`
 }
+
+const MESSAGE_MAX = 4000
 
 export interface LogOptions {
   /** The level until the configuration sets another. */

@@ -10,7 +10,7 @@ import { startProberThread } from './prober/prober-thread.ts'
 import { readCheckedFile, writeCheckedFile } from './state/checked-file.ts'
 import { obtainServerName } from './state/server-name.ts'
 import { type TransitionLog, VERDICT_WORDS } from './transition-log.ts'
-import { VERSION } from './version.ts'
+import { COMMIT, VERSION } from './version.ts'
 
 export interface OpenedFleet {
   readonly fleet: Fleet
@@ -49,6 +49,7 @@ export function openFleet(
     {
       self,
       version: VERSION,
+      commit: COMMIT,
       startedAt: performance.timeOrigin,
       namespace: health.namespace,
       stores,

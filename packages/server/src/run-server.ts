@@ -23,6 +23,7 @@ import { Migration } from './state/migrate-state.ts'
 import { keepOwnProgram } from './state/own-program.ts'
 import { passLock, takePassedLock } from './state/state-lock.ts'
 import { findSupervisor } from './supervisor.ts'
+import { printBuild } from './version.ts'
 
 interface RunOptions {
   readonly options: AssemblyOptions
@@ -113,8 +114,8 @@ export function runServer(parts: RunningParts, run: RunOptions): RunningServer {
     if (last !== undefined) await fleet.recall(last)
     await fleet.save()
     void migrate()
-    const { pid, version } = before
-    log.info({ event: 'took_over', pid, version }, `took over from windrose ${version} (pid ${pid})`)
+    const { pid, version, commit } = before
+    log.info({ event: 'took_over', pid, version, commit }, `took over from windrose ${printBuild(before)} (pid ${pid})`)
     // It may have reloaded, or transferred a zone, after this process read the files.
     // DNSSEC keys are not among the files.
     const { configuration: read, keys } = files.current

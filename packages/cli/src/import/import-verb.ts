@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
-import { printProblems } from '@windrose/config'
+import { printProblems, readConfiguration } from '@windrose/config'
 import {
   type Finding,
   type ImportResult,
@@ -38,8 +38,10 @@ export async function importFrom({ source, input, out, json, database, ...files 
   const isWritten = out !== undefined && result.files.length > 0
   if (isWritten) writeFiles(result, out)
   const isWhole = result.files.length > 0 && !result.findings.some(isLoss)
-  if (json) printJson({ ok: isWhole, ...result, written: isWritten ? out : null })
-  else {
+  if (json) {
+    const problems = isWritten ? (await readConfiguration(join(out, 'windrose.yaml'))).problems : []
+    printJson({ ok: isWhole, ...result, written: isWritten ? out : null, problems })
+  } else {
     if (result.findings.length > 0) say(printFindings(result.findings))
     if (!isWritten && result.files.length > 0) print(result.files[0]!.text.trimEnd())
     say(summaryOf(result, isWritten ? ` in ${out}` : ''))

@@ -1,6 +1,7 @@
 import type { Prober } from '@windrose/agent'
 import { packDetails, packWords } from '@windrose/health'
 import type { Exchange } from '@windrose/store'
+import { COMMIT } from '../version.ts'
 import { type CheckLists, joinCheckLists, serversWithChecks } from './check-lists.ts'
 
 interface AgentLoopOptions {
@@ -61,7 +62,7 @@ export class AgentLoop {
     const words = prober.isCut
       ? {}
       : Object.fromEntries((this.#lists?.lists ?? []).map((list) => [list.hash, packWords(prober.eyes(list))]))
-    const body = { cut: prober.isCut, words, version }
+    const body = { cut: prober.isCut, words, version, commit: COMMIT }
     const text = JSON.stringify(body)
     exchange.say({ ...body, skipped: this.#countSkipped() }, text !== this.#said)
     this.#said = text

@@ -2,7 +2,7 @@ import type { KnownAgentBody, KnownServerBody, StatusBody } from '@windrose/api'
 import { foreseeLosses, type Witness } from '@windrose/fleet'
 import { isUpWord, Word } from '@windrose/health'
 import type { RunningParts } from '../running-parts.ts'
-import { VERSION } from '../version.ts'
+import { BUILD } from '../version.ts'
 import { dashboardOf, openDashboardUrl } from './dashboard-url.ts'
 import { printTime } from './print-values.ts'
 
@@ -51,7 +51,7 @@ export function serverBodies({
   const own: KnownServerBody = {
     ...self,
     state: fleet.prober.isCut ? 'cut off' : 'voting',
-    version: VERSION,
+    ...BUILD,
     heardSecondsAgo: null,
     ...findDissent(fleet, fleet.prober.eyes(fleet.watched.list)),
     revision,
@@ -91,7 +91,7 @@ function witnessBody(fleet: RunningParts['fleet'], witness: Witness): Omit<Known
   const heardSecondsAgo = Number.isFinite(ageMs) ? Math.round(ageMs / 100) / 10 : null
   const state = witnessState(witness)
   const dissent = findDissent(fleet, state === 'voting' ? words : NO_WORDS)
-  return { vantage, name, state, version: body.version, heardSecondsAgo, ...dissent }
+  return { vantage, name, state, version: body.version, commit: body.commit, heardSecondsAgo, ...dissent }
 }
 
 const NO_WORDS = new Uint8Array()

@@ -1,5 +1,6 @@
 import { join } from 'node:path'
 import { type AuditEntry, earlierAcl, readEarlierOverrides, readEarlierStore, withOwnId } from '@windrose/compat'
+import type { Found } from '@windrose/fleet'
 import { type Clearing, isExpired, type Override, printOverrideTarget } from '@windrose/health'
 import type { ServedConfiguration } from '@windrose/snapshot'
 import { type Visit, visitRedis } from '@windrose/store/redis/visit-redis'
@@ -7,6 +8,7 @@ import type { RunningParts } from '../running-parts.ts'
 import { readCheckedFile, writeCheckedFile } from './checked-file.ts'
 
 type Parts = Pick<RunningParts, 'fleet' | 'history' | 'stores' | 'stateDir' | 'log' | 'now'>
+type Failure = Found & { readonly source: string }
 type Health = Pick<ServedConfiguration['health'], 'stores' | 'namespace' | 'keysFile'>
 
 /**
@@ -21,6 +23,7 @@ export class Migration {
   readonly #health: Health
   readonly #done: Set<unknown>
   readonly #stops: (() => void)[] = []
+  #failures: readonly Failure[] = []
   #writing: Promise<void> = Promise.resolve()
 
   constructor(parts: Parts, health: Health) {
@@ -66,6 +69,8 @@ export class Migration {
 
   async #takeStore(visit: Visit, label: string, id: string): Promise<void> {
     const { overrides, standing, problems, audit, markTaken } = await readEarlierStore(visit, this.#health.namespace)
+    // The store may have refused an earlier attempt.
+    this.#setFailures(this.#failures.filter(({ source }) => source !== label))
     for (const problem of problems) this.#fail(label, problem, 'make them again, and delete them there')
     if (this.#health.keysFile !== undefined) {
       // The old keys are not signed, and with `health.keys` a writer of a store must not be able to change anything.
@@ -132,7 +137,15 @@ export class Migration {
 
   #fail(source: string, problem: string, advice: string): void {
     const message = `overrides of an earlier release not migrated from ${source}: ${problem}; ${advice}`
-    this.#parts.log.error({ event: 'migration_failed', source }, message)
+    this.#setFailures([...this.#failures, { level: 'error', subject: `${source}: ${problem}`, source, message }])
+  }
+
+  #setFailures(failures: readonly Failure[]): void {
+    this.#failures = failures.slice(0, REPORTED_MOST)
+    this.#parts.fleet.problems.set(
+      'migration_failed',
+      this.#failures.map(({ source: _, ...found }) => found),
+    )
   }
 }
 
