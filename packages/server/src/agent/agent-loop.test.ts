@@ -110,6 +110,7 @@ test('an agent probes the targets of all servers, and sends results for each dis
     cut: false,
     words: Object.fromEntries(lists.map((hash) => [hash, 'BQ=='])),
     version: '0',
+    commit: 'unknown',
     skipped: 0,
   })
   expect(fleet.heardBy('one').detail).toHaveProperty(lists[0]!, {

@@ -117,6 +117,7 @@ test('a damaged override is reported at every start, and the others are taken', 
   await migrate(server)
   expect(inForce(server)).toEqual(['b'])
   expect(failures(server)).toEqual(Array(2).fill(expect.stringContaining('1 of 2 overrides are damaged')))
+  expect(server.fleet.problems.all.map(({ kind }) => kind)).toContain('migration_failed')
 })
 
 test.each([

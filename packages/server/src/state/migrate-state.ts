@@ -32,6 +32,7 @@ export class Migration {
     const read = readCheckedFile(join(parts.stateDir, DONE_FILE), DONE_FORMAT)
     const done = read !== undefined && 'content' in read ? read.content['done'] : []
     this.#done = new Set(Array.isArray(done) ? done : [])
+    this.#setFailures([])
     this.tried = Promise.all([this.#takeFile(), ...health.stores.map((_, i) => this.#visitStore(i))])
   }
 
