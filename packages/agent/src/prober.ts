@@ -21,6 +21,8 @@ export interface Prober {
    * network is assumed to work.
    */
   setTargets(targets: readonly ProbeTarget[], control: readonly string[]): void
+  /** Tells it whether the clocks of other processes contradict this machine's. Then dates of certificates prove nothing. */
+  doubtClock(isDoubted: boolean): void
   /** Cut off: no control server answers, so this prober must not vote. */
   readonly isCut: boolean
   /** The `Word` for each position of the list, even while cut off. */
@@ -48,6 +50,8 @@ export interface ProberOptions {
   readonly localDir?: string | undefined
   /** Maximum number of probes at the same time, default 1,000. Each uses a file descriptor. */
   readonly maxRunning?: number | undefined
+  /** The resolvers for host names, `ADDRESS:PORT`. Default: those of the machine. */
+  readonly resolvers?: readonly string[] | undefined
   readonly memory?: ProberMemory | undefined
   /** Returns a number from 0 to below 1. */
   readonly random: () => number
@@ -77,12 +81,14 @@ export function startProber(options: ProberOptions): Prober {
   const durations = new Map<Check['type'], DurationHistogram>()
   const localFiles = openLocalFiles(localDir)
   const surroundings: ProbeSurroundings = {
-    resolveName: createNameResolver(),
+    resolveName: createNameResolver(options.resolvers),
     now,
+    isClockDoubted: () => isClockDoubted,
     trust: createTrustStore(localFiles),
     localFiles,
   }
   let targets: ReadonlyMap<string, ProbeTarget> = new Map()
+  let isClockDoubted = false
   let isAsking = false
   let isStopped = false
 
@@ -96,7 +102,8 @@ export function startProber(options: ProberOptions): Prober {
     const sight = { word, detail: state?.told }
     outlook.set(id, sight)
     onSight?.(id, sight)
-    if (before.word !== word) onTurn()
+    // The first answers of a server wait for the first results.
+    if (before.word !== word || before.detail === undefined) onTurn()
   }
 
   const showAll = () => {
@@ -137,9 +144,10 @@ export function startProber(options: ProberOptions): Prober {
     },
     onResult: (target, result) => {
       if (result.outcome !== 'inconclusive') observe(durations, target.check.type, result.durationMs)
+      const { sweeps } = witness
       witness.take(target, result, performance.now())
       details.set(target.id, addResult(details.get(target.id), result, performance.now()))
-      if (outlook.isCut === witness.isCut) show(target)
+      if (witness.sweeps === sweeps) show(target)
       else showAll()
       void askControls()
       onResult?.(target, result)
@@ -157,6 +165,9 @@ export function startProber(options: ProberOptions): Prober {
       showAll()
       scheduler.setTargets(probed)
       void askControls()
+    },
+    doubtClock: (isDoubted) => {
+      isClockDoubted = isDoubted
     },
     get isCut() {
       return outlook.isCut

@@ -20,4 +20,6 @@ export interface ProbeSurroundings {
   readonly localFiles: LocalFiles
   /** Epoch milliseconds, to check the dates of certificates. */
   readonly now: () => number
+  /** Whether the clocks of other processes contradict `now`. */
+  readonly isClockDoubted?: () => boolean
 }

@@ -41,6 +41,7 @@ export function tellDetail(state: DetailState, word: Word, check: Check, now: nu
     isUp,
     reason,
     ...(word === Word.none && latest.outcome === 'failure' ? { hasFailed: true } : {}),
+    ...(word === Word.none && latest.outcome === 'inconclusive' ? { isBlind: true } : {}),
     ...(isUp && degraded ? { degraded } : {}),
     ...(latencyMs === undefined ? {} : { latencyMs }),
     ...(load === undefined ? {} : { load }),
@@ -59,7 +60,7 @@ function loadOf({ figure, latest }: DetailState, check: Check, now: number): Loa
 
 function isWorthTelling(told: TargetDetail, detail: TargetDetail, agoMs: number): boolean {
   if (told.isUp !== detail.isUp || told.reason !== detail.reason || told.degraded !== detail.degraded) return true
-  if (told.hasFailed !== detail.hasFailed) return true
+  if (told.hasFailed !== detail.hasFailed || told.isBlind !== detail.isBlind) return true
   if (agoMs >= LOAD_MS && isOtherLoad(told.load, detail.load)) return true
   const { latencyMs: before = 0 } = told
   return agoMs >= LATENCY_MS && Math.abs((detail.latencyMs ?? 0) - before) > Math.max(before / 4, 1)

@@ -1,4 +1,5 @@
 import {
+  detectionMs,
   type Eye,
   isInTransition,
   isUpWord,
@@ -18,6 +19,9 @@ import { ControlRounds, type Need } from './control-rounds.ts'
  *
  * It reports "down" only if a control server outside has answered since the failures began. If no control server answers, the
  * agent is cut off: it does not vote, and when it is connected again, it forgets every "down" that it saw.
+ *
+ * What it sees while it is cut off matters to a server that hears nobody else. Its targets then fail one after the other, so it
+ * shows "up" only for those that have answered since the cut, and "down" only when it knows about all of them.
  */
 export class Witness {
   readonly #watched = new Map<string, Watched>()
@@ -32,6 +36,10 @@ export class Witness {
   #clearedAt = Number.NEGATIVE_INFINITY
   #healedAt = Number.NEGATIVE_INFINITY
   #isCut = false
+  #cutAt = Number.NEGATIVE_INFINITY
+  /** While cut off: targets that were up, and have neither answered since nor gone down. */
+  readonly #undecided = new Set<string>()
+  #sweeps = 0
 
   constructor(memory?: WitnessMemory) {
     this.#memory = memory
@@ -41,6 +49,11 @@ export class Witness {
 
   get isCut(): boolean {
     return this.#isCut
+  }
+
+  /** Grows whenever the states of many targets may have changed at once. */
+  get sweeps(): number {
+    return this.#sweeps
   }
 
   /** The state of a target, even while cut off. */
@@ -61,12 +74,13 @@ export class Witness {
       if (wanted.has(id)) continue
       this.#watched.delete(id)
       this.#troubled.delete(id)
+      this.#undecided.delete(id)
     }
     const remembered = this.#recall([...wanted.keys()])
     for (const [id, address] of wanted) {
       if (this.#watched.has(id)) continue
-      const word = remembered.get(id) ?? Word.none
-      const eye = { ...UNSEEN, word: isUpWord(word) ? Word.up : word }
+      // An "up" from before the start is no evidence: the target may have died meanwhile.
+      const eye = remembered.get(id) === Word.down ? { ...UNSEEN, word: Word.down } : UNSEEN
       this.#look(id, { address, eye, failedAt: now, isBorneOut: false, shown: Word.none })
     }
     if (control.length === 0 && this.#isCut) this.#clear(now)
@@ -97,7 +111,13 @@ export class Witness {
         this.#controls.isEmpty || (!isFirst && (watched.isBorneOut || watched.failedAt <= this.#clearedAt))
     }
     watched.eye = see(watched.eye, outcome, check, this.#seenUp.has(address))
+    const wasWaiting = this.#undecided.size > 0
+    if (outcome === 'success' || !isUpWord(watched.eye.word)) this.#undecided.delete(id)
     this.#look(id, watched)
+    // A much slower check must not hold back the others.
+    const isLate = watched.eye.word === Word.down && now - this.#cutAt >= detectionMs(check)
+    if (isLate) watched.shown = this.#isCut ? Word.down : watched.shown
+    if (wasWaiting && this.#undecided.size === 0) this.#lookAgain()
   }
 
   /** Starts a round if one is due. Returns the control servers to query, one after another until one answers. */
@@ -119,8 +139,11 @@ export class Witness {
       this.#clear(now)
       return
     }
+    if (this.#isCut) return
     this.#isCut = true
-    this.#lookAgain()
+    this.#cutAt = now
+    for (const [id, { eye }] of this.#watched) if (isUpWord(eye.word)) this.#undecided.add(id)
+    this.#lookAgain(this.#watched.keys())
   }
 
   memory(): WitnessMemory {
@@ -142,16 +165,26 @@ export class Witness {
     }
     if (this.#isCut) this.#healedAt = now
     this.#isCut = false
-    this.#lookAgain()
+    const hidden = [...this.#undecided]
+    this.#undecided.clear()
+    this.#lookAgain([...hidden, ...this.#troubled])
   }
 
-  #lookAgain(): void {
-    for (const id of [...this.#troubled]) this.#look(id, this.#watched.get(id)!)
+  #lookAgain(ids: Iterable<string> = this.#troubled): void {
+    this.#sweeps++
+    for (const id of [...ids]) this.#look(id, this.#watched.get(id)!)
   }
 
   #look(id: string, watched: Watched): void {
     const { eye, address, shown } = watched
-    watched.shown = this.#isDoubted(watched) ? (isUpWord(shown) ? Word.failing : Word.none) : eye.word
+    const isHidden = this.#undecided.has(id) || (eye.word === Word.down && this.#undecided.size > 0)
+    watched.shown = isHidden
+      ? Word.none
+      : this.#isDoubted(watched)
+        ? isUpWord(shown)
+          ? Word.failing
+          : Word.none
+        : eye.word
     this.#watched.set(id, watched)
     if (eye.word !== Word.up && (eye.word !== Word.none || eye.failures > 0) && this.#seenUp.has(address))
       this.#troubled.add(id)

@@ -77,6 +77,7 @@ const KEY_TYPES: Readonly<Record<string, readonly CheckType[]>> = {
   fall: PROBED,
   tolerant: PROBED,
   initial_delay: PROBED,
+  without_data: PROBED,
   fast_interval: PROBED,
   max_concurrent: PROBED,
   max_rate: PROBED,

@@ -58,6 +58,7 @@ function compileCommon(compilation: Compilation, name: string, check: CheckSetti
     jitter: check.jitter ?? CHECK_DEFAULTS.jitter,
     tolerant: check.tolerant,
     initialDelayMs: check.initial_delay,
+    withoutData: check.without_data === 'keep' ? check.without_data : undefined,
     fastIntervalMs: fast_interval,
     sourceAddress: source_address,
     slowerThanMs: check.degraded_when?.slower_than,

@@ -3,6 +3,7 @@ import type { Prober } from '@windrose/agent'
 import { packDetails } from '@windrose/health'
 import type { Exchange } from '@windrose/store'
 import type { FleetOptions } from './fleet-options.ts'
+import { SelfReport } from './self-report.ts'
 import type { ServerBody } from './server-body.ts'
 import type { Table } from './table.ts'
 import type { Watched } from './watched.ts'
@@ -17,6 +18,7 @@ export class Announcer {
   readonly #exchange: Listeners
   readonly #prober: Eyes
   readonly #about: About
+  readonly #report: SelfReport
   #said = ''
   #digest = { text: '', at: 0 }
   #detailed = { revision: -1, hash: '', at: Number.NEGATIVE_INFINITY }
@@ -25,12 +27,13 @@ export class Announcer {
     this.#exchange = exchange
     this.#prober = prober
     this.#about = about
+    this.#report = new SelfReport(prober)
   }
 
   /** Call it at every beat, and at once when a check result changes. Returns what was sent. */
   say(
-    { list, configuration, table }: Watched,
-    load: Pick<ServerBody, 'load' | 'shares'>,
+    { list, targets, configuration, table }: Watched,
+    more: Pick<ServerBody, 'load' | 'shares' | 'steady'>,
     { now, timeMs }: { readonly now: number; readonly timeMs: number },
   ): ServerBody {
     const { isCut } = this.#prober
@@ -42,17 +45,19 @@ export class Announcer {
     const digest = digestOf(table)
     if (digest !== this.#digest.text) this.#digest = { text: digest, at: timeMs }
     const lived = Math.round(now)
+    const report = this.#report.make(targets, now, timeMs)
     const body = {
       cut: isCut,
       words,
       version,
       commit,
+      ...report,
       revision,
       digest,
       digestAt: this.#digest.at,
       lived,
       ...queries,
-      ...load,
+      ...more,
     }
     this.#exchange.say(body, text !== this.#said)
     this.#said = text

@@ -1,7 +1,7 @@
 import { isUpWord, Word } from '@windrose/health'
 import type { Fleet } from './fleet.ts'
-import { wordOn } from './verdicts.ts'
 import type { WatchedEndpoint } from './watched.ts'
+import { wordOn } from './watched.ts'
 
 /** Time between two entries of the log. */
 export const BEAT_LOG_MS = 15_000

@@ -9,6 +9,7 @@ import {
   Word,
 } from '@windrose/health'
 import {
+  DISPUTED,
   DRAINED,
   FORCED,
   FULL_RAMP,
@@ -17,6 +18,7 @@ import {
   RAMP_SHIFT,
   type RampStep,
   STABILITY_MAX,
+  STALE,
   Verdict,
 } from '@windrose/steering'
 
@@ -26,6 +28,10 @@ export interface CellSource {
   readonly memory: EndpointMemory
   /** This server's own checks are cut off: the present result counts alone, and nothing is flapping. */
   readonly isCut: boolean
+  /** Some place sees the endpoint up. */
+  readonly isSeenUp: boolean
+  /** Nobody has confirmed the remembered verdict lately, so an "up" ranks as unknown. */
+  readonly isUnconfirmed: boolean
   /** Seconds before checks can change the result. */
   readonly stability: number
   readonly override: Override | undefined
@@ -44,11 +50,17 @@ export interface EndpointCell {
 
 /** Computes the verdict that steering uses, with its flags. */
 export function endpointCell(source: CellSource): EndpointCell {
-  const { word, memory, isCut, stability, override, rampMs, now } = source
+  const { word, memory, isCut, isSeenUp, isUnconfirmed, stability, override, rampMs, now } = source
   const flaps = !isCut && isFlapping(memory, now)
-  const verdict = flaps ? Verdict.flapping : verdictOfWord(isCut && word !== Word.none ? word : memory.verdict)
+  const known = verdictOfWord(isCut && word !== Word.none ? word : memory.verdict)
+  const isStale = !flaps && known === Verdict.up && isUnconfirmed
+  const verdict = flaps ? Verdict.flapping : isStale ? Verdict.unknown : known
   const ramp = verdict === Verdict.up ? rampAt(now - returnedAt(memory), rampMs) : NO_RAMP
-  const flags = (flaps && isLapsed(memory, now) ? LAPSED : 0) | (ramp.step << RAMP_SHIFT)
+  const flags =
+    (flaps && isLapsed(memory, now) ? LAPSED : 0) |
+    (isStale ? STALE : 0) |
+    (verdict === Verdict.down && isSeenUp ? DISPUTED : 0) |
+    (ramp.step << RAMP_SHIFT)
   return {
     cell: underOverride(healthCell(verdict, flags, stability), override),
     changesInMs: flaps ? memory.flapsUntil - now : ramp.endsInMs,

@@ -1,5 +1,6 @@
 import {
   explainPush,
+  isStale,
   isUpWord,
   judgeRule,
   leavesOf,
@@ -11,8 +12,7 @@ import {
 import { cellVerdict, DRAINED, type Verdict } from '@windrose/steering'
 import { verdictOfWord } from './endpoint-cell.ts'
 import type { Fleet } from './fleet.ts'
-import { wordOn } from './verdicts.ts'
-import type { WatchedEndpoint } from './watched.ts'
+import { type WatchedEndpoint, wordOn } from './watched.ts'
 
 /** The state of an endpoint, for people. */
 export interface EndpointReport {
@@ -138,7 +138,7 @@ export function createReporter(fleet: Fleet): (endpoint: WatchedEndpoint) => End
       reason: isForced
         ? `forced ${override.action} by ${override.author}: ${override.reason}`
         : isKept
-          ? `last known verdict (now: ${reason})`
+          ? `${isStale(memory, now) ? 'not confirmed lately' : 'last known verdict'} (now: ${reason})`
           : reason,
       isDrained: (cell & DRAINED) !== 0,
       override,

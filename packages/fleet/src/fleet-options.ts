@@ -43,6 +43,8 @@ export interface FleetOptions {
   readonly clock: LivedClock
   /** Epoch milliseconds. */
   readonly timeMs: () => number
+  /** A time that has certainly passed, in epoch milliseconds: a clock before it is wrong. */
+  readonly notBefore?: number
   readonly saved: SavedFleet | undefined
   /** Writes the state file; never called while a write is running. Rejects if the file cannot be written. */
   readonly save: (state: SavedFleet) => Promise<void>
@@ -61,4 +63,5 @@ export interface FleetOptions {
 export type FleetProber = Pick<
   Prober,
   'setTargets' | 'eyes' | 'detail' | 'isCut' | 'revision' | 'memory' | 'stop' | 'stats'
->
+> &
+  Partial<Pick<Prober, 'doubtClock'>>

@@ -1,5 +1,15 @@
-import { type DetailLookup, SILENCE_MS, type Votes } from '@windrose/health'
-import { cellVerdict, DRAINED, decide, LAPSED, listFences, type Service, UNPLACED, Verdict } from '@windrose/steering'
+import { BEAT_MS, type DetailLookup, SILENCE_MS, type Votes } from '@windrose/health'
+import {
+  cellVerdict,
+  DRAINED,
+  decide,
+  LAPSED,
+  listFences,
+  type Service,
+  STALE,
+  UNPLACED,
+  Verdict,
+} from '@windrose/steering'
 import type { Store } from '@windrose/store'
 import type { SiteUse } from './load-sharing.ts'
 import type { Found, ProblemKind } from './problems.ts'
@@ -28,13 +38,14 @@ export function findServiceProblems(
   for (const { endpoint, servedBy, lastResortOf } of configuration.endpoints) {
     const cell = health.cells[endpoint.index]!
     // An endpoint that flaps and was down for long counts as down. Otherwise there would be no report for minutes.
-    if (cellVerdict(cell) === Verdict.down || (cell & LAPSED) !== 0 || endpoint.weight === 0) {
+    const isLapsed = cellVerdict(cell) === Verdict.flapping && (cell & LAPSED) !== 0
+    if (cellVerdict(cell) === Verdict.down || isLapsed || endpoint.weight === 0) {
       dead.add(endpoint.index)
       for (const service of servedBy) hurt.add(service)
       continue
     }
     const failing =
-      cellVerdict(cell) === Verdict.unknown && !isCut
+      cellVerdict(cell) === Verdict.unknown && (cell & STALE) === 0 && !isCut
         ? endpoints[endpoint.index]!.counting.find((position) => detailOf(position)?.hasFailed)
         : undefined
     if (failing !== undefined) {
@@ -149,9 +160,10 @@ const BASIS: Readonly<Record<Votes['basis'], string>> = {
 }
 
 function lostWitnesses({ witnesses }: FleetSituation): readonly Found[] {
-  return witnesses.flatMap(({ kind, vantage, name, isAlive, ageMs, body }): Found[] => {
+  return witnesses.flatMap(({ kind, vantage, name, isAlive, ageMs, knownMs, body }): Found[] => {
     const subject = `${vantage}/${name}`
-    if (!isAlive && Number.isFinite(ageMs)) {
+    // It may have been lost before this process started.
+    if (!isAlive && (Number.isFinite(ageMs) || knownMs >= SILENCE_MS + BEAT_MS)) {
       return [{ level: 'warn', subject, message: `${kind} ${subject} lost: it has written nothing for 8 s` }]
     }
     if (isAlive && body.cut) {

@@ -22,6 +22,8 @@ export interface SavedSet<T extends Instruction> {
    * them when they begin.
    */
   readonly planned?: readonly T[]
+  /** Entries that are in force on this server alone, and that it may withdraw. Others do not merge them. */
+  readonly tentative?: readonly T[]
   readonly cleared: readonly Clearing[]
 }
 
@@ -36,6 +38,7 @@ export class FleetSet<T extends Instruction> {
   readonly #isUnread = onceEach()
   readonly #followers: (() => void)[] = []
   #set: GrowingSet<T> = EMPTY_SET
+  #tentative: ReadonlyMap<string, T> = new Map()
   #inForce: readonly T[] = []
   #planned: readonly T[] = []
   /** The time for which these two lists were made. */
@@ -64,7 +67,21 @@ export class FleetSet<T extends Instruction> {
   get saved(): SavedSet<T> {
     const planned = this.#planned
     const made = [...this.#set.made.values()].filter((one) => !planned.includes(one))
-    return { made, cleared: [...this.#set.cleared.values()], ...(planned.length === 0 ? {} : { planned }) }
+    const tentative = [...this.#tentative.values()]
+    const rare = { ...(planned.length === 0 ? {} : { planned }), ...(tentative.length === 0 ? {} : { tentative }) }
+    return { made, cleared: [...this.#set.cleared.values()], ...rare }
+  }
+
+  /** This server's tentative entries, or those of another one, by id. */
+  tentative(key?: string): ReadonlyMap<string, T> {
+    if (key === undefined) return this.#tentative
+    return byId(fieldsOf(this.#exchange.heard.get(key)?.parts.get(this.#part)?.body)['tentative'], this.#isOne)
+  }
+
+  setTentative(tentative: readonly T[], timeMs: number): void {
+    this.#tentative = byId(tentative, this.#isOne)
+    this.#look(timeMs)
+    this.#exchange.sayPart(this.#part, this.saved, true)
   }
 
   /** Calls `onChange` after each change of `inForce`. */
@@ -74,7 +91,9 @@ export class FleetSet<T extends Instruction> {
 
   /** Loads what this server knew before its restart. */
   begin(saved: unknown, timeMs: number): void {
+    this.#tentative = byId(fieldsOf(saved)['tentative'], this.#isOne)
     this.#take(saved, timeMs)
+    this.#look(timeMs)
     // Send it before the first beat: otherwise others would take the entries for withdrawn.
     this.#exchange.sayPart(this.#part, this.saved)
   }
@@ -127,7 +146,7 @@ export class FleetSet<T extends Instruction> {
 
   #look(timeMs: number): void {
     this.#lookedAt = timeMs
-    this.#inForce = listInForce(this.#set, timeMs)
+    this.#inForce = listInForce(mergeSets(this.#set, { ...EMPTY_SET, made: this.#tentative }), timeMs)
     this.#planned = listPlanned(this.#set, timeMs)
     for (const onChange of this.#followers) onChange()
   }

@@ -1,23 +1,21 @@
 import type { Prober } from '@windrose/agent'
-import {
-  type Challenge,
-  type Clearing,
-  countVotes,
-  type DetailLookup,
-  type Instruction,
-  type Override,
-  type ProbeTarget,
-  type Push,
-  type Revocation,
-  SILENCE_MS,
-  type Voice,
-  type Votes,
-  vantageView,
+import type {
+  Challenge,
+  Clearing,
+  DetailLookup,
+  Instruction,
+  Override,
+  ProbeTarget,
+  Push,
+  Revocation,
+  Votes,
 } from '@windrose/health'
 import { Exchange, Throttle } from '@windrose/store'
 import { Announcer, digestOf } from './announcer.ts'
+import { Ballot, type Voter } from './ballot.ts'
+import { findProblems } from './find-problems.ts'
 import type { FleetOptions, FleetProber, SavedFleet } from './fleet-options.ts'
-import { findDifferences, findFleetProblems, findFullSites, findServiceProblems } from './fleet-problems.ts'
+import { findServiceProblems } from './fleet-problems.ts'
 import { FleetSet, type SavedSet } from './fleet-set.ts'
 import { type CountedAnswers, LoadSharing } from './load-sharing.ts'
 import { ManualFailback } from './manual-failback.ts'
@@ -29,7 +27,7 @@ import { isChallenge, isOverride, isRevocation, logOverride } from './read-instr
 import { readServerBody } from './server-body.ts'
 import { StateSaver } from './state-saver.ts'
 import { countTargets } from './unseen-targets.ts'
-import { Verdicts } from './verdicts.ts'
+import { type Turn, Verdicts } from './verdicts.ts'
 import type { Watched } from './watched.ts'
 import { type Witness, Witnesses } from './witnesses.ts'
 
@@ -55,8 +53,7 @@ export class Fleet {
   readonly problems: Problems
   readonly capacity: LoadSharing
   #watched: Watched
-  #votes: Votes = countVotes([], new Uint8Array())
-  #known: readonly Witness[] = []
+  readonly #ballot: Ballot
   readonly #failback: ManualFailback
   /** The overrides in force when problems of services were last checked. */
   #judged: readonly Override[] | undefined
@@ -65,7 +62,6 @@ export class Fleet {
   /** Whether a target has pushed since the others were told. */
   #hasPushes = false
   readonly #judgePushes: () => void
-  #hasSeenHealth = false
   #beats = 0
   #refused = 0
 
@@ -74,7 +70,6 @@ export class Fleet {
     this.#options = options
     this.#watched = watched
     this.problems = new Problems(log, this.clock)
-    this.#failback = new ManualFailback(log)
     this.capacity = new LoadSharing(options.counted ?? (() => NOTHING_COUNTED), saved?.shares)
     this.#saver = new StateSaver({ ...options, problems: this.problems, state: () => this.#saveInSteps() })
     this.#verdicts = new Verdicts(saved?.verdicts ?? {}, clock.now())
@@ -111,11 +106,13 @@ export class Fleet {
     this.#prober = options.startProber(saved?.prober, stepSoon)
     this.#announcer = new Announcer(this.#exchange, this.#prober, options)
     this.#witnesses = new Witnesses(() => this.#exchange.heard)
+    this.#ballot = new Ballot(self, this.#prober, this.#witnesses, this.#exchange)
     this.#pushes.merge(saved?.pushes, clock.now())
     this.overrides = new FleetSet(this.#exchange, 'overrides', isOverride)
     this.challenges = new FleetSet(this.#exchange, 'challenges', isChallenge)
     this.revoked = new FleetSet(this.#exchange, 'revoked', isRevocation)
     for (const name of SET_NAMES) this[name].begin(saved?.[name], timeMs())
+    this.#failback = new ManualFailback(this.overrides, log)
     this.#sayPushes(false)
     this.adopt(watched)
   }
@@ -155,49 +152,37 @@ export class Fleet {
 
   /** Computes the verdicts from everything that is known now. Cheap if nothing has changed. */
   step(): void {
-    const { clock, timeMs, onTurns } = this.#options
-    const now = clock.now()
-    const epochMs = timeMs()
-    this.#hearParts(epochMs)
-    for (const [event, override] of this.overrides.passTime(epochMs)) logOverride(this.#options.log, event, override)
-    this.challenges.passTime(epochMs)
-    this.#known = this.#witnesses.all(now)
-    this.#votes = countVotes(this.voters(), this.#prober.eyes(this.#watched.list))
-    const global = this.#pushes.overlay(this.#watched, this.#votes.global, now, this.#verdicts)
-    const { vantages } = this.#watched.table.health
-    const words = [global, ...vantages.map((vantage) => vantageView(this.#votes, vantage, global))]
-    if (!this.#hasSeenHealth) {
-      const { probed, unseen } = countTargets(this.#watched, global, this.details())
-      this.#hasSeenHealth = probed === 0 || unseen < probed
+    const { self, log, onTurns } = this.#options
+    const [now, timeMs] = [this.clock.now(), this.clock.timeMs()]
+    const watched = this.#watched
+    const { isCut } = this.#prober
+    this.#hearParts(timeMs)
+    for (const [event, override] of this.overrides.passTime(timeMs)) logOverride(log, event, override)
+    this.challenges.passTime(timeMs)
+    const situation = { ...this.#ballot.count(watched, this.#pushes, this.#verdicts, now), isCut, now, timeMs }
+    const decide = (): readonly Turn[] => {
+      const { inForce: overrides, planned } = this.overrides
+      return this.#verdicts.step(watched, { ...situation, overrides, planned }, this.#moved)
     }
-    const situation = {
-      words,
-      overrides: this.overrides.inForce,
-      planned: this.overrides.planned,
-      isCut: this.#prober.isCut,
-      isStarting: this.#options.stores.length > 0 && now < SILENCE_MS,
-      now,
-      timeMs: epochMs,
-    }
-    const turns = this.#verdicts.step(this.#watched, situation, this.#moved)
-    const hasTurned = turns.length > 0 || this.#verdicts.isRestless
-    const isNews = hasTurned || this.overrides.inForce !== this.#judged
-    const drains = isNews ? this.#failback.step(this.#watched, this.overrides.set, this.#prober.isCut, epochMs) : []
-    // In one change, so that a service with several such pools is decided again only once.
-    if (drains.length > 0) void this.change(this.overrides, { made: drains })
-    const servers = this.#known.filter(({ kind, isAlive }) => kind === 'server' && isAlive)
-    for (const service of this.capacity.step(this, this.#options.self, servers, now)) this.#moved.add(service)
+    const turns = decide()
+    const isNews = turns.length > 0 || this.#verdicts.isRestless || this.overrides.inForce !== this.#judged
+    const { witnesses } = this
+    const votingMs = (key: string): number => this.#ballot.votingMs(key, now)
+    const isHeld = this.#failback.step({ ...situation, watched, vantage: self.vantage, witnesses, votingMs, isNews })
+    if (isHeld) decide()
+    const servers = witnesses.filter(({ kind, isAlive }) => kind === 'server' && isAlive)
+    for (const service of this.capacity.step(this, self, servers, now)) this.#moved.add(service)
     this.#moveEpochs()
-    if (turns.length > 0) {
-      this.#saver.noteNews()
-      onTurns?.(turns)
-    }
-    if (isNews) {
+    if (turns.length > 0 || isHeld) this.#saver.noteTurn()
+    if (turns.length > 0) onTurns?.(turns)
+    if (isNews || isHeld) {
       this.#judged = this.overrides.inForce
-      this.problems.setAll(findServiceProblems(this.#watched, this.details(), this.#prober.isCut))
+      this.problems.setAll(findServiceProblems(watched, this.details(), isCut))
     }
-    this.#lookForProblems()
-    this.#say()
+    const body = this.#announcer.say(watched, { ...this.capacity.said, steady: this.#failback.steadyMs }, situation)
+    const found = findProblems(this, this.#options, body)
+    this.problems.setAll(found)
+    this.#prober.doubtClock?.(found.get('clock_wrong')!.some(({ subject }) => subject === ''))
   }
 
   override(made: Override): Promise<void> {
@@ -237,14 +222,14 @@ export class Fleet {
   }
 
   /** Data of other processes. */
-  get exchange(): Pick<Exchange, 'heard' | 'hasReadStores'> {
+  get exchange(): Pick<Exchange, 'heard' | 'hasReadStores' | 'isDisplaced'> {
     return this.#exchange
   }
   get watched(): Watched {
     return this.#watched
   }
   get votes(): Votes {
-    return this.#votes
+    return this.#ballot.votes
   }
   get verdicts(): Verdicts {
     return this.#verdicts
@@ -254,14 +239,11 @@ export class Fleet {
   }
   /** All other processes that are known from the stores. */
   get witnesses(): readonly Witness[] {
-    return this.#known
+    return this.#ballot.witnesses
   }
   /** All processes that vote now, this server first. */
-  voters(): readonly (Voice & { readonly key: string | undefined; readonly name: string })[] {
-    const { self } = this.#options
-    const prober = this.#prober
-    const own = { ...self, key: undefined, words: prober.eyes(this.#watched.list) }
-    return [...(prober.isCut ? [] : [own]), ...this.#known.filter(({ isAlive, body }) => isAlive && !body.cut)]
+  voters(): readonly Voter[] {
+    return this.#ballot.voters(this.#watched)
   }
   /** The details of the targets that a witness has, by position; without a key those of this server. */
   details(key?: string): DetailLookup {
@@ -287,12 +269,16 @@ export class Fleet {
   }
   /** Whether any health was ever known. Before that, answers mean nothing. */
   get hasSeenHealth(): boolean {
-    return this.#hasSeenHealth
+    return this.#ballot.hasSeenHealth
+  }
+  /** Whether the first answers should wait a moment: somebody who was not heard yet disagrees with this server's checks. */
+  get awaitsWitnesses(): boolean {
+    return this.#ballot.awaitsWitnesses(this.#watched)
   }
 
   /** Number of targets without any result, which this server has not probed yet either. Targets that push are not counted. */
   countUnseen(): number {
-    return countTargets(this.#watched, this.#votes.global, this.details()).unseen
+    return countTargets(this.#watched, this.votes.global, this.details()).unseen
   }
 
   /** A digest of all verdicts that this server steers by. */
@@ -367,26 +353,6 @@ export class Fleet {
       if (pushes === undefined || !Number.isFinite(heardAt) || !this.#isUnread(pushes)) continue
       if (this.#pushes.hear(pushes.body, readServerBody(body).lived, heardAt)) this.#saver.noteNews()
     }
-  }
-
-  #say(): void {
-    const { now, timeMs } = this.clock
-    const body = this.#announcer.say(this.#watched, this.capacity.said, { now: now(), timeMs: timeMs() })
-    this.problems.set('servers_differ', findDifferences(body, this.#known))
-  }
-
-  #lookForProblems(): void {
-    const { stores, clock } = this.#options
-    const found = findFleetProblems({
-      stores,
-      isCut: this.#prober.isCut,
-      isDisplaced: this.#exchange.isDisplaced,
-      witnesses: this.#known,
-      basis: this.#votes.basis,
-      now: clock.now(),
-    })
-    this.problems.setAll(found)
-    this.problems.set('site_full', findFullSites(this.capacity.sites(this.#watched)))
   }
 }
 

@@ -1,4 +1,5 @@
 export { BEAT_LOG_MS, BeatLog } from './beat-log.ts'
+export { blindProblem } from './blind-spots.ts'
 export {
   type CapacityState,
   INTERVAL_MS,
@@ -19,6 +20,7 @@ export { type CountedAnswers, countsBefore, type SiteUse } from './load-sharing.
 export type { Log } from './log.ts'
 export { AGENT_PARTS, PARTS, partOf, type Told } from './parts.ts'
 export { type Found, PROBLEM_KINDS, type Problem, type ProblemKind, Problems } from './problems.ts'
+export { SelfReport } from './self-report.ts'
 export type { QueryRates } from './server-body.ts'
 export { foreseeLosses } from './survival.ts'
 export { createTable, type Table, viewsOf } from './table.ts'

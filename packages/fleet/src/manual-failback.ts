@@ -1,20 +1,55 @@
-import { drainAfterFall, type GrowingSet, type Override } from '@windrose/health'
+import { BEAT_MS, drainAfterFall, type Override, printOverrideTarget, SILENCE_MS } from '@windrose/health'
 import { DRAINED, failedPools } from '@windrose/steering'
+import type { FleetSet } from './fleet-set.ts'
 import type { Log } from './log.ts'
 import type { Watched } from './watched.ts'
+import { isVoting, type Witness } from './witnesses.ts'
 
 export interface PoolName {
   readonly service: string
   readonly site: string
 }
 
-/** Drains pools with manual failback that fail, until an operator clears the drain. */
+/** What this server knows of the others at one step. */
+export interface FailbackSituation {
+  readonly watched: Watched
+  readonly vantage: string
+  readonly witnesses: readonly Witness[]
+  /** For how many milliseconds a witness has voted without a break. */
+  readonly votingMs: (key: string) => number
+  readonly isCut: boolean
+  /** Whether verdicts or overrides have changed. */
+  readonly isNews: boolean
+  /** Milliseconds of LivedClock. */
+  readonly now: number
+  /** Epoch milliseconds. */
+  readonly timeMs: number
+}
+
+/**
+ * Drains pools with manual failback that fail, until an operator clears the drain.
+ *
+ * A server that hears half of the places or fewer may itself be the one that is away, so its drain is tentative:
+ *
+ *   withdrawn   when the pool is up, and another server has run all the time without seeing it fall
+ *   adopted     by servers that cannot tell, because they were stopped or cut off meanwhile
+ *   shared      when most places have been heard for a while, and none of them objects
+ */
 export class ManualFailback {
   readonly #log: Log
+  readonly #overrides: FleetSet<Override>
   #failed: ReadonlySet<string> | undefined
+  #steadySince = 0
+  #lastStep = { now: 0, timeMs: Number.NaN }
 
-  constructor(log: Log) {
+  constructor(overrides: FleetSet<Override>, log: Log) {
+    this.#overrides = overrides
     this.#log = log
+  }
+
+  /** For how many milliseconds this server has run without a pause or a cut. */
+  get steadyMs(): number {
+    return Math.round(this.#lastStep.now - this.#steadySince)
   }
 
   /** After a new configuration: a pool that is down in it has not fallen just now. */
@@ -22,19 +57,70 @@ export class ManualFailback {
     this.#failed = undefined
   }
 
-  /** Returns the drains for pools that have fallen since the last step. */
-  step(watched: Watched, overrides: GrowingSet<Override>, isCut: boolean, timeMs: number): readonly Override[] {
+  /** Returns whether overrides have changed. */
+  step(situation: FailbackSituation): boolean {
+    const { now, timeMs, isCut, isNews } = situation
+    if (isCut || Math.abs(timeMs - this.#lastStep.timeMs) > SILENCE_MS) this.#steadySince = now
+    this.#lastStep = { now, timeMs }
+    const overrides = this.#overrides
+    const before = overrides.tentative()
+    const fresh = isNews ? this.#drainFallen(situation) : []
+    const isSure = fresh.length > 0 && hearsMost(situation, 0)
+    const candidates = [...this.#adopted(situation), ...(isSure ? [] : fresh), ...before.values()]
+    const shared = isSure ? [...fresh] : []
+    const tentative: Override[] = []
+    for (const drain of new Map(candidates.map((one) => [one.id, one])).values()) {
+      if (overrides.set.made.has(drain.id) || overrides.set.cleared.has(drain.id)) continue
+      const pool = printOverrideTarget(drain.target)
+      const objector = this.#findObjector(drain, situation)
+      if (objector === undefined) (hearsMost(situation, SILENCE_MS) ? shared : tentative).push(drain)
+      else if (this.#failed?.has(pool) === true) tentative.push(drain)
+      else {
+        const message = `pool ${pool} is back in service: ${objector.vantage}/${objector.name} saw it up all the time`
+        this.#log.info({ event: 'failback_withdrawn', pool }, message)
+      }
+    }
+    // In one change, so that a service with several such pools is decided again only once.
+    const isShared = shared.length > 0 && overrides.merge({ made: shared }, timeMs)
+    if (tentative.length === before.size && tentative.every(({ id }) => before.has(id))) return isShared
+    overrides.setTentative(tentative, timeMs)
+    return true
+  }
+
+  #drainFallen({ watched, isCut, timeMs }: FailbackSituation): readonly Override[] {
     const failed = findFailedPools(watched)
     const fallen = [...failed].filter(([name]) => this.#failed?.has(name) === false)
     this.#failed = new Set(failed.keys())
     if (isCut) return []
     return fallen.flatMap(([name, pool]) => {
-      const drain = drainAfterFall(pool, overrides, timeMs)
+      const drain = drainAfterFall(pool, this.#overrides.set, timeMs)
       if (drain === undefined) return []
       this.#log.warn({ event: 'failback_waits', pool: name }, `pool ${name} drained: ${drain.reason}`)
       return [drain]
     })
   }
+
+  #adopted(situation: FailbackSituation): readonly Override[] {
+    return situation.witnesses
+      .flatMap(({ kind, key }) => (kind === 'server' ? [...this.#overrides.tentative(key).values()] : []))
+      .filter((drain) => this.steadyMs < situation.timeMs - drain.createdAt)
+      .filter((drain) => this.#findObjector(drain, situation) === undefined)
+  }
+
+  #findObjector({ id, createdAt }: Override, { witnesses, votingMs, timeMs }: FailbackSituation): Witness | undefined {
+    return witnesses.find(({ kind, key, body }) => {
+      // Its parts arrive after its beat, and it may see the fall a moment later than this server.
+      const isKnown = kind === 'server' && Math.min(votingMs(key), timeMs - createdAt) >= 2 * BEAT_MS
+      if (!isKnown || (body.steady ?? 0) < timeMs - createdAt + BEAT_MS) return false
+      return !this.#overrides.tentative(key).has(id) && !this.#overrides.at(key).made.has(id)
+    })
+  }
+}
+
+/** Whether more than half of all known places have voted for at least this long. */
+function hearsMost({ vantage, witnesses, votingMs }: FailbackSituation, ms: number): boolean {
+  const count = (some: readonly Witness[]): number => new Set([vantage, ...some.map((one) => one.vantage)]).size
+  return 2 * count(witnesses.filter((one) => isVoting(one) && votingMs(one.key) >= ms)) > count(witnesses)
 }
 
 /**

@@ -8,7 +8,13 @@ export interface QueryRates {
   readonly lost: number | null
 }
 
-/** The body of a beat of a server. An agent sends only the first fields, up to `version`. */
+/** The checks that a process cannot run, and the reason for the first of them. */
+export interface BlindChecks {
+  readonly count: number
+  readonly reason: string
+}
+
+/** The body of a beat of a server. An agent sends only the first fields, up to `blind`. */
 export interface ServerBody {
   /** The process was stopped on purpose, so it is not reported as lost. */
   readonly left?: boolean
@@ -22,6 +28,12 @@ export interface ServerBody {
   readonly commit?: string | undefined
   /** Only of agents: due probes that were skipped in the last hour. Older releases do not send it. */
   readonly skipped?: number
+  /** Its time of day in epoch milliseconds, rounded to CLOCK_STEP_MS. Release b7b9a8c8 sends neither this nor `blind`. */
+  readonly time?: number
+  /** Absent if it can run all its checks. */
+  readonly blind?: BlindChecks
+  /** For how many milliseconds it has run without a pause or a cut. */
+  readonly steady?: number
   readonly revision: string
   /** A digest of all verdicts that it steers by. Servers with the same revision and digest give the same answers. */
   readonly digest: string
@@ -41,6 +53,8 @@ export interface ServerBody {
 export function readServerBody(body: unknown): ServerBody {
   const { left, cut, words, version, commit, skipped, revision, digest, digestAt, lived, queries, load, shares } =
     fieldsOf(body)
+  const { time, blind, steady } = fieldsOf(body)
+  const { count, reason } = fieldsOf(blind)
   return {
     left: left === true,
     cut: cut === true,
@@ -48,6 +62,9 @@ export function readServerBody(body: unknown): ServerBody {
     version: textOf(version),
     ...(commit === undefined ? {} : { commit: textOf(commit) }),
     ...(Number.isFinite(skipped) ? { skipped: numberOf(skipped) } : {}),
+    ...(isTime(time) ? { time: time as number } : {}),
+    ...(numberOf(count) > 0 ? { blind: { count: numberOf(count), reason: textOf(reason) } } : {}),
+    steady: numberOf(steady),
     revision: textOf(revision),
     digest: textOf(digest),
     ...(isTime(digestAt) ? { digestAt: numberOf(digestAt) } : {}),

@@ -13,6 +13,7 @@ export class StateSaver {
   readonly #sources: Sources
   #savedAt = 0
   #hasNews = false
+  #hasTurn = false
   #savedShares: unknown
   #last: Promise<void> = Promise.resolve()
   /** The next write, which starts after `#last`. */
@@ -27,11 +28,17 @@ export class StateSaver {
     this.#hasNews = true
   }
 
+  /** Notes a change that not even a crash may lose. If very many come in a row, the next beat writes them. */
+  noteTurn(): void {
+    this.#hasTurn = true
+    if (this.#sources.clock.now() - this.#savedAt >= TURN_MS) void this.save()
+  }
+
   /** Call it at every beat, with the present shares of full sites. */
   beat(shares: unknown): void {
     const agoMs = this.#sources.clock.now() - this.#savedAt
     const isNews = this.#hasNews || shares !== this.#savedShares
-    if (agoMs >= (isNews ? SAVE_MS : IDLE_SAVE_MS)) void this.save()
+    if (this.#hasTurn || agoMs >= (isNews ? SAVE_MS : IDLE_SAVE_MS)) void this.save()
   }
 
   /**
@@ -52,6 +59,7 @@ export class StateSaver {
     this.#savedAt = clock.now()
     // Changes from here on belong to the next write.
     this.#hasNews = false
+    this.#hasTurn = false
     const steps = read()
     let step = steps.next()
     while (!step.done) {
@@ -71,5 +79,6 @@ export class StateSaver {
   }
 }
 
+const TURN_MS = 100
 const SAVE_MS = 10_000
 const IDLE_SAVE_MS = 300_000

@@ -1,7 +1,8 @@
 import {
-  type Check,
+  detectionMs,
   type EndpointMemory,
-  judgeRule,
+  isStale,
+  isUpWord,
   loadMemory,
   matchOverrides,
   NO_MEMORY,
@@ -9,26 +10,31 @@ import {
   rankOverrides,
   remember,
   type SavedMemory,
+  SILENCE_MS,
   saveMemory,
   type TargetList,
   Word,
 } from '@windrose/health'
-import { type HealthTable, STABILITY_MAX, type Verdict } from '@windrose/steering'
-import { endpointCell } from './endpoint-cell.ts'
+import type { HealthTable, Verdict } from '@windrose/steering'
 import { findFormerIds } from './former-ids.ts'
 import { FirstFailures } from './incidents/first-failures.ts'
-import type { Watched, WatchedEndpoint } from './watched.ts'
+import { type Watched, type WatchedEndpoint, wordOn } from './watched.ts'
+import { watchPlannedChanges, writeEndpoint } from './write-table.ts'
 
 /** The data that the table is computed from. */
 export interface Situation {
   /** The results by position of the target: first the common ones, then those of each vantage with a view. */
   readonly words: readonly Uint8Array[]
+  /** By position: "up" if any place sees the target up. */
+  readonly seenUp: Uint8Array
+  /** Whether this server's latest probe of a target has failed, although it has no vote on it yet. */
+  readonly hasFailed: (position: number) => boolean
   readonly overrides: readonly Override[]
   /** Overrides that begin later. When they change, `overrides` is a new list, too. */
   readonly planned: readonly Override[]
   /** This server's own checks are cut off, so present results are not remembered. */
   readonly isCut: boolean
-  /** This server started too recently to have heard everybody, so it keeps the verdicts from before its start. */
+  /** This server started too recently to have heard everybody, so it keeps the verdicts from before its start, unless nobody sees the endpoint up. */
   readonly isStarting: boolean
   /** Milliseconds of LivedClock. */
   readonly now: number
@@ -56,6 +62,10 @@ export class Verdicts {
   #before: Situation | undefined
   /** Endpoints whose verdict can change with time alone. */
   #restless: ReadonlySet<WatchedEndpoint> = new Set()
+  /** The ids of endpoints on which nobody has voted for too long, by index. */
+  readonly #stale = new Map<number, string>()
+  /** When the endpoints that have lost their votes lately become stale. */
+  #nextStaleAt = Number.NEGATIVE_INFINITY
 
   constructor(saved: SavedVerdicts, now: number) {
     for (const [view, endpoints] of Object.entries(saved)) {
@@ -69,7 +79,7 @@ export class Verdicts {
    * Adds the services whose answers may have changed to `moved`.
    */
   step(watched: Watched, situation: Situation, moved: Set<number>): readonly Turn[] {
-    this.failures.see(watched.list, situation.words[0]!, situation.timeMs)
+    this.failures.see(watched.list, situation.words[0]!, situation)
     const { cells } = watched.table.health
     const isFirst = this.#before === undefined
     const turns: Turn[] = []
@@ -79,8 +89,11 @@ export class Verdicts {
     for (const endpoint of this.#due(watched, situation)) {
       const from = (cells[endpoint.index]! & VERDICT_BITS) as Verdict
       const memories = this.#learn(endpoint, watched, situation)
-      const overrides = { present: overrideOf(endpoint.id), planned: plannedOf(endpoint.id) }
-      const written = writeEndpoint(watched, endpoint, situation, memories, overrides)
+      const overrides = { override: overrideOf(endpoint.id), planned: plannedOf(endpoint.id) }
+      const written = writeEndpoint(watched, endpoint, situation, { memories, failures: this.failures, ...overrides })
+      const hasNoVote = isStale(memories[0]!, situation.now) && wordOn(endpoint, situation.words[0]!) === Word.none
+      if (hasNoVote) this.#stale.set(endpoint.index, endpoint.id)
+      else this.#stale.delete(endpoint.index)
       if (written.isNew)
         for (const service of watched.configuration.endpoints[endpoint.index]!.servedBy) moved.add(service)
       if (written.isRestless) restless.add(endpoint)
@@ -100,6 +113,7 @@ export class Verdicts {
    */
   reset({ endpoints }: Watched, before: Watched): void {
     this.#before = undefined
+    this.#stale.clear()
     this.#followRenamed(endpoints, before.endpoints)
     for (const memories of this.#memories.values()) {
       if (memories.size <= 2 * endpoints.length + GONE_MOST) continue
@@ -134,7 +148,8 @@ export class Verdicts {
     })
     this.#restless = new Set([...restless, ...changed])
     const words = this.#before.words.map((row) => placeWords(row, before.list, watched.list))
-    this.#before = { ...this.#before, words }
+    const seenUp = placeWords(this.#before.seenUp, before.list, watched.list)
+    this.#before = { ...this.#before, words, seenUp, hasFailed: () => false }
     this.step(watched, this.#before, moved)
   }
 
@@ -145,14 +160,19 @@ export class Verdicts {
     const plannedOf = matchOverrides(this.#before.planned)
     for (const index of indexes) {
       const endpoint = watched.endpoints[index]!
-      const overrides = { present: undefined, planned: plannedOf(endpoint.id) }
-      writeEndpoint(other, endpoint, this.#before, this.#recall(endpoint.id, watched), overrides)
+      const facts = { memories: this.#recall(endpoint.id, watched), failures: this.failures, override: undefined }
+      writeEndpoint(other, endpoint, this.#before, { ...facts, planned: plannedOf(endpoint.id) })
     }
   }
 
   /** Whether the table can change with time alone. */
   get isRestless(): boolean {
     return this.#restless.size > 0
+  }
+
+  /** The endpoints on which nobody has voted for too long. */
+  stale({ endpoints }: Watched): readonly WatchedEndpoint[] {
+    return [...this.#stale].flatMap(([index, id]) => (endpoints[index]?.id === id ? [endpoints[index]] : []))
   }
 
   /** The memory of the global verdict. */
@@ -184,8 +204,9 @@ export class Verdicts {
       before.isStarting !== situation.isStarting
     if (isOther) return endpoints
     const due = new Set(this.#restless)
-    for (const [view, words] of situation.words.entries()) {
-      const known = before.words[view]!
+    const rows = [...before.words, before.seenUp]
+    for (const [row, words] of [...situation.words, situation.seenUp].entries()) {
+      const known = rows[row]!
       for (let i = 0; i < words.length && known !== words; i++) {
         if (words[i] !== known[i]) for (const endpoint of endpointsOf[i]!) due.add(endpoint)
       }
@@ -200,13 +221,16 @@ export class Verdicts {
   #learn(
     endpoint: WatchedEndpoint,
     watched: Watched,
-    { words, isCut, isStarting, now }: Situation,
+    { words, seenUp, isCut, isStarting, now }: Situation,
   ): readonly EndpointMemory[] {
     const memories = this.#recall(endpoint.id, watched)
     if (isCut) return memories
     return memories.map((memory, view) => {
-      if (isStarting && memory.verdict !== Word.none) return memory
-      const learnt = remember(memory, wordOn(endpoint, words[view]!), now)
+      const word = wordOn(endpoint, words[view]!)
+      // Those who were not heard yet may outvote what the first ones say.
+      const isTurn = word !== Word.none && memory.verdict !== Word.none && isUpWord(word) !== isUpWord(memory.verdict)
+      if (isStarting && isTurn && isUpWord(wordOn(endpoint, seenUp))) return memory
+      const learnt = remember(memory, word, now, () => this.#staleAt(endpoint, watched, now))
       if (learnt === memory) return memory
       const name = view === 0 ? GLOBAL : watched.table.health.vantages[view - 1]!
       const known = this.#memories.get(name) ?? new Map<string, EndpointMemory>()
@@ -214,20 +238,23 @@ export class Verdicts {
       return learnt
     })
   }
-}
 
-/** Runs at most twice a second. Services with a planned change get new answers, whose TTL ends before the change. */
-function watchPlannedChanges({ table, configuration }: Watched, timeMs: number, moved: Set<number>): void {
-  const { changesAt, seenAt } = table.health
-  if (seenAt === undefined || Math.abs(timeMs - seenAt[0]!) < 500) return
-  seenAt[0] = timeMs
-  for (let i = 0; i < changesAt.length; i++) {
-    if (changesAt[i] === Number.POSITIVE_INFINITY) continue
-    const seconds = (changesAt[i]! - timeMs) / 1000
-    for (const service of configuration.endpoints[i]!.servedBy) {
-      // Begin a little before the longest TTL: from then on the TTL has to be shorter.
-      if (seconds > 0 && seconds < configuration.services[service]!.ttl.max + 5) moved.add(service)
+  /**
+   * When the verdict of an endpoint without a vote becomes stale. After a start, a reload or a cut, a vote takes a whole check. A
+   * vote that has just ended took long to do so: a witness must be silent, or fail to run the check `fall` times.
+   */
+  #staleAt(endpoint: WatchedEndpoint, { targets }: Watched, now: number): number {
+    const checks = endpoint.counting.map((i) => targets[i]!.check).filter(({ type }) => type !== 'push')
+    // A push that does not come takes its endpoint down.
+    if (checks.length === 0) return Number.POSITIVE_INFINITY
+    const before = this.#before
+    if (before === undefined || before.isCut || wordOn(endpoint, before.words[0]!) === Word.none) {
+      return now + SILENCE_MS + Math.max(...checks.map((check) => (check.initialDelayMs ?? 0) + detectionMs(check)))
     }
+    const at = now + Math.min(...checks.map((check) => Math.min(detectionMs(check), check.timeoutMs + SILENCE_MS)))
+    // One cause ends the votes on many endpoints one after the other. They become stale together, or the last would get all clients.
+    if (this.#nextStaleAt <= now || at < this.#nextStaleAt) this.#nextStaleAt = at
+    return this.#nextStaleAt
   }
 }
 
@@ -236,54 +263,6 @@ function placeWords(words: Uint8Array, { ids, hash }: TargetList, to: TargetList
   if (hash === to.hash) return words
   const byId = new Map(ids.map((id, i) => [id, words[i]!]))
   return Uint8Array.from(to.ids, (id) => byId.get(id) ?? Word.none)
-}
-
-/** Writes all views of an endpoint. */
-function writeEndpoint(
-  { table: { health }, configuration, targets }: Watched,
-  endpoint: WatchedEndpoint,
-  { words, isCut, now, timeMs }: Situation,
-  memories: readonly EndpointMemory[],
-  { present: override, planned }: { readonly present: Override | undefined; readonly planned: readonly Override[] },
-): { readonly isNew: boolean; readonly isRestless: boolean } {
-  let isNew = false
-  let isRestless = false
-  let changesInMs = Number.POSITIVE_INFINITY
-  for (const [view, memory] of memories.entries()) {
-    const row = words[view]!
-    const stability = Math.min(
-      STABILITY_MAX,
-      ...endpoint.counting.map((i) => steadySeconds(targets[i]!.check, row[i]!)),
-    )
-    const word = wordOn(endpoint, row)
-    const { rampMs } = configuration.health
-    const written = endpointCell({ word, memory, isCut, stability, override, rampMs, now })
-    const place = view * health.endpoints + endpoint.index
-    isNew ||= health.cells[place] !== written.cell
-    health.cells[place] = written.cell
-    isRestless ||= written.isRestless
-    changesInMs = Math.min(changesInMs, written.changesInMs)
-  }
-  const starts = planned.flatMap(({ startsAt }) => startsAt ?? [])
-  const at = Math.min(timeMs + changesInMs, override?.expiresAt ?? Number.POSITIVE_INFINITY, ...starts)
-  const known = health.changesAt[endpoint.index]!
-  // Rounded up to whole seconds, with a tolerance of 5 ms: LivedClock and the time of day are read one after the other.
-  if (known !== at && !(Math.abs(known - 500 - at) <= 505)) {
-    isNew = true
-    health.changesAt[endpoint.index] = Math.ceil(at / 1000) * 1000
-  }
-  return { isNew, isRestless }
-}
-
-export function wordOn({ rule, positions }: WatchedEndpoint, words: Uint8Array): Word {
-  return judgeRule(rule, ({ target }) => words[positions.get(target)!] as Word)
-}
-
-/** Seconds before probes can change a result; 0 if there is none. */
-function steadySeconds({ intervalMs, fastIntervalMs = intervalMs, fall, rise }: Check, word: number): number {
-  if (word === Word.up) return (intervalMs * fall) / 1000
-  if (word === Word.down) return (intervalMs * rise) / 1000
-  return word === Word.failing ? fastIntervalMs / 1000 : 0
 }
 
 const GLOBAL = ''

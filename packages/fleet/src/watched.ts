@@ -1,5 +1,13 @@
 import type { Configuration } from '@windrose/config'
-import { type CheckRule, leavesOf, listTargets, type ProbeTarget, type TargetList } from '@windrose/health'
+import {
+  type CheckRule,
+  judgeRule,
+  leavesOf,
+  listTargets,
+  type ProbeTarget,
+  type TargetList,
+  type Word,
+} from '@windrose/health'
 import { renewRows, type Table } from './table.ts'
 
 export type WatchedConfiguration = Pick<
@@ -100,6 +108,11 @@ function watchOne(
   const positions = new Map(leaves.map(({ target }) => [target, positionOf(target)]))
   const counting = [...new Set(leaves.filter(({ observe }) => !observe).map(({ target }) => positions.get(target)!))]
   return { index, id, rule, positions, counting }
+}
+
+/** The state of an endpoint by one row of results. */
+export function wordOn({ rule, positions }: WatchedEndpoint, words: Uint8Array): Word {
+  return judgeRule(rule, ({ target }) => words[positions.get(target)!] as Word)
 }
 
 function positionsIn({ ids }: TargetList): ReadonlyMap<string, number> {

@@ -21,9 +21,15 @@ export interface Witness {
   readonly isAlive: boolean
   /** Milliseconds of LivedClock since its last new entry; Infinity if none was seen yet. */
   readonly ageMs: number
+  /** Milliseconds of LivedClock since its entry was first seen. */
+  readonly knownMs: number
   readonly body: ServerBody
   /** Its check results, by position of the target. */
   readonly words: Uint8Array
+}
+
+export function isVoting({ isAlive, body }: Witness): boolean {
+  return isAlive && !body.cut
 }
 
 /**
@@ -66,6 +72,7 @@ export class Witnesses {
         name: one.name,
         isAlive: ageMs < SILENCE_MS,
         ageMs,
+        knownMs: now - one.since,
         body,
         words,
       }

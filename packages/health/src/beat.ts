@@ -26,3 +26,6 @@ export class LivedClock {
     return this.#lived
   }
 }
+
+/** A time before this release was made, in epoch milliseconds. A clock that shows an earlier one is wrong. */
+export const NOT_BEFORE_MS: number = Date.UTC(2026, 11, 1)

@@ -54,3 +54,8 @@ export const DEFAULT_PORTS: Readonly<Partial<Record<Check['type'], number>>> = {
 export function defaultTimeoutMs(intervalMs: number): number {
   return Math.min(intervalMs / 2, 3000)
 }
+
+/** The longest time from the death of a target until a witness reports it. */
+export function detectionMs({ intervalMs, fall, timeoutMs }: Check): number {
+  return intervalMs * fall + timeoutMs
+}

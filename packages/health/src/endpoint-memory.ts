@@ -16,6 +16,10 @@ export interface EndpointMemory {
   readonly flapsUntil: number
   /** Whether the endpoint was down for long while it flapped, and has not been up for long since. */
   readonly lapsed: boolean
+  /** Nobody votes on the endpoint, so its verdict is stale from then on. Infinity while somebody votes. */
+  readonly staleAt: number
+  /** The verdict is from before the start of this process, and nobody has voted since. */
+  readonly isRecalled: boolean
 }
 
 export const NO_MEMORY: EndpointMemory = {
@@ -25,22 +29,40 @@ export const NO_MEMORY: EndpointMemory = {
   fellAt: Number.NEGATIVE_INFINITY,
   flapsUntil: Number.NEGATIVE_INFINITY,
   lapsed: false,
+  staleAt: Number.POSITIVE_INFINITY,
+  isRecalled: false,
 }
 
 /**
  * Adds the present state of an endpoint. Returns the same object if nothing changed. An endpoint is flapping from its second fall
  * within 20 minutes: for 15 s, then 30 s, and so on up to 10 minutes.
  *
- * Must not be called while this server is cut off.
+ * Without a vote, `staleAt` is asked once when the verdict becomes stale. Must not be called while this server is cut off.
  */
-export function remember(memory: EndpointMemory, word: Word, now: number): EndpointMemory {
+export function remember(
+  memory: EndpointMemory,
+  word: Word,
+  now: number,
+  staleAt: () => number = () => Number.POSITIVE_INFINITY,
+): EndpointMemory {
+  const hadVote = memory.staleAt === Number.POSITIVE_INFINITY
+  if (word === Word.none) {
+    const at = hadVote ? staleAt() : memory.staleAt
+    return at === memory.staleAt ? memory : { ...memory, staleAt: at }
+  }
   const verdict = isUpWord(word) ? Word.up : word
-  if (verdict === Word.none || verdict === memory.verdict) return memory
-  const turned = { ...memory, verdict, turnedAt: now, lapsed: isLapsed(memory, now) }
+  const confirmed =
+    hadVote && !memory.isRecalled ? memory : { ...memory, staleAt: NO_MEMORY.staleAt, isRecalled: false }
+  if (verdict === memory.verdict) return confirmed
+  const turned = { ...confirmed, verdict, turnedAt: now, lapsed: isLapsed(memory, now) }
   if (memory.verdict !== Word.up) return turned
   const falls = now - memory.fellAt > WINDOW_MS ? 1 : memory.falls + 1
   const flapsForMs = falls < 2 ? 0 : Math.min(FIRST_MS * 2 ** (falls - 2), LONGEST_MS)
   return { ...turned, falls, fellAt: now, flapsUntil: now + flapsForMs }
+}
+
+export function isStale({ staleAt }: EndpointMemory, now: number): boolean {
+  return now >= staleAt
 }
 
 export function isFlapping({ flapsUntil }: EndpointMemory, now: number): boolean {
@@ -63,22 +85,44 @@ export function returnedAt({ turnedAt, fellAt, flapsUntil }: EndpointMemory): nu
 
 /** Whether the state of the endpoint may change although no check result does. */
 export function isRestless(memory: EndpointMemory, now: number): boolean {
-  return isFlapping(memory, now) || (memory.lapsed && now - memory.turnedAt < REGAIN_MS)
+  const getsStale = Number.isFinite(memory.staleAt) && now < memory.staleAt
+  return getsStale || isFlapping(memory, now) || (memory.lapsed && now - memory.turnedAt < REGAIN_MS)
 }
 
 /** The format on disk. Times are ages, because the LivedClock starts at 0 in each process. */
-export type SavedMemory = readonly [Word, turned: number, falls: number, fell: number, flapsFor: number, lapsed: 0 | 1]
+export type SavedMemory = readonly [
+  Word,
+  turned: number,
+  falls: number,
+  fell: number,
+  flapsFor: number,
+  lapsed: 0 | 1,
+  stale?: 1,
+]
 
 export function saveMemory(memory: EndpointMemory, now: number): SavedMemory {
   const { verdict, turnedAt, falls, fellAt, flapsUntil, lapsed } = memory
   const age = (at: number): number => Math.min(MOST_MS, Math.round(now - at))
-  return [verdict, age(turnedAt), falls, age(fellAt), Math.max(0, Math.round(flapsUntil - now)), lapsed ? 1 : 0]
+  const flapsFor = Math.max(0, Math.round(flapsUntil - now))
+  const saved = [verdict, age(turnedAt), falls, age(fellAt), flapsFor, lapsed ? 1 : 0] as const
+  return isStale(memory, now) ? [...saved, 1] : saved
 }
 
-export function loadMemory([verdict, turned, falls, fell, flapsFor, lapsed]: SavedMemory, now: number): EndpointMemory {
+export function loadMemory(saved: SavedMemory, now: number): EndpointMemory {
+  const [verdict, turned, falls, fell, flapsFor, lapsed, stale] = saved
+  const staleAt = stale === 1 ? now : NO_MEMORY.staleAt
   const at = (age: number): number => (age >= MOST_MS ? Number.NEGATIVE_INFINITY : now - age)
   const flapsUntil = flapsFor > 0 ? now + flapsFor : Number.NEGATIVE_INFINITY
-  return { verdict, turnedAt: at(turned), falls, fellAt: at(fell), flapsUntil, lapsed: lapsed === 1 }
+  return {
+    verdict,
+    turnedAt: at(turned),
+    falls,
+    fellAt: at(fell),
+    flapsUntil,
+    lapsed: lapsed === 1,
+    staleAt,
+    isRecalled: true,
+  }
 }
 
 const WINDOW_MS = 20 * 60_000

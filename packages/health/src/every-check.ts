@@ -17,6 +17,8 @@ export interface CheckCommon {
    * probe goes down in the end (an idea from gdnsd). 1 is the default.
    */
   readonly tolerant?: number
+  /** While nobody can run the check, its last "up" keeps its rank. Default: it ranks as unknown. Does not affect the probe. */
+  readonly withoutData?: 'keep'
   /** Delay of the first probe after the agent has started or the check was added. Default: none. */
   readonly initialDelayMs?: number
   /** The interval while the latest results contradict the verdict. Less than the interval. Default: the interval itself. */

@@ -63,13 +63,17 @@ export function isExpired({ expiresAt }: Instruction, timeMs: number): boolean {
 /**
  * Removes what is no longer needed, so that the set stays small enough to be exchanged:
  *
- * - a day after an instruction expires: the instruction and its clearing;
+ * - a day after an instruction expires: the instruction and its clearing. The last `TEXTS_KEPT` stay, because the clock may be
+ *   wrong;
  * - without an expiry: the text of all but the last `TEXTS_KEPT` that were cleared. Their ids are kept forever, because a server
  *   that was offline might still have the instruction.
  */
 export function tidySet<T extends Instruction>(known: GrowingSet<T>, timeMs: number): GrowingSet<T> {
   const all = [...known.made.values()]
-  const expired = all.filter(({ expiresAt }) => expiresAt !== undefined && expiresAt + DAY_MS <= timeMs)
+  const expired = all
+    .filter(({ expiresAt }) => expiresAt !== undefined && expiresAt + DAY_MS <= timeMs)
+    .sort((a, b) => b.expiresAt! - a.expiresAt! || (a.id < b.id ? -1 : 1))
+    .slice(TEXTS_KEPT)
   const clearedAt = ({ id }: T): number => known.cleared.get(id)!.at
   const old = all
     .filter(({ id, expiresAt }) => expiresAt === undefined && known.cleared.has(id))

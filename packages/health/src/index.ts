@@ -1,6 +1,6 @@
-export { BEAT_MS, LivedClock, SILENCE_MS } from './beat.ts'
+export { BEAT_MS, LivedClock, NOT_BEFORE_MS, SILENCE_MS } from './beat.ts'
 export type { Challenge } from './challenge.ts'
-export { CHECK_DEFAULTS, type Check, DEFAULT_PORTS, defaultTimeoutMs, type ProbedCheck } from './check.ts'
+export { CHECK_DEFAULTS, type Check, DEFAULT_PORTS, defaultTimeoutMs, detectionMs, type ProbedCheck } from './check.ts'
 export { allOf, type CheckLeaf, type CheckRule, judgeRule, leavesOf } from './check-rule.ts'
 export type { CommandCheck } from './command-check.ts'
 export type { GrpcCheck, IcmpCheck, Octets, TcpCheck } from './connection-checks.ts'
@@ -12,6 +12,7 @@ export {
   isFlapping,
   isLapsed,
   isRestless,
+  isStale,
   loadMemory,
   NO_MEMORY,
   remember,
@@ -62,5 +63,5 @@ export { type Eye, isInTransition, see, UNSEEN } from './rise-fall.ts'
 export { type DetailLookup, type PackedDetails, packDetails, readDetails, type TargetDetail } from './target-detail.ts'
 export { listTargets, type TargetList } from './target-list.ts'
 export { EXPIRY_CONCERN_DAYS, type TlsOptions } from './tls-options.ts'
-export { countVotes, type Voice, type Votes, vantageView } from './vote.ts'
+export { countVotes, seenUpAnywhere, type Voice, type Votes, vantageView } from './vote.ts'
 export { isUpWord, packWords, unpackWords, Word } from './word.ts'

@@ -13,12 +13,12 @@ export interface ProbeTarget {
 }
 
 /**
- * Makes a target and its id: the first 16 octets of the SHA-256 of address and check. The id does not cover the check's name or
- * its limits on the agent's resources, so that a check keeps its verdicts when these change. A push check is known by its name
+ * Makes a target and its id: the first 16 octets of the SHA-256 of address and check. The id does not cover the check's name, its
+ * `withoutData` or its limits on the agent's resources, so that a check keeps its verdicts when these change. A push check is known by its name
  * alone: endpoints push to that name, whatever its `ttl`.
  */
 export function makeProbeTarget(address: string, family: Endpoint['kind'], check: Check): ProbeTarget {
-  const { name, maxConcurrent: _most, maxRate: _rate, ...definition } = check
+  const { name, maxConcurrent: _most, maxRate: _rate, withoutData: _rank, ...definition } = check
   const id = createHash('sha256')
     .update(canonicalText([family, address, check.type === 'push' ? { type: check.type, name } : definition]))
     .digest('hex')

@@ -9,6 +9,8 @@ export interface TargetDetail {
   readonly reason: string
   /** The state is unknown, and the latest probe failed; it was not just inconclusive. This is not sent to other processes. */
   readonly hasFailed?: true
+  /** The state is unknown, because the check cannot run. This is not sent to other processes. */
+  readonly isBlind?: true
   /** The target is up but needs attention, for example because its certificate expires soon. */
   readonly degraded?: boolean
   /** Smoothed duration of successful probes. */

@@ -40,6 +40,24 @@ export function vantageView({ vantages }: Votes, vantage: string, global: Uint8A
   return own === undefined ? global : global.map((word, i) => own[i] || word)
 }
 
+/** For each target, whether any of the rows sees it up: "up" or "none". */
+export function seenUpAnywhere(rows: readonly Uint8Array[], targets: number): Uint8Array {
+  const [first = NO_WORDS] = rows
+  const known = joined.get(first)
+  if (known?.up.length === targets && isSameRows(known.rows, rows)) return known.up
+  const up = new Uint8Array(targets)
+  for (const row of rows) for (let i = 0; i < targets; i++) up[i]! |= row[i]! & Word.up
+  joined.set(first, { rows, up })
+  return up
+}
+
+const NO_WORDS = new Uint8Array()
+const joined = new WeakMap<Uint8Array, { readonly rows: readonly Uint8Array[]; readonly up: Uint8Array }>()
+
+function isSameRows(a: readonly Uint8Array[], b: readonly Uint8Array[]): boolean {
+  return a.length === b.length && a.every((row, i) => row === b[i])
+}
+
 /** The last count by its first row. Most witnesses say the same for hours, and their words are then the same array. */
 const counted = new WeakMap<Uint8Array, { readonly words: readonly Uint8Array[]; readonly judged: Uint8Array }>()
 
@@ -48,8 +66,7 @@ function judgeAll(words: readonly Uint8Array[], targets: number): Uint8Array {
   if (first === undefined) return new Uint8Array(targets)
   if (words.length === 1) return first
   const known = counted.get(first)
-  const isSame = known?.words.length === words.length && words.every((row, i) => row === known.words[i])
-  if (isSame && known.judged.length === targets) return known.judged
+  if (known?.judged.length === targets && isSameRows(known.words, words)) return known.judged
   const judged = countAll(words, targets)
   counted.set(first, { words, judged })
   return judged

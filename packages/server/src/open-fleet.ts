@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { readEarlierVerdicts } from '@windrose/compat'
 import { createReporter, Fleet, type FleetOptions, type SavedFleet, type Turn, type Watched } from '@windrose/fleet'
-import { BEAT_MS, judgeRule, LivedClock, NO_MEMORY, saveMemory, Word } from '@windrose/health'
+import { BEAT_MS, judgeRule, LivedClock, NO_MEMORY, NOT_BEFORE_MS, saveMemory, Word } from '@windrose/health'
 import type { ServedConfiguration } from '@windrose/snapshot'
 import { openRedis, type Store } from '@windrose/store'
 import { followKeys } from './follow-keys.ts'
@@ -57,6 +57,7 @@ export function openFleet(
       startProber: (memory, onTurn) => startProberThread({ name, localDir: health.localDir, memory, onTurn, log }),
       clock,
       timeMs: Date.now,
+      notBefore: NOT_BEFORE_MS,
       saved: saved ?? readState(file, log) ?? earlierState(stateDir, watched),
       save: async (state) => {
         if (isOwn) await writeCheckedFile(file, STATE_FORMAT, state)

@@ -206,7 +206,10 @@ const FIRST_SPREAD_MS = 1250
 const FIRST_READ_MS = 2000
 
 function firstVerdictsMs({ probeTargets }: ServedConfiguration): number {
-  return Math.max(FIRST_READ_MS, ...probeTargets.map(({ check }) => check.timeoutMs + FIRST_SPREAD_MS))
+  return Math.max(
+    FIRST_READ_MS,
+    probeTargets.reduce((max, { check }) => Math.max(max, check.timeoutMs + FIRST_SPREAD_MS), 0),
+  )
 }
 
 /**
@@ -215,10 +218,10 @@ function firstVerdictsMs({ probeTargets }: ServedConfiguration): number {
  */
 async function firstVerdicts(fleet: Fleet, timeoutMs: number, isOver: () => boolean): Promise<void> {
   const end = performance.now() + timeoutMs
-  const isWaiting = (): boolean => fleet.countUnseen() > 0 || !fleet.exchange.hasReadStores
+  const isWaiting = (): boolean => fleet.countUnseen() > 0 || !fleet.exchange.hasReadStores || fleet.awaitsWitnesses
   for (let i = 1; isWaiting() && performance.now() < end && !isOver(); i++) {
     // The first beat came before the connections to the stores.
-    if (i % BEAT_LOOKS === 0 && !fleet.exchange.hasReadStores) void fleet.beat()
+    if (i % BEAT_LOOKS === 0 && (!fleet.exchange.hasReadStores || fleet.awaitsWitnesses)) void fleet.beat()
     await sleep(LOOK_MS)
   }
   // The first answers must know everything that has arrived.

@@ -29,6 +29,7 @@ export interface Members {
  *   unknown    the first tier with an endpoint that has no verdict; then those on standby
  *   drained    the first tier with a drained endpoint that is not down: up before flapping before unknown
  *   lapsed     the first tier with a flapping endpoint that was recently down for long
+ *   disputed   the first tier with an endpoint that is down by the votes, although some place sees it up; drained ones last
  *   all-down   the first tier with a dead endpoint: all of them; those on standby and drained ones only if there are no
  *              others at all
  *   none       every candidate is forced down, or there is none
@@ -98,6 +99,9 @@ const LEVELS: readonly Level[] = [
   { ground: 'drained', serve: ({ drained }) => drained.flapping },
   { ground: 'drained', serve: ({ drained }) => drained.unknown },
   { ground: 'lapsed', serve: ({ inService, standby }) => [...inService.lapsed, ...standby.lapsed] },
+  { ground: 'disputed', serve: ({ inService }) => inService.disputed },
+  { ground: 'disputed', serve: ({ standby }) => standby.disputed },
+  { ground: 'disputed', serve: ({ drained }) => drained.disputed },
   { ground: 'all-down', serve: ({ considered }) => considered },
   { ground: 'all-down', serve: ({ standby }) => allOf(standby) },
   { ground: 'all-down', serve: ({ drained }) => allOf(drained) },

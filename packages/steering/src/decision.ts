@@ -38,6 +38,7 @@ export type Ground =
   | 'unknown'
   | 'drained'
   | 'lapsed'
+  | 'disputed'
   | 'all-down'
   | 'forced-down'
   | 'none'

@@ -7,7 +7,8 @@ import type { RampStep } from './ramp.ts'
  *   bit  2     drained: served only when nothing else is up
  *   bit  3     forced: an operator's override made the verdict; forced down is never served
  *   bit  4     degraded
- *   bit  5     lapsed: flapping, and recently down for long
+ *   bit  5     by verdict. Flapping: lapsed, recently down for long. Down: disputed, some place sees it up. Unknown: stale, it
+ *              was up when somebody last saw it
  *   bits 6-7   ramp, of an endpoint that came back: 0 all clients may be sent there, 1 a tenth, 2 a quarter, 3 half of them
  *   bits 8-31  stability: seconds before checks can change the verdict; all ones when they never can
  *
@@ -41,6 +42,8 @@ export const DRAINED: number = 1 << 2
 export const FORCED: number = 1 << 3
 export const DEGRADED: number = 1 << 4
 export const LAPSED: number = 1 << 5
+export const DISPUTED: number = LAPSED
+export const STALE: number = LAPSED
 
 export const RAMP_SHIFT = 6
 

@@ -20,6 +20,7 @@ export {
   cellStability,
   cellVerdict,
   DEGRADED,
+  DISPUTED,
   DRAINED,
   FORCED,
   type HealthTable,
@@ -27,6 +28,7 @@ export {
   LAPSED,
   RAMP_SHIFT,
   STABILITY_MAX,
+  STALE,
   VERDICT_MASK,
   Verdict,
 } from './health-table.ts'

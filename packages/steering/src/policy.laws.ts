@@ -3,7 +3,7 @@ import { allSteps } from './all-steps.ts'
 import type { ClientClass } from './client-class.ts'
 import { decide } from './decide.ts'
 import { type Decision, type Stage, VARIANTS_MAX } from './decision.ts'
-import { DRAINED, FORCED, LAPSED, RAMP_SHIFT, STABILITY_MAX, VERDICT_MASK, Verdict } from './health-table.ts'
+import { DISPUTED, DRAINED, FORCED, LAPSED, RAMP_SHIFT, STABILITY_MAX, VERDICT_MASK, Verdict } from './health-table.ts'
 import { anyClient, anyScene, anyShares, type Scene, served } from './scenes.arbitraries.ts'
 import type { Endpoint, Family, Pool, Step } from './service.ts'
 import type { SiteShares } from './site-shares.ts'
@@ -49,10 +49,13 @@ export function obeysPolicyLaws(name: string, kinds: fc.Arbitrary<readonly Step[
       expect(servedRows(decision, rows).filter(({ rank }) => rank !== 0)).toEqual([])
     })
 
-    holds('serves the best there is: up, standby, flapping, unknown, drained, lapsed, down', ({ decision, rows }) => {
-      const best = Math.min(...rows.filter((row) => !row.isForcedDown).map(({ rank }) => rank))
-      expect(servedRows(decision, rows).filter(({ rank }) => rank !== best)).toEqual([])
-    })
+    holds(
+      'serves the best there is: up, standby, flapping, unknown, drained, lapsed, disputed, down',
+      ({ decision, rows }) => {
+        const best = Math.min(...rows.filter((row) => !row.isForcedDown).map(({ rank }) => rank))
+        expect(servedRows(decision, rows).filter(({ rank }) => rank !== best)).toEqual([])
+      },
+    )
 
     holds(
       'passes over pools of which too little is up, while another has enough',
@@ -85,7 +88,7 @@ export function obeysPolicyLaws(name: string, kinds: fc.Arbitrary<readonly Step[
         } else {
           expect(decision.ground).toBe('all-down')
           expect(service.onAllDown).toBe(decision.empty)
-          expect(servable.every((row) => row.verdict === Verdict.down)).toBe(true)
+          expect(servable.every((row) => row.rank === RANKS[Verdict.down])).toBe(true)
         }
       },
     )
@@ -269,7 +272,8 @@ function readFacts({ scene, ...question }: Question): Facts {
         const isStandby = endpoint.standby === true && !isAside
         const isEligible = !isStandby && !isAside
         const isLapsed = verdict === Verdict.flapping && (cell & LAPSED) !== 0
-        const order = isLapsed ? LAST.lapsed : RANKS[verdict]!
+        const isDisputed = verdict === Verdict.down && (cell & DISPUTED) !== 0
+        const order = isLapsed ? LAST.lapsed : isDisputed ? LAST.disputed : RANKS[verdict]!
         const rank = isDrained && order < LAST.drained ? LAST.drained : isStandby && verdict === Verdict.up ? 1 : order
         const facts = { isDrained, isForcedDown, isStandby, isEligible }
         return { endpoint, pool: position, verdict, rank, ...facts }
@@ -287,8 +291,8 @@ function readFacts({ scene, ...question }: Question): Facts {
 }
 
 /** By verdict: unknown, up, down, flapping. */
-const RANKS: readonly number[] = [3, 0, 6, 2]
-const LAST = { drained: 4, lapsed: 5 }
+const RANKS: readonly number[] = [3, 0, 7, 2]
+const LAST = { drained: 4, lapsed: 5, disputed: 6 }
 
 function servedRows(decision: Decision, rows: readonly Row[]): readonly Row[] {
   const labels = new Set(served(decision))

@@ -1,5 +1,15 @@
 import type { Decision } from './decision.ts'
-import { cellAt, cellRamp, cellVerdict, DRAINED, FORCED, type HealthTable, LAPSED, Verdict } from './health-table.ts'
+import {
+  cellAt,
+  cellRamp,
+  cellVerdict,
+  DISPUTED,
+  DRAINED,
+  FORCED,
+  type HealthTable,
+  LAPSED,
+  Verdict,
+} from './health-table.ts'
 import { FULL_RAMP, rampPercent } from './ramp.ts'
 import type { Endpoint, Family, Pool, Service } from './service.ts'
 
@@ -36,11 +46,13 @@ export interface ByHealth {
   readonly unknown: readonly Endpoint[]
   /** Flapping, and recently down for long. */
   readonly lapsed: readonly Endpoint[]
+  /** Down by the votes, although some place sees it up. */
+  readonly disputed: readonly Endpoint[]
   readonly down: readonly Endpoint[]
 }
 
-export function allOf({ up, flapping, unknown, lapsed, down }: ByHealth): readonly Endpoint[] {
-  return [...up, ...flapping, ...unknown, ...lapsed, ...down]
+export function allOf({ up, flapping, unknown, lapsed, disputed, down }: ByHealth): readonly Endpoint[] {
+  return [...up, ...flapping, ...unknown, ...lapsed, ...disputed, ...down]
 }
 
 export interface NestedDecision {
@@ -150,7 +162,14 @@ function nestedState(pool: Pool, position: number, nested: NestedDecision): Pool
 }
 
 const NOBODY: readonly Endpoint[] = []
-const NOTHING: ByHealth = { up: NOBODY, flapping: NOBODY, unknown: NOBODY, lapsed: NOBODY, down: NOBODY }
+const NOTHING: ByHealth = {
+  up: NOBODY,
+  flapping: NOBODY,
+  unknown: NOBODY,
+  lapsed: NOBODY,
+  disputed: NOBODY,
+  down: NOBODY,
+}
 
 const CONDITIONS: Readonly<Record<Decision['ground'], Condition>> = {
   up: 'ok',
@@ -160,6 +179,7 @@ const CONDITIONS: Readonly<Record<Decision['ground'], Condition>> = {
   unknown: 'unsure',
   drained: 'aside',
   lapsed: 'unsure',
+  disputed: 'down',
   'all-down': 'down',
   'forced-down': 'aside',
   none: 'aside',
@@ -192,7 +212,7 @@ function sortByHealth(candidates: readonly Endpoint[], { view, health, ramped }:
     const state = healthOf(cell, ramped)
     const isStandby = endpoint.standby === true
     const place = (cell & DRAINED) !== 0 ? 'drained' : isStandby ? 'standby' : 'inService'
-    if ((cell & FORCED) !== 0 && state === 'down') forcedDown = [...forcedDown, endpoint]
+    if ((cell & FORCED) !== 0 && (state === 'down' || state === 'disputed')) forcedDown = [...forcedDown, endpoint]
     else {
       if (place === 'inService') considered.push(endpoint)
       sorted[place] = withEndpoint(sorted[place], state, endpoint)
@@ -220,7 +240,7 @@ function healthOf(cell: number, ramped: number): keyof ByHealth {
     case Verdict.flapping:
       return (cell & LAPSED) === 0 ? 'flapping' : 'lapsed'
     case Verdict.down:
-      return 'down'
+      return (cell & DISPUTED) === 0 ? 'down' : 'disputed'
     default:
       return 'unknown'
   }
@@ -230,13 +250,13 @@ function healthOf(cell: number, ramped: number): keyof ByHealth {
  * Unknown endpoints prove nothing, so they do not count. A share that is just enough is enough: two of four equal endpoints, two
  * of three. The tolerance is there because 0.55 * 100 is 55.00000000000001 in floating point, and 55 of 100 must satisfy 0.55.
  */
-function judgePool({ up, flapping, unknown, lapsed, down }: ByHealth, panic: number): Condition {
+function judgePool({ up, flapping, unknown, lapsed, disputed, down }: ByHealth, panic: number): Condition {
   if (up.length > 0) {
-    if (flapping.length + lapsed.length + down.length === 0) return 'ok'
+    if (flapping.length + lapsed.length + disputed.length + down.length === 0) return 'ok'
     const upWeight = sumWeights(up)
-    const whole = upWeight + sumWeights(flapping) + sumWeights(lapsed) + sumWeights(down)
+    const whole = upWeight + sumWeights(flapping) + sumWeights(lapsed) + sumWeights(disputed) + sumWeights(down)
     return upWeight < panic * whole * (1 - 1e-12) ? 'panic' : 'ok'
   }
   if (flapping.length + unknown.length + lapsed.length > 0) return 'unsure'
-  return down.length > 0 ? 'down' : 'aside'
+  return disputed.length + down.length > 0 ? 'down' : 'aside'
 }

@@ -84,11 +84,18 @@ export function describeCell(cell: number): string {
   const verdict = cellVerdict(cell)
   const isForced = (cell & FORCED) !== 0
   const word = `${isForced ? 'forced ' : ''}${WORDS[verdict]}`
-  const flags = [(cell & LAPSED) !== 0 ? 'down for long lately' : '', (cell & DEGRADED) !== 0 ? 'degraded' : '']
+  const flags = [(cell & LAPSED) !== 0 ? QUALIFIERS[verdict] : '', (cell & DEGRADED) !== 0 ? 'degraded' : '']
   const said = flags.filter((flag) => flag !== '')
   const state = said.length > 0 ? `${word} (${said.join(', ')})` : word
   const isDrained = (cell & DRAINED) !== 0 && !(isForced && verdict === Verdict.down)
   return isDrained ? `drained, ${state}` : state
+}
+
+const QUALIFIERS: Readonly<Record<Verdict, string>> = {
+  [Verdict.unknown]: 'was up, not confirmed lately',
+  [Verdict.up]: '',
+  [Verdict.down]: 'some place sees it up',
+  [Verdict.flapping]: 'down for long lately',
 }
 
 const WORDS: Readonly<Record<Verdict, string>> = {

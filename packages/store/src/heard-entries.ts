@@ -21,8 +21,6 @@ interface Sight {
 
 interface Known extends Heard, Beat {
   readonly octets: Uint8Array
-  /** Milliseconds of LivedClock. */
-  readonly since: number
   readonly parts: Map<string, KnownPart>
   /**
    * When a part may be read again, by name. Prevents a second read while one is running, and soon after a refused or large part.

@@ -11,6 +11,8 @@ export interface Heard extends Writer {
   readonly body: unknown
   /** When it was last seen to write, in milliseconds of LivedClock. -Infinity if never: an entry in a store may be old. */
   readonly heardAt: number
+  /** When its entry was first seen, in milliseconds of LivedClock. */
+  readonly since: number
   readonly parts: ReadonlyMap<string, HeardPart>
 }
 

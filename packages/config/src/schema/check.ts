@@ -125,6 +125,10 @@ const checkSchema = z.strictObject({
   tolerant: integerBetween(1, 100)
     .optional()
     .describe('How many good probes in a row reset the count of bad ones. By default one.'),
+  without_data: z
+    .enum(['unknown', 'keep'])
+    .optional()
+    .describe('How an endpoint that was up ranks while nobody can check it: as unknown (the default), or as before.'),
   initial_delay: durationBetween(0, 3_600_000).optional().describe('Delay of the first probe. By default none.'),
   fast_interval: durationBetween(100, 86_400_000)
     .optional()

@@ -2,18 +2,18 @@ import { type TargetList, Word } from '@windrose/health'
 
 /** Remembers when each target began to fail. Its verdict changes only after several failures. */
 export class FirstFailures {
-  /** Start of the failures by target, in epoch milliseconds. */
-  readonly #since = new Map<string, number>()
+  /** Start of the failures by target: in milliseconds of LivedClock, and in epoch milliseconds. */
+  readonly #since = new Map<string, Moment>()
   #before: { readonly hash: string; readonly words: Uint8Array } = { hash: '', words: new Uint8Array() }
 
   /** `words` are the results by position in the list. */
-  see({ ids, hash }: TargetList, words: Uint8Array, timeMs: number): void {
+  see({ ids, hash }: TargetList, words: Uint8Array, { now, timeMs }: Moment): void {
     const before = this.#before
     if (before.words === words && before.hash === hash) return
     for (const [i, word] of words.entries()) {
       if (before.hash === hash && before.words[i] === word) continue
       if (word !== Word.down && word !== Word.failing) this.#since.delete(ids[i]!)
-      else if (!this.#since.has(ids[i]!)) this.#since.set(ids[i]!, timeMs)
+      else if (!this.#since.has(ids[i]!)) this.#since.set(ids[i]!, { now, timeMs })
     }
     if (before.hash !== hash) {
       const listed = new Set(ids)
@@ -22,7 +22,18 @@ export class FirstFailures {
     this.#before = { hash, words }
   }
 
+  /** Epoch milliseconds. */
   of(target: string): number | undefined {
-    return this.#since.get(target)
+    return this.#since.get(target)?.timeMs
   }
+
+  /** For how many milliseconds a target has failed; `now` is in milliseconds of LivedClock. */
+  lastedMs(target: string, now: number): number {
+    return now - (this.#since.get(target)?.now ?? Number.NEGATIVE_INFINITY)
+  }
+}
+
+interface Moment {
+  readonly now: number
+  readonly timeMs: number
 }

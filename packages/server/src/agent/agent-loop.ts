@@ -1,4 +1,5 @@
 import type { Prober } from '@windrose/agent'
+import { SelfReport } from '@windrose/fleet'
 import { packDetails, packWords } from '@windrose/health'
 import type { Exchange } from '@windrose/store'
 import { COMMIT } from '../version.ts'
@@ -19,6 +20,8 @@ interface AgentLoopOptions {
 /** The main loop of an agent: it probes the targets that servers publish, and sends them the results. */
 export class AgentLoop {
   readonly #options: AgentLoopOptions
+  readonly #report: SelfReport
+  #blind: ReturnType<SelfReport['make']>['blind']
   #lists: CheckLists | undefined
   /** Versions of the check lists that are probed. */
   #versions = ''
@@ -29,6 +32,12 @@ export class AgentLoop {
 
   constructor(options: AgentLoopOptions) {
     this.#options = options
+    this.#report = new SelfReport(options.prober)
+  }
+
+  /** The checks that this agent cannot run. */
+  get blind(): ReturnType<SelfReport['make']>['blind'] {
+    return this.#blind
   }
 
   /** Undefined until a server has published checks. */
@@ -64,7 +73,9 @@ export class AgentLoop {
       : Object.fromEntries((this.#lists?.lists ?? []).map((list) => [list.hash, packWords(prober.eyes(list))]))
     const body = { cut: prober.isCut, words, version, commit: COMMIT }
     const text = JSON.stringify(body)
-    exchange.say({ ...body, skipped: this.#countSkipped() }, text !== this.#said)
+    const report = this.#report.make(this.#lists?.targets ?? [], this.#options.clock(), Date.now())
+    this.#blind = report.blind
+    exchange.say({ ...body, ...report, skipped: this.#countSkipped() }, text !== this.#said)
     this.#said = text
   }
 

@@ -1,4 +1,4 @@
-import type { Found, ProblemKind } from '@windrose/fleet'
+import { blindProblem, type Found, type ProblemKind } from '@windrose/fleet'
 import { SILENCE_MS } from '@windrose/health'
 import type { Store } from '@windrose/store'
 
@@ -7,6 +7,7 @@ interface AgentSituation {
   readonly isCut: boolean
   /** Whether a server has published checks. */
   readonly hasChecks: boolean
+  readonly blind: Parameters<typeof blindProblem>[2]
   readonly namespace: string
   /** Milliseconds of LivedClock. */
   readonly now: number
@@ -21,6 +22,7 @@ export function findAgentProblems(situation: AgentSituation): ReadonlyMap<Proble
   const idle = `nothing to probe: no server of namespace ${namespace} has published checks; compare --namespace with health.namespace of the servers`
   return new Map<ProblemKind, readonly Found[]>([
     ['cut_off', isCut ? [warn('', 'cut off: no control server answers; not voting')] : []],
+    ['checks_not_running', blindProblem('this agent', '', situation.blind)],
     ['stores_lost', lost.map(({ label, link }) => warn(label, `store ${label} lost, ${left}: ${link.reason}`))],
     [
       'store_refuses',

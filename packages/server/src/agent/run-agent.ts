@@ -113,7 +113,14 @@ export async function runAgent(options: AgentOptions): Promise<RunningAgent> {
   let beats = 0
   const beat = () => {
     void loop.beat()
-    const situation = { stores, isCut: prober.isCut, hasChecks: loop.lists !== undefined, namespace, now: clock() }
+    const situation = {
+      stores,
+      isCut: prober.isCut,
+      blind: loop.blind,
+      hasChecks: loop.lists !== undefined,
+      namespace,
+      now: clock(),
+    }
     for (const [kind, found] of findAgentProblems(situation)) problems.set(kind, found)
     if (++beats % SAVE_BEATS === 0) void save()
   }

@@ -34,7 +34,10 @@ export function addChallengeRoutes(server: FastifyInstance, parts: RunningParts)
       if (!hasChallenges(served.current.snapshot.zones, owner)) {
         throw new ApiError(404, `${name} is in no zone: list its name under "acme" of the zone, in the configuration`)
       }
-      refuseTooMany([...challenges.set.made.values()], author)
+      refuseTooMany(
+        [...challenges.set.made.values()].filter(({ expiresAt }) => expiresAt > now() - DAY_MS),
+        author,
+      )
       const createdAt = now()
       const id = randomBytes(5).toString('hex')
       const challenge = { id, name, value, author, createdAt, expiresAt: createdAt + durationMs }
@@ -77,6 +80,7 @@ function refuseTooMany(known: readonly Challenge[], author: string): void {
   if (known.length >= RECORDS_MAX) refuse('all callers together have', RECORDS_MAX)
 }
 
+const DAY_MS = 86_400_000
 const PER_AUTHOR_MAX = 2000
 /** As many as fit into the part that servers exchange. */
 const RECORDS_MAX = 8000

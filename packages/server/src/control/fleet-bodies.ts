@@ -13,7 +13,7 @@ export function problemBodies({ fleet }: Pick<RunningParts, 'fleet'>): StatusBod
 /** What users would miss without each site, and without all stores, when servers use only their own checks. */
 export function lossBodies({ fleet, self, stores }: RunningParts): StatusBody['losses'] {
   const { watched, witnesses } = fleet
-  const sites = foreseeLosses(watched, self, witnesses).map(({ site, ...loss }) => ({ of: site, ...loss }))
+  const sites = foreseeLosses(fleet, self).map(({ site, ...loss }) => ({ of: site, ...loss }))
   if (stores.length === 0) return sites
   const hasOthers = witnesses.some(({ kind, isAlive }) => kind === 'server' && isAlive)
   const canSee = watched.targets.length === 0 || fleet.prober.eyes(watched.list).some(isUpWord)

@@ -12,6 +12,7 @@ export interface ProberThreadData {
 /** Messages to the thread. */
 export type ProberOrder =
   | { readonly kind: 'probe'; readonly targets: readonly ProbeTarget[]; readonly control: readonly string[] }
+  | { readonly kind: 'clock'; readonly isDoubted: boolean }
   | { readonly kind: 'stop' }
 
 /** Messages from the thread. */

@@ -36,6 +36,7 @@ class ProberThread implements Prober {
    * process all threads are late.
    */
   #silentLooks = 0
+  #isClockDoubted = false
   #isStopping = false
 
   constructor(options: ProberThreadOptions) {
@@ -50,6 +51,11 @@ class ProberThread implements Prober {
     this.#outlook.retain(new Map(probed.map((target) => [target.id, target])))
     this.#probe = { kind: 'probe', targets: probed, control }
     this.#worker.postMessage(this.#probe)
+  }
+
+  doubtClock(isDoubted: boolean): void {
+    if (isDoubted !== this.#isClockDoubted) this.#worker.postMessage({ kind: 'clock', isDoubted } satisfies ProberOrder)
+    this.#isClockDoubted = isDoubted
   }
 
   get isCut(): boolean {
@@ -121,6 +127,7 @@ class ProberThread implements Prober {
         this.#restart((error as Error).message)
         return
       }
+      this.#isClockDoubted = false
       if (this.#probe !== undefined) this.#worker.postMessage(this.#probe)
     }, RESTART_MS)
   }

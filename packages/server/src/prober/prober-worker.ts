@@ -39,6 +39,10 @@ port.on('message', (order: ProberOrder) => {
     prober.setTargets(order.targets, order.control)
     return
   }
+  if (order.kind === 'clock') {
+    prober.doubtClock(order.isDoubted)
+    return
+  }
   clearInterval(rhythm)
   void prober.stop()
   // The thread ends when the last program started by a check has ended.

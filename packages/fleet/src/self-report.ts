@@ -1,0 +1,27 @@
+import type { Prober } from '@windrose/agent'
+import type { ServerBody } from './server-body.ts'
+
+/** What servers and agents say about themselves in each beat, so that others notice a wrong clock and checks that cannot run. */
+export class SelfReport {
+  readonly #prober: Pick<Prober, 'detail' | 'revision'>
+  #counted: { readonly revision: number; readonly at: number; readonly blind: ServerBody['blind'] } | undefined
+
+  constructor(prober: Pick<Prober, 'detail' | 'revision'>) {
+    this.#prober = prober
+  }
+
+  /** `targets` are those of the prober. `now` is in milliseconds of LivedClock, `timeMs` in epoch milliseconds. */
+  make(targets: readonly { readonly id: string }[], now: number, timeMs: number): Pick<ServerBody, 'time' | 'blind'> {
+    const { revision } = this.#prober
+    if (this.#counted === undefined || (this.#counted.revision !== revision && now - this.#counted.at >= COUNT_MS)) {
+      const blind = targets.map(({ id }) => this.#prober.detail(id)).filter((detail) => detail?.isBlind)
+      this.#counted = { revision, at: now, blind: blind[0] && { count: blind.length, reason: blind[0].reason } }
+    }
+    const { blind } = this.#counted
+    return { time: Math.round(timeMs / CLOCK_STEP_MS) * CLOCK_STEP_MS, ...(blind && { blind }) }
+  }
+}
+
+/** Readers parse a body only if it has changed, so the time must not change with every beat. */
+const CLOCK_STEP_MS = 10_000
+const COUNT_MS = 1000
