@@ -6,4 +6,9 @@
  */
 export const HEAVY_PEERS = {
   git: 'git',
+  mariadb: 'mariadb-client-core',
+  mariadbd: 'mariadb-server-core',
+  pg_createcluster: 'postgresql',
+  pgbouncer: 'pgbouncer',
+  'prometheus-alertmanager': 'prometheus-alertmanager',
 }
