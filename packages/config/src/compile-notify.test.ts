@@ -27,10 +27,21 @@ test('a command is found beside the configuration, and one that cannot be run is
   ])
 })
 
+const withLabels = (labels: string) => `{ url: "http://a.example", format: alertmanager, labels: { ${labels} } }`
+
+test('an Alertmanager may get labels of the user', async () => {
+  const { configuration } = await readWritten(`notify: [${withLabels('team: dns')}]`)
+  expect(configuration?.notify).toMatchObject([{ labels: { team: 'dns' } }])
+})
+
 test.each([
   ['{ format: slack }', 'expected either "url", "url_file" or "command"'],
   ['{ url: "http://a.example", command: /bin/true }', 'expected either "url", "url_file" or "command"'],
   ['{ command: /bin/true, format: slack }', '"format" is for URLs: a command gets JSON'],
+  ['{ url: "http://a.example", labels: { team: dns } }', '"labels" is for Alertmanager'],
+  [withLabels('site: fra'), 'windrose sets the label "site" itself'],
+  [withLabels('on-call: dns'), 'invalid label name'],
+  [withLabels(Array.from({ length: 33 }, (_, i) => `l${i}: x`).join(', ')), '33 labels: expected at most 32'],
   ['{ url: alertmanager.example.com }', 'invalid URL: expected http'],
 ])('%s is refused', async (entry, message) => {
   const { problems } = await readWritten(`notify: [${entry}]`)

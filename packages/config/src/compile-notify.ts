@@ -12,18 +12,19 @@ import { sourceOf } from './source-document.ts'
 export function compileNotify(compilation: Compilation): readonly NotifyTarget[] {
   return compilation.settings.notify.flatMap((entry, i): NotifyTarget[] => {
     const path = ['notify', i]
-    const { url, url_file: urlFile, command, format } = entry
+    const { url, url_file: urlFile, command, format, labels } = entry
     if ([url, urlFile, command].filter((one) => one !== undefined).length !== 1) {
       reportError(compilation, path, 'expected either "url", "url_file" or "command"')
       return []
     }
+    if (labels !== undefined) checkLabels(compilation, [...path, 'labels'], labels, format)
     if (command !== undefined) {
       if (format === undefined) return [{ kind: 'command', command: findCommand(compilation, path, command) }]
       const message = '"format" is for URLs: a command gets JSON'
       reportAtKey(compilation, { severity: 'error', path: [...path, 'format'], message })
       return []
     }
-    const shared = { kind: 'url', format: format ?? 'json' } as const
+    const shared = { kind: 'url', format: format ?? 'json', ...(labels === undefined ? {} : { labels }) } as const
     if (urlFile !== undefined) {
       return [{ ...shared, urlFile: readSecretFile(compilation, [...path, 'url_file'], urlFile).file }]
     }
@@ -37,6 +38,29 @@ export function compileNotify(compilation: Compilation): readonly NotifyTarget[]
     return []
   })
 }
+
+function checkLabels(
+  compilation: Compilation,
+  path: DocumentPath,
+  labels: Readonly<Record<string, string>>,
+  format: string | undefined,
+): void {
+  const refuse = (at: DocumentPath, message: string): void =>
+    reportAtKey(compilation, { severity: 'error', path: at, message })
+  const names = Object.keys(labels)
+  if (format !== 'alertmanager') refuse(path, '"labels" is for Alertmanager: add "format: alertmanager", or remove it')
+  if (names.length > LABELS_MAX) refuse(path, `${names.length} labels: expected at most ${LABELS_MAX}`)
+  for (const name of names) {
+    if (OWN_LABELS.includes(name)) refuse([...path, name], `windrose sets the label "${name}" itself: use another name`)
+    else if (!/^[a-zA-Z_]\w{0,127}$/.test(name)) {
+      refuse([...path, name], 'invalid label name: expected up to 128 letters, digits and "_", and no digit first')
+    }
+  }
+}
+
+const LABELS_MAX = 32
+/** They tell alerts apart. */
+const OWN_LABELS = ['alertname', 'site', 'server']
 
 /** The absolute path of a command; a name without a slash is looked up in PATH when the server runs it. */
 function findCommand(compilation: Compilation, path: DocumentPath, command: string): string {

@@ -135,6 +135,8 @@ export type NotifyTarget =
       readonly url?: string
       readonly urlFile?: string
       readonly format: 'json' | 'slack' | 'alertmanager'
+      /** Added to every alert of the format `alertmanager`. */
+      readonly labels?: Readonly<Record<string, string>>
     }
   | { readonly kind: 'command'; readonly command: string }
 

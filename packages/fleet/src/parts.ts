@@ -2,6 +2,7 @@ import type { Heard } from '@windrose/store'
 import { fieldsOf } from './server-body.ts'
 
 const MIB = 1024 * 1024
+const ID_LENGTH_MAX = 512
 
 /**
  * All parts that servers publish beside their beats, each with its size limit and its reader. A reader takes what another process
@@ -52,8 +53,18 @@ interface PartBodies {
 
 export type PartName = keyof PartBodies
 
-/** The notices that were sent, by incident and receiver. */
-export type Told = Readonly<Record<string, { readonly status: 'down' | 'up'; readonly at: number }>>
+/** The last notice that was sent, by receiver and topic. */
+export type Told = Readonly<Record<string, SentNotice>>
+
+interface SentNotice {
+  readonly status: 'down' | 'up'
+  /** Epoch milliseconds. Of two entries, the later one counts. */
+  readonly at: number
+  /** The id of the incident in all its notices. Release b7b9a8c8 passes this and `services` on, but writes neither. */
+  readonly id?: string
+  /** How many services had failed. */
+  readonly services?: number
+}
 
 /** Reads a part of another process. A part that it has not published reads as an empty one. */
 export function partOf<Name extends PartName>(heard: Heard | undefined, name: Name): PartBodies[Name] {
@@ -62,8 +73,9 @@ export function partOf<Name extends PartName>(heard: Heard | undefined, name: Na
 
 function readTold(body: unknown): Told {
   const isWhole = ([, one]: readonly [string, unknown]): boolean => {
-    const { status, at } = fieldsOf(one)
-    return (status === 'down' || status === 'up') && Number.isFinite(at)
+    const { status, at, id = '', services = 0 } = fieldsOf(one)
+    const hasId = typeof id === 'string' && id.length <= ID_LENGTH_MAX
+    return (status === 'down' || status === 'up') && Number.isFinite(at) && hasId && Number.isFinite(services)
   }
   return Object.fromEntries(Object.entries(fieldsOf(body)).filter(isWhole)) as Told
 }

@@ -13,7 +13,11 @@ export const notifySchema = z
         .enum(['json', 'slack', 'alertmanager'])
         .optional()
         .describe('What the URL takes: `json` (default), `slack` (also Mattermost) or `alertmanager`.'),
+      labels: z
+        .record(z.string(), textSchema)
+        .optional()
+        .describe('Labels for every alert to Alertmanager, at most 32. They may replace `severity` and `namespace`.'),
     }),
   )
   .prefault([])
-  .describe('Where a message is sent when a site goes down, and when it is back.')
+  .describe('Where a message is sent when a site goes down or cannot be checked, and when that is over.')

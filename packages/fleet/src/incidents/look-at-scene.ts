@@ -37,14 +37,23 @@ export class SceneWatch {
     if (this.#judged?.digest !== digest || this.#judged.table !== table) {
       this.#judged = { table, digest, avoided: findAvoided(fleet, at) }
     }
+    let services: ReadonlyMap<string, Service> | undefined
+    const poolsOf = (service: string, site: string): Service['pools'] => {
+      services ??= new Map(fleet.watched.configuration.services.map((one) => [one.name, one]))
+      return services.get(service)?.pools.filter(({ siteName }) => siteName === site) ?? []
+    }
     return {
       at,
       avoided: this.#judged.avoided,
       servers: [{ server: this.#server, answersChangedAt: at }, ...otherServers(fleet, digest, at)],
-      isServed: (service, site) => {
-        const found = fleet.watched.configuration.services.find(({ name }) => name === service)
-        return found?.pools.some(({ siteName }) => siteName === site) === true
+      isServed: (service, site) => poolsOf(service, site).length > 0,
+      isUnknown: (service, site) => {
+        const verdicts = poolsOf(service, site).flatMap(({ endpoints }) =>
+          endpoints.map(({ index }) => cellVerdict(table.health.cells[index]!)),
+        )
+        return verdicts.includes(Verdict.unknown) && !verdicts.includes(Verdict.up)
       },
+      isBlind: fleet.prober.isCut && fleet.votes.basis !== 'witnesses',
       full: fleet.problems.all.flatMap(({ kind, subject, since }) =>
         kind === 'site_full' ? { site: subject, since } : [],
       ),

@@ -15,7 +15,14 @@ function play(looks: readonly Look[]): readonly Incident[] {
   return looks.reduce<readonly Incident[]>((known, [seconds, scene]) => {
     const at = T + seconds * 1000
     const servers = [{ server: SELF, answersChangedAt: at }]
-    const nothing = { avoided: [], full: [], moves: new Map(), isServed: () => true }
+    const nothing = {
+      avoided: [],
+      full: [],
+      moves: new Map(),
+      isServed: () => true,
+      isUnknown: () => false,
+      isBlind: false,
+    }
     return stepIncidents(known, { at, servers, ...nothing, ...scene })
   }, [])
 }

@@ -9,6 +9,10 @@ export interface Scene {
   readonly servers: readonly ChangedServer[]
   /** Whether the configuration has the service at the site. */
   readonly isServed: (service: string, site: string) => boolean
+  /** Whether the service has endpoints of unknown health at the site, and none that is up. */
+  readonly isUnknown: (service: string, site: string) => boolean
+  /** This server is cut off and hears nobody: its verdicts say nothing about the sites. */
+  readonly isBlind: boolean
   /** Sites that are too full, and since when: that is reported only some time later. */
   readonly full: readonly Pick<FullSite, 'site' | 'since'>[]
   /** The clients that get another site than they would if everything were up, by service, as far as they are computed. */
@@ -31,9 +35,10 @@ export interface AvoidedPool {
 
 /**
  * Updates the list of incidents, newest first; returns the same list if nothing has changed. An incident begins when the first
- * pool of a site is avoided, and ends when none is avoided any more.
+ * pool of a site is avoided, and ends when all are seen up again.
  */
 export function stepIncidents(known: readonly Incident[], scene: Scene): readonly Incident[] {
+  if (scene.isBlind) return known
   const bySite = new Map<string, AvoidedPool[]>()
   for (const pool of scene.avoided) {
     const pools = bySite.get(pool.site)
@@ -49,7 +54,8 @@ export function stepIncidents(known: readonly Incident[], scene: Scene): readonl
     if (incident.upAt !== undefined) return incident
     const hurt = new Set(incident.services.map(({ service }) => service))
     const pools = bySite.get(incident.site)?.filter(({ isKeptOut, service }) => !isKeptOut || hurt.has(service)) ?? []
-    return pools.length === 0 ? end(incident, scene) : goOn(incident, pools, scene)
+    if (pools.length > 0) return goOn(incident, pools, scene)
+    return [...hurt].some((service) => scene.isUnknown(service, incident.site)) ? incident : end(incident, scene)
   })
   return begun.length === 0 && next.every((incident, i) => incident === known[i]) ? known : [...begun, ...next]
 }
@@ -65,7 +71,7 @@ function begin(site: string, pools: readonly AvoidedPool[], at: number): Inciden
 
 function end(incident: Incident, { at, isServed }: Scene): Incident {
   const isRemoved = !incident.services.some(({ service }) => isServed(service, incident.site))
-  return { ...incident, upAt: at, isRemoved, full: followFull(incident.full, [], at) }
+  return { ...incident, upAt: Math.max(at, incident.worseAt), isRemoved, full: followFull(incident.full, [], at) }
 }
 
 function goOn(incident: Incident, pools: readonly AvoidedPool[], scene: Scene): Incident {
@@ -77,7 +83,7 @@ function goOn(incident: Incident, pools: readonly AvoidedPool[], scene: Scene): 
   const ttlMs = Math.max(...pools.map((pool) => pool.ttlMs))
   const next: Incident = {
     ...incident,
-    worseAt: added.length > 0 && at - incident.worseAt > TOGETHER_MS ? at : incident.worseAt,
+    worseAt: added.length > 0 && Math.abs(at - incident.worseAt) > TOGETHER_MS ? at : incident.worseAt,
     services: [...incident.services, ...added.map(({ service }) => ({ service, moved: undefined }))].map((service) =>
       followMoves(service, incident.site, scene.moves),
     ),

@@ -1,11 +1,16 @@
 import type { IncidentBody } from '@windrose/api'
 import { incidentText } from '@windrose/api/incident-text'
-import type { Judgement } from '@windrose/api/judge'
-import type { NotifyTarget } from '@windrose/config'
+import { printIncident } from '../control/print-values.ts'
+import type { Matter, MatterKind } from './matters.ts'
 
-/** A message to people about an incident: it has begun, or it is over. */
+/** A message to people: an incident or a problem has begun, or it is over. Commands and URLs get it as JSON. */
 export interface Notice {
   readonly status: 'down' | 'up'
+  readonly kind: MatterKind
+  /** The site; for `cut_off` the server. */
+  readonly subject: string
+  /** The places that it speaks for, if they are half of all places or fewer; otherwise empty. */
+  readonly seenFrom: readonly string[]
   /** The text for people. */
   readonly text: string
   /** The link to the dashboard. */
@@ -13,32 +18,40 @@ export interface Notice {
   readonly incident: IncidentBody
 }
 
-/** `judgement` is the present answer of the dashboard to whether users are hurt: its heading ends the message. */
-export function composeNotice(incident: IncidentBody, { heading }: Judgement, link: string): Notice {
-  const text = `${incidentText(incident)}. ${heading}`
-  return { status: incident.upAt === null ? 'down' : 'up', text, link, incident }
+export interface NoticeContext extends Pick<Notice, 'seenFrom' | 'link'> {
+  /** The present answer of the dashboard to whether users are hurt. */
+  readonly heading: (() => string) | undefined
 }
 
-/** Prints the body in the format of the receiver. */
-export function printNotice(notice: Notice, format: (NotifyTarget & { readonly kind: 'url' })['format']): object {
-  const { status, text, link, incident } = notice
-  if (format === 'json') return notice
-  // https://api.slack.com/reference/surfaces/formatting#escaping
+/** The heading ends the notice of an incident. It speaks of all users, so a minority of the places leaves it out. */
+export function composeNotice(matter: Omit<Matter, 'vouch'>, { seenFrom, link, heading }: NoticeContext): Notice {
+  const { kind, subject } = matter
+  const incident = printIncident(matter.incident)
+  const status = incident.upAt === null ? 'down' : 'up'
+  const what = TEXTS[kind][status](incident, subject)
+  const text =
+    seenFrom.length > 0
+      ? `seen from ${seenFrom.join(', ')} only: ${what}.`
+      : `${what}.${kind === 'site_down' && heading !== undefined ? ` ${heading()}` : ''}`
+  return { status, kind, subject, seenFrom, text, link, incident }
+}
+
+type Text = (incident: IncidentBody, subject: string) => string
+
+const TEXTS: Readonly<Record<MatterKind, Readonly<Record<Notice['status'], Text>>>> = {
+  site_down: { down: incidentText, up: incidentText },
+  endpoints_unconfirmed: {
+    down: ({ reason }) => reason,
+    up: (_, site) => `site ${site} has no unconfirmed endpoints any more`,
+  },
+  cut_off: {
+    down: (_, server) => `server ${server} is cut off: no control server answers it, so it cannot judge any site`,
+    up: (_, server) => `server ${server} is no longer cut off`,
+  },
+}
+
+/** https://api.slack.com/reference/surfaces/formatting#escaping */
+export function printForSlack({ status, text, link }: Notice): object {
   const escaped = text.replace(/[&<>]/g, (sign) => ({ '&': '&amp;', '<': '&lt;', '>': '&gt;' })[sign]!)
-  if (format === 'slack')
-    return { text: `${status === 'up' ? ':white_check_mark:' : ':rotating_light:'} ${escaped} <${link}|windrose>` }
-  // Alertmanager merges alerts with equal labels. It ends alerts without an end time by itself:
-  // https://prometheus.io/docs/alerting/latest/alerts_api/
-  const endsAt = incident.upAt ?? new Date(Date.parse(incident.downAt) + LONGEST_MS).toISOString()
-  return [
-    {
-      labels: { alertname: 'WindroseIncident', site: incident.site },
-      annotations: { summary: text },
-      startsAt: incident.downAt,
-      endsAt,
-      generatorURL: link,
-    },
-  ]
+  return { text: `${status === 'up' ? ':white_check_mark:' : ':rotating_light:'} ${escaped} <${link}|windrose>` }
 }
-
-const LONGEST_MS = 7 * 86_400_000

@@ -1,15 +1,27 @@
 import type { NotifyTarget } from '@windrose/config'
 import type { Incident, Told } from '@windrose/fleet'
+import type { Notice } from './compose-notice.ts'
 import { Notifier } from './notifier.ts'
 
-const SLACK: NotifyTarget = { kind: 'url', url: 'https://hooks.example.com/secret', format: 'slack' }
+const HOOK: NotifyTarget = { kind: 'url', url: 'https://hooks.example.com/secret', format: 'json' }
+const ALERTMANAGER: NotifyTarget = { ...HOOK, format: 'alertmanager', labels: { team: 'dns' } }
 const SECOND = 1000
+const HOUR = 3_600_000
 
 /** Servers that share what they have sent, and a receiver that may be unreachable. */
 class World {
-  time = 1_000_000
+  /** The monotonic clock, and the time of the receiver. */
+  time = 1_000_000_000
+  /** How far the clocks of the servers are ahead. */
+  aheadMs = 0
+  target = HOOK
+  hasOldServer = false
   incidents: readonly Incident[] = []
+  /** The incidents of servers that see something else. */
+  readonly own = new Map<string, readonly Incident[]>()
   readonly received: string[] = []
+  readonly notices: Notice[] = []
+  readonly alerts: { labels: object; startsAt?: string; endsAt?: string; from: string; at: number }[] = []
   readonly lines: string[] = []
   /** Names of the servers that can reach the receiver. */
   readonly online = new Set(['ns1', 'ns2', 'ns3'])
@@ -20,43 +32,62 @@ class World {
   start(name: string): Notifier {
     const line = (_: object, message: string) => void this.lines.push(message)
     return new Notifier({
-      targets: () => [SLACK],
-      fellows: () => ({
+      settings: () => ({ targets: [this.target], namespace: 'prod', link: '' }),
+      outlook: (incidents) => ({
+        matters: incidents.map((incident) => ({
+          kind: 'site_down',
+          subject: incident.site,
+          incident,
+          vouch: () => [],
+        })),
         rank: this.alive.indexOf(name),
         told: [...this.told].flatMap(([other, told]) => (other === name ? [] : [told])),
+        hasOldServer: this.hasOldServer,
       }),
+      heading: () => '',
       publish: (told) => void this.told.set(name, told),
-      compose: (incident) => {
-        const status = incident.upAt === undefined ? 'down' : 'up'
-        return { status, text: incident.site, link: '', incident: undefined as never }
-      },
-      send: async (_, { status, text }) => {
+      send: async (_, body) => {
         if (!this.online.has(name)) throw new Error('no route')
-        this.received.push(`${name}: ${text} ${status}`)
+        if (Array.isArray(body)) this.alerts.push({ ...body[0], from: name, at: this.time })
+        else {
+          const notice = body as Notice
+          this.notices.push(notice)
+          this.received.push(`${name}: ${notice.incident.site} ${notice.status}`)
+        }
+        return this.time
       },
       log: { info: line, warn: line, error: line } as never,
-      now: () => this.time,
+      clock: { now: () => this.time, timeMs: () => this.time + this.aheadMs },
     })
   }
 
   down(site = 'fra'): void {
-    const services = [{ service: 'web', moved: [] }]
-    const times = { downAt: this.time, worseAt: this.time, upAt: undefined }
-    this.incidents = [{ id: `${site}-${this.time}`, site, services, ...times } as unknown as Incident]
+    const at = this.time + this.aheadMs
+    const times = { firstFailureAt: at, downAt: at, worseAt: at, cachesExpireAt: at, upAt: undefined }
+    const rest = {
+      services: [{ service: 'web', moved: [] }],
+      reason: 'timeout',
+      servers: [],
+      full: [],
+      isRemoved: false,
+    }
+    this.incidents = [{ id: `${site}-${at}`, site, ...rest, ...times }]
   }
 
   worsen(): void {
-    this.incidents = this.incidents.map((incident) => ({ ...incident, worseAt: this.time }))
+    this.incidents = this.incidents.map((incident) => {
+      return { ...incident, services: [...incident.services, { service: 'api', moved: [] }], worseAt: this.time }
+    })
   }
 
   up(): void {
-    this.incidents = this.incidents.map((incident) => ({ ...incident, upAt: this.time }))
+    this.incidents = this.incidents.map((incident) => ({ ...incident, upAt: this.time + this.aheadMs }))
   }
 
   async pass(seconds: number): Promise<void> {
     for (const end = this.time + seconds * SECOND; this.time < end; this.time += 2 * SECOND) {
       for (const name of this.alive) {
-        this.notifiers.get(name)!.look(this.incidents)
+        this.notifiers.get(name)!.look(this.own.get(name) ?? this.incidents)
         await new Promise(setImmediate)
       }
     }
@@ -127,16 +158,13 @@ test('a message that cannot be delivered is tried seven times in five minutes, a
   expect(world.lines.at(-1)).toBe('notification to hooks.example.com failed, given up: no route')
 })
 
-test('no message is sent for a site that is back before the first message, nor for an old incident', async () => {
+test('no message is sent for a site that is back before the first message', async () => {
   const world = new World()
   world.online.clear()
   world.down()
   await world.pass(4)
   world.up()
   for (const name of world.alive) world.online.add(name)
-  await world.pass(60)
-  world.down()
-  world.time += 3_600_000
   await world.pass(60)
   expect(world.received).toEqual([])
 })
@@ -170,4 +198,131 @@ test('a message is not repeated because the clock of a server was an hour ahead'
   world.up()
   await world.pass(60)
   expect(world.received).toEqual(['ns1: fra down', 'ns1: fra up'])
+})
+
+test('a server that returns late in an outage sends no second message, and its end has the id of the first', async () => {
+  const world = new World()
+  world.alive.shift()
+  world.down()
+  await world.pass(3600)
+  world.alive.unshift('ns1')
+  world.down()
+  await world.pass(120)
+  world.up()
+  await world.pass(120)
+  expect(world.received).toEqual(['ns2: fra down', 'ns1: fra up'])
+  expect(world.notices[1]!.incident.id).toBe(world.notices[0]!.incident.id)
+})
+
+test('a server that starts does not end an outage with an incident of last week', async () => {
+  const world = new World()
+  world.down()
+  world.up()
+  world.own.set('ns1', world.incidents)
+  world.alive.shift()
+  world.time += 100 * HOUR
+  world.down()
+  await world.pass(60)
+  world.alive.unshift('ns1')
+  await world.pass(60)
+  expect(world.received).toEqual(['ns2: fra down'])
+})
+
+test('servers that disagree do not contradict each other again and again', async () => {
+  const world = new World()
+  world.down()
+  await world.pass(60)
+  world.own.set('ns2', world.incidents)
+  world.up()
+  await world.pass(1200)
+  expect(world.received).toEqual(['ns1: fra down', 'ns1: fra up'])
+})
+
+test('a clock that is set back delays no message', async () => {
+  const world = new World()
+  world.online.delete('ns1')
+  world.down()
+  await world.pass(2)
+  world.aheadMs = -HOUR
+  await world.pass(32)
+  expect(world.received).toEqual(['ns2: fra down'])
+})
+
+test('a message of release b7b9a8c8 is not sent again', async () => {
+  const world = new World()
+  world.down()
+  // The first digits of the SHA-256 of the target as JSON, as that release computes them.
+  world.told.set('old', { '29e2c523/fra': { status: 'down', at: world.time } })
+  await world.pass(120)
+  world.up()
+  await world.pass(120)
+  expect(world.received).toEqual(['ns1: fra up'])
+})
+
+describe('with Alertmanager', () => {
+  let world: World
+  beforeEach(() => {
+    world = new World()
+    world.target = ALERTMANAGER
+  })
+
+  test('every server repeats an alert while it lasts, and its end for five minutes', async () => {
+    world.down()
+    await world.pass(900)
+    const firing = world.alerts.splice(0)
+    world.up()
+    const upAt = world.time
+    await world.pass(900)
+    const labels = { alertname: 'WindroseIncident', site: 'fra', namespace: 'prod', severity: 'page', team: 'dns' }
+    for (const alert of [...firing, ...world.alerts]) expect(alert.labels).toEqual(labels)
+    expect(firing.filter(({ at }) => at > upAt - 17 * SECOND).map(({ from }) => from)).toEqual(world.alive)
+    expect(firing.filter((alert) => 'endsAt' in alert)).toEqual([])
+    expect(new Set(world.alerts.map(({ endsAt }) => endsAt))).toEqual(new Set([new Date(upAt).toISOString()]))
+    expect(Math.ceil((world.alerts.at(-1)!.at - upAt) / 60_000)).toBe(5)
+    expect(world.lines).toHaveLength(2)
+  })
+
+  test('an alert arrives although Alertmanager was away for the first hour', async () => {
+    world.online.clear()
+    world.down()
+    await world.pass(3600)
+    world.online.add('ns3')
+    await world.pass(18)
+    expect(world.alerts[0]).toMatchObject({ from: 'ns3' })
+  })
+
+  test('a server that is late does not fire an alert that another has ended', async () => {
+    world.down()
+    await world.pass(60)
+    world.own.set('ns2', world.incidents)
+    world.up()
+    world.alerts.splice(0)
+    await world.pass(60)
+    expect(new Set(world.alerts.map(({ endsAt }) => typeof endsAt))).toEqual(new Set(['string']))
+  })
+
+  test.each([-48 * HOUR, 48 * HOUR])('alerts have the time of Alertmanager if ours is %i ms ahead', async (aheadMs) => {
+    world.aheadMs = aheadMs
+    const downAt = new Date(world.time).toISOString()
+    world.down()
+    await world.pass(60)
+    world.up()
+    await world.pass(2)
+    expect(world.alerts[0]).not.toHaveProperty('startsAt')
+    expect(world.alerts.at(-1)).toMatchObject({ startsAt: downAt, endsAt: new Date(world.time - 2000).toISOString() })
+  })
+
+  test('an alert that began beside release b7b9a8c8 keeps the labels of that release', async () => {
+    world.hasOldServer = true
+    world.down()
+    await world.pass(60)
+    world.hasOldServer = false
+    await world.pass(60)
+    world.up()
+    await world.pass(60)
+    for (const { labels } of world.alerts) expect(labels).toEqual({ alertname: 'WindroseIncident', site: 'fra' })
+    world.down()
+    await world.pass(2)
+    expect(world.alerts.at(-1)!.labels).toHaveProperty('namespace')
+  })
 })

@@ -3,28 +3,34 @@ import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import type { IncidentBody } from '@windrose/api'
-import { composeNotice } from './compose-notice.ts'
+import type { Incident } from '@windrose/fleet'
+import { composeNotice, printForSlack } from './compose-notice.ts'
 import { sendNotice } from './send-notice.ts'
 
-const INCIDENT: IncidentBody = {
+const DOWN_AT = Date.parse('2026-03-01T10:00:00Z')
+const INCIDENT: Incident = {
   id: 'fra-1',
   site: 'fra',
   services: [{ service: 'web', moved: [{ to: 'iad', share: 0.25 }] }],
   reason: 'status 500 <b>',
-  firstFailureAt: '2026-03-01T09:59:50.000Z',
-  downAt: '2026-03-01T10:00:00.000Z',
+  firstFailureAt: DOWN_AT - 10_000,
+  downAt: DOWN_AT,
+  worseAt: DOWN_AT,
   servers: [],
-  cachesExpireAt: '2026-03-01T10:00:30.000Z',
+  cachesExpireAt: DOWN_AT + 30_000,
   full: [],
-  upAt: null,
+  upAt: undefined,
   isRemoved: false,
 }
-const LINK = 'https://ns1.example.com:8053/#now'
-const HURT = { isHurt: true, heading: 'Users of api may get errors.', lead: 'No endpoint was ever up.' }
-const WELL = { isHurt: false, heading: 'All users reach a healthy site.', lead: 'All endpoints are up.' }
-const DOWN = composeNotice(INCIDENT, HURT, LINK)
-const UP = composeNotice({ ...INCIDENT, upAt: '2026-03-01T10:07:00.000Z' }, WELL, LINK)
+const ENDED = { ...INCIDENT, upAt: DOWN_AT + 420_000 }
+const WELL = 'All users reach a healthy site.'
+const compose = (incident: Incident, heading: string, seenFrom: string[] = []) =>
+  composeNotice(
+    { kind: 'site_down', subject: 'fra', incident },
+    { seenFrom, link: 'https://ns1.example.com:8053/#now', heading: () => heading },
+  )
+const DOWN = compose(INCIDENT, 'Users of api may get errors.')
+const UP = compose(ENDED, WELL)
 
 let folder: string
 let receiver: Server
@@ -39,7 +45,7 @@ beforeAll(async () => {
     const { authorization } = request.headers
     const user = authorization === undefined ? {} : { user: authorization }
     received.push({ path: request.url!, ...user, body: JSON.parse(Buffer.concat(chunks).toString()) })
-    response.writeHead(status, location).end('no such channel')
+    response.writeHead(request.url === '/prefix' ? 404 : status, location).end('no such channel')
   })
   await new Promise<void>((resolve) => receiver.listen(0, '127.0.0.1', resolve))
 })
@@ -62,14 +68,14 @@ test('a notice names the site that is down or up again, whatever else the dashbo
 })
 
 test('a notice of a dead site that was removed from the configuration does not say that it is up again', () => {
-  const { text } = composeNotice({ ...INCIDENT, upAt: '2026-03-01T10:07:00.000Z', isRemoved: true }, WELL, LINK)
+  const { text } = compose({ ...ENDED, isRemoved: true }, WELL)
   expect(text).toMatch(/^site fra was removed from the configuration of web, after 7 min\. /)
 })
 
 test('Slack gets an escaped text with a link, from a URL in a file', async () => {
   const urlFile = join(folder, 'slack')
   writeFileSync(urlFile, `${url()}/services/T0\n`)
-  await sendNotice({ kind: 'url', urlFile, format: 'slack' }, DOWN)
+  await sendNotice({ kind: 'url', urlFile, format: 'slack' }, printForSlack(DOWN))
   expect(received).toEqual([
     {
       path: '/services/T0',
@@ -78,13 +84,19 @@ test('Slack gets an escaped text with a link, from a URL in a file', async () =>
   ])
 })
 
-test('Alertmanager gets alerts with the same labels when an incident begins and when it is over', async () => {
-  for (const notice of [DOWN, UP]) await sendNotice({ kind: 'url', url: url(), format: 'alertmanager' }, notice)
-  const [down, up] = received.map(({ body }) => (body as Record<string, unknown>[])[0]!)
-  expect(received[0]!.path).toBe('/api/v2/alerts')
-  expect(down).toMatchObject({ labels: { alertname: 'WindroseIncident', site: 'fra' }, startsAt: INCIDENT.downAt })
-  expect(down!['endsAt']).toBe('2026-03-08T10:00:00.000Z')
-  expect(up).toMatchObject({ labels: down!['labels'], startsAt: INCIDENT.downAt, endsAt: '2026-03-01T10:07:00.000Z' })
+test('a notice of a minority of the places names them, and says nothing about all users', () => {
+  expect(compose(ENDED, WELL, ['iad']).text).toBe('seen from iad only: site fra is up again for web, after 7 min.')
+})
+
+test.each([
+  ['', ['/api/v2/alerts']],
+  ['/prefix', ['/prefix', '/prefix/api/v2/alerts']],
+  ['/prefix/api/v2/alerts', ['/prefix/api/v2/alerts']],
+  ['/proxy', ['/proxy']],
+])('alerts for an Alertmanager at "%s" are posted to %j', async (path, paths) => {
+  const time = await sendNotice({ kind: 'url', url: `${url()}${path}`, format: 'alertmanager' }, [])
+  expect(received.map((one) => one.path)).toEqual(paths)
+  expect(time).toBeLessThanOrEqual(Date.now())
 })
 
 test('the user and password of a URL are sent as Basic authentication', async () => {

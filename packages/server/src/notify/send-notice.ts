@@ -1,21 +1,29 @@
 import { spawn } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { type NotifyTarget, splitLogin } from '@windrose/config'
-import { type Notice, printNotice } from './compose-notice.ts'
 
-/** Sends a notice. Rejects with the reason if it is not accepted within ten seconds. */
-export async function sendNotice(target: NotifyTarget, notice: Notice): Promise<void> {
-  if (target.kind === 'command') return runCommand(target.command, JSON.stringify(notice))
+/**
+ * Sends the body of a notice as JSON. Resolves to the receiver's time in epoch milliseconds, if its reply has one. Rejects with the
+ * reason if the notice is not accepted within ten seconds.
+ */
+export async function sendNotice(target: NotifyTarget, notice: object): Promise<number | undefined> {
+  const body = JSON.stringify(notice)
+  if (target.kind === 'command') return runCommand(target.command, body).then(() => undefined)
   const { url, headers: login } = splitLogin(new URL(target.url ?? readFileSync(target.urlFile!, 'utf8').trim()))
-  if (target.format === 'alertmanager' && url.pathname === '/') url.pathname = '/api/v2/alerts'
   const headers = { ...login, 'content-type': 'application/json' }
-  const body = JSON.stringify(printNotice(notice, target.format))
   const signal = AbortSignal.timeout(PATIENCE_MS)
   const post = (to: URL): Promise<Response> =>
     fetch(to, { method: 'POST', headers, body, signal, redirect: 'manual' }).catch((error: Error) => {
       throw new Error((error.cause as Error | undefined)?.message ?? error.message)
     })
-  let response = await post(url)
+  const mayBeBase = target.format === 'alertmanager' && !url.pathname.endsWith(ALERTS_PATH)
+  let response = mayBeBase && url.pathname === '/' ? undefined : await post(url)
+  // A path is either that of a proxy which takes alerts, or the prefix of an Alertmanager, which takes none there.
+  if (response === undefined || (mayBeBase && NOT_HERE.includes(response.status))) {
+    await response?.body?.cancel()
+    url.pathname = `${url.pathname.replace(/\/$/, '')}${ALERTS_PATH}`
+    response = await post(url)
+  }
   const location = response.status >= 300 && response.status < 400 ? response.headers.get('location') : null
   const next = location === null ? undefined : new URL(location, url)
   const isSafe = next?.origin === url.origin || (next?.hostname === url.hostname && next.protocol === 'https:')
@@ -27,6 +35,7 @@ export async function sendNotice(target: NotifyTarget, notice: Notice): Promise<
     throw new Error(`status ${response.status}, redirected to ${next.origin}: configure the new URL`)
   }
   if (!response.ok) throw new Error(`status ${response.status}: ${text.slice(0, 200)}`)
+  return Date.parse(response.headers.get('date') ?? '') || undefined
 }
 
 function runCommand(command: string, input: string): Promise<void> {
@@ -52,5 +61,7 @@ function runCommand(command: string, input: string): Promise<void> {
   })
 }
 
+const ALERTS_PATH = '/api/v2/alerts'
+const NOT_HERE = [301, 302, 404, 405]
 const PATIENCE_MS = 10_000
 const LAST_WORDS_MS = 100

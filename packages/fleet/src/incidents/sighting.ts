@@ -1,0 +1,88 @@
+import { BEAT_MS, isUpWord, SILENCE_MS, Word } from '@windrose/health'
+import type { Fleet } from '../fleet.ts'
+import { isVoting } from '../witnesses.ts'
+import type { Incident } from './incident.ts'
+
+/** The present evidence for an open incident. */
+export interface Sighting {
+  /** The places that see the failure, if they are half of the known places or fewer; otherwise empty. */
+  readonly seenFrom: readonly string[]
+  /** Another place sees the same endpoint up. */
+  readonly isDisputed: boolean
+}
+
+/** Returns the best evidence; undefined if no endpoint of the incident is down now, as when it flaps or is unknown. */
+export function findSighting(fleet: Fleet, { site, services }: Incident): Sighting | undefined {
+  const { watched, votes, verdicts } = fleet
+  const hurt = new Set(services.map(({ service }) => service))
+  const down = watched.configuration.services
+    .flatMap(({ name, pools }) => (hurt.has(name) ? pools.filter(({ siteName }) => siteName === site) : []))
+    .flatMap(({ endpoints }) => endpoints.filter(({ id }) => verdicts.memoryOf(id).verdict === Word.down))
+  if (down.length === 0) return undefined
+  const places = [...votes.vantages]
+  const known = countKnownPlaces(fleet)
+  let best: Sighting = { seenFrom: [], isDisputed: false }
+  for (const position of down.flatMap(({ index }) => watched.endpoints[index]!.counting)) {
+    if (votes.global[position] !== Word.down) continue
+    const seenFrom = places.flatMap(([place, words]) => (words[position] === Word.down ? [place] : [])).sort()
+    if (2 * seenFrom.length > known) return { seenFrom: [], isDisputed: false }
+    const isDisputed = places.some(([, words]) => isUpWord(words[position]!))
+    if (seenFrom.length > best.seenFrom.length || (best.isDisputed && !isDisputed)) best = { seenFrom, isDisputed }
+  }
+  return best
+}
+
+/** The places that vote, if they are half of the known places or fewer; otherwise empty. */
+export function findIsolatedPlaces(fleet: Fleet): readonly string[] {
+  const heard = [...fleet.votes.vantages.keys()].sort()
+  return 2 * heard.length > countKnownPlaces(fleet) ? [] : heard
+}
+
+function countKnownPlaces({ votes, witnesses }: Fleet): number {
+  return new Set([...votes.vantages.keys(), ...witnesses.map(({ vantage }) => vantage)]).size
+}
+
+/** Notices repairs. For a while after one, verdicts still describe the fault: endpoints have to rise first. */
+export class RepairWatch {
+  readonly #fleet: Fleet
+  #voting: ReadonlySet<string> = new Set()
+  /** Milliseconds of LivedClock. */
+  readonly #startedAt: number
+  #joinedAt: number
+  #cutAt = Number.NEGATIVE_INFINITY
+  #recovery: { readonly of: unknown; readonly ms: number } | undefined
+
+  constructor(fleet: Fleet) {
+    this.#fleet = fleet
+    this.#startedAt = fleet.clock.now()
+    this.#joinedAt = this.#startedAt
+  }
+
+  /** Call it at every beat. Returns what has happened so recently that checks may not have followed. */
+  look(): { readonly hasStarted: boolean; readonly wasCut: boolean; readonly hasJoined: boolean } {
+    const { witnesses, prober, clock } = this.#fleet
+    const now = clock.now()
+    const voting = witnesses.filter(isVoting).map(({ key }) => key)
+    if (voting.some((key) => !this.#voting.has(key))) this.#joinedAt = now
+    this.#voting = new Set(voting)
+    if (prober.isCut) this.#cutAt = now
+    const since = now - this.#recoveryMs()
+    return { hasStarted: this.#startedAt > since, wasCut: this.#cutAt > since, hasJoined: this.#joinedAt > since }
+  }
+
+  /** How long the slowest check takes to turn either way, and others to hear of it. */
+  #recoveryMs(): number {
+    const { targets } = this.#fleet.watched
+    if (this.#recovery?.of !== targets) {
+      const slowest = targets.reduce((most, { check }) => {
+        const turnMs = (Math.max(check.rise, check.fall) + 1) * check.intervalMs + check.timeoutMs
+        return check.type === 'push' ? most : Math.max(most, turnMs)
+      }, 0)
+      this.#recovery = { of: targets, ms: Math.min(slowest, LONGEST_MS) + SILENCE_MS + BEAT_MS }
+    }
+    return this.#recovery.ms
+  }
+}
+
+/** One check that runs hourly must not hold back the notices of all others. */
+const LONGEST_MS = 120_000

@@ -1,0 +1,150 @@
+import {
+  type Fleet,
+  findIsolatedPlaces,
+  findSighting,
+  type Incident,
+  type Problem,
+  partOf,
+  RepairWatch,
+  type Told,
+} from '@windrose/fleet'
+import { SILENCE_MS } from '@windrose/health'
+
+const NOTIFIED = ['endpoints_unconfirmed', 'cut_off'] as const
+export type MatterKind = 'site_down' | (typeof NOTIFIED)[number]
+
+/** Something that people are notified of: an incident, or a problem in the form of one. */
+export interface Matter {
+  readonly kind: MatterKind
+  /** The site; for `cut_off` the server. */
+  readonly subject: string
+  readonly incident: Incident
+  /**
+   * Returns the places that the notice speaks for, none if it speaks for the fleet; undefined while this server cannot vouch for
+   * the notice. An alert that already fires needs less evidence: without repetition, Alertmanager would call it resolved.
+   */
+  readonly vouch: (isRepetition: boolean) => readonly string[] | undefined
+}
+
+/** What a server knows at one moment. */
+export interface Outlook {
+  /** The latest of each topic. */
+  readonly matters: readonly Matter[]
+  /** Number of servers that try to send before this one. */
+  readonly rank: number
+  /** The notices that each other server knows to be sent. */
+  readonly told: readonly Told[]
+  /** Whether a server of release b7b9a8c8 is known, whose alerts have fewer labels. */
+  readonly hasOldServer: boolean
+}
+
+/** The name of a matter in the part `told`. Release b7b9a8c8 uses the same for incidents. */
+export function topicOf({ kind, subject }: Pick<Matter, 'kind' | 'subject'>): string {
+  return kind === 'site_down' ? subject : `${kind}:${subject}`
+}
+
+type Followed = Omit<Matter, 'vouch'>
+
+/** Decides what this server knows well enough to tell people. */
+export class MatterWatch {
+  readonly #fleet: Fleet
+  readonly #server: string
+  readonly #repairs: RepairWatch
+  /** The latest problem of each topic, open or ended. */
+  readonly #problems = new Map<string, Followed>()
+  /** Ids of the incidents that the previous process left open. */
+  #recalled: ReadonlySet<string> | undefined
+  readonly #startedAt: number
+
+  /** `server` is the name of this one: `vantage/name`. */
+  constructor(fleet: Fleet, server: string) {
+    this.#fleet = fleet
+    this.#server = server
+    this.#repairs = new RepairWatch(fleet)
+    this.#startedAt = fleet.clock.timeMs()
+  }
+
+  /** `incidents` are newest first; `openTopics` are those that some receiver takes for open. */
+  look(incidents: readonly Incident[], openTopics: readonly string[]): Outlook {
+    const fleet = this.#fleet
+    const { witnesses, prober, exchange, clock } = fleet
+    const { hasStarted, wasCut, hasJoined } = this.#repairs.look()
+    this.#recalled ??= new Set(incidents.flatMap(({ id, downAt }) => (downAt < this.#startedAt ? [id] : [])))
+    this.#followProblems()
+    if (!hasStarted && !wasCut) this.#endForgotten(openTopics)
+    const others = witnesses.filter(({ kind }) => kind === 'server')
+    // Until the others are heard, this server knows neither its turn nor what they have sent.
+    const isListening = clock.now() < SILENCE_MS && (!exchange.hasReadStores || others.some(({ isAlive }) => !isAlive))
+    const vouch = ({ kind, incident }: Followed, isRepetition: boolean): readonly string[] | undefined => {
+      if (kind === 'cut_off') return []
+      if (isListening || (prober.isCut && !(isRepetition && others.length === 0))) return undefined
+      if (incident.upAt !== undefined) return findIsolatedPlaces(fleet)
+      if (kind !== 'site_down') return wasCut && !isRepetition ? undefined : findIsolatedPlaces(fleet)
+      const sighting = findSighting(fleet, incident)
+      if (isRepetition) return sighting?.seenFrom ?? findIsolatedPlaces(fleet)
+      if (sighting === undefined || (hasStarted && this.#recalled!.has(incident.id))) return undefined
+      return sighting.isDisputed && (hasJoined || wasCut) ? undefined : sighting.seenFrom
+    }
+    const latest = new Map<string, Followed>()
+    for (const incident of incidents) {
+      if (!latest.has(incident.site)) latest.set(incident.site, { kind: 'site_down', subject: incident.site, incident })
+    }
+    return {
+      matters: [...latest.values(), ...this.#problems.values()].map((one) => ({
+        ...one,
+        vouch: (again) => vouch(one, again),
+      })),
+      rank: others.filter((one) => one.isAlive && !one.body.cut && `${one.vantage}/${one.name}` < this.#server).length,
+      told: others.map(({ key }) => partOf(exchange.heard.get(key), 'told')),
+      hasOldServer: others.some(({ body }) => body.time === undefined),
+    }
+  }
+
+  #followProblems(): void {
+    const present = new Set<string>()
+    for (const problem of this.#fleet.problems.all) {
+      const kind = NOTIFIED.find((one) => one === problem.kind)
+      if (kind === undefined) continue
+      const subject = kind === 'cut_off' ? this.#server : problem.subject
+      const topic = topicOf({ kind, subject })
+      present.add(topic)
+      const known = this.#problems.get(topic)?.incident
+      const since = known !== undefined && known.upAt === undefined ? known.downAt : problem.since
+      this.#problems.set(topic, { kind, subject, incident: asIncident(topic, { ...problem, since }) })
+    }
+    for (const [topic, known] of this.#problems) {
+      if (present.has(topic) || known.incident.upAt !== undefined) continue
+      const upAt = Math.max(known.incident.downAt, this.#fleet.clock.timeMs())
+      this.#problems.set(topic, { ...known, incident: { ...known.incident, upAt } })
+    }
+  }
+
+  /** A restart is a common repair, and problems do not outlive it. Receivers must still hear of the end. */
+  #endForgotten(openTopics: readonly string[]): void {
+    const { watched, verdicts, clock } = this.#fleet
+    for (const topic of openTopics) {
+      const kind = NOTIFIED.find((one) => topic.startsWith(`${one}:`))
+      if (kind === undefined || this.#problems.has(topic)) continue
+      const subject = topic.slice(kind.length + 1)
+      const { sites, endpoints } = watched.configuration
+      const isOver =
+        kind === 'cut_off'
+          ? subject === this.#server
+          : !verdicts.stale(watched).some(({ index }) => sites[endpoints[index]!.site]!.name === subject)
+      if (!isOver) continue
+      const at = clock.timeMs()
+      const incident = { ...asIncident(topic, { message: '', since: at }), upAt: at }
+      this.#problems.set(topic, { kind, subject, incident })
+    }
+  }
+}
+
+/** Programs that read notices expect an incident. It has no site, so that none of them takes a site for down. */
+function asIncident(
+  topic: string,
+  { message, since }: Pick<Problem, 'message'> & { readonly since: number },
+): Incident {
+  const times = { firstFailureAt: since, downAt: since, worseAt: since, cachesExpireAt: since, upAt: undefined }
+  const id = `${topic}-${new Date(since).toISOString().replace(/[-:]|\.\d+/g, '')}`
+  return { id, site: '', reason: message, services: [], servers: [], full: [], isRemoved: false, ...times }
+}
