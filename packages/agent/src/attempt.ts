@@ -17,19 +17,20 @@ export class Attempt {
   #settle: (result: ProbeResult) => void = () => undefined
   #over = false
   readonly #startedAt = performance.now()
-  readonly #deadline: NodeJS.Timeout
+  readonly #lostMs: () => number
+  readonly #lostBefore: number
+  #deadline: NodeJS.Timeout
   readonly #onEnd: (() => void)[] = []
 
-  constructor(timeoutMs: number, signal: AbortSignal) {
+  /** `lostMs` returns the time in which the process did not run. It counts neither for the timeout nor for the duration. */
+  constructor(timeoutMs: number, signal: AbortSignal, lostMs: () => number = () => 0) {
     this.timeoutMs = timeoutMs
+    this.#lostMs = lostMs
+    this.#lostBefore = lostMs()
     this.result = new Promise((resolve) => {
       this.#settle = resolve
     })
-    // The probe's sockets keep the process alive, so the timer does not need to.
-    const expire = () =>
-      this.#end(this.isResolving ? 'inconclusive' : 'failure', `${this.waitingFor} within ${timeoutMs} ms`, false)
-    // After a busy turn of the event loop, timers run first. Read an answer that has already arrived before giving up.
-    this.#deadline = setTimeout(() => setImmediate(expire), timeoutMs).unref()
+    this.#deadline = this.#expireIn(timeoutMs)
     const abort = () => this.giveUp('the prober stops')
     signal.addEventListener('abort', abort, { once: true })
     this.onEnd(() => signal.removeEventListener('abort', abort))
@@ -65,12 +66,29 @@ export class Attempt {
     else this.#onEnd.push(release)
   }
 
+  get #ranMs(): number {
+    return Math.max(0, performance.now() - this.#startedAt - (this.#lostMs() - this.#lostBefore))
+  }
+
+  #expireIn(waitMs: number): NodeJS.Timeout {
+    const expire = () => {
+      if (this.#over) return
+      const leftMs = this.timeoutMs - this.#ranMs
+      const outcome = this.isResolving ? 'inconclusive' : 'failure'
+      if (leftMs > 0) this.#deadline = this.#expireIn(Math.ceil(leftMs))
+      else this.#end(outcome, `${this.waitingFor} within ${this.timeoutMs} ms`, false)
+    }
+    // After a busy turn of the event loop, timers run first. Read an answer that has already arrived before giving up.
+    // The probe's sockets keep the process alive, so the timer does not need to.
+    return setTimeout(() => setImmediate(expire), waitMs).unref()
+  }
+
   #end(outcome: ProbeResult['outcome'], reason: string, degraded: boolean, load?: LoadFigure): void {
     if (this.#over) return
     this.#over = true
     clearTimeout(this.#deadline)
+    const durationMs = this.#ranMs
     for (const release of this.#onEnd) release()
-    const durationMs = performance.now() - this.#startedAt
     this.#settle({ outcome, reason, degraded, durationMs, ...(load === undefined ? {} : { load }) })
   }
 }

@@ -43,3 +43,16 @@ describe('certificates', () => {
     expect(judgeCertificate(certificate, demand, timeMs)).toEqual({ problem: undefined, concern })
   })
 })
+
+test.each([
+  [undefined, 4, undefined],
+  [undefined, 6, 'certificate expires on 2026-05-07'],
+  [5, 4, 'certificate expires on 2026-05-07'],
+])(
+  'a certificate for six days is reported in its last third, or as configured (%s days, on May %i)',
+  (minDaysLeft, day, concern) => {
+    const short = { ...certificate, valid_to: 'May  7 00:00:00 2026 GMT' }
+    const demand = { error: undefined, name: 'a.test', minDaysLeft }
+    expect(judgeCertificate(short, demand, Date.UTC(2026, 4, day)).concern).toBe(concern)
+  },
+)

@@ -1,4 +1,5 @@
 import type { PeerCertificate } from 'node:tls'
+import { EXPIRY_CONCERN_DAYS } from '@windrose/health'
 
 export interface CertificateResult {
   /** Set if the certificate is not valid for the name. */
@@ -13,8 +14,8 @@ interface CertificateDemand {
   readonly error: string | undefined
   /** The name that the certificate must be valid for. */
   readonly name: string
-  /** If the certificate expires in fewer days, this is reported. */
-  readonly minDaysLeft: number
+  /** If the certificate expires in fewer days, this is reported. Default: two weeks, at most a third of its lifetime. */
+  readonly minDaysLeft: number | undefined
 }
 
 export function judgeCertificate(
@@ -24,7 +25,8 @@ export function judgeCertificate(
 ): CertificateResult {
   const expiresAt = Date.parse(certificate.valid_to)
   if (error !== undefined) return { problem: explain(certificate, error, name, timeMs), concern: undefined }
-  const soon = expiresAt - timeMs < minDaysLeft * DAY_MS
+  const usualMs = Math.min(EXPIRY_CONCERN_DAYS * DAY_MS, (expiresAt - Date.parse(certificate.valid_from)) / 3)
+  const soon = expiresAt - timeMs < (minDaysLeft === undefined ? usualMs : minDaysLeft * DAY_MS)
   return { problem: undefined, concern: soon ? `certificate expires on ${printDay(expiresAt)}` : undefined }
 }
 
@@ -72,6 +74,6 @@ function printNames(certificate: Pick<PeerCertificate, 'subject' | 'subjectaltna
 }
 
 /** `2026-05-03`, in UTC. */
-function printDay(timeMs: number): string {
+export function printDay(timeMs: number): string {
   return new Date(timeMs).toISOString().slice(0, 10)
 }

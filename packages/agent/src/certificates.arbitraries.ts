@@ -16,6 +16,8 @@ export interface Authority {
   readonly caFile: string
   /** Makes a certificate of this authority for the names (`DNS:a.test,IP:127.0.0.1`), valid for this many days. */
   issue(altNames: string, days?: number): Identity
+  /** The same, valid between two times in epoch milliseconds. */
+  issueBetween(altNames: string, from: number, to: number): Identity
   /** Makes a self-signed certificate for the names. */
   selfSigned(altNames: string): Identity
   remove(): void
@@ -42,6 +44,31 @@ export function createAuthority(): Authority {
       openssl('req', '-new', ...NEW_KEY, '-keyout', file('key'), '-out', file('csr'), '-subj', '/CN=test')
       const signing = ['-CA', 'ca.pem', '-CAkey', 'ca.key', '-CAcreateserial', '-extfile', file('ext')]
       openssl('x509', '-req', '-in', file('csr'), ...signing, '-out', file('pem'), '-days', `${days}`)
+      return identityOf(file('key'), file('pem'))
+    },
+    issueBetween(altNames, from, to) {
+      const file = (suffix: string) => join(directory, `${issued}.${suffix}`)
+      issued++
+      // Before OpenSSL 3.4, only the command `ca` sets the start of a certificate.
+      const settings = `database=${file('db')}\nnew_certs_dir=.\nrand_serial=yes\ndefault_md=sha256\npolicy=any`
+      writeFileSync(file('cnf'), `[own]\n${settings}\n[any]\nCN=optional\n[names]\nsubjectAltName=${altNames}\n`)
+      writeFileSync(file('db'), '')
+      openssl('req', '-new', ...NEW_KEY, '-keyout', file('key'), '-out', file('csr'), '-subj', '/CN=test')
+      const stamp = (timeMs: number) => new Date(timeMs).toISOString().replace(/[-:T]|\.\d+/g, '')
+      const signing = [
+        '-config',
+        file('cnf'),
+        '-name',
+        'own',
+        '-extensions',
+        'names',
+        '-cert',
+        'ca.pem',
+        '-keyfile',
+        'ca.key',
+      ]
+      const dates = ['-startdate', stamp(from), '-enddate', stamp(to)]
+      openssl('ca', '-batch', '-notext', ...signing, ...dates, '-in', file('csr'), '-out', file('pem'))
       return identityOf(file('key'), file('pem'))
     },
     selfSigned(altNames) {

@@ -56,7 +56,8 @@ describe('a tls check', () => {
       reason: expect.stringMatching(/^TLS handshake completed; certificate expires on \d{4}-\d\d-\d\d$/),
     })
     const short = await listen(createTlsServer(authority.issue('IP:127.0.0.1', 3)))
-    expect(await runProbe(tlsCheck({ port: short }))).toMatchObject({ degraded: true })
+    expect(await runProbe(tlsCheck({ port: short }))).toMatchObject(good)
+    expect(await runProbe(tlsCheck({ port: short, minDaysLeft: 4 }))).toMatchObject({ degraded: true })
     expect(await runProbe(tlsCheck({ port: short, minDaysLeft: 0 }))).toMatchObject(good)
   })
 

@@ -2,6 +2,7 @@ import { connect, isIP, type Socket } from 'node:net'
 import type { CheckCommon, PortCheck } from '@windrose/health'
 import type { Attempt } from './attempt.ts'
 import { endWithError } from './error-reason.ts'
+import type { DoubtedDates } from './judge-peer.ts'
 import type { Probing } from './probing.ts'
 import { startTls, type TlsWish } from './tls-connection.ts'
 
@@ -10,13 +11,13 @@ export interface Connection {
   readonly socket: Socket
   /** A warning about the certificate, for example that it expires soon. */
   readonly concern: string | undefined
+  /** Set if the certificate is valid only if the `Date` of the reply says so. */
+  readonly dates?: DoubtedDates
 }
 
 interface ConnectionWish {
   /** If undefined, the connection does not use TLS. */
   readonly tls?: TlsWish | undefined
-  /** Octets to send first, before the TLS handshake. */
-  readonly preface?: Buffer | undefined
 }
 
 /**
@@ -26,7 +27,7 @@ interface ConnectionWish {
 export function openConnection(
   probing: Probing,
   check: PortCheck,
-  { tls, preface }: ConnectionWish,
+  { tls }: ConnectionWish,
   onOpen: (connection: Connection) => void,
 ): void {
   const { attempt, address } = probing
@@ -37,10 +38,19 @@ export function openConnection(
   attempt.hold(socket)
   socket.on('error', (error) => endWithError(attempt, error))
   socket.once('connect', () => {
-    if (preface !== undefined) socket.write(preface)
+    if (check.proxyProtocol !== undefined) socket.write(PROXY_PREFACES[check.proxyProtocol])
     if (tls === undefined) onOpen({ socket, concern: undefined })
     else startTls(probing, socket, tls, onOpen)
   })
+}
+
+/**
+ * The PROXY protocol header for a connection that the proxy itself makes, which its specification requires for health checks:
+ * UNKNOWN in version 1, the command LOCAL in version 2, without addresses.
+ */
+const PROXY_PREFACES = {
+  v1: Buffer.from('PROXY UNKNOWN\r\n'),
+  v2: Buffer.from('0d0a0d0a000d0a515549540a20000000', 'hex'),
 }
 
 /**

@@ -2,7 +2,7 @@ import type { Socket } from 'node:net'
 import { TLSSocket } from 'node:tls'
 import fc from 'fast-check'
 import { type Authority, createAuthority, type Identity } from './certificates.arbitraries.ts'
-import { parseMysqlGreeting } from './mysql-probe.ts'
+import { parseMysqlGreeting, parseMysqlReply } from './mysql-packets.ts'
 import { composeStartup, parsePostgresAnswer } from './postgres-probe.ts'
 import { expectFailure, runProbe, useServers } from './served.arbitraries.ts'
 
@@ -58,6 +58,8 @@ describe('a postgres check', () => {
       'failure',
       'the server says 57P03 the database system is starting up',
     ],
+    ['08P01', 'no such user', 'success', 'accepts connections, but not this user'],
+    ['08P01', 'no more connections allowed', 'failure', 'the server says 08P01 no more connections allowed'],
     ['53300', 'sorry, too many clients already', 'failure', 'the server says 53300 sorry, too many clients already'],
   ])('a postgres check with the error %s (%s) is a %s', async (sqlstate, message, outcome, reason) => {
     const port = await servePostgres(errorOf(sqlstate, message))
@@ -163,10 +165,51 @@ const GREETING = mysqlPacket(
   `\x0a8.0.36\0${'\x09\0\0\0'}${'saltsalt'}\0\xff\xff\xff\x02\0\xff\xdf\x15${'\0'.repeat(10)}${'x'.repeat(12)}\0caching_sha2_password\0`,
 )
 
+const DENIED = mysqlPacket('\xff\x15\x04#28000Access denied', 2)
+
 describe('a mysql check', () => {
+  test('a mysql check answers a change of the authentication method, and quits after a login', async () => {
+    const replies = [mysqlPacket('\xfecaching_sha2_password\0salt', 2), mysqlPacket('\0\0\0\x02\0\0\0', 4)]
+    const received: string[] = []
+    const port = await serve((socket) => {
+      socket.write(GREETING)
+      socket.on('data', (octets) => {
+        received.push(octets.toString('latin1'))
+        socket.write(replies.shift() ?? '')
+      })
+    })
+    expect(await runProbe({ type: 'mysql', port, user: 'probe' })).toMatchObject({ outcome: 'success' })
+    await untilNoSockets()
+    expect(received).toEqual([expect.stringContaining('\0probe\0\0'), '\0\0\0\x03', '\x01\0\0\0\x01'])
+  })
+
+  test.each([
+    [mysqlPacket('\xff\x10\x04#08004Too many connections', 2), 'the server says 1040: Too many connections'],
+    [Buffer.from('HTTP/1.1 400'), 'not a MySQL answer'],
+    [Buffer.alloc(0), 'no answer to the login in time'],
+  ])('a mysql check fails if the login is answered with %j', async (said, reason) => {
+    const port = await serve((socket) => socket.once('data', () => socket.write(said)).write(GREETING))
+    await expectFailure({ type: 'mysql', port }, reason)
+  })
+
+  test('a mysql check is inconclusive if the server has blocked the prober', async () => {
+    const port = await serve((socket) => socket.end(mysqlPacket('\xff\x69\x04Host is blocked')))
+    expect(await runProbe({ type: 'mysql', port })).toMatchObject({
+      outcome: 'inconclusive',
+      reason: 'the server says 1129: Host is blocked',
+    })
+  })
+
+  test('a mysql check with TLS fails if the server does not offer it', async () => {
+    const plain = mysqlPacket(`\x0a8.0.36\0${'x'.repeat(12)}\0\xff\xf7`)
+    const port = await serve((socket) => socket.once('data', () => socket.end(DENIED)).write(plain))
+    await expectFailure({ type: 'mysql', port, tls: { verify: false } }, 'the server does not offer TLS')
+  })
+
   test('succeeds with the greeting, however it is split', async () => {
     const port = await serve((socket) => {
       for (const octet of GREETING) socket.write(Buffer.from([octet]))
+      socket.once('data', () => socket.end(DENIED))
     })
     expect(await runProbe({ type: 'mysql', port })).toMatchObject({ outcome: 'success', reason: 'greeting received' })
     await untilNoSockets()
@@ -175,7 +218,6 @@ describe('a mysql check', () => {
   test.each([
     [mysqlPacket('\xff\x10\x04Too many connections'), 'the server says 1040: Too many connections'],
     [mysqlPacket('\xff\x10\x04#08004Too many connections', 1), 'the server says 1040: Too many connections'],
-    [mysqlPacket("\xff\x69\x04Host '192.0.2.1' is blocked"), "the server says 1129: Host '192.0.2.1' is blocked"],
     [mysqlPacket('\x095.0\0'), 'not a MySQL greeting'],
     [Buffer.from('SSH-2.0-OpenSSH_9.2\r\n'), 'not a MySQL greeting'],
     [GREETING.subarray(0, 20), 'no greeting in time'],
@@ -194,7 +236,7 @@ describe('a mysql check', () => {
 
 describe('a MySQL greeting', () => {
   test('a MySQL greeting has its version, and is incomplete until its last octet', () => {
-    expect(parseMysqlGreeting(GREETING)).toEqual({ kind: 'greeting', version: '8.0.36' })
+    expect(parseMysqlGreeting(GREETING)).toEqual({ kind: 'greeting', version: '8.0.36', offersTls: true })
     for (let length = 0; length < GREETING.length; length++)
       expect(parseMysqlGreeting(GREETING.subarray(0, length))).toEqual({ kind: 'incomplete' })
   })
@@ -205,6 +247,8 @@ describe('a MySQL greeting', () => {
       fc.property(payloads, ([first, rest]) => {
         const { kind } = parseMysqlGreeting(mysqlPacket(Buffer.from([first, ...rest])))
         expect(['greeting', 'error', 'foreign']).toContain(kind)
+        const reply = parseMysqlReply(mysqlPacket(Buffer.from([first, ...rest])))
+        expect(['challenge', 'error', 'foreign']).toContain(reply.kind)
       }),
     )
     fc.assert(fc.property(fc.uint8Array(), (octets) => void parseMysqlGreeting(Buffer.from(octets))))

@@ -8,7 +8,7 @@ import { exchangeHttp2 } from './http2-exchange.ts'
 import { readSecret } from './local-files.ts'
 import type { Probing } from './probing.ts'
 import { readLoadFigure } from './read-load-figure.ts'
-import { wishTls } from './tls-connection.ts'
+import { acceptDates, wishTls } from './tls-connection.ts'
 
 /** Sends the check's request and checks the response, after following redirects. */
 export function probeHttp(probing: Probing, check: HttpCheck | HttpsCheck): void {
@@ -19,14 +19,21 @@ export function probeHttp(probing: Probing, check: HttpCheck | HttpsCheck): void
 function ask(probing: Probing, check: HttpCheck | HttpsCheck, request: HttpRequest, redirectsLeft: number): void {
   const { attempt } = probing
   const alpn = check.version === '2' ? 'h2' : undefined
-  const tls = check.type === 'https' ? wishTls(check, request.host, probing, alpn) : undefined
-  openConnection(probing, check, { tls }, ({ socket, concern }) => {
+  const tls = check.type === 'https' ? { ...wishTls(check, request.host, probing, alpn), readsDate: true } : undefined
+  openConnection(probing, check, { tls }, (connection) => {
+    const { socket, dates } = connection
+    let { concern } = connection
     let head: HttpHead
     const exchange = check.version === '2' ? exchangeHttp2 : exchangeHttp1
     exchange(attempt, socket, request, {
       bodyLimit: check.bodyLimit,
       onHead: (received) => {
         head = received
+        if (dates !== undefined) {
+          const judged = dates.judge(Date.parse(headerText(head, 'date') ?? ''))
+          if (!acceptDates(attempt, judged)) return false
+          concern = judged.reason
+        }
         if (isIn(head.status, wantedStatuses(check))) return true
         followOrFail(probing, check, { request, head, redirectsLeft })
         return false

@@ -128,13 +128,13 @@ describe('an https check', () => {
   })
 
   test('a certificate with fewer than fourteen days left is degraded', async () => {
-    const port = await serve(authority.issue('DNS:www.example.org', 20))
+    const port = await serve(authority.issue('DNS:www.example.org', 90))
     const host = 'www.example.org'
-    expect(await run(port, { host }, {}, Date.now() + 5 * DAY_MS)).toMatchObject({
+    expect(await run(port, { host }, {}, Date.now() + 75 * DAY_MS)).toMatchObject({
       outcome: 'success',
       degraded: false,
     })
-    expect(await run(port, { host }, {}, Date.now() + 7 * DAY_MS)).toMatchObject({
+    expect(await run(port, { host }, {}, Date.now() + 77 * DAY_MS)).toMatchObject({
       outcome: 'success',
       degraded: true,
       reason: expect.stringMatching(/^status 200; certificate expires on \d{4}-\d\d-\d\d$/),

@@ -1,6 +1,5 @@
 /**
  * Measures the time in which this process should have run but did not, because it was stopped, had no processor time or was busy.
- * Probes that were running then seem to have timed out.
  */
 export class LostTime {
   readonly #timer: NodeJS.Timeout
@@ -16,7 +15,9 @@ export class LostTime {
 
   /** Milliseconds since the start. */
   get ms(): number {
-    return this.#lostMs + Math.max(0, performance.now() - this.#lookedAt - LOOK_MS)
+    const lateMs = Math.max(0, performance.now() - this.#lookedAt - LOOK_MS)
+    // A pause may have begun right after the last look.
+    return this.#lostMs + lateMs + (lateMs > LOOK_MS ? LOOK_MS - LEAST_RUN_MS : 0)
   }
 
   stop(): void {
@@ -25,3 +26,5 @@ export class LostTime {
 }
 
 const LOOK_MS = 100
+/** Each look counts as this much running at least, so that timeouts end however little the process runs. */
+const LEAST_RUN_MS = 20

@@ -25,6 +25,16 @@ export function sumSamples(
   return { sum, count, isLast }
 }
 
+/** Whether the text declares that the metric only grows: a counter, or the count, sum or bucket of a histogram or summary. */
+export function isCumulative(text: string, name: string): boolean {
+  for (const [, family, type] of text.matchAll(/^#[ \t]*TYPE[ \t]+(\S+)[ \t]+(counter|histogram|summary)\b/gm)) {
+    // OpenMetrics declares a counter without its suffix.
+    const suffixes = type === 'counter' ? ['', '_total'] : ['_count', '_sum', '_bucket']
+    if (suffixes.some((suffix) => name === `${family}${suffix}`)) return true
+  }
+  return false
+}
+
 /** Reads what follows the name: optional labels, then the value. */
 function readSample(rest: string): { labels: ReadonlyMap<string, string>; value: number } | undefined {
   const labels = new Map<string, string>()

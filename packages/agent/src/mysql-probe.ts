@@ -1,53 +1,81 @@
 import { type MysqlCheck, printableText } from '@windrose/health'
-import { openConnection } from './connection.ts'
+import type { Attempt } from './attempt.ts'
+import { type Connection, openConnection, succeedWith } from './connection.ts'
+import {
+  composeLogin,
+  composePacket,
+  type MysqlError,
+  parseMysqlGreeting,
+  parseMysqlReply,
+  QUIT,
+  TLS_REQUEST,
+} from './mysql-packets.ts'
 import type { Probing } from './probing.ts'
 import { readStream } from './read-stream.ts'
+import { startTls, wishTls } from './tls-connection.ts'
 
-/** Waits for the greeting. A server that is full or has blocked the agent sends an error instead. */
+/**
+ * Waits for the greeting, and then finishes the handshake with a login that may be refused. A server blocks a host after
+ * `max_connect_errors` interrupted handshakes, and does not count refused logins.
+ */
 export function probeMysql(probing: Probing, check: MysqlCheck): void {
   const { attempt } = probing
-  openConnection(probing, check, {}, ({ socket }) => {
+  openConnection(probing, check, {}, (plain) => {
+    const { socket } = plain
     attempt.waitingFor = 'no greeting'
-    readStream(attempt, socket, (received) => {
+    const stopReading = readStream(attempt, socket, (received) => {
       const greeting = parseMysqlGreeting(received)
-      if (greeting.kind === 'greeting') attempt.succeed('greeting received')
-      else if (greeting.kind === 'error')
-        attempt.fail(`the server says ${greeting.code}: ${printableText(greeting.message)}`)
+      if (greeting.kind === 'error') endWithRefusal(attempt, greeting)
       else if (greeting.kind === 'foreign') attempt.fail('not a MySQL greeting')
+      if (greeting.kind !== 'greeting') return
+      stopReading()
+      const succeed = (connection: Connection) => succeedWith(attempt, 'greeting received', connection)
+      if (check.tls === undefined) logIn(attempt, plain, check, false, succeed)
+      else if (!greeting.offersTls) logIn(attempt, plain, check, false, () => attempt.fail(NO_TLS))
+      else {
+        socket.pause().write(TLS_REQUEST)
+        const wish = wishTls(check.tls, undefined, probing)
+        startTls(probing, socket, wish, (secure) => logIn(attempt, secure, check, true, succeed))
+      }
     })
   })
 }
 
-/** The first message of a MySQL or MariaDB server: a greeting, or an error packet. */
-type MysqlGreeting =
-  | { readonly kind: 'greeting'; readonly version: string }
-  | { readonly kind: 'error'; readonly code: number; readonly message: string }
-  | { readonly kind: 'incomplete' }
-  | { readonly kind: 'foreign' }
+const NO_TLS = 'the server does not offer TLS'
+const TOO_MANY_CONNECTIONS = 1040
+const HOST_IS_BLOCKED = 1129
 
-/** A packet starts with its length in three octets (little-endian) and its sequence number in one. The greeting is number 0. */
-const HEADER_LENGTH = 4
-const PROTOCOL_10 = 0x0a
-const ERROR_PACKET = 0xff
-
-/** No greeting is this long. A greater length means that this is another protocol. */
-const PACKET_LIMIT = 4096
-
-export function parseMysqlGreeting(octets: Buffer): MysqlGreeting {
-  if (octets.length < HEADER_LENGTH) return { kind: 'incomplete' }
-  const length = octets.readUIntLE(0, 3)
-  // Accept any sequence number for errors, because some proxies do not start at 0.
-  if (length < 3 || length > PACKET_LIMIT) return { kind: 'foreign' }
-  if (octets.length < HEADER_LENGTH + length) return { kind: 'incomplete' }
-  const payload = octets.subarray(HEADER_LENGTH, HEADER_LENGTH + length)
-  if (payload[0] === ERROR_PACKET) return { kind: 'error', code: payload.readUInt16LE(1), message: messageOf(payload) }
-  const end = payload.indexOf(0)
-  if (payload[0] !== PROTOCOL_10 || end === -1) return { kind: 'foreign' }
-  return { kind: 'greeting', version: payload.toString('latin1', 1, end) }
+/** Calls `onDone` when the server has accepted or refused the user. */
+function logIn(
+  attempt: Attempt,
+  connection: Connection,
+  { user = 'windrose' }: MysqlCheck,
+  isTls: boolean,
+  onDone: (connection: Connection) => void,
+): void {
+  const { socket } = connection
+  attempt.waitingFor = 'no answer to the login'
+  let answered = 0
+  readStream(attempt, socket, (received) => {
+    let reply = parseMysqlReply(received.subarray(answered))
+    while (reply.kind === 'challenge') {
+      socket.write(composePacket(reply.number + 1, reply.answer))
+      answered += reply.length
+      reply = parseMysqlReply(received.subarray(answered))
+    }
+    if (reply.kind === 'ok') socket.end(QUIT, () => onDone(connection))
+    else if (reply.kind === 'foreign') attempt.fail('not a MySQL answer')
+    else if (reply.kind !== 'error') return
+    // A full server keeps one connection for its administrator, and refuses others only when it knows who they are.
+    else if (reply.code === TOO_MANY_CONNECTIONS) endWithRefusal(attempt, reply)
+    else onDone(connection)
+  })
+  socket.write(composeLogin(user, isTls))
 }
 
-/** After the code there may be `#` and five octets of SQLSTATE. Before the handshake they are usually missing. */
-function messageOf(payload: Buffer): string {
-  const hasState = payload.length >= 9 && payload[3] === 0x23
-  return payload.toString('utf8', hasState ? 9 : 3)
+function endWithRefusal(attempt: Attempt, { code, message }: MysqlError): void {
+  const reason = `the server says ${code}: ${printableText(message)}`
+  // The server refuses the prober's address. It may serve all others.
+  if (code === HOST_IS_BLOCKED) attempt.giveUp(reason)
+  else attempt.fail(reason)
 }

@@ -46,17 +46,22 @@ function judge(attempt: Attempt, connection: Connection, answer: PostgresAnswer)
   if (answer.kind === 'authentication') succeedWith(attempt, 'accepts connections', connection)
   else if (answer.kind === 'foreign') attempt.fail(NOT_POSTGRES)
   else if (answer.kind === 'error') {
-    if (isAboutTheUser(answer.sqlstate)) succeedWith(attempt, 'accepts connections, but not this user', connection)
+    if (isAboutTheUser(answer)) succeedWith(attempt, 'accepts connections, but not this user', connection)
     else attempt.fail(`the server says ${printableText(`${answer.sqlstate} ${answer.message}`)}`)
   }
 }
 
 const NOT_POSTGRES = 'not a PostgreSQL answer'
 
-/** SQLSTATE class 28 is about the user, 3D about the database. A server that reports them is up, as for pg_isready. */
-function isAboutTheUser(sqlstate: string): boolean {
-  return sqlstate.startsWith('28') || sqlstate.startsWith('3D')
+/**
+ * SQLSTATE class 28 is about the user, 3D about the database. A server that reports them is up, as for pg_isready. PgBouncer gives
+ * all its errors the code 08P01, also when it is full or has lost its database, so only the text tells them apart.
+ */
+function isAboutTheUser({ sqlstate, message }: PostgresAnswer & { readonly kind: 'error' }): boolean {
+  return sqlstate === '08P01' ? POOLER_REFUSAL.test(message) : /^(28|3D)/.test(sqlstate)
 }
+
+const POOLER_REFUSAL = /^no such (user|database)|authentication failed|^login rejected|^SSL required/
 
 /**
  * The first messages between a PostgreSQL client and its server: PostgreSQL documentation, "Message Formats". All numbers are

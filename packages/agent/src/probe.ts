@@ -14,8 +14,8 @@ import { probeTcp } from './tcp-probe.ts'
 import { wishTls } from './tls-connection.ts'
 
 /**
- * Probes a target once, on a new connection to exactly its address. Never rejects, and takes no longer than the check's timeout.
- * If `signal` aborts, the result is inconclusive.
+ * Probes a target once, on a new connection to exactly its address. Never rejects, and takes no longer than the check's timeout,
+ * not counting pauses of the process. If `signal` aborts, the result is inconclusive.
  */
 export async function probe(
   target: ProbeTarget,
@@ -24,7 +24,7 @@ export async function probe(
 ): Promise<ProbeResult> {
   const { check } = target
   if (check.type === 'push') return NOT_PROBED
-  const attempt = new Attempt(check.timeoutMs, signal)
+  const attempt = new Attempt(check.timeoutMs, signal, surroundings.lostMs)
   begin(attempt, target, check, surroundings).catch((error: Error) =>
     attempt.giveUp(`the probe cannot be made: ${error.message}`),
   )

@@ -1,9 +1,18 @@
-import type { Check, ProbeResult, ProbeTarget, TargetDetail, TargetList } from '@windrose/health'
+import {
+  type Check,
+  fromPublishedTarget,
+  type ProbeResult,
+  type ProbeTarget,
+  type TargetDetail,
+  type TargetList,
+} from '@windrose/health'
 import { askControl } from './ask-control.ts'
+import { CounterRates } from './counter-rates.ts'
 import { type DurationCounts, DurationHistogram } from './duration-histogram.ts'
 import { openLocalFiles } from './local-files.ts'
 import { LostTime } from './lost-time.ts'
 import { Outlook, type Sight } from './outlook.ts'
+import { discountPause } from './paused-result.ts'
 import { probe } from './probe.ts'
 import type { ProbeSurroundings } from './probing.ts'
 import { createNameResolver } from './resolve-name.ts'
@@ -76,6 +85,7 @@ export function startProber(options: ProberOptions): Prober {
   const witness = new Witness(options.memory)
   const outlook = new Outlook()
   const lost = new LostTime()
+  const counters = new CounterRates()
   const limit = new RunningLimit(maxRunning, () => scheduler.admit())
   const details = new Map<string, DetailState>()
   const durations = new Map<Check['type'], DurationHistogram>()
@@ -84,6 +94,7 @@ export function startProber(options: ProberOptions): Prober {
     resolveName: createNameResolver(options.resolvers),
     now,
     isClockDoubted: () => isClockDoubted,
+    lostMs: () => lost.ms,
     trust: createTrustStore(localFiles),
     localFiles,
   }
@@ -140,7 +151,8 @@ export function startProber(options: ProberOptions): Prober {
     probe: async (target, signal) => {
       const lostBefore = lost.ms
       const result = await probe(target, surroundings, signal)
-      return withoutPause(result, lost.ms - lostBefore, target.check)
+      const counted = discountPause(result, lost.ms - lostBefore, target.check, details.get(target.id)?.latest)
+      return counters.convert(target.id, counted, performance.now())
     },
     onResult: (target, result) => {
       if (result.outcome !== 'inconclusive') observe(durations, target.check.type, result.durationMs)
@@ -157,11 +169,12 @@ export function startProber(options: ProberOptions): Prober {
 
   return {
     setTargets: (all, control) => {
-      const probed = all.filter(({ check }) => check.type !== 'push')
+      const probed = all.filter(({ check }) => check.type !== 'push').map(fromPublishedTarget)
       targets = new Map(probed.map((target) => [target.id, target]))
       for (const id of details.keys()) if (!targets.has(id)) details.delete(id)
       witness.setTargets(probed, control, performance.now())
       outlook.retain(targets)
+      counters.retain(targets)
       showAll()
       scheduler.setTargets(probed)
       void askControls()
@@ -197,22 +210,6 @@ const MAX_RUNNING = 1000
 const CONTROL_TRIES = 3
 const CONTROL_MS = 1000
 const LOOK_MS = 1000
-
-/**
- * Makes a result inconclusive if this process was paused during the probe, because running probes then seem to have timed out. An
- * answer that arrived in time still counts.
- */
-function withoutPause(result: ProbeResult, lostMs: number, { timeoutMs }: Check): ProbeResult {
-  const lateMs = result.durationMs - timeoutMs
-  const pausedMs = result.outcome === 'success' ? lateMs : Math.max(lostMs, lateMs)
-  if (result.outcome === 'inconclusive' || pausedMs <= timeoutMs / 4) return result
-  return {
-    ...result,
-    outcome: 'inconclusive',
-    reason: 'the prober was paused or had no processor time',
-    degraded: false,
-  }
-}
 
 function observe(durations: Map<Check['type'], DurationHistogram>, type: Check['type'], durationMs: number): void {
   const histogram = durations.get(type) ?? new DurationHistogram()

@@ -22,4 +22,6 @@ export interface ProbeSurroundings {
   readonly now: () => number
   /** Whether the clocks of other processes contradict `now`. */
   readonly isClockDoubted?: () => boolean
+  /** Milliseconds in which the process did not run, since any fixed time. */
+  readonly lostMs?: () => number
 }

@@ -1,5 +1,5 @@
 import type { LoadField, LoadFigure } from '@windrose/health'
-import { sumSamples } from './metric-samples.ts'
+import { isCumulative, sumSamples } from './metric-samples.ts'
 
 /** A successful response, as far as it was read. */
 interface LoadAnswer {
@@ -46,10 +46,14 @@ function readJson(pointer: string, { body, isCut }: LoadAnswer): LoadFigure {
 }
 
 function readMetric({ name, labels }: LoadField & { readonly in: 'metric' }, { body, isCut }: LoadAnswer): LoadFigure {
-  const samples = sumSamples(body.toString('utf8'), name, labels)
+  const text = body.toString('utf8')
+  const samples = sumSamples(text, name, labels)
   // Part of a sum would make a busy site look free.
   if (isCut && (samples.isLast || samples.count === 0)) return { problem: cutAt(body) }
-  if (samples.count > 0) return toFigure(`the metric ${name}`, samples.sum)
+  if (samples.count > 0) {
+    const load = toFigure(`the metric ${name}`, samples.sum)
+    return 'figure' in load && isCumulative(text, name) ? { ...load, isTotal: true } : load
+  }
   return { problem: `the body has no metric ${name}${Object.keys(labels).length > 0 ? ' with these labels' : ''}` }
 }
 

@@ -6,15 +6,17 @@ const STREAM_LIMIT = 65_536
 
 /**
  * Collects what a server sends, and calls `onOctets` with everything received so far whenever more arrives, until the attempt
- * ends. The probe fails if the server closes the connection or sends too much.
+ * ends. The probe fails if the server closes the connection or sends too much. Returns a function that stops reading.
  */
-export function readStream(attempt: Attempt, socket: Socket, onOctets: (received: Buffer) => void): void {
+export function readStream(attempt: Attempt, socket: Socket, onOctets: (received: Buffer) => void): () => void {
   let received = Buffer.alloc(0)
-  socket.on('data', (octets: Buffer) => {
+  const onData = (octets: Buffer) => {
     if (attempt.isOver) return
     received = Buffer.concat([received, octets])
     onOctets(received)
     if (received.length > STREAM_LIMIT) attempt.fail('the answer is too long')
-  })
-  socket.once('close', () => attempt.fail('connection closed before an answer'))
+  }
+  const onClose = () => attempt.fail('connection closed before an answer')
+  socket.on('data', onData).once('close', onClose)
+  return () => void socket.off('data', onData).off('close', onClose)
 }

@@ -91,11 +91,12 @@ export function runProbe<Type extends ProbedCheck['type']>(
   check: Written<Type>,
   address = '127.0.0.1',
   signal: AbortSignal = new AbortController().signal,
+  surroundings: Partial<ProbeSurroundings> = {},
 ): Promise<ProbeResult> {
   const family = address.endsWith('.test') ? 'name' : address.includes(':') ? 'ipv6' : 'ipv4'
   const http = check.type === 'http' || check.type === 'https' ? { ...HTTP_DEFAULTS, headers: {} } : {}
   const complete = { ...CHECK_DEFAULTS, ...http, name: 'c', timeoutMs: TIMEOUT_MS, ...check } as unknown as Check
-  return probe(makeProbeTarget(address, family, complete), SURROUNDINGS, signal)
+  return probe(makeProbeTarget(address, family, complete), { ...SURROUNDINGS, ...surroundings }, signal)
 }
 
 /**

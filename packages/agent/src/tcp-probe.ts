@@ -7,11 +7,8 @@ import { wishTls } from './tls-connection.ts'
 /** Connects, sends the check's text and waits for the expected response. */
 export function probeTcp(probing: Probing, check: TcpCheck): void {
   const { attempt } = probing
-  const { send, expect, expectMatches, proxyProtocol, tls } = check
-  const wish = {
-    tls: tls === undefined ? undefined : wishTls(tls, undefined, probing),
-    preface: proxyProtocol === undefined ? undefined : PROXY_PREFACES[proxyProtocol],
-  }
+  const { send, expect, expectMatches, tls } = check
+  const wish = { tls: tls === undefined ? undefined : wishTls(tls, undefined, probing) }
   openConnection(probing, check, wish, (connection) => {
     if (expect === undefined && expectMatches === undefined) {
       succeedAfterSending(probing, connection, check)
@@ -61,12 +58,3 @@ function octetsOf(octets: Octets): Buffer {
 
 /** Maximum number of octets to search for the expected text. */
 const ANSWER_LIMIT = 65_536
-
-/**
- * The PROXY protocol header for a connection that the proxy itself makes, which its specification requires for health checks:
- * UNKNOWN in version 1, the command LOCAL in version 2, without addresses.
- */
-const PROXY_PREFACES = {
-  v1: Buffer.from('PROXY UNKNOWN\r\n'),
-  v2: Buffer.from('0d0a0d0a000d0a515549540a20000000', 'hex'),
-}

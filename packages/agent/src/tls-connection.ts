@@ -1,8 +1,12 @@
 import { isIP, type Socket } from 'node:net'
-import { checkServerIdentity, connect, type TLSSocket } from 'node:tls'
-import { EXPIRY_CONCERN_DAYS, type TlsOptions } from '@windrose/health'
-import { type CertificateResult, judgeCertificate } from './certificate.ts'
+import { checkServerIdentity, connect } from 'node:tls'
+import type { TlsOptions } from '@windrose/health'
+import type { Attempt } from './attempt.ts'
+import type { CertificateResult } from './certificate.ts'
+import type { DatesResult } from './certificate-dates.ts'
+import type { Connection } from './connection.ts'
 import { endWithError, isHangUp } from './error-reason.ts'
+import { judgePeer } from './judge-peer.ts'
 import type { Probing } from './probing.ts'
 
 /** The TLS settings of a probe. */
@@ -12,11 +16,8 @@ export interface TlsWish {
   readonly name: string
   /** The only application protocol to accept (RFC 7301). */
   readonly alpn?: string | undefined
-}
-
-interface TlsConnection {
-  readonly socket: TLSSocket
-  readonly concern: string | undefined
+  /** Whether the caller judges `Connection.dates` by the `Date` of the reply. */
+  readonly readsDate?: boolean
 }
 
 /**
@@ -35,7 +36,7 @@ export function startTls(
   probing: Probing,
   lower: Socket,
   wish: TlsWish,
-  onOpen: (connection: TlsConnection) => void,
+  onOpen: (connection: Connection) => void,
 ): void {
   const { attempt, surroundings } = probing
   const { name, alpn } = wish
@@ -61,13 +62,23 @@ export function startTls(
     if (!handshaken && isHangUp(error)) attempt.fail('connection closed during the TLS handshake')
     else endWithError(attempt, error)
   })
+  const open = (findings: Omit<Connection, 'socket'>) => {
+    if (alpn !== undefined && socket.alpnProtocol !== alpn) attempt.fail(`the server does not offer ${alpn} by ALPN`)
+    else onOpen({ socket, ...findings })
+  }
   const finish = () => {
     if (attempt.isOver) return
-    const result = wish.options.verify ? judge(socket, wish, surroundings.now()) : NOT_VERIFIED
-    if (result.problem !== undefined) attempt.fail(result.problem)
-    else if (wish.alpn !== undefined && socket.alpnProtocol !== wish.alpn)
-      attempt.fail(`the server does not offer ${wish.alpn} by ALPN`)
-    else onOpen({ socket, concern: result.concern })
+    const demand = { name, minDaysLeft: wish.options.minDaysLeft, authorities: trusted.authorities }
+    const clock = { timeMs: surroundings.now(), isDoubted: surroundings.isClockDoubted?.() ?? false }
+    const result = wish.options.verify ? judgePeer(socket, demand, clock) : NOT_VERIFIED
+    if ('problem' in result) {
+      if (result.problem === undefined) open({ concern: result.concern })
+      else attempt.fail(result.problem)
+    } else if (wish.readsDate && result.isExcusable) open({ concern: undefined, dates: result })
+    else {
+      const dates = result.judge(Number.NaN)
+      if (acceptDates(attempt, dates)) open({ concern: dates.reason })
+    }
   }
   socket.once('secureConnect', () => {
     handshaken = true
@@ -76,11 +87,11 @@ export function startTls(
   })
 }
 
-function judge(socket: TLSSocket, { name, options }: TlsWish, timeMs: number): CertificateResult {
-  // Declared as an Error, but it is the code of OpenSSL or of the name check.
-  const error = socket.authorized ? undefined : String(socket.authorizationError)
-  const { minDaysLeft = EXPIRY_CONCERN_DAYS } = options
-  return judgeCertificate(socket.getPeerCertificate(), { error, name, minDaysLeft }, timeMs)
+/** Ends the probe unless the dates are good enough. Returns whether it goes on. */
+export function acceptDates(attempt: Attempt, { outcome, reason }: DatesResult): boolean {
+  if (outcome === 'failure') attempt.fail(reason)
+  else if (outcome === 'inconclusive') attempt.giveUp(reason)
+  return outcome === 'success'
 }
 
 const NOT_VERIFIED: CertificateResult = { problem: undefined, concern: undefined }

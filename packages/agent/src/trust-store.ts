@@ -1,6 +1,8 @@
+import type { X509Certificate } from 'node:crypto'
 import { readFileSync, statSync } from 'node:fs'
-import { createSecureContext, type SecureContext, type SecureContextOptions } from 'node:tls'
+import { createSecureContext, rootCertificates, type SecureContext, type SecureContextOptions } from 'node:tls'
 import type { TlsOptions } from '@windrose/health'
+import { parseCertificates } from './certificate-chain.ts'
 import type { LocalFiles } from './local-files.ts'
 
 /**
@@ -8,12 +10,18 @@ import type { LocalFiles } from './local-files.ts'
  * context is made once per set of files and versions, because parsing the authorities for every probe would be slow. Changed
  * files are read again.
  */
-export type TrustStore = (options: TrustOptions) => { readonly context: SecureContext } | { readonly problem: string }
+export type TrustStore = (options: TrustOptions) => Trust | { readonly problem: string }
+
+interface Trust {
+  readonly context: SecureContext
+  /** The trusted authorities. They are parsed at the first call, because few probes need them. */
+  readonly authorities: () => readonly X509Certificate[]
+}
 
 type TrustOptions = Pick<TlsOptions, 'caFile' | 'certFile' | 'keyFile' | 'minVersion' | 'maxVersion'>
 
 export function createTrustStore(localFiles: LocalFiles): TrustStore {
-  const contexts = new Map<string, { readonly stamp: string; readonly made: { readonly context: SecureContext } }>()
+  const contexts = new Map<string, { readonly stamp: string; readonly made: Trust }>()
   return ({ caFile, certFile, keyFile, minVersion, maxVersion }) => {
     const files = Object.entries({ ca: caFile, cert: certFile, key: keyFile }).flatMap(([part, name]) =>
       name === undefined ? [] : [{ part, name }],
@@ -41,7 +49,12 @@ export function createTrustStore(localFiles: LocalFiles): TrustStore {
           throw new Error('it has no PEM certificate')
         context = createSecureContext(Object.assign(options, { [part]: text }))
       }
-      const made = { context }
+      let parsed: readonly X509Certificate[] | undefined
+      const authorities = () => {
+        parsed ??= parseCertificates(String(options.ca ?? rootCertificates))
+        return parsed
+      }
+      const made = { context, authorities }
       contexts.set(key, { stamp: `${stamp}`, made })
       return made
     } catch (error) {

@@ -14,6 +14,10 @@ export function compileDns(
   const { qtype = 'A', expect = {}, transport = tls === undefined ? 'udp' : 'tcp' } = check
   if (tls !== undefined && transport === 'udp')
     reportError(compilation, ['checks', common.name, 'transport'], 'DNS over TLS goes over TCP')
+  if (common.proxyProtocol !== undefined && transport === 'udp') {
+    const path = ['checks', common.name, 'proxy_protocol']
+    reportError(compilation, path, 'the PROXY protocol needs TCP, and this check uses UDP', 'add "transport: tcp"')
+  }
   for (const [i, answer] of (expect.answers ?? []).entries()) {
     if (qtype !== 'A' && qtype !== 'AAAA') continue
     if (readAddress(answer)?.length === (qtype === 'A' ? 4 : 16)) continue

@@ -69,7 +69,8 @@ function compileCommon(compilation: Compilation, name: string, check: CheckSetti
 
 function compileCheck(compilation: Compilation, timing: CheckCommon, check: CheckSettings): Check {
   const { name } = timing
-  const common = { ...timing, port: check.port ?? DEFAULT_PORTS[check.type] ?? 0 }
+  const port = check.port ?? DEFAULT_PORTS[check.type] ?? 0
+  const common = withoutUndefined({ ...timing, port, proxyProtocol: check.proxy_protocol })
   const tls = compileTls(compilation, name, check)
   switch (check.type) {
     case 'http':
@@ -93,7 +94,6 @@ function compileCheck(compilation: Compilation, timing: CheckCommon, check: Chec
         send,
         expect,
         expectMatches,
-        proxyProtocol: check.proxy_protocol,
         tls,
       } as const)
     }
@@ -124,7 +124,7 @@ function compileCheck(compilation: Compilation, timing: CheckCommon, check: Chec
       return withoutUndefined({ type: 'postgres', ...common, user, database, tls } as const)
     }
     case 'mysql':
-      return { type: 'mysql', ...common }
+      return withoutUndefined({ type: 'mysql', ...common, user: check.user, tls } as const)
     case 'command': {
       const [program = '', ...args] = check.command ?? []
       return withoutUndefined({

@@ -10,8 +10,6 @@ export interface TcpCheck extends PortCheck {
   readonly expect?: Octets
   /** A regular expression that must match in what arrives, read as UTF-8. Not with `expect`. */
   readonly expectMatches?: string
-  /** Sends a PROXY protocol header first, as for a connection that the proxy itself makes. */
-  readonly proxyProtocol?: 'v1' | 'v2'
   /** If set, the connection uses TLS. */
   readonly tls?: TlsOptions
 }

@@ -24,7 +24,11 @@ export interface PostgresCheck extends PortCheck {
   readonly tls?: TlsOptions
 }
 
-/** Waits for the greeting that the server sends first. The check does not log in. */
+/** Waits for the greeting that the server sends first, and tries to log in without a password. The server may refuse that. */
 export interface MysqlCheck extends PortCheck {
   readonly type: 'mysql'
+  /** Default: `windrose`. */
+  readonly user?: string
+  /** If set, the server must offer TLS, and its certificate is checked. */
+  readonly tls?: TlsOptions
 }

@@ -37,4 +37,6 @@ export interface CheckCommon {
 export interface PortCheck extends CheckCommon {
   /** 1 to 65535. */
   readonly port: number
+  /** Sends a PROXY protocol header first, as for a connection that the proxy itself makes. */
+  readonly proxyProtocol?: 'v1' | 'v2'
 }

@@ -7,4 +7,6 @@ export type LoadField =
   | { readonly in: 'metric'; readonly name: string; readonly labels: Readonly<Record<string, string>> }
 
 /** The load that a target reports, a number of 0 or more in any unit, or why there is none. */
-export type LoadFigure = { readonly figure: number } | { readonly problem: string }
+export type LoadFigure =
+  /** `isTotal` marks the reading of a counter. The prober turns it into a rate before it reports it. */
+  { readonly figure: number; readonly isTotal?: true } | { readonly problem: string }

@@ -14,7 +14,10 @@ export interface TlsOptions {
   readonly minVersion?: TlsVersion
   /** Default: TLS 1.3. */
   readonly maxVersion?: TlsVersion
-  /** A target whose certificate expires in fewer days is degraded. Default: EXPIRY_CONCERN_DAYS. 0 turns this off. */
+  /**
+   * A target whose certificate expires in fewer days is degraded. 0 turns this off.
+   * Default: EXPIRY_CONCERN_DAYS, at most a third of the certificate's lifetime.
+   */
   readonly minDaysLeft?: number
 }
 

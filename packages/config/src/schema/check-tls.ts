@@ -25,10 +25,10 @@ export const tlsSchema = z
         min_days_left: integerBetween(0, 3650)
           .optional()
           .describe(
-            'The endpoint is degraded when its certificate expires in fewer days. By default 14; 0 turns this off.',
+            'The endpoint is degraded when its certificate expires in fewer days. By default 14, at most a third of its lifetime; 0 turns this off.',
           ),
       }),
     ],
     { error: 'expected on, off, or a mapping of its options' },
   )
-  .describe('https, tls, tcp, dns, grpc, redis, postgres: use TLS, and check the certificate in this way.')
+  .describe('https, tls, tcp, dns, grpc, redis, postgres, mysql: use TLS, and check the certificate in this way.')

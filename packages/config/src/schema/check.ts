@@ -79,7 +79,7 @@ const checkSchema = z.strictObject({
   proxy_protocol: z
     .enum(['v1', 'v2'])
     .optional()
-    .describe('tcp: send a PROXY protocol header first, as a proxy does for its health checks.'),
+    .describe('Checks over TCP: send a PROXY protocol header first, as a proxy does for its health checks.'),
   transport: z.enum(['udp', 'tcp']).optional().describe('dns: the transport. By default udp.'),
   qname: qnameSchema.optional().describe('dns: the name to query.'),
   qtype: z.enum(DNS_CHECK_QTYPES).optional().describe('dns: the type to query. By default A.'),
@@ -87,7 +87,7 @@ const checkSchema = z.strictObject({
   service: textSchema.optional().describe('grpc: the service to check. By default the server as a whole.'),
   user: textSchema
     .optional()
-    .describe('redis: the user of `password`, by default none. postgres: the user, by default windrose.'),
+    .describe('redis: the user of `password`, by default none. postgres, mysql: the user, by default windrose.'),
   password: localFileSchema.optional().describe('redis: the file in `health.local_dir` that holds the password.'),
   must_not_exist: textSchema.optional().describe('redis: a key that marks maintenance: while it exists, probes fail.'),
   database: textSchema.optional().describe('postgres: the database. By default the one named like the user.'),

@@ -1,0 +1,54 @@
+import { NOT_BEFORE_MS } from '@windrose/health'
+import { printDay } from './certificate.ts'
+
+/** The time in which all certificates of a chain are valid, in epoch milliseconds. */
+export interface Validity {
+  readonly from: number
+  readonly to: number
+}
+
+export interface ProberClock {
+  /** Epoch milliseconds. */
+  readonly timeMs: number
+  /** Whether the clocks of other processes contradict it. */
+  readonly isDoubted: boolean
+}
+
+/** With the outcome `success`, the probe goes on and is degraded. */
+export interface DatesResult {
+  readonly outcome: 'success' | 'failure' | 'inconclusive'
+  readonly reason: string
+}
+
+export function isClockWrong({ timeMs, isDoubted }: ProberClock): boolean {
+  return isDoubted || timeMs < NOT_BEFORE_MS
+}
+
+/**
+ * Judges a certificate that is not valid by the prober's clock, and has no other fault. `replyMs` is the `Date` of the reply; NaN
+ * if there is none. It can show that the prober's clock is behind. It excuses an expired certificate only if there is other
+ * evidence against the clock, because otherwise a server whose clock has stopped would excuse itself.
+ */
+export function judgeDates({ from, to }: Validity, clock: ProberClock, replyMs: number): DatesResult {
+  const expired: DatesResult = { outcome: 'failure', reason: `certificate expired on ${printDay(to)}` }
+  const early: DatesResult = { outcome: 'failure', reason: `certificate is not valid before ${printDay(from)}` }
+  const isPast = clock.timeMs > to
+  if (to < NOT_BEFORE_MS || (isPast && !isClockWrong(clock))) return expired
+  if (replyMs >= NOT_BEFORE_MS) {
+    if (replyMs > to) return expired
+    return replyMs < from
+      ? early
+      : { outcome: 'success', reason: `${WRONG_CLOCK}: certificate checked by the Date header` }
+  }
+  if (!isClockWrong(clock)) return early
+  // It may really have expired. The processes that contradict this clock can tell.
+  if (isPast) return UNKNOWN_DATES
+  return { outcome: 'success', reason: `${WRONG_CLOCK}: certificate dates not checked` }
+}
+
+const WRONG_CLOCK = 'the prober\u2019s clock is wrong'
+
+export const UNKNOWN_DATES: DatesResult = {
+  outcome: 'inconclusive',
+  reason: `${WRONG_CLOCK}: the certificate cannot be checked`,
+}
