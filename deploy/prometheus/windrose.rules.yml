@@ -19,13 +19,20 @@ groups:
         for: 1m
         labels: { severity: page }
         annotations: { summary: "{{ $labels.kind }}: see windrose status" }
+      - alert: WindroseCannotCheck
+        expr: windrose_problems{kind="endpoints_unconfirmed"} > 0
+        for: 1m
+        labels: { severity: page }
+        annotations: { summary: "Nobody can check some endpoints, so a failure would go unseen: see windrose status" }
       - alert: WindroseProblem
-        expr: windrose_problems{kind!~"service_unhealthy|service_unresolved|site_full"} > 0
+        expr: windrose_problems{kind!~"service_unhealthy|service_unresolved|site_full|endpoints_unconfirmed"} > 0
         for: 10m
         labels: { severity: ticket }
         annotations: { summary: "{{ $labels.kind }}: see windrose status" }
       - alert: WindroseSiteDown
-        expr: max by (instance, site) (windrose_endpoint_up) == 0
+        expr: >-
+          sum by (instance, site) (windrose_site_endpoints{verdict=~"down|flapping"}) > 0
+          unless on (instance, site) windrose_site_endpoints{verdict="up"} > 0
         for: 1m
         labels: { severity: ticket }
         annotations: { summary: "All endpoints at {{ $labels.site }} are down; its clients go to other sites" }
@@ -49,6 +56,11 @@ groups:
         for: 1m
         labels: { severity: ticket }
         annotations: { summary: "{{ $labels.instance }} is cut off and does not vote: repair its network" }
+      - alert: WindroseAgentIdle
+        expr: windrose_agent_info unless on (instance) windrose_agent_targets > 0
+        for: 10m
+        labels: { severity: ticket }
+        annotations: { summary: "{{ $labels.instance }} has nothing to probe: compare --namespace and --store" }
       - alert: WindroseRestarted
         expr: changes(process_start_time_seconds{job=~".*windrose.*"}[15m]) > 0
         labels: { severity: info }

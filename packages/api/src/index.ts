@@ -54,6 +54,7 @@ export type {
   SiteShareBody,
 } from './simulation.ts'
 export type {
+  CauseBody,
   EndpointBody,
   KnownAgentBody,
   KnownServerBody,

@@ -27,6 +27,13 @@ export function judge(status: Omit<StatusBody, 'endpoints' | 'endpointsLeftOut'>
     return calm('There are no sites yet.', `Add them to ${status.config.file}, then: windrose reload`)
   }
   if (!status.ready) return calm('This server is starting.', `It waits for ${listWords(status.waitingFor)}.`)
+  const ofKind = (kind: string): StatusBody['problems'] => problems.filter((problem) => problem.kind === kind)
+  if (ofKind('cut_off').length > 0 && status.basis !== 'witnesses') {
+    return hurt(
+      'Not known: this server is cut off.',
+      'It hears nobody else. Ask another server, and repair this network.',
+    )
+  }
   /** Perhaps only the checks are wrong, or the network of this server. */
   const neverUp = status.services.filter(({ endpoints: { unknown, total } }) => total > 0 && unknown === total)
   const unhealthy = problems.filter(
@@ -45,6 +52,11 @@ export function judge(status: Omit<StatusBody, 'endpoints' | 'endpointsLeftOut'>
   if (status.prober.targets === 0 && total.up === total.total) {
     return calm('Not known: no checks are configured.', 'DNS answers with every endpoint, whether it works or not.')
   }
+  const unconfirmed = ofKind('endpoints_unconfirmed')
+  const unseen = `nobody can check endpoints at ${listWords(unconfirmed.map(({ subject }) => titleOf(subject)))}`
+  if (unconfirmed.length > 0 && (incidents.length === 0 || total.up === 0)) {
+    return hurt(`Not known: ${unseen}.`, tellProblem(unconfirmed[0]!))
+  }
   if (status.basis === 'nobody' || total.up === 0) {
     return hurt(
       'Not known: nobody sees an endpoint.',
@@ -57,9 +69,12 @@ export function judge(status: Omit<StatusBody, 'endpoints' | 'endpointsLeftOut'>
       'DNS answers with all of them. Look at the reasons, and whether the checks are right.',
     )
   }
-  const full = problems.filter(({ kind }) => kind === 'site_full')
+  const full = ofKind('site_full')
   const tooFull = `${listWords(full.map(({ subject }) => titleOf(subject)))} ${full.length === 1 ? 'is' : 'are'} too full`
-  if (incidents.length > 0) return judgeIncidents(status, full.length === 0 ? '' : `, and ${tooFull}`)
+  if (incidents.length > 0) {
+    const { heading, lead } = judgeIncidents(status, full.length === 0 ? '' : `, and ${tooFull}`)
+    return hurt(heading, unconfirmed.length === 0 ? lead : `${lead} ${tellProblem(unconfirmed[0]!)}`)
+  }
   if (full.length > 0) return hurt(`${tooFull}.`, full.map(tellProblem).join(' '))
   const others = [
     ['down', total.down],
@@ -73,7 +88,16 @@ export function judge(status: Omit<StatusBody, 'endpoints' | 'endpointsLeftOut'>
           others.flatMap(([word, count]) => (count === 0 ? [] : `${count.toLocaleString('en')} ${word}`)),
         )}.`
   const drained = overrides.filter(({ action }) => action === 'drain').map((one) => tellDrain(one, titleOf, now))
-  return calm('All users reach a healthy site.', [state, ...drained.slice(0, 2)].join(' '))
+  const lead = [state, ...drained.slice(0, 2)].join(' ')
+  const doubt = problems.find(({ kind }) => kind in DOUBTS)
+  if (doubt === undefined) return calm('All users reach a healthy site.', lead)
+  return calm(`Users reach a healthy site, but ${DOUBTS[doubt.kind]}.`, `${tellProblem(doubt)} ${lead}`)
+}
+
+/** Problems that hurt nobody yet, but make the verdicts less certain. */
+const DOUBTS: Readonly<Record<string, string>> = {
+  checks_not_running: 'some checks cannot run',
+  clock_wrong: 'a clock is wrong',
 }
 
 /**

@@ -21,6 +21,16 @@ const problem = z
   })
   .describe('A problem that lasts.')
 
+export type CauseBody = Value<typeof CauseBody>
+export const CauseBody = problem
+  .extend({
+    kind: z.string().describe('site_lost: no endpoint of the site is up, and its servers and agents are silent'),
+    subject: z.string().describe('the site'),
+    problems: z.array(count).describe('its consequences, as positions in "problems" of the status'),
+    incident: z.string().nullable().describe('the id of its incident; null if nobody can check the site'),
+  })
+  .describe('One cause of several problems.')
+
 const loss = z.object({
   of: z.string().describe('a site, "all stores" or "this server"'),
   missing: z.array(z.string()).describe('what users would miss; empty when they would not notice'),
@@ -175,6 +185,7 @@ const prober = z.object({
 
 export type StatusBody = Value<typeof StatusBody>
 export const StatusBody = ReadyBody.extend({
+  causes: z.array(CauseBody),
   problems: z.array(problem).describe('the worst first'),
   incidents: z.array(IncidentBody).describe('those that last, newest first'),
   losses: z.array(loss).describe('what users would miss without each site, and without all stores'),

@@ -22,6 +22,7 @@ const ENDPOINT: EndpointBody = {
 const HEALTHY: StatusBody = {
   ready: true,
   waitingFor: [],
+  causes: [],
   problems: [],
   incidents: [],
   losses: [
@@ -64,6 +65,30 @@ const firstLines = (status: StatusBody): readonly string[] => statusText(status)
 
 test('status begins with "all healthy" where nothing is wrong, and with the losses that would be survived', () => {
   expect(firstLines(HEALTHY)).toEqual(['all healthy', 'survives the loss of fra or all stores'])
+})
+
+test('status begins with a lost site, and lists its consequences under it', () => {
+  const problem = (message: string) => ({ level: 'warn', kind: '', subject: '', message, since: NOW }) as const
+  const times = { downAt: NOW, upAt: null }
+  const incident = {
+    id: 'ams-1',
+    site: 'ams',
+    services: [{ service: 'web', moved: null }],
+    reason: 'timeout',
+    ...times,
+  }
+  const lines = firstLines({
+    ...HEALTHY,
+    causes: [{ ...problem('site ams is lost'), problems: [1], incident: 'ams-1' }],
+    problems: [problem('the clock is wrong'), problem('server ams/ns1 lost')],
+    incidents: [incident as never],
+  })
+  expect(lines.slice(0, -1).map((line) => line.replace(/warn for .*?: /, ''))).toEqual([
+    'site ams is lost',
+    '  server ams/ns1 lost',
+    '  site ams is down for web: timeout',
+    'the clock is wrong',
+  ])
 })
 
 test('status does not say that the loss of a site is survived while that is not known', () => {

@@ -1,4 +1,4 @@
-import type { ServiceBody, StatusBody } from '@windrose/api'
+import type { CauseBody, ServiceBody, StatusBody } from '@windrose/api'
 import { incidentText } from '@windrose/api/incident-text'
 import { listLosses } from '@windrose/api/words'
 import { printBuild } from '@windrose/server/version'
@@ -70,23 +70,12 @@ export function statusText(status: StatusBody): string {
 }
 
 /** The lines that somebody on call must see; `all healthy` if there are none. */
-function wrongLines({
-  ready,
-  waitingFor,
-  problems,
-  incidents,
-  config,
-  geo,
-  services,
-  now,
-}: StatusBody): readonly string[] {
+function wrongLines(status: StatusBody): readonly string[] {
+  const { ready, waitingFor, config, geo, services, now } = status
   const refused = [config.lastError, geo.lastError].flatMap((failure) => failure ?? [])
   const lines = [
     ...(ready ? [] : [paint('yellow', `not ready: ${waitingFor.join('; ')}`)]),
-    ...problems.map(({ level, message, since }) =>
-      paint(level === 'error' ? 'red' : 'yellow', `${level} for ${age(since, now)}: ${message}`),
-    ),
-    ...incidents.map((incident) => paint('yellow', `warn for ${age(incident.downAt, now)}: ${incidentText(incident)}`)),
+    ...problemLines(status),
     ...refused.map(({ at, message }) => paint('yellow', `reload refused ${age(at, now)} ago: ${message}`)),
     ...(config.lastError?.problems ?? []).map(
       ({ file, line, column, message }) => `  ${file}:${line}:${column}: ${message}`,
@@ -99,6 +88,22 @@ function wrongLines({
   const unwell = services.reduce((sum, { endpoints }) => sum - endpoints.up, total)
   if (unwell > 0) lines.push(paint('yellow', `${unwell} of ${total} endpoints are not up`))
   return lines.length > 0 ? lines : [paint('green', 'all healthy')]
+}
+
+/** Each cause with its consequences below it, then the other problems. Servers of release b7b9a8c8 send no causes. */
+function problemLines({ causes = [], problems, incidents, now }: StatusBody): readonly string[] {
+  const line = ({ level, message, since }: Omit<StatusBody['problems'][number], 'kind' | 'subject'>): string =>
+    paint(level === 'error' ? 'red' : 'yellow', `${level} for ${age(since, now)}: ${message}`)
+  const linesUnder = (cause: CauseBody | undefined): readonly string[] => [
+    ...problems.filter((_, i) => causes.find((one) => one.problems.includes(i)) === cause).map(line),
+    ...incidents
+      .filter(({ id }) => causes.find((one) => one.incident === id) === cause)
+      .map((incident) => line({ level: 'warn', since: incident.downAt, message: incidentText(incident) })),
+  ]
+  return [
+    ...causes.flatMap((cause) => [line(cause), ...linesUnder(cause).map((text) => `  ${text}`)]),
+    ...linesUnder(undefined),
+  ]
 }
 
 function lossLines({ losses }: StatusBody): readonly string[] {

@@ -8,6 +8,11 @@ const ADVICE: Readonly<Record<string, string>> = {
   service_unresolved: 'Repair the resolver or the name of the alias, or add an endpoint to the service.',
   service_drained: 'End a drain, or add endpoints, before the drained site is switched off.',
   alias_failing: 'Repair the resolver, or correct the name of the alias.',
+  site_lost: 'Repair the site or the network to it. Drain it first if it must not get users as soon as it is back.',
+  endpoints_unconfirmed: 'Repair the check, or let a server or agent at another place reach the endpoints.',
+  checks_not_running: 'Repair what the message names, on that machine. It does not vote on these targets meanwhile.',
+  clock_wrong: 'Repair NTP on that machine. Timed drains begin and end by its clock.',
+  delegation: 'Correct the records at the parent zone, or repair the name server. Details: windrose check',
   site_full: 'Add capacity, or drain services that matter less.',
   cut_off: "Look at this server's own network. Other servers decide meanwhile.",
   stores_lost: 'Answers go on. Start the store again, or repair the network to it.',
@@ -19,25 +24,31 @@ const ADVICE: Readonly<Record<string, string>> = {
   unexpected_error: 'Report the error in the log, and restart this server.',
   tokens_unusable: 'Correct the token file. The token in the state directory still works.',
   migration_failed: 'Make the missing overrides again, as the message says, then restart this server.',
+  nothing_to_probe: 'Compare --namespace and --store of the agent with those of the servers.',
   key_ends: 'Make the next key: windrose keys dnssec rollover',
   zone_not_refreshed: 'Look at the primary, and the network to it. The last copy is served meanwhile.',
 }
 
-/** The problems, worst first, each with advice. */
+/** Each cause with its consequences, then the other problems, worst first. All have advice. */
 export function ProblemList({ status }: { readonly status: StatusBody }): JSX.Element {
-  const { problems, config, now } = status
+  const { causes, problems, config, now } = status
+  const item = (problem: StatusBody['problems'][number], below?: JSX.Element): JSX.Element => {
+    const { level, kind, subject, message, since } = problem
+    return (
+      <li key={`${kind} ${subject}`}>
+        <p>
+          <b class={level === 'error' ? 'harm' : ''}>{level === 'error' ? 'Users affected' : 'Look today'}</b> {message}
+          <span class="faint"> for {duration(Date.parse(now) - Date.parse(since))}</span>
+        </p>
+        <small>{ADVICE[kind]}</small>
+        {below}
+      </li>
+    )
+  }
   return (
     <ul class="problems">
-      {problems.map(({ level, kind, subject, message, since }) => (
-        <li key={`${kind} ${subject}`}>
-          <p>
-            <b class={level === 'error' ? 'harm' : ''}>{level === 'error' ? 'Users affected' : 'Look today'}</b>{' '}
-            {message}
-            <span class="faint"> for {duration(Date.parse(now) - Date.parse(since))}</span>
-          </p>
-          <small>{ADVICE[kind]}</small>
-        </li>
-      ))}
+      {causes.map((cause) => item(cause, <ul>{cause.problems.map((i) => item(problems[i]!))}</ul>))}
+      {problems.filter((_, i) => !causes.some((cause) => cause.problems.includes(i))).map((problem) => item(problem))}
       {config.lastError !== undefined && (
         <li>
           <p>

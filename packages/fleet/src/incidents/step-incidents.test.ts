@@ -30,6 +30,24 @@ function play(looks: readonly Look[]): readonly Incident[] {
 const after = (seconds: number): number => T + seconds * 1000
 const FRA = { avoided: [pool('fra')] }
 
+test('a site whose endpoints become unknown is not up again', () => {
+  const looks: Look[] = [
+    [0, FRA],
+    [10, { isUnknown: () => true }],
+  ]
+  expect(play(looks)).toMatchObject([{ upAt: undefined }])
+  expect(play([...looks, [20, {}]])).toMatchObject([{ upAt: after(20) }])
+})
+
+test('a server that is cut off and hears nobody begins and ends no incident', () => {
+  expect(
+    play([
+      [0, FRA],
+      [10, { isBlind: true, avoided: [pool('iad')] }],
+    ]),
+  ).toMatchObject([{ site: 'fra', upAt: undefined }])
+})
+
 test('a site that goes down and comes back is one incident, from its first failure to its return', () => {
   const [incident, ...others] = play([
     [-2, {}],

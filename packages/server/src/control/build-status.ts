@@ -9,6 +9,7 @@ import type { RunningParts } from '../running-parts.ts'
 import { tokenFile } from '../state/token.ts'
 import { COMMIT, VERSION } from '../version.ts'
 import { countEndpoints, serviceBodies } from './endpoint-bodies.ts'
+import { findCauses } from './find-causes.ts'
 import { agentBodies, lossBodies, problemBodies, serverBodies, storeBodies } from './fleet-bodies.ts'
 import { printIncident, printOverride, printTime, publicProblem } from './print-values.ts'
 
@@ -22,19 +23,23 @@ export function buildSummary(parts: RunningParts, control: string): Omit<StatusB
   const nowMs = parts.now()
   const answering = parts.answering()
   const { running, results, skipped, checks } = fleet.prober.stats()
+  const facts = {
+    problems: problemBodies(parts),
+    incidents: parts.incidents.open.map(printIncident),
+    servers: serverBodies(parts),
+    agents: agentBodies(parts),
+    sites: siteBodies(parts),
+  }
   return {
     ready: readiness.ready,
     waitingFor: readiness.waitingFor(),
-    problems: problemBodies(parts),
-    incidents: parts.incidents.open.map(printIncident),
+    causes: findCauses(facts),
+    ...facts,
     losses: lossBodies(parts),
-    servers: serverBodies(parts),
-    agents: agentBodies(parts),
     stores: storeBodies(parts),
     basis: fleet.votes.basis,
     overrides: fleet.overrides.inForce.map(printOverride),
     planned: fleet.overrides.planned.map(printOverride),
-    sites: siteBodies(parts),
     services: serviceBodies(configuration, fleet.watched.table.health.cells),
     zones: configuration.zones,
     version: VERSION,

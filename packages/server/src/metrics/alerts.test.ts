@@ -2,9 +2,11 @@ import { spawnSync } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { PROBLEM_KINDS } from '@windrose/fleet'
 import { Verdict } from '@windrose/steering'
 import { openFixture } from '../server.fixture.ts'
 import { collectMetrics } from './collect-metrics.ts'
+import { ENDPOINT_METRICS } from './endpoint-metrics.ts'
 import { printMetrics } from './print-metrics.ts'
 
 const ROOT = join(__dirname, '../../../..')
@@ -23,12 +25,10 @@ const FAULTS: Readonly<Record<string, readonly [alert: string, metrics: Series]>
   'an endpoint': ['WindroseEndpointDown', { [`windrose_service_endpoints{${WEB},verdict="down"}`]: ALWAYS(1) }],
   'a site': [
     'WindroseSiteDown',
-    Object.fromEntries(
-      ['192.0.2.1', '2001:db8::1', '192.0.2.3'].map((endpoint) => [
-        `windrose_endpoint_up{service="${endpoint === '192.0.2.3' ? 'plain' : 'web'}",site="fra",endpoint="${endpoint}"}`,
-        ALWAYS(0),
-      ]),
-    ),
+    {
+      'windrose_site_endpoints{site="fra",verdict="up"}': ALWAYS(0),
+      'windrose_site_endpoints{site="fra",verdict="down"}': ALWAYS(3),
+    },
   ],
   'more than half of a pool': [
     'WindroseEndpointDown',
@@ -100,6 +100,32 @@ test('each alert fires for its fault, and none on a fresh installation', async (
   ]
   expect(runPromtool(tests)).toBe('')
 })
+
+test('an alert fires for every kind of problem', () => {
+  const tests = PROBLEM_KINDS.map((kind) => ({
+    name: kind,
+    // Only agents have this problem, and they have no windrose_problems.
+    series: {
+      [ofJob(kind === 'nothing_to_probe' ? 'windrose_agent_info' : `windrose_problems{kind="${kind}"}`)]: ALWAYS(1),
+    },
+    expression: 'count(ALERTS{alertstate="firing"})',
+    samples: [{ labels: '{}', value: 1 }],
+  }))
+  expect(runPromtool(tests)).toBe('')
+})
+
+test('no alert needs a series that endpoints=off leaves out', () => {
+  const rules = readFileSync(RULES, 'utf8')
+  expect(ENDPOINT_METRICS.map(({ name }) => name).filter((name) => rules.includes(name))).toEqual([])
+})
+
+test.each(['docs/metrics.md', 'packages/dashboard/src/problem-list.tsx'])(
+  '%s has advice for every kind of problem',
+  (file) => {
+    const text = readFileSync(join(ROOT, file), 'utf8')
+    expect(PROBLEM_KINDS.filter((kind) => !new RegExp(`^(\\| \`|  )${kind}\\b`, 'm').test(text))).toEqual([])
+  },
+)
 
 interface RuleTest {
   readonly name: string

@@ -12,7 +12,13 @@ export const HEALTH_METRICS: readonly Metric[] = [
     name: 'windrose_service_endpoints',
     type: 'gauge',
     help: 'Endpoints of a service by the verdict that steering uses, overrides included.',
-    collect: countByVerdict,
+    collect: (parts) => countByVerdict(parts, 'service'),
+  },
+  {
+    name: 'windrose_site_endpoints',
+    type: 'gauge',
+    help: 'Endpoints at a site by the verdict that steering uses, overrides included.',
+    collect: (parts) => countByVerdict(parts, 'site'),
   },
   ...ENDPOINT_METRICS,
   {
@@ -36,10 +42,10 @@ export const HEALTH_METRICS: readonly Metric[] = [
   ),
 ]
 
-function countByVerdict({ fleet: { watched }, served }: RunningParts): readonly Sample[] {
+function countByVerdict({ fleet: { watched }, served }: RunningParts, by: 'service' | 'site'): readonly Sample[] {
   const { configuration } = served.current.compiled
-  const counts = countEndpoints(configuration, watched.table.health.cells, 'service')
-  return configuration.services.flatMap(({ name: service }, i) =>
-    VERDICT_WORDS.map((verdict) => ({ labels: { service, verdict }, value: counts[i]![verdict] })),
+  const counts = countEndpoints(configuration, watched.table.health.cells, by)
+  return configuration[`${by}s`].flatMap(({ name }, i) =>
+    VERDICT_WORDS.map((verdict) => ({ labels: { [by]: name, verdict }, value: counts[i]![verdict] })),
   )
 }

@@ -1,0 +1,66 @@
+import { findCauses } from './find-causes.ts'
+
+const second = (n: number) => new Date(Date.UTC(2026, 2, 1, 10) + n * 1000).toISOString()
+const problem = (kind: string, subject: string, at = 8, level = 'warn') => {
+  return { level, kind, subject, message: '', since: second(at) }
+}
+const site = (name: string, up: number) => ({ name, endpoints: { up } })
+const server = (vantage: string, state: string) => ({ vantage, name: 'ns', state })
+const SILENCE = problem('witness_lost', 'ams/ns')
+
+function causes(facts: object) {
+  return findCauses({
+    problems: [SILENCE],
+    incidents: [{ id: 'ams-1', site: 'ams', downAt: second(5), services: [{ service: 'billing' }] }],
+    sites: [site('ams', 0), site('ord', 2)],
+    servers: [server('ord', 'voting'), server('ams', 'silent')],
+    agents: [],
+    ...facts,
+  } as never)
+}
+
+test('a site that is lost with its server and its store is one cause, and other problems stay apart', () => {
+  const problems = [
+    problem('service_unhealthy', 'billing', 5, 'error'),
+    problem('service_unhealthy', 'shop', 5, 'error'),
+    problem('site_full', 'ord', 20),
+    problem('stores_lost', 'redis://10.1.0.6', 3),
+    problem('key_ends', 'example.com'),
+    SILENCE,
+  ]
+  expect(causes({ problems })).toEqual([
+    {
+      level: 'error',
+      kind: 'site_lost',
+      subject: 'ams',
+      message: 'site ams is lost, with server ams/ns and store redis://10.1.0.6',
+      since: second(5),
+      problems: [0, 2, 3, 5],
+      incident: 'ams-1',
+    },
+  ])
+})
+
+test.each([
+  ['redis://10.1.0.6', -3600, false],
+  ['redis://redis.ord.example.com', 8, false],
+  ['redis://redis.ams.example.com', -3600, true],
+])('whether the store %s, lost at second %i, belongs to ams: %s', (store, at, belongs) => {
+  const [cause] = causes({ problems: [SILENCE, problem('stores_lost', store, at)] })
+  expect(cause!.problems.includes(1)).toBe(belongs)
+})
+
+test('a site whose only witness is silent is lost, although nobody can call it down', () => {
+  const problems = [SILENCE, problem('endpoints_unconfirmed', 'ams', 40, 'error')]
+  expect(causes({ problems, incidents: [] })).toMatchObject([{ problems: [0, 1], incident: null }])
+})
+
+test.each([
+  ['an endpoint is up there', { sites: [site('ams', 1)] }],
+  ['an agent votes there', { agents: [server('ams', 'voting')] }],
+  ['it has no server', { servers: [server('ord', 'voting')] }],
+  ['only its server is known to fail', { incidents: [] }],
+  ['this server is cut off', { servers: [server('ord', 'cut off'), server('ams', 'silent')] }],
+])('a site is not called lost if %s', (_, facts) => {
+  expect(causes(facts)).toEqual([])
+})

@@ -1,0 +1,71 @@
+import type { CauseBody, StatusBody } from '@windrose/api'
+import { listWords } from '@windrose/api/words'
+
+type Facts = Pick<StatusBody, 'problems' | 'incidents' | 'sites' | 'servers' | 'agents'>
+type Problem = StatusBody['problems'][number]
+
+/**
+ * Finds the sites that are lost as a whole: no endpoint is up there, and all servers and agents whose vantage is the site are
+ * silent. Each problem is listed under one cause at most.
+ */
+export function findCauses({ problems, incidents, sites, servers, agents }: Facts): readonly CauseBody[] {
+  // Then the cause is here.
+  if (servers[0]?.state === 'cut off') return []
+  const witnesses = [
+    ...servers.map((one) => ({ ...one, kind: 'server' })),
+    ...agents.map((one) => ({ ...one, kind: 'agent' })),
+  ]
+  const siteNames = sites.map(({ name }) => name)
+  const taken = new Set<Problem>()
+  return sites.flatMap(({ name: site, endpoints }): CauseBody[] => {
+    const there = witnesses.filter(({ vantage }) => vantage === site)
+    if (endpoints.up > 0 || there.some(({ state }) => state !== 'silent')) return []
+    const names = there.map(({ name }) => `${site}/${name}`)
+    const silences = problems.filter(({ kind, subject }) => kind === 'witness_lost' && names.includes(subject))
+    const incident = incidents.find((one) => one.site === site)
+    const isUnseen = problems.some(({ kind, subject }) => kind === 'endpoints_unconfirmed' && subject === site)
+    if (silences.length === 0 || (incident === undefined && !isUnseen)) return []
+    const lostAt = Math.max(...silences.map(({ since }) => Date.parse(since)))
+    const follows = ({ kind, subject, since, message }: Problem): boolean => {
+      const laterMs = Date.parse(since) - lostAt
+      switch (kind) {
+        case 'witness_lost':
+          return names.includes(subject)
+        case 'stores_lost': {
+          // The configuration does not say where a store is. Its name may, or else the time of its loss.
+          const named = siteNames.filter((name) => subject.split(/[^a-z0-9]+/i).includes(name))
+          return named.length > 0 ? named.includes(site) : Math.abs(laterMs) < TOGETHER_MS
+        }
+        case 'endpoints_unconfirmed':
+          return laterMs > -TOGETHER_MS && (subject === site || names.some((name) => message.includes(name)))
+        case 'service_unhealthy':
+        case 'service_drained':
+          return incident?.services.some(({ service }) => service === subject) === true
+        case 'site_full':
+          return laterMs > -TOGETHER_MS
+        default:
+          return false
+      }
+    }
+    const following = problems.filter((problem) => !taken.has(problem) && follows(problem))
+    for (const problem of following) taken.add(problem)
+    const lost = [
+      ...there.map(({ kind, name }) => `${kind} ${site}/${name}`),
+      ...following.flatMap(({ kind, subject }) => (kind === 'stores_lost' ? [`store ${subject}`] : [])),
+    ]
+    return [
+      {
+        level: following.some(({ level }) => level === 'error') ? 'error' : 'warn',
+        kind: 'site_lost',
+        subject: site,
+        message: `site ${site} is lost, with ${listWords(lost)}`,
+        since: new Date(Math.min(lostAt, incident === undefined ? lostAt : Date.parse(incident.downAt))).toISOString(),
+        problems: following.map((problem) => problems.indexOf(problem)),
+        incident: incident?.id ?? null,
+      },
+    ]
+  })
+}
+
+/** Timeouts differ: the parts of one site are missed within this time. */
+const TOGETHER_MS = 60_000
