@@ -180,7 +180,7 @@ describe('a witness', () => {
     expect(place.words).toBe('DU')
   })
 
-  test('continues after a restart with its saved state, and reports "down" again when a control server has answered', () => {
+  test('trusts no "up" from before a restart, and reports "down" again when a control server has answered', () => {
     const place = new Place()
     place.look()
     place.dead.add(a.address)
@@ -188,9 +188,9 @@ describe('a witness', () => {
     const memory = JSON.parse(JSON.stringify(place.witness.memory()))
     const again = new Witness(memory)
     again.setTargets([b, a], CONTROL, 0)
-    expect([again.eye(a.id), again.eye(b.id)]).toEqual([Word.none, Word.up])
+    expect([again.eye(a.id), again.eye(b.id)]).toEqual([Word.none, Word.none])
     again.endRound(again.beginRound(0)[0], 10)
-    expect([again.eye(a.id), again.eye(b.id)]).toEqual([Word.down, Word.up])
+    expect([again.eye(a.id), again.eye(b.id)]).toEqual([Word.down, Word.none])
     const offline = new Witness(memory)
     offline.setTargets([a, b], CONTROL, 0)
     offline.beginRound(0)
@@ -239,5 +239,46 @@ describe('a witness', () => {
         return true
       }),
     )
+  })
+})
+
+describe('a witness that is cut off', () => {
+  const own = target('192.0.2.3')
+  function cutOff(targets: readonly ProbeTarget[]) {
+    const place = new Place()
+    place.probe(targets)
+    place.look(2)
+    place.isOnline = false
+    const take = (one: ProbeTarget, outcome: 'success' | 'failure', times = 1) => {
+      for (let i = 0; i < times; i++) {
+        place.now += 100
+        place.witness.take(one, { outcome, durationMs: 1 }, place.now)
+      }
+      place.ask()
+    }
+    place.now += 1000
+    take(a, 'failure')
+    expect(place.witness.isCut).toBe(true)
+    return { place, take, eyes: () => targets.map(({ id }) => place.witness.eye(id)) }
+  }
+
+  test('shows "up" only for what has answered since, and "down" only when it knows about all targets', () => {
+    const { take, eyes } = cutOff([a, b, own])
+    expect(eyes()).toEqual([Word.none, Word.none, Word.none])
+    take(own, 'success')
+    take(a, 'failure', 2)
+    expect(eyes()).toEqual([Word.none, Word.none, Word.up])
+    take(b, 'failure', 3)
+    expect(eyes()).toEqual([Word.down, Word.down, Word.up])
+  })
+
+  test('does not wait for a much slower check', () => {
+    const fast = target(a.address, { intervalMs: 1000 })
+    const { place, take, eyes } = cutOff([a, fast])
+    take(fast, 'failure', 3)
+    expect(eyes()).toEqual([Word.none, Word.none])
+    place.now += 3500
+    take(fast, 'failure')
+    expect(eyes()).toEqual([Word.none, Word.down])
   })
 })

@@ -65,7 +65,7 @@ export class Ballot {
     pushes: Pushes,
     verdicts: Verdicts,
     now: number,
-  ): Pick<Situation, 'words' | 'seenUp' | 'hasFailed' | 'isStarting'> {
+  ): Pick<Situation, 'words' | 'seenUp' | 'hasFailed' | 'isBlind' | 'isStarting'> {
     const { list, table } = watched
     this.#witnesses = this.#reader.all(now)
     this.#returning.see(this.#witnesses, watched, now)
@@ -81,6 +81,7 @@ export class Ballot {
       words: [global, ...table.health.vantages.map((vantage) => vantageView(votes, vantage, global))],
       seenUp: seenUpAnywhere([global, ...votes.vantages.values()], global.length),
       hasFailed: (position) => detailOf(position)?.hasFailed === true,
+      isBlind: votes.basis === 'nobody',
       isStarting:
         now < SILENCE_MS && (!this.#exchange.hasReadStores || this.#witnesses.some(({ isAlive }) => !isAlive)),
     }

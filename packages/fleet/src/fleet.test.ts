@@ -93,15 +93,15 @@ describe('a server by itself', () => {
     expect(second.verdicts()).toBe('down up/drained')
   })
 
-  test('keeps the verdicts from before its restart until it can have heard everybody', async () => {
+  test('does not answer by its disk what its first probe finds dead', async () => {
     const first = new TestServer('ns1', [])
     first.see('up', 'up')
-    await first.pass(10)
+    await first.pass(2)
     const second = new TestServer('ns1', [new SharedMemory()], { saved: first.saved })
-    second.see('down', 'up')
-    await second.pass(6)
     expect(second.verdicts()).toBe('up up')
-    await second.pass(4)
+    second.see('none', 'up')
+    expect(second.verdicts()).toBe('unknown up')
+    second.see('down', 'up')
     expect(second.verdicts()).toBe('down up')
   })
 
@@ -277,23 +277,23 @@ describe('servers that share a store', () => {
 
   test('servers that share a store warn when one of them is lost, and report what the loss of a site would cost', async () => {
     const [one, two] = await meet({ sites: ['ams', 'ord'] })
-    expect(foreseeLosses(one.fleet.watched, { vantage: 'ams', name: 'ams' }, one.fleet.witnesses)).toEqual([
+    expect(foreseeLosses(one.fleet, { vantage: 'ams', name: 'ams' })).toEqual([
       { site: 'ams', missing: [] },
       { site: 'ord', missing: [] },
     ])
     await one.pass(12)
     expect(one.lines).toContain('warn: server ord/ord lost: it has written nothing for 8 s')
-    expect(foreseeLosses(one.fleet.watched, { vantage: 'ams', name: 'ams' }, one.fleet.witnesses)[0]!.missing).toEqual([
+    expect(foreseeLosses(one.fleet, { vantage: 'ams', name: 'ams' })[0]!.missing).toEqual([
       'no other site has a name server',
     ])
     expect(two.verdicts()).toBe('up up')
   })
   test('servers that share a store do not claim that a site could be lost while it is not known where name servers stand', async () => {
     const [{ fleet }] = await meet({ sites: ['fra', 'iad'] })
-    const losses = foreseeLosses(fleet.watched, { vantage: 'ams', name: 'ams' }, fleet.witnesses)
+    const losses = foreseeLosses(fleet, { vantage: 'ams', name: 'ams' })
     const unknown = 'set health.vantage to the site of each name server; it is missing on ams, ord'
     expect(losses).toEqual(['fra', 'iad'].map((site) => ({ site, missing: [], unknown })))
-    const placed = foreseeLosses(fleet.watched, { vantage: 'fra', name: 'ams' }, fleet.witnesses)
+    const placed = foreseeLosses(fleet, { vantage: 'fra', name: 'ams' })
     expect(placed.map((loss) => loss.unknown !== undefined)).toEqual([true, false])
   })
 })

@@ -1,13 +1,15 @@
 import { BEAT_MS, drainAfterFall, type Override, printOverrideTarget, SILENCE_MS } from '@windrose/health'
-import { DRAINED, failedPools } from '@windrose/steering'
+import { DISPUTED, DRAINED, failedPools, VERDICT_MASK, Verdict } from '@windrose/steering'
 import type { FleetSet } from './fleet-set.ts'
 import type { Log } from './log.ts'
 import type { Watched } from './watched.ts'
 import { isVoting, type Witness } from './witnesses.ts'
 
-export interface PoolName {
+export interface FailedPool {
   readonly service: string
   readonly site: string
+  /** Some place sees one of its dead endpoints up. */
+  readonly isDisputed: boolean
 }
 
 /** What this server knows of the others at one step. */
@@ -29,11 +31,12 @@ export interface FailbackSituation {
 /**
  * Drains pools with manual failback that fail, until an operator clears the drain.
  *
- * A server that hears half of the places or fewer may itself be the one that is away, so its drain is tentative:
+ * If this server hears half of the places or fewer, or one of them sees the pool up, the others may know better. Then its drain
+ * is tentative:
  *
  *   withdrawn   when the pool is up, and another server has run all the time without seeing it fall
  *   adopted     by servers that cannot tell, because they were stopped or cut off meanwhile
- *   shared      when most places have been heard for a while, and none of them objects
+ *   shared      when everybody has been heard for a while, and nobody objects
  */
 export class ManualFailback {
   readonly #log: Log
@@ -65,15 +68,16 @@ export class ManualFailback {
     const overrides = this.#overrides
     const before = overrides.tentative()
     const fresh = isNews ? this.#drainFallen(situation) : []
-    const isSure = fresh.length > 0 && hearsMost(situation, 0)
-    const candidates = [...this.#adopted(situation), ...(isSure ? [] : fresh), ...before.values()]
-    const shared = isSure ? [...fresh] : []
+    const shared = fresh.flatMap(({ drain, isDisputed }) => (!isDisputed && hearsMost(situation) ? [drain] : []))
+    const doubtful = fresh.flatMap(({ drain }) => (shared.includes(drain) ? [] : [drain]))
+    const candidates = [...this.#adopted(situation), ...doubtful, ...before.values()]
+    const hearsAll = situation.witnesses.every(({ key }) => situation.votingMs(key) >= SILENCE_MS)
     const tentative: Override[] = []
     for (const drain of new Map(candidates.map((one) => [one.id, one])).values()) {
       if (overrides.set.made.has(drain.id) || overrides.set.cleared.has(drain.id)) continue
       const pool = printOverrideTarget(drain.target)
       const objector = this.#findObjector(drain, situation)
-      if (objector === undefined) (hearsMost(situation, SILENCE_MS) ? shared : tentative).push(drain)
+      if (objector === undefined) (hearsAll ? shared : tentative).push(drain)
       else if (this.#failed?.has(pool) === true) tentative.push(drain)
       else {
         const message = `pool ${pool} is back in service: ${objector.vantage}/${objector.name} saw it up all the time`
@@ -87,7 +91,7 @@ export class ManualFailback {
     return true
   }
 
-  #drainFallen({ watched, isCut, timeMs }: FailbackSituation): readonly Override[] {
+  #drainFallen({ watched, isCut, timeMs }: FailbackSituation): readonly { drain: Override; isDisputed: boolean }[] {
     const failed = findFailedPools(watched)
     const fallen = [...failed].filter(([name]) => this.#failed?.has(name) === false)
     this.#failed = new Set(failed.keys())
@@ -96,7 +100,7 @@ export class ManualFailback {
       const drain = drainAfterFall(pool, this.#overrides.set, timeMs)
       if (drain === undefined) return []
       this.#log.warn({ event: 'failback_waits', pool: name }, `pool ${name} drained: ${drain.reason}`)
-      return [drain]
+      return [{ drain, isDisputed: pool.isDisputed }]
     })
   }
 
@@ -117,26 +121,29 @@ export class ManualFailback {
   }
 }
 
-/** Whether more than half of all known places have voted for at least this long. */
-function hearsMost({ vantage, witnesses, votingMs }: FailbackSituation, ms: number): boolean {
+/** Whether more than half of all known places vote. */
+function hearsMost({ vantage, witnesses }: FailbackSituation): boolean {
   const count = (some: readonly Witness[]): number => new Set([vantage, ...some.map((one) => one.vantage)]).size
-  return 2 * count(witnesses.filter((one) => isVoting(one) && votingMs(one.key) >= ms)) > count(witnesses)
+  return 2 * count(witnesses.filter(isVoting)) > count(witnesses)
 }
 
 /**
  * Finds the pools with `failback: manual` that have failed, by `service/site`. Drains are ignored: a pool that is still down when
  * its drain is cleared has not failed again.
  */
-function findFailedPools({ configuration, table }: Watched): ReadonlyMap<string, PoolName> {
+function findFailedPools({ configuration, table }: Watched): ReadonlyMap<string, FailedPool> {
   const services = new Set(configuration.endpoints.flatMap((one) => (one.manualFailback ? [one.service] : [])))
   if (services.size === 0) return new Map()
   const health = { ...table.health, cells: table.health.cells.map((cell) => cell & ~DRAINED) }
   return new Map(
     [...services].flatMap((index) => {
       const service = configuration.services[index]!
-      return [...failedPools(service, health)].map((position): [string, PoolName] => {
-        const site = service.pools[position]!.siteName
-        return [`${service.name}/${site}`, { service: service.name, site }]
+      return [...failedPools(service, health)].map((position): [string, FailedPool] => {
+        const { siteName: site, endpoints } = service.pools[position]!
+        const isDisputed = endpoints.some(
+          ({ index }) => (health.cells[index]! & (VERDICT_MASK | DISPUTED)) === (Verdict.down | DISPUTED),
+        )
+        return [`${service.name}/${site}`, { service: service.name, site, isDisputed }]
       })
     }),
   )

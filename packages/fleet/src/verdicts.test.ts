@@ -171,5 +171,5 @@ test('a site whose thousands of endpoints fail one after the other, or whose poo
   step.mockClear()
   server.see(...sites.map((_, i) => (i === 0 ? ('up' as const) : ('down' as const))))
   expect(server.fleet.overrides.inForce).toHaveLength(599)
-  expect(step).toHaveBeenCalledTimes(2)
+  expect(step).toHaveBeenCalledTimes(1)
 })

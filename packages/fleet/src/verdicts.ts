@@ -34,6 +34,8 @@ export interface Situation {
   readonly planned: readonly Override[]
   /** This server's own checks are cut off, so present results are not remembered. */
   readonly isCut: boolean
+  /** Nobody has a vote on any target. */
+  readonly isBlind: boolean
   /** This server started too recently to have heard everybody, so it keeps the verdicts from before its start, unless nobody sees the endpoint up. */
   readonly isStarting: boolean
   /** Milliseconds of LivedClock. */
@@ -200,6 +202,7 @@ export class Verdicts {
     const isOther =
       before === undefined ||
       before.isCut !== situation.isCut ||
+      before.isBlind !== situation.isBlind ||
       before.overrides !== situation.overrides ||
       before.isStarting !== situation.isStarting
     if (isOther) return endpoints
@@ -221,12 +224,14 @@ export class Verdicts {
   #learn(
     endpoint: WatchedEndpoint,
     watched: Watched,
-    { words, seenUp, isCut, isStarting, now }: Situation,
+    { words, seenUp, isCut, isBlind, isStarting, now }: Situation,
   ): readonly EndpointMemory[] {
     const memories = this.#recall(endpoint.id, watched)
-    if (isCut) return memories
+    // A server that is cut off and sees nothing learns nothing, not even that votes are missing.
+    if (isCut && isBlind) return memories
     return memories.map((memory, view) => {
       const word = wordOn(endpoint, words[view]!)
+      if (isCut && word !== Word.none) return memory
       // Those who were not heard yet may outvote what the first ones say.
       const isTurn = word !== Word.none && memory.verdict !== Word.none && isUpWord(word) !== isUpWord(memory.verdict)
       if (isStarting && isTurn && isUpWord(wordOn(endpoint, seenUp))) return memory
@@ -248,7 +253,7 @@ export class Verdicts {
     // A push that does not come takes its endpoint down.
     if (checks.length === 0) return Number.POSITIVE_INFINITY
     const before = this.#before
-    if (before === undefined || before.isCut || wordOn(endpoint, before.words[0]!) === Word.none) {
+    if (before === undefined || (before.isCut && before.isBlind) || wordOn(endpoint, before.words[0]!) === Word.none) {
       return now + SILENCE_MS + Math.max(...checks.map((check) => (check.initialDelayMs ?? 0) + detectionMs(check)))
     }
     const at = now + Math.min(...checks.map((check) => Math.min(detectionMs(check), check.timeoutMs + SILENCE_MS)))

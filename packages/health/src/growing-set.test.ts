@@ -70,7 +70,7 @@ test('a merge that adds nothing returns the same object', () => {
   expect(mergeSets(set, setOf(['a']))).toBe(set)
 })
 
-test('an override and its clearing are removed a day after it expires; without an expiry they are kept', () => {
+test('an override and its clearing are removed when 1000 later ones have expired a day ago; without an expiry they are kept', () => {
   const set: GrowingSet<Override> = {
     made: new Map([
       ['a', made('a', 100)],
@@ -78,9 +78,12 @@ test('an override and its clearing are removed a day after it expires; without a
     ]),
     cleared: setOf([], ['a', 'b']).cleared,
   }
-  expect(tidySet(set, 100 + DAY - 1)).toBe(set)
-  const tidied = tidySet(set, 100 + DAY)
-  expect([[...tidied.made.keys()], [...tidied.cleared.keys()]]).toEqual([['b'], ['b']])
+  expect(tidySet(set, 100 + 1000 * DAY)).toBe(set)
+  const later = Array.from({ length: 1000 }, (_, i) => [`later${i}`, made(`later${i}`, 101)] as const)
+  const many = { ...set, made: new Map([...set.made, ...later]) }
+  expect(tidySet(many, 100 + DAY)).toBe(many)
+  const tidied = tidySet(many, 101 + DAY)
+  expect([tidied.made.size, tidied.made.has('a'), [...tidied.cleared.keys()]]).toEqual([1001, false, ['b']])
 })
 
 test('of cleared overrides without an expiry only the last 1000 keep their text, and a tidied set still clears the others', () => {

@@ -214,12 +214,12 @@ function firstVerdictsMs({ probeTargets }: ServedConfiguration): number {
 
 /**
  * Resolves when every target has a result and the stores were read, after `timeoutMs`, or when `isOver` returns true. Without its
- * disk, a server knows drains only from the stores.
+ * disk, a server knows drains only from the stores. If another server disagrees with its checks, it also waits to hear that one.
  */
 async function firstVerdicts(fleet: Fleet, timeoutMs: number, isOver: () => boolean): Promise<void> {
   const end = performance.now() + timeoutMs
-  const isWaiting = (): boolean => fleet.countUnseen() > 0 || !fleet.exchange.hasReadStores || fleet.awaitsWitnesses
-  for (let i = 1; isWaiting() && performance.now() < end && !isOver(); i++) {
+  const isWaiting = (): boolean => fleet.countUnseen() > 0 || !fleet.exchange.hasReadStores
+  for (let i = 1; ((isWaiting() && performance.now() < end) || fleet.awaitsWitnesses) && !isOver(); i++) {
     // The first beat came before the connections to the stores.
     if (i % BEAT_LOOKS === 0 && (!fleet.exchange.hasReadStores || fleet.awaitsWitnesses)) void fleet.beat()
     await sleep(LOOK_MS)

@@ -67,11 +67,7 @@ describe('the trace says', () => {
 
   test.each([
     ['panic', ['U', 'D', 'D'], 'tier 1 (fra) serves: no tier has enough up, and it is the first with anything up'],
-    [
-      'unknown',
-      ['?'],
-      'tier 1 (fra) serves: nothing is up, and it is the first with endpoints that have no verdict yet',
-    ],
+    ['unknown', ['?'], 'tier 1 (fra) serves: nothing is up, and it is the first with endpoints whose state is unknown'],
     [
       'drained',
       ['~U'],

@@ -6,6 +6,8 @@ export interface World {
   readonly sites: number
   /** The site of each store; -1 for a store outside all sites. */
   readonly stores: readonly number[]
+  /** A pool that has failed waits for an operator. */
+  readonly manualFailback?: true
 }
 
 export interface Fault {
@@ -29,11 +31,20 @@ export const FAULTS = {
   liar: 'the witness reports all other sites as down',
   flatterer: 'the witness reports everything as up',
   link: 'two sites cannot reach each other',
+  isolated: 'the site cannot reach any other site or store; clients and control servers reach it',
+  uplink: 'the server reaches nothing at all, and clients reach it',
+  blind: 'the server cannot run its checks',
+  unprobed: 'nobody can run the check of the endpoint',
+  private: 'the health port of the endpoint is open only inside its site',
+  resolver: 'the site has lost its resolver: the server finds neither stores nor targets',
+  ahead: 'the clock of the server is two days ahead',
+  behind: 'the clock of the server is two years behind',
   lost: 'the store answers nobody',
   frozen: 'the store returns the data from the time when it froze',
   empty: 'the store has lost all entries, again and again',
 } as const
 export type FaultKind = keyof typeof FAULTS
+const DAY_MS = 86_400_000
 const OF_STORES: readonly FaultKind[] = ['lost', 'frozen', 'empty']
 
 export function worldsOf(sites: readonly number[]): readonly World[] {
@@ -75,28 +86,39 @@ export class Network {
 
   /** Whether a probe from one site reaches the endpoint of another. */
   probes(from: number, to: number): boolean {
-    if (!this.#lives(to)) return false
+    if (!this.#lives(to) || this.has('uplink', from)) return false
     if (from === to) return true
     const isOut =
       this.#isOffline(from) ||
       this.#isOffline(to) ||
       this.has('filter', from) ||
       this.#isDeaf(from) ||
-      this.has('edge', to)
+      this.has('edge', to) ||
+      this.has('private', to)
     return !isOut && !this.#isParted(from, to)
+  }
+
+  /** Whether a probe says nothing about its target. */
+  isBlind(from: number, to: number): boolean {
+    return this.has('blind', from) || this.has('resolver', from) || this.has('unprobed', to)
+  }
+
+  skewMs(site: number): number {
+    return (this.has('ahead', site) ? 2 * DAY_MS : 0) - (this.has('behind', site) ? 730 * DAY_MS : 0)
   }
 
   reachesStore(from: number, store: number): boolean {
     const at = this.#world.stores[store]!
-    if (this.has('lost', store)) return false
+    if (this.has('lost', store) || this.has('uplink', from) || this.has('resolver', from)) return false
     if (at === from) return true
     if (this.has('cut', from) || this.has('filter', from) || this.has('management', from)) return false
+    if (this.has('isolated', from)) return false
     return at < 0 || !(this.has('burn', at) || this.has('cut', at) || this.#isParted(from, at))
   }
 
   /** Whether a control server answers. */
   reachesWorld(from: number): boolean {
-    return !this.#isOffline(from) && !this.has('filter', from)
+    return !this.#isOffline(from) && !this.has('filter', from) && !this.has('uplink', from)
   }
 
   /** Whether the endpoint works for clients. */
@@ -122,6 +144,7 @@ export class Network {
   }
 
   #isParted(a: number, b: number): boolean {
+    if (this.has('isolated', a) || this.has('isolated', b)) return true
     const [at, to] = a < b ? [a, b] : [b, a]
     return this.#faults.some((fault) => fault.kind === 'link' && fault.at === at && fault.to === to)
   }

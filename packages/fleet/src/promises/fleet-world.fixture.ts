@@ -19,14 +19,18 @@ export class SimulatedServer {
   #witness!: Witness
   #clock!: LivedClock
   #network: Network
+  readonly #world: World
   #time = 0
+  #isAnswering = false
   #ranAt = 0
   #saved: SavedFleet | undefined
+  readonly #outcomes = new Map<string, string>()
   #later: (() => void)[] = []
   #answered: { readonly epoch: number | undefined; readonly sites: readonly number[] } | undefined
 
   constructor(site: number, world: World, memories: readonly SharedMemory[], network: Network) {
     this.site = site
+    this.#world = world
     this.#memories = memories
     this.#network = network
     const check = {
@@ -35,7 +39,7 @@ export class SimulatedServer {
       port: 80,
       intervalMs: BEAT_MS,
       timeoutMs: 500,
-      rise: 2,
+      rise: 4,
       fall: 2,
       jitter: 0,
     } as const
@@ -52,11 +56,14 @@ export class SimulatedServer {
     this.#time = time
     this.#ranAt = time
     this.#later = []
+    this.#outcomes.clear()
     this.#answered = undefined
+    this.#isAnswering = false
     this.#clock = new LivedClock(() => this.#time)
     for (const store of this.#links.splice(0)) void store.close()
     this.#links.push(...this.#memories.map((memory, i) => new MemoryStore(memory, `store ${i}`)))
-    this.#watched = watchEndpoints(configurationOf(this.#targets), createTable(configurationOf(this.#targets)))
+    const configuration = configurationOf(this.#targets, this.#world)
+    this.#watched = watchEndpoints(configuration, createTable(configuration))
     const name = `ns${this.site}`
     this.#fleet = new Fleet(
       {
@@ -67,7 +74,7 @@ export class SimulatedServer {
         stores: this.#links,
         startProber: (memory) => this.#startProber(memory as WitnessMemory | undefined),
         clock: this.#clock,
-        timeMs: () => 1_700_000_000_000 + this.#time,
+        timeMs: () => 1_700_000_000_000 + this.#time + this.#network.skewMs(this.site),
         saved: this.#saved,
         save: async (state) => {
           this.#saved = JSON.parse(JSON.stringify(state)) as SavedFleet
@@ -89,7 +96,9 @@ export class SimulatedServer {
     const now = this.#clock.now()
     for (const [site, target] of this.#targets.entries()) {
       const isUp = network.probes(this.site, site)
-      const outcome = hasPaused && site !== this.site ? 'inconclusive' : isUp ? 'success' : 'failure'
+      const isBlind = (hasPaused && site !== this.site) || network.isBlind(this.site, site)
+      const outcome = isBlind ? 'inconclusive' : isUp ? 'success' : 'failure'
+      this.#outcomes.set(target.id, outcome)
       this.#witness.take(target, { outcome, durationMs: isUp ? 1 : 500 }, now)
     }
     if (!hasPaused && this.#witness.beginRound(now).length > 0) {
@@ -97,6 +106,13 @@ export class SimulatedServer {
     }
     await this.#fleet.beat()
     for (const run of this.#later.splice(0)) run()
+    this.#fleet.step()
+    this.#isAnswering ||= !this.#fleet.awaitsWitnesses
+  }
+
+  /** After a start, the first answers may wait for other servers. */
+  get isAnswering(): boolean {
+    return this.#isAnswering
   }
 
   save(): Promise<void> {
@@ -119,14 +135,21 @@ export class SimulatedServer {
     this.#witness = new Witness(memory)
     this.#witness.setTargets(this.#targets, ['control'], this.#clock.now())
     const isCut = (): boolean => this.#witness.isCut
+    const revision = (): number => this.#time
     return {
       setTargets: () => undefined,
       get isCut() {
         return isCut()
       },
-      revision: 0,
+      get revision() {
+        return revision()
+      },
       eyes: ({ ids }: TargetList) => Uint8Array.from(ids, (id) => this.#tellLies(id, this.#witness.eye(id))),
-      detail: () => undefined,
+      detail: (id) => {
+        const outcome = this.#outcomes.get(id)
+        if (outcome === undefined || outcome === 'success' || this.#witness.eye(id) !== Word.none) return undefined
+        return { isUp: false, reason: outcome, ...(outcome === 'failure' ? { hasFailed: true } : { isBlind: true }) }
+      },
       memory: () => this.#witness.memory(),
       stats: () => ({}) as ReturnType<FleetProber['stats']>,
       stop: async () => undefined,
@@ -140,7 +163,7 @@ export class SimulatedServer {
   }
 }
 
-function configurationOf(targets: readonly ProbeTarget[]): WatchedConfiguration {
+function configurationOf(targets: readonly ProbeTarget[], { manualFailback }: World): WatchedConfiguration {
   const pools = targets.map(({ address }, site) => {
     const target = Uint8Array.of(192, 0, 2, site)
     const endpoint = {
@@ -162,7 +185,7 @@ function configurationOf(targets: readonly ProbeTarget[]): WatchedConfiguration 
     minAnswers: 1,
     missingFamily: 'next_site',
     panic: 0.5,
-    onAllDown: 'serve_all',
+    onAllDown: 'servfail',
     ttl: { max: 30, min: 15 },
     clientMap: -1,
   }
@@ -170,7 +193,7 @@ function configurationOf(targets: readonly ProbeTarget[]): WatchedConfiguration 
     const { id, check } = targets[site]!
     const leaf = { kind: 'check', check: check.name, target: id, critical: false, observe: false } as const
     const rule = { kind: 'group', word: 'all', least: 1, of: [leaf] } as const
-    return [{ endpoint: endpoint!, service: 0, servedBy: [0], site, targets: [id], rule }]
+    return [{ endpoint: endpoint!, service: 0, servedBy: [0], site, targets: [id], rule, manualFailback }]
   })
   const sites = pools.map(({ siteName: name }) => ({ name, riskGroups: [] }))
   const health = { control: ['control'], rampMs: 0, vantages: [], views: 'off' }
@@ -189,7 +212,7 @@ export async function playHistory(
   world: World,
   beats: number,
   networkAt: (beat: number) => Network,
-  restartsAt: (beat: number) => boolean,
+  restartsAt: (beat: number, site: number) => 'stop' | 'kill' | undefined,
   look: (beat: number, servers: readonly SimulatedServer[], network: Network) => void,
 ): Promise<void> {
   const memories = world.stores.map(() => new SharedMemory())
@@ -203,12 +226,11 @@ export async function playHistory(
       memory.isFrozen = network.has('frozen', i)
       if (network.has('empty', i)) memory.empty()
     }
-    if (restartsAt(beat)) {
-      for (const server of servers) {
-        if (network.has('burn', server.site)) continue
-        await server.save()
-        server.restart(beat * BEAT_MS)
-      }
+    for (const server of servers) {
+      const how = restartsAt(beat, server.site)
+      if (how === undefined || network.has('burn', server.site)) continue
+      if (how === 'stop') await server.save()
+      server.restart(beat * BEAT_MS)
     }
     for (const server of servers) {
       const isRunning = !network.has('burn', server.site) && (!network.has('starve', server.site) || beat % 6 === 0)

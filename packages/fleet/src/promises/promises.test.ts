@@ -1,91 +1,68 @@
-import { FAULTS, faultsOf, worldsOf } from './faults.fixture.ts'
-import {
-  type Episode,
-  type History,
-  judgeHistory,
-  PROMISES,
-  type Promised,
-  printHistory,
-  singleFaults,
-} from './judge.fixture.ts'
+import { FAULTS, worldsOf } from './faults.fixture.ts'
+import { createDraw, type Episode, overlappingFaults, singleFaults } from './histories.fixture.ts'
+import { judgeHistory, PROMISES } from './judge.fixture.ts'
+import { survey } from './survey.fixture.ts'
 
 /**
  * Tests the promises of health with the real code in worlds with faults. `npm run fuzz -- --histories COUNT --seed NUMBER` plays
  * more histories; each failure prints its history.
  */
-const COUNT = Number(process.env['FUZZ_HISTORIES'] ?? 15)
+const COUNT = Number(process.env['FUZZ_HISTORIES'] ?? 90)
 const SEED = Number(process.env['FUZZ_SEED'] ?? 1)
 const LIMIT_MS = 60_000 + COUNT * 10_000
 
-/** Random numbers that are the same for the same seed (mulberry32). */
-function createDraw(seed: number): (below: number) => number {
-  let state = seed
-  return (below) => {
-    state = (state + 0x6d2b79f5) | 0
-    let mixed = Math.imul(state ^ (state >>> 15), 1 | state)
-    mixed = (mixed + Math.imul(mixed ^ (mixed >>> 7), 61 | mixed)) ^ mixed
-    return ((mixed ^ (mixed >>> 14)) >>> 0) % below
-  }
-}
-
-/**
- * The share of 3,000 histories with two or three faults at random times in which the executable model of these rules breaks a
- * promise. No rules could keep them all: a server that is cut off from the stores next to a dead edge has only its own view.
- */
-const OVERLAPPING: Readonly<Record<Exclude<Promised, 'keeps'>, number>> = {
-  dead: 0.055,
-  inside: 0.01,
-  agree: 0.03,
-  still: 0.005,
-}
-
-async function playAll(histories: readonly History[]): Promise<ReadonlyMap<Promised, readonly string[]>> {
-  const broken = new Map<Promised, string[]>()
-  for (const history of histories) {
-    for (const [promise, what] of (await judgeHistory(history)).broken) {
-      broken.set(promise, [...(broken.get(promise) ?? []), `${printHistory(history)}: ${what}`])
-    }
-  }
-  return broken
-}
-
 test(
-  `every promise holds during any single fault, after its repair, and if all processes restart during it: ${Object.values(PROMISES).join('; ')}`,
+  `every promise holds during any single fault, after its repair, and after restarts: ${Object.values(PROMISES).join('; ')}`,
   async () => {
     const draw = createDraw(SEED)
     const all = worldsOf([2, 3, 4]).flatMap(singleFaults)
     const kinds = Object.keys(FAULTS)
     const drawn = Array.from({ length: COUNT }, (_, i) => {
-      const alike = all.filter(({ episodes: [episode] }) => episode!.fault.kind === kinds[i % kinds.length])
+      const alike = all.filter(
+        ({ episodes, always = [] }) => (always[0] ?? episodes[0]!.fault).kind === kinds[i % kinds.length],
+      )
       return alike[draw(alike.length)]!
     })
-    expect([...(await playAll(COUNT >= all.length ? all : drawn))]).toEqual([])
+    expect((await survey(COUNT >= all.length ? all : drawn)).broken).toEqual([])
   },
   LIMIT_MS,
 )
 
+const [two, three] = [
+  { sites: 2, stores: [0, 1] },
+  { sites: 3, stores: [0, 1, 2] },
+]
+const during = (kind, at, to = 99, more = {}) => ({ fault: { kind, at, ...more }, from: 14, to })
+
+test.each([
+  ['nobody can run a check', { world: three, episodes: [during('unprobed', 0)] }],
+  ['the only witness burns', { world: two, always: [{ kind: 'private', at: 0 }], episodes: [during('burn', 0)] }],
+  ['the link between two sites returns', { world: two, episodes: [during('link', 0, 35, { to: 1 })] }],
+  ['two sites doubt each other', { world: { sites: 2, stores: [-1] }, episodes: [during('link', 0, 99, { to: 1 })] }],
+  ['the uplink of a server fails', { world: three, episodes: [during('uplink', 0, 35)] }],
+  ['a minority holds pools', { world: { ...three, manualFailback: true }, episodes: [during('isolated', 2, 35)] }],
+  [
+    'one of two sites burns and is held',
+    { world: { ...two, manualFailback: true }, episodes: [during('burn', 0, 35)] },
+  ],
+  [
+    'a server is killed just after a verdict',
+    { world: two, episodes: [during('burn', 0)], kill: { site: 1, beat: 19 } },
+  ],
+  ['a server returns before its endpoint', { world: two, episodes: [during('burn', 0, 35), during('endpoint', 0)] }],
+  ['a clock is ahead', { world: three, episodes: [during('ahead', 0)] }],
+])('every promise holds when %s', async (_, history) => {
+  expect((await survey([{ ...history, beats: 60 }])).broken).toEqual([])
+})
+
 test(
-  'few histories with two or three faults at the same time break a promise',
+  'about one in a hundred histories with two or three faults at the same time breaks a promise',
   async () => {
-    const draw = createDraw(SEED + 1)
-    const worlds = worldsOf([2, 3, 4])
     const count = Math.ceil(COUNT / 3)
-    const histories = Array.from({ length: count }, (): History => {
-      const world = worlds[draw(worlds.length)]!
-      const faults = faultsOf(world)
-      const episodes = Array.from({ length: 2 + draw(2) }, (): Episode => {
-        const from = 11 + draw(60)
-        return { fault: faults[draw(faults.length)]!, from, to: from + 5 + draw(60) }
-      })
-      return { world, episodes, beats: 130 }
-    })
-    const broken = await playAll(histories)
-    // The shares are from the executable model, over 3,000 histories, with room for the variation of a few histories.
-    for (const [promise, share] of Object.entries(OVERLAPPING)) {
-      const most = share + 5 * Math.sqrt((share * (1 - share)) / count) + 1 / count
-      const histories = broken.get(promise as Promised) ?? []
-      expect({ promise, tooMany: histories.length / count > most ? histories : [] }).toEqual({ promise, tooMany: [] })
-    }
+    const { broken } = await survey(overlappingFaults(count, createDraw(SEED + 1)))
+    // With room for the variation of a few histories.
+    const most = 0.01 * count + 5 * Math.sqrt(0.01 * count) + 1
+    expect(broken.length > most ? broken : []).toEqual([])
   },
   LIMIT_MS,
 )
