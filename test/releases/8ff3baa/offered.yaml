@@ -1852,6 +1852,21 @@ no server, store acl --prefix windrose:
   exit 0: []
 no server, store acl --agent probe-1:
   exit 0: []
+no server, import gdnsd gdnsd --json:
+  counts: [object]
+  counts.checks: [number]
+  counts.services: [number]
+  counts.sites: [number]
+  counts.zones: [number]
+  exit 0: []
+  files: [array]
+  files[]: [object]
+  files[].path: [string]
+  files[].text: [string]
+  findings: [array]
+  ok: [boolean]
+  problems: [array]
+  written: []
 no server, status --api http://127.0.0.1:{{closed}}:
   exit 3: []
 no server, drain:

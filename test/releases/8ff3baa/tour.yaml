@@ -239,5 +239,6 @@ scenes:
       - run: keys server --state-dir state-fleet
       - run: store acl --prefix windrose
       - run: store acl --agent probe-1
+      - run: import gdnsd gdnsd --json
       - run: status --api http://127.0.0.1:{{closed}}
       - run: drain
