@@ -107,7 +107,10 @@ test('a file does not count as migrated while the state cannot be saved', async 
 })
 
 function failingDisk(fleet) {
-  return { problems: { value: { all: [{ kind: 'state_not_saved' }] } }, change: { value: fleet.change.bind(fleet) } }
+  return {
+    problems: { value: { set: () => {}, all: [{ kind: 'state_not_saved' }] } },
+    change: { value: fleet.change.bind(fleet) },
+  }
 }
 
 test('a damaged override is reported at every start, and the others are taken', async () => {
