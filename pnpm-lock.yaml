@@ -104,6 +104,9 @@ importers:
       '@windrose/dns':
         specifier: workspace:*
         version: link:../dns
+      '@windrose/dns-client':
+        specifier: workspace:*
+        version: link:../dns-client
       '@windrose/health':
         specifier: workspace:*
         version: link:../health
@@ -179,6 +182,9 @@ importers:
       '@windrose/dns':
         specifier: workspace:*
         version: link:../dns
+      '@windrose/dns-client':
+        specifier: workspace:*
+        version: link:../dns-client
       '@windrose/geo':
         specifier: workspace:*
         version: link:../geo
@@ -285,6 +291,15 @@ importers:
         specifier: workspace:*
         version: link:../ip
 
+  packages/dns-client:
+    dependencies:
+      '@windrose/dns':
+        specifier: workspace:*
+        version: link:../dns
+      '@windrose/ip':
+        specifier: workspace:*
+        version: link:../ip
+
   packages/fleet:
     dependencies:
       '@windrose/agent':
@@ -382,6 +397,9 @@ importers:
       '@windrose/dns':
         specifier: workspace:*
         version: link:../dns
+      '@windrose/dns-client':
+        specifier: workspace:*
+        version: link:../dns-client
       '@windrose/fleet':
         specifier: workspace:*
         version: link:../fleet
@@ -430,6 +448,9 @@ importers:
       '@windrose/dns':
         specifier: workspace:*
         version: link:../dns
+      '@windrose/dns-client':
+        specifier: workspace:*
+        version: link:../dns-client
       '@windrose/fleet':
         specifier: workspace:*
         version: link:../fleet
@@ -478,6 +499,9 @@ importers:
       '@windrose/dns':
         specifier: workspace:*
         version: link:../dns
+      '@windrose/dns-client':
+        specifier: workspace:*
+        version: link:../dns-client
       '@windrose/ip':
         specifier: workspace:*
         version: link:../ip

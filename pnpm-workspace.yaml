@@ -6,6 +6,7 @@ packages:
   - packages/steering
   - packages/nameserver
   - packages/geo
+  - packages/dns-client
   - packages/health
   - packages/store
   - packages/compat

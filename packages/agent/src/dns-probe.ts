@@ -1,6 +1,6 @@
 import { randomInt } from 'node:crypto'
-import { createSocket } from 'node:dgram'
-import { isIP, type Socket } from 'node:net'
+import type { Socket } from 'node:net'
+import { exchangeUdp, FrameReader, frameMessage, type NoResponse } from '@windrose/dns-client'
 import type { DnsCheck } from '@windrose/health'
 import type { Attempt } from './attempt.ts'
 import { type Connection, hasUsableSource, openConnection, succeedWith } from './connection.ts'
@@ -20,7 +20,7 @@ export function probeDns(probing: Probing, check: DnsCheck): void {
       const { socket } = connection
       probing.attempt.waitingFor = 'no answer'
       readMessages(probing.attempt, socket, (response) => judge(probing.attempt, response, check, id, connection))
-      socket.write(Buffer.concat([lengthOf(question), question]))
+      socket.write(frameMessage(question))
     })
   }
 }
@@ -29,20 +29,19 @@ function askOverUdp(probing: Probing, check: DnsCheck, question: Buffer, id: num
   const { attempt, address } = probing
   if (!hasUsableSource(probing, check)) return
   attempt.waitingFor = 'no answer'
-  const socket = createSocket(isIP(address) === 6 ? 'udp6' : 'udp4')
-  attempt.onEnd(() => socket.close())
-  socket.on('error', (error) => endWithError(attempt, error))
-  socket.on('message', (response) => judge(attempt, response, check, id))
-  const ask = () => {
-    if (attempt.isOver) return
-    // On a connected socket, packets from other senders are dropped, and "connection refused" is reported.
-    socket.connect(check.port, address, (error?: Error) => {
-      if (error !== undefined && error !== null) endWithError(attempt, error)
-      else if (!attempt.isOver) socket.send(question)
-    })
-  }
-  if (check.sourceAddress === undefined) ask()
-  else socket.bind({ address: check.sourceAddress, port: 0 }, ask)
+  const ended = new AbortController()
+  attempt.onEnd(() => ended.abort())
+  exchangeUdp(
+    { address, port: check.port },
+    {
+      compose: () => question,
+      // The attempt ends the exchange, with its result or at its deadline.
+      read: (response) => void judge(attempt, response, check, id),
+      waitsMs: [attempt.timeoutMs],
+      from: check.sourceAddress,
+      signal: ended.signal,
+    },
+  ).catch(({ cause }: NoResponse) => cause && endWithError(attempt, cause))
 }
 
 function judge(
@@ -59,23 +58,10 @@ function judge(
 
 const NO_CONNECTION: Pick<Connection, 'concern'> = { concern: undefined }
 
-/** Over TCP each message follows its length in two octets (RFC 1035 section 4.2.2). */
 function readMessages(attempt: Attempt, socket: Socket, onMessage: (message: Buffer) => void): void {
-  let received = Buffer.alloc(0)
+  const frames = new FrameReader()
   socket.on('data', (octets: Buffer) => {
-    received = Buffer.concat([received, octets])
-    while (!attempt.isOver && received.length >= 2) {
-      const end = 2 + received.readUInt16BE(0)
-      if (received.length < end) return
-      onMessage(received.subarray(2, end))
-      received = received.subarray(end)
-    }
+    for (const message of frames.read(octets)) onMessage(message)
   })
   socket.once('close', () => attempt.fail('connection closed before an answer'))
-}
-
-function lengthOf(message: Buffer): Buffer {
-  const length = Buffer.alloc(2)
-  length.writeUInt16BE(message.length)
-  return length
 }

@@ -1,4 +1,6 @@
-import { Resolver } from 'node:dns/promises'
+import { type Name, ROOT, Rtype, readName } from '@windrose/dns'
+import { lookUpAddresses, type ResolverFailure, Resolvers, resolverAddresses } from '@windrose/dns-client'
+import { printAddress } from '@windrose/ip'
 import type { Attempt } from './attempt.ts'
 
 /** Finds one address of a host name. Stops when the attempt ends. Never rejects. */
@@ -11,23 +13,25 @@ export type ResolveName = (
 type ResolvedName = { readonly address: string } | { readonly failure: string } | { readonly ownTrouble: string }
 
 /**
- * Queries the system's resolvers for IPv4 addresses, then for IPv6 if there are none. Does not use getaddrinfo, which cannot be
- * cancelled and blocks one of the few threads that file access also needs. `servers` (`address:port`) replace the system's
- * resolvers.
+ * Asks the resolvers for IPv4 addresses, then for IPv6 if there are none. `servers` are `ADDRESS:PORT`; without any, the machine's
+ * resolvers are asked.
  */
-export function createNameResolver(servers?: readonly string[]): ResolveName {
-  return async (name, attempt) => {
+export function createNameResolver(servers: readonly string[] = []): ResolveName {
+  return async (text, attempt) => {
+    const name = readName(text, ROOT)
+    if ('problem' in name) return { failure: `invalid name "${text}": ${name.problem}` }
+    const ended = new AbortController()
     // Leaves time to ask another resolver if the first one is silent.
-    const resolver = new Resolver({ timeout: Math.ceil(attempt.timeoutMs / 4), tries: 2 })
-    if (servers !== undefined) resolver.setServers(servers)
+    const timeoutMs = Math.ceil(attempt.timeoutMs / 4)
+    const resolvers = new Resolvers(resolverAddresses(servers), { timeoutMs, signal: ended.signal })
     let isWell: Promise<boolean> | undefined
     /** Whether the resolver answers for the root, which it always knows. Then it waits for the servers of the name. */
     const askRoot = (): Promise<boolean> => {
-      isWell ??= resolver
-        .resolveSoa('.')
+      isWell ??= resolvers
+        .ask(ROOT, Rtype.SOA)
         .then(
           () => true,
-          ({ code = '' }: NodeJS.ErrnoException) => !SILENT.has(code),
+          ({ code }: ResolverFailure) => code !== 'silent' && code !== 'unreachable',
         )
         .then((is) => {
           attempt.isResolving &&= !is
@@ -35,41 +39,33 @@ export function createNameResolver(servers?: readonly string[]): ResolveName {
         })
       return isWell
     }
-    const doubt = setTimeout(askRoot, attempt.timeoutMs / 4)
-    attempt.onEnd(() => {
-      clearTimeout(doubt)
-      resolver.cancel()
-    })
-    const resolved = await findAddress(name, resolver, askRoot)
+    const doubt = setTimeout(askRoot, timeoutMs)
+    attempt.onEnd(() => ended.abort())
+    const found = await findAddress(name, resolvers)
     clearTimeout(doubt)
-    return resolved
+    if (typeof found === 'string') return { address: found }
+    if (ended.signal.aborted) return { failure: `${text} has no address (no answer)` }
+    if (found.has('unreachable') || (found.has('silent') && !(await askRoot()))) {
+      return { ownTrouble: 'the prober\u2019s resolver does not answer' }
+    }
+    const reasons = [...found].map((code) => (code === 'silent' ? 'no answer' : code))
+    return { failure: `${text} has no address (${reasons.join(', ')})` }
   }
 }
 
-async function findAddress(name: string, resolver: Resolver, askRoot: () => Promise<boolean>): Promise<ResolvedName> {
+/** Returns the first address, or why there is none. */
+async function findAddress(name: Name, resolvers: Resolvers): Promise<string | ReadonlySet<string>> {
   const codes = new Set<string>()
-  for (const ask of [() => resolver.resolve4(name), () => resolver.resolve6(name)]) {
+  for (const qtype of [Rtype.A, Rtype.AAAA]) {
     try {
-      const [address] = await ask()
-      if (address !== undefined) return { address }
+      const { addresses, exists } = await lookUpAddresses(resolvers, name, qtype)
+      if (addresses[0] !== undefined) return printAddress(addresses[0])
+      codes.add(exists ? 'NODATA' : 'NXDOMAIN')
     } catch (error) {
-      const { code = '' } = error as NodeJS.ErrnoException
-      if (code === 'ECONNREFUSED' || (code === 'ETIMEOUT' && !(await askRoot())))
-        return { ownTrouble: 'the prober\u2019s resolver does not answer' }
-      codes.add(code)
-      // Cancelled because the probe has ended, or no time left: do not start the second query.
-      if (SILENT.has(code)) break
+      codes.add((error as ResolverFailure).code)
+      // No time is left for the second query.
+      if (codes.has('silent') || codes.has('unreachable')) break
     }
   }
-  return { failure: `${name} has no address (${[...codes].map((code) => EXPLAINED.get(code) ?? code).join(', ')})` }
+  return codes
 }
-
-const SILENT: ReadonlySet<string> = new Set(['ECONNREFUSED', 'ETIMEOUT', 'ECANCELLED'])
-
-const EXPLAINED: ReadonlyMap<string, string> = new Map([
-  ['ENOTFOUND', 'NXDOMAIN'],
-  ['ENODATA', 'NODATA'],
-  ['ESERVFAIL', 'SERVFAIL'],
-  ['EREFUSED', 'REFUSED'],
-  ['ETIMEOUT', 'no answer'],
-])

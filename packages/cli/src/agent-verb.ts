@@ -24,6 +24,7 @@ export interface AgentWish {
   readonly stateDir?: string | undefined
   /** False for `--no-control`. */
   readonly control?: readonly string[] | false | undefined
+  readonly resolver?: readonly string[] | undefined
   readonly maxRunning?: number | undefined
   readonly metrics?: string | undefined
 }
@@ -43,6 +44,7 @@ export async function agent(wish: AgentWish): Promise<void> {
     running = await runAgent({
       ...wish,
       stores: store.map((url) => ({ url, ...login, caFile, certFile, keyFile, serverName })),
+      resolvers: wish.resolver,
       keysFile: keys,
       signingKeyFile: signingKey,
       control: control === false ? [] : control,

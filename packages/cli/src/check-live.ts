@@ -1,6 +1,6 @@
-import { getServers } from 'node:dns'
 import { type Configuration, readConfiguration, readServerAddress, SERVER_EXAMPLE } from '@windrose/config'
 import { equalNames, isWildcard, printName, Rtype, readName } from '@windrose/dns'
+import { resolverAddresses } from '@windrose/dns-client'
 import { printAddress } from '@windrose/ip'
 import { checkDelegation, type DelegatedZone } from '@windrose/server/delegation/check-delegation'
 import { compileZones } from '@windrose/zone'
@@ -25,11 +25,8 @@ export async function checkLive(file: string, text: string, options: LiveOptions
     throw new CommandFailure(`no zone "${text}" in ${file}; it has ${known || 'none'}`)
   }
   const { resolver, parent, json } = options
-  const resolvers = resolver === undefined ? configuration.server.resolvers : [resolver]
   const surroundings = {
-    // The machine's list may contain addresses that cannot be used here, such as link-local ones.
-    resolvers:
-      resolvers.length > 0 ? resolvers.map(readServer) : getServers().flatMap((one) => readServerAddress(one) ?? []),
+    resolvers: resolver === undefined ? resolverAddresses(configuration.server.resolvers) : [readServer(resolver)],
     parent: parent === undefined ? undefined : readServer(parent),
   }
   const { findings, servers } = await checkDelegation(describeZone(configuration, zone), surroundings).catch(

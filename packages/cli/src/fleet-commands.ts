@@ -37,6 +37,11 @@ export function addFleet(program: Command): void {
       addWords,
     )
     .option('--no-control', 'never treat this agent as cut off')
+    .option(
+      '--resolver <address>',
+      'resolver for host names, ADDRESS or ADDRESS:PORT; repeat for several (default: those of the machine)',
+      addWords,
+    )
     .option('--max-running <count>', 'maximum number of concurrent probes', numberAboveZero)
     .option('--metrics <address:port>', 'serve /metrics, /livez and /readyz here (default: nowhere)')
     .action(async (options: AgentWish) => {

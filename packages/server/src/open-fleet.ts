@@ -30,7 +30,7 @@ export interface OpenedFleet {
  * that this one replaces; by default it is read from the state directory. Throws a StartRefused.
  */
 export function openFleet(
-  { stateDir, health }: ServedConfiguration,
+  { stateDir, health, server: { resolvers } }: ServedConfiguration,
   saved: SavedFleet | undefined,
   watched: Watched,
   log: Logger,
@@ -54,7 +54,8 @@ export function openFleet(
       namespace: health.namespace,
       stores,
       ...followKeys(health, log),
-      startProber: (memory, onTurn) => startProberThread({ name, localDir: health.localDir, memory, onTurn, log }),
+      startProber: (memory, onTurn) =>
+        startProberThread({ name, resolvers, localDir: health.localDir, memory, onTurn, log }),
       clock,
       timeMs: Date.now,
       notBefore: NOT_BEFORE_MS,

@@ -11,6 +11,7 @@ import {
   type Rr,
   Rtype,
 } from '@windrose/dns'
+import { FrameReader, frameMessage } from '@windrose/dns-client'
 import type { TsigKey } from '@windrose/nameserver'
 import { isNewer, readSoa, type SoaTimes } from './soa-times.ts'
 import { TsigSession } from './tsig.ts'
@@ -80,8 +81,7 @@ async function ask(
   const { edns: _, ...query } = queryMessage({ qname: apex, qtype, id })
   const session = key === undefined ? undefined : new TsigSession(key, now)
   const octets = composeMessage(query)
-  const signed = session?.sign(octets) ?? octets
-  socket.write(Buffer.concat([Buffer.of(signed.length >> 8, signed.length & 0xff), signed]))
+  socket.write(frameMessage(session?.sign(octets) ?? octets))
   let soa: Rr | undefined
   // The text of a master file takes a tenth of the memory of record objects, and Buffers take much less than concatenated
   // strings.
@@ -110,19 +110,14 @@ async function ask(
   }
 }
 
-/** Yields the received messages. Each follows its length in two octets (RFC 7766 8). */
+/** Yields the received messages. */
 async function* readMessages(socket: Socket): AsyncGenerator<Uint8Array, undefined> {
-  let rest: Buffer = Buffer.alloc(0)
+  const frames = new FrameReader()
   let total = 0
   for await (const chunk of socket as AsyncIterable<Buffer>) {
     total += chunk.length
     if (total > OCTETS_MAX) throw new Error(`the zone is larger than ${OCTETS_MAX >> 20} MiB`)
-    rest = rest.length === 0 ? chunk : Buffer.concat([rest, chunk])
-    while (rest.length >= 2 && rest.length >= 2 + rest.readUInt16BE(0)) {
-      const end = 2 + rest.readUInt16BE(0)
-      yield rest.subarray(2, end)
-      rest = rest.subarray(end)
-    }
+    yield* frames.read(chunk)
   }
   return undefined
 }

@@ -1,6 +1,6 @@
 import { randomInt } from 'node:crypto'
-import { createSocket } from 'node:dgram'
 import { composeMessage, type Name, Opcode, parseMessage, printRcode, queryMessage, Rcode, Rtype } from '@windrose/dns'
+import { exchangeUdp, type NoResponse, type ServerAddress } from '@windrose/dns-client'
 import type { TsigKey } from '@windrose/nameserver'
 import { TsigSession } from './tsig.ts'
 
@@ -18,48 +18,31 @@ export interface Notification {
  * otherwise to the reason. Never rejects.
  */
 export function sendNotify(
-  { address, family, port }: { readonly address: string; readonly family: 4 | 6; readonly port: number },
+  secondary: ServerAddress,
   { apex, key, from, now }: Notification,
 ): Promise<string | undefined> {
   const id = randomInt(0x10000)
   const { edns: _, ...query } = queryMessage({ qname: apex, qtype: Rtype.SOA, id })
   const octets = composeMessage({ ...query, opcode: Opcode.NOTIFY, aa: true })
-  return new Promise((resolve) => {
-    const socket = createSocket(family === 4 ? 'udp4' : 'udp6')
-    let session: TsigSession | undefined
-    let problem = 'no answer'
-    let waitMs = FIRST_WAIT_MS
-    let timer: NodeJS.Timeout | undefined
-    const end = (failure?: string): void => {
-      clearTimeout(timer)
-      socket.close()
-      resolve(failure)
-    }
-    const send = (): void => {
-      if (waitMs > LAST_WAIT_MS) {
-        end(problem)
-        return
-      }
+  let session: TsigSession | undefined
+  return exchangeUdp(secondary, {
+    compose: () => {
       session = key && new TsigSession(key, now)
-      socket.send(session?.sign(octets) ?? octets, port, address, (error) => {
-        problem = error?.message ?? 'no answer'
-      })
-      timer = setTimeout(send, waitMs)
-      timer.unref()
-      waitMs *= 2
-    }
-    socket.on('error', (error) => end(error.message))
-    socket.on('message', (answer) => {
+      return session?.sign(octets) ?? octets
+    },
+    read: (answer) => {
       const parsed = parseMessage(answer)
-      if ('malformed' in parsed || parsed.id !== id || !parsed.qr || parsed.opcode !== Opcode.NOTIFY) return
-      if (parsed.rcode !== Rcode.NOERROR) end(printRcode(parsed.rcode))
-      else end(session?.check(answer))
-    })
-    socket.bind(from === undefined ? {} : { address: from }, send)
-    socket.unref()
-  })
+      if ('malformed' in parsed || parsed.id !== id || !parsed.qr || parsed.opcode !== Opcode.NOTIFY) return undefined
+      return { failure: parsed.rcode === Rcode.NOERROR ? session?.check(answer) : printRcode(parsed.rcode) }
+    },
+    waitsMs: WAITS_MS,
+    from,
+    isBackground: true,
+  }).then(
+    ({ failure }) => failure,
+    ({ cause }: NoResponse) => cause?.message ?? 'no answer',
+  )
 }
 
 /** Six attempts within a minute. */
-const FIRST_WAIT_MS = 1000
-const LAST_WAIT_MS = 32_000
+const WAITS_MS = [1000, 2000, 4000, 8000, 16_000, 32_000]

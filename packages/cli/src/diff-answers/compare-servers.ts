@@ -1,9 +1,9 @@
 import { printName, printRtype } from '@windrose/dns'
 import { printPrefix } from '@windrose/ip'
 import { summarise } from './answer-summary.ts'
+import type { AskedQuery, Asker } from './asker.ts'
 import { Pacer } from './pacer.ts'
 import { agree, type DifferenceKind, differencesOf, SeenAnswers } from './seen-answers.ts'
-import type { AskedQuery, UdpAsker } from './udp-asker.ts'
 
 /** Limits for the comparison of two servers. */
 interface CompareManner {
@@ -57,7 +57,7 @@ export interface DiffReport {
  */
 export async function compareServers(
   queries: readonly AskedQuery[],
-  { server, against }: { server: UdpAsker; against: UdpAsker },
+  { server, against }: { server: Asker; against: Asker },
   manner: CompareManner,
 ): Promise<DiffReport> {
   const pacer = new Pacer(manner.rate / 2)

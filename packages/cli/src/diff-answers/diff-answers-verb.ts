@@ -1,14 +1,15 @@
 import { readFileSync } from 'node:fs'
 import { readSocketAddress } from '@windrose/config'
 import { type Name, readName, rtypeOf } from '@windrose/dns'
+import type { ServerAddress } from '@windrose/dns-client'
 import { readQueryLog } from '@windrose/what-if/read-query-log'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, printJson } from '../output.ts'
+import { type AskedQuery, Asker } from './asker.ts'
 import { compareServers } from './compare-servers.ts'
 import { diffText } from './diff-text.ts'
 import { randomClients } from './random-clients.ts'
 import type { DifferenceKind } from './seen-answers.ts'
-import { type AskedQuery, type ServerAddress, UdpAsker } from './udp-asker.ts'
 
 /** Options of `windrose diff-answers`. */
 interface DiffWish {
@@ -32,30 +33,22 @@ interface DiffWish {
 export async function diffAnswers(wish: DiffWish): Promise<ExitCode> {
   const queries = queriesOf(wish)
   const manner = { timeoutMs: wish.timeoutMs, tries: TRIES }
-  const server = await UdpAsker.open(serverOf(wish.server), manner)
-  try {
-    const against = await UdpAsker.open(serverOf(wish.against), manner)
-    try {
-      await refuseSilent(server, wish.server, queries[0]!)
-      await refuseSilent(against, wish.against, queries[0]!)
-      const ignored = new Set(wish.ignored)
-      const report = await compareServers(queries, { server, against }, { ...wish, ignored })
-      if (wish.json) printJson(report)
-      else print(diffText(report, ignored))
-      const isDifferent = report.different > 0 || (report.byKind.ttl > 0 && !ignored.has('ttl'))
-      return isDifferent ? ExitCode.refused : ExitCode.done
-    } finally {
-      against.close()
-    }
-  } finally {
-    server.close()
-  }
+  const server = new Asker(serverOf(wish.server), manner)
+  const against = new Asker(serverOf(wish.against), manner)
+  await refuseSilent(server, wish.server, queries[0]!)
+  await refuseSilent(against, wish.against, queries[0]!)
+  const ignored = new Set(wish.ignored)
+  const report = await compareServers(queries, { server, against }, { ...wish, ignored })
+  if (wish.json) printJson(report)
+  else print(diffText(report, ignored))
+  const isDifferent = report.different > 0 || (report.byKind.ttl > 0 && !ignored.has('ttl'))
+  return isDifferent ? ExitCode.refused : ExitCode.done
 }
 
 const TRIES = 3
 
 /** Fails at once if a server does not answer the first query. */
-async function refuseSilent(asker: UdpAsker, name: string, query: AskedQuery): Promise<void> {
+async function refuseSilent(asker: Asker, name: string, query: AskedQuery): Promise<void> {
   if ((await asker.ask(query)) !== undefined) return
   throw new CommandFailure(`no answer from ${name}`, ExitCode.unreachable)
 }

@@ -1,5 +1,5 @@
 import type { Message } from '@windrose/dns'
-import { type Ask, askServer } from '@windrose/server/delegation/ask-server'
+import { type Ask, askServer } from '@windrose/dns-client'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 
 /** Asks one question; ends the command if there is no answer. */

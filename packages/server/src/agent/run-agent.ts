@@ -1,5 +1,11 @@
 import { startProber } from '@windrose/agent'
-import { ROOT_SERVERS, readSocketAddress, type SocketAddress } from '@windrose/config'
+import {
+  ROOT_SERVERS,
+  readServerAddress,
+  readSocketAddress,
+  SERVER_EXAMPLE,
+  type SocketAddress,
+} from '@windrose/config'
 import { AGENT_PARTS, Problems } from '@windrose/fleet'
 import { BEAT_MS, LivedClock } from '@windrose/health'
 import { StartRefused } from '@windrose/snapshot'
@@ -30,6 +36,8 @@ export interface AgentOptions {
   readonly stateDir?: string | undefined
   /** External DNS servers that show whether this agent is cut off, `ADDRESS:PORT`. Default: the root name servers. */
   readonly control?: readonly string[] | undefined
+  /** Resolvers for the host names of targets, `ADDRESS` or `ADDRESS:PORT`. Default: those of the machine. */
+  readonly resolvers?: readonly string[] | undefined
   /** Maximum number of concurrent probes. */
   readonly maxRunning?: number | undefined
   /** `ADDRESS:PORT` for /metrics, /livez and /readyz. Default: no endpoint. */
@@ -56,6 +64,7 @@ export async function runAgent(options: AgentOptions): Promise<RunningAgent> {
   const control = options.control ?? (options.stores.every(isOnLoopback) ? [] : ROOT_SERVERS)
   const listen = options.metrics === undefined ? undefined : readAddress('--metrics', options.metrics)
   for (const address of control) readAddress('--control', address)
+  const resolvers = options.resolvers?.map(checkResolver)
   const keys = followKeys(options, options.log)
   const state = openAgentState(options.stateDir, options.name, options.log)
   const name = options.name ?? obtainServerName(state.directory)
@@ -68,6 +77,7 @@ export async function runAgent(options: AgentOptions): Promise<RunningAgent> {
   let isTurned = false
   const prober = startProber({
     name,
+    resolvers,
     localDir,
     maxRunning,
     memory: state.saved.prober,
@@ -170,6 +180,11 @@ function readAddress(option: string, text: string): SocketAddress {
   const read = readSocketAddress(text)
   if (!('problem' in read)) return read
   throw new StartRefused(`${option}: ${read.problem}${read.hint === undefined ? '' : `: ${read.hint}`}`)
+}
+
+function checkResolver(text: string): string {
+  if (readServerAddress(text) !== undefined) return text
+  throw new StartRefused(`--resolver: invalid address "${text}": write ${SERVER_EXAMPLE}`)
 }
 
 /** A minute. */

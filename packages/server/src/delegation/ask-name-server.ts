@@ -1,5 +1,5 @@
 import { equalNames, type Message, type Name, printRcode, Rcode, type Rr, Rtype } from '@windrose/dns'
-import { askServer, type NoResponse, type ServerAddress } from './ask-server.ts'
+import { askServer, type NoResponse, type ServerAddress } from '@windrose/dns-client'
 
 /** The answers of one name server of the zone. */
 export interface NameServerState {

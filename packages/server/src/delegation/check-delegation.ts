@@ -1,10 +1,10 @@
 import { equalNames, isWithin, type Name, nameInRdata, nameKey, printName, type Rr, Rtype } from '@windrose/dns'
+import { Resolvers, type ServerAddress } from '@windrose/dns-client'
 import { recordsAt } from '@windrose/nameserver'
 import { askNameServer, type NameServerState } from './ask-name-server.ts'
-import type { ServerAddress } from './ask-server.ts'
 import { compareServers } from './compare-servers.ts'
 import type { DelegatedZone, DelegationFinding } from './delegated-zone.ts'
-import { addressesIn, findParent, Resolvers } from './find-parent.ts'
+import { addressesIn, findParent, resolveHost } from './find-parent.ts'
 import { judgeDs } from './judge-ds.ts'
 import { type Delegation, readDelegation } from './read-delegation.ts'
 
@@ -29,7 +29,7 @@ export async function checkDelegation(
   { resolvers: servers, parent, port = 53 }: DelegationSurroundings,
 ): Promise<{ readonly findings: readonly DelegationFinding[]; readonly servers: readonly string[] }> {
   const { apex, image, sample } = zone
-  const resolvers = new Resolvers(servers)
+  const resolvers = new Resolvers(servers, { timeoutMs: RESOLVER_MS })
   const parents = parent ? [parent] : (await findParent(apex, resolvers)).map((address) => ({ address, port }))
   const delegation = await readDelegation(apex, parents)
   const own = recordsAt(image, apex, Rtype.NS)
@@ -41,7 +41,7 @@ export async function checkDelegation(
     unite(own.map(hostOf), delegation.hosts).map(async (host) => {
       const known = [...new Set([...(delegation.glueOf?.(host) ?? []), ...addressesOf(zone, host)])]
       if (known.length > 0 || isWithin(host, apex)) return { host, addresses: known }
-      return { host, addresses: await resolvers.addressesOf(host).catch((error: Error) => error.message) }
+      return { host, addresses: await resolveHost(host, resolvers).catch((error: Error) => error.message) }
     }),
   )
   const states: readonly NameServerState[] = await Promise.all(
@@ -144,3 +144,5 @@ function hostOf({ rdata }: Rr): Name {
 function unite(...lists: readonly (readonly Name[])[]): readonly Name[] {
   return [...new Map(lists.flat().map((name) => [nameKey(name), name])).values()]
 }
+
+const RESOLVER_MS = 2500

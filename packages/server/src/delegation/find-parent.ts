@@ -1,40 +1,11 @@
-import { isWithin, type Name, nameInRdata, parentName, printName, Rcode, type Rr, Rtype } from '@windrose/dns'
+import { isWithin, type Name, nameInRdata, parentName, printName, type Rr, Rtype } from '@windrose/dns'
+import { lookUpAddresses, type Resolvers } from '@windrose/dns-client'
 import { printAddress } from '@windrose/ip'
-import { askServer, type NoResponse, type ServerAddress } from './ask-server.ts'
 
-/** Asks resolvers one after the other until one answers; NXDOMAIN is an answer. Rejects with the last NoResponse. */
-export class Resolvers {
-  readonly #servers: readonly ServerAddress[]
-
-  constructor(servers: readonly ServerAddress[]) {
-    this.#servers = servers
-  }
-
-  async ask(qname: Name, qtype: number): Promise<Pick<Resolved, 'answers' | 'authorities'>> {
-    let failure: unknown = new Error('this machine has no resolver: name one')
-    for (const server of this.#servers) {
-      try {
-        const question = { ...server, qname, qtype, tcp: false, isRecursive: true, timeoutMs: RESOLVER_MS }
-        const response = await askServer(question)
-        if (response.rcode === Rcode.NOERROR || response.rcode === Rcode.NXDOMAIN) return response
-        failure = new Error(`the resolver ${server.address} cannot resolve ${printName(qname)}`)
-      } catch (error) {
-        failure = error as NoResponse
-      }
-    }
-    throw failure
-  }
-
-  /** IPv4 first. */
-  async addressesOf(host: Name): Promise<readonly string[]> {
-    const answers = await Promise.all([Rtype.A, Rtype.AAAA].map((qtype) => this.ask(host, qtype)))
-    return answers.flatMap((response) => addressesIn(response.answers))
-  }
-}
-
-interface Resolved {
-  readonly answers: readonly Rr[]
-  readonly authorities: readonly Rr[]
+/** IPv4 first. Rejects with a ResolverFailure. */
+export async function resolveHost(host: Name, resolvers: Resolvers): Promise<readonly string[]> {
+  const found = await Promise.all([Rtype.A, Rtype.AAAA].map((qtype) => lookUpAddresses(resolvers, host, qtype)))
+  return found.flatMap(({ addresses }) => addresses.map((address) => printAddress(address)))
 }
 
 export function addressesIn(records: readonly Rr[]): readonly string[] {
@@ -56,8 +27,6 @@ export async function findParent(apex: Name, resolvers: Resolvers): Promise<read
   const soa = [...answers, ...authorities].find(({ rtype, owner }) => rtype === Rtype.SOA && isWithin(above, owner))
   if (soa === undefined) throw new Error(`no zone found above ${printName(apex)}`)
   const { answers: records } = await resolvers.ask(soa.owner, Rtype.NS)
-  const addresses = await Promise.all(hostsIn(records, soa.owner).map((host) => resolvers.addressesOf(host)))
+  const addresses = await Promise.all(hostsIn(records, soa.owner).map((host) => resolveHost(host, resolvers)))
   return addresses.flat()
 }
-
-const RESOLVER_MS = 5000

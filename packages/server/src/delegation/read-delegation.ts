@@ -1,5 +1,5 @@
 import { equalNames, type Message, type Name, printRcode, Rcode, type Rr, Rtype } from '@windrose/dns'
-import { askServer, NoResponse, type ServerAddress } from './ask-server.ts'
+import { askServer, NoResponse, type ServerAddress } from '@windrose/dns-client'
 import { addressesIn, hostsIn } from './find-parent.ts'
 
 /** The parent's records for a zone. */

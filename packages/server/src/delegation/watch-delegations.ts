@@ -1,6 +1,5 @@
-import { getServers } from 'node:dns'
-import { readServerAddress } from '@windrose/config'
 import { type Name, readName } from '@windrose/dns'
+import { resolverAddresses } from '@windrose/dns-client'
 import type { Found, Problems } from '@windrose/fleet'
 import type { Compiled, FileSource } from '@windrose/snapshot'
 import { checkDelegation, type DelegationSurroundings } from './check-delegation.ts'
@@ -20,8 +19,7 @@ export function watchDelegations(
   let known: ReadonlyMap<string, readonly Found[]> = new Map()
   const check = async (): Promise<void> => {
     const { zones, keys, configuration } = files.current
-    const { resolvers } = configuration.server
-    const servers = (resolvers.length > 0 ? resolvers : getServers()).flatMap((text) => readServerAddress(text) ?? [])
+    const servers = resolverAddresses(configuration.server.resolvers)
     const found = new Map<string, readonly Found[]>()
     const failures: Found[] = []
     for (const [i, { apex }] of configuration.zones.entries()) {

@@ -4,6 +4,8 @@ import type { ProbeTarget } from '@windrose/health'
 /** The data that a prober thread starts with. */
 export interface ProberThreadData {
   readonly name: string
+  /** `ADDRESS:PORT` of the resolvers for host names; if empty, those of the machine. */
+  readonly resolvers?: readonly string[] | undefined
   readonly localDir: string | undefined
   readonly maxRunning: number | undefined
   readonly memory: ProberMemory | undefined

@@ -98,10 +98,16 @@ class ProberThread implements Prober {
   }
 
   #start(): Worker {
-    const { name, localDir, maxRunning, entry = new URL('./prober-worker.js', import.meta.url) } = this.#options
+    const {
+      name,
+      resolvers,
+      localDir,
+      maxRunning,
+      entry = new URL('./prober-worker.js', import.meta.url),
+    } = this.#options
     const memory = this.memory()
     const worker = new Worker(keptFile(entry), {
-      workerData: { name, localDir, maxRunning, memory } satisfies ProberThreadData,
+      workerData: { name, resolvers, localDir, maxRunning, memory } satisfies ProberThreadData,
       name: 'prober',
     })
     let reason = 'it ended or hung without an error'

@@ -19,11 +19,11 @@ export function aliasNames(
     if (isAlias !== true || isServed(zones, target)) continue
     const key = nameKey(target)
     const text = printName(target).replace(/\.$/, '')
-    names.set(key, { key, text })
+    names.set(key, { key, text, name: target })
     const subnet = sites[site]?.clientSubnet
     if (subnet === undefined) continue
     const ownKey = `${key} ${printPrefix(subnet)}`
-    names.set(ownKey, { key: ownKey, text: `${text} for ${printPrefix(subnet)}`, for: { name: target, subnet } })
+    names.set(ownKey, { key: ownKey, text: `${text} for ${printPrefix(subnet)}`, name: target, subnet })
   }
   return [...names.values()]
 }

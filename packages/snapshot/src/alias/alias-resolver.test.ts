@@ -1,5 +1,6 @@
 import { createSocket, type Socket } from 'node:dgram'
 import { once } from 'node:events'
+import { readName } from '@windrose/dns'
 import dns2 from 'dns2'
 import { AliasResolver } from './alias-resolver.ts'
 
@@ -57,7 +58,7 @@ afterEach(() => {
 const failures = (): readonly string[] =>
   resolver.states.map(({ failure }) => failure).filter((failure) => failure !== '')
 
-const NAME = { key: 'cdn', text: 'cdn.example.net' }
+const NAME = { key: 'cdn', text: 'cdn.example.net', name: readName('cdn.example.net.') }
 
 async function until(condition: () => boolean): Promise<void> {
   const deadline = Date.now() + 100_000
@@ -101,7 +102,8 @@ test('addresses of one family are refreshed when their TTL ends, although the lo
   const wait = globalThis.setTimeout
   const hurried = (run: () => void, ms: number): unknown => {
     if (ms >= 1000) delays.push(ms)
-    return wait(run, Math.min(ms, 10))
+    // The wait for an answer keeps its length.
+    return wait(run, ms === 2000 ? ms : Math.min(ms, 10))
   }
   const spy = jest.spyOn(globalThis, 'setTimeout').mockImplementation(hurried as typeof setTimeout)
   resolver.setNames([NAME])
@@ -145,7 +147,7 @@ test('retries after a failure', async () => {
 })
 
 test('keeps the addresses of names that stay, and forgets the others', async () => {
-  resolver.setNames([NAME, { key: 'old', text: 'old.example.net' }])
+  resolver.setNames([NAME, { key: 'old', text: 'old.example.net', name: readName('old.example.net.') }])
   await resolver.settled()
   resolver.setNames([NAME])
   expect(resolver.states).toMatchObject([{ name: 'cdn.example.net', resolvedAt: 5000 }])

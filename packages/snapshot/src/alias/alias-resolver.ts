@@ -1,10 +1,9 @@
-import { Resolver } from 'node:dns/promises'
 import { type Name, Rtype } from '@windrose/dns'
+import { lookUpAddresses, type ResolverFailure, Resolvers, resolverAddresses } from '@windrose/dns-client'
 import type { Log } from '@windrose/fleet'
-import { type Prefix, readAddress } from '@windrose/ip'
+import { type Prefix, printAddress } from '@windrose/ip'
 import type { AliasAddresses, Snapshot } from '@windrose/nameserver'
 import { Value } from '../source.ts'
-import { resolveForSubnet } from './resolve-for-subnet.ts'
 
 /** A name outside our zones that an alias points to. */
 export interface AliasName {
@@ -12,8 +11,9 @@ export interface AliasName {
   readonly key: string
   /** Without the final dot. */
   readonly text: string
+  readonly name: Name
   /** If undefined, the name is resolved for the location of this server. */
-  readonly for?: { readonly name: Name; readonly subnet: Prefix }
+  readonly subnet?: Prefix
 }
 
 /** The state of one alias. */
@@ -37,7 +37,7 @@ export class AliasResolver extends Value<Snapshot['aliases']> {
   readonly #entries = new Map<string, Entry>()
 
   constructor(options: AliasResolverOptions) {
-    super(new Map())
+    super(options.saved ?? new Map())
     this.#options = options
   }
 
@@ -51,7 +51,9 @@ export class AliasResolver extends Value<Snapshot['aliases']> {
     }
     for (const name of names) {
       if (this.#entries.has(name.key)) continue
-      const entry: Entry = { name, addresses: undefined, resolvedAt: 0, failure: '', failures: 0, goneAt: undefined }
+      const addresses = this.current.get(name.key)
+      const resolvedAt = this.#options.saved?.get(name.key)?.resolvedAt ?? 0
+      const entry: Entry = { name, addresses, resolvedAt, failure: '', failures: 0, goneAt: undefined }
       this.#entries.set(name.key, entry)
       entry.first = this.#resolve(entry)
     }
@@ -120,27 +122,20 @@ export class AliasResolver extends Value<Snapshot['aliases']> {
     return ipv4.failure
   }
 
-  async #ask({ text: name, for: clients }: AliasName): Promise<readonly [LookUp, LookUp]> {
-    const { servers } = this.#options
-    if (clients !== undefined) {
-      const question = { ...clients, servers, timeoutMs: ANSWER_MS }
-      return Promise.all([
-        readLookUp(resolveForSubnet({ ...question, rtype: Rtype.A })),
-        readLookUp(resolveForSubnet({ ...question, rtype: Rtype.AAAA })),
-      ])
-    }
-    const resolver = new Resolver({ timeout: ANSWER_MS, tries: 2 })
-    if (servers.length > 0) resolver.setServers(servers)
-    return Promise.all([
-      readLookUp(resolver.resolve4(name, { ttl: true })),
-      readLookUp(resolver.resolve6(name, { ttl: true })),
-    ])
+  #ask(name: AliasName): Promise<readonly [LookUp, LookUp]> {
+    const resolvers = new Resolvers(resolverAddresses(this.#options.servers), { timeoutMs: ANSWER_MS })
+    return Promise.all([lookUp(resolvers, name, Rtype.A), lookUp(resolvers, name, Rtype.AAAA)])
   }
 }
+
+/** By key. `resolvedAt` is in epoch milliseconds. */
+export type SavedAliases = ReadonlyMap<string, AliasAddresses & { readonly resolvedAt: number }>
 
 export interface AliasResolverOptions {
   /** `ADDRESS:PORT` of the resolvers to ask; if empty, those of the system. */
   readonly servers: readonly string[]
+  /** The addresses from before a restart. They count until a resolver answers. */
+  readonly saved?: SavedAliases | undefined
   readonly log: Log
   /** Epoch milliseconds. */
   readonly now: () => number
@@ -177,17 +172,25 @@ const RETRY_MAX_MS = 60_000
 const GONE_MS = 30_000
 const GONE: AliasAddresses = { ipv4: [], ipv6: [], ttl: 30 }
 
-async function readLookUp(asked: Promise<readonly { address: string; ttl: number }[]>): Promise<LookUp> {
+/** The most addresses of one family that are taken from an answer: each is probed by every server and agent. */
+const ADDRESSES_MAX = 256
+
+async function lookUp(
+  resolvers: Resolvers,
+  { name, subnet }: AliasName,
+  qtype: typeof Rtype.A | typeof Rtype.AAAA,
+): Promise<LookUp> {
   try {
-    const records = await asked
-    const addresses = records.map(({ address }) => address).sort()
-    const ttl = Math.max(1, Math.min(...records.map((record) => record.ttl)))
-    return { addresses: addresses.flatMap((address) => readAddress(address) ?? []), ttl, failure: '' }
+    const { addresses, ttl, exists } = await lookUpAddresses(resolvers, name, qtype, subnet)
+    // Resolvers rotate the records, which is no change.
+    const byText = new Map(addresses.map((address) => [printAddress(address), Uint8Array.from(address)]))
+    const texts = [...byText.keys()].sort().slice(0, ADDRESSES_MAX)
+    const failure = texts.length > 0 ? '' : exists ? 'the name has no address' : 'the name does not exist'
+    return { addresses: texts.map((text) => byText.get(text)!), ttl: Math.max(1, ttl), failure }
   } catch (error) {
-    const { code } = error as { code: string }
-    const isEmpty = code === 'ENODATA' || code === 'ENOTFOUND'
-    const failure = FAILURES[code] ?? `the resolver failed: ${code}`
-    return { addresses: isEmpty ? [] : undefined, ttl: Number.POSITIVE_INFINITY, failure }
+    const { code } = error as ResolverFailure
+    const failure = FAILURES[code] ?? `the resolver answered ${code}`
+    return { addresses: undefined, ttl: Number.POSITIVE_INFINITY, failure }
   }
 }
 
@@ -199,10 +202,7 @@ function isSame(a: AliasAddresses | undefined, b: AliasAddresses | undefined): b
 }
 
 const FAILURES: Readonly<Record<string, string>> = {
-  ENODATA: 'the name has no address',
-  ENOTFOUND: 'the name does not exist',
-  ETIMEOUT: 'the resolver does not answer',
-  ECONNREFUSED: 'the resolver cannot be reached',
-  ESERVFAIL: 'the resolver answered SERVFAIL',
-  EREFUSED: 'the resolver refused the query',
+  silent: 'the resolver does not answer',
+  unreachable: 'the resolver cannot be reached',
+  REFUSED: 'the resolver refused the query',
 }

@@ -1,0 +1,68 @@
+import { type Message, type Name, printName, printRcode, Rcode, Rtype } from '@windrose/dns'
+import { type Ask, askServer } from './ask-server.ts'
+import { NoResponse } from './no-response.ts'
+import type { ServerAddress } from './server-address.ts'
+
+/** No resolver had an answer. */
+export class ResolverFailure extends Error {
+  /** `silent`: nothing arrived in time. `unreachable`: the system reported an error. Otherwise the resolver's rcode. */
+  readonly code: string
+
+  constructor(message: string, code: string) {
+    super(message)
+    this.code = code
+  }
+}
+
+/** A stub resolver: asks recursive resolvers one after the other, in two rounds, until one answers. */
+export class Resolvers {
+  readonly #servers: readonly ServerAddress[]
+  readonly #options: Pick<Ask, 'timeoutMs' | 'signal'>
+
+  /** `timeoutMs` is the wait for one resolver in one round. */
+  constructor(servers: readonly ServerAddress[], options: Pick<Ask, 'timeoutMs' | 'signal'>) {
+    this.#servers = servers
+    this.#options = options
+  }
+
+  /** NXDOMAIN is an answer. Rejects with the ResolverFailure of the resolver that got furthest. */
+  async ask(qname: Name, qtype: number, client?: Ask['client']): Promise<Message> {
+    let rejected: ResolverFailure | undefined
+    let silent: ResolverFailure | undefined
+    let unreachable = new ResolverFailure('this machine has no resolver: name one', 'unreachable')
+    const queue = [...this.#servers]
+    for (const [turn, server] of queue.entries()) {
+      try {
+        const question = { ...server, ...this.#options, qname, qtype, client, isRecursive: true, tries: 1 }
+        const response = await askResolver(question)
+        if (isAnswer(response)) return response
+        const code = printRcode(response.rcode === Rcode.NOERROR ? Rcode.REFUSED : response.rcode)
+        rejected = new ResolverFailure(`the resolver ${server.address} cannot resolve ${printName(qname)}`, code)
+      } catch (error) {
+        if (!(error instanceof NoResponse)) throw error
+        if (error.cause !== undefined) unreachable = new ResolverFailure(error.message, 'unreachable')
+        else {
+          silent = new ResolverFailure(error.message, 'silent')
+          // The packet may have been lost.
+          if (turn < this.#servers.length) queue.push(server)
+        }
+      }
+    }
+    throw rejected ?? silent ?? unreachable
+  }
+}
+
+/** Asks again without what the resolver rejects: EDNS (RFC 6891 section 7), or the client subnet (RFC 7871 section 7.3). */
+async function askResolver(question: Ask): Promise<Message> {
+  const response = await askServer(question)
+  if (response.rcode === Rcode.FORMERR) return askServer({ ...question, hasEdns: false })
+  const isSubnetRefused = response.rcode === Rcode.REFUSED && question.client !== undefined
+  return isSubnetRefused ? askServer({ ...question, client: undefined }) : response
+}
+
+/** A server that does not recurse sends a referral, which must not be taken for "no such record" (RFC 2308 section 2.2). */
+function isAnswer({ rcode, answers, authorities }: Message): boolean {
+  if (rcode !== Rcode.NOERROR) return rcode === Rcode.NXDOMAIN
+  const has = (rtype: number): boolean => authorities.some((record) => record.rtype === rtype)
+  return answers.length > 0 || has(Rtype.SOA) || !has(Rtype.NS)
+}
