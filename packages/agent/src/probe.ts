@@ -33,14 +33,17 @@ export async function probe(
 
 async function begin(
   attempt: Attempt,
-  { address: name, family }: ProbeTarget,
+  { address: name, family, connectTo }: ProbeTarget,
   check: ProbedCheck,
   surroundings: ProbeSurroundings,
 ): Promise<void> {
   const before = attempt.waitingFor
   attempt.waitingFor = `no address for ${name}`
   attempt.isResolving = true
-  const resolved = family === 'name' ? await surroundings.resolveName(name, attempt) : { address: name }
+  const resolved =
+    family === 'name' && connectTo === undefined
+      ? await surroundings.resolveName(name, attempt)
+      : { address: connectTo ?? name }
   attempt.waitingFor = before
   attempt.isResolving = false
   if ('failure' in resolved) attempt.fail(resolved.failure)

@@ -152,6 +152,7 @@ export const EndpointBody = z.object({
   service: z.string(),
   site: z.string(),
   target: z.string(),
+  checkAddress: z.string().optional().describe('the check_address of the endpoint, if it has one'),
   weight: z.number(),
   verdict: VerdictBody.describe('what steering uses'),
   checks: VerdictBody.describe('what checks say'),

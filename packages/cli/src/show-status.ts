@@ -150,12 +150,16 @@ function leftOutText({ prober }: StatusBody): string {
 }
 
 function endpointTable({ endpoints, endpointsLeftOut, now }: StatusBody): string {
-  const rows = endpoints.map(({ id, verdict, flags, since, latencyMs, reason, disagreeing }) => [
+  const rows = endpoints.map(({ id, verdict, flags, since, latencyMs, reason, disagreeing, checkAddress }) => [
     id,
     paint(verdict === 'up' ? 'green' : verdict === 'down' ? 'red' : 'yellow', [verdict, ...flags].join(' ')),
     since === null ? '-' : age(since, now),
     latencyMs === null ? '-' : `${latencyMs < 10 ? latencyMs.toFixed(1) : latencyMs.toFixed(0)} ms`,
-    [reason, ...disagreementTexts(disagreeing)].join('; '),
+    [
+      reason,
+      ...(checkAddress === undefined ? [] : [`checked at ${checkAddress}`]),
+      ...disagreementTexts(disagreeing),
+    ].join('; '),
   ])
   const text = table(['ENDPOINT', 'VERDICT', 'SINCE', 'LATENCY', 'WHY'], rows)
   return endpointsLeftOut === 0

@@ -82,7 +82,19 @@ export function compilePools(compilation: Compilation, service: PoolSource, inve
       seen.set(endpoint.text, siteName)
       const checks = settings.checks ?? service.settings.checks
       if (settings.checks !== undefined) refuseBadChecks(compilation, [...endpointPath, 'checks'], checks)
-      return [addEndpoint(inventory, { service, site, siteName, checks, settings, group: groupOf(site), ...endpoint })]
+      const checkAddress = compileCheckAddress(compilation, settings.check_address, [...endpointPath, 'check_address'])
+      return [
+        addEndpoint(inventory, {
+          service,
+          site,
+          siteName,
+          checks,
+          checkAddress,
+          settings,
+          group: groupOf(site),
+          ...endpoint,
+        }),
+      ]
     })
     const isWhole = !('length' in list) && list.all_while_any_up === true
     return [{ site, siteName, endpoints, ...(isWhole ? { allWhileAnyUp: true } : {}) }]
@@ -102,12 +114,13 @@ interface NewEndpoint extends EndpointTarget {
   readonly site: number
   readonly siteName: string
   readonly checks: readonly CheckRuleSettings[]
+  readonly checkAddress: string | undefined
   readonly settings: EndpointSettings
   readonly group: number | undefined
 }
 
 function addEndpoint(inventory: Inventory, added: NewEndpoint): Endpoint {
-  const { service, site, siteName, kind, target, text, group } = added
+  const { service, site, siteName, kind, target, text, group, checkAddress } = added
   const index = inventory.endpoints.length
   const endpoint: Endpoint = {
     index,
@@ -124,14 +137,22 @@ function addEndpoint(inventory: Inventory, added: NewEndpoint): Endpoint {
     const known = inventory.checks.find((candidate) => candidate.name === name)
     if (known === undefined) return undefined
     const check = withLoadField(known, inventory.sites[site]?.capacity)
-    const probe = makeProbeTarget(text.replace(/\.$/, ''), kind, check)
+    const probe = makeProbeTarget(text.replace(/\.$/, ''), kind, check, checkAddress)
     inventory.probeTargets.set(probe.id, probe)
     return { kind: 'check', check: name, target: probe.id, critical: false, observe: false }
   }
   const rule = compileCheckRules(added.checks, checkOf)
   const targets = [...new Set(leavesOf(rule).map(({ target }) => target))]
   const { index: serviceIndex } = service
-  inventory.endpoints.push({ endpoint, service: serviceIndex, servedBy: [serviceIndex], site, targets, rule })
+  inventory.endpoints.push({
+    endpoint,
+    service: serviceIndex,
+    servedBy: [serviceIndex],
+    site,
+    targets,
+    rule,
+    ...(checkAddress === undefined ? {} : { checkAddress }),
+  })
   return endpoint
 }
 
@@ -161,6 +182,23 @@ function compileEndpoint(
     /^[A-Za-z0-9_-]+(\.[A-Za-z0-9_-]+)*\.?$/.test(settings.address ?? '') && /[A-Za-z]/.test(settings.address ?? '')
   const hint = isName ? `for a name write { cname: ${settings.address} } or { alias: ${settings.address} }` : undefined
   reportError(compilation, path, `"${settings.address}" is not an address`, hint)
+  return undefined
+}
+
+function compileCheckAddress(
+  compilation: Compilation,
+  text: string | undefined,
+  path: DocumentPath,
+): string | undefined {
+  if (text === undefined) return undefined
+  const address = readAddress(text)
+  if (address !== undefined) return printAddress(address)
+  reportError(
+    compilation,
+    path,
+    `"${text}" is not an address`,
+    'expected an IP address without a port, such as 10.0.0.5',
+  )
   return undefined
 }
 

@@ -93,6 +93,8 @@ export interface ConfiguredEndpoint {
   readonly manualFailback?: true
   /** Index of its site. */
   readonly site: number
+  /** The IP address that its checks connect to, if it is not the endpoint's own. */
+  readonly checkAddress?: string
   /** Ids of the targets that are probed for it, each once; empty if it has no checks. */
   readonly targets: readonly string[]
   /** What these checks must report for the endpoint to be up. */
@@ -147,7 +149,7 @@ export interface ServerConfiguration {
   readonly stopDelayMs: number
   /** Absolute path of the query log; one query out of `oneIn` is logged. */
   readonly queryLog?: { readonly file: string; readonly oneIn: number }
-  /** `ADDRESS:PORT` of the resolvers for aliases; empty: the machine's own. */
+  /** `ADDRESS:PORT` of the resolvers for aliases and probes; empty: the machine's own. */
   readonly resolvers: readonly string[]
   /** How often the delegation of each zone is checked; undefined: never. */
   readonly checkDelegationMs: number | undefined

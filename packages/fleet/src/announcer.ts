@@ -5,7 +5,7 @@ import type { Exchange } from '@windrose/store'
 import type { FleetOptions } from './fleet-options.ts'
 import { SelfReport } from './self-report.ts'
 import type { ServerBody } from './server-body.ts'
-import type { Table } from './table.ts'
+import { sharedCells } from './shared-rows.ts'
 import type { Watched } from './watched.ts'
 import { wordsFor } from './witnesses.ts'
 
@@ -32,17 +32,18 @@ export class Announcer {
 
   /** Call it at every beat, and at once when a check result changes. Returns what was sent. */
   say(
-    { list, targets, configuration, table }: Watched,
+    watched: Watched,
     more: Pick<ServerBody, 'load' | 'shares' | 'steady'>,
     { now, timeMs }: { readonly now: number; readonly timeMs: number },
   ): ServerBody {
+    const { list, targets, configuration } = watched
     const { isCut } = this.#prober
     const words = isCut ? {} : wordsFor(list, this.#prober.eyes(list))
     const text = `${isCut} ${Object.values(words)}`
     const { version, commit, queryRates } = this.#about
     const queries = queryRates === undefined ? {} : { queries: queryRates() }
     const { revision } = configuration
-    const digest = digestOf(table)
+    const digest = digestOf(watched)
     if (digest !== this.#digest.text) this.#digest = { text: digest, at: timeMs }
     const lived = Math.round(now)
     const report = this.#report.make(targets, now, timeMs)
@@ -75,8 +76,8 @@ export class Announcer {
 }
 
 /** A digest of all verdicts that a server steers by. Servers with the same revision and digest give the same answers. */
-export function digestOf({ health: { cells, endpoints } }: Table): string {
-  const verdicts = new Uint8Array(cells.subarray(0, endpoints)).map((cell) => cell & ANSWER_BITS)
+export function digestOf(watched: Watched): string {
+  const verdicts = new Uint8Array(sharedCells(watched)).map((cell) => cell & ANSWER_BITS)
   return createHash('sha1').update(verdicts).digest('hex').slice(0, 12)
 }
 

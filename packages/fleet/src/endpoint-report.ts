@@ -71,7 +71,7 @@ export function createReporter(fleet: Fleet): (endpoint: WatchedEndpoint) => End
     row: Uint8Array,
   ): string => {
     const leaves = leavesOf(endpoint.rule).filter(({ observe }) => !observe)
-    if (leaves.length === 0) return 'no checks'
+    if (leaves.length === 0) return (endpoint.rule.kind === 'group' ? endpoint.rule.failure : undefined) ?? 'no checks'
     const word = wordOn(endpoint, row)
     const deciding = leaves.find(
       ({ target }) => judgeRule(endpoint.rule, () => row[endpoint.positions.get(target)!] as Word) === word,

@@ -283,7 +283,7 @@ export class Fleet {
 
   /** A digest of all verdicts that this server steers by. */
   get digest(): string {
-    return digestOf(this.#watched.table)
+    return digestOf(this.#watched)
   }
 
   /** The present state to save for the next start. */

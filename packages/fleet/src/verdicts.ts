@@ -117,6 +117,10 @@ export class Verdicts {
     this.#before = undefined
     this.#stale.clear()
     this.#followRenamed(endpoints, before.endpoints)
+    this.#forgetGone(endpoints)
+  }
+
+  #forgetGone(endpoints: readonly WatchedEndpoint[]): void {
     for (const memories of this.#memories.values()) {
       if (memories.size <= 2 * endpoints.length + GONE_MOST) continue
       const ids = new Set(endpoints.map(({ id }) => id))
@@ -153,6 +157,12 @@ export class Verdicts {
     const seenUp = placeWords(this.#before.seenUp, before.list, watched.list)
     this.#before = { ...this.#before, words, seenUp, hasFailed: () => false }
     this.step(watched, this.#before, moved)
+    // The rule of an alias changes with its addresses. The next step reports the turn, if there is one.
+    const ruled = rows.flatMap((row) =>
+      watched.endpoints[row]?.rule === before.endpoints[row]?.rule ? [] : (watched.endpoints[row] ?? []),
+    )
+    this.#restless = new Set([...this.#restless, ...ruled])
+    this.#forgetGone(watched.endpoints)
   }
 
   /** Writes the verdicts of the checks on some endpoints into another table, without overrides. */

@@ -22,6 +22,8 @@ export interface CheckGroup {
   /** How many of the counted checks must be up: all for `all`, one for `any`. */
   readonly least: number
   readonly of: readonly CheckRule[]
+  /** Why the group is down without any check, such as for an alias that has no address. */
+  readonly failure?: string
 }
 
 /** The rule for a plain list of checks: all must be up. */
@@ -45,6 +47,7 @@ export function judgeRule(rule: CheckRule, wordOf: (leaf: CheckLeaf) => Word): W
 /** The best state that the required number of checks have reached. Undefined if no check counts. */
 function judge(rule: CheckRule, wordOf: (leaf: CheckLeaf) => Word): Word | undefined {
   if (rule.kind === 'check') return rule.observe ? undefined : wordOf(rule)
+  if (rule.failure !== undefined) return Word.down
   const words = rule.of.flatMap((each) => judge(each, wordOf) ?? [])
   const least = rule.word === 'all' ? words.length : Math.min(rule.least, words.length)
   return words.sort((a, b) => RANK[b] - RANK[a])[least - 1]

@@ -44,7 +44,9 @@ function compileTarget(target: OverrideTarget): (endpoint: EndpointParts) => boo
   const service = 'service' in target ? compileGlob(target.service) : isAny
   const site = 'site' in target ? compileGlob(target.site) : isAny
   const address = 'endpoint' in target ? compileGlob(target.endpoint) : isAny
-  return (endpoint) => service(endpoint.service) && site(endpoint.site) && address(endpoint.endpoint)
+  // The addresses of an alias are `NAME/ADDRESS`, and what applies to the alias applies to them.
+  const isNamed = (text: string): boolean => address(text) || address(text.replace(/\/[^/]*$/, ''))
+  return (endpoint) => service(endpoint.service) && site(endpoint.site) && isNamed(endpoint.endpoint)
 }
 
 function isAny(): boolean {

@@ -10,6 +10,11 @@ export interface ProbeTarget {
   readonly address: string
   readonly family: Endpoint['kind']
   readonly check: Check
+  /**
+   * The IP address to connect to instead: a `check_address`, or one address of an alias. Host headers and certificates still use
+   * `address`.
+   */
+  readonly connectTo?: string
 }
 
 /**
@@ -17,13 +22,21 @@ export interface ProbeTarget {
  * `withoutData` or its limits on the agent's resources, so that a check keeps its verdicts when these change. A push check is known by its name
  * alone: endpoints push to that name, whatever its `ttl`.
  */
-export function makeProbeTarget(address: string, family: Endpoint['kind'], check: Check): ProbeTarget {
+export function makeProbeTarget(
+  address: string,
+  family: Endpoint['kind'],
+  check: Check,
+  connectTo?: string,
+): ProbeTarget {
   const { name, maxConcurrent: _most, maxRate: _rate, withoutData: _rank, ...definition } = check
+  const via = connectTo === undefined || check.type === 'push' ? {} : { connectTo }
   const id = createHash('sha256')
-    .update(canonicalText([family, address, check.type === 'push' ? { type: check.type, name } : definition]))
+    .update(
+      canonicalText([family, address, check.type === 'push' ? { type: check.type, name } : { ...definition, ...via }]),
+    )
     .digest('hex')
     .slice(0, 32)
-  return { id, address, family, check }
+  return { id, address, family, check, ...via }
 }
 
 /** JSON with sorted keys, so that equal values give equal texts. */

@@ -314,7 +314,7 @@ function answerOf({ snapshot, cache, part, load }: Runtime, owner: Name): Answer
 
 /**
  * The addresses of an alias, under the owner's own name. This works where a CNAME cannot be: at an apex, or beside other records.
- * A target in our zones is looked up as the client would look it up. Other targets are resolved in advance; if that has not
+ * A target in our zones is looked up as the client would look it up. Names outside are resolved in advance; if that has not
  * succeeded yet, the answer is SERVFAIL. `zone` is the owner's.
  */
 function followAlias(exchange: Exchange, runtime: Runtime, variant: number, owner: Name, zone: number): Answer {
@@ -323,8 +323,11 @@ function followAlias(exchange: Exchange, runtime: Runtime, variant: number, owne
   const { qtype } = exchange.query
   countLoad(cache, variant, 1, runtime.load)
   const [alias] = variantRecords(cache, variant, owner) as [Rr]
+  const cell = cache.entries[variant + Variant.cell]!
   let { ttl } = alias
-  let addresses: readonly Uint8Array[]
+  let addresses: readonly Uint8Array[] = []
+  /** The last name of the chain through our zones. */
+  let end = alias.rdata
   if (isServed(zones, alias.rdata)) {
     if (runtime.aliasDepth === ALIAS_DEPTH_MAX) return FAILED
     runtime.aliasDepth++
@@ -336,12 +339,14 @@ function followAlias(exchange: Exchange, runtime: Runtime, variant: number, owne
     if (rcode === Rcode.SERVFAIL) return FAILED
     ttl = Math.min(ttl, ...answers.map((record) => record.ttl))
     addresses = answers.filter(({ rtype }) => rtype === qtype).map(({ rdata }) => rdata)
-  } else {
-    const key = nameKey(alias.rdata)
-    const known = aliases.get(poolAliasKey(cache.entries[variant + Variant.cell]!, key)) ?? aliases.get(key)
-    if (known === undefined) return FAILED
-    ttl = Math.min(ttl, known.ttl)
-    addresses = qtype === Rtype.AAAA ? known.ipv6 : known.ipv4
+    end = answers.findLast(({ rtype }) => rtype === Rtype.CNAME)?.rdata ?? end
+  }
+  if (addresses.length === 0) {
+    const key = nameKey(end)
+    const known = aliases.get(poolAliasKey(cell, key)) ?? aliases.get(key)
+    if (known === undefined && !isServed(zones, end)) return FAILED
+    ttl = Math.min(ttl, known?.ttl ?? ttl)
+    addresses = (qtype === Rtype.AAAA ? known?.ipv6 : known?.ipv4) ?? []
   }
   if (addresses.length === 0) return negativeAnswer(zones, zone, ttl)
   return answered({ answers: addresses.map((rdata) => ({ owner, rtype: qtype, rclass: Rclass.IN, ttl, rdata })) })

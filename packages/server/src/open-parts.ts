@@ -20,6 +20,7 @@ import { QueryRateMeter } from './query-rates.ts'
 import { Readiness } from './readiness.ts'
 import type { RunningParts } from './running-parts.ts'
 import type { AssemblyOptions } from './start-options.ts'
+import { readSavedAliases, saveAliases } from './state/saved-aliases.ts'
 import { TransitionLog } from './transition-log.ts'
 import { warnOfOverrides } from './warn-of-overrides.ts'
 import { watchAliases } from './watch-aliases.ts'
@@ -36,7 +37,8 @@ export function openParts(
   const { configuration } = compiled
   const now = Date.now
   const transitions = new TransitionLog()
-  const first = createGeneration(compiled)
+  const savedAliases = readSavedAliases(configuration.stateDir, log)
+  const first = createGeneration(compiled, savedAliases)
   const counted = () => answering.current?.load() ?? NOTHING_COUNTED
   const queryRates = new QueryRateMeter(
     () => answering.current,
@@ -66,6 +68,7 @@ export function openParts(
       file: options.configFile,
       listen: options.listen,
       resolvers: configuration.server.resolvers,
+      savedAliases,
       endpoints: options.endpoints ?? new Value([]),
       drafts: [followed],
       expired: followed.expired,
@@ -78,6 +81,7 @@ export function openParts(
   )
   closers.add(() => sources.stop())
   const { served, files, aliases } = sources
+  closers.add(saveAliases(aliases, configuration.stateDir, log))
   followed.open(files, answering, fleet.problems)
   closers.add(feedSecondaries({ files, fleet, answering, log, now }))
   // The threads may start after a reload.
@@ -87,7 +91,7 @@ export function openParts(
   }
   const applyConfiguration = (): void => {
     log.level = files.current.configuration.log.level
-    for (const warning of warnOfOverrides(fleet, files.current.configuration)) {
+    for (const warning of warnOfOverrides(fleet, served.current.compiled.configuration)) {
       log.warn({ event: 'override_unmatched' }, warning)
     }
     fleet.problems.set('key_ends', (files.current.keys?.ending ?? []).map(keyProblem))

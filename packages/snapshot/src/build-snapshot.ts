@@ -26,7 +26,7 @@ export function buildSnapshot(
     maps: geography.maps,
     health: table.health,
     epochs: table.epochs,
-    aliases: aliasesByPool(configuration, aliases),
+    aliases: aliasesByPool(configuration, zones, aliases),
     shares: table.shares,
     settings: configuration.server.settings,
     copies,

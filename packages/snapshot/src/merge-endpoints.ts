@@ -1,7 +1,8 @@
-import { type CheckRule, leavesOf, makeProbeTarget, type ProbeTarget } from '@windrose/health'
+import { makeProbeTarget, type ProbeTarget } from '@windrose/health'
 import { printAddress, readAddress } from '@windrose/ip'
 import type { Service } from '@windrose/steering'
-import type { ServedConfiguration } from './compile/compiled.ts'
+import { type ExpandedAlias, mapLeaves, withRule } from './alias/expand-alias.ts'
+import type { ConfiguredEndpoint, ServedConfiguration } from './compile/compiled.ts'
 
 /** An address that is added to a pool at run time. It is checked like the first endpoint of the pool. */
 export interface AddedEndpoint {
@@ -14,18 +15,16 @@ export interface AddedEndpoint {
 
 export interface MergedEndpoints {
   readonly configuration: ServedConfiguration
-  /** Aliases without any address, as rows of the health table: they have weight 0. */
-  readonly unusable: ReadonlySet<number>
+  /** By row of the health table. */
+  readonly aliases: ReadonlyMap<number, ExpandedAlias>
   /** The rows of the health table whose endpoints are others than before. */
   readonly changed: readonly number[]
   /** Why some of the added endpoints are ignored, one message each. */
   readonly refused: readonly string[]
 }
 
-type ConfiguredEndpoint = ServedConfiguration['endpoints'][number]
-
 /**
- * Adds the endpoints from run time to the configuration, and gives those in `unusable` weight 0.
+ * Adds the endpoints from run time and the addresses of aliases to the configuration.
  *
  * `before` is the last result for the same configuration. Unchanged parts are the same objects in both. Added endpoints keep
  * their rows; if rows in the middle become free, the last endpoints move there. There may be tens of thousands of configured
@@ -34,46 +33,61 @@ type ConfiguredEndpoint = ServedConfiguration['endpoints'][number]
 export function mergeEndpoints(
   configuration: ServedConfiguration,
   added: readonly AddedEndpoint[],
-  unusable: ReadonlySet<number>,
-  { configuration: before, unusable: unusableBefore }: Pick<MergedEndpoints, 'configuration' | 'unusable'> = {
+  aliases: MergedEndpoints['aliases'],
+  { configuration: before, aliases: aliasesBefore }: Pick<MergedEndpoints, 'configuration' | 'aliases'> = {
     configuration,
-    unusable: new Set(),
+    aliases: new Map(),
   },
 ): MergedEndpoints {
   const configured = configuration.endpoints.length
   const endpoints = before.endpoints.slice(0, configured)
-  const weighted = [...unusable, ...unusableBefore].filter((row) => unusable.has(row) !== unusableBefore.has(row))
-  for (const row of weighted) {
-    const one = configuration.endpoints[row]!
-    endpoints[row] = unusable.has(row) ? { ...one, endpoint: { ...one.endpoint, weight: 0 } } : one
-  }
+  for (const row of aliasesBefore.keys()) endpoints[row] = configuration.endpoints[row]!
+  for (const [row, { alias }] of aliases) endpoints[row] = alias
+  const changed = [...new Set([...aliases.keys(), ...aliasesBefore.keys()])].filter(
+    (row) => endpoints[row] !== before.endpoints[row],
+  )
   const known = new Map(before.endpoints.slice(configured).map((one) => [one.endpoint.id, one]))
   let byId: Map<string, ProbeTarget> | undefined
   const probes = (): Map<string, ProbeTarget> => {
-    byId ??= new Map(before.probeTargets.map((target) => [target.id, target]))
+    if (byId !== undefined) return byId
+    const ofAliases = [...aliases.values()].flatMap((alias) => alias.probes)
+    byId = new Map([...configuration.probeTargets, ...ofAliases, ...before.probeTargets].map((one) => [one.id, one]))
     return byId
   }
   const { placed, refused } = placeAdded(configuration, added, known, probes)
-  appendPlaced(endpoints, placed)
-  const others: number[] = []
+  appendPlaced(endpoints, [...placed, ...placeAddresses(aliases, known)])
   for (let row = configured; row < Math.max(endpoints.length, before.endpoints.length); row++) {
-    if (endpoints[row] !== before.endpoints[row]) others.push(row)
+    if (endpoints[row] !== before.endpoints[row]) changed.push(row)
   }
-  const areProbed = others.some((row) =>
+  const areProbed = changed.some((row) =>
     [endpoints[row], before.endpoints[row]].some((one) => one?.targets[0] !== undefined),
   )
-  const changed = [...weighted, ...others]
   return {
     configuration: {
       ...configuration,
       endpoints,
       services: renewServices(configuration, endpoints, before, changed),
-      probeTargets: areProbed ? targetsOf(configuration, placed, probes(), before) : before.probeTargets,
+      probeTargets: areProbed ? targetsOf(configuration, endpoints, probes(), before) : before.probeTargets,
     },
-    unusable,
+    aliases,
     changed,
     refused,
   }
+}
+
+/** The addresses of all aliases. Those that are known keep their rows. */
+function placeAddresses(
+  aliases: MergedEndpoints['aliases'],
+  known: ReadonlyMap<string, ConfiguredEndpoint>,
+): readonly ConfiguredEndpoint[] {
+  return [...aliases.values()]
+    .flatMap(({ addresses }) => addresses)
+    .map((one) => {
+      const same = known.get(one.endpoint.id)
+      if (same === undefined) return one
+      if (same.endpoint.addressOf === one.endpoint.addressOf) return same
+      return { ...one, endpoint: { ...one.endpoint, index: same.endpoint.index } }
+    })
 }
 
 /** Appends the added endpoints. Those that have a row keep it if there are enough others to fill the rows before it. */
@@ -127,15 +141,14 @@ function placeAdded(
     }
     const kind = target.length === 16 ? 'ipv6' : 'ipv4'
     const group = first.group === undefined ? {} : { group: first.group }
-    const like = endpoints[first.index]!
-    const rule = mapTargets(like.rule, (checked) => {
-      const probe = makeProbeTarget(label, kind, probes().get(checked)!.check)
+    const { checkAddress: _, ...like } = endpoints[first.index]!
+    const rule = mapLeaves(like.rule, (leaf) => {
+      const probe = makeProbeTarget(label, kind, probes().get(leaf.target)!.check)
       if (!probes().has(probe.id)) probes().set(probe.id, probe)
-      return probe.id
+      return { ...leaf, target: probe.id }
     })
-    const targets = [...new Set(leavesOf(rule).map((leaf) => leaf.target))]
     const index = same?.endpoint.index ?? -1
-    placed.set(id, { ...like, endpoint: { index, id, kind, target, label, weight, ...group }, rule, targets })
+    placed.set(id, withRule({ ...like, endpoint: { index, id, kind, target, label, weight, ...group } }, rule))
   }
   return { placed: [...placed.values()], refused }
 }
@@ -162,10 +175,11 @@ function renewServices(
     changed.flatMap((row) => [...(endpoints[row]?.servedBy ?? []), ...(before.endpoints[row]?.servedBy ?? [])]),
   )
   if (touched.size === 0) return before.services
+  const poolOf = ({ service, site }: ConfiguredEndpoint): string => `${service}/${site}`
   const joined = new Map<string, ConfiguredEndpoint['endpoint'][]>()
-  for (const { endpoint, service, site } of endpoints.slice(configuration.endpoints.length)) {
-    const pool = `${configuration.services[service]!.name}/${configuration.sites[site]!.name}`
-    joined.set(pool, [...(joined.get(pool) ?? []), endpoint])
+  for (const one of endpoints.slice(configuration.endpoints.length)) {
+    if (!joined.has(poolOf(one))) joined.set(poolOf(one), [])
+    joined.get(poolOf(one))!.push(one.endpoint)
   }
   /** The service with its present endpoints, including those of nested services. */
   const renew = (service: Service): Service => ({
@@ -175,7 +189,7 @@ function renewServices(
         return { ...pool, nested: { ...pool.nested, service: renew(pool.nested.service) } }
       }
       const present = pool.endpoints.map(({ index }) => endpoints[index]!.endpoint)
-      return { ...pool, endpoints: [...present, ...(joined.get(`${service.name}/${pool.siteName}`) ?? [])] }
+      return { ...pool, endpoints: [...present, ...(joined.get(poolOf(endpoints[present[0]!.index]!)) ?? [])] }
     }),
   })
   const services = [...before.services]
@@ -183,19 +197,15 @@ function renewServices(
   return services
 }
 
-/** The probe targets. Returns the same list as before if nothing changed. */
+/** The targets that endpoints or load reports need. Returns the same list as before if nothing changed. */
 function targetsOf(
-  { probeTargets }: ServedConfiguration,
-  placed: readonly ConfiguredEndpoint[],
+  { sites }: ServedConfiguration,
+  endpoints: readonly ConfiguredEndpoint[],
   probes: ReadonlyMap<string, ProbeTarget>,
   before: ServedConfiguration,
 ): readonly ProbeTarget[] {
-  const ids = new Set([...probeTargets.map(({ id }) => id), ...placed.flatMap(({ targets }) => targets)])
+  const reporting = sites.flatMap(({ capacity }) => capacity?.reported?.targets.map(({ id }) => id) ?? [])
+  const ids = new Set([...endpoints.flatMap(({ targets }) => targets), ...reporting])
   const isSame = ids.size === before.probeTargets.length && before.probeTargets.every(({ id }) => ids.has(id))
   return isSame ? before.probeTargets : [...ids].map((id) => probes.get(id)!)
-}
-
-function mapTargets(rule: CheckRule, map: (target: string) => string): CheckRule {
-  if (rule.kind === 'check') return { ...rule, target: map(rule.target) }
-  return { ...rule, of: rule.of.map((each) => mapTargets(each, map)) }
 }

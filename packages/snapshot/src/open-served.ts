@@ -1,15 +1,17 @@
 import type { Fleet } from '@windrose/fleet'
 import { aliasNames } from './alias/alias-names.ts'
-import { AliasResolver } from './alias/alias-resolver.ts'
+import { AliasResolver, type SavedAliases } from './alias/alias-resolver.ts'
 import { FileSource, type FileSourceOptions } from './file-source.ts'
 import { followNetworks } from './follow-networks.ts'
 import type { AddedEndpoint } from './merge-endpoints.ts'
-import { type Generation, Served } from './served.ts'
+import { type FirstGeneration, Served } from './served.ts'
 import type { Source } from './source.ts'
 
 export interface ServedOptions extends FileSourceOptions {
   /** `ADDRESS:PORT` of the resolvers for aliases; if empty, those of the system. */
   readonly resolvers: readonly string[]
+  /** The addresses of aliases from before a restart. */
+  readonly savedAliases?: SavedAliases
   /** Endpoints that are added to those of the configuration. */
   readonly endpoints: Source<readonly AddedEndpoint[]>
   /** Transferred zones that are older than their SOA allows. */
@@ -25,7 +27,7 @@ export interface OpenedSources {
 }
 
 /** Opens all sources of the served state. Sources that depend on the configuration follow `files`, as aliases do. */
-export function openServed(options: ServedOptions, first: Generation): OpenedSources {
+export function openServed(options: ServedOptions, first: FirstGeneration): OpenedSources {
   const { endpoints, expired, fleet, resolvers, log, now } = options
   const challenges = {
     get current() {
@@ -33,8 +35,8 @@ export function openServed(options: ServedOptions, first: Generation): OpenedSou
     },
     follow: (onChange: () => void) => fleet.challenges.follow(onChange),
   }
-  const files = new FileSource(options, first.compiled)
-  const aliases = new AliasResolver({ servers: resolvers, now, log })
+  const files = new FileSource(options, first.configured)
+  const aliases = new AliasResolver({ servers: resolvers, saved: options.savedAliases, now, log })
   const served = new Served({ files, aliases, endpoints, challenges, expired }, first, fleet, log)
   const followNames = (): void => aliases.setNames(aliasNames(files.current.configuration, files.current.zones))
   files.follow(followNames)
@@ -48,6 +50,7 @@ export function openServed(options: ServedOptions, first: Generation): OpenedSou
       stopNetworks()
       aliases.stop()
       await files.stop()
+      served.stop()
     },
   }
 }

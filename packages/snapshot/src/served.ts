@@ -2,7 +2,8 @@ import { nameKey, readName } from '@windrose/dns'
 import { createTable, type Fleet, type Log, type Table, watchChanged, watchEndpoints } from '@windrose/fleet'
 import type { Challenge } from '@windrose/health'
 import { type Snapshot, textRdata } from '@windrose/nameserver'
-import { unusableAliases } from './alias/unusable-aliases.ts'
+import { cellVerdict, Verdict } from '@windrose/steering'
+import { AliasEndpoints, type VerdictOf } from './alias/alias-endpoints.ts'
 import { buildSnapshot, continueSigning } from './build-snapshot.ts'
 import type { Compiled } from './compile/compiled.ts'
 import { type AddedEndpoint, type MergedEndpoints, mergeEndpoints } from './merge-endpoints.ts'
@@ -15,10 +16,38 @@ export interface Generation {
   readonly snapshot: Snapshot
 }
 
-/** Creates the first state. The fleet fills its health table. */
-export function createGeneration(compiled: Compiled): Generation {
+/** The first state, with what `Served` needs to continue from it. */
+export interface FirstGeneration extends Generation {
+  /** Without the addresses of aliases. */
+  readonly configured: Compiled
+  readonly aliasEndpoints: AliasEndpoints
+  readonly merged: MergedEndpoints
+}
+
+/**
+ * Creates the first state. The fleet fills its health table. `aliases` are the addresses from before a restart: they are endpoints
+ * from the start, so they get their saved verdicts back.
+ */
+export function createGeneration(configured: Compiled, aliases: Snapshot['aliases'] = new Map()): FirstGeneration {
+  const aliasEndpoints = new AliasEndpoints(configured.configuration)
+  const expanded = aliasEndpoints.expand(configured.zones, aliases)
+  const merged = mergeEndpoints(configured.configuration, [], expanded)
+  const compiled = { ...configured, configuration: merged.configuration }
   const table = createTable(compiled.configuration)
-  return { compiled, table, snapshot: buildSnapshot(compiled, table, undefined, continueSigning(compiled, undefined)) }
+  const snapshot = buildSnapshot(compiled, table, aliases, continueSigning(compiled, undefined))
+  return { compiled, table, snapshot, configured, aliasEndpoints, merged }
+}
+
+/** The configuration with these addresses of its aliases as endpoints, as a server would serve it. */
+export function withAliases<T extends Pick<Compiled, 'configuration' | 'zones'>>(
+  compiled: T,
+  aliases: Snapshot['aliases'] | undefined,
+): T {
+  if (aliases === undefined) return compiled
+  const expanded = new AliasEndpoints(compiled.configuration).expand(compiled.zones, aliases)
+  // Nothing is known of names that only this configuration has.
+  const known = new Map([...expanded].filter(([, { addresses }]) => addresses.length > 0))
+  return { ...compiled, configuration: mergeEndpoints(compiled.configuration, [], known).configuration }
 }
 
 export interface Sources {
@@ -38,25 +67,26 @@ export class Served extends Value<Generation> {
   readonly #sources: Sources
   readonly #fleet: Pick<Fleet, 'adopt' | 'watched'>
   readonly #log: Log
-  /** The endpoints in the configuration of the present state, without those added at run time, and the aliases among them. */
-  #configured: Compiled['configuration']['endpoints']
-  #aliases: Compiled['configuration']['endpoints']
+  #aliasEndpoints: AliasEndpoints
+  #waiting: NodeJS.Timeout | undefined
   #merged: MergedEndpoints
 
-  constructor(sources: Sources, first: Generation, fleet: Pick<Fleet, 'adopt' | 'watched'>, log: Log) {
-    super(first)
+  constructor(sources: Sources, first: FirstGeneration, fleet: Pick<Fleet, 'adopt' | 'watched'>, log: Log) {
+    super({ compiled: first.compiled, table: first.table, snapshot: first.snapshot })
     this.#sources = sources
     this.#fleet = fleet
     this.#log = log
-    const { configuration } = first.compiled
-    this.#configured = configuration.endpoints
-    this.#aliases = configuration.endpoints.filter(isAlias)
-    this.#merged = { configuration, unusable: new Set(), changed: [], refused: [] }
+    this.#aliasEndpoints = first.aliasEndpoints
+    this.#merged = first.merged
     const { files, aliases, endpoints, challenges, expired } = sources
     for (const source of [files, aliases, endpoints]) source.follow(() => this.#makeNext())
     if (endpoints.current.length > 0) this.#makeNext()
     for (const source of [challenges, expired]) source.follow(() => this.#makeNews())
     if (challenges.current.length > 0) this.#makeNews()
+  }
+
+  stop(): void {
+    clearTimeout(this.#waiting)
   }
 
   /**
@@ -66,14 +96,13 @@ export class Served extends Value<Generation> {
   #makeNext(): void {
     const { files, aliases, endpoints } = this.#sources
     const { configuration: next, zones } = files.current
-    const isSame = next.endpoints === this.#configured
-    if (!isSame) {
-      this.#configured = next.endpoints
-      this.#aliases = next.endpoints.filter(isAlias)
-    }
-    const unusable = unusableAliases(next, this.#aliases, zones, aliases.current)
+    const isSame = next.endpoints === this.#aliasEndpoints.configuration.endpoints
+    if (!isSame) this.#aliasEndpoints = new AliasEndpoints(next)
+    const expanded = this.#aliasEndpoints.expand(zones, aliases.current, this.#verdictsOfAddresses())
+    clearTimeout(this.#waiting)
+    if (this.#aliasEndpoints.isWaiting) this.#waiting = setTimeout(() => this.#makeNext(), WAITING_POLL_MS).unref()
     const before = this.#merged
-    const merged = mergeEndpoints(next, endpoints.current, unusable, isSame ? before : undefined)
+    const merged = mergeEndpoints(next, endpoints.current, expanded, isSame ? before : undefined)
     this.#merged = merged
     const { configuration, changed, refused } = merged
     for (const problem of refused) {
@@ -86,6 +115,15 @@ export class Served extends Value<Generation> {
     const signing = continueSigning(compiled, this.current.snapshot.signing)
     const snapshot = buildSnapshot(compiled, table, aliases.current, signing)
     this.set({ compiled, table, snapshot: this.#withNews(snapshot, configuration) })
+  }
+
+  #verdictsOfAddresses(): VerdictOf {
+    const { configuration, table } = this.#fleet.watched
+    const added = configuration.endpoints.slice(this.#aliasEndpoints.configuration.endpoints.length)
+    const verdicts = new Map(
+      added.map(({ endpoint }) => [endpoint.id, cellVerdict(table.health.cells[endpoint.index]!)]),
+    )
+    return (id) => verdicts.get(id) ?? Verdict.unknown
   }
 
   /** Updates only challenges and expired zones, and keeps everything that is expensive to make. */
@@ -106,9 +144,8 @@ export class Served extends Value<Generation> {
   }
 }
 
-function isAlias({ endpoint }: Compiled['configuration']['endpoints'][number]): boolean {
-  return endpoint.isAlias === true
-}
+/** How often to look whether the new addresses of an alias have a verdict. */
+const WAITING_POLL_MS = 1000
 
 /** The TXT records of all challenges, without duplicate values. */
 function recordsOf(challenges: readonly Challenge[]): NonNullable<Snapshot['challenges']> {

@@ -194,7 +194,7 @@ function isCandidate(endpoint: Endpoint, family: Family): boolean {
 }
 
 export function servesFamily(endpoint: Endpoint, family: Family): boolean {
-  return endpoint.kind === family || endpoint.kind === 'name'
+  return endpoint.kind === family || (endpoint.kind === 'name' && endpoint.resolved?.[family] !== true)
 }
 
 export function sumWeights(endpoints: readonly Endpoint[]): number {

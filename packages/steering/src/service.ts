@@ -23,6 +23,10 @@ export interface Endpoint {
   readonly weight: number
   /** A name that is answered with its addresses instead of a CNAME. */
   readonly isAlias?: boolean
+  /** Of an alias: the families whose addresses are endpoints of their own and answer in its place, and their TTL in seconds. */
+  readonly resolved?: Readonly<Record<Family, boolean>> & { readonly ttl: number }
+  /** The alias that resolves to this address. */
+  readonly addressOf?: Endpoint
   /** Served only when nothing else is up (a record of weight 0 means that in Amazon Route 53). */
   readonly standby?: boolean
   /** At most one endpoint of a group is in an answer. A group is one site, or sites that share a risk. Left out: no limit. */

@@ -1,3 +1,4 @@
+import { foldAliases, unfoldAliases } from './alias-addresses.ts'
 import type { Members } from './choice.ts'
 import { BUCKETS } from './client-bucket.ts'
 import type { Spread } from './fill-buckets.ts'
@@ -33,13 +34,16 @@ export function spreadMembers(rule: SpreadRule, members: Members, tier: Tier): S
 }
 
 function spreadAll(rule: SpreadRule, members: Members, tier: Tier): Spread {
-  const own = orderByTieBreak(rule.service.name, members.endpoints)
+  const own = orderByTieBreak(rule.service.name, foldAliases(members.endpoints))
   const total = sumWeights(own) + members.nested.reduce((sum, { weight }) => sum + weight, 0)
   const parts: Part[] = []
   const names: string[] = []
   if (own.length > 0) {
     names.push('')
-    parts.push({ share: sumWeights(own) / total, spread: spreadEndpoints(rule, own, tier) })
+    parts.push({
+      share: sumWeights(own) / total,
+      spread: unfoldAliases(spreadEndpoints(rule, own, tier), members.endpoints),
+    })
   }
   for (const { service, weight, decision } of members.nested) {
     names.push(service.name)
@@ -58,7 +62,7 @@ function spreadEndpoints(
   const isAlike = draw === 'round_robin'
   const endpoints = isAlike ? own.map((endpoint) => ({ ...endpoint, weight: 1 })) : own
   const answers = draw === 'all' ? Number.POSITIVE_INFINITY : most
-  const candidates = tier.flatMap((state) => state.candidates)
+  const candidates = foldAliases(tier.flatMap((state) => state.candidates))
   const spread = byClient
     ? rememberedBuckets(service, endpoints, answers, candidates)
     : { variants: buildVariants(endpoints, answers), buckets: undefined }

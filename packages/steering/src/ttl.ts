@@ -33,6 +33,7 @@ export function limitLifetime(
   let first: Endpoint | undefined
   let validUntil = Number.POSITIVE_INFINITY
   let nestedTtl = Number.POSITIVE_INFINITY
+  let aliasTtl = Number.POSITIVE_INFINITY
   for (const { state, byChecks } of pools) {
     if (state.nested !== undefined) {
       const { decision } = state.nested
@@ -41,6 +42,7 @@ export function limitLifetime(
       continue
     }
     for (const endpoint of state.candidates) {
+      aliasTtl = Math.min(aliasTtl, endpoint.addressOf?.resolved?.ttl ?? aliasTtl)
       validUntil = Math.min(validUntil, health.changesAt[endpoint.index] ?? Number.POSITIVE_INFINITY)
     }
     for (const endpoint of byChecks) {
@@ -51,7 +53,7 @@ export function limitLifetime(
     }
   }
   const ttl = Math.floor(Math.max(service.ttl.min, Math.min(service.ttl.max, stability, nestedTtl)))
-  return { ttl: Math.min(ttl, secondsBefore(validUntil, health)), stability, first, validUntil }
+  return { ttl: Math.min(ttl, aliasTtl, secondsBefore(validUntil, health)), stability, first, validUntil }
 }
 
 /** Ends the TTL before a known change, whatever the bounds say. At least one second: 0 would not be cached at all. */

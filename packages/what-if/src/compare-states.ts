@@ -1,7 +1,7 @@
 import type { Override } from '@windrose/health'
 import type { Snapshot } from '@windrose/nameserver'
 import type { Compiled, CompileRefusal, ConfigurationFiles, Geographies } from '@windrose/snapshot'
-import { buildSnapshot, compileEverything } from '@windrose/snapshot'
+import { buildSnapshot, compileEverything, withAliases } from '@windrose/snapshot'
 import { createSiteShares, type HealthTable, type SiteShares } from '@windrose/steering'
 import type { Side } from './side.ts'
 import type { MeasuredLoads } from './simulate/measured-loads.ts'
@@ -61,8 +61,9 @@ export async function compareStates(
 ): Promise<ComparedStates | WhatIfRefusal> {
   const { compiled, overrides, nowMs } = present
   geographies.know(compiled.configuration.geo, compiled.geography.maps)
-  const other = candidate === undefined ? compiled : await compileEverything(candidate, geographies)
-  if ('refusal' in other) return other
+  const read = candidate === undefined ? compiled : await compileEverything(candidate, geographies)
+  if ('refusal' in read) return read
+  const other = candidate === undefined ? read : withAliases(read, present.aliases)
   const tried = wished === undefined ? NO_CHANGES : readChanges(wished, other.configuration)
   if ('problem' in tried) return tried
   const known = checkedOf(present)

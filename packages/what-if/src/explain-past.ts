@@ -1,6 +1,13 @@
 import type { ExplanationBody } from '@windrose/api'
 import type { FileContents } from '@windrose/config'
-import { buildSnapshot, type Compiled, type CompileRefusal, compileEverything, Geographies } from '@windrose/snapshot'
+import {
+  buildSnapshot,
+  type Compiled,
+  type CompileRefusal,
+  compileEverything,
+  Geographies,
+  withAliases,
+} from '@windrose/snapshot'
 import { createSiteShares, type SiteShares, type Verdict, WHOLE } from '@windrose/steering'
 import type { PresentState, WhatIfRefusal } from './compare-states.ts'
 import { type AskedQuestion, DatabaseReaders, explainQuestion } from './explain.ts'
@@ -27,7 +34,7 @@ export async function explainPast(
   question: AskedQuestion,
 ): Promise<ExplanationBody | WhatIfRefusal> {
   const { nowMs, aliases, compiled: now, overrides } = present
-  const then = await compileThen(now, files, nowMs)
+  const then = await compileThen(now, files, nowMs, aliases)
   if ('refusal' in then) return then
   const { compiled, problems } = then
   const { configuration } = compiled
@@ -55,6 +62,7 @@ async function compileThen(
   present: PresentState['compiled'],
   files: FileContents | undefined,
   nowMs: number,
+  aliases: PresentState['aliases'],
 ): Promise<Then | CompileRefusal> {
   const geographies = new Geographies(nowMs)
   geographies.know(present.configuration.geo, present.geography.maps)
@@ -62,7 +70,7 @@ async function compileThen(
   if (files !== undefined) {
     const [file = ''] = files.keys()
     const compiled: Compiled | CompileRefusal = await compileEverything({ file, contents: files }, geographies)
-    if (!('refusal' in compiled)) return { compiled, problems }
+    if (!('refusal' in compiled)) return { compiled: withAliases(compiled, aliases), problems }
     problems.push(`the configuration of that time can no longer be used: ${compiled.refusal}; this is the present one`)
   }
   const geography = geographies.compile(present.configuration.geo)

@@ -2,7 +2,7 @@ import { statSync } from 'node:fs'
 import { basename } from 'node:path'
 import type { ExplanationBody } from '@windrose/api'
 import { printName } from '@windrose/dns'
-import { isServed } from '@windrose/nameserver'
+import { outsideNames } from '@windrose/snapshot'
 import type { Service, Step } from '@windrose/steering'
 import type { PresentState } from './compare-states.ts'
 
@@ -20,8 +20,8 @@ export function notKept(
   const services = configuration.services.filter(({ name }) => asked.has(name))
   // An alias without addresses counts as down, so it matters even if it is not in the answer.
   const aliases = configuration.endpoints.flatMap(({ endpoint: { isAlias, target }, servedBy }) =>
-    isAlias === true && !isServed(zones, target) && services.some(({ index }) => servedBy.includes(index))
-      ? printName(target).replace(/\.$/, '')
+    isAlias === true && services.some(({ index }) => servedBy.includes(index))
+      ? outsideNames(zones, configuration.services, target).map((name) => printName(name).replace(/\.$/, ''))
       : [],
   )
   const isByClient = decided.some(({ decision }) => decision?.dependsOnClient)

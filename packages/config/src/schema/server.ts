@@ -85,7 +85,7 @@ export const serverSchema = z
       .array(textSchema)
       .prefault([])
       .describe(
-        "Resolvers for the addresses of `alias` endpoints: ADDRESS or ADDRESS:PORT. By default the machine's own resolvers.",
+        "Resolvers for `alias` endpoints and for the host names that checks probe: ADDRESS or ADDRESS:PORT. By default the machine's own resolvers.",
       ),
     check_delegation: durationBetween(300_000, 604_800_000)
       .optional()

@@ -16,6 +16,9 @@ const endpointOptionsSchema = z
       .describe('The share of answers, relative to the other weights. 0 is never served.'),
     standby: switchSchema.optional().describe('Served only when nothing else is up.'),
     checks: checkRulesSchema.optional().describe("Checks for this endpoint, instead of the service's."),
+    check_address: textSchema
+      .optional()
+      .describe('The IP address that checks connect to, if it is not the one that is answered.'),
   })
   .refine(({ address, cname, alias }) => [address, cname, alias].filter((one) => one !== undefined).length === 1, {
     error: 'an endpoint has one of "address", "cname" and "alias"',

@@ -21,7 +21,7 @@ import type { AvoidedPool, Scene } from './step-incidents.ts'
 export class SceneWatch {
   readonly #fleet: Fleet
   readonly #server: string
-  #judged: { readonly table: unknown; readonly digest: string; readonly avoided: readonly AvoidedPool[] } | undefined
+  #judged: { readonly table: unknown; readonly mark: string; readonly avoided: readonly AvoidedPool[] } | undefined
 
   /** `server` is the name of this one: `vantage/name`. */
   constructor(fleet: Fleet, server: string) {
@@ -34,8 +34,10 @@ export class SceneWatch {
     const at = fleet.clock.timeMs()
     const { digest } = fleet
     const { table } = fleet.watched
-    if (this.#judged?.digest !== digest || this.#judged.table !== table) {
-      this.#judged = { table, digest, avoided: findAvoided(fleet, at) }
+    // The digest leaves out the addresses of aliases; the epochs move with them.
+    const mark = `${digest} ${table.epochs.reduce((sum, epoch) => sum + epoch, 0)}`
+    if (this.#judged?.mark !== mark || this.#judged.table !== table) {
+      this.#judged = { table, mark, avoided: findAvoided(fleet, at) }
     }
     let services: ReadonlyMap<string, Service> | undefined
     const poolsOf = (service: string, site: string): Service['pools'] => {

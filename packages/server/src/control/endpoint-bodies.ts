@@ -54,7 +54,7 @@ function endpointBody(
   index: number,
   report: EndpointReport,
 ): EndpointBody {
-  const { endpoint, service, site } = endpoints[index]!
+  const { endpoint, service, site, checkAddress } = endpoints[index]!
   const { verdict, checks, cell, override, reason, latencyMs = null, disagreeing } = report
   const isForced = (cell & FORCED) !== 0
   const since = isForced ? override?.createdAt : report.since
@@ -64,6 +64,7 @@ function endpointBody(
     service: services[service]!.name,
     site: sites[site]!.name,
     target: endpoint.label,
+    ...(checkAddress === undefined ? {} : { checkAddress }),
     weight: endpoint.weight,
     verdict: wordFor(verdict),
     checks: wordFor(checks),

@@ -58,7 +58,7 @@ test('an alias is resolved separately for each site with a client subnet, and on
     ])
     resolver.setNames(names)
     await resolver.settled()
-    const aliases = aliasesByPool(served, resolver.current)
+    const aliases = aliasesByPool(served, compileZones([]), resolver.current)
     const { key } = names[0]!
     const found = [`0 ${key}`, `1 ${key}`, `2 ${key}`, key].map((each) => aliases.get(each)?.ipv4[0]?.at(-1))
     expect(found).toEqual([84, 71, undefined, 0])

@@ -1,36 +1,47 @@
-import { nameKey, printName } from '@windrose/dns'
-import { printPrefix } from '@windrose/ip'
-import { cellsByEndpoint, isServed, poolAliasKey, type Snapshot } from '@windrose/nameserver'
+import { type Name, nameKey, printName } from '@windrose/dns'
+import { type Prefix, printPrefix } from '@windrose/ip'
+import { type AliasAddresses, cellsByEndpoint, poolAliasKey, type Snapshot } from '@windrose/nameserver'
 import type { ZoneImage } from '@windrose/zone'
 import type { ServedConfiguration } from '../compile/compiled.ts'
 import type { AliasName } from './alias-resolver.ts'
+import { outsideNames } from './trace-alias.ts'
+
+type Aliased = Pick<ServedConfiguration, 'endpoints' | 'services' | 'sites'>
 
 /**
- * The targets of aliases outside our zones, without duplicates. Targets inside are looked up for each query. If a site has a
- * `client_subnet`, its targets are also resolved for that subnet.
+ * The names outside our zones that aliases lead to, without duplicates. If a site has a `client_subnet`, its names are also
+ * resolved for that subnet.
  */
-export function aliasNames(
-  { endpoints, sites }: Pick<ServedConfiguration, 'endpoints' | 'sites'>,
-  zones: ZoneImage,
-): readonly AliasName[] {
+export function aliasNames({ endpoints, services, sites }: Aliased, zones: ZoneImage): readonly AliasName[] {
   const names = new Map<string, AliasName>()
   for (const { endpoint, site } of endpoints) {
-    const { isAlias, target } = endpoint
-    if (isAlias !== true || isServed(zones, target)) continue
-    const key = nameKey(target)
-    const text = printName(target).replace(/\.$/, '')
-    names.set(key, { key, text, name: target })
-    const subnet = sites[site]?.clientSubnet
-    if (subnet === undefined) continue
-    const ownKey = `${key} ${printPrefix(subnet)}`
-    names.set(ownKey, { key: ownKey, text: `${text} for ${printPrefix(subnet)}`, name: target, subnet })
+    if (endpoint.isAlias !== true) continue
+    for (const name of outsideNames(zones, services, endpoint.target)) {
+      const text = printName(name).replace(/\.$/, '')
+      names.set(nameKey(name), { key: nameKey(name), text, name })
+      const subnet = sites[site]?.clientSubnet
+      if (subnet === undefined) continue
+      const key = subnetKey(name, subnet)
+      names.set(key, { key, text: `${text} for ${printPrefix(subnet)}`, name, subnet })
+    }
   }
   return [...names.values()]
 }
 
+/** The addresses of a name for the clients of a site. Until there are some for its subnet, they get the same as all clients. */
+export function addressesFor(
+  resolved: Snapshot['aliases'],
+  name: Name,
+  subnet: Prefix | undefined,
+): AliasAddresses | undefined {
+  const own = subnet && resolved.get(subnetKey(name, subnet))
+  return own !== undefined && own.ipv4.length + own.ipv6.length > 0 ? own : resolved.get(nameKey(name))
+}
+
 /** Adds the addresses that were resolved for a site's clients, under the keys of its pools. */
 export function aliasesByPool(
-  { endpoints, services, sites }: Pick<ServedConfiguration, 'endpoints' | 'services' | 'sites'>,
+  { endpoints, services, sites }: Aliased,
+  zones: ZoneImage,
   resolved: Snapshot['aliases'],
 ): Snapshot['aliases'] {
   if (!sites.some(({ clientSubnet }) => clientSubnet !== undefined)) return resolved
@@ -39,11 +50,14 @@ export function aliasesByPool(
   for (const { endpoint, site } of endpoints) {
     const subnet = sites[site]?.clientSubnet
     if (endpoint.isAlias !== true || subnet === undefined) continue
-    const key = nameKey(endpoint.target)
-    const own = resolved.get(`${key} ${printPrefix(subnet)}`)
-    // Until there are addresses for the site's clients, they get the same as all clients.
-    if (own !== undefined && own.ipv4.length + own.ipv6.length > 0)
-      aliases.set(poolAliasKey(cells[endpoint.index]!, key), own)
+    for (const name of outsideNames(zones, services, endpoint.target)) {
+      const addresses = addressesFor(resolved, name, subnet)
+      if (addresses !== undefined) aliases.set(poolAliasKey(cells[endpoint.index]!, nameKey(name)), addresses)
+    }
   }
   return aliases
+}
+
+function subnetKey(name: Name, subnet: Prefix): string {
+  return `${nameKey(name)} ${printPrefix(subnet)}`
 }

@@ -107,7 +107,7 @@ test('addresses of one family are refreshed when their TTL ends, although the lo
   }
   const spy = jest.spyOn(globalThis, 'setTimeout').mockImplementation(hurried as typeof setTimeout)
   resolver.setNames([NAME])
-  await until(() => delays.length > 6)
+  await until(() => delays.filter((ms) => ms !== 2000).length > 6)
   spy.mockRestore()
   expect(Math.max(...delays)).toBe(10_000)
 })

@@ -112,3 +112,5 @@ export interface Compiler {
   zones(files: ConfigurationFiles, geography: Geography): Promise<CompiledZones | CompileRefusal>
   geography(geo: Configuration['geo']): Promise<Geography | CompileRefusal>
 }
+
+export type ConfiguredEndpoint = ServedConfiguration['endpoints'][number]

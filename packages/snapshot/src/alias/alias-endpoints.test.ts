@@ -1,0 +1,121 @@
+import { nameKey, printName, readName } from '@windrose/dns'
+import { judgeRule, matchesOverride, Word } from '@windrose/health'
+import { printAddress, readAddress } from '@windrose/ip'
+import { decide, healthCell, STABILITY_MAX, UNPLACED, Verdict } from '@windrose/steering'
+import { compileZones } from '@windrose/zone'
+import { readWritten } from '../../../config/src/written-configuration.arbitraries.ts'
+import { sharedCells } from '../../../fleet/src/shared-rows.ts'
+import { createTable } from '../../../fleet/src/table.ts'
+import { mergeEndpoints } from '../merge-endpoints.ts'
+import { AliasEndpoints } from './alias-endpoints.ts'
+
+const ALIAS = 'web/ams/group.example.'
+
+/** Returns a function that gives the alias new addresses. */
+async function open({ policy = 'failover', checks = '[h]', alias = '' } = {}) {
+  const { configuration, problems } = await readWritten(`sites: { ams: { country: NL }, ord: { country: US } }
+checks: { h: { type: http }, t: { type: tcp, port: 22 } }
+services:
+  web: { policy: ${policy}, checks: ${checks}, pools: { ams: [{ alias: group.example${alias} }], ord: [198.51.100.1, "2001:db8::9"] } }
+`)
+  expect(problems.filter(({ severity }) => severity === 'error')).toEqual([])
+  const aliases = new AliasEndpoints(configuration)
+  let merged
+  return (addresses, verdictOf) => {
+    const known = { ipv4: addresses.map((text) => readAddress(text)), ipv6: [], ttl: 7 }
+    const resolved = new Map([[nameKey(readName('group.example.')), known]])
+    merged = mergeEndpoints(configuration, [], aliases.expand(compileZones([]), resolved, verdictOf), merged)
+    return merged.configuration
+  }
+}
+
+function answer(configuration, down = [], family = 'ipv4') {
+  const { health } = createTable(configuration)
+  for (const { endpoint } of configuration.endpoints) {
+    const isDown = down.some((address) => endpoint.id.endsWith(address))
+    health.cells[endpoint.index] = healthCell(isDown ? Verdict.down : Verdict.up, 0, STABILITY_MAX)
+  }
+  const { variants, ttl } = decide(configuration.services[0], family, UNPLACED, health)
+  const print = ({ kind, target }) => (kind === 'name' ? printName(target) : printAddress(target))
+  return { ttl, answers: variants.map(({ endpoints, share }) => `${endpoints.map(print)} ${share}`).sort() }
+}
+
+test('an alias is answered with its addresses that are up, for at most their TTL', async () => {
+  const served = (await open())(['192.0.2.1', '192.0.2.2', '192.0.2.3'])
+  expect(answer(served, ['192.0.2.2'])).toEqual({ ttl: 7, answers: ['192.0.2.1,192.0.2.3 1'] })
+  expect(answer(served, ['192.0.2.1', '192.0.2.2', '192.0.2.3']).answers).toEqual(['198.51.100.1 1'])
+})
+
+test('an alias keeps its share, however many addresses it has', async () => {
+  const served = (await open({ policy: 'weighted' }))(['192.0.2.1', '192.0.2.2'])
+  expect(answer(served).answers).toEqual(['192.0.2.1,192.0.2.2 0.5', '198.51.100.1 0.5'])
+})
+
+test('an alias itself answers for a family in which it has no address', async () => {
+  expect(answer((await open())(['192.0.2.1']), [], 'ipv6').answers).toEqual(['group.example. 1'])
+})
+
+test('each address of an alias is probed under the name of the alias, and the name alone is not', async () => {
+  const { probeTargets } = (await open())(['192.0.2.1', '192.0.2.2'])
+  const ofAlias = probeTargets.filter(({ address }) => address === 'group.example')
+  expect(ofAlias.map(({ connectTo }) => connectTo)).toEqual(['192.0.2.1', '192.0.2.2'])
+})
+
+test('all addresses of an alias with a check_address share one probe', async () => {
+  const { probeTargets } = (await open({ alias: ', check_address: 10.0.0.5' }))(['192.0.2.1', '192.0.2.2'])
+  expect(probeTargets.filter(({ address }) => address === 'group.example')).toMatchObject([{ connectTo: '10.0.0.5' }])
+})
+
+test('a check_address that is not an IP address is refused', async () => {
+  const { problems } = await readWritten(`sites: { ams: { country: NL } }
+services: { web: { policy: failover, pools: { ams: [{ address: 192.0.2.1, check_address: "10.0.0.5:80" }] } } }
+`)
+  expect(problems).toContainEqual(
+    expect.objectContaining({ severity: 'error', message: expect.stringContaining('"10.0.0.5:80" is not an address') }),
+  )
+})
+
+test('an alias is up while one address is, even if a critical check of another fails', async () => {
+  const { endpoints } = (await open({ checks: '{ any: [{ check: h, critical: true }, t] }' }))([
+    '192.0.2.1',
+    '192.0.2.2',
+  ])
+  const [alias, , , first, second] = endpoints
+  const judge = (...down) => judgeRule(alias.rule, ({ target }) => (down.includes(target) ? Word.down : Word.up))
+  expect([judge(first.targets[0]), judge(first.targets[0], second.targets[0])]).toEqual([Word.up, Word.down])
+})
+
+test('an alias without an address is down, even without checks', async () => {
+  const [{ rule, endpoint }] = (await open({ checks: '[]' }))([]).endpoints
+  expect([judgeRule(rule, () => Word.up), endpoint.weight]).toEqual([Word.down, 0])
+})
+
+test('an override of an alias covers its addresses, and one of an address only that', async () => {
+  const ids = (await open())(['192.0.2.1', '192.0.2.2']).endpoints.map(({ endpoint }) => endpoint.id)
+  const covered = (endpoint) =>
+    ids.filter((id) => matchesOverride({ kind: 'endpoint', service: 'web', site: 'ams', endpoint }, id))
+  expect(covered('group.example.')).toEqual([ALIAS, `${ALIAS}/192.0.2.1`, `${ALIAS}/192.0.2.2`])
+  expect(covered('group.example./192.0.2.2')).toEqual([`${ALIAS}/192.0.2.2`])
+})
+
+test.each([Verdict.up, Verdict.down])(
+  'a replaced address stays until its successor has the verdict %d',
+  async (verdict) => {
+    const resolve = await open()
+    const addresses = ({ endpoints }) =>
+      endpoints
+        .slice(3)
+        .map(({ endpoint }) => printAddress(endpoint.target))
+        .sort()
+    const seeing = (ofNew) => (id) => (id.endsWith('.1') ? Verdict.up : ofNew)
+    resolve(['192.0.2.1'])
+    expect(addresses(resolve(['192.0.2.2'], seeing(Verdict.unknown)))).toEqual(['192.0.2.1', '192.0.2.2'])
+    expect(addresses(resolve(['192.0.2.2'], seeing(verdict)))).toEqual(['192.0.2.2'])
+  },
+)
+
+test('servers that resolve an alias to different addresses compare the same verdicts', async () => {
+  const resolve = await open()
+  const cells = (configuration) => sharedCells({ configuration, table: createTable(configuration) })
+  expect(cells(resolve(['192.0.2.1']))).toEqual(cells(resolve(['192.0.2.2', '192.0.2.3'])))
+})

@@ -1,0 +1,70 @@
+import { type CheckLeaf, type CheckRule, leavesOf, makeProbeTarget, type ProbeTarget } from '@windrose/health'
+import { printAddress } from '@windrose/ip'
+import type { AliasAddresses } from '@windrose/nameserver'
+import type { Endpoint } from '@windrose/steering'
+import type { ConfiguredEndpoint } from '../compile/compiled.ts'
+
+/** An alias with an endpoint for each of its addresses. */
+export interface ExpandedAlias {
+  /** Takes the row of the configured alias. */
+  readonly alias: ConfiguredEndpoint
+  /** They have no row yet. */
+  readonly addresses: readonly ConfiguredEndpoint[]
+  /** The targets that the addresses need, beside the configured ones. */
+  readonly probes: readonly ProbeTarget[]
+}
+
+/**
+ * Each address gets the checks of the alias, which still present its name to the endpoint. The alias is up while one of its
+ * addresses is, and down without any. `probeOf` finds a configured target by id.
+ */
+export function expandAlias(
+  configured: ConfiguredEndpoint,
+  { ipv4, ipv6, ttl }: AliasAddresses,
+  probeOf: (id: string) => ProbeTarget,
+): ExpandedAlias {
+  if (ipv4.length + ipv6.length === 0) {
+    return { alias: { ...configured, rule: NO_ADDRESS, targets: [] }, addresses: [], probes: [] }
+  }
+  const resolved = { ipv4: ipv4.length > 0, ipv6: ipv6.length > 0, ttl }
+  const alias: Endpoint = { ...configured.endpoint, resolved }
+  const { isAlias: _, ...shared } = configured.endpoint
+  const probes: ProbeTarget[] = []
+  const addresses = [...ipv4, ...ipv6].map((target): ConfiguredEndpoint => {
+    const text = printAddress(target)
+    const rule = mapLeaves(configured.rule, (leaf) => {
+      const { address, family, check, connectTo } = probeOf(leaf.target)
+      // A push and a `check_address` speak for the whole alias.
+      if (check.type === 'push' || connectTo !== undefined) return leaf
+      const probe = makeProbeTarget(address, family, check, text)
+      probes.push(probe)
+      return { ...leaf, target: probe.id }
+    })
+    const names = { id: `${alias.id}/${text}`, label: `${alias.label}/${text}` }
+    const kind = target.length === 16 ? 'ipv6' : 'ipv4'
+    return withRule(
+      { ...configured, endpoint: { ...shared, ...names, index: -1, kind, target, addressOf: alias } },
+      rule,
+    )
+  })
+  const anyAddress: CheckRule = { kind: 'group', word: 'any', least: 1, of: addresses.map(({ rule }) => confine(rule)) }
+  return { alias: withRule({ ...configured, endpoint: alias }, anyAddress), addresses, probes }
+}
+
+export function mapLeaves(rule: CheckRule, map: (leaf: CheckLeaf) => CheckLeaf): CheckRule {
+  return rule.kind === 'check' ? map(rule) : { ...rule, of: rule.of.map((each) => mapLeaves(each, map)) }
+}
+
+export function withRule(endpoint: ConfiguredEndpoint, rule: CheckRule): ConfiguredEndpoint {
+  return { ...endpoint, rule, targets: [...new Set(leavesOf(rule).map(({ target }) => target))] }
+}
+
+const NO_ADDRESS: CheckRule = { kind: 'group', word: 'any', least: 1, of: [], failure: 'the name has no address' }
+
+/** The same rule without `critical`, which would reach beyond it: one address would take the whole alias down. */
+function confine(rule: CheckRule): CheckRule {
+  const ordinary = (leaf: CheckLeaf): CheckLeaf => ({ ...leaf, critical: false })
+  const criticals = leavesOf(rule).filter(({ critical }) => critical)
+  const of = [mapLeaves(rule, ordinary), ...criticals.map(ordinary)]
+  return { kind: 'group', word: 'all', least: of.length, of }
+}
