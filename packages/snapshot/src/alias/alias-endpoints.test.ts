@@ -20,7 +20,7 @@ services:
 `)
   expect(problems.filter(({ severity }) => severity === 'error')).toEqual([])
   const aliases = new AliasEndpoints(configuration)
-  let merged
+  let merged: ReturnType<typeof mergeEndpoints> | undefined
   return (addresses, verdictOf) => {
     const known = { ipv4: addresses.map((text) => readAddress(text)), ipv6: [], ttl: 7 }
     const resolved = new Map([[nameKey(readName('group.example.')), known]])
