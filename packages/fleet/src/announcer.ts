@@ -2,10 +2,10 @@ import { createHash } from 'node:crypto'
 import type { Prober } from '@windrose/agent'
 import { packDetails } from '@windrose/health'
 import type { Exchange } from '@windrose/store'
+import { comparableCells } from './comparable-cells.ts'
 import type { FleetOptions } from './fleet-options.ts'
 import { SelfReport } from './self-report.ts'
 import type { ServerBody } from './server-body.ts'
-import { sharedCells } from './shared-rows.ts'
 import type { Watched } from './watched.ts'
 import { wordsFor } from './witnesses.ts'
 
@@ -77,7 +77,7 @@ export class Announcer {
 
 /** A digest of all verdicts that a server steers by. Servers with the same revision and digest give the same answers. */
 export function digestOf(watched: Watched): string {
-  const verdicts = new Uint8Array(sharedCells(watched)).map((cell) => cell & ANSWER_BITS)
+  const verdicts = new Uint8Array(comparableCells(watched)).map((cell) => cell & ANSWER_BITS)
   return createHash('sha1').update(verdicts).digest('hex').slice(0, 12)
 }
 

@@ -4,7 +4,7 @@ import { printAddress, readAddress } from '@windrose/ip'
 import { decide, healthCell, STABILITY_MAX, UNPLACED, Verdict } from '@windrose/steering'
 import { compileZones } from '@windrose/zone'
 import { readWritten } from '../../../config/src/written-configuration.arbitraries.ts'
-import { sharedCells } from '../../../fleet/src/shared-rows.ts'
+import { comparableCells } from '../../../fleet/src/comparable-cells.ts'
 import { createTable } from '../../../fleet/src/table.ts'
 import { mergeEndpoints } from '../merge-endpoints.ts'
 import { AliasEndpoints } from './alias-endpoints.ts'
@@ -116,6 +116,6 @@ test.each([Verdict.up, Verdict.down])(
 
 test('servers that resolve an alias to different addresses compare the same verdicts', async () => {
   const resolve = await open()
-  const cells = (configuration) => sharedCells({ configuration, table: createTable(configuration) })
+  const cells = (configuration) => comparableCells({ configuration, table: createTable(configuration) })
   expect(cells(resolve(['192.0.2.1']))).toEqual(cells(resolve(['192.0.2.2', '192.0.2.3'])))
 })

@@ -6,17 +6,17 @@ type Endpoints = Watched['configuration']['endpoints']
  * The cells that all servers of one revision have in common: those of the global view without the addresses of aliases. Resolvers
  * give each server other addresses, which is no disagreement. The verdict of the alias itself is among the cells.
  */
-export function sharedCells({ configuration: { endpoints }, table: { health } }: Watched): Uint32Array {
-  const rows = SHARED.get(endpoints) ?? sharedRows(endpoints)
-  SHARED.set(endpoints, rows)
+export function comparableCells({ configuration: { endpoints }, table: { health } }: Watched): Uint32Array {
+  const rows = ROWS.get(endpoints) ?? comparableRows(endpoints)
+  ROWS.set(endpoints, rows)
   return rows.length === health.endpoints
     ? health.cells.subarray(0, rows.length)
     : rows.map((row) => health.cells[row]!)
 }
 
-function sharedRows(endpoints: Endpoints): Uint32Array {
+function comparableRows(endpoints: Endpoints): Uint32Array {
   return Uint32Array.from(endpoints.keys()).filter((row) => endpoints[row]!.endpoint.addressOf === undefined)
 }
 
 /** Kept, because there may be a hundred thousand endpoints. */
-const SHARED = new WeakMap<Endpoints, Uint32Array>()
+const ROWS = new WeakMap<Endpoints, Uint32Array>()
