@@ -34,10 +34,11 @@ export function ProblemList({ status }: { readonly status: StatusBody }): JSX.El
   const { causes, problems, config, now } = status
   const item = (problem: StatusBody['problems'][number], below?: JSX.Element): JSX.Element => {
     const { level, kind, subject, message, since } = problem
+    const urgent = kind === 'endpoints_unconfirmed' ? 'Look now' : 'Users affected'
     return (
       <li key={`${kind} ${subject}`}>
         <p>
-          <b class={level === 'error' ? 'harm' : ''}>{level === 'error' ? 'Users affected' : 'Look today'}</b> {message}
+          <b class={level === 'error' ? 'harm' : ''}>{level === 'error' ? urgent : 'Look today'}</b> {message}
           <span class="faint"> for {duration(Date.parse(now) - Date.parse(since))}</span>
         </p>
         <small>{ADVICE[kind]}</small>

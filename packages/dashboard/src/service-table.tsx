@@ -48,7 +48,11 @@ export function ServiceTable({ status, mark, colours }: ServiceTableProps): JSX.
                   <small>{tellNames(names, namesLeftOut)}</small>
                 </td>
                 <td data-label="Goes to">
-                  <Serving sites={sites} colours={colours} isInOrder={policy.includes('failover')} />
+                  {endpoints?.up === 0 && endpoints.unknown > 0 ? (
+                    <span class="harm">endpoints of unknown health</span>
+                  ) : (
+                    <Serving sites={sites} colours={colours} isInOrder={policy.includes('failover')} />
+                  )}
                 </td>
                 <td class="n" data-label="Answers here">
                   {answersPerSecond === null ? '…' : `${tellRate(answersPerSecond)}/s`}

@@ -18,18 +18,16 @@ type Series = Readonly<Record<string, string>>
 const ALWAYS = (value: number): string => `${value}+0x30`
 const RISING = '0+60x30'
 const problem = (kind: string): Series => ({ [`windrose_problems{kind="${kind}"}`]: ALWAYS(1) })
+const FRA_DOWN: Series = {
+  'windrose_site_endpoints{site="fra",verdict="up"}': ALWAYS(0),
+  'windrose_site_endpoints{site="fra",verdict="down"}': ALWAYS(3),
+}
 const WEB = 'service="web"'
 
 /** The metrics during each fault of docs/what-happens-when.md, and the alert that must fire. */
 const FAULTS: Readonly<Record<string, readonly [alert: string, metrics: Series]>> = {
   'an endpoint': ['WindroseEndpointDown', { [`windrose_service_endpoints{${WEB},verdict="down"}`]: ALWAYS(1) }],
-  'a site': [
-    'WindroseSiteDown',
-    {
-      'windrose_site_endpoints{site="fra",verdict="up"}': ALWAYS(0),
-      'windrose_site_endpoints{site="fra",verdict="down"}': ALWAYS(3),
-    },
-  ],
+  'a site': ['WindroseSiteDown', FRA_DOWN],
   'more than half of a pool': [
     'WindroseEndpointDown',
     { [`windrose_service_endpoints{${WEB},verdict="down"}`]: ALWAYS(2) },
@@ -61,7 +59,19 @@ const FAULTS: Readonly<Record<string, readonly [alert: string, metrics: Series]>
     'WindroseEntryRefused',
     { windrose_store_entries_refused_total: RISING },
   ],
-  'a server restarts': ['WindroseRestarted', { process_start_time_seconds: '100+0x10 700+0x20' }],
+  'nobody can check an endpoint: a file of the check is gone, or the only place that reached it is lost': [
+    'WindroseCannotCheck',
+    problem('endpoints_unconfirmed'),
+  ],
+  'the link between two places, and it returns': ['WindroseProblem', problem('witness_lost')],
+  'the uplink of a server that hears nobody else': ['WindroseProblem', problem('cut_off')],
+  'one place is isolated, with `failback: manual`': ['WindroseProblem', problem('witness_lost')],
+  'several servers see one incident, and one of them is cut off or restarts': ['WindroseProblem', problem('cut_off')],
+  'a site, while `status` said that it could be lost': ['WindroseSiteDown', FRA_DOWN],
+  'a server restarts, is killed, or returns after a long time': [
+    'WindroseRestarted',
+    { process_start_time_seconds: '100+0x10 700+0x20' },
+  ],
   'a reload has errors': ['WindroseReloadRefused', { windrose_config_last_reload_successful: ALWAYS(0) }],
   'two servers have different configurations': ['WindroseProblem', problem('servers_differ')],
   'two servers have one name': ['WindroseProblem', problem('name_in_use')],

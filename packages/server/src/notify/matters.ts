@@ -52,6 +52,8 @@ export class MatterWatch {
   readonly #repairs: RepairWatch
   /** The latest problem of each topic, open or ended. */
   readonly #problems = new Map<string, Followed>()
+  /** Since when this server knows that a receiver takes a topic for open, in milliseconds of LivedClock. */
+  #openSince: ReadonlyMap<string, number> = new Map()
   /** Ids of the incidents that the previous process left open. */
   #recalled: ReadonlySet<string> | undefined
   readonly #startedAt: number
@@ -71,7 +73,8 @@ export class MatterWatch {
     const { hasStarted, wasCut, hasJoined } = this.#repairs.look()
     this.#recalled ??= new Set(incidents.flatMap(({ id, downAt }) => (downAt < this.#startedAt ? [id] : [])))
     this.#followProblems()
-    if (!hasStarted && !wasCut) this.#endForgotten(openTopics)
+    this.#openSince = new Map(openTopics.map((topic) => [topic, this.#openSince.get(topic) ?? clock.now()]))
+    if (!hasStarted && !wasCut) this.#endForgotten()
     const others = witnesses.filter(({ kind }) => kind === 'server')
     // Until the others are heard, this server knows neither its turn nor what they have sent.
     const isListening = clock.now() < SILENCE_MS && (!exchange.hasReadStores || others.some(({ isAlive }) => !isAlive))
@@ -110,7 +113,9 @@ export class MatterWatch {
       present.add(topic)
       const known = this.#problems.get(topic)?.incident
       const since = known !== undefined && known.upAt === undefined ? known.downAt : problem.since
-      this.#problems.set(topic, { kind, subject, incident: asIncident(topic, { ...problem, since }) })
+      // A message says "here", and a receiver does not know where that is.
+      const message = `${problem.message} (from ${this.#server})`
+      this.#problems.set(topic, { kind, subject, incident: asIncident(topic, { message, since }) })
     }
     for (const [topic, known] of this.#problems) {
       if (present.has(topic) || known.incident.upAt !== undefined) continue
@@ -120,11 +125,11 @@ export class MatterWatch {
   }
 
   /** A restart is a common repair, and problems do not outlive it. Receivers must still hear of the end. */
-  #endForgotten(openTopics: readonly string[]): void {
+  #endForgotten(): void {
     const { watched, verdicts, clock } = this.#fleet
-    for (const topic of openTopics) {
+    for (const [topic, since] of this.#openSince) {
       const kind = NOTIFIED.find((one) => topic.startsWith(`${one}:`))
-      if (kind === undefined || this.#problems.has(topic)) continue
+      if (kind === undefined || this.#problems.has(topic) || clock.now() - since < AGREE_MS) continue
       const subject = topic.slice(kind.length + 1)
       const { sites, endpoints } = watched.configuration
       const isOver =
@@ -138,6 +143,9 @@ export class MatterWatch {
     }
   }
 }
+
+/** Another server may find a problem before this one does. */
+const AGREE_MS = 30_000
 
 /** Programs that read notices expect an incident. It has no site, so that none of them takes a site for down. */
 function asIncident(
