@@ -140,3 +140,7 @@ test('an agent runs without a writable state directory, and logs what would be l
     expect.stringMatching(/^state not saved, what this agent has seen will not survive a restart: /),
   ])
 })
+
+test('an agent does not start with a resolver that is not an address', async () => {
+  await expect(start({ resolvers: ['resolver.example'] })).rejects.toThrow('--resolver: invalid address')
+})
