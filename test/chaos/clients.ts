@@ -12,6 +12,10 @@ export interface Outcome {
   readonly astray: number
   /** Time from the end of the fault to the last answer that sent clients elsewhere. */
   readonly healed: number
+  /** Number of answers with the address of a lost site while another site was healthy. */
+  readonly dead: number
+  /** Number of answers after the end of the fault that had no address, or sent clients away who had just got their own site. */
+  readonly worse: number
 }
 
 const ASK_MS = 50
@@ -25,7 +29,7 @@ export class Clients {
   readonly #startedAt: number = performance.now()
   readonly #history: string[] = []
   /** The site in the last answer, by server and home site. */
-  readonly #given = new Map<string, number>()
+  readonly #given = new Map<string, { readonly site: number; readonly at: number }>()
   /** The sites that clients cannot reach, and since when. */
   readonly #dead = new Map<number, number>()
   /** The sites that clients can reach again since the end of the fault. */
@@ -76,6 +80,11 @@ export class Clients {
     return true
   }
 
+  /** The site in a server's last answer to the clients of `home`. */
+  given(server: number, home: number): number | undefined {
+    return this.#given.get(keyOf(server, home))?.site
+  }
+
   get outcome(): Outcome {
     return { ...this.#outcome }
   }
@@ -95,10 +104,19 @@ export class Clients {
     const answer = await this.#servers[server]!.ask({ name: `${SITES[home]}.${ZONE}` }, PATIENCE_MS)
     const given = answer && this.#world.sites.find((site) => this.#world.network.address(site) === answer.addresses)
     this.#judge(server, home, given, askedAt)
+    if (answer === undefined) return
+    const key = keyOf(server, home)
+    const before = this.#given.get(key)
+    // A starting server answers the queries that have waited for it in any order.
+    if (before !== undefined && askedAt < before.at) return
+    const wasHome = before?.site === home && askedAt - before.at < PATIENCE_MS
+    if (askedAt > this.#overAt && (given === undefined || (wasHome && given !== home))) {
+      this.#outcome.worse++
+      this.note(`worse: ${key} ${given === undefined ? `rcode ${answer.rcode}` : SITES[given]}`)
+    }
     if (given === undefined) return
-    const key = `${SITES[server]} answers clients of ${SITES[home]} with`
-    if (this.#given.get(key) !== given) this.note(`${key} ${SITES[given]}`)
-    this.#given.set(key, given)
+    if (before?.site !== given) this.note(`${key} ${SITES[given]}`)
+    this.#given.set(key, { site: given, at: askedAt })
   }
 
   #judge(server: number, home: number, given: number | undefined, at: number): void {
@@ -109,6 +127,7 @@ export class Clients {
       outcome.lost++
     } else if (this.#dead.has(given)) {
       const isOtherWell = this.#dead.size < this.#world.sites.length
+      if (isOtherWell) outcome.dead++
       if (isOtherWell) outcome.lastDead = Math.max(outcome.lastDead, (at - this.#dead.get(given)!) / 1000)
     } else if (given !== home && !this.#dead.has(home)) {
       if (!this.#back.has(home) && !this.#back.has(server)) outcome.astray++
@@ -117,6 +136,10 @@ export class Clients {
   }
 }
 
+function keyOf(server: number, home: number): string {
+  return `${SITES[server]} answers clients of ${SITES[home]} with`
+}
+
 /** Required number of such answers from each server. */
 const CALM = 30
-const NOTHING = { asked: 0, lost: 0, lastDead: 0, astray: 0, healed: 0 }
+const NOTHING = { asked: 0, lost: 0, lastDead: 0, astray: 0, healed: 0, dead: 0, worse: 0 }

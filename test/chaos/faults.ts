@@ -1,3 +1,4 @@
+import type { Clients } from './clients.ts'
 import { PORTS } from './network.ts'
 import { ROLES, type Role, SITES, type World } from './world.ts'
 
@@ -6,6 +7,8 @@ export interface Fault {
   readonly name: string
   /** Whether clients can no longer reach the site. */
   readonly loses: boolean
+  /** The figure that the fault is there for. Such a fault does not count for the figures of failover. */
+  readonly figure?: 'unconfirmed' | 'uplink' | 'resolver' | 'restart'
   /** In seconds. Default: until clients must have left the site, and a little longer. */
   readonly lastsS?: number
   /**
@@ -13,11 +16,13 @@ export interface Fault {
    * next site.
    */
   readonly drops?: (port: string, next: string) => readonly string[]
+  /** The packets that are dropped from the start of the world to its end. Only one site can have such a fault. */
+  readonly always?: (port: string) => readonly string[]
   /** Begins the fault at the site. Resolves to a function that ends it. */
-  readonly begin?: (world: World, site: number) => Promise<End>
+  readonly begin?: (world: World, site: number, clients: Clients) => Promise<End>
 }
 
-type End = () => Promise<void>
+export type End = () => Promise<void>
 
 const ports = (...roles: (keyof typeof PORTS)[]): string => `{ ${roles.map((role) => PORTS[role]).join(', ')} }`
 const everything = (port: string): string[] => [`iifname ${port}`, `oifname ${port}`]
@@ -79,7 +84,7 @@ export const FAULTS: readonly Fault[] = [
   { name: 'all programs of all sites restarted', loses: false, begin: restarted },
 ]
 
-function killed(...roles: Role[]): (world: World, site: number) => Promise<End> {
+export function killed(...roles: Role[]): (world: World, site: number) => Promise<End> {
   const which = roles.length === 0 ? ROLES : roles
   return async (world, site) => {
     world.signal(site, 'SIGKILL', which)

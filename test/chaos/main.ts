@@ -1,29 +1,36 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { setTimeout as pause } from 'node:timers/promises'
 import { parseArgs } from 'node:util'
 import { printGoals, printSection } from '../../bench/src/report/print-section.ts'
 import type { Section } from '../../bench/src/report/section.ts'
+import { BLIND_FAULTS } from './blind-faults.ts'
 import { BURNT, DRAINED, FAULTS, type Fault } from './faults.ts'
-import { describeTrial, goalsOf, sectionOf } from './report.ts'
+import { model } from './model.ts'
+import { describeTrial, goalsOf, sectionOf, sightSectionOf } from './report.ts'
 import { timing } from './timing.ts'
 import { type Played, play, type Trial } from './trial.ts'
 import type { WorldKind } from './world.ts'
 
 const USAGE = `Usage: npm run chaos [-- OPTIONS]
 
-Burns and breaks data centres made of real programs, and counts what clients are answered. Ends with 1 where a bound is broken.
+Burns and breaks data centres made of real programs, repairs them, and counts what clients are answered and which
+notices are sent. Ends with 1 where a bound is broken.
 
   --losses COUNT     how many sites burn (100)
-  --only TEXT        only trials whose description has this, such as "paused" or "2 sites"; "timing" is one, too
-  --worlds COUNT     how many are played at a time (4)
+  --only TEXT        only trials whose description has this, such as "paused" or "2 sites"; "timing" and "model" are
+                     trials, too. May be repeated
+  --histories COUNT  how many model histories with overlapping faults are played (300)
+  --worlds COUNT     how many are played at a time (10)
   --short            one world, half a minute
 `
 const { values } = parseArgs({
   options: {
     losses: { type: 'string', default: '100' },
-    only: { type: 'string', default: '' },
-    worlds: { type: 'string', default: '4' },
+    only: { type: 'string', multiple: true, default: [''] },
+    worlds: { type: 'string', default: '10' },
+    histories: { type: 'string', default: '300' },
     short: { type: 'boolean', default: false },
     help: { type: 'boolean', default: false },
     // Used by scripts/chaos.mjs if network namespaces are not allowed.
@@ -47,8 +54,12 @@ function trialOf(kind: WorldKind, fault: Fault, first = 0): Trial {
   return { kind, steps: Array.from({ length: kind.sites }, (_, i) => ({ fault, site: (first + i) % kind.sites })) }
 }
 
+function isChosen(description: string): boolean {
+  return values.only.some((text) => description.includes(text))
+}
+
 function isWanted(trial: Trial): boolean {
-  return describeTrial(trial).includes(values.only)
+  return isChosen(describeTrial(trial))
 }
 
 function losses(count: number): Trial[] {
@@ -60,6 +71,17 @@ function losses(count: number): Trial[] {
     left -= steps.length
   }
   return trials
+}
+
+/** Without its own network, only those faults can be played that drop no packets. */
+function blindTrials(): Trial[] {
+  const faults = BLIND_FAULTS.filter(({ drops, always }) => !values.loopback || (drops ?? always) === undefined)
+  return faults.flatMap((fault) =>
+    [3, 2].map((sites) => ({
+      kind: { sites, stores: sites, agents: sites === 2, tokens: fault.figure === 'unconfirmed' },
+      steps: [{ fault, site: 0 }],
+    })),
+  )
 }
 
 const SHORT: Trial = {
@@ -79,11 +101,15 @@ const trials = values.short
       ...losses(Number(values.losses)),
       ...faults.map((fault) => trialOf({ sites: 3, stores: 3, agents: false }, fault)),
       ...faults.map((fault) => trialOf({ sites: 2, stores: 2, agents: true }, fault)),
+      ...blindTrials(),
     ].filter(isWanted)
+const STAGGER_MS = 5000
 const sections: Section[] = []
 const played: Played[] = []
 
 async function playAll(slot: number): Promise<void> {
+  // Starting programs costs far more processor time than running them.
+  await pause(slot * STAGGER_MS)
   for (let trial = trials.shift(); trial !== undefined; trial = trials.shift()) {
     const result = await play(trial, slot, join(folder, `${played.length}-${slot}`), !values.loopback)
     played.push(result)
@@ -102,9 +128,11 @@ async function playAll(slot: number): Promise<void> {
 }
 
 // Runs alone, because these times are short.
-if (!values.short && 'timing'.includes(values.only)) sections.push(await timing(100, 0, join(folder, 'timing')))
-await Promise.all(Array.from({ length: Number(values.worlds) }, (_, slot) => playAll(slot)))
-sections.push(sectionOf(played))
+if (!values.short && isChosen('timing')) sections.push(await timing(100, 0, join(folder, 'timing')))
+await Promise.all(Array.from({ length: Math.min(Number(values.worlds), trials.length) }, (_, slot) => playAll(slot)))
+sections.push(sectionOf(played), sightSectionOf(played))
+// Runs last, because it keeps this process busy.
+if (!values.short && isChosen('model')) sections.push(await model(Number(values.histories)))
 const goals = sections.flatMap((section) => section.goals)
 console.log(`${printGoals(goals)}\n${sections.map(printSection).join('\n')}`)
 if (goals.some(({ value, most }) => value > most)) process.exitCode = 1

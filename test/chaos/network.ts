@@ -1,12 +1,16 @@
 import { execFileSync } from 'node:child_process'
+import { existsSync, mkdirSync, readlinkSync, writeFileSync } from 'node:fs'
+import { dirname, resolve } from 'node:path'
 
-/** The ports of the programs at each site. */
-export const PORTS = { dns: 5300, store: 6379, origin: 8080, control: 8053 } as const
+/** The ports of the programs at each site, and outside. */
+export const PORTS = { dns: 5300, store: 6379, origin: 8080, control: 8053, resolver: 53, notices: 9000 } as const
 
 /** The network of a world: a host for each site, and the Internet between them with the clients. */
 export interface Network {
   /** The address of the clients, and of a DNS server that always works. */
   readonly outside: string
+  /** Whether programs at the sites look up host names at `outside`. */
+  readonly hasResolver: boolean
   /** The address of a site. */
   address(site: number): string
   /** The address of a site's control API, which only the site itself can reach. */
@@ -17,6 +21,8 @@ export interface Network {
   port(site: number): string | undefined
   /** Replaces the rules for dropped packets; each rule is an nftables match on a bridge. */
   drop(rules: readonly string[]): void
+  /** The same for packets that stay inside a site. */
+  dropInside(site: number, rules: readonly string[]): void
   close(): void
 }
 
@@ -39,16 +45,23 @@ export function namespaceNetwork(world: number, sites: number): Network {
   const hooks = ['forward', 'input', 'output']
   const chains = hooks.map((hook) => `chain ${hook} { type filter hook ${hook} priority 0; jump faults; }`)
   run('nft', `table bridge ${bridge} {\nchain faults { }\n${chains.join('\n')}\n}`)
+  const withResolver = useResolver(`/run/${bridge}-resolv.conf`, address(1))
   return {
     outside: address(1),
+    hasResolver: true,
     address: (site) => address(site + 2),
     inside: () => '127.0.0.1',
-    at: (site, command) => ['nsenter', `--net=/run/netns/${name(site)}`, ...command],
+    at: (site, command) => ['nsenter', `--net=/run/netns/${name(site)}`, ...withResolver, ...command],
     port: name,
     // Do not drop ARP: packets must get lost without an error.
     drop: (rules) => {
       const lines = rules.map((rule) => `add rule bridge ${bridge} faults meta protocol ip ${rule} drop`)
       run('nft', [`flush chain bridge ${bridge} faults`, ...lines].join('\n'))
+    },
+    dropInside: (site, rules) => {
+      const lines = ['type filter hook input priority 0', ...rules.map((rule) => `iif lo ${rule} drop`)]
+      const input = `flush ruleset\ntable ip inside {\nchain input {\n${lines.join(';\n')};\n}\n}`
+      execFileSync('nsenter', [`--net=/run/netns/${name(site)}`, 'nft', '-f', '-'], { input })
     },
     close: () => {
       run('nft', `delete table bridge ${bridge}`)
@@ -66,13 +79,27 @@ export function loopbackNetwork(world: number): Network {
   const address = (host: number): string => addressOf('127.77.0', world, host)
   return {
     outside: address(1),
+    hasResolver: false,
     address: (site) => address(site + 2),
     inside: (site) => address(site + 2),
     at: (_, [program, ...args]) => [program!, ...args],
     port: () => undefined,
     drop: () => {},
+    dropInside: () => {},
     close: () => {},
   }
+}
+
+/** Returns the start of a command line whose program sees this resolver in /etc/resolv.conf. */
+function useResolver(file: string, address: string): readonly string[] {
+  writeFileSync(file, `nameserver ${address}\n`)
+  // It may be a link into /run, which is empty in the namespace of this process.
+  const missing = existsSync('/etc/resolv.conf') ? undefined : resolve('/etc', readlinkSync('/etc/resolv.conf'))
+  if (missing?.startsWith('/run/')) {
+    mkdirSync(dirname(missing), { recursive: true })
+    writeFileSync(missing, '')
+  }
+  return ['unshare', '--mount', 'sh', '-c', 'mount --bind "$0" /etc/resolv.conf && exec "$@"', file]
 }
 
 function run(program: 'ip' | 'nft', input: string, ...args: string[]): void {

@@ -1,6 +1,7 @@
 import type { Goal, Section } from '../../bench/src/report/section.ts'
 import type { Outcome } from './clients.ts'
-import { ALIKE_S, BOUND_S, type Played, type Trial } from './trial.ts'
+import type { Fault } from './faults.ts'
+import { ALIKE_S, BOUND_S, type Played, type StepOutcome, type Trial } from './trial.ts'
 import { CHECK } from './world.ts'
 
 /** Describes a trial, such as `burnt: 3 sites, 2 stores, agents`. */
@@ -10,6 +11,14 @@ export function describeTrial({ kind: { sites, stores, agents }, steps }: Trial)
 
 /** The goals of the project for these outcomes. */
 export function goalsOf(trials: readonly Played[]): readonly Goal[] {
+  return [...failoverGoals(trials.filter(isFailover)), ...sightGoals(trials)]
+}
+
+function isFailover({ trial }: Played): boolean {
+  return trial.steps[0]?.fault.figure === undefined
+}
+
+function failoverGoals(trials: readonly Played[]): readonly Goal[] {
   const longest = (key: keyof Outcome, of = trials): number =>
     Math.max(0, ...of.flatMap(({ outcomes }) => outcomes.map((outcome) => outcome[key])))
   return [
@@ -30,7 +39,8 @@ function hasThirdPlace({ trial: { kind } }: Played): boolean {
 }
 
 /** The answers to clients; trials of the same kind are combined. */
-export function sectionOf(trials: readonly Played[]): Section {
+export function sectionOf(all: readonly Played[]): Section {
+  const trials = all.filter(isFailover)
   const groups = new Map<string, Outcome[]>()
   for (const { trial, outcomes } of trials) {
     const name = describeTrial(trial)
@@ -52,6 +62,53 @@ the fault to the last answer that sent clients elsewhere. \`astray\`: answers th
 well all the time.`,
     columns: ['fault', 'times', 'asked', 'lost', 'dead s, median', 'dead s, longest', 'healed s, longest', 'astray'],
     rows,
-    goals: goalsOf(trials),
+    goals: failoverGoals(trials),
+  }
+}
+
+/** The outcomes of the faults that are there for a figure. */
+function outcomesFor(trials: readonly Played[], isWanted: (fault: Fault) => boolean): readonly StepOutcome[] {
+  return trials.flatMap(({ trial, outcomes }) => outcomes.filter((_, i) => isWanted(trial.steps[i]!.fault)))
+}
+
+/** Each goal with the number of faults that it was measured in. A goal without any is left out. */
+function sightGoals(trials: readonly Played[]): readonly (Goal & { readonly times: number })[] {
+  const of = (figure: Fault['figure']) => outcomesFor(trials, (fault) => fault.figure === figure)
+  const none = (what: string, outcomes: readonly StepOutcome[], ...keys: (keyof StepOutcome)[]) => {
+    const value = outcomes.flatMap((outcome) => keys.map((key) => outcome[key])).reduce((sum, one) => sum + one, 0)
+    return { what, value, most: 0, unit: '', times: outcomes.length }
+  }
+  const repairs = outcomesFor(trials, ({ figure, drops }) => figure === undefined && drops !== undefined)
+  const all = outcomesFor(trials, () => true)
+  return [
+    {
+      what: 'from the last vote until an endpoint ranks behind confirmed ones, and status, log, metric and notice say why',
+      value: Math.max(...of('unconfirmed').map(({ explained }) => explained)),
+      most: BOUND_S,
+      unit: ' s',
+      times: of('unconfirmed').length,
+    },
+    none('answers that get worse, and pages, because a link or a site came back', repairs, 'worse', 'pagesAfterRepair'),
+    none("answers that moved clients while only a server's own uplink was away", of('uplink'), 'astray'),
+    none('answers that moved clients while a place had no resolver', of('resolver'), 'astray'),
+    none('dead addresses answered after a restart or kill -9', of('restart'), 'dead'),
+    none(`notices that are false or repeated, of ${none('', all, 'notices').value}`, all, 'wrongNotices'),
+  ].filter(({ times }) => times > 0)
+}
+
+/** What servers answer and say when they cannot see, and when a fault is over. */
+export function sightSectionOf(trials: readonly Played[]): Section {
+  const goals = sightGoals(trials)
+  return {
+    title: 'Healthy means seen healthy',
+    text: 'Every fault is repaired. `faults` is the number of faults that a figure was measured in.',
+    columns: ['figure', 'faults', 'measured', 'at most'],
+    rows: goals.map(({ what, times, value, most, unit }) => [
+      what,
+      `${times}`,
+      `${Number(value.toFixed(1))}${unit}`,
+      `${most}${unit}`,
+    ]),
+    goals,
   }
 }

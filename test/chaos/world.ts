@@ -1,8 +1,8 @@
-import { createSocket, type Socket } from 'node:dgram'
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { Running, WINDROSE } from '../support/processes.ts'
 import { type Network, PORTS } from './network.ts'
+import { Outside } from './outside.ts'
 
 /** The composition of a world. */
 export interface WorldKind {
@@ -12,6 +12,8 @@ export interface WorldKind {
   readonly stores: number
   /** Whether each site has an agent. */
   readonly agents: boolean
+  /** Whether each site has a check of its own, which reads a token from a file. */
+  readonly tokens?: boolean
 }
 
 export const SITES = ['ams', 'ord', 'sin'] as const
@@ -33,8 +35,8 @@ export class World {
   readonly sites: readonly number[]
   /** The folder with the history and the output of the programs. */
   readonly folder: string
+  readonly outside: Outside
   readonly #running = new Map<string, Running>()
-  readonly #control: Socket = createSocket('udp4')
 
   /** `fragile` are addresses with their own services f0, f1, ..., which answer with them while they are up. */
   constructor(kind: WorldKind, network: Network, folder: string, fragile: readonly string[] = []) {
@@ -43,12 +45,8 @@ export class World {
     this.folder = folder
     this.sites = SITES.slice(0, kind.sites).map((_, site) => site)
     for (const site of this.sites) this.#writeConfiguration(site, fragile)
-    // A DNS server that answers every query by sending it back.
-    this.#control.on('message', (packet, { address, port }) => {
-      packet[2]! |= 0x80
-      this.#control.send(packet, port, address)
-    })
-    this.#control.bind(PORTS.dns, network.outside)
+    for (const site of this.sites) writeFileSync(this.tokenOf(site), 'token')
+    this.outside = new Outside(network, new Map(this.sites.map((site) => [storeName(site), network.address(site)])))
   }
 
   /** Starts the programs of a site that are not running. */
@@ -87,6 +85,29 @@ export class World {
     if ((await running.closed) !== 0) throw new Error(`windrose ${args.join(' ')}: ${running.output}`)
   }
 
+  /** Resolves to the body that the control API of a site's server answers with; empty if it does not answer. */
+  async get(site: number, path: string): Promise<string> {
+    const url = `http://${this.network.inside(site)}:${PORTS.control}${path}`
+    const [program, ...args] = this.network.at(site, ['busybox', 'wget', '-q', '-Y', 'off', '-O', '-', url])
+    const running = new Running(program, args)
+    return (await running.closed) === 0 ? running.output : ''
+  }
+
+  isRunning(site: number): boolean {
+    const running = this.#running.get(`${SITES[site]}-server`)
+    return running !== undefined && isAlive(running)
+  }
+
+  /** The log of a site's server. */
+  outputOf(site: number): string {
+    return this.#running.get(`${SITES[site]}-server`)?.output ?? ''
+  }
+
+  /** The file with the token for the check of a site. */
+  tokenOf(site: number): string {
+    return join(this.#localDir(), `${SITES[site]}-token`)
+  }
+
   /** Saves the output of the programs so far, next to the configuration. */
   saveOutput(): void {
     for (const [name, { output }] of this.#running) writeFileSync(join(this.folder, `${name}.log`), output)
@@ -95,7 +116,7 @@ export class World {
   async close(): Promise<void> {
     for (const site of this.sites) this.signal(site, 'SIGKILL')
     for (const site of this.sites) await this.ended(site)
-    this.#control.close()
+    await this.outside.close()
     this.network.close()
   }
 
@@ -104,8 +125,13 @@ export class World {
     return join(this.folder, `${SITES[site]}-${role}-state`)
   }
 
+  #localDir(): string {
+    return join(this.folder, 'local')
+  }
+
   #stores(): string[] {
-    return this.sites.slice(0, this.kind.stores).map((site) => `redis://${this.network.address(site)}:${PORTS.store}`)
+    const host = (site: number) => (this.network.hasResolver ? storeName(site) : this.network.address(site))
+    return this.sites.slice(0, this.kind.stores).map((site) => `redis://${host(site)}:${PORTS.store}`)
   }
 
   #command(site: number, role: Role): readonly string[] | undefined {
@@ -124,7 +150,7 @@ export class World {
         if (!agents || stores === 0) return undefined
         const where = ['--vantage', SITES[site]!, '--name', 'probe', '--state-dir', this.stateOf(site, role)]
         const reached = [...this.#stores().flatMap((url) => ['--store', url]), '--control', this.#outside()]
-        return [process.execPath, WINDROSE, 'agent', ...where, ...reached]
+        return [process.execPath, WINDROSE, 'agent', ...where, ...reached, '--local-dir', this.#localDir()]
       }
     }
   }
@@ -138,10 +164,13 @@ export class World {
    */
   #writeConfiguration(site: number, fragile: readonly string[]): void {
     const { network, sites } = this
-    const pools = sites.map((one) => `${SITES[one]}: [${network.address(one)}]`).join(', ')
+    const { tokens = false } = this.kind
+    const endpoint = (one: number) =>
+      tokens ? `{ address: ${network.address(one)}, checks: [${SITES[one]}] }` : network.address(one)
+    const pools = sites.map((one) => `${SITES[one]}: [${endpoint(one)}]`).join(', ')
     const services = sites.map((home) => {
       const order = sites.map((_, i) => SITES[(home + i) % sites.length])
-      return `  ${SITES[home]}: { policy: { failover: [${order}] }, checks: [http], ttl: 1s, pools: { ${pools} } }`
+      return `  ${SITES[home]}: { policy: { failover: [${order}] }, ${tokens ? '' : 'checks: [http], '}ttl: 1s, pools: { ${pools} } }`
     })
     const other = network.address(1)
     services.push(
@@ -151,7 +180,11 @@ export class World {
     )
     const steered = [...sites.map((one) => SITES[one]), ...fragile.map((_, i) => `f${i}`)]
     const { intervalS, timeoutS, fall } = CHECK
-    mkdirSync(this.folder, { recursive: true })
+    const check = `type: http, port: ${PORTS.origin}, interval: ${intervalS}s, timeout: ${timeoutS * 1000}ms, rise: 2, fall: ${fall}`
+    const checks = tokens
+      ? sites.map((one) => `  ${SITES[one]}: { ${check}, auth: { token: ${SITES[one]}-token } }`)
+      : [`  http: { ${check} }`]
+    mkdirSync(this.#localDir(), { recursive: true })
     writeFileSync(
       join(this.folder, `${SITES[site]}.yaml`),
       `listen: ["${network.address(site)}:${PORTS.dns}"]
@@ -159,7 +192,7 @@ control: { listen: "${network.inside(site)}:${PORTS.control}" }
 state_dir: ${this.stateOf(site, 'server')}
 sites: { ams: { country: NL }, ord: { country: US }, sin: { country: SG } }
 checks:
-  http: { type: http, port: ${PORTS.origin}, interval: ${intervalS}s, timeout: ${timeoutS * 1000}ms, rise: 2, fall: ${fall} }
+${checks.join('\n')}
 services:
 ${services.join('\n')}
 zones:
@@ -169,6 +202,8 @@ health:
   vantage: ${SITES[site]}
   name: ns
   control: ["${this.#outside()}"]
+  local_dir: ${this.#localDir()}
+notify: [{ url: "http://${network.outside}:${PORTS.notices}/" }]
 `,
     )
     writeFileSync(
@@ -176,6 +211,10 @@ health:
       '@ 60 IN SOA ns hostmaster 1 1h 15m 1w 30s\n  60 IN NS ns.invalid.\n',
     )
   }
+}
+
+function storeName(site: number): string {
+  return `store.${SITES[site]}.test`
 }
 
 function isAlive({ process }: Running): boolean {
