@@ -159,12 +159,11 @@ describe('a prober', () => {
   test('uses the fast interval until the state of the target has changed', async () => {
     const one = target(await serve(() => undefined), { intervalMs: 60_000, fastIntervalMs: 20 })
     const prober = start({
-      memory: { seenUp: [one.address], control: [], list: listTargets([one.id]).hash, words: 'AQ==' },
+      memory: { seenUp: [one.address], control: [], list: listTargets([one.id]).hash, words: 'Ag==' },
     })
-    await close()
     prober.setTargets([one], [])
-    expect(say(prober, one)).toBe('up: undefined')
-    await until(() => say(prober, one) === 'down: connection refused')
+    expect(say(prober, one)).toBe('down: undefined')
+    await until(() => say(prober, one) === 'up: connected')
   })
 
   test('a prober does not probe targets with push checks', () => {
