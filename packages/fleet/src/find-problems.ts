@@ -1,15 +1,29 @@
-import { Word } from '@windrose/health'
+import { type DetailLookup, type Votes, Word } from '@windrose/health'
 import { findBlindWitnesses, findUnconfirmed } from './blind-spots.ts'
-import type { Fleet } from './fleet.ts'
 import type { FleetOptions } from './fleet-options.ts'
 import { findDifferences, findFleetProblems, findFullSites } from './fleet-problems.ts'
-import type { Found, ProblemKind } from './problems.ts'
+import type { LoadSharing } from './load-sharing.ts'
+import type { Found, ProblemClock, ProblemKind } from './problems.ts'
 import type { ServerBody } from './server-body.ts'
+import type { Verdicts } from './verdicts.ts'
+import type { Watched } from './watched.ts'
+import type { Witness } from './witnesses.ts'
 import { findWrongClocks } from './wrong-clocks.ts'
+
+interface FleetState {
+  readonly watched: Watched
+  readonly witnesses: readonly Witness[]
+  readonly verdicts: Verdicts
+  readonly votes: Votes
+  readonly capacity: LoadSharing
+  readonly clock: ProblemClock
+  readonly exchange: { readonly isDisplaced: boolean }
+  details(): DetailLookup
+}
 
 /** The problems that are looked for at every step. `own` is what this server has just sent to the others. */
 export function findProblems(
-  fleet: Fleet,
+  fleet: FleetState,
   { stores, notBefore = 0 }: Pick<FleetOptions, 'stores' | 'notBefore'>,
   own: ServerBody,
 ): ReadonlyMap<ProblemKind, readonly Found[]> {

@@ -6,7 +6,6 @@ import {
   loadMemory,
   matchOverrides,
   NO_MEMORY,
-  type Override,
   rankOverrides,
   remember,
   type SavedMemory,
@@ -18,31 +17,9 @@ import {
 import type { HealthTable, Verdict } from '@windrose/steering'
 import { findFormerIds } from './former-ids.ts'
 import { FirstFailures } from './incidents/first-failures.ts'
+import type { Situation } from './situation.ts'
 import { type Watched, type WatchedEndpoint, wordOn } from './watched.ts'
 import { watchPlannedChanges, writeEndpoint } from './write-table.ts'
-
-/** The data that the table is computed from. */
-export interface Situation {
-  /** The results by position of the target: first the common ones, then those of each vantage with a view. */
-  readonly words: readonly Uint8Array[]
-  /** By position: "up" if any place sees the target up. */
-  readonly seenUp: Uint8Array
-  /** Whether this server's latest probe of a target has failed, although it has no vote on it yet. */
-  readonly hasFailed: (position: number) => boolean
-  readonly overrides: readonly Override[]
-  /** Overrides that begin later. When they change, `overrides` is a new list, too. */
-  readonly planned: readonly Override[]
-  /** This server's own checks are cut off, so present results are not remembered. */
-  readonly isCut: boolean
-  /** Nobody has a vote on any target. */
-  readonly isBlind: boolean
-  /** This server started too recently to have heard everybody, so it keeps the verdicts from before its start, unless nobody sees the endpoint up. */
-  readonly isStarting: boolean
-  /** Milliseconds of LivedClock. */
-  readonly now: number
-  /** Epoch milliseconds. */
-  readonly timeMs: number
-}
 
 /** A change of an endpoint's global verdict. */
 export interface Turn {

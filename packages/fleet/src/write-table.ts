@@ -2,7 +2,7 @@ import { type Check, type EndpointMemory, isStale, isUpWord, type Override, Word
 import { STABILITY_MAX } from '@windrose/steering'
 import { endpointCell } from './endpoint-cell.ts'
 import type { FirstFailures } from './incidents/first-failures.ts'
-import type { Situation } from './verdicts.ts'
+import type { Situation } from './situation.ts'
 import { type Watched, type WatchedEndpoint, wordOn } from './watched.ts'
 
 /** What is known of one endpoint besides the present votes. */
