@@ -72,6 +72,14 @@ export const ExplainedDecisionBody = z.object({
         .describe('the entry of geo.networks that placed the client'),
       areas: z.array(ExplainedAreaBody).describe('one for each geo step of the service and of those nested in it'),
       sites: z.array(z.string()),
+      routes: z
+        .array(z.object({ site: z.string(), km: z.number(), via: z.array(z.string()).describe('hubs on the way') }))
+        .exactOptional()
+        .describe('the way to each of these sites, if distance has ordered them'),
+      learnt: z
+        .object({ group: z.string(), site: z.string(), nearest: z.string(), fasterMs: z.number(), votes: z.number() })
+        .exactOptional()
+        .describe('round trips of real users have put this site before the nearest'),
     })
     .exactOptional(),
   scope: z.number().exactOptional().describe('length of the prefix for which the decision is valid'),

@@ -3,6 +3,7 @@ import { Command, Option } from 'commander'
 import { addMigration } from './add-migration.ts'
 import { type ApiOptions, clientOf, localApi, withApi } from './api-options.ts'
 import { addFleet } from './fleet-commands.ts'
+import { addLearn } from './learn/learn-command.ts'
 import { addOperating } from './operating-commands.ts'
 import { SERVE_TRANSPORTS, type ServeTransport } from './serve-transports.ts'
 import type { HistoryWish } from './show-history.ts'
@@ -24,6 +25,7 @@ export function createProgram(exit: (code: number) => void): Command {
   addFleet(program)
   addAsking(program)
   addWhatIf(program, exit)
+  addLearn(program, exit)
   addOperating(program)
   addZone(program)
   addMigration(program, exit)

@@ -8,6 +8,7 @@ import type {
   PickBody,
   UnitsBody,
 } from '@windrose/api'
+import { learntText, routeText } from '@windrose/api/route-text'
 import type { ControlClient } from './control-client.ts'
 import { paint, print, printJson } from './output.ts'
 import { WHAT_IF_TIMEOUT_MS } from './what-if/from-configuration.ts'
@@ -81,6 +82,8 @@ function decisionLines({ service, clientClass, decision, picked }: Partial<Expla
   const line = (head: string, text: string): string => `  ${head.padEnd(10)} ${text}`
   return [
     ...(clientClass?.areas ?? []).map((area) => line('area', areaText(area, service))),
+    ...(clientClass?.routes ?? []).map((route) => line('distance', `${route.site}: ${routeText(route)}`)),
+    ...(clientClass?.learnt === undefined ? [] : [line('learnt', learntText(clientClass.learnt))]),
     ...decision.trace.map(({ stage, text }) => line(stage, text)),
     ...decision.variants.map(({ share, endpoints }) =>
       line(`${(share * 100).toFixed(1)} %`.padStart(8), endpoints.join(', ')),

@@ -5,6 +5,7 @@ import { compileChecks } from './compile-checks.ts'
 import { compileControl } from './compile-control.ts'
 import { compileDatabases, openDatabases } from './compile-databases.ts'
 import { compileHealth } from './compile-health.ts'
+import { compileLearnt } from './compile-learnt.ts'
 import { compileListen } from './compile-listen.ts'
 import { compileNetworks } from './compile-networks.ts'
 import { compileNotify } from './compile-notify.ts'
@@ -47,10 +48,12 @@ export function compileConfiguration(compilation: Compilation, options: Configur
   const stateDir = stateDirOf(compilation)
   const updated = settings.geo.databases === undefined ? join(stateDir, 'countries.mmdb') : undefined
   const opened = openDatabases(compilation, updated)
+  const learnt = compileLearnt(compilation, sites, opened)
   const { services, mapSpecs, namedAreas } = compileServices(compilation, {
     inventory,
     rules,
     views,
+    learnt: learnt?.map,
     databases: opened,
   })
   const databases = compileDatabases(compilation, opened, { sites, mapSpecs })
@@ -76,7 +79,14 @@ export function compileConfiguration(compilation: Compilation, options: Configur
     probeTargets,
     zones,
     transfers,
-    geo: { databases, rules, mapSpecs, ...(updated && { updated }) },
+    geo: {
+      databases,
+      rules,
+      mapSpecs,
+      ...(updated && { updated }),
+      ...(learnt && { learnt }),
+      isAlongCables: settings.geo.distance !== 'great_circle',
+    },
     control,
     notify: compileNotify(compilation),
     server: compileServer(

@@ -1,4 +1,4 @@
-import type { MapRule, MapSpec, PlacedSite, ViewSpec } from '@windrose/geo'
+import type { LearntMap, MapRule, MapSpec, PlacedSite, ViewSpec } from '@windrose/geo'
 import { allSteps, type Pool, type Step } from '@windrose/steering'
 import { type Compilation, reportOnce } from './compilation.ts'
 import type { CompiledPolicy } from './compile-policy.ts'
@@ -8,13 +8,14 @@ import type { Site } from './configuration.ts'
 interface MappedService {
   readonly name: string
   readonly pools: readonly Pick<Pool, 'site' | 'isLastResort'>[]
-  readonly policy: Pick<CompiledPolicy, 'steps' | 'bias' | 'areas'>
+  readonly policy: Pick<CompiledPolicy, 'steps' | 'bias' | 'distances' | 'areas'>
 }
 
 /** What all client maps are made from. */
 interface MapSources {
   readonly sites: readonly Site[]
   readonly rules: readonly MapRule[]
+  readonly learnt: LearntMap | undefined
   /** Undefined if all clients have the global view. */
   readonly views: ViewSpec | undefined
 }
@@ -26,7 +27,7 @@ interface MapSources {
 export function compileMapSpec(
   compilation: Compilation,
   services: readonly MappedService[],
-  { sites, rules, views }: MapSources,
+  { sites, rules, views, learnt }: MapSources,
 ): MapSpec | undefined {
   const areas = services.flatMap(({ policy }) => policy.areas)
   const choosing = services.filter(
@@ -41,6 +42,8 @@ export function compileMapSpec(
   return {
     sites: distinctSites(groups.flat()),
     preferred: choosing.length > 0 ? compilation.settings.geo.preferred_sites : 0,
+    ...(isAlongCables(compilation, choosing) ? { isAlongCables: true } : {}),
+    ...(learnt === undefined || choosing.length === 0 ? {} : { learnt }),
     ...(groups.length < 2 ? {} : { groups: groups.map((group) => group.map(({ index }) => index)) }),
     // If only the view matters, the sites of a rule would split classes for nothing.
     rules: asksForSites ? rules : rules.map((rule) => ({ ...rule, sites: [] })),
@@ -58,6 +61,17 @@ export function withTablesFrom(steps: readonly Step[], first: number): readonly 
     )
     return { ...step, table: first + step.table, areas }
   })
+}
+
+/** A client has one order of sites for the whole tree. */
+function isAlongCables(compilation: Compilation, services: readonly MappedService[]): boolean {
+  const named = new Set(services.flatMap(({ policy }) => policy.distances ?? []))
+  if (named.size > 1) {
+    const message = 'has both "distance: cables" and "distance: great_circle", in its steps or nested services'
+    reportOnce(compilation, { severity: 'error', path: ['services', services[0]!.name], message, hint: 'choose one' })
+  }
+  const [distance = compilation.settings.geo.distance] = named
+  return distance !== 'great_circle'
 }
 
 function isByDistance({ kind }: Step): boolean {

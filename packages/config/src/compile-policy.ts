@@ -4,6 +4,7 @@ import { type Compilation, reportError } from './compilation.ts'
 import { compileGeoStep, type NamedArea } from './compile-geo-step.ts'
 import { compileTiers, type NamedPools, poolAt } from './compile-tiers.ts'
 import type { DocumentPath } from './document-path.ts'
+import type { Distance } from './schema/geo.ts'
 import type { StepOptions, StepSettings } from './schema/policy.ts'
 import { valueAt } from './value-at.ts'
 
@@ -12,6 +13,8 @@ export interface CompiledPolicy {
   readonly steps: readonly Step[]
   /** By site name. */
   readonly bias: Readonly<Record<string, number>>
+  /** What the steps say about how distance is measured. */
+  readonly distances?: readonly Distance[]
   /** Whether failed pools stay drained until an operator ends that. */
   readonly manualFailback: boolean
   /** The area tables of the `geo` steps, by the steps' `table`. */
@@ -60,6 +63,7 @@ interface MutablePolicy {
   readonly areas: AreaTable[]
   readonly namedAreas: NamedArea[]
   bias: CompiledPolicy['bias']
+  distances?: readonly Distance[]
   manualFailback: boolean
 }
 
@@ -88,6 +92,7 @@ function compileStep(
     }
     case 'nearest':
       if (options.nearest === undefined) return { kind }
+      if (options.nearest.distance) compiled.distances = [...(compiled.distances ?? []), options.nearest.distance]
       addBias(compilation, options.nearest.bias, { source, compiled, path: [...path, 'nearest', 'bias'] })
       return { kind }
     case 'latency': {

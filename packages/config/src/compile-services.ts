@@ -1,4 +1,4 @@
-import { type Database, type MapRule, type MapSpec, mapSpecKey } from '@windrose/geo'
+import { type Database, type LearntMap, type MapRule, type MapSpec, mapSpecKey } from '@windrose/geo'
 import { allSteps, type Family, type Service } from '@windrose/steering'
 import { type Compilation, report, reportAtKey, reportError } from './compilation.ts'
 import type { NamedArea } from './compile-geo-step.ts'
@@ -26,6 +26,7 @@ interface ServiceSources {
   readonly inventory: Inventory
   readonly rules: readonly MapRule[]
   readonly views: CompiledViews
+  readonly learnt: LearntMap | undefined
   /** Undefined if the databases could not be opened. */
   readonly databases: readonly Database[] | undefined
 }
@@ -33,13 +34,13 @@ interface ServiceSources {
 /** The services in file order. Services that locate clients in the same way share one client map. */
 export function compileServices(
   compilation: Compilation,
-  { inventory, rules, views, databases }: ServiceSources,
+  { inventory, rules, views, learnt, databases }: ServiceSources,
 ): CompiledServices {
   const { document, settings } = compilation
   const mapSpecs: MapSpec[] = []
   const mapIndexes = new Map<string, number>()
   const policies: CompiledPolicy[] = []
-  const sources = { sites: inventory.sites, rules, views: compileViewSpec(views) }
+  const sources = { sites: inventory.sites, rules, learnt, views: compileViewSpec(views) }
 
   function clientMapOf(service: Service): number {
     const tree = servicesWithin(service).map(({ name, index, pools }) => ({ name, pools, policy: policies[index]! }))

@@ -3,6 +3,7 @@ import type { Check, CheckRule, LoadField, ProbeTarget } from '@windrose/health'
 import type { Prefix } from '@windrose/ip'
 import type { Settings as NameServerSettings } from '@windrose/nameserver'
 import type { Endpoint, Service } from '@windrose/steering'
+import type { Learnt } from './compile-learnt.ts'
 import type { TransferredZone } from './compile-transfer.ts'
 import type { Role } from './control-tokens.ts'
 import type { HealthConfiguration } from './health-configuration.ts'
@@ -106,6 +107,9 @@ export interface GeoConfiguration {
   readonly databases: readonly string[]
   /** Where `windrose geo update` puts a newer country database; left out where the configuration names databases. */
   readonly updated?: string
+  readonly learnt?: Learnt
+  /** How distances are measured where a service does not say. */
+  readonly isAlongCables?: boolean
   /** The networks of `geo.networks`; a client class refers to them by index. */
   readonly rules: readonly MapRule[]
   /** One for each distinct set of sites and biases; a service's `clientMap` is an index here. */

@@ -53,14 +53,3 @@ export function ClientMap({ place, sites, decision, colours }: ClientMapProps): 
     </svg>
   )
 }
-
-/** Kilometres along the surface of the earth, between two places in degrees. */
-export function distanceKm(a: PlaceBody, b: SiteBody): number | undefined {
-  if (a.latitude === undefined || a.longitude === undefined || b.latitude === null || b.longitude === null)
-    return undefined
-  const radians = (degrees: number): number => (degrees * Math.PI) / 180
-  const [from, to] = [radians(a.latitude), radians(b.latitude)]
-  const cosine =
-    Math.sin(from) * Math.sin(to) + Math.cos(from) * Math.cos(to) * Math.cos(radians(a.longitude - b.longitude))
-  return 6371 * Math.acos(Math.min(1, cosine))
-}

@@ -1,10 +1,11 @@
 import type { AreaExplanationBody, ExplanationBody, ServicesBody, SiteBody, StatusBody } from '@windrose/api'
+import { learntText, routeText } from '@windrose/api/route-text'
 import { titlesOf } from '@windrose/api/site-titles'
 import { countWords, percent } from '@windrose/api/words'
 import type { JSX, TargetedSubmitEvent } from 'preact'
 import { Answer } from './answer.tsx'
 import { AreaParts } from './area-parts.tsx'
-import { ClientMap, distanceKm } from './client-map.tsx'
+import { ClientMap } from './client-map.tsx'
 import { CopyAsDig } from './copy-as-dig.tsx'
 import { judgeArea } from './judge-area.ts'
 import { judgeExplanation, sitesOf } from './judge-explanation.ts'
@@ -110,8 +111,8 @@ function Explanation({ body, status: { sites, listen } }: ExplanationProps): JSX
   return (
     <div class="wide cols">
       <div class="stack">
-        {steered.map(({ decision }, i) => (
-          <EndpointTable key={i} decision={decision} place={place} sites={sites} />
+        {steered.map(({ decision, clientClass }, i) => (
+          <EndpointTable key={i} decision={decision} clientClass={clientClass} sites={sites} />
         ))}
         {place?.latitude !== undefined && answered.length > 0 && (
           <section>
@@ -166,42 +167,42 @@ type Decision = NonNullable<ExplanationBody['names'][number]['decision']>
 
 interface EndpointTableProps {
   readonly decision: Decision
-  readonly place: ExplanationBody['place']
+  readonly clientClass: ExplanationBody['names'][number]['clientClass']
   readonly sites: readonly SiteBody[]
 }
 
 /** A service may have thousands of endpoints. */
 const SHOWN = 30
 
-function EndpointTable({ decision, place, sites }: EndpointTableProps): JSX.Element {
+function EndpointTable({ decision, clientClass, sites }: EndpointTableProps): JSX.Element {
   const colours = colourSites(sites)
   const rows = [
     ...[...sharesOf(decision)].map(([id, share]) => ({ id, share, reason: '' })),
     ...decision.leftOut.map(({ endpoint, reason }) => ({ id: endpoint, share: 0, reason })),
   ]
-  const kilometres = new Map(sites.map((site) => [site.name, place === null ? undefined : distanceKm(place, site)]))
+  const routes = new Map(clientClass?.routes?.map((route) => [route.site, routeText(route)]))
   return (
     <section>
       <h2>Which endpoints, and why</h2>
+      {clientClass?.learnt !== undefined && <p>Learnt from users: {learntText(clientClass.learnt)}.</p>}
       <table>
         <thead>
           <tr>
             <th>Endpoint</th>
-            <th class="n">Distance</th>
+            <th>Distance</th>
             <th>Outcome</th>
           </tr>
         </thead>
         <tbody>
           {rows.slice(0, SHOWN).map(({ id, share, reason }) => {
             const [, site = '', ...target] = id.split('/')
-            const km = kilometres.get(site)
             return (
               <tr key={id}>
                 <td>
                   <Chip colour={reason === 'down' ? undefined : colours.get(site)} />
                   <b>{site}</b> <span class="mono">{target.join('/')}</span>
                 </td>
-                <td class="n">{km === undefined ? '' : `${(Math.round(km / 10) * 10).toLocaleString('en')} km`}</td>
+                <td>{routes.get(site)}</td>
                 <td>
                   {share > 0 && <b>answered</b>}
                   {share > 0 && share < 0.9995 && ` in ${percent(share)} of the answers`}

@@ -66,7 +66,7 @@ export function ruleLayer(
 }
 
 /** Makes a trie of the prefixes and their leaves; the longest prefix wins. */
-function layPrefixes(prefixes: readonly { readonly prefix: Prefix; readonly leaf: number }[]): TrieRoots & {
+export function layPrefixes(prefixes: readonly { readonly prefix: Prefix; readonly leaf: number }[]): TrieRoots & {
   readonly trie: BinaryTrie
 } {
   const trie = new BinaryTrie()
@@ -79,7 +79,7 @@ function layPrefixes(prefixes: readonly { readonly prefix: Prefix; readonly leaf
 }
 
 /** Caches results: there are few distinct pairs, but each occurs at many places of a trie. Numbers are below 2^24. */
-function onceForEachPair(combine: Layer['combine']): Layer['combine'] {
+export function onceForEachPair(combine: Layer['combine']): Layer['combine'] {
   const known = new Map<number, number>()
   return (below, above) => {
     const key = above * 2 ** 24 + below

@@ -3,7 +3,8 @@ import { type ClientMap, DEFAULT_AREA } from '@windrose/steering'
 import { AreaIndex } from './area-index.ts'
 import { type ClassLayer, networkLayer, prefixLayer, ruleLayer, specialLayer } from './class-layers.ts'
 import { ClassTable } from './class-table.ts'
-import { type MapSpec, mapSpecKey } from './map-spec.ts'
+import { learntLayer } from './learnt/learnt-layer.ts'
+import { learntAt, type MapSpec, mapSpecKey } from './map-spec.ts'
 import { copyLeaves, overlay } from './overlay.ts'
 import type { PlaceMap } from './place-map.ts'
 import { SiteOrder } from './site-order.ts'
@@ -13,9 +14,10 @@ import { GLOBAL_VIEW, ViewOrder } from './view-order.ts'
  * Compiles the map from client addresses to the classes that steering uses.
  *
  *   places of the databases      each has a class with its nearest sites, its view and the areas of its region
+ *   learnt round trips           on top: they reorder the sites
  *   networks that areas name     on top: they set areas
- *   special-purpose prefixes     on top of both: such an address says nothing about the client's location
- *   prefixes that areas name     on top of these: they only set areas
+ *   special-purpose prefixes     on top of these: such an address says nothing about the client's location
+ *   prefixes that areas name     on top again: they only set areas
  *   rules                        on top as well: they only set sites and views; the longest prefix wins
  *
  * Everything in the result is either flat and on shared memory, or small: sending it to other threads costs nothing. The place
@@ -25,7 +27,9 @@ export function compileClientMap(placeMap: PlaceMap, spec: MapSpec, now = 0): Cl
   const tables = (spec.areas ?? []).map((table) => new AreaIndex(table))
   const classes = new ClassTable(tables.length)
   const trie = new BinaryTrie(1 << 16)
-  const classOf = classifyPlaces(placeMap, spec, { tables, classes })
+  const order = new SiteOrder(spec.sites, spec.preferred, spec.groups, spec.isAlongCables)
+  const classOf = classifyPlaces(placeMap, spec, { tables, classes, order })
+  const learnt = learntAt(spec, now)
   let roots: TrieRoots = {
     ipv4: copyLeaves(placeMap.trie, placeMap.ipv4, classOf, trie),
     ipv6: copyLeaves(placeMap.trie, placeMap.ipv6, classOf, trie),
@@ -33,6 +37,7 @@ export function compileClientMap(placeMap: PlaceMap, spec: MapSpec, now = 0): Cl
   const { networks } = placeMap
   const asks = networks?.asns.some((asn) => tables.some((table) => table.ofNetwork(asn) !== undefined)) === true
   const layers: ClassLayer[] = [
+    ...(learnt === undefined ? [] : [learntLayer(learnt, placeMap, order, classes)]),
     ...(asks ? [networkLayer(networks, tables, classes)] : []),
     specialLayer(),
     ...tables.map((_, table) => prefixLayer(tables, table, classes)),
@@ -61,13 +66,13 @@ export function compileClientMaps(placeMap: PlaceMap, specs: readonly MapSpec[],
 interface Classification {
   readonly tables: readonly AreaIndex[]
   readonly classes: ClassTable
+  readonly order: SiteOrder
 }
 
 /** The class of each place, by place number. */
-function classifyPlaces({ places }: PlaceMap, spec: MapSpec, { tables, classes }: Classification): Int32Array {
+function classifyPlaces({ places }: PlaceMap, spec: MapSpec, { tables, classes, order }: Classification): Int32Array {
   const classOf = new Int32Array(places.size)
-  const order = new SiteOrder(spec.sites, spec.preferred, spec.groups)
-  const views = new ViewOrder(spec.views ?? GLOBAL_VIEW)
+  const views = new ViewOrder(spec.views ?? GLOBAL_VIEW, spec.isAlongCables)
   const areasOf = places.regions.map((region) => tables.map((table) => table.ofRegion(region)?.area ?? DEFAULT_AREA))
   for (let place = 1; place < classOf.length; place++) {
     const region = places.region(place)

@@ -8,8 +8,21 @@ export { CONTINENT_CODES, CONTINENTS, type Continent, continentOf } from './cont
 export { countryCodes, countryCoordinates } from './country-coordinates.ts'
 export { missingFamilies } from './coverage.ts'
 export { defaultDatabase } from './default-database.ts'
+export { explainOrder } from './explain-order.ts'
 export { type Coordinates, greatCircleKm } from './great-circle.ts'
 export { type KnownNames, knownNames } from './known-names.ts'
+export { Learner, type Lesson, NETWORKS_MAX } from './learnt/learn.ts'
+export {
+  asnOf,
+  groupRows,
+  LEARNT_LIFE_MS,
+  LEARNT_ROWS_MAX,
+  type LearntMap,
+  printLearnt,
+  readLearnt,
+  VOTES_MIN,
+} from './learnt/learnt-map.ts'
+export { placeClient } from './learnt/place-client.ts'
 export { type Located, locate, unwrapAddress } from './locate.ts'
 export { asksForPlaces, type MapRule, type MapSpec, mapSpecKey, nextPhaseAt } from './map-spec.ts'
 export { matchArea, namesPrefixOf } from './match-area.ts'

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto'
 import { type Prefix, printPrefix } from '@windrose/ip'
 import { type AreaTable, matcherKey } from './area-table.ts'
+import type { LearntMap } from './learnt/learnt-map.ts'
 import type { PlacedSite } from './site-order.ts'
 import { GLOBAL_VIEW, type ViewSpec } from './view-order.ts'
 
@@ -19,6 +20,10 @@ export interface MapSpec {
    * Networks placed by hand: the longest prefix wins, and always takes precedence over the databases. Each prefix occurs once.
    */
   readonly rules: readonly MapRule[]
+  /** Left out, distances are great circles. */
+  readonly isAlongCables?: boolean
+  /** Corrections of the distances, from real users. */
+  readonly learnt?: LearntMap
   /** Left out, all clients have the global view. */
   readonly views?: ViewSpec
   /** Indexed by the `table` of geo steps; left out, there are none. */
@@ -59,6 +64,11 @@ export function nextPhaseAt(rules: readonly Pick<MapRule, 'until' | 'endsSoonFro
   return next
 }
 
+/** The learnt map, unless it is too old at this time. */
+export function learntAt({ learnt }: Pick<MapSpec, 'learnt'>, now: number): LearntMap | undefined {
+  return learnt !== undefined && now < learnt.until ? learnt : undefined
+}
+
 /** Whether a map needs the locations of clients from the databases. */
 export function asksForPlaces({ sites, views = GLOBAL_VIEW, areas = [] }: MapSpec): boolean {
   const ofPlaces = areas.flat().some(({ of }) => of.kind !== 'prefix' && of.kind !== 'asn')
@@ -71,6 +81,8 @@ export function mapSpecKey(spec: MapSpec, now: number): string {
   return JSON.stringify([
     sites.map((site) => [site.index, site.latitude, site.longitude, site.bias]),
     spec.preferred,
+    spec.isAlongCables === true,
+    learntAt(spec, now)?.hash,
     groupsKey(spec),
     rulesKey(spec.rules, now),
     spec.views ?? GLOBAL_VIEW,

@@ -1,4 +1,5 @@
 import { type AreaMatcher, foldName } from './area-table.ts'
+import { asnOf } from './learnt/learnt-map.ts'
 import type { MapSpec } from './map-spec.ts'
 
 /** The areas that some maps name. Only these fields are read from the databases, and places differ only in these. */
@@ -14,9 +15,12 @@ export interface NamedAreas {
   readonly asns: readonly number[]
 }
 
-/** Everything that the areas of the maps name. */
-export function namedAreas(specs: readonly Pick<MapSpec, 'areas'>[]): NamedAreas {
-  return nameAreas(specs.flatMap(({ areas = [] }) => areas.flat()).map(({ of }) => of))
+/** Everything that the areas and the learnt groups of the maps name. */
+export function namedAreas(specs: readonly Pick<MapSpec, 'areas' | 'learnt'>[]): NamedAreas {
+  const named = nameAreas(specs.flatMap(({ areas = [] }) => areas.flat()).map(({ of }) => of))
+  // All maps of a configuration have the same learnt map, or none.
+  const groups = specs.find(({ learnt }) => learnt !== undefined)?.learnt?.groups.keys() ?? []
+  return { ...named, asns: [...new Set([...named.asns, ...[...groups].flatMap((group) => asnOf(group) ?? [])])] }
 }
 
 /** Everything that the matchers name. */

@@ -37,6 +37,6 @@ export function overlay(trie: BinaryTrie, base: number, layer: Layer, reference:
 }
 
 /** Both halves of a leaf are the leaf itself. */
-function halfOf(trie: BinaryTrie, reference: number, bit: number): number {
+export function halfOf(trie: BinaryTrie, reference: number, bit: number): number {
   return reference < 0 ? trie.half(reference, bit) : reference
 }

@@ -1,4 +1,6 @@
-import { arcKm, type Coordinates, type UnitVector, unitVector } from './great-circle.ts'
+import { Distances } from './distance/distances.ts'
+import type { Coordinates } from './great-circle.ts'
+import { type Corrections, rankByRoundTrip } from './learnt/round-trips.ts'
 
 /** A site with coordinates. Sites without them are never chosen by distance. */
 export interface PlacedSite extends Coordinates {
@@ -11,7 +13,7 @@ export interface PlacedSite extends Coordinates {
 /** Orders sites by their distance from a client. Make one object for a set of sites. */
 export class SiteOrder {
   readonly #indexes: readonly number[]
-  readonly #points: readonly UnitVector[]
+  readonly #measure: Distances
   readonly #factors: readonly number[]
   readonly #preferred: number
   /** Positions of the sites in each group. */
@@ -22,10 +24,15 @@ export class SiteOrder {
   /**
    * Lists the nearest `preferred` sites of each group. Groups are lists of site indexes; without them all sites are one group.
    */
-  constructor(sites: readonly PlacedSite[], preferred: number, groups?: readonly (readonly number[])[]) {
+  constructor(
+    sites: readonly PlacedSite[],
+    preferred: number,
+    groups?: readonly (readonly number[])[],
+    isAlongCables = false,
+  ) {
     const byIndex = [...sites].sort((a, b) => a.index - b.index)
     this.#indexes = byIndex.map((site) => site.index)
-    this.#points = byIndex.map(unitVector)
+    this.#measure = new Distances(byIndex, isAlongCables)
     this.#factors = byIndex.map((site) => biasFactor(site.bias))
     this.#preferred = preferred
     this.#groups = (groups ?? [this.#indexes]).map((group) =>
@@ -34,11 +41,14 @@ export class SiteOrder {
     this.#distances = new Float64Array(byIndex.length)
   }
 
-  /** The indexes of the listed sites, nearest first; at equal distance the lower index comes first. */
-  nearest(client: Coordinates): number[] {
-    const at = unitVector(client)
-    const distances = this.#distances
-    for (let i = 0; i < distances.length; i++) distances[i] = arcKm(at, this.#points[i]!) * this.#factors[i]!
+  /**
+   * The indexes of the listed sites, nearest first; at equal distance the lower index comes first. `learnt` has the
+   * corrections of the client's groups, the widest first.
+   */
+  nearest(client: Coordinates, learnt: readonly Corrections[] = []): number[] {
+    const distances = this.#measure.km(client, this.#distances)
+    if (learnt.length > 0) distances.set(rankByRoundTrip(this.#indexes, distances, learnt, this.#factors))
+    else for (let i = 0; i < distances.length; i++) distances[i]! *= this.#factors[i]!
     return this.#listed().map((position) => this.#indexes[position]!)
   }
 

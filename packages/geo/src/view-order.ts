@@ -1,4 +1,5 @@
-import { arcKm, type Coordinates, type UnitVector, unitVector } from './great-circle.ts'
+import { Distances } from './distance/distances.ts'
+import type { Coordinates } from './great-circle.ts'
 
 /** How clients get their view of the endpoints, by location. Plain data. */
 export interface ViewSpec {
@@ -19,13 +20,13 @@ export const GLOBAL_VIEW: ViewSpec = { countries: [], nearest: [] }
 /** Finds the view of a client. Make one object for a map. */
 export class ViewOrder {
   readonly #byCountry: ReadonlyMap<string, number>
-  readonly #vantages: readonly { readonly view: number; readonly point: UnitVector }[]
+  readonly #vantages: readonly PlacedVantage[]
+  readonly #measure: Distances
 
-  constructor({ countries, nearest }: ViewSpec) {
+  constructor({ countries, nearest }: ViewSpec, isAlongCables = false) {
     this.#byCountry = new Map(countries)
-    this.#vantages = [...nearest]
-      .sort((a, b) => a.view - b.view)
-      .map((vantage) => ({ view: vantage.view, point: unitVector(vantage) }))
+    this.#vantages = [...nearest].sort((a, b) => a.view - b.view)
+    this.#measure = new Distances(this.#vantages, isAlongCables)
   }
 
   /**
@@ -35,15 +36,7 @@ export class ViewOrder {
   of(client: Coordinates, country: string): number {
     const own = this.#byCountry.get(country)
     if (own !== undefined || this.#vantages.length === 0) return own ?? 0
-    const at = unitVector(client)
-    let view = 0
-    let least = Number.POSITIVE_INFINITY
-    for (const vantage of this.#vantages) {
-      const distance = arcKm(at, vantage.point)
-      if (distance >= least) continue
-      least = distance
-      view = vantage.view
-    }
-    return view
+    const km = this.#measure.km(client)
+    return this.#vantages[km.indexOf(Math.min(...km))]!.view
   }
 }

@@ -122,7 +122,8 @@ function stepOf({ by, sites }: Choice, draws: readonly string[]): Value {
   if (by === 'latency') return 'latency'
   if (by instanceof Map) return section({ geo: geoStep(by as Areas, [...sites.keys()].map(entryName), draws) })
   const bias = section(Object.fromEntries([...sites].map(([site, part]) => [entryName(site), part.bias || undefined])))
-  return bias.size === 0 ? 'nearest' : section({ nearest: section({ bias }) })
+  // All programs that are imported from measure along great circles.
+  return section({ nearest: section({ distance: 'great_circle', bias: bias.size === 0 ? undefined : bias }) })
 }
 
 /** Clients of an area get only the sites of that area. */

@@ -10,6 +10,7 @@ import { buildSummary } from './control/build-status.ts'
 import { shareDashboardUrl } from './control/dashboard-url.ts'
 import { watchDelegations } from './delegation/watch-delegations.ts'
 import { feedSecondaries } from './feed-secondaries.ts'
+import { followLearntMap } from './follow-learnt-map.ts'
 import { FollowedZones } from './follow-primaries.ts'
 import { History } from './history/history.ts'
 import { IncidentBook } from './incident-book.ts'
@@ -110,6 +111,7 @@ export function openParts(
   const history = new History({ stateDir: configuration.stateDir, fleet, server, counted, log, now })
   history.addStart(compiled)
   closers.add(() => history.stop())
+  closers.add(followLearntMap(files, history))
   const notifier = openNotifier({ files, fleet, server, history, summary: () => buildSummary(parts, ''), log, now })
   const incidents = new IncidentBook({ fleet, server, clientShares, history, notifier, log })
   closers.add(() => incidents.stop())

@@ -79,11 +79,13 @@ export class FileSource extends Value<Compiled> {
     return changedAtStart(this.#started, this.current.configuration)
   }
 
-  /** Reads the configuration and all files that it refers to again. */
+  /** Reads the configuration and all files that it refers to again. For a new learnt map it reads only that: others may be half edited. */
   reload(trigger: ReloadTrigger): Promise<ReloadOutcome> {
-    return this.#inTurn('config', async () => {
+    return this.#inTurn(trigger === 'learnt' ? trigger : 'config', async () => {
       const { compiler, file, listen, log, now } = this.#options
-      const { unsaved } = this.#drafts
+      const { configuration, contents } = this.current
+      const kept = trigger === 'learnt' ? [...contents].filter(([path]) => path !== configuration.geo.learnt?.file) : []
+      const unsaved = new Map([...kept, ...this.#drafts.unsaved])
       let compiled = await compiler.everything({ file, listen, contents: unsaved })
       const lost = this.#findLost(compiled)
       if (lost.size > 0)
@@ -266,7 +268,10 @@ export class FileSource extends Value<Compiled> {
    * Runs one compilation at a time. At most one of each kind waits; further requests of that kind get its result. Compiling takes
    * a core for seconds, so the answering threads are told to leave room for it on machines with few cores.
    */
-  #inTurn<Result>(kind: 'config' | 'geo' | 'drafts' | 'keys', compile: () => Promise<Result>): Promise<Result> {
+  #inTurn<Result>(
+    kind: 'config' | 'learnt' | 'geo' | 'drafts' | 'keys',
+    compile: () => Promise<Result>,
+  ): Promise<Result> {
     const waiting = this.#waiting.get(kind) as Promise<Result> | undefined
     if (waiting !== undefined) return waiting
     const { yieldCpu } = this.#options

@@ -4,7 +4,8 @@ import { printPrefix } from '@windrose/ip'
 import type { FileSource } from './file-source.ts'
 
 /**
- * Compiles the client maps again when a `geo.networks` entry expires, and shortly before, for shorter TTLs. Returns a function
+ * Compiles the client maps again when a `geo.networks` entry expires, and shortly before, for shorter TTLs; and when the learnt
+ * map has become too old. Returns a function
  * that stops this.
  */
 export function followNetworks(
@@ -15,7 +16,11 @@ export function followNetworks(
   const wait = (): void => {
     clearTimeout(timer)
     const { configuration, geography } = files.current
-    const next = nextPhaseAt(configuration.geo.rules, geography.madeAt)
+    const { rules, learnt } = configuration.geo
+    const next = Math.min(
+      nextPhaseAt(rules, geography.madeAt),
+      nextPhaseAt(learnt?.map ? [learnt.map] : [], geography.madeAt),
+    )
     if (next === Number.POSITIVE_INFINITY) return
     timer = setTimeout(() => void turn(next), Math.min(Math.max(0, next - now()), TIMER_MAX_MS))
   }
@@ -24,6 +29,10 @@ export function followNetworks(
     const { configuration, geography } = files.current
     // After success, `wait` is called because it follows `files`, and sets the next timer.
     if (!(await files.compileDatabases())) timer = setTimeout(() => void turn(next), RETRY_MS)
+    const { file, map } = configuration.geo.learnt ?? {}
+    if (map !== undefined && map.until > geography.madeAt && map.until <= files.current.geography.madeAt) {
+      log.warn({ event: 'learnt_map_expired' }, `${file} is older than two weeks: distance alone decides again`)
+    }
     for (const { prefix, until = 0, comment } of configuration.geo.rules) {
       if (until <= geography.madeAt || until > files.current.geography.madeAt) continue
       const why = comment === '' ? '' : ` (${comment})`

@@ -1,7 +1,7 @@
 import type { Problem } from '@windrose/dns'
 import type { Log } from '@windrose/fleet'
 
-export type ReloadTrigger = 'SIGHUP' | 'api' | 'takeover'
+export type ReloadTrigger = 'SIGHUP' | 'api' | 'takeover' | 'learnt'
 
 export interface ReloadFailure {
   /** Epoch milliseconds. */

@@ -18,6 +18,7 @@ export function watchFiles(options: WatchOptions): () => void {
     for (const file of taken.keys()) if (!files.includes(file)) taken.delete(file)
     for (const file of files) {
       const signature = await signatureOf(file)
+      if (signature === undefined && !taken.has(file)) taken.set(file, 'missing')
       if (signature === undefined) continue
       const isQuiet = seen.get(file) === signature
       seen.set(file, signature)

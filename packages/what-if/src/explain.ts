@@ -17,7 +17,7 @@ import {
   printRr,
   printRtype,
 } from '@windrose/dns'
-import { type Database, locate, matchRule, openDatabase, unwrapAddress } from '@windrose/geo'
+import { type Database, explainOrder, locate, matchRule, openDatabase, unwrapAddress } from '@windrose/geo'
 import { type Address, type Prefix, printAddress, printPrefix } from '@windrose/ip'
 import {
   type ClientPick,
@@ -182,6 +182,10 @@ function explainClass(
   const address = classifiedAddress({ client: subnet, resolver: unwrapAddress(resolver) }, geo, tables)
   // Rules with the same sites share a class, and the class has only the number of the first one.
   const rule = classOf.rule < 0 ? undefined : geo.rules[matchRule(geo.rules, address, nowMs) ?? classOf.rule]
+  const located = locate(databases, address)
+  const nameOf = (site: number): string => sites[site]?.name ?? `site ${site}`
+  const spec = rule === undefined ? geo.mapSpecs[service.clientMap] : undefined
+  const { routes = [], learnt } = spec ? explainOrder(spec, classOf.sites, { address, located }, nowMs) : {}
   return {
     rule:
       rule === undefined
@@ -191,8 +195,19 @@ function explainClass(
             comment: rule.comment,
             ...(rule.until === undefined ? {} : { until: new Date(rule.until).toISOString() }),
           },
-    areas: explainAreas(service, tables, { classOf, address, located: locate(databases, address) }),
-    sites: classOf.sites.map((site) => sites[site]?.name ?? `site ${site}`),
+    areas: explainAreas(service, tables, { classOf, address, located }),
+    sites: classOf.sites.map(nameOf),
+    ...(routes.length === 0
+      ? {}
+      : { routes: routes.map(({ site, km, via }) => ({ site: nameOf(site), km: Math.round(km), via })) }),
+    ...(learnt && {
+      learnt: {
+        ...learnt,
+        site: nameOf(learnt.site),
+        nearest: nameOf(learnt.nearest),
+        fasterMs: Math.round(learnt.fasterMs),
+      },
+    }),
   }
 }
 

@@ -27,6 +27,9 @@ export const networkFileSchema = z.array(networkSchema, {
   error: 'expected a list of networks\nfor example [{ prefix: 10.20.0.0/16, sites: [fra] }]',
 })
 
+export const distanceSchema = z.enum(['cables', 'great_circle'])
+export type Distance = z.infer<typeof distanceSchema>
+
 export const geoSchema = z
   .strictObject({
     databases: z
@@ -52,6 +55,16 @@ export const geoSchema = z
       .prefault({})
       .describe(
         'Your own names for groups of areas, for use in policies and vantages: { benelux: [country:BE, country:NL, country:LU] }.',
+      ),
+    distance: distanceSchema
+      .optional()
+      .describe(
+        'How the nearest site or vantage is found: along the main cables (the default), or by the great circle.',
+      ),
+    learnt: textSchema
+      .optional()
+      .describe(
+        'The file that `windrose learn` writes: round trips of real users correct the distances. Relative to this file.',
       ),
     preferred_sites: integerBetween(1, 16)
       .prefault(3)

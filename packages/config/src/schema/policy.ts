@@ -1,5 +1,6 @@
 import * as z from 'zod'
 import { durationBetween } from './duration.ts'
+import { type Distance, distanceSchema } from './geo.ts'
 import { type GeoStepSettings, geoStepSchema } from './geo-step.ts'
 import { integerBetween, nameSchema } from './name.ts'
 
@@ -13,7 +14,9 @@ export interface StepOptions {
   readonly geo?: GeoStepSettings<StepSettings> | undefined
   /** Tiers of sites, most preferred first, or that and more. */
   readonly failover?: z.infer<typeof failoverSchema> | undefined
-  readonly nearest?: { readonly bias: Readonly<Record<string, number>> } | undefined
+  readonly nearest?:
+    | { readonly bias: Readonly<Record<string, number>>; readonly distance?: Distance | undefined }
+    | undefined
   readonly latency?: z.infer<typeof latencySchema> | undefined
 }
 
@@ -80,6 +83,7 @@ const stepOptionsSchema = z
     failover: failoverSchema.optional().describe('Sites in order, most preferred first.'),
     nearest: z
       .strictObject({
+        distance: distanceSchema.optional().describe('Replaces geo.distance for this service.'),
         bias: z
           .record(nameSchema, integerBetween(-99, 99))
           .prefault({})

@@ -69,7 +69,8 @@ export class Geographies {
 
   /** Locations are distinguished by area only if a policy uses areas. */
   places(files: readonly string[], mapSpecs: Configuration['geo']['mapSpecs'] = []): Places | CompileRefusal {
-    const key = keyOf(files, areasOf(mapSpecs).map(matcherKey).sort().join())
+    const learnt = mapSpecs.find((spec) => spec.learnt !== undefined)?.learnt
+    const key = keyOf(files, `${areasOf(mapSpecs).map(matcherKey).sort()} ${learnt?.hash}`)
     const places = this.#places.get(key) ?? openPlaces(files, mapSpecs)
     this.#places.set(key, places)
     return places

@@ -1,0 +1,146 @@
+import { type Configuration, readConfiguration } from '@windrose/config'
+import {
+  type Database,
+  LEARNT_ROWS_MAX,
+  Learner,
+  type Lesson,
+  locate,
+  NETWORKS_MAX,
+  openDatabase,
+  placeClient,
+  printLearnt,
+  VOTES_MIN,
+} from '@windrose/geo'
+import { isSpecialPurpose } from '@windrose/ip'
+import { CommandFailure, ExitCode } from '../exit-code.ts'
+import { print, printJson, say } from '../output.ts'
+import { replaceFile } from '../replace-file.ts'
+import { sayProblems } from '../say-problems.ts'
+import { readLines } from './read-lines.ts'
+import { SampleReader } from './read-sample.ts'
+
+export interface LearnWish {
+  readonly config: string
+  readonly out?: string
+  readonly dryRun?: boolean
+  readonly json?: boolean
+}
+
+/** `windrose learn`. Returns the exit code: `refused` if no map was made. The file of the last map then stays. */
+export async function learn(
+  files: readonly string[],
+  { config, out, dryRun = false, json = false }: LearnWish,
+): Promise<ExitCode> {
+  const { configuration, problems } = await readConfiguration(config)
+  if (configuration === undefined) {
+    sayProblems(problems)
+    throw new CommandFailure(`${config} has errors`)
+  }
+  const file = out ?? configuration.geo.learnt?.file
+  if (file === undefined && !dryRun) {
+    throw new CommandFailure(
+      `no file for the map: add "geo: { learnt: learnt.csv }" to ${config}, or use --out`,
+      ExitCode.usage,
+    )
+  }
+  const learner = createLearner(configuration)
+  const now = Date.now()
+  const { samples, skipped } = await readSamples(files, learner, now)
+  const lesson = learner.learn()
+  const refusal = samples === 0 ? 'no usable sample' : findRefusal(lesson)
+  const written = refusal === undefined && !dryRun ? file! : null
+  if (written !== null) write(written, printLearnt(lesson.rows, now))
+  const { networks, trial } = lesson
+  const groups = new Set(lesson.rows.map(({ group }) => group)).size
+  if (json) printJson({ samples, skipped, networks, groups, trial, refusal: refusal ?? null, written })
+  else {
+    for (const [reason, count] of Object.entries(skipped)) say(`skipped ${count}: ${reason}`)
+    print(`${samples} samples from ${networks} networks give ${groups} groups`)
+    print(
+      `of ${trial.networks} networks kept back, ${trial.moved} move; the mean gain of all is ${trial.gainMs.toFixed(1)} ms`,
+    )
+    if (written !== null) print(`wrote ${written}: copy it to every server, by renaming; it is used for two weeks`)
+  }
+  if (refusal === undefined) return ExitCode.done
+  say(`no map written: ${refusal}`)
+  return ExitCode.refused
+}
+
+function findRefusal({ rows, trial }: Lesson): string | undefined {
+  if (rows.length === 0) return `no group has ${VOTES_MIN} networks that measured two sites; collect more samples`
+  if (rows.length > LEARNT_ROWS_MAX) return `it would have more than ${LEARNT_ROWS_MAX} rows; use fewer samples`
+  return trial.gainMs < 0 ? 'it is worse than distance for the networks that were kept back' : undefined
+}
+
+function createLearner({ sites, geo }: Configuration): Learner {
+  const databases = geo.databases.map((file): Database => {
+    const database = openDatabase(file)
+    if ('problem' in database) throw new CommandFailure(database.problem)
+    return database
+  })
+  if (!databases.some(({ schema }) => schema.fields.asn.length > 0)) {
+    say('warning: no database knows AS numbers, so only neighbouring networks form groups; add one to geo.databases')
+  }
+  const placed = sites.flatMap(({ name, latitude, longitude }) =>
+    latitude === undefined || longitude === undefined ? [] : [{ name, latitude, longitude }],
+  )
+  if (placed.length < 2) throw new CommandFailure('fewer than two sites have a location: there is nothing to learn')
+  return new Learner(placed, geo.isAlongCables === true, (network) =>
+    isSpecialPurpose(network) ? undefined : placeClient(network, locate(databases, network)),
+  )
+}
+
+/** Gives the learner the samples of the last week. Says where the first unreadable lines are, without their addresses. */
+async function readSamples(
+  files: readonly string[],
+  learner: Learner,
+  now: number,
+): Promise<{ readonly samples: number; readonly skipped: Readonly<Record<string, number>> }> {
+  const skipped: Record<string, number> = {}
+  const skip = (reason: string): number => {
+    skipped[reason] = (skipped[reason] ?? 0) + 1
+    return skipped[reason]
+  }
+  let samples = 0
+  for (const file of files) {
+    const reader = new SampleReader()
+    let number = 0
+    try {
+      for await (const lines of readLines(file)) {
+        for (const line of lines) {
+          number++
+          const read = reader.read(line)
+          if ('problem' in read && skip('unreadable lines') <= SHOWN_MAX) say(`${file}:${number}: ${read.problem}`)
+          for (const { time, client, site, ms } of 'problem' in read ? [] : read) {
+            const reason = time < now - WEEK_MS ? 'old' : time > now + DAY_MS ? 'future' : learner.add(client, site, ms)
+            if (reason === undefined) samples++
+            else skip(REASONS[reason])
+          }
+        }
+      }
+    } catch (error) {
+      throw new CommandFailure(`cannot read ${file}: ${(error as Error).message}`)
+    }
+  }
+  return { samples, skipped }
+}
+
+const REASONS = {
+  old: 'samples older than a week',
+  future: 'samples from the future',
+  'unknown site': 'samples of sites that the configuration does not have, or that have no location',
+  unplaced: 'samples of clients that no database places; behind a proxy, log the address of the client',
+  'too many networks': `samples beyond the first ${NETWORKS_MAX} networks`,
+} as const
+
+function write(file: string, text: string): void {
+  try {
+    replaceFile(file, text)
+  } catch (error) {
+    throw new CommandFailure(`cannot write ${file}: ${(error as Error).message}`)
+  }
+}
+
+const SHOWN_MAX = 5
+const DAY_MS = 86_400_000
+const WEEK_MS = 7 * DAY_MS

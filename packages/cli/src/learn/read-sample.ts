@@ -1,0 +1,101 @@
+import { type Address, readAddress } from '@windrose/ip'
+
+/** One measured round trip. */
+export interface Sample {
+  /** Epoch milliseconds. */
+  readonly time: number
+  readonly client: Address
+  readonly site: string
+  readonly ms: number
+}
+
+export type ReadLine = readonly Sample[] | { readonly problem: string }
+
+/**
+ * Reads the lines of one file: CSV with the columns `time, client, site, ms`, or an access log of nginx or HAProxy. The first line
+ * that is either decides. Other requests in a log have no samples.
+ */
+export class SampleReader {
+  #csv: { readonly separator: string; readonly positions: readonly number[] } | undefined
+  #isLog = false
+
+  read(text: string): ReadLine {
+    const line = text.replace(/^\ufeff/, '').trim()
+    if (line === '' || line.startsWith('#')) return []
+    this.#isLog ||= this.#csv === undefined && LOGGED.test(line)
+    if (this.#isLog) return readReport(line)
+    if (this.#csv !== undefined) return readRow(line, this.#csv.separator, this.#csv.positions)
+    for (const separator of [',', ';', '\t']) {
+      const names = cellsOf(line.toLowerCase(), separator)
+      const positions = COLUMNS.map((name) => names.indexOf(name))
+      if (!positions.includes(-1)) {
+        this.#csv = { separator, positions }
+        return []
+      }
+      const row = readRow(line, separator, [...COLUMNS.keys()])
+      if ('problem' in row) continue
+      this.#csv = { separator, positions: [...COLUMNS.keys()] }
+      return row
+    }
+    return { problem: `expected the columns ${COLUMNS.join(',')}, or a line of an access log` }
+  }
+}
+
+const COLUMNS = ['time', 'client', 'site', 'ms']
+
+function cellsOf(line: string, separator: string): readonly string[] {
+  const cells = line.matchAll(new RegExp(`\\s*"([^"]*)" *(?:${separator}|$)|([^${separator}]*)(?:${separator}|$)`, 'g'))
+  return [...cells].map(([, quoted, plain]) => (quoted ?? plain ?? '').trim())
+}
+
+function readRow(line: string, separator: string, positions: readonly number[]): ReadLine {
+  const cells = cellsOf(line, separator)
+  const [time = '', client = '', site = '', ms = ''] = positions.map((position) => cells[position])
+  return samplesOf(readTime(time), client.replace(/\/(24|48)$/, ''), [[site, ms.replace(/^(\d+),(\d{1,2})$/, '$1.$2')]])
+}
+
+/** A time without a zone is taken as UTC: only the last week counts, so some hours make no difference. */
+function readTime(text: string): number {
+  if (/^\d{10}(\.\d+)?$/.test(text)) return Number(text) * 1000
+  if (/^\d{13}$/.test(text)) return Number(text)
+  const [, day, clock, zone = 'Z'] =
+    /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d(?::\d\d(?:\.\d+)?)?) ?(Z|[+-]\d\d:?\d\d)?$/i.exec(text) ?? []
+  return Date.parse(`${day}T${clock}${zone}`)
+}
+
+/** `[25/Dec/2026:19:43:53 +0000]` of nginx, `[25/Dec/2026:19:43:53.123]` of HAProxy. */
+const LOGGED = /\[(\d\d)\/(\w{3})\/(\d{4}):(\d\d:\d\d:\d\d)(?:\.\d+)?(?: ([+-]\d{4}))?\]/
+
+/** The client is the address that the server has logged, never one from the report. */
+function readReport(line: string): ReadLine {
+  // The first quoted text is the request; a referrer may have the same parameter.
+  const [, report] = /^[^"]*"[A-Z]+ [^" ]*[?&]windrose-rtt=([^"& ]*)/.exec(line) ?? []
+  if (report === undefined) return []
+  const logged = LOGGED.exec(line)
+  if (logged === null) return { problem: 'no time such as [25/Dec/2026:19:43:53 +0000]' }
+  const [, day, month, year, clock, zone = '+0000'] = logged
+  const words = line.slice(0, logged.index).trim().split(' ')
+  // nginx: ADDRESS - USER, where the client chooses the user. HAProxy: ADDRESS:PORT, maybe behind the head of syslog.
+  const dash = words.indexOf('-')
+  const client = dash > 0 && readAddress(words[dash - 1]!) ? words[dash - 1]! : words.at(-1)!.replace(/:\d+$/, '')
+  const times = report.replace(/%3A/gi, ':').split(/,|%2C/i).slice(0, SITES_MAX)
+  return samplesOf(
+    Date.parse(`${day} ${month} ${year} ${clock} ${zone}`),
+    client,
+    times.map((one) => one.split(':')),
+  )
+}
+
+function samplesOf(time: number, address: string, times: readonly (readonly string[])[]): ReadLine {
+  const client = readAddress(address.replace(/^::ffff:(?=\d+\.)/i, ''))
+  if (Number.isNaN(time))
+    return { problem: 'invalid time: expected one such as 2026-12-25T19:43:53Z, or seconds since 1970' }
+  if (client === undefined) return { problem: 'invalid client: expected an IP address' }
+  if (!times.every(([, ms = '']) => /^\d{1,5}(\.\d+)?$/.test(ms) && Number(ms) <= MS_MAX)) {
+    return { problem: `invalid round trip: expected milliseconds from 0 to ${MS_MAX}` }
+  }
+  return times.map(([site = '', ms]) => ({ time, client, site, ms: Number(ms) }))
+}
+
+const SITES_MAX = 5
+const MS_MAX = 60_000

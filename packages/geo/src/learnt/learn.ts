@@ -1,0 +1,123 @@
+import { createHash } from 'node:crypto'
+import { type Address, maskAddress, printAddress } from '@windrose/ip'
+import { Distances } from '../distance/distances.ts'
+import type { Coordinates } from '../great-circle.ts'
+import { groupRows, type LearntRow, VOTES_MIN } from './learnt-map.ts'
+import type { PlacedClient } from './place-client.ts'
+import { MS_PER_KM, median, rankByRoundTrip } from './round-trips.ts'
+
+interface Network {
+  readonly groups: readonly string[]
+  /** By site. */
+  readonly km: Float64Array
+  readonly samples: number[][]
+}
+
+export interface Lesson {
+  readonly rows: readonly LearntRow[]
+  readonly networks: number
+  /** How a map from the other four fifths does for the networks that were kept back. */
+  readonly trial: {
+    readonly networks: number
+    /** Those that the map sends elsewhere, and that have measured both sites. */
+    readonly moved: number
+    /** The mean over all networks that were kept back; below 0 if the map is worse than distance. */
+    readonly gainMs: number
+  }
+}
+
+/**
+ * Learns from round trips where distance is wrong. A /24 (IPv6: /48) has one vote for each site, however many samples it sends: the
+ * median of them, less the guess by distance. The correction of a group is the median of its votes. So a minority of liars changes
+ * little.
+ */
+export class Learner {
+  readonly #sites: readonly string[]
+  readonly #distances: Distances
+  readonly #place: (network: Address) => PlacedClient | undefined
+  /** Undefined: no database places it. */
+  readonly #networks = new Map<string, Network | undefined>()
+
+  constructor(
+    sites: readonly (Coordinates & { readonly name: string })[],
+    isAlongCables: boolean,
+    place: (network: Address) => PlacedClient | undefined,
+  ) {
+    this.#sites = sites.map(({ name }) => name)
+    this.#distances = new Distances(sites, isAlongCables)
+    this.#place = place
+  }
+
+  /** Keeps only the network of the address. Returns why the sample is not used, if it is not. */
+  add(client: Address, site: string, ms: number): 'unknown site' | 'unplaced' | 'too many networks' | undefined {
+    const position = this.#sites.indexOf(site)
+    if (position < 0) return 'unknown site'
+    const address = maskAddress(client, client.length === 4 ? 24 : 48)
+    const key = printAddress(address)
+    if (!this.#networks.has(key)) {
+      if (this.#networks.size >= NETWORKS_MAX) return 'too many networks'
+      const placed = this.#place(address)
+      this.#networks.set(key, placed && { groups: placed.groups, km: this.#distances.km(placed.at), samples: [] })
+    }
+    const samples = this.#networks.get(key)?.samples
+    if (samples === undefined) return 'unplaced'
+    samples[position] ??= []
+    // Logs are in the order of time, so the newest stay.
+    if (samples[position].push(ms) > SAMPLES_MAX) samples[position].shift()
+    return undefined
+  }
+
+  learn(): Lesson {
+    const all = [...this.#networks].flatMap(([key, network]) =>
+      network === undefined ? [] : [{ ...network, isKeptBack: isKeptBack(key) }],
+    )
+    const groups = groupRows(this.#rowsOf(all.filter((one) => !one.isKeptBack)), this.#sites)
+    const positions = [...this.#sites.keys()]
+    const tried = all.filter((one) => one.isKeptBack)
+    const gains = tried.flatMap(({ groups: names, km, samples }) => {
+      const learnt = names.flatMap((name) => groups.get(name) ?? [])
+      const before = samples[km.indexOf(Math.min(...km))]
+      const after = samples[rankByRoundTrip(positions, km, learnt).indexOf(0)]
+      if (before === after || before === undefined || after === undefined) return []
+      return [Math.max(-GAIN_MAX_MS, Math.min(GAIN_MAX_MS, median(before) - median(after)))]
+    })
+    const gainMs = gains.reduce((sum, gain) => sum + gain, 0) / Math.max(1, tried.length)
+    return {
+      rows: this.#rowsOf(all),
+      networks: all.length,
+      trial: { networks: tried.length, moved: gains.length, gainMs },
+    }
+  }
+
+  #rowsOf(networks: readonly Network[]): readonly LearntRow[] {
+    const votes = new Map<string, number[][]>()
+    for (const { groups, km, samples } of networks) {
+      const above = samples.map((times, site) => median(times) - km[site]! * MS_PER_KM)
+      for (const group of groups) {
+        const bySite = votes.get(group) ?? this.#sites.map((): number[] => [])
+        votes.set(group, bySite)
+        above.forEach((ms, site) => void bySite[site]!.push(ms))
+      }
+    }
+    return [...votes.keys()].sort().flatMap((group) => {
+      const rows = votes
+        .get(group)!
+        .flatMap((each, site) =>
+          each.length < VOTES_MIN
+            ? []
+            : [{ group, site: this.#sites[site]!, ms: Math.round(10 * median(each)) / 10, votes: each.length }],
+        )
+      return rows.length > 1 ? rows : []
+    })
+  }
+}
+
+/** Always the same fifth, whatever the order of the samples. */
+function isKeptBack(network: string): boolean {
+  return createHash('sha256').update(network).digest().readUInt32BE() % 5 === 0
+}
+
+export const NETWORKS_MAX = 1_000_000
+const SAMPLES_MAX = 31
+/** No way around the earth saves more. So a liar among the networks that were kept back weighs like one honest network. */
+const GAIN_MAX_MS = 200

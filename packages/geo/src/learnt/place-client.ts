@@ -1,0 +1,17 @@
+import type { Address } from '@windrose/ip'
+import type { Coordinates } from '../great-circle.ts'
+import type { Located } from '../locate.ts'
+import { groupsOf } from './learnt-map.ts'
+
+export interface PlacedClient {
+  readonly at: Coordinates
+  /** The widest first. */
+  readonly groups: readonly string[]
+}
+
+/** Where a client is and which groups it belongs to, as client maps see it. Undefined if no database places it. */
+export function placeClient(address: Address, located: readonly Located[]): PlacedClient | undefined {
+  const place = located.find((one) => one.place.coordinates !== undefined)?.place
+  const asn = located.find((one) => one.place.asn !== undefined)?.place.asn
+  return place && { at: place.coordinates!, groups: groupsOf(address, asn, place.country) }
+}
