@@ -62,6 +62,9 @@ importers:
       '@windrose/dns':
         specifier: workspace:*
         version: link:../packages/dns
+      '@windrose/dns-client':
+        specifier: workspace:*
+        version: link:../packages/dns-client
       '@windrose/fleet':
         specifier: workspace:*
         version: link:../packages/fleet

@@ -8,6 +8,7 @@ export const HEAVY_PEERS = {
   git: 'git',
   mariadb: 'mariadb-client-core',
   mariadbd: 'mariadb-server-core',
+  nginx: 'nginx-light',
   pg_createcluster: 'postgresql',
   pgbouncer: 'pgbouncer',
   'prometheus-alertmanager': 'prometheus-alertmanager',
