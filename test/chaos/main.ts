@@ -7,7 +7,7 @@ import { printGoals, printSection } from '../../bench/src/report/print-section.t
 import type { Section } from '../../bench/src/report/section.ts'
 import { BLIND_FAULTS } from './blind-faults.ts'
 import { BURNT, DRAINED, FAULTS, type Fault } from './faults.ts'
-import { model } from './model.ts'
+import { model, modelAside } from './model.ts'
 import { describeTrial, goalsOf, sectionOf, sightSectionOf } from './report.ts'
 import { timing } from './timing.ts'
 import { type Played, play, type Trial } from './trial.ts'
@@ -33,12 +33,19 @@ const { values } = parseArgs({
     histories: { type: 'string', default: '300' },
     short: { type: 'boolean', default: false },
     help: { type: 'boolean', default: false },
+    // Used by modelAside.
+    aside: { type: 'boolean', default: false },
     // Used by scripts/chaos.mjs if network namespaces are not allowed.
     loopback: { type: 'boolean', default: false },
   },
 })
 if (values.help) {
   console.log(USAGE)
+  process.exit()
+}
+if (values.aside) {
+  const section = await model(Number(values.histories))
+  await new Promise((sent) => process.send!(section, sent))
   process.exit()
 }
 
@@ -129,10 +136,10 @@ async function playAll(slot: number): Promise<void> {
 
 // Runs alone, because these times are short.
 if (!values.short && isChosen('timing')) sections.push(await timing(100, 0, join(folder, 'timing')))
+const modelled = !values.short && isChosen('model') ? modelAside(Number(values.histories)) : undefined
 await Promise.all(Array.from({ length: Math.min(Number(values.worlds), trials.length) }, (_, slot) => playAll(slot)))
 sections.push(sectionOf(played), sightSectionOf(played))
-// Runs last, because it keeps this process busy.
-if (!values.short && isChosen('model')) sections.push(await model(Number(values.histories)))
+if (modelled !== undefined) sections.push(await modelled)
 const goals = sections.flatMap((section) => section.goals)
 console.log(`${printGoals(goals)}\n${sections.map(printSection).join('\n')}`)
 if (goals.some(({ value, most }) => value > most)) process.exitCode = 1

@@ -1,7 +1,20 @@
+import { spawn } from 'node:child_process'
 import type { Section } from '../../bench/src/report/section.ts'
 import { surveyHistories } from '../../packages/fleet/src/promises/survey.fixture.ts'
 
 const SEED = 1
+
+/** Runs `model` in a process that gets only the processor time that the worlds leave, because it computes for minutes. */
+export function modelAside(overlapping: number): Promise<Section> {
+  const self = [process.execPath, process.argv[1]!, '--aside', '--histories', `${overlapping}`]
+  const child = spawn('setpriv', ['--pdeathsig', 'KILL', 'nice', '-n', '19', ...self], {
+    stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
+  })
+  return new Promise((resolve, reject) => {
+    child.once('message', (section) => resolve(section as Section))
+    child.once('close', (code) => reject(new Error(`the model histories ended without a result (exit code ${code})`)))
+  })
+}
 
 /** Plays histories of faults with the real code of health in simulated time: all with one fault, and `overlapping` with more. */
 export async function model(overlapping: number): Promise<Section> {
@@ -11,10 +24,10 @@ export async function model(overlapping: number): Promise<Section> {
   return {
     title: 'Model histories',
     text: 'The real code of health in simulated time, held to its promises.',
-    columns: ['faults at once', 'played', 'broke a promise'],
+    columns: ['faults at once', 'played', 'broke a promise', 'nobody in reach saw better'],
     rows: [
-      ['one', `${single.played}`, `${single.broken.length}`],
-      ['two or three', `${several.played}`, `${several.broken.length}`],
+      ['one', `${single.played}`, `${single.broken.length}`, `${single.uninformed}`],
+      ['two or three', `${several.played}`, `${several.broken.length}`, `${several.uninformed}`],
     ],
     goals: [
       { what: 'model histories with one fault that break a promise', value: single.broken.length, most: 0, unit: '' },
