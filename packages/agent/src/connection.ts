@@ -1,19 +1,9 @@
-import { connect, isIP, type Socket } from 'node:net'
+import { connect, isIP } from 'node:net'
 import type { CheckCommon, PortCheck } from '@windrose/health'
 import type { Attempt } from './attempt.ts'
 import { endWithError } from './error-reason.ts'
-import type { DoubtedDates } from './judge-peer.ts'
 import type { Probing } from './probing.ts'
-import { startTls, type TlsWish } from './tls-connection.ts'
-
-/** A connection on which application data can be sent. */
-export interface Connection {
-  readonly socket: Socket
-  /** A warning about the certificate, for example that it expires soon. */
-  readonly concern: string | undefined
-  /** Set if the certificate is valid only if the `Date` of the reply says so. */
-  readonly dates?: DoubtedDates
-}
+import { type Connection, startTls, type TlsWish } from './tls-connection.ts'
 
 interface ConnectionWish {
   /** If undefined, the connection does not use TLS. */

@@ -3,11 +3,11 @@ import type { Socket } from 'node:net'
 import { exchangeUdp, FrameReader, frameMessage, type NoResponse } from '@windrose/dns-client'
 import type { DnsCheck } from '@windrose/health'
 import type { Attempt } from './attempt.ts'
-import { type Connection, hasUsableSource, openConnection, succeedWith } from './connection.ts'
+import { hasUsableSource, openConnection, succeedWith } from './connection.ts'
 import { composeQuestion, judgeResponse } from './dns-question.ts'
 import { endWithError } from './error-reason.ts'
 import type { Probing } from './probing.ts'
-import { wishTls } from './tls-connection.ts'
+import { type Connection, wishTls } from './tls-connection.ts'
 
 /** Sends one query without retries. A lost datagram counts as a failure; the check's `fall` decides how many are tolerated. */
 export function probeDns(probing: Probing, check: DnsCheck): void {

@@ -1,6 +1,6 @@
 import { type MysqlCheck, printableText } from '@windrose/health'
 import type { Attempt } from './attempt.ts'
-import { type Connection, openConnection, succeedWith } from './connection.ts'
+import { openConnection, succeedWith } from './connection.ts'
 import {
   composeLogin,
   composePacket,
@@ -12,7 +12,7 @@ import {
 } from './mysql-packets.ts'
 import type { Probing } from './probing.ts'
 import { readStream } from './read-stream.ts'
-import { startTls, wishTls } from './tls-connection.ts'
+import { type Connection, startTls, wishTls } from './tls-connection.ts'
 
 /**
  * Waits for the greeting, and then finishes the handshake with a login that may be refused. A server blocks a host after

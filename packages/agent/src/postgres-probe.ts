@@ -1,10 +1,10 @@
 import type { Socket } from 'node:net'
 import { type PostgresCheck, printableText } from '@windrose/health'
 import type { Attempt } from './attempt.ts'
-import { type Connection, openConnection, succeedWith } from './connection.ts'
+import { openConnection, succeedWith } from './connection.ts'
 import type { Probing } from './probing.ts'
 import { readStream } from './read-stream.ts'
-import { startTls, wishTls } from './tls-connection.ts'
+import { type Connection, startTls, wishTls } from './tls-connection.ts'
 
 /** Starts a session, and closes it after the server's first answer. */
 export function probePostgres(probing: Probing, check: PostgresCheck): void {

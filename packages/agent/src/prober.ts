@@ -137,7 +137,7 @@ export function startProber(options: ProberOptions): Prober {
     }
     isAsking = false
     // After a pause of this process, answers may have been missed. The next round decides.
-    if (isStopped || (answered === undefined && lost.ms - lostBefore > CONTROL_MS / 4)) return
+    if (isStopped || (answered === undefined && lost.ms - lostBefore > CONTROL_MS)) return
     witness.endRound(answered, performance.now())
     showAll()
   }

@@ -1,10 +1,10 @@
 import { printableText, type RedisCheck } from '@windrose/health'
 import type { Attempt } from './attempt.ts'
-import { type Connection, openConnection, succeedWith } from './connection.ts'
+import { openConnection, succeedWith } from './connection.ts'
 import { readSecret } from './local-files.ts'
 import type { Probing } from './probing.ts'
 import { readStream } from './read-stream.ts'
-import { wishTls } from './tls-connection.ts'
+import { type Connection, wishTls } from './tls-connection.ts'
 
 /** Sends AUTH if there is a password, PING, and EXISTS for the key that must not exist, all at once. */
 export function probeRedis(probing: Probing, check: RedisCheck): void {

@@ -1,8 +1,8 @@
 import type { Octets, TcpCheck } from '@windrose/health'
-import { type Connection, openConnection, succeedWith } from './connection.ts'
+import { openConnection, succeedWith } from './connection.ts'
 import { matchPattern } from './match-pattern.ts'
 import type { Probing } from './probing.ts'
-import { wishTls } from './tls-connection.ts'
+import { type Connection, wishTls } from './tls-connection.ts'
 
 /** Connects, sends the check's text and waits for the expected response. */
 export function probeTcp(probing: Probing, check: TcpCheck): void {

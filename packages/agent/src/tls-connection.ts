@@ -4,10 +4,18 @@ import type { TlsOptions } from '@windrose/health'
 import type { Attempt } from './attempt.ts'
 import type { CertificateResult } from './certificate.ts'
 import type { DatesResult } from './certificate-dates.ts'
-import type { Connection } from './connection.ts'
 import { endWithError, isHangUp } from './error-reason.ts'
-import { judgePeer } from './judge-peer.ts'
+import { type DoubtedDates, judgePeer } from './judge-peer.ts'
 import type { Probing } from './probing.ts'
+
+/** A connection on which application data can be sent. */
+export interface Connection {
+  readonly socket: Socket
+  /** A warning about the certificate, for example that it expires soon. */
+  readonly concern: string | undefined
+  /** Set if the certificate is valid only if the `Date` of the reply says so. */
+  readonly dates?: DoubtedDates
+}
 
 /** The TLS settings of a probe. */
 export interface TlsWish {

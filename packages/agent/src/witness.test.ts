@@ -282,3 +282,22 @@ describe('a witness that is cut off', () => {
     expect(eyes()).toEqual([Word.none, Word.down])
   })
 })
+
+test('a probe that was under way while the own network returned confirms no failure', () => {
+  const witness = new Witness({ seenUp: [a.address], control: CONTROL, list: '', words: '' })
+  witness.setTargets([a], CONTROL, 0)
+  // No round ends meanwhile, as on a machine that is too busy.
+  for (let now = 1000; now <= 9000; now += 1000) witness.take(a, { outcome: 'failure', durationMs: 500 }, now)
+  witness.endRound(witness.beginRound(9800)[0], 9800)
+  witness.take(a, { outcome: 'failure', durationMs: 500 }, 10_000)
+  expect(witness.eye(a.id)).toBe(Word.none)
+  witness.take(a, { outcome: 'failure', durationMs: 500 }, 11_000)
+  expect(witness.eye(a.id)).toBe(Word.down)
+})
+
+test('a target that was up before a restart and fails after it is probed at the fast interval; one that never worked is not', () => {
+  const witness = new Witness({ seenUp: [a.address], control: [], list: '', words: '' })
+  witness.setTargets([a, b], [], 0)
+  for (const one of [a, b]) witness.take(one, { outcome: 'failure', durationMs: 1 }, 1)
+  expect([a, b].map(({ id }) => witness.isInTransition(id))).toEqual([true, false])
+})

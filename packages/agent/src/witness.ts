@@ -63,7 +63,9 @@ export class Witness {
 
   /** Whether the latest results contradict the state of a target. */
   isInTransition(id: string): boolean {
-    return isInTransition(this.#watched.get(id)?.eye ?? UNSEEN)
+    const { eye = UNSEEN, address = '' } = this.#watched.get(id) ?? {}
+    // After a start, a target that was up has no state until it answers or has failed `fall` times.
+    return isInTransition(eye) || (eye.word === Word.none && eye.failures > 0 && this.#seenUp.has(address))
   }
 
   /** Known targets keep their state. `control` are DNS servers, `ADDRESS:PORT`; if empty, the network is assumed to work. */
@@ -107,8 +109,9 @@ export class Witness {
       const isFirst = watched.eye.failures === 0 && watched.eye.word !== Word.down
       if (isFirst) watched.failedAt = now
       if (isFirst && this.#seenUp.has(address)) this.#newsAt = now
-      watched.isBorneOut =
-        this.#controls.isEmpty || (!isFirst && (watched.isBorneOut || watched.failedAt <= this.#clearedAt))
+      // A probe that began before the control server answered may have been lost in this side's own network.
+      const isConfirmed = watched.failedAt <= this.#clearedAt && now - durationMs >= this.#clearedAt
+      watched.isBorneOut = this.#controls.isEmpty || (!isFirst && (watched.isBorneOut || isConfirmed))
     }
     watched.eye = see(watched.eye, outcome, check, this.#seenUp.has(address))
     const wasWaiting = this.#undecided.size > 0

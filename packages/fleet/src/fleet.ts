@@ -10,6 +10,7 @@ import type {
   Revocation,
   Votes,
 } from '@windrose/health'
+import { toPublishedTarget } from '@windrose/health'
 import { Exchange, Throttle } from '@windrose/store'
 import { Announcer, digestOf } from './announcer.ts'
 import { Ballot, type Voter } from './ballot.ts'
@@ -133,7 +134,7 @@ export class Fleet {
     this.#pushes.forgetGone(before, watched)
     this.#witnesses.setList(watched.list)
     this.#prober.setTargets(watched.targets, watched.configuration.health.control ?? [])
-    this.#exchange.sayPart('checks', { list: watched.list.hash, targets: watched.targets }, true)
+    this.#exchange.sayPart('checks', { list: watched.list.hash, targets: watched.targets.map(toPublishedTarget) }, true)
     this.step()
   }
 
