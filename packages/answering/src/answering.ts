@@ -15,6 +15,7 @@ import type { ListenAddress, ListenOutcome, ListenSocket, TcpLimits } from './th
 import { threadFile } from './threads/thread-file.ts'
 import { siteNamesOf } from './threads/thread-load.ts'
 import { watchHeartbeats } from './threads/watch-heartbeats.ts'
+import type { QuerySample } from './traffic/thread-samples.ts'
 import { arenaOctets, packetRoom } from './transport/arena.ts'
 import type { Transport } from './transport/choose-transport.ts'
 import { HeldSockets } from './transport/held-sockets.ts'
@@ -87,6 +88,8 @@ export interface Answering {
   threads(): readonly ThreadStatus[]
   /** Answers of all threads since the start, for every pool of the latest snapshot. */
   load(): CountedLoad
+  /** A random sample of the queries since the last call. Call it every second: the calls set the rate. */
+  takeSamples(): readonly QuerySample[]
   /** Starts query logging with these settings, or stops it if undefined. */
   logQueries(settings: QueryLogSettings | undefined): void
   /** Descriptors of all sockets, to pass them to another process. Empty if the transport cannot. */
@@ -257,6 +260,7 @@ class Supervised {
       },
       threads: () => this.#threads.map((thread) => statusOf(thread, this.#kernelDrops.get(thread)?.() ?? 0)),
       load: () => this.#readLoad(),
+      takeSamples: () => this.#threads.flatMap((thread) => thread.takeSamples()),
       sockets: () =>
         this.#sockets.length === 0 ? [] : [...this.#sockets.map(({ fd }) => fd), ...this.#tcpSockets.fds],
       logQueries: (settings) => queryLog.follow(settings),

@@ -12,4 +12,8 @@ export class Reply {
   infoCode = 0
   /** The upper bits of the rcode, which only an OPT can hold (RFC 6891 6.1.3). */
   extendedRcode = 0
+  /** Index of the first service that answers; -1 if none does. */
+  service = -1
+  /** The client's class in the client map of `service`. */
+  clientClass = 0
 }

@@ -29,6 +29,7 @@ export function respond(exchange: Exchange, runtime: Runtime): number {
   if (guard === undefined) query.cookieLength = 0
   else if (query.cookieLength > 0) checkCookie(exchange, guard, settings)
   reply.scope = 0
+  reply.service = -1
   reply.isLimited = false
   reply.tsigLength = 0
   reply.infoCode = 0

@@ -211,6 +211,10 @@ function visitSteered(exchange: Exchange, runtime: Runtime, owner?: Name): void 
     return
   }
   const variant = steer(exchange, runtime, snapshot.services[service]!, qtype === Rtype.AAAA)
+  if (exchange.reply.service < 0) {
+    exchange.reply.service = service
+    exchange.reply.clientClass = runtime.client.clientClass
+  }
   const { entries } = cache
   const entry = variant < 0 ? ~variant : entries[variant + Variant.entry]!
   const flags = entries[entry + Entry.flags]!

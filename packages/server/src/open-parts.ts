@@ -22,6 +22,7 @@ import { Readiness } from './readiness.ts'
 import type { RunningParts } from './running-parts.ts'
 import type { AssemblyOptions } from './start-options.ts'
 import { readSavedAliases, saveAliases } from './state/saved-aliases.ts'
+import { TRAFFIC_LOOK_MS, Traffic } from './traffic/traffic.ts'
 import { TransitionLog } from './transition-log.ts'
 import { warnOfOverrides } from './warn-of-overrides.ts'
 import { watchAliases } from './watch-aliases.ts'
@@ -106,6 +107,9 @@ export function openParts(
   closers.add(() => loopLag.stop())
   const whatIf = new WhatIfThread()
   closers.add(() => whatIf.stop())
+  const traffic = new Traffic({ served, now })
+  const sampling = setInterval(() => traffic.take(answering.current?.takeSamples() ?? []), TRAFFIC_LOOK_MS).unref()
+  closers.add(() => clearInterval(sampling))
   const clientShares = new ClientShares({ served, fleet, whatIf, now })
   const server = `${opened.self.vantage}/${opened.self.name}`
   const history = new History({ stateDir: configuration.stateDir, fleet, server, counted, log, now })
@@ -136,6 +140,7 @@ export function openParts(
     beatLog,
     answerRates,
     queryRates,
+    traffic,
     incidents,
     notifier,
     history,

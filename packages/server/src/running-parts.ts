@@ -12,6 +12,7 @@ import type { LoopLag } from './metrics/loop-lag.ts'
 import type { Notifier } from './notify/notifier.ts'
 import type { QueryRateMeter } from './query-rates.ts'
 import type { Readiness } from './readiness.ts'
+import type { Traffic } from './traffic/traffic.ts'
 import type { TransitionLog } from './transition-log.ts'
 
 /** The parts of a running server that the control API and the metrics use. */
@@ -36,6 +37,7 @@ export interface RunningParts {
   readonly beatLog: BeatLog
   readonly answerRates: AnswerRates
   readonly queryRates: QueryRateMeter
+  readonly traffic: Traffic
   readonly incidents: IncidentBook
   readonly notifier: Notifier
   readonly history: History

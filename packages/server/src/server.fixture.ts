@@ -28,6 +28,7 @@ import { watchedOf } from './open-parts.ts'
 import { QueryRateMeter } from './query-rates.ts'
 import { Readiness } from './readiness.ts'
 import type { RunningParts } from './running-parts.ts'
+import { Traffic } from './traffic/traffic.ts'
 import { TransitionLog } from './transition-log.ts'
 
 /** The parts of a server with real files, but without threads and sockets. Tests can read what was published and logged. */
@@ -199,6 +200,7 @@ export async function openFixture(config: string = CONFIG, options: FixtureOptio
     },
     first,
   )
+  const traffic = new Traffic({ served: sources.served, now: () => Date.now() })
   const clientShares = new ClientShares({ served: sources.served, fleet, whatIf: inlineWhatIf, now: () => Date.now() })
   const identity = `${self.vantage}/${self.name}`
   const counted = () => ({ pools: [], moved: [] })
@@ -243,6 +245,7 @@ export async function openFixture(config: string = CONFIG, options: FixtureOptio
     log,
     whatIf: inlineWhatIf,
     clientShares,
+    traffic,
     loopLag: { maxSeconds: () => 0.25, stop: () => undefined },
     answering: () => undefined,
     directory,

@@ -2,6 +2,7 @@ import { MessageChannel, type MessagePort, Worker } from 'node:worker_threads'
 import { COUNTER_CELLS, type GuardMemory, type Snapshot } from '@windrose/nameserver'
 import type { TransferEvent } from '@windrose/transfer'
 import { RING_OCTETS } from '../query-log/query-ring.ts'
+import { type QuerySample, ThreadSamples } from '../traffic/thread-samples.ts'
 import { WORKER_CELLS, WorkerCell } from '../transport/worker-cells.ts'
 import { keptFile } from './kept-program.ts'
 import type { SnapshotChanges } from './snapshot-changes.ts'
@@ -25,6 +26,7 @@ export class AnsweringThread {
   readonly queries: SharedArrayBuffer = new SharedArrayBuffer(RING_OCTETS)
   restarts = 0
   readonly #load = new ThreadLoad()
+  readonly #samples = new ThreadSamples()
   readonly #file: URL
   readonly #own: object
   readonly #guard: GuardMemory
@@ -73,7 +75,8 @@ export class AnsweringThread {
     this.cells[WorkerCell.takenVersion] = version
     const { name, cells, counters, queries } = this
     const load = this.#load.cellsOf(snapshot, version)
-    const shared = { cells, counters, load, guard: this.#guard, queries }
+    this.#samples.follow(snapshot, version)
+    const shared = { cells, counters, load, guard: this.#guard, queries, samples: this.#samples.memory }
     const data: ThreadData = { ...this.#own, ...shared, name, snapshot, port: port2 }
     worker.postMessage(data, [port2])
     return new Promise((resolve, reject) => {
@@ -101,6 +104,7 @@ export class AnsweringThread {
   publish(snapshot: Snapshot, changes: SnapshotChanges): void {
     const version = this.cells[WorkerCell.snapshotVersion]! + 1
     const message: SnapshotMessage = { version, changes, load: this.#load.cellsOf(snapshot, version) }
+    this.#samples.follow(snapshot, version)
     this.#port?.postMessage(message)
     Atomics.store(this.cells, WorkerCell.snapshotVersion, version)
   }
@@ -108,6 +112,10 @@ export class AnsweringThread {
   /** The answers it has counted: see ThreadLoad. */
   readLoad(): Float64Array {
     return this.#load.read(this.cells[WorkerCell.takenVersion]!)
+  }
+
+  takeSamples(): QuerySample[] {
+    return this.#samples.take(Atomics.load(this.cells, WorkerCell.takenVersion))
   }
 
   /** Lets the thread answer the queries that have arrived, and ends it after `graceMs`. Resolves when it has exited. */

@@ -1,8 +1,10 @@
 import { parentPort } from 'node:worker_threads'
-import { type Exchange, Runtime } from '@windrose/nameserver'
+import { Runtime } from '@windrose/nameserver'
 import { checkTsig } from '@windrose/transfer'
 import { QueryRecorder } from '../query-log/query-recorder.ts'
 import { QueryRing } from '../query-log/query-ring.ts'
+import { QuerySampler } from '../traffic/sample-queries.ts'
+import { SampleRing } from '../traffic/sample-ring.ts'
 import { DgramListener } from '../transport/dgram-listener.ts'
 import { createRandom } from '../transport/random.ts'
 import { sign } from '../transport/sign.ts'
@@ -18,7 +20,8 @@ const data = await receiveOrder<ListeningThreadData>()
 const { counters, guard } = data
 const runtime = new Runtime({ random: createRandom(), counters, guard, sign, checkTsig }, data.snapshot, data.load)
 const recorder = new QueryRecorder(runtime, data.cells, new QueryRing(data.queries))
-const answer = (exchange: Exchange): number => recorder.answer(exchange)
+const sampler = new QuerySampler(new SampleRing(data.samples), data.cells, runtime.random())
+const answer = sampler.around((exchange) => recorder.answer(exchange))
 const intake = new SnapshotIntake(runtime, data.port, data.cells)
 const takeNews = (): void => intake.keepUp()
 const listeners = data.listen.map((address) => new DgramListener(address, { answer, cells: data.cells, takeNews }))

@@ -13,6 +13,8 @@ import {
 import { checkTsig } from '@windrose/transfer'
 import { QueryRecorder } from '../query-log/query-recorder.ts'
 import { QueryRing } from '../query-log/query-ring.ts'
+import { QuerySampler } from '../traffic/sample-queries.ts'
+import { SampleRing } from '../traffic/sample-ring.ts'
 import { Arena } from '../transport/arena.ts'
 import { loadLibc } from '../transport/libc.ts'
 import { MmsgLoop } from '../transport/mmsg-loop.ts'
@@ -47,9 +49,16 @@ const goesOn = (): boolean => {
   return Atomics.load(cells, WorkerCell.stop) === 0
 }
 let used = runtime
-const answer = (exchange: Exchange): number => respond(exchange, used)
+const sampler = new QuerySampler(new SampleRing(data.samples), data.cells, runtime.random())
+// Not `sampler.around`: V8 inlines `respond` only where a call has a single target.
+const answer = (exchange: Exchange): number => {
+  const weight = sampler.begin()
+  const length = respond(exchange, used)
+  if (weight > 0 && used === runtime) sampler.end(exchange, length, weight)
+  return length
+}
 const recorder = new QueryRecorder(runtime, cells, new QueryRing(data.queries))
-const answerAndLog = (exchange: Exchange): number => recorder.answer(exchange)
+const answerAndLog = sampler.around((exchange) => recorder.answer(exchange))
 const readAhead = (batch: PacketBatch): void => prefetch(batch, used)
 const loop = new MmsgLoop({ libc, arena, sockets, prefetch: readAhead, answer, answerAndLog, cells, takeNews, goesOn })
 if (data.warmUp) {

@@ -3,6 +3,8 @@ import { COUNTER_CELLS, type Exchange, Runtime, respond } from '@windrose/namese
 import { checkTsig, sendZone } from '@windrose/transfer'
 import { QueryRecorder } from '../query-log/query-recorder.ts'
 import { QueryRing } from '../query-log/query-ring.ts'
+import { QuerySampler } from '../traffic/sample-queries.ts'
+import { SampleRing } from '../traffic/sample-ring.ts'
 import { loadLibc } from '../transport/libc.ts'
 import { createRandom } from '../transport/random.ts'
 import { sign } from '../transport/sign.ts'
@@ -32,7 +34,9 @@ const transfer = (exchange: Exchange): Iterator<Uint8Array, undefined> | undefin
   if (copies.length === 0) return undefined
   return sendZone(exchange.packet, exchange, { copies, keys: settings.tsigKeys, sign, now: Date.now, onTransfer })
 }
-const connections = new TcpConnections((exchange) => recorder.answer(exchange), data.tcp, takeNews, transfer)
+const sampler = new QuerySampler(new SampleRing(data.samples), data.cells, runtime.random())
+const answer = sampler.around((exchange) => recorder.answer(exchange))
+const connections = new TcpConnections(answer, data.tcp, takeNews, transfer)
 const listeners = data.listen.map((address) => new TcpListener(address, connections))
 if (data.warmUp) {
   // Not counted.

@@ -28,6 +28,8 @@ export interface ThreadData {
   readonly guard: GuardMemory
   /** RING_OCTETS for queries to be logged. */
   readonly queries: SharedArrayBuffer
+  /** SAMPLE_RING_OCTETS for queries that are drawn for the statistics. */
+  readonly samples: SharedArrayBuffer
   /** Snapshots arrive here. */
   readonly port: MessagePort
 }
