@@ -269,6 +269,9 @@ importers:
       '@windrose/zone':
         specifier: workspace:*
         version: link:../zone
+      undici:
+        specifier: 6.29.2
+        version: 6.29.2
       yaml:
         specifier: 2.9.1
         version: 2.9.1
@@ -323,15 +326,15 @@ importers:
 
   packages/geo:
     dependencies:
-      '@ip-location-db/geo-whois-asn-country-mmdb':
-        specifier: 2.3.2026061719
-        version: 2.3.2026061719
       '@windrose/ip':
         specifier: workspace:*
         version: link:../ip
       '@windrose/steering':
         specifier: workspace:*
         version: link:../steering
+      csv-parse:
+        specifier: 7.0.3
+        version: 7.0.3
       maxmind:
         specifier: 5.0.7
         version: 5.0.7
@@ -972,9 +975,6 @@ packages:
 
   '@ioredis/commands@2.0.0':
     resolution: {integrity: sha512-vrx0AE/T0h7cRZwfo1M39Cr+ZhZrkf0V8mQN75wucKCxCLD9l/VX6no3gFvrLqD1IlG/1LtzWovqEw3t0Vr9zg==}
-
-  '@ip-location-db/geo-whois-asn-country-mmdb@2.3.2026061719':
-    resolution: {integrity: sha512-xemBDNQl4mCYDuVbqe3jKGKsVDykZGkfvebhtOh/3VGLadq8vsp7t7ontpMUt3hH7sAGT0eLDyJ99SV+0waxZg==}
 
   '@isaacs/cliui@8.0.2':
     resolution: {integrity: sha512-O8jcjabXaleOG9DQ0+ARXWZBTfnP4WNAqzuiJK7ll44AmxGKv/J2M4TPjxjY3znBCfvBXFzucm1twdyFybFqEA==}
@@ -1843,6 +1843,9 @@ packages:
     resolution: {integrity: sha512-uV2QOWP2nWzsy2aMp8aRibhi9dlzF5Hgh5SHaB9OiTGEyDTiJJyx0uy51QXdyWbtAHNua4XJzUKca3OzKUd3vA==}
     engines: {node: '>= 8'}
 
+  csv-parse@7.0.3:
+    resolution: {integrity: sha512-YFd3QM/yo17vH91L1IOZuvl09zM0zEEtdfTcOCKWcMdM++MNaQSyp09slXyFCLaPXvHstQFx/xC8myiFHSMUvw==}
+
   dateformat@4.6.3:
     resolution: {integrity: sha512-2P0p0pFGzHS5EMnhdxQi7aJN+iMheud0UhG4dlE1DLAlvL8JHjJJTX/CSm4JXwV0Ka5nGk3zC5mcb5bUQUxxMA==}
 
@@ -2649,6 +2652,10 @@ packages:
   undici-types@6.21.0:
     resolution: {integrity: sha512-iwDZqg0QAGrg9Rav5H4n0M64c3mkR59cJ6wQp+7C4nI0gsmExaedaYLNO44eT4AtBBwjbTiGPMlt2Md0T9H9JQ==}
 
+  undici@6.29.2:
+    resolution: {integrity: sha512-C+UmjyhIX6k9Mtr3VtxoPU6FmxV44MSEX/y/TSJG67OkAAYdrCUyBf9V9WGGejinKm/x3vj9CYCTmF5NV0cq2w==}
+    engines: {node: '>=18.17'}
+
   unrs-resolver@1.13.0:
     resolution: {integrity: sha512-mcPQo9Vm6kXd84d/WqMiYBi2CcA57QHBX/ev5PoUEb8b2oQzUvJ6xYsfseQblnCncgnVmCZGWiFwK7KkS5JZJA==}
 
@@ -3047,8 +3054,6 @@ snapshots:
       ipaddr.js: 2.5.0
 
   '@ioredis/commands@2.0.0': {}
-
-  '@ip-location-db/geo-whois-asn-country-mmdb@2.3.2026061719': {}
 
   '@isaacs/cliui@8.0.2':
     dependencies:
@@ -3819,6 +3824,8 @@ snapshots:
       path-key: 3.1.1
       shebang-command: 2.0.0
       which: 2.0.2
+
+  csv-parse@7.0.3: {}
 
   dateformat@4.6.3: {}
 
@@ -4797,6 +4804,8 @@ snapshots:
       '@typescript/typescript-win32-x64': 7.0.2
 
   undici-types@6.21.0: {}
+
+  undici@6.29.2: {}
 
   unrs-resolver@1.13.0:
     dependencies:

@@ -3,9 +3,10 @@
  * clone and in every package. Every thread of a server loads its modules again; a few hundred small files in each would
  * be half of the time from `windrose serve` to the first answer.
  */
-import { copyFile, mkdir, rm } from 'node:fs/promises'
+import { copyFile, mkdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
+import { gunzipSync } from 'node:zlib'
 import { build } from 'esbuild'
 import { ROOT } from '../run.mjs'
 import { bundleDashboard } from './bundle-dashboard.mjs'
@@ -55,7 +56,8 @@ export async function bundleProgram(out, { minify = false } = {}) {
     },
   })
   const page = await bundleDashboard(join(out, 'dashboard'))
-  await copyFile(geoDatabase(), join(out, 'countries.mmdb'))
+  await writeFile(join(out, 'included.mmdb'), gunzipSync(await readFile(join(ROOT, 'geo-data/included.mmdb.gz'))))
+  await copyFile(join(ROOT, 'geo-data/gazetteer.json.gz'), join(out, 'gazetteer.json.gz'))
   const koffi = koffiOf(process.arch)
   if (koffi !== undefined) await copyKoffi(koffi, process.arch, out)
   // The page's libraries have licences, too.
@@ -81,9 +83,4 @@ function koffiOf(arch) {
   } catch {
     return undefined
   }
-}
-
-function geoDatabase() {
-  const require = createRequire(join(ROOT, 'packages/geo/package.json'))
-  return require.resolve('@ip-location-db/geo-whois-asn-country-mmdb/geo-whois-asn-country.mmdb')
 }

@@ -1,4 +1,4 @@
-/** The npm packages whose code or data is in the program, with their licences: for LICENSES.txt and the SBOM. */
+/** The npm packages whose code is in the program, with their licences: for LICENSES.txt and the SBOM. */
 import { readdir, readFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
@@ -13,8 +13,6 @@ export async function bundledPackages(metafile) {
   }
   const answering = createRequire(join(ROOT, 'packages/answering/package.json'))
   folders.add(dirname(answering.resolve('koffi')))
-  const geo = createRequire(join(ROOT, 'packages/geo/package.json'))
-  folders.add(dirname(geo.resolve('@ip-location-db/geo-whois-asn-country-mmdb/geo-whois-asn-country.mmdb')))
   const packages = await Promise.all([...folders].map(readManifest))
   return packages.sort((a, b) => (`${a.name}@${a.version}` < `${b.name}@${b.version}` ? -1 : 1))
 }

@@ -2,8 +2,6 @@ import { mkdirSync, renameSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
 import {
   composeMmdb,
-  countryCodes,
-  countryCoordinates,
   defaultDatabase,
   type MmdbContent,
   type MmdbRecord,
@@ -14,7 +12,7 @@ import {
 import type { Prefix } from '@windrose/ip'
 
 /**
- * Converts windrose's default country database to the schema that the other servers read: nested, with `country.iso_code` and
+ * Converts windrose's default database to the schema that the other servers read: nested, with `country.iso_code` and
  * `location`. All servers get the same prefixes and coordinates, so the nearest site is the same for all. Returns the first 32
  * bits of the requested number of IPv6 blocks in the database.
  */
@@ -56,20 +54,12 @@ function sampleBlocks(entries: MmdbContent['entries'], count: number): number[] 
   })
 }
 
-/**
- * The record of each location, by number. Locations with the same coordinates share a record, because all servers here treat them
- * alike.
- */
+/** The record of each location, by number. */
 function recordsOf({ places }: PlaceMap): (MmdbRecord | undefined)[] {
-  const codeAt = new Map<string, string>()
-  for (const code of countryCodes()) {
-    const { latitude, longitude } = countryCoordinates(code)!
-    codeAt.set(`${latitude} ${longitude}`, code)
-  }
   return Array.from({ length: places.size }, (_, place) => {
     if (place === 0) return undefined
-    const { latitude, longitude } = places.coordinates(place)
-    return { country: { iso_code: codeAt.get(`${latitude} ${longitude}`)! }, location: { latitude, longitude } }
+    const { country } = places.regions[places.region(place)]!
+    return { country: { iso_code: country }, location: { ...places.coordinates(place) } }
   })
 }
 

@@ -46,7 +46,7 @@ export function compileConfiguration(compilation: Compilation, options: Configur
   const checks = compileChecks(compilation)
   const inventory: Inventory = { sites, checks, endpoints: [], probeTargets: new Map() }
   const stateDir = stateDirOf(compilation)
-  const updated = settings.geo.databases === undefined ? join(stateDir, 'countries.mmdb') : undefined
+  const updated = settings.geo.databases === undefined ? join(stateDir, 'regions.mmdb') : undefined
   const opened = openDatabases(compilation, updated)
   const learnt = compileLearnt(compilation, sites, opened)
   const { services, mapSpecs, namedAreas } = compileServices(compilation, {

@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs'
-import { basename, resolve } from 'node:path'
+import { basename, dirname, join, resolve } from 'node:path'
 import {
   asksForPlaces,
   type Database,
@@ -8,10 +8,11 @@ import {
   missingFamilies,
   openDatabase,
 } from '@windrose/geo'
-import { type Compilation, report, reportAtKey, reportError } from './compilation.ts'
+import { type Compilation, report, reportError } from './compilation.ts'
 import type { Site } from './configuration.ts'
 import type { DocumentPath } from './document-path.ts'
 import { relativeFile } from './relative-file.ts'
+import { warnOfNearSites } from './warn-of-near-sites.ts'
 
 /**
  * Opens the databases to see whether they are usable. If one is not, it reports a problem and returns undefined, because further
@@ -31,12 +32,38 @@ export function compileDatabases(
 ): string[] {
   if (databases === undefined) return []
   if (mapSpecs.some(asksForPlaces)) warnOfMissingFamilies(compilation, databases)
-  const knowsCities = databases.some(({ schema }) => schema.precision === 'city')
-  if (!knowsCities && mapSpecs.some(({ sites: chosen }) => chosen.length > 0)) warnOfSharedCountries(compilation, sites)
+  if (mapSpecs.some(({ sites: chosen }) => chosen.length > 0)) warnOfNearSites(compilation, sites, databases)
   return databases.map(({ path }) => resolve(path))
 }
 
 function openDefault(compilation: Compilation, updated: string | undefined): Database[] | undefined {
+  let database = openIncluded(compilation)
+  if (database === undefined) return undefined
+  const warn = (message: string, hint: string): void =>
+    report(compilation, { severity: 'warning', path: ['geo'], message, hint })
+  for (const name of updated === undefined ? [] : Object.values(updatedFiles(updated))) {
+    const file = allowedDatabase(compilation, name)
+    if (file === undefined || !existsSync(file)) continue
+    const newer = openDatabase(file)
+    if ('problem' in newer) {
+      warn(`${newer.problem}; using the database that comes with windrose`, 'run "windrose geo update" again')
+    } else if (newer.metadata.buildEpoch > database.metadata.buildEpoch) database = newer
+  }
+  if (database.schema.precision === 'country') {
+    warn(
+      `${database.path} has only countries, and replaces the included database, which knows regions`,
+      'delete it and run "windrose geo update" without --package; to keep it, name it in geo.databases',
+    )
+  }
+  return [database]
+}
+
+/** The files that `windrose geo update` writes beside `updated`, for a database with coordinates and for one without. */
+export function updatedFiles(updated: string): { readonly regions: string; readonly countries: string } {
+  return { regions: updated, countries: join(dirname(updated), 'countries.mmdb') }
+}
+
+function openIncluded(compilation: Compilation): Database | undefined {
   const refuse = (message: string): undefined => {
     reportError(compilation, ['geo'], message, 'name a database in geo.databases')
   }
@@ -47,16 +74,7 @@ function openDefault(compilation: Compilation, updated: string | undefined): Dat
     return refuse('the geo database that comes with windrose is not installed')
   }
   const database = openDatabase(path, { keep: true })
-  if ('problem' in database) return refuse(database.problem)
-  const file = updated && allowedDatabase(compilation, updated)
-  if (file === undefined || !existsSync(file)) return [database]
-  const newer = openDatabase(file)
-  if ('problem' in newer) {
-    const message = `${newer.problem}; using the database that comes with windrose`
-    report(compilation, { severity: 'warning', path: ['geo'], message, hint: 'run "windrose geo update" again' })
-    return [database]
-  }
-  return [newer.metadata.buildEpoch > database.metadata.buildEpoch ? newer : database]
+  return 'problem' in database ? refuse(database.problem) : database
 }
 
 function openNamed(compilation: Compilation, names: readonly string[]): Database[] | undefined {
@@ -87,19 +105,6 @@ function warnOfMissingFamilies(compilation: Compilation, databases: readonly Dat
     const clients = family === 'ipv4' ? 'IPv4' : 'IPv6'
     const message = `none of them knows ${clients} addresses: their clients cannot be located`
     report(compilation, { severity: 'warning', path: DATABASES, message })
-  }
-}
-
-/** With country data all clients of a country are at one point: of two sites in the country, one is never the nearest. */
-function warnOfSharedCountries(compilation: Compilation, sites: readonly Site[]): void {
-  const first = new Map<string, string>()
-  for (const { name, country } of sites) {
-    const before = country === undefined ? undefined : first.get(country)
-    if (country !== undefined && before === undefined) first.set(country, name)
-    if (before === undefined) continue
-    const message = `is in ${country} like "${before}", and the geo data has only countries: it cannot tell which of the two is nearer`
-    const hint = 'name a City database in geo.databases, or let failover or weighted choose between the two'
-    reportAtKey(compilation, { severity: 'warning', path: ['sites', name], message, hint })
   }
 }
 

@@ -6,7 +6,7 @@ import { readPrefix } from '@windrose/ip'
 import type { Service } from '@windrose/steering'
 import { listProblems, readWritten, ZONE_FILE } from './written-configuration.arbitraries.ts'
 
-/** A City database, because the included one has countries only. */
+/** A City database, because the included one has no names. */
 const CITY = JSON.stringify(`${__dirname}/../../../geo-data/test.mmdb`)
 const SITES = `sites:
   fra: { at: [50.11, 8.68] }
@@ -304,9 +304,15 @@ describe('a geo step is refused', () => {
 
   test.each([
     ['asn:64500', 'no geo database knows AS numbers (name an ASN database in geo.databases)'],
-    ['city:DE/Testburg', 'no geo database knows cities (name a City database in geo.databases)'],
-    ['subdivision:DE/HE', 'no geo database knows subdivisions (name a City database in geo.databases)'],
-  ])('a geo step with %s is refused where only countries are known', async (key, problem) => {
+    [
+      'city:DE/Testburg',
+      'no geo database knows cities: the included one has only countries and cells of 500 km (name a City database or a geofeed in geo.databases)',
+    ],
+    [
+      'subdivision:DE/HE',
+      'no geo database knows subdivisions: the included one has only countries and cells of 500 km (name a City database or a geofeed in geo.databases)',
+    ],
+  ])('a geo step with %s is refused with the included database', async (key, problem) => {
     const text = written(`${key}: [fra], default: [iad]`).replace(/geo: .*\n/, '')
     expect(await problemsOf(text)).toEqual([`.areas["${key}"]: ${problem}`])
   })

@@ -11,7 +11,7 @@ export function readAlikeEntries(text: string): readonly NetworkSettings[] | und
   for (const entry of text.split(/^(?=- )/m)) {
     const [, before, prefix, after] = PREFIX.exec(entry) ?? []
     if (prefix === undefined) {
-      if (entries.length > 0 || /^[^#\s]/m.test(entry)) return undefined
+      if (entries.length > 0 || /^[ \t]*[^#\s]/m.test(entry)) return undefined
       continue
     }
     const settings = after!.replace(YAML_COMMENT, '$1')

@@ -76,11 +76,11 @@ windrose.yaml:7:3: warning: services.web: no name is steered to this service
     ^^^`,
   ],
   [
-    'two sites in one country with country data only',
+    'two sites in one country without coordinates',
     {
       'windrose.yaml': `sites:
-  fra: { at: [50.11, 8.68], country: DE }
-  ber: { at: [52.5, 13.4], country: DE }
+  fra: { country: DE }
+  ber: { country: DE }
 services:
   web:
     policy: nearest
@@ -92,10 +92,10 @@ zones:
 `,
       'org.zone': ZONE_FILE,
     },
-    `windrose.yaml:3:3: warning: sites.ber: is in DE like "fra", and the geo data has only countries: it cannot tell which of the two is nearer
-    ber: { at: [52.5, 13.4], country: DE }
+    `windrose.yaml:3:3: warning: sites.ber: is in DE like "fra", and neither has coordinates: both are at the same point
+    ber: { country: DE }
     ^^^
-    name a City database in geo.databases, or let failover or weighted choose between the two`,
+    give each "at: [latitude, longitude]", or let failover or weighted choose between the two`,
   ],
   [
     'a rate that is too small for so many endpoints',

@@ -1,6 +1,6 @@
 import type { AreaMatcher } from './area-table.ts'
 import type { Database } from './mmdb-file.ts'
-import type { Field } from './schema.ts'
+import { CELL_KM, type Field } from './schema.ts'
 
 /** The problem with an area that can never have a client, because no database has the data for it. Undefined if one does. */
 export function areaProblem(
@@ -13,15 +13,22 @@ export function areaProblem(
     message: `no geo database knows ${what}`,
     hint: `name ${which} in geo.databases`,
   })
+  const refuseName = (what: string) =>
+    databases.some(({ schema }) => schema.hasCells)
+      ? refuse(
+          `${what}: the included one has only countries and cells of ${CELL_KM} km`,
+          'a City database or a geofeed',
+        )
+      : refuse(what, 'a City database')
   switch (kind) {
     case 'prefix':
       return undefined
     case 'asn':
       return knows('asn') ? undefined : refuse('AS numbers', 'an ASN database')
     case 'city':
-      return knows('city') ? undefined : refuse('cities', 'a City database')
+      return knows('city') ? undefined : refuseName('cities')
     case 'subdivision':
-      return knows('subdivision') ? undefined : refuse('subdivisions', 'a City database')
+      return knows('subdivision') ? undefined : refuseName('subdivisions')
     case 'country':
       return knows('country') ? undefined : refuse('countries', 'a country or City database')
     case 'continent':

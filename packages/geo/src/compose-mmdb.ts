@@ -29,7 +29,17 @@ export function composeMmdb(content: MmdbContent): Uint8Array {
   }
   const ipv4 = descendZeros(trie, root, content.ipVersion === 6 ? 96 : 0)
   for (const alias of content.ipv4Aliases ?? []) root = trie.withPrefix(root, alias, ipv4)
+  return composeFromTrie(content, { trie, root, data })
+}
 
+/** What the metadata of a file says. */
+type Header = Omit<MmdbContent, 'entries' | 'ipv4Aliases'>
+
+/** Writes an MMDB file from its finished tree, whose leaves are 1 + an offset in `data`, or 0 for no data. */
+export function composeFromTrie(
+  content: Header,
+  { trie, root, data }: { readonly trie: BinaryTrie; readonly root: number; readonly data: MmdbData },
+): Uint8Array {
   const references = listNodes(trie, root)
   return concat([
     composeTree(trie, references, content.recordSize),
@@ -57,19 +67,25 @@ function descendZeros(trie: BinaryTrie, root: number, bits: number): number {
 
 /** The references of all nodes in the order in which they are written. A root that is a leaf is written as a node, too. */
 function listNodes(trie: BinaryTrie, root: number): number[] {
-  const references = new Set([root])
+  const references = [root]
+  const isListed = new Uint8Array(trie.size)
   for (const reference of references) {
-    if (reference >= 0) continue
-    for (const half of [trie.half(reference, 0), trie.half(reference, 1)]) if (half < 0) references.add(half)
+    for (let bit = 0; bit < 2 && reference < 0; bit++) {
+      const half = trie.half(reference, bit)
+      if (half >= 0 || isListed[~half] === 1) continue
+      isListed[~half] = 1
+      references.push(half)
+    }
   }
-  return [...references]
+  return references
 }
 
 function composeTree(trie: BinaryTrie, references: readonly number[], recordSize: 24 | 28 | 32): Uint8Array {
   const count = references.length
-  const numbers = new Map(references.map((reference, number) => [reference, number]))
+  const numbers = new Int32Array(trie.size)
+  for (const [number, reference] of references.entries()) if (reference < 0) numbers[~reference] = number
   const recordOf = (reference: number): number => {
-    if (reference < 0) return numbers.get(reference)!
+    if (reference < 0) return numbers[~reference]!
     return reference === 0 ? count : count + 16 + reference - 1
   }
   const tree = new Uint8Array((count * recordSize) / 4)
@@ -90,7 +106,7 @@ function writeNode(octets: Uint8Array, recordSize: 24 | 28 | 32, zero: number, o
   if (recordSize === 28) octets[3] = ((zero >>> 24) << 4) | (one >>> 24)
 }
 
-function composeMetadata(content: MmdbContent, nodeCount: number): Uint8Array {
+function composeMetadata(content: Header, nodeCount: number): Uint8Array {
   const metadata = new MmdbData()
   metadata.addMap([
     ['node_count', () => metadata.addUnsigned('uint32', nodeCount)],

@@ -1,15 +1,33 @@
-import { existsSync } from 'node:fs'
-import { createRequire } from 'node:module'
+import { existsSync, mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs'
+import { dirname } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { threadId } from 'node:worker_threads'
+import { gunzipSync } from 'node:zlib'
 
 /**
- * The database for configurations without one: the countries of the whole address space, from an npm package that is part of the
- * installation (its licence is in geo-data/README.md). Throws if the package is missing.
+ * The database for configurations without one: DB-IP City Lite, reduced to cells (see geo-data/README.md). Throws if the
+ * installation does not have it.
  */
 export function defaultDatabase(): string {
-  // The bundled program has a copy in its own folder.
-  const copy = fileURLToPath(new URL('./countries.mmdb', import.meta.url))
-  if (existsSync(copy)) return copy
-  const require = createRequire(import.meta.url)
-  return require.resolve('@ip-location-db/geo-whois-asn-country-mmdb/geo-whois-asn-country.mmdb')
+  const bundled = beside('included.mmdb')
+  if (existsSync(bundled)) return bundled
+  // Tests and benchmarks run without the bundle.
+  const packed = includedFile('included.mmdb.gz')
+  const file = beside('../dist/included.mmdb')
+  if ((statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? 0) < statSync(packed).mtimeMs) {
+    const next = `${file}.${process.pid}.${threadId}`
+    mkdirSync(dirname(file), { recursive: true })
+    writeFileSync(next, gunzipSync(readFileSync(packed)))
+    renameSync(next, file)
+  }
+  return file
+}
+
+/** The path of a file of geo-data. The bundled program has a copy in its own folder. */
+export function includedFile(name: string): string {
+  return existsSync(beside(name)) ? beside(name) : beside(`../../../geo-data/${name}`)
+}
+
+function beside(name: string): string {
+  return fileURLToPath(new URL(name, import.meta.url))
 }

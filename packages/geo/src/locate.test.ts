@@ -11,6 +11,7 @@ import { matchArea, namesPrefixOf } from './match-area.ts'
 import { matchRule } from './match-rule.ts'
 import { makeDatabase } from './mmdb.arbitraries.ts'
 import { type Database, openDatabase } from './mmdb-file.ts'
+import { mapPlaces } from './place-map.ts'
 
 function open(path: string): Database {
   const opened = openDatabase(path)
@@ -132,13 +133,15 @@ describe('the database that comes with the installation', () => {
   test('covers both address families and places well-known addresses correctly', () => {
     expect(missingFamilies([database])).toEqual([])
     expect(find([database], '8.8.8.8')[0]?.place.country).toBe('US')
-    expect(find([database], '2001:4860:4860::8888')[0]?.place.country).toBe('US')
+    expect(find([database], '2003:e0::1')[0]?.place.country).toBe('DE')
   })
 
   test('the database that comes with the installation has only countries with coordinates', () => {
-    // In the data section, a code follows the control octet of a two-letter string.
-    const data = Buffer.from(database.tree.octets).subarray((database.tree.nodeCount * database.tree.recordSize) / 4)
-    const codes = new Set([...data.toString('latin1').matchAll(/\x42([A-Z]{2})/g)].map((match) => match[1]!))
+    const codes = new Set(
+      mapPlaces([database])
+        .places.regions.slice(1)
+        .map(({ country }) => country),
+    )
     expect(codes.size).toBeGreaterThan(230)
     expect([...codes].filter((code) => !countryCodes().includes(code))).toEqual([])
   })

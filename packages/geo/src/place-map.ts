@@ -27,7 +27,7 @@ export interface PlaceMap extends TrieRoots {
  * Throws an Error with a one-line message if the search tree of a file is damaged.
  */
 export function mapPlaces(databases: readonly Database[], named: NamedAreas = NO_AREAS): PlaceMap {
-  const trie = new BinaryTrie(1 << 20)
+  const trie = new BinaryTrie(databases.reduce((nodes, { tree }) => nodes + tree.nodeCount, 1024))
   const places = new PlaceTable(named)
   const rank = (place: number): number => (place === 0 ? 0 : places.hasPoint(place) ? 2 : 1)
   let ipv4 = 0

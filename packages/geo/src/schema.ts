@@ -6,6 +6,8 @@ export interface Schema {
   readonly vendor: 'MaxMind' | 'DB-IP' | 'IPinfo' | 'ip-location-db' | 'unknown'
   /** The most precise data that it has. An `asn` database cannot locate clients. */
   readonly precision: 'city' | 'country' | 'asn'
+  /** Whether its points stand for cells of `CELL_KM`: see `reduceDatabases`. */
+  readonly hasCells: boolean
   /** For each field the paths to try, best first; empty if the database does not have the field. */
   readonly fields: Readonly<Record<Field, readonly FieldPath[]>>
 }
@@ -27,6 +29,12 @@ export type Field =
  */
 export const VAGUE_KM = 500
 
+/** The width and height of a cell in a reduced database, in kilometres. */
+export const CELL_KM = 500
+
+/** The type of a reduced database is that of its source, and this. */
+export const CELLS_SUFFIX = '-Cells'
+
 /**
  * Recognises a schema by the type in the metadata and the fields of sampled records. A database without a useful field is a
  * problem that lists its fields: it must not be treated as one that has no data for these clients.
@@ -40,7 +48,9 @@ export function recogniseSchema(databaseType: string, records: readonly unknown[
   const placed = fields.latitude.length > 0 && fields.longitude.length > 0
   const precision = placed ? 'city' : fields.country.length > 0 ? 'country' : 'asn'
   if (precision === 'asn' && fields.asn.length === 0) return { problem: noUseProblem(databaseType, records) }
-  return { vendor: vendorOf(databaseType), precision, fields }
+  const hasCells = databaseType.endsWith(CELLS_SUFFIX)
+  const source = hasCells ? databaseType.slice(0, -CELLS_SUFFIX.length) : databaseType
+  return { vendor: vendorOf(source), precision, hasCells, fields }
 }
 
 /** The value at a path of a decoded record; undefined where the record has none. */
@@ -86,7 +96,13 @@ const CANDIDATES: readonly {
   { field: 'continent', paths: [['continent', 'code'], ['continent_code'], ['continent']], holds: isCode },
   {
     field: 'subdivision',
-    paths: [['subdivisions', 0, 'iso_code'], ['subdivisions', 0, 'names', 'en'], ['state1'], ['region']],
+    paths: [
+      ['subdivisions', 0, 'iso_code'],
+      ['subdivisions', 0, 'names', 'en'],
+      ['state1'],
+      ['region_code'],
+      ['region'],
+    ],
     holds: isText,
   },
   { field: 'city', paths: [['city', 'names', 'en'], ['city']], holds: isText },

@@ -49,8 +49,12 @@ export function dataOffset(tree: SearchTree, record: number): number {
 
 /** The record at which IPv4 starts: after 96 zero bits in an IPv6 tree, at the root of an IPv4 tree. */
 export function ipv4Start(tree: SearchTree): number {
+  return tree.ipVersion === 4 ? 0 : afterZeros(tree, 96)
+}
+
+/** The record that is reached after so many zero bits, or the leaf on the way to it. */
+export function afterZeros(tree: SearchTree, bits: number): number {
   let record = 0
-  if (tree.ipVersion === 4) return record
-  for (let depth = 0; depth < 96 && record < tree.nodeCount; depth++) record = readRecord(tree, record, 0)
+  for (let depth = 0; depth < bits && record < tree.nodeCount; depth++) record = readRecord(tree, record, 0)
   return record
 }

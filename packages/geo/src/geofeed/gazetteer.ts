@@ -1,0 +1,98 @@
+import { readFileSync } from 'node:fs'
+import { gunzipSync } from 'node:zlib'
+import { includedFile } from '../default-database.ts'
+import { type Coordinates, greatCircleKm } from '../great-circle.ts'
+
+/** A name as DB-IP writes it, and its point. */
+export type NamedPoint = readonly [name: string, latitude: number, longitude: number]
+
+/** The points of a country's regions and cities. */
+export interface CountryNames {
+  /** By the part of the ISO 3166-2 code after the hyphen. The name is empty if the point is that of a larger region. */
+  readonly regions: Record<string, NamedPoint>
+  /** The cities with the most networks come first. */
+  readonly cities: NamedPoint[]
+}
+
+/** By country code. */
+export type Gazetteer = Record<string, CountryNames>
+
+/** A name without case, accents, spaces and punctuation: geofeeds write "Sao Paulo" and "São Paulo". */
+export function plainName(name: string): string {
+  return name
+    .normalize('NFD')
+    .toLowerCase()
+    .replace(/[^\p{L}\p{N}]/gu, '')
+}
+
+/** What the gazetteer knows of a geofeed's entry. */
+export interface FoundName {
+  /** The point of the city, or else of the region. */
+  readonly point: Coordinates | undefined
+  readonly regionCode: string | undefined
+  readonly regionName: string | undefined
+}
+
+/** Looks up a region, by code or name, and a city. Either may be empty. */
+export function findName(country: string, region: string, city: string): FoundName {
+  const { regions, cities } = namesOf(country)
+  const [regionCode, ofRegion] = regions.get(plainName(region)) ?? []
+  const middle = ofRegion && pointOf(ofRegion)
+  const namesakes = (cities.get(plainName(city)) ?? []).map(pointOf)
+  const [ofCity] =
+    middle === undefined
+      ? namesakes
+      : namesakes
+          .filter((point) => greatCircleKm(point, middle) <= REGION_KM)
+          .sort((a, b) => greatCircleKm(a, middle) - greatCircleKm(b, middle))
+  return { point: ofCity ?? middle, regionCode, regionName: ofRegion?.[0] || undefined }
+}
+
+/** A city that is further from the middle of the region is another one of the same name. */
+const REGION_KM = 1000
+
+/** The country of the nearest city. Near a border it may be the wrong one. */
+export function countryAt(point: Coordinates): string {
+  let nearest = { country: '', km: Number.POSITIVE_INFINITY }
+  for (const [country, { cities }] of Object.entries(gazetteer())) {
+    for (const city of cities) {
+      const km = greatCircleKm(point, pointOf(city))
+      if (km < nearest.km) nearest = { country, km }
+    }
+  }
+  return nearest.country
+}
+
+interface NameIndex {
+  readonly regions: Map<string, readonly [code: string, region: NamedPoint]>
+  readonly cities: Map<string, NamedPoint[]>
+}
+
+const indexes = new Map<string, NameIndex>()
+
+function namesOf(country: string): NameIndex {
+  const known = indexes.get(country)
+  if (known !== undefined) return known
+  const { regions = {}, cities = [] } = gazetteer()[country] ?? {}
+  const index: NameIndex = { regions: new Map(), cities: new Map() }
+  for (const entry of Object.entries(regions)) {
+    for (const key of [entry[0], entry[1][0]]) if (key !== '') index.regions.set(plainName(key), entry)
+  }
+  for (const city of cities) {
+    const key = plainName(city[0])
+    index.cities.set(key, [...(index.cities.get(key) ?? []), city])
+  }
+  indexes.set(country, index)
+  return index
+}
+
+let included: Gazetteer | undefined
+
+function gazetteer(): Gazetteer {
+  included ??= JSON.parse(gunzipSync(readFileSync(includedFile('gazetteer.json.gz'))).toString()) as Gazetteer
+  return included
+}
+
+function pointOf([, latitude, longitude]: NamedPoint): Coordinates {
+  return { latitude, longitude }
+}
