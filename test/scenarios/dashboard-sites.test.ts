@@ -109,7 +109,7 @@ zones:
       await page.locator('.wide table, .wide .events').first().waitFor()
       if (view === 'now') {
         await page.locator('.dense tr', { hasText: 'Data centre of ZA' }).getByText('down').waitFor()
-        await page.getByText('networks counted').waitFor()
+        await page.getByText('Shares are weighted').waitFor()
       }
       expect([view, await page.evaluate('document.documentElement.scrollWidth')]).toEqual([view, width])
       expect(await findBarriers(page)).toEqual([])

@@ -110,7 +110,9 @@ zones:
 
   test('shows the same effect of a drain as simulate, and makes it after sign-in', async () => {
     await page.goto(`${server.api}/#drain?site=fra&service=web`)
-    await page.locator('h1', { hasText: /^Draining fra sends .+ client networks to iad\.$/ }).waitFor()
+    await page
+      .locator('h1', { hasText: /^Draining fra sends .+ (clients \(by population\)|recent queries) to iad\.$/ })
+      .waitFor()
     const { output } = await server.verb('simulate', '--drain', 'fra', '--json')
     const [{ ipv4 }] = JSON.parse(output).services
     const [{ site, share }] = ipv4.after

@@ -3,11 +3,13 @@ import { eventually, Running, WINDROSE, windrose } from '../support/processes.ts
 
 const FRANKFURT = ['127.0.1.10', '127.0.1.11']
 const ASHBURN = ['127.0.2.10', '127.0.2.11']
+const SAN_JOSE = ['127.0.4.10', '127.0.4.11']
 const SINGAPORE = ['127.0.3.10', '127.0.3.11']
 
-/** A resolver that sends client subnets of London, the United States and Australia. */
+/** A resolver that sends client subnets of London, New York, Berkeley and Australia. */
 const LONDON = '+subnet=81.2.69.0/24'
-const AMERICA = '+subnet=8.8.8.0/24'
+const NEW_YORK = '+subnet=128.59.0.0/24'
+const BERKELEY = '+subnet=128.32.0.0/24'
 const AUSTRALIA = '+subnet=1.1.1.0/24'
 
 describe('the demo, as a user sees it', () => {
@@ -37,7 +39,8 @@ describe('the demo, as a user sees it', () => {
   })
 
   test.each([
-    ['the United States', AMERICA, ASHBURN],
+    ['New York', NEW_YORK, ASHBURN],
+    ['Berkeley', BERKELEY, SAN_JOSE],
     ['Australia', AUSTRALIA, SINGAPORE],
   ])('%s gets the nearest site', async (_, client, nearest) => {
     expect(addresses(await www(client))).toEqual(nearest)
@@ -87,6 +90,17 @@ describe('the demo, as a user sees it', () => {
     for (const id of ['web/fra/127.0.1.10', 'web/sin/127.0.3.11']) expect(status.output).toContain(id)
     const json = JSON.parse((await windrose('status', '--json')).output) as { endpoints: { verdict: string }[] }
     expect(json.endpoints.every(({ verdict }) => verdict === 'up')).toBe(true)
+  })
+
+  test('its own traffic weighs a simulation and the preview of a drain, and divides the United States', async () => {
+    const [web] = await eventually(
+      async () => JSON.parse((await windrose('simulate', '--service', 'web', '--json')).output).services,
+      ([{ weighted }]) => weighted.by === 'queries',
+    )
+    const { regions } = web.countries.find(({ country }) => country === 'US')
+    expect(regions.map(({ before }) => before)).toEqual(expect.arrayContaining(['iad', 'sjc']))
+    const preview = await windrose('drain', 'fra', '--reason', 'test', '--dry-run')
+    expect(preview.output).toMatch(/^web: [\d.]+ % of recent queries would move: [\d.]+ % to iad/m)
   })
 
   test('when Frankfurt is killed London goes to Ashburn within seconds, and comes back when it is healed', async () => {

@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { share, type Value } from './fields.ts'
-import { MoveBody, SimulationBody, SiteShareBody } from './simulation.ts'
+import { countryParts, MoveBody, SimulationBody, SiteShareBody, WeightedBody } from './simulation.ts'
 
 export type ClientsBody = Value<typeof ClientsBody>
 export const ClientsBody = z.object({
@@ -11,10 +11,14 @@ export const ClientsBody = z.object({
   after: z.array(SiteShareBody).describe('now; for a drain: while it is in force'),
   moved: share,
   moves: z.array(MoveBody).describe('largest first'),
+  weighted: WeightedBody,
   loads: SimulationBody.shape.loads.describe(
     'for a drain: the load of each site with a capacity, now and while it is in force, from all services; otherwise empty',
   ),
   countries: z
-    .record(z.string(), z.object({ units: z.number(), before: z.array(SiteShareBody), after: z.array(SiteShareBody) }))
+    .record(
+      z.string(),
+      z.object({ units: z.number(), before: z.array(SiteShareBody), after: z.array(SiteShareBody), ...countryParts }),
+    )
     .describe('by ISO 3166-1 code; ?? for clients whose country is unknown'),
 })

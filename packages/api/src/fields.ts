@@ -11,3 +11,9 @@ export const count = z.number()
 
 /** A fraction of clients or queries. */
 export const share = z.number().meta({ minimum: 0, maximum: 1 })
+
+/** What shares of clients are weighted by. */
+export type Weight = Value<typeof Weight>
+export const Weight = z
+  .enum(['queries', 'population', 'networks'])
+  .describe("the service's recent queries; without enough of them population; networks if no country is known")

@@ -1,7 +1,8 @@
 import type { IncidentBody } from './incidents.ts'
+import { WEIGHT_WORDS } from './weights.ts'
 import { duration } from './words.ts'
 
-/** `site fra is down for web, api: timeout; 25 % of the clients of web go to iad, sin`, or how that ended. */
+/** `site fra is down for web, api: timeout; 25 % of the recent queries of web go to iad, sin`, or how that ended. */
 export function incidentText({ site, services, reason, firstFailureAt, upAt, isRemoved }: IncidentBody): string {
   const more = services.length > NAMED ? ` and ${services.length - NAMED} more` : ''
   const listed = services.slice(0, NAMED).map(({ service }) => service)
@@ -10,23 +11,31 @@ export function incidentText({ site, services, reason, firstFailureAt, upAt, isR
     const end = isRemoved ? 'was removed from the configuration of' : 'is up again for'
     return `site ${site} ${end} ${names}, after ${duration(Date.parse(upAt) - Date.parse(firstFailureAt))}`
   }
-  const moves = services.flatMap(({ service, moved }) => {
-    if (moved === null || moved.length === 0) return []
-    const percent = Math.round(moved.reduce((sum, { share }) => sum + share, 0) * 100)
-    const sites = moved.flatMap(({ to }) => to ?? [])
-    return [
-      `${percent} % of the clients of ${service} ${sites.length > 0 ? `go to ${sites.join(', ')}` : 'get nothing'}`,
-    ]
+  const moves = services.flatMap((one) => {
+    const move = moveOf(one)
+    if (move === undefined || move.moved.length === 0) return []
+    const sites = move.moved.flatMap(({ to }) => to ?? [])
+    const go = sites.length > 0 ? `go to ${sites.join(', ')}` : 'get nothing'
+    return [`${Math.round(move.share * 100)} % of the ${WEIGHT_WORDS[move.by]} of ${one.service} ${go}`]
   })
   return `site ${site} is down for ${names}: ${[reason, ...moves].join('; ')}`
 }
 
 const NAMED = 5
 
-/** The largest share of moved clients among the services; undefined until it is computed. */
-export function largestMove({ services }: Pick<IncidentBody, 'services'>): number | undefined {
-  const shares = services.flatMap(({ moved }) =>
-    moved === null ? [] : moved.reduce((sum, { share }) => sum + share, 0),
-  )
-  return shares.length === 0 ? undefined : Math.max(...shares)
+/** The clients that one service of an incident sends elsewhere. */
+interface IncidentMove extends NonNullable<IncidentBody['services'][number]['weighted']> {
+  readonly share: number
+}
+
+/** Undefined until it is computed. Incidents that an earlier release recorded have only networks. */
+export function moveOf({ moved, weighted }: IncidentBody['services'][number]): IncidentMove | undefined {
+  const known = weighted ?? (moved === null ? undefined : { by: 'networks' as const, moved })
+  return known && { ...known, share: known.moved.reduce((sum, { share }) => sum + share, 0) }
+}
+
+/** The largest move among the services of incidents; undefined until one is computed. */
+export function largestMove(...incidents: readonly Pick<IncidentBody, 'services'>[]): IncidentMove | undefined {
+  const moves = incidents.flatMap(({ services }) => services.flatMap((service) => moveOf(service) ?? []))
+  return moves.sort((a, b) => b.share - a.share)[0]
 }

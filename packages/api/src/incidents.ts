@@ -1,5 +1,7 @@
 import * as z from 'zod'
-import { share, time, type Value } from './fields.ts'
+import { share, time, type Value, Weight } from './fields.ts'
+
+const moved = z.array(z.object({ to: z.string().nullable().describe('null for clients that get no address'), share }))
 
 export type IncidentBody = Value<typeof IncidentBody>
 export const IncidentBody = z
@@ -9,10 +11,13 @@ export const IncidentBody = z
     services: z.array(
       z.object({
         service: z.string(),
-        moved: z
-          .array(z.object({ to: z.string().nullable().describe('null for clients that get no address'), share }))
+        moved: moved
           .nullable()
           .describe("clients that go elsewhere, as shares of all the service's IPv4 clients; null until it is known"),
+        weighted: z
+          .object({ by: Weight, moved })
+          .optional()
+          .describe('the same as shares of the weighted clients; absent until it is known'),
       }),
     ),
     reason: z.string().describe('of the endpoint that failed first'),

@@ -12,7 +12,7 @@ export type {
   PlaceBody,
   UnitsBody,
 } from './explanation.ts'
-export type { Value } from './fields.ts'
+export type { Value, Weight } from './fields.ts'
 export type { ActionBody, AuditBody, LoadHistoryBody } from './history.ts'
 export type { IncidentBody, IncidentsBody } from './incidents.ts'
 export { NEEDED_ROLES } from './needed-roles.ts'
@@ -46,6 +46,7 @@ export type {
   FamiliesBody,
   MoveBody,
   PopulationBody,
+  RegionBody,
   SimulatedDatabaseBody,
   SimulatedServiceBody,
   SimulatedSideBody,

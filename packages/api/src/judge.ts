@@ -3,6 +3,7 @@ import type { IncidentBody } from './incidents.ts'
 import type { OverrideBody } from './overrides.ts'
 import { titlesOf } from './site-titles.ts'
 import type { SiteBody, StatusBody } from './status.ts'
+import { WEIGHT_WORDS } from './weights.ts'
 import { clock, countWords, listWords, partWords } from './words.ts'
 
 /** The answer to "are users hurt?". */
@@ -130,11 +131,11 @@ function judgeIncidents(
       `${began}${go}Resolvers may answer with the old addresses until then.`,
     )
   }
-  const shares = incidents.flatMap((incident) => largestMove(incident) ?? [])
-  const share = Math.max(0, ...shares)
-  const part = share > 0 ? partWords(share) : shares.length > 0 ? 'no' : 'some'
+  const move = largestMove(...incidents)
+  const part =
+    move === undefined ? 'some clients' : `${move.share > 0 ? partWords(move.share) : 'no'} ${WEIGHT_WORDS[move.by]}`
   return hurt(
-    `${what}: ${part} client networks go to other sites${andFull}.`,
+    `${what}: ${part} go to other sites${andFull}.`,
     `${began}${go}${areDown ? `Nobody is sent to ${lost} any more: cached` : 'Cached'} answers have expired.`,
   )
 }

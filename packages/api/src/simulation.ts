@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { share, type Value } from './fields.ts'
+import { share, type Value, Weight } from './fields.ts'
 import { DatabaseBody, SiteBody } from './status.ts'
 
 export type SimulatedSideBody = Value<typeof SimulatedSideBody>
@@ -34,6 +34,23 @@ export const PopulationBody = z
   })
   .describe('Some clients: the sites that they get before and after the change.')
 
+export type WeightedBody = Value<typeof WeightedBody>
+export const WeightedBody = PopulationBody.extend({
+  by: Weight,
+  units: z.number().describe('queries, people or networks'),
+}).describe('All clients of a service, weighted by how much they use it.')
+
+export type RegionBody = Value<typeof RegionBody>
+export const RegionBody = z
+  .object({ latitude: z.number(), longitude: z.number(), before: site, after: site })
+  .describe('A part of a country, about 330 km wide or more, with the site that most of its networks get.')
+
+/** Fields of a country. */
+export const countryParts = {
+  weight: share.describe('its share of the weighted clients'),
+  regions: z.array(RegionBody).describe('empty if all regions get the same site'),
+}
+
 export type FamiliesBody = Value<typeof FamiliesBody>
 export const FamiliesBody = z.object({ ipv4: PopulationBody, ipv6: PopulationBody })
 
@@ -42,8 +59,8 @@ export const CapacityBody = z.object({
   site: z.string(),
   capacity: z.number().describe('answers a second'),
   capacityShare: share.nullable().describe('of all sites that get clients after the change'),
-  before: share.describe('of the /24s'),
-  after: share.describe('of the /24s'),
+  before: share.describe('of the /24s; in `weighted` of the weighted clients'),
+  after: share.describe('of the same clients'),
   holdsBefore: z.number().nullable().describe('demand for the whole service at which the site is full'),
   holdsAfter: z.number().nullable(),
   over: z.boolean().nullable().describe('whether its share of clients is above its share of capacity'),
@@ -54,10 +71,11 @@ export const SimulatedServiceBody = FamiliesBody.extend({
   service: z.string(),
   serviceAfter: z.string().nullable().describe('the service after the change; null when there is none'),
   sites: z.array(z.string()),
+  weighted: WeightedBody.extend({ capacity: z.array(CapacityBody) }),
   queries: PopulationBody.nullable().describe('recorded queries; null without a log'),
   named: FamiliesBody.describe('networks that only the configuration knows, such as private ones; in no other sum'),
   countries: z
-    .array(FamiliesBody.extend({ country: z.string() }))
+    .array(FamiliesBody.extend({ country: z.string(), ...countryParts }))
     .describe('?? for clients whose country is unknown; most /24s first'),
   networks: z
     .array(FamiliesBody.extend({ asn: z.number(), organisation: z.string() }))

@@ -1,5 +1,14 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { EffectBody, OverrideMadeBody, OverrideRequest, OverridesBody, OverridesClearedBody } from '@windrose/api'
+import type {
+  ClientsBody,
+  EffectBody,
+  OverrideMadeBody,
+  OverrideRequest,
+  OverridesBody,
+  OverridesClearedBody,
+} from '@windrose/api'
+import { WEIGHT_WORDS } from '@windrose/api/weights'
+import { percent } from '@windrose/api/words'
 import { heldPools } from '@windrose/compat/command-line'
 import type { ControlClient } from './control-client.ts'
 import { count } from './count.ts'
@@ -28,6 +37,7 @@ export async function setOverride(
   for (const warning of warnings) say(`warning: ${warning}`)
   if (json) printJson(effect)
   else printEffect(effect, dryRun)
+  if (dryRun && !json) await printMoves(client, effect)
   if (!wait || dryRun) return
   const startMs = Date.parse(override.startsAt) - Date.parse(override.createdAt)
   if (startMs > 0) say(`waiting until ${override.startsAt}, when it begins`)
@@ -36,6 +46,28 @@ export async function setOverride(
   await sleep(ttlSeconds * 1000)
   if (!json) print('cached answers have expired')
 }
+
+/** The preview of the drain of a site: who would move, for its first services. */
+async function printMoves(client: ControlClient, { override, affected }: OverrideMadeBody): Promise<void> {
+  if (override.action !== 'drain' || override.kind !== 'site') return
+  for (const service of affected.services.slice(0, SERVICES_PREVIEWED)) {
+    const query = new URLSearchParams({ service, drain: override.target.slice('site:'.length) })
+    // A server of an earlier release has no weights, and a busy one may refuse: the dry run is complete without them.
+    const { weighted } = await client
+      .get<Partial<ClientsBody>>(`/api/v1/clients?${query}`)
+      .catch((error: Error): Partial<ClientsBody> => {
+        say(`no preview for ${service}: ${error.message}`)
+        return {}
+      })
+    if (weighted === undefined) return
+    const targets = weighted.moves.map(({ to, share }) => `${percent(share)} to ${to ?? 'no site'}`).join(', ')
+    print(
+      `${service}: ${percent(weighted.moved)} of ${WEIGHT_WORDS[weighted.by]} would move${targets && `: ${targets}`}`,
+    )
+  }
+}
+
+const SERVICES_PREVIEWED = 3
 
 function printEffect({ override, affected, ttlSeconds, servers }: OverrideMadeBody, dryRun: boolean): void {
   const { startsAt, createdAt, expiresAt } = override

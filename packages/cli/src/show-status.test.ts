@@ -150,7 +150,7 @@ test('status begins with problems and their duration, and what one more failure 
   expect(lines).toEqual([
     'not ready: stopping',
     'error for 12 min: service api has no ...',
-    'warn for 3 min: site fra is down for web, api: timeout; 21 % of the clients of web go to iad',
+    'warn for 3 min: site fra is down for web, api: timeout; 21 % of the client networks of web go to iad',
     'reload refused 0 s ago: the configuration has 1 error',
     'restart needed to apply listen, health.stores',
     '1 of 2 endpoints are not up',

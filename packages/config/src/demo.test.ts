@@ -10,6 +10,6 @@ test('the configuration of the demo is valid, without warnings', async () => {
     ['canary', -1],
     ['api', -1],
   ])
-  expect(configuration?.endpoints).toHaveLength(12)
-  expect(configuration?.probeTargets).toHaveLength(6)
+  expect(configuration?.endpoints).toHaveLength(14)
+  expect(configuration?.probeTargets).toHaveLength(8)
 })

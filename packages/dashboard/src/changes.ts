@@ -1,5 +1,6 @@
 import type { AuditBody, IncidentBody, TransitionBody } from '@windrose/api'
 import { largestMove } from '@windrose/api/incident-text'
+import { WEIGHT_WORDS } from '@windrose/api/weights'
 import { countWords, listWords, percent } from '@windrose/api/words'
 
 /** One line in the list of events. */
@@ -72,12 +73,12 @@ function tellIncident(incident: IncidentBody): readonly Change[] {
     ...{ at: Date.parse(at), kind: 'health', isHarm, subject, text },
     ...(detail === undefined ? {} : { detail }),
   })
-  const share = largestMove(incident)
-  const [moved] = services.flatMap((one) => one.moved ?? [])
+  const move = largestMove(incident)
+  const moved = move?.moved[0]
   const detail =
-    share === undefined || moved === undefined
+    move === undefined || moved === undefined
       ? undefined
-      : `${percent(share)} of clients moved, most to ${moved.to ?? 'nowhere'}`
+      : `${percent(move.share)} of ${WEIGHT_WORDS[move.by]} moved, most to ${moved.to ?? 'nowhere'}`
   return [
     tell(firstFailureAt, site, 'fails its first check'),
     tell(downAt, site, `is down for ${listWords(services.map(({ service }) => service))}: ${reason}`, true, detail),

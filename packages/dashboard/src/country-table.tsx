@@ -1,7 +1,9 @@
 import type { ClientsBody } from '@windrose/api'
+import { WEIGHT_HEADINGS } from '@windrose/api/weights'
+import { percent } from '@windrose/api/words'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { movedCountries } from './moved-countries.ts'
+import { movedCountries, newSitesOf } from './moved-countries.ts'
 import { nameCountry } from './name-country.ts'
 import { Chip } from './site-table.tsx'
 
@@ -12,11 +14,11 @@ interface CountryTableProps {
 
 const SHOWN = 7
 
-/** The countries with most moved clients, largest first: the content of the map as a table. */
+/** The countries where clients move, each with its share of all clients: the content of the map as a table. */
 export function CountryTable({ clients, colours }: CountryTableProps): JSX.Element | undefined {
   const [isOpen, open] = useState(false)
   const movers = movedCountries(clients)
-  if (movers.length === 0) return undefined
+  if (clients === undefined || movers.length === 0) return undefined
   return (
     <section>
       <div class="head">
@@ -31,18 +33,22 @@ export function CountryTable({ clients, colours }: CountryTableProps): JSX.Eleme
         <thead>
           <tr>
             <th>Country</th>
-            <th class="n">{clients?.type === 'AAAA' ? '/48s' : '/24s'}</th>
+            <th class="n">{WEIGHT_HEADINGS[clients.weighted.by]}</th>
             <th>Goes to</th>
           </tr>
         </thead>
         <tbody>
-          {movers.slice(0, isOpen ? undefined : SHOWN).map(([code, { units, after }]) => (
+          {movers.slice(0, isOpen ? undefined : SHOWN).map(([code, country]) => (
             <tr key={code}>
               <td>{nameCountry(code)}</td>
-              <td class="n">{Math.round(units).toLocaleString('en')}</td>
+              <td class="n">{percent(country.weight)}</td>
               <td>
-                <Chip colour={colours.get(after[0]?.site ?? '')} />
-                {after[0]?.site ?? 'nowhere'}
+                {newSitesOf(country).map((site) => (
+                  <span key={site}>
+                    <Chip colour={colours.get(site ?? '')} />
+                    {site ?? 'nowhere'}{' '}
+                  </span>
+                ))}
               </td>
             </tr>
           ))}

@@ -1,5 +1,6 @@
 import type { ClientsBody, LoadHistoryBody, SiteBody, StatusBody } from '@windrose/api'
 import { titlesOf } from '@windrose/api/site-titles'
+import { WEIGHT_HEADINGS } from '@windrose/api/weights'
 import { percent } from '@windrose/api/words'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
@@ -9,6 +10,7 @@ import { DrainActions } from './drain-actions.tsx'
 import { fittingHours, nextFit } from './fitting-hours.ts'
 import { HoursChart } from './hours-chart.tsx'
 import { judgeDrain, overfilled } from './judge-drain.ts'
+import { MapNote } from './map-note.tsx'
 import { markOf } from './now-view.tsx'
 import { OverrideList } from './override-list.tsx'
 import { linkTo } from './route.ts'
@@ -74,10 +76,10 @@ export function DrainView({ status, asked }: DrainViewProps): JSX.Element {
               <Switch legend="Clients" choices={FAMILIES} value={type} onChoice={setType} />
             </div>
             <WorldMap sites={sites} colours={colours} clients={clients} moment="after" />
-            <p class="note">
+            <MapNote status={status} clients={clients}>
               Strong colours: clients that {isDrained ? 'were moved' : 'move'}, in the colour of the site that they go
               to. Pale: nothing changes for them.
-            </p>
+            </MapNote>
           </section>
           {hours.some((full) => full !== undefined) && (
             <section class="last">
@@ -142,7 +144,7 @@ function RoomTable({ sites, colours, clients, isDrained }: RoomTableProps): JSX.
       <thead>
         <tr>
           <th>Site</th>
-          <th class="n">Clients</th>
+          <th class="n">{clients === undefined ? 'Clients' : WEIGHT_HEADINGS[clients.weighted.by]}</th>
           {hasLoad && <th>{loads.size > 0 ? 'Load now (pale) and then' : 'Load, and its limit'}</th>}
         </tr>
       </thead>
@@ -154,9 +156,9 @@ function RoomTable({ sites, colours, clients, isDrained }: RoomTableProps): JSX.
               <b>{name}</b>
             </td>
             <td class="n">
-              {shareOf(clients?.after, name)}
+              {shareOf(clients?.weighted.after, name)}
               <small>
-                {isDrained ? 'was' : 'now'} {shareOf(clients?.before, name)}
+                {isDrained ? 'was' : 'now'} {shareOf(clients?.weighted.before, name)}
               </small>
             </td>
             {hasLoad && (

@@ -10,13 +10,13 @@ const rows = (now: number, full = false): readonly string[] =>
 
 test('an incident is described by its effect on users, then by the reaction of DNS', () => {
   expect(rows(30)).toEqual([
-    'Errors: For 26 s now. Up to 25.3 % of clients',
-    'Farther: For 16 s now. 25.3 % of clients',
+    'Errors: For 26 s now. Up to 25.3 % of client networks',
+    'Farther: For 16 s now. 25.3 % of client networks',
     'DNS: Reacted in 10 s, caches expire in 14 s',
   ])
   expect(rows(434, true)).toEqual([
-    'Errors: Over after 40 s. Up to 25.3 % of clients',
-    'Farther: For 7 min now. 25.3 % of clients',
+    'Errors: Over after 40 s. Up to 25.3 % of client networks',
+    'Farther: For 7 min now. 25.3 % of client networks',
     'iad full: For 6 min now.',
     'DNS: Reacted in 10 s, caches expired after 40 s',
   ])

@@ -1,6 +1,7 @@
 import type { IncidentBody, StatusBody } from '@windrose/api'
 import { largestMove } from '@windrose/api/incident-text'
 import { titlesOf } from '@windrose/api/site-titles'
+import { WEIGHT_WORDS } from '@windrose/api/weights'
 import { duration, percent } from '@windrose/api/words'
 
 /** A period of an incident, in epoch milliseconds. */
@@ -27,8 +28,8 @@ export function feel(incident: IncidentBody, sites: StatusBody['sites'], now: nu
   const [failed, down, expire] = [incident.firstFailureAt, incident.downAt, incident.cachesExpireAt].map(
     Date.parse,
   ) as [number, number, number]
-  const share = largestMove(incident)
-  const part = share === undefined ? 'Some clients' : `${percent(share)} of clients`
+  const move = largestMove(incident)
+  const part = move === undefined ? 'Some clients' : `${percent(move.share)} of ${WEIGHT_WORDS[move.by]}`
   const isOver = expire <= now
   const titleOf = titlesOf(sites)
   const lasted = (from: number, to: number): string =>

@@ -24,7 +24,7 @@ function judged(loads: ClientsBody['loads'], some: Partial<ClientsBody>): Return
     loads,
     ...some,
   } as unknown as ClientsBody
-  return judgeDrain({ site: 'fra', sites: [], clients })
+  return judgeDrain({ site: 'fra', sites: [], clients: { weighted: { ...clients, by: 'queries' }, ...clients } })
 }
 
 test.each<[string, ClientsBody['loads'], Partial<ClientsBody>, string]>([
@@ -32,7 +32,7 @@ test.each<[string, ClientsBody['loads'], Partial<ClientsBody>, string]>([
     'where its users go',
     [load('fra', 400, 0), load('iad', 100, 400), load('sin', 1200, 1200)],
     moved,
-    'Draining fra sends 40 % of client networks to iad and sin.',
+    'Draining fra sends 40 % of recent queries to iad and sin.',
   ],
   [
     'that another site would be too full',
@@ -50,13 +50,28 @@ test.each<[string, ClientsBody['loads'], Partial<ClientsBody>, string]>([
     'the same without loads',
     [load('iad', 100, null)],
     moved,
-    'Draining fra sends 40 % of client networks to iad and sin.',
+    'Draining fra sends 40 % of recent queries to iad and sin.',
   ],
   [
     'that there is no other site',
     [],
     { after: [{ site: 'fra', share: 1 }] },
     'Draining fra moves nobody: its clients of web have no other healthy site.',
+  ],
+  [
+    'how many networks move if the site has no recent queries',
+    [],
+    { ...moved, weighted: { by: 'queries', after: [], moves: [], moved: 0 } },
+    'Draining fra sends 40 % of client networks to iad and sin.',
+  ],
+  [
+    'that it weighs by population',
+    [],
+    {
+      ...moved,
+      weighted: { by: 'population', after: [], moves: [{ from: 'fra', to: 'sin', share: 0.1 }], moved: 0.1 },
+    },
+    'Draining fra sends 10 % of clients (by population) to sin.',
   ],
   ['that nobody is there', [], { after: [{ site: 'iad', share: 1 }] }, 'Draining fra moves nobody.'],
 ])('the preview of a drain says %s', (_, sites, clients, heading) => {
@@ -65,7 +80,7 @@ test.each<[string, ClientsBody['loads'], Partial<ClientsBody>, string]>([
 
 test('the preview of a drain warns of clients that stay at the site', () => {
   const after = [{ site: 'fra', share: 0.21 }]
-  const warning = 'Do not switch fra off: a fifth of client networks stay there, without another healthy site.'
+  const warning = 'Do not switch fra off: a fifth of recent queries stay there, without another healthy site.'
   expect(judged([], { ...moved, after }).lead).toBe(warning)
   expect(judged([load('iad', 820, 1120)], { ...moved, after }).lead).toContain(warning)
 })

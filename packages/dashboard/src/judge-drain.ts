@@ -1,5 +1,6 @@
 import type { ClientsBody, SiteBody } from '@windrose/api'
 import { titlesOf } from '@windrose/api/site-titles'
+import { WEIGHT_WORDS } from '@windrose/api/weights'
 import { listWords, partWords } from '@windrose/api/words'
 
 interface Foreseen {
@@ -19,29 +20,38 @@ export function overfilled(loads: ClientsBody['loads']): { readonly site: string
 
 /** Describes the effect of a drain on users, the worst first. */
 export function judgeDrain({ site, sites, clients }: Foreseen): { heading: string; lead: string } {
-  const { moves, moved, after, service } = clients
+  const { service, weighted } = clients
+  // A site without recent queries may still be the only one for some networks, so their numbers decide what is said.
+  const { moves, moved, after } = clients
+  const part = (ofWeight: number, ofNetworks: number): string =>
+    ofWeight > 0 || ofNetworks === 0
+      ? `${partWords(ofWeight)} ${WEIGHT_WORDS[weighted.by]}`
+      : `${partWords(ofNetworks)} ${WEIGHT_WORDS.networks}`
   const titleOf = titlesOf(sites)
   const title = titleOf(site)
-  const left = after.find((one) => one.site === site)?.share ?? 0
-  if (left > 0 && moved === 0) {
+  const staying = (shares: ClientsBody['after']): number => shares.find((one) => one.site === site)?.share ?? 0
+  const left = Math.max(staying(after), staying(weighted.after))
+  const isStill = moved === 0 && weighted.moved === 0
+  if (left > 0 && isStill) {
     return {
       heading: `Draining ${title} moves nobody: its clients of ${service} have no other healthy site.`,
       lead: 'A drained site is still answered while nothing else is up. Do not switch it off.',
     }
   }
-  const targets = listWords([...new Set(moves.map(({ to }) => (to === null ? 'nowhere' : titleOf(to))))])
-  const what = `${partWords(moved)} client networks to ${targets}`
-  const stay = `Do not switch ${title} off: ${partWords(left)} client networks stay there, without another healthy site.`
+  const shown = weighted.moved > 0 ? weighted.moves : moves
+  const targets = listWords([...new Set(shown.map(({ to }) => (to === null ? 'nowhere' : titleOf(to))))])
+  const what = `${part(weighted.moved, moved)} to ${targets}`
+  const stay = `Do not switch ${title} off: ${part(staying(weighted.after), staying(after))} stay there, without another healthy site.`
   const full = overfilled(clients.loads)
   if (full !== undefined) {
     return {
       heading: `Not now: without ${title}, ${titleOf(full.site)} would be ${Math.round(full.over * 100)} % over its limit.`,
-      lead: moves.some(({ to }) => to === full.site)
+      lead: shown.some(({ to }) => to === full.site)
         ? `A drain would send ${what}.${left > 0 ? ` ${stay}` : ''}`
         : `Not the clients of ${service}, but those of other services go there.`,
     }
   }
-  if (moved === 0) return { heading: `Draining ${title} moves nobody.`, lead: `No clients of ${service} go there now.` }
+  if (isStill) return { heading: `Draining ${title} moves nobody.`, lead: `No clients of ${service} go there now.` }
   return {
     heading: `Draining ${title} sends ${what}.`,
     lead: left > 0 ? stay : 'Nobody gets errors if the site works until cached answers have expired.',

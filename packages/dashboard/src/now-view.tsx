@@ -9,6 +9,7 @@ import { listChanges } from './changes.ts'
 import { IncidentChart } from './incident-chart.tsx'
 import { judgeFleet } from './judge-fleet.ts'
 import { KeepOut } from './keep-out.tsx'
+import { MapNote } from './map-note.tsx'
 import { movedCountries } from './moved-countries.ts'
 import { OverrideList } from './override-list.tsx'
 import { NextLoss, ProblemList } from './problem-list.tsx'
@@ -34,7 +35,11 @@ function Sites({ status }: { readonly status: StatusBody }): JSX.Element {
   const mark = markOf(status)
   // The first request must equal the one that index.html preloads.
   const query = new URLSearchParams({ ...(chosen && { service: chosen }), ...(type === 'A' ? {} : { type }) })
-  const { body: clients, error } = useAnswer<ClientsBody>(`/api/v1/clients${query.size === 0 ? '' : `?${query}`}`, mark)
+  // Recent queries change without an event, so the shares are asked for every ten seconds.
+  const { body: clients, error } = useAnswer<ClientsBody>(
+    `/api/v1/clients${query.size === 0 ? '' : `?${query}`}`,
+    `${mark} ${status.now.slice(0, 18)}`,
+  )
   // Without a choice, the server takes the service with most endpoints.
   const [largest] = [...services].sort((a, b) => b.endpoints.total - a.endpoints.total)
   const service = chosen ?? largest?.name
@@ -91,7 +96,9 @@ function Sites({ status }: { readonly status: StatusBody }): JSX.Element {
               </span>
             </div>
             <WorldMap {...{ sites, colours, clients, only }} moment={hasMoved ? moment : 'after'} />
-            <p class="note">{error ?? tellMap(clients, hasMoved)}</p>
+            <MapNote status={status} clients={clients}>
+              {error ?? tellMap(clients, hasMoved)}
+            </MapNote>
           </section>
           <section class="last">
             <h2>Services</h2>
@@ -155,8 +162,7 @@ const MOMENTS = { before: 'All well', after: 'Now' } as const
 
 function tellMap(clients: ClientsBody | undefined, hasMoved: boolean): string {
   if (clients === undefined) return 'Counting the clients of all countries.'
-  const counted = `${Math.round(clients.units).toLocaleString('en')} ${clients.type === 'A' ? '/24' : '/48'} networks counted, none sampled.`
   return hasMoved
-    ? `Strong colours: clients that were moved. Pale: nothing changed for them. ${counted}`
-    : `Each country in the colour of the site that its clients are sent to. ${counted}`
+    ? 'Strong colours: clients that were moved. Pale: nothing changed for them.'
+    : 'Each country or region in the colour of the site that its clients are sent to.'
 }

@@ -11,7 +11,7 @@ test('sites that are down, drained or nearly full come first, then those with mo
     site('down', { down: 4 }),
     site('b', {}),
   ]
-  const clients = { after: [{ site: 'b', share: 0.5 }] } as unknown as ClientsBody
+  const clients = { weighted: { after: [{ site: 'b', share: 0.5 }] } } as unknown as ClientsBody
   const names = (of: readonly SiteBody[]): readonly string[] => orderSites(of, clients).map(({ name }) => name)
   expect(names(sites)).toEqual(['down', 'drained', 'full', 'a', 'b'])
   const many = [...sites, ...['c', 'd', 'e', 'f'].map((name) => site(name, {}))]

@@ -8,7 +8,7 @@ export const MANY_SITES = 8
  * first.
  */
 export function orderSites(sites: readonly SiteBody[], clients: ClientsBody | undefined): readonly SiteBody[] {
-  const shares = new Map(clients?.after.map(({ site, share }) => [site, share]))
+  const shares = new Map(clients?.weighted.after.map(({ site, share }) => [site, share]))
   const urgency = ({ endpoints: { down, drained, total }, load }: SiteBody): number => {
     if (down > 0 || (total > 0 && drained === total)) return 2 + down / total
     const used = load?.value == null ? 0 : load.value / load.limit

@@ -1,5 +1,6 @@
 import type { ClientsBody, SiteBody, StatusBody } from '@windrose/api'
 import { isDown } from '@windrose/api/judge'
+import { WEIGHT_HEADINGS } from '@windrose/api/weights'
 import { countWords, duration, percent } from '@windrose/api/words'
 import type { JSX } from 'preact'
 import { MANY_SITES, orderSites } from './order-sites.ts'
@@ -23,7 +24,7 @@ export function SiteTable({ status, colours, clients, downSince, onPoint }: Site
       <thead>
         <tr>
           <th>Site</th>
-          <th class="n">Clients</th>
+          <th class="n">{clients === undefined ? 'Clients' : WEIGHT_HEADINGS[clients.weighted.by]}</th>
           {hasLoad && <th>Load, and its limit</th>}
           {hasLoad && isDense && <th class="n">Used</th>}
         </tr>
@@ -91,7 +92,7 @@ function SiteState({ site, status, since }: SiteStateProps): JSX.Element {
 function ShareCell({ clients, site }: { clients: ClientsBody | undefined; site: string }): JSX.Element {
   if (clients === undefined) return <td class="n faint">…</td>
   const find = (shares: ClientsBody['before']): number => shares.find((one) => one.site === site)?.share ?? 0
-  const [before, after] = [find(clients.before), find(clients.after)]
+  const [before, after] = [find(clients.weighted.before), find(clients.weighted.after)]
   return (
     <td class="n">
       {percent(after)}

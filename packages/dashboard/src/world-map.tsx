@@ -1,10 +1,11 @@
-import type { ClientsBody, SiteBody } from '@windrose/api'
+import type { ClientsBody, RegionBody, SiteBody } from '@windrose/api'
 import { isDown } from '@windrose/api/judge'
 import { percent } from '@windrose/api/words'
 import { countryCoordinates } from '@windrose/geo/country-coordinates'
 import { equalEarth } from '@windrose/geo/equal-earth'
 import { WORLD_SHAPES, WORLD_WIDTH } from '@windrose/geo/world-shapes'
 import type { JSX } from 'preact'
+import { DividedCountry } from './divided-country.tsx'
 import { movedCountries } from './moved-countries.ts'
 import { nameCountry } from './name-country.ts'
 import { findCrowd, placeLabels, type Side, type Spot } from './place-labels.ts'
@@ -37,7 +38,7 @@ const WORLD: Frame = { left: 0, top: TOP, width: WIDTH, height: equalEarth(-57, 
 const REACH = 90
 
 /**
- * Draws each country in the colour of the site that most of its clients get. The table next to it has the numbers. If some names
+ * Draws each country, or each of its regions, in the colour of the site that most of its clients get. The table next to it has the numbers. If some names
  * have no room, that area is shown a second time, enlarged.
  */
 export function WorldMap(props: WorldMapProps): JSX.Element {
@@ -79,13 +80,16 @@ interface MapPictureProps extends WorldMapProps {
 
 function MapPicture({ sites, colours, clients, moment, only, frame, spots }: MapPictureProps): JSX.Element {
   const hasMoved = movedCountries(clients).length > 0
-  const looks = (code: string): { class: string; fill?: string } => {
-    const country = clients?.countries[code]
-    const site = country?.[moment][0]?.site ?? undefined
-    if (site === undefined) return { class: 'none' }
-    const stays = hasMoved && country!.before[0]?.site === country!.after[0]?.site
+  const looksOf = (part: Pick<RegionBody, 'before' | 'after'>): { class: string; fill?: string } => {
+    const site = part[moment]
+    if (site === null) return { class: 'none' }
+    const stays = hasMoved && part.before === part.after
     const isOff = only !== undefined && only !== site
     return { class: `${stays ? 'stays' : ''} ${isOff ? 'off' : ''}`, fill: colours.get(site) ?? '' }
+  }
+  const looks = (code: string): ReturnType<typeof looksOf> => {
+    const country = clients?.countries[code]
+    return looksOf({ before: country?.before[0]?.site ?? null, after: country?.after[0]?.site ?? null })
   }
   const small = Object.keys(clients?.countries ?? {}).filter((code) => !(code in WORLD_SHAPES))
   const { left, top, width, height } = frame
@@ -101,11 +105,19 @@ function MapPicture({ sites, colours, clients, moment, only, frame, spots }: Map
     >
       <path class="sea" d={OUTLINE} />
       <g transform={`scale(${WIDTH / WORLD_WIDTH})`}>
-        {Object.entries(WORLD_SHAPES).map(([code, path]) => (
-          <path key={code} d={path} {...looks(code)}>
-            <title>{tell(code, clients)}</title>
-          </path>
-        ))}
+        {Object.entries(WORLD_SHAPES).map(([code, path]) => {
+          const regions = clients?.countries[code]?.regions ?? []
+          const title = <title>{tell(code, clients)}</title>
+          return regions.length > 0 ? (
+            <DividedCountry key={code} outline={path} regions={regions} looks={looksOf}>
+              {title}
+            </DividedCountry>
+          ) : (
+            <path key={code} d={path} {...looks(code)}>
+              {title}
+            </path>
+          )
+        })}
       </g>
       {small.map((code) => {
         const point = countryCoordinates(code)
@@ -184,10 +196,11 @@ function tell(code: string, clients: ClientsBody | undefined): string {
   const list = (shares: ClientsBody['before']): string =>
     shares.map(({ site, share }) => `${site ?? 'nobody'}${share === 1 ? '' : ` ${percent(share)}`}`).join(', ')
   const [before, after] = [list(country.before), list(country.after)]
-  return `${name}: ${before === after ? after : `${before} → ${after}`}`
+  const unit = country.before.length > 1 || country.after.length > 1 ? ' (of its networks)' : ''
+  return `${name}: ${before === after ? after : `${before} → ${after}`}${unit}`
 }
 
 function describe(clients: ClientsBody | undefined, moment: 'before' | 'after'): string {
-  const shares = clients?.[moment].map(({ site, share }) => `${percent(share)} to ${site ?? 'nobody'}`)
+  const shares = clients?.weighted[moment].map(({ site, share }) => `${percent(share)} to ${site ?? 'nobody'}`)
   return `World map: where the clients of each country are sent${shares === undefined ? '' : `, ${shares.join(', ')}`}`
 }

@@ -31,7 +31,7 @@ test('the clients of each service are computed from its own part of the state, w
     }
     return whatIf.run(task)
   }
-  const shares = new ClientShares({ served, fleet, whatIf: { run }, now })
+  const shares = new ClientShares({ served, fleet, whatIf: { run }, traffic: server.traffic, now })
   const { services } = served.current.compiled.configuration
   for (const { name: service } of services) {
     const asked = { service, type: 'A' } as const
@@ -41,4 +41,21 @@ test('the clients of each service are computed from its own part of the state, w
     expect(await shares.of(asked)).toEqual({ ...body, loads: [] })
   }
   expect(endpoints).toEqual([2, 3, 3, 2])
+})
+
+test('shares are weighted by population until the service has queries, and follow the queries twice a minute', async () => {
+  const { served, fleet, whatIf } = server
+  let [time, queries] = [1_800_000_000_000, 0]
+  const traffic = { byClass: () => (queries === 0 ? undefined : { queries, counts: Float64Array.of(queries) }) }
+  const shares = new ClientShares({ served, fleet, whatIf, traffic, now: () => time })
+  const ask = () => shares.of({ service: 'hall', type: 'A' })
+  expect(await ask()).toMatchObject({ weighted: { by: 'population' } })
+  queries = 500
+  expect(await ask()).toMatchObject({ weighted: { by: 'queries', units: expect.closeTo(500) } })
+  queries = 900
+  expect(await ask()).toMatchObject({ weighted: { units: expect.closeTo(500) } })
+  time += 30_000
+  expect(await ask()).toMatchObject({ weighted: { units: expect.closeTo(900) } })
+  queries = 0
+  expect(await ask()).toMatchObject({ weighted: { by: 'population' } })
 })

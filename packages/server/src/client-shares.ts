@@ -9,6 +9,8 @@ import {
   type WhatIfResult,
   type WhatIfRunner,
 } from '@windrose/what-if'
+import { recentQueries } from './recent-queries.ts'
+import type { Traffic } from './traffic/traffic.ts'
 
 type Computed = WhatIfResult<ClientsTask>
 type Answer = ClientsBody | Exclude<Computed, CountedClients>
@@ -17,14 +19,24 @@ interface Sources {
   readonly served: Served
   readonly fleet: Fleet
   readonly whatIf: WhatIfRunner
+  readonly traffic: Pick<Traffic, 'byClass'>
   /** Epoch milliseconds. */
   readonly now: () => number
 }
 
+interface Kept {
+  readonly computed: Promise<Computed>
+  /** When its recent queries were read, in epoch milliseconds; undefined if the service had too few. */
+  readonly weighedAt: number | undefined
+}
+
+/** For this long, a result that is weighted by queries is reused. */
+const WEIGHTS_MS = 30_000
+
 /** Computes in another thread which clients each site gets. Each result is cached until something changes. */
 export class ClientShares {
   readonly #sources: Sources
-  readonly #kept = new Map<string, Promise<Computed>>()
+  readonly #kept = new Map<string, Kept>()
   /** The numbers of clients by geography, then by client map and family. */
   readonly #counted = new WeakMap<Generation['compiled']['geography'], Map<string, CountedClients['counted']>>()
   #mark = ''
@@ -56,16 +68,20 @@ export class ClientShares {
     this.#mark = mark
     const key = JSON.stringify(asked)
     const known = this.#kept.get(key)
-    if (known !== undefined) return known
+    const { traffic, now } = this.#sources
+    const weighedAt = traffic.byClass(asked.service) && now()
+    const isFresh =
+      weighedAt === undefined ? known?.weighedAt === undefined : weighedAt - (known?.weighedAt ?? 0) < WEIGHTS_MS
+    if (known !== undefined && isFresh) return known.computed
     const computed = this.#compute(asked)
-    this.#kept.set(key, computed)
-    const forget = (): boolean => this.#kept.get(key) === computed && this.#kept.delete(key)
+    this.#kept.set(key, { computed, weighedAt })
+    const forget = (): boolean => this.#kept.get(key)?.computed === computed && this.#kept.delete(key)
     computed.then((result) => 'counted' in result || forget(), forget)
     return computed
   }
 
   async #compute(asked: ClientsRequest): Promise<Computed> {
-    const { served, fleet, whatIf, now } = this.#sources
+    const { served, fleet, whatIf, traffic, now } = this.#sources
     const { configuration, geography } = served.current.compiled
     const counts = this.#counted.get(geography) ?? new Map<string, CountedClients['counted']>()
     this.#counted.set(geography, counts)
@@ -73,7 +89,8 @@ export class ClientShares {
     const key = `${service?.clientMap} ${asked.type}`
     // A drain moves the load of all services, if it is measured.
     const isWhole = asked.drain !== undefined && fleet.capacity.sites(fleet.watched).length > 0
-    const present = presentState(served.current, fleet, now(), isWhole ? undefined : asked.service)
+    const recent = recentQueries(traffic, isWhole ? configuration.services : [{ name: asked.service }])
+    const present = { ...presentState(served.current, fleet, now(), isWhole ? undefined : asked.service), recent }
     const result = await whatIf.run({ kind: 'clients', present, asked, counted: counts.get(key) })
     if ('counted' in result) counts.set(key, result.counted)
     return result

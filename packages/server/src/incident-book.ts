@@ -138,10 +138,10 @@ export class IncidentBook {
     if (mark === this.#computed) return
     this.#isComputing = true
     this.#computed = mark
-    const moves = new Map<string, ClientsBody['moves']>()
+    const moves = new Map<string, ClientsBody>()
     for (const service of services) {
       const shares = await clientShares.of({ service, type: 'A' }).catch(() => undefined)
-      if (shares !== undefined && isComputed(shares)) moves.set(service, shares.moves)
+      if (shares !== undefined && isComputed(shares)) moves.set(service, shares)
     }
     this.#moves = moves
     this.#movesDigest = digest

@@ -110,7 +110,7 @@ export function openParts(
   const traffic = new Traffic({ served, now })
   const sampling = setInterval(() => traffic.take(answering.current?.takeSamples() ?? []), TRAFFIC_LOOK_MS).unref()
   closers.add(() => clearInterval(sampling))
-  const clientShares = new ClientShares({ served, fleet, whatIf, now })
+  const clientShares = new ClientShares({ served, fleet, whatIf, traffic, now })
   const server = `${opened.self.vantage}/${opened.self.name}`
   const history = new History({ stateDir: configuration.stateDir, fleet, server, counted, log, now })
   history.addStart(compiled)

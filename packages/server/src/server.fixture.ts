@@ -201,7 +201,13 @@ export async function openFixture(config: string = CONFIG, options: FixtureOptio
     first,
   )
   const traffic = new Traffic({ served: sources.served, now: () => Date.now() })
-  const clientShares = new ClientShares({ served: sources.served, fleet, whatIf: inlineWhatIf, now: () => Date.now() })
+  const clientShares = new ClientShares({
+    served: sources.served,
+    fleet,
+    whatIf: inlineWhatIf,
+    traffic,
+    now: () => Date.now(),
+  })
   const identity = `${self.vantage}/${self.name}`
   const counted = () => ({ pools: [], moved: [] })
   const history = new History({ stateDir: directory, fleet, server: identity, counted, log, now: () => Date.now() })

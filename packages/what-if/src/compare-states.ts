@@ -10,6 +10,9 @@ import { allUp, assume, type CheckedEndpoints, carryOver, forcedAmong, underOver
 
 type ServedParts = Omit<Compiled, 'warnings' | 'contents' | 'copies'>
 
+/** The recent queries of services, by name, then by class number. Services with too few are left out. */
+export type RecentByService = ReadonlyMap<string, Float64Array>
+
 /** The present state that a comparison starts from. It can be sent to another thread. */
 export interface PresentState {
   readonly compiled: ServedParts
@@ -20,6 +23,8 @@ export interface PresentState {
   readonly shares?: SiteShares
   /** The measured load; absent without a running server. */
   readonly measured?: MeasuredLoads
+  /** Absent without a running server. */
+  readonly recent?: RecentByService
   /** The addresses that aliases were resolved to. */
   readonly aliases?: Snapshot['aliases']
   /** Epoch milliseconds. */

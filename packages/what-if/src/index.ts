@@ -1,4 +1,4 @@
-export type { WhatIfRefusal } from './compare-states.ts'
+export type { RecentByService, WhatIfRefusal } from './compare-states.ts'
 export { type AskedQuestion, DatabaseReaders, explainQuestion } from './explain.ts'
 export type { PastState } from './explain-past.ts'
 export { questionOf } from './explain-request.ts'

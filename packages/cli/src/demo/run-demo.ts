@@ -6,12 +6,13 @@ import { CommandFailure } from '../exit-code.ts'
 import { print, say } from '../output.ts'
 import { serve } from '../serve-verb.ts'
 import { demoFile } from './demo-file.ts'
+import { startDemoTraffic } from './demo-traffic.ts'
 import { readDownSites, writeDownSites } from './down-sites.ts'
 import { Origins, planOrigins } from './origins.ts'
 
 /**
- * `windrose demo`: runs the origins of three data centres on loopback addresses, and a real server that probes them and steers
- * clients of the whole Internet to them. Runs until it is stopped.
+ * `windrose demo`: runs the origins of four data centres on loopback addresses, and a real server that probes them and steers
+ * clients of the whole Internet to them, with made-up traffic. Runs until it is stopped.
  */
 export async function runDemo(): Promise<void> {
   const file = demoFile('windrose.yaml')
@@ -25,6 +26,7 @@ export async function runDemo(): Promise<void> {
   origins.follow(new Set())
   process.on('exit', () => origins.stop())
   await serve({ configFile: file })
+  startDemoTraffic(configuration.listen[0]!.port)
   const follow = setInterval(() => {
     const down = readDownSites(stateDir)
     for (const site of origins.follow(down)) say(`demo: origins of ${site} ${down.has(site) ? 'stopped' : 'started'}`)
@@ -38,11 +40,12 @@ const FOLLOW_MS = 200
 const WELCOME = `
 windrose answers for gslb.example on 127.0.0.1:5300 and [::1]:5300 (UDP and TCP).
 Dashboard: http://127.0.0.1:8053
+The demo asks itself 200 queries a second, for made-up clients all over the world.
 
 In another terminal:
 
   dig @127.0.0.1 -p 5300 www.gslb.example +subnet=81.2.69.0/24   # a client in London: Frankfurt's two addresses
-  dig @127.0.0.1 -p 5300 www.gslb.example +subnet=8.8.8.0/24     # a client in the United States: Ashburn's
+  dig @127.0.0.1 -p 5300 www.gslb.example +subnet=128.32.0.0/24  # a client in California: San Jose's
   npx windrose demo kill fra                                     # within seconds London is answered with Ashburn
   npx windrose demo heal fra
   npx windrose explain www.gslb.example A --client 81.2.69.142   # why, stage by stage

@@ -1,9 +1,13 @@
-import type { CapacityBody, DemandBody, SimulationBody } from '@windrose/api'
+import type { DemandBody, SimulatedServiceBody, SimulationBody } from '@windrose/api'
+import { WEIGHT_HEADINGS } from '@windrose/api/weights'
 import { numberTable } from './number-table.ts'
 import { printCount, printRate, printShare } from './print-shares.ts'
 
 /** Compares the capacities of sites with their shares of the clients; empty if no site has a capacity. */
-export function capacityText(capacities: readonly CapacityBody[], isChange: boolean): string {
+export function capacityText(
+  { by, capacity: capacities }: SimulatedServiceBody['weighted'],
+  isChange: boolean,
+): string {
   if (capacities.length === 0) return ''
   const rows = capacities.map((one) => {
     const fullNow = one.holdsBefore === null ? '' : printRate(one.holdsBefore)
@@ -18,7 +22,11 @@ export function capacityText(capacities: readonly CapacityBody[], isChange: bool
     ]
   })
   const full = isChange ? ['FULL AT NOW', 'THEN'] : ['FULL AT']
-  const text = numberTable(['SITE', 'CAPACITY', 'SHARE OF IT', '/24s', ...full, ''], rows, isChange ? 5 : 4)
+  const text = numberTable(
+    ['SITE', 'CAPACITY', 'SHARE OF IT', WEIGHT_HEADINGS[by].toUpperCase(), ...full, ''],
+    rows,
+    isChange ? 5 : 4,
+  )
   return `${text}\nA site is full when the whole service is asked so much. With --queries demand is measured.`
 }
 

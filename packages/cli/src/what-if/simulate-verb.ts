@@ -34,17 +34,34 @@ export async function simulate(client: ControlClient, wish: SimulationWish): Pro
   const { from } = wish
   const body =
     from === undefined
-      ? await fromServer<SimulationBody>(
-          client,
-          '/api/v1/simulate',
-          request,
-          'or say with -c FILE which configuration to start from',
+      ? withWeights(
+          await fromServer<SimulationBody>(
+            client,
+            '/api/v1/simulate',
+            request,
+            'or say with -c FILE which configuration to start from',
+          ),
         )
       : await fromConfiguration(() => simulateFromFile(from, request))
   for (const { line, reason } of body.demand?.badLines ?? []) say(`${wish.queries}:${line}: ${reason}`)
   if (wish.svg !== undefined || wish.html !== undefined) await writePictures(body, wish)
   if (wish.json === true) printJson(body)
   else print(simulationText(body))
+}
+
+/** A server of an earlier release counts only networks, and knows no regions. */
+function withWeights(body: SimulationBody): SimulationBody {
+  const services = body.services.map((service) => {
+    if (service.weighted !== undefined) return service
+    const { ipv4, capacity } = service
+    const countries = service.countries.map((one) => ({
+      ...one,
+      weight: one.ipv4.units / (ipv4.units || 1),
+      regions: [],
+    }))
+    return { ...service, weighted: { by: 'networks' as const, ...ipv4, capacity }, countries }
+  })
+  return { ...body, services }
 }
 
 function requestOf({ service, name, type, kill, drain, set, config, queries }: SimulationWish): SimulationRequest {

@@ -1,4 +1,5 @@
 import type { FamiliesBody, MoveBody, PopulationBody, SimulatedServiceBody, SimulationBody } from '@windrose/api'
+import { WEIGHT_HEADINGS, WEIGHT_NOTES } from '@windrose/api/weights'
 import { paint } from '../output.ts'
 import { capacityText, demandText, loadsText } from './capacity-text.ts'
 import { numberTable } from './number-table.ts'
@@ -27,13 +28,17 @@ function footText({ databases, seconds }: SimulationBody): string {
 function serviceText(service: SimulatedServiceBody, { type, changes }: SimulationBody): string {
   const isChange = changes.length > 0
   const populations = populationsOf(service)
-  const parts = [`${paint('bold', titleOf(service))} ${type}`, sitesTable(populations, isChange)]
+  const parts = [
+    `${paint('bold', titleOf(service))} ${type}`,
+    sitesTable(populations, isChange),
+    WEIGHT_NOTES[service.weighted.by],
+  ]
   if (isChange) {
     parts.push(movesTable(populations), ...areaTables(service))
     const named = namedText(service.named)
     if (named !== '') parts.push(named)
   }
-  const capacity = capacityText(service.capacity, isChange)
+  const capacity = capacityText(service.weighted, isChange)
   if (capacity !== '') parts.push(capacity)
   return parts.join('\n\n')
 }
@@ -48,9 +53,10 @@ interface NamedPopulation {
   readonly population: PopulationBody
 }
 
-/** The clients over IPv4 and IPv6, and the recorded queries; groups without clients are left out. */
-function populationsOf({ ipv4, ipv6, queries }: SimulatedServiceBody): readonly NamedPopulation[] {
+/** The weighted clients, the networks of IPv4 and IPv6, and the recorded queries; groups without clients are left out. */
+function populationsOf({ weighted, ipv4, ipv6, queries }: SimulatedServiceBody): readonly NamedPopulation[] {
   return [
+    ...(weighted.by === 'networks' ? [] : [{ name: WEIGHT_HEADINGS[weighted.by].toUpperCase(), population: weighted }]),
     { name: '/24s', population: ipv4 },
     { name: '/48s', population: ipv6 },
     ...(queries === null ? [] : [{ name: 'QUERIES', population: queries }]),

@@ -28,7 +28,12 @@ export interface HurtService {
   readonly service: string
   /** The sites that the clients of this site get instead; undefined until they are computed. */
   readonly moved: readonly MovedClients[] | undefined
+  /** The same, weighted by use; `moved` counts networks. Absent until it is computed. */
+  readonly weighted?: { readonly by: Weight; readonly moved: readonly MovedClients[] }
 }
+
+/** What shares of clients are weighted by. */
+export type Weight = 'queries' | 'population' | 'networks'
 
 export interface MovedClients {
   /** Null for clients that get no address. */

@@ -153,11 +153,14 @@ test('an incident keeps its moved clients and full sites after it is over', () =
   const moves = new Map([
     [
       'web',
-      [
-        { from: 'fra', to: 'iad', share: 0.21 },
-        { from: 'sin', to: 'iad', share: 0.1 },
-        { from: 'fra', to: null, share: 0.04 },
-      ],
+      {
+        moves: [
+          { from: 'fra', to: 'iad', share: 0.21 },
+          { from: 'sin', to: 'iad', share: 0.1 },
+          { from: 'fra', to: null, share: 0.04 },
+        ],
+        weighted: { by: 'queries', moves: [{ from: 'fra', to: 'iad', share: 0.6 }] },
+      },
     ],
   ])
   const [incident] = play([
@@ -166,6 +169,7 @@ test('an incident keeps its moved clients and full sites after it is over', () =
     [9, { ...FRA, moves, full: [{ site: 'iad', since: after(7) }] }],
     [60, { moves: new Map() }],
   ])
+  expect(incident!.services[0]!.weighted).toEqual({ by: 'queries', moved: [{ to: 'iad', share: 0.6 }] })
   expect(incident!.services[0]!.moved).toEqual([
     { to: 'iad', share: 0.21 },
     { to: null, share: 0.04 },

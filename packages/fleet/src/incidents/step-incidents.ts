@@ -1,4 +1,4 @@
-import type { ChangedServer, FullSite, HurtService, Incident, MovedClients } from './incident.ts'
+import type { ChangedServer, FullSite, HurtService, Incident, MovedClients, Weight } from './incident.ts'
 
 /** What a server knows at one moment. Times are epoch milliseconds. */
 export interface Scene {
@@ -16,7 +16,15 @@ export interface Scene {
   /** Sites that are too full, and since when: that is reported only some time later. */
   readonly full: readonly Pick<FullSite, 'site' | 'since'>[]
   /** The clients that get another site than they would if everything were up, by service, as far as they are computed. */
-  readonly moves: ReadonlyMap<string, readonly ({ readonly from: string | null } & MovedClients)[]>
+  readonly moves: ReadonlyMap<string, ServiceMoves>
+}
+
+type Moves = readonly ({ readonly from: string | null } & MovedClients)[]
+
+interface ServiceMoves {
+  /** As shares of networks. */
+  readonly moves: Moves
+  readonly weighted: { readonly by: Weight; readonly moves: Moves }
 }
 
 export interface AvoidedPool {
@@ -119,8 +127,12 @@ function followServers({ servers, downAt }: Incident, present: readonly ChangedS
 const EARLIER_MS = 10_000
 
 function followMoves(known: HurtService, site: string, moves: Scene['moves']): HurtService {
-  const present = moves.get(known.service)?.filter(({ from }) => from === site)
-  return present === undefined ? known : { ...known, moved: present.map(({ to, share }) => ({ to, share })) }
+  const present = moves.get(known.service)
+  if (present === undefined) return known
+  const leaving = (all: Moves): MovedClients[] =>
+    all.flatMap(({ from, to, share }) => (from === site ? { to, share } : []))
+  const { weighted } = present
+  return { ...known, moved: leaving(present.moves), weighted: { by: weighted.by, moved: leaving(weighted.moves) } }
 }
 
 function followFull(known: readonly FullSite[], present: Scene['full'], at: number): readonly FullSite[] {

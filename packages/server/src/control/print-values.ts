@@ -18,7 +18,7 @@ function printTimeOrNull(timeMs: number | undefined): string | null {
 export function printIncident({ worseAt: _, ...incident }: Incident): IncidentBody {
   return {
     ...incident,
-    services: incident.services.map(({ service, moved = null }) => ({ service, moved })),
+    services: incident.services.map(({ moved = null, ...service }) => ({ ...service, moved })),
     firstFailureAt: printTime(incident.firstFailureAt),
     downAt: printTime(incident.downAt),
     cachesExpireAt: printTime(incident.cachesExpireAt),

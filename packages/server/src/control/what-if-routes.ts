@@ -9,6 +9,7 @@ import {
 } from '@windrose/what-if'
 import type { FastifyInstance } from 'fastify'
 import { recallState } from '../history/recall-state.ts'
+import { recentQueries } from '../recent-queries.ts'
 import type { RunningParts } from '../running-parts.ts'
 import { admitCandidate, type Candidate } from './access/candidate.ts'
 import { addRoute } from './add-route.ts'
@@ -41,7 +42,8 @@ export function addWhatIfRoutes(server: FastifyInstance, parts: RunningParts): v
   addRoute(server, 'POST /api/v1/simulate', async ({ files, ...asked }, _reply, caller) => {
     const { compiled } = served.current
     const other = asked.config === undefined ? undefined : admitCandidate(asked.config, files, caller, compiled)
-    const result = await whatIf.run({ kind: 'simulate', present: present(), whatIf: asked, candidate: other?.files })
+    const weighed = { ...present(), recent: recentQueries(parts.traffic, compiled.configuration.services) }
+    const result = await whatIf.run({ kind: 'simulate', present: weighed, whatIf: asked, candidate: other?.files })
     return orThrow(result, other?.conceal)
   })
   addRoute(server, 'POST /api/v1/replay', async ({ files, ...request }, _reply, caller) => {

@@ -62,7 +62,7 @@ const url = (): string => `http://127.0.0.1:${(receiver.address() as AddressInfo
 
 test('a notice names the site that is down or up again, whatever else the dashboard says', () => {
   expect(DOWN.text).toBe(
-    'site fra is down for web: status 500 <b>; 25 % of the clients of web go to iad. Users of api may get errors.',
+    'site fra is down for web: status 500 <b>; 25 % of the client networks of web go to iad. Users of api may get errors.',
   )
   expect(UP.text).toBe('site fra is up again for web, after 7 min. All users reach a healthy site.')
 })

@@ -1,5 +1,6 @@
 import type { AllNetworks, NumberedSpace, PlaceMap } from '@windrose/geo'
 import { EMBEDDING_PREFIXES, type Prefix, SPECIAL_PURPOSE } from '@windrose/ip'
+import { type PlaceCells, placeCells } from './place-cells.ts'
 
 /** The locations of all clients in the databases. */
 export interface ClientSpace {
@@ -8,6 +9,7 @@ export interface ClientSpace {
   readonly regions: Int32Array
   /** ISO 3166-1 alpha-2 codes. */
   readonly countries: readonly string[]
+  readonly cells: PlaceCells
   /** Absent if no database has AS numbers. */
   readonly networks: AllNetworks | undefined
 }
@@ -34,7 +36,7 @@ export function clientSpace(map: PlaceMap, networks: AllNetworks | undefined): C
   }
   // One more than the number of places.
   regions[places.size] = EMBEDDING
-  return { places: withoutSpecial(map, places.size), regions, countries, networks }
+  return { places: withoutSpecial(map, places.size), regions, countries, cells: placeCells(map, regions), networks }
 }
 
 /**

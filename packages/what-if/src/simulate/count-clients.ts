@@ -1,4 +1,4 @@
-import { walkTogether } from '@windrose/geo'
+import { type Coordinates, walkTogether } from '@windrose/geo'
 import { type ClientMap, SPECIAL_CLASS } from '@windrose/steering'
 import { type ClientSpace, EMBEDDING, UNPLACED } from './client-space.ts'
 
@@ -17,10 +17,17 @@ export interface ClassCount {
   readonly units: number
 }
 
+/** The clients around one point of a country. */
+export interface CountedRegion extends Coordinates {
+  readonly classes: readonly ClassCount[]
+}
+
 /** The number of clients by class. */
 export interface ClientCount {
   /** By index into the space's countries. */
   readonly countries: readonly (readonly ClassCount[])[]
+  /** The same clients by cell, as far as they have coordinates. */
+  readonly regions: readonly (readonly CountedRegion[])[]
   /** Clients in networks that the configuration names and no database locates, such as private ones. */
   readonly named: readonly ClassCount[]
   readonly networks: NetworkCount
@@ -64,10 +71,15 @@ class Counting {
   #units: Float64Array
   readonly #rowLength: number
   /** Units by network and pair. */
-  readonly #networks: NetworkUnits
+  readonly #networks: GroupUnits
+  readonly #cells: ClientSpace['cells']
+  /** Units by cell and pair. */
+  readonly #inCells: GroupUnits
 
-  constructor({ regions, countries, networks }: ClientSpace, family: 4 | 6) {
-    this.#networks = new NetworkUnits(networks?.list.length ?? 0)
+  constructor({ regions, countries, cells, networks }: ClientSpace, family: 4 | 6) {
+    this.#networks = new GroupUnits(networks?.list.length ?? 0)
+    this.#cells = cells
+    this.#inCells = new GroupUnits(cells.list.length)
     this.#regions = regions
     this.#weights = Float64Array.from({ length: 129 }, (_, length) => 2 ** (UNIT_LENGTH[family] - length))
     this.#named = countries.length
@@ -91,6 +103,8 @@ class Counting {
     const units = this.#weights[length]!
     this.#units[at] = this.#units[at]! + units
     if (network !== 0 && region !== this.#named) this.#networks.add(network, pair, units)
+    const cell = this.#cells.ofPlace[place]!
+    if (cell >= 0) this.#inCells.add(cell, pair, units)
   }
 
   result(): ClientCount {
@@ -99,11 +113,25 @@ class Counting {
         const units = this.#units[pair * this.#rowLength + region] ?? 0
         return units === 0 ? [] : { before, after, units }
       })
+    const { groups: networks, pairs, units } = this.#networks.columns
     return {
       countries: Array.from({ length: this.#named }, (_, region) => rowOf(region)),
+      regions: this.#countRegions(),
       named: rowOf(this.#named),
-      networks: { ...this.#networks.columns, classes: this.#pairs.list },
+      networks: { networks, pairs, units, classes: this.#pairs.list },
     }
+  }
+
+  #countRegions(): CountedRegion[][] {
+    const { groups, pairs, units } = this.#inCells.columns
+    const classes = this.#cells.list.map((): ClassCount[] => [])
+    for (const [row, cell] of groups.entries())
+      classes[cell]!.push({ ...this.#pairs.list[pairs[row]!]!, units: units[row]! })
+    const regions = Array.from({ length: this.#named }, (): CountedRegion[] => [])
+    for (const [cell, { country, ...point }] of this.#cells.list.entries()) {
+      if (classes[cell]!.length > 0) regions[country]!.push({ ...point, classes: classes[cell]! })
+    }
+    return regions
   }
 
   #grow(): void {
@@ -137,33 +165,33 @@ class ClassPairs {
 /** Class numbers have 24 bits. */
 const CLASSES = 2 ** 24
 
-/** Units by network and pair. Neighbours mostly have the same ones, so the last row is cached. */
-class NetworkUnits {
-  readonly columns = { networks: [] as number[], pairs: [] as number[], units: [] as number[] }
+/** Units by pair and group (a network or a cell). Neighbours mostly have the same ones, so the last row is cached. */
+class GroupUnits {
+  readonly columns = { groups: [] as number[], pairs: [] as number[], units: [] as number[] }
   readonly #count: number
   readonly #rows: Map<number, number> = new Map()
   #lastKey = -1
   #last = 0
 
-  /** `count` is the number of networks. */
+  /** `count` is the number of groups. */
   constructor(count: number) {
     this.#count = count
   }
 
-  add(network: number, pair: number, units: number): void {
-    const key = pair * this.#count + network
+  add(group: number, pair: number, units: number): void {
+    const key = pair * this.#count + group
     if (key !== this.#lastKey) {
       this.#lastKey = key
-      this.#last = this.#rowOf(key, network, pair)
+      this.#last = this.#rowOf(key, group, pair)
     }
     this.columns.units[this.#last]! += units
   }
 
-  #rowOf(key: number, network: number, pair: number): number {
+  #rowOf(key: number, group: number, pair: number): number {
     const known = this.#rows.get(key)
     if (known !== undefined) return known
-    const { networks, pairs, units } = this.columns
-    networks.push(network)
+    const { groups, pairs, units } = this.columns
+    groups.push(group)
     pairs.push(pair)
     const row = units.push(0) - 1
     this.#rows.set(key, row)

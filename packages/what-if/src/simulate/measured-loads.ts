@@ -9,10 +9,10 @@ export interface MeasuredLoads {
   readonly answers: CountedAnswers['pools']
 }
 
-/** Where the IPv4 clients of a service are before a change, and which of them move. */
+/** Where the clients of a service are before a change, and which of them move. */
 export interface MovedService {
   readonly service: string
-  readonly ipv4: Pick<SimulatedServiceBody['ipv4'], 'before' | 'moves'>
+  readonly weighted: Pick<SimulatedServiceBody['weighted'], 'before' | 'moves'>
 }
 
 /** The load of each site before and after a change; empty without a running server. */
@@ -22,8 +22,8 @@ export function loadsAfter(
 ): SimulationBody['loads'] {
   if (measured === undefined) return []
   const sites = measured.sites.map(({ site, load = null, ...rest }) => ({ ...rest, name: site, load }))
-  const moving = services.map(({ service, ipv4 }) => ({
-    ...ipv4,
+  const moving = services.map(({ service, weighted }) => ({
+    ...weighted,
     partOf: partsOf(measured.answers, service, services),
   }))
   const after = foreseeLoads(

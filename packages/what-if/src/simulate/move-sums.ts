@@ -33,15 +33,17 @@ export class MoveSums {
   /** The sums in the format of the API. `nameOf` returns the name of a site, or null for no site. */
   print(nameOf: (site: number) => string | null): PopulationBody {
     const { units } = this
+    // Weights are not whole numbers, so the sum of all clients may miss `units` in its last digits.
+    const shareOf = (sum: number): number => (sum / units > 1 - 1e-13 ? 1 : sum / units)
     const shares = (when: 'before' | 'after'): SiteShareBody[] =>
-      [...this.bySite(when)].map(([site, sum]) => ({ site: nameOf(site), share: sum / units })).sort(byShare)
+      [...this.bySite(when)].map(([site, sum]) => ({ site: nameOf(site), share: shareOf(sum) })).sort(byShare)
     const moves = [...this.#sum(({ from, to }) => (from === to ? undefined : `${from} ${to}`))].map(
       ([key, sum]): MoveBody => {
         const [from, to] = key.split(' ')
-        return { from: nameOf(Number(from)), to: nameOf(Number(to)), share: sum / units }
+        return { from: nameOf(Number(from)), to: nameOf(Number(to)), share: shareOf(sum) }
       },
     )
-    const moved = units === 0 ? 0 : this.moved() / units
+    const moved = units === 0 ? 0 : shareOf(this.moved())
     return { units, before: shares('before'), after: shares('after'), moved, moves: moves.sort(byShare) }
   }
 

@@ -3,16 +3,17 @@ import { type CompileRefusal, Geographies } from '@windrose/snapshot'
 import { compareStates, type PresentState, type WhatIfRefusal } from '../compare-states.ts'
 import { clientSpace } from './client-space.ts'
 import { compareServices } from './compared-services.ts'
-import { type ClassCount, countClients } from './count-clients.ts'
+import { type ClassCount, type CountedRegion, countClients } from './count-clients.ts'
+import { mapRegions } from './map-regions.ts'
 import type { ComparedSides } from './measure-demand.ts'
 import type { MovedService } from './measured-loads.ts'
 import { ServiceMoves } from './service-moves.ts'
 import { SiteNumbers } from './site-numbers.ts'
+import { type CountryClasses, unitsOf, type WeighedClients, weighClients } from './weigh-clients.ts'
 
 /** The clients of a country, by class. */
-export interface CountedCountry {
-  readonly country: string
-  readonly classes: readonly ClassCount[]
+export interface CountedCountry extends CountryClasses {
+  readonly regions: readonly CountedRegion[]
 }
 
 /** Where clients go, and how many there are: the numbers are the same until the client map or a database changes. */
@@ -53,15 +54,26 @@ export async function runClients(
   if ('refusal' in moved) return moved
   const moves = new ServiceMoves(before, after, type === 'A' ? 'ipv4' : 'ipv6')
   const print = (classes: readonly ClassCount[]) => moves.sum(classes).print((site) => numbers.name(site))
-  const countries = counted.map(({ country, classes }) => {
+  const weighed = weigh(counted, present, name)
+  const weighted = { by: weighed.by, ...print(weighed.all) }
+  const countries = counted.map(({ country, classes, regions }, index) => {
     const { units, before, after } = print(classes)
-    return [country, { units, before, after }] as const
+    const weight = Math.min(1, unitsOf(weighed.countries[index]!) / (weighted.units || 1))
+    return [
+      country,
+      { units, before, after, weight, regions: mapRegions(regions, { before, after }, moves, numbers) },
+    ] as const
   })
   const all = print(counted.flatMap(({ classes }) => classes))
-  return { body: { service: name, type, ...all, countries: Object.fromEntries(countries) }, counted, moved }
+  return { body: { service: name, type, ...all, weighted, countries: Object.fromEntries(countries) }, counted, moved }
 }
 
-/** The moves of the IPv4 clients of every service, as a simulation has them. Only sites with a capacity have a load to move. */
+function weigh(countries: readonly CountedCountry[], { recent }: PresentState, service: string): WeighedClients {
+  const counts = recent?.get(service)
+  return weighClients(countries, counts && { counts })
+}
+
+/** The moves of the clients of every service, as a simulation has them. Only sites with a capacity have a load to move. */
 function moveAll(
   geographies: Geographies,
   present: PresentState,
@@ -71,20 +83,17 @@ function moveAll(
   if (!present.measured?.sites.length) return []
   const compared = compareServices({ service: undefined, name: undefined, type: 'A' }, sides)
   if ('problem' in compared) return []
-  const classes = new Map<number, readonly ClassCount[]>()
+  const countries = new Map<number, readonly CountedCountry[]>()
   const moved: MovedService[] = []
   for (const { before, after } of compared) {
     const { name, clientMap } = after.service!
-    if (!classes.has(clientMap)) {
+    if (!countries.has(clientMap)) {
       const counted = countCountries(geographies, present, clientMap, 'A')
       if ('refusal' in counted) return counted
-      classes.set(
-        clientMap,
-        counted.flatMap((country) => country.classes),
-      )
+      countries.set(clientMap, counted)
     }
-    const sums = new ServiceMoves(before, after, 'ipv4').sum(classes.get(clientMap)!)
-    moved.push({ service: name, ipv4: sums.print((site) => numbers.name(site)) })
+    const sums = new ServiceMoves(before, after, 'ipv4').sum(weigh(countries.get(clientMap)!, present, name).all)
+    moved.push({ service: name, weighted: sums.print((site) => numbers.name(site)) })
   }
   return moved
 }
@@ -100,10 +109,9 @@ function countCountries(
   if ('refusal' in places) return places
   const space = clientSpace(places.map, undefined)
   const map = geography.maps[clientMap]
-  const { countries } = countClients(space, map, map, type === 'A' ? 4 : 6)
-  const unitsOf = ({ classes }: CountedCountry): number => classes.reduce((sum, { units }) => sum + units, 0)
+  const { countries, regions } = countClients(space, map, map, type === 'A' ? 4 : 6)
   return countries
-    .map((classes, index) => ({ country: space.countries[index]!, classes }))
+    .map((classes, index) => ({ country: space.countries[index]!, classes, regions: regions[index]! }))
     .filter(({ classes }) => classes.length > 0)
-    .sort((a, b) => unitsOf(b) - unitsOf(a) || (a.country < b.country ? -1 : 1))
+    .sort((a, b) => unitsOf(b.classes) - unitsOf(a.classes) || (a.country < b.country ? -1 : 1))
 }

@@ -26,7 +26,7 @@ export async function runSimulation(
   if ('refusal' in places) return places
   const space = spaceOf(places)
   if ('refusal' in space) return space
-  const simulated = simulate(states.before, states.after, space, whatIf)
+  const simulated = simulate(states.before, states.after, space, whatIf, present.recent)
   if ('problem' in simulated) return simulated
   return {
     ...describeSides(states, present.health === undefined),

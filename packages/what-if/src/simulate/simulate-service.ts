@@ -3,26 +3,32 @@ import type { Family, Service } from '@windrose/steering'
 import type { ClientSpace } from './client-space.ts'
 import type { ClassCount, ClientCount } from './count-clients.ts'
 import { judgeCapacity } from './judge-capacity.ts'
+import { mapRegions } from './map-regions.ts'
 import type { MoveSums } from './move-sums.ts'
 import { ServiceMoves, type SidedService } from './service-moves.ts'
 import type { SiteNumbers } from './site-numbers.ts'
 import { sumNetworks } from './sum-networks.ts'
+import { unitsOf, weighClients } from './weigh-clients.ts'
 
 /** A service in both states. */
 export interface ComparedService {
   readonly before: SidedService
   readonly after: SidedService
+  /** Its recent queries, by class number before the change. */
+  readonly recent?: Float64Array | undefined
 }
 
 /** The clients of both families, by their classes in both states. */
 export interface ClientCounts {
   readonly ipv4: ClientCount
   readonly ipv6: ClientCount
+  /** Whether both states have the same client map. */
+  readonly isSameMap: boolean
 }
 
 /** Computes where the clients of a service go before and after the change, by location. `family` is the family of the answers. */
 export function simulateService(
-  { before, after }: ComparedService,
+  { before, after, recent }: ComparedService,
   family: Family,
   space: ClientSpace,
   counts: ClientCounts,
@@ -38,8 +44,15 @@ export function simulateService(
     ipv6: ipv6.print((site) => sites.name(site)),
   })
   const all = sumFamilies(({ countries }) => countries.flat())
+  const elsewhere = counts.isSameMap ? undefined : [counts.ipv6.countries.flat(), counts.ipv4.named, counts.ipv6.named]
+  const weighed = weighClients(
+    space.countries.map((country, index) => ({ country, classes: counts.ipv4.countries[index]! })),
+    recent && { counts: recent, elsewhere },
+  )
+  const weighted = moves.sum(weighed.all)
   const countries = space.countries.map((country, index) => ({
     country,
+    index,
     sums: sumFamilies((count) => count.countries[index]!),
   }))
   const networkCounts = { ipv4: counts.ipv4.networks, ipv6: counts.ipv6.networks }
@@ -49,10 +62,20 @@ export function simulateService(
     serviceAfter: after.service?.name ?? null,
     sites: [...new Set([before.service, after.service].flatMap((service) => (service ? siteNamesOf(service) : [])))],
     ...print(all),
+    weighted: {
+      by: weighed.by,
+      ...weighted.print((site) => sites.name(site)),
+      capacity: judgeCapacity(weighted, [before, after], sites),
+    },
     named: print(sumFamilies(({ named }) => named)),
     countries: countries
       .filter(({ sums: { ipv4, ipv6 } }) => ipv4.units > 0 || ipv6.units > 0)
-      .map(({ country, sums }) => ({ country, ...print(sums) }))
+      .map(({ country, index, sums }) => {
+        const families = print(sums)
+        const weight = unitsOf(weighed.countries[index]!) / (weighted.units || 1)
+        const regions = mapRegions(counts.ipv4.regions[index]!, families.ipv4, moves, sites)
+        return { country, ...families, weight: Math.min(1, weight), regions }
+      })
       .sort((a, b) => b.ipv4.units - a.ipv4.units || (a.country < b.country ? -1 : 1)),
     networks: networks.first.map(({ network, ...sums }) => ({ ...network, ...print(sums) })),
     networksLeftOut: networks.leftOut,

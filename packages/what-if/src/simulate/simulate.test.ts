@@ -3,8 +3,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { type PopulationBody, readRequest, type SimulationBody, SimulationRequest } from '@windrose/api'
 import { composeMmdb, type MmdbRecord } from '@windrose/geo'
+import { POPULATIONS } from '@windrose/geo/population/populations'
 import { readPrefix } from '@windrose/ip'
+import { Geographies } from '@windrose/snapshot'
 import { CLOCK } from '../clock.ts'
+import { presentFromFile } from '../compare-states.ts'
 import { runSimulation } from './run-simulation.ts'
 
 let folder: string
@@ -88,6 +91,49 @@ describe('a simulation', () => {
     expect(services.map(({ service, ipv4, ipv6 }) => [service, shares(ipv4), shares(ipv6)])).toEqual([
       ['web', `448: fra ${257 / 448}, iad ${191 / 448} > fra ${257 / 448}, iad ${191 / 448}`, '65536: fra 1 > fra 1'],
       ['half', '448: fra 0.5, iad 0.5 > fra 0.5, iad 0.5', '65536: fra 0.5, iad 0.5 > fra 0.5, iad 0.5'],
+    ])
+  })
+
+  test('weighs by population without a running server, and computes from it when a site is full', async () => {
+    const [{ weighted, countries }] = (await simulate({ service: 'web', kill: ['fra'] })).services
+    const { DE, US } = POPULATIONS
+    // One of the 192 networks of the US is sent to fra.
+    const moved = (DE + US / 192) / (DE + US)
+    expect(weighted).toMatchObject({ by: 'population', moved: expect.closeTo(moved, 9) })
+    expect(weighted.capacity[0]).toMatchObject({ site: 'fra', holdsBefore: expect.closeTo(300 / moved) })
+    expect(countries[0]).toMatchObject({ country: 'DE', weight: expect.closeTo(DE / (DE + US), 9), regions: [] })
+  })
+
+  test('weighs by recent queries, also with a candidate that has another client map', async () => {
+    const present = await presentFromFile(join(folder, 'windrose.yaml'), new Geographies(), 0)
+    const { classes } = present.compiled.geography.maps[0]
+    // Only the classes of places have queries: 100 for Germany, 900 for the US.
+    const counts = Float64Array.from(classes, ({ rule, sites }) => (rule >= 0 ? 0 : ([100, 900][sites[0]] ?? 0)))
+    writeFileSync(join(folder, 'west.yaml'), CONFIG.replace('90.0.0.0/24', '90.0.0.0/17'))
+    const request = SimulationRequest.parse({ config: join(folder, 'west.yaml') })
+    const { services } = await runSimulation({ ...present, recent: new Map([['web', counts]]) }, request, CLOCK)
+    expect(services.map(({ weighted }) => weighted.by)).toEqual(['queries', 'population'])
+    expect(services[0].weighted.moves).toEqual([
+      { from: 'iad', to: 'fra', share: expect.closeTo((0.9 * 127) / 191, 9) },
+    ])
+  })
+
+  test('lists the regions of a country whose clients get different sites, and joins places that are close', async () => {
+    const at = (latitude: number, longitude: number) => ({ country_code: 'US', latitude, longitude })
+    write('cities.mmdb', {
+      '91.0.0.0/16': at(40.1, -74.2),
+      '92.0.0.0/16': at(40.3, -74),
+      '93.0.0.0/16': at(37.5, -122),
+    })
+    const config = CONFIG.replace('places.mmdb', 'cities.mmdb').replace('50.11, 8.68', '37.36, -121.93')
+    writeFileSync(join(folder, 'cities.yaml'), config)
+    const { services } = await simulate({ kill: ['iad'] }, 'cities.yaml')
+    expect(services.map(({ countries }) => countries[0].regions)).toEqual([
+      [
+        { latitude: 40.2, longitude: -74.1, before: 'iad', after: 'fra' },
+        { latitude: 37.5, longitude: -122, before: 'fra', after: 'fra' },
+      ],
+      [],
     ])
   })
 

@@ -1,5 +1,6 @@
 import type { SimulatedServiceBody, SimulatedSiteBody, SimulationBody, WhatIf } from '@windrose/api'
 import type { ClientMap, Family } from '@windrose/steering'
+import type { RecentByService } from '../compare-states.ts'
 import { readQueryLog } from '../read-query-log.ts'
 import type { Side } from '../side.ts'
 import type { ClientSpace } from './client-space.ts'
@@ -21,6 +22,7 @@ export function simulate(
   after: Side,
   space: ClientSpace,
   asked: Pick<WhatIf, 'service' | 'name' | 'type' | 'queries'>,
+  recent?: RecentByService,
 ): SimulatedClients | { readonly problem: string } {
   const numbers = new SiteNumbers()
   const sides: ComparedSides = {
@@ -34,7 +36,8 @@ export function simulate(
   const demand = asked.queries === undefined ? undefined : measureDemand(readQueryLog(asked.queries), sides, numbers)
   const services = compared.map((service): SimulatedServiceBody => {
     const counts = counting.of(mapOf(service.before), mapOf(service.after))
-    const simulated = simulateService(service, family, space, counts, numbers)
+    const own = service.before.service && recent?.get(service.before.service.name)
+    const simulated = simulateService({ ...service, recent: own }, family, space, counts, numbers)
     const queries = demand?.services.get(simulated.service)?.print((site) => numbers.name(site))
     return { ...simulated, queries: queries ?? (demand === undefined ? null : NO_QUERIES) }
   })
@@ -62,6 +65,7 @@ class Counting {
     const counts = {
       ipv4: countClients(this.#space, before, after, 4),
       ipv6: countClients(this.#space, before, after, 6),
+      isSameMap: before === after,
     }
     this.#known.push({ maps: [before, after], counts })
     return counts

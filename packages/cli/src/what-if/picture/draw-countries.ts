@@ -1,6 +1,7 @@
-import type { FamiliesBody, PopulationBody, SimulatedServiceBody } from '@windrose/api'
+import type { FamiliesBody, PopulationBody, RegionBody, SimulatedServiceBody } from '@windrose/api'
 import { countryCoordinates } from '@windrose/geo'
 import { equalEarth } from '@windrose/geo/equal-earth'
+import { regionShapes } from '@windrose/geo/region-shapes'
 import { WORLD_SHAPES, WORLD_WIDTH } from '@windrose/geo/world-shapes'
 import { printCount, printShare, printSite } from '../print-shares.ts'
 import { escapeXml } from './escape-xml.ts'
@@ -15,23 +16,38 @@ export const MAP_WIDTH = 960
 /** The shapes that all maps of a document share; they belong in <defs>. */
 export function shapeDefinitions(): string {
   return Object.entries(WORLD_SHAPES)
-    .map(([code, path]) => `<path id="land-${code}" d="${path}"/>`)
+    .map(
+      ([code, path]) =>
+        `<path id="land-${code}" d="${path}"/><clipPath id="in-${code}"><use href="#land-${code}"/></clipPath>`,
+    )
     .join('')
 }
 
-/** Draws each country in the colour of the site that most of its clients go to. The tooltip has the numbers. */
+/** Draws each country, or each of its regions, in the colour of the site that most of its clients go to. The tooltip has the numbers. */
 export function drawCountries(service: SimulatedServiceBody, moment: Moment, fills: SiteFills): string {
   const known = new Map(service.countries.map((one) => [one.country, one]))
   const land = Object.keys(WORLD_SHAPES).map((code) => {
     const country = known.get(code)
     const shape = `href="#land-${code}"`
     if (country === undefined) return `<use class="land" ${shape}/>`
-    return `<use ${lookOf(country, moment, fills, LAND_SCALE)} ${shape}><title>${tellCountry(code, country, moment)}</title></use>`
+    const title = `<title>${tellCountry(code, country, moment)}</title>`
+    if (country.regions.length === 0)
+      return `<use ${lookOf(country, moment, fills, LAND_SCALE)} ${shape}>${title}</use>`
+    const regions = `<g clip-path="url(#in-${code})">${drawRegions(country.regions, moment, fills)}</g>`
+    return `${regions}<use class="country" fill="none" pointer-events="all" ${shape}>${title}</use>`
   })
   return `<g transform="scale(${1 / LAND_SCALE})">${land.join('')}</g>${drawSmall(known, moment, fills).join('')}`
 }
 
 const LAND_SCALE = WORLD_WIDTH / MAP_WIDTH
+
+function drawRegions(regions: readonly RegionBody[], moment: Moment, fills: SiteFills): string {
+  const lookOfRegion = ({ before, after }: RegionBody): string =>
+    `class="region${moment === 'after' && before === after ? ' stays' : ''}" fill="${fills.fill(moment === 'after' ? after : before, LAND_SCALE)}"`
+  return regionShapes(regions, lookOfRegion, WORLD_WIDTH)
+    .map(({ region, path }) => `<path ${lookOfRegion(region)} d="${path}"/>`)
+    .join('')
+}
 
 /** Countries that are too small for a shape are drawn as dots. */
 function drawSmall(known: ReadonlyMap<string, FamiliesBody>, moment: Moment, fills: SiteFills): string[] {

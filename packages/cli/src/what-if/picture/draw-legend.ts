@@ -1,4 +1,5 @@
 import type { PopulationBody, SimulatedServiceBody, SimulatedSiteBody } from '@windrose/api'
+import { WEIGHT_HEADINGS } from '@windrose/api/weights'
 import { printCount, printShare, printSite } from '../print-shares.ts'
 import { MAP_WIDTH } from './draw-countries.ts'
 import { escapeXml } from './escape-xml.ts'
@@ -17,7 +18,9 @@ export function drawLegend(
   isChange: boolean,
   fills: SiteFills,
 ): Drawn {
+  const { weighted } = service
   const populations = [
+    { name: WEIGHT_HEADINGS[weighted.by], unit: WEIGHT_UNITS[weighted.by], population: weighted },
     { name: 'IPv4', unit: '/24s', population: service.ipv4 },
     { name: 'IPv6', unit: '/48s', population: service.ipv6 },
     ...(service.queries === null ? [] : [{ name: 'Log', unit: 'queries', population: service.queries }]),
@@ -41,12 +44,14 @@ export function drawLegend(
   return { svg: `${bars.join('')}<g transform="translate(0 ${top})">${table.svg}</g>`, height: top + table.height }
 }
 
+const WEIGHT_UNITS = { queries: 'recent queries', population: 'people', networks: '/24s' } as const
+
 const BAR_STEP = 24
 const BAR_HEIGHT = 16
 /** For the small font, slightly above the average width. */
 const CHARACTER_WIDTH = 6.4
-const BAR_LEFT = 76
-const BAR_WIDTH: number = MAP_WIDTH - BAR_LEFT - 130
+const BAR_LEFT = 104
+const BAR_WIDTH: number = MAP_WIDTH - BAR_LEFT - 150
 
 interface Bar {
   readonly shares: PopulationBody['before']
@@ -96,7 +101,7 @@ function drawSiteTable(
     const texts = shown.map(({ name, population }, kind) => {
       const [before, after] = [shareAt(population.before, site), shareAt(population.after, site)]
       const text = isChange ? `${name} ${before} → ${after}` : `${name} ${before}`
-      return `<text x="${left + 130 + kind * 200}" y="${y + 11}" class="small">${escapeXml(text)}</text>`
+      return `<text x="${left + 130 + kind * 210}" y="${y + 11}" class="small">${escapeXml(text)}</text>`
     })
     const swatch = `<rect class="part" x="${left}" y="${y}" width="22" height="13" rx="2" fill="${fills.fill(site)}"/>`
     const name = `<text x="${left + 30}" y="${y + 11}" class="small strong">${escapeXml(printSite(site))}</text>`

@@ -1,11 +1,12 @@
 import type { SimulatedServiceBody, SimulationBody } from '@windrose/api'
+import { WEIGHT_NOTES } from '@windrose/api/weights'
 import { MAP_WIDTH, type Moment, shapeDefinitions } from './draw-countries.ts'
 import { drawLegend } from './draw-legend.ts'
 import { drawMap, MAP_HEIGHT } from './draw-map.ts'
 import { escapeXml } from './escape-xml.ts'
 import { PICTURE_STYLE } from './picture-style.ts'
 import { SiteFills } from './site-fills.ts'
-import { databaseLine, titleOf } from './titles.ts'
+import { databaseLine, titleOf, withLinks } from './titles.ts'
 
 const MARGIN = 24
 const HEAD = 66
@@ -24,14 +25,14 @@ export function drawPicture(body: SimulationBody, service: SimulatedServiceBody)
   const legend = drawLegend(body.sites, service, isChange, fills)
   const legendTop = HEAD + moments.length * MAP_STEP + 12
   const foot = legendTop + legend.height + 28
-  const lines = wrapLines(databaseLine(body))
+  const lines = [WEIGHT_NOTES[service.weighted.by], ...wrapLines(databaseLine(body))]
   const height = foot + lines.length * LINE_STEP
   const content = [
     `<text x="0" y="20" class="title">${escapeXml(titleOf(body, service))}</text>`,
     `<text x="0" y="42" class="small faint">${escapeXml(EXPLANATION)}</text>`,
     ...maps,
     `<g transform="translate(0 ${legendTop})">${legend.svg}</g>`,
-    ...lines.map((line, i) => `<text x="0" y="${foot + i * LINE_STEP}" class="tiny faint">${escapeXml(line)}</text>`),
+    ...lines.map((line, i) => `<text x="0" y="${foot + i * LINE_STEP}" class="tiny faint">${withLinks(line)}</text>`),
   ]
   const [width, whole] = [MAP_WIDTH + 2 * MARGIN, height + MARGIN]
   return `<svg xmlns="http://www.w3.org/2000/svg" class="windrose" viewBox="0 0 ${width} ${whole}" width="${width}" height="${whole}" role="img" aria-label="${escapeXml(titleOf(body, service))}">
@@ -58,4 +59,4 @@ export const WHEN: Readonly<Record<Moment, string>> = {
 }
 
 export const EXPLANATION =
-  'Each country in the colour of the site that most of its clients are sent to; stripes where a second site has a fifth or more.'
+  'Each country or region in the colour of the site that most of its clients get; stripes where a second site has a fifth of a country.'

@@ -1,4 +1,5 @@
 import type { SimulatedServiceBody, SimulatedSiteBody } from '@windrose/api'
+import { WEIGHT_WORDS } from '@windrose/api/weights'
 import { equalEarth } from '@windrose/geo/equal-earth'
 import { printShare } from '../print-shares.ts'
 import { MAP_WIDTH, type Moment } from './draw-countries.ts'
@@ -26,8 +27,11 @@ export function drawSites(
       const [ipv4, ipv6] = [share(service.ipv4, name), share(service.ipv6, name)]
       const label = placeLabel(site, boxes)
       boxes.push(label.box)
-      const isIdle = ipv4 === 0 && ipv6 === 0
-      const title = escapeXml(`${name}\n${printShare(ipv4)} of the /24s\n${printShare(ipv6)} of the /48s`)
+      const weighted = share(service.weighted, name)
+      const isIdle = weighted === 0 && ipv4 === 0 && ipv6 === 0
+      const title = escapeXml(
+        `${name}\n${printShare(weighted)} of ${WEIGHT_WORDS[service.weighted.by]}\n${printShare(ipv4)} of the /24s\n${printShare(ipv6)} of the /48s`,
+      )
       const dot = `<circle cx="${x.toFixed(1)}" cy="${y.toFixed(1)}" r="${isIdle ? 3.5 : 4.5}" class="${isIdle ? 'idle' : 'site'}"${
         isIdle ? '' : ` fill="${fills.fill(name)}"`
       }/>`

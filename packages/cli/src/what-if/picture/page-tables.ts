@@ -1,21 +1,28 @@
 import type { FamiliesBody, MoveBody, SimulatedServiceBody, SimulationBody } from '@windrose/api'
+import { WEIGHT_HEADINGS } from '@windrose/api/weights'
 import { printCount, printRate, printShare, printSite } from '../print-shares.ts'
 import { countryName } from './draw-countries.ts'
 import { escapeXml } from './escape-xml.ts'
 
 /** The moves between sites; empty if no client moves. */
-export function movesTable({ ipv4, ipv6, queries }: SimulatedServiceBody): string {
-  const populations = [ipv4, ipv6, ...(queries === null ? [] : [queries])]
+export function movesTable({ weighted, ipv4, ipv6, queries }: SimulatedServiceBody): string {
+  const populations = [weighted, ipv4, ipv6, ...(queries === null ? [] : [queries])]
   const names = [...new Set(populations.flatMap(({ moves }) => moves.map(printMove)))]
   const rows = names.map((name) => [
     name,
     ...populations.map(({ moves }) => printShare(moves.find((move) => printMove(move) === name)?.share ?? 0)),
   ])
-  return section('Moves', htmlTable(['', '/24s', '/48s', ...(queries === null ? [] : ['queries'])], rows))
+  return section(
+    'Moves',
+    htmlTable(
+      ['', WEIGHT_HEADINGS[weighted.by].toLowerCase(), '/24s', '/48s', ...(queries === null ? [] : ['queries'])],
+      rows,
+    ),
+  )
 }
 
 /** Shares and capacities of sites that have a capacity. */
-export function capacityTable({ capacity }: SimulatedServiceBody): string {
+export function capacityTable({ weighted: { by, capacity } }: SimulatedServiceBody): string {
   const rows = capacity.map((one) => [
     one.site,
     printCount(one.capacity),
@@ -24,7 +31,14 @@ export function capacityTable({ capacity }: SimulatedServiceBody): string {
     one.holdsBefore === null ? '' : printRate(one.holdsBefore),
     one.holdsAfter === null ? '' : printRate(one.holdsAfter),
   ])
-  const headings = ['', 'capacity', 'share of it', 'share of /24s', 'full at, now', 'full at, then']
+  const headings = [
+    '',
+    'capacity',
+    'share of it',
+    `share of ${WEIGHT_HEADINGS[by].toLowerCase()}`,
+    'full at, now',
+    'full at, then',
+  ]
   return section('Capacity: at which demand for the whole service a site is full', htmlTable(headings, rows))
 }
 

@@ -8,6 +8,7 @@ export const PICTURE_STYLE = `
   .windrose { --ground: #fff; --sea: #f4f6f8; --empty: #d5dade; --ink: #000; --faint: #444; print-color-adjust: exact; -webkit-print-color-adjust: exact; }
 }
 .windrose text { font-family: system-ui, -apple-system, "Segoe UI", "Helvetica Neue", Arial, sans-serif; fill: var(--ink); }
+.windrose a { color: inherit; fill: inherit; text-decoration: underline; }
 .windrose .ground { fill: var(--ground); }
 .windrose .globe { fill: var(--sea); }
 .windrose .land { fill: var(--empty); stroke: var(--ground); stroke-width: 4; }

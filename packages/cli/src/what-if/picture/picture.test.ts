@@ -57,9 +57,16 @@ function bodyOf(countries: Readonly<Record<string, PopulationBody>>, changes: re
     sites: ['fra', 'iad & co'],
     ipv4: population(3, [['fra', 1]]),
     ipv6: NOBODY,
+    weighted: { by: 'population', ...population(3, [['fra', 1]]), capacity: [] },
     queries: null,
     named: { ipv4: NOBODY, ipv6: NOBODY },
-    countries: Object.entries(countries).map(([country, ipv4]) => ({ country, ipv4, ipv6: NOBODY })),
+    countries: Object.entries(countries).map(([country, ipv4]) => ({
+      country,
+      ipv4,
+      ipv6: NOBODY,
+      weight: 0,
+      regions: [],
+    })),
     networks: [],
     networksLeftOut: 0,
     capacity: [],
@@ -172,9 +179,34 @@ test('any names make a well-formed document', () => {
       const body = bodyOf({ DE: population(2, [[site, 1]]) }, [change])
       const named = { ...body, sites: [{ name: site, country: null, latitude: 1, longitude: 1 }] }
       const ipv4 = population(2, [[site, 1]])
-      const service = { ...body.services[0]!, service: site, sites: [site], ipv4 }
+      const service = {
+        ...body.services[0]!,
+        service: site,
+        sites: [site],
+        ipv4,
+        weighted: { by: 'queries', ...ipv4, capacity: [] },
+      }
       expect(openElements(drawPicture(named, service))).toEqual([])
     }),
     { numRuns: 30 },
   )
+})
+
+test('a picture and a page divide a country into its regions, link the attribution and name the weight', () => {
+  const body = bodyOf({ US: population(2, [['fra', 1]]) }, ['kill fra'])
+  body.databases[0].attribution = 'By <DB-IP>, https://db-ip.com'
+  body.services[0].countries[0].regions = [
+    { latitude: 37, longitude: -122, before: 'fra', after: 'iad & co' },
+    { latitude: 40, longitude: -74, before: 'iad & co', after: 'iad & co' },
+  ]
+  for (const markup of [drawPicture(body, body.services[0]), writePage(body)]) {
+    const regions = [...markup.matchAll(/class="(region[^"]*)" fill="([^"]+)"/g)].map(
+      ([, look, fill]) => `${look} ${fill}`,
+    )
+    expect(regions).toEqual(['region #0072b2', 'region #e69f00', 'region #e69f00', 'region stays #e69f00'])
+    expect(markup).toContain('<clipPath id="in-US">')
+    expect(markup).toContain('<a href="https://db-ip.com">')
+    expect(markup).not.toContain('<DB-IP>')
+    expect(markup).toContain('weighted by population')
+  }
 })

@@ -1,4 +1,6 @@
 import type { SimulatedServiceBody, SimulationBody } from '@windrose/api'
+import { splitLinks } from '@windrose/api/split-links'
+import { escapeXml } from './escape-xml.ts'
 
 /** `web A: kill fra`, `web A, every endpoint up`. */
 export function titleOf({ type, changes, before }: SimulationBody, { service }: SimulatedServiceBody): string {
@@ -9,6 +11,13 @@ export function titleOf({ type, changes, before }: SimulationBody, { service }: 
 /** For a path of a configuration, the file name is enough. */
 function shorten(change: string): string {
   return change.replace(/^configuration .*\//, 'configuration ')
+}
+
+/** Escapes a text for HTML or SVG, and makes its links clickable. */
+export function withLinks(line: string): string {
+  return splitLinks(line)
+    .map(({ text, isLink }) => (isLink ? `<a href="${escapeXml(text)}">${escapeXml(text)}</a>` : escapeXml(text)))
+    .join('')
 }
 
 /** Names the databases for the locations of clients, with the attribution that their licences require. */

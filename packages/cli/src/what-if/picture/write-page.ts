@@ -1,4 +1,5 @@
 import type { SimulatedServiceBody, SimulationBody } from '@windrose/api'
+import { WEIGHT_NOTES, WEIGHT_WORDS } from '@windrose/api/weights'
 import { printShare } from '../print-shares.ts'
 import { MAP_WIDTH, type Moment, shapeDefinitions } from './draw-countries.ts'
 import { drawLegend } from './draw-legend.ts'
@@ -9,7 +10,7 @@ import { PAGE_STYLE } from './page-style.ts'
 import { areaTables, capacityTable, demandSection, movesTable } from './page-tables.ts'
 import { PICTURE_STYLE } from './picture-style.ts'
 import { SiteFills } from './site-fills.ts'
-import { databaseLine, titleOf } from './titles.ts'
+import { databaseLine, titleOf, withLinks } from './titles.ts'
 
 /** Writes a simulation as one self-contained HTML page, with maps, legend and tables of each service. */
 export function writePage(body: SimulationBody): string {
@@ -23,7 +24,7 @@ export function writePage(body: SimulationBody): string {
     ...body.services.map((service, i) => serviceSection(body, service, i)),
     demandSection(body),
     ...notes.map((note) => `<p>Note: ${escapeXml(note)}</p>`),
-    `<p class="faint">${escapeXml(databaseLine(body))}. Counted over the whole address space, nothing sampled, in ${seconds.toFixed(2)} s.</p>`,
+    `<p class="faint">${withLinks(databaseLine(body))}. Counted over the whole address space, nothing sampled, in ${seconds.toFixed(2)} s.</p>`,
   ]
   return `<!doctype html>
 <html lang="en">
@@ -55,13 +56,13 @@ function serviceSection(body: SimulationBody, service: SimulatedServiceBody, ind
   })
   const legend = drawLegend(body.sites, service, isChange, fills)
   const moved = isChange
-    ? `<p><b>${printShare(service.ipv4.moved)}</b> of the /24s and <b>${printShare(service.ipv6.moved)}</b> of the /48s move.</p>`
+    ? `<p><b>${printShare(service.weighted.moved)}</b> of ${WEIGHT_WORDS[service.weighted.by]}, <b>${printShare(service.ipv4.moved)}</b> of the /24s and <b>${printShare(service.ipv6.moved)}</b> of the /48s move.</p>`
     : ''
   return [
     `<section><h2>${escapeXml(titleOf(body, service))}</h2>${moved}`,
     hiddenDefinitions(fills.definitions()),
     `<div class="maps">${maps.join('')}</div>`,
-    `<p class="faint">${escapeXml(EXPLANATION)} Hold the pointer over a country for its numbers.</p>`,
+    `<p class="faint">${escapeXml(EXPLANATION)} Hold the pointer over a country for its numbers. ${WEIGHT_NOTES[service.weighted.by]}</p>`,
     `<div class="legend">${svg(legend.svg, legend.height + 4)}</div>`,
     `<div class="tables">${[movesTable(service), capacityTable(service), ...areaTables(service)].join('')}</div>`,
     '</section>',

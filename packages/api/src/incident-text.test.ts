@@ -1,0 +1,19 @@
+import { incidentAt } from './incident.fixture.ts'
+import { incidentText, largestMove } from './incident-text.ts'
+
+const [web] = incidentAt().services
+const moved = [{ to: 'iad', share: 0.6 }]
+
+test.each([
+  [{ by: 'queries', moved }, '60 % of the recent queries of web go to iad'],
+  [{ by: 'population', moved }, '60 % of the clients (by population) of web go to iad'],
+  [undefined, '25 % of the client networks of web go to iad, sin'],
+])('an incident says what its share is a share of', (weighted, words) => {
+  const incident = incidentAt('fra', { services: [{ ...web, weighted }] })
+  expect(incidentText(incident)).toBe(`site fra is down for web: no answer in 2 s; ${words}`)
+})
+
+test('the largest move of several incidents keeps its weight', () => {
+  const weighted = incidentAt('sin', { services: [{ ...web, weighted: { by: 'queries', moved } }] })
+  expect(largestMove(incidentAt(), weighted)).toMatchObject({ by: 'queries', share: 0.6 })
+})

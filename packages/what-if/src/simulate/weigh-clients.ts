@@ -1,0 +1,73 @@
+import type { Weight } from '@windrose/api'
+import { POPULATIONS } from '@windrose/geo/population/populations'
+import type { ClassCount } from './count-clients.ts'
+
+/** The networks of a country, by class. */
+export interface CountryClasses {
+  readonly country: string
+  readonly classes: readonly ClassCount[]
+}
+
+/** Clients in another unit than networks: queries or people. */
+export interface WeighedClients {
+  readonly by: Weight
+  /** In the order of the countries that were weighed. */
+  readonly countries: readonly (readonly ClassCount[])[]
+  /** All clients, with those that are in no country. */
+  readonly all: readonly ClassCount[]
+}
+
+/** The recent queries of a service, and what is needed to follow them into the state after a change. */
+export interface RecentQueries {
+  /** By class number before the change. */
+  readonly counts: Float64Array
+  /**
+   * Networks of classes that no country has, such as private ones; the first list with the class counts. Undefined if both
+   * states have the same client map.
+   */
+  readonly elsewhere?: readonly (readonly ClassCount[])[] | undefined
+}
+
+/**
+ * Weighs clients by recent queries, or without any by population. A country's people are shared evenly among its networks, and
+ * the queries of a class among its people.
+ */
+export function weighClients(countries: readonly CountryClasses[], queries?: RecentQueries): WeighedClients {
+  const people = byPopulation(countries)
+  if (queries === undefined || !queries.counts.some((count) => count > 0)) return people
+  const { counts, elsewhere } = queries
+  const left = new Map([...counts.entries()].filter(([, count]) => count > 0))
+  /** Shares out the queries of the classes in these lists. Each class is shared out once. */
+  const shareAmong = (lists: readonly (readonly ClassCount[])[]): ClassCount[][] => {
+    const sums = new Map<number, number>()
+    for (const { before, units } of lists.flat()) sums.set(before, (sums.get(before) ?? 0) + units)
+    const shared = lists.map((rows) =>
+      rows
+        .filter(({ before }) => left.has(before))
+        .map((row) => ({ ...row, units: left.get(row.before)! * (row.units / sums.get(row.before)!) })),
+    )
+    for (const before of sums.keys()) left.delete(before)
+    return shared
+  }
+  const inCountries = shareAmong(people.countries)
+  // Class 0 has all clients that nothing locates: a few named networks do not stand for them.
+  const outside = (elsewhere ?? []).flatMap((rows) => shareAmong([rows.filter(({ before }) => before !== 0)]))
+  const rest = [...left].map(([before, units]) => ({ before, after: elsewhere === undefined ? before : 0, units }))
+  return { by: 'queries', countries: inCountries, all: [...inCountries, ...outside, rest].flat() }
+}
+
+/** Networks in a country of unknown population count as average ones. If no population is known, networks are counted. */
+function byPopulation(countries: readonly CountryClasses[]): WeighedClients {
+  const known = countries.filter(({ country, classes }) => Object.hasOwn(POPULATIONS, country) && classes.length > 0)
+  const people = known.reduce((sum, { country }) => sum + POPULATIONS[country]!, 0)
+  const average = people === 0 ? 1 : people / unitsOf(known.flatMap(({ classes }) => classes))
+  const weighed = countries.map((one) => {
+    const each = people > 0 && known.includes(one) ? POPULATIONS[one.country]! / unitsOf(one.classes) : average
+    return each === 0 ? [] : one.classes.map((row) => ({ ...row, units: row.units * each }))
+  })
+  return { by: people === 0 ? 'networks' : 'population', countries: weighed, all: weighed.flat() }
+}
+
+export function unitsOf(classes: readonly ClassCount[]): number {
+  return classes.reduce((sum, { units }) => sum + units, 0)
+}
