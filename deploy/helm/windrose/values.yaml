@@ -50,7 +50,7 @@ storage:
   size: 1Gi
   className: ""
 
-# Looks for newer geo data every week.
+# Looks for DB-IP's monthly file every week. A failure is only logged. An update needs about 600 MB for a minute.
 geoUpdate:
   enabled: true
   options: []

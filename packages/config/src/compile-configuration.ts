@@ -3,7 +3,7 @@ import type { Compilation, ConfigurationOptions } from './compilation.ts'
 import { findLoadTargets } from './compile-capacity.ts'
 import { compileChecks } from './compile-checks.ts'
 import { compileControl } from './compile-control.ts'
-import { compileDatabases, openDatabases } from './compile-databases.ts'
+import { compileDatabases, includedAmong, openDatabases } from './compile-databases.ts'
 import { compileHealth } from './compile-health.ts'
 import { compileLearnt } from './compile-learnt.ts'
 import { compileListen } from './compile-listen.ts'
@@ -46,7 +46,7 @@ export function compileConfiguration(compilation: Compilation, options: Configur
   const checks = compileChecks(compilation)
   const inventory: Inventory = { sites, checks, endpoints: [], probeTargets: new Map() }
   const stateDir = stateDirOf(compilation)
-  const updated = settings.geo.databases === undefined ? join(stateDir, 'regions.mmdb') : undefined
+  const updated = join(stateDir, 'regions.mmdb')
   const opened = openDatabases(compilation, updated)
   const learnt = compileLearnt(compilation, sites, opened)
   const { services, mapSpecs, namedAreas } = compileServices(compilation, {
@@ -83,7 +83,7 @@ export function compileConfiguration(compilation: Compilation, options: Configur
       databases,
       rules,
       mapSpecs,
-      ...(updated && { updated }),
+      ...(includedAmong(databases, updated) && { updated }),
       ...(learnt && { learnt }),
       isAlongCables: settings.geo.distance !== 'great_circle',
     },

@@ -4,6 +4,7 @@ import {
   asksForPlaces,
   type Database,
   defaultDatabase,
+  isDefaultDatabase,
   type MapSpec,
   missingFamilies,
   openDatabase,
@@ -11,6 +12,7 @@ import {
 import { type Compilation, report, reportError } from './compilation.ts'
 import type { Site } from './configuration.ts'
 import type { DocumentPath } from './document-path.ts'
+import { listsSites, reportLines } from './read-network-csv.ts'
 import { relativeFile } from './relative-file.ts'
 import { warnOfNearSites } from './warn-of-near-sites.ts'
 
@@ -19,9 +21,9 @@ import { warnOfNearSites } from './warn-of-near-sites.ts'
  * findings would only confuse. Without configured databases it uses the one that comes with windrose, or `updated` if that is
  * newer.
  */
-export function openDatabases(compilation: Compilation, updated: string | undefined): Database[] | undefined {
+export function openDatabases(compilation: Compilation, updated: string): Database[] | undefined {
   const names = compilation.settings.geo.databases
-  return names === undefined ? openDefault(compilation, updated) : openNamed(compilation, names)
+  return names === undefined ? openDefault(compilation, updated) : openNamed(compilation, names, updated)
 }
 
 /** The absolute paths of the databases. If some client map needs locations, this warns of what the databases do not know. */
@@ -36,12 +38,12 @@ export function compileDatabases(
   return databases.map(({ path }) => resolve(path))
 }
 
-function openDefault(compilation: Compilation, updated: string | undefined): Database[] | undefined {
+function openDefault(compilation: Compilation, updated: string): Database[] | undefined {
   let database = openIncluded(compilation)
   if (database === undefined) return undefined
   const warn = (message: string, hint: string): void =>
     report(compilation, { severity: 'warning', path: ['geo'], message, hint })
-  for (const name of updated === undefined ? [] : Object.values(updatedFiles(updated))) {
+  for (const name of Object.values(updatedFiles(updated))) {
     const file = allowedDatabase(compilation, name)
     if (file === undefined || !existsSync(file)) continue
     const newer = openDatabase(file)
@@ -77,17 +79,34 @@ function openIncluded(compilation: Compilation): Database | undefined {
   return 'problem' in database ? refuse(database.problem) : database
 }
 
-function openNamed(compilation: Compilation, names: readonly string[]): Database[] | undefined {
-  const opened = names.map((name, i) => {
+/** Geofeeds know few networks, so if there is nothing else, the included database follows them. */
+function openNamed(compilation: Compilation, names: readonly string[], updated: string): Database[] | undefined {
+  const opened = names.flatMap((name, i) => {
+    if (namesIncluded(compilation, name)) return openDefault(compilation, updated) ?? [undefined]
+    if (listsSites(compilation, name)) return []
     const file = allowedDatabase(compilation, relativeFile(compilation.document.source.file, name))
     const database =
       file === undefined ? { problem: `the server does not use a database ${basename(name)}` } : openDatabase(file)
-    if (!('problem' in database)) return database
-    reportError(compilation, [...DATABASES, i], database.problem)
-    return undefined
+    if ('problem' in database) reportError(compilation, [...DATABASES, i], database.problem)
+    else reportLines(compilation, 'warning', database.path, database.feedProblems ?? [])
+    return ['problem' in database ? undefined : database]
   })
   const usable = opened.filter((database) => database !== undefined)
-  return usable.length === names.length ? usable : undefined
+  if (usable.length < opened.length) return undefined
+  if (usable.some(({ feedProblems }) => feedProblems === undefined)) return usable
+  const included = openDefault(compilation, updated)
+  return included && [...usable, ...included]
+}
+
+/** Whether an entry of `geo.databases` stands for the included database. A file of that name comes first. */
+function namesIncluded({ document, reader }: Compilation, name: string): boolean {
+  return name === 'included' && (reader.sandbox !== undefined || !existsSync(relativeFile(document.source.file, name)))
+}
+
+/** The included database or its update, if it is one of the `databases` in use. */
+export function includedAmong(databases: readonly string[], updated: string): string | undefined {
+  const files = Object.values(updatedFiles(updated)).map((file) => resolve(file))
+  return databases.find((file) => files.includes(file) || isDefaultDatabase(file))
 }
 
 function allowedDatabase({ reader: { sandbox } }: Compilation, file: string): string | undefined {

@@ -1,3 +1,4 @@
+import type { Problem } from '@windrose/dns'
 import type { MapRule } from '@windrose/geo'
 import { printPrefix, readPrefix } from '@windrose/ip'
 import { type Compilation, isKnown, report, reportError } from './compilation.ts'
@@ -8,10 +9,11 @@ import { embeddingProblem } from './embedding-prefix.ts'
 import type { Vantage } from './health-configuration.ts'
 import { readAlikeEntries } from './read-alike-entries.ts'
 import { readDocument } from './read-document.ts'
+import { listsSites, networksOfTable, readTable, reportLines } from './read-network-csv.ts'
 import { relativeFile } from './relative-file.ts'
 import { type NetworkSettings, networkFileSchema } from './schema/geo.ts'
 import { issueMessage, schemaFindings } from './schema-findings.ts'
-import { positionOf, problemAt, type SourceDocument } from './source-document.ts'
+import { type Finding, problemAt, type SourceDocument } from './source-document.ts'
 
 /** The networks of the configuration, then those of the files that it names. */
 export function compileNetworks(
@@ -31,14 +33,16 @@ export function compileNetworks(
   }
   geo.networks.forEach((entry, i) => {
     const path = ['geo', 'networks', i]
-    if (typeof entry !== 'string') {
-      addRule(compilation, known, { document: () => compilation.document, path, entry })
-      return
-    }
-    const file = readNetworkFile(compilation, entry, path)
-    file?.entries.forEach((fileEntry, j) => {
-      addRule(compilation, known, { document: file.document, path: [j], entry: fileEntry })
-    })
+    if (typeof entry === 'string') addFile(compilation, known, entry, path)
+    else
+      addRule(
+        compilation,
+        known,
+        inDocument(() => compilation.document, path, entry),
+      )
+  })
+  geo.databases?.forEach((name, i) => {
+    if (listsSites(compilation, name)) addFile(compilation, known, name, ['geo', 'databases', i])
   })
   return known.rules
 }
@@ -57,17 +61,46 @@ interface Known {
 }
 
 interface FoundNetwork {
-  /** Called only to report a problem: parsing a long list with all its positions takes seconds. */
-  readonly document: () => SourceDocument
-  readonly path: DocumentPath
   readonly entry: NetworkSettings
+  /** Gives a finding in the entry its position. */
+  readonly problem: (finding: Finding) => Problem
+}
+
+/** `document` is called only to report a problem: parsing a long list with all its positions takes seconds. */
+function inDocument(document: () => SourceDocument, path: DocumentPath, entry: NetworkSettings): FoundNetwork {
+  return { entry, problem: (finding) => problemAt(document(), { ...finding, path: [...path, ...finding.path] }) }
+}
+
+function addFile(compilation: Compilation, known: Known, name: string, path: DocumentPath): void {
+  const rows = readTable(compilation, name)
+  if (rows === undefined) {
+    const list = readNetworkFile(compilation, name, path)
+    for (const [i, entry] of list?.entries.entries() ?? [])
+      addRule(compilation, known, inDocument(list!.document, [i], entry))
+    return
+  }
+  const file = relativeFile(compilation.document.source.file, name)
+  if (!Array.isArray(rows)) {
+    reportLines(compilation, 'error', file, [rows])
+    return
+  }
+  for (const { line, entry } of networksOfTable(compilation, { file, rows, sites: known.sites })) {
+    const position = { file, line, column: 1 }
+    const problem = ({ severity, message, hint }: Finding): Problem => ({
+      severity,
+      position,
+      message,
+      ...(hint && { hint }),
+    })
+    addRule(compilation, known, { entry, problem })
+  }
 }
 
 function addRule(compilation: Compilation, known: Known, found: FoundNetwork): void {
   const { sites, vantages, rules, seen } = known
-  const { document, path, entry } = found
-  const note = (severity: 'error' | 'warning', at: DocumentPath, message: string, hint?: string): void => {
-    compilation.problems.push(problemAt(document(), { severity, path: [...path, ...at], message, hint }))
+  const { entry } = found
+  const note = (severity: 'error' | 'warning', path: DocumentPath, message: string, hint?: string): void => {
+    compilation.problems.push(found.problem({ severity, path, message, hint }))
   }
   const indexes = entry.sites.flatMap((name, i) => {
     const index = sites.findIndex((site) => site.name === name)
@@ -102,7 +135,7 @@ function addRule(compilation: Compilation, known: Known, found: FoundNetwork): v
   const before = seen.get(text)
   if (before === undefined) seen.set(text, found)
   else {
-    const { file, line, column } = positionOf(before.document(), [...before.path, 'prefix'], 'value')
+    const { file, line, column } = before.problem({ severity: 'error', path: ['prefix'], message: '' }).position
     note('error', ['prefix'], `${text} is listed twice`, `first at ${file}:${line}:${column}`)
   }
   rules.push({
@@ -124,18 +157,20 @@ function readNetworkFile(
     reportError(compilation, path, read.problem, /\/\d+$/.test(name) ? PREFIX_HINT : undefined)
     return undefined
   }
-  const alike = readAlikeEntries(read.text)
+  // The YAML library takes a lone CR for text: a comment in the first line would hide the whole list.
+  const text = read.text.replace(/\r(?!\n)/g, '\n')
+  const alike = readAlikeEntries(text)
   if (alike !== undefined) {
     let document: SourceDocument | undefined
     return {
       document: () => {
-        document ??= readDocument(read.file, read.text).document!
+        document ??= readDocument(read.file, text).document!
         return document
       },
       entries: alike,
     }
   }
-  const { document, problems } = readDocument(read.file, read.text)
+  const { document, problems } = readDocument(read.file, text)
   compilation.problems.push(...problems)
   if (document === undefined) return undefined
   const entries = networkFileSchema.safeParse(document.value ?? [], { error: issueMessage })

@@ -105,7 +105,7 @@ export interface ConfiguredEndpoint {
 export interface GeoConfiguration {
   /** Absolute paths of MMDB files; the first one that has an address decides. */
   readonly databases: readonly string[]
-  /** Where `windrose geo update` puts a newer database; left out where the configuration names databases. */
+  /** Where `windrose geo update` puts a newer database; left out if the included one is not in use. */
   readonly updated?: string
   readonly learnt?: Learnt
   /** How distances are measured where a service does not say. */

@@ -1,5 +1,5 @@
 export { readChallengeName } from './compile-challenges.ts'
-export { updatedFiles } from './compile-databases.ts'
+export { includedAmong, updatedFiles } from './compile-databases.ts'
 export type { Secondaries } from './compile-secondaries.ts'
 export type { Configuration, ControlConfiguration, GeoConfiguration, NotifyTarget, Site } from './configuration.ts'
 export type { Grant, Role } from './control-tokens.ts'

@@ -8,7 +8,10 @@ export function warnOfNearSites(
   sites: readonly Site[],
   databases: readonly Database[],
 ): void {
-  const placing = databases.filter(({ schema }) => schema.precision === 'city')
+  // A geofeed places few clients.
+  const placing = databases.filter(
+    ({ schema, feedProblems }) => schema.precision === 'city' && feedProblems === undefined,
+  )
   const warn = (name: string, message: string, hint: string): void =>
     reportAtKey(compilation, { severity: 'warning', path: ['sites', name], message, hint })
   if (placing.length === 0) {

@@ -9,11 +9,11 @@ import { gunzipSync } from 'node:zlib'
  * installation does not have it.
  */
 export function defaultDatabase(): string {
-  const bundled = beside('included.mmdb')
+  const bundled = beside(BUNDLED)
   if (existsSync(bundled)) return bundled
   // Tests and benchmarks run without the bundle.
   const packed = includedFile('included.mmdb.gz')
-  const file = beside('../dist/included.mmdb')
+  const file = beside(UNPACKED)
   if ((statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? 0) < statSync(packed).mtimeMs) {
     const next = `${file}.${process.pid}.${threadId}`
     mkdirSync(dirname(file), { recursive: true })
@@ -21,6 +21,14 @@ export function defaultDatabase(): string {
     renameSync(next, file)
   }
   return file
+}
+
+const BUNDLED = 'included.mmdb'
+const UNPACKED = '../dist/included.mmdb'
+
+/** Whether an absolute path is that of `defaultDatabase`. */
+export function isDefaultDatabase(path: string): boolean {
+  return path === beside(BUNDLED) || path === beside(UNPACKED)
 }
 
 /** The path of a file of geo-data. The bundled program has a copy in its own folder. */

@@ -1,10 +1,15 @@
 import { readFileSync, statSync } from 'node:fs'
+import { type Address, printAddress } from '@windrose/ip'
+import { defaultDatabase } from './default-database.ts'
+import { composeGeofeed, placeRows } from './geofeed/compose-geofeed.ts'
+import { readNetworkTable, type TableProblem } from './geofeed/network-table.ts'
 import { type Metadata, Reader } from './maxmind-reader.ts'
+import { type Place, readPlace } from './place.ts'
 import { sampleRecords } from './sample-records.ts'
 import { recogniseSchema, type Schema } from './schema.ts'
 import { dataStart, type SearchTree } from './search-tree.ts'
 
-/** An MMDB file that was read into memory and found usable. */
+/** An MMDB file or a geofeed that was read into memory and found usable. */
 export interface Database {
   readonly path: string
   readonly tree: SearchTree
@@ -12,6 +17,8 @@ export interface Database {
   readonly metadata: Metadata
   /** The library's reader on the same octets: decodes whole records to show them to people. */
   readonly reader: Reader
+  /** Only for a geofeed: what is wrong with its lines. */
+  readonly feedProblems?: readonly TableProblem[]
 }
 
 /** Why a file is unusable, in one line: the problem, the file, the reason, and what to do. */
@@ -23,7 +30,8 @@ export interface DatabaseProblem {
 const SAMPLES = 256
 
 /**
- * Opens a database: reads the whole file, checks that it is an undamaged MMDB, and recognises its schema.
+ * Opens a database: reads the whole file, checks that it is an undamaged MMDB, and recognises its schema. A geofeed, or a
+ * CSV file of networks with places, is converted to an MMDB in memory.
  *
  * The octets are a copy, so the file may be replaced while they are in use. Files for only one address family are allowed: see
  * `missingFamilies`.
@@ -37,23 +45,58 @@ export function openDatabase(
   const known = kept.get(path)
   if (known !== undefined) return known
   let octets: Buffer
+  let changedAt: number
   try {
     const found = statSync(path)
     // Reading a pipe or a device might never end.
     if (!found.isFile() && !found.isDirectory()) return { problem: `geo database ${path}: not a regular file` }
     octets = readFileSync(path)
+    changedAt = found.mtimeMs
   } catch (error) {
     return { problem: `geo database ${path}: ${readProblem(error)}` }
   }
-  const opened = openDatabaseOctets(path, octets)
+  const opened = openGeofeed(path, octets, changedAt) ?? openDatabaseOctets(path, octets)
   if (keep && !('problem' in opened)) kept.set(path, opened)
   return opened
 }
 
 const kept = new Map<string, Database>()
 
-/** Opens a database from octets in memory; `path` is only its name in messages. */
-export function openDatabaseOctets(path: string, octets: Buffer): Database | DatabaseProblem {
+/** Undefined if the octets are not a table of networks. `changedAt` is in epoch milliseconds. */
+function openGeofeed(path: string, octets: Buffer, changedAt: number): Database | DatabaseProblem | undefined {
+  const rows = readNetworkTable(octets)
+  if (rows === undefined) return undefined
+  const refuse = ({ line, problem }: TableProblem): DatabaseProblem => ({
+    problem: `geo database ${path}:${line}: ${problem}`,
+  })
+  if (!Array.isArray(rows)) return refuse(rows)
+  const places = placeRows(rows, placeInIncluded)
+  if (places.placed.length === 0) {
+    const problem = 'no network has a place; expected lines such as 192.0.2.0/24,US,US-CA,San Jose'
+    return refuse(places.problems[0] ?? { line: 1, problem })
+  }
+  const feed = composeGeofeed(places, Math.floor(changedAt / 1000))
+  const database = openDatabaseOctets(path, Buffer.from(feed.octets), feed.records)
+  return 'problem' in database ? database : { ...database, feedProblems: feed.problems }
+}
+
+/** The place of an address in the included database. */
+export function placeInIncluded(address: Address): Place | undefined {
+  includedPath ??= defaultDatabase()
+  const database = openDatabase(includedPath, { keep: true })
+  if ('problem' in database) return undefined
+  const [record] = database.reader.getWithPrefixLength(printAddress(address))
+  return record === null ? undefined : readPlace(database.schema, record)
+}
+
+let includedPath: string | undefined
+
+/** Opens an MMDB from octets in memory; `path` is only its name in messages. `records` replaces a sample of its records. */
+export function openDatabaseOctets(
+  path: string,
+  octets: Buffer,
+  records?: readonly unknown[],
+): Database | DatabaseProblem {
   const refuse = (why: string): DatabaseProblem => ({ problem: `geo database ${path}: ${why}` })
   if (octets.length === 0) return refuse('the file is empty; download it again')
   if (octets[0] === 0x1f && octets[1] === 0x8b) return refuse('the file is compressed; unpack it with gunzip first')
@@ -83,7 +126,7 @@ export function openDatabaseOctets(path: string, octets: Buffer): Database | Dat
     return refuse('the file is shorter than its metadata says, or damaged; download it again')
   }
   try {
-    const schema = recogniseSchema(metadata.databaseType, sampleRecords(tree, reader, SAMPLES))
+    const schema = recogniseSchema(metadata.databaseType, records ?? sampleRecords(tree, reader, SAMPLES))
     return 'problem' in schema ? refuse(schema.problem) : { path, tree, schema, metadata, reader }
   } catch (error) {
     return refuse(`the data is damaged (${oneLine(error)}); download the file again`)

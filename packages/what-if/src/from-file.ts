@@ -47,9 +47,9 @@ export async function explainFromFile(
  * Computes how many clients of each service would move to another site if a geo database replaced the present ones, with every
  * endpoint up. Throws like `simulateFromFile`.
  */
-export async function simulateDatabase(file: string, database: string): Promise<readonly MovedClients[]> {
+export async function simulateDatabase(file: string, databases: readonly string[]): Promise<readonly MovedClients[]> {
   const { runDatabaseSimulation } = await import('./simulate/simulate-database.ts')
-  return orThrow(await runDatabaseSimulation(file, database, CLOCK))
+  return orThrow(await runDatabaseSimulation(file, databases, CLOCK))
 }
 
 /** Returns the result, or throws as described at `simulateFromFile`. */

@@ -1,74 +1,111 @@
 import { createHash } from 'node:crypto'
 import { gunzipSync } from 'node:zlib'
 import { splitLogin } from '@windrose/config'
+import { fetchByProxy, type Proxies, proxiesOf } from '@windrose/config/fetch-by-proxy'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { composeGeoipCountry } from './geoip-country.ts'
 import { registryOf } from './npm-registry.ts'
 import { readTar } from './read-tar.ts'
 
-/** The source of a database: a URL, MaxMind with an account, or an npm package. */
+/** The source of a database: a URL, MaxMind with an account, or an npm package. Without any it is `DBIP_URL`. */
 export interface GeoSource {
+  /** `{month}` stands for this month, as in 2026-06, or for the last one if this month has no file yet. */
   readonly url?: string | undefined
   /** A MaxMind edition, such as GeoLite2-City. It needs the account ID and the licence key. */
   readonly edition?: string | undefined
   readonly account?: string | undefined
   readonly key?: string | undefined
-  readonly package: string
+  readonly package?: string | undefined
 }
 
-/** Downloads a database. Throws a CommandFailure that says what to do. */
-export async function downloadDatabase(source: GeoSource): Promise<Uint8Array> {
+/** DB-IP publishes a file at the beginning of each month. */
+const DBIP_URL = 'https://download.db-ip.com/free/dbip-city-lite-{month}.mmdb.gz'
+
+export function isDefaultSource({ url, edition, package: name }: GeoSource): boolean {
+  return (url ?? edition ?? name) === undefined
+}
+
+/** Downloads a database: one file, or all those of an archive. Throws a CommandFailure that says what to do. */
+export async function downloadDatabase(source: GeoSource): Promise<Uint8Array[]> {
   const { url, edition, account, key } = source
-  if (url !== undefined) {
-    if (!URL.canParse(url)) {
-      // The text may contain a password.
-      throw new CommandFailure('invalid --url: expected one such as https://example.com/city.mmdb', ExitCode.usage)
-    }
-    return mmdbIn(await download(new URL(url)))
-  }
-  if (edition === undefined) return downloadPackage(source.package)
+  if (url !== undefined || isDefaultSource(source)) return databasesIn(await downloadMonthly(url ?? DBIP_URL))
+  if (edition === undefined) return downloadPackage(source.package!)
   if (account === undefined || key === undefined) {
     throw new CommandFailure('--edition needs MAXMIND_ACCOUNT_ID and MAXMIND_LICENSE_KEY', ExitCode.usage)
   }
-  const authorization = `Basic ${Buffer.from(`${account}:${key}`).toString('base64')}`
-  return mmdbIn(
-    await download(new URL(`https://download.maxmind.com/geoip/databases/${edition}/download?suffix=tar.gz`), {
-      authorization,
-    }),
-  )
+  const headers = { authorization: `Basic ${Buffer.from(`${account}:${key}`).toString('base64')}` }
+  const file = new URL(`https://download.maxmind.com/geoip/databases/${edition}/download?suffix=tar.gz`)
+  return databasesIn(await download(file, { headers, login: 'the account ID and the licence key' }))
+}
+
+async function downloadMonthly(template: string): Promise<Buffer> {
+  const today = new Date()
+  const [current, last] = [0, 1].map((ago) => {
+    const month = new Date(Date.UTC(today.getUTCFullYear(), today.getUTCMonth() - ago)).toISOString().slice(0, 7)
+    const text = template.replaceAll('{month}', month)
+    if (URL.canParse(text)) return new URL(text)
+    // The text may contain a password.
+    throw new CommandFailure('invalid --url: expected one such as https://example.com/city.mmdb', ExitCode.usage)
+  }) as [URL, URL]
+  const request = { login: 'the login in the URL' }
+  return download(current, current.href === last.href ? request : { ...request, ifMissing: last })
 }
 
 /** Downloads the database in the latest version of a package. Contacts only the configured registry, also for the file. */
-async function downloadPackage(name: string): Promise<Uint8Array> {
-  const { url, headers } = registryOf(name)
+async function downloadPackage(name: string): Promise<Uint8Array[]> {
+  const { url, headers, proxies } = registryOf(name)
+  if (!URL.canParse(url)) throw new CommandFailure('invalid registry in the configuration of npm: expected a URL')
+  const request = { headers, proxies, login: 'the token in .npmrc' }
   const accept = 'application/vnd.npm.install-v1+json'
-  const document = await download(new URL(name.replace('/', '%2f'), url), { ...headers, accept })
-  const { 'dist-tags': tags, versions } = JSON.parse(document.toString()) as PackageDocument
-  const { version, dist } = versions[tags.latest]!
-  const { pathname } = new URL(dist.tarball)
+  const document = await download(new URL(name.replace('/', '%2f'), url), {
+    ...request,
+    headers: { ...headers, accept },
+  })
+  const latest = readLatest(document)
+  if (latest === undefined) {
+    const message = `${new URL(url).origin} has no latest version of ${name}; check the name, and the registry in .npmrc`
+    throw new CommandFailure(message, ExitCode.unreachable)
+  }
+  const { version, pathname, integrity } = latest
   // The registry may return its public address although this machine uses a mirror. The path is the same on both.
   const path = pathname.slice(pathname.indexOf(`/${name}/-/`) + 1)
-  const octets = await download(new URL(path, url), headers)
+  const octets = await download(new URL(`./${path.replace(/^\/+/, '')}`, url), request)
   const found = `sha512-${createHash('sha512').update(octets).digest('base64')}`
-  if (found !== dist.integrity) throw new CommandFailure(`${name}@${version} is damaged: its checksum is ${found}`)
-  const files = readTar(gunzipSync(octets)) ?? new Map<string, Buffer>()
-  return composeGeoipCountry(files, version) ?? mmdbIn(octets)
+  if (found !== integrity) throw new CommandFailure(`${name}@${version} is damaged: its checksum is ${found}`)
+  const plain = unpack(octets)
+  const composed = composeGeoipCountry(readTar(plain) ?? new Map(), version)
+  return composed === undefined ? databasesIn(plain) : [composed]
 }
 
-/** The abbreviated metadata of a package (application/vnd.npm.install-v1+json). */
-interface PackageDocument {
-  readonly 'dist-tags': { readonly latest: string }
-  readonly versions: Readonly<Record<string, { version: string; dist: { tarball: string; integrity: string } }>>
+/** Reads the abbreviated metadata of a package. Undefined for anything else, such as a login page. */
+function readLatest(document: Buffer): { version: string; pathname: string; integrity: unknown } | undefined {
+  try {
+    const { 'dist-tags': tags, versions } = JSON.parse(document.toString())
+    const { tarball, integrity } = versions[tags.latest].dist
+    return { version: String(tags.latest), pathname: new URL(tarball).pathname, integrity }
+  } catch {
+    return undefined
+  }
 }
 
-async function download(given: URL, more: Readonly<Record<string, string>> = {}): Promise<Buffer> {
+interface Request {
+  readonly headers?: Readonly<Record<string, string>>
+  readonly proxies?: Proxies
+  /** What to check if the server refuses the login. */
+  readonly login: string
+  readonly ifMissing?: URL
+}
+
+async function download(given: URL, { ifMissing, ...request }: Request): Promise<Buffer> {
   const { url, headers: login } = splitLogin(given)
-  const headers = { ...login, ...more }
+  const init = { headers: { ...login, ...request.headers }, signal: AbortSignal.timeout(TIMEOUT_MS) }
   const place = `${url.origin}${url.pathname}`
   try {
-    const response = await fetch(url, { headers, signal: AbortSignal.timeout(TIMEOUT_MS) })
-    if (response.ok) return Buffer.from(await response.arrayBuffer())
-    const hint = response.status === 401 ? '; check the account ID and the licence key' : ''
+    const response = await fetchByProxy(url, init, request.proxies ?? proxiesOf())
+    if (response.ok) return await readBody(response)
+    await response.body?.cancel()
+    if (response.status === 404 && ifMissing !== undefined) return await download(ifMissing, request)
+    const hint = response.status === 401 ? `; check ${request.login}` : ''
     throw new CommandFailure(`${place} answered ${response.status}${hint}`, ExitCode.unreachable)
   } catch (error) {
     if (error instanceof CommandFailure) throw error
@@ -79,9 +116,33 @@ async function download(given: URL, more: Readonly<Record<string, string>> = {})
 
 const TIMEOUT_MS = 300_000
 
-/** Finds the MMDB in a download: a plain file, gzipped, or in a gzipped tar, as MaxMind and npm pack it. */
-function mmdbIn(octets: Buffer): Uint8Array {
-  const plain = octets[0] === 0x1f && octets[1] === 0x8b ? gunzipSync(octets) : octets
-  const files = readTar(plain)
-  return [...(files ?? [])].find(([name]) => name.endsWith('.mmdb'))?.[1] ?? plain
+/** For a download, and for what it unpacks to. DB-IP City Lite has 134 MB. */
+const OCTETS_MAX = 1 << 30
+
+/** Rejects if the body is longer than `most` octets. */
+export async function readBody({ body }: Response, most: number = OCTETS_MAX): Promise<Buffer> {
+  const chunks: Uint8Array[] = []
+  let length = 0
+  for await (const chunk of body ?? []) {
+    length += chunk.length
+    if (length > most) throw new Error(`the file is larger than ${most >> 20} MiB`)
+    chunks.push(chunk)
+  }
+  return Buffer.concat(chunks)
+}
+
+function unpack(octets: Buffer): Buffer {
+  if (octets[0] !== 0x1f || octets[1] !== 0x8b) return octets
+  try {
+    return gunzipSync(octets, { maxOutputLength: OCTETS_MAX })
+  } catch (error) {
+    throw new CommandFailure(`cannot unpack the download, keeping the present database: ${(error as Error).message}`)
+  }
+}
+
+/** Finds the databases in a download: a plain file, gzipped, or in a gzipped tar, as MaxMind and npm pack them. */
+function databasesIn(octets: Buffer): Uint8Array[] {
+  const plain = unpack(octets)
+  const found = [...(readTar(plain) ?? [])].filter(([name]) => name.endsWith('.mmdb'))
+  return found.length === 0 ? [plain] : found.map(([, file]) => file)
 }

@@ -6,7 +6,7 @@ export function readTar(octets: Buffer): ReadonlyMap<string, Buffer> | undefined
   const files = new Map<string, Buffer>()
   const text = (at: number, length: number): string => octets.toString('latin1', at, at + length).replace(/\0.*$/s, '')
   for (let at = 0; at + TAR_BLOCK <= octets.length; ) {
-    const size = Number.parseInt(text(at + 124, 12), 8) || 0
+    const size = Math.max(0, Number.parseInt(text(at + 124, 12), 8) || 0)
     const start = at + TAR_BLOCK
     files.set(text(at, 100), octets.subarray(start, start + size))
     at = start + Math.ceil(size / TAR_BLOCK) * TAR_BLOCK

@@ -1,27 +1,57 @@
+import { spawn } from 'node:child_process'
 import { setTimeout as wait } from 'node:timers/promises'
 import { readDurationOption } from '../duration-option.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { say } from '../output.ts'
 
-/** Runs `work` once, or repeatedly if `every` is a duration such as `7d`. In that case a failure is only logged. */
-export async function repeat(every: string | undefined, work: () => Promise<void>): Promise<void> {
-  if (every === undefined) return work()
+/**
+ * Runs `work` at an interval such as `7d`, until SIGTERM or SIGINT. A failure is only logged, and tried again within an hour: if
+ * this process ended, Kubernetes would take the name server beside it out of service.
+ */
+export async function repeat(every: string, work: (stopped: AbortSignal) => Promise<void>): Promise<void> {
   const milliseconds = readDurationOption('--every', every)
   if (milliseconds < MINUTE_MS) {
     throw new CommandFailure(`--every ${every}: expected a minute or more, such as 7d`, ExitCode.usage)
   }
-  for (;;) {
+  const stop = new AbortController()
+  const { signal } = stop
+  const abort = (): void => stop.abort()
+  // Process 1 of a container gets only the signals that it handles.
+  process.on('SIGTERM', abort).on('SIGINT', abort)
+  while (!signal.aborted) {
+    let pause = milliseconds
     try {
-      await work()
+      await work(signal)
     } catch (error) {
-      if (!(error instanceof CommandFailure)) throw error
-      say(`windrose: ${error.message}; trying again in ${every}`)
+      if (signal.aborted) break
+      pause = Math.min(milliseconds, HOUR_MS)
+      say(`windrose: ${(error as Error).message}; trying again in ${pause === milliseconds ? every : '1h'}`)
     }
-    const until = Date.now() + milliseconds
+    const until = Date.now() + pause
     // Timers are limited to 24 days.
-    while (Date.now() < until) await wait(Math.min(until - Date.now(), DAY_MS))
+    while (Date.now() < until && !signal.aborted) {
+      await wait(Math.min(until - Date.now(), DAY_MS), undefined, { signal }).catch(() => undefined)
+    }
   }
+  process.off('SIGTERM', abort).off('SIGINT', abort)
+}
+
+/**
+ * Runs this command once, without `--every`, in a process of its own. No crash of that process ends this one, a signal stops it
+ * in the middle of a long computation, and its memory is free again between updates.
+ */
+export function runOnce(stopped: AbortSignal): Promise<void> {
+  const args = process.argv.slice(1).filter((word, i, all) => !/^--every(=|$)/.test(word) && all[i - 1] !== '--every')
+  return new Promise((resolve, reject) => {
+    spawn(process.execPath, [...process.execArgv, ...args], { stdio: 'inherit', signal: stopped })
+      .on('error', reject)
+      .on('exit', (code, signal) => {
+        if (code === 0) resolve()
+        else reject(new Error(`geo update failed (${signal ?? `exit code ${code}`})`))
+      })
+  })
 }
 
 const MINUTE_MS = 60_000
+const HOUR_MS = 3_600_000
 const DAY_MS = 86_400_000

@@ -118,16 +118,14 @@ test('an unusable download and an older database change nothing', async () => {
   const before = Buffer.from(newer(2040))
   install(before)
   pack(Buffer.from('<html>'))
-  await expect(update()).rejects.toThrow(/not usable, keeping .*countries.mmdb/)
+  await expect(update()).rejects.toThrow(/not usable, keeping .*regions.mmdb/)
   pack(compose(2041, { autonomous_system_number: 64_500 }))
   await expect(update()).rejects.toThrow(/cannot place all clients, keeping the present one/)
   pack(newer(2039))
   await update()
-  expect(printed.at(-1)).toMatch(
-    /^@free\/countries has nothing newer than the database in use, built 2040-01-01; "--package geoip-country" is/,
-  )
+  expect(printed.at(-1)).toMatch(/^@free\/countries has nothing newer than the database in use, built 2040-01-01/)
   expect(readFileSync(join(folder, 'state/countries.mmdb')).equals(before)).toBe(true)
-  expect(existsSync(join(folder, 'state/.countries.mmdb.next'))).toBe(false)
+  expect(existsSync(join(folder, 'state/.regions.mmdb.next'))).toBe(false)
 })
 
 test("the registry is that of npm's own configuration", () => {
@@ -136,11 +134,15 @@ test("the registry is that of npm's own configuration", () => {
 //mirror.example/npm/:_authToken=\${TOKEN}`
   const read = (file: string): string => (file === '/etc/npmrc' ? npmrc : '')
   const env = { TOKEN: 'secret' }
-  expect(registryOf('countries', env, read)).toEqual({
+  expect(registryOf('countries', env, read)).toMatchObject({
     url: 'https://mirror.example/npm/',
     headers: { authorization: 'Bearer secret' },
   })
-  expect(registryOf('@free/countries', env, read)).toEqual({ url: 'https://free.example/', headers: {} })
+  expect(registryOf('@free/countries', env, read)).toEqual({
+    url: 'https://free.example/',
+    headers: {},
+    proxies: { except: '' },
+  })
   expect(registryOf('countries', {}, () => '').url).toBe('https://registry.npmjs.org/')
 })
 

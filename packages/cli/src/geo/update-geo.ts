@@ -1,19 +1,21 @@
 import { mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
-import { readConfiguration } from '@windrose/config'
-import { type Database, missingFamilies, openDatabase } from '@windrose/geo'
+import { includedAmong, readConfiguration, updatedFiles } from '@windrose/config'
+import { type Database, missingFamilies, openDatabase, openDatabaseOctets, reduceDatabases } from '@windrose/geo'
 import { simulateDatabase } from '@windrose/what-if'
 import type { ControlClient } from '../control-client.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, say } from '../output.ts'
 import { reload } from '../reload-verb.ts'
 import { sayProblems } from '../say-problems.ts'
-import { downloadDatabase, type GeoSource } from './download.ts'
+import { downloadDatabase, type GeoSource, isDefaultSource } from './download.ts'
 
 interface GeoUpdateWish extends GeoSource {
   /** Default: the database that is used if the configuration names none. */
   readonly to?: string | undefined
   readonly config: string
+  /** Whether to reduce the download to cells. The default source is always reduced. */
+  readonly reduce?: boolean | undefined
 }
 
 /**
@@ -35,25 +37,44 @@ export async function updateGeo(client: ControlClient, wish: GeoUpdateWish): Pro
     print(`nothing to update: ${wish.config} names its own geo databases; update one with --to FILE`)
     return
   }
+  const inUse = includedAmong(databases, updated)!
+  const present = openDatabase(inUse)
+  const source = wish.package ?? wish.edition ?? (wish.url === undefined ? 'DB-IP' : 'the URL')
+  const sayCurrent = (database: Database): void =>
+    print(`${source} has nothing newer than the database in use, built ${builtOn(database)}`)
+  if (isDefaultSource(wish) && !('problem' in present) && isOfThisMonth(present)) return sayCurrent(present)
   const next = await fetchNext(wish, updated)
-  if (missingFamilies([next]).length > 0) {
+  if (missingFamilies([next]).length > 0 || next.feedProblems !== undefined) {
     rmSync(next.path)
     throw new CommandFailure(
       'the downloaded database cannot place all clients, keeping the present one: take a country or city database',
     )
   }
-  const present = openDatabase(databases[0]!)
-  if (!('problem' in present) && builtOn(present) >= builtOn(next)) {
+  const hasRegions = next.schema.precision === 'city'
+  // Regions are better than countries of a later day.
+  if (
+    !('problem' in present) &&
+    builtOn(present) >= builtOn(next) &&
+    (!hasRegions || present.schema.precision === 'city')
+  ) {
     rmSync(next.path)
-    const other =
-      wish.package === MAXMIND ? '' : `; "--package ${MAXMIND}" is updated more often, under MaxMind's terms`
-    print(`${wish.package} has nothing newer than the database in use, built ${builtOn(present)}${other}`)
-    return
+    return sayCurrent(present)
   }
-  for (const { service, ipv4, ipv6 } of await simulateDatabase(wish.config, next.path)) {
+  const moves = await simulateDatabase(
+    wish.config,
+    databases.map((file) => (file === inUse ? next.path : file)),
+  ).catch((error: Error) => {
+    rmSync(next.path)
+    throw unusable(inUse, error.message)
+  })
+  for (const { service, ipv4, ipv6 } of moves) {
     print(`${service}: ${percent(ipv4)} of IPv4 and ${percent(ipv6)} of IPv6 clients move to another site`)
   }
-  install(next, updated)
+  const { regions, countries } = updatedFiles(updated)
+  install(next, hasRegions ? regions : countries)
+  // The newest file is used, and that may be the other one.
+  rmSync(hasRegions ? countries : regions, { force: true })
+  if (!hasRegions) say('warning: this database has only countries, and replaces the included one, which knows regions')
   try {
     await reload(client, false)
   } catch (error) {
@@ -63,8 +84,9 @@ export async function updateGeo(client: ControlClient, wish: GeoUpdateWish): Pro
 }
 
 /** Downloads into a file next to `to`, and opens it. */
-async function fetchNext(source: GeoSource, to: string): Promise<Database> {
-  const octets = await downloadDatabase(source)
+async function fetchNext(wish: GeoUpdateWish, to: string): Promise<Database> {
+  const files = await downloadDatabase(wish)
+  const octets = wish.reduce === true || isDefaultSource(wish) ? reduce(files, wish, to) : files[0]!
   const next = join(dirname(to), `.${basename(to)}.next`)
   try {
     mkdirSync(dirname(to), { recursive: true })
@@ -75,14 +97,37 @@ async function fetchNext(source: GeoSource, to: string): Promise<Database> {
   const database = openDatabase(next)
   if (!('problem' in database)) return database
   rmSync(next, { force: true })
-  throw new CommandFailure(`the downloaded file is not usable, keeping ${to}: ${database.problem}`)
+  throw unusable(to, database.problem)
 }
 
-const MAXMIND = 'geoip-country'
+function reduce(files: readonly Uint8Array[], wish: GeoUpdateWish, to: string): Uint8Array {
+  const databases = files.map(({ buffer, byteOffset, length }) => {
+    const database = openDatabaseOctets('download', Buffer.from(buffer, byteOffset, length))
+    if ('problem' in database) throw unusable(to, database.problem)
+    if (database.schema.precision !== 'city') throw unusable(to, 'it has no coordinates; expected a City database')
+    return database
+  })
+  // The files of ip-location-db do not name their vendor, whose licence asks for attribution.
+  const type = wish.package?.includes('dbip-city') ? 'DBIP-City-Lite' : databases[0]!.metadata.databaseType
+  try {
+    return reduceDatabases(databases, type)
+  } catch (error) {
+    throw unusable(to, (error as Error).message)
+  }
+}
+
+function unusable(to: string, why: string): CommandFailure {
+  return new CommandFailure(`the downloaded file is not usable, keeping ${to}: ${why}`)
+}
+
+/** Then DB-IP has no newer file, and a weekly update need not download it again. */
+function isOfThisMonth(database: Database): boolean {
+  return database.schema.hasCells && builtOn(database).startsWith(new Date().toISOString().slice(0, 7))
+}
 
 function install(next: Database, to: string): void {
   renameSync(next.path, to)
-  print(`installed ${to}: ${next.schema.precision} database, built ${builtOn(next)}`)
+  print(`installed ${to}: ${next.schema.hasCells ? 'region' : next.schema.precision} database, built ${builtOn(next)}`)
 }
 
 function builtOn({ metadata }: Database): string {

@@ -37,7 +37,7 @@ export const geoSchema = z
       .min(1)
       .optional()
       .describe(
-        'MMDB files that locate clients; the first one that has an address decides. Relative to this file. By default the country database that comes with windrose.',
+        'MMDB files and geofeeds that locate clients; the first one that has an address decides. Relative to this file. The word `included` stands for the database that comes with windrose, which is the default.',
       ),
     networks: z
       .array(
@@ -48,7 +48,7 @@ export const geoSchema = z
       )
       .prefault([])
       .describe(
-        'Networks whose sites are set here; they take precedence over the databases. A text is the path of a YAML file with a list of networks.',
+        'Networks whose sites are set here; they take precedence over the databases. A text is the path of a YAML list of networks, a CSV file or a geofeed.',
       ),
     areas: z
       .record(nameSchema, z.array(textSchema).min(1))

@@ -1,6 +1,7 @@
 import { spawn } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { type NotifyTarget, splitLogin } from '@windrose/config'
+import { fetchByProxy, proxiesOf } from '@windrose/config/fetch-by-proxy'
 
 /**
  * Sends the body of a notice as JSON. Resolves to the receiver's time in epoch milliseconds, if its reply has one. Rejects with the
@@ -12,8 +13,11 @@ export async function sendNotice(target: NotifyTarget, notice: object): Promise<
   const { url, headers: login } = splitLogin(new URL(target.url ?? readFileSync(target.urlFile!, 'utf8').trim()))
   const headers = { ...login, 'content-type': 'application/json' }
   const signal = AbortSignal.timeout(PATIENCE_MS)
+  const { except, ...named } = proxiesOf()
+  // A proxy cannot reach a receiver on this machine.
+  const proxies = { ...named, except: `${except},localhost,127.0.0.1,::1` }
   const post = (to: URL): Promise<Response> =>
-    fetch(to, { method: 'POST', headers, body, signal, redirect: 'manual' }).catch((error: Error) => {
+    fetchByProxy(to, { method: 'POST', headers, body, signal, redirect: 'manual' }, proxies).catch((error: Error) => {
       throw new Error((error.cause as Error | undefined)?.message ?? error.message)
     })
   const mayBeBase = target.format === 'alertmanager' && !url.pathname.endsWith(ALERTS_PATH)

@@ -16,17 +16,16 @@ export interface MovedClients {
 /** Simulates another geo database with a configuration and every endpoint up. */
 export async function runDatabaseSimulation(
   file: string,
-  database: string,
+  databases: readonly string[],
   clock: Clock,
 ): Promise<readonly MovedClients[] | WhatIfRefusal> {
   const geographies = new Geographies()
   const present = await presentFromFile(file, geographies, clock.now())
   if ('refusal' in present) return present
   const { compiled } = present
-  const databases = [database]
   const geography = geographies.compile({ ...compiled.configuration.geo, databases })
   if ('refusal' in geography) return geography
-  const places = geographies.places([database, ...compiled.configuration.geo.databases])
+  const places = geographies.places([...new Set([...databases, ...compiled.configuration.geo.databases])])
   if ('refusal' in places) return places
   const [before, after] = [
     await compareStates(present, undefined, undefined, geographies),

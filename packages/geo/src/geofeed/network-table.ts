@@ -1,0 +1,159 @@
+import { readAddress, readPrefix } from '@windrose/ip'
+import { parse } from 'csv-parse/sync'
+import { plainName } from './gazetteer.ts'
+
+/** The names that a column may have in a header, best first, as `plainName` writes them. */
+const HEADINGS = {
+  prefix: ['prefix', 'ipprefix', 'cidr', 'subnet', 'network', 'networkaddress', 'address', 'ipaddress', 'ip', 'range'],
+  mask: ['mask', 'netmask', 'subnetmask', 'prefixlength', 'length', 'bits', 'cidr'],
+  sites: ['sites', 'site', 'easite', 'sitename', 'scope', 'datacenter', 'datacentre', 'location'],
+  country: ['countrycode', 'alpha2code', 'country', 'eacountry'],
+  region: ['regioncode', 'subdivision', 'state', 'region', 'province'],
+  city: ['city', 'town'],
+  latitude: ['latitude', 'lat'],
+  longitude: ['longitude', 'lon', 'lng', 'long'],
+  vantage: ['vantage'],
+  until: ['until'],
+  comment: ['comment', 'description', 'comments', 'note', 'notes'],
+} as const
+
+type Column = keyof typeof HEADINGS
+
+/** A line of a geofeed or of a CSV file of networks. A missing cell is empty. A mask is already part of the prefix. */
+export type NetworkRow = Readonly<Record<Exclude<Column, 'mask'>, string>> & { readonly line: number }
+
+/** Why a table or one of its rows cannot be used. */
+export interface TableProblem {
+  readonly line: number
+  readonly problem: string
+}
+
+export const TABLE_OCTETS_MAX: number = 64 << 20
+export const ROWS_MAX = 500_000
+
+/**
+ * Reads a geofeed (RFC 8805), or networks as address management tools and spreadsheets save them: with commas, semicolons or
+ * tabs, with or without a header, in UTF-8, UTF-16 or Windows-1252. Without a header the columns are those of a geofeed, or
+ * prefix, sites and comment if `isSite` accepts the second cell. Undefined if the file is not such a table at all.
+ */
+export function readNetworkTable(
+  octets: Uint8Array,
+  isSite: (cell: string) => boolean = () => false,
+): NetworkRow[] | TableProblem | undefined {
+  const start = findStart(decode(octets.subarray(0, HEAD_OCTETS), true), isSite)
+  if (start === undefined) return undefined
+  if (octets.length > TABLE_OCTETS_MAX) {
+    return { line: 1, problem: `the file is larger than ${TABLE_OCTETS_MAX >> 20} MiB; convert it to an MMDB file` }
+  }
+  const { delimiter, columns, skipped, hasHeader } = start
+  const lines = decode(octets, false).split('\n').slice(skipped)
+  // Only in a geofeed may a comment follow the data (RFC 8805 section 2.1).
+  const records = split(lines.join('\n'), delimiter, !hasHeader && columns.sites === undefined)
+  if (!Array.isArray(records)) return { ...records, line: records.line + skipped }
+  if (records.length > ROWS_MAX) {
+    return { line: 1, problem: `the file has more than ${ROWS_MAX} networks; convert it to an MMDB file` }
+  }
+  return records.map(({ record, info }) => rowOf(record, columns, info.lines + skipped))
+}
+
+type Columns = Partial<Record<Column, number>>
+
+interface Start {
+  readonly delimiter: string
+  readonly columns: Columns
+  /** The lines before the first network: titles, comments and the header. */
+  readonly skipped: number
+  readonly hasHeader: boolean
+}
+
+/** The header or the first network must be within so many octets. */
+const HEAD_OCTETS = 1 << 16
+
+function findStart(head: string, isSite: (cell: string) => boolean): Start | undefined {
+  if (head.includes('\0')) return undefined
+  for (const [index, line] of head.split('\n').entries()) {
+    // A list in YAML.
+    if (/^\s*(- |\[)/.test(line)) return undefined
+    for (const delimiter of line.trimStart().startsWith('#') ? [] : [',', ';', '\t', '|']) {
+      const records = line.includes(delimiter) ? split(line, delimiter, false) : []
+      const cells = (Array.isArray(records) && records[0]?.record) || []
+      const columns = columnsOf(cells)
+      if (columns !== undefined) return { delimiter, columns, skipped: index + 1, hasHeader: true }
+      if (cells.length < 2 || readPrefix(cells[0]!) === undefined) continue
+      return { delimiter, columns: isSite(cells[1]!) ? SITE_LIST : GEOFEED, skipped: index, hasHeader: false }
+    }
+  }
+  return undefined
+}
+
+const GEOFEED: Columns = { prefix: 0, country: 1, region: 2, city: 3 }
+const SITE_LIST: Columns = { prefix: 0, sites: 1, comment: 2 }
+
+/** The columns of a header; undefined if the cells are not one. */
+function columnsOf(cells: readonly string[]): Columns | undefined {
+  const names = cells.map(plainName)
+  // Beside "network", a column "cidr" has the length.
+  const isSplit = names.includes('cidr') && names.some((name) => ['network', 'address'].includes(name))
+  const columns: Columns = {}
+  for (const [column, headings] of Object.entries(HEADINGS) as [Column, readonly string[]][]) {
+    const name = headings.find((one) => names.includes(one) && (one !== 'cidr' || isSplit === (column === 'mask')))
+    if (name !== undefined) columns[column] = names.indexOf(name)
+  }
+  return columns.prefix !== undefined && cells.filter((cell) => cell !== '').length > 1 ? columns : undefined
+}
+
+interface Parsed {
+  readonly record: string[]
+  readonly info: { readonly lines: number }
+}
+
+function split(text: string, delimiter: string, hasInfixComments: boolean): Parsed[] | TableProblem {
+  try {
+    return parse(text, {
+      delimiter,
+      record_delimiter: '\n',
+      comment: '#',
+      comment_no_infix: !hasInfixComments,
+      info: true,
+      trim: true,
+      relax_quotes: true,
+      relax_column_count: true,
+      skip_records_with_empty_values: true,
+      to: ROWS_MAX + 1,
+    }) as unknown as Parsed[]
+  } catch (error) {
+    const { lines = 1, message } = error as Error & { lines?: number }
+    return { line: lines, problem: `invalid CSV (${message.split(':')[0]}); check the quotes in or before this line` }
+  }
+}
+
+function rowOf(cells: readonly string[], columns: Columns, line: number): NetworkRow {
+  const entries = (Object.keys(HEADINGS) as Column[]).map((column) => [
+    column,
+    cells[columns[column] ?? -1]?.trim() ?? '',
+  ])
+  const { mask, ...row } = Object.fromEntries(entries) as Record<Column, string>
+  return { ...row, prefix: withLength(row.prefix, mask), line }
+}
+
+/** Joins an address and its mask, which may be a length or a netmask such as 255.255.0.0. */
+function withLength(prefix: string, maskCell: string): string {
+  const [, address, own] = /^([^/]*)(?:\/(.*))?$/s.exec(prefix)!
+  const mask = own ?? maskCell.replace(/^.*\//, '')
+  if (mask === '' || address === '') return prefix
+  const bits = [...(readAddress(mask) ?? [])].map((octet) => octet.toString(2).padStart(8, '0')).join('')
+  return `${address!.trim()}/${/^(?=.)1*0*$/.test(bits) ? bits.lastIndexOf('1') + 1 : mask.trim()}`
+}
+
+/** With `isPart`, the octets may end inside a character. */
+function decode(octets: Uint8Array, isPart: boolean): string {
+  const read = (encoding: string, fatal = false): string =>
+    new TextDecoder(encoding, { fatal }).decode(octets, { stream: isPart }).replace(/\r\n?/g, '\n')
+  if (octets[0] === 0xff && octets[1] === 0xfe) return read('utf-16le')
+  if (octets[0] === 0xfe && octets[1] === 0xff) return read('utf-16be')
+  try {
+    return read('utf-8', true)
+  } catch {
+    return read('windows-1252')
+  }
+}
