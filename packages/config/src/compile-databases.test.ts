@@ -88,6 +88,7 @@ test.each([
   ['networks', 'prefix,site,until\n10.1.0.0/16,sjc,01/02/2030', 'a.csv:2 until: expected a day'],
   ['networks', 'prefix,site\n10.1.0.0/16,"sjc', 'a.csv:2 invalid CSV'],
   ['networks', 'prefix,vlan\n10.1.0.0/16,7', 'a.csv:1 no line has a usable network'],
+  ['networks', 'Office,10.1.0.0/16', 'a.csv:1 not a table of networks'],
   ['databases', 'prefix,vlan\n10.1.0.0/16,7', 'a.csv:1: no network has a place'],
 ])('under geo.%s, the table %j is refused', async (key, text, message) => {
   const { databases, said } = await read(`${key}: [a.csv]`, { 'a.csv': text })

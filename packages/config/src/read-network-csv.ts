@@ -21,12 +21,17 @@ export function readTable(compilation: Compilation, name: string): NetworkRow[] 
   if (/\.(ya?ml|json)$/i.test(name) || 'problem' in reader.read(file, true)) return undefined
   // Without a header, "de" is a site if there is one of that name, and "DE" is a country.
   const isSite = (cell: string): boolean => Object.hasOwn(compilation.settings.sites, cell) || cell.length > 2
-  return readNetworkTable(reader.contents().get(resolve(file))!, isSite)
+  const rows = readNetworkTable(reader.contents().get(resolve(file))!, isSite)
+  const problem =
+    'not a table of networks: expected text with a header such as "prefix,site", or lines that begin with a prefix'
+  return rows ?? (TABLE_NAME.test(name) ? { line: 1, problem } : undefined)
 }
+
+const TABLE_NAME = /\.[ct]sv$/i
 
 /** Whether an entry of `geo.databases` gives networks their sites, not their places. It then counts as one of `geo.networks`. */
 export function listsSites(compilation: Compilation, name: string): boolean {
-  const rows = /\.[ct]sv$/i.test(name) ? readTable(compilation, name) : undefined
+  const rows = TABLE_NAME.test(name) ? readTable(compilation, name) : undefined
   return Array.isArray(rows) && rows.some(({ sites }) => sites !== '') && !rows.some(hasPlace)
 }
 
@@ -83,7 +88,8 @@ export function networksOfTable(
     return []
   })
   reportLines(compilation, 'warning', file, [...problems, ...withoutSite])
-  if (networks.length === 0 && rows.length > 0) {
+  if (rows.length === 0) reportLines(compilation, 'warning', file, [{ line: 1, problem: 'the table has no networks' }])
+  else if (networks.length === 0) {
     const problem = 'no line has a usable network; expected the columns "prefix" and "site" or "country"'
     reportLines(compilation, 'error', file, [{ line: 1, problem }])
   }
