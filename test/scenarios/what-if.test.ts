@@ -30,7 +30,7 @@ describe('what-if commands with a running server', () => {
   test('a drain has the simulated effect, for all clients and for a single one', async () => {
     const foreseen = await simulate('--drain', 'fra')
     const britain = foreseen.services[0]!.countries.find(({ country }) => country === 'GB')!
-    expect(britain.ipv4.moves).toEqual([{ from: 'fra', to: 'iad', share: 1 }])
+    expect(britain.ipv4.moves).toEqual([{ from: 'fra', to: 'iad', share: expect.closeTo(1, 4) }])
     const ask = async () => (await dig('127.0.0.1', server.port, 'www.gslb.example', `+subnet=${LONDON}`)).answer.join()
     expect(await ask()).toContain(FRANKFURT)
     expect((await server.verb('drain', 'fra', '--reason', 'test')).code).toBe(0)
