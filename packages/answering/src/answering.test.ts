@@ -1,6 +1,7 @@
 import workerThreads, { Worker } from 'node:worker_threads'
 import type { Snapshot } from '@windrose/nameserver'
 import { createSiteShares } from '@windrose/steering'
+import { compileZones } from '@windrose/zone'
 import { startAnswering } from './answering.ts'
 import type { SpareThreads } from './threads/spare-threads.ts'
 
@@ -15,7 +16,12 @@ const THREAD = `
 
 function snapshotOf(names: readonly string[]): Snapshot {
   const services = names.map((name, index) => ({ name, index, pools: [{ site: 0, siteName: 'fra', endpoints: [] }] }))
-  return { services, shares: createSiteShares(1), epochs: new Int32Array(1) } as unknown as Snapshot
+  return {
+    services,
+    zones: compileZones([]),
+    shares: createSiteShares(1),
+    epochs: new Int32Array(1),
+  } as unknown as Snapshot
 }
 
 test('answers are counted for the right service while a snapshot with a large number of services is being sent', async () => {

@@ -15,6 +15,7 @@ import type { ListenAddress, ListenOutcome, ListenSocket, TcpLimits } from './th
 import { threadFile } from './threads/thread-file.ts'
 import { siteNamesOf } from './threads/thread-load.ts'
 import { watchHeartbeats } from './threads/watch-heartbeats.ts'
+import { type CountedQuestions, nameQuestions } from './traffic/counted-questions.ts'
 import type { QuerySample } from './traffic/thread-samples.ts'
 import { arenaOctets, packetRoom } from './transport/arena.ts'
 import type { Transport } from './transport/choose-transport.ts'
@@ -88,6 +89,8 @@ export interface Answering {
   threads(): readonly ThreadStatus[]
   /** Answers of all threads since the start, for every pool of the latest snapshot. */
   load(): CountedLoad
+  /** Queries of all threads since the start. */
+  questions(): CountedQuestions
   /** A random sample of the queries since the last call. Call it every second: the calls set the rate. */
   takeSamples(): readonly QuerySample[]
   /** Starts query logging with these settings, or stops it if undefined. */
@@ -260,6 +263,14 @@ class Supervised {
       },
       threads: () => this.#threads.map((thread) => statusOf(thread, this.#kernelDrops.get(thread)?.() ?? 0)),
       load: () => this.#readLoad(),
+      questions: () => {
+        const questions = this.#sum((thread) => thread.readQuestions())
+        return nameQuestions(
+          this.#sent,
+          questions,
+          this.#sum(({ counters }) => counters),
+        )
+      },
       takeSamples: () => this.#threads.flatMap((thread) => thread.takeSamples()),
       sockets: () =>
         this.#sockets.length === 0 ? [] : [...this.#sockets.map(({ fd }) => fd), ...this.#tcpSockets.fds],
@@ -294,10 +305,12 @@ class Supervised {
     return publishing
   }
 
+  #sum(cellsOf: (thread: AnsweringThread) => Float64Array): Float64Array {
+    return this.#threads.map(cellsOf).reduce((all, one) => all.map((sum, i) => sum + one[i]!))
+  }
+
   #readLoad(): CountedLoad {
-    const sums = this.#threads
-      .map((thread) => thread.readLoad())
-      .reduce((all, one) => all.map((sum, i) => sum + one[i]!))
+    const sums = this.#sum((thread) => thread.readLoad())
     const { services, shares } = this.#sent
     let cell = 0
     const pools = services.flatMap(({ name: service, pools: all }) =>

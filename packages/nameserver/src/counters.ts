@@ -30,7 +30,12 @@ export const Counter = {
   /** Zones sent to secondaries, and refused to clients. */
   zonesSent: 37,
   zonesRefused: 38,
+  /** TYPE_CELLS cells, indexed by the type of the question. Higher types count as type 0. */
+  types: 40,
 } as const
 
+/** Up to CAA. */
+export const TYPE_CELLS = 258
+
 /** Cells of a thread's counter array. */
-export const COUNTER_CELLS: number = 40
+export const COUNTER_CELLS: number = Counter.types + TYPE_CELLS

@@ -3,7 +3,7 @@ export type { BodyImage } from './body-image.ts'
 export { ACME_SERVICE, WHOAMI_SERVICE } from './built-in-services.ts'
 export { hasChallenges } from './challenge-records.ts'
 export { composeBodies } from './compose-bodies.ts'
-export { COUNTER_CELLS, Counter } from './counters.ts'
+export { COUNTER_CELLS, Counter, TYPE_CELLS } from './counters.ts'
 export {
   type AnswerSource,
   type ComposedQuestion,

@@ -2,6 +2,7 @@ import { Opcode, Rclass, Rcode, Rtype } from '@windrose/dns'
 import { isListed } from '@windrose/ip'
 import { answerChaos } from './answer-chaos.ts'
 import { checkCookie } from './cookie.ts'
+import { countType } from './count-question.ts'
 import { Counter } from './counters.ts'
 import { type Exchange, isAtItsAddress } from './exchange.ts'
 import { InfoCode, tellWhy } from './extended-error.ts'
@@ -73,6 +74,7 @@ function answerParsed(exchange: Exchange, runtime: Runtime, rcode: number): numb
     const isForCookie = rcode === Rcode.FORMERR && query.cookieLength > 0
     return writeEmpty(exchange, runtime, isForCookie ? Rcode.NOERROR : rcode, 0)
   }
+  countType(exchange, runtime)
   if (query.edns) runtime.counters[Counter.edns]!++
   if (query.subnetLength > 0) runtime.counters[Counter.clientSubnet]!++
   if (query.isProven) runtime.counters[Counter.proven]!++

@@ -1,6 +1,7 @@
 import { Writer } from '@windrose/dns'
 import { createLookup, type Lookup, QnameScan } from '@windrose/zone'
 import { AnswerCache } from './answer-cache.ts'
+import { countQuestionCells } from './count-question.ts'
 import { COUNTER_CELLS } from './counters.ts'
 import { Covered } from './covered.ts'
 import { viewOf } from './exchange.ts'
@@ -61,9 +62,10 @@ export class Runtime {
   #bodyOctets: DataView
   #cache: AnswerCache
   #load: Float64Array
+  #questions: Float64Array
 
-  /** `load` has countLoadCells() cells that count answers. If omitted, the thread has its own. */
-  constructor(ambient: Ambient, snapshot: Snapshot, load?: Float64Array) {
+  /** `load` has countLoadCells() cells, `questions` has countQuestionCells(). If omitted, the thread has its own. */
+  constructor(ambient: Ambient, snapshot: Snapshot, load?: Float64Array, questions?: Float64Array) {
     this.random = ambient.random
     this.counters = ambient.counters
     this.journal = ambient.journal
@@ -73,6 +75,7 @@ export class Runtime {
     this.#bodyOctets = viewOf(snapshot.bodies.octets)
     this.#cache = new AnswerCache(snapshot)
     this.#load = load ?? loadOf(snapshot)
+    this.#questions = questions ?? new Float64Array(countQuestionCells(snapshot))
     this.#sign = ambient.sign
     this.#zoneOctets = viewOf(snapshot.zones.octets)
     this.#signer = this.#signerFor(snapshot)
@@ -111,8 +114,13 @@ export class Runtime {
     return this.#load
   }
 
-  /** Takes a new snapshot and its load cells. The answer cache keeps what the changes do not affect. */
-  take(snapshot: Snapshot, load?: Float64Array): void {
+  /** Queries by service, then by zone: see `countQuestionCells`. */
+  get questions(): Float64Array {
+    return this.#questions
+  }
+
+  /** Takes a new snapshot and its cells. The answer cache keeps what the changes do not affect. */
+  take(snapshot: Snapshot, load?: Float64Array, questions?: Float64Array): void {
     if (snapshot.signing !== this.#snapshot.signing) this.#signer = this.#signerFor(snapshot)
     this.#signer?.denials.clear()
     this.#snapshot = snapshot
@@ -120,6 +128,7 @@ export class Runtime {
     this.#zoneOctets = viewOf(snapshot.zones.octets)
     const isFollowed = this.#cache.follow(snapshot)
     this.#load = load ?? (isFollowed ? this.#load : loadOf(snapshot))
+    this.#questions = questions ?? new Float64Array(countQuestionCells(snapshot))
     if (!isFollowed) this.#cache = new AnswerCache(snapshot)
   }
 

@@ -6,6 +6,7 @@ import { Body, bodyWord, negativeBody } from './body-image.ts'
 import { ACME_SERVICE, WHOAMI_SERVICE } from './built-in-services.ts'
 import { challengeRecords } from './challenge-records.ts'
 import { countLoad } from './count-load.ts'
+import { countService, countZone } from './count-question.ts'
 import { Counter } from './counters.ts'
 import { evidenceFor, mergeProofs, signatureAnswer } from './evidence.ts'
 import type { Exchange } from './exchange.ts'
@@ -37,6 +38,7 @@ import { AA, writeAnswer, writeBody, writeEmpty, writeTruncated, writeVariant } 
 export function answer(exchange: Exchange, runtime: Runtime): number {
   const { part } = runtime
   find(exchange, runtime, exchange.query.qname)
+  countZone(runtime)
   visit(exchange, runtime)
   if (runtime.snapshot.expired !== undefined) tellExpired(exchange, runtime)
   if (exchange.query.dnssecOk && runtime.signer !== undefined) {
@@ -211,10 +213,7 @@ function visitSteered(exchange: Exchange, runtime: Runtime, owner?: Name): void 
     return
   }
   const variant = steer(exchange, runtime, snapshot.services[service]!, qtype === Rtype.AAAA)
-  if (exchange.reply.service < 0) {
-    exchange.reply.service = service
-    exchange.reply.clientClass = runtime.client.clientClass
-  }
+  countService(exchange, runtime, service)
   const { entries } = cache
   const entry = variant < 0 ? ~variant : entries[variant + Variant.entry]!
   const flags = entries[entry + Entry.flags]!

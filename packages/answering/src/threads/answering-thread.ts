@@ -2,13 +2,15 @@ import { MessageChannel, type MessagePort, Worker } from 'node:worker_threads'
 import { COUNTER_CELLS, type GuardMemory, type Snapshot } from '@windrose/nameserver'
 import type { TransferEvent } from '@windrose/transfer'
 import { RING_OCTETS } from '../query-log/query-ring.ts'
+import { QUESTION_LAYOUT } from '../traffic/counted-questions.ts'
 import { type QuerySample, ThreadSamples } from '../traffic/thread-samples.ts'
 import { WORKER_CELLS, WorkerCell } from '../transport/worker-cells.ts'
 import { keptFile } from './kept-program.ts'
 import type { SnapshotChanges } from './snapshot-changes.ts'
 import type { SpareThreads } from './spare-threads.ts'
+import { ThreadCells } from './thread-cells.ts'
 import type { ListenOutcome, SnapshotMessage, ThreadData } from './thread-data.ts'
-import { ThreadLoad } from './thread-load.ts'
+import { LOAD_LAYOUT } from './thread-load.ts'
 
 /** Events for the supervisor of a thread. */
 export interface ThreadEvents {
@@ -25,7 +27,8 @@ export class AnsweringThread {
   readonly counters: Float64Array = new Float64Array(new SharedArrayBuffer(COUNTER_CELLS * 8))
   readonly queries: SharedArrayBuffer = new SharedArrayBuffer(RING_OCTETS)
   restarts = 0
-  readonly #load = new ThreadLoad()
+  readonly #load = new ThreadCells(LOAD_LAYOUT)
+  readonly #questions = new ThreadCells(QUESTION_LAYOUT)
   readonly #samples = new ThreadSamples()
   readonly #file: URL
   readonly #own: object
@@ -74,9 +77,8 @@ export class AnsweringThread {
     const version = this.cells[WorkerCell.snapshotVersion]!
     this.cells[WorkerCell.takenVersion] = version
     const { name, cells, counters, queries } = this
-    const load = this.#load.cellsOf(snapshot, version)
-    this.#samples.follow(snapshot, version)
-    const shared = { cells, counters, load, guard: this.#guard, queries, samples: this.#samples.memory }
+    const counting = { ...this.#follow(snapshot, version), samples: this.#samples.memory }
+    const shared = { cells, counters, guard: this.#guard, queries, ...counting }
     const data: ThreadData = { ...this.#own, ...shared, name, snapshot, port: port2 }
     worker.postMessage(data, [port2])
     return new Promise((resolve, reject) => {
@@ -103,13 +105,23 @@ export class AnsweringThread {
   /** `changes` are relative to the snapshot published before, or to the one that the thread was started with. */
   publish(snapshot: Snapshot, changes: SnapshotChanges): void {
     const version = this.cells[WorkerCell.snapshotVersion]! + 1
-    const message: SnapshotMessage = { version, changes, load: this.#load.cellsOf(snapshot, version) }
-    this.#samples.follow(snapshot, version)
+    const message: SnapshotMessage = { version, changes, ...this.#follow(snapshot, version) }
     this.#port?.postMessage(message)
     Atomics.store(this.cells, WorkerCell.snapshotVersion, version)
   }
 
-  /** The answers it has counted: see ThreadLoad. */
+  /** Prepares counting by a snapshot that the thread uses from this version on. */
+  #follow(snapshot: Snapshot, version: number): Pick<ThreadData, 'load' | 'questions'> {
+    this.#samples.follow(snapshot, version)
+    return { load: this.#load.cellsOf(snapshot, version), questions: this.#questions.cellsOf(snapshot, version) }
+  }
+
+  /** The queries it has counted: see QUESTION_LAYOUT. */
+  readQuestions(): Float64Array {
+    return this.#questions.read(this.cells[WorkerCell.takenVersion]!)
+  }
+
+  /** The answers it has counted: see LOAD_LAYOUT. */
   readLoad(): Float64Array {
     return this.#load.read(this.cells[WorkerCell.takenVersion]!)
   }

@@ -18,7 +18,12 @@ import type { ListeningThreadData } from './thread-data.ts'
 /** Entry point of the UDP thread on node:dgram, for systems without recvmmsg. */
 const data = await receiveOrder<ListeningThreadData>()
 const { counters, guard } = data
-const runtime = new Runtime({ random: createRandom(), counters, guard, sign, checkTsig }, data.snapshot, data.load)
+const runtime = new Runtime(
+  { random: createRandom(), counters, guard, sign, checkTsig },
+  data.snapshot,
+  data.load,
+  data.questions,
+)
 const recorder = new QueryRecorder(runtime, data.cells, new QueryRing(data.queries))
 const sampler = new QuerySampler(new SampleRing(data.samples), data.cells, runtime.random())
 const answer = sampler.around((exchange) => recorder.answer(exchange))

@@ -39,7 +39,7 @@ if ('problem' in libc) throw new Error(libc.problem)
 nameThread(libc, data.name)
 const { counters, guard, snapshot } = data
 const ambient: Ambient = { random: createRandom(), counters, guard, sign, checkTsig }
-const runtime = new Runtime(ambient, snapshot, data.load)
+const runtime = new Runtime(ambient, snapshot, data.load, data.questions)
 const arena = new Arena(data.arena, data.room, libc.addressOf)
 const intake = new SnapshotIntake(runtime, port, cells)
 const takeNews = (): void => intake.keepUp()

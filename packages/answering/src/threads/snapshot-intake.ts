@@ -48,7 +48,7 @@ export class SnapshotIntake {
       last = message
     }
     if (last === undefined) return
-    this.#runtime.take(snapshot, last.load)
+    this.#runtime.take(snapshot, last.load, last.questions)
     this.#cells[WorkerCell.takenVersion] = last.version
   }
 }

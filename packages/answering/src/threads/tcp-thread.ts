@@ -24,7 +24,7 @@ import type { ListeningThreadData } from './thread-data.ts'
 const data = await receiveOrder<ListeningThreadData>()
 const { counters, guard } = data
 const ambient = { random: createRandom(), counters, guard, sign, checkTsig }
-const runtime = new Runtime(ambient, data.snapshot, data.load)
+const runtime = new Runtime(ambient, data.snapshot, data.load, data.questions)
 const recorder = new QueryRecorder(runtime, data.cells, new QueryRing(data.queries))
 const intake = new SnapshotIntake(runtime, data.port, data.cells)
 const takeNews = (): void => intake.keepUp()

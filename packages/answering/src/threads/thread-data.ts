@@ -25,6 +25,8 @@ export interface ThreadData {
   readonly counters: Float64Array
   /** Cells that count answers by pool of the snapshot, read by the main thread. */
   readonly load: Float64Array
+  /** Cells that count queries by service and zone of the snapshot, read by the main thread. */
+  readonly questions: Float64Array
   readonly guard: GuardMemory
   /** RING_OCTETS for queries to be logged. */
   readonly queries: SharedArrayBuffer
@@ -72,4 +74,5 @@ export type SnapshotMessage =
       /** Relative to the snapshot before. */
       readonly changes: SnapshotChanges
       readonly load: Float64Array
+      readonly questions: Float64Array
     }

@@ -1,0 +1,56 @@
+import { printName, printRcode, printRtype } from '@windrose/dns'
+import { Counter, type Snapshot, TYPE_CELLS } from '@windrose/nameserver'
+import { nodeOwner, zoneApex, zoneCount } from '@windrose/zone'
+import type { Layout } from '../threads/thread-cells.ts'
+
+/** Exact numbers of queries since the start, without those that are 0. Clients cannot add a key. */
+export type CountedQuestions = Readonly<Record<'services' | 'zones' | 'types' | 'rcodes', ReadonlyMap<string, number>>>
+
+type Asked = Pick<Snapshot, 'services' | 'zones' | 'epochs'>
+
+/** The cells of `countQuestionCells`. */
+export const QUESTION_LAYOUT: Layout<Asked> = {
+  isSame: (one, other) => one.epochs === other.epochs && one.zones === other.zones,
+  // The space keeps a service apart from a zone of the same name.
+  names: ({ services, zones }) => [...services.map(({ name }) => `service ${name}`), ...apexesOf(zones)],
+}
+
+/** `questions` and `counters` are the sums of all threads. */
+export function nameQuestions(snapshot: Asked, questions: Float64Array, counters: Float64Array): CountedQuestions {
+  const { services, zones } = snapshot
+  const apexes = apexesOf(zones)
+  const rcodes = sumBy(counters.subarray(Counter.rcodes, Counter.rcodes + 16), printRcode)
+  if (counters[Counter.badvers]! > 0) rcodes.set('BADVERS', counters[Counter.badvers]!)
+  return {
+    services: sumBy(questions.subarray(0, services.length), (cell) => services[cell]!.name),
+    zones: sumBy(questions.subarray(services.length), (cell) => apexes[cell]!),
+    types: sumBy(counters.subarray(Counter.types, Counter.types + TYPE_CELLS), nameType),
+    rcodes,
+  }
+}
+
+function sumBy(cells: Float64Array, name: (cell: number) => string): Map<string, number> {
+  const sums = new Map<string, number>()
+  cells.forEach((count, cell) => {
+    if (count > 0) sums.set(name(cell), (sums.get(name(cell)) ?? 0) + count)
+  })
+  return sums
+}
+
+/** Types without a name are all `other`. */
+function nameType(rtype: number): string {
+  const name = printRtype(rtype)
+  return name.startsWith('TYPE') ? 'other' : name
+}
+
+const apexes = new WeakMap<Asked['zones'], readonly string[]>()
+
+function apexesOf(zones: Asked['zones']): readonly string[] {
+  const names =
+    apexes.get(zones) ??
+    Array.from({ length: zoneCount(zones) }, (_, zone) =>
+      printName(zones.octets, nodeOwner(zones, zoneApex(zones, zone)).start).toLowerCase(),
+    )
+  apexes.set(zones, names)
+  return names
+}
