@@ -140,6 +140,9 @@ importers:
       '@windrose/transfer':
         specifier: workspace:*
         version: link:../transfer
+      '@windrose/zone':
+        specifier: workspace:*
+        version: link:../zone
       koffi:
         specifier: 3.3.4
         version: 3.3.4
@@ -409,6 +412,9 @@ importers:
       '@windrose/fleet':
         specifier: workspace:*
         version: link:../fleet
+      '@windrose/geo':
+        specifier: workspace:*
+        version: link:../geo
       '@windrose/health':
         specifier: workspace:*
         version: link:../health

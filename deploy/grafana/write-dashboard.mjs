@@ -36,6 +36,27 @@ const ROWS = {
       '{{instance}}',
     ],
   ],
+  Traffic: [
+    [
+      'Queries by zone',
+      'reqps',
+      'topk(10, sum by (zone) (rate(windrose_dns_zone_queries_total[$__rate_interval])))',
+      '{{zone}}',
+    ],
+    [
+      'Queries by service',
+      'reqps',
+      'topk(10, sum by (service) (rate(windrose_dns_service_queries_total[$__rate_interval])))',
+      '{{service}}',
+    ],
+    ['Queries by type', 'reqps', 'sum by (type) (rate(windrose_dns_type_queries_total[$__rate_interval]))', '{{type}}'],
+    [
+      'Time to answer, 99th percentile',
+      's',
+      'histogram_quantile(0.99, sum by (instance, le) (rate(windrose_dns_answer_duration_seconds_bucket[$__rate_interval])))',
+      '{{instance}}',
+    ],
+  ],
   'Health and capacity': [
     [
       'Changes of verdicts',
@@ -104,7 +125,7 @@ function composePanel([title, unit, expr, legendFormat], id, gridPos) {
 
 /** The help of the metrics in an expression. Ends the script where there is no such metric. */
 function describe(expr) {
-  const names = [...new Set(expr.match(/\b(windrose|process)_\w+/g))]
+  const names = [...new Set(expr.replaceAll('_bucket', '').match(/\b(windrose|process)_\w+/g))]
   const unknown = names.filter((name) => !HELP.has(name))
   if (unknown.length > 0) throw new Error(`no such metric: ${unknown.join(', ')}`)
   return names.map((name) => HELP.get(name)).join(' ')

@@ -64,4 +64,5 @@ export type {
   SiteBody,
   StatusBody,
 } from './status.ts'
+export type { TrafficBody } from './traffic.ts'
 export type { TransitionBody, TransitionsBody } from './transitions.ts'

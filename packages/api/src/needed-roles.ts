@@ -23,6 +23,7 @@ export const NEEDED_ROLES: Readonly<Record<keyof Routes, Role | undefined>> = {
   'GET /api/v1/transitions': 'read',
   'GET /api/v1/audit': 'read',
   'GET /api/v1/history': 'read',
+  'GET /api/v1/traffic': 'read',
   'GET /api/v1/overrides': 'read',
   'POST /api/v1/overrides': 'operate',
   'DELETE /api/v1/overrides/{target}': 'operate',

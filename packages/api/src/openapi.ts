@@ -15,6 +15,7 @@ import * as services from './services.ts'
 import * as session from './session.ts'
 import * as simulation from './simulation.ts'
 import * as status from './status.ts'
+import * as traffic from './traffic.ts'
 import * as transitions from './transitions.ts'
 
 type Json = Readonly<Record<string, unknown>>
@@ -34,6 +35,7 @@ export function composeOpenApi(version: string): Json {
     ...clients,
     ...incidents,
     ...history,
+    ...traffic,
     ...replay,
   }
   const named = z.registry<{ id: string }>()

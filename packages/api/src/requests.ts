@@ -114,6 +114,11 @@ const range = { from: moment, to: moment }
 
 const LoadHistoryRequest = z.strictObject(range)
 
+const TrafficRequest = z.strictObject({
+  span: z.enum(['hour', 'day', 'week']).default('hour').describe('hour, day or week'),
+  limit: wholeNumber(1, 100).default(10).describe('a number from 1 to 100'),
+})
+
 const AuditRequest = z.strictObject({ limit, ...range })
 
 const TransitionsRequest = z.strictObject({
@@ -253,6 +258,7 @@ export const REQUESTS = {
   'GET /api/v1/transitions': TransitionsRequest,
   'GET /api/v1/audit': AuditRequest,
   'GET /api/v1/history': LoadHistoryRequest,
+  'GET /api/v1/traffic': TrafficRequest,
   'POST /api/v1/overrides': OverrideRequest,
   'DELETE /api/v1/overrides/{target}': ClearRequest,
   'POST /api/v1/acme': ChallengeRequest,

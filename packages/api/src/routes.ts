@@ -10,6 +10,7 @@ import { FoundBody, ServiceBody, ServicesBody } from './services.ts'
 import { SessionBody } from './session.ts'
 import { SimulationBody } from './simulation.ts'
 import { ReadyBody, ReloadBody, StatusBody } from './status.ts'
+import { TrafficBody } from './traffic.ts'
 import { TransitionsBody } from './transitions.ts'
 
 /** What a request does, and its response. */
@@ -72,6 +73,7 @@ export const ROUTES = {
     answer: AuditBody,
   },
   'GET /api/v1/history': { summary: 'Load of each site in the last week', answer: LoadHistoryBody },
+  'GET /api/v1/traffic': { summary: 'Queries of all servers: over time, and the most frequent', answer: TrafficBody },
   'GET /api/v1/overrides': { summary: 'Overrides in force', answer: OverridesBody },
   'POST /api/v1/overrides': {
     summary: 'Make an override; status 200 when dryRun is true',

@@ -19,6 +19,7 @@ export const PARTS: { readonly [Name in PartName]: PartKind<PartBodies[Name]> } 
   told: { maxOctets: 4 * MIB, read: readTold },
   page: { maxOctets: 4096, read: readPage },
   serials: { maxOctets: 4 * MIB, read: fieldsOf },
+  traffic: { maxOctets: 8 * MIB, read: fieldsOf },
   revoked: { maxOctets: 4 * MIB, read: fieldsOf },
 }
 
@@ -47,6 +48,8 @@ interface PartBodies {
   readonly page: { readonly url: string | null }
   /** The serials of zones that have secondaries. */
   readonly serials: Fields
+  /** The statistics of the server's queries. */
+  readonly traffic: Fields
   /** Revoked tokens of the control API. */
   readonly revoked: Fields
 }

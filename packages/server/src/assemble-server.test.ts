@@ -26,6 +26,8 @@ class RecordedAnswering {
       addresses: options.listen,
       transport: { name: 'dgram', reason: 'a test' },
       threads: () => [],
+      questions: () => ({ services: new Map(), zones: new Map(), types: new Map(), rcodes: new Map() }),
+      takeSamples: () => [],
       load: () => ({ pools: [], moved: [] }),
       sockets: () => [],
       stop: async () => {

@@ -107,11 +107,13 @@ export function openParts(
   closers.add(() => loopLag.stop())
   const whatIf = new WhatIfThread()
   closers.add(() => whatIf.stop())
-  const traffic = new Traffic({ served, now })
-  const sampling = setInterval(() => traffic.take(answering.current?.takeSamples() ?? []), TRAFFIC_LOOK_MS).unref()
+  const server = `${opened.self.vantage}/${opened.self.name}`
+  const { stateDir } = configuration
+  const traffic = new Traffic({ served, fleet, server, counting: () => answering.current, stateDir, log, now })
+  closers.add(() => traffic.stop())
+  const sampling = setInterval(() => traffic.look(), TRAFFIC_LOOK_MS).unref()
   closers.add(() => clearInterval(sampling))
   const clientShares = new ClientShares({ served, fleet, whatIf, traffic, now })
-  const server = `${opened.self.vantage}/${opened.self.name}`
   const history = new History({ stateDir: configuration.stateDir, fleet, server, counted, log, now })
   history.addStart(compiled)
   closers.add(() => history.stop())

@@ -200,7 +200,16 @@ export async function openFixture(config: string = CONFIG, options: FixtureOptio
     },
     first,
   )
-  const traffic = new Traffic({ served: sources.served, now: () => Date.now() })
+  const identity = `${self.vantage}/${self.name}`
+  const traffic = new Traffic({
+    served: sources.served,
+    fleet,
+    server: identity,
+    counting: () => undefined,
+    stateDir: directory,
+    log,
+    now: () => Date.now(),
+  })
   const clientShares = new ClientShares({
     served: sources.served,
     fleet,
@@ -208,7 +217,6 @@ export async function openFixture(config: string = CONFIG, options: FixtureOptio
     traffic,
     now: () => Date.now(),
   })
-  const identity = `${self.vantage}/${self.name}`
   const counted = () => ({ pools: [], moved: [] })
   const history = new History({ stateDir: directory, fleet, server: identity, counted, log, now: () => Date.now() })
   const now = () => Date.now()

@@ -11,6 +11,7 @@ import {
 } from 'fastify'
 import { collectMetrics } from '../metrics/collect-metrics.ts'
 import type { RunningParts } from '../running-parts.ts'
+import { addTrafficRoute } from '../traffic/traffic-route.ts'
 import { VERSION } from '../version.ts'
 import { limitBodies, printBodyLimit, USUAL_KIB } from './access/limit-bodies.ts'
 import { limitCallers } from './access/limit-callers.ts'
@@ -108,6 +109,7 @@ export function createControlServer(
   addClientsRoute(server, parts)
   addServiceRoutes(server, parts)
   addHistoryRoutes(server, parts)
+  addTrafficRoute(server, parts)
   addOverrideRoutes(server, parts)
   addPushRoute(server, parts)
   addChallengeRoutes(server, parts)

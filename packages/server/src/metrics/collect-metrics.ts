@@ -9,10 +9,12 @@ import { KERNEL_METRICS } from './kernel-metrics.ts'
 import { collect, type Metric } from './metric.ts'
 import type { MetricFamily } from './print-metrics.ts'
 import { PROCESS_METRICS } from './process-metrics.ts'
+import { TRAFFIC_METRICS } from './traffic-metrics.ts'
 
 /** All metrics of a server (docs/metrics.md). */
 export const METRICS: readonly Metric[] = [
   ...ANSWERING_METRICS,
+  ...TRAFFIC_METRICS,
   ...FLEET_METRICS,
   ...HEALTH_METRICS,
   ...CAPACITY_METRICS,

@@ -11,7 +11,9 @@ test('every panel of the Grafana dashboard shows existing metrics with their pre
   const graphs = panels.filter(({ targets }) => targets !== undefined)
   expect(graphs.length).toBeGreaterThan(10)
   for (const { title, description, targets } of graphs) {
-    const names = new Set(targets!.flatMap(({ expr }) => expr.match(/\b(windrose|process)_\w+/g) ?? []))
+    const names = new Set(
+      targets!.flatMap(({ expr }) => expr.replaceAll('_bucket', '').match(/\b(windrose|process)_\w+/g) ?? []),
+    )
     // After a change: node deploy/grafana/write-dashboard.mjs
     expect([title, description]).toEqual([title, [...names].map((name) => help.get(name)).join(' ')])
   }

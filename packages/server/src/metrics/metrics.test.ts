@@ -126,6 +126,7 @@ describe('the numbers', () => {
       addresses: [],
       transport: { name: 'mmsg' as const, reason: 'self-test passed' },
       threads: () => threads,
+      questions: () => ({ services: new Map(), zones: new Map(), types: new Map(), rcodes: new Map() }),
       load: () => ({ pools: [{ service: 'web', site: 'fra', answers: 2.5 }], moved: [] }),
       sockets: () => [],
       stop: async () => undefined,

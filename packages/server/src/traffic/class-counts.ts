@@ -21,7 +21,7 @@ export const QUERIES_MIN = 200
 /** Counts fade by a factor of e in this time, so steady traffic sums to the queries of one hour. */
 const FADING_MS = 3_600_000
 /** Pairs of service and class that a server keeps. Above this, the smallest go. */
-export const CLASS_COUNTS_MAX = 20_000
+export const CLASS_COUNTS_MAX = 10_000
 const FADED = 0.05
 
 /** How much of a count is left after this time. */

@@ -1,0 +1,49 @@
+import { statSync } from 'node:fs'
+import { type Database, defaultDatabase, locate, openDatabase } from '@windrose/geo'
+import type { Address } from '@windrose/ip'
+import type { Compiled } from '@windrose/snapshot'
+
+type Geography = Pick<Compiled['geography'], 'databases'>
+
+/** Steering needs no database in memory, and statistics must not cost the hundred megabytes of a large one. */
+export const DATABASE_OCTETS_MAX: number = 16 * 1024 * 1024
+
+/** Finds the countries of clients: in the databases of the configuration, and in the included one in place of a large one. */
+export class Countries {
+  readonly #geography: () => Geography
+  #opened: { readonly geography: Geography; readonly databases: readonly Database[] } | undefined
+
+  constructor(geography: () => Geography) {
+    this.#geography = geography
+  }
+
+  /** The ISO 3166-1 code; undefined if no database knows the address. */
+  of(address: Address): string | undefined {
+    const geography = this.#geography()
+    if (this.#opened?.geography !== geography) this.#opened = { geography, databases: openAll(geography) }
+    try {
+      const located = locate(this.#opened.databases, address)
+      return located.map(({ place }) => place.country).find((code) => code !== undefined && /^[A-Z]{2}$/.test(code))
+    } catch {
+      // A damaged record must not end the server.
+      return undefined
+    }
+  }
+}
+
+function openAll({ databases }: Geography): readonly Database[] {
+  try {
+    const named = databases.filter(({ precision }) => precision !== 'asn').map(({ file }) => file)
+    const files = named.map((file) => (isSmall(file) ? file : defaultDatabase()))
+    return [...new Set(files.length === 0 ? [defaultDatabase()] : files)]
+      .map((file) => openDatabase(file))
+      .filter((opened): opened is Database => !('problem' in opened))
+  } catch {
+    // Without a database the countries are unknown, which the list shows.
+    return []
+  }
+}
+
+function isSmall(file: string): boolean {
+  return (statSync(file, { throwIfNoEntry: false })?.size ?? Number.POSITIVE_INFINITY) <= DATABASE_OCTETS_MAX
+}

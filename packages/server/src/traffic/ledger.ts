@@ -1,0 +1,82 @@
+import type { TrafficBody } from '@windrose/api'
+import { type List, type SharedTally, Tally, TOPS } from './tally.ts'
+
+const MINUTE = 60_000
+const HOUR = 60 * MINUTE
+
+export type Span = TrafficBody['span']
+
+/** How far back each span looks, the steps of its series, and the longer steps in which its lists forget. */
+export const SPANS: Readonly<Record<Span, Readonly<Record<'ms' | 'stepMs' | 'listStepMs', number>>>> = {
+  hour: { ms: HOUR, stepMs: MINUTE, listStepMs: 5 * MINUTE },
+  day: { ms: 24 * HOUR, stepMs: 15 * MINUTE, listStepMs: HOUR },
+  week: { ms: 168 * HOUR, stepMs: HOUR, listStepMs: 12 * HOUR },
+}
+
+export function bySpan<T>(make: (span: Span) => T): Record<Span, T> {
+  return { hour: make('hour'), day: make('day'), week: make('week') }
+}
+
+/** Tallies by the time at which their step begins, in epoch milliseconds. */
+export type Steps = readonly (readonly [at: number, tally: SharedTally])[]
+
+export type SavedLedger = Readonly<Record<Span, { readonly series: Steps; readonly lists: Steps }>>
+
+/** Keys of a list that are kept of a finished step, and shared. */
+export const KEYS_KEPT = 100
+/** The present step has more room, so that a key can work its way up. */
+export const KEYS_OPEN = 400
+
+export const LISTS: readonly List[] = ['queries', ...TOPS]
+export const SERIES: readonly List[] = ['queries', 'sites']
+
+/** The queries of this server in the last hour, day and week, in bounded memory: rare keys make room for frequent ones. */
+export class Ledger {
+  readonly #spans: Record<Span, { series: Steps; lists: Steps }>
+
+  constructor(saved?: SavedLedger) {
+    this.#spans = bySpan((span) => ({ series: [], lists: [], ...saved?.[span] }))
+  }
+
+  add(at: number, tally: SharedTally): void {
+    bySpan((span) => {
+      const { ms, stepMs, listStepMs } = SPANS[span]
+      const { series, lists } = this.#spans[span]
+      this.#spans[span] = {
+        series: addTo(within(series, at, ms), at - (at % stepMs), tally, SERIES),
+        lists: addTo(within(lists, at, ms), at - (at % listStepMs), tally, LISTS),
+      }
+    })
+  }
+
+  /** The steps of a span that end now. Its lists are added up; `since` is when the first of them began. */
+  read(span: Span, now: number): { readonly series: Steps; readonly since: number; readonly lists: SharedTally } {
+    const { ms } = SPANS[span]
+    const steps = within(this.#spans[span].lists, now, ms)
+    const sum = new Tally()
+    for (const [, tally] of steps) sum.add(tally, LISTS)
+    const since = Math.min(now, ...steps.map(([at]) => at))
+    return { series: within(this.#spans[span].series, now, ms), since, lists: sum.top(KEYS_KEPT) }
+  }
+
+  get saved(): SavedLedger {
+    return { ...this.#spans }
+  }
+}
+
+/** Also drops steps that a wrong clock has put far into the future. */
+function within(steps: Steps, now: number, ms: number): Steps {
+  return steps.filter(([at]) => Math.abs(now - at) < ms)
+}
+
+function addTo(steps: Steps, step: number, tally: SharedTally, lists: readonly List[]): Steps {
+  const sum = new Tally()
+  const known = steps.find(([at]) => at === step)
+  for (const part of [known?.[1] ?? {}, tally]) sum.add(part, lists)
+  const others = steps.filter((one) => one !== known)
+  return [...(known === undefined ? others.map(finish) : others), [step, sum.top(KEYS_OPEN)]]
+}
+
+function finish([at, tally]: Steps[number]): Steps[number] {
+  return [at, Object.fromEntries(Object.entries(tally).map(([list, counts]) => [list, counts.slice(0, KEYS_KEPT)]))]
+}

@@ -1,0 +1,56 @@
+/** Numbers of queries by key, as servers share and save them. A list, because keys come from clients. */
+export type Counts = readonly (readonly [key: string, queries: number])[]
+
+/** The lists of the most frequent keys. */
+export const TOPS = [
+  'services',
+  'zones',
+  'types',
+  'rcodes',
+  'names',
+  'countries',
+  'resolversWithSubnet',
+  'resolversWithoutSubnet',
+] as const
+export type Top = (typeof TOPS)[number]
+
+/** `queries` has the one key ALL. */
+export type List = Top | 'sites' | 'queries'
+export const ALL = ''
+
+export type SharedTally = Readonly<Partial<Record<List, Counts>>>
+
+/** Queries by list and key. */
+export class Tally {
+  readonly #lists = new Map<List, Map<string, number>>()
+
+  count(list: List, key: string, queries: number): void {
+    const counts = this.#lists.get(list) ?? new Map<string, number>()
+    this.#lists.set(list, counts.set(key, (counts.get(key) ?? 0) + queries))
+  }
+
+  /** Adds these lists of another tally, times a factor. */
+  add(other: SharedTally, lists: readonly List[], factor = 1): void {
+    for (const list of lists) for (const [key, queries] of other[list] ?? []) this.count(list, key, queries * factor)
+  }
+
+  /** At most this many keys of each list, the most frequent first. */
+  top(most: number): SharedTally {
+    return Object.fromEntries([...this.#lists].map(([list, counts]) => [list, topOf(counts, most)]))
+  }
+
+  get isEmpty(): boolean {
+    return this.#lists.size === 0
+  }
+}
+
+function topOf(counts: ReadonlyMap<string, number>, most: number): Counts {
+  return [...counts]
+    .sort(([aKey, a], [bKey, b]) => b - a || (aKey < bKey ? -1 : 1))
+    .slice(0, most)
+    .map(([key, queries]) => [key, Math.round(queries * 100) / 100])
+}
+
+export function queriesOf(tally: SharedTally): number {
+  return tally.queries?.[0]?.[1] ?? 0
+}
