@@ -7,6 +7,7 @@ import { addLearn } from './learn/learn-command.ts'
 import { addOperating } from './operating-commands.ts'
 import { SERVE_TRANSPORTS, type ServeTransport } from './serve-transports.ts'
 import type { HistoryWish } from './show-history.ts'
+import { addTop } from './traffic/top-command.ts'
 import { addWhatIf } from './what-if/what-if-commands.ts'
 import { addZone } from './zone-commands.ts'
 
@@ -24,6 +25,7 @@ export function createProgram(exit: (code: number) => void): Command {
   addServing(program, exit)
   addFleet(program)
   addAsking(program)
+  addTop(program)
   addWhatIf(program, exit)
   addLearn(program, exit)
   addOperating(program)

@@ -14,6 +14,7 @@ import { SessionContext, useOwnSession } from './session.ts'
 import { SignInDialog, SignInView, WhoIsIt } from './sign-in.tsx'
 import { ThemeButton } from './theme.tsx'
 import { TimelineView } from './timeline-view.tsx'
+import { TrafficView } from './traffic/traffic-view.tsx'
 import { GapsContext } from './use-answer.ts'
 import { versionText } from './version-text.ts'
 
@@ -28,6 +29,7 @@ const VIEWS: Readonly<Record<string, View>> = {
   now: { title: 'Now', View: NowView },
   explain: { title: 'Explain', View: ExplainView },
   drain: { title: 'Drain', View: DrainView },
+  traffic: { title: 'Traffic', View: TrafficView },
   fleet: { title: 'Fleet', View: FleetView },
   timeline: { title: 'Timeline', View: TimelineView },
   service: { title: '', View: ServiceView },

@@ -1,0 +1,79 @@
+import type { TrafficBody } from '@windrose/api'
+import { queryCount, queryRate, trafficWords } from '@windrose/api/traffic-words'
+import { percent } from '@windrose/api/words'
+import type { ControlClient } from '../control-client.ts'
+import { print, printJson } from '../output.ts'
+import { numberTable } from '../what-if/number-table.ts'
+
+/** Options of `windrose top`. */
+export interface TopWish {
+  readonly span: TrafficBody['span']
+  readonly limit: number
+  readonly json?: boolean | undefined
+}
+
+/** `windrose top`: shows the queries of all servers. */
+export async function showTop(client: ControlClient, { span, limit, json }: TopWish): Promise<void> {
+  const traffic = await client.get<TrafficBody>(`/api/v1/traffic?span=${span}&limit=${limit}`)
+  if (json) printJson(traffic)
+  else print(topText(traffic))
+}
+
+const LISTS = [
+  ['names', 'NAME', '~'],
+  ['countries', 'COUNTRY', '~'],
+  ['resolversWithSubnet', 'RESOLVER WITH CLIENT SUBNET', '~'],
+  ['resolversWithoutSubnet', 'RESOLVER WITHOUT CLIENT SUBNET', '~'],
+  ['services', 'SERVICE', ''],
+  ['zones', 'ZONE', ''],
+  ['types', 'TYPE', ''],
+  ['rcodes', 'RESPONSE CODE', ''],
+] as const
+
+export function topText(traffic: TrafficBody): string {
+  if (traffic.queries === 0) return trafficWords(traffic)
+  const lists = LISTS.filter(([list]) => traffic[list].length > 0).map(([list, heading, mark]) =>
+    numberTable(
+      [heading, 'QUERIES', 'SHARE'],
+      traffic[list].map(({ key, queries }) => [
+        key || 'unknown',
+        mark + queryCount(queries),
+        percent(Math.min(1, queries / traffic.queries)),
+      ]),
+    ),
+  )
+  return [trafficWords(traffic), seriesTable(traffic), ...lists, '~ estimated from a random sample'].join('\n\n')
+}
+
+type Rates = TrafficBody['series']['queries']
+
+function seriesTable({ span, series }: TrafficBody): string {
+  const row = (name: string, rates: Rates): readonly string[] => [
+    name,
+    queryRate(rates.at(-1) ?? 0),
+    queryRate(peakOf(rates)),
+    sparkline(rates),
+  ]
+  return numberTable(
+    ['SITE', 'LATEST/S', 'PEAK/S', `LAST ${span.toUpperCase()}`],
+    [...series.sites.map(({ site, answers }) => row(site, answers)), row('all queries', series.queries)],
+    2,
+  )
+}
+
+function peakOf(rates: Rates): number {
+  return Math.max(0, ...rates.map((rate) => rate ?? 0))
+}
+
+const BARS = '▁▂▃▄▅▆▇█'
+const COLUMNS = 42
+
+/** Each bar is the peak of its steps, against the peak of the row. A dot is a time without queries. */
+function sparkline(rates: Rates): string {
+  const steps = Math.ceil(rates.length / COLUMNS)
+  const peak = peakOf(rates)
+  return Array.from({ length: Math.ceil(rates.length / steps) }, (_, i) => {
+    const rate = peakOf(rates.slice(i * steps, (i + 1) * steps))
+    return rate === 0 ? '·' : BARS[Math.ceil((rate / peak) * BARS.length) - 1]
+  }).join('')
+}

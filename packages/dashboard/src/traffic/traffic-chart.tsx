@@ -1,0 +1,107 @@
+import type { TrafficBody } from '@windrose/api'
+import { queryRate } from '@windrose/api/traffic-words'
+import { clock, duration, hourMinute } from '@windrose/api/words'
+import type { JSX } from 'preact'
+import { Chip } from '../site-table.tsx'
+import { scaleTime } from '../time-scale.ts'
+import { type Layer, rateTicks, stackRates } from './stack-rates.ts'
+import type { TrafficMark } from './traffic-marks.ts'
+
+interface TrafficChartProps {
+  readonly series: TrafficBody['series']
+  readonly marks: readonly TrafficMark[]
+  readonly colours: ReadonlyMap<string, string>
+  readonly now: number
+}
+
+/** The newest marks get a line of their own above the chart; all are shaded in it. */
+const NAMED_MARKS = 5
+
+/** Queries a second over time, stacked by site. */
+export function TrafficChart({ series, marks, colours, now }: TrafficChartProps): JSX.Element {
+  const from = Date.parse(series.from)
+  const stepMs = series.stepSeconds * 1000
+  const end = Math.max(now, from + series.queries.length * stepMs)
+  const share = (time: number): number => Math.min(1, Math.max(0, (time - from) / (end - from)))
+  const at = (time: number): string => `${(100 * share(time)).toFixed(2)}%`
+  // Twice the grid lines of the timeline: they are those of half the range.
+  const gridMs = scaleTime((from + end) / 2, end).stepMs
+  const times = Array.from({ length: 12 }, (_, i) => (Math.ceil(from / gridMs) + i) * gridMs).filter(
+    (time) => time < end,
+  )
+  const layers = stackRates(series)
+  const peak = Math.max(0, ...(layers.at(-1)?.tops ?? []))
+  const ticks = rateTicks(peak)
+  const most = ticks.at(-1)!
+  const colourOf = ({ site }: Layer): string =>
+    site === undefined ? 'var(--land)' : (colours.get(site) ?? 'var(--edge)')
+  const stepText = (i: number): string =>
+    [
+      `${clock(from + i * stepMs, now)} UTC`,
+      ...layers.map((one) => `${nameOf(one)}: ${queryRate(one.rates[i]!)}/s`),
+    ].join('\n')
+  return (
+    <figure class="traffic">
+      <ul class="traffic-marks">
+        {marks.slice(-NAMED_MARKS).map(({ kind, from: start, to, text }) => (
+          <li key={`${start} ${text}`} style={{ '--a': at(start), '--b': at(to) }}>
+            <i class={kind} />
+            <span class={share(start) > 1 - share(to) ? 'before' : ''}>
+              {text}, {duration(to - start)}
+            </span>
+          </li>
+        ))}
+      </ul>
+      <div class="traffic-plot">
+        {ticks.map((tick) => (
+          <span key={tick} class="rate" style={{ '--v': String(tick / most) }}>
+            <b>{queryRate(tick)}</b>
+          </span>
+        ))}
+        {times.map((time) => (
+          <span key={time} class="time" style={{ '--a': at(time) }}>
+            <b>{hourMinute(time, gridMs)}</b>
+          </span>
+        ))}
+        <svg
+          viewBox={`0 0 ${(end - from) / stepMs} 100`}
+          preserveAspectRatio="none"
+          role="img"
+          aria-label={`Queries a second by site, at most ${queryRate(peak)}`}
+        >
+          {[...layers].reverse().map((layer) => (
+            <path key={nameOf(layer)} d={outline(layer.tops, most)} style={{ fill: colourOf(layer) }} />
+          ))}
+          {series.queries.map(
+            (rate, i) =>
+              rate !== null && (
+                <rect key={from + i * stepMs} x={i} width={1} height={100}>
+                  <title>{stepText(i)}</title>
+                </rect>
+              ),
+          )}
+        </svg>
+        {marks.map(({ kind, from: start, to, text }) => (
+          <i key={`${start} ${text}`} class={kind} style={{ '--a': at(start), '--b': at(to) }} />
+        ))}
+      </div>
+      <figcaption>
+        {layers.map((layer) => (
+          <span key={nameOf(layer)} class="goes">
+            <Chip colour={colourOf(layer)} />
+            {nameOf(layer)} <span class="faint">{queryRate(layer.rates.at(-1)!)}/s</span>
+          </span>
+        ))}
+      </figcaption>
+    </figure>
+  )
+}
+
+function nameOf({ site }: Layer): string {
+  return site ?? 'no site'
+}
+
+/** The area below a row of steps, each one unit wide, in a box that is 100 high. */
+function outline(tops: readonly number[], most: number): string {
+  return `M0 100${tops.map((top) => `V${(100 - (100 * top) / most).toFixed(2)}h1`).join('')}V100Z`
+}

@@ -1,0 +1,93 @@
+import type { AuditBody, IncidentsBody, StatusBody, TrafficBody } from '@windrose/api'
+import { titlesOf } from '@windrose/api/site-titles'
+import type { JSX } from 'preact'
+import { Answer } from '../answer.tsx'
+import { nameCountry } from '../name-country.ts'
+import { markOf } from '../now-view.tsx'
+import { linkTo } from '../route.ts'
+import { colourSites } from '../site-colours.ts'
+import { Switch } from '../switch.tsx'
+import { useAnswer } from '../use-answer.ts'
+import { judgeTraffic } from './judge-traffic.ts'
+import { TopTable } from './top-table.tsx'
+import { TrafficChart } from './traffic-chart.tsx'
+import { trafficMarks } from './traffic-marks.ts'
+
+interface TrafficViewProps {
+  readonly status: StatusBody
+  readonly asked: URLSearchParams
+}
+
+const SPAN_WORDS = { hour: 'Hour', day: 'Day', week: 'Week' } as const
+const REFRESH_MS = 10_000
+
+/** Shows the queries of all servers. */
+export function TrafficView({ status, asked }: TrafficViewProps): JSX.Element {
+  const span = (['day', 'week'] as const).find((one) => one === asked.get('span')) ?? 'hour'
+  const now = Date.parse(status.now)
+  const tick = String(Math.floor(now / REFRESH_MS))
+  const { body: traffic, error } = useAnswer<TrafficBody>(`/api/v1/traffic?span=${span}&limit=50`, tick)
+  const { body: past } = useAnswer<IncidentsBody>('/api/v1/incidents?limit=100', markOf(status))
+  // The whole week: a drain may have begun before the span.
+  const { body: audit } = useAnswer<AuditBody>('/api/v1/audit?limit=1000', markOf(status))
+  const heading =
+    traffic === undefined
+      ? { heading: 'Who asks?', lead: error ?? 'Asking the server.' }
+      : judgeTraffic(traffic, titlesOf(status.sites))
+  return (
+    <>
+      <Answer isHurt={false} {...heading} />
+      <div class="wide stack">
+        <section>
+          <div class="head">
+            <h2>Queries a second, by the site that they led to</h2>
+            <Switch
+              legend="How far back"
+              choices={SPAN_WORDS}
+              value={span}
+              onChoice={(one) => {
+                location.hash = linkTo('traffic', { span: one })
+              }}
+            />
+          </div>
+          {traffic !== undefined && (
+            <TrafficChart
+              series={traffic.series}
+              marks={trafficMarks(past?.incidents ?? [], audit?.actions ?? [], Date.parse(traffic.series.from), now)}
+              colours={colourSites(status.sites)}
+              now={now}
+            />
+          )}
+        </section>
+        {traffic !== undefined && traffic.queries > 0 && <Tops traffic={traffic} />}
+      </div>
+    </>
+  )
+}
+
+function Tops({ traffic }: { readonly traffic: TrafficBody }): JSX.Element {
+  const exact = { total: traffic.queries }
+  const estimated = { ...exact, isEstimated: true }
+  return (
+    <div class="halves">
+      <TopTable title="Countries" column="Country" rows={traffic.countries} nameOf={nameCountry} {...estimated} />
+      <TopTable title="Names" column="Name" rows={traffic.names} {...estimated} />
+      <TopTable
+        title="Resolvers with client subnets"
+        column="Address"
+        rows={traffic.resolversWithSubnet}
+        {...estimated}
+      />
+      <TopTable
+        title="Resolvers without client subnets"
+        column="Address"
+        rows={traffic.resolversWithoutSubnet}
+        {...estimated}
+      />
+      <TopTable title="Response codes" column="Code" rows={traffic.rcodes} {...exact} />
+      <TopTable title="Types" column="Type" rows={traffic.types} {...exact} />
+      <TopTable title="Services" column="Service" rows={traffic.services} {...exact} />
+      <TopTable title="Zones" column="Zone" rows={traffic.zones} {...exact} />
+    </div>
+  )
+}
