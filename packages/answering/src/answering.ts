@@ -13,7 +13,7 @@ import { changesBetween, type SnapshotChanges } from './threads/snapshot-changes
 import type { SpareThreads } from './threads/spare-threads.ts'
 import type { ListenAddress, ListenOutcome, ListenSocket, TcpLimits } from './threads/thread-data.ts'
 import { threadFile } from './threads/thread-file.ts'
-import { siteNamesOf } from './threads/thread-load.ts'
+import { type CountedLoad, nameLoad } from './threads/thread-load.ts'
 import { watchHeartbeats } from './threads/watch-heartbeats.ts'
 import { type CountedQuestions, nameQuestions } from './traffic/counted-questions.ts'
 import type { QuerySample } from './traffic/thread-samples.ts'
@@ -57,25 +57,6 @@ export interface ThreadStatus {
   readonly unlogged: number
   /** Changes as long as the thread runs. */
   readonly heartbeat: number
-}
-
-/** Number of answers that led to a pool. An answer with addresses from several pools is divided among them. */
-interface PoolAnswers {
-  readonly service: string
-  readonly site: string
-  readonly answers: number
-}
-
-/** Answers to clients who prefer one site but were sent to another, for services with `capacity`. */
-interface MovedAnswers {
-  readonly from: string
-  readonly to: string
-  readonly answers: number
-}
-
-export interface CountedLoad {
-  readonly pools: readonly PoolAnswers[]
-  readonly moved: readonly MovedAnswers[]
 }
 
 /** All answering threads together. */
@@ -262,7 +243,11 @@ class Supervised {
         for (const { cells } of this.#threads) cells[WorkerCell.restUs] = isBusy ? REST_US : 0
       },
       threads: () => this.#threads.map((thread) => statusOf(thread, this.#kernelDrops.get(thread)?.() ?? 0)),
-      load: () => this.#readLoad(),
+      load: () =>
+        nameLoad(
+          this.#sent,
+          this.#sum((thread) => thread.readLoad()),
+        ),
       questions: () => {
         const questions = this.#sum((thread) => thread.readQuestions())
         return nameQuestions(
@@ -307,22 +292,6 @@ class Supervised {
 
   #sum(cellsOf: (thread: AnsweringThread) => Float64Array): Float64Array {
     return this.#threads.map(cellsOf).reduce((all, one) => all.map((sum, i) => sum + one[i]!))
-  }
-
-  #readLoad(): CountedLoad {
-    const sums = this.#sum((thread) => thread.readLoad())
-    const { services, shares } = this.#sent
-    let cell = 0
-    const pools = services.flatMap(({ name: service, pools: all }) =>
-      all.map(({ siteName: site }) => ({ service, site, answers: sums[cell++]! })),
-    )
-    const sites = siteNamesOf(services)
-    const moved = [...sites].flatMap(([from, fromName]) =>
-      [...sites].map(([to, toName]) => {
-        return { from: fromName, to: toName, answers: sums[cell + from * shares.keeps.length + to]! }
-      }),
-    )
-    return { pools, moved: moved.filter(({ answers }) => answers > 0) }
   }
 
   async stop(): Promise<void> {

@@ -1,7 +1,6 @@
 export {
   type Answering,
   type AnsweringOptions,
-  type CountedLoad,
   startAnswering,
   type ThreadStatus,
 } from './answering.ts'
@@ -11,6 +10,7 @@ export { connectionShares, descriptorLimit } from './descriptor-limit.ts'
 export { ListenError, printListenAddress } from './listen-error.ts'
 export { keepProgram, keptFile } from './threads/kept-program.ts'
 export { SpareThreads } from './threads/spare-threads.ts'
+export type { CountedLoad } from './threads/thread-load.ts'
 export type { QuerySample } from './traffic/thread-samples.ts'
 export { packetRoom } from './transport/arena.ts'
 export { descriptorOf } from './transport/bound-client-memory.ts'

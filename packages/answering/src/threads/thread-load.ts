@@ -11,6 +11,40 @@ export const LOAD_LAYOUT: Layout<CountedSnapshot> = {
   names: nameCells,
 }
 
+/** Number of answers that led to a pool. An answer with addresses from several pools is divided among them. */
+interface PoolAnswers {
+  readonly service: string
+  readonly site: string
+  readonly answers: number
+}
+
+/** Answers to clients who prefer one site but were sent to another, for services with `capacity`. */
+interface MovedAnswers {
+  readonly from: string
+  readonly to: string
+  readonly answers: number
+}
+
+export interface CountedLoad {
+  readonly pools: readonly PoolAnswers[]
+  readonly moved: readonly MovedAnswers[]
+}
+
+/** `sums` are the cells of all threads together. */
+export function nameLoad({ services, shares }: CountedSnapshot, sums: Float64Array): CountedLoad {
+  let cell = 0
+  const pools = services.flatMap(({ name: service, pools: all }) =>
+    all.map(({ siteName: site }) => ({ service, site, answers: sums[cell++]! })),
+  )
+  const sites = siteNamesOf(services)
+  const moved = [...sites].flatMap(([from, fromName]) =>
+    [...sites].map(([to, toName]) => {
+      return { from: fromName, to: toName, answers: sums[cell + from * shares.keeps.length + to]! }
+    }),
+  )
+  return { pools, moved: moved.filter(({ answers }) => answers > 0) }
+}
+
 /** By `poolName`, then by `moveName`. */
 function nameCells({ services, shares }: CountedSnapshot): readonly string[] {
   const sites = shares.keeps.length
@@ -27,7 +61,7 @@ function nameCells({ services, shares }: CountedSnapshot): readonly string[] {
 }
 
 /** Names by index, of all sites where a service has a pool. */
-export function siteNamesOf(services: Snapshot['services']): ReadonlyMap<number, string> {
+function siteNamesOf(services: Snapshot['services']): ReadonlyMap<number, string> {
   return new Map(services.flatMap(({ pools }) => pools.map(({ site, siteName }) => [site, siteName] as const)))
 }
 

@@ -89,6 +89,15 @@ export class ClassCounts {
   }
 }
 
+const indexes = new WeakMap<readonly SharedClasses[], ReadonlyMap<string, SharedClasses>>()
+
+/** Finds the counts of a service among those of another server. */
+export function classesOf(all: readonly SharedClasses[], service: string): SharedClasses | undefined {
+  const index = indexes.get(all) ?? new Map(all.map((one) => [one.service, one]))
+  indexes.set(all, index)
+  return index.get(service)
+}
+
 /** Adds up the counts that were made with this map, each times its factor. Undefined below QUERIES_MIN. */
 export function sumClasses(
   map: ClientMap | undefined,

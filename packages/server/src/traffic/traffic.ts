@@ -2,7 +2,7 @@ import type { TrafficBody } from '@windrose/api'
 import type { Fleet, Log } from '@windrose/fleet'
 import type { Served } from '@windrose/snapshot'
 import { AnswerTimes } from './answer-times.ts'
-import { ClassCounts, fading, fingerprint, type QueriesByClass, sumClasses } from './class-counts.ts'
+import { ClassCounts, classesOf, fading, fingerprint, type QueriesByClass, sumClasses } from './class-counts.ts'
 import { Countries } from './countries.ts'
 import { type Counting, Gatherer } from './gatherer.ts'
 import { bySpan, KEYS_OPEN, Ledger, type Span } from './ledger.ts'
@@ -99,14 +99,16 @@ export class Traffic {
    * others with the same map. Undefined below QUERIES_MIN.
    */
   byClass(service: string): QueriesByClass | undefined {
-    const { services, maps } = this.#sources.served.current.snapshot
-    const found = services.find(({ name }) => name === service)
-    if (found === undefined) return undefined
     const now = this.#sources.now()
     const others = [...this.#others.at(now).values()].map(
-      ({ at, classes }) => [classes.find((one) => one.service === service), fading(now - at)] as const,
+      ({ at, classes }) => [classesOf(classes, service), fading(now - at)] as const,
     )
-    return sumClasses(maps[found.clientMap], [[this.#classes.of(service), 1], ...others])
+    const parts = [[this.#classes.of(service), 1] as const, ...others]
+    // Callers ask for thousands of services in a row, and most have no queries.
+    if (parts.every(([counts]) => counts === undefined)) return undefined
+    const { services, maps } = this.#sources.served.current.snapshot
+    const found = services.find(({ name }) => name === service)
+    return found && sumClasses(maps[found.clientMap], parts)
   }
 
   /** Saves the last queries. A process that never answered leaves the file to the one that does. */
