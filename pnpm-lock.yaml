@@ -439,6 +439,9 @@ importers:
       '@windrose/what-if':
         specifier: workspace:*
         version: link:../what-if
+      '@windrose/zone':
+        specifier: workspace:*
+        version: link:../zone
       fastify:
         specifier: 5.12.8
         version: 5.12.8

@@ -20,7 +20,7 @@ import {
 import { readPrefix } from '../packages/ip/dist/index.js'
 import { ambientFrom, composeBodies, Exchange, Runtime, respond } from '../packages/nameserver/dist/index.js'
 import { createSiteShares, healthCell, STABILITY_MAX, Verdict } from '../packages/steering/dist/index.js'
-import { buildZone, compileZones } from '../packages/zone/dist/index.js'
+import { buildZone, linkZones } from '../packages/zone/dist/index.js'
 
 const { Packet } = createRequire(import.meta.url)('dns2')
 
@@ -111,7 +111,7 @@ function createSnapshot() {
   const place = { file: 'bench', line: 1, column: 1 }
   const apex = readName('example.org.')
   const steered = [{ owner: readName('www.example.org.'), service: 0, place }]
-  const zones = compileZones([buildZone({ apex, records: readZone(), steered, place }).zone])
+  const zones = linkZones([buildZone({ apex, records: readZone(), steered, place }).zone])
   const endpoints = [10, 11].map((octet, index) => ({
     index,
     id: `web/fra/192.0.2.${octet}`,

@@ -2,7 +2,7 @@ import { createServer } from 'node:net'
 import { composeMessage, type Name, parseMessage, queryMessage, Rtype, readMasterFile, readName } from '@windrose/dns'
 import type { TsigKey, ZoneCopy } from '@windrose/nameserver'
 import { checkTsig, readTsigKey, sendZone, TsigSession } from '@windrose/transfer'
-import { buildZone, compileZones } from '@windrose/zone'
+import { buildZone } from '@windrose/zone'
 import { receiveZone } from '../../packages/transfer/src/receive-zone.ts'
 import { hostilePacket, seededRandom } from '../support/mutations.ts'
 
@@ -20,7 +20,7 @@ const signed = (): Uint8Array => new TsigSession(key, now).sign(query)
 const text = `$TTL 60\n@ SOA ns h 7 1 1 9 1\n@ NS ns\nns A 192.0.2.53\n${Array.from({ length: 900 }, (_, i) => `n${i} TXT "${i}"`).join('\n')}`
 const { records } = readMasterFile({ file: 'zone', text, origin: apex, include: () => ({ problem: 'none' }) })
 const position = { file: 'zone', line: 1, column: 1 }
-const copy: ZoneCopy = { image: compileZones([buildZone({ apex, records, steered: [], position }).zone!]), key }
+const copy: ZoneCopy = { image: buildZone({ apex, records, steered: [], position }).zone!.image, key }
 const options = { copies: [copy], keys: [key], sign: () => new Uint8Array(64), now, onTransfer: () => undefined }
 const source = { source: new Uint8Array(16), family: 4 } as const
 

@@ -9,7 +9,7 @@ import {
   type Service,
   UNPLACED,
 } from '@windrose/steering'
-import { buildZone, compileZones } from '@windrose/zone'
+import { buildZone, linkZones } from '@windrose/zone'
 import fc from 'fast-check'
 import { anyComposition, type Composition } from '../../packages/steering/src/compositions.arbitraries.ts'
 import { anyClient } from '../../packages/steering/src/scenes.arbitraries.ts'
@@ -36,7 +36,7 @@ export const anyWorld: fc.Arbitrary<World> = fc
   })
   .map(({ composition, targets, clients, classes }) => {
     const services = withNames(composition, targets)
-    const zones = compileZones([zoneOf(services.length)])
+    const zones = linkZones([zoneOf(services.length)])
     const map = mapOf(clients, classes)
     const snapshot: Snapshot = {
       revision: '',

@@ -144,7 +144,7 @@ function write(name: string, text: string): void {
 
 function zoneOf(label: string): Parameters<typeof checkDelegation>[0] {
   const zone = Object.keys(ZONES).indexOf(label)
-  return { apex: readName(`${label}.example.`) as Name, image: compiled.zones, signer: compiled.keys!.signers[zone] }
+  return { apex: readName(`${label}.example.`) as Name, zones: compiled.zones, signer: compiled.keys!.signers[zone] }
 }
 
 /** The output of `windrose check --live`, which finds the zone's own name servers at port 53 only. */

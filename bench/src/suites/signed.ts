@@ -102,7 +102,7 @@ async function sharedMegabytes(peer: Peer, world: World, folder: string): Promis
   const compiled = await compileEverything({ file: join(folder, 'windrose.yaml') })
   if ('refusal' in compiled) throw new Error(compiled.refusal)
   const { zones, bodies, signing } = createGeneration(compiled).snapshot
-  const parts = [zones.words, zones.octets, bodies.words, bodies.octets, signing?.table]
+  const parts = [...zones.images.buffers, ...bodies.buffers, signing?.table]
   return parts.reduce((sum, part) => sum + (part?.byteLength ?? 0), 0) / 2 ** 20
 }
 

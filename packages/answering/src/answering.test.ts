@@ -1,7 +1,7 @@
 import workerThreads, { Worker } from 'node:worker_threads'
 import type { Snapshot } from '@windrose/nameserver'
 import { createSiteShares } from '@windrose/steering'
-import { compileZones } from '@windrose/zone'
+import { linkZones } from '@windrose/zone'
 import { startAnswering } from './answering.ts'
 import type { SpareThreads } from './threads/spare-threads.ts'
 
@@ -18,7 +18,7 @@ function snapshotOf(names: readonly string[]): Snapshot {
   const services = names.map((name, index) => ({ name, index, pools: [{ site: 0, siteName: 'fra', endpoints: [] }] }))
   return {
     services,
-    zones: compileZones([]),
+    zones: linkZones([]),
     shares: createSiteShares(1),
     epochs: new Int32Array(1),
   } as unknown as Snapshot

@@ -1,9 +1,15 @@
-import { type Configuration, readConfiguration, readServerAddress, SERVER_EXAMPLE } from '@windrose/config'
-import { equalNames, isWildcard, printName, Rtype, readName } from '@windrose/dns'
+import {
+  type Configuration,
+  type ConfiguredZone,
+  readConfiguration,
+  readServerAddress,
+  SERVER_EXAMPLE,
+} from '@windrose/config'
+import { equalNames, isWildcard, Rtype, readName } from '@windrose/dns'
 import { resolverAddresses } from '@windrose/dns-client'
 import { printAddress } from '@windrose/ip'
 import { checkDelegation, type DelegatedZone } from '@windrose/server/delegation/check-delegation'
-import { compileZones } from '@windrose/zone'
+import { linkZones } from '@windrose/zone'
 import { count } from './count.ts'
 import { CommandFailure, ExitCode } from './exit-code.ts'
 import { print, printJson, say } from './output.ts'
@@ -16,12 +22,12 @@ interface LiveOptions {
 
 /** `windrose check --live ZONE`: compares the zone's delegation on the Internet with the configuration. Returns the exit code. */
 export async function checkLive(file: string, text: string, options: LiveOptions): Promise<ExitCode> {
-  const { configuration } = await readConfiguration(file)
+  const { configuration, zones } = await readConfiguration(file)
   if (configuration === undefined) throw new CommandFailure(`${file} has errors: see "windrose check ${file}"`)
   const apex = readName(text.endsWith('.') ? text : `${text}.`)
-  const zone = 'problem' in apex ? -1 : configuration.zones.findIndex((one) => equalNames(one.apex, apex))
+  const zone = 'problem' in apex ? -1 : zones.findIndex((one) => equalNames(one.apex, apex))
   if (zone < 0) {
-    const known = configuration.zones.map((one) => printName(one.apex)).join(', ')
+    const known = configuration.zones.map((one) => one.apex).join(', ')
     throw new CommandFailure(`no zone "${text}" in ${file}; it has ${known || 'none'}`)
   }
   const { resolver, parent, json } = options
@@ -29,7 +35,7 @@ export async function checkLive(file: string, text: string, options: LiveOptions
     resolvers: resolver === undefined ? resolverAddresses(configuration.server.resolvers) : [readServer(resolver)],
     parent: parent === undefined ? undefined : readServer(parent),
   }
-  const { findings, servers } = await checkDelegation(describeZone(configuration, zone), surroundings).catch(
+  const { findings, servers } = await checkDelegation(describeZone(configuration, zones, zone), surroundings).catch(
     (error) => {
       throw new CommandFailure(`cannot ask the parent of ${text}: ${(error as Error).message}`, ExitCode.unreachable)
     },
@@ -55,9 +61,13 @@ function readServer(text: string): { readonly address: string; readonly port: nu
 }
 
 /** The zone, with one steered name whose answers are compared. */
-function describeZone({ zones, services, sites }: Configuration, zone: number): DelegatedZone {
+function describeZone(
+  { services, sites }: Configuration,
+  zones: readonly ConfiguredZone[],
+  zone: number,
+): DelegatedZone {
   const { apex, steered, signing } = zones[zone]!
-  const delegated = { apex, image: compileZones(zones), signer: signing?.signer }
+  const delegated = { apex, zones: linkZones(zones), signer: signing?.signer }
   const name = steered.find(({ owner, service }) => services[service] !== undefined && !isWildcard(owner))
   if (name === undefined) return delegated
   const siteOf = new Map(

@@ -8,8 +8,9 @@ import { sayProblems } from './say-problems.ts'
 
 /** `windrose check FILE`: reports exactly what `serve` would refuse, with the same code. Returns the exit code. */
 export async function check(file: string, json: boolean): Promise<ExitCode> {
-  const { configuration, problems: ofFiles } = await readConfiguration(file)
-  const problems = configuration === undefined ? ofFiles : [...ofFiles, ...warnOfLostNames(configuration)]
+  const { configuration, zones, problems: ofFiles } = await readConfiguration(file)
+  const problems =
+    configuration === undefined ? ofFiles : [...ofFiles, ...warnOfLostNames(zones, configuration.services)]
   const errors = problems.filter(({ severity }) => severity === 'error').length
   const warnings = problems.length - errors
   if (json) printJson({ ok: configuration !== undefined, errors, warnings, problems: problems.map(withPlace) })

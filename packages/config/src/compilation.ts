@@ -1,4 +1,5 @@
 import type { Problem } from '@windrose/dns'
+import type { BuildCache } from '@windrose/zone'
 import type { DocumentPath } from './document-path.ts'
 import type { FileReader } from './file-reader.ts'
 import type { Settings } from './schema.ts'
@@ -11,6 +12,8 @@ export interface Compilation {
   /** Entries that were left out because their shape is wrong: `sites/fra`. */
   readonly leftOut: ReadonlySet<string>
   readonly reader: FileReader
+  /** Has the zones of the compilation before. */
+  readonly cache: BuildCache
   readonly problems: Problem[]
 }
 

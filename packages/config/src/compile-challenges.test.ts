@@ -25,9 +25,9 @@ zones:
 
 test('a wildcard shares the challenge record of the name above it', async () => {
   const names = '["@", "*", WWW, "*.app", app, _acme-challenge.www, www.example.org.]'
-  const { configuration, problems } = await readWritten(filesOf(names))
+  const { zones, problems } = await readWritten(filesOf(names))
   expect(problems).toEqual([])
-  const steered = configuration!.zones[0]!.steered.filter(({ answers }) => answers?.join() === '16')
+  const steered = zones[0]!.steered.filter(({ answers }) => answers?.join() === '16')
   expect(steered.map(({ owner }) => printName(owner).toLowerCase())).toEqual([
     '_acme-challenge.example.org.',
     '_acme-challenge.www.example.org.',

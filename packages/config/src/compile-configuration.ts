@@ -1,4 +1,6 @@
 import { join } from 'node:path'
+import { printName } from '@windrose/dns'
+import { isChallenge } from '@windrose/zone'
 import type { Compilation, ConfigurationOptions } from './compilation.ts'
 import { findLoadTargets } from './compile-capacity.ts'
 import { compileChecks } from './compile-checks.ts'
@@ -14,12 +16,13 @@ import { compileServer } from './compile-server.ts'
 import { compileServices } from './compile-services.ts'
 import { compileSites } from './compile-sites.ts'
 import { compileVantages, compileViews } from './compile-views.ts'
-import { compileZoneFiles } from './compile-zones.ts'
-import type { Configuration } from './configuration.ts'
+import { compileZones } from './compile-zones.ts'
+import type { Configuration, ZoneSummary } from './configuration.ts'
 import { refuseBadAreas } from './named-areas.ts'
 import { withServedBy } from './nest-services.ts'
 import { reportCircles } from './report-circles.ts'
 import type { Settings } from './schema.ts'
+import type { ConfiguredZone } from './sign-zone.ts'
 import { stateDirOf } from './state-dir.ts'
 import { warnOfLargeAnswers } from './warn-of-large-answers.ts'
 import { warnOfLowRates } from './warn-of-low-rates.ts'
@@ -33,7 +36,10 @@ import { warnOfUnused } from './warn-of-unused.ts'
  *
  * Adds all problems to the compilation. The result can be used only if none of them is an error.
  */
-export function compileConfiguration(compilation: Compilation, options: ConfigurationOptions): Configuration {
+export function compileConfiguration(
+  compilation: Compilation,
+  options: ConfigurationOptions,
+): { readonly configuration: Configuration; readonly zones: readonly ConfiguredZone[] } {
   const { settings, reader } = compilation
   const { file } = compilation.document.source
   const listen = compileListen(compilation, options)
@@ -57,7 +63,7 @@ export function compileConfiguration(compilation: Compilation, options: Configur
     databases: opened,
   })
   const databases = compileDatabases(compilation, opened, { sites, mapSpecs })
-  const { zones, transfers } = compileZoneFiles(compilation, services)
+  const { zones, transfers } = compileZones(compilation, services)
   reportCircles(compilation, services, zones)
   warnOfLargeAnswers(compilation, services, zones)
   warnOfMissingFamilies(compilation, services)
@@ -67,7 +73,7 @@ export function compileConfiguration(compilation: Compilation, options: Configur
   warnOfUnused(compilation)
   warnOfUnknownAreas(compilation, opened, namedAreas)
   warnOfOverruledAreas(compilation, rules, namedAreas)
-  return {
+  const configuration: Configuration = {
     file,
     revision: reader.revision(file, JSON.stringify(fleetSettings(settings))),
     files: reader.files(),
@@ -77,7 +83,7 @@ export function compileConfiguration(compilation: Compilation, options: Configur
     services,
     endpoints: withServedBy(inventory.endpoints, services),
     probeTargets,
-    zones,
+    zones: zones.map(summariseZone),
     transfers,
     geo: {
       databases,
@@ -98,6 +104,11 @@ export function compileConfiguration(compilation: Compilation, options: Configur
     health: compileHealth(compilation, { ...views, listen }),
     log: settings.log,
   }
+  return { configuration, zones }
+}
+
+function summariseZone({ apex, records, steered }: ConfiguredZone): ZoneSummary {
+  return { apex: printName(apex), records, steered: steered.filter((name) => !isChallenge(name)).length }
 }
 
 /**

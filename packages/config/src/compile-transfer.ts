@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import { type FileRr, type Name, nameKey, type Problem, printName, Rtype } from '@windrose/dns'
+import { type Name, nameKey, type Problem, printName, type Rr, Rtype } from '@windrose/dns'
 import type { TsigKey } from '@windrose/nameserver'
 import type { Primary } from '@windrose/transfer'
 import { isChallenge, type SteeredName } from '@windrose/zone'
@@ -58,10 +58,12 @@ export function reportMissingCopy(compilation: Compilation, path: DocumentPath, 
   })
 }
 
-/** The primary's records, without those that steering replaces here. */
-export function withoutSteered(records: readonly FileRr[], steered: readonly SteeredName[]): readonly FileRr[] {
+/** Returns whether steering replaces a record of the primary here. */
+export function replacedBy(steered: readonly SteeredName[]): (record: Rr) => boolean {
   const replaced = new Map(steered.map((name) => [nameKey(name.owner), isChallenge(name) ? TEXTS : ADDRESSES]))
-  return records.filter(({ owner, rtype }) => replaced.get(nameKey(owner))?.has(rtype) !== true)
+  // Making a key is slow, and most records of a large zone are not looked up.
+  const lengths = new Set(steered.map(({ owner }) => owner.length))
+  return ({ owner, rtype }) => lengths.has(owner.length) && replaced.get(nameKey(owner))?.has(rtype) === true
 }
 
 const ADDRESSES: ReadonlySet<number> = new Set([Rtype.A, Rtype.AAAA, Rtype.CNAME])

@@ -1,5 +1,6 @@
 import { printName, printRr } from '@windrose/dns'
 import { WHOAMI_SERVICE } from '@windrose/nameserver'
+import { zoneRecords } from '@windrose/zone'
 import { listProblems, readWritten, type WrittenFiles, ZONE_FILE } from './written-configuration.arbitraries.ts'
 
 /** Each configuration with the exact output. */
@@ -139,14 +140,14 @@ describe('a zone', () => {
 
   test('a zone has its records and steered names: relative, absolute, wildcard and at the apex', async () => {
     const steer = '{ "@": web, www: web, "*.app": web, me.example.org.: whoami, "Shop": api }'
-    const { configuration, problems } = await readWritten({
+    const { zones, problems } = await readWritten({
       'windrose.yaml': `${SERVICES}zones:\n  Example.org: { records: zones/org.zone, steer: ${steer} }\n`,
       'zones/org.zone': ZONE_FILE,
     })
     expect(problems).toEqual([])
-    const [zone] = configuration?.zones ?? []
+    const [zone] = zones
     expect(printName(zone!.apex)).toBe('Example.org.')
-    expect(zone?.records).toHaveLength(6)
+    expect(zone?.records).toBe(6)
     expect(zone?.steered.map(({ owner, service, position }) => [printName(owner), service, position.column])).toEqual([
       ['Example.org.', 0, position('"@"')],
       ['www.Example.org.', 0, position('www')],
@@ -224,8 +225,8 @@ describe('a zone', () => {
     const yaml = `state_dir: state\n${ONE_SERVICE}zones:\n  example.org: { records: ${records}, steer: { www: web } }\n`
     const files = { 'windrose.yaml': yaml, [file]: text }
     expect(await listProblems(files)).toMatch(listing)
-    const { configuration } = await readWritten(files)
-    expect(printRr(configuration!.zones[0]!.records.at(-1)!)).toBe('www.example.org. 3600 IN HTTPS 1 .')
+    const { zones } = await readWritten(files)
+    expect(printRr([...zoneRecords(zones[0]!)].at(-1)!)).toBe('www.example.org. 3600 IN HTTPS 1 .')
   })
 
   test('a transferred zone whose saved copy has an error is left out with a warning, and the others are served', async () => {
@@ -237,8 +238,8 @@ zones: { example.org: { records: org.zone }, example.net: { records: { primaries
       'state/zones/example.net.zone': 'example.net. 60 IN SOA ns1 h 1 2 3 4 5\nexample.net. 60 IN DS 1 8 2 AB\n',
     }
     expect(await listProblems(files)).toMatch(/warning: .*the saved copy has an error in line 2: invalid digest "AB"/)
-    const { configuration } = await readWritten(files)
-    expect(configuration!.zones.map(({ apex }) => printName(apex))).toEqual(['example.org.'])
+    const { zones } = await readWritten(files)
+    expect(zones.map(({ apex }) => printName(apex))).toEqual(['example.org.'])
   })
 
   test('warns of a zone inside another one that does not delegate it', async () => {

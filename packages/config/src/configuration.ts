@@ -8,7 +8,6 @@ import type { TransferredZone } from './compile-transfer.ts'
 import type { Role } from './control-tokens.ts'
 import type { HealthConfiguration } from './health-configuration.ts'
 import type { LogLevel } from './schema.ts'
-import type { ConfiguredZone } from './sign-zone.ts'
 import type { SocketAddress } from './socket-address.ts'
 
 /** windrose.yaml and all files that it names, checked and compiled: what `serve` runs on. Immutable. */
@@ -28,7 +27,7 @@ export interface Configuration {
   readonly endpoints: readonly ConfiguredEndpoint[]
   /** Each target once, however many endpoints use it. */
   readonly probeTargets: readonly ProbeTarget[]
-  readonly zones: readonly ConfiguredZone[]
+  readonly zones: readonly ZoneSummary[]
   /** Zones that are transferred from primaries. Zones without a copy yet are not in `zones`. */
   readonly transfers: readonly TransferredZone[]
   readonly geo: GeoConfiguration
@@ -159,4 +158,14 @@ export interface ServerConfiguration {
   readonly checkDelegationMs: number | undefined
   /** The settings of the name server package. */
   readonly settings: NameServerSettings
+}
+
+/** A served zone. Its records are in its image. */
+export interface ZoneSummary {
+  /** `gslb.example.com.` */
+  readonly apex: string
+  /** Records of the master file. */
+  readonly records: number
+  /** Number of steered names. */
+  readonly steered: number
 }

@@ -1,21 +1,21 @@
+import { isUtf8 } from 'node:buffer'
 import { createHash } from 'node:crypto'
 import { readdirSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import { matchGlob } from '@windrose/health'
-import { readRegularFile, reasonOf } from './read-regular-file.ts'
+import { digestOf, type FileContent, hashText, stampOf, textOf } from './file-content.ts'
+import { readRegularFile, reasonOf, shared } from './read-regular-file.ts'
 
 /** Reads text files and records their names: the revision covers all of them, and the watcher watches them. */
 export interface FileReader {
   readonly sandbox: Sandbox | undefined
-  /** With `mayHoldOctets` the file does not have to be UTF-8: see `readMasterFile`. */
-  readonly read: (
-    path: string,
-    mayHoldOctets?: boolean,
-  ) => { readonly file: string; readonly text: string } | { readonly problem: string }
+  readonly read: (path: string) => { readonly file: string; readonly text: string } | { readonly problem: string }
+  /** A master file does not have to be UTF-8, and its text is made only if it is needed. */
+  readonly readMaster: (path: string) => MasterFile | { readonly problem: string }
   /** The files that match the pattern, sorted; a * stands for any characters. A problem if the folder cannot be read. */
   readonly list: (pattern: string) => readonly string[] | { readonly problem: string }
-  /** The same for a file that belongs to one server: it does not count for the revision. */
-  readonly readOwn: (path: string) => { readonly file: string; readonly text: string } | { readonly problem: string }
+  /** `readMaster` for the copy of a transferred zone, which belongs to one server: it does not count for the revision. */
+  readonly readCopy: (path: string) => MasterFile | { readonly problem: string }
   /** Drops the content of a damaged file. False if it was given instead of read from the disk: then it may be new. */
   readonly dropSaved: (path: string) => boolean
   /** The text of a file that was already read. */
@@ -24,6 +24,7 @@ export interface FileReader {
   readonly files: () => readonly string[]
   /** The content of all files that were read. */
   readonly contents: () => FileContents
+  readonly knownFiles: () => KnownFiles
   /**
    * The first 12 hexadecimal digits of a SHA-256 over everything that was read. `instead` replaces the text of `file` and of
    * files found by `list`.
@@ -40,6 +41,19 @@ export interface Sandbox {
   readonly databases: readonly string[]
 }
 
+export interface MasterFile {
+  readonly file: string
+  /** In octets. */
+  readonly size: number
+  /** A hash of the octets. */
+  readonly digest: string
+  /** The text, or that of the first octets. */
+  readonly text: (octets?: number) => string
+}
+
+/** The master files of a compilation by absolute path, so that the next one need not read those that are unchanged. */
+export type KnownFiles = ReadonlyMap<string, FileContent>
+
 /** The octets of files by absolute path. */
 export type FileContents = ReadonlyMap<string, Uint8Array>
 
@@ -53,24 +67,53 @@ export function createFileReader(
   octetsMax: number = OCTETS_MAX,
   given: FileContents = new Map(),
   sandbox?: Sandbox,
+  before: KnownFiles = new Map(),
 ): FileReader {
-  const contents = new Map<string, Content>()
+  const contents = new Map<string, FileContent | { readonly problem: string }>()
   /** Files that do not count for the revision. */
   const apart = new Set<string>()
   let octetsLeft = octetsMax
 
-  function read(path: string, mayHoldOctets = false): { file: string; text: string } | { problem: string } {
+  function load(absolute: string): FileContent | { problem: string } {
+    const known = before.get(absolute)
+    const sent = given.get(absolute)
+    if (sent !== undefined) return sent === known?.octets ? known : { octets: shared(sent) }
+    const stamp = sandbox ? undefined : stampOf(absolute)
+    if (stamp !== undefined && stamp === known?.stamp) return known
+    const octets = sandbox ? NOT_SENT : readRegularFile(absolute, octetsLeft)
+    if ('problem' in octets) return { problem: `cannot read ${absolute}: ${octets.problem}` }
+    return known !== undefined && Buffer.compare(octets, known.octets) === 0 ? { ...known, stamp } : { octets, stamp }
+  }
+
+  function contentOf(path: string): FileContent | { problem: string } {
     const absolute = resolve(path)
     let content = contents.get(absolute)
     if (content === undefined) {
-      const octets = given.get(absolute) ?? (sandbox ? NOT_SENT : readRegularFile(absolute, octetsLeft))
-      content = readContent(absolute, octets)
+      content = load(absolute)
       contents.set(absolute, content)
       if ('octets' in content) octetsLeft -= content.octets.length
     }
+    return content
+  }
+
+  function read(path: string): { file: string; text: string } | { problem: string } {
+    const content = contentOf(path)
     if ('problem' in content) return content
-    if (!content.isUtf8 && !mayHoldOctets) return { problem: `${path} is not UTF-8 text` }
-    return { file: path, text: content.text }
+    return isUtf8(content.octets)
+      ? { file: path, text: textOf(content.octets) }
+      : { problem: `${path} is not UTF-8 text` }
+  }
+
+  function readMaster(path: string): MasterFile | { problem: string } {
+    const content = contentOf(path)
+    if ('problem' in content) return content
+    const { octets } = content
+    return {
+      file: path,
+      size: octets.length,
+      digest: digestOf(content),
+      text: (end) => textOf(octets.subarray(0, end)),
+    }
   }
 
   /** The result of a pattern is cached like a file. */
@@ -81,7 +124,7 @@ export function createFileReader(
       ? (given.get(listing) ?? matchNames(pattern, sandbox && given))
       : Buffer.from(basename(pattern))
     if ('problem' in names) return names
-    if (isPattern) contents.set(listing, readContent(listing, names))
+    if (isPattern) contents.set(listing, { octets: names })
     // Given names may come from another thread, as plain octets.
     const files = Buffer.from(names)
       .toString()
@@ -96,24 +139,24 @@ export function createFileReader(
     const hash = createHash('sha256')
     for (const [path, content] of contents) {
       if ('problem' in content || apart.has(path)) continue
-      const text = path === resolve(file) ? instead : content.text
-      hash.update(`${text.length}\n`).update(text)
+      hashText(hash, path === resolve(file) ? instead : content.octets)
     }
     return hash.digest('hex').slice(0, 12)
   }
 
   function known(path: string): string | undefined {
     const content = contents.get(resolve(path))
-    return content === undefined || 'problem' in content ? undefined : content.text
+    return content === undefined || 'problem' in content ? undefined : textOf(content.octets)
   }
 
   return {
     sandbox,
     read,
     list,
-    readOwn: (path) => {
+    readMaster,
+    readCopy: (path) => {
       apart.add(resolve(path))
-      return read(path, true)
+      return readMaster(path)
     },
     dropSaved: (path) => {
       if (given.has(resolve(path))) return false
@@ -123,6 +166,7 @@ export function createFileReader(
     known,
     files: () => [...contents.keys()],
     contents: () => new Map([...contents].flatMap(([path, one]) => ('octets' in one ? [[path, one.octets]] : []))),
+    knownFiles: () => new Map([...contents].flatMap(([path, one]) => ('digest' in one ? [[path, one]] : []))),
     revision,
   }
 }
@@ -151,25 +195,5 @@ function namesIn(files: FileContents, folder: string): string[] {
 
 const NOT_SENT = { problem: 'it was not sent, and the configuration in force does not have it' }
 
-type Content =
-  | { readonly text: string; readonly isUtf8: boolean; readonly octets: Uint8Array }
-  | { readonly problem: string }
-
 /** Enough for several million records. */
 const OCTETS_MAX = 512 << 20
-
-function readContent(path: string, octets: ReturnType<typeof readRegularFile>): Content {
-  if ('problem' in octets) return { problem: `cannot read ${path}: ${octets.problem}` }
-  try {
-    return { text: UTF_8.decode(octets), isUtf8: true, octets }
-  } catch {
-    // The same encoding as in master files: U+DC80 to U+DCFF are the octets 128 to 255.
-    const text = LATIN_1.decode(octets).replace(/[^\0-\x7f]/g, (_, at: number) =>
-      String.fromCharCode(0xdc00 + octets[at]!),
-    )
-    return { text, isUtf8: false, octets }
-  }
-}
-
-const UTF_8 = new TextDecoder('utf-8', { fatal: true })
-const LATIN_1 = new TextDecoder('latin1')

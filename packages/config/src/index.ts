@@ -1,10 +1,19 @@
+export { buildKey } from './build-key.ts'
 export { readChallengeName } from './compile-challenges.ts'
 export { includedAmong, updatedFiles } from './compile-databases.ts'
 export type { Secondaries } from './compile-secondaries.ts'
-export type { Configuration, ControlConfiguration, GeoConfiguration, NotifyTarget, Site } from './configuration.ts'
+export type {
+  Configuration,
+  ControlConfiguration,
+  GeoConfiguration,
+  NotifyTarget,
+  Site,
+  ZoneSummary,
+} from './configuration.ts'
 export type { Grant, Role } from './control-tokens.ts'
 export { printDuration, readDuration } from './duration.ts'
-export type { FileContents, Sandbox } from './file-reader.ts'
+export { stampOf } from './file-content.ts'
+export type { FileContents, KnownFiles, Sandbox } from './file-reader.ts'
 export { configurationJsonSchema } from './json-schema.ts'
 export { printProblem, printProblems } from './print-problem.ts'
 export { readAreaKey } from './read-area-key.ts'

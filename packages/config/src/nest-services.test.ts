@@ -95,10 +95,10 @@ zones: { example.org: { records: zone, steer: { ${steer} } } }
 })
 
 test('a name may be steered to one site of a service, and fences still apply', async () => {
-  const { configuration, problems } = await readWritten(STEERED('www: web, fra-www: web/fra, sin-www: web/sin'))
+  const { configuration, zones, problems } = await readWritten(STEERED('www: web, fra-www: web/fra, sin-www: web/sin'))
   expect(problems).toEqual([])
   const [, , , fra, sin] = configuration!.services
-  expect(configuration!.zones[0]!.steered.map(({ service }) => service)).toEqual([0, 3, 4])
+  expect(zones[0]!.steered.map(({ service }) => service)).toEqual([0, 3, 4])
   expect(servicesWithin(sin!).map(({ name, pools }) => [name, pools.map(({ siteName }) => siteName)])).toEqual([
     ['web/sin', ['sin']],
     ['web', ['sin']],

@@ -1,14 +1,16 @@
 import { resolve } from 'node:path'
 import type { Problem } from '@windrose/dns'
+import { BuildCache } from '@windrose/zone'
 import type { Compilation, ConfigurationOptions } from './compilation.ts'
 import { compileConfiguration } from './compile-configuration.ts'
 import type { Configuration } from './configuration.ts'
-import { createFileReader, type FileContents, type FileReader, type Sandbox } from './file-reader.ts'
+import { createFileReader, type FileContents, type FileReader, type KnownFiles, type Sandbox } from './file-reader.ts'
 import { hideForeignText } from './hide-foreign-text.ts'
 import { includeParts } from './include-parts.ts'
 import { withMachineSettings } from './machine-settings.ts'
 import { readDocument } from './read-document.ts'
 import { readSettings } from './read-settings.ts'
+import type { ConfiguredZone } from './sign-zone.ts'
 import { problemAt } from './source-document.ts'
 import { lineAt, type SourceText, sourceText } from './source-text.ts'
 import { withTodaysKeys } from './with-todays-keys.ts'
@@ -16,6 +18,10 @@ import { withTodaysKeys } from './with-todays-keys.ts'
 /** The configuration, if it has no errors, and all problems including warnings. */
 export interface ReadConfiguration {
   readonly configuration?: Configuration
+  /** In the order of `configuration.zones`; empty without a configuration. */
+  readonly zones: readonly ConfiguredZone[]
+  /** For the next reading. */
+  readonly knownFiles: KnownFiles
   /** The content of the files when they were read. */
   readonly contents: FileContents
   readonly problems: readonly Problem[]
@@ -27,29 +33,36 @@ export interface ReadConfiguration {
  * All problems are listed at once, by file and line. With an error among them there is no configuration: `serve` refuses exactly
  * these errors, and `check` prints them. Never throws.
  *
- * Files in `contents` are not read from the disk.
+ * Files in `contents` are not read from the disk. Neither are unchanged `knownFiles`, and zones in `cache` are not compiled again.
  */
 export async function readConfiguration(
   file: string,
   options: ConfigurationOptions & {
     readonly contents?: FileContents | undefined
     readonly sandbox?: Sandbox | undefined
+    readonly knownFiles?: KnownFiles | undefined
+    readonly cache?: BuildCache
   } = {},
 ): Promise<ReadConfiguration> {
-  const reader = createFileReader(undefined, options.contents, options.sandbox)
+  const reader = createFileReader(undefined, options.contents, options.sandbox, options.knownFiles)
   const problems: Problem[] = []
-  const configuration = compileFile(file, options, { reader, problems })
+  const compiled = compileFile(file, options, { reader, problems, cache: options.cache ?? new BuildCache() })
   const quoted = withSourceLines(problems, reader)
   const sorted = sortProblems(reader.sandbox === undefined ? hideForeignText(quoted, file) : quoted, reader)
-  const isRefused = configuration === undefined || problems.some(({ severity }) => severity === 'error')
-  return { ...(isRefused ? {} : { configuration }), contents: reader.contents(), problems: sorted }
+  const isRefused = compiled === undefined || problems.some(({ severity }) => severity === 'error')
+  return {
+    ...(isRefused ? { zones: [] } : compiled),
+    knownFiles: reader.knownFiles(),
+    contents: reader.contents(),
+    problems: sorted,
+  }
 }
 
 function compileFile(
   file: string,
   options: ConfigurationOptions,
-  { reader, problems }: Pick<Compilation, 'reader' | 'problems'>,
-): Configuration | undefined {
+  { reader, problems, cache }: Pick<Compilation, 'reader' | 'problems' | 'cache'>,
+): ReturnType<typeof compileConfiguration> | undefined {
   const read = reader.read(file)
   if ('problem' in read) {
     problems.push({ severity: 'error', position: { file, line: 1, column: 1 }, message: read.problem })
@@ -63,19 +76,21 @@ function compileFile(
   for (const finding of findings) problems.push(problemAt(document, finding))
   if (settings === undefined) return undefined
   const own = withMachineSettings(settings, options.env ?? process.env, problems)
-  return compileConfiguration({ document, settings: own, leftOut, reader, problems }, options)
+  return compileConfiguration({ document, settings: own, leftOut, reader, cache, problems }, options)
 }
 
 /** Adds the source line to problems of zones: zones are built from values and know only the position. */
 function withSourceLines(problems: readonly Problem[], reader: FileReader): Problem[] {
-  const sources = new Map<string, SourceText>()
+  const sources = new Map<string, SourceText | undefined>()
   return problems.map((problem) => {
     const { file, line } = problem.position
-    const text = problem.sourceLine === undefined ? reader.known(file) : undefined
-    if (text === undefined) return problem
-    const source = sources.get(file) ?? sourceText(file, text)
-    sources.set(file, source)
-    return { ...problem, sourceLine: lineAt(source, line) }
+    if (problem.sourceLine !== undefined) return problem
+    if (!sources.has(file)) {
+      const text = reader.known(file)
+      sources.set(file, text === undefined ? undefined : sourceText(file, text))
+    }
+    const source = sources.get(file)
+    return source === undefined ? problem : { ...problem, sourceLine: lineAt(source, line) }
   })
 }
 

@@ -18,7 +18,7 @@ import { issueMessage } from './schema-findings.ts'
 export function readTable(compilation: Compilation, name: string): NetworkRow[] | TableProblem | undefined {
   const { reader, document } = compilation
   const file = relativeFile(document.source.file, name)
-  if (/\.(ya?ml|json)$/i.test(name) || 'problem' in reader.read(file, true)) return undefined
+  if (/\.(ya?ml|json)$/i.test(name) || 'problem' in reader.readMaster(file)) return undefined
   // Without a header, "de" is a site if there is one of that name, and "DE" is a country.
   const isSite = (cell: string): boolean => Object.hasOwn(compilation.settings.sites, cell) || cell.length > 2
   const rows = readNetworkTable(reader.contents().get(resolve(file))!, isSite)

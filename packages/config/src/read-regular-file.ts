@@ -24,7 +24,7 @@ export function readRegularFile(path: string, octetsMax: number): Uint8Array | {
 }
 
 function readUpTo(descriptor: number, size: number, octetsMax: number): Uint8Array | { readonly problem: string } {
-  let octets = new Uint8Array(size + 1)
+  let octets = new Uint8Array(size < SHARED_OCTETS_MIN ? new ArrayBuffer(size + 1) : new SharedArrayBuffer(size + 1))
   let length = 0
   for (;;) {
     const read = readSync(descriptor, octets, length, octets.length - length, null)
@@ -37,6 +37,16 @@ function readUpTo(descriptor: number, size: number, octetsMax: number): Uint8Arr
     octets = larger
   }
 }
+
+/** Large files are kept in shared memory, so that threads can pass them on at no cost. */
+export function shared(octets: Uint8Array): Uint8Array {
+  if (octets.length < SHARED_OCTETS_MIN || octets.buffer instanceof SharedArrayBuffer) return octets
+  const copy = new Uint8Array(new SharedArrayBuffer(octets.length))
+  copy.set(octets)
+  return copy
+}
+
+const SHARED_OCTETS_MIN = 256 << 10
 
 function kindOf(path: string): string {
   const found = statSync(path)

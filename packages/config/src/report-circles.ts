@@ -9,11 +9,7 @@ import { servicesWithin } from './nest-services.ts'
  * Reports names of endpoints that lead back to themselves, or through too many others. An alias would be answered with SERVFAIL
  * and is refused. A CNAME is a warning: two services may be each other's last resort.
  */
-export function reportCircles(
-  compilation: Compilation,
-  services: readonly Service[],
-  zones: readonly Pick<Zone, 'records' | 'steered'>[],
-): void {
+export function reportCircles(compilation: Compilation, services: readonly Service[], zones: readonly Zone[]): void {
   const endpoints = services.map((service) =>
     servicesWithin(service).flatMap(({ pools }) => pools.flatMap((pool) => pool.endpoints.filter(isName))),
   )

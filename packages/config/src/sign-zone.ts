@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { type FileRr, type Name, type Position, printName, Rtype } from '@windrose/dns'
+import { type FileRr, type Name, type Position, printName, type Rr, Rtype, TTL_MAX } from '@windrose/dns'
 import type { Zone } from '@windrose/zone'
 import { type Compilation, report, reportError } from './compilation.ts'
 import type { Secondaries } from './compile-secondaries.ts'
@@ -53,27 +53,25 @@ export function signZone(
   return undefined
 }
 
-/**
- * The records of the file and those of the signer. The file may already have DNSKEY records of other providers (RFC 8901).
- * Resolvers cache all keys for DNSKEY_TTL at most, because a rollover waits only that long.
- */
-export function withSignerRecords(
-  { records }: ZoneSigning,
-  file: readonly FileRr[],
-  position: Position,
-): readonly FileRr[] {
-  const ofFile = file.map((record) =>
-    record.rtype === Rtype.DNSKEY ? { ...record, ttl: Math.min(record.ttl, DNSKEY_TTL) } : record,
-  )
-  const known = ofFile.filter(({ rtype }) => rtype === Rtype.DNSKEY || rtype === Rtype.CDS || rtype === Rtype.CDNSKEY)
+/** Resolvers cache all keys for DNSKEY_TTL at most, because a rollover waits only that long. */
+export function withKeyTtl(record: FileRr): FileRr {
+  return record.rtype === Rtype.DNSKEY ? { ...record, ttl: Math.min(record.ttl, DNSKEY_TTL) } : record
+}
+
+export function isKeyRecord({ rtype }: Rr): boolean {
+  return rtype === Rtype.DNSKEY || rtype === Rtype.CDS || rtype === Rtype.CDNSKEY
+}
+
+/** The records that the signer adds to the `known` key records of the file, which may be those of other providers (RFC 8901). */
+export function signerRecords({ records }: ZoneSigning, known: readonly Rr[], position: Position): readonly FileRr[] {
   // A record with algorithm 0 asks the parent to remove the DS record. It must be alone: RFC 8078 section 4.
   const isLeaving = known.some(({ rtype, rdata }) => rtype !== Rtype.DNSKEY && rdata[rtype === Rtype.CDS ? 2 : 3] === 0)
-  const added = records.flatMap((record) => {
+  return records.flatMap((record) => {
     if (isLeaving && record.rtype !== Rtype.DNSKEY) return []
     const others = known.filter(({ rtype }) => rtype === record.rtype)
     if (others.some(({ rdata }) => Buffer.compare(rdata, record.rdata) === 0)) return []
     // All records of an RRset have the same TTL.
-    return [{ ...record, ttl: others[0]?.ttl ?? record.ttl, position }]
+    const ttl = others.length === 0 ? record.ttl : others.reduce((least, { ttl }) => Math.min(least, ttl), TTL_MAX)
+    return [{ ...record, ttl, position }]
   })
-  return [...ofFile, ...added]
 }

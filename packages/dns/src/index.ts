@@ -14,8 +14,9 @@ export {
 export { composeEdns, DNSSEC_OK, type Edns, type EdnsOptionValue } from './edns.ts'
 export { EdnsOption } from './edns-option.ts'
 export { type Entry, EntryReader } from './master-file/entries.ts'
-export { type MasterFileSource, readMasterFile } from './master-file/read-master-file.ts'
+export { type MasterFileSource, readMasterFile, scanMasterFile } from './master-file/read-master-file.ts'
 export type { Include } from './master-file/reading.ts'
+export { settleRrsets } from './master-file/settle-rrsets.ts'
 export { HEADER_OCTETS, HeaderFlag, MESSAGE_OCTETS_MAX, type Message, type Question } from './message.ts'
 export { lacksFinalDot } from './missing-dot.ts'
 export {

@@ -9,7 +9,7 @@ export const MISSING_DOT_HINT = 'names are relative to $ORIGIN; a final dot is m
  * it may be intended.
  */
 export function lacksFinalDot(text: string, origin: Name): boolean {
-  if (text === '@' || text.endsWith('.') || labelCount(origin) < 2) return false
+  if (!text.includes('.') || text.endsWith('.') || labelCount(origin) < 2) return false
   const alone = readName(text, ROOT)
   return !('problem' in alone) && isWithin(alone, origin)
 }

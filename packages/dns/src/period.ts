@@ -6,6 +6,8 @@ export const TTL_MAX = 0x7fffffff
  * Returns seconds, possibly above TTL_MAX; undefined for any other text.
  */
 export function readPeriod(text: string): number | undefined {
+  // Each class and type of a master file is tried as a period first.
+  if (text.charCodeAt(0) > NINE) return undefined
   if (/^[0-9]+$/.test(text)) return Number(text)
   if (!/^(?:[0-9]+[wdhms])+$/i.test(text)) return undefined
   let seconds = 0
@@ -15,4 +17,5 @@ export function readPeriod(text: string): number | undefined {
   return seconds
 }
 
+const NINE = 0x39
 const SECONDS: Readonly<Record<string, number>> = { w: 604_800, d: 86_400, h: 3600, m: 60, s: 1 }

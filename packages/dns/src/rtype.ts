@@ -106,7 +106,7 @@ export function printRtype(rtype: number): string {
 
 /** The type that a mnemonic or `TYPE123` names, in any case; undefined when it names none. */
 export function rtypeOf(text: string): number | undefined {
-  const upper = text.toUpperCase()
+  const upper = NUMBERS.has(text) ? text : text.toUpperCase()
   const known = NUMBERS.get(upper)
   if (known !== undefined) return known
   const digits = /^TYPE(0|[1-9][0-9]{0,4})$/.exec(upper)?.[1]

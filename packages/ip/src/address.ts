@@ -31,18 +31,22 @@ export function isWildcard(address: string): boolean {
   return address === '0.0.0.0' || address === '::'
 }
 
-const DECIMAL_OCTET = /^(?:0|[1-9][0-9]{0,2})$/
+const ZERO = 0x30
 const HEX_GROUP = /^[0-9A-Fa-f]{1,4}$/
 
+/** One pass without making strings: a zone may have millions of addresses. */
 function readIpv4(text: string): Address | undefined {
-  const parts = text.split('.')
-  if (parts.length !== 4) return undefined
   const address = new Uint8Array(4)
-  for (const [i, part] of parts.entries()) {
-    if (!DECIMAL_OCTET.test(part) || Number(part) > 255) return undefined
-    address[i] = Number(part)
+  let at = 0
+  for (let i = 0; i < 4; i++) {
+    if (i > 0 && text[at++] !== '.') return undefined
+    const start = at
+    let value = 0
+    while (at < text.length && text[at]! >= '0' && text[at]! <= '9') value = value * 10 + text.charCodeAt(at++) - ZERO
+    if (at === start || value > 255 || (at > start + 1 && text[start] === '0')) return undefined
+    address[i] = value
   }
-  return address
+  return at === text.length ? address : undefined
 }
 
 function readIpv6(text: string): Address | undefined {

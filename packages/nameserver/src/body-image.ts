@@ -1,3 +1,5 @@
+import { type Block, rrsetCount, type ZoneImage } from '@windrose/zone'
+
 /**
  * The static responses, composed once: everything that follows the question, ready to be copied.
  *
@@ -5,15 +7,10 @@
  * in a negative answer). It is composed for the longest possible question. For a shorter one, each pointer is lowered by the
  * difference; `pointers` lists their positions. A pointer to the whole question (0xC00C) never changes.
  *
- * Bodies are numbered: first one per RRset of the zone image, then one negative body per zone.
+ * Each zone has a block of bodies: BODY_WORDS words for each, then the lists of pointer positions. A body has the number of its
+ * RRset, and the last one is the negative body.
  */
-export interface BodyImage {
-  /** BODY_WORDS words per body, then the lists of pointer positions. In shared memory. */
-  readonly words: Int32Array
-  readonly octets: Uint8Array
-  /** Number of bodies before the first negative one. */
-  readonly rrsets: number
-}
+export type BodyImage = Block
 
 /** The words of one body. */
 export const Body = {
@@ -21,35 +18,49 @@ export const Body = {
   length: 1,
   /** Length without the optional additional records. If this does not fit into the response, the response is truncated. */
   required: 2,
+  /** First word of the pointer positions. */
+  pointers: 3,
+} as const
+
+/** The fields of 16 bits, by the half word in which they are. */
+export const BodyHalf = {
   /** Counts of the three sections. */
-  answers: 3,
-  authorities: 4,
-  additionals: 5,
+  answers: 8,
+  authorities: 9,
+  additionals: 10,
   /** Additional records within `required`. */
-  requiredAdditionals: 6,
+  requiredAdditionals: 11,
   /** Octets of the name of the question that the body was composed for. */
-  qnameLength: 7,
-  /** First word of the pointer positions, and their number. */
-  pointers: 8,
-  pointerCount: 9,
+  qnameLength: 12,
+  pointerCount: 13,
   /** 1 if the AA bit is set, 0 in a referral. */
-  authoritative: 10,
+  authoritative: 14,
   /**
    * 1 if the body is not the whole answer: a CNAME to a name that may be in our zones, SVCB or HTTPS records whose targets are
    * steered and whose addresses are added as hints, or MX and SRV records whose hosts are steered.
    */
-  leadsOn: 11,
+  leadsOn: 15,
 } as const
 
-/** The words of a body fill one cache line of the processor. */
-export const BODY_WORDS = 16 as const
+/** Two bodies fill one cache line of the processor. */
+export const BODY_WORDS = 8 as const
 
 /** The body of a zone's negative answers, its SOA: the same for NODATA and NXDOMAIN. */
-export function negativeBody(bodies: BodyImage, zone: number): number {
-  return bodies.rrsets + zone
+export function negativeBody(image: ZoneImage): number {
+  return rrsetCount(image)
 }
 
 /** One word of one body. */
 export function bodyWord(bodies: BodyImage, body: number, word: number): number {
   return bodies.words[body * BODY_WORDS + word]!
+}
+
+/** One field of 16 bits of one body. */
+export function bodyHalf(bodies: BodyImage, body: number, half: number): number {
+  return (bodyWord(bodies, body, half >> 1) >>> ((half & 1) << 4)) & 0xffff
+}
+
+/** Sets a field of 16 bits that is still 0. A larger count belongs to a body that fits into no message. */
+export function setBodyHalf(words: Int32Array, body: number, half: number, value: number): void {
+  words[body * BODY_WORDS + (half >> 1)]! |= (value & 0xffff) << ((half & 1) << 4)
 }

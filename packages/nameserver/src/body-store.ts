@@ -1,19 +1,23 @@
-import { composeRdata, MESSAGE_OCTETS_MAX, NAME_OCTETS_MAX, type Name, type Rr, Writer } from '@windrose/dns'
+import { composeRdata, MESSAGE_OCTETS_MAX, NAME_OCTETS_MAX, type Name, type Rr, type Writer } from '@windrose/dns'
+import { createBlock, grown } from '@windrose/zone'
 import type { Answer } from './answer.ts'
-import { BODY_WORDS, Body, type BodyImage } from './body-image.ts'
+import { BODY_WORDS, Body, BodyHalf, type BodyImage, setBodyHalf } from './body-image.ts'
 import { type Composed, composeAnswer } from './compose-answer.ts'
 import { HEADER_LENGTH } from './parse-query.ts'
 
-/** Collects bodies in growing arrays and copies them to shared memory at the end. */
+/** Composes the bodies of one zone from answers, and keeps them until the size of the image is known. */
 export class BodyStore {
-  readonly #words: number[]
+  /** The number of each body that was added, and BODY_WORDS words for each. */
+  readonly #numbers: number[] = []
+  #words: Int32Array = new Int32Array(0)
   readonly #pointers: number[] = []
-  #octets: Uint8Array = new Uint8Array(1 << 16)
+  #octets: Uint8Array = new Uint8Array(0)
   #used = 0
-  readonly #writer: Writer = new Writer(new Uint8Array(COMPOSED_MAX))
+  readonly #writer: Writer
 
-  constructor(bodies: number) {
-    this.#words = new Array(bodies * BODY_WORDS).fill(0)
+  /** `writer` has COMPOSED_MAX octets, which are overwritten. */
+  constructor(writer: Writer) {
+    this.#writer = writer
   }
 
   /** Adds a body that answers only this name. Its names may be compressed against the whole question. */
@@ -36,21 +40,24 @@ export class BodyStore {
     })
   }
 
-  /** Marks a body that is not the whole answer, see `Body.leadsOn`. */
-  markLeadingOn(body: number): void {
-    this.#set(body, Body.leadsOn, 1)
+  /** Marks the last body as not the whole answer, see `BodyHalf.leadsOn`. */
+  markLeadingOn(): void {
+    this.#setHalf(BodyHalf.leadsOn, 1)
   }
 
-  /** Everything that was added, in shared memory of exactly that size. */
-  image(rrsets: number): BodyImage {
-    const bodyWords = this.#words.length
-    for (let at = Body.pointers; at < bodyWords; at += BODY_WORDS) this.#words[at]! += bodyWords
-    const words = new Int32Array(new SharedArrayBuffer((bodyWords + this.#pointers.length) * 4))
-    words.set(this.#words)
-    words.set(this.#pointers, bodyWords)
-    const octets = new Uint8Array(new SharedArrayBuffer(this.#used))
-    octets.set(this.#octets.subarray(0, this.#used))
-    return { words, octets, rrsets }
+  /** An image of so many bodies, with those that were added. Its first `reserved` octets are left for the others. */
+  image(bodies: number, reserved: number): BodyImage {
+    const pointers = bodies * BODY_WORDS
+    const image = createBlock(pointers + this.#pointers.length, reserved + this.#used)
+    for (const [i, body] of this.#numbers.entries()) {
+      const at = body * BODY_WORDS
+      for (let word = 0; word < BODY_WORDS; word++) image.words[at + word] = this.#words[i * BODY_WORDS + word]!
+      image.words[at + Body.start]! += reserved
+      image.words[at + Body.pointers]! += pointers
+    }
+    image.words.set(this.#pointers, pointers)
+    image.octets.set(this.#octets.subarray(0, this.#used), reserved)
+    return image
   }
 
   /**
@@ -66,8 +73,8 @@ export class BodyStore {
       const firstPointer = this.#pointers.length
       for (const position of movingPointers(finished.octets, longer)) this.#pointers.push(position)
       this.#append(body, filler + suffix.length, finished, answer)
-      this.#set(body, Body.pointers, firstPointer)
-      this.#set(body, Body.pointerCount, this.#pointers.length - firstPointer)
+      this.#set(Body.pointers, firstPointer)
+      this.#setHalf(BodyHalf.pointerCount, this.#pointers.length - firstPointer)
       return
     }
   }
@@ -94,32 +101,30 @@ export class BodyStore {
 
   #append(body: number, qnameLength: number, finished: FinishedBody, answer: Answer): void {
     const { composed, octets, required } = finished
-    const start = this.#reserve(octets.length)
-    this.#octets.set(octets, start)
-    this.#set(body, Body.start, start)
-    this.#set(body, Body.length, octets.length)
-    this.#set(body, Body.required, required)
-    this.#set(body, Body.authoritative, answer.authoritative ? 1 : 0)
-    this.#set(body, Body.answers, answer.answers.length)
-    this.#set(body, Body.authorities, answer.authorities.length)
-    this.#set(body, Body.additionals, composed.additionals)
-    this.#set(body, Body.requiredAdditionals, composed.requiredAdditionals)
-    this.#set(body, Body.qnameLength, qnameLength)
-  }
-
-  #reserve(length: number): number {
     const start = this.#used
-    this.#used += length
-    if (this.#used > this.#octets.length) {
-      const grown = new Uint8Array(Math.max(this.#used, this.#octets.length * 2))
-      grown.set(this.#octets.subarray(0, start))
-      this.#octets = grown
-    }
-    return start
+    this.#numbers.push(body)
+    this.#words = grown(this.#words, this.#numbers.length * BODY_WORDS)
+    this.#used += octets.length
+    this.#octets = grown(this.#octets, this.#used)
+    this.#octets.set(octets, start)
+    this.#set(Body.start, start)
+    this.#set(Body.length, octets.length)
+    this.#set(Body.required, required)
+    this.#setHalf(BodyHalf.authoritative, answer.authoritative ? 1 : 0)
+    this.#setHalf(BodyHalf.answers, answer.answers.length)
+    this.#setHalf(BodyHalf.authorities, answer.authorities.length)
+    this.#setHalf(BodyHalf.additionals, composed.additionals)
+    this.#setHalf(BodyHalf.requiredAdditionals, composed.requiredAdditionals)
+    this.#setHalf(BodyHalf.qnameLength, qnameLength)
   }
 
-  #set(body: number, word: number, value: number): void {
-    this.#words[body * BODY_WORDS + word] = value
+  /** Sets a word of the last body. */
+  #set(word: number, value: number): void {
+    this.#words[(this.#numbers.length - 1) * BODY_WORDS + word] = value
+  }
+
+  #setHalf(half: number, value: number): void {
+    setBodyHalf(this.#words, this.#numbers.length - 1, half, value)
   }
 }
 
@@ -152,4 +157,4 @@ function movingPointers(octets: Uint8Array, longer: Uint8Array): number[] {
 }
 
 /** The largest message after the longest question, and a little more: whether a body fits is decided when it is sent. */
-const COMPOSED_MAX = MESSAGE_OCTETS_MAX + 1 + 2 * NAME_OCTETS_MAX
+export const COMPOSED_MAX: number = MESSAGE_OCTETS_MAX + 1 + 2 * NAME_OCTETS_MAX

@@ -1,5 +1,5 @@
 import { type Name, nameKey, Rclass, type Rr, Rtype } from '@windrose/dns'
-import { createLookup, lookup, QnameScan, scanName, type ZoneImage } from '@windrose/zone'
+import { lookupName, type ZoneSet } from '@windrose/zone'
 import { ACME_SERVICE } from './built-in-services.ts'
 import type { Exchange } from './exchange.ts'
 import type { Runtime } from './runtime.ts'
@@ -15,10 +15,6 @@ export function challengeRecords({ query }: Exchange, { snapshot }: Runtime, own
 }
 
 /** Whether the configuration allows TXT records to be set for this name. */
-export function hasChallenges(zones: ZoneImage, owner: Name): boolean {
-  const scan = new QnameScan()
-  const found = createLookup()
-  scanName(owner, scan)
-  lookup(zones, scan, Rtype.TXT, found)
-  return found.service === ACME_SERVICE
+export function hasChallenges(zones: ZoneSet, owner: Name): boolean {
+  return lookupName(zones, owner, Rtype.TXT).service === ACME_SERVICE
 }

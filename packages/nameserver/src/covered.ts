@@ -1,21 +1,22 @@
 import type { Rr } from '@windrose/dns'
 import {
+  APEX,
   type Lookup,
   nodeFolded,
   nodeLength,
+  nodeName,
   RrsetHash,
   rrsetHashA,
   rrsetHashB,
   rrsetNode,
+  rrsetRecords,
   rrsetTtl,
   rrsetType,
   type ZoneImage,
-  zoneApex,
 } from '@windrose/zone'
 import { WHOAMI_SERVICE } from './built-in-services.ts'
 import { RECORD_FIXED } from './compose-variant.ts'
 import { viewOf } from './exchange.ts'
-import { nodeName, rrsetRecords } from './image-records.ts'
 import { clearType } from './proof.ts'
 import type { Signer } from './signer.ts'
 import type { SigningKey } from './signing.ts'
@@ -29,7 +30,6 @@ interface Surroundings {
   readonly found: Lookup
   /** The variant's records as they were copied. */
   readonly slice: Slice
-  readonly zoneOctets: DataView
   readonly signer: Signer | undefined
 }
 
@@ -48,34 +48,35 @@ export class Covered {
   originalTtl = 0
   readonly hash: RrsetHash = new RrsetHash()
 
-  takeRrset({ snapshot }: Surroundings, rrset: number, denied: number): void {
-    const { zones } = snapshot
+  takeRrset({ found }: Surroundings, rrset: number, denied: number): void {
+    const { image } = found
     this.rrset = rrset
     this.#values = undefined
     this.denied = denied
-    this.rtype = rrsetType(zones, rrset)
-    this.#takeNode(zones, rrsetNode(zones, rrset))
-    this.originalTtl = rrsetTtl(zones, rrset)
-    this.hash.a = rrsetHashA(zones, rrset) ^ denied
-    this.hash.b = rrsetHashB(zones, rrset) ^ denied
+    this.rtype = rrsetType(image, rrset)
+    this.#takeNode(image, rrsetNode(image, rrset))
+    this.originalTtl = rrsetTtl(image, rrset)
+    this.hash.a = rrsetHashA(image, rrset) ^ denied
+    this.hash.b = rrsetHashB(image, rrset) ^ denied
   }
 
   /**
    * Takes the variant in the runtime's slice, or the part of it that is sent. The signature covers the service's largest TTL; the
    * decision's TTL is sent.
    */
-  takeVariant({ snapshot, found, slice, zoneOctets }: Surroundings): void {
-    const { zones, services } = snapshot
+  takeVariant({ snapshot, found, slice }: Surroundings): void {
+    const { services } = snapshot
+    const { image } = found
     const { octets, start, length } = slice
     this.rrset = -1
     this.#values = undefined
     this.rtype = octets.getUint16(start + 2)
-    this.#takeNode(zones, found.node)
+    this.#takeNode(image, found.node)
     this.originalTtl = services[found.service]!.ttl.max
     this.hash.begin(
-      zoneOctets,
-      nodeFolded(zones, this.node),
-      nodeLength(zones, this.node),
+      image.view,
+      nodeFolded(image, this.node),
+      nodeLength(image, this.node),
       this.rtype,
       this.originalTtl,
     )
@@ -88,15 +89,15 @@ export class Covered {
 
   /** Takes records of one RRset that steering returned for the name that was found. */
   takeValues(surroundings: Surroundings, records: readonly Rr[], originalTtl: number): void {
-    const { snapshot, found, zoneOctets } = surroundings
-    const { zones } = snapshot
+    const { found } = surroundings
+    const { image } = found
     const node = found.node
     this.rrset = -1
-    this.#takeNode(zones, node)
-    this.#values = records.map((record) => ({ ...record, owner: nodeName(zones, node) }))
+    this.#takeNode(image, node)
+    this.#values = records.map((record) => ({ ...record, owner: nodeName(image, node) }))
     this.rtype = records[0]!.rtype
     this.originalTtl = originalTtl
-    this.hash.begin(zoneOctets, nodeFolded(zones, node), nodeLength(zones, node), this.rtype, originalTtl)
+    this.hash.begin(image.view, nodeFolded(image, node), nodeLength(image, node), this.rtype, originalTtl)
     for (const { rdata } of records) this.hash.add(viewOf(rdata), 0, rdata.length)
   }
 
@@ -106,27 +107,27 @@ export class Covered {
     // Signatures for a single client are not kept: clients choose the content and could fill the table.
     const isKept = this.rrset >= 0 || surroundings.found.service !== WHOAMI_SERVICE
     if (isKept ? signer.recall(key, this.hash) : !signer.maySignForOne()) return
-    const { zones } = surroundings.snapshot
-    const apex = nodeName(zones, zoneApex(zones, surroundings.found.zone))
+    const { image } = surroundings.found
+    const apex = nodeName(image, APEX)
     signer.sign(key, this.#records(surroundings), this.originalTtl, apex, isKept ? this.hash : undefined)
   }
 
-  #takeNode(zones: ZoneImage, node: number): void {
-    const { octets } = zones
+  #takeNode(image: ZoneImage, node: number): void {
+    const { octets } = image
     this.node = node
     this.labels = 0
-    const start = nodeFolded(zones, node)
+    const start = nodeFolded(image, node)
     for (let at = start; octets[at]! > 0; at += 1 + octets[at]!) this.labels++
     if (octets[start] === 1 && octets[start + 1] === 0x2a) this.labels--
   }
 
-  #records({ snapshot, slice }: Surroundings): readonly Rr[] {
-    const { zones } = snapshot
+  #records({ found, slice }: Surroundings): readonly Rr[] {
+    const { image } = found
     if (this.#values !== undefined) return this.#values
     if (this.rrset < 0) {
-      return recordsBetween(slice.octets, slice.start, slice.start + slice.length, nodeName(zones, this.node))
+      return recordsBetween(slice.octets, slice.start, slice.start + slice.length, nodeName(image, this.node))
     }
-    const records = rrsetRecords(zones, this.rrset)
+    const records = rrsetRecords(image, this.rrset)
     if (this.denied !== 0) clearType(viewOf(records[0]!.rdata), 0, this.denied)
     return records
   }

@@ -1,8 +1,18 @@
 import { equalNames, type Name, Rclass, type Rr, Rtype } from '@windrose/dns'
-import { Found, negativeTtl, nodeRrset, QnameScan, rrsetNode, rrsetTtl, scanName, zoneSoa } from '@windrose/zone'
+import {
+  Found,
+  negativeTtl,
+  nodeName,
+  nodeRrset,
+  QnameScan,
+  rrsetNode,
+  rrsetRecords,
+  rrsetTtl,
+  scanName,
+  zoneSoa,
+} from '@windrose/zone'
 import type { Answer } from './answer.ts'
 import { viewOf } from './exchange.ts'
-import { nodeName, rrsetRecords } from './image-records.ts'
 import { clearType } from './proof.ts'
 import type { Runtime } from './runtime.ts'
 import { keysFor } from './signer.ts'
@@ -20,8 +30,8 @@ export interface Evidence {
  * made for one query.
  */
 export function evidenceFor(runtime: Runtime, owner: Name, qtype: number, here: Answer): Evidence {
-  const { snapshot, found, covered, proof } = runtime
-  const { zones } = snapshot
+  const { found, covered, proof } = runtime
+  const { image } = found
   if (runtime.zoneSigner === undefined) return { answers: [], authorities: [] }
   if (found.kind === Found.referral) return { answers: [], authorities: delegationProof(runtime) }
   const [first] = here.answers
@@ -34,13 +44,13 @@ export function evidenceFor(runtime: Runtime, owner: Name, qtype: number, here: 
     answers.push(...signatures(runtime, first.owner, first.ttl))
   }
   if (soa !== undefined) {
-    covered.takeRrset(runtime, zoneSoa(zones, found.zone), 0)
+    covered.takeRrset(runtime, zoneSoa(image), 0)
     authorities.push(...signatures(runtime, soa.owner, soa.ttl))
   }
   const name = new QnameScan()
   scanName(owner, name)
   proof.find(runtime, name, qtype, soa !== undefined)
-  const ttl = soa?.ttl ?? negativeTtl(zones, found.zone)
+  const ttl = soa?.ttl ?? negativeTtl(image)
   for (const nsec of proof.nsecs.subarray(0, proof.count)) {
     authorities.push(...signedRrset(runtime, nsec, ttl, proof.deniedBy(runtime, nsec)))
   }
@@ -64,28 +74,28 @@ function coveredType({ rtype, rdata }: Rr): number {
 
 /** The answer to a query for RRSIG in a signed zone: only the signature of the name's NSEC. Undefined if there is none. */
 export function signatureAnswer(runtime: Runtime, owner: Name): Answer | undefined {
-  const { snapshot, found } = runtime
-  const nsec = nodeRrset(snapshot.zones, found.node, Rtype.NSEC)
+  const { found } = runtime
+  const nsec = nodeRrset(found.image, found.node, Rtype.NSEC)
   if (runtime.zoneSigner === undefined || runtime.signer === undefined || nsec < 0) return undefined
   runtime.covered.takeRrset(runtime, nsec, 0)
-  return answered({ answers: signatures(runtime, owner, rrsetTtl(snapshot.zones, nsec)) })
+  return answered({ answers: signatures(runtime, owner, rrsetTtl(found.image, nsec)) })
 }
 
 /** The DS RRset of a cut, or the NSEC that proves there is none (RFC 4035 section 3.1.4). */
 function delegationProof(runtime: Runtime): readonly Rr[] {
-  const { zones } = runtime.snapshot
+  const { image } = runtime.found
   const { node } = runtime.found
-  const ds = nodeRrset(zones, node, Rtype.DS)
-  const rrset = ds >= 0 ? ds : nodeRrset(zones, node, Rtype.NSEC)
-  return signedRrset(runtime, rrset, rrsetTtl(zones, rrset), 0)
+  const ds = nodeRrset(image, node, Rtype.DS)
+  const rrset = ds >= 0 ? ds : nodeRrset(image, node, Rtype.NSEC)
+  return signedRrset(runtime, rrset, rrsetTtl(image, rrset), 0)
 }
 
 function signedRrset(runtime: Runtime, rrset: number, ttl: number, denied: number): readonly Rr[] {
-  const { zones } = runtime.snapshot
-  const records = rrsetRecords(zones, rrset).map((record) => ({ ...record, ttl }))
+  const { image } = runtime.found
+  const records = rrsetRecords(image, rrset).map((record) => ({ ...record, ttl }))
   if (denied !== 0) clearType(viewOf(records[0]!.rdata), 0, denied)
   runtime.covered.takeRrset(runtime, rrset, denied)
-  return [...records, ...signatures(runtime, nodeName(zones, rrsetNode(zones, rrset)), ttl)]
+  return [...records, ...signatures(runtime, nodeName(image, rrsetNode(image, rrset)), ttl)]
 }
 
 /** The RRSIG records of the RRset in `covered`. */

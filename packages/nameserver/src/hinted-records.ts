@@ -1,16 +1,16 @@
 import { type Name, nameKey, type Rr, SvcParamKey } from '@windrose/dns'
+import { rrsetRecords } from '@windrose/zone'
 import { type AnswerCache, Entry, EntryFlag, Variant, VariantKind } from './answer-cache.ts'
-import { Body, bodyWord } from './body-image.ts'
+import { BodyHalf, bodyHalf } from './body-image.ts'
 import type { Exchange } from './exchange.ts'
-import { ownedRecords } from './image-records.ts'
 import type { Runtime } from './runtime.ts'
 import { isServiceBinding, serviceTarget, steeredTargets } from './service-binding.ts'
 import { steer } from './steer.ts'
 import { variantRecords } from './variant-records.ts'
 
 /** Whether the RRset that was found gets address hints. This was determined when its body was composed. */
-export function isHinted({ snapshot, found }: Runtime, qtype: number): boolean {
-  return isServiceBinding(qtype) && bodyWord(snapshot.bodies, found.rrset, Body.leadsOn) === 1
+export function isHinted({ bodies, found }: Runtime, qtype: number): boolean {
+  return isServiceBinding(qtype) && bodyHalf(bodies, found.rrset, BodyHalf.leadsOn) === 1
 }
 
 /**
@@ -26,7 +26,7 @@ export function hintedRecords(exchange: Exchange, runtime: Runtime, owner: Name)
   const { snapshot, found, journal } = runtime
   const hints = new Map<string, Hints>()
   let ttl = Number.POSITIVE_INFINITY
-  for (const { target, service: index } of steeredTargets(snapshot.zones, found.rrset, owner)) {
+  for (const { target, service: index } of steeredTargets(snapshot.zones, found.image, found.rrset, owner)) {
     const service = snapshot.services[index]
     if (service === undefined) continue
     const hint: Hints = new Map()
@@ -43,7 +43,7 @@ export function hintedRecords(exchange: Exchange, runtime: Runtime, owner: Name)
     }
     hints.set(nameKey(target), hint)
   }
-  return ownedRecords(snapshot.zones, found.rrset, owner).map((record) => {
+  return rrsetRecords(found.image, found.rrset, owner).map((record) => {
     const target = serviceTarget(record.rdata)
     const hint = target && hints.get(nameKey(target.length === 1 ? owner : target))
     const rdata = target && hint ? withParams(record.rdata, target.length, hint) : record.rdata

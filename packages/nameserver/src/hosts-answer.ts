@@ -1,6 +1,6 @@
 import { type Name, Rtype } from '@windrose/dns'
 import type { Answer } from './answer.ts'
-import { Body, bodyWord } from './body-image.ts'
+import { BodyHalf, bodyHalf } from './body-image.ts'
 import { type Exchange, isAtItsAddress } from './exchange.ts'
 import { addressRecords } from './hinted-records.ts'
 import type { Runtime } from './runtime.ts'
@@ -12,11 +12,11 @@ import { pointsAtHosts, steeredHosts } from './steered-hosts.ts'
  * Whether the RRset that was found has steered hosts whose addresses this client gets. The hosts were looked up when the body was
  * composed.
  */
-export function hasSteeredHosts(exchange: Exchange, { snapshot, found }: Runtime): boolean {
+export function hasSteeredHosts(exchange: Exchange, { bodies, found }: Runtime): boolean {
   return (
     pointsAtHosts(exchange.query.qtype) &&
     isAtItsAddress(exchange) &&
-    bodyWord(snapshot.bodies, found.rrset, Body.leadsOn) === 1
+    bodyHalf(bodies, found.rrset, BodyHalf.leadsOn) === 1
   )
 }
 
@@ -26,10 +26,10 @@ export function hasSteeredHosts(exchange: Exchange, { snapshot, found }: Runtime
  */
 export function hostsAnswer(exchange: Exchange, runtime: Runtime, owner: Name): Answer {
   const { snapshot, found, journal } = runtime
-  const { rrset } = found
-  const answer = rrsetAnswer(snapshot.zones, rrset, owner)
+  const { image, rrset } = found
+  const answer = rrsetAnswer(snapshot.zones, image, rrset, owner)
   const additionals = [...answer.additionals]
-  for (const { host, service: index } of steeredHosts(snapshot.zones, rrset)) {
+  for (const { host, service: index } of steeredHosts(snapshot.zones, image, rrset)) {
     const service = snapshot.services[index]
     if (service === undefined) continue
     if (journal !== undefined) journal.hinted = host

@@ -1,5 +1,4 @@
 export type { Answer } from './answer.ts'
-export type { BodyImage } from './body-image.ts'
 export { ACME_SERVICE, WHOAMI_SERVICE } from './built-in-services.ts'
 export { hasChallenges } from './challenge-records.ts'
 export { composeBodies } from './compose-bodies.ts'
@@ -17,7 +16,6 @@ export { type ExplainedQuestion, type Explanation, explain } from './explain.ts'
 export { createGains, type RateLimit } from './gain-limit.ts'
 export type { GuardMemory } from './guard.ts'
 export { Client, placeClient } from './identify-client.ts'
-export { recordsAt, rrsetRecords } from './image-records.ts'
 export { isServed } from './is-served.ts'
 export type {
   ClientPick,

@@ -1,7 +1,7 @@
 import type { Name } from '@windrose/dns'
 import type { Prefix } from '@windrose/ip'
 import type { ClientClass, Decision, Family, Service } from '@windrose/steering'
-import { Found, type Lookup, nodeOwner, zoneApex } from '@windrose/zone'
+import { APEX, Found, type Lookup, nodeName } from '@windrose/zone'
 import type { AnswerCache } from './answer-cache.ts'
 import { ACME_SERVICE, WHOAMI_SERVICE } from './built-in-services.ts'
 import { clientBucket, clientKey } from './client-key.ts'
@@ -85,14 +85,11 @@ export class Journal {
   }
 
   /** Records the lookup of a name. */
-  visit(owner: Name, { snapshot, found }: { readonly snapshot: Snapshot; readonly found: Lookup }): void {
+  visit(owner: Name, { found }: { readonly found: Lookup }): void {
     const builtIn = found.kind === Found.steered ? BUILT_IN.get(found.service) : undefined
     const kind = builtIn ?? KINDS[found.kind]!
     if (kind === 'outside') this.names.push({ owner, kind })
-    else {
-      const apex = nodeOwner(snapshot.zones, zoneApex(snapshot.zones, found.zone))
-      this.names.push({ owner, kind, zone: snapshot.zones.octets.slice(apex.start, apex.start + apex.length) })
-    }
+    else this.names.push({ owner, kind, zone: nodeName(found.image, APEX) })
     this.hinted = undefined
   }
 

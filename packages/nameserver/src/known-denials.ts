@@ -8,27 +8,29 @@ import { copyOctets } from './slice.ts'
 export class KnownDenials {
   /** Whether `find` found something to copy. */
   isKnown = false
-  /** By slot: the NSEC that covers the name, the closest encloser, the time, and the numbers of octets and records. */
+  /** By slot: the NSEC that covers the name, the closest encloser, the time, and the numbers of octets and records; the zone. */
   readonly #words: Int32Array = new Int32Array(SLOTS * SLOT_WORDS)
   readonly #octets: DataView = new DataView(new ArrayBuffer(SLOTS * SLOT_OCTETS))
   #slot = 0
 
   /**
-   * The number of octets for a name that this NSEC covers, below this closest encloser; 0 if they are not known. `now` is in
+   * The number of octets for a name that this NSEC of a zone covers, below this closest encloser; 0 if they are not known. `now` is in
    * epoch seconds.
    */
-  find(nsec: number, encloser: number, now: number): number {
+  find(zone: number, nsec: number, encloser: number, now: number): number {
     const words = this.#words
-    const slot = Math.imul(nsec ^ (encloser << 8), 0x9e3779b1) >>> SLOT_SHIFT
+    const slot = Math.imul(nsec ^ (encloser << 8) ^ (zone << 16), 0x9e3779b1) >>> SLOT_SHIFT
     const at = slot * SLOT_WORDS
     this.#slot = slot
     const age = (now - words[at + Slot.time]!) >>> 0
     this.isKnown =
       words[at + Slot.length]! > 0 &&
+      words[at + Slot.zone] === zone &&
       words[at + Slot.nsec] === nsec &&
       words[at + Slot.encloser] === encloser &&
       age < KEPT_SECONDS
     if (this.isKnown) return words[at + Slot.length]!
+    words[at + Slot.zone] = zone
     words[at + Slot.nsec] = nsec
     words[at + Slot.encloser] = encloser
     words[at + Slot.time] = now
@@ -74,7 +76,7 @@ const SLOTS = 256
 const SLOT_SHIFT = 24
 const SLOT_OCTETS = 1024
 const SLOT_WORDS = 8
-const Slot = { nsec: 0, encloser: 1, time: 2, length: 3, records: 4 } as const
+const Slot = { nsec: 0, encloser: 1, time: 2, length: 3, records: 4, zone: 5 } as const
 /** Then the signatures are looked up again: they may have to be renewed. */
 const KEPT_SECONDS = 60
 /** Octets of a record between the labels of its owner and its rdata: pointer, type, class, TTL and length. */

@@ -1,3 +1,5 @@
+import { QnameScan } from '@windrose/zone'
+
 /** Packets that a transport received in one batch, in one array of octets. */
 export interface PacketBatch {
   readonly octets: Uint8Array
@@ -15,7 +17,10 @@ export const BATCH_MAX = 64
 
 /** The intermediate results of `prefetch`, by packet. One per thread, overwritten by each batch. */
 export class PrefetchState {
-  /** The next thing to read: a hash, a service, a trie entry or a body. */
+  /** The name of the packet that is being read. */
+  readonly name: QnameScan = new QnameScan()
+  readonly zoneNumbers: Int32Array = new Int32Array(BATCH_MAX)
+  /** The next thing to read: a slot, a service, a trie entry or a body. */
   readonly next: Int32Array = new Int32Array(BATCH_MAX)
   /** The client map whose trie is read next; negative if something else is. */
   readonly tries: Int32Array = new Int32Array(BATCH_MAX)

@@ -1,7 +1,7 @@
-import { EdnsOption, LABEL_OCTETS_MAX, Rtype } from '@windrose/dns'
+import { EdnsOption, Rtype } from '@windrose/dns'
 import { firstEntry, touchEntry } from '@windrose/ip'
-import { likelyHash, NO_NODE, prefetchNodes } from '@windrose/zone'
-import { BODY_WORDS, Body } from './body-image.ts'
+import { likelySlot, likelyZone, NO_NODE, prefetchNodes, scanQname } from '@windrose/zone'
+import { Body, bodyWord } from './body-image.ts'
 import { HEADER_LENGTH } from './parse-query.ts'
 import type { PacketBatch, PrefetchState } from './prefetch-state.ts'
 import type { Runtime } from './runtime.ts'
@@ -14,17 +14,19 @@ import type { Runtime } from './runtime.ts'
  * wait for all of its loads. Here each loop does one step for all queries: the loads in a loop do not depend on each other, so
  * the processor runs about a dozen of them in parallel.
  *
- *   slot of the index ─▶ node ─▶ its name, and ─▶ the client's entry in the trie, or the body ─▶ trie node, or octets
+ *   slot of the index ─▶ node ─▶ the client's entry in the trie, or the body ─▶ trie node, or octets
  *
  * This affects only speed, and its results are not used. It therefore assumes the usual packet: one question, and one OPT that
  * starts with the client subnet. What was read is stored, so that no compiler removes the reads.
  */
 export function prefetch(batch: PacketBatch, runtime: Runtime): void {
-  const { zones, services, maps, bodies } = runtime.snapshot
-  const { next, tries, clients, families } = runtime.prefetchState
+  const { zones, zoneBodies } = runtime
+  const { services, maps } = runtime.snapshot
+  const { next, zoneNumbers, tries, clients, families } = runtime.prefetchState
   const { count, octets } = batch
   for (let i = 0; i < count; i++) next[i] = glanceAt(batch, i, runtime)
-  let touched = prefetchNodes(zones, next, count)
+  prefetchNodes(zones, zoneNumbers, next, count)
+  let touched = 0
   for (let i = 0; i < count; i++) {
     const answer = next[i]!
     if (answer >= 0) {
@@ -33,13 +35,13 @@ export function prefetch(batch: PacketBatch, runtime: Runtime): void {
       if (map >= 0) next[i] = firstEntry(maps[map]!.trie, octets, clients[i]!, families[i] === 4 ? 4 : 6)
     } else {
       tries[i] = answer === NO_NODE ? NOTHING : A_BODY
-      if (answer !== NO_NODE) next[i] = bodies.words[~answer * BODY_WORDS + Body.start]!
+      if (answer !== NO_NODE) next[i] = bodyWord(zoneBodies.at(zoneNumbers[i]!), ~answer, Body.start)
     }
   }
   for (let i = 0; i < count; i++) {
     const map = tries[i]!
     if (map >= 0) touched ^= touchEntry(maps[map]!.trie, next[i]!)
-    else if (map === A_BODY) touched ^= bodies.octets[next[i]!]!
+    else if (map === A_BODY) touched ^= zoneBodies.at(zoneNumbers[i]!).octets[next[i]!]!
   }
   runtime.prefetchState.touched = touched
 }
@@ -48,30 +50,23 @@ export function prefetch(batch: PacketBatch, runtime: Runtime): void {
 const A_BODY = -1
 const NOTHING = -2
 
-/** Notes the position of the client's address and returns the hash of the name, or 0 if the packet has none. */
+/** Notes the position of the client's address and the zone. Returns the slot of the name, or -1. */
 function glanceAt(batch: PacketBatch, i: number, runtime: Runtime): number {
-  const { octets } = batch
-  const { prefetchState } = runtime
+  const { prefetchState, zones } = runtime
+  const { name } = prefetchState
   const start = batch.starts[i]! + HEADER_LENGTH
   const end = batch.starts[i]! + batch.lengths[i]!
   prefetchState.clients[i] = batch.sources[i]!
   prefetchState.families[i] = batch.family
-  let at = start
-  let labels = 0
-  while (at < end) {
-    const size = octets[at]!
-    if (size === 0) break
-    if (size > LABEL_OCTETS_MAX) return 0
-    at += size + 1
-    labels++
-  }
-  if (at >= end) return 0
-  noteSubnet(batch, i, at + QUESTION_REST, end, prefetchState)
-  return likelyHash(runtime.snapshot.zones, batch.view, start, at + 1, labels)
+  if (!scanQname(batch.view, start, end, name)) return -1
+  noteSubnet(batch, i, start + name.length + QUESTION_REST, end, prefetchState)
+  const zone = likelyZone(zones, name)
+  prefetchState.zoneNumbers[i] = zone
+  return zone < 0 ? -1 : likelySlot(zones, zone, name)
 }
 
-/** Root octet, type and class. */
-const QUESTION_REST = 5
+/** Type and class. */
+const QUESTION_REST = 4
 /** Octets from the start of an OPT to its first option, and from there to the address of a client subnet. */
 const OPT_FIXED = 11
 const SUBNET_ADDRESS = 8

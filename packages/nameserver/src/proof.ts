@@ -1,5 +1,6 @@
 import { Rtype } from '@windrose/dns'
 import {
+  apexLength,
   CanonicalKey,
   Found,
   findNsec,
@@ -7,13 +8,10 @@ import {
   nodeRrset,
   type QnameScan,
   rrsetNode,
-  zoneApexLength,
 } from '@windrose/zone'
-import type { Snapshot } from './snapshot.ts'
 
-/** The result of a lookup and its snapshot. */
+/** The result of a lookup. */
 interface Findings {
-  readonly snapshot: Snapshot
   readonly found: Lookup
 }
 
@@ -34,9 +32,8 @@ export class Proof {
 
   /** Finds the NSEC records for the name that was looked up. `isDenial`: the answer is negative. */
   find(findings: Findings, name: QnameScan, qtype: number, isDenial: boolean): void {
-    const { zones } = findings.snapshot
-    const { zone, node, kind, wildcard, encloserLength } = findings.found
-    const apex = zoneApexLength(zones, zone)
+    const { image, node, kind, wildcard, encloserLength } = findings.found
+    const apex = apexLength(image)
     const key = this.#key
     this.count = 0
     if (wildcard || kind === Found.nxdomain) this.cover(findings, name)
@@ -44,35 +41,35 @@ export class Proof {
     this.denied = isDenial && kind === Found.steered ? qtype : 0
     if (kind === Found.nxdomain) this.coverWildcard(findings, name)
     else if (isDenial) {
-      let own = nodeRrset(zones, node, Rtype.NSEC)
+      let own = nodeRrset(image, node, Rtype.NSEC)
       if (own < 0) {
         if (wildcard) key.writeWildcard(name, apex, encloserLength)
         else key.write(name, apex)
-        own = findNsec(zones, zone, key)
+        own = findNsec(image, key)
       }
       this.#add(own)
     }
   }
 
   /** Starts a proof with the NSEC that covers the name, and returns it. */
-  cover({ snapshot: { zones }, found: { zone } }: Findings, name: QnameScan): number {
-    this.#key.write(name, zoneApexLength(zones, zone))
+  cover({ found: { image } }: Findings, name: QnameScan): number {
+    this.#key.write(name, apexLength(image))
     this.count = 0
     this.denied = 0
-    const nsec = findNsec(zones, zone, this.#key)
+    const nsec = findNsec(image, this.#key)
     this.#add(nsec)
     return nsec
   }
 
   /** Completes the proof of NXDOMAIN: adds the NSEC that covers the wildcard. */
-  coverWildcard({ snapshot: { zones }, found: { zone, encloserLength } }: Findings, name: QnameScan): void {
-    this.#key.writeWildcard(name, zoneApexLength(zones, zone), encloserLength)
-    this.#add(findNsec(zones, zone, this.#key))
+  coverWildcard({ found: { image, encloserLength } }: Findings, name: QnameScan): void {
+    this.#key.writeWildcard(name, apexLength(image), encloserLength)
+    this.#add(findNsec(image, this.#key))
   }
 
   /** The type to remove from the type list of this NSEC RRset, or 0. */
-  deniedBy({ snapshot, found }: Findings, nsec: number): number {
-    return this.denied !== 0 && rrsetNode(snapshot.zones, nsec) === found.node ? this.denied : 0
+  deniedBy({ found }: Findings, nsec: number): number {
+    return this.denied !== 0 && rrsetNode(found.image, nsec) === found.node ? this.denied : 0
   }
 
   #add(nsec: number): void {

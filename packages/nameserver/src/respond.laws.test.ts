@@ -1,6 +1,6 @@
 import { composeMessage, type Message, printRr, type Rr } from '@windrose/dns'
 import { containsAddress, maskAddress, type Prefix, printAddress, readPrefix } from '@windrose/ip'
-import { createLookup, Found, lookup, QnameScan, scanQname } from '@windrose/zone'
+import { createLookup, Found, lookup, openZones, QnameScan, scanQname } from '@windrose/zone'
 import fc from 'fast-check'
 import type { Answer } from './answer.ts'
 import { viewOf } from './exchange.ts'
@@ -193,16 +193,16 @@ function answerByValue(scene: Scene, query: Uint8Array): Answer | undefined {
   scanQname(exchange.packetView, 12, exchange.length, scan)
   const qname = query.slice(12, 12 + scan.length)
   const qtype = (query[12 + scan.length]! << 8) | query[13 + scan.length]!
-  lookup(zones, scan, qtype, found)
+  lookup(openZones(zones), scan, qtype, found)
   switch (found.kind) {
     case Found.rrset:
-      return found.rrset < 0 ? undefined : rrsetAnswer(zones, found.rrset, qname)
+      return found.rrset < 0 ? undefined : rrsetAnswer(zones, found.image, found.rrset, qname)
     case Found.referral:
-      return rrsetAnswer(zones, found.rrset, qname)
+      return rrsetAnswer(zones, found.image, found.rrset, qname)
     case Found.nodata:
-      return negativeAnswer(zones, found.zone)
+      return negativeAnswer(found.image)
     case Found.nxdomain:
-      return { ...negativeAnswer(zones, found.zone), rcode: 3 }
+      return { ...negativeAnswer(found.image), rcode: 3 }
     default:
       return undefined
   }

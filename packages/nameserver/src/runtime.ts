@@ -1,10 +1,10 @@
 import { Writer } from '@windrose/dns'
-import { createLookup, type Lookup, QnameScan } from '@windrose/zone'
+import { Blocks, createLookup, type Lookup, openZones, QnameScan, type Zones } from '@windrose/zone'
 import { AnswerCache } from './answer-cache.ts'
+import type { BodyImage } from './body-image.ts'
 import { countQuestionCells } from './count-question.ts'
 import { COUNTER_CELLS } from './counters.ts'
 import { Covered } from './covered.ts'
-import { viewOf } from './exchange.ts'
 import { Guard, type GuardMemory } from './guard.ts'
 import { Client } from './identify-client.ts'
 import type { Journal } from './journal.ts'
@@ -57,9 +57,9 @@ export class Runtime {
   readonly covered: Covered = new Covered()
   readonly #sign: Sign | undefined
   #signer: Signer | undefined
-  #zoneOctets: DataView
+  #zones: Zones
   #snapshot: Snapshot
-  #bodyOctets: DataView
+  #bodies: Blocks
   #cache: AnswerCache
   #load: Float64Array
   #questions: Float64Array
@@ -72,12 +72,12 @@ export class Runtime {
     this.guard = ambient.guard && new Guard(ambient.guard)
     this.checkTsig = ambient.checkTsig
     this.#snapshot = snapshot
-    this.#bodyOctets = viewOf(snapshot.bodies.octets)
+    this.#bodies = new Blocks(snapshot.bodies)
     this.#cache = new AnswerCache(snapshot)
     this.#load = load ?? loadOf(snapshot)
     this.#questions = questions ?? new Float64Array(countQuestionCells(snapshot))
     this.#sign = ambient.sign
-    this.#zoneOctets = viewOf(snapshot.zones.octets)
+    this.#zones = openZones(snapshot.zones)
     this.#signer = this.#signerFor(snapshot)
   }
 
@@ -85,14 +85,18 @@ export class Runtime {
     return this.#snapshot
   }
 
-  /** The octets of the snapshot's bodies. */
-  get bodyOctets(): DataView {
-    return this.#bodyOctets
+  get zones(): Zones {
+    return this.#zones
   }
 
-  /** The octets of the snapshot's zones. */
-  get zoneOctets(): DataView {
-    return this.#zoneOctets
+  /** The bodies of all zones. */
+  get zoneBodies(): Blocks {
+    return this.#bodies
+  }
+
+  /** The bodies of the zone that was found last. */
+  get bodies(): BodyImage {
+    return this.#bodies.at(this.found.zone)
   }
 
   /** Undefined if no zone is signed. */
@@ -123,9 +127,9 @@ export class Runtime {
   take(snapshot: Snapshot, load?: Float64Array, questions?: Float64Array): void {
     if (snapshot.signing !== this.#snapshot.signing) this.#signer = this.#signerFor(snapshot)
     this.#signer?.denials.clear()
+    if (snapshot.bodies !== this.#snapshot.bodies) this.#bodies = new Blocks(snapshot.bodies)
     this.#snapshot = snapshot
-    this.#bodyOctets = viewOf(snapshot.bodies.octets)
-    this.#zoneOctets = viewOf(snapshot.zones.octets)
+    this.#zones = openZones(snapshot.zones)
     const isFollowed = this.#cache.follow(snapshot)
     this.#load = load ?? (isFollowed ? this.#load : loadOf(snapshot))
     this.#questions = questions ?? new Float64Array(countQuestionCells(snapshot))

@@ -25,7 +25,7 @@ import {
 } from '@windrose/dns'
 import { readAddress, readPrefix } from '@windrose/ip'
 import { createSiteShares, healthCell, STABILITY_MAX, type Verdict } from '@windrose/steering'
-import { buildZone, compileZones, type Zone } from '@windrose/zone'
+import { buildZone, childApexes, linkZones, rebuildZone, type Zone, zoneRecords } from '@windrose/zone'
 import { ACME_SERVICE, WHOAMI_SERVICE } from './built-in-services.ts'
 import { composeBodies } from './compose-bodies.ts'
 import { Counter } from './counters.ts'
@@ -94,7 +94,7 @@ export class Scene {
     const services = readServices(sources)
     this.#endpoints = new Map(services.flatMap(endpointsOf).map((endpoint) => [endpoint.label, endpoint.index]))
     const built = Object.entries(source.zones).map(([apex, text]) => readZone(apex, text, source))
-    const zones = compileZones(built)
+    const zones = linkZones(withChildren(built))
     this.snapshot = {
       revision: 'abc',
       zones,
@@ -357,4 +357,10 @@ function signWith(key: KeyObject, data: Uint8Array): Uint8Array {
   return key.asymmetricKeyType === 'ec'
     ? sign('sha256', data, { key, dsaEncoding: 'ieee-p1363' })
     : sign(null, data, key)
+}
+
+function withChildren(zones: readonly Zone[]): readonly Zone[] {
+  return childApexes(zones.map(({ apex }) => apex)).map((children, i) =>
+    children.length === 0 ? zones[i]! : rebuildZone({ ...zones[i]!, children }, zoneRecords(zones[i]!)),
+  )
 }

@@ -1,21 +1,28 @@
 import { type Name, nameKey, nameLength, Rtype } from '@windrose/dns'
-import { findNodeByName, nodeService, rrsetNode, rrsetSize, rrsetType, type ZoneImage } from '@windrose/zone'
-import { rdataOf } from './image-records.ts'
+import {
+  findName,
+  nodeService,
+  ownerName,
+  rdataOf,
+  rrsetNode,
+  rrsetSize,
+  rrsetType,
+  type ZoneImage,
+  type ZoneSet,
+} from '@windrose/zone'
 
 /** Whether an RRset has an SVCB or HTTPS record that points to a steered name. */
-export function hasHints(image: ZoneImage, rrset: number): boolean {
-  if (!isServiceBinding(rrsetType(image, rrset))) return false
-  for (let i = 0; i < rrsetSize(image, rrset); i++) {
-    const target = serviceTarget(rdataOf(image, rrset, i))
-    if (target !== undefined && serviceOf(image, rrsetNode(image, rrset), target) >= 0) return true
-  }
-  return false
+export function hasHints(zones: ZoneSet, image: ZoneImage, rrset: number): boolean {
+  return (
+    isServiceBinding(rrsetType(image, rrset)) && steeredTargets(zones, image, rrset, ownerName(image, rrset)).length > 0
+  )
 }
 
 /**
  * The steered names that an RRset points to, without duplicates, each with the number of its service. `.` is the owner itself.
  */
 export function steeredTargets(
+  zones: ZoneSet,
   image: ZoneImage,
   rrset: number,
   owner: Name,
@@ -24,7 +31,7 @@ export function steeredTargets(
   for (let i = 0; i < rrsetSize(image, rrset); i++) {
     const target = serviceTarget(rdataOf(image, rrset, i))
     if (target === undefined) continue
-    const service = serviceOf(image, rrsetNode(image, rrset), target)
+    const service = target.length === 1 ? nodeService(image, rrsetNode(image, rrset)) : serviceOf(zones, target)
     const name = target.length === 1 ? owner : target
     if (service >= 0) found.set(nameKey(name), { target: name, service })
   }
@@ -42,8 +49,8 @@ export function serviceTarget(rdata: Uint8Array): Name | undefined {
   return priority === 0 ? undefined : rdata.slice(2, 2 + nameLength(rdata, 2))
 }
 
-/** The service that steers a target, or -1. `.` is the owner itself. */
-export function serviceOf(image: ZoneImage, ownNode: number, target: Name): number {
-  const node = target.length === 1 ? ownNode : findNodeByName(image, target)
-  return node < 0 ? -1 : nodeService(image, node)
+/** The service that steers exactly this name, or -1. */
+export function serviceOf(zones: ZoneSet, name: Name): number {
+  const found = findName(zones, name)
+  return found === undefined || found.node < 0 ? -1 : nodeService(found.image, found.node)
 }

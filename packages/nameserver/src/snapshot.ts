@@ -1,7 +1,6 @@
 import type { Name } from '@windrose/dns'
 import type { ClientMap, HealthTable, Service, SiteShares } from '@windrose/steering'
-import type { ZoneImage } from '@windrose/zone'
-import type { BodyImage } from './body-image.ts'
+import type { BlockList, ZoneSet } from '@windrose/zone'
 import type { Settings } from './settings.ts'
 import type { Signing } from './signing.ts'
 import type { ZoneCopy } from './zone-copy.ts'
@@ -29,9 +28,9 @@ export function poolAliasKey(cell: number, name: string): string {
 export interface Snapshot {
   /** The revision of the configuration. */
   readonly revision: string
-  readonly zones: ZoneImage
-  /** The static responses, composed once for `zones`. */
-  readonly bodies: BodyImage
+  readonly zones: ZoneSet
+  /** The static responses, composed once for `zones`: a BodyImage for each. */
+  readonly bodies: BlockList
   readonly services: readonly Service[]
   readonly maps: readonly ClientMap[]
   readonly health: HealthTable

@@ -1,25 +1,37 @@
-import { isWithin, type Name, Rclass, Rcode, type Rr, Rtype, TTL_MAX } from '@windrose/dns'
-import { negativeTtl, nodeCut, rrsetNode, rrsetType, type ZoneImage, zoneSoa } from '@windrose/zone'
+import { isWithin, type Name, nameInRdata, nameKey, Rclass, Rcode, type Rr, Rtype, TTL_MAX } from '@windrose/dns'
+import {
+  findName,
+  negativeTtl,
+  nodeCut,
+  nodeRrset,
+  nodeService,
+  ownerName,
+  rrsetNode,
+  rrsetRecords,
+  rrsetType,
+  type ZoneImage,
+  type ZoneSet,
+  zoneSoa,
+} from '@windrose/zone'
 import type { Answer } from './answer.ts'
-import { ownedRecords, ownerName, rrsetRecords, targetAddresses } from './image-records.ts'
 import { asciiOctets, textRdata } from './text-record.ts'
 
 /** The answer of an RRset to a question for this owner. Used to compose bodies and to follow chains. */
-export function rrsetAnswer(image: ZoneImage, rrset: number, owner: Name): Answer {
-  return isDelegation(image, rrset) ? referralAnswer(image, rrset) : positiveAnswer(image, rrset, owner)
+export function rrsetAnswer(zones: ZoneSet, image: ZoneImage, rrset: number, owner: Name): Answer {
+  return isDelegation(image, rrset) ? referralAnswer(zones, image, rrset) : positiveAnswer(zones, image, rrset, owner)
 }
 
 /** An RRset as the answer, with the addresses of the names in its rdata. */
-function positiveAnswer(image: ZoneImage, rrset: number, owner: Name): Answer {
-  const answers = ownedRecords(image, rrset, owner)
-  return answered({ answers, additionals: pointsAtHosts(answers) ? targetAddresses(image, answers) : [] })
+function positiveAnswer(zones: ZoneSet, image: ZoneImage, rrset: number, owner: Name): Answer {
+  const answers = rrsetRecords(image, rrset, owner)
+  return answered({ answers, additionals: pointsAtHosts(answers) ? targetAddresses(zones, answers) : [] })
 }
 
 /** The delegation at a cut: its NS RRset, and glue (RFC 1034 4.3.2 step 3b, RFC 9471). */
-function referralAnswer(image: ZoneImage, cutNs: number): Answer {
+function referralAnswer(zones: ZoneSet, image: ZoneImage, cutNs: number): Answer {
   const cut = ownerName(image, cutNs)
   const authorities = rrsetRecords(image, cutNs)
-  const addresses = targetAddresses(image, authorities)
+  const addresses = targetAddresses(zones, authorities)
   return answered({
     authoritative: false,
     authorities,
@@ -29,9 +41,9 @@ function referralAnswer(image: ZoneImage, cutNs: number): Answer {
 }
 
 /** NODATA: the zone's SOA, with the negative TTL of RFC 2308 5, but at most `most` seconds. */
-export function negativeAnswer(image: ZoneImage, zone: number, most: number = TTL_MAX): Answer {
-  const ttl = Math.min(most, negativeTtl(image, zone))
-  return answered({ authorities: rrsetRecords(image, zoneSoa(image, zone)).map((soa): Rr => ({ ...soa, ttl })) })
+export function negativeAnswer(image: ZoneImage, most: number = TTL_MAX): Answer {
+  const ttl = Math.min(most, negativeTtl(image))
+  return answered({ authorities: rrsetRecords(image, zoneSoa(image)).map((soa): Rr => ({ ...soa, ttl })) })
 }
 
 /** The answer to ANY at a name with records and no CNAME: one HINFO that says why the answer is incomplete (RFC 8482 4.2). */
@@ -64,4 +76,19 @@ export function isDelegation(image: ZoneImage, rrset: number): boolean {
 function pointsAtHosts(records: readonly Rr[]): boolean {
   const rtype = records[0]?.rtype
   return rtype === Rtype.NS || rtype === Rtype.MX || rtype === Rtype.SRV
+}
+
+/** The static addresses of the names in an RRset's rdata (NS, MX, SRV), without duplicates. */
+function targetAddresses(zones: ZoneSet, records: readonly Rr[]): Rr[] {
+  const targets = new Map<string, Name>()
+  for (const { rtype, rdata } of records) {
+    const target = nameInRdata(rtype, rdata)
+    if (target !== undefined) targets.set(nameKey(target), target)
+  }
+  return [...targets.values()].flatMap((target) => {
+    const found = findName(zones, target)
+    if (found === undefined || found.node < 0 || nodeService(found.image, found.node) >= 0) return []
+    const rrsets = [Rtype.A, Rtype.AAAA].map((rtype) => nodeRrset(found.image, found.node, rtype))
+    return rrsets.flatMap((rrset) => (rrset < 0 ? [] : rrsetRecords(found.image, rrset)))
+  })
 }

@@ -1,10 +1,10 @@
 import { type Name, nameInRdata, nameKey, Rtype } from '@windrose/dns'
-import { rrsetSize, rrsetType, type ZoneImage } from '@windrose/zone'
-import { rdataOf } from './image-records.ts'
+import { rdataOf, rrsetSize, rrsetType, type ZoneImage, type ZoneSet } from '@windrose/zone'
 import { serviceOf } from './service-binding.ts'
 
 /** The steered names among the hosts of an MX or SRV RRset, without duplicates, each with the number of its service. */
 export function steeredHosts(
+  zones: ZoneSet,
   image: ZoneImage,
   rrset: number,
 ): readonly { readonly host: Name; readonly service: number }[] {
@@ -13,7 +13,7 @@ export function steeredHosts(
   for (let i = 0; i < rrsetSize(image, rrset) && found.size < HOSTS_MAX; i++) {
     const host = nameInRdata(rrsetType(image, rrset), rdataOf(image, rrset, i))
     // A root target means "no such service" (RFC 2782, RFC 7505).
-    const service = host === undefined || host.length === 1 ? -1 : serviceOf(image, -1, host)
+    const service = host === undefined || host.length === 1 ? -1 : serviceOf(zones, host)
     if (host !== undefined && service >= 0) found.set(nameKey(host), { host, service })
   }
   return [...found.values()]

@@ -1,8 +1,18 @@
 import { concatNames, equalNames, isWithin, type Name, nameKey, Rclass, Rcode, type Rr, Rtype } from '@windrose/dns'
-import { Found, isSignedZone, lookup, nodeFirstRrset, type QnameScan, scanName } from '@windrose/zone'
+import {
+  Found,
+  isSignedZone,
+  type Lookup,
+  lookup,
+  nodeFirstRrset,
+  type QnameScan,
+  rrsetRecords,
+  scanName,
+  type ZoneImage,
+} from '@windrose/zone'
 import type { Answer } from './answer.ts'
 import { Entry, EntryFlag, Variant, VariantKind } from './answer-cache.ts'
-import { Body, bodyWord, negativeBody } from './body-image.ts'
+import { BodyHalf, bodyHalf, negativeBody } from './body-image.ts'
 import { ACME_SERVICE, WHOAMI_SERVICE } from './built-in-services.ts'
 import { challengeRecords } from './challenge-records.ts'
 import { countLoad } from './count-load.ts'
@@ -13,7 +23,6 @@ import type { Exchange } from './exchange.ts'
 import { InfoCode, tellWhy } from './extended-error.ts'
 import { hintedRecords, isHinted } from './hinted-records.ts'
 import { hasSteeredHosts, hostsAnswer } from './hosts-answer.ts'
-import { ownedRecords, ownerName } from './image-records.ts'
 import { isServed } from './is-served.ts'
 import { HEADER_LENGTH } from './parse-query.ts'
 import type { Runtime } from './runtime.ts'
@@ -99,13 +108,13 @@ function qnameOf({ packet, query }: Exchange): Name {
 
 /** Looks a name up. A steered name has the types that its service answers, and the other types of the zone file. */
 function find(exchange: Exchange, runtime: Runtime, name: QnameScan, owner?: Name): void {
-  const { snapshot, found, journal } = runtime
+  const { zones, found, journal } = runtime
   const { qtype } = exchange.query
-  lookup(snapshot.zones, name, qtype, found)
+  lookup(zones, name, qtype, found)
   if (found.kind === Found.steered && qtype !== Rtype.A && qtype !== Rtype.AAAA && !isSteeredType(runtime, qtype)) {
     // The HINFO answer to ANY is in no zone and cannot be signed. A signed zone answers with one of the name's own types (RFC
     // 8482 4.1).
-    if (qtype === Rtype.ANY && isSignedZone(snapshot.zones, found.zone)) exchange.query.qtype = mainType(runtime)
+    if (qtype === Rtype.ANY && isSignedZone(found.image)) exchange.query.qtype = mainType(runtime)
     else found.kind = qtype === Rtype.ANY ? Found.rrset : Found.nodata
   }
   if (journal !== undefined) journal.visit(owner ?? qnameOf(exchange), runtime)
@@ -115,9 +124,9 @@ function find(exchange: Exchange, runtime: Runtime, name: QnameScan, owner?: Nam
  * Whether steering answers a type other than A and AAAA. A CNAME answers all types (RFC 1034 3.6.2), but not in a signed zone:
  * there an NSEC lists the types of a name, and a name that changes between CNAME and addresses has no fixed list.
  */
-function isSteeredType({ snapshot, cache, found }: Runtime, qtype: number): boolean {
+function isSteeredType({ cache, found }: Runtime, qtype: number): boolean {
   if (found.service >= ACME_SERVICE) return qtype === Rtype.TXT
-  return cache.mayBeCname(found.service) && !isSignedZone(snapshot.zones, found.zone)
+  return cache.mayBeCname(found.service) && !isSignedZone(found.image)
 }
 
 /** The type that a steered name gives as its answer to ANY in a signed zone. */
@@ -131,7 +140,6 @@ function mainType({ snapshot, found }: Runtime): number {
 /** Sets `part` to what the name that was found adds to the answer. `owner` is that name; omitted for the question's name. */
 function visit(exchange: Exchange, runtime: Runtime, owner?: Name): void {
   const { snapshot, found, part } = runtime
-  const { bodies } = snapshot
   part.clear()
   switch (found.kind) {
     case Found.outside:
@@ -149,7 +157,7 @@ function visit(exchange: Exchange, runtime: Runtime, owner?: Name): void {
       return
     case Found.cname:
       part.body = found.rrset
-      part.leadsOn = bodyWord(bodies, found.rrset, Body.leadsOn) === 1 || runtime.journal !== undefined
+      part.leadsOn = bodyHalf(runtime.bodies, found.rrset, BodyHalf.leadsOn) === 1 || runtime.journal !== undefined
       return
     case Found.dname:
       visitDname(exchange, runtime, owner ?? qnameOf(exchange))
@@ -162,18 +170,18 @@ function visit(exchange: Exchange, runtime: Runtime, owner?: Name): void {
       part.answer = signatureAnswer(runtime, owner ?? qnameOf(exchange))
       if (part.answer !== undefined) return
   }
-  part.body = negativeBody(bodies, found.zone)
+  part.body = negativeBody(found.image)
 }
 
 /** Records as in the zone, or with the addresses of the steered names that they point to. */
 function visitRrset(exchange: Exchange, runtime: Runtime, owner?: Name): void {
-  const { snapshot, found, part } = runtime
+  const { found, part } = runtime
   const { qtype } = exchange.query
   if (found.rrset >= 0 && !isHinted(runtime, qtype) && !hasSteeredHosts(exchange, runtime)) part.body = found.rrset
-  else if (isSignedZone(snapshot.zones, found.zone)) {
+  else if (isSignedZone(found.image)) {
     // In a signed zone, hints would need a signature for each pair of variants, so there are none. ANY gets one of the name's
     // RRsets (RFC 8482 4.1).
-    part.body = found.rrset < 0 ? nodeFirstRrset(snapshot.zones, found.node) : found.rrset
+    part.body = found.rrset < 0 ? nodeFirstRrset(found.image, found.node) : found.rrset
   } else {
     const name = owner ?? qnameOf(exchange)
     if (found.rrset < 0) part.answer = answered({ answers: [anyRecord(name)] })
@@ -186,9 +194,8 @@ function visitRrset(exchange: Exchange, runtime: Runtime, owner?: Name): void {
  * Answers with a DNAME and the CNAME synthesised from it, which has the DNAME's TTL (RFC 6672 3.1). If the new name is too long,
  * the answer is YXDOMAIN (2.2).
  */
-function visitDname(exchange: Exchange, { snapshot, found, part }: Runtime, owner: Name): void {
-  const { zones } = snapshot
-  const [dname] = ownedRecords(zones, found.rrset, ownerName(zones, found.rrset)) as [Rr]
+function visitDname(exchange: Exchange, { found, part }: Runtime, owner: Name): void {
+  const [dname] = rrsetRecords(found.image, found.rrset) as [Rr]
   // The slice includes one octet more, in the position of the root octet: concatNames replaces it with the target.
   const target = concatNames(owner.slice(0, owner.length - found.encloserLength + 1), dname.rdata)
   if (target === undefined) {
@@ -204,7 +211,7 @@ function visitDname(exchange: Exchange, { snapshot, found, part }: Runtime, owne
 function visitSteered(exchange: Exchange, runtime: Runtime, owner?: Name): void {
   const { snapshot, found, cache, part } = runtime
   const { qtype } = exchange.query
-  const { zone, service } = found
+  const { image, service } = found
   if (service >= ACME_SERVICE) {
     const recordsOf = service === WHOAMI_SERVICE ? whoamiRecords : challengeRecords
     const answers = recordsOf(exchange, runtime, owner ?? qnameOf(exchange))
@@ -226,7 +233,7 @@ function visitSteered(exchange: Exchange, runtime: Runtime, owner?: Name): void 
   const isForAddresses = qtype === Rtype.A || qtype === Rtype.AAAA
   if (kind === VariantKind.alias && isForAddresses) {
     const here = { ...found }
-    const addresses = followAlias(exchange, runtime, variant, owner ?? qnameOf(exchange), zone)
+    const addresses = followAlias(exchange, runtime, variant, owner ?? qnameOf(exchange), image)
     Object.assign(found, here)
     part.clear()
     part.answer = addresses
@@ -247,8 +254,8 @@ function isAnsweredByCname({ query }: Exchange): boolean {
 }
 
 /** NODATA, with at most the TTL of the decision: an endpoint that recovers may bring addresses. */
-function deny({ snapshot, found, part }: Runtime, ttl: number): void {
-  part.body = negativeBody(snapshot.bodies, found.zone)
+function deny({ found, part }: Runtime, ttl: number): void {
+  part.body = negativeBody(found.image)
   part.ttl = ttl
 }
 
@@ -261,7 +268,7 @@ function followChain(exchange: Exchange, runtime: Runtime, qname: Name): Answer 
   let proofs: readonly Rr[] = []
   const seen = new Set<string>()
   /** The DNAMEs used since the last CNAME, each with the length of the name that it was applied to. */
-  const dnames = new Map<number, number>()
+  const dnames = new Map<string, number>()
   for (let owner = qname; ; ) {
     const here = answerOf(runtime, owner)
     // A record may be in an answer only once (RFC 2181 5), but a DNAME may apply to several names of the chain.
@@ -278,7 +285,7 @@ function followChain(exchange: Exchange, runtime: Runtime, qname: Name): Answer 
       return { ...whole, spareAnswers: 0, authorities: [...here.authorities, ...proofs], additionals: [] }
     }
     seen.add(nameKey(owner))
-    if (found.kind === Found.dname) dnames.set(found.rrset, owner.length)
+    if (found.kind === Found.dname) dnames.set(dnameKey(found), owner.length)
     else dnames.clear()
     owner = chain.at(-1)!.rdata
     // A loop is answered with the records found so far, as other name servers do. The resolver detects the loop.
@@ -287,7 +294,8 @@ function followChain(exchange: Exchange, runtime: Runtime, qname: Name): Answer 
     scanName(owner, chainName)
     find(exchange, runtime, chainName, owner)
     // Outside our zones the resolver continues by itself. DNAMEs that point to each other would make longer and longer names.
-    const isCircle = found.kind === Found.dname && owner.length >= (dnames.get(found.rrset) ?? Number.POSITIVE_INFINITY)
+    const isCircle =
+      found.kind === Found.dname && owner.length >= (dnames.get(dnameKey(found)) ?? Number.POSITIVE_INFINITY)
     if (found.kind === Found.outside || isCircle) return partly
     visit(exchange, runtime, owner)
   }
@@ -296,13 +304,17 @@ function followChain(exchange: Exchange, runtime: Runtime, qname: Name): Answer 
 /** Maximum number of names followed for one question. Longer chains are mistakes, and resolvers give up at about this length. */
 const CHAIN_MAX = 16
 
+function dnameKey({ zone, rrset }: Lookup): string {
+  return `${zone} ${rrset}`
+}
+
 function isSameDname(one: Rr, other: Rr): boolean {
   return one.rtype === Rtype.DNAME && other.rtype === Rtype.DNAME && equalNames(one.owner, other.owner)
 }
 
 /** What a name adds to the answer, as a value. */
-function answerOf({ snapshot, cache, part, load }: Runtime, owner: Name): Answer {
-  const { zones, bodies } = snapshot
+function answerOf({ snapshot, found, cache, part, load }: Runtime, owner: Name): Answer {
+  const { image } = found
   const { variant, body, rcode } = part
   if (part.answer !== undefined) return part.answer
   if (variant > 0) {
@@ -311,16 +323,16 @@ function answerOf({ snapshot, cache, part, load }: Runtime, owner: Name): Answer
     return answered({ answers, spareAnswers: part.mayShorten ? answers.length - 1 : 0 })
   }
   if (body < 0) return answered({ rcode })
-  if (body < bodies.rrsets) return rrsetAnswer(zones, body, owner)
-  return { ...negativeAnswer(zones, body - bodies.rrsets, part.ttl), rcode }
+  if (body < negativeBody(image)) return rrsetAnswer(snapshot.zones, image, body, owner)
+  return { ...negativeAnswer(image, part.ttl), rcode }
 }
 
 /**
  * The addresses of an alias, under the owner's own name. This works where a CNAME cannot be: at an apex, or beside other records.
  * A target in our zones is looked up as the client would look it up. Names outside are resolved in advance; if that has not
- * succeeded yet, the answer is SERVFAIL. `zone` is the owner's.
+ * succeeded yet, the answer is SERVFAIL. `image` is the owner's zone.
  */
-function followAlias(exchange: Exchange, runtime: Runtime, variant: number, owner: Name, zone: number): Answer {
+function followAlias(exchange: Exchange, runtime: Runtime, variant: number, owner: Name, image: ZoneImage): Answer {
   const { snapshot, cache, chainName } = runtime
   const { zones, aliases } = snapshot
   const { qtype } = exchange.query
@@ -351,7 +363,7 @@ function followAlias(exchange: Exchange, runtime: Runtime, variant: number, owne
     ttl = Math.min(ttl, known?.ttl ?? ttl)
     addresses = (qtype === Rtype.AAAA ? known?.ipv6 : known?.ipv4) ?? []
   }
-  if (addresses.length === 0) return negativeAnswer(zones, zone, ttl)
+  if (addresses.length === 0) return negativeAnswer(image, ttl)
   return answered({ answers: addresses.map((rdata) => ({ owner, rtype: qtype, rclass: Rclass.IN, ttl, rdata })) })
 }
 

@@ -1,5 +1,7 @@
 import { Rclass, Rtype } from '@windrose/dns'
 import {
+  APEX,
+  apexLength,
   Found,
   negativeTtl,
   nodeFolded,
@@ -8,11 +10,10 @@ import {
   rdataStart,
   rrsetNode,
   rrsetType,
-  zoneApex,
-  zoneApexLength,
   zoneSoa,
 } from '@windrose/zone'
 import { Entry, Variant } from './answer-cache.ts'
+import { negativeBody } from './body-image.ts'
 import type { Exchange } from './exchange.ts'
 import { HEADER_LENGTH } from './parse-query.ts'
 import { clearType } from './proof.ts'
@@ -29,22 +30,22 @@ import { copyOctets } from './slice.ts'
 
 /** Notes how many octets the DNSSEC records of the answer will take. */
 export function measureProof(exchange: Exchange, runtime: Runtime): void {
-  const { snapshot, found, part, proof, guard, signer } = runtime
-  const { zones, bodies } = snapshot
+  const { found, part, proof, guard, signer } = runtime
+  const { image } = found
   const { qname, qtype } = exchange.query
-  const isDenial = part.body >= bodies.rrsets
+  const isDenial = part.body === negativeBody(image)
   if (found.kind === Found.nxdomain) {
-    part.proofLength = signer!.denials.find(proof.cover(runtime, qname), found.node, guard!.seconds)
+    part.proofLength = signer!.denials.find(found.zone, proof.cover(runtime, qname), found.node, guard!.seconds)
     if (part.proofLength > 0) return
     proof.coverWildcard(runtime, qname)
   } else proof.find(runtime, qname, qtype, isDenial)
-  const apex = zoneApexLength(zones, found.zone)
-  const rtype = part.body < 0 || isDenial ? 0 : rrsetType(zones, part.body)
+  const apex = apexLength(image)
+  const rtype = part.body < 0 || isDenial ? 0 : rrsetType(image, part.body)
   let length = keysFor(runtime.zoneSigner!, rtype).length * (POINTER + SIGNATURE_REST + apex)
   for (let i = 0; i < proof.count; i++) {
     const nsec = proof.nsecs[i]!
-    const owner = nodeLength(zones, rrsetNode(zones, nsec)) - apex + POINTER
-    length += owner + RECORD_REST + rdataLength(zones, nsec, 0) + owner + SIGNATURE_REST + apex
+    const owner = nodeLength(image, rrsetNode(image, nsec)) - apex + POINTER
+    length += owner + RECORD_REST + rdataLength(image, nsec, 0) + owner + SIGNATURE_REST + apex
   }
   part.proofLength = length
 }
@@ -54,16 +55,16 @@ export function measureProof(exchange: Exchange, runtime: Runtime): void {
  * the copied records, then each NSEC record with its signature. Returns the end.
  */
 export function writeProof(exchange: Exchange, runtime: Runtime, end: number): number {
-  const { snapshot, found, part, proof, covered, cache, zoneSigner, signer } = runtime
-  const { zones, bodies } = snapshot
+  const { found, part, proof, covered, cache, zoneSigner, signer } = runtime
+  const { image } = found
   const { denials } = signer!
   const out = exchange.outView
   if (found.kind === Found.nxdomain && denials.isKnown) {
     countRecords(out, AUTHORITIES, denials.records)
     return denials.copy(out, end, apexPointer(exchange, runtime))
   }
-  const isDenial = part.body >= bodies.rrsets
-  const negative = Math.min(part.ttl, negativeTtl(zones, found.zone))
+  const isDenial = part.body === negativeBody(image)
+  const negative = Math.min(part.ttl, negativeTtl(image))
   let at = end
   let signatures = 0
   for (let i = -1; i < proof.count; i++) {
@@ -73,7 +74,7 @@ export function writeProof(exchange: Exchange, runtime: Runtime, end: number): n
       covered.takeVariant(runtime)
       ttl = cache.entries[cache.entries[part.variant + Variant.entry]! + Entry.ttl]!
     } else {
-      const rrset = i >= 0 ? proof.nsecs[i]! : isDenial ? zoneSoa(zones, found.zone) : part.body
+      const rrset = i >= 0 ? proof.nsecs[i]! : isDenial ? zoneSoa(image) : part.body
       covered.takeRrset(runtime, rrset, i >= 0 ? proof.deniedBy(runtime, rrset) : 0)
       if (i >= 0 || isDenial) owner = covered.node
       else ttl = covered.originalTtl
@@ -110,9 +111,8 @@ const SIGNATURE_REST = RECORD_REST + SIGNATURE_HEAD + SIGNATURE_OCTETS
 
 /** Writes the rdata of the RRSIG for the RRset in `covered`: `signatureLength` octets. Returns the end. */
 export function writeSignatureData(runtime: Runtime, key: SigningKey, out: DataView, start: number): number {
-  const { snapshot, found, covered, zoneOctets } = runtime
-  const { zones } = snapshot
-  const apex = zoneApex(zones, found.zone)
+  const { found, covered } = runtime
+  const { image } = found
   covered.sign(runtime, key)
   const { inception, expiration, signature } = runtime.signer!.table
   out.setUint16(start, covered.rtype)
@@ -123,31 +123,31 @@ export function writeSignatureData(runtime: Runtime, key: SigningKey, out: DataV
   out.setInt32(start + 12, inception)
   out.setUint16(start + 16, key.tag)
   let at = start + SIGNATURE_HEAD
-  at = copyOctets(zoneOctets, nodeFolded(zones, apex), nodeLength(zones, apex), out, at)
+  at = copyOctets(image.view, nodeFolded(image, APEX), nodeLength(image, APEX), out, at)
   for (let i = 0; i < signature.length; i++) out.setInt32(at + i * 4, signature[i]!, true)
   return at + SIGNATURE_OCTETS
 }
 
 /** Octets of the rdata of an RRSIG in the zone that was found. */
-export function signatureLength({ snapshot, found }: Runtime): number {
-  return SIGNATURE_HEAD + zoneApexLength(snapshot.zones, found.zone) + SIGNATURE_OCTETS
+export function signatureLength({ found }: Runtime): number {
+  return SIGNATURE_HEAD + apexLength(found.image) + SIGNATURE_OCTETS
 }
 
 /** Writes the NSEC record in `covered`, without the type that the answer denies. */
 function writeNsec(exchange: Exchange, runtime: Runtime, start: number, ttl: number): number {
-  const { snapshot, covered, zoneOctets } = runtime
-  const { zones } = snapshot
+  const { found, covered } = runtime
+  const { image } = found
   const { rrset, node, denied } = covered
-  const length = rdataLength(zones, rrset, 0)
+  const length = rdataLength(image, rrset, 0)
   const at = writeHead(exchange, runtime, start, node, Rtype.NSEC, ttl, length)
-  copyOctets(zoneOctets, rdataStart(zones, rrset, 0), length, exchange.outView, at)
+  copyOctets(image.view, rdataStart(image, rrset, 0), length, exchange.outView, at)
   if (denied !== 0) clearType(exchange.outView, at, denied)
   return at + length
 }
 
 /** A compression pointer to the zone's name at the end of the question. */
-function apexPointer({ query }: Exchange, { snapshot, found }: Runtime): number {
-  return 0xc000 | (HEADER_LENGTH + query.qname.length - zoneApexLength(snapshot.zones, found.zone))
+function apexPointer({ query }: Exchange, { found }: Runtime): number {
+  return 0xc000 | (HEADER_LENGTH + query.qname.length - apexLength(found.image))
 }
 
 /** Writes everything of a record except its rdata. The owner is a node of the zone, or the question's name if -1. */
@@ -160,14 +160,14 @@ function writeHead(
   ttl: number,
   length: number,
 ): number {
-  const { snapshot, found, zoneOctets } = runtime
+  const { found } = runtime
   const out = exchange.outView
   let at = start
   let pointer = 0xc000 | HEADER_LENGTH
   if (owner >= 0) {
-    const { zones } = snapshot
-    const below = nodeLength(zones, owner) - zoneApexLength(zones, found.zone)
-    at = copyOctets(zoneOctets, nodeFolded(zones, owner), below, out, at)
+    const { image } = found
+    const below = nodeLength(image, owner) - apexLength(image)
+    at = copyOctets(image.view, nodeFolded(image, owner), below, out, at)
     pointer = apexPointer(exchange, runtime)
   }
   out.setUint16(at, pointer)

@@ -1,7 +1,7 @@
 import { Rcode, Rtype, TTL_MAX } from '@windrose/dns'
 import type { Answer } from './answer.ts'
 import { Variant } from './answer-cache.ts'
-import { Body, bodyWord } from './body-image.ts'
+import { Body, BodyHalf, bodyHalf, bodyWord } from './body-image.ts'
 import { composeAnswer } from './compose-answer.ts'
 import { countLoad } from './count-load.ts'
 import { Counter } from './counters.ts'
@@ -33,22 +33,23 @@ export function writeEmpty(exchange: Exchange, runtime: Runtime, rcode: number, 
 /** Writes a response with a body of the snapshot. Returns its length. */
 export function writeBody(exchange: Exchange, runtime: Runtime, part: Part): number {
   const { body, rcode, ttl, proofLength } = part
-  const bodies = runtime.snapshot.bodies
-  const flags = bodyWord(bodies, body, Body.authoritative) === 1 ? AA : 0
+  const { bodies } = runtime
+  const flags = bodyHalf(bodies, body, BodyHalf.authoritative) === 1 ? AA : 0
   const room = roomForRecords(exchange, runtime) - proofLength
   const required = bodyWord(bodies, body, Body.required)
   if (required > room) return writeTruncated(exchange, runtime, rcode, flags)
 
   const whole = bodyWord(bodies, body, Body.length)
   // The optional records would need signatures as well, so a signed answer leaves them out.
-  const isWhole = whole <= room && proofLength === 0 && hasAddresses(exchange, bodyWord(bodies, body, Body.authorities))
+  const isWhole =
+    whole <= room && proofLength === 0 && hasAddresses(exchange, bodyHalf(bodies, body, BodyHalf.authorities))
   const start = writeStart(exchange, runtime, rcode, flags)
   const out = exchange.outView
-  out.setUint16(6, bodyWord(bodies, body, Body.answers))
-  out.setUint16(8, bodyWord(bodies, body, Body.authorities))
-  out.setUint16(10, bodyWord(bodies, body, isWhole ? Body.additionals : Body.requiredAdditionals))
+  out.setUint16(6, bodyHalf(bodies, body, BodyHalf.answers))
+  out.setUint16(8, bodyHalf(bodies, body, BodyHalf.authorities))
+  out.setUint16(10, bodyHalf(bodies, body, isWhole ? BodyHalf.additionals : BodyHalf.requiredAdditionals))
   const slice = runtime.slice
-  slice.octets = runtime.bodyOctets
+  slice.octets = bodies.view
   slice.start = bodyWord(bodies, body, Body.start)
   slice.length = isWhole ? whole : required
   const end = copySlice(slice, out, start)
@@ -170,13 +171,13 @@ function lowerTtl(out: DataView, start: number, ttl: number): void {
  * one that the body was composed for.
  */
 function movePointers(exchange: Exchange, runtime: Runtime, body: number, length: number): void {
-  const bodies = runtime.snapshot.bodies
-  const shift = exchange.query.qname.length - bodyWord(bodies, body, Body.qnameLength)
+  const { bodies } = runtime
+  const shift = exchange.query.qname.length - bodyHalf(bodies, body, BodyHalf.qnameLength)
   if (shift === 0) return
   const out = exchange.outView
   const start = HEADER_LENGTH + exchange.query.questionLength
   const first = bodyWord(bodies, body, Body.pointers)
-  const last = first + bodyWord(bodies, body, Body.pointerCount)
+  const last = first + bodyHalf(bodies, body, BodyHalf.pointerCount)
   for (let i = first; i < last && bodies.words[i]! < length; i++) {
     const at = start + bodies.words[i]!
     out.setUint16(at, out.getUint16(at) + shift)

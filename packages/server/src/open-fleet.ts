@@ -1,8 +1,8 @@
 import { join } from 'node:path'
 import { readEarlierVerdicts } from '@windrose/compat'
+import type { Configuration } from '@windrose/config'
 import { createReporter, Fleet, type FleetOptions, type SavedFleet, type Turn, type Watched } from '@windrose/fleet'
 import { BEAT_MS, judgeRule, LivedClock, NO_MEMORY, NOT_BEFORE_MS, saveMemory, Word } from '@windrose/health'
-import type { ServedConfiguration } from '@windrose/snapshot'
 import { openRedis, type Store } from '@windrose/store'
 import { followKeys } from './follow-keys.ts'
 import type { Logger } from './log.ts'
@@ -30,7 +30,7 @@ export interface OpenedFleet {
  * that this one replaces; by default it is read from the state directory. Throws a StartRefused.
  */
 export function openFleet(
-  { stateDir, health, server: { resolvers } }: ServedConfiguration,
+  { stateDir, health, server: { resolvers } }: Configuration,
   saved: SavedFleet | undefined,
   watched: Watched,
   log: Logger,

@@ -8,8 +8,9 @@ import {
   standBeside,
   type Transport,
 } from '@windrose/answering'
+import type { Configuration } from '@windrose/config'
 import type { Fleet, SavedFleet } from '@windrose/fleet'
-import type { ServedConfiguration, Value } from '@windrose/snapshot'
+import type { Value } from '@windrose/snapshot'
 import type { Closers } from './closers.ts'
 import type { Control } from './control/open-control.ts'
 import { changedSince } from './hand-over/changed-since.ts'
@@ -27,7 +28,7 @@ import { printBuild } from './version.ts'
 
 interface RunOptions {
   readonly options: AssemblyOptions
-  readonly configuration: ServedConfiguration
+  readonly configuration: Configuration
   /** Set when queries are answered. */
   readonly answering: Value<Answering | undefined>
   readonly closers: Closers
@@ -205,7 +206,7 @@ const FIRST_SPREAD_MS = 1250
 /** How long the first answers wait at least for stores that do not answer. */
 const FIRST_READ_MS = 2000
 
-function firstVerdictsMs({ probeTargets }: ServedConfiguration): number {
+function firstVerdictsMs({ probeTargets }: Configuration): number {
   return Math.max(
     FIRST_READ_MS,
     probeTargets.reduce((max, { check }) => Math.max(max, check.timeoutMs + FIRST_SPREAD_MS), 0),

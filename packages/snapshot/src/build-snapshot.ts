@@ -1,7 +1,7 @@
 import { printName } from '@windrose/dns'
 import type { Table } from '@windrose/fleet'
 import { createSignatures, type Signing, type Snapshot } from '@windrose/nameserver'
-import { rrsetCount } from '@windrose/zone'
+import { openZones, rrsetCount } from '@windrose/zone'
 import { aliasesByPool } from './alias/alias-names.ts'
 import type { Compiled } from './compile/compiled.ts'
 
@@ -12,7 +12,7 @@ const NO_ALIASES: Snapshot['aliases'] = new Map()
  * in shared memory, except the services.
  */
 export function buildSnapshot(
-  compiled: Omit<Compiled, 'warnings' | 'contents' | 'copies'> & Partial<Pick<Compiled, 'copies'>>,
+  compiled: Omit<Compiled, 'warnings' | 'contents' | 'kept' | 'copies'> & Partial<Pick<Compiled, 'copies'>>,
   table: Table,
   aliases: Snapshot['aliases'] = NO_ALIASES,
   signing?: Signing,
@@ -51,7 +51,8 @@ export function continueSigning(
   if (keys === undefined) return undefined
   const { signers } = keys
   const steered = configuration.zones.reduce((sum, zone) => sum + zone.steered, 0)
-  const table = createSignatures(rrsetCount(zones) + steered * SETS_PER_NAME, before?.table)
+  const rrsets = [...openZones(zones)].reduce((sum, image) => sum + rrsetCount(image), 0)
+  const table = createSignatures(rrsets + steered * SETS_PER_NAME, before?.table)
   return signers === before?.signers && table === before.table ? before : { signers, table }
 }
 

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
-import type { FileContents } from '@windrose/config'
+import type { Configuration, FileContents } from '@windrose/config'
 import type { Log } from '@windrose/fleet'
-import type { Compiled, CompiledZones, CompileRefusal, Compiler, ServedConfiguration } from './compile/compiled.ts'
+import type { Compiled, CompiledZones, CompileRefusal, Compiler } from './compile/compiled.ts'
 import { DraftFiles } from './draft-files.ts'
 import { logProblems, type ReloadFailure, type ReloadOutcome, type ReloadTrigger } from './reload-outcome.ts'
 import { changedAtStart } from './restart-needed.ts'
@@ -19,7 +19,7 @@ import { watchFiles } from './watch-files.ts'
 export class FileSource extends Value<Compiled> {
   readonly #options: FileSourceOptions
   /** The configuration at the start of the process. Some changes to it need a restart. */
-  readonly #started: ServedConfiguration
+  readonly #started: Configuration
   readonly #drafts: DraftFiles
   readonly #counts = { config: { success: 0, failure: 0 }, geo: { success: 0, failure: 0 } }
   #loadedAt: number
@@ -86,10 +86,20 @@ export class FileSource extends Value<Compiled> {
       const { configuration, contents } = this.current
       const kept = trigger === 'learnt' ? [...contents].filter(([path]) => path !== configuration.geo.learnt?.file) : []
       const unsaved = new Map([...kept, ...this.#drafts.unsaved])
-      let compiled = await compiler.everything({ file, listen, contents: unsaved })
+      let compiled = await compiler.everything({
+        file,
+        listen,
+        before: { ...this.current.kept, geography: this.current.geography },
+        contents: unsaved,
+      })
       const lost = this.#findLost(compiled)
       if (lost.size > 0)
-        compiled = await compiler.everything({ file, listen, contents: new Map([...lost, ...unsaved]) })
+        compiled = await compiler.everything({
+          file,
+          listen,
+          before: { ...this.current.kept, geography: this.current.geography },
+          contents: new Map([...lost, ...unsaved]),
+        })
       if ('refusal' in compiled) return this.#refuse(compiled, trigger)
       const { geography } = compiled
       const before = this.current.configuration.revision
@@ -162,7 +172,7 @@ export class FileSource extends Value<Compiled> {
     if (news.size === 0) return
     const { contents: known, geography } = this.current
     const contents = new Map([...known, ...news])
-    const compiled = await compiler.zones({ file, listen, contents }, geography)
+    const compiled = await compiler.zones({ file, listen, contents, before: this.current.kept }, geography)
     if (!('refusal' in compiled)) {
       this.#draftsAtOnce = Number.POSITIVE_INFINITY
       this.#takeZones(compiled)
@@ -199,7 +209,7 @@ export class FileSource extends Value<Compiled> {
     await this.#inTurn('keys', async () => {
       const { compiler, file, listen, log, now } = this.#options
       const { contents, geography } = this.current
-      const compiled = await compiler.zones({ file, listen, contents }, geography)
+      const compiled = await compiler.zones({ file, listen, contents, before: this.current.kept }, geography)
       if ('refusal' in compiled) {
         const message = `DNSSEC keys and serials not renewed: ${compiled.refusal}`
         this.#lastRenewalFailure = { at: now(), message, problems: compiled.problems }

@@ -11,7 +11,6 @@ export type {
   ConfigurationFiles,
   DatabaseSummary,
   Geography,
-  ServedConfiguration,
 } from './compile/compiled.ts'
 export { type CompiledCopy, warnOfLostNames } from './copy/copy-zones.ts'
 export { exportZone } from './copy/export-zone.ts'

@@ -1,8 +1,9 @@
+import type { Configuration } from '@windrose/config'
 import { makeProbeTarget, type ProbeTarget } from '@windrose/health'
 import { printAddress, readAddress } from '@windrose/ip'
 import type { Service } from '@windrose/steering'
 import { type ExpandedAlias, mapLeaves, withRule } from './alias/expand-alias.ts'
-import type { ConfiguredEndpoint, ServedConfiguration } from './compile/compiled.ts'
+import type { ConfiguredEndpoint } from './compile/compiled.ts'
 
 /** An address that is added to a pool at run time. It is checked like the first endpoint of the pool. */
 export interface AddedEndpoint {
@@ -14,7 +15,7 @@ export interface AddedEndpoint {
 }
 
 export interface MergedEndpoints {
-  readonly configuration: ServedConfiguration
+  readonly configuration: Configuration
   /** By row of the health table. */
   readonly aliases: ReadonlyMap<number, ExpandedAlias>
   /** The rows of the health table whose endpoints are others than before. */
@@ -31,7 +32,7 @@ export interface MergedEndpoints {
  * endpoints and targets: only those that change are read, because most of them are in no processor cache.
  */
 export function mergeEndpoints(
-  configuration: ServedConfiguration,
+  configuration: Configuration,
   added: readonly AddedEndpoint[],
   aliases: MergedEndpoints['aliases'],
   { configuration: before, aliases: aliasesBefore }: Pick<MergedEndpoints, 'configuration' | 'aliases'> = {
@@ -112,7 +113,7 @@ function appendPlaced(endpoints: ConfiguredEndpoint[], placed: readonly Configur
 
 /** Finds the pool of each added endpoint. New endpoints get their row later. */
 function placeAdded(
-  { services, endpoints }: ServedConfiguration,
+  { services, endpoints }: Configuration,
   added: readonly AddedEndpoint[],
   known: ReadonlyMap<string, ConfiguredEndpoint>,
   probes: () => Map<string, ProbeTarget>,
@@ -166,9 +167,9 @@ function indexServices(services: readonly Service[]): ReadonlyMap<string, Servic
 
 /** Makes new objects only for services whose endpoints have changed. */
 function renewServices(
-  configuration: ServedConfiguration,
+  configuration: Configuration,
   endpoints: readonly ConfiguredEndpoint[],
-  before: ServedConfiguration,
+  before: Configuration,
   changed: readonly number[],
 ): readonly Service[] {
   const touched = new Set(
@@ -199,10 +200,10 @@ function renewServices(
 
 /** The targets that endpoints or load reports need. Returns the same list as before if nothing changed. */
 function targetsOf(
-  { sites }: ServedConfiguration,
+  { sites }: Configuration,
   endpoints: readonly ConfiguredEndpoint[],
   probes: ReadonlyMap<string, ProbeTarget>,
-  before: ServedConfiguration,
+  before: Configuration,
 ): readonly ProbeTarget[] {
   const reporting = sites.flatMap(({ capacity }) => capacity?.reported?.targets.map(({ id }) => id) ?? [])
   const ids = new Set([...endpoints.flatMap(({ targets }) => targets), ...reporting])

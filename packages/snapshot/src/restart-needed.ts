@@ -1,9 +1,9 @@
 import { packetRoom } from '@windrose/answering'
-import type { ServedConfiguration } from './compile/compiled.ts'
+import type { Configuration } from '@windrose/config'
 
 /** Changed keys that need a restart, because sockets, threads and files of the process depend on their old values. */
-export function changedAtStart(started: ServedConfiguration, now: ServedConfiguration): string[] {
-  const differs = (pick: (configuration: ServedConfiguration) => unknown): boolean =>
+export function changedAtStart(started: Configuration, now: Configuration): string[] {
+  const differs = (pick: (configuration: Configuration) => unknown): boolean =>
     JSON.stringify(pick(started)) !== JSON.stringify(pick(now))
   return [
     ...(differs(({ listen }) => listen) ? ['listen'] : []),
@@ -23,6 +23,6 @@ export function changedAtStart(started: ServedConfiguration, now: ServedConfigur
   ]
 }
 
-function roomFor({ server }: ServedConfiguration): number {
+function roomFor({ server }: Configuration): number {
   return packetRoom(server.settings.udpPayload)
 }

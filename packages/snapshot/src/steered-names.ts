@@ -1,30 +1,34 @@
 import { printName } from '@windrose/dns'
-import { nodeCount, nodeOwner, nodeService, type ZoneImage } from '@windrose/zone'
+import { nodeCount, nodeOwner, nodeService, openZones, type ZoneImage, type ZoneSet } from '@windrose/zone'
 
 /** The steered names of all zones, in the order of the zones. `service` is an index. */
-export function* steeredNames(image: ZoneImage): Generator<{ readonly name: string; readonly service: number }> {
-  for (let node = 0; node < nodeCount(image); node++) {
-    const service = nodeService(image, node)
-    if (service >= 0) yield { name: nameAt(image, node), service }
+export function* steeredNames(zones: ZoneSet): Generator<{ readonly name: string; readonly service: number }> {
+  for (const image of openZones(zones)) {
+    for (let node = 0; node < nodeCount(image); node++) {
+      const service = nodeService(image, node)
+      if (service >= 0) yield { name: nameAt(image, node), service }
+    }
   }
 }
 
 /** The first names of each service, up to a limit, and how many more there are. There may be a hundred thousand. */
 export function namesByService(
-  image: ZoneImage,
+  zones: ZoneSet,
   services: number,
   most: number,
 ): readonly { readonly names: readonly string[]; readonly namesLeftOut: number }[] {
   const found = Array.from({ length: services }, () => ({ names: [] as string[], namesLeftOut: 0 }))
-  for (let node = 0; node < nodeCount(image); node++) {
-    const own = found[nodeService(image, node)]
-    if (own === undefined) continue
-    if (own.names.length < most) own.names.push(nameAt(image, node))
-    else own.namesLeftOut++
+  for (const image of openZones(zones)) {
+    for (let node = 0; node < nodeCount(image); node++) {
+      const own = found[nodeService(image, node)]
+      if (own === undefined) continue
+      if (own.names.length < most) own.names.push(nameAt(image, node))
+      else own.namesLeftOut++
+    }
   }
   return found
 }
 
 function nameAt(image: ZoneImage, node: number): string {
-  return printName(image.octets, nodeOwner(image, node).start)
+  return printName(image.octets, nodeOwner(image, node))
 }

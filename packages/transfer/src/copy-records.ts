@@ -1,6 +1,6 @@
 import { type Name, Rclass, type Rr, Rtype, signatureHead, signedOctets } from '@windrose/dns'
-import { keysFor, rrsetRecords, type Sign, type SigningKey, validity, type ZoneCopy } from '@windrose/nameserver'
-import { nodeCut, nodeDname, rrsetCount, rrsetNode, rrsetType, zoneSoa } from '@windrose/zone'
+import { keysFor, type Sign, type SigningKey, validity, type ZoneCopy } from '@windrose/nameserver'
+import { nodeCut, nodeDname, rrsetCount, rrsetNode, rrsetRecords, rrsetType, zoneSoa } from '@windrose/zone'
 
 /**
  * All records of a zone copy, one RRset at a time with its signatures, the SOA first. Signatures are made on demand. They get the
@@ -11,7 +11,7 @@ export function* copyRecords(
   sign: Sign,
   now: number,
 ): Generator<readonly Rr[], undefined> {
-  const soa = zoneSoa(image, 0)
+  const soa = zoneSoa(image)
   const apex = rrsetRecords(image, soa)[0]!.owner
   const signed = (rrset: number): readonly Rr[] => {
     const records = rrsetRecords(image, rrset)

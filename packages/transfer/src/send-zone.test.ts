@@ -12,7 +12,7 @@ import {
 } from '@windrose/dns'
 import { buildPrefixList, readPrefix } from '@windrose/ip'
 import type { TsigKey, ZoneCopy } from '@windrose/nameserver'
-import { buildZone, compileZones } from '@windrose/zone'
+import { buildZone } from '@windrose/zone'
 import { sendZone, type TransferEvent } from './send-zone.ts'
 import { TsigSession } from './tsig.ts'
 import { readTsigKey } from './tsig-key.ts'
@@ -29,7 +29,7 @@ function copyOf(records: string, rules: Omit<ZoneCopy, 'image'> = {}): ZoneCopy 
   const file = readMasterFile({ file: 'zone', text, origin: APEX, include: () => ({ problem: 'none' }) })
   const position = { file: 'zone', line: 1, column: 1 }
   const { zone } = buildZone({ apex: APEX, records: file.records, steered: [], position })
-  return { image: compileZones([zone!]), ...rules }
+  return { image: zone!.image, ...rules }
 }
 
 interface Asking {

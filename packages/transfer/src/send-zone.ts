@@ -10,8 +10,8 @@ import {
   Rtype,
 } from '@windrose/dns'
 import { isListed, printAddress } from '@windrose/ip'
-import { rrsetRecords, type Sign, type TsigKey, type ZoneCopy } from '@windrose/nameserver'
-import { zoneSoa } from '@windrose/zone'
+import type { Sign, TsigKey, ZoneCopy } from '@windrose/nameserver'
+import { rrsetRecords, zoneSoa } from '@windrose/zone'
 import { copyRecords } from './copy-records.ts'
 import { isNewer, readSoa } from './soa-times.ts'
 import { type OpenedQuery, openQuery, printTsigError, type TsigSession } from './tsig.ts'
@@ -93,7 +93,7 @@ function asksForZone(query: Uint8Array): boolean {
 }
 
 function soaOf(image: ZoneCopy['image']): Rr {
-  return rrsetRecords(image, zoneSoa(image, 0))[0]!
+  return rrsetRecords(image, zoneSoa(image))[0]!
 }
 
 /** A transfer starts and ends with the SOA record (RFC 5936 section 2.2). */

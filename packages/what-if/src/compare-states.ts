@@ -8,7 +8,7 @@ import type { MeasuredLoads } from './simulate/measured-loads.ts'
 import { NO_CHANGES, readChanges, type TriedChanges, type WishedChanges } from './tried-changes.ts'
 import { allUp, assume, type CheckedEndpoints, carryOver, forcedAmong, underOverrides } from './verdict-tables.ts'
 
-type ServedParts = Omit<Compiled, 'warnings' | 'contents' | 'copies'>
+type ServedParts = Omit<Compiled, 'warnings' | 'contents' | 'kept' | 'copies'>
 
 /** The recent queries of services, by name, then by class number. Services with too few are left out. */
 export type RecentByService = ReadonlyMap<string, Float64Array>

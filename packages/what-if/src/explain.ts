@@ -7,6 +7,7 @@ import type {
   PickBody,
   PlaceBody,
 } from '@windrose/api'
+import type { Configuration } from '@windrose/config'
 import {
   EdnsOption,
   type Message,
@@ -26,7 +27,7 @@ import {
   explain,
   type Snapshot,
 } from '@windrose/nameserver'
-import type { Geography, ServedConfiguration } from '@windrose/snapshot'
+import type { Geography } from '@windrose/snapshot'
 import { BUCKETS, type ClientClass, type Decision, type Service } from '@windrose/steering'
 import { classifiedAddress, explainAreas } from './explain-areas.ts'
 
@@ -42,7 +43,7 @@ export interface AskedQuestion {
 /** The data for an explanation. */
 export interface ExplainedState {
   readonly snapshot: Snapshot
-  readonly configuration: Pick<ServedConfiguration, 'sites' | 'geo'>
+  readonly configuration: Pick<Configuration, 'sites' | 'geo'>
   readonly geography: Geography
 }
 
@@ -127,7 +128,7 @@ function scopeOf({ edns }: Message): number | null {
   return option === undefined ? null : (parseClientSubnet(option.data)?.scopeLength ?? null)
 }
 
-interface ExplainedWith extends Pick<ServedConfiguration, 'sites' | 'geo'> {
+interface ExplainedWith extends Pick<Configuration, 'sites' | 'geo'> {
   readonly databases: readonly Database[]
   readonly nowMs: number
 }

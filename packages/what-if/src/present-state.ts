@@ -1,5 +1,6 @@
+import type { Configuration } from '@windrose/config'
 import { createTable, type Fleet } from '@windrose/fleet'
-import type { Generation, ServedConfiguration } from '@windrose/snapshot'
+import type { Generation } from '@windrose/snapshot'
 import type { PresentState } from './compare-states.ts'
 
 /**
@@ -33,7 +34,7 @@ export function presentState(
  * The part of a configuration that decides on the answers of one service. Services and endpoints keep their indexes: one of the
  * part stands in the places of all others. How they are checked is left out: it would be half of what is sent.
  */
-function partFor(name: string, configuration: ServedConfiguration): ServedConfiguration {
+function partFor(name: string, configuration: Configuration): Configuration {
   const { services, endpoints } = configuration
   const service = services.find((one) => one.name === name)
   const needed = new Set(endpoints.filter(({ servedBy }) => service !== undefined && servedBy.includes(service.index)))

@@ -1,6 +1,6 @@
 import type { WhatIf } from '@windrose/api'
+import type { Configuration } from '@windrose/config'
 import { type Override, type OverrideTarget, readOverrideTarget } from '@windrose/health'
-import type { ServedConfiguration } from '@windrose/snapshot'
 import { Verdict } from '@windrose/steering'
 import { knownNames } from './known-names.ts'
 import type { AssumedVerdict } from './verdict-tables.ts'
@@ -23,7 +23,7 @@ export type WishedChanges = Pick<WhatIf, 'kill' | 'drain' | 'set'>
 /** Reads targets with the names of the configuration after the change. An invalid one gives a sentence. */
 export function readChanges(
   { kill, drain, set }: WishedChanges,
-  configuration: ServedConfiguration,
+  configuration: Configuration,
 ): TriedChanges | { readonly problem: string } {
   const known = knownNames(configuration)
   const assumed: AssumedVerdict[] = []

@@ -1,10 +1,10 @@
+import type { Configuration } from '@windrose/config'
 import { createTable, underOverride, viewsOf } from '@windrose/fleet'
 import { matchesOverride, type Override, type OverrideTarget, rankOverrides } from '@windrose/health'
-import type { ServedConfiguration } from '@windrose/snapshot'
 import { cellStability, FORCED, type HealthTable, healthCell, STABILITY_MAX, Verdict } from '@windrose/steering'
 
 /** The parts of a configuration that tables of verdicts depend on. */
-export type Judged = Pick<ServedConfiguration, 'endpoints' | 'services' | 'sites' | 'health'>
+export type Judged = Pick<Configuration, 'endpoints' | 'services' | 'sites' | 'health'>
 
 /** The endpoints of a configuration with the verdicts of their checks, without overrides. */
 export interface CheckedEndpoints {

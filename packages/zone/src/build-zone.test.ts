@@ -1,4 +1,7 @@
-import { APEX_RECORDS, printProblem, tryZone } from './zones.arbitraries.ts'
+import { printName, printRr, scanMasterFile } from '@windrose/dns'
+import { ZoneBuilder } from './build-zone.ts'
+import { zoneRecords } from './edit-zone.ts'
+import { APEX_RECORDS, nameOf, printProblem, tryZone } from './zones.arbitraries.ts'
 
 /** The problems of a zone example.org. The given lines follow three valid ones, so the first of them is line 4. */
 function problemsOf(text: string, steered: readonly (readonly [string, number])[] = []): string[] {
@@ -39,7 +42,7 @@ test('builds a zone with everything that is allowed, without problems', () => {
     ],
   )
   expect(problems).toEqual([])
-  expect(zone!.records).toHaveLength(23)
+  expect(zone!.records).toBe(23)
   expect(zone!.steered).toHaveLength(4)
 })
 
@@ -240,7 +243,11 @@ describe('warned of', () => {
 
   test('a record that is reported as left out is not in the zone', () => {
     const { zone } = tryZone('example.org.', `${APEX_RECORDS}x.example.net. A 192.0.2.1\nx A 192.0.2.2`)
-    expect(zone!.records.map(({ position }) => position.line)).toEqual([2, 3, 5])
+    expect(Array.from(zoneRecords(zone!), ({ owner }) => printName(owner))).toEqual([
+      'example.org.',
+      'example.org.',
+      'x.example.org.',
+    ])
   })
 
   test('accepts name servers whose addresses come from a wildcard, from steering or from a child zone', () => {
@@ -268,4 +275,19 @@ test('lists all problems at once, in the order of the files, each with a hint', 
     'zone:5 error',
   ])
   for (const { hint } of problems) expect(hint).toMatch(/\w/)
+})
+
+test.each([3, 40])('drops duplicates and gives an RRset of %i records its lowest TTL', (size) => {
+  const hosts = Array.from({ length: size }, (_, i) => `x MX 10 h${i}.test.\n`).join('')
+  const text = `${APEX_RECORDS}x 400 MX 20 a.test.\nx TXT a\nx TXT A\nX 400 MX 20 A.test.\n${hosts}`
+  const apex = nameOf('example.')
+  const builder = new ZoneBuilder({ apex, steered: [], position: { file: 'windrose.yaml', line: 1, column: 1 } })
+  scanMasterFile({ file: 'zone', text, origin: apex }, (record) => builder.add(record))
+  const { zone, problems } = builder.build()
+  expect(problems.map(({ position, message }) => `${position.line}: ${message}`)).toEqual([
+    '7: this MX record of x.example. is a duplicate and is dropped',
+    '8: this MX record of x.example. has the TTL 300, but one before it has 400: all get 300',
+  ])
+  const records = Array.from(zoneRecords(zone!), printRr)
+  expect([records.length, records[2]]).toEqual([size + 5, 'x.example. 300 IN MX 20 a.test.'])
 })

@@ -1,4 +1,4 @@
-import type { FileRr, Name, Position, Problem } from '@windrose/dns'
+import { type FileRr, isWithin, type Name, type Position, type Problem, printName, Rtype } from '@windrose/dns'
 import { checkApex } from './check-apex.ts'
 import { checkCnames } from './check-cnames.ts'
 import { checkOccluded } from './check-occluded.ts'
@@ -6,51 +6,103 @@ import { checkSigned } from './check-signed.ts'
 import { checkSteered, siftSteered } from './check-steered.ts'
 import { checkTargets } from './check-targets.ts'
 import { checkWildcards } from './check-wildcards.ts'
+import { listHinted } from './hints.ts'
+import { APEX, NameTable } from './name-table.ts'
+import { addChain } from './nsec-chain.ts'
 import { findOcclusion } from './occlusion.ts'
-import { siftRecords } from './sift-records.ts'
+import { RecordTable } from './record-table.ts'
+import { settleTree } from './settle-tree.ts'
+import { findMisfit } from './sift-records.ts'
+import { writeImage } from './write-image.ts'
 import type { SteeredName, Zone } from './zone.ts'
 import { sortProblems } from './zone-problem.ts'
-import { growTree } from './zone-tree.ts'
+import { ZoneTree } from './zone-tree.ts'
 
-/** The sources of a zone. */
-export interface ZoneSource {
-  readonly apex: Name
-  /** As returned by readMasterFile: class IN, no duplicates, one TTL for each RRset. */
-  readonly records: readonly FileRr[]
-  readonly steered: readonly SteeredName[]
+/** What the configuration says about a zone. */
+export interface ZoneSource
+  extends Pick<Zone, 'apex' | 'steered'>,
+    Partial<Pick<Zone, 'isSigned' | 'children' | 'key'>> {
   /** Where the configuration defines the zone: the position of problems that do not belong to a record. */
   readonly position: Position
-  /** As in Zone. */
-  readonly isSigned?: boolean
 }
 
 /** The zone, if it has no errors, and all problems in the order of the files. */
 export interface BuiltZone {
   readonly zone?: Zone
   readonly problems: readonly Problem[]
+  /** The records that were given for a name. */
+  readonly recordsAt: (owner: Name) => readonly FileRr[]
 }
 
-/**
- * Checks records and steered names against the RFCs and makes a zone of them. It lists all problems at once. With an error there
- * is no zone. With warnings there is one, without the records that a warning names as left out.
- */
-export function buildZone(source: ZoneSource): BuiltZone {
-  const { apex, position, isSigned = false } = source
-  const records = siftRecords(apex, source.records)
-  const steered = siftSteered(apex, source.steered)
-  const zone: Zone = { apex, records: records.records, steered: steered.steered, isSigned }
-  const tree = growTree(zone)
-  const occlusion = findOcclusion(tree)
-  const problems = sortProblems([
-    ...records.problems,
-    ...steered.problems,
-    ...checkApex(tree, position),
-    ...checkSigned(zone.records, isSigned),
-    ...checkCnames(tree),
-    ...checkWildcards(tree, occlusion),
-    ...checkSteered(tree, occlusion),
-    ...checkOccluded({ tree, occlusion }),
-    ...checkTargets({ tree, occlusion }),
-  ])
-  return problems.some(({ severity }) => severity === 'error') ? { problems } : { zone, problems }
+/** Takes the records of one zone, from a file or anywhere else, and keeps them in typed arrays until the zone is built. */
+export class ZoneBuilder {
+  readonly #source: ZoneSource
+  readonly #names: NameTable
+  readonly #table: RecordTable
+  readonly #misfits: Problem[] = []
+
+  /** A generous estimate of the number of records saves copying. */
+  constructor(source: ZoneSource, expected = 0) {
+    this.#source = source
+    this.#names = new NameTable(source.apex, expected)
+    this.#table = new RecordTable(expected)
+  }
+
+  /** Takes a record of class IN. Nothing of the object is kept. */
+  add(record: FileRr): void {
+    const misfit = findMisfit(this.#source.apex, record)
+    if (misfit !== undefined) this.#misfits.push(misfit)
+    else this.#table.add(this.#names.add(record.owner), record.rtype, record.ttl, record.rdata, record.position)
+  }
+
+  /**
+   * Checks records and steered names against the RFCs and makes a zone of them, once. It lists all problems at once. With an
+   * error there is no zone. With warnings there is one, without the records that a warning names as left out.
+   */
+  build(): BuiltZone {
+    const { apex, position, isSigned = false, children = [], key = printName(apex) } = this.#source
+    const { steered, problems: outside } = siftSteered(apex, this.#source.steered)
+    const tree = this.#growTree(steered, children)
+    const unsettled = settleTree(tree)
+    const checked = findOcclusion(tree)
+    const problems = sortProblems([
+      ...unsettled,
+      ...this.#misfits,
+      ...outside,
+      ...checkApex(tree, position),
+      ...checkSigned(tree, isSigned),
+      ...checkCnames(tree),
+      ...checkWildcards(checked),
+      ...checkSteered(checked),
+      ...checkOccluded(checked),
+      ...checkTargets(checked),
+    ])
+    const recordsAt = (owner: Name): readonly FileRr[] => {
+      const node = isWithin(owner, apex) ? tree.names.find(owner) : -1
+      return node < 0 ? [] : tree.recordsAt(node, () => true)
+    }
+    if (problems.some(({ severity }) => severity === 'error')) return { problems, recordsAt }
+    const records = tree.rows.length
+    const soa = tree.recordsOfType(APEX, Rtype.SOA)[0]!
+    const image = writeImage(checked, isSigned ? addChain(checked, soa) : undefined)
+    const compiled = { image, records, soaPosition: soa.position, hinted: listHinted(tree) }
+    return { zone: { apex, steered, isSigned, children, key, ...compiled }, problems, recordsAt }
+  }
+
+  #growTree(steered: readonly SteeredName[], children: readonly Name[]): ZoneTree {
+    const byNode = new Map<number, SteeredName[]>()
+    for (const name of steered) {
+      const node = this.#names.add(name.owner)
+      if (byNode.get(node)?.push(name) === undefined) byNode.set(node, [name])
+    }
+    for (const child of children) this.#names.add(child)
+    return new ZoneTree(this.#names, this.#table, byNode)
+  }
+}
+
+/** Builds a zone from records that are at hand. */
+export function buildZone(source: ZoneSource & { readonly records: Iterable<FileRr> }): BuiltZone {
+  const builder = new ZoneBuilder(source)
+  for (const record of source.records) builder.add(record)
+  return builder.build()
 }

@@ -1,5 +1,5 @@
-import { LOWER_CASE, type Name } from '@windrose/dns'
-import { type QnameScan, scanName } from './qname-scan.ts'
+import { LOWER_CASE } from '@windrose/dns'
+import type { QnameScan } from './qname-scan.ts'
 
 /**
  * A name of a zone as octets that sort in canonical order (RFC 4034 section 6.1): its labels in lower case, from the one below
@@ -49,9 +49,19 @@ export class CanonicalKey {
   }
 }
 
-/** The key of a name that is a value, for use at load time. */
-export function canonicalKeyOf(name: Name, apex: Name, scan: QnameScan, key: CanonicalKey): Uint8Array {
-  scanName(name, scan)
-  key.write(scan, apex.length)
-  return key.octets.slice(0, key.length)
+/** Compares two keys, each given by its octets, start and end. */
+export function compareKeys(
+  a: Uint8Array,
+  startA: number,
+  endA: number,
+  b: Uint8Array,
+  startB: number,
+  endB: number,
+): number {
+  const common = Math.min(endA - startA, endB - startB)
+  for (let i = 0; i < common; i++) {
+    const order = a[startA + i]! - b[startB + i]!
+    if (order !== 0) return order
+  }
+  return endA - startA - (endB - startB)
 }

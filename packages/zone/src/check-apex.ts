@@ -1,11 +1,12 @@
 import { type Position, type Problem, printName, Rtype } from '@windrose/dns'
+import { APEX } from './name-table.ts'
 import { refuse } from './zone-problem.ts'
-import { recordsOfType, type ZoneTree } from './zone-tree.ts'
+import type { ZoneTree } from './zone-tree.ts'
 
 /** One SOA record at the apex and none elsewhere; NS records at the apex (RFC 1034 section 4.2.1, RFC 1035 5.2). */
 export function checkApex(tree: ZoneTree, position: Position): Problem[] {
-  const apex = printName(tree.apex.owner)
-  const soas = recordsOfType(tree.apex, Rtype.SOA)
+  const apex = printName(tree.owner(APEX))
+  const soas = tree.recordsOfType(APEX, Rtype.SOA)
   const problems: Problem[] = []
   if (soas.length === 0) {
     problems.push(
@@ -20,9 +21,9 @@ export function checkApex(tree: ZoneTree, position: Position): Problem[] {
       refuse(soa.position, { message: `the zone ${apex} has more than one SOA record`, hint: 'keep one of them' }),
     )
   }
-  for (const node of tree.nodes.values()) {
-    if (node === tree.apex) continue
-    for (const soa of recordsOfType(node, Rtype.SOA)) {
+  for (const node of tree.nodesWith(Rtype.SOA)) {
+    if (node === APEX) continue
+    for (const soa of tree.recordsOfType(node, Rtype.SOA)) {
       problems.push(
         refuse(soa.position, {
           message: `the SOA record of ${printName(soa.owner)} is not at the apex, ${apex}`,
@@ -31,7 +32,7 @@ export function checkApex(tree: ZoneTree, position: Position): Problem[] {
       )
     }
   }
-  if (recordsOfType(tree.apex, Rtype.NS).length === 0) {
+  if (!tree.has(APEX, Rtype.NS)) {
     problems.push(
       refuse(soas[0]?.position ?? position, {
         message: `the zone ${apex} has no NS record at its apex`,

@@ -1,54 +1,58 @@
-import { type FileRr, nameInRdata, nameKey, type Problem, printName, Rtype } from '@windrose/dns'
-import type { CheckedZone, Occluder } from './occlusion.ts'
+import { isWithin, type Problem, printName, Rtype } from '@windrose/dns'
+import { APEX } from './name-table.ts'
+import { type CheckedZone, occludingRecord, printOccluder } from './occlusion.ts'
 import { printPosition, printTypes, warn } from './zone-problem.ts'
-import { recordsOfType, type TreeNode } from './zone-tree.ts'
 
 /**
  * Warns of records that can never be answered: records below a DNAME (RFC 6672 section 2.4), and records at or below a zone cut
  * that are neither the delegation nor the address of one of its name servers (glue).
  */
-export function checkOccluded({ tree, occlusion: { occluders, occluded } }: CheckedZone): Problem[] {
-  const cuts = [...occluders.values()].filter(({ kind }) => kind === 'cut').map(({ node }) => node)
-  const glueNames = new Set<string>()
-  for (const node of [tree.apex, ...cuts]) {
-    for (const ns of recordsOfType(node, Rtype.NS)) glueNames.add(targetKey(ns))
-  }
+export function checkOccluded(zone: CheckedZone): Problem[] {
+  const { tree, occluders, hiddenBy } = zone
+  if (occluders.size === 0) return []
+  const glue = findGlue(zone)
   const problems: Problem[] = []
-  for (const [node, above] of occluded) {
-    problems.push(
-      ...checkHidden(node, above, above.kind === 'cut' && glueNames.has(nameKey(node.owner)) ? ADDRESSES : NONE),
-    )
-  }
-  for (const [node, here] of occluders) {
-    if (here.kind === 'cut') {
-      problems.push(...checkHidden(node, here, glueNames.has(nameKey(node.owner)) ? GLUE_AT_CUT : AT_CUT))
+  for (let node = APEX + 1; node < tree.names.count; node++) {
+    const above = hiddenBy[node]!
+    if (above >= 0) {
+      problems.push(
+        ...checkHidden(zone, node, above, occluders.get(above) === 'cut' && glue.has(node) ? ADDRESSES : NONE),
+      )
+    } else if (occluders.get(node) === 'cut') {
+      problems.push(...checkHidden(zone, node, node, glue.has(node) ? GLUE_AT_CUT : AT_CUT))
     }
   }
   return problems
 }
 
-function checkHidden(node: TreeNode, { kind, node: occluder, record }: Occluder, seen: ReadonlySet<number>): Problem[] {
-  const hidden = node.records.filter(({ rtype }) => !seen.has(rtype))
+/** The nodes that the NS records of the apex and of the zone cuts point to. */
+function findGlue({ tree, hiddenBy }: CheckedZone): ReadonlySet<number> {
+  const apex = tree.owner(APEX)
+  const glue = new Set<number>()
+  for (const node of tree.nodesWith(Rtype.NS)) {
+    if (hiddenBy[node]! >= 0 || tree.names.isWildcard(node)) continue
+    for (const { rdata } of tree.recordsOfType(node, Rtype.NS))
+      if (isWithin(rdata, apex)) glue.add(tree.names.find(rdata))
+  }
+  return glue
+}
+
+function checkHidden(zone: CheckedZone, node: number, occluder: number, seen: ReadonlySet<number>): Problem[] {
+  const { tree } = zone
+  const hidden = tree.recordsAt(node, (rtype) => !seen.has(rtype))
   if (hidden.length === 0) return []
-  const owner = printName(node.owner)
-  const where =
-    node === occluder
-      ? 'is delegated'
-      : `is below the ${kind === 'cut' ? 'zone cut' : 'DNAME'} at ${printName(occluder.owner)}`
+  const kind = zone.occluders.get(occluder)
+  const { owner, position } = occludingRecord(zone, occluder)
+  const where = node === occluder ? 'is delegated' : `is below the ${printOccluder(kind)} at ${printName(owner)}`
   return [
     warn(hidden[0]!.position, {
-      message: `${owner} ${where} (${printPosition(record.position)}); these of its records are never answered: ${printTypes(hidden)}`,
+      message: `${printName(tree.owner(node))} ${where} (${printPosition(position)}); these of its records are never answered: ${printTypes(hidden)}`,
       hint:
         kind === 'cut'
           ? 'they belong in the zone that the name is delegated to'
           : 'remove them, or give the name above something else than a DNAME',
     }),
   ]
-}
-
-function targetKey(ns: FileRr): string {
-  const target = nameInRdata(ns.rtype, ns.rdata)
-  return target === undefined ? '' : nameKey(target)
 }
 
 const NONE: ReadonlySet<number> = new Set()

@@ -1,27 +1,32 @@
-import { type FileRr, isMadeBySigner, type Problem, printRtype, Rtype } from '@windrose/dns'
+import { isMadeBySigner, type Problem, printRtype, Rtype } from '@windrose/dns'
 import { refuse } from './zone-problem.ts'
+import type { ZoneTree } from './zone-tree.ts'
 
 /**
  * Refuses a zone file that is already signed: its signatures do not cover the records of steered names, and its NSEC chain may
  * deny these names. With a DS record in the parent zone, every validating resolver would reject such answers (RFC 4035 section
  * 5).
  */
-export function checkSigned(records: readonly FileRr[], isSigned: boolean): Problem[] {
-  const signatures = records.filter(({ rtype }) => rtype === Rtype.RRSIG)
+export function checkSigned({ table }: ZoneTree, isSigned: boolean): Problem[] {
+  const made: number[] = []
+  for (let row = 0; row < table.count; row++) {
+    if (table.node(row) >= 0 && isMadeBySigner(table.rtype(row))) made.push(row)
+  }
+  const signatures = made.filter((row) => table.rtype(row) === Rtype.RRSIG)
   const [first] = signatures
   if (first !== undefined) {
     return [
-      refuse(first.position, {
+      refuse(table.position(first), {
         message: `the file is signed already (${signatures.length} RRSIG records): presigned zones are not supported`,
         hint: 'use the file as it was before signing, and have windrose sign with the same keys: windrose keys dnssec import',
       }),
     ]
   }
-  const chain = records.find(({ rtype }) => isMadeBySigner(rtype))
+  const [chain] = made
   if (!isSigned || chain === undefined) return []
   return [
-    refuse(chain.position, {
-      message: `windrose signs the zone and makes its NSEC records, but the file has an ${printRtype(chain.rtype)} record`,
+    refuse(table.position(chain), {
+      message: `windrose signs the zone and makes its NSEC records, but the file has an ${printRtype(table.rtype(chain))} record`,
       hint: 'use the file as it was before signing',
     }),
   ]

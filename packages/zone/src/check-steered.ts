@@ -1,9 +1,9 @@
 import { isWithin, type Name, type Problem, printName, Rtype } from '@windrose/dns'
 import { checkChallenge } from './check-challenge.ts'
-import type { Occluder, Occlusion } from './occlusion.ts'
+import { type CheckedZone, occludingRecord, printOccluder } from './occlusion.ts'
 import { isChallenge, type SteeredName } from './zone.ts'
 import { printPosition, printTypes, refuse } from './zone-problem.ts'
-import type { TreeNode, ZoneTree } from './zone-tree.ts'
+import type { ZoneTree } from './zone-tree.ts'
 
 /** The steered names that are in the zone, and a problem for each name that is not. */
 export function siftSteered(
@@ -17,27 +17,25 @@ export function siftSteered(
       hint: 'names without a final dot are relative to the zone',
     }),
   )
-  return { steered: steered.filter((name) => !outside.includes(name)), problems }
+  return { steered: steered.filter(({ owner }) => isWithin(owner, apex)), problems }
 }
 
 /** A steered name must be steered only once, must not have addresses or a CNAME of its own, and must not be delegated. */
-export function checkSteered(tree: ZoneTree, { occluders, occluded }: Occlusion): Problem[] {
-  const problems: Problem[] = []
-  for (const node of tree.nodes.values()) {
-    const [first] = node.steered
-    if (first === undefined) continue
-    problems.push(...checkTwice(node, first))
-    problems.push(...(isChallenge(first) ? checkChallenge(tree, node) : checkBeside(node, first)))
-    const above = occluded.get(node)
-    const here = occluders.get(node)
-    if (above !== undefined) problems.push(checkBelow(first, above))
-    else if (here?.kind === 'cut') problems.push(checkAtCut(first, here))
-  }
-  return problems
+export function checkSteered(zone: CheckedZone): Problem[] {
+  const { tree, occluders, hiddenBy } = zone
+  return [...tree.steered].flatMap(([node, names]) => {
+    const first = names[0]!
+    return [
+      ...checkTwice(first, names.slice(1)),
+      ...(isChallenge(first) ? checkChallenge(tree, node, first) : checkBeside(tree, node, first)),
+      ...(hiddenBy[node]! >= 0 ? [checkBelow(zone, hiddenBy[node]!, first)] : []),
+      ...(occluders.get(node) === 'cut' ? [checkAtCut(zone, node, first)] : []),
+    ]
+  })
 }
 
-function checkTwice(node: TreeNode, first: SteeredName): Problem[] {
-  return node.steered.slice(1).map(({ owner, position }) =>
+function checkTwice(first: SteeredName, others: readonly SteeredName[]): Problem[] {
+  return others.map(({ owner, position }) =>
     refuse(position, {
       message: `${printName(owner)} is steered twice, also at ${printPosition(first.position)}`,
       hint: 'a name is steered by one service',
@@ -45,8 +43,8 @@ function checkTwice(node: TreeNode, first: SteeredName): Problem[] {
   )
 }
 
-function checkBeside(node: TreeNode, { owner, position }: SteeredName): Problem[] {
-  const beside = node.records.filter((record) => NOT_BESIDE_STEERED.has(record.rtype))
+function checkBeside(tree: ZoneTree, node: number, { owner, position }: SteeredName): Problem[] {
+  const beside = tree.recordsAt(node, (rtype) => NOT_BESIDE_STEERED.has(rtype))
   if (beside.length === 0) return []
   return [
     refuse(position, {
@@ -56,15 +54,17 @@ function checkBeside(node: TreeNode, { owner, position }: SteeredName): Problem[
   ]
 }
 
-function checkBelow(name: SteeredName, { kind, node, record }: Occluder): Problem {
-  const what = kind === 'cut' ? 'zone cut' : 'DNAME'
+function checkBelow(zone: CheckedZone, occluder: number, name: SteeredName): Problem {
+  const what = printOccluder(zone.occluders.get(occluder))
+  const record = occludingRecord(zone, occluder)
   return refuse(name.position, {
-    message: `${printSteered(name)} is below the ${what} at ${printName(node.owner)} (${printPosition(record.position)})`,
+    message: `${printSteered(name)} is below the ${what} at ${printName(record.owner)} (${printPosition(record.position)})`,
     hint: `names below a ${what} are never answered from this zone`,
   })
 }
 
-function checkAtCut(name: SteeredName, { record }: Occluder): Problem {
+function checkAtCut(zone: CheckedZone, cut: number, name: SteeredName): Problem {
+  const record = occludingRecord(zone, cut)
   return refuse(name.position, {
     message: `${printSteered(name)} is delegated (${printPosition(record.position)})`,
     hint: 'steer it in the zone that it is delegated to, or remove the NS records',

@@ -1,15 +1,14 @@
-import { isWildcard, type Problem, printName, Rtype } from '@windrose/dns'
-import type { Occlusion } from './occlusion.ts'
+import { type Problem, printName, Rtype } from '@windrose/dns'
+import type { CheckedZone } from './occlusion.ts'
 import { refuse, warn } from './zone-problem.ts'
-import { recordsOfType, type ZoneTree } from './zone-tree.ts'
 
 /** Reports what a wildcard cannot do: delegate (RFC 4592 section 4.2), or redirect the names that it matches (section 4.4). */
-export function checkWildcards(tree: ZoneTree, { occluded }: Occlusion): Problem[] {
+export function checkWildcards({ tree, hiddenBy }: CheckedZone): Problem[] {
   const problems: Problem[] = []
-  for (const node of tree.nodes.values()) {
-    if (node === tree.apex || !isWildcard(node.owner) || occluded.has(node)) continue
-    const owner = printName(node.owner)
-    const [ns] = recordsOfType(node, Rtype.NS)
+  for (let node = 0; node < tree.names.count; node++) {
+    if (!tree.names.isWildcard(node) || hiddenBy[node]! >= 0) continue
+    const owner = printName(tree.owner(node))
+    const [ns] = tree.recordsOfType(node, Rtype.NS)
     if (ns !== undefined) {
       problems.push(
         refuse(ns.position, {
@@ -18,7 +17,7 @@ export function checkWildcards(tree: ZoneTree, { occluded }: Occlusion): Problem
         }),
       )
     }
-    const [dname] = recordsOfType(node, Rtype.DNAME)
+    const [dname] = tree.recordsOfType(node, Rtype.DNAME)
     if (dname !== undefined) {
       problems.push(
         warn(dname.position, {

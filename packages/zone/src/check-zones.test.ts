@@ -12,11 +12,6 @@ test('accepts a zone below a delegated one that is not on this server', () => {
   expect(checkZones([parent, zoneOf('far.child.example.org.', '')])).toEqual([])
 })
 
-test('refuses two zones with the same apex, in any case', () => {
-  const problems = checkZones([parent, zoneOf('EXAMPLE.org.', '')])
-  expect(problems.map(printProblem)).toEqual(['zone:2: error: the zone EXAMPLE.org. is served already, from zone:2'])
-})
-
 test('warns of a child that its parent does not delegate, with the number of records that it hides', () => {
   const problems = checkZones([zoneOf('own.example.org.', ''), parent])
   expect(problems.map(printProblem)).toEqual([

@@ -1,12 +1,13 @@
 import { printRr } from '@windrose/dns'
 import { dropHints } from './drop-hints.ts'
+import { zoneRecords } from './edit-zone.ts'
 import { printProblem, zoneOf } from './zones.arbitraries.ts'
 
 const service = zoneOf('gslb.example.', 'www HTTPS 1 . alpn=h2 ipv4hint=192.0.2.1', [['www', 0]])
 
 function hintsOf(text: string): { readonly records: readonly string[]; readonly problems: readonly string[] } {
   const { zones, problems } = dropHints([zoneOf('example.org.', text, [['www', 0]]), service])
-  const records = zones[0]!.records.slice(2).map((record) => printRr(record).replace(/^.* IN /, ''))
+  const records = [...zoneRecords(zones[0]!)].slice(2).map((record) => printRr(record).replace(/^.* IN /, ''))
   return { records, problems: problems.slice(0, -1).map(printProblem) }
 }
 
@@ -35,7 +36,7 @@ test.each([
 ])('a record that leads to %s has address hints only if the steered *.app does not stand for it', (target, record) => {
   const text = `x HTTPS 1 ${target} ipv4hint=192.0.2.1\nx.own.app TXT x`
   const { zones } = dropHints([zoneOf('example.org.', text, [['*.app', 0]])])
-  expect(printRr(zones[0]!.records[2]!)).toBe(`x.example.org. 300 IN ${record}`)
+  expect(printRr([...zoneRecords(zones[0]!)][2]!)).toBe(`x.example.org. 300 IN ${record}`)
 })
 
 test('records that differ only in their address hints become one', () => {
@@ -45,6 +46,6 @@ test('records that differ only in their address hints become one', () => {
 
 test('a record that leads to a name without steering keeps its address hints', () => {
   const text = 'www HTTPS 1 a.test. ipv4hint=192.0.2.1\nx HTTPS 1 . ipv4hint=192.0.2.1\nwww HTTPS 2 . alpn=h2'
-  const records = ['HTTPS 1 a.test. ipv4hint=192.0.2.1', 'HTTPS 1 . ipv4hint=192.0.2.1', 'HTTPS 2 . alpn="h2"']
+  const records = ['HTTPS 1 a.test. ipv4hint=192.0.2.1', 'HTTPS 2 . alpn="h2"', 'HTTPS 1 . ipv4hint=192.0.2.1']
   expect(hintsOf(text)).toEqual({ records, problems: [] })
 })

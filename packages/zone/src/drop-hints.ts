@@ -1,17 +1,10 @@
-import {
-  isWildcard,
-  type Name,
-  nameKey,
-  nameLength,
-  type Problem,
-  parentName,
-  printName,
-  printRtype,
-  Rtype,
-  SvcParamKey,
-} from '@windrose/dns'
+import { type Name, nameKey, type Problem, Rtype } from '@windrose/dns'
+import { BuildCache } from './build-cache.ts'
+import { rebuildZone, zoneRecords } from './edit-zone.ts'
+import { warnOfHints, withoutHintsTo } from './hints.ts'
+import { Found, lookupName } from './lookup.ts'
 import { isChallenge, type Zone } from './zone.ts'
-import { warn } from './zone-problem.ts'
+import { linkZones } from './zone-set.ts'
 
 /**
  * Leaves the address hints out of SVCB and HTTPS records that lead to a steered name, also in another zone: clients would connect
@@ -19,79 +12,25 @@ import { warn } from './zone-problem.ts'
  */
 export function dropHints<Each extends Zone>(
   zones: readonly Each[],
+  cache: BuildCache = new BuildCache(),
 ): { readonly zones: readonly Each[]; readonly problems: readonly Problem[] } {
-  const isSteered = findSteered(zones)
-  const problems: Problem[] = []
-  const dropped = zones.map((zone) => {
-    const before = problems.length
-    const known = new Set<string>()
-    const records = zone.records.flatMap((record) => {
-      const { owner, rtype, rdata, position } = record
-      if (rtype !== Rtype.HTTPS && rtype !== Rtype.SVCB) return record
-      const target = targetOf(owner, rdata)
-      const left = isSteered(target) ? withoutHints(rdata) : rdata
-      if (left.length < rdata.length) {
-        const message = `the ${printRtype(rtype)} record of ${printName(owner)} leads to ${printName(target)}, which is steered; its address hints are left out`
-        problems.push(warn(position, { message, hint: 'remove them: clients get the addresses from the service' }))
-      }
-      // Two records may have differed only in their hints.
-      const key = `${nameKey(owner)} ${rtype} ${left}`
-      if (known.has(key)) return []
-      known.add(key)
-      return { ...record, rdata: left }
+  if (zones.every(({ hinted }) => hinted.length === 0)) return { zones, problems: [] }
+  const set = linkZones(zones)
+  const challenges = new Set(zones.flatMap(({ steered }) => steered.filter(isChallenge).map(({ service }) => service)))
+  const isSteered = (name: Name): boolean => {
+    const { kind, service } = lookupName(set, name, Rtype.A)
+    return kind === Found.steered && !challenges.has(service)
+  }
+  const hinted = zones.map((zone) => zone.hinted.filter(({ target }) => isSteered(target)))
+  const dropped = zones.map((zone, i) => {
+    const targets = new Set(hinted[i]!.map(({ target }) => nameKey(target)))
+    if (targets.size === 0) return zone
+    const key = `${zone.key} without hints to ${[...targets].join('')}`
+    const { image, records } = cache.take(key, () => {
+      const { image, records } = rebuildZone(zone, withoutHintsTo(targets, zoneRecords(zone)))
+      return { image, records }
     })
-    return problems.length === before ? zone : { ...zone, records }
+    return { ...zone, key, image, records }
   })
-  return { zones: dropped, problems }
+  return { zones: dropped, problems: hinted.flat().map(warnOfHints) }
 }
-
-/** Returns whether a name is steered, by itself or by a wildcard at its closest encloser (RFC 4592 section 3.3.1). */
-function findSteered(zones: readonly Zone[]): (name: Name) => boolean {
-  const owners = zones.flatMap((zone) => zone.steered.filter((name) => !isChallenge(name)).map(({ owner }) => owner))
-  const steered = new Set(owners.map(nameKey))
-  if (!owners.some(isWildcard)) return (name) => steered.has(nameKey(name))
-  let existing: ReadonlySet<string> | undefined
-  return (name) => {
-    existing ??= existingNames(zones)
-    let encloser = name
-    while (encloser.length > 1 && !existing.has(nameKey(encloser))) encloser = parentName(encloser)
-    return steered.has(encloser === name ? nameKey(name) : `\x01*${nameKey(encloser)}`)
-  }
-}
-
-/** All owners and the names above them. */
-function existingNames(zones: readonly Zone[]): ReadonlySet<string> {
-  const names = new Set<string>()
-  for (const { owner } of zones.flatMap(({ records, steered }) => [...records, ...steered])) {
-    for (let name = owner; name.length > 1 && !names.has(nameKey(name)); name = parentName(name)) {
-      names.add(nameKey(name))
-    }
-  }
-  return names
-}
-
-/** The target of an SVCB or HTTPS record. `.` is the owner itself. */
-function targetOf(owner: Name, rdata: Uint8Array): Name {
-  return rdata[2] === 0 ? owner : rdata.slice(2, 2 + nameLength(rdata, 2))
-}
-
-/** The rdata without ipv4hint and ipv6hint, which are also removed from the keys in `mandatory`. */
-function withoutHints(rdata: Uint8Array): Uint8Array {
-  const start = 2 + nameLength(rdata, 2)
-  const left = [...rdata.subarray(0, start)]
-  for (let at = start; at < rdata.length; ) {
-    const key = (rdata[at]! << 8) | rdata[at + 1]!
-    const end = at + 4 + ((rdata[at + 2]! << 8) | rdata[at + 3]!)
-    let value = [...rdata.subarray(at + 4, end)]
-    at = end
-    if (HINTS.has(key)) continue
-    if (key === SvcParamKey.MANDATORY) {
-      value = value.filter((_, i) => !HINTS.has((value[i & ~1]! << 8) | value[i | 1]!))
-      if (value.length === 0) continue
-    }
-    left.push(key >> 8, key & 255, value.length >> 8, value.length & 255, ...value)
-  }
-  return Uint8Array.from(left)
-}
-
-const HINTS: ReadonlySet<number> = new Set([SvcParamKey.IPV4HINT, SvcParamKey.IPV6HINT])

@@ -1,40 +1,35 @@
-import { printName } from '@windrose/dns'
-import { compileZones } from './compile-zones.ts'
-import { findNode, findNodeByName } from './find-node.ts'
 import { hashName } from './hash-name.ts'
-import { nodeOwner } from './image.ts'
-import { QnameScan, scanName } from './qname-scan.ts'
-import { ask, nameOf, zoneOf } from './zones.arbitraries.ts'
+import { findName } from './lookup.ts'
+import { ask, nameOf, serveZones, zoneOf } from './zones.arbitraries.ts'
 
 function hashOf(name: string): number {
-  const scan = new QnameScan()
-  scanName(nameOf(name), scan)
-  return hashName(scan.view, scan.start, scan.length)
+  const octets = nameOf(name)
+  return hashName(new DataView(octets.buffer), 0, octets.length - nameOf('example.').length)
 }
 
-// Found by trial. When the hash changes, new ones are needed: the first expectation then fails.
+// The hash takes @ and ` for two cases of one letter. The long names do not fit into their nodes.
 describe.each([
-  ['hfugbtmbg.example.', 'hjvnuflecd.example.'],
-  ['kqilgdjxnem.example.', 'ylxjnieanek.example.'],
+  ['a\\@.example.', 'a`.example.'],
+  [`${'a'.repeat(40)}\\@.example.`, `${'a'.repeat(40)}\`.example.`],
 ])('%s and %s, names with one hash,', (one, other) => {
   test('the right one of two names with equal hashes is found when both exist', () => {
     expect(hashOf(one)).toBe(hashOf(other))
-    const image = compileZones([zoneOf('example.', `${one} TXT "1"\n${other} A 192.0.2.2`)])
-    for (const name of [one, other]) {
-      expect(printName(image.octets, nodeOwner(image, findNodeByName(image, nameOf(name))).start)).toBe(name)
-    }
+    const zones = serveZones([zoneOf('example.', `${one} TXT "1"\n${other} TXT "2"`)])
+    for (const name of [one, other]) expect(ask(zones, `${name} TXT`)).toBe(`rrset ${name} TXT in example.`)
   })
 
   test('the name that is missing is not found when only the other exists', () => {
-    const image = compileZones([zoneOf('example.', `${one} TXT "1"`)])
-    expect(ask(image, `${other} TXT`)).toBe('nxdomain below example. in example.')
-    expect(ask(image, `x.${other} TXT`)).toBe('nxdomain below example. in example.')
+    const zones = serveZones([zoneOf('example.', `${one} TXT "1"`)])
+    expect(ask(zones, `${other} TXT`)).toBe('nxdomain below example. in example.')
+    expect(ask(zones, `x.${other} TXT`)).toBe('nxdomain below example. in example.')
+  })
+
+  test('each is found as the apex of a zone', () => {
+    const zones = serveZones([zoneOf(one, ''), zoneOf(other, '')])
+    for (const name of [one, other]) expect(ask(zones, `x.${name} A`)).toBe(`nxdomain below ${name} in ${name}`)
   })
 })
 
 test('a failed scan finds no node', () => {
-  const image = compileZones([zoneOf('example.', '')])
-  const scan = new QnameScan()
-  expect(scanName(Uint8Array.from([0xc0, 0]), scan)).toBe(false)
-  expect(findNode(image, scan)).toBe(-1)
+  expect(findName(serveZones([zoneOf('.', '')]), Uint8Array.from([0xc0, 0]))).toBeUndefined()
 })

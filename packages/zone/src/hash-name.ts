@@ -1,5 +1,5 @@
 /**
- * The case-insensitive hash of a name in wire format: `length` octets from `start` on, including the root octet. Reads four
+ * The case-insensitive hash of a name in wire format, or of its first labels: `length` octets from `start` on. Reads four
  * octets at a time and nothing outside the name; if the length is not a multiple of four, the last two reads overlap.
  *
  * Setting bit 5 of each octet makes upper and lower case equal (RFC 4343). Some other octets become equal as well, which does no
@@ -14,7 +14,7 @@ export function hashName(octets: DataView, start: number, length: number): numbe
   return hash ^ (hash >>> 13)
 }
 
-/** The root, and top-level names of one letter. */
+/** The root, and single labels of one or two letters. */
 function hashShortName(octets: DataView, start: number, length: number): number {
   let hash = length
   for (let i = 0; i < length; i++) hash = mix(hash, octets.getUint8(start + i))
@@ -28,3 +28,8 @@ function mix(hash: number, word: number): number {
 
 const BOTH_CASES = 0x20202020
 const MULTIPLIER = 0x5bd1e995
+
+/** The slot at which the search for a hash starts. */
+export function homeSlot(hash: number, mask: number): number {
+  return (hash ^ (hash >>> 16)) & mask
+}

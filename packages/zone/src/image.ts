@@ -1,64 +1,39 @@
 /**
- * Accessors of an image: zones, nodes (names) and RRsets are numbered from 0. A number that does not exist gives a meaningless
- * result. Only accessors that return an object allocate.
+ * Accessors of an image: nodes (names) and RRsets are numbered from 0. A number that does not exist gives a meaningless result.
+ * None of them allocates.
  */
 import {
-  HEADER_MAGIC,
-  HEADER_NODE_TABLE,
+  HASH_WORDS,
+  HEADER_APEX_LENGTH,
+  HEADER_CHAIN_LENGTH,
+  HEADER_HASH_TABLE,
+  HEADER_NEGATIVE_TTL,
   HEADER_NODES,
   HEADER_RDATA_TABLE,
   HEADER_RRSET_TABLE,
   HEADER_RRSETS,
-  HEADER_VERSION,
-  HEADER_ZONE_TABLE,
-  HEADER_ZONES,
-  IMAGE_MAGIC,
-  IMAGE_VERSION,
-  NODE_CUT,
-  NODE_DNAME,
+  HEADER_SOA,
+  HEADER_WORDS,
+  IS_BELOW_DNAME,
+  IS_DELEGATED,
+  LENGTH_BITS,
   NODE_FIRST_RRSET,
   NODE_FOLDED,
-  NODE_LENGTH,
+  NODE_OCCLUDER,
   NODE_OWNER,
-  NODE_RRSETS,
   NODE_SERVICE,
+  NODE_SHAPE,
   NODE_TYPES,
-  NODE_TYPES_MAX,
   NODE_WORDS,
-  NODE_ZONE,
-  RDATA_LENGTH,
-  RDATA_START,
-  RDATA_WORDS,
   RRSET_FIRST_RDATA,
-  RRSET_HASH_A,
-  RRSET_HASH_B,
   RRSET_NODE,
   RRSET_SIZE,
   RRSET_TTL,
   RRSET_TYPE,
   RRSET_WORDS,
-  ZONE_APEX,
-  ZONE_NEGATIVE_TTL,
-  ZONE_NS,
-  ZONE_SOA,
-  ZONE_WORDS,
+  RRSETS_SHIFT,
   type ZoneImage,
 } from './image-layout.ts'
-
-/** A range of octets in the image. */
-export interface OctetRange {
-  readonly start: number
-  readonly length: number
-}
-
-/** Whether memory from another source is an image with the layout of this program. */
-export function isZoneImage(image: ZoneImage): boolean {
-  return image.words[HEADER_MAGIC] === IMAGE_MAGIC && image.words[HEADER_VERSION] === IMAGE_VERSION
-}
-
-export function zoneCount(image: ZoneImage): number {
-  return image.words[HEADER_ZONES]!
-}
 
 export function nodeCount(image: ZoneImage): number {
   return image.words[HEADER_NODES]!
@@ -68,48 +43,39 @@ export function rrsetCount(image: ZoneImage): number {
   return image.words[HEADER_RRSETS]!
 }
 
-/** The node of the zone's apex. */
-export function zoneApex(image: ZoneImage, zone: number): number {
-  return zoneWord(image, zone, ZONE_APEX)
+/** Octets of the apex's name. */
+export function apexLength(image: ZoneImage): number {
+  return image.words[HEADER_APEX_LENGTH]!
 }
 
-/** Octets of the apex's name. */
-export function zoneApexLength(image: ZoneImage, zone: number): number {
-  return nodeWord(image, zoneApex(image, zone), NODE_LENGTH)
+/** Whether the zone has an NSEC chain. Its answers are then signed for clients that ask for signatures. */
+export function isSignedZone(image: ZoneImage): boolean {
+  return image.words[HEADER_CHAIN_LENGTH]! > 0
 }
 
 /** The RRset of the zone's SOA record. */
-export function zoneSoa(image: ZoneImage, zone: number): number {
-  return zoneWord(image, zone, ZONE_SOA)
-}
-
-/** The RRset of the apex's NS records. */
-export function zoneNs(image: ZoneImage, zone: number): number {
-  return zoneWord(image, zone, ZONE_NS)
+export function zoneSoa(image: ZoneImage): number {
+  return image.words[HEADER_SOA]!
 }
 
 /** Seconds for which NXDOMAIN and NODATA may be cached; also the TTL of the SOA record in such an answer (RFC 2308 section 5). */
-export function negativeTtl(image: ZoneImage, zone: number): number {
-  return zoneWord(image, zone, ZONE_NEGATIVE_TTL)
+export function negativeTtl(image: ZoneImage): number {
+  return image.words[HEADER_NEGATIVE_TTL]!
 }
 
-/** The node's name as the file writes it, uncompressed. */
-export function nodeOwner(image: ZoneImage, node: number): OctetRange {
-  return { start: nodeWord(image, node, NODE_OWNER), length: nodeWord(image, node, NODE_LENGTH) }
+/** Offset in octets of the node's name as the file writes it. */
+export function nodeOwner(image: ZoneImage, node: number): number {
+  return nodeWord(image, node, NODE_OWNER)
 }
 
 /** Octets of the node's name. */
 export function nodeLength(image: ZoneImage, node: number): number {
-  return nodeWord(image, node, NODE_LENGTH)
+  return nodeWord(image, node, NODE_SHAPE) & LENGTH_BITS
 }
 
 /** Offset in octets of the node's name in lower case. */
 export function nodeFolded(image: ZoneImage, node: number): number {
   return nodeWord(image, node, NODE_FOLDED)
-}
-
-export function nodeZone(image: ZoneImage, node: number): number {
-  return nodeWord(image, node, NODE_ZONE)
 }
 
 /** The service that a steered name points at; -1 when the name is not steered. */
@@ -119,12 +85,12 @@ export function nodeService(image: ZoneImage, node: number): number {
 
 /** The node of the zone cut at or above this one; -1 when the node's data is authoritative. */
 export function nodeCut(image: ZoneImage, node: number): number {
-  return nodeWord(image, node, NODE_CUT)
+  return (nodeWord(image, node, NODE_SHAPE) & IS_DELEGATED) === 0 ? -1 : nodeWord(image, node, NODE_OCCLUDER)
 }
 
 /** The node of the DNAME record strictly above this one; -1 where there is none. */
 export function nodeDname(image: ZoneImage, node: number): number {
-  return nodeWord(image, node, NODE_DNAME)
+  return (nodeWord(image, node, NODE_SHAPE) & IS_BELOW_DNAME) === 0 ? -1 : nodeWord(image, node, NODE_OCCLUDER)
 }
 
 /** The first of the node's RRsets: they are adjacent, in ascending order of type. */
@@ -134,20 +100,17 @@ export function nodeFirstRrset(image: ZoneImage, node: number): number {
 
 /** How many RRsets the node has; an empty non-terminal has none. */
 export function nodeRrsetCount(image: ZoneImage, node: number): number {
-  return nodeWord(image, node, NODE_RRSETS)
+  return nodeWord(image, node, NODE_SHAPE) >>> RRSETS_SHIFT
 }
 
 /** The node's RRset of a type, or -1. It may be authoritative data or glue. */
 export function nodeRrset(image: ZoneImage, node: number, rtype: number): number {
-  const { words } = image
-  const at = words[HEADER_NODE_TABLE]! + node * NODE_WORDS
-  const first = words[at + NODE_FIRST_RRSET]!
-  const count = words[at + NODE_RRSETS]!
-  const near = Math.min(count, NODE_TYPES_MAX)
-  for (let i = 0; i < near; i++) {
-    if (words[at + NODE_TYPES + i] === rtype) return first + i
-  }
-  for (let i = near; i < count; i++) {
+  const first = nodeFirstRrset(image, node)
+  const count = nodeRrsetCount(image, node)
+  const types = nodeWord(image, node, NODE_TYPES)
+  if (count > 0 && (types & 0xffff) === rtype) return first
+  if (count > 1 && types >>> 16 === rtype) return first + 1
+  for (let i = 2; i < count; i++) {
     if (rrsetType(image, first + i) === rtype) return first + i
   }
   return -1
@@ -171,43 +134,30 @@ export function rrsetNode(image: ZoneImage, rrset: number): number {
   return rrsetWord(image, rrset, RRSET_NODE)
 }
 
-/** The first half of the RRset's RrsetHash; 0 where the zone is not signed. */
-export function rrsetHashA(image: ZoneImage, rrset: number): number {
-  return rrsetWord(image, rrset, RRSET_HASH_A)
+/** The first half of the RrsetHash of an RRset in a signed zone. */
+export function rrsetHashA({ words }: ZoneImage, rrset: number): number {
+  return words[words[HEADER_HASH_TABLE]! + rrset * HASH_WORDS]!
 }
 
 /** The second half. */
-export function rrsetHashB(image: ZoneImage, rrset: number): number {
-  return rrsetWord(image, rrset, RRSET_HASH_B)
-}
-
-/** The owner's name as the file writes it, uncompressed. */
-export function rrsetOwner(image: ZoneImage, rrset: number): OctetRange {
-  return nodeOwner(image, rrsetNode(image, rrset))
+export function rrsetHashB({ words }: ZoneImage, rrset: number): number {
+  return words[words[HEADER_HASH_TABLE]! + rrset * HASH_WORDS + 1]!
 }
 
 /** Offset in octets of the rdata of record `i` of an RRset. */
 export function rdataStart(image: ZoneImage, rrset: number, i: number): number {
-  return rdataWord(image, rrsetWord(image, rrset, RRSET_FIRST_RDATA) + i, RDATA_START)
+  return image.words[image.words[HEADER_RDATA_TABLE]! + rrsetWord(image, rrset, RRSET_FIRST_RDATA) + i]!
 }
 
 /** Octets of the rdata of record `i` of an RRset. */
 export function rdataLength(image: ZoneImage, rrset: number, i: number): number {
-  return rdataWord(image, rrsetWord(image, rrset, RRSET_FIRST_RDATA) + i, RDATA_LENGTH)
+  return rdataStart(image, rrset, i + 1) - rdataStart(image, rrset, i)
 }
 
-function zoneWord(image: ZoneImage, zone: number, word: number): number {
-  return image.words[image.words[HEADER_ZONE_TABLE]! + zone * ZONE_WORDS + word]!
-}
-
-function nodeWord(image: ZoneImage, node: number, word: number): number {
-  return image.words[image.words[HEADER_NODE_TABLE]! + node * NODE_WORDS + word]!
+export function nodeWord(image: ZoneImage, node: number, word: number): number {
+  return image.words[HEADER_WORDS + node * NODE_WORDS + word]!
 }
 
 function rrsetWord(image: ZoneImage, rrset: number, word: number): number {
   return image.words[image.words[HEADER_RRSET_TABLE]! + rrset * RRSET_WORDS + word]!
-}
-
-function rdataWord(image: ZoneImage, rdata: number, word: number): number {
-  return image.words[image.words[HEADER_RDATA_TABLE]! + rdata * RDATA_WORDS + word]!
 }

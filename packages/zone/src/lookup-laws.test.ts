@@ -1,11 +1,10 @@
 import { printName } from '@windrose/dns'
 import fc from 'fast-check'
-import { compileZones } from './compile-zones.ts'
-import { nodeOwner, nodeZone, rrsetNode, rrsetOwner, rrsetType } from './image.ts'
-import type { ZoneImage } from './image-layout.ts'
-import { Found, type Lookup } from './lookup.ts'
+import { rrsetNode, rrsetType } from './image.ts'
+import { nodeName } from './image-records.ts'
+import { Found, type Lookup, lookupName } from './lookup.ts'
 import {
-  compileable,
+  linkPlain,
   type PlainAnswer,
   type PlainZone,
   plainZones,
@@ -13,18 +12,18 @@ import {
   question,
   referenceLookup,
 } from './reference-lookup.arbitraries.ts'
-import { find, nameOf } from './zones.arbitraries.ts'
+import { nameOf } from './zones.arbitraries.ts'
 
 test('for any zones and names, the result is that of RFC 1034, 4592, 6672 and 4035', () => {
   const kinds = new Map<string, number>()
   fc.assert(
     fc.property(plainZones, fc.array(question, { minLength: 8, maxLength: 8 }), (zones, questions) => {
-      const image = compileZones(zones.map(compileable))
+      const image = linkPlain(zones)
       for (const { qname, qtype } of questions) {
         const name = nameOf(printLabels(qname))
         const expected = referenceLookup(zones, qname, qtype)
         kinds.set(expected.kind, (kinds.get(expected.kind) ?? 0) + 1)
-        expect(readable(image, find(image, name, qtype), name)).toEqual(readablePlain(zones, expected))
+        expect(readable(lookupName(image, name, qtype), name)).toEqual(readablePlain(zones, expected))
       }
     }),
     { numRuns: 1500 },
@@ -38,10 +37,10 @@ test('the order of zones and records does not change any answer', () => {
     fc.property(plainZones, question, (zones, { qname, qtype }) => {
       const turned = zones.map((zone) => ({ ...zone, rrs: zone.rrs.toReversed() })).reverse()
       const name = nameOf(printLabels(qname))
-      const image = compileZones(zones.map(compileable))
-      const turnedImage = compileZones(turned.map(compileable))
-      const found = readable(image, find(image, name, qtype), name)
-      const foundTurned = readable(turnedImage, find(turnedImage, name, qtype), name)
+      const image = linkPlain(zones)
+      const turnedImage = linkPlain(turned)
+      const found = readable(lookupName(image, name, qtype), name)
+      const foundTurned = readable(lookupName(turnedImage, name, qtype), name)
       const zone = found.zone < 0 ? -1 : zones.length - 1 - found.zone
       expect(foundTurned).toEqual({ ...found, zone })
     }),
@@ -59,18 +58,14 @@ interface Readable {
   readonly isWildcard: boolean
 }
 
-function readable(image: ZoneImage, found: Lookup, name: Uint8Array): Readable {
-  const { kind, zone, node, rrset, service, encloserLength } = found
+function readable(found: Lookup, name: Uint8Array): Readable {
+  const { kind, zone, image, node, rrset, service, encloserLength } = found
   const isNothing = kind === Found.outside
-  if (rrset >= 0) {
-    expect(rrsetNode(image, rrset)).toBe(node)
-    expect(rrsetOwner(image, rrset)).toEqual(nodeOwner(image, node))
-  }
-  if (node >= 0) expect(nodeZone(image, node)).toBe(zone)
+  if (rrset >= 0) expect(rrsetNode(image, rrset)).toBe(node)
   return {
     kind: Object.keys(Found)[kind]!,
     zone,
-    owner: node < 0 ? undefined : printName(image.octets, nodeOwner(image, node).start),
+    owner: node < 0 ? undefined : printName(nodeName(image, node)),
     rtype: rrset < 0 ? undefined : rrsetType(image, rrset),
     service,
     encloser: isNothing ? undefined : printName(name, name.length - encloserLength),

@@ -1,9 +1,8 @@
-import { compileZones } from './compile-zones.ts'
-import type { ZoneImage } from './image-layout.ts'
-import { ask, zoneOf } from './zones.arbitraries.ts'
+import type { ZoneSet } from './zone-set.ts'
+import { ask, serveZones, zoneOf } from './zones.arbitraries.ts'
 
 describe('the zone of RFC 4592 section 2.2.1', () => {
-  const image = compileZones([
+  const served = serveZones([
     zoneOf(
       'example.',
       `
@@ -45,16 +44,16 @@ describe('the zone of RFC 4592 section 2.2.1', () => {
     ['example. NS', 'rrset example. NS'],
     ['example. DS', 'nodata'],
   ])('%s gives %s', (question, expected) => {
-    expect(ask(image, question)).toBe(`${expected} in example.`)
+    expect(ask(served, question)).toBe(`${expected} in example.`)
   })
 
   test.each([['example.com. A'], ['. NS'], ['xample. A'], ['test. DS']])('%s is outside', (question) => {
-    expect(ask(image, question)).toBe('outside')
+    expect(ask(served, question)).toBe('outside')
   })
 })
 
 describe('wildcards at several depths', () => {
-  const image = compileZones([
+  const served = serveZones([
     zoneOf(
       'example.org.',
       `
@@ -110,12 +109,12 @@ describe('wildcards at several depths', () => {
     ['x.www.app A', 'nxdomain below www.app.example.org.'],
     ['app A', 'nodata'],
   ])('%s gives %s', (question, expected) => {
-    expect(ask(image, question.replace(' ', '.example.org. '))).toBe(`${expected} in example.org.`)
+    expect(ask(served, question.replace(' ', '.example.org. '))).toBe(`${expected} in example.org.`)
   })
 })
 
 describe('aliases and steered names', () => {
-  const image = compileZones([
+  const served = serveZones([
     zoneOf(
       'example.org.',
       `
@@ -158,24 +157,24 @@ describe('aliases and steered names', () => {
     ['y.x.moved.example.org. DNAME', 'dname moved.example.org. below moved.example.org.'],
     ['*.moved.example.org. ANY', 'dname moved.example.org. below moved.example.org.'],
   ])('%s gives %s', (question, expected) => {
-    expect(ask(image, question)).toBe(`${expected} in example.org.`)
+    expect(ask(served, question)).toBe(`${expected} in example.org.`)
   })
 
   test('a DNAME at the apex redirects all names below it and leaves the apex alone', () => {
-    const apexImage = compileZones([zoneOf('example.net.', '@ DNAME example.org.\n@ TXT "here"')])
+    const apexImage = serveZones([zoneOf('example.net.', '@ DNAME example.org.\n@ TXT "here"')])
     expect(ask(apexImage, 'example.net. TXT')).toBe('rrset example.net. TXT in example.net.')
     expect(ask(apexImage, 'a.b.example.net. A')).toBe('dname example.net. below example.net. in example.net.')
   })
 
   test('redirects names below a DNAME even if the file has them', () => {
-    const hidden = compileZones([zoneOf('example.net.', 'd DNAME x.test.\nwww.d A 192.0.2.1\nsub.d NS ns.test.')])
+    const hidden = serveZones([zoneOf('example.net.', 'd DNAME x.test.\nwww.d A 192.0.2.1\nsub.d NS ns.test.')])
     for (const name of ['www.d', 'sub.d', 'x.sub.d', 'x.www.d']) {
       expect(ask(hidden, `${name}.example.net. A`)).toBe('dname d.example.net. below d.example.net. in example.net.')
     }
   })
 
   test('a DNAME at a wildcard redirects names below the literal asterisk only', () => {
-    const wild = compileZones([zoneOf('example.net.', '* DNAME x.test.')])
+    const wild = serveZones([zoneOf('example.net.', '* DNAME x.test.')])
     expect(ask(wild, 'a.example.net. A')).toBe('nodata by *.example.net. below example.net. in example.net.')
     expect(ask(wild, 'a.example.net. DNAME')).toContain('rrset *.example.net. DNAME by')
     expect(ask(wild, 'a.*.example.net. A')).toBe('dname *.example.net. below *.example.net. in example.net.')
@@ -183,7 +182,7 @@ describe('aliases and steered names', () => {
 })
 
 describe('zone cuts', () => {
-  const image = compileZones([
+  const served = serveZones([
     zoneOf(
       'example.org.',
       `
@@ -213,7 +212,7 @@ describe('zone cuts', () => {
     ['*.sub.example.org. TXT', 'referral sub.example.org. below sub.example.org.'],
     ['x.example.org. DS', 'nodata by *.example.org. below example.org.'],
   ])('%s gives %s', (question, expected) => {
-    expect(ask(image, question)).toBe(`${expected} in example.org.`)
+    expect(ask(served, question)).toBe(`${expected} in example.org.`)
   })
 })
 
@@ -229,7 +228,7 @@ describe('several zones', () => {
     *            TXT "wildcard"
     `,
   )
-  const images: [string, ZoneImage][] = [
+  const images: [string, ZoneSet][] = [
     ['parent first', [0, 1, 2, 3]],
     ['parent last', [3, 2, 1, 0]],
   ].map(([label, order]) => {
@@ -239,10 +238,10 @@ describe('several zones', () => {
       zoneOf('undelegated.other.example.org.', 'www A 192.0.2.80'),
       zoneOf('far.cut.example.org.', 'www A 192.0.2.80'),
     ]
-    return [label as string, compileZones((order as number[]).map((i) => zones[i]!))]
+    return [label as string, serveZones((order as number[]).map((i) => zones[i]!))]
   })
 
-  describe.each(images)('%s', (_, image) => {
+  describe.each(images)('%s', (_, served) => {
     test.each([
       ['www.child.example.org. A', 'rrset www.child.example.org. A in child.example.org.'],
       ['child.example.org. NS', 'rrset child.example.org. NS in child.example.org.'],
@@ -266,43 +265,43 @@ describe('several zones', () => {
       ['x.example.org. TXT', 'rrset *.example.org. TXT by *.example.org. below example.org. in example.org.'],
       ['org. SOA', 'outside'],
     ])('%s gives %s', (question, expected) => {
-      expect(ask(image, question)).toBe(expected)
+      expect(ask(served, question)).toBe(expected)
     })
   })
 
   test('a child zone keeps the empty non-terminals above it alive in its parent', () => {
-    const image = compileZones([zoneOf('example.', '* TXT "x"'), zoneOf('c.b.a.example.', '')])
-    expect(ask(image, 'a.example. TXT')).toBe('nodata in example.')
-    expect(ask(image, 'x.b.a.example. TXT')).toBe('nxdomain below b.a.example. in example.')
+    const served = serveZones([zoneOf('example.', '* TXT "x"'), zoneOf('c.b.a.example.', '')])
+    expect(ask(served, 'a.example. TXT')).toBe('nodata in example.')
+    expect(ask(served, 'x.b.a.example. TXT')).toBe('nxdomain below b.a.example. in example.')
   })
 
   test('a zone whose apex is an asterisk is not a wildcard of its parent', () => {
-    const image = compileZones([zoneOf('example.', ''), zoneOf('*.example.', '@ TXT "x"')])
-    expect(ask(image, 'a.example. TXT')).toBe('nxdomain below example. in example.')
-    expect(ask(image, '*.example. TXT')).toBe('rrset *.example. TXT in *.example.')
-    expect(ask(image, 'a.*.example. TXT')).toBe('nxdomain below *.example. in *.example.')
+    const served = serveZones([zoneOf('example.', ''), zoneOf('*.example.', '@ TXT "x"')])
+    expect(ask(served, 'a.example. TXT')).toBe('nxdomain below example. in example.')
+    expect(ask(served, '*.example. TXT')).toBe('rrset *.example. TXT in *.example.')
+    expect(ask(served, 'a.*.example. TXT')).toBe('nxdomain below *.example. in *.example.')
   })
 
   test('the root zone has every name that is in no other zone', () => {
-    const image = compileZones([zoneOf('.', 'org NS ns.test.\nnet TXT "x"'), zoneOf('example.org.', '')])
-    expect(ask(image, '. NS')).toBe('rrset . NS in .')
-    expect(ask(image, 'nope. A')).toBe('nxdomain below . in .')
-    expect(ask(image, 'www.net. A')).toBe('nxdomain below net. in .')
-    expect(ask(image, 'www.org. A')).toBe('referral org. below org. in .')
-    expect(ask(image, 'example.org. SOA')).toBe('rrset example.org. SOA in example.org.')
-    expect(ask(image, '. DS')).toBe('nodata in .')
+    const served = serveZones([zoneOf('.', 'org NS ns.test.\nnet TXT "x"'), zoneOf('example.org.', '')])
+    expect(ask(served, '. NS')).toBe('rrset . NS in .')
+    expect(ask(served, 'nope. A')).toBe('nxdomain below . in .')
+    expect(ask(served, 'www.net. A')).toBe('nxdomain below net. in .')
+    expect(ask(served, 'www.org. A')).toBe('referral org. below org. in .')
+    expect(ask(served, 'example.org. SOA')).toBe('rrset example.org. SOA in example.org.')
+    expect(ask(served, '. DS')).toBe('nodata in .')
   })
 
   test('without zones every name is outside', () => {
-    expect(ask(compileZones([]), '. NS')).toBe('outside')
-    expect(ask(compileZones([]), 'www.example.org. A')).toBe('outside')
+    expect(ask(serveZones([]), '. NS')).toBe('outside')
+    expect(ask(serveZones([]), 'www.example.org. A')).toBe('outside')
   })
 })
 
 describe('names of 127 labels', () => {
   const deepest = `${'a.'.repeat(127)}`
   const wildcardOwner = `*.${'b.'.repeat(3)}`
-  const image = compileZones([zoneOf('.', `${deepest} TXT "x"\n${wildcardOwner} TXT "y"`)])
+  const served = serveZones([zoneOf('.', `${deepest} TXT "x"\n${wildcardOwner} TXT "y"`)])
 
   test.each([
     [`${deepest} TXT`, `rrset ${deepest} TXT in .`],
@@ -311,11 +310,11 @@ describe('names of 127 labels', () => {
     [`${'b.'.repeat(127)} TXT`, 'rrset *.b.b.b. TXT by *.b.b.b. below b.b.b. in .'],
     [`${'A.'.repeat(127)} TXT`, `rrset ${deepest} TXT in .`],
   ])('%.12s... gives %.30s', (question, expected) => {
-    expect(ask(image, question)).toBe(expected)
+    expect(ask(served, question)).toBe(expected)
   })
 
-  test('a name much deeper than any in the image finds its closest encloser', () => {
-    const flat = compileZones([zoneOf('example.', 'www TXT "x"')])
+  test('a name much deeper than any in the served finds its closest encloser', () => {
+    const flat = serveZones([zoneOf('example.', 'www TXT "x"')])
     expect(ask(flat, `${'a.'.repeat(120)}www.example. TXT`)).toBe('nxdomain below www.example. in example.')
   })
 })

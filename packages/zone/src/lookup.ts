@@ -14,27 +14,31 @@
  *
  * It never follows a CNAME or DNAME: the caller looks up the target as a new question.
  */
-import { Rtype } from '@windrose/dns'
-import { findSuffix } from './find-node.ts'
-import { nodeRrset } from './image.ts'
+import { type Name, type Rr, Rtype } from '@windrose/dns'
+import { createBlock } from './block.ts'
+import { findNode } from './find-node.ts'
+import {
+  apexLength,
+  nodeCut,
+  nodeDname,
+  nodeLength,
+  nodeRrset,
+  nodeRrsetCount,
+  nodeService,
+  nodeWord,
+} from './image.ts'
 import {
   HAS_CNAME,
   HAS_DNAME,
   HEADER_DEEPEST,
-  HEADER_NODE_TABLE,
-  NODE_CUT,
-  NODE_DNAME,
-  NODE_FLAGS,
-  NODE_LENGTH,
-  NODE_PARENT_SIDE,
-  NODE_RRSETS,
-  NODE_SERVICE,
+  HEADER_WORDS,
+  NODE_SHAPE,
   NODE_WILDCARD,
-  NODE_WORDS,
-  NODE_ZONE,
   type ZoneImage,
 } from './image-layout.ts'
-import type { QnameScan } from './qname-scan.ts'
+import { rrsetRecords } from './image-records.ts'
+import { QnameScan, scanName } from './qname-scan.ts'
+import { openZones, type ZoneSet, type Zones } from './zone-set.ts'
 
 /** The kinds of result. Numbers, so that a result object can be reused without changing its shape. */
 export const Found = {
@@ -54,6 +58,8 @@ export interface Lookup {
   kind: Found
   /** The zone that answers: its SOA belongs in a negative answer. -1 outside. */
   zone: number
+  /** The image of that zone, which `node` and `rrset` refer to. An empty one outside. */
+  image: ZoneImage
   /**
    * The node that answers: the name's, the wildcard's, the cut's or the DNAME owner's. For nxdomain the closest encloser; -1
    * outside.
@@ -76,38 +82,46 @@ export interface Lookup {
   wildcard: boolean
 }
 
+const NO_IMAGE: ZoneImage = createBlock(HEADER_WORDS, 0)
+
 export function createLookup(): Lookup {
-  return { kind: Found.outside, zone: -1, node: -1, rrset: -1, service: -1, encloserLength: 0, wildcard: false }
+  return {
+    kind: Found.outside,
+    zone: -1,
+    image: NO_IMAGE,
+    node: -1,
+    rrset: -1,
+    service: -1,
+    encloserLength: 0,
+    wildcard: false,
+  }
 }
 
 /** Looks the scanned name up and writes the result into `found`. Allocates nothing. */
-export function lookup(image: ZoneImage, scan: QnameScan, qtype: number, found: Lookup): void {
+export function lookup(zones: Zones, scan: QnameScan, qtype: number, found: Lookup): void {
   clear(found)
-  const { words } = image
   const { labels } = scan
-  const nodes = words[HEADER_NODE_TABLE]!
-  const deepest = words[HEADER_DEEPEST]!
+  let zone = zones.closest(scan, labels)
+  if (zone < 0) return
+  if (qtype === Rtype.DS) zone = zoneOfDs(zones, scan, zone)
+  const image = zones.image(zone)
+  found.zone = zone
+  found.image = image
+
+  const deepest = image.words[HEADER_DEEPEST]!
   let label = labels > deepest ? labels - deepest : 0
-  let node = findSuffix(image, scan, label)
-  while (node < 0 && label < labels) {
-    label++
-    node = findSuffix(image, scan, label)
-  }
-  if (node < 0) return
-
+  let node = findNode(image, scan, label)
+  while (node < 0) node = findNode(image, scan, ++label)
   const exact = label === 0
-  if (exact && qtype === Rtype.DS) node = dsSide(words, nodes, node)
-  const at = nodes + node * NODE_WORDS
-  found.zone = words[at + NODE_ZONE]!
 
-  const cut = words[at + NODE_CUT]!
+  const cut = nodeCut(image, node)
   if (cut >= 0 && !(exact && cut === node && qtype === Rtype.DS)) {
     divert(image, cut, Rtype.NS, found)
     found.kind = Found.referral
     return
   }
-  let dname = words[at + NODE_DNAME]!
-  if (dname < 0 && !exact && (words[at + NODE_FLAGS]! & HAS_DNAME) !== 0) dname = node
+  let dname = nodeDname(image, node)
+  if (dname < 0 && !exact && (nodeWord(image, node, NODE_SHAPE) & HAS_DNAME) !== 0) dname = node
   if (dname >= 0) {
     divert(image, dname, Rtype.DNAME, found)
     found.kind = Found.dname
@@ -118,7 +132,7 @@ export function lookup(image: ZoneImage, scan: QnameScan, qtype: number, found: 
     answerFrom(image, node, qtype, found)
     return
   }
-  const wildcard = words[at + NODE_WILDCARD]!
+  const wildcard = nodeWord(image, node, NODE_WILDCARD)
   if (wildcard < 0) {
     found.node = node
     found.kind = Found.nxdomain
@@ -128,34 +142,70 @@ export function lookup(image: ZoneImage, scan: QnameScan, qtype: number, found: 
   answerFrom(image, wildcard, qtype, found)
 }
 
-/** A DS record belongs to the parent's side of a zone cut (RFC 4035 section 3.1.4.1), where the parent is here too. */
-function dsSide(words: Int32Array, nodes: number, node: number): number {
-  const parentSide = words[nodes + node * NODE_WORDS + NODE_PARENT_SIDE]!
-  return parentSide < 0 ? node : parentSide
+/** `lookup` for a name that is a value. Not for the hot path: it allocates. */
+export function lookupName(zones: ZoneSet, name: Name, qtype: number): Lookup {
+  const found = createLookup()
+  if (scanName(name, SCAN)) lookup(openZones(zones), SCAN, qtype, found)
+  return found
+}
+
+/** A name in its zone. */
+export interface ZoneNode {
+  readonly zone: number
+  readonly image: ZoneImage
+  /** -1 if the zone does not have the name. */
+  readonly node: number
+}
+
+/** Exactly this name in the zone with the closest apex, even below a zone cut; undefined outside. Not for the hot path. */
+export function findName(set: ZoneSet, name: Name): ZoneNode | undefined {
+  const zones = openZones(set)
+  const zone = scanName(name, SCAN) ? zones.closest(SCAN, SCAN.labels) : -1
+  return zone < 0 ? undefined : { zone, image: zones.image(zone), node: findNode(zones.image(zone), SCAN, 0) }
+}
+
+/** The zone's own records of a type at a name, even if the name is steered. Empty if there are none. */
+export function recordsAt(zones: ZoneSet, name: Name, rtype: number): readonly Rr[] {
+  const found = findName(zones, name)
+  const rrset = found === undefined || found.node < 0 ? -1 : nodeRrset(found.image, found.node, rtype)
+  return rrset < 0 ? [] : rrsetRecords(found!.image, rrset)
+}
+
+const SCAN = new QnameScan()
+
+/**
+ * A DS record at an apex belongs to the parent's side of the zone cut, where the parent is here too. Below another cut, the direct
+ * parent is not on this server: the child then answers for itself (RFC 4035 section 3.1.4.1).
+ */
+function zoneOfDs(zones: Zones, scan: QnameScan, zone: number): number {
+  const parent = scan.length === apexLength(zones.image(zone)) ? zones.closest(scan, scan.labels - 1) : -1
+  if (parent < 0) return zone
+  const image = zones.image(parent)
+  const node = findNode(image, scan, 0)
+  const isHidden =
+    node < 0 || nodeDname(image, node) >= 0 || (nodeCut(image, node) >= 0 && nodeCut(image, node) !== node)
+  return isHidden ? zone : parent
 }
 
 /** The node does not answer for the name: the RRset at the node above says where to go. */
 function divert(image: ZoneImage, node: number, rtype: number, found: Lookup): void {
-  const { words } = image
   found.node = node
   found.rrset = nodeRrset(image, node, rtype)
-  found.encloserLength = words[words[HEADER_NODE_TABLE]! + node * NODE_WORDS + NODE_LENGTH]!
+  found.encloserLength = nodeLength(image, node)
 }
 
 /** The name is this node's own, or it matches this wildcard. */
 function answerFrom(image: ZoneImage, node: number, qtype: number, found: Lookup): void {
   found.node = node
-  const { words } = image
-  const at = words[HEADER_NODE_TABLE]! + node * NODE_WORDS
   // No RRset has the type ANY.
   found.rrset = nodeRrset(image, node, qtype)
   if (found.rrset >= 0) {
     found.kind = Found.rrset
     return
   }
-  const service = words[at + NODE_SERVICE]!
+  const service = nodeService(image, node)
   if (!standsBesideCname(qtype)) {
-    if ((words[at + NODE_FLAGS]! & HAS_CNAME) !== 0) {
+    if ((nodeWord(image, node, NODE_SHAPE) & HAS_CNAME) !== 0) {
       found.rrset = nodeRrset(image, node, Rtype.CNAME)
       found.kind = qtype === Rtype.ANY ? Found.rrset : Found.cname
       return
@@ -166,7 +216,7 @@ function answerFrom(image: ZoneImage, node: number, qtype: number, found: Lookup
       return
     }
   }
-  found.kind = qtype === Rtype.ANY && words[at + NODE_RRSETS]! > 0 ? Found.rrset : Found.nodata
+  found.kind = qtype === Rtype.ANY && nodeRrsetCount(image, node) > 0 ? Found.rrset : Found.nodata
 }
 
 /** The types that a name may have beside a CNAME: those of DNSSEC and dynamic updates (RFC 4035 section 2.5). */
@@ -177,6 +227,7 @@ export function standsBesideCname(rtype: number): boolean {
 function clear(found: Lookup): void {
   found.kind = Found.outside
   found.zone = -1
+  found.image = NO_IMAGE
   found.node = -1
   found.rrset = -1
   found.service = -1

@@ -1,78 +1,77 @@
-import { composeTypeBitmap, type FileRr, Rclass, Rtype, Writer } from '@windrose/dns'
-import { CanonicalKey, canonicalKeyOf } from './canonical-key.ts'
-import type { ImagePlan, PlannedNode } from './image-plan.ts'
+import { composeTypeBitmap, type FileRr, NAME_OCTETS_MAX, Rtype, Writer } from '@windrose/dns'
+import { CanonicalKey, compareKeys } from './canonical-key.ts'
+import { grown } from './grow.ts'
+import { APEX } from './name-table.ts'
 import { negativeTtlOf } from './negative-ttl.ts'
-import { QnameScan } from './qname-scan.ts'
-import type { Zone } from './zone.ts'
-import { recordsOfType } from './zone-tree.ts'
+import type { CheckedZone } from './occlusion.ts'
+import { QnameScan, scanQname } from './qname-scan.ts'
 
-/** A name in the chain of a signed zone, with the NSEC record that points to the next name. */
-export interface ChainLink {
-  readonly node: number
-  /** See CanonicalKey. */
-  readonly key: Uint8Array
-  readonly nsec: FileRr
+/** The NSEC chain of a signed zone. */
+export interface Chain {
+  /** In canonical order. */
+  readonly nodes: Int32Array
+  /** The CanonicalKey of each node of the zone, one after the other; empty for nodes that are not in the chain. */
+  readonly keys: Uint8Array
+  /** By node: where its key begins. One more entry has the end. */
+  readonly starts: Int32Array
 }
 
 /**
- * The NSEC chain of each zone in canonical order, empty if the zone is not signed. It has every name that has records or is
- * steered (RFC 4035 section 2.3), except names below a zone cut or a DNAME.
+ * Adds an NSEC record to every name that has records or is steered (RFC 4035 section 2.3), except names below a zone cut or a
+ * DNAME.
  */
-export function planChains(plan: ImagePlan, zones: readonly Zone[]): readonly (readonly ChainLink[])[] {
-  const chains: Omit<ChainLink, 'nsec'>[][] = zones.map(() => [])
-  if (!zones.some(({ isSigned }) => isSigned)) return zones.map(() => [])
-  const scan = new QnameScan()
-  const scratch = new CanonicalKey()
-  plan.nodes.forEach((planned, node) => {
-    const { apex, isSigned } = zones[planned.zone]!
-    if (isSigned !== true || !ownsRecords(planned, node)) return
-    chains[planned.zone]!.push({ node, key: canonicalKeyOf(planned.name.owner, apex, scan, scratch) })
-  })
-  return chains.map((chain, zone) => {
-    if (chain.length === 0) return []
-    const [soa] = recordsOfType(plan.nodes[plan.apexes[zone]!]!.name, Rtype.SOA)
-    const ttl = negativeTtlOf(soa!)
-    chain.sort((a, b) => compareKeys(a.key, 0, a.key.length, b.key, b.key.length))
-    return chain.map(({ node, key }, i) => {
-      const planned = plan.nodes[node]!
-      const next = plan.nodes[chain[(i + 1) % chain.length]!.node]!.name.owner
-      const rdata = nsecRdata(next, typesOf(planned, node))
-      const { owner } = planned.name
-      return { node, key, nsec: { owner, rtype: Rtype.NSEC, rclass: Rclass.IN, ttl, rdata, position: soa!.position } }
-    })
-  })
-}
-
-/** Compares the key in `a` at `start` with the whole of `b`. */
-export function compareKeys(a: Uint8Array, start: number, length: number, b: Uint8Array, lengthB: number): number {
-  const common = Math.min(length, lengthB)
-  for (let i = 0; i < common; i++) {
-    const order = a[start + i]! - b[i]!
-    if (order !== 0) return order
+export function addChain(zone: CheckedZone, soa: FileRr): Chain {
+  const { tree } = zone
+  const chain = sortChain(zone)
+  const { nodes } = chain
+  const ttl = negativeTtlOf(soa)
+  const writer = new Writer(new Uint8Array(NAME_OCTETS_MAX + BITMAP_OCTETS_MAX))
+  for (const [i, node] of nodes.entries()) {
+    writer.rollback(0)
+    writer.bytes(tree.owner(nodes[(i + 1) % nodes.length]!))
+    composeTypeBitmap(writer, typesOf(zone, node))
+    tree.table.add(node, Rtype.NSEC, ttl, writer.octets.subarray(0, writer.position), soa.position)
   }
-  return length - lengthB
+  tree.sort()
+  return chain
 }
 
-function ownsRecords({ name, cut, dname }: PlannedNode, node: number): boolean {
-  return dname < 0 && (cut < 0 || cut === node) && (name.records.length > 0 || name.steered.length > 0)
+function sortChain({ tree, hiddenBy }: CheckedZone): Chain {
+  const { names } = tree
+  const view = new DataView(names.octets.buffer)
+  const scan = new QnameScan()
+  const key = new CanonicalKey()
+  const starts = new Int32Array(names.count + 1)
+  const nodes: number[] = []
+  let keys: Uint8Array = new Uint8Array(0)
+  let end = 0
+  for (let node = 0; node < names.count; node++) {
+    if (hiddenBy[node]! < 0 && (tree.size(node) > 0 || tree.steered.has(node))) {
+      scanQname(view, names.start(node), view.byteLength, scan)
+      key.write(scan, names.length(APEX))
+      keys = grown(keys, end + key.length)
+      for (let i = 0; i < key.length; i++) keys[end++] = key.octets[i]!
+      nodes.push(node)
+    }
+    starts[node + 1] = end
+  }
+  nodes.sort((a, b) => compareKeys(keys, starts[a]!, starts[a + 1]!, keys, starts[b]!, starts[b + 1]!))
+  return { nodes: Int32Array.from(nodes), keys: keys.subarray(0, end), starts }
 }
 
 /**
  * The types that exist at a name. A steered name always lists A and AAAA, whatever its service has at the moment: an answer that
  * denies one of them leaves it out. At a cut only the types that the parent may answer are listed (RFC 4034 section 4.1.2).
  */
-function typesOf({ name, cut }: PlannedNode, node: number): number[] {
-  const rtypes = name.records.map(({ rtype }) => rtype)
-  const own = cut === node ? rtypes.filter((rtype) => rtype === Rtype.NS || rtype === Rtype.DS) : rtypes
-  const steered = name.steered.flatMap(({ answers = [Rtype.A, Rtype.AAAA] }) => answers)
-  return [...own, ...steered, Rtype.RRSIG, Rtype.NSEC]
-}
-
-function nsecRdata(next: Uint8Array, rtypes: readonly number[]): Uint8Array {
-  const writer = new Writer(new Uint8Array(next.length + BITMAP_OCTETS_MAX))
-  writer.bytes(next)
-  composeTypeBitmap(writer, rtypes)
-  return writer.octets.slice(0, writer.position)
+function typesOf({ tree, occluders }: CheckedZone, node: number): number[] {
+  const rtypes: number[] = [Rtype.RRSIG, Rtype.NSEC]
+  const isCut = occluders.get(node) === 'cut'
+  for (let at = tree.firsts[node]!; at < tree.firsts[node + 1]!; at = tree.rrsetEnd(at)) {
+    const rtype = tree.table.rtype(tree.rows[at]!)
+    if (!isCut || rtype === Rtype.NS || rtype === Rtype.DS) rtypes.push(rtype)
+  }
+  for (const { answers = [Rtype.A, Rtype.AAAA] } of tree.steered.get(node) ?? []) rtypes.push(...answers)
+  return rtypes
 }
 
 /** 256 windows of 34 octets. */

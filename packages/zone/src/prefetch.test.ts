@@ -1,25 +1,26 @@
-import { compileZones } from './compile-zones.ts'
-import { findNodeByName } from './find-node.ts'
 import { nodeFirstRrset, nodeService } from './image.ts'
-import { likelyHash, NO_NODE, prefetchNodes } from './prefetch.ts'
+import { findName } from './lookup.ts'
+import { likelySlot, likelyZone, NO_NODE, prefetchNodes } from './prefetch.ts'
+import { QnameScan, scanName } from './qname-scan.ts'
+import { linkZones, openZones } from './zone-set.ts'
 import { nameOf, zoneOf } from './zones.arbitraries.ts'
 
 const NAMES = Array.from({ length: 100 }, (_, i) => `n${i}.a.example.`)
-const image = compileZones([zoneOf('example.', NAMES.map((name) => `${name} A 192.0.2.1`).join('\n'))])
+const set = linkZones([zoneOf('other.', ''), zoneOf('example.', NAMES.map((name) => `${name} A 192.0.2.1`).join('\n'))])
 
 function prefetched(name: string): number {
-  const octets = nameOf(name)
-  const labels = name.split('.').length - 1
-  const hashes = Int32Array.of(
-    likelyHash(image, new DataView(octets.buffer, octets.byteOffset), 0, octets.length, labels),
-  )
-  prefetchNodes(image, hashes, 1)
-  return hashes[0]!
+  const zones = openZones(set)
+  const scan = new QnameScan()
+  scanName(nameOf(name), scan)
+  const zone = likelyZone(zones, scan)
+  const slots = Int32Array.of(likelySlot(zones, zone, scan))
+  prefetchNodes(zones, Int32Array.of(zone), slots, 1)
+  return slots[0]!
 }
 
 test('finds the nodes of most names by hash alone, in any case, and never reports an existing name as missing', () => {
   const right = NAMES.filter((name) => {
-    const node = findNodeByName(image, nameOf(name))
+    const { image, node } = findName(set, nameOf(name))!
     expect(nodeService(image, node)).toBe(-1)
     const found = prefetched(name)
     expect(prefetched(name.toUpperCase())).toBe(found)

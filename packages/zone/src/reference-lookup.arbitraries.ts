@@ -1,7 +1,13 @@
 /** A second look-up, written as clearly as possible from the text of the RFCs, and random small zones to compare both. */
-import { Rclass, Rtype } from '@windrose/dns'
+
+import { Rtype } from '@windrose/dns'
 import fc from 'fast-check'
-import type { Zone } from './zone.ts'
+import { NameTable } from './name-table.ts'
+import { findOcclusion } from './occlusion.ts'
+import { RecordTable } from './record-table.ts'
+import { writeImage } from './write-image.ts'
+import { childApexes, linkZones, type ZoneSet } from './zone-set.ts'
+import { ZoneTree } from './zone-tree.ts'
 import { nameOf } from './zones.arbitraries.ts'
 
 /** Labels from the left; the root has none. */
@@ -94,21 +100,25 @@ export function printLabels(labels: Labels): string {
   return labels.map((label) => `${label}.`).join('') || '.'
 }
 
-/** The zone as a value; the content of its records does not matter. */
-export function compileable({ apex, rrs, steered }: PlainZone): Zone {
+/** The zones as images. They are not checked, and the content of their records does not matter. */
+export function linkPlain(zones: readonly PlainZone[]): ZoneSet {
   const position = { file: 'zone', line: 1, column: 1 }
-  return {
-    apex: nameOf(printLabels(apex)),
-    records: rrs.map(({ owner, rtype }, i) => ({
-      owner: nameOf(printLabels(owner)),
-      rtype,
-      rclass: Rclass.IN,
-      ttl: 300,
-      rdata: Uint8Array.from({ length: 22 }, () => i % 256),
-      position,
-    })),
-    steered: steered.map(({ owner, service }) => ({ owner: nameOf(printLabels(owner)), service, position })),
-  }
+  const apexes = zones.map(({ apex }) => nameOf(printLabels(apex)))
+  const children = childApexes(apexes)
+  const images = zones.map(({ rrs, steered }, zone) => {
+    const names = new NameTable(apexes[zone]!, 0)
+    const table = new RecordTable(0)
+    for (const [i, { owner, rtype }] of rrs.entries()) {
+      table.add(names.add(nameOf(printLabels(owner))), rtype, 300, new Uint8Array(22).fill(i), position)
+    }
+    const byNode = steered.map(({ owner: labels, service }) => {
+      const owner = nameOf(printLabels(labels))
+      return [names.add(owner), [{ owner, service, position }]] as const
+    })
+    for (const child of children[zone]!) names.add(child)
+    return writeImage(findOcclusion(new ZoneTree(names, table, new Map(byNode.toReversed()))), undefined)
+  })
+  return linkZones(images.map((image, zone) => ({ apex: apexes[zone]!, image })))
 }
 
 const label: fc.Arbitrary<string> = fc.constantFrom('a', 'b', '*')

@@ -1,25 +1,8 @@
 import { equalNames, type FileRr, isWithin, type Name, type Problem, printName, Rtype } from '@windrose/dns'
 import { warn } from './zone-problem.ts'
 
-/** The records of a file that can be part of the zone, and the problems with the others. */
-export interface SiftedRecords {
-  readonly records: readonly FileRr[]
-  readonly problems: readonly Problem[]
-}
-
-/** Leaves out records that cannot be part of the zone: names outside it, and records that belong to the parent zone. */
-export function siftRecords(apex: Name, records: readonly FileRr[]): SiftedRecords {
-  const problems: Problem[] = []
-  const kept = records.filter((record) => {
-    const problem = misfit(apex, record)
-    if (problem !== undefined) problems.push(problem)
-    return problem === undefined
-  })
-  return { records: kept, problems }
-}
-
-/** Why the record cannot be part of the zone; undefined when it can. */
-function misfit(apex: Name, record: FileRr): Problem | undefined {
+/** Why a record is left out: its name is outside the zone, or it belongs to the parent zone. Undefined for all others. */
+export function findMisfit(apex: Name, record: FileRr): Problem | undefined {
   if (!isWithin(record.owner, apex)) {
     return warn(record.position, {
       message: `${printName(record.owner)} is not in the zone ${printName(apex)}; the record is left out`,

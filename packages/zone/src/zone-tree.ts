@@ -1,80 +1,111 @@
-import { type FileRr, isWildcard, type Name, nameKey, Rtype } from '@windrose/dns'
-import type { SteeredName, Zone } from './zone.ts'
+import { type FileRr, type Name, Rclass } from '@windrose/dns'
+import type { NameTable } from './name-table.ts'
+import type { RecordTable } from './record-table.ts'
+import type { SteeredName } from './zone.ts'
 
 /**
- * All names that exist in a zone with their data, including the empty non-terminals between them and the apex (RFC 4592 section
- * 2.2.2). Used at load time.
+ * A zone while it is built: its names, with the records and steered names of each. Nodes and rows are numbers. Records become
+ * objects only when they are asked for, so a check first narrows the nodes down by `nodesWith`, `size` or `has`.
  */
-export interface ZoneTree {
-  readonly apex: TreeNode
-  /** By nameKey. Every name comes after the name above it. */
-  readonly nodes: ReadonlyMap<string, TreeNode>
-}
+export class ZoneTree {
+  readonly names: NameTable
+  readonly table: RecordTable
+  /** By node. */
+  readonly steered: ReadonlyMap<number, readonly SteeredName[]>
+  /** The rows by node, then by type, then in the order of the files. */
+  rows: Int32Array = new Int32Array(0)
+  /** By node: where its rows begin. One more entry has the end. */
+  readonly firsts: Int32Array
 
-export interface TreeNode {
-  /** As first written. */
-  readonly owner: Name
-  /** The name above; undefined at the apex. */
-  readonly parent: TreeNode | undefined
-  /** In the order of the file. */
-  readonly records: readonly FileRr[]
-  readonly steered: readonly SteeredName[]
-}
-
-/**
- * Builds the tree of a zone whose records and steered names are all at or below the apex. The names in `also` exist in it as
- * well.
- */
-export function growTree(zone: Zone, also: readonly Name[] = []): ZoneTree {
-  const apex: GrowingNode = { owner: zone.apex, parent: undefined, records: [], steered: [] }
-  const nodes = new Map<string, GrowingNode>([[nameKey(zone.apex), apex]])
-  for (const record of zone.records) growNode(nodes, record.owner).records.push(record)
-  for (const steered of zone.steered) growNode(nodes, steered.owner).steered.push(steered)
-  for (const name of also) growNode(nodes, name)
-  return { apex, nodes }
-}
-
-/** The key of the name one label above. */
-export function parentKey(key: string): string {
-  return key.slice(1 + key.charCodeAt(0))
-}
-
-/** True for a name below the apex that is delegated: it has NS records. */
-export function isCut(node: TreeNode): boolean {
-  return node.parent !== undefined && !isWildcard(node.owner) && hasType(node, Rtype.NS)
-}
-
-/** True when the node has a record of the type. */
-export function hasType(node: TreeNode, rtype: number): boolean {
-  return node.records.some((record) => record.rtype === rtype)
-}
-
-/** The records of one type, in the order of the file. */
-export function recordsOfType(node: TreeNode, rtype: number): readonly FileRr[] {
-  return node.records.filter((record) => record.rtype === rtype)
-}
-
-interface GrowingNode extends TreeNode {
-  readonly records: FileRr[]
-  readonly steered: SteeredName[]
-}
-
-/** The node of a name. It is created if necessary, with the names between it and the nearest existing one. */
-function growNode(nodes: Map<string, GrowingNode>, owner: Name): GrowingNode {
-  const key = nameKey(owner)
-  const known = nodes.get(key)
-  if (known !== undefined) return known
-  const missing = [key]
-  let above = parentKey(key)
-  while (!nodes.has(above)) {
-    missing.push(above)
-    above = parentKey(above)
+  /** No name may be added afterwards. */
+  constructor(names: NameTable, table: RecordTable, steered: ReadonlyMap<number, readonly SteeredName[]>) {
+    this.names = names
+    this.table = table
+    this.steered = steered
+    this.firsts = new Int32Array(names.count + 1)
+    this.sort()
   }
-  let node = nodes.get(above)!
-  while (missing.length > 0) {
-    const next = missing.pop()!
-    node = { owner: owner.subarray(owner.length - next.length), parent: node, records: [], steered: [] }
-    nodes.set(next, node)
+
+  /** Sorts the rows again, after some were added or dropped. */
+  sort(): void {
+    const { table, firsts } = this
+    firsts.fill(0)
+    for (let row = 0; row < table.count; row++) {
+      if (table.node(row) >= 0) firsts[table.node(row)]!++
+    }
+    for (let node = 1; node < firsts.length; node++) firsts[node]! += firsts[node - 1]!
+    const rows = new Int32Array(firsts.at(-1)!)
+    for (let row = table.count - 1; row >= 0; row--) {
+      if (table.node(row) >= 0) rows[--firsts[table.node(row)]!] = row
+    }
+    const byType = (a: number, b: number): number => table.rtype(a) - table.rtype(b) || a - b
+    for (let node = 0; node < this.names.count; node++) {
+      const end = firsts[node + 1]!
+      let at = firsts[node]! + 1
+      while (at < end && byType(rows[at - 1]!, rows[at]!) < 0) at++
+      if (at < end) rows.subarray(firsts[node], end).sort(byType)
+    }
+    this.rows = rows
   }
-  return node
+
+  /** Where the RRset that begins at this position of `rows` ends. */
+  rrsetEnd(first: number): number {
+    const { table, rows } = this
+    const end = this.firsts[table.node(rows[first]!) + 1]!
+    const rtype = table.rtype(rows[first]!)
+    let at = first + 1
+    while (at < end && table.rtype(rows[at]!) === rtype) at++
+    return at
+  }
+
+  owner(node: number): Name {
+    return this.names.name(node)
+  }
+
+  /** The number of the node's records. */
+  size(node: number): number {
+    return this.firsts[node + 1]! - this.firsts[node]!
+  }
+
+  has(node: number, rtype: number): boolean {
+    for (let at = this.firsts[node]!; at < this.firsts[node + 1]!; at++) {
+      if (this.table.rtype(this.rows[at]!) === rtype) return true
+    }
+    return false
+  }
+
+  /** The nodes that have records of a type, in ascending order. */
+  nodesWith(rtype: number): readonly number[] {
+    const { table, rows } = this
+    const nodes: number[] = []
+    for (let at = 0; at < rows.length; at++) {
+      if (table.rtype(rows[at]!) === rtype && nodes.at(-1) !== table.node(rows[at]!)) nodes.push(table.node(rows[at]!))
+    }
+    return nodes
+  }
+
+  /** The node's records whose types pass a test, in the order of the files. */
+  recordsAt(node: number, isWanted: (rtype: number) => boolean): readonly FileRr[] {
+    const wanted: number[] = []
+    for (let at = this.firsts[node]!; at < this.firsts[node + 1]!; at++) {
+      if (isWanted(this.table.rtype(this.rows[at]!))) wanted.push(this.rows[at]!)
+    }
+    return wanted.sort((a, b) => a - b).map((row) => this.record(row))
+  }
+
+  recordsOfType(node: number, rtype: number): readonly FileRr[] {
+    return this.recordsAt(node, (other) => other === rtype)
+  }
+
+  record(row: number): FileRr {
+    const { table } = this
+    return {
+      owner: this.owner(table.node(row)),
+      rtype: table.rtype(row),
+      rclass: Rclass.IN,
+      ttl: table.ttl(row),
+      rdata: table.rdata(row),
+      position: table.position(row),
+    }
+  }
 }

@@ -1,13 +1,33 @@
-import { type FileRr, type Name, type Position, Rtype } from '@windrose/dns'
+import { type Name, type Position, Rtype } from '@windrose/dns'
+import type { ZoneImage } from './image-layout.ts'
 
-/** A zone as a value: its master file and its part of the configuration, checked by buildZone and never edited. */
-export interface Zone {
+/** A zone that has passed its checks. Never edited. */
+export interface Zone extends CompiledZone {
   readonly apex: Name
-  /** All at or below the apex. As returned by readMasterFile: class IN, no duplicates, one TTL for each RRset. */
-  readonly records: readonly FileRr[]
   readonly steered: readonly SteeredName[]
   /** Whether the zone has an NSEC chain and signed answers. */
-  readonly isSigned?: boolean
+  readonly isSigned: boolean
+  /** The apexes of served zones directly inside this one. They exist in it even if it does not delegate them. */
+  readonly children: readonly Name[]
+  /** Zones with equal keys have equal images. What is made from a zone is kept under its key: see BuildCache. */
+  readonly key: string
+}
+
+/** What is made of a zone's records. It has no positions in the configuration, so it stays valid when their lines move. */
+export interface CompiledZone {
+  readonly image: ZoneImage
+  /** The number of records, without the NSEC chain. */
+  readonly records: number
+  readonly soaPosition: Position
+  readonly hinted: readonly HintedRecord[]
+}
+
+/** An SVCB or HTTPS record with address hints. Whether they are kept depends on other zones: see `dropHints`. */
+export interface HintedRecord {
+  readonly owner: Name
+  readonly rtype: number
+  readonly target: Name
+  readonly position: Position
 }
 
 /** A name for which a service answers some types. If its first label is `*`, it is a wildcard (RFC 4592). */

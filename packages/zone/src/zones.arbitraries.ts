@@ -1,11 +1,14 @@
 /** Zones and questions for the tests of this package, in presentation format. */
+
 import { type Name, type Problem, printName, printRtype, readMasterFile, readName, rtypeOf } from '@windrose/dns'
 import { type BuiltZone, buildZone } from './build-zone.ts'
-import { nodeOwner, rrsetOwner, rrsetType, zoneApex } from './image.ts'
-import type { ZoneImage } from './image-layout.ts'
-import { createLookup, Found, type Lookup, lookup } from './lookup.ts'
-import { QnameScan, scanName } from './qname-scan.ts'
+import { rebuildZone, zoneRecords } from './edit-zone.ts'
+import { rrsetType } from './image.ts'
+import { nodeName, ownerName } from './image-records.ts'
+import { Found, lookupName } from './lookup.ts'
+import { APEX } from './name-table.ts'
 import type { Zone } from './zone.ts'
+import { childApexes, linkZones, type ZoneSet } from './zone-set.ts'
 
 export function nameOf(text: string, origin?: Name): Name {
   const name = readName(text, origin)
@@ -47,12 +50,10 @@ export function printProblem({ severity, position, message }: Problem): string {
   return `${position.file}:${position.line}: ${severity}: ${message}`
 }
 
-export function find(image: ZoneImage, name: Name, qtype: number): Lookup {
-  const scan = new QnameScan()
-  const found = createLookup()
-  if (!scanName(name, scan)) throw new Error('not a name')
-  lookup(image, scan, qtype, found)
-  return found
+/** The zones as a server has them: each knows its children. */
+export function serveZones(zones: readonly Zone[]): ZoneSet {
+  const children = childApexes(zones.map(({ apex }) => apex))
+  return linkZones(zones.map((zone, i) => rebuildZone({ ...zone, children: children[i]! }, zoneRecords(zone))))
 }
 
 /**
@@ -62,18 +63,19 @@ export function find(image: ZoneImage, name: Name, qtype: number): Lookup {
  *   with `by OWNER` for a wildcard, `below NAME` with the closest encloser when it is not the name itself,
  *   and `in APEX`, the zone, unless it is outside
  */
-export function ask(image: ZoneImage, question: string): string {
+export function ask(zones: ZoneSet, question: string): string {
   const [qname, qtype] = question.split(' ')
   const name = nameOf(qname!)
-  const found = find(image, name, rtypeOf(qtype!)!)
+  const found = lookupName(zones, name, rtypeOf(qtype!)!)
+  const { image } = found
   if (found.kind === Found.outside) return 'outside'
   const kind = Object.entries(Found).find(([, number]) => number === found.kind)![0]
   const words = [kind]
   if (found.kind === Found.rrset && found.rrset < 0) words.push('any')
-  else if (found.rrset >= 0) words.push(printName(image.octets, rrsetOwner(image, found.rrset).start))
+  else if (found.rrset >= 0) words.push(printName(ownerName(image, found.rrset)))
   if (found.kind === Found.rrset && found.rrset >= 0) words.push(printRtype(rrsetType(image, found.rrset)))
   if (found.kind === Found.steered) words.push(`${found.service}`)
-  if (found.wildcard) words.push('by', printName(image.octets, nodeOwner(image, found.node).start))
+  if (found.wildcard) words.push('by', printName(nodeName(image, found.node)))
   if (found.encloserLength < name.length) words.push('below', printName(name, name.length - found.encloserLength))
-  return [...words, 'in', printName(image.octets, nodeOwner(image, zoneApex(image, found.zone)).start)].join(' ')
+  return [...words, 'in', printName(nodeName(image, APEX))].join(' ')
 }

@@ -4,12 +4,12 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { createGains, type Snapshot } from '@windrose/nameserver'
 import { createSiteShares } from '@windrose/steering'
-import { compileZones } from '@windrose/zone'
+import { linkZones } from '@windrose/zone'
 import { AnsweringThread } from './answering-thread.ts'
 import { watchHeartbeats } from './watch-heartbeats.ts'
 
 const guard = { gains: createGains(1), cookieSecret: new Uint8Array(16) }
-const SNAPSHOT = { services: [], zones: compileZones([]), shares: createSiteShares(0) } as unknown as Snapshot
+const SNAPSHOT = { services: [], zones: linkZones([]), shares: createSiteShares(0) } as unknown as Snapshot
 
 describe('answering threads', () => {
   const folder = mkdtempSync(join(tmpdir(), 'windrose-thread-'))

@@ -1,6 +1,6 @@
 import { printName, printRcode, printRtype } from '@windrose/dns'
 import { Counter, type Snapshot, TYPE_CELLS } from '@windrose/nameserver'
-import { nodeOwner, zoneApex, zoneCount } from '@windrose/zone'
+import { APEX, nodeName, openZones } from '@windrose/zone'
 import type { Layout } from '../threads/thread-cells.ts'
 
 /** Exact numbers of queries since the start, without those that are 0. Clients cannot add a key. */
@@ -47,10 +47,7 @@ const apexes = new WeakMap<Asked['zones'], readonly string[]>()
 
 function apexesOf(zones: Asked['zones']): readonly string[] {
   const names =
-    apexes.get(zones) ??
-    Array.from({ length: zoneCount(zones) }, (_, zone) =>
-      printName(zones.octets, nodeOwner(zones, zoneApex(zones, zone)).start).toLowerCase(),
-    )
+    apexes.get(zones) ?? Array.from(openZones(zones), (image) => printName(nodeName(image, APEX)).toLowerCase())
   apexes.set(zones, names)
   return names
 }

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { composeMessage, queryMessage, Rtype, readMasterFile, readName } from '@windrose/dns'
 import { ambientFrom, composeBodies, Runtime, respond, type Snapshot, UDP_PAYLOAD } from '@windrose/nameserver'
 import { createSiteShares } from '@windrose/steering'
-import { buildZone, compileZones } from '@windrose/zone'
+import { buildZone, linkZones } from '@windrose/zone'
 import type { BeginTransfer } from './tcp-connection.ts'
 import { TcpConnections } from './tcp-connections.ts'
 
@@ -15,7 +15,7 @@ function smallSnapshot(): Snapshot {
   const text = `$TTL 60\n@ SOA ns hostmaster 1 1 1 1 1\n@ NS ns\nns A 192.0.2.1\n${texts.join('\n')}\n`
   const { records } = readMasterFile({ file: 'example.net.zone', text, origin: qname })
   const position = { file: 'example.net.zone', line: 1, column: 1 }
-  const zones = compileZones([buildZone({ apex: qname, records, steered: [], position }).zone!])
+  const zones = linkZones([buildZone({ apex: qname, records, steered: [], position }).zone!])
   const nothing = new Uint8Array(0)
   return {
     revision: '',

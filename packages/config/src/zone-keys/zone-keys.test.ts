@@ -3,6 +3,7 @@ import { chmodSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Algorithm, type Name, printRdata, printRr, Rtype, readName } from '@windrose/dns'
+import { zoneRecords } from '@windrose/zone'
 import { readWritten, ZONE_FILE } from '../written-configuration.arbitraries.ts'
 import { keyState } from './key-times.ts'
 import { readKeyFolder } from './read-key-folder.ts'
@@ -167,12 +168,12 @@ zones: { example.org: { records: org.zone, steer: { www: web }${dnssec.replace('
 
 /** The records for validation in a signed zone whose file has these records too. */
 async function keyRecords(more: string): Promise<readonly string[]> {
-  const { configuration } = await readWritten({
+  const { zones } = await readWritten({
     'windrose.yaml': `zones: { example.org: { records: org.zone, dnssec: { keys: ${folder} } } }\n`,
     'org.zone': `$TTL 1d\n@ SOA ns1 host 1 1h 15m 1w 30\n@ NS ns1\nns1 A 192.0.2.53\n${more}`,
   })
   const types: readonly number[] = [Rtype.DNSKEY, Rtype.CDS, Rtype.CDNSKEY]
-  return configuration!.zones[0]!.records.filter(({ rtype }) => types.includes(rtype)).map(printRr)
+  return [...zoneRecords(zones[0]!)].filter(({ rtype }) => types.includes(rtype)).map(printRr)
 }
 
 test('a zone validates at every hour of a rollover, whatever resolvers have cached', () => {

@@ -87,22 +87,24 @@ export class EntryReader {
 
   /** Reads a word or a quoted string. */
   #readWord(): void {
-    const position = this.#here()
+    const line = this.#line
+    const column = this.#position - this.#lineStart + 1
     const quoted = this.#text[this.#position] === '"'
     const start = this.#position
     if (!quoted) this.#skipWord()
     const text = quoted ? this.#readQuoted() : this.#text.slice(start, this.#position)
-    if (text !== undefined) this.#words.push({ text, quoted, ...position })
+    if (text !== undefined) this.#words.push({ text, quoted, line, column })
   }
 
   #skipWord(): void {
-    while (this.#position < this.#text.length) {
-      const character = this.#text[this.#position]!
-      if (character === '\\' && this.#position + 1 < this.#text.length && this.#text[this.#position + 1] !== '\n') {
-        this.#position += 2
-      } else if (ENDS_WORD.has(character)) return
-      else this.#position++
+    const text = this.#text
+    let at = this.#position
+    while (at < text.length) {
+      const code = text.charCodeAt(at)
+      if (code < ENDS_WORD.length && ENDS_WORD[code] === 1) break
+      at += code === BACKSLASH && at + 1 < text.length && text[at + 1] !== '\n' ? 2 : 1
     }
+    this.#position = at
   }
 
   /**
@@ -167,7 +169,11 @@ export class EntryReader {
   }
 }
 
-const ENDS_WORD: ReadonlySet<string> = new Set([' ', '\t', '\r', '\n', ';', '(', ')', '"'])
+/** By character code: 1 if it ends a word. */
+const ENDS_WORD = Uint8Array.from({ length: 128 }, (_, code) =>
+  Number(' \t\r\n;()"'.includes(String.fromCharCode(code))),
+)
+const BACKSLASH = 0x5c
 /** First characters of lines that do not start a new record. */
 const CONTINUES: ReadonlySet<string> = new Set([' ', '\t', '\r', '\n', ';', ')'])
 

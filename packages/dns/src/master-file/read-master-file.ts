@@ -11,16 +11,16 @@ import { readRecord } from './record.ts'
 import { settleRrsets } from './settle-rrsets.ts'
 
 /**
- * Reads a master file (RFC 1035 section 5, RFC 2308 section 4, RFC 3597 section 5, and BIND's TTL units and $GENERATE). Returns
- * its records in order and all problems. Reading continues after an error, so that all errors are found at once; with an error
+ * Reads a master file (RFC 1035 section 5, RFC 2308 section 4, RFC 3597 section 5, and BIND's TTL units and $GENERATE). Hands
+ * each record to `take` in order, and returns all problems. Reading continues after an error, so that all errors are found at once; with an error
  * the records are incomplete.
  *
  * It opens no file: `include` provides the text of files that $INCLUDE names. It does not check whether the records make a valid
  * zone (one SOA, nothing beside a CNAME, nothing outside).
  */
-export function readMasterFile(source: MasterFileSource): { records: FileRr[]; problems: Problem[] } {
+export function scanMasterFile(source: MasterFileSource, take: (record: FileRr) => void): Problem[] {
   const reading: Reading = {
-    records: [],
+    take,
     problems: [],
     include: source.include,
     defaultTtl: undefined,
@@ -30,8 +30,15 @@ export function readMasterFile(source: MasterFileSource): { records: FileRr[]; p
     generated: 0,
   }
   readFile(reading, openFile(source, source.origin))
-  const settled = settleRrsets(reading.records)
-  return { records: settled.records, problems: [...reading.problems, ...settled.problems] }
+  return reading.problems
+}
+
+/** The records of a small master file as a list, without duplicates and with one TTL for each RRset. */
+export function readMasterFile(source: MasterFileSource): { records: FileRr[]; problems: Problem[] } {
+  const records: FileRr[] = []
+  const problems = scanMasterFile(source, (record) => records.push(record))
+  const settled = settleRrsets(records)
+  return { records: settled.records, problems: [...problems, ...settled.problems] }
 }
 
 export interface MasterFileSource {

@@ -8,7 +8,7 @@ export type Include = (path: string, from: string) => { file: string; text: stri
 
 /** The state while a master file and its included files are read. */
 export interface Reading {
-  readonly records: FileRr[]
+  readonly take: (record: FileRr) => void
   readonly problems: Problem[]
   readonly include: Include | undefined
   /** $TTL, in seconds, or the minimum of an SOA without a TTL. As in BIND, it stays in force after the file that set it. */

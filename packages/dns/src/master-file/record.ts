@@ -43,7 +43,7 @@ export function readRecord(reading: Reading, open: OpenFile, entry: Entry): void
   if (owner === undefined) return
   const { line, column } = words[0]!
   const position = { file: open.file, line, column }
-  reading.records.push({ owner, rtype: head.rtype, rclass: Rclass.IN, ttl, rdata, position })
+  reading.take({ owner, rtype: head.rtype, rclass: Rclass.IN, ttl, rdata, position })
 }
 
 interface Head {
@@ -92,6 +92,7 @@ function readHead(reading: Reading, open: OpenFile, entry: Entry): Head | undefi
     const { text, quoted } = words[at]!
     const seconds = quoted || ttl !== undefined ? undefined : readPeriod(text)
     if (seconds !== undefined) ttl = boundTtl(reading, open, words[at]!, seconds)
+    else if (!quoted && rclass === undefined && text === 'IN') rclass = Rclass.IN
     else if (!quoted && rclass === undefined && isClassWord(text)) rclass = rclassOf(text)
     else break
     if (rclass !== undefined && rclass !== Rclass.IN) {

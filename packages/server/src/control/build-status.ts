@@ -1,10 +1,11 @@
 import type { ThreadStatus } from '@windrose/answering'
 import { printListenAddress } from '@windrose/answering'
 import type { SiteBody, StatusBody } from '@windrose/api'
+import type { Configuration } from '@windrose/config'
 import type { SiteUse } from '@windrose/fleet'
 import { printPrefix } from '@windrose/ip'
 import { Counter } from '@windrose/nameserver'
-import type { DatabaseSummary, FileSource, ReloadFailure, ServedConfiguration } from '@windrose/snapshot'
+import type { DatabaseSummary, FileSource, ReloadFailure } from '@windrose/snapshot'
 import type { RunningParts } from '../running-parts.ts'
 import { tokenFile } from '../state/token.ts'
 import { COMMIT, VERSION } from '../version.ts'
@@ -65,7 +66,7 @@ export function buildSummary(parts: RunningParts, control: string): Omit<StatusB
 }
 
 function endingNetworks(
-  { geo, sites }: Pick<ServedConfiguration, 'geo' | 'sites'>,
+  { geo, sites }: Pick<Configuration, 'geo' | 'sites'>,
   nowMs: number,
 ): StatusBody['geo']['networks'] {
   return geo.rules

@@ -1,6 +1,6 @@
 import type { EndpointBody, SiteBody, StatusBody } from '@windrose/api'
+import type { Configuration } from '@windrose/config'
 import { createReporter, type EndpointReport } from '@windrose/fleet'
-import type { ServedConfiguration } from '@windrose/snapshot'
 import { cellStability, cellVerdict, DRAINED, FORCED, Verdict } from '@windrose/steering'
 import type { RunningParts } from '../running-parts.ts'
 import { VERDICT_WORDS, type VerdictWord } from '../transition-log.ts'
@@ -50,7 +50,7 @@ export function listEndpoints(
 }
 
 function endpointBody(
-  { endpoints, services, sites }: ServedConfiguration,
+  { endpoints, services, sites }: Configuration,
   index: number,
   report: EndpointReport,
 ): EndpointBody {
@@ -86,7 +86,7 @@ type EndpointCounts = SiteBody['endpoints']
 
 /** Counts the endpoints of each service or site. `cells` are those of the health table. */
 export function countEndpoints(
-  { endpoints, ...configuration }: ServedConfiguration,
+  { endpoints, ...configuration }: Configuration,
   cells: Uint32Array,
   by: 'service' | 'site',
 ): readonly EndpointCounts[] {
@@ -106,19 +106,19 @@ export function countEndpoints(
  * The number of each endpoint's service or site. It is kept, because reading it from a hundred thousand objects takes several times
  * as long as counting them.
  */
-function groupsOf(endpoints: ServedConfiguration['endpoints'], by: 'service' | 'site'): Uint32Array {
+function groupsOf(endpoints: Configuration['endpoints'], by: 'service' | 'site'): Uint32Array {
   const groups = GROUPS[by].get(endpoints) ?? Uint32Array.from(endpoints, (endpoint) => endpoint[by])
   GROUPS[by].set(endpoints, groups)
   return groups
 }
 
 const GROUPS = {
-  service: new WeakMap<ServedConfiguration['endpoints'], Uint32Array>(),
-  site: new WeakMap<ServedConfiguration['endpoints'], Uint32Array>(),
+  service: new WeakMap<Configuration['endpoints'], Uint32Array>(),
+  site: new WeakMap<Configuration['endpoints'], Uint32Array>(),
 }
 
 /** `cells` are those of the health table. */
-export function serviceBodies(configuration: ServedConfiguration, cells: Uint32Array): StatusBody['services'] {
+export function serviceBodies(configuration: Configuration, cells: Uint32Array): StatusBody['services'] {
   const counts = countEndpoints(configuration, cells, 'service')
   return configuration.services.map(({ name, ttl, steps }, index) => ({
     name,

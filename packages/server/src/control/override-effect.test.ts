@@ -1,4 +1,4 @@
-import type { ServedConfiguration } from '@windrose/snapshot/compile/compiled'
+import type { Configuration } from '@windrose/config'
 import { DRAINED, type Endpoint, healthCell, Verdict } from '@windrose/steering'
 import { foreseeOverride } from './override-effect.ts'
 
@@ -50,7 +50,7 @@ function foresee(
       steps: [{ kind: 'geo', areas: [{ label: 'continent:EU', fence: true, tiers: [inside] }] }],
     })),
     endpoints,
-  } as unknown as ServedConfiguration
+  } as unknown as Configuration
   const cells = Uint32Array.from(drawn, ({ verdict = Verdict.up, drained = false }) =>
     healthCell(verdict, drained ? DRAINED : 0, 0),
   )

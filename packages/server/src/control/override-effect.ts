@@ -1,12 +1,12 @@
 import type { EffectBody } from '@windrose/api'
+import type { Configuration } from '@windrose/config'
 import { matchesOverride, type Override } from '@windrose/health'
-import type { ServedConfiguration } from '@windrose/snapshot'
 import { cellVerdict, DRAINED, type Endpoint, listFences, type Service, Verdict } from '@windrose/steering'
 
 /** The effect of overrides on users. Warnings are about users who may get no working site. */
 export type OverrideEffect = Omit<EffectBody, 'servers'>
 
-type Served = Pick<ServedConfiguration, 'services' | 'sites' | 'endpoints'>
+type Served = Pick<Configuration, 'services' | 'sites' | 'endpoints'>
 
 /**
  * Computes the effect of overrides. `cells` are those of the health table without these overrides.

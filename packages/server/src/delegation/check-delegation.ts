@@ -1,6 +1,6 @@
 import { equalNames, isWithin, type Name, nameInRdata, nameKey, printName, type Rr, Rtype } from '@windrose/dns'
 import { Resolvers, type ServerAddress } from '@windrose/dns-client'
-import { recordsAt } from '@windrose/nameserver'
+import { recordsAt } from '@windrose/zone'
 import { askNameServer, type NameServerState } from './ask-name-server.ts'
 import { compareServers } from './compare-servers.ts'
 import type { DelegatedZone, DelegationFinding } from './delegated-zone.ts'
@@ -28,11 +28,11 @@ export async function checkDelegation(
   zone: DelegatedZone,
   { resolvers: servers, parent, port = 53 }: DelegationSurroundings,
 ): Promise<{ readonly findings: readonly DelegationFinding[]; readonly servers: readonly string[] }> {
-  const { apex, image, sample } = zone
+  const { apex, zones, sample } = zone
   const resolvers = new Resolvers(servers, { timeoutMs: RESOLVER_MS })
   const parents = parent ? [parent] : (await findParent(apex, resolvers)).map((address) => ({ address, port }))
   const delegation = await readDelegation(apex, parents)
-  const own = recordsAt(image, apex, Rtype.NS)
+  const own = recordsAt(zones, apex, Rtype.NS)
   if (delegation.hosts.length === 0) {
     const hint = `add there: ${[...own.map(printNs), ...glueLines(zone, own.map(hostOf))].join('; ')}`
     return { servers: [], findings: [{ level: 'error', message: `${printName(apex)} is not delegated`, hint }] }
@@ -57,7 +57,7 @@ export async function checkDelegation(
       ...compareNames(delegation, own, apex),
       ...found.flatMap(({ host, addresses }) => judgeAddresses(zone, delegation, host, addresses)),
       ...judgeDs(delegation.ds, zone, Date.now() / 1000),
-      ...compareServers(apex, image, states),
+      ...compareServers(apex, zones, states),
     ],
   }
 }
@@ -118,8 +118,8 @@ function judgeAddresses(
   return [{ level: 'warn', message, hint: `the glue should be: ${glueLines(zone, [host]).join('; ')}` }]
 }
 
-function addressesOf({ image }: DelegatedZone, host: Name): readonly string[] {
-  return [Rtype.A, Rtype.AAAA].flatMap((rtype) => addressesIn(recordsAt(image, host, rtype)))
+function addressesOf({ zones }: DelegatedZone, host: Name): readonly string[] {
+  return [Rtype.A, Rtype.AAAA].flatMap((rtype) => addressesIn(recordsAt(zones, host, rtype)))
 }
 
 /** The missing records as lines for the parent's zone file. */

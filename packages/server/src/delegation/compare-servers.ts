@@ -1,17 +1,17 @@
 import { type Name, printName, Rtype } from '@windrose/dns'
-import { recordsAt } from '@windrose/nameserver'
+import { recordsAt } from '@windrose/zone'
 import type { NameServerState } from './ask-name-server.ts'
 import type { DelegatedZone, DelegationFinding } from './delegated-zone.ts'
 
 /** Finds problems of each name server, and differences between them. */
 export function compareServers(
   apex: Name,
-  image: DelegatedZone['image'],
+  zones: DelegatedZone['zones'],
   states: readonly NameServerState[],
 ): readonly DelegationFinding[] {
   const zone = printName(apex)
   const answering = states.filter(({ udp }) => udp === undefined)
-  const keys = recordsAt(image, apex, Rtype.DNSKEY)
+  const keys = recordsAt(zones, apex, Rtype.DNSKEY)
     .map(({ rdata }) => Buffer.from(rdata).toString('hex'))
     .sort()
   return [

@@ -1,5 +1,6 @@
 import type { Name } from '@windrose/dns'
-import type { recordsAt, ZoneSigner } from '@windrose/nameserver'
+import type { ZoneSigner } from '@windrose/nameserver'
+import type { ZoneSet } from '@windrose/zone'
 import type { Sample } from './ask-name-server.ts'
 
 /** A problem of a zone's delegation. */
@@ -14,7 +15,8 @@ export interface DelegationFinding {
 /** The zone in the configuration. */
 export interface DelegatedZone {
   readonly apex: Name
-  readonly image: Parameters<typeof recordsAt>[0]
+  /** All served zones: a name server may have its addresses in another one. */
+  readonly zones: ZoneSet
   /** Undefined if the zone is not signed. */
   readonly signer: ZoneSigner | undefined
   /** A question whose answers are compared between the zone's servers. */

@@ -1,5 +1,5 @@
 import { Algorithm, type Name, printRr, readMasterFile, readName } from '@windrose/dns'
-import { buildZone, compileZones } from '@windrose/zone'
+import { buildZone, linkZones } from '@windrose/zone'
 import type { KeyTimes } from '../../../config/src/zone-keys/key-times.ts'
 import { makeZoneKey, type ZoneKey } from '../../../config/src/zone-keys/zone-key.ts'
 import { dsRdata, signingOf } from '../../../config/src/zone-keys/zone-signing.ts'
@@ -24,7 +24,7 @@ function judgeWith(more: string, named: readonly ZoneKey[]): readonly string[] {
   const { records: all } = readMasterFile({ file: 'zone', text, origin: apex })
   const { zone } = buildZone({ apex, records: all, steered: [], position: all[0]!.position, isSigned: true })
   const ds = named.map((key) => dsRdata(apex, key))
-  return judgeDs(ds, { apex, image: compileZones([zone!]), signer }, NOW).map(
+  return judgeDs(ds, { apex, zones: linkZones([zone!]), signer }, NOW).map(
     ({ level, message }) => `${level} ${message}`,
   )
 }

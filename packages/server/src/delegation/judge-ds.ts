@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import { digestedOctets, keyTag, type Name, printName, printRdata, Rtype } from '@windrose/dns'
-import { recordsAt } from '@windrose/nameserver'
+import { recordsAt } from '@windrose/zone'
 import type { DelegatedZone, DelegationFinding } from './delegated-zone.ts'
 
 /**
@@ -9,7 +9,7 @@ import type { DelegatedZone, DelegationFinding } from './delegated-zone.ts'
  */
 export function judgeDs(
   ds: readonly Uint8Array[],
-  { apex, image, signer }: Pick<DelegatedZone, 'apex' | 'image' | 'signer'>,
+  { apex, zones, signer }: Pick<DelegatedZone, 'apex' | 'zones' | 'signer'>,
   now: number,
 ): readonly DelegationFinding[] {
   const zone = printName(apex)
@@ -19,7 +19,7 @@ export function judgeDs(
     return [{ level: 'error', message, hint: 'remove the DS record there, or sign the zone' }]
   }
   // CDS records contain the DS records that the parent should have (RFC 7344).
-  const cds = recordsAt(image, apex, Rtype.CDS)
+  const cds = recordsAt(zones, apex, Rtype.CDS)
   const wanted = cds.map(({ rdata }) => `${zone} IN DS ${printRdata(Rtype.DS, rdata)}`)
   if (ds.length === 0) {
     // With algorithm 0 the zone asks for that: RFC 8078 section 4.
@@ -28,7 +28,7 @@ export function judgeDs(
     return [{ level: 'warn', message, hint: `add there: ${wanted.join('; ')}` }]
   }
   const named = signer.entryKeys.filter((key) =>
-    recordsAt(image, apex, Rtype.DNSKEY).some(
+    recordsAt(zones, apex, Rtype.DNSKEY).some(
       ({ rdata }) =>
         rdata[3] === key.algorithm && keyTag(rdata) === key.tag && ds.some((one) => isOfKey(one, apex, rdata)),
     ),

@@ -1,6 +1,6 @@
 import { createSocket } from 'node:dgram'
 import { composeMessage, type Message, type Name, parseMessage, Rcode, readMasterFile, readName } from '@windrose/dns'
-import { buildZone, compileZones } from '@windrose/zone'
+import { buildZone, linkZones } from '@windrose/zone'
 import { watchDelegations } from './watch-delegations.ts'
 
 type Files = Parameters<typeof watchDelegations>[0]
@@ -25,7 +25,7 @@ test('a wrong delegation stays a problem while the parent cannot be asked, which
     zones: [{ apex: 'example.org.' }],
     server: { resolvers: ['127.0.0.1'], checkDelegationMs: 1 },
   }
-  const files = { current: { zones: compileZones([zone!]), configuration }, follow: () => undefined }
+  const files = { current: { zones: linkZones([zone!]), configuration }, follow: () => undefined }
   const reports: string[][] = []
   let stop = (): void => undefined
   await new Promise<void>((resolve) => {

@@ -23,7 +23,7 @@ export function watchDelegations(
     const found = new Map<string, readonly Found[]>()
     const failures: Found[] = []
     for (const [i, { apex }] of configuration.zones.entries()) {
-      const zone = { apex: readName(apex) as Name, image: zones, signer: keys?.signers[i] }
+      const zone = { apex: readName(apex) as Name, zones, signer: keys?.signers[i] }
       try {
         const { findings } = await checkDelegation(zone, { resolvers: servers, ...surroundings })
         found.set(

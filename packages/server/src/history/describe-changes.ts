@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
-import type { Compiled, ServedConfiguration } from '@windrose/snapshot'
+import type { Configuration } from '@windrose/config'
+import type { Compiled } from '@windrose/snapshot'
 import type { Service } from '@windrose/steering'
 
 type Served = Pick<Compiled, 'configuration' | 'contents'>
@@ -23,7 +24,7 @@ interface Named {
   readonly name: string
 }
 
-function zoneNamed({ apex, ...zone }: ServedConfiguration['zones'][number]): Named {
+function zoneNamed({ apex, ...zone }: Configuration['zones'][number]): Named {
   return { name: apex, ...zone }
 }
 
@@ -45,7 +46,7 @@ function compareNamed<One extends Named>(
   ]
 }
 
-function compareServices(before: ServedConfiguration, after: ServedConfiguration): readonly string[] {
+function compareServices(before: Configuration, after: Configuration): readonly string[] {
   return compareNamed('service', before.services, after.services, (from, to) => {
     const [old, now] = [endpointsOf(from), endpointsOf(to)]
     const added = [...now.keys()].filter((id) => !old.has(id))

@@ -1,15 +1,15 @@
 import { join } from 'node:path'
 import { type AuditEntry, earlierAcl, readEarlierOverrides, readEarlierStore, withOwnId } from '@windrose/compat'
+import type { Configuration } from '@windrose/config'
 import type { Found } from '@windrose/fleet'
 import { type Clearing, isExpired, type Override, printOverrideTarget } from '@windrose/health'
-import type { ServedConfiguration } from '@windrose/snapshot'
 import { type Visit, visitRedis } from '@windrose/store/redis/visit-redis'
 import type { RunningParts } from '../running-parts.ts'
 import { readCheckedFile, writeCheckedFile } from './checked-file.ts'
 
 type Parts = Pick<RunningParts, 'fleet' | 'history' | 'stores' | 'stateDir' | 'log' | 'now'>
 type Failure = Found & { readonly source: string }
-type Health = Pick<ServedConfiguration['health'], 'stores' | 'namespace' | 'keysFile'>
+type Health = Pick<Configuration['health'], 'stores' | 'namespace' | 'keysFile'>
 
 /**
  * Takes over the overrides and the audit that an earlier release left in the state directory and in the stores. Overrides keep

@@ -2,7 +2,7 @@ import { nameKey, printName, readName } from '@windrose/dns'
 import { judgeRule, matchesOverride, Word } from '@windrose/health'
 import { printAddress, readAddress } from '@windrose/ip'
 import { decide, healthCell, STABILITY_MAX, UNPLACED, Verdict } from '@windrose/steering'
-import { compileZones } from '@windrose/zone'
+import { linkZones } from '@windrose/zone'
 import { readWritten } from '../../../config/src/written-configuration.arbitraries.ts'
 import { comparableCells } from '../../../fleet/src/comparable-cells.ts'
 import { createTable } from '../../../fleet/src/table.ts'
@@ -24,7 +24,7 @@ services:
   return (addresses, verdictOf) => {
     const known = { ipv4: addresses.map((text) => readAddress(text)), ipv6: [], ttl: 7 }
     const resolved = new Map([[nameKey(readName('group.example.')), known]])
-    merged = mergeEndpoints(configuration, [], aliases.expand(compileZones([]), resolved, verdictOf), merged)
+    merged = mergeEndpoints(configuration, [], aliases.expand(linkZones([]), resolved, verdictOf), merged)
     return merged.configuration
   }
 }

@@ -1,9 +1,10 @@
+import type { Configuration } from '@windrose/config'
 import type { ProbeTarget } from '@windrose/health'
 import { printAddress } from '@windrose/ip'
 import type { AliasAddresses, Snapshot } from '@windrose/nameserver'
 import { type Family, Verdict } from '@windrose/steering'
-import type { ZoneImage } from '@windrose/zone'
-import type { ConfiguredEndpoint, ServedConfiguration } from '../compile/compiled.ts'
+import type { ZoneSet } from '@windrose/zone'
+import type { ConfiguredEndpoint } from '../compile/compiled.ts'
 import { addressesFor } from './alias-names.ts'
 import { type ExpandedAlias, expandAlias } from './expand-alias.ts'
 import { traceAlias } from './trace-alias.ts'
@@ -13,7 +14,7 @@ export type VerdictOf = (id: string) => Verdict
 
 /** Makes endpoints of the addresses that the aliases of one configuration have at present. */
 export class AliasEndpoints {
-  readonly configuration: ServedConfiguration
+  readonly configuration: Configuration
   /** Whether an old address is still served because its successors have no verdict yet. Then `expand` must be called again. */
   isWaiting = false
   readonly #aliases: readonly ConfiguredEndpoint[]
@@ -21,7 +22,7 @@ export class AliasEndpoints {
   /** The last result by row, with a text that is equal as long as the result is. */
   #last = new Map<number, ExpandedAlias & { readonly mark: string }>()
 
-  constructor(configuration: ServedConfiguration) {
+  constructor(configuration: Configuration) {
     this.configuration = configuration
     this.#aliases = configuration.endpoints.filter(({ endpoint }) => endpoint.isAlias === true)
     this.#probes = new Map(this.#aliases.length === 0 ? [] : configuration.probeTargets.map((one) => [one.id, one]))
@@ -31,7 +32,7 @@ export class AliasEndpoints {
    * The aliases by row. Unchanged ones are the same objects as in the last result. Aliases of steered names are left out: those
    * have endpoints of their own.
    */
-  expand(zones: ZoneImage, resolved: Snapshot['aliases'], verdictOf?: VerdictOf): ReadonlyMap<number, ExpandedAlias> {
+  expand(zones: ZoneSet, resolved: Snapshot['aliases'], verdictOf?: VerdictOf): ReadonlyMap<number, ExpandedAlias> {
     const found = this.#aliases.flatMap((configured) => {
       const end = traceAlias(zones, configured.endpoint.target)
       if (end.kind === 'steered') return []

@@ -2,7 +2,7 @@ import { createSocket, type Socket } from 'node:dgram'
 import { once } from 'node:events'
 import { composeMessage, EdnsOption, parseClientSubnet, parseMessage, Rclass, Rcode, Rtype } from '@windrose/dns'
 import { printPrefix, readPrefix } from '@windrose/ip'
-import { compileZones } from '@windrose/zone'
+import { linkZones } from '@windrose/zone'
 import { readWritten } from '../../../config/src/written-configuration.arbitraries.ts'
 import { aliasesByPool, aliasNames } from './alias-names.ts'
 import { AliasResolver } from './alias-resolver.ts'
@@ -50,7 +50,7 @@ test('an alias is resolved separately for each site with a client subnet, and on
     const { configuration, problems } = await readWritten(CONFIGURATION)
     expect(problems.filter(({ severity }) => severity === 'error')).toEqual([])
     const served = configuration!
-    const names = aliasNames(served, compileZones([]))
+    const names = aliasNames(served, linkZones([]))
     expect(names.map(({ text }) => text)).toEqual([
       'cdn.example.net',
       `cdn.example.net for ${printPrefix(readPrefix('84.160.0.0/24')!.prefix)}`,
@@ -58,7 +58,7 @@ test('an alias is resolved separately for each site with a client subnet, and on
     ])
     resolver.setNames(names)
     await resolver.settled()
-    const aliases = aliasesByPool(served, compileZones([]), resolver.current)
+    const aliases = aliasesByPool(served, linkZones([]), resolver.current)
     const { key } = names[0]!
     const found = [`0 ${key}`, `1 ${key}`, `2 ${key}`, key].map((each) => aliases.get(each)?.ipv4[0]?.at(-1))
     expect(found).toEqual([84, 71, undefined, 0])

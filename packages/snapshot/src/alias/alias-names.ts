@@ -1,18 +1,18 @@
+import type { Configuration } from '@windrose/config'
 import { type Name, nameKey, printName } from '@windrose/dns'
 import { type Prefix, printPrefix } from '@windrose/ip'
 import { type AliasAddresses, cellsByEndpoint, poolAliasKey, type Snapshot } from '@windrose/nameserver'
-import type { ZoneImage } from '@windrose/zone'
-import type { ServedConfiguration } from '../compile/compiled.ts'
+import type { ZoneSet } from '@windrose/zone'
 import type { AliasName } from './alias-resolver.ts'
 import { outsideNames } from './trace-alias.ts'
 
-type Aliased = Pick<ServedConfiguration, 'endpoints' | 'services' | 'sites'>
+type Aliased = Pick<Configuration, 'endpoints' | 'services' | 'sites'>
 
 /**
  * The names outside our zones that aliases lead to, without duplicates. If a site has a `client_subnet`, its names are also
  * resolved for that subnet.
  */
-export function aliasNames({ endpoints, services, sites }: Aliased, zones: ZoneImage): readonly AliasName[] {
+export function aliasNames({ endpoints, services, sites }: Aliased, zones: ZoneSet): readonly AliasName[] {
   const names = new Map<string, AliasName>()
   for (const { endpoint, site } of endpoints) {
     if (endpoint.isAlias !== true) continue
@@ -41,7 +41,7 @@ export function addressesFor(
 /** Adds the addresses that were resolved for a site's clients, under the keys of its pools. */
 export function aliasesByPool(
   { endpoints, services, sites }: Aliased,
-  zones: ZoneImage,
+  zones: ZoneSet,
   resolved: Snapshot['aliases'],
 ): Snapshot['aliases'] {
   if (!sites.some(({ clientSubnet }) => clientSubnet !== undefined)) return resolved

@@ -1,7 +1,7 @@
 import { concatNames, type Name, nameKey, type Rr, Rtype } from '@windrose/dns'
-import { type AliasAddresses, rrsetRecords } from '@windrose/nameserver'
+import type { AliasAddresses } from '@windrose/nameserver'
 import type { Service } from '@windrose/steering'
-import { createLookup, Found, type Lookup, lookup, QnameScan, scanName, type ZoneImage } from '@windrose/zone'
+import { Found, type Lookup, lookupName, rrsetRecords, type ZoneSet } from '@windrose/zone'
 
 /** Where the name of an alias leads through our zones. */
 export type AliasEnd =
@@ -13,20 +13,20 @@ export type AliasEnd =
   | { readonly kind: 'steered'; readonly service: number }
 
 /** Follows a name through the CNAMEs and DNAMEs of our zones. */
-export function traceAlias(zones: ZoneImage, target: Name): AliasEnd {
+export function traceAlias(zones: ZoneSet, target: Name): AliasEnd {
   let name: Name | undefined = target
   let ttl = Number.POSITIVE_INFINITY
   for (let links = 0; name !== undefined && links < CHAIN_MAX; links++) {
-    const found = find(zones, name, Rtype.A)
+    const found = lookupName(zones, name, Rtype.A)
     if (found.kind === Found.outside || found.kind === Found.referral) return { kind: 'outside', name, ttl }
     if (found.kind === Found.steered) return { kind: 'steered', service: found.service }
     if (found.kind !== Found.cname && found.kind !== Found.dname) {
-      const [ipv4, ipv6] = [recordsOf(zones, found), recordsOf(zones, find(zones, name, Rtype.AAAA))]
+      const [ipv4, ipv6] = [recordsOf(found), recordsOf(lookupName(zones, name, Rtype.AAAA))]
       ttl = Math.min(ttl, ipv4[0]?.ttl ?? ttl, ipv6[0]?.ttl ?? ttl)
       const addresses = { ipv4: ipv4.map(({ rdata }) => rdata), ipv6: ipv6.map(({ rdata }) => rdata), ttl }
       return { kind: 'static', addresses }
     }
-    const [link] = rrsetRecords(zones, found.rrset) as [Rr]
+    const [link] = rrsetRecords(found.image, found.rrset) as [Rr]
     ttl = Math.min(ttl, link.ttl)
     // The slice ends in the position of the root octet, which concatNames replaces.
     const below = name.slice(0, name.length - found.encloserLength + 1)
@@ -36,7 +36,7 @@ export function traceAlias(zones: ZoneImage, target: Name): AliasEnd {
 }
 
 /** All names outside our zones at which an alias can end, also through the CNAMEs that services answer with. */
-export function outsideNames(zones: ZoneImage, services: readonly Service[], target: Name): readonly Name[] {
+export function outsideNames(zones: ZoneSet, services: readonly Service[], target: Name): readonly Name[] {
   const outside: Name[] = []
   const names = new Map([[nameKey(target), target]])
   for (const name of names.values()) {
@@ -59,14 +59,6 @@ function cnamesOf(service: Service | undefined): readonly Name[] {
   ])
 }
 
-function find(zones: ZoneImage, name: Name, qtype: number): Lookup {
-  const scan = new QnameScan()
-  const found = createLookup()
-  scanName(name, scan)
-  lookup(zones, scan, qtype, found)
-  return found
-}
-
-function recordsOf(zones: ZoneImage, { kind, rrset }: Lookup): readonly Rr[] {
-  return kind === Found.rrset ? rrsetRecords(zones, rrset) : []
+function recordsOf({ image, kind, rrset }: Lookup): readonly Rr[] {
+  return kind === Found.rrset ? rrsetRecords(image, rrset) : []
 }

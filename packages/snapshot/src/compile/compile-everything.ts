@@ -1,22 +1,15 @@
-import { type Configuration, type FileContents, readConfiguration } from '@windrose/config'
-import { printName } from '@windrose/dns'
+import { buildKey, type ConfiguredZone, readConfiguration } from '@windrose/config'
+import { nameKey, printName } from '@windrose/dns'
 import { createTable } from '@windrose/fleet'
 import { composeBodies } from '@windrose/nameserver'
-import { compileZones, isChallenge } from '@windrose/zone'
+import { BuildCache, linkZones } from '@windrose/zone'
 import { aliasNames } from '../alias/alias-names.ts'
 import { buildSnapshot } from '../build-snapshot.ts'
-import { copyZones } from '../copy/copy-zones.ts'
+import { copyZones, warnOfLostNames } from '../copy/copy-zones.ts'
 import { nextDay } from '../copy/zone-serials.ts'
 import { countErrors } from '../start-refused.ts'
 import { Geographies } from './compile-geography.ts'
-import type {
-  Compiled,
-  CompiledZones,
-  CompileRefusal,
-  ConfigurationFiles,
-  Geography,
-  ServedConfiguration,
-} from './compiled.ts'
+import type { Compiled, CompiledZones, CompileRefusal, ConfigurationFiles, Geography } from './compiled.ts'
 import { firstProblems } from './first-problems.ts'
 import { proveSnapshot } from './prove-snapshot.ts'
 
@@ -27,34 +20,37 @@ import { proveSnapshot } from './prove-snapshot.ts'
  * already compiled.
  */
 export async function compileEverything(
-  { file, listen, contents: given, sandbox }: ConfigurationFiles,
+  { file, listen, contents: given, sandbox, before }: ConfigurationFiles,
   geographies: Pick<Geographies, 'compile'> = new Geographies(),
 ): Promise<Compiled | CompileRefusal> {
-  const options = { ...(listen === undefined ? {} : { listen }), contents: given, sandbox }
-  const { configuration, contents, problems } = await readConfiguration(file, options)
+  const cache = new BuildCache(before?.builds)
+  const options = { ...(listen && { listen }), contents: given, sandbox, cache, knownFiles: before?.files }
+  const { configuration, zones: loaded, knownFiles, contents, problems } = await readConfiguration(file, options)
   if (configuration === undefined || problems.some((problem) => problem.severity === 'error')) {
     return { refusal: countErrors(problems), problems: firstProblems(problems, file) }
   }
-  const geography = geographies.compile(configuration.geo)
+  const geography = geographies.compile(configuration.geo, before?.geography)
   if ('refusal' in geography) return geography
-  const { zones: configured, copies, problems: ofCopies } = copyZones(configuration, Math.floor(Date.now() / 1000))
-  const zones = compileZones(configured)
-  const bodies = composeBodies(zones)
+  const { zones: served, copies } = copyZones(loaded, configuration, Math.floor(Date.now() / 1000), cache)
+  const zones = linkZones(served)
+  const apexes = buildKey(served.map(({ apex }) => nameKey(apex)).sort())
+  const bodies = composeBodies(zones, { cache, keys: served.map(({ key }) => `${key} among ${apexes}`) })
   const compiled = {
-    configuration: summarise(configuration),
+    configuration,
     zones,
     bodies,
-    ...keysOf(configuration.zones),
+    ...keysOf(served),
     copies,
     geography,
-    contents: share(contents),
-    warnings: firstProblems([...problems, ...ofCopies], file),
+    contents,
+    kept: { files: knownFiles, builds: cache.kept },
+    warnings: firstProblems([...problems, ...warnOfLostNames(served, configuration.services)], file),
   }
   // Whether the names of others can be resolved must not decide whether our zones are served.
   const aliases = new Map(
     aliasNames(compiled.configuration, zones).map(({ key }) => [key, { ipv4: [], ipv6: [], ttl: 1 }]),
   )
-  const flaw = proveSnapshot(buildSnapshot(compiled, createTable(compiled.configuration), aliases), configuration.zones)
+  const flaw = proveSnapshot(buildSnapshot(compiled, createTable(compiled.configuration), aliases), served)
   return flaw === undefined ? compiled : { refusal: flaw, problems: [] }
 }
 
@@ -69,36 +65,15 @@ export async function compileZonesAgain(
   return { ...parts, summaries: configuration.zones }
 }
 
-function keysOf(zones: Configuration['zones']): Pick<Compiled, 'keys'> {
+function keysOf(zones: readonly ConfiguredZone[]): Pick<Compiled, 'keys'> {
   if (zones.every(({ signing }) => signing === undefined)) return {}
   const times = zones.flatMap(({ signing, secondaries }) => {
     if (signing === undefined) return []
     return secondaries === undefined ? [signing.changesAt] : [signing.changesAt, nextDay(Date.now() / 1000)]
   })
-  const changeAt = 1000 * Math.min(...times)
+  const changeAt = 1000 * times.reduce((first, time) => Math.min(first, time))
   const ending = zones.flatMap(({ apex, signing }) =>
     signing?.endsAt === undefined ? [] : [{ zone: printName(apex), at: signing.endsAt * 1000 }],
   )
   return { keys: { signers: zones.map(({ signing }) => signing?.signer), changeAt, ending } }
-}
-
-/** Copies the files to shared memory, so that threads can pass them on at no cost. */
-function share(contents: FileContents): FileContents {
-  return new Map(
-    [...contents].map(([path, octets]) => {
-      if (octets.buffer instanceof SharedArrayBuffer) return [path, octets]
-      const shared = new Uint8Array(new SharedArrayBuffer(octets.length))
-      shared.set(octets)
-      return [path, shared]
-    }),
-  )
-}
-
-function summarise(configuration: Configuration): ServedConfiguration {
-  const zones = configuration.zones.map((zone) => ({
-    apex: printName(zone.apex),
-    records: zone.records.length,
-    steered: zone.steered.filter((name) => !isChallenge(name)).length,
-  }))
-  return { ...configuration, zones }
 }

@@ -1,4 +1,4 @@
-import type { Configuration } from '@windrose/config'
+import { buildKey, type Configuration, stampOf } from '@windrose/config'
 import {
   type AreaMatcher,
   areaProblem,
@@ -51,20 +51,25 @@ export class Geographies {
     for (const [i, spec] of mapSpecs.entries()) this.#maps.set(keyOf(databases, mapSpecKey(spec, Date.now())), maps[i]!)
   }
 
-  compile({ databases, mapSpecs }: Configuration['geo']): Geography | CompileRefusal {
+  /** Maps of `before` are used again if their databases are unchanged. If all are, no database is opened. */
+  compile({ databases, mapSpecs }: Configuration['geo'], before?: Geography): Geography | CompileRefusal {
     const now = this.#nowMs
     if (mapSpecs.length === 0) return { maps: [], databases: [], madeAt: now }
-    const places = this.places(databases, mapSpecs)
-    if ('refusal' in places) return places
     const keys = mapSpecs.map((spec) => keyOf(databases, mapSpecKey(spec, now)))
+    const stamps = databases.map(stampOf)
+    const stamped = stamps.includes(undefined) ? [] : keys.map((key) => buildKey([stamps, key]))
+    const kept = new Map(before?.keys?.map((key, i) => [key, before.maps[i]!]))
+    for (const [i, key] of stamped.entries()) if (kept.has(key)) this.#maps.set(keys[i]!, kept.get(key)!)
     const wanted = mapSpecs.filter((_, i) => !this.#maps.has(keys[i]!))
-    const made = compileClientMaps(places.map, wanted, now)
-    for (const [i, spec] of wanted.entries()) this.#maps.set(keyOf(databases, mapSpecKey(spec, now)), made[i]!)
-    return {
-      maps: keys.map((key) => this.#maps.get(key)!),
-      databases: places.databases.map(summariseDatabase),
-      madeAt: now,
+    let summaries = before?.databases
+    if (summaries === undefined || wanted.length > 0) {
+      const places = this.places(databases, mapSpecs)
+      if ('refusal' in places) return places
+      const made = compileClientMaps(places.map, wanted, now)
+      for (const [i, spec] of wanted.entries()) this.#maps.set(keyOf(databases, mapSpecKey(spec, now)), made[i]!)
+      summaries = places.databases.map(summariseDatabase)
     }
+    return { maps: keys.map((key) => this.#maps.get(key)!), databases: summaries, madeAt: now, keys: stamped }
   }
 
   /** Locations are distinguished by area only if a policy uses areas. */

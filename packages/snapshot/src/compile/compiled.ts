@@ -1,15 +1,15 @@
-import type { Configuration, FileContents, Sandbox } from '@windrose/config'
+import type { Configuration, FileContents, KnownFiles, Sandbox, ZoneSummary } from '@windrose/config'
 import type { Problem } from '@windrose/dns'
-import type { BodyImage, Signing } from '@windrose/nameserver'
+import type { Signing } from '@windrose/nameserver'
 import type { ClientMap } from '@windrose/steering'
-import type { ZoneImage } from '@windrose/zone'
+import type { BlockList, KeptBuilds, ZoneSet } from '@windrose/zone'
 import type { CompiledCopy } from '../copy/copy-zones.ts'
 
 /** The compiled configuration, ready to be served, as the compile thread returns it. Large parts are in shared memory. */
 export interface Compiled {
-  readonly configuration: ServedConfiguration
-  readonly zones: ZoneImage
-  readonly bodies: BodyImage
+  readonly configuration: Configuration
+  readonly zones: ZoneSet
+  readonly bodies: BlockList
   /** Undefined if no zone is signed. */
   readonly keys?: CompiledKeys
   /** The zones as secondaries get them. */
@@ -17,6 +17,7 @@ export interface Compiled {
   readonly geography: Geography
   /** The contents of the files that this was compiled from. */
   readonly contents: FileContents
+  readonly kept: Kept
   readonly warnings: readonly Problem[]
 }
 
@@ -32,25 +33,14 @@ export interface CompiledKeys extends Pick<Signing, 'signers'> {
 
 /** The parts that change when master files change. */
 export interface CompiledZones
-  extends Pick<Compiled, 'zones' | 'bodies' | 'keys' | 'copies' | 'contents' | 'warnings'> {
+  extends Pick<Compiled, 'zones' | 'bodies' | 'keys' | 'copies' | 'contents' | 'kept' | 'warnings'> {
   readonly summaries: readonly ZoneSummary[]
 }
 
-/**
- * The configuration without the records of its zones. These are in the zone image, and copying them between threads would take
- * too long.
- */
-export interface ServedConfiguration extends Omit<Configuration, 'zones'> {
-  readonly zones: readonly ZoneSummary[]
-}
-
-export interface ZoneSummary {
-  /** `gslb.example.com.` */
-  readonly apex: string
-  /** Records of the master file. */
-  readonly records: number
-  /** Number of steered names. */
-  readonly steered: number
+/** What a compilation leaves for the next one, which then takes no time for files and zones that are unchanged. */
+export interface Kept {
+  readonly files: KnownFiles
+  readonly builds: KeptBuilds
 }
 
 /** The client maps, and the databases they were compiled from. */
@@ -60,6 +50,8 @@ export interface Geography {
   readonly databases: readonly DatabaseSummary[]
   /** Epoch milliseconds. `geo.networks` entries that expired before this time are not in the maps. */
   readonly madeAt: number
+  /** For each map, a hash of its specification and of the state of the databases. Empty if a database had just changed. */
+  readonly keys?: readonly string[]
 }
 
 export interface DatabaseSummary {
@@ -90,6 +82,8 @@ export interface ConfigurationFiles {
   /** Contents to use instead of files on disk. */
   readonly contents?: FileContents
   readonly sandbox?: Sandbox
+  /** From the last compilation. */
+  readonly before?: Kept & { readonly geography?: Geography }
 }
 
 /** A request to the compile thread. */
@@ -113,4 +107,4 @@ export interface Compiler {
   geography(geo: Configuration['geo']): Promise<Geography | CompileRefusal>
 }
 
-export type ConfiguredEndpoint = ServedConfiguration['endpoints'][number]
+export type ConfiguredEndpoint = Configuration['endpoints'][number]

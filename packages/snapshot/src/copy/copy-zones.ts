@@ -1,9 +1,9 @@
-import type { Configuration, ConfiguredZone, Secondaries } from '@windrose/config'
-import { nameKey, type Problem, printName } from '@windrose/dns'
+import { buildKey, type Configuration, type ConfiguredZone, type Secondaries } from '@windrose/config'
+import { nameKey, type Problem, printName, printRr } from '@windrose/dns'
 import type { ZoneCopy } from '@windrose/nameserver'
-import { compileZones } from '@windrose/zone'
-import { freezeZone } from './freeze-zone.ts'
-import { hashCopy, type NumberedContent, numberZone, readSerials, serialFor, type ZoneSerials } from './zone-serials.ts'
+import { BuildCache, withSerial, type ZoneImage, zoneRecords } from '@windrose/zone'
+import { freezeZone, frozenRecords } from './freeze-zone.ts'
+import { hashCopy, type NumberedContent, nextDay, readSerials, serialFor, type ZoneSerials } from './zone-serials.ts'
 
 /** A zone as its secondaries get it, with the secondaries, the hash of its content and its serial. */
 export interface CompiledCopy extends ZoneCopy, Secondaries, NumberedContent {
@@ -13,7 +13,6 @@ export interface CompiledCopy extends ZoneCopy, Secondaries, NumberedContent {
 interface CopiedZones {
   readonly zones: readonly ConfiguredZone[]
   readonly copies: readonly CompiledCopy[]
-  readonly problems: readonly Problem[]
 }
 
 /**
@@ -21,30 +20,35 @@ interface CopiedZones {
  * epoch seconds.
  */
 export function copyZones(
-  { zones, services, stateDir }: Pick<Configuration, 'zones' | 'services' | 'stateDir'>,
+  zones: readonly ConfiguredZone[],
+  { services, stateDir }: Pick<Configuration, 'services' | 'stateDir'>,
   now: number,
+  cache: BuildCache,
 ): CopiedZones {
-  if (zones.every(({ secondaries }) => secondaries === undefined)) return { zones, copies: [], problems: [] }
+  if (zones.every(({ secondaries }) => secondaries === undefined)) return { zones, copies: [] }
   const known = readSerials(stateDir, now)
   const copies: CompiledCopy[] = []
   const numbered = zones.map((zone) => {
     if (zone.secondaries === undefined) return zone
-    const copy = copyZone(zone, services, known, now)
+    const copy = copyZone(zone, services, known, now, cache)
     copies.push({ ...copy, ...zone.secondaries })
-    return numberZone(zone, copy.serial)
+    const key = `${zone.key} with serial ${copy.serial}`
+    return { ...zone, key, ...cache.take(key, () => ({ image: withSerial(zone.image, copy.serial) })) }
   })
-  return { zones: numbered, copies, problems: warnOfLostNames({ zones, services }) }
+  return { zones: numbered, copies }
 }
 
 /** Warns of steered names that the secondaries of the zones cannot answer. */
-export function warnOfLostNames({ zones, services }: Pick<Configuration, 'zones' | 'services'>): readonly Problem[] {
+export function warnOfLostNames(
+  zones: readonly ConfiguredZone[],
+  services: Configuration['services'],
+): readonly Problem[] {
   return zones.flatMap((zone) => (zone.secondaries === undefined ? [] : findLostNames(zone, services)))
 }
 
 /** Steered names that are missing in the copy of a zone. */
 export function findLostNames(zone: ConfiguredZone, services: Configuration['services']): readonly Problem[] {
-  const frozen = freezeZone(zone, services).records.slice(zone.records.length)
-  const known = new Set(frozen.map(({ owner }) => nameKey(owner)))
+  const known = new Set(frozenRecords(zone, services).map(({ owner }) => nameKey(owner)))
   const lost = zone.steered.filter(
     ({ owner, service }) => services[service] !== undefined && !known.has(nameKey(owner)),
   )
@@ -55,16 +59,29 @@ export function findLostNames(zone: ConfiguredZone, services: Configuration['ser
   }))
 }
 
+/** A copy as it is kept for the next compilation. Without a serial, it has that of the file. */
+interface KeptCopy {
+  readonly image: ZoneImage
+  readonly hash: string
+  readonly serial?: number
+}
+
 export function copyZone(
   zone: ConfiguredZone,
   services: Configuration['services'],
   known: ZoneSerials,
   now: number,
+  cache: BuildCache = new BuildCache(),
 ): Omit<CompiledCopy, keyof Secondaries> {
   const apex = printName(zone.apex).toLowerCase()
-  const frozen = freezeZone(zone, services)
-  const hash = hashCopy(frozen, now)
+  const added = frozenRecords(zone, services)
+  const key = `copy ${buildKey([zone.key, added.map(printRr), zone.isSigned && nextDay(now)])}`
+  const freeze = (): KeptCopy => {
+    const frozen = freezeZone(zone, added)
+    return { image: frozen.image, hash: hashCopy(zoneRecords(frozen), zone.isSigned, now) }
+  }
+  const { hash, ...before } = cache.find<KeptCopy>(key) ?? freeze()
   const serial = serialFor(hash, known[apex], now)
-  const image = compileZones([numberZone(frozen, serial)])
-  return { apex, hash, serial, image, ...(zone.signing && { signer: zone.signing.signer }) }
+  const image = serial === before.serial ? before.image : withSerial(before.image, serial)
+  return { apex, ...cache.keep(key, { image, hash, serial }), ...(zone.signing && { signer: zone.signing.signer }) }
 }

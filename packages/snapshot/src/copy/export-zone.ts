@@ -17,9 +17,9 @@ export async function* exportZone(
   sign: Sign,
   warn: (problems: readonly Problem[]) => void,
 ): AsyncGenerator<string, undefined> {
-  const { configuration, problems } = await readConfiguration(file)
+  const { configuration, zones, problems } = await readConfiguration(file)
   if (configuration === undefined) throw new ConfigurationRefused(problems)
-  const { zones, services, stateDir } = configuration
+  const { services, stateDir } = configuration
   const wanted = name.toLowerCase().replace(/\.?$/, '.')
   const zone = zones.find(({ apex }) => printName(apex).toLowerCase() === wanted)
   if (zone === undefined) {

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { readConfiguration } from '@windrose/config'
 import { printRr } from '@windrose/dns'
-import { copyZones } from './copy-zones.ts'
-import { freezeZone } from './freeze-zone.ts'
+import { warnOfLostNames } from './copy-zones.ts'
+import { freezeZone, frozenRecords } from './freeze-zone.ts'
 
 test('a steered name gets all addresses of its service, or its CNAME where that is allowed', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'windrose-frozen-'))
@@ -31,12 +31,12 @@ zones:
   )
   writeFileSync(join(folder, 'zone'), '$TTL 60\n@ SOA ns1 h 1 2 3 4 5\n@ NS ns1\nns1 A 192.0.2.53\nwww TXT text\n')
   try {
-    const { configuration, problems } = await readConfiguration(join(folder, 'windrose.yaml'))
+    const { configuration, zones, problems } = await readConfiguration(join(folder, 'windrose.yaml'))
     expect(problems.filter(({ severity }) => severity === 'error')).toEqual([])
-    const { zones, services } = configuration!
-    const frozen = freezeZone(zones[0]!, services)
-    expect(frozen.steered).toEqual([])
-    expect(frozen.records.slice(zones[0]!.records.length).map(printRr)).toEqual([
+    const { services } = configuration!
+    const added = frozenRecords(zones[0]!, services)
+    expect(freezeZone(zones[0]!, added)).toMatchObject({ steered: [], records: zones[0]!.records + added.length })
+    expect(added.map(printRr)).toEqual([
       'www.example.org. 20 IN A 192.0.2.1',
       'www.example.org. 20 IN A 192.0.2.3',
       'www.example.org. 20 IN AAAA 2001:db8::3',
@@ -47,7 +47,7 @@ zones:
       'cdn.example.org. 30 IN CNAME b.example.net.',
       'flat.example.org. 30 IN CNAME c.example.net.',
     ])
-    const warnings = copyZones(configuration!, 0).problems.map(({ position, message }) => [position.line, message])
+    const warnings = warnOfLostNames(zones, services).map(({ position, message }) => [position.line, message])
     expect(warnings).toEqual([[16, expect.stringMatching(/no address for example\.org\.:/)]])
   } finally {
     rmSync(folder, { recursive: true })

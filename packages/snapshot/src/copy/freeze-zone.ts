@@ -1,26 +1,35 @@
-import { equalNames, type FileRr, type Name, nameKey, Rclass, Rtype } from '@windrose/dns'
+import { type Name, Rclass, type Rr, Rtype } from '@windrose/dns'
 import type { Endpoint, Service } from '@windrose/steering'
-import type { SteeredName, Zone } from '@windrose/zone'
+import { findName, linkZones, nodeRrsetCount, rebuildZone, type Zone, zoneRecords } from '@windrose/zone'
+
+/** The zone with its `frozenRecords` in place of steering. */
+export function freezeZone(zone: Zone, frozen: readonly Rr[]): Zone {
+  function* records(): Generator<Rr, undefined> {
+    yield* zoneRecords(zone)
+    yield* frozen
+    return undefined
+  }
+  return rebuildZone({ ...zone, steered: [], children: [] }, records())
+}
 
 /**
- * Replaces steering by ordinary records, for other name servers. A steered name gets all addresses of its service, whatever their
+ * Ordinary records that replace steering, for other name servers. A steered name gets all addresses of its service, whatever their
  * health, except those that are used only when nothing else is up. If the service has only names, the name gets a CNAME record to
  * the one with the highest weight, where a CNAME is allowed. `whoami` gets no records.
  */
-export function freezeZone(zone: Zone, services: readonly Service[]): Zone {
-  const { apex, records, steered } = zone
-  const names = new Set(records.map(({ owner }) => nameKey(owner)))
-  const mayBeCname = (owner: Name): boolean => !equalNames(owner, apex) && !names.has(nameKey(owner))
-  const frozen = steered.flatMap((name) => {
-    const service = services[name.service]
-    return service === undefined ? [] : recordsOf(name, service, mayBeCname(name.owner))
+export function frozenRecords(zone: Zone, services: readonly Service[]): readonly Rr[] {
+  const alone = linkZones([zone])
+  return zone.steered.flatMap(({ owner, service: index }) => {
+    const service = services[index]
+    // In a signed zone, every steered name has an NSEC record.
+    const mayBeCname = nodeRrsetCount(zone.image, findName(alone, owner)!.node) === (zone.isSigned ? 1 : 0)
+    return service === undefined ? [] : recordsOf(owner, service, mayBeCname)
   })
-  return { ...zone, records: [...records, ...frozen], steered: [] }
 }
 
-function recordsOf({ owner, position }: SteeredName, service: Service, mayBeCname: boolean): readonly FileRr[] {
+function recordsOf(owner: Name, service: Service, mayBeCname: boolean): readonly Rr[] {
   const endpoints = endpointsOf(service)
-  const record = { owner, rclass: Rclass.IN, ttl: service.ttl.max, position }
+  const record = { owner, rclass: Rclass.IN, ttl: service.ttl.max }
   const addresses = new Map(
     endpoints
       .filter(({ kind }) => kind !== 'name')

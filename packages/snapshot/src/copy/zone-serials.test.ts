@@ -2,8 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { type Name, readMasterFile, readName } from '@windrose/dns'
-import type { Zone } from '@windrose/zone'
-import { hashCopy, type NumberedContent, numberZone, readSerials, serialFor, serialsFile } from './zone-serials.ts'
+import { hashCopy, type NumberedContent, readSerials, serialFor, serialsFile } from './zone-serials.ts'
 
 const NOW = 1_800_000_030
 const MINUTE = 1_800_000_000
@@ -24,29 +23,26 @@ test.each<[string, string, NumberedContent | undefined, NumberedContent[], numbe
 })
 
 const apex = readName('example.org.') as Name
-const zoneOf = (text: string, isSigned = false): Zone => {
-  const include = () => ({ problem: 'none' })
-  const { records } = readMasterFile({ file: 'zone', text: `$TTL 300\n${text}`, origin: apex, include })
-  return { apex, records, steered: [], isSigned }
-}
+const zoneOf = (text: string) => readMasterFile({ file: 'zone', text: `$TTL 300\n${text}`, origin: apex }).records
 const ZONE = zoneOf('@ SOA ns hostmaster 1 2 3 4 5\na A 192.0.2.1\nb A 192.0.2.2')
 
 test('the hash of a copy does not depend on the order of its records or on the serial', () => {
   const other = zoneOf('b A 192.0.2.2\nA A 192.0.2.1\n@ SOA ns hostmaster 9 2 3 4 5')
-  expect(hashCopy(other, NOW)).toBe(hashCopy(ZONE, NOW))
-  expect(hashCopy(numberZone(ZONE, MINUTE), NOW + DAY)).toBe(hashCopy(ZONE, NOW))
+  expect(hashCopy(other, false, NOW)).toBe(hashCopy(ZONE, false, NOW))
+  expect(hashCopy(ZONE, false, NOW + DAY)).toBe(hashCopy(ZONE, false, NOW))
 })
 
 test.each(['a A 192.0.2.3', 'a 60 A 192.0.2.1', 'c A 192.0.2.1', 'a AAAA 2001:db8::1'])(
   'a copy with %s has another hash',
   (line) => {
-    expect(hashCopy(zoneOf(`@ SOA ns hostmaster 1 2 3 4 5\n${line}\nb A 192.0.2.2`), NOW)).not.toBe(hashCopy(ZONE, NOW))
+    expect(hashCopy(zoneOf(`@ SOA ns hostmaster 1 2 3 4 5\n${line}\nb A 192.0.2.2`), false, NOW)).not.toBe(
+      hashCopy(ZONE, false, NOW),
+    )
   },
 )
 
 test('a signed copy has another hash every day, because its signatures expire', () => {
-  const signed = { ...ZONE, isSigned: true }
-  expect(hashCopy(signed, MINUTE + DAY)).not.toBe(hashCopy(signed, MINUTE))
+  expect(hashCopy(ZONE, true, MINUTE + DAY)).not.toBe(hashCopy(ZONE, true, MINUTE))
 })
 
 test('damaged entries in the file of serials are ignored', () => {

@@ -2,7 +2,6 @@ import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { foldName, type Rr, Rtype } from '@windrose/dns'
-import type { Zone } from '@windrose/zone'
 
 /** The hash of a zone copy's content, and the serial for it. */
 export interface NumberedContent {
@@ -35,9 +34,9 @@ export function serialFor(hash: string, known: ZoneSerials[string] | undefined, 
 }
 
 /** The hash does not depend on the order of the records. Signatures last two weeks, so a signed copy counts as new every day. */
-export function hashCopy({ records, isSigned }: Zone, now: number): string {
-  const lines = records.map(({ owner, rtype, ttl, rdata }) => {
-    const content = rtype === Rtype.SOA ? withSerial(rdata, 0) : rdata
+export function hashCopy(records: Iterable<Rr>, isSigned: boolean, now: number): string {
+  const lines = Array.from(records, ({ owner, rtype, ttl, rdata }) => {
+    const content = rtype === Rtype.SOA ? withoutSerial(rdata) : rdata
     return Buffer.concat([foldName(owner), Buffer.from(` ${rtype} ${ttl} `), content]).toString('latin1')
   })
   const hash = createHash('sha256').update(isSigned ? `${Math.floor(now / DAY_SECONDS)}` : '')
@@ -52,18 +51,9 @@ export function nextDay(now: number): number {
 
 const DAY_SECONDS = 86_400
 
-/** Sets the serial in the zone's SOA record. */
-export function numberZone<Numbered extends Zone>(zone: Numbered, serial: number): Numbered {
-  const numbered = <One extends Rr>(record: One): One =>
-    record.rtype === Rtype.SOA ? { ...record, rdata: withSerial(record.rdata, serial) } : record
-  return { ...zone, records: zone.records.map(numbered) }
-}
-
 /** The rdata of an SOA ends with five numbers, the serial first (RFC 1035 section 3.3.13). */
-function withSerial(rdata: Uint8Array, serial: number): Uint8Array {
-  const numbered = Buffer.from(rdata)
-  numbered.writeUInt32BE(serial, numbered.length - 20)
-  return numbered
+function withoutSerial(rdata: Uint8Array): Uint8Array {
+  return Uint8Array.from(rdata).fill(0, -20, -16)
 }
 
 /** The file in which a server keeps its serials. */

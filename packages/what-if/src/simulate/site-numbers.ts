@@ -1,4 +1,4 @@
-import type { ServedConfiguration } from '@windrose/snapshot'
+import type { Configuration } from '@windrose/config'
 import { type Endpoint, NOBODY } from '@windrose/steering'
 
 /** Numbers the sites of both states by name, so that a site has the same number in both. */
@@ -7,7 +7,7 @@ export class SiteNumbers {
   readonly #numbers: Map<string, number> = new Map()
 
   /** Returns a function that gives the site number of an endpoint of this configuration. */
-  reader({ endpoints, sites }: Pick<ServedConfiguration, 'endpoints' | 'sites'>): (endpoint: Endpoint) => number {
+  reader({ endpoints, sites }: Pick<Configuration, 'endpoints' | 'sites'>): (endpoint: Endpoint) => number {
     const bySite = sites.map(({ name }) => this.number(name))
     const byEndpoint = endpoints.map(({ site }) => bySite[site] ?? NOBODY)
     return ({ index }) => byEndpoint[index]!

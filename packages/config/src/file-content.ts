@@ -1,0 +1,46 @@
+import { isAscii, isUtf8 } from 'node:buffer'
+import { createHash, type Hash } from 'node:crypto'
+import { statSync } from 'node:fs'
+
+/** The octets of a file. What is made of them is filled in when it is first needed, and holds as long as they do. */
+export interface FileContent {
+  readonly octets: Uint8Array
+  /** As `stampOf` gave it before the file was read. */
+  readonly stamp?: string | undefined
+  digest?: string
+}
+
+/**
+ * Tells a file from its later states without reading it. Undefined if it has changed just now: clocks of file systems are coarse,
+ * so it could change again and keep its stamp.
+ */
+export function stampOf(path: string): string | undefined {
+  try {
+    const { dev, ino, size, mtimeMs, ctimeMs } = statSync(path)
+    return Math.abs(Date.now() - ctimeMs) < SETTLED_MS ? undefined : `${dev} ${ino} ${size} ${mtimeMs} ${ctimeMs}`
+  } catch {
+    return undefined
+  }
+}
+
+const SETTLED_MS = 2000
+
+export function digestOf(content: FileContent): string {
+  content.digest ??= createHash('sha256').update(content.octets).digest('base64url')
+  return content.digest
+}
+
+/** Octets that are not UTF-8 are encoded as in master files: U+DC80 to U+DCFF are the octets 128 to 255. */
+export function textOf(octets: Uint8Array): string {
+  if (isUtf8(octets)) return UTF_8.decode(octets)
+  return LATIN_1.decode(octets).replace(/[^\0-\x7f]/g, (_, at: number) => String.fromCharCode(0xdc00 + octets[at]!))
+}
+
+/** Adds the length of a text and the text to the hash of a revision. All releases must get the same hash. */
+export function hashText(hash: Hash, content: Uint8Array | string): void {
+  const text = typeof content === 'string' || isAscii(content) ? content : textOf(content)
+  hash.update(`${text.length}\n`).update(text)
+}
+
+const UTF_8 = new TextDecoder('utf-8')
+const LATIN_1 = new TextDecoder('latin1')
