@@ -7,11 +7,11 @@ export const WEIGHT_WORDS: Readonly<Record<Weight, string>> = {
   networks: 'client networks',
 }
 
-/** How shares were weighted, as a sentence of its own. */
+/** How shares were weighted, as a note on the column with that heading. */
 export const WEIGHT_NOTES: Readonly<Record<Weight, string>> = {
-  queries: "Shares are weighted by the service's recent queries.",
-  population: 'Shares are weighted by population: too few recent queries are known.',
-  networks: 'Shares count networks, not users.',
+  queries: "Traffic: shares are weighted by the service's recent queries.",
+  population: 'Population: shares are weighted by people, because too few recent queries are known.',
+  networks: 'Networks: shares count networks, not users.',
 }
 
 /** Headings of columns with shares. */
