@@ -43,14 +43,15 @@ describe('what-if commands with a running server', () => {
     const pictures = ['--html', path('a.html'), '--svg', path('a.svg')]
     const { code, output } = await server.verb('simulate', '--kill', 'fra', '--queries', path('queries'), ...pictures)
     expect(code).toBe(0)
-    for (const line of [/^kill fra$/m, /^fra -> iad +2\d\.\d %/m, /^GB .* fra -> iad$/m, /^fra +1 +0$/m]) {
+    for (const line of [/^kill fra$/m, /^fra -> iad +[\d.]+ % +2\d\.\d %/m, /^GB .* fra -> iad$/m, /^fra +1 +0$/m]) {
       expect(output).toMatch(line)
     }
     expect(output).toMatch(/^\S+\/queries:3: invalid name "www\.\.x"/m)
     for (const file of ['a.html', 'a.svg']) {
       const text = readFileSync(path(file), 'utf8')
       expect(text).toContain('United Kingdom (GB)')
-      expect(text).not.toMatch(/<script|<link|<img|@import|url\((?!#)|(?:src|href)="(?!#)/)
+      expect(text).not.toMatch(/<script|<link|<img|@import|url\((?!#)|(?:src|(?<!<a )href)="(?!#)/)
+      expect(text).toContain('<a href="https://db-ip.com">')
     }
     const file = await server.verb('simulate', '--kill', 'fra', '-c', path('windrose.yaml'))
     expect(file.output).toContain('every endpoint up')
