@@ -41,13 +41,13 @@ export function compileConfiguration(compilation: Compilation, options: Configur
   const sites = compileSites(compilation)
   refuseBadAreas(compilation)
   const vantages = compileVantages(compilation)
-  const rules = compileNetworks(compilation, sites, vantages)
-  const views = compileViews(compilation, vantages, rules)
-  const checks = compileChecks(compilation)
-  const inventory: Inventory = { sites, checks, endpoints: [], probeTargets: new Map() }
   const stateDir = stateDirOf(compilation)
   const updated = join(stateDir, 'regions.mmdb')
   const opened = openDatabases(compilation, updated)
+  const rules = compileNetworks(compilation, sites, vantages, opened)
+  const views = compileViews(compilation, vantages, rules)
+  const checks = compileChecks(compilation)
+  const inventory: Inventory = { sites, checks, endpoints: [], probeTargets: new Map() }
   const learnt = compileLearnt(compilation, sites, opened)
   const { services, mapSpecs, namedAreas } = compileServices(compilation, {
     inventory,

@@ -61,11 +61,12 @@ test('two sites get a warning if they are too near for cells', async () => {
 
 test.each(['[feed.csv]', '[feed.csv, included]'])('with the databases %s, areas match the geofeed', async (list) => {
   const areas = '"subdivision:US/CA": [sjc], "subdivision:US/Oregon": [sjc], "city:US/San Jose": [sjc], default: [iad]'
-  const files = { 'feed.csv': '5.0.0.0/24,US,US-CA,San Jose,\n5.0.1.0/24,US,US-OR,,\n10.0.0.0/8,US' }
+  const files = { 'feed.csv': '5.0.0.0/24,US,US-CA,San Jose,\n5.0.1.0/24,US,US-OR,,\n10.0.0.0/8,US,US-WA' }
   expect(await read(`databases: ${list}`, files, { policy: `[{ geo: { areas: { ${areas} } } }]` })).toMatchObject({
     databases: ['feed.csv', 'included.mmdb'],
     isUpdated: true,
-    said: [expect.stringContaining('feed.csv:3 10.0.0.0/8 is not a public network')],
+    rules: ['10.0.0.0/8 1,0'],
+    said: [],
   })
 })
 

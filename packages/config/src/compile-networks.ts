@@ -1,5 +1,5 @@
 import type { Problem } from '@windrose/dns'
-import type { MapRule } from '@windrose/geo'
+import type { Database, MapRule, NetworkRow } from '@windrose/geo'
 import { printPrefix, readPrefix } from '@windrose/ip'
 import { type Compilation, isKnown, report, reportError } from './compilation.ts'
 import type { Site } from './configuration.ts'
@@ -15,11 +15,12 @@ import { type NetworkSettings, networkFileSchema } from './schema/geo.ts'
 import { issueMessage, schemaFindings } from './schema-findings.ts'
 import { type Finding, problemAt, type SourceDocument } from './source-document.ts'
 
-/** The networks of the configuration, then those of the files that it names. */
+/** The networks of the configuration, then those of the files that it names, then the private ones of geofeeds. */
 export function compileNetworks(
   compilation: Compilation,
   sites: readonly Site[],
   vantages: readonly Vantage[],
+  databases: readonly Database[] = [],
 ): MapRule[] {
   const { services, geo } = compilation.settings
   const longestTtl = Math.max(0, ...Object.values(services).map(({ ttl }) => ttl.max))
@@ -44,6 +45,10 @@ export function compileNetworks(
   geo.databases?.forEach((name, i) => {
     if (listsSites(compilation, name)) addFile(compilation, known, name, ['geo', 'databases', i])
   })
+  for (const { path, privateRows = [] } of databases) {
+    const rows = privateRows.filter(({ prefix }) => !known.seen.has(printPrefix(readPrefix(prefix)!.prefix)))
+    if (rows.length > 0) addRows(compilation, known, path, rows)
+  }
   return known.rules
 }
 
@@ -80,10 +85,11 @@ function addFile(compilation: Compilation, known: Known, name: string, path: Doc
     return
   }
   const file = relativeFile(compilation.document.source.file, name)
-  if (!Array.isArray(rows)) {
-    reportLines(compilation, 'error', file, [rows])
-    return
-  }
+  if (Array.isArray(rows)) addRows(compilation, known, file, rows)
+  else reportLines(compilation, 'error', file, [rows])
+}
+
+function addRows(compilation: Compilation, known: Known, file: string, rows: readonly NetworkRow[]): void {
   for (const { line, entry } of networksOfTable(compilation, { file, rows, sites: known.sites })) {
     const position = { file, line, column: 1 }
     const problem = ({ severity, message, hint }: Finding): Problem => ({

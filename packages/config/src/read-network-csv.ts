@@ -1,6 +1,7 @@
 import { resolve } from 'node:path'
 import {
   Distances,
+  hasOnlySites,
   type NetworkRow,
   placeInIncluded,
   placeRows,
@@ -16,12 +17,9 @@ import { issueMessage } from './schema-findings.ts'
 
 /** The rows of a CSV file or geofeed that the configuration names; undefined if the file is neither, or cannot be read. */
 export function readTable(compilation: Compilation, name: string): NetworkRow[] | TableProblem | undefined {
-  const { reader, document } = compilation
-  const file = relativeFile(document.source.file, name)
-  if (/\.(ya?ml|json)$/i.test(name) || 'problem' in reader.read(file, true)) return undefined
-  // Without a header, "de" is a site if there is one of that name, and "DE" is a country.
-  const isSite = (cell: string): boolean => Object.hasOwn(compilation.settings.sites, cell) || cell.length > 2
-  const rows = readNetworkTable(reader.contents().get(resolve(file))!, isSite)
+  const octets = /\.(ya?ml|json)$/i.test(name) ? undefined : octetsOf(compilation, name)
+  if (octets === undefined) return undefined
+  const rows = readNetworkTable(octets, siteTest(compilation))
   const problem =
     'not a table of networks: expected text with a header such as "prefix,site", or lines that begin with a prefix'
   return rows ?? (TABLE_NAME.test(name) ? { line: 1, problem } : undefined)
@@ -31,8 +29,18 @@ const TABLE_NAME = /\.[ct]sv$/i
 
 /** Whether an entry of `geo.databases` gives networks their sites, not their places. It then counts as one of `geo.networks`. */
 export function listsSites(compilation: Compilation, name: string): boolean {
-  const rows = TABLE_NAME.test(name) ? readTable(compilation, name) : undefined
-  return Array.isArray(rows) && rows.some(({ sites }) => sites !== '') && !rows.some(hasPlace)
+  const octets = TABLE_NAME.test(name) ? octetsOf(compilation, name) : undefined
+  return octets !== undefined && hasOnlySites(octets, siteTest(compilation))
+}
+
+function octetsOf({ reader, document }: Compilation, name: string): Uint8Array | undefined {
+  const file = relativeFile(document.source.file, name)
+  return 'problem' in reader.read(file, true) ? undefined : reader.contents().get(resolve(file))
+}
+
+/** Without a header, "de" is a site if there is one of that name, and "DE" is a country. */
+function siteTest({ settings }: Compilation): (cell: string) => boolean {
+  return (cell) => Object.hasOwn(settings.sites, cell) || cell.length > 2
 }
 
 function hasPlace({ country, latitude }: NetworkRow): boolean {

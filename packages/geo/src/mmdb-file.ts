@@ -1,8 +1,8 @@
 import { readFileSync, statSync } from 'node:fs'
-import { type Address, printAddress } from '@windrose/ip'
+import { type Address, isSpecialPurpose, printAddress } from '@windrose/ip'
 import { defaultDatabase } from './default-database.ts'
 import { composeGeofeed, placeRows } from './geofeed/compose-geofeed.ts'
-import { readNetworkTable, type TableProblem } from './geofeed/network-table.ts'
+import { type NetworkRow, readNetworkTable, type TableProblem } from './geofeed/network-table.ts'
 import { type Metadata, Reader } from './maxmind-reader.ts'
 import { type Place, readPlace } from './place.ts'
 import { sampleRecords } from './sample-records.ts'
@@ -19,6 +19,8 @@ export interface Database {
   readonly reader: Reader
   /** Only for a geofeed: what is wrong with its lines. */
   readonly feedProblems?: readonly TableProblem[]
+  /** Only for a geofeed: its networks that are not public. Client maps take no place for them from a database. */
+  readonly privateRows?: readonly NetworkRow[]
 }
 
 /** Why a file is unusable, in one line: the problem, the file, the reason, and what to do. */
@@ -77,7 +79,9 @@ function openGeofeed(path: string, octets: Buffer, changedAt: number): Database 
   }
   const feed = composeGeofeed(places, Math.floor(changedAt / 1000))
   const database = openDatabaseOctets(path, Buffer.from(feed.octets), feed.records)
-  return 'problem' in database ? database : { ...database, feedProblems: feed.problems }
+  if ('problem' in database) return database
+  const lines = new Set(places.placed.filter(({ prefix }) => isSpecialPurpose(prefix.address)).map(({ line }) => line))
+  return { ...database, feedProblems: places.problems, privateRows: rows.filter(({ line }) => lines.has(line)) }
 }
 
 /** The place of an address in the included database. */

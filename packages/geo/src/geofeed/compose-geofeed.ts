@@ -1,4 +1,4 @@
-import { type Address, isSpecialPurpose, printPrefix } from '@windrose/ip'
+import { type Address, printPrefix } from '@windrose/ip'
 import { composeMmdb, type MmdbContent } from '../compose-mmdb.ts'
 import type { MmdbRecord } from '../mmdb-data.ts'
 import type { Place } from '../place.ts'
@@ -42,24 +42,16 @@ export interface ComposedGeofeed {
   readonly octets: Uint8Array
   /** All records: a sample could miss the only one with a city. */
   readonly records: readonly MmdbRecord[]
-  readonly problems: readonly TableProblem[]
 }
 
 /** Converts a geofeed, so that it is used like any other database. `buildEpoch` is in seconds since 1970. */
-export function composeGeofeed({ placed, problems }: PlacedRows, buildEpoch: number): ComposedGeofeed {
+export function composeGeofeed({ placed }: PlacedRows, buildEpoch: number): ComposedGeofeed {
   const entries: MmdbContent['entries'] = placed.map(({ prefix, point, country, regionCode, regionName, city }) => ({
     prefix,
     record: { country_code: country, region_code: regionCode, region: regionName, city, ...point },
   }))
-  const ignored = placed
-    .filter(({ prefix }) => isSpecialPurpose(prefix.address))
-    .map(({ line, prefix }) => ({
-      line,
-      problem: `${printPrefix(prefix)} is not a public network, so no database places it; name the file in geo.networks`,
-    }))
   return {
     octets: composeMmdb({ databaseType: 'geofeed', buildEpoch, ipVersion: 6, recordSize: 32, entries }),
     records: entries.map(({ record }) => record),
-    problems: [...problems, ...ignored],
   }
 }

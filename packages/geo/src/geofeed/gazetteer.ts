@@ -35,6 +35,18 @@ export interface FoundName {
 
 /** Looks up a region, by code or name, and a city. Either may be empty. */
 export function findName(country: string, region: string, city: string): FoundName {
+  // A geofeed has many networks in few places.
+  const key = `${country}\n${region}\n${city}`
+  if (found.size > FOUND_MAX) found.clear()
+  const name = found.get(key) ?? searchName(country, region, city)
+  found.set(key, name)
+  return name
+}
+
+const found = new Map<string, FoundName>()
+const FOUND_MAX = 50_000
+
+function searchName(country: string, region: string, city: string): FoundName {
   const { regions, cities } = namesOf(country)
   const [regionCode, ofRegion] = regions.get(plainName(region)) ?? []
   const middle = ofRegion && pointOf(ofRegion)

@@ -56,6 +56,12 @@ export function readNetworkTable(
   return records.map(({ record, info }) => rowOf(record, columns, info.lines + skipped))
 }
 
+/** Whether a table has a column of sites and none of places. Reads only its beginning. */
+export function hasOnlySites(octets: Uint8Array, isSite: (cell: string) => boolean): boolean {
+  const { columns = {} } = findStart(decode(octets.subarray(0, HEAD_OCTETS), true), isSite) ?? {}
+  return columns.sites !== undefined && columns.country === undefined && columns.latitude === undefined
+}
+
 type Columns = Partial<Record<Column, number>>
 
 interface Start {
@@ -128,12 +134,20 @@ function split(text: string, delimiter: string, hasInfixComments: boolean): Pars
 }
 
 function rowOf(cells: readonly string[], columns: Columns, line: number): NetworkRow {
-  const entries = (Object.keys(HEADINGS) as Column[]).map((column) => [
-    column,
-    cells[columns[column] ?? -1]?.trim() ?? '',
-  ])
-  const { mask, ...row } = Object.fromEntries(entries) as Record<Column, string>
-  return { ...row, prefix: withLength(row.prefix, mask), line }
+  const cell = (index: number | undefined): string => (index === undefined ? '' : (cells[index]?.trim() ?? ''))
+  return {
+    line,
+    prefix: withLength(cell(columns.prefix), cell(columns.mask)),
+    sites: cell(columns.sites),
+    country: cell(columns.country),
+    region: cell(columns.region),
+    city: cell(columns.city),
+    latitude: cell(columns.latitude),
+    longitude: cell(columns.longitude),
+    vantage: cell(columns.vantage),
+    until: cell(columns.until),
+    comment: cell(columns.comment),
+  }
 }
 
 /** Joins an address and its mask, which may be a length or a netmask such as 255.255.0.0. */
