@@ -1,5 +1,6 @@
 import { statSync } from 'node:fs'
-import { type Database, defaultDatabase, locate, openDatabase } from '@windrose/geo'
+import { type Database, defaultDatabase, openDatabase } from '@windrose/geo'
+import { countryFinder } from '@windrose/geo/country-finder'
 import type { Address } from '@windrose/ip'
 import type { Compiled } from '@windrose/snapshot'
 
@@ -11,7 +12,7 @@ export const DATABASE_OCTETS_MAX: number = 16 * 1024 * 1024
 /** Finds the countries of clients: in the databases of the configuration, and in the included one in place of a large one. */
 export class Countries {
   readonly #geography: () => Geography
-  #opened: { readonly geography: Geography; readonly databases: readonly Database[] } | undefined
+  #opened: { readonly geography: Geography; readonly finders: readonly ReturnType<typeof countryFinder>[] } | undefined
 
   constructor(geography: () => Geography) {
     this.#geography = geography
@@ -20,10 +21,12 @@ export class Countries {
   /** The ISO 3166-1 code; undefined if no database knows the address. */
   of(address: Address): string | undefined {
     const geography = this.#geography()
-    if (this.#opened?.geography !== geography) this.#opened = { geography, databases: openAll(geography) }
+    if (this.#opened?.geography !== geography)
+      this.#opened = { geography, finders: openAll(geography).map(countryFinder) }
     try {
-      const located = locate(this.#opened.databases, address)
-      return located.map(({ place }) => place.country).find((code) => code !== undefined && /^[A-Z]{2}$/.test(code))
+      return this.#opened.finders
+        .map((find) => find(address))
+        .find((code) => code !== undefined && /^[A-Z]{2}$/.test(code))
     } catch {
       // A damaged record must not end the server.
       return undefined
