@@ -57,7 +57,7 @@ health: { stores: ["${redis.url}"], vantage: ${vantage}, name: ns1 }
     })
     const { output } = await ams.verb('top', '--span', 'week')
     expect(output).toContain('6 queries in the last week, on 2 servers')
-    expect(output).toMatch(/^www\.gslb\.example\. +~3 +50 %$/m)
+    expect(output).toMatch(/^ +~3 +50 % +www\.gslb\.example\.$/m)
     expect(output).toContain(`${HOSTILE}.`)
   })
 

@@ -2,7 +2,7 @@ import type { TrafficBody } from '@windrose/api'
 import { queryCount, queryRate, trafficWords } from '@windrose/api/traffic-words'
 import { percent } from '@windrose/api/words'
 import type { ControlClient } from '../control-client.ts'
-import { print, printJson } from '../output.ts'
+import { print, printJson, table } from '../output.ts'
 import { numberTable } from '../what-if/number-table.ts'
 
 /** Options of `windrose top`. */
@@ -30,15 +30,17 @@ const LISTS = [
   ['rcodes', 'RESPONSE CODE', ''],
 ] as const
 
-export function topText(traffic: TrafficBody): string {
+function topText(traffic: TrafficBody): string {
   if (traffic.queries === 0) return trafficWords(traffic)
+  const width = `~${queryCount(traffic.queries)}`.length + 1
+  const numbers = (queries: string, share: string): string => queries.padStart(Math.max(7, width)) + share.padStart(10)
   const lists = LISTS.filter(([list]) => traffic[list].length > 0).map(([list, heading, mark]) =>
-    numberTable(
-      [heading, 'QUERIES', 'SHARE'],
+    // The key comes last: one long name must not push the numbers of all rows out of sight.
+    table(
+      [numbers('QUERIES', 'SHARE'), heading],
       traffic[list].map(({ key, queries }) => [
+        numbers(mark + queryCount(queries), percent(Math.min(1, queries / traffic.queries))),
         key || 'unknown',
-        mark + queryCount(queries),
-        percent(Math.min(1, queries / traffic.queries)),
       ]),
     ),
   )
