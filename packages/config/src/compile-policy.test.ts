@@ -76,6 +76,7 @@ describe('a client map', () => {
           { ...IAD, bias: 0 },
         ],
         preferred: 3,
+        isAlongCables: true,
         rules: [],
       },
       {
@@ -84,6 +85,7 @@ describe('a client map', () => {
           { ...IAD, bias: 0 },
         ],
         preferred: 3,
+        isAlongCables: true,
         rules: [],
       },
       {
@@ -92,6 +94,7 @@ describe('a client map', () => {
           { index: 2, ...SINGAPORE, bias: 0 },
         ],
         preferred: 3,
+        isAlongCables: true,
         rules: [],
       },
     ])

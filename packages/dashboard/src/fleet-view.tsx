@@ -169,7 +169,7 @@ function tellRefusal({ message, problems }: NonNullable<StatusBody['config']['la
 }
 
 /** What a database knows of an address, by its precision. */
-const KNOWS = { city: 'cities', country: 'only countries', asn: 'only networks' } as const
+const KNOWS = { city: 'regions or cities', country: 'only countries', asn: 'only networks' } as const
 
 /** The data that clients are located by. */
 function Geography({ geo }: Pick<StatusBody, 'geo'>): JSX.Element {

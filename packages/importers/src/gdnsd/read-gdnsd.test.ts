@@ -197,7 +197,7 @@ describe('resources', () => {
       'geoip',
       'by coordinates is the nearest site',
       'maps => { m => { datacenters => [fra, iad], auto_dc_coords => { fra => [50.1, 8.7], iad => [39, -77.5] } } } resources => { r => { map => m, dcmap => { fra => 192.0.2.1, iad => 192.0.2.2 } } }',
-      { policy: 'nearest', pools: { fra: ['192.0.2.1'], iad: ['192.0.2.2'] } },
+      { policy: [{ nearest: { distance: 'great_circle' } }], pools: { fra: ['192.0.2.1'], iad: ['192.0.2.2'] } },
     ],
     [
       'geoip',

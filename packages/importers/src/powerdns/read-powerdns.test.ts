@@ -74,7 +74,7 @@ test.each<[string, object]>([
   ],
   [
     "pickclosest({'5.9.1.1', '17.128.1.1'})",
-    { policy: ['nearest', 'weighted'], pools: { de: ['5.9.1.1'], us: ['17.128.1.1'] } },
+    { policy: [{ nearest: { distance: 'great_circle' } }, 'weighted'], pools: { de: ['5.9.1.1'], us: ['17.128.1.1'] } },
   ],
   ["ifportup(443, {'192.0.2.1', '192.0.2.2'}, {selector='hashed'})", { policy: 'consistent', checks: ['tcp'] }],
   [
