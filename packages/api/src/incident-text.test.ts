@@ -13,7 +13,10 @@ test.each([
   expect(incidentText(incident)).toBe(`site fra is down for web: no answer in 2 s; ${words}`)
 })
 
-test('the largest move of several incidents keeps its weight', () => {
-  const weighted = incidentAt('sin', { services: [{ ...web, weighted: { by: 'queries', moved } }] })
-  expect(largestMove(incidentAt(), weighted)).toMatchObject({ by: 'queries', share: 0.6 })
+test('the service that loses most queries speaks for incidents, not the one that loses the largest share', () => {
+  const services = [
+    { ...web, weighted: { by: 'queries', units: 300, moved: [{ to: 'iad', share: 0.9 }] } },
+    { ...web, weighted: { by: 'queries', units: 5000, moved } },
+  ]
+  expect(largestMove(incidentAt(), incidentAt('sin', { services }))).toMatchObject({ by: 'queries', share: 0.6 })
 })

@@ -30,12 +30,16 @@ interface IncidentMove extends NonNullable<IncidentBody['services'][number]['wei
 
 /** Undefined until it is computed. Incidents that an earlier release recorded have only networks. */
 export function moveOf({ moved, weighted }: IncidentBody['services'][number]): IncidentMove | undefined {
-  const known = weighted ?? (moved === null ? undefined : { by: 'networks' as const, moved })
+  const known = weighted ?? (moved === null ? undefined : { by: 'networks' as const, units: 0, moved })
   return known && { ...known, share: known.moved.reduce((sum, { share }) => sum + share, 0) }
 }
 
-/** The largest move among the services of incidents; undefined until one is computed. */
+/**
+ * The move of the service that loses most queries, so that a small service does not speak for all. Without queries, the largest
+ * share. Undefined until one is computed.
+ */
 export function largestMove(...incidents: readonly Pick<IncidentBody, 'services'>[]): IncidentMove | undefined {
   const moves = incidents.flatMap(({ services }) => services.flatMap((service) => moveOf(service) ?? []))
-  return moves.sort((a, b) => b.share - a.share)[0]
+  const queriesOf = ({ by, units, share }: IncidentMove): number => (by === 'queries' ? units * share : 0)
+  return moves.sort((a, b) => queriesOf(b) - queriesOf(a) || b.share - a.share)[0]
 }

@@ -15,7 +15,7 @@ export const IncidentBody = z
           .nullable()
           .describe("clients that go elsewhere, as shares of all the service's IPv4 clients; null until it is known"),
         weighted: z
-          .object({ by: Weight, moved })
+          .object({ by: Weight, units: z.number().describe('queries, people or networks of the service'), moved })
           .optional()
           .describe('the same as shares of the weighted clients; absent until it is known'),
       }),

@@ -47,7 +47,9 @@ export const RegionBody = z
 
 /** Fields of a country. */
 export const countryParts = {
-  weight: share.describe('its share of the weighted clients'),
+  movedWeight: share.describe(
+    'its clients that move, of all weighted clients; queries are assigned to countries by population',
+  ),
   regions: z.array(RegionBody).describe('empty if all regions get the same site'),
 }
 

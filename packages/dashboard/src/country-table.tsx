@@ -14,7 +14,7 @@ interface CountryTableProps {
 
 const SHOWN = 7
 
-/** The countries where clients move, each with its share of all clients: the content of the map as a table. */
+/** The countries where clients move, each with the share of all clients that it moves: the content of the map as a table. */
 export function CountryTable({ clients, colours }: CountryTableProps): JSX.Element | undefined {
   const [isOpen, open] = useState(false)
   const movers = movedCountries(clients)
@@ -33,7 +33,7 @@ export function CountryTable({ clients, colours }: CountryTableProps): JSX.Eleme
         <thead>
           <tr>
             <th>Country</th>
-            <th class="n">{WEIGHT_HEADINGS[clients.weighted.by]}</th>
+            <th class="n">{WEIGHT_HEADINGS[clients.weighted.by]}, estimated</th>
             <th>Goes to</th>
           </tr>
         </thead>
@@ -41,7 +41,7 @@ export function CountryTable({ clients, colours }: CountryTableProps): JSX.Eleme
           {movers.slice(0, isOpen ? undefined : SHOWN).map(([code, country]) => (
             <tr key={code}>
               <td>{nameCountry(code)}</td>
-              <td class="n">{percent(country.weight)}</td>
+              <td class="n">{percent(country.movedWeight)}</td>
               <td>
                 {newSitesOf(country).map((site) => (
                   <span key={site}>

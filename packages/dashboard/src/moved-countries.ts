@@ -3,7 +3,7 @@ import type { ClientsBody } from '@windrose/api'
 type Country = ClientsBody['countries'][string]
 
 /**
- * The countries where most clients, or most clients of a region, get another site than before; the heaviest first. A full site
+ * The countries where most clients, or most clients of a region, get another site than before; those that move most first. A full site
  * may send away only a few clients of a country; such a country is not in the list.
  */
 export function movedCountries(
@@ -11,7 +11,7 @@ export function movedCountries(
 ): readonly (readonly [string, Country])[] {
   return Object.entries(clients?.countries ?? {})
     .filter(([, country]) => newSitesOf(country).length > 0)
-    .sort(([, a], [, b]) => b.weight - a.weight || b.units - a.units)
+    .sort(([, a], [, b]) => b.movedWeight - a.movedWeight || b.units - a.units)
 }
 
 /** The sites that a country or its regions move to; null stands for no address. */

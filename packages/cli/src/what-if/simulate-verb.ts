@@ -56,7 +56,7 @@ function withWeights(body: SimulationBody): SimulationBody {
     const { ipv4, capacity } = service
     const countries = service.countries.map((one) => ({
       ...one,
-      weight: one.ipv4.units / (ipv4.units || 1),
+      movedWeight: (one.ipv4.units * one.ipv4.moved) / (ipv4.units || 1),
       regions: [],
     }))
     return { ...service, weighted: { by: 'networks' as const, ...ipv4, capacity }, countries }

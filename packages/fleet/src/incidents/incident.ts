@@ -29,7 +29,7 @@ export interface HurtService {
   /** The sites that the clients of this site get instead; undefined until they are computed. */
   readonly moved: readonly MovedClients[] | undefined
   /** The same, weighted by use; `moved` counts networks. Absent until it is computed. */
-  readonly weighted?: { readonly by: Weight; readonly moved: readonly MovedClients[] }
+  readonly weighted?: { readonly by: Weight; readonly units: number; readonly moved: readonly MovedClients[] }
 }
 
 /** What shares of clients are weighted by. */

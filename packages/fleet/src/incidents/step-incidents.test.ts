@@ -159,7 +159,7 @@ test('an incident keeps its moved clients and full sites after it is over', () =
           { from: 'sin', to: 'iad', share: 0.1 },
           { from: 'fra', to: null, share: 0.04 },
         ],
-        weighted: { by: 'queries', moves: [{ from: 'fra', to: 'iad', share: 0.6 }] },
+        weighted: { by: 'queries', units: 900, moves: [{ from: 'fra', to: 'iad', share: 0.6 }] },
       },
     ],
   ])
@@ -169,7 +169,7 @@ test('an incident keeps its moved clients and full sites after it is over', () =
     [9, { ...FRA, moves, full: [{ site: 'iad', since: after(7) }] }],
     [60, { moves: new Map() }],
   ])
-  expect(incident!.services[0]!.weighted).toEqual({ by: 'queries', moved: [{ to: 'iad', share: 0.6 }] })
+  expect(incident!.services[0]!.weighted).toEqual({ by: 'queries', units: 900, moved: [{ to: 'iad', share: 0.6 }] })
   expect(incident!.services[0]!.moved).toEqual([
     { to: 'iad', share: 0.21 },
     { to: null, share: 0.04 },

@@ -24,7 +24,7 @@ type Moves = readonly ({ readonly from: string | null } & MovedClients)[]
 interface ServiceMoves {
   /** As shares of networks. */
   readonly moves: Moves
-  readonly weighted: { readonly by: Weight; readonly moves: Moves }
+  readonly weighted: { readonly by: Weight; readonly units: number; readonly moves: Moves }
 }
 
 export interface AvoidedPool {
@@ -132,7 +132,11 @@ function followMoves(known: HurtService, site: string, moves: Scene['moves']): H
   const leaving = (all: Moves): MovedClients[] =>
     all.flatMap(({ from, to, share }) => (from === site ? { to, share } : []))
   const { weighted } = present
-  return { ...known, moved: leaving(present.moves), weighted: { by: weighted.by, moved: leaving(weighted.moves) } }
+  return {
+    ...known,
+    moved: leaving(present.moves),
+    weighted: { by: weighted.by, units: weighted.units, moved: leaving(weighted.moves) },
+  }
 }
 
 function followFull(known: readonly FullSite[], present: Scene['full'], at: number): readonly FullSite[] {

@@ -58,10 +58,10 @@ export async function runClients(
   const weighted = { by: weighed.by, ...print(weighed.all) }
   const countries = counted.map(({ country, classes, regions }, index) => {
     const { units, before, after } = print(classes)
-    const weight = Math.min(1, unitsOf(weighed.countries[index]!) / (weighted.units || 1))
+    const movedWeight = Math.min(1, moves.sum(weighed.countries[index]!).moved() / (weighted.units || 1))
     return [
       country,
-      { units, before, after, weight, regions: mapRegions(regions, { before, after }, moves, numbers) },
+      { units, before, after, movedWeight, regions: mapRegions(regions, { before, after }, moves, numbers) },
     ] as const
   })
   const all = print(counted.flatMap(({ classes }) => classes))

@@ -8,7 +8,7 @@ import type { MoveSums } from './move-sums.ts'
 import { ServiceMoves, type SidedService } from './service-moves.ts'
 import type { SiteNumbers } from './site-numbers.ts'
 import { sumNetworks } from './sum-networks.ts'
-import { unitsOf, weighClients } from './weigh-clients.ts'
+import { weighClients } from './weigh-clients.ts'
 
 /** A service in both states. */
 export interface ComparedService {
@@ -72,9 +72,9 @@ export function simulateService(
       .filter(({ sums: { ipv4, ipv6 } }) => ipv4.units > 0 || ipv6.units > 0)
       .map(({ country, index, sums }) => {
         const families = print(sums)
-        const weight = unitsOf(weighed.countries[index]!) / (weighted.units || 1)
+        const movedWeight = Math.min(1, moves.sum(weighed.countries[index]!).moved() / (weighted.units || 1))
         const regions = mapRegions(counts.ipv4.regions[index]!, families.ipv4, moves, sites)
-        return { country, ...families, weight: Math.min(1, weight), regions }
+        return { country, ...families, movedWeight, regions }
       })
       .sort((a, b) => b.ipv4.units - a.ipv4.units || (a.country < b.country ? -1 : 1)),
     networks: networks.first.map(({ network, ...sums }) => ({ ...network, ...print(sums) })),

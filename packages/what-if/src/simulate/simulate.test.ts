@@ -101,7 +101,7 @@ describe('a simulation', () => {
     const moved = (DE + US / 192) / (DE + US)
     expect(weighted).toMatchObject({ by: 'population', moved: expect.closeTo(moved, 9) })
     expect(weighted.capacity[0]).toMatchObject({ site: 'fra', holdsBefore: expect.closeTo(300 / moved) })
-    expect(countries[0]).toMatchObject({ country: 'DE', weight: expect.closeTo(DE / (DE + US), 9), regions: [] })
+    expect(countries[0]).toMatchObject({ country: 'DE', movedWeight: expect.closeTo(DE / (DE + US), 9), regions: [] })
   })
 
   test('weighs by recent queries, also with a candidate that has another client map', async () => {

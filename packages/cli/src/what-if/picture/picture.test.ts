@@ -64,7 +64,7 @@ function bodyOf(countries: Readonly<Record<string, PopulationBody>>, changes: re
       country,
       ipv4,
       ipv6: NOBODY,
-      weight: 0,
+      movedWeight: 0,
       regions: [],
     })),
     networks: [],
