@@ -123,7 +123,7 @@ zones:
     const token = page.getByLabel('Token')
     await token.fill('wrong')
     await page.getByRole('button', { name: 'Sign in' }).last().click()
-    await page.getByRole('alert').filter({ hasText: 'Not signed in: wrong token for this server.' }).waitFor()
+    await page.getByRole('alert').filter({ hasText: 'Not signed in: wrong token for this server' }).waitFor()
     expect(await findBarriers(page)).toEqual([])
     await token.fill(TOKEN)
     await page.getByRole('button', { name: 'Sign in' }).last().click()

@@ -105,7 +105,7 @@ describe('a dns check', () => {
       outcome: 'failure',
       reason: 'certificate is for www.test, 127.0.0.1, not other.test',
     })
-    expect(await runProbe({ ...check, port: await serveTls(3) })).toMatchObject({
+    expect(await runProbe({ ...check, tls: { ...tls, minDaysLeft: 14 }, port: await serveTls(3) })).toMatchObject({
       outcome: 'success',
       reason: expect.stringMatching(/^NOERROR; certificate expires on /),
       degraded: true,

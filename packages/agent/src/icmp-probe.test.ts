@@ -40,7 +40,9 @@ beforeAll(() => {
     platform: 'node',
     format: 'cjs',
     external: ['koffi'],
-    alias: Object.fromEntries(['ip', 'dns', 'steering', 'health'].map((name) => [`@windrose/${name}`, sourceOf(name)])),
+    alias: Object.fromEntries(
+      ['ip', 'dns', 'dns-client', 'steering', 'health'].map((name) => [`@windrose/${name}`, sourceOf(name)]),
+    ),
   })
 })
 afterAll(() => {

@@ -239,7 +239,7 @@ async function simulateAndAsk(
   const geographies = new Geographies()
   const present = await presentFromFile(file, geographies, 0)
   if ('refusal' in present) throw new Error(JSON.stringify(present))
-  const states = await compareStates(present, config, change, geographies)
+  const states = await compareStates(present, config === undefined ? undefined : { file: config }, change, geographies)
   if (!('before' in states)) throw new Error(JSON.stringify(states))
   return { body, asked: askEveryClient(states.before, states.after) }
 }
