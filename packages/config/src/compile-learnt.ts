@@ -1,17 +1,10 @@
 import { createHash } from 'node:crypto'
 import { resolve } from 'node:path'
-import { asnOf, type Database, groupRows, LEARNT_LIFE_MS, type LearntMap, readLearnt } from '@windrose/geo'
+import { asnOf, type Database, groupRows, LEARNT_LIFE_MS, readLearnt } from '@windrose/geo'
 import { type Compilation, report, reportError } from './compilation.ts'
-import type { Site } from './configuration.ts'
+import type { Learnt, Site } from './configuration.ts'
 import { reasonOf } from './read-regular-file.ts'
 import { relativeFile } from './relative-file.ts'
-
-/** The file of `geo.learnt`, and its map if it has one yet. */
-export interface Learnt {
-  /** Absolute. */
-  readonly file: string
-  readonly map?: LearntMap
-}
 
 /** A missing file is only a warning: `windrose learn` needs the configuration to make the first one. */
 export function compileLearnt(

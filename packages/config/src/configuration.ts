@@ -1,9 +1,8 @@
-import type { MapRule, MapSpec } from '@windrose/geo'
+import type { LearntMap, MapRule, MapSpec } from '@windrose/geo'
 import type { Check, CheckRule, LoadField, ProbeTarget } from '@windrose/health'
 import type { Prefix } from '@windrose/ip'
 import type { Settings as NameServerSettings } from '@windrose/nameserver'
 import type { Endpoint, Service } from '@windrose/steering'
-import type { Learnt } from './compile-learnt.ts'
 import type { TransferredZone } from './compile-transfer.ts'
 import type { Role } from './control-tokens.ts'
 import type { HealthConfiguration } from './health-configuration.ts'
@@ -159,4 +158,11 @@ export interface ServerConfiguration {
   readonly checkDelegationMs: number | undefined
   /** The settings of the name server package. */
   readonly settings: NameServerSettings
+}
+
+/** The file of `geo.learnt`, and its map if it has one yet. */
+export interface Learnt {
+  /** Absolute. */
+  readonly file: string
+  readonly map?: LearntMap
 }

@@ -9,6 +9,7 @@ import { ClientMap } from './client-map.tsx'
 import { CopyAsDig } from './copy-as-dig.tsx'
 import { judgeArea } from './judge-area.ts'
 import { judgeExplanation, sitesOf } from './judge-explanation.ts'
+import { MapNote } from './map-note.tsx'
 import { nameCountry } from './name-country.ts'
 import { markOf } from './now-view.tsx'
 import { linkTo } from './route.ts'
@@ -99,7 +100,8 @@ interface ExplanationProps {
   readonly status: StatusBody
 }
 
-function Explanation({ body, status: { sites, listen } }: ExplanationProps): JSX.Element {
+function Explanation({ body, status }: ExplanationProps): JSX.Element {
+  const { sites, listen } = status
   const { rcode, answers } = body.response
   const { place, past } = body
   const steered = body.names.flatMap(({ decision, clientClass }) =>
@@ -122,13 +124,13 @@ function Explanation({ body, status: { sites, listen } }: ExplanationProps): JSX
               decision={last!.decision}
               colours={colourSites(sites)}
             />
-            <p class="note">
+            <MapNote status={status}>
               The square is where the database has the client:{' '}
               {place.from === 'country'
                 ? `the middle of ${nameCountry(place.country ?? '')}`
                 : (place.city ?? place.prefix)}
               .
-            </p>
+            </MapNote>
           </section>
         )}
       </div>

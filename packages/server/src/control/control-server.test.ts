@@ -159,9 +159,14 @@ describe('the status', () => {
   test('names the servers and agents that disagree on an endpoint, with the reason', async () => {
     const memory = new SharedMemory()
     const [one, two] = [await openFixture(CONFIG, { memory }), await openFixture(CONFIG, { memory, name: 'ns2' })]
+    const beatAll = async () => {
+      for (let beat = 0; beat < 5; beat++) for (const { fleet } of [one, two]) await fleet.beat()
+    }
+    // First they meet: a failure that a newcomer brings along does not count at once.
+    await beatAll()
     await one.report('192.0.2.1', Verdict.up)
     await two.report('192.0.2.1', Verdict.down)
-    for (let beat = 0; beat < 5; beat++) for (const { fleet } of [one, two]) await fleet.beat()
+    await beatAll()
     const { servers, losses } = buildSummary(two, '127.0.0.1:8053')
     const [endpoint] = listEndpoints(two, {}).listed
     expect(losses.map(({ of }) => of)).toEqual(['fra', 'iad', 'sin', 'all stores'])
