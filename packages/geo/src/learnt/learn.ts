@@ -90,26 +90,41 @@ export class Learner {
   }
 
   #rowsOf(networks: readonly Network[]): readonly LearntRow[] {
-    const votes = new Map<string, number[][]>()
+    const votes = new Map<string, Votes[]>()
     for (const { groups, km, samples } of networks) {
       const above = samples.map((times, site) => median(times) - km[site]! * MS_PER_KM)
-      for (const group of groups) {
-        const bySite = votes.get(group) ?? this.#sites.map((): number[] => [])
-        votes.set(group, bySite)
-        above.forEach((ms, site) => void bySite[site]!.push(ms))
-      }
+      for (const group of groups) if (votes.get(group)?.push(above) === undefined) votes.set(group, [above])
     }
     return [...votes.keys()].sort().flatMap((group) => {
-      const rows = votes
-        .get(group)!
-        .flatMap((each, site) =>
+      const rows = this.#bySite(withoutLastMiles(votes.get(group)!, this.#bySite(votes.get(group)!))).flatMap(
+        (each, site) =>
           each.length < VOTES_MIN
             ? []
             : [{ group, site: this.#sites[site]!, ms: Math.round(10 * median(each)) / 10, votes: each.length }],
-        )
+      )
       return rows.length > 1 ? rows : []
     })
   }
+
+  #bySite(networks: readonly Votes[]): readonly (readonly number[])[] {
+    return this.#sites.map((_, site) => networks.flatMap((votes) => votes[site] ?? []))
+  }
+}
+
+/** The votes of one network by site, with holes for sites that it has not measured. */
+type Votes = readonly number[]
+
+/**
+ * A slow last mile delays all sites of a network alike, and is often larger than the differences between them. So each network with
+ * several sites is moved to the level of its group: one step of Tukey's median polish.
+ */
+function withoutLastMiles(networks: readonly Votes[], bySite: readonly (readonly number[])[]): readonly Votes[] {
+  const usual = bySite.map(median)
+  return networks.map((votes) => {
+    const above = votes.flatMap((ms, site) => ms - usual[site]!)
+    const lastMile = above.length > 1 ? median(above) : 0
+    return votes.map((ms) => ms - lastMile)
+  })
 }
 
 /** Always the same fifth, whatever the order of the samples. */
