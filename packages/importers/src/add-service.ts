@@ -122,8 +122,12 @@ function stepOf({ by, sites }: Choice, draws: readonly string[]): Value {
   if (by === 'latency') return 'latency'
   if (by instanceof Map) return section({ geo: geoStep(by as Areas, [...sites.keys()].map(entryName), draws) })
   const bias = section(Object.fromEntries([...sites].map(([site, part]) => [entryName(site), part.bias || undefined])))
-  // All programs that are imported from measure along great circles.
-  return section({ nearest: section({ distance: 'great_circle', bias: bias.size === 0 ? undefined : bias }) })
+  return nearestStep(bias.size === 0 ? undefined : bias)
+}
+
+/** All programs that are imported from measure along great circles. */
+function nearestStep(bias?: Value): Value {
+  return section({ nearest: section({ distance: 'great_circle', bias }) })
 }
 
 /** Clients of an area get only the sites of that area. */
@@ -131,7 +135,7 @@ function geoStep(by: Areas, all: readonly string[], draws: readonly string[]): S
   const areas = new Map<string, Value>()
   for (const [area, { sites, byDistance, origin = {} }] of by) {
     const listed = sites.map(entryName)
-    const nearest = section({ sites: [listed], policy: ['nearest', ...draws] })
+    const nearest = section({ sites: [listed], policy: [nearestStep(), ...draws] })
     areas.set(area, new Noted(byDistance === true ? nearest : listed, origin))
   }
   const isFenced = [...by.values()].some(({ sites }) => sites.length < all.length)

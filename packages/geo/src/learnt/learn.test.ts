@@ -78,6 +78,14 @@ test('a minority of liars moves nobody, however much it sends', () => {
   expect(serve(rows).ask('1.1.250.1')).toMatch(/^sin/)
 })
 
+test('slow last miles do not hide a difference between two sites', () => {
+  // Five networks have a late sample of sin. By the medians of each site alone, it would seem 50 ms slower.
+  const visits = networks(15).map(
+    (network, i) => [[network], 150 + 20 * i, 100 + 20 * i + (i > 2 && i < 8 ? 900 : 0)] as const,
+  )
+  expect(serve(learn(...visits).rows).ask('1.1.0.1')).toMatch(/^sin/)
+})
+
 test('a client moves only if the other site wins by 5 ms and a tenth of the guess', () => {
   expect(
     [145, 135].map((fnc) =>
