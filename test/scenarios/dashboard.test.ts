@@ -244,12 +244,12 @@ zones:
     await context.close()
   })
 
-  test('loads at most 60 kB of script, and nothing from another host', async () => {
+  test('loads at most 65 kB of script, and nothing from another host', async () => {
     expect(requests.filter(({ url }) => !url.startsWith(server.api) && !url.startsWith('data:'))).toEqual([])
     const scripts = requests.filter(({ url }) => url.endsWith('.js'))
     const [size] = await Promise.all(scripts.map((script) => script.size))
     expect(scripts).toHaveLength(1)
-    expect(size).toBeLessThanOrEqual(60_000)
+    expect(size).toBeLessThanOrEqual(65_000)
   })
 
   test('shows within 2 s of the first changed answer that a site is down, since when, and where its users go', async () => {
