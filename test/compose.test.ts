@@ -56,7 +56,7 @@ inNamespaces('the services of deploy/container/compose.yaml, run as processes', 
     for (const service of ['fra-geo', 'iad-geo']) {
       await eventually(
         () => project.logOf(service),
-        (log) => /cannot download .*; trying again in 7d/.test(log),
+        (log) => /cannot download .*\n.*; trying again in 1h/.test(log),
       )
     }
   })

@@ -43,7 +43,10 @@ function startProcess(fleet: Fleet, site: number, disk: Disk, send: (notice: Not
   })
   notifier.learn(disk.told)
   return () => {
-    disk.incidents = stepIncidents(disk.incidents, { ...scenes.look(), moves: new Map([['web', []]]) })
+    disk.incidents = stepIncidents(disk.incidents, {
+      ...scenes.look(),
+      moves: new Map([['web', { moves: [], weighted: { by: 'population', units: 0, moves: [] } }]]),
+    })
     notifier.look(disk.incidents)
   }
 }
