@@ -64,7 +64,7 @@ function bodyOf(countries: Readonly<Record<string, PopulationBody>>, changes: re
       country,
       ipv4,
       ipv6: NOBODY,
-      weight: 0,
+      movedWeight: 0,
       regions: [],
     })),
     networks: [],
@@ -207,6 +207,6 @@ test('a picture and a page divide a country into its regions, link the attributi
     expect(markup).toContain('<clipPath id="in-US">')
     expect(markup).toContain('<a href="https://db-ip.com">')
     expect(markup).not.toContain('<DB-IP>')
-    expect(markup).toContain('weighted by population')
+    expect(markup).toContain('Population: shares are weighted')
   }
 })
