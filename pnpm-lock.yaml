@@ -92,6 +92,9 @@ importers:
       '@windrose/store':
         specifier: workspace:*
         version: link:../packages/store
+      '@windrose/system':
+        specifier: workspace:*
+        version: link:../packages/system
       ioredis:
         specifier: 6.0.0
         version: 6.0.0
@@ -137,15 +140,15 @@ importers:
       '@windrose/steering':
         specifier: workspace:*
         version: link:../steering
+      '@windrose/system':
+        specifier: workspace:*
+        version: link:../system
       '@windrose/transfer':
         specifier: workspace:*
         version: link:../transfer
       '@windrose/zone':
         specifier: workspace:*
         version: link:../zone
-      koffi:
-        specifier: 3.3.4
-        version: 3.3.4
 
   packages/api:
     dependencies:
@@ -218,6 +221,9 @@ importers:
       '@windrose/store':
         specifier: workspace:*
         version: link:../store
+      '@windrose/system':
+        specifier: workspace:*
+        version: link:../system
       '@windrose/what-if':
         specifier: workspace:*
         version: link:../what-if
@@ -326,6 +332,9 @@ importers:
       '@windrose/store':
         specifier: workspace:*
         version: link:../store
+      '@windrose/system':
+        specifier: workspace:*
+        version: link:../system
 
   packages/geo:
     dependencies:
@@ -433,6 +442,9 @@ importers:
       '@windrose/store':
         specifier: workspace:*
         version: link:../store
+      '@windrose/system':
+        specifier: workspace:*
+        version: link:../system
       '@windrose/transfer':
         specifier: workspace:*
         version: link:../transfer
@@ -481,6 +493,9 @@ importers:
       '@windrose/steering':
         specifier: workspace:*
         version: link:../steering
+      '@windrose/system':
+        specifier: workspace:*
+        version: link:../system
       '@windrose/transfer':
         specifier: workspace:*
         version: link:../transfer
@@ -499,12 +514,21 @@ importers:
       '@windrose/health':
         specifier: workspace:*
         version: link:../health
+      '@windrose/system':
+        specifier: workspace:*
+        version: link:../system
       ioredis:
         specifier: 6.0.0
         version: 6.0.0
       yaml:
         specifier: 2.9.1
         version: 2.9.1
+
+  packages/system:
+    dependencies:
+      koffi:
+        specifier: 3.3.4
+        version: 3.3.4
 
   packages/transfer:
     dependencies:
@@ -526,9 +550,6 @@ importers:
 
   packages/what-if:
     dependencies:
-      '@windrose/answering':
-        specifier: workspace:*
-        version: link:../answering
       '@windrose/api':
         specifier: workspace:*
         version: link:../api
@@ -559,6 +580,9 @@ importers:
       '@windrose/steering':
         specifier: workspace:*
         version: link:../steering
+      '@windrose/system':
+        specifier: workspace:*
+        version: link:../system
 
   packages/zone:
     dependencies:

@@ -5,6 +5,7 @@ packages:
   - packages/zone
   - packages/steering
   - packages/nameserver
+  - packages/system
   - packages/geo
   - packages/dns-client
   - packages/health

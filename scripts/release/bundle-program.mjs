@@ -77,7 +77,7 @@ export async function copyKoffi(folder, arch, out) {
 
 /** The folder of koffi's native code, where npm has installed it: for the machine's own kind, and only on Linux. */
 function koffiOf(arch) {
-  const koffi = createRequire(join(ROOT, 'packages/answering/package.json')).resolve('koffi')
+  const koffi = createRequire(join(ROOT, 'packages/system/package.json')).resolve('koffi')
   try {
     return dirname(createRequire(koffi).resolve(`@koromix/koffi-linux-${arch}`))
   } catch {

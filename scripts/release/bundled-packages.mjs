@@ -11,8 +11,8 @@ export async function bundledPackages(metafile) {
     const folder = /^.*node_modules\/(@[^/]+\/)?[^/]+(?=\/)/.exec(input)
     if (folder !== null) folders.add(join(ROOT, folder[0]))
   }
-  const answering = createRequire(join(ROOT, 'packages/answering/package.json'))
-  folders.add(dirname(answering.resolve('koffi')))
+  const system = createRequire(join(ROOT, 'packages/system/package.json'))
+  folders.add(dirname(system.resolve('koffi')))
   const packages = await Promise.all([...folders].map(readManifest))
   return packages.sort((a, b) => (`${a.name}@${a.version}` < `${b.name}@${b.version}` ? -1 : 1))
 }

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { loadLibc } from '@windrose/answering'
+import { loadLibc } from '@windrose/system'
 import { askOn } from '../support/ask-on.ts'
 import { endProcess, eventually, isAlive, Running, WINDROSE, windrose } from '../support/processes.ts'
 import { startServer, type TestServer } from '../support/server.ts'

@@ -2,7 +2,7 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import type { Libc } from '@windrose/answering'
+import type { Libc } from '@windrose/system'
 import { receiveWithSockets, unixAddress } from '../../packages/answering/src/transport/pass-sockets.ts'
 import { sharedOctets } from '../../packages/answering/src/transport/udp-socket.ts'
 

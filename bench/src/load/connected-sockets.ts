@@ -1,8 +1,8 @@
-import type { Libc } from '@windrose/answering/transport/libc'
 import * as linux from '@windrose/answering/transport/linux'
 import { composeSockaddr, SOCKADDR_OCTETS } from '@windrose/answering/transport/socket-address'
 import { setOption, setUpUdpSocket } from '@windrose/answering/transport/udp-socket'
 import { readAddress } from '@windrose/ip'
+import type { Libc } from '@windrose/system'
 import koffi from 'koffi'
 
 /** The address of a server. */

@@ -9,7 +9,7 @@ import {
   MSG_NAMELEN,
   packetRoom,
 } from '@windrose/answering/transport/arena'
-import type { Libc } from '@windrose/answering/transport/libc'
+import type { Libc } from '@windrose/system'
 import { arrivalOf, ConnectedSockets, NO_WAIT } from './connected-sockets.ts'
 import { LatencyHistogram } from './latency-histogram.ts'
 import type { Load, LoadResult, Pace } from './load.ts'

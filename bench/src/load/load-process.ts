@@ -1,4 +1,4 @@
-import { loadLibc } from '@windrose/answering/transport/libc'
+import { loadLibc } from '@windrose/system'
 import type { Load, LoadResult } from './load.ts'
 import { LoadGenerator } from './load-generator.ts'
 

@@ -1,11 +1,10 @@
 import { Arena, arenaOctets, packetRoom } from '@windrose/answering/transport/arena'
-import { loadLibc } from '@windrose/answering/transport/libc'
 import { MmsgLoop } from '@windrose/answering/transport/mmsg-loop'
-import { nameThread } from '@windrose/answering/transport/name-thread'
 import { openUdpSocket } from '@windrose/answering/transport/udp-socket'
 import { WORKER_CELLS } from '@windrose/answering/transport/worker-cells'
 import { readAddress } from '@windrose/ip'
 import type { Exchange } from '@windrose/nameserver'
+import { loadLibc, nameThread } from '@windrose/system'
 
 /** Entry point of the echo server: it echoes on the given addresses until it is stopped. */
 const libc = await loadLibc()

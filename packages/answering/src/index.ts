@@ -8,7 +8,6 @@ export type { AnsweringEvent } from './answering-event.ts'
 export { checkListen } from './check-listen.ts'
 export { connectionShares, descriptorLimit } from './descriptor-limit.ts'
 export { ListenError, printListenAddress } from './listen-error.ts'
-export { keepProgram, keptFile } from './threads/kept-program.ts'
 export { SpareThreads } from './threads/spare-threads.ts'
 export type { CountedLoad } from './threads/thread-load.ts'
 export type { QuerySample } from './traffic/thread-samples.ts'
@@ -16,7 +15,6 @@ export { packetRoom } from './transport/arena.ts'
 export { descriptorOf } from './transport/bound-client-memory.ts'
 export { chooseTransport, type Transport, type TransportWish } from './transport/choose-transport.ts'
 export { HeldSockets } from './transport/held-sockets.ts'
-export { type Libc, loadLibc } from './transport/libc.ts'
 export {
   connectUnix,
   FDS_MAX,
@@ -24,4 +22,3 @@ export {
   sendToUnix,
   sendWithSockets,
 } from './transport/pass-sockets.ts'
-export { putBehind, standBeside, yieldHelpers } from './transport/thread-priority.ts'

@@ -1,6 +1,7 @@
-import { ListenError, yieldHelpers } from '@windrose/answering'
+import { ListenError } from '@windrose/answering'
 import { createLog, handleSignals, type RunningServer, startServer } from '@windrose/server'
 import { ConfigurationRefused, StartRefused } from '@windrose/snapshot'
+import { yieldHelpers } from '@windrose/system'
 import { CommandFailure, ExitCode } from './exit-code.ts'
 import type { ServeTransport } from './serve-transports.ts'
 

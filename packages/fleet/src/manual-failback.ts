@@ -1,7 +1,7 @@
 import { BEAT_MS, drainAfterFall, type Override, printOverrideTarget, SILENCE_MS } from '@windrose/health'
 import { DISPUTED, DRAINED, failedPools, VERDICT_MASK, Verdict } from '@windrose/steering'
+import type { Log } from '@windrose/system'
 import type { FleetSet } from './fleet-set.ts'
-import type { Log } from './log.ts'
 import type { Watched } from './watched.ts'
 import { isVoting, type Witness } from './witnesses.ts'
 

@@ -1,4 +1,4 @@
-import type { Log } from './log.ts'
+import type { Log } from '@windrose/system'
 
 /** A condition that an operator should know about while it lasts. */
 export interface Problem {

@@ -1,5 +1,5 @@
 import { type Challenge, type Override, printOverrideTarget, type Revocation } from '@windrose/health'
-import type { Log } from './log.ts'
+import type { Log } from '@windrose/system'
 import { fieldsOf, isTime } from './server-body.ts'
 
 export function logOverride(

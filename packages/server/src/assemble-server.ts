@@ -1,7 +1,7 @@
 import type { Answering } from '@windrose/answering'
 import { checkListen, chooseTransport, printListenAddress } from '@windrose/answering'
 import type { Fleet, Problems } from '@windrose/fleet'
-import { Value } from '@windrose/snapshot'
+import { Value } from '@windrose/system'
 import { Closers } from './closers.ts'
 import { followGrants } from './control/access/follow-grants.ts'
 import { createControl } from './control/open-control.ts'

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { Value } from '@windrose/snapshot'
+import { Value } from '@windrose/system'
 import { SharedMemory } from '../../store/src/memory-store.fixture.ts'
 import { feedSecondaries, notifySource } from './feed-secondaries.ts'
 import { CONFIG, openFixture, type ServerFixture } from './server.fixture.ts'

@@ -11,11 +11,11 @@ import {
   type FileSource,
   readContents,
   readSerials,
-  type Source,
   serialFor,
   serialsFile,
   type ZoneSerials,
 } from '@windrose/snapshot'
+import type { Source } from '@windrose/system'
 import { sendNotify } from '@windrose/transfer'
 import { isLoopback } from './control/guard.ts'
 import type { Logger } from './log.ts'

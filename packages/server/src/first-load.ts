@@ -1,6 +1,6 @@
 import type { Compiled } from '@windrose/snapshot'
 import { ConfigurationRefused, logProblems, StartRefused } from '@windrose/snapshot'
-import { followFile } from '@windrose/store'
+import { followFile } from '@windrose/system'
 import type { Closers } from './closers.ts'
 import type { Logger } from './log.ts'
 import type { AssemblyOptions } from './start-options.ts'

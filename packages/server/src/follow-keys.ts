@@ -1,6 +1,7 @@
 import type { KeyObject } from 'node:crypto'
 import { StartRefused } from '@windrose/snapshot'
-import { type FleetKeys, followFile, readFleetKeys, readPrivateKey } from '@windrose/store'
+import { type FleetKeys, readFleetKeys, readPrivateKey } from '@windrose/store'
+import { followFile } from '@windrose/system'
 import type { Logger } from './log.ts'
 
 /** The signing key and the trusted public keys. Their files are read again when they change, so new keys need no restart. */

@@ -1,4 +1,5 @@
-import { type FileSource, watchFiles } from '@windrose/snapshot'
+import type { FileSource } from '@windrose/snapshot'
+import { watchFiles } from '@windrose/system'
 import type { History } from './history/history.ts'
 
 /** Serves a new learnt map without a reload by hand, like a new geo database. Returns a function that stops this. */

@@ -5,7 +5,7 @@ import { printName } from '@windrose/dns'
 import type { Found, Problems } from '@windrose/fleet'
 import { Counter, type TsigKey } from '@windrose/nameserver'
 import type { FileSource } from '@windrose/snapshot'
-import { type Source, Value } from '@windrose/snapshot'
+import { type Source, Value } from '@windrose/system'
 import { readSoaTimes, readTsigKey, SecondaryZone, type SoaTimes, type ZoneNews } from '@windrose/transfer'
 import type { Logger } from './log.ts'
 

@@ -1,7 +1,7 @@
 import { readSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { loadLibc } from '@windrose/answering'
+import { loadLibc } from '@windrose/system'
 import { notifySystemd } from './notify-systemd.ts'
 
 test.each([

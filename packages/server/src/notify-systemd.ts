@@ -1,4 +1,5 @@
-import { loadLibc, sendToUnix } from '@windrose/answering'
+import { sendToUnix } from '@windrose/answering'
+import { loadLibc } from '@windrose/system'
 
 /** Notifies systemd, such as `READY=1` or `MAINPID=1234` (sd_notify(3)), or gives it sockets to keep. */
 export type Notify = (state: string, sockets?: readonly number[]) => void

@@ -3,13 +3,12 @@ import {
   type Answering,
   type AnsweringEvent,
   type HeldSockets,
-  loadLibc,
   printListenAddress,
-  standBeside,
   type Transport,
 } from '@windrose/answering'
 import type { Fleet, SavedFleet } from '@windrose/fleet'
-import type { ServedConfiguration, Value } from '@windrose/snapshot'
+import type { ServedConfiguration } from '@windrose/snapshot'
+import { loadLibc, standBeside, type Value } from '@windrose/system'
 import type { Closers } from './closers.ts'
 import type { Control } from './control/open-control.ts'
 import { changedSince } from './hand-over/changed-since.ts'

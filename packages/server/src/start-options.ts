@@ -1,5 +1,6 @@
 import type { Answering, AnsweringOptions, TransportWish } from '@windrose/answering'
-import type { AddedEndpoint, Compiler, Source } from '@windrose/snapshot'
+import type { AddedEndpoint, Compiler } from '@windrose/snapshot'
+import type { Source } from '@windrose/system'
 import type { Logger } from './log.ts'
 
 /** Options for the start of a server. */

@@ -1,10 +1,9 @@
 import { mkdir, rename, writeFile } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import type { FileContents } from '@windrose/config'
-import type { Log } from '@windrose/fleet'
+import type { Log, Source } from '@windrose/system'
 import type { CompileRefusal } from './compile/compiled.ts'
 import { logProblems, type ReloadFailure } from './reload-outcome.ts'
-import type { Source } from './source.ts'
 
 /** New contents for files, from several sources, until each is compiled or refused. */
 export class DraftFiles {

@@ -7,7 +7,7 @@ beforeEach(() => jest.useFakeTimers({ now: 0 }))
 afterEach(() => jest.useRealTimers())
 
 // Polling the geo databases is not the subject here, and would take most of the time.
-jest.mock('./watch-files.ts', () => ({ watchFiles: () => () => undefined }))
+jest.mock('@windrose/system/watch-files', () => ({ watchFiles: () => () => undefined }))
 
 // 40 days are more than one timer can wait.
 test.each([0.5, 1.5, 40 * 24])('the zones are signed again when a key date %d hours ahead comes', async (hours) => {

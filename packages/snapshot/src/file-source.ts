@@ -1,13 +1,11 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
 import type { FileContents } from '@windrose/config'
-import type { Log } from '@windrose/fleet'
+import { type Log, type Source, Value, watchFiles } from '@windrose/system'
 import type { Compiled, CompiledZones, CompileRefusal, Compiler, ServedConfiguration } from './compile/compiled.ts'
 import { DraftFiles } from './draft-files.ts'
 import { logProblems, type ReloadFailure, type ReloadOutcome, type ReloadTrigger } from './reload-outcome.ts'
 import { changedAtStart } from './restart-needed.ts'
-import { type Source, Value } from './source.ts'
-import { watchFiles } from './watch-files.ts'
 
 /**
  * The compiled configuration, zones and client maps. They change after a reload, when a database file is replaced, and when

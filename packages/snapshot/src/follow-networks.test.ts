@@ -1,8 +1,8 @@
 import type { MapRule } from '@windrose/geo'
 import { readPrefix } from '@windrose/ip'
+import { Value } from '@windrose/system'
 import type { Compiled } from './compile/compiled.ts'
 import { followNetworks } from './follow-networks.ts'
-import { Value } from './source.ts'
 
 afterEach(() => jest.useRealTimers())
 

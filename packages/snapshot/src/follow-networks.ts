@@ -1,6 +1,6 @@
-import type { Log } from '@windrose/fleet'
 import { nextPhaseAt } from '@windrose/geo'
 import { printPrefix } from '@windrose/ip'
+import type { Log } from '@windrose/system'
 import type { FileSource } from './file-source.ts'
 
 /**

@@ -1,11 +1,11 @@
 import type { Fleet } from '@windrose/fleet'
+import type { Source } from '@windrose/system'
 import { aliasNames } from './alias/alias-names.ts'
 import { AliasResolver, type SavedAliases } from './alias/alias-resolver.ts'
 import { FileSource, type FileSourceOptions } from './file-source.ts'
 import { followNetworks } from './follow-networks.ts'
 import type { AddedEndpoint } from './merge-endpoints.ts'
 import { type FirstGeneration, Served } from './served.ts'
-import type { Source } from './source.ts'
 
 export interface ServedOptions extends FileSourceOptions {
   /** `ADDRESS:PORT` of the resolvers for aliases; if empty, those of the system. */

@@ -1,5 +1,5 @@
 import type { Problem } from '@windrose/dns'
-import type { Log } from '@windrose/fleet'
+import type { Log } from '@windrose/system'
 
 export type ReloadTrigger = 'SIGHUP' | 'api' | 'takeover' | 'learnt'
 

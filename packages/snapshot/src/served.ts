@@ -1,13 +1,13 @@
 import { nameKey, readName } from '@windrose/dns'
-import { createTable, type Fleet, type Log, type Table, watchChanged, watchEndpoints } from '@windrose/fleet'
+import { createTable, type Fleet, type Table, watchChanged, watchEndpoints } from '@windrose/fleet'
 import type { Challenge } from '@windrose/health'
 import { type Snapshot, textRdata } from '@windrose/nameserver'
 import { cellVerdict, Verdict } from '@windrose/steering'
+import { type Log, type Source, Value } from '@windrose/system'
 import { AliasEndpoints, type VerdictOf } from './alias/alias-endpoints.ts'
 import { buildSnapshot, continueSigning } from './build-snapshot.ts'
 import type { Compiled } from './compile/compiled.ts'
 import { type AddedEndpoint, type MergedEndpoints, mergeEndpoints } from './merge-endpoints.ts'
-import { type Source, Value } from './source.ts'
 
 /** The served state, until a source changes. */
 export interface Generation {

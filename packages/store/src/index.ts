@@ -1,6 +1,5 @@
 export { Exchange, type ExchangeMemory, type StoreProblem } from './exchange.ts'
 export { type FleetKeys, printFleetKeys, readFleetKeys } from './fleet-keys.ts'
-export { followFile } from './follow-file.ts'
 export type { Heard } from './heard.ts'
 export { openRedis } from './redis/open-redis.ts'
 export { agentAcl, STORE_LIMITS, serverAcl } from './redis/redis-acl.ts'

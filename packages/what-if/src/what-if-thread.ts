@@ -1,7 +1,6 @@
 import { setImmediate as turn } from 'node:timers/promises'
 import { Worker } from 'node:worker_threads'
-import { keptFile } from '@windrose/answering'
-import { returnMemory } from '@windrose/snapshot'
+import { keptFile, returnMemory } from '@windrose/system'
 import type { WhatIfResult, WhatIfRunner, WhatIfTask } from './what-if-task.ts'
 
 /**

@@ -1,5 +1,5 @@
 import { parentPort } from 'node:worker_threads'
-import { yieldThread } from '@windrose/answering/transport/thread-priority'
+import { yieldThread } from '@windrose/system'
 import type { WhatIfTask } from './what-if-task.ts'
 
 /** Entry point of the thread that runs what-if tasks. Its priority also holds for loading its code. */

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Worker } from 'node:worker_threads'
-import { keptFile } from '../threads/kept-program.ts'
+import { keptFile } from '@windrose/system'
 import { WorkerCell } from '../transport/worker-cells.ts'
 import type { QueryLogData, QueryLogFailure, QueryLogOrder } from './query-log-thread.ts'
 

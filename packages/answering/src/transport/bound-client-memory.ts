@@ -1,5 +1,5 @@
 import type { Server } from 'node:net'
-import type { Libc } from './libc.ts'
+import type { Libc } from '@windrose/system'
 import * as linux from './linux.ts'
 import { setOption, trySet } from './udp-socket.ts'
 

@@ -1,5 +1,5 @@
+import { loadLibc } from '@windrose/system'
 import { chooseTransport } from './choose-transport.ts'
-import { loadLibc } from './libc.ts'
 import { openUdpSocket, receiveBuffer, SocketError } from './udp-socket.ts'
 
 test('batched UDP is chosen when a test datagram gets through it, and the reason says so', async () => {

@@ -1,5 +1,5 @@
+import { type Libc, loadLibc } from '@windrose/system'
 import { Arena, arenaOctets, IOV_LEN, MSG_CONTROLLEN, packetRoom } from './arena.ts'
-import { type Libc, loadLibc } from './libc.ts'
 import * as linux from './linux.ts'
 import { composeSockaddr, SOCKADDR_OCTETS } from './socket-address.ts'
 import { openUdpSocket, type UdpSocket } from './udp-socket.ts'

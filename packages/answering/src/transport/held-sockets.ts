@@ -1,6 +1,6 @@
 import { isWildcard } from '@windrose/ip'
+import type { Libc } from '@windrose/system'
 import type { ListenAddress } from '../threads/thread-data.ts'
-import type { Libc } from './libc.ts'
 import * as linux from './linux.ts'
 import { readSockaddr, SOCKADDR_OCTETS } from './socket-address.ts'
 import { sharedOctets } from './udp-socket.ts'

@@ -39,4 +39,3 @@ export const F_SETFD = 2
 export const F_SETFL = 4
 export const F_DUPFD_CLOEXEC = 1030
 export const FD_CLOEXEC = 1
-export const PR_SET_NAME = 15

@@ -1,6 +1,6 @@
 import type { Exchange } from '@windrose/nameserver'
+import type { Libc } from '@windrose/system'
 import { Arena, arenaOctets, BATCH, heldPackets, IOV_LEN, MSG_CONTROLLEN, MSG_LEN, packetRoom } from './arena.ts'
-import type { Libc } from './libc.ts'
 import * as linux from './linux.ts'
 import { MmsgLoop } from './mmsg-loop.ts'
 import type { UdpSocket } from './udp-socket.ts'

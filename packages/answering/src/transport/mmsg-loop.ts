@@ -1,7 +1,7 @@
 import { Exchange, type PacketBatch, SILENCE, viewOf } from '@windrose/nameserver'
+import type { Libc } from '@windrose/system'
 import { type Arena, BATCH, IOV_LEN, MSG_CONTROLLEN, MSG_LEN } from './arena.ts'
 import { composeReplyInfo, findPacketInfo } from './control-data.ts'
-import type { Libc } from './libc.ts'
 import * as linux from './linux.ts'
 import { RECEIVE_TIMEOUT_MS, type UdpSocket } from './udp-socket.ts'
 import { WorkerCell } from './worker-cells.ts'

@@ -1,8 +1,8 @@
 import { readAddress } from '@windrose/ip'
+import type { Libc } from '@windrose/system'
 import { errnoCode, ListenError } from '../listen-error.ts'
 import type { ListenAddress } from '../threads/thread-data.ts'
 import type { HeldSockets } from './held-sockets.ts'
-import type { Libc } from './libc.ts'
 import { openUdpSocket, SocketError, setUpUdpSocket, type UdpSocket } from './udp-socket.ts'
 
 /**

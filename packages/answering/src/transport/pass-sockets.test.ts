@@ -1,4 +1,4 @@
-import { loadLibc } from './libc.ts'
+import { loadLibc } from '@windrose/system'
 import * as linux from './linux.ts'
 import { receiveWithSockets } from './pass-sockets.ts'
 

@@ -1,4 +1,4 @@
-import type { Libc } from './libc.ts'
+import type { Libc } from '@windrose/system'
 import * as linux from './linux.ts'
 import { SocketError, sharedOctets } from './udp-socket.ts'
 

@@ -1,7 +1,7 @@
 import { createServer, type Server } from 'node:net'
+import type { Libc } from '@windrose/system'
 import type { ListenSocket } from '../threads/thread-data.ts'
 import { boundClientMemory, descriptorOf } from './bound-client-memory.ts'
-import type { Libc } from './libc.ts'
 import type { TcpConnections } from './tcp-connections.ts'
 
 /** One listening TCP socket. Accepted connections go to the thread's TcpConnections. */

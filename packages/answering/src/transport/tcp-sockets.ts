@@ -1,6 +1,6 @@
+import type { Libc } from '@windrose/system'
 import type { ListenAddress, ListenSocket } from '../threads/thread-data.ts'
 import type { HeldSockets } from './held-sockets.ts'
-import type { Libc } from './libc.ts'
 import { F_DUPFD_CLOEXEC } from './linux.ts'
 
 /**

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { loadLibc } from '@windrose/answering'
+import { loadLibc } from '@windrose/system'
 import { startProgram } from './start-program.ts'
 
 test('a started program has the environment of this process and its own session, and its end is told once it has ended', async () => {

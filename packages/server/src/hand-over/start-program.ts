@@ -1,5 +1,5 @@
 import { getSystemErrorMap } from 'node:util'
-import type { Libc } from '@windrose/answering'
+import type { Libc } from '@windrose/system'
 
 /** A program with the standard streams and the environment of this process, which it outlives. */
 export interface StartedProgram {

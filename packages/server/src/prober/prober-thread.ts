@@ -1,7 +1,7 @@
 import { Worker } from 'node:worker_threads'
 import { Outlook, type Prober, type ProberMemory, type ProberStats } from '@windrose/agent'
-import { keptFile } from '@windrose/answering'
 import type { ProbeTarget, TargetDetail, TargetList } from '@windrose/health'
+import { keptFile } from '@windrose/system'
 import type { Logger } from '../log.ts'
 import { type ProberNews, type ProberOrder, type ProberThreadData, STATE_MS } from './prober-messages.ts'
 

@@ -1,6 +1,6 @@
 import { readdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import { keepProgram } from '@windrose/answering'
+import { keepProgram } from '@windrose/system'
 import type { Logger } from '../log.ts'
 
 /**

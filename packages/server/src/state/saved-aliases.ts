@@ -1,7 +1,7 @@
 import { join } from 'node:path'
-import type { Log } from '@windrose/fleet'
 import { printAddress, readAddress } from '@windrose/ip'
 import type { AliasResolver, SavedAliases } from '@windrose/snapshot'
+import type { Log } from '@windrose/system'
 import { readCheckedFile, writeCheckedFile } from './checked-file.ts'
 
 interface StoredAlias {

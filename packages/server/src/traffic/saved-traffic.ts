@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import type { Log } from '@windrose/fleet'
+import type { Log } from '@windrose/system'
 import { readCheckedFile, writeCheckedFile } from '../state/checked-file.ts'
 import type { SharedClasses } from './class-counts.ts'
 import type { SavedLedger } from './ledger.ts'

@@ -1,6 +1,7 @@
 import type { TrafficBody } from '@windrose/api'
-import type { Fleet, Log } from '@windrose/fleet'
+import type { Fleet } from '@windrose/fleet'
 import type { Served } from '@windrose/snapshot'
+import type { Log } from '@windrose/system'
 import { AnswerTimes } from './answer-times.ts'
 import { ClassCounts, classesOf, fading, fingerprint, type QueriesByClass, sumClasses } from './class-counts.ts'
 import { Countries } from './countries.ts'

@@ -1,9 +1,8 @@
 import { type Name, Rtype } from '@windrose/dns'
 import { lookUpAddresses, type ResolverFailure, Resolvers, resolverAddresses } from '@windrose/dns-client'
-import type { Log } from '@windrose/fleet'
 import { type Prefix, printAddress } from '@windrose/ip'
 import type { AliasAddresses, Snapshot } from '@windrose/nameserver'
-import { Value } from '../source.ts'
+import { type Log, Value } from '@windrose/system'
 
 /** A name outside our zones that an alias points to. */
 export interface AliasName {

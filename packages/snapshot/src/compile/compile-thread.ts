@@ -1,6 +1,5 @@
 import { Worker } from 'node:worker_threads'
-import { keptFile } from '@windrose/answering'
-import { returnMemory } from '../return-memory.ts'
+import { keptFile, returnMemory } from '@windrose/system'
 import type {
   Compiled,
   CompiledZones,

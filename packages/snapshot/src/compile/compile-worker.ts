@@ -1,5 +1,5 @@
 import { parentPort } from 'node:worker_threads'
-import { yieldThread } from '@windrose/answering/transport/thread-priority'
+import { yieldThread } from '@windrose/system'
 import type { CompileTask } from './compiled.ts'
 
 /**

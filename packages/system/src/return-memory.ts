@@ -1,4 +1,4 @@
-import { loadLibc } from '@windrose/answering'
+import { loadLibc } from './libc.ts'
 
 /**
  * Returns the memory of ended threads to the system, which glibc would keep: after 60 reloads a small server uses 185 MB instead

@@ -1,6 +1,6 @@
 /**
- * The libc functions that batched UDP needs, called through koffi. Only synchronous calls without callbacks, which koffi supports
- * well in worker threads.
+ * The libc functions that Node does not offer, called through koffi. Only synchronous calls without callbacks, which koffi
+ * supports well in worker threads.
  */
 export interface Libc {
   socket(domain: number, type: number, protocol: number): number

@@ -1,4 +1,4 @@
-/** The part of a logger that this package needs; pino has it. */
+/** What the packages below the server need of a logger; pino has it. */
 export interface Log {
   info(fields: LogFields, message: string): void
   warn(fields: LogFields, message: string): void

@@ -1,5 +1,6 @@
 import type { Libc } from './libc.ts'
-import { PR_SET_NAME } from './linux.ts'
+
+const PR_SET_NAME = 15
 
 /** Names the calling thread for `top -H`, `ps -L` and /proc/PID/task. The kernel keeps 15 octets. */
 export function nameThread(libc: Libc, name: string): void {

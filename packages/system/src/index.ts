@@ -1,0 +1,14 @@
+/**
+ * What a process needs from its machine, and what joins its parts: libc, threads, files, sources and the log. It knows no DNS.
+ *
+ * Read `source.ts` first: everything that changes answers without a restart is a source.
+ */
+export { followFile } from './follow-file.ts'
+export { keepProgram, keptFile } from './kept-program.ts'
+export { type Libc, loadLibc } from './libc.ts'
+export type { Log } from './log.ts'
+export { nameThread } from './name-thread.ts'
+export { returnMemory } from './return-memory.ts'
+export { type Source, Value } from './source.ts'
+export { preferThread, putBehind, standBeside, yieldHelpers, yieldThread } from './thread-priority.ts'
+export { watchFiles } from './watch-files.ts'
