@@ -235,10 +235,10 @@ test('a server with server.check_delegation lists wrong delegations as problems'
     ...compiled.configuration,
     server: { ...compiled.configuration.server, checkDelegationMs: 3_600_000 },
   }
-  const files = { current: { ...compiled, configuration }, follow: () => undefined }
+  const served = { current: { compiled: { ...compiled, configuration } }, followFiles: () => undefined }
   let stop = (): void => undefined
   const problems = await new Promise<readonly { level: string; message: string }[]>((resolve) => {
-    stop = watchDelegations(files, { set: (_, found) => resolve(found) }, { firstMs: 0, ...surroundings })
+    stop = watchDelegations(served, { set: (_, found) => resolve(found) }, { firstMs: 0, ...surroundings })
   })
   stop()
   expect(problems.filter(({ level }) => level === 'error')).toHaveLength(7)

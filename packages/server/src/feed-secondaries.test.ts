@@ -12,11 +12,11 @@ test('servers with a common store use the same serial for the same content, howe
   const one = await openFixture(ZONE_WITH_COPY, { memory })
   const other = await openFixture(ZONE_WITH_COPY, { memory, name: 'ns2' })
   const stops = [one, other].map((server) => feedSecondaries({ ...server, answering: new Value(undefined) }))
-  const serialOf = ({ files }: ServerFixture): number => files.current.copies[0]!.serial
+  const serialOf = ({ served }: ServerFixture): number => served.current.compiled.copies[0]!.serial
   const serials = [serialOf(one)]
   for (const config of [CHANGED, ZONE_WITH_COPY]) {
     one.writeConfig(config)
-    await one.files.reload('api')
+    await one.reloader.reload('api')
     serials.push(serialOf(one))
   }
   expect(serials).toEqual([...new Set(serials)].toSorted())

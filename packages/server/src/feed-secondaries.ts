@@ -8,11 +8,12 @@ import { type Fleet, partOf } from '@windrose/fleet'
 import { isWildcard } from '@windrose/ip'
 import {
   type CompiledCopy,
-  type FileSource,
   readContents,
   readSerials,
+  type Served,
   serialFor,
   serialsFile,
+  type ZoneRenewer,
   type ZoneSerials,
 } from '@windrose/snapshot'
 import type { Source } from '@windrose/system'
@@ -21,7 +22,8 @@ import { isLoopback } from './control/guard.ts'
 import type { Logger } from './log.ts'
 
 interface Surroundings {
-  readonly files: FileSource
+  readonly served: Served
+  readonly zoneRenewer: ZoneRenewer
   readonly fleet: Pick<Fleet, 'exchange' | 'publish'>
   readonly answering: Source<Answering | undefined>
   readonly log: Logger
@@ -33,14 +35,14 @@ interface Surroundings {
  * Notifies secondaries of changed zones, and agrees on serials with the other servers: each server publishes the serial of its
  * content, and the greatest one for the same content counts. Returns a function that stops this.
  */
-export function feedSecondaries({ files, fleet, answering, log, now }: Surroundings): () => void {
-  const { stateDir } = files.current.configuration
+export function feedSecondaries({ served, zoneRenewer, fleet, answering, log, now }: Surroundings): () => void {
+  const { stateDir } = served.current.compiled.configuration
   let serials: ZoneSerials = readSerials(stateDir, now() / 1000)
   let isSaid = false
   const told = new Map<string, number>()
 
   function keepSerials(): void {
-    const { copies } = files.current
+    const { copies } = served.current.compiled
     if (copies.length === 0) return
     const bodies = [...fleet.exchange.heard.values()].map((heard) => partOf(heard, 'serials'))
     const next = Object.fromEntries(
@@ -56,7 +58,7 @@ export function feedSecondaries({ files, fleet, answering, log, now }: Surroundi
     save(next)
     fleet.publish('serials', Object.fromEntries(copies.map(({ apex, hash, serial }) => [apex, { hash, serial }])))
     const isBehind = copies.some(({ apex, hash, serial }) => serialFor(hash, next[apex], now() / 1000) !== serial)
-    if (isBehind) void files.renewZones()
+    if (isBehind) void zoneRenewer.renewZones()
   }
 
   function save(content: ZoneSerials): void {
@@ -72,7 +74,7 @@ export function feedSecondaries({ files, fleet, answering, log, now }: Surroundi
 
   function notify(): void {
     if (answering.current === undefined) return
-    for (const copy of files.current.copies) {
+    for (const copy of served.current.compiled.copies) {
       if (told.get(copy.apex) === copy.serial) continue
       told.set(copy.apex, copy.serial)
       for (const address of copy.notify) void tell(copy, address)
@@ -80,7 +82,7 @@ export function feedSecondaries({ files, fleet, answering, log, now }: Surroundi
   }
 
   async function tell({ apex, serial, key }: CompiledCopy, to: CompiledCopy['notify'][number]): Promise<void> {
-    const from = notifySource(files.current.configuration.listen, to)
+    const from = notifySource(served.current.compiled.configuration.listen, to)
     const failure = await sendNotify(to, { apex: readName(apex) as Name, key, from, now })
     const zone = { zone: apex, secondary: to.address, serial }
     const subject = `secondary ${to.address} port ${to.port}`
@@ -94,7 +96,7 @@ export function feedSecondaries({ files, fleet, answering, log, now }: Surroundi
 
   const look = setInterval(keepSerials, LOOK_MS)
   look.unref()
-  files.follow(() => {
+  served.followFiles(() => {
     keepSerials()
     notify()
   })

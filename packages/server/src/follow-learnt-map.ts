@@ -1,13 +1,12 @@
-import type { FileSource } from '@windrose/snapshot'
+import type { Reloader, Served } from '@windrose/snapshot'
 import { watchFiles } from '@windrose/system'
-import type { History } from './history/history.ts'
 
 /** Serves a new learnt map without a reload by hand, like a new geo database. Returns a function that stops this. */
-export function followLearntMap(files: FileSource, history: History): () => void {
+export function followLearntMap(served: Served, reloader: Reloader): () => void {
   return watchFiles({
-    files: () => [files.current.configuration.geo.learnt?.file ?? []].flat(),
+    files: () => [served.current.compiled.configuration.geo.learnt?.file ?? []].flat(),
     intervalMs: POLL_MS,
-    onChange: () => void history.reload(files, 'learnt', 'windrose learn'),
+    onChange: () => void reloader.reload('learnt', 'windrose learn'),
   })
 }
 

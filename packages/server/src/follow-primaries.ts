@@ -4,12 +4,12 @@ import type { FileContents } from '@windrose/config'
 import { printName } from '@windrose/dns'
 import type { Found, Problems } from '@windrose/fleet'
 import { Counter, type TsigKey } from '@windrose/nameserver'
-import type { FileSource } from '@windrose/snapshot'
+import type { Compiled, DraftCompiler, Served } from '@windrose/snapshot'
 import { type Source, Value } from '@windrose/system'
 import { readSoaTimes, readTsigKey, SecondaryZone, type SoaTimes, type ZoneNews } from '@windrose/transfer'
 import type { Logger } from './log.ts'
 
-type Transfer = FileSource['current']['configuration']['transfers'][number]
+type Transfer = Compiled['configuration']['transfers'][number]
 
 /** Follows the zones that are transferred from primaries. Its value is the content of their files, which the compiler reads. */
 export class FollowedZones extends Value<FileContents> {
@@ -29,9 +29,9 @@ export class FollowedZones extends Value<FileContents> {
   }
 
   /** Follows the zones of the configuration. Their problems are listed in `problems` while they last. */
-  open(files: FileSource, answering: Source<Answering | undefined>, problems: Problems): void {
-    const applyConfiguration = (): void => this.#setZones(files)
-    files.follow(applyConfiguration)
+  open(served: Served, drafts: DraftCompiler, answering: Source<Answering | undefined>, problems: Problems): void {
+    const applyConfiguration = (): void => this.#setZones(served.current.compiled, drafts)
+    served.followFiles(applyConfiguration)
     applyConfiguration()
     // The first look asks again: a NOTIFY may have gone to the process before this one.
     let heard = -1
@@ -55,8 +55,7 @@ export class FollowedZones extends Value<FileContents> {
     for (const { secondary } of this.#zones.values()) secondary.stop()
   }
 
-  #setZones(files: FileSource): void {
-    const { configuration, contents } = files.current
+  #setZones({ configuration, contents }: Compiled, drafts: DraftCompiler): void {
     const { transfers } = configuration
     const zones = new Set(configuration.zones.map(({ apex }) => apex))
     // A copy with errors is not served, and has to be sent again.
@@ -79,7 +78,7 @@ export class FollowedZones extends Value<FileContents> {
         served: () => this.#served.get(file),
         isRefused: () => {
           const text = this.current.get(file)
-          return text !== undefined && files.isRefused(file, text)
+          return text !== undefined && drafts.isRefused(file, text)
         },
         // The file's time is when a primary last confirmed it, so a zone also expires across restarts.
         confirmedAt: statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? this.#now(),

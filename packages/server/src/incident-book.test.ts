@@ -64,7 +64,7 @@ test('an outage of more than a week is the same incident after a restart and a h
   jest.spyOn(Date, 'now').mockImplementation(() => time)
   const server = await open('ns1', new SharedMemory())
   const { history, incidents, notifier } = server
-  history.addStart(server.files.current)
+  history.addStart(server.served.current.compiled)
   for (const address of ['192.0.2.1', '2001:db8::1', '192.0.2.2']) await server.report(address, Verdict.up)
   await server.report('192.0.2.1', Verdict.down)
   while (incidents.open.length === 0) await setImmediate()

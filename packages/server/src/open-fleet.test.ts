@@ -8,11 +8,11 @@ import { makeStateDir } from './state/state-dir.ts'
 import { TransitionLog } from './transition-log.ts'
 
 test('during a takeover only the old server writes the state file, so a failed takeover loses no drain', async () => {
-  const { files, fleet: old, log, close } = await openFixture()
-  const { configuration } = files.current
+  const { served, fleet: old, log, close } = await openFixture()
+  const { configuration } = served.current.compiled
   makeStateDir(configuration.stateDir)
   const file = join(configuration.stateDir, STATE_FILE)
-  const watched = watchedOf(createGeneration(files.current))
+  const watched = watchedOf(createGeneration(served.current.compiled))
   const successor = openFleet(configuration, old.state, watched, log, {}, new TransitionLog())
   await successor.fleet.save()
   expect(existsSync(file)).toBe(false)

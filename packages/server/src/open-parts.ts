@@ -1,7 +1,6 @@
 import type { Answering, CountedLoad } from '@windrose/answering'
-import { BEAT_LOG_MS, BeatLog, type Found, type SavedFleet, type Watched, watchEndpoints } from '@windrose/fleet'
-import type { Compiled } from '@windrose/snapshot'
-import { createGeneration, type Generation, openServed } from '@windrose/snapshot'
+import { BEAT_LOG_MS, BeatLog, type SavedFleet, type Watched, watchEndpoints } from '@windrose/fleet'
+import { type Compiled, createGeneration, type Generation, openServed } from '@windrose/snapshot'
 import { type Source, Value } from '@windrose/system'
 import { WhatIfThread } from '@windrose/what-if'
 import { ANSWER_RATES_MS, AnswerRates } from './answer-rates.ts'
@@ -13,6 +12,7 @@ import { watchDelegations } from './delegation/watch-delegations.ts'
 import { feedSecondaries } from './feed-secondaries.ts'
 import { followLearntMap } from './follow-learnt-map.ts'
 import { FollowedZones } from './follow-primaries.ts'
+import { followServed } from './follow-served.ts'
 import { History } from './history/history.ts'
 import { IncidentBook } from './incident-book.ts'
 import { watchLoopLag } from './metrics/loop-lag.ts'
@@ -25,7 +25,6 @@ import type { AssemblyOptions } from './start-options.ts'
 import { readSavedAliases, saveAliases } from './state/saved-aliases.ts'
 import { TRAFFIC_LOOK_MS, Traffic } from './traffic/traffic.ts'
 import { TransitionLog } from './transition-log.ts'
-import { warnOfOverrides } from './warn-of-overrides.ts'
 import { watchAliases } from './watch-aliases.ts'
 
 /** Creates the parts of a server except sockets and answering threads. `answering` has a value when those are running. */
@@ -83,27 +82,14 @@ export function openParts(
     first,
   )
   closers.add(() => sources.stop())
-  const { served, files, aliases } = sources
+  const { served, aliases, reloader, draftCompiler, zoneRenewer, loadStatus } = sources
   closers.add(saveAliases(aliases, configuration.stateDir, log))
-  followed.open(files, answering, fleet.problems)
-  closers.add(feedSecondaries({ files, fleet, answering, log, now }))
-  // The threads may start after a reload.
-  for (const source of [served, answering]) source.follow(() => answering.current?.publish(served.current.snapshot))
-  for (const source of [files, answering]) {
-    source.follow(() => answering.current?.logQueries(files.current.configuration.server.queryLog))
-  }
-  const applyConfiguration = (): void => {
-    log.level = files.current.configuration.log.level
-    for (const warning of warnOfOverrides(fleet, served.current.compiled.configuration)) {
-      log.warn({ event: 'override_unmatched' }, warning)
-    }
-    fleet.problems.set('key_ends', (files.current.keys?.ending ?? []).map(keyProblem))
-  }
-  files.follow(applyConfiguration)
-  applyConfiguration()
-  closers.add(watchDelegations(files, fleet.problems))
+  followed.open(served, draftCompiler, answering, fleet.problems)
+  closers.add(feedSecondaries({ served, zoneRenewer, fleet, answering, log, now }))
+  followServed({ served, answering, fleet, log })
+  closers.add(watchDelegations(served, fleet.problems))
   closers.add(watchAliases({ aliases, served, fleet }))
-  shareDashboardUrl(files, fleet)
+  shareDashboardUrl(served, fleet)
   const loopLag = watchLoopLag()
   closers.add(() => loopLag.stop())
   const whatIf = new WhatIfThread()
@@ -118,8 +104,9 @@ export function openParts(
   const history = new History({ stateDir: configuration.stateDir, fleet, server, counted, log, now })
   history.addStart(compiled)
   closers.add(() => history.stop())
-  closers.add(followLearntMap(files, history))
-  const notifier = openNotifier({ files, fleet, server, history, summary: () => buildSummary(parts, ''), log, now })
+  reloader.follow((reload) => history.addReload(reload))
+  closers.add(followLearntMap(served, reloader))
+  const notifier = openNotifier({ served, fleet, server, history, summary: () => buildSummary(parts, ''), log, now })
   const incidents = new IncidentBook({ fleet, server, clientShares, history, notifier, log })
   closers.add(() => incidents.stop())
   transitions.follow((transition) => {
@@ -132,7 +119,8 @@ export function openParts(
     stateDir: configuration.stateDir,
     readiness: new Readiness(),
     served,
-    files,
+    reloader,
+    loadStatus,
     aliases,
     fleet,
     own: opened.own,
@@ -160,10 +148,4 @@ const NOTHING_COUNTED: CountedLoad = { pools: [], moved: [] }
 
 export function watchedOf({ compiled, table }: Pick<Generation, 'compiled' | 'table'>): Watched {
   return watchEndpoints(compiled.configuration, table)
-}
-
-function keyProblem({ zone, at }: NonNullable<Compiled['keys']>['ending'][number]): Found {
-  const date = new Date(at).toISOString().slice(0, 10)
-  const message = `the DNSSEC key of ${zone} ends on ${date} and there is no next one: windrose keys dnssec rollover`
-  return { level: 'warn', subject: zone, message }
 }

@@ -44,7 +44,7 @@ interface RunOptions {
 
 /** Runs an assembled server: it answers queries until it is stopped or replaced by another process. */
 export function runServer(parts: RunningParts, run: RunOptions): RunningServer {
-  const { readiness, served, files, aliases, fleet, history, log, stateDir } = parts
+  const { readiness, served, reloader, aliases, fleet, log, stateDir } = parts
   const { options, configuration, answering, closers, control, predecessor, transport, held, own, leave } = run
   const supervisor = findSupervisor()
   let isStopping = false
@@ -117,9 +117,9 @@ export function runServer(parts: RunningParts, run: RunOptions): RunningServer {
     log.info({ event: 'took_over', pid, version, commit }, `took over from windrose ${printBuild(before)} (pid ${pid})`)
     // It may have reloaded, or transferred a zone, after this process read the files.
     // DNSSEC keys are not among the files.
-    const { configuration: read, keys } = files.current
+    const { configuration: read, keys } = served.current.compiled
     const isOld = keys !== undefined || (await changedSince(read.files, performance.timeOrigin))
-    if (isOld) void history.reload(files, 'takeover', 'takeover')
+    if (isOld) void reloader.reload('takeover')
   }
 
   async function offer(sockets: () => readonly number[]): Promise<void> {
@@ -177,12 +177,12 @@ export function runServer(parts: RunningParts, run: RunOptions): RunningServer {
     reload: async (trigger) => {
       const { reloading, reloaded } = await supervisor
       reloading()
-      return history.reload(files, trigger, trigger).finally(reloaded)
+      return reloader.reload(trigger).finally(reloaded)
     },
     stop: () => {
       // A process that never answered may have been about to replace another one, which keeps running.
       if (answering.current !== undefined) void supervisor.then(({ stopping }) => stopping())
-      stopped ??= stop(files.current.configuration.server.stopDelayMs)
+      stopped ??= stop(served.current.compiled.configuration.server.stopDelayMs)
       return stopped
     },
   }

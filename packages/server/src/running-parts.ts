@@ -1,6 +1,6 @@
 import type { Answering } from '@windrose/answering'
 import type { BeatLog, Fleet } from '@windrose/fleet'
-import type { AliasResolver, FileSource, Served } from '@windrose/snapshot'
+import type { AliasResolver, LoadStatus, Reloader, Served } from '@windrose/snapshot'
 import type { Store } from '@windrose/store'
 import type { WhatIfRunner } from '@windrose/what-if'
 import type { AnswerRates } from './answer-rates.ts'
@@ -15,7 +15,7 @@ import type { Readiness } from './readiness.ts'
 import type { Traffic } from './traffic/traffic.ts'
 import type { TransitionLog } from './transition-log.ts'
 
-/** The parts of a running server that the control API and the metrics use. */
+/** The parts of a running server that the control API and the metrics use. A route picks those that it needs. */
 export interface RunningParts {
   /** Epoch milliseconds. */
   readonly startedAt: number
@@ -23,10 +23,10 @@ export interface RunningParts {
   readonly now: () => number
   readonly stateDir: string
   readonly readiness: Readiness
-  /** The data that queries are answered from. */
+  /** The configuration with all other sources, and the snapshot that queries are answered from. */
   readonly served: Served
-  /** The configuration and all files that it names. */
-  readonly files: FileSource
+  readonly reloader: Reloader
+  readonly loadStatus: LoadStatus
   readonly aliases: AliasResolver
   /** Health and overrides, from this server and the others. */
   readonly fleet: Fleet

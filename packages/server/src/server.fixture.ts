@@ -9,7 +9,7 @@ import { compileEverything, compileZonesAgain } from '@windrose/snapshot/compile
 import { compileGeography } from '@windrose/snapshot/compile/compile-geography'
 import type { Compiler } from '@windrose/snapshot/compile/compiled'
 import type { AddedEndpoint } from '@windrose/snapshot/merge-endpoints'
-import { openServed } from '@windrose/snapshot/open-served'
+import { type OpenedSources, openServed } from '@windrose/snapshot/open-served'
 import { createGeneration } from '@windrose/snapshot/served'
 import { Verdict } from '@windrose/steering'
 import { Value } from '@windrose/system'
@@ -32,7 +32,7 @@ import { Traffic } from './traffic/traffic.ts'
 import { TransitionLog } from './transition-log.ts'
 
 /** The parts of a server with real files, but without threads and sockets. Tests can read what was published and logged. */
-export interface ServerFixture extends RunningParts {
+export interface ServerFixture extends RunningParts, OpenedSources {
   readonly directory: string
   readonly configFile: string
   readonly published: Snapshot[]
@@ -221,7 +221,7 @@ export async function openFixture(config: string = CONFIG, options: FixtureOptio
   const history = new History({ stateDir: directory, fleet, server: identity, counted, log, now: () => Date.now() })
   const now = () => Date.now()
   const notifier = openNotifier({
-    files: sources.files,
+    served: sources.served,
     fleet,
     server: identity,
     history,
@@ -234,6 +234,7 @@ export async function openFixture(config: string = CONFIG, options: FixtureOptio
     history.addTransition(transition)
     incidents.lookSoon()
   })
+  sources.reloader.follow((reload) => history.addReload(reload))
   sources.served.follow(() => published.push(sources.served.current.snapshot))
   const fixture: ServerFixture = {
     startedAt: 1_700_000_000_000,

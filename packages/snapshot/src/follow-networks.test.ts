@@ -33,7 +33,7 @@ test('client maps are compiled again shortly before and when an entry of geo.net
   const files = new Files({ configuration: { geo: { rules } }, geography: { madeAt: START } } as unknown as Compiled)
   const messages: string[] = []
   const log = { info: (_: object, message: string) => messages.push(message), warn: () => 0, error: () => 0 }
-  const stop = followNetworks(files, { now: Date.now, log })
+  const stop = followNetworks(files, () => files.compileDatabases(), { now: Date.now, log })
   await jest.advanceTimersByTimeAsync(9.5 * MINUTE)
   expect([files.madeAfter, messages]).toEqual([[9], []])
   files.isUsable = false

@@ -1,15 +1,15 @@
 import { nextPhaseAt } from '@windrose/geo'
 import { printPrefix } from '@windrose/ip'
-import type { Log } from '@windrose/system'
-import type { FileSource } from './file-source.ts'
+import type { Log, Source } from '@windrose/system'
+import type { Compiled } from './compile/compiled.ts'
 
 /**
  * Compiles the client maps again when a `geo.networks` entry expires, and shortly before, for shorter TTLs; and when the learnt
- * map has become too old. Returns a function
- * that stops this.
+ * map has become too old. Returns a function that stops this.
  */
 export function followNetworks(
-  files: Pick<FileSource, 'current' | 'follow' | 'compileDatabases'>,
+  files: Source<Compiled>,
+  compileDatabases: () => Promise<boolean>,
   { now, log }: { readonly now: () => number; readonly log: Log },
 ): () => void {
   let timer: NodeJS.Timeout | undefined
@@ -28,7 +28,7 @@ export function followNetworks(
     if (now() < next) return wait()
     const { configuration, geography } = files.current
     // After success, `wait` is called because it follows `files`, and sets the next timer.
-    if (!(await files.compileDatabases())) timer = setTimeout(() => void turn(next), RETRY_MS)
+    if (!(await compileDatabases())) timer = setTimeout(() => void turn(next), RETRY_MS)
     const { file, map } = configuration.geo.learnt ?? {}
     if (map !== undefined && map.until > geography.madeAt && map.until <= files.current.geography.madeAt) {
       log.warn({ event: 'learnt_map_expired' }, `${file} is older than two weeks: distance alone decides again`)

@@ -1,13 +1,25 @@
+import type { FileContents } from '@windrose/config'
 import type { Fleet } from '@windrose/fleet'
-import type { Source } from '@windrose/system'
+import type { Log, Source } from '@windrose/system'
 import { aliasNames } from './alias/alias-names.ts'
 import { AliasResolver, type SavedAliases } from './alias/alias-resolver.ts'
+import { DraftFiles } from './draft-files.ts'
 import { FileSource, type FileSourceOptions } from './file-source.ts'
-import { followNetworks } from './follow-networks.ts'
 import type { AddedEndpoint } from './merge-endpoints.ts'
+import { CompileQueue } from './reload/compile-queue.ts'
+import { DraftCompiler } from './reload/draft-compiler.ts'
+import { GeoUpdater } from './reload/geo-updater.ts'
+import { LoadStatus } from './reload/load-status.ts'
+import { Reloader } from './reload/reloader.ts'
+import { ZoneRenewer } from './reload/zone-renewer.ts'
 import { type FirstGeneration, Served } from './served.ts'
 
 export interface ServedOptions extends FileSourceOptions {
+  /**
+   * New contents for files of the configuration, such as a transferred zone. They are saved to the file after they have compiled.
+   * If they have errors they are refused, and the file stays as it was.
+   */
+  readonly drafts: readonly Source<FileContents>[]
   /** `ADDRESS:PORT` of the resolvers for aliases; if empty, those of the system. */
   readonly resolvers: readonly string[]
   /** The addresses of aliases from before a restart. */
@@ -17,12 +29,22 @@ export interface ServedOptions extends FileSourceOptions {
   /** Transferred zones that are older than their SOA allows. */
   readonly expired: Source<readonly string[]>
   readonly fleet: Pick<Fleet, 'adopt' | 'watched' | 'challenges'>
+  /** Tells the answering threads that compiling starts (true) or has ended (false). */
+  readonly yieldCpu: (isBusy: boolean) => void
+  readonly log: Log
+  /** Epoch milliseconds. */
+  readonly now: () => number
 }
 
+/** The configuration of the files is not among these: `served` has it, together with all other sources. */
 export interface OpenedSources {
-  readonly files: FileSource
-  readonly aliases: AliasResolver
   readonly served: Served
+  readonly aliases: AliasResolver
+  readonly reloader: Reloader
+  readonly draftCompiler: DraftCompiler
+  readonly zoneRenewer: ZoneRenewer
+  readonly geoUpdater: GeoUpdater
+  readonly loadStatus: LoadStatus
   stop(): Promise<void>
 }
 
@@ -41,15 +63,25 @@ export function openServed(options: ServedOptions, first: FirstGeneration): Open
   const followNames = (): void => aliases.setNames(aliasNames(files.current.configuration, files.current.zones))
   files.follow(followNames)
   followNames()
-  const stopNetworks = followNetworks(files, { now, log })
+  const drafts = new DraftFiles(options.drafts, log)
+  const loadStatus = new LoadStatus(files, drafts, now)
+  const context = { files, queue: new CompileQueue(options.yieldCpu), status: loadStatus, log, now }
+  const draftCompiler = new DraftCompiler(context, drafts)
+  const zoneRenewer = new ZoneRenewer(context)
+  const geoUpdater = new GeoUpdater(context)
   return {
-    files,
-    aliases,
     served,
+    aliases,
+    reloader: new Reloader(context, options.file, draftCompiler),
+    draftCompiler,
+    zoneRenewer,
+    geoUpdater,
+    loadStatus,
     stop: async () => {
-      stopNetworks()
+      geoUpdater.stop()
+      zoneRenewer.stop()
       aliases.stop()
-      await files.stop()
+      await draftCompiler.stop()
       served.stop()
     },
   }

@@ -85,6 +85,12 @@ export class Served extends Value<Generation> {
     if (challenges.current.length > 0) this.#makeNews()
   }
 
+  /** Like `follow`, but only for changes that come from files: the configuration, zones, keys and client maps. */
+  followFiles(onChange: () => void): void {
+    // This object follows `files` since it was made, so `current` is up to date by then.
+    this.#sources.files.follow(onChange)
+  }
+
   stop(): void {
     clearTimeout(this.#waiting)
   }

@@ -4,7 +4,7 @@ import type { SiteBody, StatusBody } from '@windrose/api'
 import type { SiteUse } from '@windrose/fleet'
 import { printPrefix } from '@windrose/ip'
 import { Counter } from '@windrose/nameserver'
-import type { DatabaseSummary, FileSource, ReloadFailure, ServedConfiguration } from '@windrose/snapshot'
+import type { DatabaseSummary, LoadStatus, ReloadFailure, ServedConfiguration } from '@windrose/snapshot'
 import type { RunningParts } from '../running-parts.ts'
 import { tokenFile } from '../state/token.ts'
 import { COMMIT, VERSION } from '../version.ts'
@@ -18,7 +18,7 @@ import { printIncident, printOverride, printTime, publicProblem } from './print-
  * the request came to.
  */
 export function buildSummary(parts: RunningParts, control: string): Omit<StatusBody, 'endpoints' | 'endpointsLeftOut'> {
-  const { readiness, served, files, fleet, stateDir } = parts
+  const { readiness, served, loadStatus, fleet, stateDir } = parts
   const { configuration, geography } = served.current.compiled
   const nowMs = parts.now()
   const answering = parts.answering()
@@ -47,7 +47,7 @@ export function buildSummary(parts: RunningParts, control: string): Omit<StatusB
     pid: process.pid,
     startedAt: printTime(parts.startedAt),
     now: printTime(nowMs),
-    config: configBody(files),
+    config: configBody(configuration, loadStatus),
     stateDir,
     tokenFile: tokenFile(stateDir),
     listen: (answering?.addresses ?? configuration.listen).map(printListenAddress),
@@ -57,7 +57,7 @@ export function buildSummary(parts: RunningParts, control: string): Omit<StatusB
     geo: {
       databases: geography.databases.map((database) => databaseBody(database, nowMs)),
       networks: endingNetworks(configuration, nowMs),
-      ...(files.lastGeoFailure === undefined ? {} : { lastError: failureBody(files.lastGeoFailure) }),
+      ...(loadStatus.lastGeoFailure === undefined ? {} : { lastError: failureBody(loadStatus.lastGeoFailure) }),
     },
     // The prober counts in a thread of its own, and its first numbers come two seconds after the start.
     prober: { targets: fleet.watched.targets.length, running, results, skipped, checks },
@@ -105,8 +105,10 @@ function loadBody({ load, ageMs, problem, ...use }: SiteUse): SiteBody['load'] {
   return { value: load ?? null, unit, source, limit, ageSeconds, problem: problem ?? null, excess, keeps, takes }
 }
 
-function configBody({ current, loadedAt, lastFailure, restartNeeded }: FileSource): StatusBody['config'] {
-  const { file, revision } = current.configuration
+function configBody(
+  { file, revision }: Pick<ServedConfiguration, 'file' | 'revision'>,
+  { loadedAt, lastFailure, restartNeeded }: LoadStatus,
+): StatusBody['config'] {
   const error =
     lastFailure === undefined
       ? {}

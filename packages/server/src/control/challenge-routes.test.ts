@@ -49,7 +49,7 @@ test('a name and its wildcard share one record set, without duplicate values', a
 test('a record survives a reload, and expires', async () => {
   const { challenge } = (await present('www.gslb.example.com', VALUE)).json()
   expect(Date.parse(challenge.expiresAt) - Date.parse(challenge.createdAt)).toBe(3_600_000)
-  await server.files.reload('api')
+  await server.reloader.reload('api')
   expect(published()).toEqual({ '_acme-challenge.www.gslb.example.com.': 1 })
   await cleanUp('www.gslb.example.com')
   const { expiresAt } = (await present('www.gslb.example.com', VALUE, { for: '200ms' })).json().challenge

@@ -1,7 +1,7 @@
 import { printListenAddress } from '@windrose/answering'
 import type { Configuration } from '@windrose/config'
 import { type Fleet, partOf } from '@windrose/fleet'
-import type { FileSource } from '@windrose/snapshot'
+import type { Served } from '@windrose/snapshot'
 import { isLoopback } from './guard.ts'
 
 type Control = Configuration['control']
@@ -20,9 +20,10 @@ export function openDashboardUrl(control: Control): string | null {
 }
 
 /** Tells the other servers where this one's dashboard is, so that theirs can link to it. */
-export function shareDashboardUrl(files: FileSource, fleet: Fleet): void {
-  const tell = (): void => fleet.publish('page', { url: openDashboardUrl(files.current.configuration.control) }, true)
-  files.follow(tell)
+export function shareDashboardUrl(served: Served, fleet: Fleet): void {
+  const tell = (): void =>
+    fleet.publish('page', { url: openDashboardUrl(served.current.compiled.configuration.control) }, true)
+  served.followFiles(tell)
   tell()
 }
 

@@ -37,9 +37,9 @@ export function storeBodies({ stores }: Pick<RunningParts, 'stores'>): StatusBod
 export function serverBodies({
   fleet,
   self,
-  files,
+  served,
   queryRates,
-}: Pick<RunningParts, 'fleet' | 'self' | 'files' | 'queryRates'>): readonly KnownServerBody[] {
+}: Pick<RunningParts, 'fleet' | 'self' | 'served' | 'queryRates'>): readonly KnownServerBody[] {
   const { revision } = fleet.watched.configuration
   // Hashing all verdicts takes time: do it only if there is another server.
   let digest: string | undefined
@@ -57,7 +57,7 @@ export function serverBodies({
     revision,
     answersAlike: true,
     queriesPerSecond: queryRates.read(),
-    dashboard: openDashboardUrl(files.current.configuration.control),
+    dashboard: openDashboardUrl(served.current.compiled.configuration.control),
   }
   const others = byName(fleet.witnesses, 'server').map((witness) => ({
     ...witnessBody(fleet, witness),

@@ -33,7 +33,7 @@ export function createControl(
   grants: GuardRules['grants'],
 ): Control {
   const pair = tls && readPair(tls)
-  const present = (): Wanted => parts.files.current.configuration.control
+  const present = (): Wanted => parts.served.current.compiled.configuration.control
   const apis = listen.map((place) => {
     const isLocal = isLoopback(place.address)
     const rules: GuardRules = {

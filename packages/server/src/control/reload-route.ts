@@ -6,16 +6,19 @@ import { ApiError } from './api-error.ts'
 import { authorOf } from './caller.ts'
 import { flattenProblem, printTime } from './print-values.ts'
 
-export function addReloadRoute(server: FastifyInstance, { files, fleet, history }: RunningParts): void {
+type Parts = Pick<RunningParts, 'reloader' | 'loadStatus' | 'served' | 'fleet'>
+
+export function addReloadRoute(server: FastifyInstance, { reloader, loadStatus, served, fleet }: Parts): void {
   server.post('/api/v1/reload', async ({ caller }): Promise<ReloadBody> => {
-    const outcome = await history.reload(files, 'api', authorOf(caller, undefined))
-    const { current, loadedAt, restartNeeded } = files
-    const { revision, file } = current.configuration
+    const outcome = await reloader.reload('api', authorOf(caller, undefined))
+    const { loadedAt, restartNeeded } = loadStatus
+    const { configuration } = served.current.compiled
+    const { revision, file } = configuration
     if (!outcome.reloaded) {
       const { message, problems } = outcome.failure
       throw new ApiError(422, `${message}; still serving revision ${revision}`, problems.map(flattenProblem))
     }
-    const overrides = warnOfOverrides(fleet, current.configuration).map(
+    const overrides = warnOfOverrides(fleet, configuration).map(
       (message): ProblemBody => ({ severity: 'warning', file, line: 1, column: 1, message }),
     )
     return {

@@ -3,7 +3,7 @@ import { composeMessage, type Message, type Name, parseMessage, Rcode, readMaste
 import { buildZone, compileZones } from '@windrose/zone'
 import { watchDelegations } from './watch-delegations.ts'
 
-type Files = Parameters<typeof watchDelegations>[0]
+type Served = Parameters<typeof watchDelegations>[0]
 
 test('a wrong delegation stays a problem while the parent cannot be asked, which is reported too', async () => {
   const apex = readName('example.org.') as Name
@@ -25,7 +25,10 @@ test('a wrong delegation stays a problem while the parent cannot be asked, which
     zones: [{ apex: 'example.org.' }],
     server: { resolvers: ['127.0.0.1'], checkDelegationMs: 1 },
   }
-  const files = { current: { zones: compileZones([zone!]), configuration }, follow: () => undefined }
+  const served = {
+    current: { compiled: { zones: compileZones([zone!]), configuration } },
+    followFiles: () => undefined,
+  }
   const reports: string[][] = []
   let stop = (): void => undefined
   await new Promise<void>((resolve) => {
@@ -34,7 +37,7 @@ test('a wrong delegation stays a problem while the parent cannot be asked, which
       rcode = Rcode.SERVFAIL
       if (reports.length === 3) resolve()
     }
-    stop = watchDelegations(files as unknown as Files, { set }, { firstMs: 0, parent: parent.address() })
+    stop = watchDelegations(served as unknown as Served, { set }, { firstMs: 0, parent: parent.address() })
   })
   stop()
   parent.close()

@@ -1,7 +1,7 @@
 import { type Name, readName } from '@windrose/dns'
 import { resolverAddresses } from '@windrose/dns-client'
 import type { Found, Problems } from '@windrose/fleet'
-import type { Compiled, FileSource } from '@windrose/snapshot'
+import type { Served } from '@windrose/snapshot'
 import { checkDelegation, type DelegationSurroundings } from './check-delegation.ts'
 
 /**
@@ -9,7 +9,7 @@ import { checkDelegation, type DelegationSurroundings } from './check-delegation
  * as problems while they last. Returns a function that stops the checks.
  */
 export function watchDelegations(
-  files: Pick<FileSource, 'follow'> & { readonly current: Pick<Compiled, 'zones' | 'keys' | 'configuration'> },
+  served: Pick<Served, 'current' | 'followFiles'>,
   problems: Pick<Problems, 'set'>,
   { firstMs = FIRST_MS, ...surroundings }: Partial<DelegationSurroundings> & { readonly firstMs?: number } = {},
 ): () => void {
@@ -18,7 +18,7 @@ export function watchDelegations(
   /** The findings of each zone at its last check that was possible. */
   let known: ReadonlyMap<string, readonly Found[]> = new Map()
   const check = async (): Promise<void> => {
-    const { zones, keys, configuration } = files.current
+    const { zones, keys, configuration } = served.current.compiled
     const servers = resolverAddresses(configuration.server.resolvers)
     const found = new Map<string, readonly Found[]>()
     const failures: Found[] = []
@@ -47,7 +47,7 @@ export function watchDelegations(
     timer.unref()
   }
   const applyConfiguration = (): void => {
-    const { checkDelegationMs } = files.current.configuration.server
+    const { checkDelegationMs } = served.current.compiled.configuration.server
     if (checkDelegationMs === everyMs) return
     everyMs = checkDelegationMs
     if (everyMs !== undefined) wait(firstMs)
@@ -60,7 +60,7 @@ export function watchDelegations(
     clearTimeout(timer)
     timer = undefined
   }
-  files.follow(applyConfiguration)
+  served.followFiles(applyConfiguration)
   applyConfiguration()
   return stop
 }

@@ -8,10 +8,10 @@ beforeEach(async () => {
 afterEach(() => server.close())
 
 async function changesOf(config: string): Promise<readonly string[]> {
-  const before = server.files.current
+  const before = server.served.current.compiled
   server.writeConfig(config)
-  await server.files.reload('api')
-  return describeChanges(before, server.files.current)
+  await server.reloader.reload('api')
+  return describeChanges(before, server.served.current.compiled)
 }
 
 test('a reload is described by the sites, checks, services, endpoints and zones that it changed', async () => {

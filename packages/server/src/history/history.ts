@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import type { FileContents } from '@windrose/config'
 import type { CountedAnswers, Fleet, Incident, Problem } from '@windrose/fleet'
 import { type Clearing, EMPTY_SET, type GrowingSet, mergeSets, type Override } from '@windrose/health'
-import type { Compiled, FileSource, ReloadOutcome, ReloadTrigger } from '@windrose/snapshot'
+import type { Compiled, FinishedReload } from '@windrose/snapshot'
 import type { Logger } from '../log.ts'
 import type { LoggedTransition } from '../transition-log.ts'
 import { describeChanges } from './describe-changes.ts'
@@ -120,17 +120,14 @@ export class History {
     this.#addServed(compiled)
   }
 
-  /** Reloads the configuration, and records who did it and what changed. */
-  async reload(files: FileSource, trigger: ReloadTrigger, by: string): Promise<ReloadOutcome> {
-    const before = files.current
-    const outcome = await files.reload(trigger)
+  /** Records who reloaded the configuration, and what changed or why it was refused. */
+  addReload({ by, outcome, before, after }: FinishedReload): void {
     const { server } = this.#sources
-    const { revision } = files.current.configuration
+    const { revision } = after.configuration
     const error = outcome.reloaded ? null : outcome.failure.message
-    const changes = outcome.reloaded ? describeChanges(before, files.current) : []
+    const changes = outcome.reloaded ? describeChanges(before, after) : []
     this.#addConfiguration({ server, by, revision, changes, error })
-    if (outcome.reloaded) this.#addServed(files.current)
-    return outcome
+    if (outcome.reloaded) this.#addServed(after)
   }
 
   /** Newest first. */

@@ -12,7 +12,7 @@ let time = Date.now()
 beforeEach(async () => {
   jest.spyOn(Date, 'now').mockImplementation(() => time)
   server = await openFixture()
-  server.history.addStart(server.files.current)
+  server.history.addStart(server.served.current.compiled)
   api = await openApi(server)
 })
 afterEach(async () => {

@@ -20,26 +20,26 @@ export const CONTROL_METRICS: readonly Metric[] = [
     name: 'windrose_config_reloads_total',
     type: 'counter',
     help: 'Reloads of the configuration, by result.',
-    collect: ({ files }) =>
-      Object.entries(files.counts.config).map(([result, value]) => ({ labels: { result }, value })),
+    collect: ({ loadStatus }) =>
+      Object.entries(loadStatus.counts.config).map(([result, value]) => ({ labels: { result }, value })),
   },
   {
     name: 'windrose_config_last_reload_successful',
     type: 'gauge',
     help: '0 while an older revision is in use because the last reload failed, else 1.',
-    collect: ({ files }) => [{ value: files.lastFailure === undefined ? 1 : 0 }],
+    collect: ({ loadStatus }) => [{ value: loadStatus.lastFailure === undefined ? 1 : 0 }],
   },
   {
     name: 'windrose_config_last_reload_success_timestamp_seconds',
     type: 'gauge',
     help: 'Unix time at which the revision in use was loaded.',
-    collect: ({ files }) => [{ value: files.loadedAt / 1000 }],
+    collect: ({ loadStatus }) => [{ value: loadStatus.loadedAt / 1000 }],
   },
   {
     name: 'windrose_config_restart_needed',
     type: 'gauge',
     help: 'Changed configuration keys that need a restart.',
-    collect: ({ files }) => [{ value: files.restartNeeded.length }],
+    collect: ({ loadStatus }) => [{ value: loadStatus.restartNeeded.length }],
   },
   {
     name: 'windrose_geo_database_build_timestamp_seconds',
@@ -55,13 +55,14 @@ export const CONTROL_METRICS: readonly Metric[] = [
     name: 'windrose_geo_reloads_total',
     type: 'counter',
     help: 'Reloads of changed geo databases, by result.',
-    collect: ({ files }) => Object.entries(files.counts.geo).map(([result, value]) => ({ labels: { result }, value })),
+    collect: ({ loadStatus }) =>
+      Object.entries(loadStatus.counts.geo).map(([result, value]) => ({ labels: { result }, value })),
   },
   {
     name: 'windrose_geo_last_reload_successful',
     type: 'gauge',
     help: '0 while older client maps are in use because a changed database is unusable, else 1.',
-    collect: ({ files }) => [{ value: files.lastGeoFailure === undefined ? 1 : 0 }],
+    collect: ({ loadStatus }) => [{ value: loadStatus.lastGeoFailure === undefined ? 1 : 0 }],
   },
   {
     name: 'windrose_notifications_total',

@@ -200,7 +200,7 @@ describe('the numbers', () => {
   test('metrics show that a reload failed', async () => {
     const { revision } = server.served.current.compiled.configuration
     server.writeConfig('x')
-    await server.files.reload('api')
+    await server.reloader.reload('api')
     expect(lines(server)).toEqual(
       expect.arrayContaining([
         'windrose_config_reloads_total{result="failure"} 1',

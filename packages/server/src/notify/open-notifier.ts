@@ -1,6 +1,6 @@
 import { judge } from '@windrose/api/judge'
 import { type Fleet, PARTS } from '@windrose/fleet'
-import type { FileSource } from '@windrose/snapshot'
+import type { Served } from '@windrose/snapshot'
 import { dashboardUrl } from '../control/dashboard-url.ts'
 import type { History } from '../history/history.ts'
 import type { Logger } from '../log.ts'
@@ -9,7 +9,7 @@ import { Notifier } from './notifier.ts'
 import { sendNotice } from './send-notice.ts'
 
 interface Sources {
-  readonly files: FileSource
+  readonly served: Served
   readonly fleet: Fleet
   /** `vantage/name` of this server. */
   readonly server: string
@@ -22,11 +22,11 @@ interface Sources {
 }
 
 /** Notifies the targets in the configuration of incidents and problems. */
-export function openNotifier({ files, fleet, server, history, summary, log, now }: Sources): Notifier {
+export function openNotifier({ served, fleet, server, history, summary, log, now }: Sources): Notifier {
   const matters = new MatterWatch(fleet, server)
   const notifier = new Notifier({
     settings: () => {
-      const { notify, health, control } = files.current.configuration
+      const { notify, health, control } = served.current.compiled.configuration
       return { targets: notify, namespace: health.namespace, link: `${dashboardUrl(control)}/#now` }
     },
     outlook: (incidents, openTopics) => matters.look(incidents, openTopics),

@@ -15,7 +15,7 @@ beforeAll(async () => {
   server = await openFixture(CONFIG.includes('state_dir') ? CONFIG : `${CONFIG}\nstate_dir: state`)
   api = await openApi(server)
   outside = mkdtempSync(join(tmpdir(), 'windrose-'))
-  stateDir = server.files.current.configuration.stateDir
+  stateDir = server.served.current.compiled.configuration.stateDir
   mkdirSync(stateDir, { recursive: true })
   for (const folder of [outside, server.directory, stateDir]) {
     for (const name of ['secret', 'secret.yaml']) writeFileSync(join(folder, name), `${SECRET}: ${SECRET}\n`)

@@ -19,17 +19,17 @@ async function open(options = {}) {
   const file = join(server.directory, 'tokens.yaml')
   writeFileSync(file, textOf('alice', 'bob'))
   server.writeConfig(`${CONFIG}\ncontrol: { tokens: tokens.yaml }`)
-  await server.files.reload('api')
+  await server.reloader.reload('api')
   let look = () => {}
-  const files = {
+  const served = {
     get current() {
-      return server.files.current
+      return server.served.current
     },
-    follow: (onChange) => {
+    followFiles: (onChange) => {
       look = onChange
     },
   }
-  const start = () => followGrants(() => OWN, { ...server, files })
+  const start = () => followGrants(() => OWN, { ...server, served })
   let grants = start()
   closers.push(
     () => server.close(),
@@ -122,9 +122,9 @@ test.each([
 test('tokens end with the reload that removes control.tokens, and are not revoked elsewhere', async () => {
   const a = await open()
   a.server.writeConfig(CONFIG)
-  await a.server.files.reload('api')
+  await a.server.reloader.reload('api')
   a.look()
-  expect([a.working(), a.server.fleet.revoked.inForce, a.server.files.restartNeeded]).toEqual([[], [], []])
+  expect([a.working(), a.server.fleet.revoked.inForce, a.server.loadStatus.restartNeeded]).toEqual([[], [], []])
 })
 
 test('a token and its sessions end when it expires', async () => {

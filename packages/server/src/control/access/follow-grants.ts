@@ -20,9 +20,9 @@ interface SavedAccess {
  */
 export function followGrants(
   own: () => string,
-  parts: Pick<RunningParts, 'files' | 'fleet' | 'stateDir' | 'log' | 'now'>,
+  parts: Pick<RunningParts, 'served' | 'fleet' | 'stateDir' | 'log' | 'now'>,
 ): Grants & { stop(): Promise<void> } {
-  const { files, fleet, stateDir, log } = parts
+  const { served, fleet, stateDir, log } = parts
   const stateFile = join(stateDir, 'access.json')
   const read = readCheckedFile(stateFile, FORMAT)
   if (read !== undefined && 'problem' in read) {
@@ -50,7 +50,7 @@ export function followGrants(
   }
 
   function look(): void {
-    const { tokensFile: file } = files.current.configuration.control
+    const { tokensFile: file } = served.current.compiled.configuration.control
     const before = current
     current = file === undefined ? NO_TOKENS : readTokenFile(file, before)
     const { problem: message, text, tokens } = current
@@ -73,7 +73,7 @@ export function followGrants(
   }
 
   fleet.revoked.follow(leaveOutRevoked)
-  files.follow(look)
+  served.followFiles(look)
   look()
   const timer = setInterval(look, POLL_MS).unref()
   return {

@@ -1,0 +1,27 @@
+type CompileKind = 'config' | 'learnt' | 'geo' | 'drafts' | 'keys'
+
+/** Runs one compilation at a time. */
+export class CompileQueue {
+  readonly #yieldCpu: (isBusy: boolean) => void
+  readonly #waiting = new Map<CompileKind, Promise<unknown>>()
+  #last: Promise<unknown> = Promise.resolve()
+
+  /** Compiling takes a core for seconds. `yieldCpu` tells the answering threads when it starts (true) and ends (false). */
+  constructor(yieldCpu: (isBusy: boolean) => void) {
+    this.#yieldCpu = yieldCpu
+  }
+
+  /** At most one request of each kind waits; further requests of that kind get its result. */
+  inTurn<Result>(kind: CompileKind, compile: () => Promise<Result>): Promise<Result> {
+    const waiting = this.#waiting.get(kind) as Promise<Result> | undefined
+    if (waiting !== undefined) return waiting
+    const turn = this.#last.then(async () => {
+      this.#waiting.delete(kind)
+      this.#yieldCpu(true)
+      return compile().finally(() => this.#yieldCpu(false))
+    })
+    this.#waiting.set(kind, turn)
+    this.#last = turn.catch(() => undefined)
+    return turn
+  }
+}

@@ -1,0 +1,76 @@
+import type { Source } from '@windrose/system'
+import type { Compiled } from '../compile/compiled.ts'
+import type { DraftFiles } from '../draft-files.ts'
+import type { ReloadFailure } from '../reload-outcome.ts'
+import { changedAtStart } from '../restart-needed.ts'
+
+export interface ReloadCounts {
+  readonly config: { readonly success: number; readonly failure: number }
+  readonly geo: { readonly success: number; readonly failure: number }
+}
+
+/** The outcomes of loading files, for the status and the metrics. */
+export class LoadStatus {
+  readonly #files: Source<Compiled>
+  readonly #drafts: Pick<DraftFiles, 'failure'>
+  readonly #now: () => number
+  /** The configuration at the start of the process. */
+  readonly #started: Compiled['configuration']
+  readonly #counts = { config: { success: 0, failure: 0 }, geo: { success: 0, failure: 0 } }
+  #loadedAt: number
+  #reloadFailure: ReloadFailure | undefined
+  #renewalFailure: ReloadFailure | undefined
+  #geoFailure: ReloadFailure | undefined
+
+  /** `now` gives epoch milliseconds. */
+  constructor(files: Source<Compiled>, drafts: Pick<DraftFiles, 'failure'>, now: () => number) {
+    this.#files = files
+    this.#drafts = drafts
+    this.#now = now
+    this.#started = files.current.configuration
+    this.#loadedAt = now()
+  }
+
+  /** Epoch milliseconds of the last load of the configuration. */
+  get loadedAt(): number {
+    return this.#loadedAt
+  }
+
+  /** Set if the last reload failed, the last renewal of keys and serials, or the newest transfer of a zone. */
+  get lastFailure(): ReloadFailure | undefined {
+    return this.#reloadFailure ?? this.#renewalFailure ?? this.#drafts.failure
+  }
+
+  /** Set if the present databases cannot be used. */
+  get lastGeoFailure(): ReloadFailure | undefined {
+    return this.#geoFailure
+  }
+
+  get counts(): ReloadCounts {
+    return this.#counts
+  }
+
+  /** Configuration keys whose new values need a restart. */
+  get restartNeeded(): readonly string[] {
+    return changedAtStart(this.#started, this.#files.current.configuration)
+  }
+
+  /** A reload that succeeds has also renewed the zones and read the databases. */
+  noteReload(failure?: ReloadFailure): void {
+    this.#counts.config[failure === undefined ? 'success' : 'failure']++
+    this.#reloadFailure = failure
+    if (failure !== undefined) return
+    this.#loadedAt = this.#now()
+    this.#renewalFailure = undefined
+    this.#geoFailure = undefined
+  }
+
+  noteRenewal(failure?: ReloadFailure): void {
+    this.#renewalFailure = failure
+  }
+
+  noteGeo(failure?: ReloadFailure): void {
+    this.#counts.geo[failure === undefined ? 'success' : 'failure']++
+    this.#geoFailure = failure
+  }
+}

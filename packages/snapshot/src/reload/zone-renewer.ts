@@ -1,0 +1,55 @@
+import { logProblems } from '../reload-outcome.ts'
+import type { LoadContext } from './load-context.ts'
+
+/**
+ * Compiles the zones again from the same files: when another DNSSEC key takes over, and once a day for new signatures for
+ * secondaries.
+ */
+export class ZoneRenewer {
+  readonly #context: LoadContext
+  #timer: NodeJS.Timeout | undefined
+
+  constructor(context: LoadContext) {
+    this.#context = context
+    context.files.follow(() => this.#schedule())
+    this.#schedule()
+  }
+
+  /** Renews them now. Call it when another server has a higher serial. */
+  async renewZones(): Promise<void> {
+    const { files, queue, status, log, now } = this.#context
+    await queue.inTurn('keys', async () => {
+      const prepared = await files.prepareZones()
+      if ('refusal' in prepared) {
+        const message = `DNSSEC keys and serials not renewed: ${prepared.refusal}`
+        status.noteRenewal({ at: now(), message, problems: prepared.problems })
+        log.error({ component: 'config', event: 'zones_not_renewed' }, `${message}; the old ones are in use`)
+        logProblems(log, prepared.problems)
+      } else {
+        status.noteRenewal()
+        files.serveZones(prepared)
+        log.info({ component: 'config', event: 'zones_renewed' }, 'DNSSEC keys and serials renewed')
+      }
+    })
+    this.#schedule(RETRY_MS)
+  }
+
+  stop(): void {
+    clearTimeout(this.#timer)
+  }
+
+  #schedule(minMs = 0): void {
+    const { files, now } = this.#context
+    clearTimeout(this.#timer)
+    const { changeAt = Number.POSITIVE_INFINITY } = files.current.keys ?? {}
+    const waitMs = Math.max(minMs, changeAt - now() + SECOND_MS)
+    if (waitMs === Number.POSITIVE_INFINITY) return
+    // Wait an hour at most, then look again: timers are limited to 24 days, and the clock may be set meanwhile.
+    const next = waitMs > HOUR_MS ? () => this.#schedule() : () => void this.renewZones()
+    this.#timer = setTimeout(next, Math.min(waitMs, HOUR_MS)).unref()
+  }
+}
+
+const SECOND_MS = 1000
+const RETRY_MS = 60_000
+const HOUR_MS = 3_600_000
