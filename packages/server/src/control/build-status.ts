@@ -13,11 +13,28 @@ import { findCauses } from './find-causes.ts'
 import { agentBodies, lossBodies, problemBodies, serverBodies, storeBodies } from './fleet-bodies.ts'
 import { printIncident, printOverride, printTime, publicProblem } from './print-values.ts'
 
+/** The parts that the status tells of. */
+export type StatusParts = Pick<
+  RunningParts,
+  | 'served'
+  | 'loadStatus'
+  | 'fleet'
+  | 'self'
+  | 'stores'
+  | 'incidents'
+  | 'queryRates'
+  | 'readiness'
+  | 'answering'
+  | 'stateDir'
+  | 'startedAt'
+  | 'now'
+>
+
 /**
  * The status of the running server without its endpoints, for `windrose status` and the dashboard. `control` is the address that
  * the request came to.
  */
-export function buildSummary(parts: RunningParts, control: string): Omit<StatusBody, 'endpoints' | 'endpointsLeftOut'> {
+export function buildSummary(parts: StatusParts, control: string): Omit<StatusBody, 'endpoints' | 'endpointsLeftOut'> {
   const { readiness, served, loadStatus, fleet, stateDir } = parts
   const { configuration, geography } = served.current.compiled
   const nowMs = parts.now()
@@ -83,7 +100,7 @@ function endingNetworks(
 const NETWORKS_SHOWN = 20
 
 /** Only sites with a capacity have a load. */
-function siteBodies({ served, fleet }: RunningParts): readonly SiteBody[] {
+function siteBodies({ served, fleet }: StatusParts): readonly SiteBody[] {
   const loads = new Map(fleet.capacity.sites(fleet.watched).map((use) => [use.site, loadBody(use)]))
   const { configuration } = served.current.compiled
   const endpoints = countEndpoints(configuration, fleet.watched.table.health.cells, 'site')

@@ -12,11 +12,13 @@ import { awaitServers } from './await-servers.ts'
 import { authorOf } from './caller.ts'
 import { printTime } from './print-values.ts'
 
+type Parts = Pick<RunningParts, 'fleet' | 'self' | 'served' | 'log' | 'now'>
+
 /**
  * The TXT records for ACME DNS-01 challenges, with which a certificate authority checks who controls a name. Each change is
  * logged.
  */
-export function addChallengeRoutes(server: FastifyInstance, parts: RunningParts): void {
+export function addChallengeRoutes(server: FastifyInstance, parts: Parts): void {
   const { fleet, served, log, now } = parts
   const { challenges } = fleet
 

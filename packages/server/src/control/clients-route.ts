@@ -6,7 +6,9 @@ import { ApiError } from './api-error.ts'
 import { servicesBySize } from './main-service.ts'
 import { orThrow } from './what-if-routes.ts'
 
-export function addClientsRoute(server: FastifyInstance, { served, clientShares }: RunningParts): void {
+type Parts = Pick<RunningParts, 'served' | 'clientShares'>
+
+export function addClientsRoute(server: FastifyInstance, { served, clientShares }: Parts): void {
   addRoute(server, 'GET /api/v1/clients', async ({ service = largestService(), ...wanted }) => {
     const asked = { service, ...wanted }
     checkNames(asked)

@@ -2,18 +2,16 @@ import { Readable } from 'node:stream'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import type { RunningParts } from '../running-parts.ts'
-import { buildSummary } from './build-status.ts'
+import { buildSummary, type StatusParts } from './build-status.ts'
 import { printControl } from './print-values.ts'
+
+type Parts = StatusParts & Pick<RunningParts, 'transitions'>
 
 /**
  * Sends the status as server-sent events, for pages that stay open. Every event contains the whole status, so a client that was
  * disconnected has missed nothing. A stream ends as soon as `admit` throws for its request: sessions end and tokens are revoked.
  */
-export function addEventsRoute(
-  server: FastifyInstance,
-  parts: RunningParts,
-  admit: (request: FastifyRequest) => void,
-): void {
+export function addEventsRoute(server: FastifyInstance, parts: Parts, admit: (request: FastifyRequest) => void): void {
   // All clients get the same text.
   let last = { mark: '', at: Number.NEGATIVE_INFINITY, text: '' }
 
@@ -49,7 +47,7 @@ export function addEventsRoute(
 }
 
 /** A key that changes when answers may have changed, or when the problems have. */
-export function markOf({ served, fleet, transitions, incidents, readiness }: RunningParts): string {
+export function markOf({ served, fleet, transitions, incidents, readiness }: Parts): string {
   const { revision } = served.current.compiled.configuration
   const overrides = [fleet.overrides.inForce, fleet.overrides.planned].map((list) => list.map(({ id }) => id))
   const problems = fleet.problems.all.map(({ kind, subject }) => `${kind} ${subject}`)

@@ -11,7 +11,11 @@ export function problemBodies({ fleet }: Pick<RunningParts, 'fleet'>): StatusBod
 }
 
 /** What users would miss without each site, and without all stores, when servers use only their own checks. */
-export function lossBodies({ fleet, self, stores }: RunningParts): StatusBody['losses'] {
+export function lossBodies({
+  fleet,
+  self,
+  stores,
+}: Pick<RunningParts, 'fleet' | 'self' | 'stores'>): StatusBody['losses'] {
   const { watched, witnesses } = fleet
   const sites = foreseeLosses(fleet, self).map(({ site, ...loss }) => ({ of: site, ...loss }))
   if (stores.length === 0) return sites

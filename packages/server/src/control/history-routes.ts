@@ -7,8 +7,10 @@ import type { RunningParts } from '../running-parts.ts'
 import { addRoute } from './add-route.ts'
 import { printIncident, printOverride, printTime, printTransition } from './print-values.ts'
 
+type Parts = Pick<RunningParts, 'served' | 'transitions' | 'incidents' | 'history' | 'now'>
+
 /** The history of the last week: incidents, changes of verdicts, the audit, and the load of sites. */
-export function addHistoryRoutes(server: FastifyInstance, parts: RunningParts): void {
+export function addHistoryRoutes(server: FastifyInstance, parts: Parts): void {
   const { served, transitions, incidents, history, now } = parts
   const rangeOf = ({ from, to }: AskedRange): TimeRange => {
     const { week } = history

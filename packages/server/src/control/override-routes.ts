@@ -17,8 +17,10 @@ import { authorOf } from './caller.ts'
 import { foreseeOverride, type OverrideEffect } from './override-effect.ts'
 import { printOverride } from './print-values.ts'
 
+type Parts = Pick<RunningParts, 'fleet' | 'self' | 'served' | 'log' | 'now'>
+
 /** Routes for overrides. Each change is logged. */
-export function addOverrideRoutes(server: FastifyInstance, parts: RunningParts): void {
+export function addOverrideRoutes(server: FastifyInstance, parts: Parts): void {
   const { fleet, served, log } = parts
 
   server.get('/api/v1/overrides', async (): Promise<OverridesBody> => {
@@ -87,13 +89,13 @@ function isMeant({ id, target }: Override, which: string): boolean {
   return id === which || text === which || text === `site:${which}` || text === `service:${which}`
 }
 
-function effectOf({ fleet, served }: RunningParts, overrides: readonly Override[]): OverrideEffect {
+function effectOf({ fleet, served }: Parts, overrides: readonly Override[]): OverrideEffect {
   const { configuration } = served.current.compiled
   return foreseeOverride(overrides, configuration, fleet.watched.table.health.cells)
 }
 
 /** Two drains of one site can be in force. After one is cleared, warns that the other remains. */
-function warnOfRemaining({ fleet }: RunningParts, endpoints: readonly string[]): readonly string[] {
+function warnOfRemaining({ fleet }: Parts, endpoints: readonly string[]): readonly string[] {
   const { inForce } = fleet.overrides
   return inForce
     .filter(({ target }) => endpoints.some((id) => matchesOverride(target, id)))
@@ -101,7 +103,7 @@ function warnOfRemaining({ fleet }: RunningParts, endpoints: readonly string[]):
 }
 
 /** Warns if the override could not be saved: it is in force, but would be lost in a restart. */
-function warnOfDisk({ fleet }: RunningParts): readonly string[] {
+function warnOfDisk({ fleet }: Parts): readonly string[] {
   return fleet.problems.all.flatMap(({ kind, message }) => (kind === 'state_not_saved' ? [message] : []))
 }
 

@@ -4,8 +4,10 @@ import type { RunningParts } from '../running-parts.ts'
 import { addRoute } from './add-route.ts'
 import { ApiError } from './api-error.ts'
 
+type Parts = Pick<RunningParts, 'fleet' | 'served'>
+
 /** The route to which endpoints push their state. */
-export function addPushRoute(server: FastifyInstance, { fleet, served }: RunningParts): void {
+export function addPushRoute(server: FastifyInstance, { fleet, served }: Parts): void {
   addRoute(server, 'PUT /api/v1/push/{check}/{endpoint}', async ({ check, endpoint, ...pushed }, reply) => {
     const { probeTargets } = served.current.compiled.configuration
     const octets = readAddress(endpoint)

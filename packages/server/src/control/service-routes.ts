@@ -10,8 +10,10 @@ import { addRoute } from './add-route.ts'
 import { ApiError } from './api-error.ts'
 import { listEndpoints } from './endpoint-bodies.ts'
 
+type Parts = Pick<RunningParts, 'served' | 'fleet' | 'beatLog' | 'answerRates'>
+
 /** Routes for one service in detail, for the list of services, and for the search. */
-export function addServiceRoutes(server: FastifyInstance, parts: RunningParts): void {
+export function addServiceRoutes(server: FastifyInstance, parts: Parts): void {
   server.get('/api/v1/services', async (): Promise<ServicesBody> => listServices(parts))
   addRoute(server, 'GET /api/v1/services/{service}', async (asked) => describeService(parts, asked))
   addRoute(server, 'GET /api/v1/find', async ({ text }) => find(parts, text.toLowerCase()))
@@ -22,7 +24,7 @@ const NAMES_SHOWN = 20
 const ENDPOINTS_SHOWN = 100
 
 /** Lists all services in a single pass over names and endpoints, because there may be many. */
-function listServices(parts: RunningParts): ServicesBody {
+function listServices(parts: Parts): ServicesBody {
   const { served, answerRates } = parts
   const { configuration, zones } = served.current.compiled
   const names = namesByService(zones, configuration.services.length, NAMES_SHOWN)
@@ -51,7 +53,7 @@ function sumLast(rates: readonly (readonly number[])[]): number | null {
 }
 
 /** The sites of each service, with the number of their endpoints. */
-function sitesByService({ served, fleet }: RunningParts): readonly ServicesBody['services'][number]['sites'][] {
+function sitesByService({ served, fleet }: Parts): readonly ServicesBody['services'][number]['sites'][] {
   const { services, sites, endpoints } = served.current.compiled.configuration
   const { cells } = fleet.watched.table.health
   const pools = services.map(() => new Map<number, { site: string; endpoints: number; up: number; down: number }>())
@@ -67,7 +69,7 @@ function sitesByService({ served, fleet }: RunningParts): readonly ServicesBody[
 }
 
 function describeService(
-  parts: RunningParts,
+  parts: Parts,
   { service: name, endpoint: wanted }: { readonly service: string; readonly endpoint?: string | undefined },
 ): ServiceBody {
   const { served, fleet, beatLog, answerRates } = parts
@@ -114,7 +116,7 @@ function checksOf({ targets }: Watched, endpoints: Iterable<Watched['endpoints']
 const FOUND_SHOWN = 10
 
 /** Finds names that contain the text, which is in lower case. */
-async function find({ served, fleet }: RunningParts, text: string): Promise<FoundBody> {
+async function find({ served, fleet }: Parts, text: string): Promise<FoundBody> {
   const { configuration, zones } = served.current.compiled
   const { sites, services, endpoints } = configuration
   const { cells } = fleet.watched.table.health

@@ -3,13 +3,12 @@ import { setImmediate } from 'node:timers/promises'
 import { REQUESTS, readRequest } from '@windrose/api'
 import { addEarlierFields, withEarlierFields } from '@windrose/compat/api'
 import type { FastifyInstance } from 'fastify'
-import type { RunningParts } from '../running-parts.ts'
 import { ApiError } from './api-error.ts'
-import { buildSummary } from './build-status.ts'
+import { buildSummary, type StatusParts } from './build-status.ts'
 import { type EndpointChoice, listEndpoints } from './endpoint-bodies.ts'
 import { printControl } from './print-values.ts'
 
-export function addStatusRoute(server: FastifyInstance, parts: RunningParts): void {
+export function addStatusRoute(server: FastifyInstance, parts: StatusParts): void {
   server.get('/api/v1/status', async ({ query, socket }, reply) => {
     const read = readRequest(REQUESTS['GET /api/v1/status'], query as object)
     if ('problem' in read) throw new ApiError(400, read.problem)
@@ -31,7 +30,7 @@ const LIMITS = { some: 1000, all: Number.POSITIVE_INFINITY, off: 0 } as const
  * Prints the status as JSON in pieces, and lets other work run between them: a hundred thousand endpoints take a second, and
  * health and snapshots must not wait that long.
  */
-async function* streamStatus(parts: RunningParts, control: string, choice: EndpointChoice): AsyncGenerator<string> {
+async function* streamStatus(parts: StatusParts, control: string, choice: EndpointChoice): AsyncGenerator<string> {
   const { listed, leftOut } = listEndpoints(parts, choice)
   const summary = withEarlierFields('GET /api/v1/status', buildSummary(parts, control))
   let text = `${JSON.stringify({ ...summary, endpointsLeftOut: leftOut }).slice(0, -1)},"endpoints":[`

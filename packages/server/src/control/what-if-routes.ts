@@ -17,8 +17,10 @@ import { ApiError } from './api-error.ts'
 import { mainName } from './main-service.ts'
 import { flattenProblem, printTime } from './print-values.ts'
 
+type Parts = Pick<RunningParts, 'whatIf' | 'served' | 'fleet' | 'history' | 'traffic' | 'now'>
+
 /** Routes for explanations, simulations and replays, which change nothing. Slow ones run in a separate thread, one at a time. */
-export function addWhatIfRoutes(server: FastifyInstance, parts: RunningParts): void {
+export function addWhatIfRoutes(server: FastifyInstance, parts: Parts): void {
   const { whatIf, served, fleet, history, now } = parts
   const readers = new DatabaseReaders()
   const present = () => presentState(served.current, fleet, now())
