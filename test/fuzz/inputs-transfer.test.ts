@@ -1,5 +1,6 @@
 import { createServer } from 'node:net'
 import { composeMessage, type Name, parseMessage, queryMessage, Rtype, readMasterFile, readName } from '@windrose/dns'
+import { frameMessage } from '@windrose/dns-client'
 import type { TsigKey, ZoneCopy } from '@windrose/nameserver'
 import { checkTsig, readTsigKey, sendZone, TsigSession } from '@windrose/transfer'
 import { buildZone, compileZones } from '@windrose/zone'
@@ -48,7 +49,7 @@ test('any transfer ends with the whole zone or an error', async () => {
       if (messages === undefined) {
         const soa = { ...queryMessage({ qname: apex, qtype: Rtype.SOA }), id: octets.readUInt16BE(2), qr: true }
         const checked = checkTsig(asked, [key], seconds)!
-        socket.write(framed(checked.sign(composeMessage({ ...soa, answers: [records[0]!] }))))
+        socket.write(frameMessage(checked.sign(composeMessage({ ...soa, answers: [records[0]!] }))))
         return
       }
       const all = [...{ [Symbol.iterator]: () => messages }]
@@ -56,7 +57,7 @@ test('any transfer ends with the whole zone or an error', async () => {
       for (const [i, message] of all.entries()) {
         const sent = i === spoilt ? hostilePacket(message, random) : message
         // Some messages are lost, or have a wrong length.
-        if (i !== spoilt || random() < 0.8) socket.write(random() < 0.95 ? framed(sent) : sent)
+        if (i !== spoilt || random() < 0.8) socket.write(random() < 0.95 ? frameMessage(sent) : sent)
       }
       socket.end()
     })
@@ -73,7 +74,3 @@ test('any transfer ends with the whole zone or an error', async () => {
   server.close()
   expect([...results].map((zone) => zone.split('\n').length - 1)).toEqual([records.length])
 })
-
-function framed(message: Uint8Array): Buffer {
-  return Buffer.concat([Buffer.of(message.length >> 8, message.length & 255), message])
-}

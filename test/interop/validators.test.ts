@@ -4,6 +4,7 @@ import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { printRdata, Rcode, Rtype } from '@windrose/dns'
+import { frameMessage } from '@windrose/dns-client'
 import type { Scene } from '../../packages/nameserver/src/scene.arbitraries.ts'
 import { freePort } from '../../packages/store/src/free-port.fixture.ts'
 import { eventually, Running } from '../support/processes.ts'
@@ -54,7 +55,7 @@ describe('third-party validators', () => {
       connection.on('error', () => undefined)
       connection.on('data', (octets) => {
         const response = served.send(octets.subarray(2), { tcp: true })!
-        connection.write(Buffer.concat([Buffer.from([response.length >> 8, response.length & 255]), response]))
+        connection.write(frameMessage(response))
       })
     })
     await new Promise<void>((resolve) => udp.bind(port, host, resolve))

@@ -9,6 +9,7 @@ import {
   readMasterFile,
   readName,
 } from '@windrose/dns'
+import { frameMessage } from '@windrose/dns-client'
 import type { TsigKey } from '@windrose/nameserver'
 import { readTsigKey, sendNotify } from '@windrose/transfer'
 import { openQuery } from '../../packages/transfer/src/tsig.ts'
@@ -46,7 +47,7 @@ beforeAll(async () => {
       const isTransfer = message.questions[0]!.qtype === Rtype.AXFR
       const messages = (isTransfer ? zone : zone.slice(0, 1)).map((record) => {
         const answer = session!.sign(composeMessage({ ...message, qr: true, answers: [record], additionals: [] }))
-        return Buffer.concat([Buffer.of(answer.length >> 8, answer.length & 255), answer])
+        return frameMessage(answer)
       })
       for (const part of isTransfer ? damage(messages) : messages) if (socket.writable) socket.write(part)
       if (isTransfer) socket.end()
@@ -147,5 +148,5 @@ test.each([
 function unsigned(framed: Buffer): Buffer {
   const message = parseMessage(framed.subarray(2)) as Message
   const bare = composeMessage({ ...message, additionals: [] })
-  return Buffer.concat([Buffer.of(bare.length >> 8, bare.length & 255), bare])
+  return frameMessage(bare)
 }

@@ -1,4 +1,5 @@
 import { connect, type Socket } from 'node:net'
+import { FrameReader, frameMessage } from '@windrose/dns-client'
 import { eventually } from './processes.ts'
 
 /** A TCP connection to a name server, with the received messages and whether it was closed. */
@@ -7,11 +8,11 @@ export class TcpClient {
   /** Response packets, without their length fields. */
   readonly responses: Uint8Array[] = []
   closed = false
-  #rest: Buffer = Buffer.alloc(0)
 
   private constructor(socket: Socket) {
     this.socket = socket
-    socket.on('data', (octets) => this.#take(octets))
+    const frames = new FrameReader()
+    socket.on('data', (octets) => this.responses.push(...frames.read(octets)))
     socket.on('error', () => undefined)
     socket.on('end', () => {
       this.closed = true
@@ -30,7 +31,7 @@ export class TcpClient {
 
   /** Sends queries with their length fields, in one segment. */
   send(...queries: Uint8Array[]): void {
-    this.socket.write(Buffer.concat(queries.flatMap((query) => [lengthOf(query), query])))
+    this.socket.write(Buffer.concat(queries.map(frameMessage)))
   }
 
   /** Waits for this total number of responses. */
@@ -53,17 +54,4 @@ export class TcpClient {
   close(): void {
     this.socket.destroy()
   }
-
-  #take(octets: Uint8Array): void {
-    this.#rest = Buffer.concat([this.#rest, octets])
-    while (this.#rest.length >= 2 && this.#rest.length >= 2 + this.#rest.readUInt16BE(0)) {
-      const end = 2 + this.#rest.readUInt16BE(0)
-      this.responses.push(this.#rest.subarray(2, end))
-      this.#rest = this.#rest.subarray(end)
-    }
-  }
-}
-
-function lengthOf(packet: Uint8Array): Uint8Array {
-  return Uint8Array.of(packet.length >>> 8, packet.length & 0xff)
 }

@@ -4,6 +4,7 @@ import { connect } from 'node:net'
 import { setTimeout as pause } from 'node:timers/promises'
 import { parentPort, workerData } from 'node:worker_threads'
 import { composeMessage, type Name, parseMessage, queryMessage, Rtype, readName } from '@windrose/dns'
+import { frameMessage } from '@windrose/dns-client'
 
 /**
  * Thread entry point. For each name that it receives, it sends queries over many sockets until all of them have received two
@@ -31,7 +32,7 @@ async function openTcp(): Promise<Ask> {
   const socket = connect(port, '127.0.0.1')
   await once(socket, 'connect')
   return async (query) => {
-    socket.write(Buffer.concat([Uint8Array.of(query.length >> 8, query.length & 255), query]))
+    socket.write(frameMessage(query))
     const [response] = (await once(socket, 'data')) as [Buffer]
     return response.subarray(2)
   }

@@ -1,5 +1,6 @@
 import { connect } from 'node:net'
 import { setTimeout as pause } from 'node:timers/promises'
+import { frameMessage } from '@windrose/dns-client'
 
 export interface TcpResult {
   readonly asked: number
@@ -29,7 +30,7 @@ export function askOverTcp(port: number, query: Uint8Array, perSecond: number): 
         if (!isAnswered) lost++
         resolve()
       })
-      socket.write(Buffer.concat([Uint8Array.of(query.length >> 8, query.length & 255), query]))
+      socket.write(frameMessage(query))
     })
     open.add(answered)
     void answered.then(() => open.delete(answered))

@@ -1,6 +1,7 @@
 import { createSocket, type Socket as UdpSocket } from 'node:dgram'
 import type { AddressInfo } from 'node:net'
 import { createServer as createTlsServer } from 'node:tls'
+import { frameMessage } from '@windrose/dns-client'
 import type { DnsCheck } from '@windrose/health'
 import dns2 from 'dns2'
 import fc from 'fast-check'
@@ -59,7 +60,6 @@ async function serveUdp(respond: (query: Buffer) => Buffer[], heard: dns2.Packet
   return (socket.address() as AddressInfo).port
 }
 
-const frame = (message: Buffer) => Buffer.concat([Buffer.from([message.length >> 8, message.length & 255]), message])
 const serveTcp = (respond: (query: Buffer) => Buffer) =>
   serve((socket) =>
     socket.once('data', (octets: Buffer) => {
@@ -83,7 +83,7 @@ describe('a dns check', () => {
     expect(await runProbe({ ...asking, port: udp })).toMatchObject(good)
     const udp6 = await serveUdp((query) => [answer(query)], [], '::1')
     expect(await runProbe({ ...asking, port: udp6 }, '::1')).toMatchObject(good)
-    const tcp = await serveTcp((query) => frame(answer(query)))
+    const tcp = await serveTcp((query) => frameMessage(answer(query)))
     expect(await runProbe({ ...asking, port: tcp, transport: 'tcp' })).toMatchObject(good)
     await untilNoSockets()
   })
@@ -95,7 +95,7 @@ describe('a dns check', () => {
         createTlsServer(authority.issue('DNS:www.test,IP:127.0.0.1', days), (socket) =>
           socket
             .on('error', () => undefined)
-            .once('data', (octets: Buffer) => socket.write(frame(answer(octets.subarray(2))))),
+            .once('data', (octets: Buffer) => socket.write(frameMessage(answer(octets.subarray(2))))),
         ),
       )
     const tls = { verify: true, caFile: authority.caFile }
@@ -211,7 +211,7 @@ describe('a dns check', () => {
   })
 
   test.each([
-    ['stops in the middle', (query: Buffer) => frame(answer(query)).subarray(0, 20), 'no answer in time'],
+    ['stops in the middle', (query: Buffer) => frameMessage(answer(query)).subarray(0, 20), 'no answer in time'],
     ['sends an empty message', () => Buffer.from([0, 0]), 'not a DNS response'],
   ])('a dns check over TCP fails if the server %s', async (_, respond, reason) => {
     const port = await serveTcp(respond)
@@ -221,7 +221,10 @@ describe('a dns check', () => {
 
   test('ignores a response to another query over TCP, too', async () => {
     const port = await serveTcp((query) =>
-      Buffer.concat([frame(answer(query, { id: Packet.parse(query).header.id ^ 1 })), frame(answer(query))]),
+      Buffer.concat([
+        frameMessage(answer(query, { id: Packet.parse(query).header.id ^ 1 })),
+        frameMessage(answer(query)),
+      ]),
     )
     expect(await runProbe({ ...asking, port, transport: 'tcp' })).toMatchObject({ outcome: 'success' })
   })

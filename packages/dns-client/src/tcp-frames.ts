@@ -1,6 +1,10 @@
 /** Over TCP each message follows its length in two octets (RFC 1035 section 4.2.2). */
 export function frameMessage(message: Uint8Array): Buffer {
-  return Buffer.concat([Buffer.of(message.length >> 8, message.length & 0xff), message])
+  const framed = Buffer.allocUnsafe(2 + message.length)
+  framed[0] = message.length >>> 8
+  framed[1] = message.length
+  framed.set(message, 2)
+  return framed
 }
 
 /** Splits the octets of a connection into messages. It holds less than one message, so at most 64 KiB. */

@@ -9,6 +9,7 @@ import {
   Rtype,
   readName,
 } from '@windrose/dns'
+import { frameMessage } from '@windrose/dns-client'
 import type { TsigKey } from '@windrose/nameserver'
 import { type ReceivedZone, receiveZone, type ZoneRequest } from './receive-zone.ts'
 import { readSoaTimes } from './soa-times.ts'
@@ -45,7 +46,7 @@ async function withPrimary(
       let sent = 0
       const answer = (...answers: Rr[]): Buffer => {
         const message = composeMessage({ ...queryMessage({ ...questions[0]!, id }), qr: true, answers })
-        return framed(session && sent++ < signing.count ? session.sign(message) : message)
+        return frameMessage(session && sent++ < signing.count ? session.sign(message) : message)
       }
       if (questions[0]!.qtype === Rtype.SOA) socket.write(answer(soa(7)))
       else send(socket, answer)
@@ -61,10 +62,6 @@ async function withPrimary(
   } finally {
     server.close()
   }
-}
-
-function framed(octets: Uint8Array): Buffer {
-  return Buffer.concat([Buffer.of(octets.length >> 8, octets.length & 255), octets])
 }
 
 test('a zone is received in any number of messages and pieces, and starts with the times of its SOA', async () => {

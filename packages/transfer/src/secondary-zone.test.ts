@@ -1,5 +1,6 @@
 import { createServer, type Server } from 'node:net'
 import { composeMessage, type Message, type Name, parseMessage, Rtype, readMasterFile, readName } from '@windrose/dns'
+import { frameMessage } from '@windrose/dns-client'
 import { SecondaryZone } from './secondary-zone.ts'
 
 const NOW = 1_800_000_000_000
@@ -36,7 +37,7 @@ async function openPrimary(serial: number): Promise<{ readonly server: Server; r
       const query = parseMessage(octets.subarray(2)) as Message
       const answers = query.questions[0]!.qtype === Rtype.AXFR ? [...records, ...records] : records
       const answer = composeMessage({ ...query, qr: true, answers })
-      socket.write(Buffer.concat([Buffer.of(answer.length >> 8, answer.length & 255), answer]))
+      socket.write(frameMessage(answer))
     })
   })
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))

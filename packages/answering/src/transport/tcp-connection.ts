@@ -1,4 +1,5 @@
 import type { Socket } from 'node:net'
+import { frameMessage } from '@windrose/dns-client'
 import { readAddress } from '@windrose/ip'
 import { Exchange, SILENCE } from '@windrose/nameserver'
 
@@ -150,23 +151,15 @@ export class TcpConnection {
     const transfer = this.#beginTransfer?.(exchange)
     if (transfer !== undefined) return this.#sendNext(transfer)
     const length = this.#respond(exchange)
-    return length === SILENCE ? undefined : withLength(exchange.out.subarray(0, length))
+    return length === SILENCE ? undefined : frameMessage(exchange.out.subarray(0, length))
   }
 
   /** The next message of a zone transfer; empty at the end. */
   #sendNext(transfer: Iterator<Uint8Array, undefined>): Uint8Array {
     const { value } = transfer.next()
     this.#transfer = value && transfer
-    return value === undefined ? NOTHING : withLength(value)
+    return value === undefined ? NOTHING : frameMessage(value)
   }
-}
-
-function withLength(message: Uint8Array): Uint8Array {
-  const framed = new Uint8Array(LENGTH_OCTETS + message.length)
-  framed[0] = message.length >>> 8
-  framed[1] = message.length
-  framed.set(message, LENGTH_OCTETS)
-  return framed
 }
 
 function lengthAt(octets: Uint8Array): number {
