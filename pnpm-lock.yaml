@@ -131,6 +131,9 @@ importers:
       '@windrose/dns':
         specifier: workspace:*
         version: link:../dns
+      '@windrose/dns-client':
+        specifier: workspace:*
+        version: link:../dns-client
       '@windrose/ip':
         specifier: workspace:*
         version: link:../ip
@@ -344,6 +347,9 @@ importers:
       '@windrose/steering':
         specifier: workspace:*
         version: link:../steering
+      '@windrose/system':
+        specifier: workspace:*
+        version: link:../system
       csv-parse:
         specifier: 7.0.3
         version: 7.0.3

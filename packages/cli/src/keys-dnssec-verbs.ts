@@ -13,9 +13,9 @@ import {
   type ZoneKey,
 } from '@windrose/config'
 import { type Name, printName, printRdata, Rtype, readName } from '@windrose/dns'
+import { replaceFileSync } from '@windrose/system'
 import { CommandFailure, ExitCode } from './exit-code.ts'
 import { print, say, table } from './output.ts'
-import { replaceFile } from './replace-file.ts'
 
 const DAY_SECONDS = 86_400
 
@@ -158,8 +158,8 @@ function writeKey(key: ZoneKey, dir: string, { texts = printZoneKey(key), like =
     const model = join(dir, `${like.name}.private`)
     const { uid, gid } = statSync(existsSync(model) ? model : dir)
     const owner = process.getuid?.() === 0 ? { uid, gid } : {}
-    replaceFile(join(dir, `${key.name}.private`), texts.privateText, { mode: 0o600, ...owner })
-    replaceFile(join(dir, `${key.name}.key`), texts.publicText, { mode: 0o644, ...owner })
+    replaceFileSync(join(dir, `${key.name}.private`), texts.privateText, { mode: 0o600, ...owner })
+    replaceFileSync(join(dir, `${key.name}.key`), texts.publicText, { mode: 0o644, ...owner })
   } catch (error) {
     throw new CommandFailure(`cannot write to ${dir}: ${(error as Error).message}`)
   }

@@ -2,9 +2,9 @@ import { generateKeyPairSync, type KeyObject } from 'node:crypto'
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { printFleetKeys, readFleetKeys, readWriterKey } from '@windrose/store'
+import { replaceFileSync } from '@windrose/system'
 import { CommandFailure, ExitCode } from './exit-code.ts'
 import { say } from './output.ts'
-import { replaceFile } from './replace-file.ts'
 
 interface FleetKeysWish {
   /** `VANTAGE/NAME` of each member. */
@@ -40,7 +40,7 @@ export function makeFleetKeys({ servers, agents, dir, isRotation }: FleetKeysWis
       if (known.length > 0 && !isRotation) say(`${member} already has a key: use --rotate to add another`)
       else keys.set(member, [...known, makeKey(dir, member)])
     }
-    replaceFile(fleetFile, `# Public keys of the fleet, made by "windrose keys fleet"\n${printFleetKeys(keys)}`)
+    replaceFileSync(fleetFile, `# Public keys of the fleet, made by "windrose keys fleet"\n${printFleetKeys(keys)}`)
   } catch (error) {
     throw new CommandFailure(`cannot write to ${dir}: ${(error as Error).message}`)
   }

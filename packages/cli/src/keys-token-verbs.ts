@@ -2,10 +2,10 @@ import { randomBytes } from 'node:crypto'
 import { existsSync, readFileSync } from 'node:fs'
 import type { Role } from '@windrose/config'
 import { hasExpired, hashToken, type KeptToken, printTokens, readTokens } from '@windrose/config/control-tokens'
+import { replaceFileSync } from '@windrose/system'
 import { readDurationOption } from './duration-option.ts'
 import { CommandFailure, ExitCode } from './exit-code.ts'
 import { print, say, table } from './output.ts'
-import { replaceFile } from './replace-file.ts'
 
 interface TokenWish {
   readonly name: string
@@ -74,7 +74,7 @@ function readKept(file: string): readonly KeptToken[] {
 
 function write(file: string, tokens: readonly KeptToken[]): void {
   try {
-    replaceFile(
+    replaceFileSync(
       file,
       `# Tokens of the control API, by their hashes. Made by "windrose keys token"\n${printTokens(tokens)}`,
     )

@@ -1,8 +1,8 @@
-import { existsSync, mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, statSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { threadId } from 'node:worker_threads'
 import { gunzipSync } from 'node:zlib'
+import { replaceFileSync } from '@windrose/system'
 
 /**
  * The database for configurations without one: DB-IP City Lite, reduced to cells (see geo-data/README.md). Throws if the
@@ -15,10 +15,8 @@ export function defaultDatabase(): string {
   const packed = includedFile('included.mmdb.gz')
   const file = beside(UNPACKED)
   if ((statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? 0) < statSync(packed).mtimeMs) {
-    const next = `${file}.${process.pid}.${threadId}`
     mkdirSync(dirname(file), { recursive: true })
-    writeFileSync(next, gunzipSync(readFileSync(packed)))
-    renameSync(next, file)
+    replaceFileSync(file, gunzipSync(readFileSync(packed)))
   }
   return file
 }

@@ -1,4 +1,4 @@
-import { mkdirSync, renameSync, writeFileSync } from 'node:fs'
+import { mkdirSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import type { Answering } from '@windrose/answering'
@@ -17,6 +17,7 @@ import {
   type ZoneSerials,
 } from '@windrose/snapshot'
 import type { Source } from '@windrose/system'
+import { replaceFileSync } from '@windrose/system'
 import { sendNotify } from '@windrose/transfer'
 import { isLoopback } from './control/guard.ts'
 import type { Logger } from './log.ts'
@@ -65,8 +66,8 @@ export function feedSecondaries({ served, zoneRenewer, fleet, answering, log, no
     const file = serialsFile(stateDir)
     try {
       mkdirSync(dirname(file), { recursive: true })
-      writeFileSync(`${file}.new`, JSON.stringify(content))
-      renameSync(`${file}.new`, file)
+      // Not in the background: the next compilation reads it, and must not give the same serial to other content.
+      replaceFileSync(file, JSON.stringify(content))
     } catch (error) {
       log.error({ event: 'serials_not_saved', err: error }, `${file} not saved: secondaries may transfer zones again`)
     }

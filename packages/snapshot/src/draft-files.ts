@@ -1,7 +1,8 @@
-import { mkdir, rename, writeFile } from 'node:fs/promises'
+import { mkdir } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import type { FileContents } from '@windrose/config'
 import type { Log, Source } from '@windrose/system'
+import { replaceFile } from '@windrose/system'
 import type { CompileRefusal } from './compile/compiled.ts'
 import { logProblems, type ReloadFailure } from './reload-outcome.ts'
 
@@ -66,8 +67,7 @@ export class DraftFiles {
     for (const [file, text] of drafts) {
       try {
         await mkdir(dirname(file), { recursive: true })
-        await writeFile(`${file}.new`, text, { flush: true })
-        await rename(`${file}.new`, file)
+        await replaceFile(file, (draft) => draft.writeFile(text))
         // There may be a newer one already.
         if (this.#unsaved.get(file) === text) this.#unsaved.delete(file)
       } catch (error) {

@@ -1,5 +1,6 @@
-import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { replaceFileSync } from '@windrose/system'
 
 /**
  * The stopped sites of the demo: a file in its state directory that `demo kill` and `demo heal` write, and that the demo watches.
@@ -14,9 +15,7 @@ export function readDownSites(stateDir: string): Set<string> {
 
 export function writeDownSites(stateDir: string, sites: ReadonlySet<string>): void {
   mkdirSync(stateDir, { recursive: true, mode: 0o700 })
-  const next = join(stateDir, `${FILE}.next`)
-  writeFileSync(next, JSON.stringify([...sites]))
-  renameSync(next, join(stateDir, FILE))
+  replaceFileSync(join(stateDir, FILE), JSON.stringify([...sites]))
 }
 
 const FILE = 'down-sites.json'

@@ -12,9 +12,9 @@ import {
   VOTES_MIN,
 } from '@windrose/geo'
 import { isSpecialPurpose } from '@windrose/ip'
+import { replaceFileSync } from '@windrose/system'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, printJson, say } from '../output.ts'
-import { replaceFile } from '../replace-file.ts'
 import { sayProblems } from '../say-problems.ts'
 import { readLines } from './read-lines.ts'
 import { SampleReader } from './read-sample.ts'
@@ -135,7 +135,7 @@ const REASONS = {
 
 function write(file: string, text: string): void {
   try {
-    replaceFile(file, text)
+    replaceFileSync(file, text)
   } catch (error) {
     throw new CommandFailure(`cannot write ${file}: ${(error as Error).message}`)
   }

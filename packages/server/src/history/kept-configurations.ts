@@ -1,8 +1,9 @@
-import { mkdir, readdir, readFile, rename, rm, stat, utimes, writeFile } from 'node:fs/promises'
+import { mkdir, readdir, readFile, rm, stat, utimes } from 'node:fs/promises'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { gunzip, gzip } from 'node:zlib'
 import type { FileContents } from '@windrose/config'
+import { replaceFile } from '@windrose/system'
 
 /**
  * The files of the configurations that were served in the last week, to explain answers of then. A configuration is one file,
@@ -26,9 +27,8 @@ export class KeptConfigurations {
     )
     if (!isKnown && sizeOf(contents) <= LARGEST) {
       await mkdir(this.#folder, { recursive: true, mode: 0o700 })
-      await writeFile(`${file}.new`, await promisify(gzip)(pack(contents)), { mode: 0o600 })
-      await utimes(`${file}.new`, now, now)
-      await rename(`${file}.new`, file)
+      const packed = await promisify(gzip)(pack(contents))
+      await replaceFile(file, (draft) => draft.writeFile(packed).then(() => draft.utimes(now, now)), 0o600)
     }
     await this.#prune(nowMs)
   }

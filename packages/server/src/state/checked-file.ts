@@ -1,42 +1,27 @@
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
-import { open, rename, rm } from 'node:fs/promises'
-import { dirname } from 'node:path'
+import type { FileHandle } from 'node:fs/promises'
+import { replaceFile } from '@windrose/system'
 
 /**
- * Writes state that survives restarts, readable only by its owner. The new file is written next to the old one and renamed over
- * it, so a crash leaves the old or the new file, never half of one. The first line is the SHA-256 of the rest, which is JSON with
- * a format version.
+ * Writes state that survives restarts, readable only by its owner. The first line is the SHA-256 of the rest, which is JSON with a
+ * format version.
  *
  * The state of very many endpoints is written in pieces, with other work of the thread in between: `content` must not change
  * meanwhile. Resolves when the data is on the disk, which may take long. Call it for one write at a time per file.
  */
 export async function writeCheckedFile(file: string, format: number, content: object): Promise<void> {
-  const beside = `${file}.new-${process.pid}`
-  await rm(beside, { force: true })
-  try {
-    const written = await open(beside, 'wx', 0o600)
-    try {
-      const hash = createHash('sha256')
-      await written.writeFile(`${UNKNOWN_DIGEST}\n`)
-      for (const piece of inPieces({ format, ...content })) {
-        hash.update(piece)
-        await written.writeFile(piece)
-      }
-      await written.writeFile('\n')
-      await written.write(hash.digest('hex'), 0)
-      await written.sync()
-    } finally {
-      await written.close()
+  const write = async (draft: FileHandle): Promise<void> => {
+    const hash = createHash('sha256')
+    await draft.writeFile(`${UNKNOWN_DIGEST}\n`)
+    for (const piece of inPieces({ format, ...content })) {
+      hash.update(piece)
+      await draft.writeFile(piece)
     }
-    await rename(beside, file)
-    const folder = await open(dirname(file))
-    await folder.sync().finally(() => folder.close())
-  } catch (error) {
-    // On a full disk, half a file would take the last free space.
-    await rm(beside, { force: true })
-    throw error
+    await draft.writeFile('\n')
+    await draft.write(hash.digest('hex'), 0)
   }
+  await replaceFile(file, write, 0o600)
 }
 
 /** Takes the place of the digest until the rest is written. */
