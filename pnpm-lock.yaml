@@ -176,9 +176,6 @@ importers:
 
   packages/cli:
     dependencies:
-      '@windrose/agent':
-        specifier: workspace:*
-        version: link:../agent
       '@windrose/answering':
         specifier: workspace:*
         version: link:../answering
@@ -200,9 +197,6 @@ importers:
       '@windrose/geo':
         specifier: workspace:*
         version: link:../geo
-      '@windrose/health':
-        specifier: workspace:*
-        version: link:../health
       '@windrose/importers':
         specifier: workspace:*
         version: link:../importers
@@ -218,9 +212,6 @@ importers:
       '@windrose/snapshot':
         specifier: workspace:*
         version: link:../snapshot
-      '@windrose/steering':
-        specifier: workspace:*
-        version: link:../steering
       '@windrose/store':
         specifier: workspace:*
         version: link:../store

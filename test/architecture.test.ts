@@ -41,6 +41,13 @@ describe('the packages', () => {
     expect(/```mermaid\ngraph BT\n(.*?)\n```/s.exec(page)?.[1]?.split('\n')).toEqual(drawing)
   })
 
+  test('import other packages through their index', () => {
+    const bypasses = SOURCES.flatMap(({ path, imports }) =>
+      imports.filter((target) => /^@windrose\/.+\//.test(target)).map((target) => `${path} -> ${target}`),
+    )
+    expect(bypasses).toEqual([])
+  })
+
   test('never reach into another package by a relative path', () => {
     const trespassers = SOURCES.flatMap((source) =>
       source.imports

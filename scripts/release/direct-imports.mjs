@@ -14,7 +14,7 @@ export const directImports = {
       const [, name, file = 'index'] = /^@windrose\/([^/]+)(?:\/(.+))?$/.exec(path)
       return { path: join(sourcesOf(name), `${file}.ts`) }
     })
-    onLoad({ filter: /\/packages\/[^/]+\/src\/.*\.ts$/ }, async ({ path }) => ({
+    onLoad({ filter: /\/packages\/[^/]+\/src\/.*\.tsx?$/ }, async ({ path }) => ({
       contents: (await readFile(path, 'utf8')).replace(
         /^import \{([^}]*)\} from '@windrose\/([^/']+)'$/gm,
         (_, names, name) =>
@@ -22,7 +22,7 @@ export const directImports = {
             .map((one) => importDirectly(one, exportsOf(name)))
             .join('; '),
       ),
-      loader: 'ts',
+      loader: path.endsWith('.tsx') ? 'tsx' : 'ts',
     }))
   },
 }

@@ -13,9 +13,13 @@ export type {
   UnitsBody,
 } from './explanation.ts'
 export type { Value, Weight } from './fields.ts'
+export { foreseeLoads } from './foresee-loads.ts'
 export type { ActionBody, AuditBody, LoadHistoryBody } from './history.ts'
+export { incidentText, largestMove } from './incident-text.ts'
 export type { IncidentBody, IncidentsBody } from './incidents.ts'
+export { isDown, type Judgement, judge } from './judge.ts'
 export { NEEDED_ROLES } from './needed-roles.ts'
+export { composeOpenApi } from './openapi.ts'
 export type {
   EffectBody,
   OverrideBody,
@@ -37,6 +41,7 @@ export {
   type StateChange,
   type WhatIf,
 } from './requests.ts'
+export { learntText, routeText } from './route-text.ts'
 export type { Routes } from './routes.ts'
 export type { FoundBody, ServiceBody, ServicesBody } from './services.ts'
 export type { SessionBody } from './session.ts'
@@ -54,6 +59,8 @@ export type {
   SimulationBody,
   SiteShareBody,
 } from './simulation.ts'
+export { titlesOf } from './site-titles.ts'
+export { splitLinks } from './split-links.ts'
 export type {
   CauseBody,
   EndpointBody,
@@ -65,4 +72,7 @@ export type {
   StatusBody,
 } from './status.ts'
 export type { TrafficBody } from './traffic.ts'
+export { queryCount, queryRate, trafficWords } from './traffic-words.ts'
 export type { TransitionBody, TransitionsBody } from './transitions.ts'
+export { WEIGHT_HEADINGS, WEIGHT_NOTES, WEIGHT_WORDS } from './weights.ts'
+export { clock, countWords, duration, hourMinute, listLosses, listWords, partWords, percent } from './words.ts'

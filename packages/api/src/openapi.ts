@@ -1,4 +1,4 @@
-import { EARLIER_FIELDS, EARLIER_ROUTES, type EarlierRoute } from '@windrose/compat/api'
+import { EARLIER_FIELDS, EARLIER_ROUTES, type EarlierRoute } from '@windrose/compat'
 import * as z from 'zod'
 import * as challenges from './challenges.ts'
 import * as clients from './clients.ts'

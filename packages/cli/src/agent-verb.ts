@@ -1,4 +1,4 @@
-import { findExposure } from '@windrose/config/exposed-secret'
+import { findExposure } from '@windrose/config'
 import { createLog, ListenRefused, notifySystemd, type RunningAgent, runAgent } from '@windrose/server'
 import { StartRefused } from '@windrose/snapshot'
 import { CommandFailure, ExitCode } from './exit-code.ts'

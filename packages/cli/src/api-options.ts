@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { defaultStateDir } from '@windrose/config/state-dir'
+import { defaultStateDir } from '@windrose/config'
 import { type Command, Option } from 'commander'
 import { ControlClient } from './control-client.ts'
 

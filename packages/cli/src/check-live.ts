@@ -2,7 +2,7 @@ import { type Configuration, readConfiguration, readServerAddress, SERVER_EXAMPL
 import { equalNames, isWildcard, printName, Rtype, readName } from '@windrose/dns'
 import { resolverAddresses } from '@windrose/dns-client'
 import { printAddress } from '@windrose/ip'
-import { checkDelegation, type DelegatedZone } from '@windrose/server/delegation/check-delegation'
+import { checkDelegation, type DelegatedZone } from '@windrose/server'
 import { compileZones } from '@windrose/zone'
 import { count } from './count.ts'
 import { CommandFailure, ExitCode } from './exit-code.ts'

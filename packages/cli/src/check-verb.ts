@@ -1,4 +1,4 @@
-import { withPlace } from '@windrose/compat/command-line'
+import { withPlace } from '@windrose/compat'
 import { readConfiguration } from '@windrose/config'
 import { warnOfLostNames } from '@windrose/snapshot'
 import { count } from './count.ts'

@@ -1,5 +1,5 @@
 import type { AuditBody } from '@windrose/api'
-import { earlierAuditRows, OVERRIDE_HISTORY, translateArguments } from '@windrose/compat/command-line'
+import { earlierAuditRows, OVERRIDE_HISTORY, translateArguments } from '@windrose/compat'
 import type { Command } from 'commander'
 import { type ApiOptions, clientOf, withApi } from './api-options.ts'
 import { CommandFailure, ExitCode } from './exit-code.ts'

@@ -3,7 +3,7 @@ import { chmodSync, chownSync, mkdtempSync, readdirSync, readFileSync, rmSync, s
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Role } from '@windrose/config'
-import { findToken, type KeptToken, readTokens } from '@windrose/config/control-tokens'
+import { findToken, type KeptToken, readTokens } from '@windrose/config'
 import { printPublicKey, readFleetKeys, readPrivateKey } from '@windrose/store'
 import { RedisServer } from '../../store/src/redis-server.fixture.ts'
 import { makeFleetKeys } from './keys-fleet-verb.ts'

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { StatusBody } from '@windrose/api'
-import { judge } from '@windrose/api/judge'
+import { judge } from '@windrose/api'
 import type { ControlClient } from './control-client.ts'
 import { paint, print } from './output.ts'
 

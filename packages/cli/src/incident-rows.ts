@@ -1,5 +1,5 @@
 import type { IncidentBody } from '@windrose/api'
-import { incidentText } from '@windrose/api/incident-text'
+import { incidentText } from '@windrose/api'
 import { paint } from './output.ts'
 
 /** The events of an incident, each with its time. The last cached answers may expire in the future. */

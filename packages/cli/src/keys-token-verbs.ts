@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { existsSync, readFileSync } from 'node:fs'
 import type { Role } from '@windrose/config'
-import { hasExpired, hashToken, type KeptToken, printTokens, readTokens } from '@windrose/config/control-tokens'
+import { hasExpired, hashToken, type KeptToken, printTokens, readTokens } from '@windrose/config'
 import { replaceFileSync } from '@windrose/system'
 import { readDurationOption } from './duration-option.ts'
 import { CommandFailure, ExitCode } from './exit-code.ts'

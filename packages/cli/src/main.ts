@@ -1,4 +1,4 @@
-import { isJournal } from '@windrose/server/journal'
+import { isJournal } from '@windrose/server'
 import { CommanderError } from 'commander'
 import { addEarlierVerbs, withTodaysWords } from './earlier-verbs.ts'
 import { CommandFailure, ExitCode } from './exit-code.ts'

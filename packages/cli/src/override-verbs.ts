@@ -7,9 +7,8 @@ import type {
   OverridesBody,
   OverridesClearedBody,
 } from '@windrose/api'
-import { WEIGHT_WORDS } from '@windrose/api/weights'
-import { percent } from '@windrose/api/words'
-import { heldPools } from '@windrose/compat/command-line'
+import { percent, WEIGHT_WORDS } from '@windrose/api'
+import { heldPools } from '@windrose/compat'
 import type { ControlClient } from './control-client.ts'
 import { count } from './count.ts'
 import { readDurationOption } from './duration-option.ts'

@@ -1,4 +1,4 @@
-import { BUILD, printBuild } from '@windrose/server/version'
+import { BUILD, printBuild } from '@windrose/server'
 import { Command, Option } from 'commander'
 import { addMigration } from './add-migration.ts'
 import { type ApiOptions, clientOf, localApi, withApi } from './api-options.ts'

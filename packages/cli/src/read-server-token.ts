@@ -1,6 +1,6 @@
 import { closeSync, constants, fstatSync, lstatSync, openSync, readFileSync, readlinkSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
-import { isRunning } from '@windrose/server/state/process-identity'
+import { isRunning } from '@windrose/server'
 
 /**
  * Reads the token file that a server names. While windrose is stopped, any program can listen on its port and name a secret of

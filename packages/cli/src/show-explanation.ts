@@ -8,7 +8,7 @@ import type {
   PickBody,
   UnitsBody,
 } from '@windrose/api'
-import { learntText, routeText } from '@windrose/api/route-text'
+import { learntText, routeText } from '@windrose/api'
 import type { ControlClient } from './control-client.ts'
 import { paint, print, printJson } from './output.ts'
 import { WHAT_IF_TIMEOUT_MS } from './what-if/from-configuration.ts'

@@ -1,5 +1,5 @@
 import type { OverridesBody, SiteBody, StatusBody } from '@windrose/api'
-import { printBuild } from '@windrose/server/version'
+import { printBuild } from '@windrose/server'
 import { age, paint, table } from './output.ts'
 
 /** Tables of the servers, agents and stores; empty if this server has no store. */

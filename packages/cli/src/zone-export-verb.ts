@@ -1,7 +1,7 @@
 import type { KeyObject } from 'node:crypto'
 import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
-import { signWithKey } from '@windrose/config/sign-with-key'
+import { signWithKey } from '@windrose/config'
 import { exportZone } from '@windrose/snapshot'
 import { sayProblems } from './say-problems.ts'
 import { fromConfiguration } from './what-if/from-configuration.ts'

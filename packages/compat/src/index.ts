@@ -1,3 +1,15 @@
+export {
+  addEarlierFields,
+  EARLIER_FIELDS,
+  EARLIER_ROUTES,
+  type EarlierRoute,
+  ROUTES_WITH_EARLIER_FIELDS,
+  readEarlierRequest,
+  withEarlierFields,
+} from './api.ts'
+export { earlierAuditRows, heldPools, OVERRIDE_HISTORY, translateArguments, withPlace } from './command-line.ts'
+export { translateConfiguration } from './configuration.ts'
+export { earlierLogFields } from './log-components.ts'
 export { readEarlierOverrides, readEarlierVerdicts } from './state/earlier-files.ts'
 export { type AuditEntry, earlierAcl, readEarlierStore } from './state/earlier-store.ts'
 export { withOwnId } from './state/stored-overrides.ts'

@@ -1,5 +1,4 @@
-import { readFleetKeys } from '@windrose/store/fleet-keys'
-import { readPrivateKey } from '@windrose/store/signing-key'
+import { readFleetKeys, readPrivateKey } from '@windrose/store'
 import { type Compilation, reportAtKey, reportError } from './compilation.ts'
 import { compileStores } from './compile-stores.ts'
 import type { CompiledViews } from './compile-views.ts'

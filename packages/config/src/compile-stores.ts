@@ -1,5 +1,5 @@
 import type { StoreAccess } from '@windrose/store'
-import { readRedisUrl } from '@windrose/store/redis/read-redis-url'
+import { readRedisUrl } from '@windrose/store'
 import { type Compilation, report, reportAtKey, reportError } from './compilation.ts'
 import type { DocumentPath } from './document-path.ts'
 import { readOwnFile, readSecretFile } from './own-file.ts'

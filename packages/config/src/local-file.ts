@@ -1,5 +1,5 @@
 import { resolve } from 'node:path'
-import { openLocalFiles } from '@windrose/agent/local-files'
+import { openLocalFiles } from '@windrose/agent'
 import { type Compilation, report } from './compilation.ts'
 import type { DocumentPath } from './document-path.ts'
 import { relativeFile } from './relative-file.ts'

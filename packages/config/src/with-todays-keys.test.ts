@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { translateConfiguration } from '@windrose/compat/configuration'
+import { translateConfiguration } from '@windrose/compat'
 import fc from 'fast-check'
 import { printProblems } from './print-problem.ts'
 import { readConfiguration } from './read-configuration.ts'

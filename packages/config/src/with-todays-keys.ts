@@ -1,5 +1,5 @@
 import { dirname, resolve } from 'node:path'
-import { translateConfiguration } from '@windrose/compat/configuration'
+import { translateConfiguration } from '@windrose/compat'
 import type { Problem } from '@windrose/dns'
 import { problemAt, type SourceDocument } from './source-document.ts'
 

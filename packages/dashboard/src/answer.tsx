@@ -1,4 +1,4 @@
-import type { Judgement } from '@windrose/api/judge'
+import type { Judgement } from '@windrose/api'
 import type { ComponentChildren, JSX } from 'preact'
 import { useLayoutEffect, useRef } from 'preact/hooks'
 

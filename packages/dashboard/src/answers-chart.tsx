@@ -1,5 +1,5 @@
 import type { ServiceBody } from '@windrose/api'
-import { countWords, hourMinute } from '@windrose/api/words'
+import { countWords, hourMinute } from '@windrose/api'
 import type { JSX } from 'preact'
 import { Chip } from './site-table.tsx'
 import { spreadLabels } from './spread-labels.ts'

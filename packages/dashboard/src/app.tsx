@@ -1,5 +1,5 @@
 import type { StatusBody } from '@windrose/api'
-import { clock, duration } from '@windrose/api/words'
+import { clock, duration } from '@windrose/api'
 import type { JSX } from 'preact'
 import { Answer } from './answer.tsx'
 import { DrainView } from './drain-view.tsx'

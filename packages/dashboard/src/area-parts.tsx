@@ -1,5 +1,5 @@
 import type { AreaExplanationBody } from '@windrose/api'
-import { countWords, percent } from '@windrose/api/words'
+import { countWords, percent } from '@windrose/api'
 import type { JSX } from 'preact'
 import { partsOf } from './judge-area.ts'
 import { linkTo } from './route.ts'

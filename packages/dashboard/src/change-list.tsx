@@ -1,4 +1,4 @@
-import { clock } from '@windrose/api/words'
+import { clock } from '@windrose/api'
 import type { JSX } from 'preact'
 import type { Change } from './changes.ts'
 

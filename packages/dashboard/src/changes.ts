@@ -1,7 +1,5 @@
 import type { AuditBody, IncidentBody, TransitionBody } from '@windrose/api'
-import { largestMove } from '@windrose/api/incident-text'
-import { WEIGHT_WORDS } from '@windrose/api/weights'
-import { countWords, listWords, percent } from '@windrose/api/words'
+import { countWords, largestMove, listWords, percent, WEIGHT_WORDS } from '@windrose/api'
 
 /** One line in the list of events. */
 export interface Change {

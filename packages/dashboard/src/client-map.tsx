@@ -1,5 +1,5 @@
 import type { DecisionBody, PlaceBody, SiteBody } from '@windrose/api'
-import { equalEarth } from '@windrose/geo/equal-earth'
+import { equalEarth } from '@windrose/geo'
 import type { JSX } from 'preact'
 import { sitesOf, stateOf } from './judge-explanation.ts'
 import { PlainLand, SiteSpot, spotOf, WIDTH } from './world-map.tsx'

@@ -1,6 +1,5 @@
 import type { ClientsBody } from '@windrose/api'
-import { WEIGHT_HEADINGS } from '@windrose/api/weights'
-import { percent } from '@windrose/api/words'
+import { percent, WEIGHT_HEADINGS } from '@windrose/api'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { movedCountries, newSitesOf } from './moved-countries.ts'

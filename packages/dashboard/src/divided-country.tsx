@@ -1,6 +1,5 @@
 import type { RegionBody } from '@windrose/api'
-import { regionShapes } from '@windrose/geo/region-shapes'
-import { WORLD_WIDTH } from '@windrose/geo/world-shapes'
+import { regionShapes, WORLD_WIDTH } from '@windrose/geo'
 import type { ComponentChildren, JSX } from 'preact'
 import { useId, useMemo } from 'preact/hooks'
 

@@ -1,4 +1,4 @@
-import { hourMinute } from '@windrose/api/words'
+import { hourMinute } from '@windrose/api'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { OverrideDialog } from './override-dialog.tsx'

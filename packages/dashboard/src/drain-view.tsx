@@ -1,7 +1,5 @@
 import type { ClientsBody, LoadHistoryBody, SiteBody, StatusBody } from '@windrose/api'
-import { titlesOf } from '@windrose/api/site-titles'
-import { WEIGHT_HEADINGS } from '@windrose/api/weights'
-import { percent } from '@windrose/api/words'
+import { percent, titlesOf, WEIGHT_HEADINGS } from '@windrose/api'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { Answer } from './answer.tsx'

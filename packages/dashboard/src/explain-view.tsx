@@ -1,7 +1,5 @@
 import type { AreaExplanationBody, ExplanationBody, ServicesBody, SiteBody, StatusBody } from '@windrose/api'
-import { learntText, routeText } from '@windrose/api/route-text'
-import { titlesOf } from '@windrose/api/site-titles'
-import { countWords, percent } from '@windrose/api/words'
+import { countWords, learntText, percent, routeText, titlesOf } from '@windrose/api'
 import type { JSX, TargetedSubmitEvent } from 'preact'
 import { Answer } from './answer.tsx'
 import { AreaParts } from './area-parts.tsx'

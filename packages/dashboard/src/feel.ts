@@ -1,8 +1,5 @@
 import type { IncidentBody, StatusBody } from '@windrose/api'
-import { largestMove } from '@windrose/api/incident-text'
-import { titlesOf } from '@windrose/api/site-titles'
-import { WEIGHT_WORDS } from '@windrose/api/weights'
-import { duration, percent } from '@windrose/api/words'
+import { duration, largestMove, percent, titlesOf, WEIGHT_WORDS } from '@windrose/api'
 
 /** A period of an incident, in epoch milliseconds. */
 interface Bar {

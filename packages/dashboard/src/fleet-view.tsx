@@ -1,5 +1,5 @@
 import type { StatusBody } from '@windrose/api'
-import { countWords, duration } from '@windrose/api/words'
+import { countWords, duration } from '@windrose/api'
 import type { JSX } from 'preact'
 import { Answer } from './answer.tsx'
 import { tellRate } from './answers-chart.tsx'

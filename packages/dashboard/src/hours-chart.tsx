@@ -1,4 +1,4 @@
-import { percent } from '@windrose/api/words'
+import { percent } from '@windrose/api'
 import type { JSX } from 'preact'
 
 interface HoursChartProps {

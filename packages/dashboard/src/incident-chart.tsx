@@ -1,5 +1,5 @@
 import type { IncidentBody, StatusBody } from '@windrose/api'
-import { hourMinute } from '@windrose/api/words'
+import { hourMinute } from '@windrose/api'
 import type { JSX } from 'preact'
 import { feel } from './feel.ts'
 import { scaleTime } from './time-scale.ts'

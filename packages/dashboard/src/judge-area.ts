@@ -1,5 +1,5 @@
 import type { AreaExplanationBody } from '@windrose/api'
-import { listWords, partWords } from '@windrose/api/words'
+import { listWords, partWords } from '@windrose/api'
 import { judgeExplanation, sitesOf } from './judge-explanation.ts'
 import { nameCountry } from './name-country.ts'
 

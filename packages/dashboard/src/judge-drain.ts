@@ -1,7 +1,5 @@
 import type { ClientsBody, SiteBody } from '@windrose/api'
-import { titlesOf } from '@windrose/api/site-titles'
-import { WEIGHT_WORDS } from '@windrose/api/weights'
-import { listWords, partWords } from '@windrose/api/words'
+import { listWords, partWords, titlesOf, WEIGHT_WORDS } from '@windrose/api'
 
 interface Foreseen {
   readonly site: string

@@ -1,5 +1,5 @@
 import type { DecisionBody, ExplanationBody } from '@windrose/api'
-import { clock, listWords } from '@windrose/api/words'
+import { clock, listWords } from '@windrose/api'
 import { nameCountry } from './name-country.ts'
 
 /** Summarizes an explanation: where the client goes, and for how long. `whoGets` begins the heading about the present. */

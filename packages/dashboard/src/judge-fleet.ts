@@ -1,5 +1,5 @@
 import type { StatusBody } from '@windrose/api'
-import { countWords, listWords } from '@windrose/api/words'
+import { countWords, listWords } from '@windrose/api'
 
 /** Says whether all live servers give the same answers. */
 export function judgeFleet({ servers, agents, stores }: Pick<StatusBody, 'servers' | 'agents' | 'stores'>): {

@@ -1,5 +1,5 @@
 import type { ServiceBody } from '@windrose/api'
-import { titlesOf } from '@windrose/api/site-titles'
+import { titlesOf } from '@windrose/api'
 import { judgeService, tellRest } from './judge-service.ts'
 
 const endpoint = (site: string, verdict: string, disagreeing: object[] = []) =>

@@ -1,5 +1,5 @@
 import type { ServiceBody, ServicesBody } from '@windrose/api'
-import { countWords, listWords } from '@windrose/api/words'
+import { countWords, listWords } from '@windrose/api'
 
 /** Says which sites serve a service, and what is unusual about its endpoints. */
 export function judgeService(

@@ -1,5 +1,5 @@
 import type { AuditBody, IncidentBody } from '@windrose/api'
-import { clock, duration } from '@windrose/api/words'
+import { clock, duration } from '@windrose/api'
 
 interface Happened {
   readonly incidents: readonly IncidentBody[]

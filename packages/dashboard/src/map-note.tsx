@@ -1,6 +1,5 @@
 import type { ClientsBody, StatusBody } from '@windrose/api'
-import { splitLinks } from '@windrose/api/split-links'
-import { WEIGHT_NOTES } from '@windrose/api/weights'
+import { splitLinks, WEIGHT_NOTES } from '@windrose/api'
 import type { ComponentChildren, JSX } from 'preact'
 
 interface MapNoteProps {

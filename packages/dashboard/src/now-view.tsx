@@ -1,6 +1,5 @@
 import type { AuditBody, ClientsBody, IncidentsBody, StatusBody, TransitionsBody } from '@windrose/api'
-import { judge } from '@windrose/api/judge'
-import { titlesOf } from '@windrose/api/site-titles'
+import { judge, titlesOf } from '@windrose/api'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { Answer } from './answer.tsx'

@@ -1,5 +1,5 @@
 import type { OverrideBody, OverrideMadeBody } from '@windrose/api'
-import { countWords, duration, hourMinute } from '@windrose/api/words'
+import { countWords, duration, hourMinute } from '@windrose/api'
 import type { JSX, TargetedSubmitEvent } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import { ask } from './ask.ts'

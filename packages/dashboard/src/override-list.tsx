@@ -1,5 +1,5 @@
 import type { OverrideBody, StatusBody } from '@windrose/api'
-import { clock, duration } from '@windrose/api/words'
+import { clock, duration } from '@windrose/api'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { ask } from './ask.ts'

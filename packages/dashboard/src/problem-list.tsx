@@ -1,5 +1,5 @@
 import type { StatusBody } from '@windrose/api'
-import { duration, listLosses } from '@windrose/api/words'
+import { duration, listLosses } from '@windrose/api'
 import type { JSX } from 'preact'
 
 /** What to do about each kind of problem. */

@@ -1,5 +1,5 @@
 import type { ServicesBody, StatusBody } from '@windrose/api'
-import { countWords, listWords } from '@windrose/api/words'
+import { countWords, listWords } from '@windrose/api'
 import type { JSX } from 'preact'
 import { tellRate } from './answers-chart.tsx'
 import { tellRest } from './judge-service.ts'

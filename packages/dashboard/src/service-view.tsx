@@ -1,6 +1,5 @@
 import type { ServiceBody, StatusBody } from '@windrose/api'
-import { titlesOf } from '@windrose/api/site-titles'
-import { clock, countWords, listWords } from '@windrose/api/words'
+import { clock, countWords, listWords, titlesOf } from '@windrose/api'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { Answer } from './answer.tsx'

@@ -1,5 +1,5 @@
 import type { IncidentsBody, ServicesBody } from '@windrose/api'
-import { clock, duration } from '@windrose/api/words'
+import { clock, duration } from '@windrose/api'
 import type { JSX } from 'preact'
 import { linkTo } from './route.ts'
 import { useAnswer } from './use-answer.ts'

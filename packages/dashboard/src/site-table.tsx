@@ -1,7 +1,5 @@
 import type { ClientsBody, SiteBody, StatusBody } from '@windrose/api'
-import { isDown } from '@windrose/api/judge'
-import { WEIGHT_HEADINGS } from '@windrose/api/weights'
-import { countWords, duration, percent } from '@windrose/api/words'
+import { countWords, duration, isDown, percent, WEIGHT_HEADINGS } from '@windrose/api'
 import type { JSX } from 'preact'
 import { MANY_SITES, orderSites } from './order-sites.ts'
 import { linkTo } from './route.ts'

@@ -1,6 +1,5 @@
 import type { AuditBody, IncidentsBody, StatusBody, TransitionsBody } from '@windrose/api'
-import { titlesOf } from '@windrose/api/site-titles'
-import { hourMinute } from '@windrose/api/words'
+import { hourMinute, titlesOf } from '@windrose/api'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { Answer } from './answer.tsx'

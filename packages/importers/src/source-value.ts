@@ -5,7 +5,7 @@ import {
   readDocument,
   type SourceDocument,
   tagAt,
-} from '@windrose/config/document'
+} from '@windrose/config'
 import type { Position } from '@windrose/dns'
 import type { Draft, Origin } from './draft.ts'
 import { readText } from './read-text.ts'

@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync
 import { type AddressInfo, createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import type { Answering, AnsweringOptions } from '@windrose/answering/answering'
+import type { Answering, AnsweringOptions } from '@windrose/answering'
 import { pino } from 'pino'
 import { eventually, Running, WINDROSE } from '../../../test/support/processes.ts'
 import { RedisServer } from '../../store/src/redis-server.fixture.ts'

@@ -1,5 +1,5 @@
 import type { ClientsBody } from '@windrose/api'
-import { incidentText } from '@windrose/api/incident-text'
+import { incidentText } from '@windrose/api'
 import { type Fleet, type Incident, type Scene, SceneWatch, stepIncidents } from '@windrose/fleet'
 import { BEAT_MS } from '@windrose/health'
 import { type ClientShares, isComputed } from './client-shares.ts'

@@ -1,4 +1,4 @@
-import { earlierLogFields } from '@windrose/compat/log-components'
+import { earlierLogFields } from '@windrose/compat'
 import { printableText } from '@windrose/health'
 import type { Logger } from 'pino'
 import { isJournal, withPriority } from './journal.ts'

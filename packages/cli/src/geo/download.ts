@@ -1,7 +1,6 @@
 import { createHash } from 'node:crypto'
 import { gunzipSync } from 'node:zlib'
-import { splitLogin } from '@windrose/config'
-import { fetchByProxy, type Proxies, proxiesOf } from '@windrose/config/fetch-by-proxy'
+import { fetchByProxy, type Proxies, proxiesOf, splitLogin } from '@windrose/config'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { composeGeoipCountry } from './geoip-country.ts'
 import { registryOf } from './npm-registry.ts'

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { join, resolve } from 'node:path'
-import { type Proxies, proxiesOf } from '@windrose/config/fetch-by-proxy'
+import { type Proxies, proxiesOf } from '@windrose/config'
 
 /** The npm registry that is configured on this machine. */
 export interface Registry {

@@ -1,6 +1,5 @@
 import type { TrafficBody } from '@windrose/api'
-import { queryCount, queryRate, trafficWords } from '@windrose/api/traffic-words'
-import { percent } from '@windrose/api/words'
+import { percent, queryCount, queryRate, trafficWords } from '@windrose/api'
 import type { ControlClient } from '../control-client.ts'
 import { print, printJson } from '../output.ts'
 import { numberTable } from '../what-if/number-table.ts'

@@ -1,5 +1,5 @@
 import type { DemandBody, SimulatedServiceBody, SimulationBody } from '@windrose/api'
-import { WEIGHT_HEADINGS } from '@windrose/api/weights'
+import { WEIGHT_HEADINGS } from '@windrose/api'
 import { numberTable } from './number-table.ts'
 import { printCount, printRate, printShare } from './print-shares.ts'
 

@@ -1,5 +1,5 @@
 import type { FamiliesBody, MoveBody, PopulationBody, SimulatedServiceBody, SimulationBody } from '@windrose/api'
-import { WEIGHT_HEADINGS, WEIGHT_NOTES } from '@windrose/api/weights'
+import { WEIGHT_HEADINGS, WEIGHT_NOTES } from '@windrose/api'
 import { paint } from '../output.ts'
 import { capacityText, demandText, loadsText } from './capacity-text.ts'
 import { numberTable } from './number-table.ts'

@@ -1,6 +1,5 @@
 import type { TrafficBody } from '@windrose/api'
-import { trafficWords } from '@windrose/api/traffic-words'
-import { percent } from '@windrose/api/words'
+import { percent, trafficWords } from '@windrose/api'
 
 /** The heading and the lead of the view. `titleOf` names a site. */
 export function judgeTraffic(

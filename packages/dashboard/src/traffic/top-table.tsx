@@ -1,6 +1,5 @@
 import type { TrafficBody } from '@windrose/api'
-import { queryCount } from '@windrose/api/traffic-words'
-import { percent } from '@windrose/api/words'
+import { percent, queryCount } from '@windrose/api'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 

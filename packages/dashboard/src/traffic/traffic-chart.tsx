@@ -1,6 +1,5 @@
 import type { TrafficBody } from '@windrose/api'
-import { queryRate } from '@windrose/api/traffic-words'
-import { clock, duration, hourMinute } from '@windrose/api/words'
+import { clock, duration, hourMinute, queryRate } from '@windrose/api'
 import type { JSX } from 'preact'
 import { Chip } from '../site-table.tsx'
 import { scaleTime } from '../time-scale.ts'

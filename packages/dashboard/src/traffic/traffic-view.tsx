@@ -1,5 +1,5 @@
 import type { AuditBody, IncidentsBody, StatusBody, TrafficBody } from '@windrose/api'
-import { titlesOf } from '@windrose/api/site-titles'
+import { titlesOf } from '@windrose/api'
 import type { JSX } from 'preact'
 import { Answer } from '../answer.tsx'
 import { nameCountry } from '../name-country.ts'

@@ -9,8 +9,15 @@ import {
 import { AGENT_PARTS, Problems } from '@windrose/fleet'
 import { BEAT_MS, LivedClock } from '@windrose/health'
 import { StartRefused } from '@windrose/snapshot'
-import { Exchange, isName, nameProblem, openRedis, type StoreAccess, storeAccessProblem } from '@windrose/store'
-import { readRedisUrl } from '@windrose/store/redis/read-redis-url'
+import {
+  Exchange,
+  isName,
+  nameProblem,
+  openRedis,
+  readRedisUrl,
+  type StoreAccess,
+  storeAccessProblem,
+} from '@windrose/store'
 import { followKeys } from '../follow-keys.ts'
 import type { Logger } from '../log.ts'
 import { watchLoopLag } from '../metrics/loop-lag.ts'

@@ -1,5 +1,4 @@
-import type { ControlConfiguration, Grant } from '@windrose/config'
-import type { KeptToken } from '@windrose/config/control-tokens'
+import type { ControlConfiguration, Grant, KeptToken } from '@windrose/config'
 import { containsAddress, type Prefix, readAddress } from '@windrose/ip'
 import type { Grants } from './grants.ts'
 import { readSessionCookie } from './session-cookie.ts'

@@ -12,7 +12,6 @@ import {
 import { collectMetrics } from '../metrics/collect-metrics.ts'
 import type { RunningParts } from '../running-parts.ts'
 import { addTrafficRoute } from '../traffic/traffic-route.ts'
-import { VERSION } from '../version.ts'
 import { limitBodies, printBodyLimit, USUAL_KIB } from './access/limit-bodies.ts'
 import { limitCallers } from './access/limit-callers.ts'
 import { urlOf } from './add-route.ts'
@@ -99,8 +98,8 @@ export function createControlServer(
   })
   server.get('/api/v1/openapi.json', async () => {
     // Loaded on the first request, so that the server starts faster.
-    const { composeOpenApi } = await import('@windrose/api/openapi')
-    return composeOpenApi(VERSION)
+    const { describeApi } = await import('./describe-api.ts')
+    return describeApi()
   })
   addPageRoutes(server)
   addSessionRoutes(server, parts, rules)

@@ -1,5 +1,5 @@
 import { NEEDED_ROLES, type OverridesBody } from '@windrose/api'
-import { EARLIER_ROUTES, ROUTES_WITH_EARLIER_FIELDS, readEarlierRequest, withEarlierFields } from '@windrose/compat/api'
+import { EARLIER_ROUTES, ROUTES_WITH_EARLIER_FIELDS, readEarlierRequest, withEarlierFields } from '@windrose/compat'
 import type { FastifyInstance, FastifyReply, FastifyRequest, RouteHandlerMethod } from 'fastify'
 import { urlOf } from './add-route.ts'
 import { ApiError } from './api-error.ts'

@@ -1,5 +1,5 @@
 import type { CauseBody, StatusBody } from '@windrose/api'
-import { listWords } from '@windrose/api/words'
+import { listWords } from '@windrose/api'
 
 type Facts = Pick<StatusBody, 'problems' | 'incidents' | 'sites' | 'servers' | 'agents'>
 type Problem = StatusBody['problems'][number]

@@ -1,6 +1,6 @@
 import { createHmac, timingSafeEqual } from 'node:crypto'
 import type { Grant } from '@windrose/config'
-import { findToken, hasExpired, hashToken, type KeptToken } from '@windrose/config/control-tokens'
+import { findToken, hasExpired, hashToken, type KeptToken } from '@windrose/config'
 import { SignOuts } from './access/sign-outs.ts'
 
 /** Tokens and sessions that give access to the control API. */

@@ -1,4 +1,4 @@
-import type { ServedConfiguration } from '@windrose/snapshot/compile/compiled'
+import type { ServedConfiguration } from '@windrose/snapshot'
 import { DRAINED, type Endpoint, healthCell, Verdict } from '@windrose/steering'
 import { foreseeOverride } from './override-effect.ts'
 

@@ -1,7 +1,7 @@
 import { Readable } from 'node:stream'
 import { setImmediate } from 'node:timers/promises'
 import { REQUESTS, readRequest } from '@windrose/api'
-import { addEarlierFields, withEarlierFields } from '@windrose/compat/api'
+import { addEarlierFields, withEarlierFields } from '@windrose/compat'
 import type { FastifyInstance } from 'fastify'
 import { ApiError } from './api-error.ts'
 import { buildSummary, type StatusParts } from './build-status.ts'

@@ -1,5 +1,5 @@
 import { Verdict } from '@windrose/steering'
-import type { WhatIfRunner } from '@windrose/what-if/what-if-task'
+import type { WhatIfRunner } from '@windrose/what-if'
 import { CONFIG, openFixture, type ServerFixture } from '../server.fixture.ts'
 import { openApi, type TestApi } from './control-api.fixture.ts'
 

@@ -1,5 +1,5 @@
 import type { IncidentBody } from '@windrose/api'
-import { incidentText } from '@windrose/api/incident-text'
+import { incidentText } from '@windrose/api'
 import { printIncident } from '../control/print-values.ts'
 import type { Matter, MatterKind } from './matters.ts'
 

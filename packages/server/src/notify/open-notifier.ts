@@ -1,4 +1,4 @@
-import { judge } from '@windrose/api/judge'
+import { judge } from '@windrose/api'
 import { type Fleet, PARTS } from '@windrose/fleet'
 import type { Served } from '@windrose/snapshot'
 import { dashboardUrl } from '../control/dashboard-url.ts'

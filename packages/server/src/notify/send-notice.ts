@@ -1,7 +1,6 @@
 import { spawn } from 'node:child_process'
 import { readFileSync } from 'node:fs'
-import { type NotifyTarget, splitLogin } from '@windrose/config'
-import { fetchByProxy, proxiesOf } from '@windrose/config/fetch-by-proxy'
+import { fetchByProxy, type NotifyTarget, proxiesOf, splitLogin } from '@windrose/config'
 
 /**
  * Sends the body of a notice as JSON. Resolves to the receiver's time in epoch milliseconds, if its reply has one. Rejects with the

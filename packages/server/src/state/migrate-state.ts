@@ -3,7 +3,7 @@ import { type AuditEntry, earlierAcl, readEarlierOverrides, readEarlierStore, wi
 import type { Found } from '@windrose/fleet'
 import { type Clearing, isExpired, type Override, printOverrideTarget } from '@windrose/health'
 import type { ServedConfiguration } from '@windrose/snapshot'
-import { type Visit, visitRedis } from '@windrose/store/redis/visit-redis'
+import { type Visit, visitRedis } from '@windrose/store'
 import type { RunningParts } from '../running-parts.ts'
 import { readCheckedFile, writeCheckedFile } from './checked-file.ts'
 

@@ -1,5 +1,5 @@
 import type { SimulatedServiceBody, SimulationBody } from '@windrose/api'
-import { foreseeLoads } from '@windrose/api/foresee-loads'
+import { foreseeLoads } from '@windrose/api'
 import type { CountedAnswers, SiteUse } from '@windrose/fleet'
 
 /** The load of a running server. */

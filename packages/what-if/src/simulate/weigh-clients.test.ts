@@ -1,4 +1,4 @@
-import { POPULATIONS } from '@windrose/geo/population/populations'
+import { POPULATIONS } from '@windrose/geo'
 import { unitsOf, weighClients } from './weigh-clients.ts'
 
 const row = (before: number, units: number, after = before) => ({ before, after, units })

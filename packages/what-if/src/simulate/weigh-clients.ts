@@ -1,5 +1,5 @@
 import type { Weight } from '@windrose/api'
-import { POPULATIONS } from '@windrose/geo/population/populations'
+import { POPULATIONS } from '@windrose/geo'
 import type { ClassCount } from './count-clients.ts'
 
 /** The networks of a country, by class. */

@@ -1,5 +1,5 @@
 import type { PopulationBody, SimulatedServiceBody, SimulatedSiteBody } from '@windrose/api'
-import { WEIGHT_HEADINGS } from '@windrose/api/weights'
+import { WEIGHT_HEADINGS } from '@windrose/api'
 import { printCount, printShare, printSite } from '../print-shares.ts'
 import { MAP_WIDTH } from './draw-countries.ts'
 import { escapeXml } from './escape-xml.ts'

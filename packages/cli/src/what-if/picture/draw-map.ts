@@ -1,5 +1,5 @@
 import type { SimulatedServiceBody, SimulatedSiteBody } from '@windrose/api'
-import { equalEarth } from '@windrose/geo/equal-earth'
+import { equalEarth } from '@windrose/geo'
 import { drawCountries, MAP_WIDTH, type Moment } from './draw-countries.ts'
 import { drawSites } from './draw-sites.ts'
 import type { SiteFills } from './site-fills.ts'

@@ -1,5 +1,5 @@
 import type { SimulatedServiceBody, SimulationBody } from '@windrose/api'
-import { WEIGHT_NOTES } from '@windrose/api/weights'
+import { WEIGHT_NOTES } from '@windrose/api'
 import { MAP_WIDTH, type Moment, shapeDefinitions } from './draw-countries.ts'
 import { drawLegend } from './draw-legend.ts'
 import { drawMap, MAP_HEIGHT } from './draw-map.ts'

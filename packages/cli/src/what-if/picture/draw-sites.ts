@@ -1,6 +1,6 @@
 import type { SimulatedServiceBody, SimulatedSiteBody } from '@windrose/api'
-import { WEIGHT_WORDS } from '@windrose/api/weights'
-import { equalEarth } from '@windrose/geo/equal-earth'
+import { WEIGHT_WORDS } from '@windrose/api'
+import { equalEarth } from '@windrose/geo'
 import { printShare } from '../print-shares.ts'
 import { MAP_WIDTH, type Moment } from './draw-countries.ts'
 import { escapeXml } from './escape-xml.ts'

@@ -1,5 +1,5 @@
 import type { FamiliesBody, MoveBody, SimulatedServiceBody, SimulationBody } from '@windrose/api'
-import { WEIGHT_HEADINGS } from '@windrose/api/weights'
+import { WEIGHT_HEADINGS } from '@windrose/api'
 import { printCount, printRate, printShare, printSite } from '../print-shares.ts'
 import { countryName } from './draw-countries.ts'
 import { escapeXml } from './escape-xml.ts'

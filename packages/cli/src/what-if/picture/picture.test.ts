@@ -1,6 +1,5 @@
 import type { PopulationBody, SimulatedServiceBody, SimulationBody } from '@windrose/api'
-import { equalEarth } from '@windrose/geo/equal-earth'
-import { WORLD_SHAPES } from '@windrose/geo/world-shapes'
+import { equalEarth, WORLD_SHAPES } from '@windrose/geo'
 import fc from 'fast-check'
 import { drawPicture } from './draw-picture.ts'
 import { SiteFills } from './site-fills.ts'

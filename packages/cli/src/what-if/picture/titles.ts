@@ -1,5 +1,5 @@
 import type { SimulatedServiceBody, SimulationBody } from '@windrose/api'
-import { splitLinks } from '@windrose/api/split-links'
+import { splitLinks } from '@windrose/api'
 import { escapeXml } from './escape-xml.ts'
 
 /** `web A: kill fra`, `web A, every endpoint up`. */

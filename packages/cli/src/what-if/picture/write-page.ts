@@ -1,5 +1,5 @@
 import type { SimulatedServiceBody, SimulationBody } from '@windrose/api'
-import { WEIGHT_NOTES, WEIGHT_WORDS } from '@windrose/api/weights'
+import { WEIGHT_NOTES, WEIGHT_WORDS } from '@windrose/api'
 import { printShare } from '../print-shares.ts'
 import { MAP_WIDTH, type Moment, shapeDefinitions } from './draw-countries.ts'
 import { drawLegend } from './draw-legend.ts'

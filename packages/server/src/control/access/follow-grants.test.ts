@@ -1,6 +1,6 @@
 import { rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { hashToken, printTokens } from '@windrose/config/control-tokens'
+import { hashToken, printTokens } from '@windrose/config'
 import { SharedMemory } from '../../../../store/src/memory-store.fixture.ts'
 import { CONFIG, openFixture, type ServerFixture } from '../../server.fixture.ts'
 import { followGrants } from './follow-grants.ts'

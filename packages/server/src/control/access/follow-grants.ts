@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
-import type { KeptToken } from '@windrose/config/control-tokens'
+import type { KeptToken } from '@windrose/config'
 import type { RunningParts } from '../../running-parts.ts'
 import { readCheckedFile, writeCheckedFile } from '../../state/checked-file.ts'
 import { createGrants, type Grants } from '../grants.ts'

@@ -1,5 +1,5 @@
 import { request } from 'node:http'
-import { hashToken } from '@windrose/config/control-tokens'
+import { hashToken } from '@windrose/config'
 import fc from 'fast-check'
 import { openFixture, type ServerFixture } from '../../server.fixture.ts'
 import { TOKEN } from '../control-api.fixture.ts'

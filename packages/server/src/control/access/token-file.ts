@@ -1,5 +1,4 @@
-import { readRegularFile } from '@windrose/config'
-import { type KeptToken, readTokens } from '@windrose/config/control-tokens'
+import { type KeptToken, readRegularFile, readTokens } from '@windrose/config'
 
 /** What the file of `control.tokens` allows now. */
 export interface TokenFile {
