@@ -18,8 +18,8 @@ const exported = readdirSync('packages')
 /** Tests run on the sources: TypeScript is transformed file by file, nothing needs to be built first. */
 export default {
   testEnvironment: 'node',
-  // A test that fails leaves out what it would have closed; the run still ends.
-  forceExit: true,
+  // By default a worker has half a second to end. On a busy machine it needs longer, and jest would report a leak.
+  workerGracefulExitTimeout: 10_000,
   // Only what hangs takes so long, however busy the machine is.
   testTimeout: 180_000,
   // In a test's own context each use of a global costs some 100 ns, unless it is passed to the modules.
@@ -27,8 +27,6 @@ export default {
     'Array Atomics Buffer DataView Float64Array Int32Array JSON Map Math Number Object Set String ' +
     'Uint16Array Uint32Array Uint8Array'
   ).split(' '),
-  runtime: '<rootDir>/test/support/quick-runtime.cjs',
-  setupFilesAfterEnv: ['<rootDir>/test/support/quick-expect.cjs'],
   testSequencer: './scripts/longest-first.cjs',
   testMatch: [
     '<rootDir>/packages/*/src/**/*.test.ts',
