@@ -113,7 +113,7 @@ stub-zone:
   // A server that answers on port 53 only over UDP.
   proxy = createSocket('udp4')
   proxy.on('message', (query, from) => {
-    const inner = createSocket('udp4')
+    const inner = createSocket('udp4').unref()
     inner.on('message', (response) => {
       proxy.send(response, from.port, from.address)
       inner.close()

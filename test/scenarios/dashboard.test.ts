@@ -25,7 +25,7 @@ function watchLag(): { stop(): number } {
   const timer = setInterval(() => {
     most = Math.max(most, performance.now() - last - 50)
     last = performance.now()
-  }, 50)
+  }, 50).unref()
   return {
     stop: () => {
       clearInterval(timer)

@@ -43,7 +43,9 @@ export async function sendNotice(target: NotifyTarget, notice: object): Promise<
 
 function runCommand(command: string, input: string): Promise<void> {
   return new Promise((resolve, reject) => {
-    const child = spawn(command, { stdio: ['pipe', 'ignore', 'pipe'], timeout: PATIENCE_MS, killSignal: 'SIGKILL' })
+    const child = spawn(command, { stdio: ['pipe', 'ignore', 'pipe'] })
+    // The timer of spawn's own `timeout` stays if the command does not start.
+    const late = setTimeout(() => child.kill('SIGKILL'), PATIENCE_MS)
     let said = ''
     child.stderr.on('data', (chunk: Buffer) => {
       said = `${said}${chunk}`.slice(0, 200)
@@ -52,6 +54,7 @@ function runCommand(command: string, input: string): Promise<void> {
     // A program that the command left in the background may hold stderr open for ever.
     child.once('exit', () => setTimeout(() => child.stderr.destroy(), LAST_WORDS_MS))
     child.once('close', (code, signal) => {
+      clearTimeout(late)
       if (code === 0) resolve()
       else
         reject(

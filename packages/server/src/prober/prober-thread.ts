@@ -37,6 +37,7 @@ class ProberThread implements Prober {
    */
   #silentLooks = 0
   #isClockDoubted = false
+  #restartTimer: NodeJS.Timeout | undefined
   #isStopping = false
 
   constructor(options: ProberThreadOptions) {
@@ -87,6 +88,7 @@ class ProberThread implements Prober {
   async stop(): Promise<void> {
     this.#isStopping = true
     clearInterval(this.#watchdog)
+    clearTimeout(this.#restartTimer)
     const worker = this.#worker
     const late = setTimeout(() => void worker.terminate(), STOP_MS)
     const gone = new Promise((resolve) => worker.once('exit', resolve))
@@ -124,8 +126,7 @@ class ProberThread implements Prober {
   #restart(reason: string): void {
     const { log } = this.#options
     log.error({ component: 'prober', event: 'prober_restarted' }, `prober thread failed, restarting it: ${reason}`)
-    setTimeout(() => {
-      if (this.#isStopping) return
+    this.#restartTimer = setTimeout(() => {
       try {
         this.#worker = this.#start()
       } catch (error) {

@@ -16,6 +16,8 @@ export function createClient(login: RedisLogin, name: string): RedisClient {
     connectTimeout: CONNECT_MS,
     commandTimeout: COMMAND_MS,
     socketTimeout: SILENT_MS,
+    // Otherwise a timer keeps the process alive for two seconds after a connection has ended.
+    disconnectTimeout: 0,
     maxRetriesPerRequest: 0,
     enableOfflineQueue: false,
     autoResendUnfulfilledCommands: false,
