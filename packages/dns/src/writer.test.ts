@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { anyName, similarName } from './dns.arbitraries.ts'
 import { equalNames, type Name } from './name.ts'
@@ -118,6 +119,6 @@ describe('Writer', () => {
     for (const each of names) writer.name(each, true)
     writer.name(names[0]!, true)
     const reader = new Reader(writer.octets, 0, writer.position)
-    for (const each of [...names, names[0]!]) expect(reader.name()).toEqual(each)
+    for (const each of [...names, names[0]!]) assert.deepEqual(reader.name(), each)
   })
 })

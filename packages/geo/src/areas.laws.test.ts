@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict'
 import {
   type Address,
   containsAddress,
@@ -172,7 +173,7 @@ describe('for any databases, areas and rules', () => {
           // Every client inside the scope has the same class.
           const scope = { address: maskAddress(client, length), length }
           for (const other of [...probes, ...edges]) {
-            if (containsAddress(scope, other)) expect(findClass(map, other)).toEqual({ number, length })
+            if (containsAddress(scope, other)) assert.deepEqual(findClass(map, other), { number, length })
           }
         }
       }),

@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { readAddress } from './address.ts'
 import { BinaryTrie } from './binary-trie.ts'
@@ -178,7 +179,7 @@ describe('for any rules', () => {
           const leaf = findLeaf(words, address, 0, address.length === 4 ? 4 : 6)
           const scope = { address: maskAddress(address, leafLength(leaf)), length: leafLength(leaf) }
           const inside = [scope.address, last(scope), ...addresses.filter((other) => containsAddress(scope, other))]
-          for (const other of inside) expect(findLeaf(words, other, 0, other.length === 4 ? 4 : 6)).toBe(leaf)
+          for (const other of inside) assert.equal(findLeaf(words, other, 0, other.length === 4 ? 4 : 6), leaf)
         }
       }),
     )
