@@ -500,11 +500,7 @@ importers:
         specifier: workspace:*
         version: link:../zone
 
-  packages/steering:
-    dependencies:
-      '@windrose/ip':
-        specifier: workspace:*
-        version: link:../ip
+  packages/steering: {}
 
   packages/store:
     dependencies:

@@ -1,15 +1,8 @@
-import type { StatusBody, TransitionsBody } from '@windrose/api'
+import type { StatusBody } from '@windrose/api'
 import type { TestServer } from './server.ts'
 
 export async function statusOf(server: TestServer): Promise<StatusBody> {
   return (await (await fetch(`${server.api}/api/v1/status`)).json()) as StatusBody
-}
-
-/** Changes of verdicts since the start, oldest first: `web/fra/192.0.2.1 up down`. */
-export async function transitionsOf(server: TestServer): Promise<readonly string[]> {
-  const response = await fetch(`${server.api}/api/v1/transitions?after=0&limit=1000`)
-  const { transitions } = (await response.json()) as TransitionsBody
-  return transitions.map(({ endpoint, from, to }) => `${endpoint} ${from} ${to}`)
 }
 
 /** The value of the sample that begins with this text: `windrose_ready`, `x_total{result="success"}`. */

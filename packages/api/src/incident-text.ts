@@ -28,8 +28,8 @@ interface IncidentMove extends NonNullable<IncidentBody['services'][number]['wei
   readonly share: number
 }
 
-/** Undefined until it is computed. Incidents that an earlier release recorded have only networks. */
-export function moveOf({ moved, weighted }: IncidentBody['services'][number]): IncidentMove | undefined {
+/** Undefined until it is computed. Incidents that release b7b9a8c8 recorded have only networks. */
+function moveOf({ moved, weighted }: IncidentBody['services'][number]): IncidentMove | undefined {
   const known = weighted ?? (moved === null ? undefined : { by: 'networks' as const, moved })
   return known && { ...known, share: known.moved.reduce((sum, { share }) => sum + share, 0) }
 }

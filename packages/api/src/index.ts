@@ -1,3 +1,4 @@
+export { type Build, printBuild } from './build.ts'
 export type { ChallengeBody, ChallengeSetBody, ChallengesBody, ChallengesClearedBody } from './challenges.ts'
 export type { ClientsBody } from './clients.ts'
 export type { ErrorBody, ProblemBody } from './errors.ts'

@@ -5,7 +5,7 @@ import { type ApiOptions, clientOf, withApi } from './api-options.ts'
 import { CommandFailure, ExitCode } from './exit-code.ts'
 import { printJson, say } from './output.ts'
 
-/** Replaces verbs and flags of earlier releases by today's, with a warning. Throws a CommandFailure if there are none. */
+/** Replaces verbs and flags of release 8ff3baa by today's, with a warning. Throws a CommandFailure if there are none. */
 export function withTodaysWords(args: readonly string[]): readonly string[] {
   const translated = translateArguments(args)
   if ('refusal' in translated) throw new CommandFailure(translated.refusal, ExitCode.usage)
@@ -13,7 +13,7 @@ export function withTodaysWords(args: readonly string[]): readonly string[] {
   return translated.args
 }
 
-/** Adds the verbs of earlier releases that no help lists. */
+/** Adds the verbs of release 8ff3baa that no help lists. */
 export function addEarlierVerbs(program: Command): void {
   const override = program.commands.find((command) => command.name() === 'override')!
   withApi(override.command('history', { hidden: true }))

@@ -51,7 +51,7 @@ async function printMoves(client: ControlClient, { override, affected }: Overrid
   if (override.action !== 'drain' || override.kind !== 'site') return
   for (const service of affected.services.slice(0, SERVICES_PREVIEWED)) {
     const query = new URLSearchParams({ service, drain: override.target.slice('site:'.length) })
-    // A server of an earlier release has no weights, and a busy one may refuse: the dry run is complete without them.
+    // A server of release b7b9a8c8 has no weights, and a busy one may refuse: the dry run is complete without them.
     const { weighted } = await client
       .get<Partial<ClientsBody>>(`/api/v1/clients?${query}`)
       .catch((error: Error): Partial<ClientsBody> => {

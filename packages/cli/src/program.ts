@@ -1,4 +1,5 @@
-import { BUILD, printBuild } from '@windrose/server'
+import { printBuild } from '@windrose/api'
+import { BUILD } from '@windrose/server'
 import { Command, Option } from 'commander'
 import { addMigration } from './add-migration.ts'
 import { type ApiOptions, clientOf, localApi, withApi } from './api-options.ts'

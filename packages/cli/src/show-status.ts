@@ -1,6 +1,5 @@
 import type { CauseBody, ServiceBody, StatusBody } from '@windrose/api'
-import { incidentText, listLosses } from '@windrose/api'
-import { printBuild } from '@windrose/server'
+import { incidentText, listLosses, printBuild } from '@windrose/api'
 import type { ControlClient } from './control-client.ts'
 import { age, paint, print, printJson, table } from './output.ts'
 import { fleetTables, overrideTable, siteTable } from './status-tables.ts'

@@ -1,5 +1,5 @@
 import type { OverridesBody, SiteBody, StatusBody } from '@windrose/api'
-import { printBuild } from '@windrose/server'
+import { printBuild } from '@windrose/api'
 import { age, paint, table } from './output.ts'
 
 /** Tables of the servers, agents and stores; empty if this server has no store. */
@@ -10,7 +10,6 @@ export function fleetTables({ servers, agents, stores, now }: StatusBody): reado
     stateText(server.state),
     index === 0 ? 'this server' : heardText(server.heardSecondsAgo),
     answersAlike === null ? '-' : answersAlike ? 'yes' : paint('red', 'no'),
-    // A server of an older release does not send them.
     rateText(queriesPerSecond?.answered),
     queriesPerSecond?.lost ? paint('red', number(queriesPerSecond.lost)) : rateText(queriesPerSecond?.lost),
     revision,

@@ -1,6 +1,7 @@
 import { resolve } from 'node:path'
 import type { StatusBody } from '@windrose/api'
-import { printBuild, requestUpgrade } from '@windrose/server'
+import { printBuild } from '@windrose/api'
+import { requestUpgrade } from '@windrose/server'
 import type { ControlClient } from './control-client.ts'
 import { CommandFailure, ExitCode } from './exit-code.ts'
 import { print } from './output.ts'

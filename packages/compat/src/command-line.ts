@@ -8,7 +8,7 @@ export type TranslatedArguments =
   | { readonly args: readonly string[]; readonly warnings: readonly string[] }
   | { readonly refusal: string }
 
-/** Turns the verbs and flags of earlier releases into today's. `args` are the words after `windrose`. */
+/** Turns the verbs and flags of release 8ff3baa into today's. `args` are the words after `windrose`. */
 export function translateArguments(args: readonly string[]): TranslatedArguments {
   const verb = args.slice(0, 2).join(' ')
   if (verb === 'keys agent' || verb === 'keys server')

@@ -5,7 +5,7 @@ import { CAPACITY_MODES, IGNORED_KEYS, RENAMED_KEYS } from './keys/key-tables.ts
 import { translatePrefix, translateStore } from './keys/store-keys.ts'
 import { type Note, type Path, Translation } from './keys/translation.ts'
 
-/** What became of the keys of earlier releases. */
+/** What became of the keys of release 8ff3baa. */
 export interface TranslatedConfiguration {
   /** One for each such key. */
   readonly notes: readonly Note[]

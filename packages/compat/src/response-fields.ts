@@ -43,7 +43,7 @@ const PLACES: Readonly<Record<string, Readonly<Record<string, Schema>>>> = {
 /** The routes whose responses have earlier fields. */
 export const ROUTES_WITH_EARLIER_FIELDS: readonly string[] = Object.keys(PLACES)
 
-/** A successful response of a route, with the fields of earlier releases beside today's. */
+/** A successful response of a route, with the fields of release 8ff3baa beside today's. */
 export function withEarlierFields<Body>(route: string, body: Body): Body {
   if (!isFields(body) || PLACES[route] === undefined) return body
   const whole: Fields = { ...body }
@@ -54,7 +54,7 @@ export function withEarlierFields<Body>(route: string, body: Body): Body {
   return whole as Body
 }
 
-/** One object of a response, with the fields of earlier releases beside today's. */
+/** One object of a response, with the fields of release 8ff3baa beside today's. */
 export function addEarlierFields(schema: Schema, body: object): Fields {
   const whole: Fields = { ...body }
   for (const [name, { from }] of Object.entries(EARLIER_FIELDS[schema])) whole[name] = from(whole)

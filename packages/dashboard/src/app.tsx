@@ -1,5 +1,5 @@
 import type { StatusBody } from '@windrose/api'
-import { clock, duration } from '@windrose/api'
+import { clock, duration, printBuild } from '@windrose/api'
 import type { JSX } from 'preact'
 import { Answer } from './answer.tsx'
 import { DrainView } from './drain-view.tsx'
@@ -16,7 +16,6 @@ import { ThemeButton } from './theme.tsx'
 import { TimelineView } from './timeline-view.tsx'
 import { TrafficView } from './traffic/traffic-view.tsx'
 import { GapsContext } from './use-answer.ts'
-import { versionText } from './version-text.ts'
 
 interface View {
   /** The title in the menu; empty for views that are reached only by links and the search. */
@@ -80,7 +79,7 @@ export function App(): JSX.Element {
       {status !== undefined && (
         <footer class="wide foot">
           <span>
-            From {status.servers[0]?.vantage}/{status.servers[0]?.name}, windrose {versionText(status)}, revision{' '}
+            From {status.servers[0]?.vantage}/{status.servers[0]?.name}, windrose {printBuild(status)}, revision{' '}
             {status.config.revision}
           </span>
           <span>All times are UTC</span>

@@ -1,5 +1,5 @@
 import type { IncidentBody, StatusBody } from '@windrose/api'
-import { duration, largestMove, percent, titlesOf, WEIGHT_WORDS } from '@windrose/api'
+import { duration, largestMove, percent, queryCount, titlesOf, WEIGHT_WORDS } from '@windrose/api'
 
 /** A period of an incident, in epoch milliseconds. */
 interface Bar {
@@ -43,7 +43,7 @@ export function feel(incident: IncidentBody, sites: StatusBody['sites'], now: nu
       name: `${titleOf(site)} full`,
       bars,
       verdict: present < 0 ? `Over after ${duration(totalMs)}.` : `For ${duration(now - bars[present]!.from)} now.`,
-      detail: load && load.value !== null ? `${round(load.value)} of ${round(load.limit)}` : '',
+      detail: load && load.value !== null ? `${queryCount(load.value)} of ${queryCount(load.limit)}` : '',
     }
   })
   const waiting = incident.servers.filter(({ answersChangedAt }) => answersChangedAt === null).length
@@ -76,8 +76,4 @@ export function feel(incident: IncidentBody, sites: StatusBody['sites'], now: nu
             : `caches expire in ${duration(expire - now)}`,
     },
   ]
-}
-
-function round(value: number): string {
-  return Math.round(value).toLocaleString('en')
 }

@@ -1,10 +1,9 @@
 import type { StatusBody } from '@windrose/api'
-import { countWords, duration } from '@windrose/api'
+import { countWords, duration, printBuild } from '@windrose/api'
 import type { JSX } from 'preact'
 import { Answer } from './answer.tsx'
 import { tellRate } from './answers-chart.tsx'
 import { judgeFleet } from './judge-fleet.ts'
-import { versionText } from './version-text.ts'
 
 /** Shows whether all servers give the same answers, and which processes check the endpoints. */
 export function FleetView({ status }: { readonly status: StatusBody }): JSX.Element {
@@ -59,7 +58,7 @@ export function FleetView({ status }: { readonly status: StatusBody }): JSX.Elem
                     {revision !== own && <small>another one</small>}
                   </td>
                   <WitnessCells {...server} />
-                  <td data-label="Version">{versionText(server)}</td>
+                  <td data-label="Version">{printBuild(server)}</td>
                 </tr>
               ))}
             </tbody>
@@ -102,7 +101,7 @@ export function FleetView({ status }: { readonly status: StatusBody }): JSX.Elem
                       {skipped?.toLocaleString('en') ?? 'not known'}
                     </td>
                     <WitnessCells {...agent} />
-                    <td data-label="Version">{versionText(agent)}</td>
+                    <td data-label="Version">{printBuild(agent)}</td>
                   </tr>
                 ))}
               </tbody>

@@ -48,7 +48,7 @@ export function signatureHead([first]: readonly Rr[], fields: SignatureFields): 
 }
 
 /** The number of labels in an RRSIG for this owner: a wildcard's asterisk does not count. */
-export function signedLabels(owner: Name): number {
+function signedLabels(owner: Name): number {
   return labelCount(owner) - (isWildcard(owner) ? 1 : 0)
 }
 

@@ -1,17 +1,8 @@
-export { type ClientSubnet, composeClientSubnet, parseClientSubnet } from './client-subnet.ts'
+export { composeClientSubnet, parseClientSubnet } from './client-subnet.ts'
 export { composeMessage } from './compose-message.ts'
 export { composeRdata, composeRr } from './compose-rr.ts'
-export {
-  Algorithm,
-  digestedOctets,
-  isMadeBySigner,
-  keyTag,
-  type SignatureFields,
-  signatureHead,
-  signedLabels,
-  signedOctets,
-} from './dnssec.ts'
-export { composeEdns, DNSSEC_OK, type Edns, type EdnsOptionValue } from './edns.ts'
+export { Algorithm, digestedOctets, isMadeBySigner, keyTag, signatureHead, signedOctets } from './dnssec.ts'
+export type { EdnsOptionValue } from './edns.ts'
 export { EdnsOption } from './edns-option.ts'
 export { type Entry, EntryReader } from './master-file/entries.ts'
 export { type MasterFileSource, readMasterFile } from './master-file/read-master-file.ts'
@@ -35,11 +26,10 @@ export {
   nameKey,
   nameLength,
   parentName,
-  prependLabel,
   ROOT,
 } from './name.ts'
 export { type NameProblem, printName, readName } from './name-text.ts'
-export { Opcode, printOpcode } from './opcode.ts'
+export { Opcode } from './opcode.ts'
 export { parseMessage } from './parse-message.ts'
 export { readPeriod, TTL_MAX } from './period.ts'
 export { printRr } from './print-rr.ts'

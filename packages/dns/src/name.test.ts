@@ -13,7 +13,6 @@ import {
   type Name,
   nameKey,
   parentName,
-  prependLabel,
   ROOT,
 } from './name.ts'
 import { printName, readName } from './name-text.ts'
@@ -84,10 +83,6 @@ describe('small operations', () => {
     expect(printName(concatNames(name('a.b.'), name('c.'))!)).toBe('a.b.c.')
     expect(concatNames(ofLabels(63, 63), ofLabels(63, 61))).toHaveLength(255)
     expect(concatNames(ofLabels(63, 63), ofLabels(63, 62))).toBeUndefined()
-    expect(printName(prependLabel(Uint8Array.of(97), name('b.'))!)).toBe('a.b.')
-    expect(prependLabel(new Uint8Array(0), ROOT)).toBeUndefined()
-    expect(prependLabel(new Uint8Array(64), ROOT)).toBeUndefined()
-    expect(prependLabel(new Uint8Array(63), ofLabels(63, 63, 62))).toBeUndefined()
   })
 })
 

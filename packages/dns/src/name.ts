@@ -106,17 +106,6 @@ export function concatNames(head: Name, tail: Name): Name | undefined {
   return name
 }
 
-/** The name with one more label in front; undefined if the label is empty, or the label or the result is too long. */
-export function prependLabel(label: Uint8Array, name: Name): Name | undefined {
-  const length = 1 + label.length + name.length
-  if (label.length === 0 || label.length > LABEL_OCTETS_MAX || length > NAME_OCTETS_MAX) return undefined
-  const longer = new Uint8Array(length)
-  longer[0] = label.length
-  longer.set(label, 1)
-  longer.set(name, 1 + label.length)
-  return longer
-}
-
 function equalTails(name: Name, start: number, tail: Name): boolean {
   for (let i = 0; i < tail.length; i++) {
     if (LOWER_CASE[name[start + i]!] !== LOWER_CASE[tail[i]!]) return false

@@ -1,4 +1,3 @@
-import { Opcode, printOpcode } from './opcode.ts'
 import { printRclass, Rclass, rclassOf } from './rclass.ts'
 import { printRcode, Rcode } from './rcode.ts'
 import { isMetaRtype, printRtype, RTYPE_MNEMONICS, Rtype, rtypeOf } from './rtype.ts'
@@ -23,21 +22,16 @@ test('types without a mnemonic are printed by number', () => {
   expect(printRtype(65400)).toBe('TYPE65400')
   expect(printRclass(7)).toBe('CLASS7')
   expect(printRcode(15)).toBe('RCODE15')
-  expect(printOpcode(15)).toBe('OPCODE15')
 })
 
-test('classes, response codes and opcodes have their mnemonics', () => {
+test('classes and response codes have their mnemonics', () => {
   expect([rclassOf('in'), rclassOf('CLASS1'), rclassOf('CLASS70000'), rclassOf('IT')]).toEqual([
     1,
     1,
     undefined,
     undefined,
   ])
-  expect([printRclass(Rclass.CH), printRcode(Rcode.BADVERS), printOpcode(Opcode.NOTIFY)]).toEqual([
-    'CH',
-    'BADVERS',
-    'NOTIFY',
-  ])
+  expect([printRclass(Rclass.CH), printRcode(Rcode.BADVERS)]).toEqual(['CH', 'BADVERS'])
 })
 
 test('distinguishes types for messages only from types for zones', () => {

@@ -61,7 +61,7 @@ export { explainPush, PUSH_STATUSES, type Push, type PushStatus, wordOfPush } fr
 export { PUSH_TIMING } from './push-check.ts'
 export type { Revocation } from './revocation.ts'
 export { type Eye, isInTransition, see, UNSEEN } from './rise-fall.ts'
-export { type DetailLookup, type PackedDetails, packDetails, readDetails, type TargetDetail } from './target-detail.ts'
+export { type DetailLookup, packDetails, readDetails, type TargetDetail } from './target-detail.ts'
 export { listTargets, type TargetList } from './target-list.ts'
 export { EXPIRY_CONCERN_DAYS, type TlsOptions } from './tls-options.ts'
 export { countVotes, seenUpAnywhere, type Voice, type Votes, vantageView } from './vote.ts'

@@ -181,7 +181,7 @@ function fitWeight(weight: number, most: number): number {
 }
 
 /** The largest weight of an endpoint. */
-export const WEIGHT_MAX = 65_535
+const WEIGHT_MAX = 65_535
 
 function endpointValue(
   { target, as, weight, standby, checks = [], comment }: Endpoint,

@@ -1,6 +1,7 @@
+import assert from 'node:assert/strict'
 import { isIP } from 'node:net'
 import fc from 'fast-check'
-import { equalAddresses, isWildcard, printAddress, readAddress } from './address.ts'
+import { isWildcard, printAddress, readAddress } from './address.ts'
 
 describe('readAddress', () => {
   test.each([
@@ -71,7 +72,7 @@ describe('any address', () => {
   )
 
   test('any address is read back as it was printed', () => {
-    fc.assert(fc.property(addresses, (address) => equalAddresses(readAddress(printAddress(address))!, address)))
+    fc.assert(fc.property(addresses, (address) => assert.deepEqual(readAddress(printAddress(address)), address)))
   })
 
   test('any address is printed in a form that Node accepts for its family', () => {

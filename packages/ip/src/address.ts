@@ -19,13 +19,6 @@ export function printAddress(address: Uint8Array): string {
   return address.length === 4 ? printIpv4(address, 0) : printIpv6(address)
 }
 
-/** True when both are the same family and the same octets. */
-export function equalAddresses(a: Address, b: Address): boolean {
-  if (a.length !== b.length) return false
-  for (let i = 0; i < a.length; i++) if (a[i] !== b[i]) return false
-  return true
-}
-
 /** Whether a printed address stands for all addresses of a machine: `0.0.0.0` or `::`. */
 export function isWildcard(address: string): boolean {
   return address === '0.0.0.0' || address === '::'

@@ -1,4 +1,4 @@
-export { type Address, equalAddresses, isWildcard, printAddress, readAddress } from './address.ts'
+export { type Address, isWildcard, printAddress, readAddress } from './address.ts'
 export { BinaryTrie } from './binary-trie.ts'
 export { buildPrefixTrie, type TrieRoots } from './build-prefix-trie.ts'
 export { type CodedClient, printClientCode, readClientCode } from './client-code.ts'

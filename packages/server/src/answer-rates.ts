@@ -43,10 +43,11 @@ export class AnswerRates {
   of(service: string, site: string): readonly number[] {
     const rates = this.#rates.get(`${service}/${site}`)
     const known = Math.min(this.#taken, KEPT)
-    return Array.from({ length: known }, (_, i) => round(rates?.[(this.#taken - known + i) % KEPT] ?? 0))
+    return Array.from({ length: known }, (_, i) => roundRate(rates?.[(this.#taken - known + i) % KEPT] ?? 0))
   }
 }
 
-function round(rate: number): number {
+/** Whole numbers from 100 on, two decimals below. */
+export function roundRate(rate: number): number {
   return rate >= 100 ? Math.round(rate) : Math.round(rate * 100) / 100
 }

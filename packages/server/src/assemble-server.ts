@@ -1,5 +1,6 @@
 import type { Answering } from '@windrose/answering'
 import { checkListen, chooseTransport, printListenAddress } from '@windrose/answering'
+import { printBuild } from '@windrose/api'
 import type { Fleet, Problems } from '@windrose/fleet'
 import { Value } from '@windrose/system'
 import { Closers } from './closers.ts'
@@ -14,7 +15,7 @@ import type { RunningServer } from './running-server.ts'
 import type { AssemblyOptions } from './start-options.ts'
 import { makeStateDir } from './state/state-dir.ts'
 import { lockStateDir } from './state/state-lock.ts'
-import { BUILD, printBuild } from './version.ts'
+import { BUILD } from './version.ts'
 
 /** Assembles a server in the order of the dependencies of its parts. If a step fails, the steps before it are undone. */
 export async function assembleServer(options: AssemblyOptions): Promise<RunningServer> {

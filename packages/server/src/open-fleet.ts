@@ -126,7 +126,7 @@ function readState(file: string, log: Logger): SavedFleet | undefined {
   return read.content as unknown as SavedFleet
 }
 
-/** The verdicts that an earlier release saved, for the first start without a state file. */
+/** The verdicts that release 8ff3baa saved, for the first start without a state file. */
 export function earlierState(stateDir: string, { endpoints }: Watched): SavedFleet | undefined {
   const words = readEarlierVerdicts(stateDir)
   if (words.size === 0) return undefined

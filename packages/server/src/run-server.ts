@@ -6,6 +6,7 @@ import {
   printListenAddress,
   type Transport,
 } from '@windrose/answering'
+import { printBuild } from '@windrose/api'
 import type { Fleet, SavedFleet } from '@windrose/fleet'
 import type { ServedConfiguration } from '@windrose/snapshot'
 import { loadLibc, standBeside, type Value } from '@windrose/system'
@@ -22,7 +23,6 @@ import { Migration } from './state/migrate-state.ts'
 import { keepOwnProgram } from './state/own-program.ts'
 import { passLock, takePassedLock } from './state/state-lock.ts'
 import { findSupervisor } from './supervisor.ts'
-import { printBuild } from './version.ts'
 
 interface RunOptions {
   readonly options: AssemblyOptions

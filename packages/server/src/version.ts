@@ -1,3 +1,5 @@
+import type { Build } from '@windrose/api'
+
 /** Set when the program is bundled. */
 declare const WINDROSE_COMMIT: string | undefined
 
@@ -10,15 +12,4 @@ export const VERSION: string = '0.2.0'
  */
 export const COMMIT: string = typeof WINDROSE_COMMIT === 'string' ? WINDROSE_COMMIT : 'unknown'
 
-/** Which program a process runs. Version 0.1.0 reports no commit. */
-export interface Build {
-  readonly version: string
-  readonly commit?: string | undefined
-}
-
 export const BUILD: Build = { version: VERSION, commit: COMMIT }
-
-/** `0.2.0 (3f9c2a71b0de)` */
-export function printBuild({ version, commit }: Build): string {
-  return commit === undefined ? version : `${version} (${commit})`
-}

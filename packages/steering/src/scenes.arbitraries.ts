@@ -60,7 +60,7 @@ export function scene(pools: Readonly<Record<string, readonly string[]>>, change
 }
 
 /** The vantages of the views after the global one. */
-export function vantagesOf(views: number): string[] {
+function vantagesOf(views: number): string[] {
   return Array.from({ length: Math.max(0, views - 1) }, (_, i) => `vantage-${i + 1}`)
 }
 

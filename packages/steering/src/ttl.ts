@@ -79,7 +79,7 @@ export interface ConsultedPool {
  * endpoints count only if nothing is up or unknown, and standby endpoints only if nothing else is up: before that their verdicts
  * are not used. A forced-down endpoint counts, too: its cell has a limit only if the override ends, and then the answer changes.
  */
-export function listConsulted(choice: Choice, tiers: readonly Tier[], lastTier: number): readonly ConsultedPool[] {
+function listConsulted(choice: Choice, tiers: readonly Tier[], lastTier: number): readonly ConsultedPool[] {
   const reached = choice.ground === 'up' ? tiers.slice(0, Math.max(choice.tier, lastTier) + 1) : tiers
   const asksStandby = choice.ground !== 'up' && choice.ground !== 'panic'
   const asksDrained = asksStandby && !['standby', 'flapping', 'unknown'].includes(choice.ground)

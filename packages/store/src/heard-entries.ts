@@ -26,7 +26,7 @@ interface Known extends Heard, Beat {
    * When a part may be read again, by name. Prevents a second read while one is running, and soon after a refused or large part.
    */
   readonly readAgainAt: Map<string, number>
-  /** Parts that a store lacked, maybe because an earlier release copied the beat without them. They may never arrive. */
+  /** Parts that a store lacked, maybe because release b7b9a8c8 copied the beat without them. They may never arrive. */
   readonly leftBehind: Set<string>
 }
 

@@ -1,4 +1,4 @@
-import type { Server } from 'node:net'
+import type { Server, Socket } from 'node:net'
 import type { Libc } from '@windrose/system'
 import * as linux from './linux.ts'
 import { setOption, trySet } from './udp-socket.ts'
@@ -17,9 +17,9 @@ export function boundClientMemory(libc: Libc, server: Server, unreadTimeoutMs: n
   trySet(() => setOption(libc, fd, { level: IPPROTO_TCP, name: TCP_USER_TIMEOUT, value: unreadTimeoutMs }))
 }
 
-/** The descriptor of a listening server; undefined if Node does not tell. */
-export function descriptorOf(server: Server): number | undefined {
-  const fd = (server as unknown as { readonly _handle?: { readonly fd?: number } })._handle?.fd ?? -1
+/** The descriptor of a listening server or a connection; undefined if Node does not tell. */
+export function descriptorOf(socket: Server | Socket): number | undefined {
+  const fd = (socket as unknown as { readonly _handle?: { readonly fd?: number } })._handle?.fd ?? -1
   return fd < 0 ? undefined : fd
 }
 

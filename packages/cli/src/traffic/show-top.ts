@@ -29,7 +29,7 @@ const LISTS = [
   ['rcodes', 'RESPONSE CODE', ''],
 ] as const
 
-export function topText(traffic: TrafficBody): string {
+function topText(traffic: TrafficBody): string {
   if (traffic.queries === 0) return trafficWords(traffic)
   const lists = LISTS.filter(([list]) => traffic[list].length > 0).map(([list, heading, mark]) =>
     numberTable(

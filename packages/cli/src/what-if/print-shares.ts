@@ -1,3 +1,5 @@
+import type { PopulationBody } from '@windrose/api'
+
 /** `25.3 %`; a share that is small, but not 0, is `<0.1 %`. */
 export function printShare(share: number): string {
   if (share === 0) return '0 %'
@@ -5,6 +7,11 @@ export function printShare(share: number): string {
   if (share > 0.9995 && share < 1 - 1e-9) return '>99.9 %'
   const percent = share * 100
   return `${percent > 99.95 ? '100' : percent.toFixed(1)} %`
+}
+
+/** The printed share of one site; null stands for no answer. */
+export function shareAt(shares: PopulationBody['before'], site: string | null): string {
+  return printShare(shares.find((one) => one.site === site)?.share ?? 0)
 }
 
 /** `14,408,155`, `32.9 billion`: limited to useful digits. */

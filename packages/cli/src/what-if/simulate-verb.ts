@@ -49,7 +49,7 @@ export async function simulate(client: ControlClient, wish: SimulationWish): Pro
   else print(simulationText(body))
 }
 
-/** A server of an earlier release counts only networks, and knows no regions. */
+/** A server of release b7b9a8c8 counts only networks, and knows no regions. */
 function withWeights(body: SimulationBody): SimulationBody {
   const services = body.services.map((service) => {
     if (service.weighted !== undefined) return service

@@ -3,7 +3,7 @@ import { WEIGHT_HEADINGS, WEIGHT_NOTES } from '@windrose/api'
 import { paint } from '../output.ts'
 import { capacityText, demandText, loadsText } from './capacity-text.ts'
 import { numberTable } from './number-table.ts'
-import { printCount, printShare, printSite } from './print-shares.ts'
+import { printCount, printShare, printSite, shareAt } from './print-shares.ts'
 
 /** Prints a simulation: for each service where its clients go, which of them move, and the effect on the sites. */
 export function simulationText(body: SimulationBody): string {
@@ -75,10 +75,6 @@ function sitesTable(populations: readonly NamedPopulation[], isChange: boolean):
   ])
   const totals = populations.flatMap(({ population }) => [printCount(population.units), ...(isChange ? [''] : [])])
   return numberTable(['SITE', ...headings], [...rows, ['all', ...totals]])
-}
-
-function shareAt(shares: PopulationBody['before'], site: string | null): string {
-  return printShare(shares.find((one) => one.site === site)?.share ?? 0)
 }
 
 function movesTable(populations: readonly NamedPopulation[]): string {

@@ -6,7 +6,7 @@ import { type Fields, isFields } from '../fields.ts'
 import { readPackedVerdict } from './packed-verdict.ts'
 import { readJson, type StoredOverrides, sortOut } from './stored-overrides.ts'
 
-/** The overrides that an earlier release kept in a state directory. */
+/** The overrides that release 8ff3baa kept in a state directory. */
 export interface EarlierFile extends StoredOverrides {
   readonly file: string
   /** The same as long as the file has the same content. */

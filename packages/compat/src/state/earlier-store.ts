@@ -12,7 +12,7 @@ export interface AuditEntry {
   readonly clearing?: Clearing
 }
 
-/** What an earlier release left in Redis. `overrides` are those that no server has taken yet. */
+/** What release 8ff3baa left in Redis. `overrides` are those that no server has taken yet. */
 export interface EarlierStore extends StoredOverrides {
   /** All overrides that it holds, taken or not. */
   readonly standing: readonly Override[]
@@ -37,7 +37,7 @@ export async function readEarlierStore(visit: Visit, namespace: string): Promise
   return { overrides: [], standing: [], problems: [], audit: [], markTaken: async () => undefined }
 }
 
-/** The ACL rules that let a server read what an earlier release stored. */
+/** The ACL rules that let a server read what release 8ff3baa stored. */
 export function earlierAcl(namespace: string): string {
   const keys = earlierKeyBases(namespace).map((base) => `~${base}:*`)
   return `${keys.join(' ')} +hgetall +xrevrange +smembers +sadd`

@@ -1,4 +1,5 @@
 import { startProber } from '@windrose/agent'
+import { printBuild } from '@windrose/api'
 import {
   ROOT_SERVERS,
   readServerAddress,
@@ -22,7 +23,7 @@ import { followKeys } from '../follow-keys.ts'
 import type { Logger } from '../log.ts'
 import { watchLoopLag } from '../metrics/loop-lag.ts'
 import { obtainServerName } from '../state/server-name.ts'
-import { BUILD, printBuild, VERSION } from '../version.ts'
+import { BUILD, VERSION } from '../version.ts'
 import { type AgentEndpoint, openAgentEndpoint, type WatchedAgent } from './agent-endpoint.ts'
 import { AgentLoop } from './agent-loop.ts'
 import { findAgentProblems } from './agent-problems.ts'

@@ -5,7 +5,7 @@ import { urlOf } from './add-route.ts'
 import { ApiError } from './api-error.ts'
 
 /**
- * Adds the response fields of earlier releases, and their routes, which call the handlers of today's. Call it before today's routes
+ * Adds the response fields of release 8ff3baa, and their routes, which call the handlers of today's. Call it before today's routes
  * are added. Fastify does not serialize the status, which is a stream: its route adds the fields itself.
  */
 export function addEarlierRoutes(server: FastifyInstance): void {

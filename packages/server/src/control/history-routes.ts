@@ -51,7 +51,7 @@ interface AskedRange {
 type OverrideAction = Omit<ActionBody & { readonly kind: 'override' }, 'at'> & { readonly at: number }
 
 /** All actions on overrides, unsorted. */
-export function listActions({ made, cleared }: GrowingSet<Override>, timeMs: number): readonly OverrideAction[] {
+function listActions({ made, cleared }: GrowingSet<Override>, timeMs: number): readonly OverrideAction[] {
   return [...made.values()].flatMap((one): OverrideAction[] => {
     const action = { kind: 'override', override: printOverride(one) } as const
     const clearing = cleared.get(one.id)

@@ -1,6 +1,6 @@
 import { openSync } from 'node:fs'
+import type { Build } from '@windrose/api'
 import type { SavedFleet } from '@windrose/fleet'
-import type { Build } from '../version.ts'
 
 /** Requests of another process to the running server, each a line of JSON. */
 export type HandOverRequest =

@@ -1,10 +1,11 @@
 import { chmodSync, closeSync, renameSync, rmSync } from 'node:fs'
 import { createServer, type Socket } from 'node:net'
-import { FDS_MAX, sendWithSockets } from '@windrose/answering'
+import { descriptorOf, FDS_MAX, sendWithSockets } from '@windrose/answering'
+import { type Build, printBuild } from '@windrose/api'
 import type { SavedFleet } from '@windrose/fleet'
 import { type Libc, putBehind } from '@windrose/system'
 import type { Logger } from '../log.ts'
-import { BUILD, type Build, COMMIT, printBuild, VERSION } from '../version.ts'
+import { BUILD, COMMIT, VERSION } from '../version.ts'
 import { readLines } from './lines.ts'
 import {
   HAND_OVER_FORMAT,
@@ -140,13 +141,13 @@ export async function offerHandOver(offer: Offer): Promise<() => void> {
 function give({ libc, sockets, state }: Offer, socket: Socket): void {
   const fds = sockets()
   if (fds.length === 0) {
-    sendWithSockets(libc, descriptorOf(socket), Uint8Array.of(0), [])
+    sendWithSockets(libc, descriptorOf(socket)!, Uint8Array.of(0), [])
     refuse(socket, 'its UDP transport (node:dgram) cannot be handed over')
     return
   }
   for (let i = 0; i < fds.length; i += FDS_MAX) {
     const isMore = i + FDS_MAX < fds.length
-    sendWithSockets(libc, descriptorOf(socket), Uint8Array.of(isMore ? 1 : 0), fds.slice(i, i + FDS_MAX))
+    sendWithSockets(libc, descriptorOf(socket)!, Uint8Array.of(isMore ? 1 : 0), fds.slice(i, i + FDS_MAX))
   }
   tell(socket, state())
 }
@@ -158,10 +159,6 @@ function tell(socket: Socket, state: SavedFleet): void {
 
 function refuse(socket: Socket, problem: string): void {
   socket.end(`${JSON.stringify({ problem } satisfies HandOverState)}\n`)
-}
-
-function descriptorOf(socket: Socket): number {
-  return (socket as unknown as { readonly _handle: { readonly fd: number } })._handle.fd
 }
 
 const LOOK_MS = 50

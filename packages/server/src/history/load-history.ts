@@ -1,5 +1,6 @@
 import type { LoadHistoryBody } from '@windrose/api'
 import type { CountedAnswers, Fleet } from '@windrose/fleet'
+import { roundRate } from '../answer-rates.ts'
 import { printTime } from '../control/print-values.ts'
 import type { HistoryFiles, HistoryLine, TimeRange } from './history-files.ts'
 
@@ -57,13 +58,12 @@ function closeStep(
   timeMs: number,
 ): LoadLine {
   const seconds = Math.max(1, (timeMs - startedAt) / 1000)
-  const answers = [...now].map(([site, sum]) => [site, round(Math.max(0, sum - (counted.get(site) ?? 0)) / seconds)])
-  const load = [...loads].map(([site, { sum, looks }]) => [site, round(sum / looks)])
+  const answers = [...now].map(([site, sum]) => [
+    site,
+    roundRate(Math.max(0, sum - (counted.get(site) ?? 0)) / seconds),
+  ])
+  const load = [...loads].map(([site, { sum, looks }]) => [site, roundRate(sum / looks)])
   return { kind: 'load', at: step * STEP_MS, answers: Object.fromEntries(answers), load: Object.fromEntries(load) }
-}
-
-function round(value: number): number {
-  return value >= 100 ? Math.round(value) : Math.round(value * 100) / 100
 }
 
 /** The load of sites in steps, beginning with the first known step in the range. */

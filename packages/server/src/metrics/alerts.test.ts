@@ -2,12 +2,13 @@ import { spawnSync } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { text as readText } from 'node:stream/consumers'
 import { PROBLEM_KINDS } from '@windrose/fleet'
 import { Verdict } from '@windrose/steering'
 import { openFixture } from '../server.fixture.ts'
 import { collectMetrics } from './collect-metrics.ts'
 import { ENDPOINT_METRICS } from './endpoint-metrics.ts'
-import { printMetrics } from './print-metrics.ts'
+import { streamMetrics } from './print-metrics.ts'
 
 const ROOT = join(__dirname, '../../../..')
 const RULES = join(ROOT, 'deploy/prometheus/windrose.rules.yml')
@@ -148,7 +149,7 @@ interface RuleTest {
 async function freshSeries(): Promise<Series> {
   const server = await openFixture()
   for (const address of ['192.0.2.1', '2001:db8::1', '192.0.2.2']) await server.report(address, Verdict.up)
-  const lines = printMetrics(collectMetrics(server)).split('\n')
+  const lines = (await readText(streamMetrics(collectMetrics(server)))).split('\n')
   await server.close()
   const samples = lines.filter((line) => line !== '' && !line.startsWith('#'))
   const series = samples.map((line) => {

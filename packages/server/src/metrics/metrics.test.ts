@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { text as readText } from 'node:stream/consumers'
 import { PROBLEM_KINDS } from '@windrose/fleet'
 import { COUNTER_CELLS, Counter } from '@windrose/nameserver'
 import { Verdict } from '@windrose/steering'
@@ -8,12 +9,14 @@ import type { RunningParts } from '../running-parts.ts'
 import { CONFIG, openFixture, type ServerFixture } from '../server.fixture.ts'
 import { collectMetrics, METRICS } from './collect-metrics.ts'
 import { parseSnmp, parseSnmp6 } from './kernel-counters.ts'
-import { printMetrics, type Sample, streamMetrics } from './print-metrics.ts'
+import { type Sample, streamMetrics } from './print-metrics.ts'
 import { STANDALONE_AGENT_METRICS } from './standalone-agent-metrics.ts'
 
+const printMetrics = (families) => readText(streamMetrics(families))
+
 describe('the text', () => {
-  test('the text has a HELP and a TYPE line for each metric, and its samples in order', () => {
-    const text = printMetrics([
+  test('the text has a HELP and a TYPE line for each metric, and its samples in order', async () => {
+    const text = await printMetrics([
       { name: 'a_total', type: 'counter', help: 'What it is.', samples: [{ value: 3 }] },
       {
         name: 'b',
@@ -31,21 +34,21 @@ describe('the text', () => {
     )
   })
 
-  test('gives the samples of a histogram names of their own', () => {
+  test('gives the samples of a histogram names of their own', async () => {
     const samples = [
       { suffix: '_bucket', labels: { le: 0.5 }, value: 1 },
       { suffix: '_bucket', labels: { le: '+Inf' }, value: 2 },
       { suffix: '_sum', value: 1.25 },
       { suffix: '_count', value: 2 },
     ] as const
-    expect(printMetrics([{ name: 'a_seconds', type: 'histogram', help: 'a', samples }])).toBe(
+    expect(await printMetrics([{ name: 'a_seconds', type: 'histogram', help: 'a', samples }])).toBe(
       '# HELP a_seconds a\n# TYPE a_seconds histogram\n' +
         'a_seconds_bucket{le="0.5"} 1\na_seconds_bucket{le="+Inf"} 2\na_seconds_sum 1.25\na_seconds_count 2\n',
     )
   })
 
-  test('leaves out what has no sample', () => {
-    expect(printMetrics([{ name: 'a', type: 'gauge', help: 'a', samples: [] }])).toBe('')
+  test('leaves out what has no sample', async () => {
+    expect(await printMetrics([{ name: 'a', type: 'gauge', help: 'a', samples: [] }])).toBe('')
   })
 
   test('metrics with very many samples are printed in pieces, with other work in between', async () => {
@@ -59,12 +62,12 @@ describe('the text', () => {
     for await (const piece of streamMetrics([family()])) pieces.push(String(piece))
     clearInterval(timer)
     expect(turns).toBeGreaterThan(5)
-    expect(pieces.join('')).toBe(printMetrics([family()]))
+    expect(pieces.join('')).toBe(await printMetrics([family()]))
   })
 
-  test('escapes what would end a label or a line', () => {
+  test('escapes what would end a label or a line', async () => {
     const samples = [{ labels: { x: 'a"b\\c\nd' }, value: 1 }]
-    expect(printMetrics([{ name: 'a', type: 'gauge', help: 'h\\i\nj', samples }])).toBe(
+    expect(await printMetrics([{ name: 'a', type: 'gauge', help: 'h\\i\nj', samples }])).toBe(
       '# HELP a h\\\\i\\nj\n# TYPE a gauge\na{x="a\\"b\\\\c\\nd"} 1\n',
     )
   })
@@ -101,14 +104,14 @@ test('docs/metrics.md explains each kind of problem', () => {
 
 describe('the numbers', () => {
   let server: ServerFixture
-  const lines = (parts: RunningParts): string[] => printMetrics(collectMetrics(parts)).split('\n')
+  const lines = async (parts: RunningParts) => (await printMetrics(collectMetrics(parts))).split('\n')
 
   beforeEach(async () => {
     server = await openFixture()
   })
   afterEach(() => server.close())
 
-  test('the numbers are the sums over the threads', () => {
+  test('the numbers are the sums over the threads', async () => {
     const thread = (name: string, cells: Partial<Record<keyof typeof Counter, number>>) => {
       const counters = new Float64Array(COUNTER_CELLS)
       for (const [cell, value] of Object.entries(cells)) counters[Counter[cell as keyof typeof Counter]] = value
@@ -131,7 +134,7 @@ describe('the numbers', () => {
       sockets: () => [],
       stop: async () => undefined,
     }
-    expect(lines({ ...server, answering: () => answering })).toEqual(
+    expect(await lines({ ...server, answering: () => answering })).toEqual(
       expect.arrayContaining([
         'windrose_dns_queries_total{transport="tcp",family="ipv4"} 3',
         'windrose_dns_queries_total{transport="udp",family="ipv4"} 5',
@@ -150,7 +153,7 @@ describe('the numbers', () => {
     const target = { kind: 'endpoint', service: 'web', site: 'fra', endpoint: '192.0.2.1' } as const
     server.fleet.override({ id: 'a', target, action: 'up', reason: 'x', author: 'alice', createdAt: 1 })
     const labels = 'service="web",site="fra",endpoint="192.0.2.1"'
-    expect(lines(server)).toEqual(
+    expect(await lines(server)).toEqual(
       expect.arrayContaining([
         `windrose_endpoint_up{${labels}} 1`,
         `windrose_endpoint_override{${labels},action="up"} 1`,
@@ -162,14 +165,14 @@ describe('the numbers', () => {
 
   test('metrics show the present state of an endpoint, even if they were read before', async () => {
     const up = 'windrose_endpoint_up{service="web",site="iad",endpoint="192.0.2.2"} 1'
-    expect(lines(server)).not.toContain(up)
+    expect(await lines(server)).not.toContain(up)
     await server.report('192.0.2.2', Verdict.up)
-    expect(lines(server)).toContain(up)
+    expect(await lines(server)).toContain(up)
   })
 
   test('metrics count problems by kind, 0 for those that are not there', async () => {
     for (const address of ['192.0.2.1', '2001:db8::1', '192.0.2.2']) await server.report(address, Verdict.down)
-    expect(lines(server)).toEqual(
+    expect(await lines(server)).toEqual(
       expect.arrayContaining([
         'windrose_problems{kind="service_unhealthy"} 1',
         'windrose_problems{kind="stores_lost"} 0',
@@ -183,7 +186,7 @@ describe('the numbers', () => {
     const [one, two] = [await openFixture(CONFIG, { memory }), await openFixture(CONFIG, { memory, name: 'ns2' })]
     try {
       for (let beat = 0; beat < 3; beat++) for (const { fleet } of [one, two]) await fleet.beat()
-      expect(lines(one)).toEqual(
+      expect(await lines(one)).toEqual(
         expect.arrayContaining([
           'windrose_store_up{store="store"} 1',
           'windrose_witnesses{kind="server",vantage="iad",state="voting"} 1',
@@ -201,7 +204,7 @@ describe('the numbers', () => {
     const { revision } = server.served.current.compiled.configuration
     server.writeConfig('x')
     await server.reloader.reload('api')
-    expect(lines(server)).toEqual(
+    expect(await lines(server)).toEqual(
       expect.arrayContaining([
         'windrose_config_reloads_total{result="failure"} 1',
         'windrose_config_last_reload_successful 0',

@@ -20,12 +20,10 @@ export interface Sample {
   readonly value: number
 }
 
-/** Prints metrics in the text format of Prometheus, version 0.0.4. A metric without samples is left out. */
-export function printMetrics(families: readonly MetricFamily[]): string {
-  return [...printLines(families)].map((lines) => (typeof lines === 'string' ? lines : decoder.decode(lines))).join('')
-}
-
-/** Prints the same text in pieces, and lets other work run between them: half a million samples take a second. */
+/**
+ * Prints metrics in the text format of Prometheus, version 0.0.4. A metric without samples is left out. Other work runs between
+ * the pieces: half a million samples take a second.
+ */
 export async function* streamMetrics(families: readonly MetricFamily[]): AsyncGenerator<string | Uint8Array> {
   let text = ''
   let end = performance.now() + PIECE_MS
@@ -50,8 +48,6 @@ export async function* streamMetrics(families: readonly MetricFamily[]): AsyncGe
 const PIECE_MS = 5
 /** Characters to print before the clock is checked again. */
 const PIECE_LEAST = 4096
-
-const decoder = new TextDecoder()
 
 function* printLines(families: readonly MetricFamily[]): Generator<string | Uint8Array> {
   for (const { name, type, help, samples } of families) {

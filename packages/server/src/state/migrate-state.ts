@@ -12,7 +12,7 @@ type Failure = Found & { readonly source: string }
 type Health = Pick<ServedConfiguration['health'], 'stores' | 'namespace' | 'keysFile'>
 
 /**
- * Takes over the overrides and the audit that an earlier release left in the state directory and in the stores. Overrides keep
+ * Takes over the overrides and the audit that release 8ff3baa left in the state directory and in the stores. Overrides keep
  * their ids, so one that is cleared stays cleared if it is read again. A source that was read whole is noted in migrated.json;
  * the others are read again at the next start.
  */

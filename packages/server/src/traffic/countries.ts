@@ -6,7 +6,7 @@ import type { Compiled } from '@windrose/snapshot'
 type Geography = Pick<Compiled['geography'], 'databases'>
 
 /** Steering needs no database in memory, and statistics must not cost the hundred megabytes of a large one. */
-export const DATABASE_OCTETS_MAX: number = 16 * 1024 * 1024
+const DATABASE_OCTETS_MAX: number = 16 * 1024 * 1024
 
 /** Finds the countries of clients: in the databases of the configuration, and in the included one in place of a large one. */
 export class Countries {

@@ -1,6 +1,6 @@
 import type { PopulationBody, SimulatedServiceBody, SimulatedSiteBody } from '@windrose/api'
 import { WEIGHT_HEADINGS } from '@windrose/api'
-import { printCount, printShare, printSite } from '../print-shares.ts'
+import { printCount, printShare, printSite, shareAt } from '../print-shares.ts'
 import { MAP_WIDTH } from './draw-countries.ts'
 import { escapeXml } from './escape-xml.ts'
 import type { SiteFills } from './site-fills.ts'
@@ -108,8 +108,4 @@ function drawSiteTable(
     return swatch + name + texts.join('')
   })
   return { svg: cells.join(''), height: rows * ROW_STEP }
-}
-
-function shareAt(shares: PopulationBody['before'], site: string | null): string {
-  return printShare(shares.find((one) => one.site === site)?.share ?? 0)
 }

@@ -1,0 +1,10 @@
+/** Which program a process runs. Release b7b9a8c8 reports no commit. */
+export interface Build {
+  readonly version: string
+  readonly commit?: string | undefined
+}
+
+/** `0.2.0 (3f9c2a71b0de)` */
+export function printBuild({ version, commit }: Build): string {
+  return commit === undefined ? version : `${version} (${commit})`
+}
