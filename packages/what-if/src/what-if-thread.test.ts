@@ -3,10 +3,18 @@ import { WhatIfThread } from './what-if-thread.ts'
 
 const TASK = { kind: 'replay', present: {}, request: { config: '/x', queries: '' } } as unknown as WhatIfTask
 
+const threads: WhatIfThread[] = []
+afterEach(() => Promise.all(threads.splice(0).map((thread) => thread.stop())))
+
 /** A thread that runs these lines instead of the worker. */
 function threadOf(lines: string, seconds = 60): WhatIfThread {
   const text = `import { parentPort } from 'node:worker_threads'; ${lines}`
-  return new WhatIfThread({ seconds, megabytes: 64 }, new URL(`data:text/javascript,${encodeURIComponent(text)}`))
+  const thread = new WhatIfThread(
+    { seconds, megabytes: 64 },
+    new URL(`data:text/javascript,${encodeURIComponent(text)}`),
+  )
+  threads.push(thread)
+  return thread
 }
 
 const FOREVER = 'setInterval(() => undefined, 1000)'
@@ -19,7 +27,6 @@ test('the answer is what the thread posts; the next question uses the same threa
   expect(await thread.run(TASK)).toEqual({ got: 'replay', n: 2 })
   await new Promise((resolve) => setTimeout(resolve, 2500))
   expect(await thread.run(TASK)).toEqual({ got: 'replay', n: 1 })
-  await thread.stop()
 })
 
 test.each([
@@ -44,7 +51,6 @@ test('a thread that ends while it has nothing to do is replaced', async () => {
   expect(await thread.run(TASK)).toBe(1)
   await new Promise((resolve) => setTimeout(resolve, 500))
   expect(await thread.run(TASK)).toBe(1)
-  await thread.stop()
 })
 
 test('a question whose thread cannot be started fails, and the next one is answered', async () => {
