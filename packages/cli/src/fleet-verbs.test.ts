@@ -108,8 +108,15 @@ test('windrose store acl prints what redis-cli takes, and keeps the rules and li
   const [file, aclFile] = [join(folder, 'redis.conf'), join(folder, 'users.acl')]
   for (const one of [file, aclFile]) writeFileSync(one, '')
   const redis = await RedisServer.start([file, '--aclfile', aclFile])
-  showAcl({ namespace: 'prod' })
-  showAcl({ namespace: 'prod', agent: 'sin/probe-1' })
+  // The passwords are written to the working directory.
+  const before = process.cwd()
+  process.chdir(folder)
+  try {
+    showAcl({ namespace: 'prod' })
+    showAcl({ namespace: 'prod', agent: 'sin/probe-1' })
+  } finally {
+    process.chdir(before)
+  }
   const answers = execFileSync('redis-cli', ['-p', String(redis.port)], { input: printed.join('') }).toString()
   expect(answers.trim().split('\n')).toEqual(Array(8).fill('OK'))
   expect(readFileSync(file, 'utf8')).toMatch(/^proto-max-bulk-len 32mb$/m)
