@@ -92,6 +92,9 @@ importers:
       '@windrose/store':
         specifier: workspace:*
         version: link:../packages/store
+      '@windrose/system':
+        specifier: workspace:*
+        version: link:../packages/system
       ioredis:
         specifier: 6.0.0
         version: 6.0.0
@@ -128,6 +131,9 @@ importers:
       '@windrose/dns':
         specifier: workspace:*
         version: link:../dns
+      '@windrose/dns-client':
+        specifier: workspace:*
+        version: link:../dns-client
       '@windrose/ip':
         specifier: workspace:*
         version: link:../ip
@@ -137,15 +143,15 @@ importers:
       '@windrose/steering':
         specifier: workspace:*
         version: link:../steering
+      '@windrose/system':
+        specifier: workspace:*
+        version: link:../system
       '@windrose/transfer':
         specifier: workspace:*
         version: link:../transfer
       '@windrose/zone':
         specifier: workspace:*
         version: link:../zone
-      koffi:
-        specifier: 3.3.4
-        version: 3.3.4
 
   packages/api:
     dependencies:
@@ -170,9 +176,6 @@ importers:
 
   packages/cli:
     dependencies:
-      '@windrose/agent':
-        specifier: workspace:*
-        version: link:../agent
       '@windrose/answering':
         specifier: workspace:*
         version: link:../answering
@@ -194,9 +197,6 @@ importers:
       '@windrose/geo':
         specifier: workspace:*
         version: link:../geo
-      '@windrose/health':
-        specifier: workspace:*
-        version: link:../health
       '@windrose/importers':
         specifier: workspace:*
         version: link:../importers
@@ -212,12 +212,12 @@ importers:
       '@windrose/snapshot':
         specifier: workspace:*
         version: link:../snapshot
-      '@windrose/steering':
-        specifier: workspace:*
-        version: link:../steering
       '@windrose/store':
         specifier: workspace:*
         version: link:../store
+      '@windrose/system':
+        specifier: workspace:*
+        version: link:../system
       '@windrose/what-if':
         specifier: workspace:*
         version: link:../what-if
@@ -326,6 +326,9 @@ importers:
       '@windrose/store':
         specifier: workspace:*
         version: link:../store
+      '@windrose/system':
+        specifier: workspace:*
+        version: link:../system
 
   packages/geo:
     dependencies:
@@ -335,6 +338,9 @@ importers:
       '@windrose/steering':
         specifier: workspace:*
         version: link:../steering
+      '@windrose/system':
+        specifier: workspace:*
+        version: link:../system
       csv-parse:
         specifier: 7.0.3
         version: 7.0.3
@@ -433,6 +439,9 @@ importers:
       '@windrose/store':
         specifier: workspace:*
         version: link:../store
+      '@windrose/system':
+        specifier: workspace:*
+        version: link:../system
       '@windrose/transfer':
         specifier: workspace:*
         version: link:../transfer
@@ -484,6 +493,9 @@ importers:
       '@windrose/steering':
         specifier: workspace:*
         version: link:../steering
+      '@windrose/system':
+        specifier: workspace:*
+        version: link:../system
       '@windrose/transfer':
         specifier: workspace:*
         version: link:../transfer
@@ -491,23 +503,28 @@ importers:
         specifier: workspace:*
         version: link:../zone
 
-  packages/steering:
-    dependencies:
-      '@windrose/ip':
-        specifier: workspace:*
-        version: link:../ip
+  packages/steering: {}
 
   packages/store:
     dependencies:
       '@windrose/health':
         specifier: workspace:*
         version: link:../health
+      '@windrose/system':
+        specifier: workspace:*
+        version: link:../system
       ioredis:
         specifier: 6.0.0
         version: 6.0.0
       yaml:
         specifier: 2.9.1
         version: 2.9.1
+
+  packages/system:
+    dependencies:
+      koffi:
+        specifier: 3.3.4
+        version: 3.3.4
 
   packages/transfer:
     dependencies:
@@ -529,9 +546,6 @@ importers:
 
   packages/what-if:
     dependencies:
-      '@windrose/answering':
-        specifier: workspace:*
-        version: link:../answering
       '@windrose/api':
         specifier: workspace:*
         version: link:../api
@@ -562,6 +576,9 @@ importers:
       '@windrose/steering':
         specifier: workspace:*
         version: link:../steering
+      '@windrose/system':
+        specifier: workspace:*
+        version: link:../system
 
   packages/zone:
     dependencies:

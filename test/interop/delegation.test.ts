@@ -113,7 +113,7 @@ stub-zone:
   // A server that answers on port 53 only over UDP.
   proxy = createSocket('udp4')
   proxy.on('message', (query, from) => {
-    const inner = createSocket('udp4')
+    const inner = createSocket('udp4').unref()
     inner.on('message', (response) => {
       proxy.send(response, from.port, from.address)
       inner.close()
@@ -235,10 +235,10 @@ test('a server with server.check_delegation lists wrong delegations as problems'
     ...compiled.configuration,
     server: { ...compiled.configuration.server, checkDelegationMs: 3_600_000 },
   }
-  const files = { current: { ...compiled, configuration }, follow: () => undefined }
+  const served = { current: { compiled: { ...compiled, configuration } }, followFiles: () => undefined }
   let stop = (): void => undefined
   const problems = await new Promise<readonly { level: string; message: string }[]>((resolve) => {
-    stop = watchDelegations(files, { set: (_, found) => resolve(found) }, { firstMs: 0, ...surroundings })
+    stop = watchDelegations(served, { set: (_, found) => resolve(found) }, { firstMs: 0, ...surroundings })
   })
   stop()
   expect(problems.filter(({ level }) => level === 'error')).toHaveLength(7)

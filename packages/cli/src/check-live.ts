@@ -8,7 +8,7 @@ import {
 import { equalNames, isWildcard, Rtype, readName } from '@windrose/dns'
 import { resolverAddresses } from '@windrose/dns-client'
 import { printAddress } from '@windrose/ip'
-import { checkDelegation, type DelegatedZone } from '@windrose/server/delegation/check-delegation'
+import { checkDelegation, type DelegatedZone } from '@windrose/server'
 import { linkZones } from '@windrose/zone'
 import { count } from './count.ts'
 import { CommandFailure, ExitCode } from './exit-code.ts'

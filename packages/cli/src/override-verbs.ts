@@ -7,9 +7,8 @@ import type {
   OverridesBody,
   OverridesClearedBody,
 } from '@windrose/api'
-import { WEIGHT_WORDS } from '@windrose/api/weights'
-import { percent } from '@windrose/api/words'
-import { heldPools } from '@windrose/compat/command-line'
+import { percent, WEIGHT_WORDS } from '@windrose/api'
+import { heldPools } from '@windrose/compat'
 import type { ControlClient } from './control-client.ts'
 import { count } from './count.ts'
 import { readDurationOption } from './duration-option.ts'
@@ -52,7 +51,7 @@ async function printMoves(client: ControlClient, { override, affected }: Overrid
   if (override.action !== 'drain' || override.kind !== 'site') return
   for (const service of affected.services.slice(0, SERVICES_PREVIEWED)) {
     const query = new URLSearchParams({ service, drain: override.target.slice('site:'.length) })
-    // A server of an earlier release has no weights, and a busy one may refuse: the dry run is complete without them.
+    // A server of release b7b9a8c8 has no weights, and a busy one may refuse: the dry run is complete without them.
     const { weighted } = await client
       .get<Partial<ClientsBody>>(`/api/v1/clients?${query}`)
       .catch((error: Error): Partial<ClientsBody> => {

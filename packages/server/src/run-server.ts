@@ -3,14 +3,13 @@ import {
   type Answering,
   type AnsweringEvent,
   type HeldSockets,
-  loadLibc,
   printListenAddress,
-  standBeside,
   type Transport,
 } from '@windrose/answering'
+import { printBuild } from '@windrose/api'
 import type { Configuration } from '@windrose/config'
 import type { Fleet, SavedFleet } from '@windrose/fleet'
-import type { Value } from '@windrose/snapshot'
+import { loadLibc, standBeside, type Value } from '@windrose/system'
 import type { Closers } from './closers.ts'
 import type { Control } from './control/open-control.ts'
 import { changedSince } from './hand-over/changed-since.ts'
@@ -24,7 +23,6 @@ import { Migration } from './state/migrate-state.ts'
 import { keepOwnProgram } from './state/own-program.ts'
 import { passLock, takePassedLock } from './state/state-lock.ts'
 import { findSupervisor } from './supervisor.ts'
-import { printBuild } from './version.ts'
 
 interface RunOptions {
   readonly options: AssemblyOptions
@@ -46,7 +44,7 @@ interface RunOptions {
 
 /** Runs an assembled server: it answers queries until it is stopped or replaced by another process. */
 export function runServer(parts: RunningParts, run: RunOptions): RunningServer {
-  const { readiness, served, files, aliases, fleet, history, log, stateDir } = parts
+  const { readiness, served, reloader, aliases, fleet, log, stateDir } = parts
   const { options, configuration, answering, closers, control, predecessor, transport, held, own, leave } = run
   const supervisor = findSupervisor()
   let isStopping = false
@@ -119,9 +117,9 @@ export function runServer(parts: RunningParts, run: RunOptions): RunningServer {
     log.info({ event: 'took_over', pid, version, commit }, `took over from windrose ${printBuild(before)} (pid ${pid})`)
     // It may have reloaded, or transferred a zone, after this process read the files.
     // DNSSEC keys are not among the files.
-    const { configuration: read, keys } = files.current
+    const { configuration: read, keys } = served.current.compiled
     const isOld = keys !== undefined || (await changedSince(read.files, performance.timeOrigin))
-    if (isOld) void history.reload(files, 'takeover', 'takeover')
+    if (isOld) void reloader.reload('takeover')
   }
 
   async function offer(sockets: () => readonly number[]): Promise<void> {
@@ -179,12 +177,12 @@ export function runServer(parts: RunningParts, run: RunOptions): RunningServer {
     reload: async (trigger) => {
       const { reloading, reloaded } = await supervisor
       reloading()
-      return history.reload(files, trigger, trigger).finally(reloaded)
+      return reloader.reload(trigger).finally(reloaded)
     },
     stop: () => {
       // A process that never answered may have been about to replace another one, which keeps running.
       if (answering.current !== undefined) void supervisor.then(({ stopping }) => stopping())
-      stopped ??= stop(files.current.configuration.server.stopDelayMs)
+      stopped ??= stop(served.current.compiled.configuration.server.stopDelayMs)
       return stopped
     },
   }

@@ -5,14 +5,13 @@ import type { FileContents } from '@windrose/config'
 import { BeatLog, Fleet, type FleetProber } from '@windrose/fleet'
 import { BEAT_MS, LivedClock, type ProbeTarget, SILENCE_MS, type TargetDetail, type TargetList } from '@windrose/health'
 import type { Snapshot } from '@windrose/nameserver'
+import type { AddedEndpoint, Compiler } from '@windrose/snapshot'
+import { createGeneration } from '@windrose/snapshot'
 import { compileEverything, compileZonesAgain } from '@windrose/snapshot/compile/compile-everything'
 import { compileGeography } from '@windrose/snapshot/compile/compile-geography'
-import type { Compiler } from '@windrose/snapshot/compile/compiled'
-import type { AddedEndpoint } from '@windrose/snapshot/merge-endpoints'
-import { openServed } from '@windrose/snapshot/open-served'
-import { createGeneration } from '@windrose/snapshot/served'
-import { Value } from '@windrose/snapshot/source'
+import { type OpenedSources, openServed } from '@windrose/snapshot/open-served'
 import { Verdict } from '@windrose/steering'
+import { Value } from '@windrose/system'
 import { runWhatIf } from '@windrose/what-if/run-what-if'
 import type { WhatIfResult, WhatIfRunner, WhatIfTask } from '@windrose/what-if/what-if-task'
 import { pino } from 'pino'
@@ -32,7 +31,7 @@ import { Traffic } from './traffic/traffic.ts'
 import { TransitionLog } from './transition-log.ts'
 
 /** The parts of a server with real files, but without threads and sockets. Tests can read what was published and logged. */
-export interface ServerFixture extends RunningParts {
+export interface ServerFixture extends RunningParts, OpenedSources {
   readonly directory: string
   readonly configFile: string
   readonly published: Snapshot[]
@@ -221,7 +220,7 @@ export async function openFixture(config: string = CONFIG, options: FixtureOptio
   const history = new History({ stateDir: directory, fleet, server: identity, counted, log, now: () => Date.now() })
   const now = () => Date.now()
   const notifier = openNotifier({
-    files: sources.files,
+    served: sources.served,
     fleet,
     server: identity,
     history,
@@ -234,6 +233,7 @@ export async function openFixture(config: string = CONFIG, options: FixtureOptio
     history.addTransition(transition)
     incidents.lookSoon()
   })
+  sources.reloader.follow((reload) => history.addReload(reload))
   sources.served.follow(() => published.push(sources.served.current.snapshot))
   const fixture: ServerFixture = {
     startedAt: 1_700_000_000_000,

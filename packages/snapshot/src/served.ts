@@ -1,13 +1,13 @@
 import { nameKey, readName } from '@windrose/dns'
-import { createTable, type Fleet, type Log, type Table, watchChanged, watchEndpoints } from '@windrose/fleet'
+import { createTable, type Fleet, type Table, watchChanged, watchEndpoints } from '@windrose/fleet'
 import type { Challenge } from '@windrose/health'
 import { type Snapshot, textRdata } from '@windrose/nameserver'
 import { cellVerdict, Verdict } from '@windrose/steering'
+import { type Log, type Source, Value } from '@windrose/system'
 import { AliasEndpoints, type VerdictOf } from './alias/alias-endpoints.ts'
 import { buildSnapshot, continueSigning } from './build-snapshot.ts'
 import type { Compiled } from './compile/compiled.ts'
 import { type AddedEndpoint, type MergedEndpoints, mergeEndpoints } from './merge-endpoints.ts'
-import { type Source, Value } from './source.ts'
 
 /** The served state, until a source changes. */
 export interface Generation {
@@ -83,6 +83,12 @@ export class Served extends Value<Generation> {
     if (endpoints.current.length > 0) this.#makeNext()
     for (const source of [challenges, expired]) source.follow(() => this.#makeNews())
     if (challenges.current.length > 0) this.#makeNews()
+  }
+
+  /** Like `follow`, but only for changes that come from files: the configuration, zones, keys and client maps. */
+  followFiles(onChange: () => void): void {
+    // This object follows `files` since it was made, so `current` is up to date by then.
+    this.#sources.files.follow(onChange)
   }
 
   stop(): void {

@@ -5,7 +5,7 @@ import type { Configuration } from '@windrose/config'
 import type { SiteUse } from '@windrose/fleet'
 import { printPrefix } from '@windrose/ip'
 import { Counter } from '@windrose/nameserver'
-import type { DatabaseSummary, FileSource, ReloadFailure } from '@windrose/snapshot'
+import type { DatabaseSummary, LoadStatus, ReloadFailure } from '@windrose/snapshot'
 import type { RunningParts } from '../running-parts.ts'
 import { tokenFile } from '../state/token.ts'
 import { COMMIT, VERSION } from '../version.ts'
@@ -14,12 +14,29 @@ import { findCauses } from './find-causes.ts'
 import { agentBodies, lossBodies, problemBodies, serverBodies, storeBodies } from './fleet-bodies.ts'
 import { printIncident, printOverride, printTime, publicProblem } from './print-values.ts'
 
+/** The parts that the status tells of. */
+export type StatusParts = Pick<
+  RunningParts,
+  | 'served'
+  | 'loadStatus'
+  | 'fleet'
+  | 'self'
+  | 'stores'
+  | 'incidents'
+  | 'queryRates'
+  | 'readiness'
+  | 'answering'
+  | 'stateDir'
+  | 'startedAt'
+  | 'now'
+>
+
 /**
  * The status of the running server without its endpoints, for `windrose status` and the dashboard. `control` is the address that
  * the request came to.
  */
-export function buildSummary(parts: RunningParts, control: string): Omit<StatusBody, 'endpoints' | 'endpointsLeftOut'> {
-  const { readiness, served, files, fleet, stateDir } = parts
+export function buildSummary(parts: StatusParts, control: string): Omit<StatusBody, 'endpoints' | 'endpointsLeftOut'> {
+  const { readiness, served, loadStatus, fleet, stateDir } = parts
   const { configuration, geography } = served.current.compiled
   const nowMs = parts.now()
   const answering = parts.answering()
@@ -48,7 +65,7 @@ export function buildSummary(parts: RunningParts, control: string): Omit<StatusB
     pid: process.pid,
     startedAt: printTime(parts.startedAt),
     now: printTime(nowMs),
-    config: configBody(files),
+    config: configBody(configuration, loadStatus),
     stateDir,
     tokenFile: tokenFile(stateDir),
     listen: (answering?.addresses ?? configuration.listen).map(printListenAddress),
@@ -58,7 +75,7 @@ export function buildSummary(parts: RunningParts, control: string): Omit<StatusB
     geo: {
       databases: geography.databases.map((database) => databaseBody(database, nowMs)),
       networks: endingNetworks(configuration, nowMs),
-      ...(files.lastGeoFailure === undefined ? {} : { lastError: failureBody(files.lastGeoFailure) }),
+      ...(loadStatus.lastGeoFailure === undefined ? {} : { lastError: failureBody(loadStatus.lastGeoFailure) }),
     },
     // The prober counts in a thread of its own, and its first numbers come two seconds after the start.
     prober: { targets: fleet.watched.targets.length, running, results, skipped, checks },
@@ -84,7 +101,7 @@ function endingNetworks(
 const NETWORKS_SHOWN = 20
 
 /** Only sites with a capacity have a load. */
-function siteBodies({ served, fleet }: RunningParts): readonly SiteBody[] {
+function siteBodies({ served, fleet }: StatusParts): readonly SiteBody[] {
   const loads = new Map(fleet.capacity.sites(fleet.watched).map((use) => [use.site, loadBody(use)]))
   const { configuration } = served.current.compiled
   const endpoints = countEndpoints(configuration, fleet.watched.table.health.cells, 'site')
@@ -106,8 +123,10 @@ function loadBody({ load, ageMs, problem, ...use }: SiteUse): SiteBody['load'] {
   return { value: load ?? null, unit, source, limit, ageSeconds, problem: problem ?? null, excess, keeps, takes }
 }
 
-function configBody({ current, loadedAt, lastFailure, restartNeeded }: FileSource): StatusBody['config'] {
-  const { file, revision } = current.configuration
+function configBody(
+  { file, revision }: Pick<Configuration, 'file' | 'revision'>,
+  { loadedAt, lastFailure, restartNeeded }: LoadStatus,
+): StatusBody['config'] {
   const error =
     lastFailure === undefined
       ? {}

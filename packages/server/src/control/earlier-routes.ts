@@ -1,11 +1,11 @@
 import { NEEDED_ROLES, type OverridesBody } from '@windrose/api'
-import { EARLIER_ROUTES, ROUTES_WITH_EARLIER_FIELDS, readEarlierRequest, withEarlierFields } from '@windrose/compat/api'
+import { EARLIER_ROUTES, ROUTES_WITH_EARLIER_FIELDS, readEarlierRequest, withEarlierFields } from '@windrose/compat'
 import type { FastifyInstance, FastifyReply, FastifyRequest, RouteHandlerMethod } from 'fastify'
 import { urlOf } from './add-route.ts'
 import { ApiError } from './api-error.ts'
 
 /**
- * Adds the response fields of earlier releases, and their routes, which call the handlers of today's. Call it before today's routes
+ * Adds the response fields of release 8ff3baa, and their routes, which call the handlers of today's. Call it before today's routes
  * are added. Fastify does not serialize the status, which is a stream: its route adds the fields itself.
  */
 export function addEarlierRoutes(server: FastifyInstance): void {

@@ -11,7 +11,11 @@ export function problemBodies({ fleet }: Pick<RunningParts, 'fleet'>): StatusBod
 }
 
 /** What users would miss without each site, and without all stores, when servers use only their own checks. */
-export function lossBodies({ fleet, self, stores }: RunningParts): StatusBody['losses'] {
+export function lossBodies({
+  fleet,
+  self,
+  stores,
+}: Pick<RunningParts, 'fleet' | 'self' | 'stores'>): StatusBody['losses'] {
   const { watched, witnesses } = fleet
   const sites = foreseeLosses(fleet, self).map(({ site, ...loss }) => ({ of: site, ...loss }))
   if (stores.length === 0) return sites
@@ -37,9 +41,9 @@ export function storeBodies({ stores }: Pick<RunningParts, 'stores'>): StatusBod
 export function serverBodies({
   fleet,
   self,
-  files,
+  served,
   queryRates,
-}: Pick<RunningParts, 'fleet' | 'self' | 'files' | 'queryRates'>): readonly KnownServerBody[] {
+}: Pick<RunningParts, 'fleet' | 'self' | 'served' | 'queryRates'>): readonly KnownServerBody[] {
   const { revision } = fleet.watched.configuration
   // Hashing all verdicts takes time: do it only if there is another server.
   let digest: string | undefined
@@ -57,7 +61,7 @@ export function serverBodies({
     revision,
     answersAlike: true,
     queriesPerSecond: queryRates.read(),
-    dashboard: openDashboardUrl(files.current.configuration.control),
+    dashboard: openDashboardUrl(served.current.compiled.configuration.control),
   }
   const others = byName(fleet.witnesses, 'server').map((witness) => ({
     ...witnessBody(fleet, witness),

@@ -3,7 +3,8 @@ import type { Server } from 'node:https'
 import { join } from 'node:path'
 import { descriptorOf, type HeldSockets } from '@windrose/answering'
 import type { Configuration } from '@windrose/config'
-import { StartRefused, watchFiles } from '@windrose/snapshot'
+import { StartRefused } from '@windrose/snapshot'
+import { watchFiles } from '@windrose/system'
 import type { FastifyInstance } from 'fastify'
 import { listenHttp } from '../listen-http.ts'
 import type { Logger } from '../log.ts'
@@ -32,7 +33,7 @@ export function createControl(
   grants: GuardRules['grants'],
 ): Control {
   const pair = tls && readPair(tls)
-  const present = (): Wanted => parts.files.current.configuration.control
+  const present = (): Wanted => parts.served.current.compiled.configuration.control
   const apis = listen.map((place) => {
     const isLocal = isLoopback(place.address)
     const rules: GuardRules = {

@@ -1,7 +1,6 @@
 import { spawn } from 'node:child_process'
 import { readFileSync } from 'node:fs'
-import { type NotifyTarget, splitLogin } from '@windrose/config'
-import { fetchByProxy, proxiesOf } from '@windrose/config/fetch-by-proxy'
+import { fetchByProxy, type NotifyTarget, proxiesOf, splitLogin } from '@windrose/config'
 
 /**
  * Sends the body of a notice as JSON. Resolves to the receiver's time in epoch milliseconds, if its reply has one. Rejects with the
@@ -44,7 +43,9 @@ export async function sendNotice(target: NotifyTarget, notice: object): Promise<
 
 function runCommand(command: string, input: string): Promise<void> {
   return new Promise((resolve, reject) => {
-    const child = spawn(command, { stdio: ['pipe', 'ignore', 'pipe'], timeout: PATIENCE_MS, killSignal: 'SIGKILL' })
+    const child = spawn(command, { stdio: ['pipe', 'ignore', 'pipe'] })
+    // The timer of spawn's own `timeout` stays if the command does not start.
+    const late = setTimeout(() => child.kill('SIGKILL'), PATIENCE_MS)
     let said = ''
     child.stderr.on('data', (chunk: Buffer) => {
       said = `${said}${chunk}`.slice(0, 200)
@@ -53,6 +54,7 @@ function runCommand(command: string, input: string): Promise<void> {
     // A program that the command left in the background may hold stderr open for ever.
     child.once('exit', () => setTimeout(() => child.stderr.destroy(), LAST_WORDS_MS))
     child.once('close', (code, signal) => {
+      clearTimeout(late)
       if (code === 0) resolve()
       else
         reject(

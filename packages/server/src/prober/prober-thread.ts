@@ -1,7 +1,7 @@
 import { Worker } from 'node:worker_threads'
 import { Outlook, type Prober, type ProberMemory, type ProberStats } from '@windrose/agent'
-import { keptFile } from '@windrose/answering'
 import type { ProbeTarget, TargetDetail, TargetList } from '@windrose/health'
+import { keptFile } from '@windrose/system'
 import type { Logger } from '../log.ts'
 import { type ProberNews, type ProberOrder, type ProberThreadData, STATE_MS } from './prober-messages.ts'
 
@@ -37,6 +37,7 @@ class ProberThread implements Prober {
    */
   #silentLooks = 0
   #isClockDoubted = false
+  #restartTimer: NodeJS.Timeout | undefined
   #isStopping = false
 
   constructor(options: ProberThreadOptions) {
@@ -87,6 +88,7 @@ class ProberThread implements Prober {
   async stop(): Promise<void> {
     this.#isStopping = true
     clearInterval(this.#watchdog)
+    clearTimeout(this.#restartTimer)
     const worker = this.#worker
     const late = setTimeout(() => void worker.terminate(), STOP_MS)
     const gone = new Promise((resolve) => worker.once('exit', resolve))
@@ -124,8 +126,7 @@ class ProberThread implements Prober {
   #restart(reason: string): void {
     const { log } = this.#options
     log.error({ component: 'prober', event: 'prober_restarted' }, `prober thread failed, restarting it: ${reason}`)
-    setTimeout(() => {
-      if (this.#isStopping) return
+    this.#restartTimer = setTimeout(() => {
       try {
         this.#worker = this.#start()
       } catch (error) {

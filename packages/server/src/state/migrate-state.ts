@@ -3,7 +3,7 @@ import { type AuditEntry, earlierAcl, readEarlierOverrides, readEarlierStore, wi
 import type { Configuration } from '@windrose/config'
 import type { Found } from '@windrose/fleet'
 import { type Clearing, isExpired, type Override, printOverrideTarget } from '@windrose/health'
-import { type Visit, visitRedis } from '@windrose/store/redis/visit-redis'
+import { type Visit, visitRedis } from '@windrose/store'
 import type { RunningParts } from '../running-parts.ts'
 import { readCheckedFile, writeCheckedFile } from './checked-file.ts'
 
@@ -12,7 +12,7 @@ type Failure = Found & { readonly source: string }
 type Health = Pick<Configuration['health'], 'stores' | 'namespace' | 'keysFile'>
 
 /**
- * Takes over the overrides and the audit that an earlier release left in the state directory and in the stores. Overrides keep
+ * Takes over the overrides and the audit that release 8ff3baa left in the state directory and in the stores. Overrides keep
  * their ids, so one that is cleared stays cleared if it is read again. A source that was read whole is noted in migrated.json;
  * the others are read again at the next start.
  */
