@@ -108,6 +108,7 @@ test('an agent probes the targets of all servers, and sends results for each dis
   const lists = [listTargets([a.id, b.id]).hash, listTargets([b.id, c.id]).hash]
   expect(fleet.heardBy('one').body).toEqual({
     cut: false,
+    time: expect.any(Number),
     words: Object.fromEntries(lists.map((hash) => [hash, 'BQ=='])),
     version: '0',
     commit: 'unknown',

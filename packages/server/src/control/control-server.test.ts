@@ -162,9 +162,9 @@ describe('the status', () => {
     const beatAll = async () => {
       for (let beat = 0; beat < 5; beat++) for (const { fleet } of [one, two]) await fleet.beat()
     }
+    await one.report('192.0.2.1', Verdict.up)
     // First they meet: a failure that a newcomer brings along does not count at once.
     await beatAll()
-    await one.report('192.0.2.1', Verdict.up)
     await two.report('192.0.2.1', Verdict.down)
     await beatAll()
     const { servers, losses } = buildSummary(two, '127.0.0.1:8053')

@@ -24,7 +24,7 @@ beforeAll(() => {
     format: 'esm',
     external: ['koffi'],
     alias: Object.fromEntries(
-      ['ip', 'dns', 'steering', 'health', 'agent'].map((name) => [`@windrose/${name}`, sourceOf(name)]),
+      ['ip', 'dns', 'dns-client', 'steering', 'health', 'agent'].map((name) => [`@windrose/${name}`, sourceOf(name)]),
     ),
   })
 })
