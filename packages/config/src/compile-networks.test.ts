@@ -1,6 +1,4 @@
 import { readPrefix } from '@windrose/ip'
-import { readAlikeEntries } from './read-alike-entries.ts'
-import { readDocument } from './read-document.ts'
 import { listProblems, readWritten, type WrittenFiles, ZONE_FILE } from './written-configuration.arbitraries.ts'
 
 /** Each configuration with the exact output. */
@@ -239,7 +237,7 @@ geo:
   })
 })
 
-test('reads a long list quickly, and still reports problems at their position', async () => {
+test('reads a long list, and reports problems at their position', async () => {
   const lines = Array.from({ length: 5_000 }, (_, i) => `- { prefix: 20.${i >> 8}.${i & 255}.0/24, sites: [fra] }`)
   const files = (more: string): WrittenFiles => ({
     'windrose.yaml': 'geo: { networks: [nets] }\nsites: { fra: { country: DE }, iad: { country: US } }\n',
@@ -250,6 +248,9 @@ test('reads a long list quickly, and still reports problems at their position', 
   expect(configuration!.geo.rules.at(-1)).toMatchObject({ sites: [1], until: Date.parse('2099-01-01') })
   expect(await listProblems(files('- { prefix: 20.0.1.0/24, sites: [fra] }\n'))).toContain(
     'nets:5002:13: [5000].prefix: 20.0.1.0/24 is listed twice',
+  )
+  expect(await listProblems(files('- { prefix: 10.0.0.0/8, site: [fra] }\n'))).toContain(
+    'nets:5002:25: [5000]: unknown key "site"',
   )
 })
 
@@ -262,34 +263,18 @@ test('recommends a file of its own for a long list', async () => {
   expect(await problems(10_000)).toContain('10000 networks in this file make every check and reload slow')
 })
 
-test('a long list is read quickly too if each entry has a comment of its own', () => {
-  const list = Array.from(
-    { length: 3000 },
-    (_, i) => `- { prefix: 10.0.0.${i}, sites: [fra], comment: "no ${i}" } # ${i}`,
-  )
-  const entries = readAlikeEntries(list.join('\n'))
-  expect(entries?.[2999]).toEqual({ prefix: '10.0.0.2999', sites: ['fra'], comment: 'no 2999' })
-})
-
-test.each([
-  ['- { prefix: 10.0.0.0/8, sites: [fra] } # office\n- {prefix: "2001:db8::/32", sites: [fra]}\n', 2],
-  ['- sites:\n  - fra\n  prefix: 10.0.0.0/8\n', 1],
-  ['# none\n', 0],
-  ['- { prefix: 10.0.0.0/8, sites: [fra] } # a\n- { prefix: "::/8", comment: a b-1, sites: [fra] }\n', 2],
-  [
-    '- { prefix: 10.0.0.0/8, sites: [fra], comment: "a # b, c" } # "x"\n- prefix: 11.0.0.0/8\n  comment: a b #c\n  sites: [fra]\n',
-    2,
-  ],
-  ['- prefix: 11.0.0.0/8\n  sites: [fra]\n  comment: a\n   b\n', undefined],
-  // These are parsed as YAML.
-  ['- { comment: "prefix: 10.0.0.0/8", prefix: 11.0.0.0/8, sites: [fra] }\n', undefined],
-  ['- { prefix: 10.0.0.0/8, sites: &a [fra] }\n- { prefix: 11.0.0.0/8, sites: *a }\n', undefined],
-  ['[{ prefix: 10.0.0.0/8, sites: [fra] }]', undefined],
-  ['- { prefix: 10.0.0.0/8, prefix: 11.0.0.0/8, sites: [fra] }\n', undefined],
-])('the fast path for %j gives the same as YAML, or nothing', (text, count) => {
-  const entries = readAlikeEntries(text)
-  expect(entries?.length).toBe(count)
-  if (count !== undefined) expect(entries).toEqual(readDocument('f', text).document!.value ?? [])
+test('a list of more than 16 MiB is valid, and its last entry gets a warning at its line', async () => {
+  const comment = 'x'.repeat(17_000)
+  const list = Array.from({ length: 1000 }, (_, i) => `- { prefix: "2001:db8:${i}::/48", sites: [fra] } # ${comment}\n`)
+  const { configuration, problems } = await readWritten({
+    'windrose.yaml': 'geo: { networks: [nets.yaml] }\nsites: { fra: { country: DE } }\n',
+    'nets.yaml': `${list.join('')}- { prefix: 10.20.0.1/16, sites: [fra] }\n`,
+  })
+  expect(configuration!.geo.rules).toHaveLength(1001)
+  expect(problems.at(-1)).toMatchObject({
+    message: expect.stringMatching(/^\[1000\]\.prefix: .* has bits set/),
+    position: { line: 1001, column: 13 },
+  })
 })
 
 test('warns of an expired entry, and refuses a time without a zone', async () => {

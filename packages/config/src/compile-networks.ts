@@ -1,4 +1,4 @@
-import type { Problem } from '@windrose/dns'
+import type { Position, Problem } from '@windrose/dns'
 import type { MapRule } from '@windrose/geo'
 import { printPrefix, readPrefix } from '@windrose/ip'
 import { type Compilation, isKnown, report, reportError } from './compilation.ts'
@@ -7,13 +7,12 @@ import { didYouMean } from './did-you-mean.ts'
 import type { DocumentPath } from './document-path.ts'
 import { embeddingProblem } from './embedding-prefix.ts'
 import type { Vantage } from './health-configuration.ts'
-import { readAlikeEntries } from './read-alike-entries.ts'
-import { readDocument } from './read-document.ts'
+import { readList } from './read-document.ts'
 import { listsSites, networksOfTable, readTable, reportLines } from './read-network-csv.ts'
 import { relativeFile } from './relative-file.ts'
 import { type NetworkSettings, networkFileSchema } from './schema/geo.ts'
 import { issueMessage, schemaFindings } from './schema-findings.ts'
-import { type Finding, problemAt, type SourceDocument } from './source-document.ts'
+import { type Finding, positionOf, problemAt, type SourceDocument } from './source-document.ts'
 
 /** The networks of the configuration, then those of the files that it names. */
 export function compileNetworks(
@@ -22,8 +21,15 @@ export function compileNetworks(
   vantages: readonly Vantage[],
 ): MapRule[] {
   const { services, geo } = compilation.settings
-  const longestTtl = Math.max(0, ...Object.values(services).map(({ ttl }) => ttl.max))
-  const known: Known = { sites, vantages, longestTtlMs: longestTtl * 1000, rules: [], seen: new Map() }
+  const longestTtl = Object.values(services).reduce((max, { ttl }) => Math.max(max, ttl.max), 0)
+  const known: Known = {
+    sites,
+    vantages,
+    longestTtlMs: longestTtl * 1000,
+    rules: [],
+    seen: new Map(),
+    orders: new Map(),
+  }
   const here = geo.networks.filter((entry) => typeof entry !== 'string').length
   if (here >= MANY) {
     const message = `${here} networks in this file make every check and reload slow`
@@ -34,20 +40,27 @@ export function compileNetworks(
   geo.networks.forEach((entry, i) => {
     const path = ['geo', 'networks', i]
     if (typeof entry === 'string') addFile(compilation, known, entry, path)
-    else
-      addRule(
-        compilation,
-        known,
-        inDocument(() => compilation.document, path, entry),
-      )
+    else addRule(compilation, known, inDocument(compilation.document, path, entry))
   })
   geo.databases?.forEach((name, i) => {
     if (listsSites(compilation, name)) addFile(compilation, known, name, ['geo', 'databases', i])
   })
-  return known.rules
+  return withPackedAddresses(known.rules)
 }
 
-/** This many networks take about a second as YAML. In a file of their own, `readAlikeEntries` is much faster. */
+/** Puts all addresses into one buffer: a buffer each takes more memory than the rest of a rule, in every thread that gets them. */
+function withPackedAddresses(rules: readonly MapRule[]): MapRule[] {
+  const octets = new Uint8Array(rules.reduce((sum, { prefix }) => sum + prefix.address.length, 0))
+  let end = 0
+  return rules.map((rule) => {
+    const { address, length } = rule.prefix
+    octets.set(address, end)
+    end += address.length
+    return { ...rule, prefix: { address: octets.subarray(end - address.length, end), length } }
+  })
+}
+
+/** This many networks take about a second as YAML, and stay in memory with all their positions. */
 const MANY = 10_000
 
 interface Known {
@@ -56,27 +69,40 @@ interface Known {
   /** Over all services. */
   readonly longestTtlMs: number
   readonly rules: MapRule[]
-  /** The first entry of each prefix. */
-  readonly seen: Map<string, FoundNetwork>
+  /** Where each prefix is first listed. */
+  readonly seen: Map<string, Position>
+  /** Rules with the same sites share one list. */
+  readonly orders: Map<string, readonly number[]>
 }
 
 interface FoundNetwork {
   readonly entry: NetworkSettings
+  /** Of the prefix. */
+  readonly position: Position
   /** Gives a finding in the entry its position. */
   readonly problem: (finding: Finding) => Problem
 }
 
-/** `document` is called only to report a problem: parsing a long list with all its positions takes seconds. */
-function inDocument(document: () => SourceDocument, path: DocumentPath, entry: NetworkSettings): FoundNetwork {
-  return { entry, problem: (finding) => problemAt(document(), { ...finding, path: [...path, ...finding.path] }) }
+/** `skipped` entries of the list were in earlier slices. */
+function inDocument(document: SourceDocument, path: DocumentPath, entry: NetworkSettings, skipped = 0): FoundNetwork {
+  return {
+    entry,
+    position: positionOf(document, [...path, 'prefix'], 'value'),
+    problem: (finding) => problemInSlice(document, { ...finding, path: [...path, ...finding.path] }, skipped),
+  }
+}
+
+/** The message counts entries from the start of the file. */
+function problemInSlice(slice: SourceDocument, finding: Finding, skipped: number): Problem {
+  const { path, at = { path, part: 'value' } } = finding
+  const [index] = path
+  return problemAt(slice, { ...finding, at, path: typeof index === 'number' ? path.with(0, index + skipped) : path })
 }
 
 function addFile(compilation: Compilation, known: Known, name: string, path: DocumentPath): void {
   const rows = readTable(compilation, name)
   if (rows === undefined) {
-    const list = readNetworkFile(compilation, name, path)
-    for (const [i, entry] of list?.entries.entries() ?? [])
-      addRule(compilation, known, inDocument(list!.document, [i], entry))
+    for (const found of readNetworkFile(compilation, name, path)) addRule(compilation, known, found)
     return
   }
   const file = relativeFile(compilation.document.source.file, name)
@@ -92,12 +118,12 @@ function addFile(compilation: Compilation, known: Known, name: string, path: Doc
       message,
       ...(hint && { hint }),
     })
-    addRule(compilation, known, { entry, problem })
+    addRule(compilation, known, { entry, position, problem })
   }
 }
 
 function addRule(compilation: Compilation, known: Known, found: FoundNetwork): void {
-  const { sites, vantages, rules, seen } = known
+  const { sites, vantages, rules, seen, orders } = known
   const { entry } = found
   const note = (severity: 'error' | 'warning', path: DocumentPath, message: string, hint?: string): void => {
     compilation.problems.push(found.problem({ severity, path, message, hint }))
@@ -133,52 +159,41 @@ function addRule(compilation: Compilation, known: Known, found: FoundNetwork): v
   const problem = embeddingProblem(read.prefix)
   if (problem !== undefined) note('error', ['prefix'], problem.message, problem.hint)
   const before = seen.get(text)
-  if (before === undefined) seen.set(text, found)
+  if (before === undefined) seen.set(text, found.position)
   else {
-    const { file, line, column } = before.problem({ severity: 'error', path: ['prefix'], message: '' }).position
+    const { file, line, column } = before
     note('error', ['prefix'], `${text} is listed twice`, `first at ${file}:${line}:${column}`)
   }
+  const order = indexes.join()
+  if (!orders.has(order)) orders.set(order, indexes)
   rules.push({
     prefix: read.prefix,
-    sites: indexes,
+    sites: orders.get(order)!,
     ...(view === 0 ? {} : { view }),
     comment: entry.comment ?? '',
     ...(entry.until === undefined ? {} : { until: entry.until, endsSoonFrom: entry.until - known.longestTtlMs }),
   })
 }
 
-function readNetworkFile(
-  compilation: Compilation,
-  name: string,
-  path: DocumentPath,
-): { document: () => SourceDocument; entries: readonly NetworkSettings[] } | undefined {
+function* readNetworkFile(compilation: Compilation, name: string, path: DocumentPath): Generator<FoundNetwork> {
   const read = compilation.reader.read(relativeFile(compilation.document.source.file, name))
   if ('problem' in read) {
     reportError(compilation, path, read.problem, /\/\d+$/.test(name) ? PREFIX_HINT : undefined)
-    return undefined
+    return
   }
   // The YAML library takes a lone CR for text: a comment in the first line would hide the whole list.
   const text = read.text.replace(/\r(?!\n)/g, '\n')
-  const alike = readAlikeEntries(text)
-  if (alike !== undefined) {
-    let document: SourceDocument | undefined
-    return {
-      document: () => {
-        document ??= readDocument(read.file, text).document!
-        return document
-      },
-      entries: alike,
+  let skipped = 0
+  for (const { document, problems } of readList(read.file, text)) {
+    for (const problem of problems) compilation.problems.push(problem)
+    if (document === undefined) return
+    const { data = [], error } = networkFileSchema.safeParse(document.value ?? [], { error: issueMessage })
+    for (const finding of schemaFindings(error?.issues ?? [], networkFileSchema, document)) {
+      compilation.problems.push(problemInSlice(document, finding, skipped))
     }
+    for (const [i, entry] of data.entries()) yield inDocument(document, [i], entry, skipped)
+    if (Array.isArray(document.value)) skipped += document.value.length
   }
-  const { document, problems } = readDocument(read.file, text)
-  compilation.problems.push(...problems)
-  if (document === undefined) return undefined
-  const entries = networkFileSchema.safeParse(document.value ?? [], { error: issueMessage })
-  if (entries.success) return { document: () => document, entries: entries.data }
-  for (const finding of schemaFindings(entries.error.issues, networkFileSchema, document)) {
-    compilation.problems.push(problemAt(document, finding))
-  }
-  return undefined
 }
 
 const PREFIX_HINT = 'for a prefix write { prefix: PREFIX, sites: [SITE] }'

@@ -14,10 +14,14 @@ export type KnownPairs = WeakMap<YAMLMap, ReadonlyMap<string, Pair>>
 export function mappingPairs(map: YAMLMap, targets: AliasTargets, known: KnownPairs): ReadonlyMap<string, Pair> {
   const before = known.get(map)
   if (before !== undefined) return before
+  const own = new Map(map.items.map((pair) => [keyText(pair), pair]))
+  if (!own.has(MERGE_KEY)) {
+    if (map.items.length > UNCACHED_MAX) known.set(map, own)
+    return own
+  }
   const pairs = new Map<string, Pair>()
   // A mapping that merges itself is refused elsewhere; here the recursion only has to end.
   known.set(map, pairs)
-  const own = new Map(map.items.map((pair) => [keyText(pair), pair]))
   for (const [key, pair] of own) {
     if (key !== MERGE_KEY) pairs.set(key, pair)
     else {
@@ -30,6 +34,9 @@ export function mappingPairs(map: YAMLMap, targets: AliasTargets, known: KnownPa
   }
   return pairs
 }
+
+/** Most mappings are small, and their cached entries would take more memory than they do. */
+const UNCACHED_MAX = 16
 
 export function keyText({ key }: Pair): string {
   return isScalar(key) ? String(key.value) : ''

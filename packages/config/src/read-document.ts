@@ -1,33 +1,66 @@
 import type { Problem } from '@windrose/dns'
-import { CST, type Document, Lexer, parseDocument } from 'yaml'
+import { type Alias, CST, type Document, Lexer, type Node } from 'yaml'
 import { aliasTargets } from './alias-targets.ts'
 import type { KnownPairs } from './mapping-pairs.ts'
+import { parseInSlices } from './parse-in-slices.ts'
 import type { SourceDocument } from './source-document.ts'
 import { lineAt, positionAt, type SourceText, sourceText } from './source-text.ts'
 import { yamlFault } from './yaml-fault.ts'
 import { type NodeFault, yamlValue } from './yaml-value.ts'
 
+/** `document` is missing if the text has no usable value. */
+export interface ReadDocument {
+  readonly document?: SourceDocument
+  readonly problems: readonly Problem[]
+}
+
 /**
  * Reads YAML 1.2 (and so JSON) and keeps the position of every value.
  *
  * It is stricter than YAML: no YAML 1.1, no custom tags, no duplicate keys, only text keys, and a limit on aliases. Never throws.
- * `document` is missing if the text has no usable value.
  */
-export function readDocument(
-  file: string,
-  text: string,
-): { readonly document?: SourceDocument; readonly problems: readonly Problem[] } {
-  const source = sourceText(file, text)
-  const tooMuch = unreasonable(source)
-  if (tooMuch !== undefined) return { problems: [problemOf(source, tooMuch)] }
-  let yaml: Document
-  try {
-    // `uniqueKeys` compares every key with all keys before it, which takes a minute for 100,000 names. `yamlValue` checks this
-    // instead.
-    yaml = parseDocument(text, { version: '1.2', uniqueKeys: false, stringKeys: true, prettyErrors: false })
-  } catch {
-    return { problems: [problemOf(source, { offset: 0, message: 'not valid YAML' })] }
+export function readDocument(file: string, text: string): ReadDocument {
+  const [read] = readSlices(sourceText(file, text), false)
+  return read!
+}
+
+/**
+ * Like `readDocument`, but a long block list comes in slices, each a list of its own, so it may have any length. A slice without
+ * a document is the last one.
+ */
+export function readList(file: string, text: string): Iterable<ReadDocument> {
+  return readSlices(sourceText(file, text), true)
+}
+
+/** What a slice takes over from those before it. */
+interface Aliases {
+  readonly named: Map<string, Node>
+  readonly targets: Map<Alias, Node>
+  repeated: number
+}
+
+function* readSlices(source: SourceText, yieldsList: boolean): Generator<ReadDocument> {
+  const refused = (fault: NodeFault): ReadDocument => ({ problems: [problemOf(source, fault)] })
+  const tooMuch = !yieldsList && source.text.length > TEXT_MAX ? TOO_LONG : tooDeep(source)
+  if (tooMuch !== undefined) return yield refused(tooMuch)
+  const aliases: Aliases = { named: new Map(), targets: new Map(), repeated: 0 }
+  const slices = parseInSlices(source.text, { yieldsList, keptMax: TEXT_MAX })
+  for (;;) {
+    let next: IteratorResult<Document, boolean>
+    try {
+      next = slices.next()
+    } catch {
+      return yield refused({ offset: 0, message: 'not valid YAML' })
+    }
+    if (next.done === true) return next.value ? undefined : yield refused(TOO_LONG)
+    const read = documentOf(source, next.value, aliases)
+    yield read
+    if (read.document === undefined) return
   }
+}
+
+function documentOf(source: SourceText, yaml: Document, aliases: Aliases): ReadDocument {
+  const { text } = source
   const faults = [...yaml.warnings, ...yaml.errors].map((error) => yamlFault(error, text))
   if (yaml.directives?.yaml.version === '1.1') {
     faults.push({
@@ -38,9 +71,10 @@ export function readDocument(
   }
   // After a syntax error the rest of the tree is a guess.
   if (yaml.errors.length > 0) return { problems: firstOfEachLine(faults.map((fault) => problemOf(source, fault))) }
-  const targets = aliasTargets(yaml)
+  const targets = aliasTargets(yaml, aliases.named, aliases.targets)
   const pairs: KnownPairs = new WeakMap()
-  const { value, faults: valueFaults, keysTwice } = yamlValue(yaml, targets, pairs)
+  const { value, faults: valueFaults, keysTwice, repeated } = yamlValue(yaml, targets, pairs, aliases.repeated)
+  aliases.repeated = repeated
   const problems = [...faults, ...valueFaults, ...keysTwice].map((fault) => problemOf(source, fault))
   return valueFaults.length > 0 ? { problems } : { document: { source, yaml, targets, value, pairs }, problems }
 }
@@ -58,8 +92,7 @@ function problemOf(source: SourceText, fault: NodeFault): Problem {
 }
 
 /** Refuses text that no person writes: the parser is recursive, and running out of stack can end the process. */
-function unreasonable(source: SourceText): NodeFault | undefined {
-  if (source.text.length > TEXT_MAX) return { offset: 0, message: `longer than ${TEXT_MAX / 1_048_576} MiB` }
+function tooDeep(source: SourceText): NodeFault | undefined {
   let depth = 0
   for (const bracket of source.text.matchAll(/[[{\]}]/g)) {
     depth = bracket[0] === '[' || bracket[0] === '{' ? depth + 1 : Math.max(0, depth - 1)
@@ -101,5 +134,6 @@ function firstOfEachLine(problems: readonly Problem[]): Problem[] {
 }
 
 const TEXT_MAX = 16 * 1_048_576
+const TOO_LONG: NodeFault = { offset: 0, message: `longer than ${TEXT_MAX / 1_048_576} MiB` }
 const DEPTH_MAX = 100
 const SYNTAX_PROBLEMS_MAX = 10

@@ -43,14 +43,14 @@ function hasPlace({ country, latitude }: NetworkRow): boolean {
  * The networks in the rows of a table, with their lines. A row with a place and no site of this configuration gets all sites,
  * the nearest first.
  */
-export function networksOfTable(
+export function* networksOfTable(
   compilation: Compilation,
   {
     file,
     rows,
     sites,
   }: { readonly file: string; readonly rows: readonly NetworkRow[]; readonly sites: readonly Site[] },
-): { readonly line: number; readonly entry: NetworkSettings }[] {
+): Generator<{ readonly line: number; readonly entry: NetworkSettings }> {
   const names = new Map(
     sites.flatMap(({ name, title = name }) => [title, name].map((key) => [key.toLowerCase(), name])),
   )
@@ -64,14 +64,15 @@ export function networksOfTable(
   const nearestFirst = orderOfSites(sites, compilation.settings.geo.distance !== 'great_circle')
   const places = new Map(placed.map((one) => [one.line, one]))
   const withoutSite: TableProblem[] = []
-  const networks = rows.flatMap((row) => {
+  let isAnyUsable = false
+  for (const row of rows) {
     const { line, vantage, until, comment } = row
     const place = places.get(line)
-    if (place === undefined && goesByPlace(row)) return []
+    if (place === undefined && goesByPlace(row)) continue
     const own = place === undefined ? sitesOf(row) : nearestFirst(place.point)
     if (own.length === 0) {
       withoutSite.push({ line, problem: 'the network has no site and no place near one; the line is left out' })
-      return []
+      continue
     }
     const prefix = place === undefined ? row.prefix : printPrefix(place.prefix)
     const written = {
@@ -82,18 +83,20 @@ export function networksOfTable(
       ...(comment && { comment }),
     }
     const { data, error } = networkFileSchema.element.safeParse(written, { error: issueMessage })
-    if (data !== undefined) return [{ line, entry: data }]
+    if (data !== undefined) {
+      isAnyUsable = true
+      yield { line, entry: data }
+      continue
+    }
     const { path, message } = error.issues[0]!
     reportLines(compilation, 'error', file, [{ line, problem: `${String(path[0])}: ${message.replace('\n', '; ')}` }])
-    return []
-  })
+  }
   reportLines(compilation, 'warning', file, [...problems, ...withoutSite])
   if (rows.length === 0) reportLines(compilation, 'warning', file, [{ line: 1, problem: 'the table has no networks' }])
-  else if (networks.length === 0) {
+  else if (!isAnyUsable) {
     const problem = 'no line has a usable network; expected the columns "prefix" and "site" or "country"'
     reportLines(compilation, 'error', file, [{ line: 1, problem }])
   }
-  return networks
 }
 
 function orderOfSites(

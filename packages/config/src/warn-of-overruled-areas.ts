@@ -12,6 +12,7 @@ export function warnOfOverruledAreas(
   rules: readonly MapRule[],
   areas: readonly NamedArea[],
 ): void {
+  if (!areas.some(({ of }) => of.kind === 'prefix')) return
   const lasting = rules.filter(({ until }) => until === undefined)
   const placed = new Set(lasting.map(({ prefix }) => printPrefix(prefix)))
   const lengths = new Set(lasting.map(({ prefix }) => prefix.length))

@@ -16,6 +16,8 @@ interface YamlValue {
   readonly faults: readonly NodeFault[]
   /** Duplicate keys: the value has the last one. */
   readonly keysTwice: readonly NodeFault[]
+  /** Number of values that came from aliases, in earlier slices of the file too. */
+  readonly repeated: number
 }
 
 /**
@@ -24,12 +26,12 @@ interface YamlValue {
  * Aliases and merge keys are followed, but not into themselves, and only up to a limit: otherwise a few lines of YAML could stand
  * for millions of nodes.
  */
-export function yamlValue(yaml: Document, targets: AliasTargets, known: KnownPairs): YamlValue {
+export function yamlValue(yaml: Document, targets: AliasTargets, known: KnownPairs, repeatedBefore: number): YamlValue {
   const faults: NodeFault[] = []
   const keysTwice: NodeFault[] = []
   const open = new Set<unknown>()
   /** Number of values that come from aliases, and whether such a value is being made. */
-  let repeated = 0
+  let repeated = repeatedBefore
   let isRepeating = false
 
   function plainValue(node: unknown): unknown {
@@ -99,7 +101,7 @@ export function yamlValue(yaml: Document, targets: AliasTargets, known: KnownPai
     faults.push(found)
   }
 
-  return { value: plainValue(yaml.contents), faults, keysTwice }
+  return { value: plainValue(yaml.contents), faults, keysTwice, repeated }
 }
 
 function offsetOf(node: unknown): number {

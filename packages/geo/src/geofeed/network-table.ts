@@ -48,12 +48,15 @@ export function readNetworkTable(
   const { delimiter, columns, skipped, hasHeader } = start
   const lines = decode(octets, false).split('\n').slice(skipped)
   // Only in a geofeed may a comment follow the data (RFC 8805 section 2.1).
-  const records = split(lines.join('\n'), delimiter, !hasHeader && columns.sites === undefined)
+  const hasInfixComments = !hasHeader && columns.sites === undefined
+  const records = split(lines.join('\n'), { delimiter, hasInfixComments }, (cells, line) =>
+    rowOf(cells, columns, line + skipped),
+  )
   if (!Array.isArray(records)) return { ...records, line: records.line + skipped }
   if (records.length > ROWS_MAX) {
     return { line: 1, problem: `the file has more than ${ROWS_MAX} networks; convert it to an MMDB file` }
   }
-  return records.map(({ record, info }) => rowOf(record, columns, info.lines + skipped))
+  return records
 }
 
 type Columns = Partial<Record<Column, number>>
@@ -75,8 +78,10 @@ function findStart(head: string, isSite: (cell: string) => boolean): Start | und
     // A list in YAML.
     if (/^\s*(- |\[)/.test(line)) return undefined
     for (const delimiter of line.trimStart().startsWith('#') ? [] : [',', ';', '\t', '|']) {
-      const records = line.includes(delimiter) ? split(line, delimiter, false) : []
-      const cells = (Array.isArray(records) && records[0]?.record) || []
+      const records = line.includes(delimiter)
+        ? split(line, { delimiter, hasInfixComments: false }, (cells) => cells)
+        : []
+      const cells = (Array.isArray(records) && records[0]) || []
       const columns = columnsOf(cells)
       if (columns !== undefined) return { delimiter, columns, skipped: index + 1, hasHeader: true }
       if (cells.length < 2 || readPrefix(cells[0]!) === undefined) continue
@@ -102,25 +107,27 @@ function columnsOf(cells: readonly string[]): Columns | undefined {
   return columns.prefix !== undefined && cells.filter((cell) => cell !== '').length > 1 ? columns : undefined
 }
 
-interface Parsed {
-  readonly record: string[]
-  readonly info: { readonly lines: number }
-}
-
-function split(text: string, delimiter: string, hasInfixComments: boolean): Parsed[] | TableProblem {
+/** `convert` gets each record at once, so that a long table is in memory in one form only. */
+function split<Row>(
+  text: string,
+  { delimiter, hasInfixComments }: { readonly delimiter: string; readonly hasInfixComments: boolean },
+  convert: (cells: string[], line: number) => Row,
+): Row[] | TableProblem {
+  const rows: Row[] = []
   try {
-    return parse(text, {
+    parse(text, {
       delimiter,
       record_delimiter: '\n',
       comment: '#',
       comment_no_infix: !hasInfixComments,
-      info: true,
+      on_record: (cells, { lines }) => void rows.push(convert(cells, lines)),
       trim: true,
       relax_quotes: true,
       relax_column_count: true,
       skip_records_with_empty_values: true,
       to: ROWS_MAX + 1,
-    }) as unknown as Parsed[]
+    })
+    return rows
   } catch (error) {
     const { lines = 1, message } = error as Error & { lines?: number }
     return { line: lines, problem: `invalid CSV (${message.split(':')[0]}); check the quotes in or before this line` }
@@ -128,12 +135,20 @@ function split(text: string, delimiter: string, hasInfixComments: boolean): Pars
 }
 
 function rowOf(cells: readonly string[], columns: Columns, line: number): NetworkRow {
-  const entries = (Object.keys(HEADINGS) as Column[]).map((column) => [
-    column,
-    cells[columns[column] ?? -1]?.trim() ?? '',
-  ])
-  const { mask, ...row } = Object.fromEntries(entries) as Record<Column, string>
-  return { ...row, prefix: withLength(row.prefix, mask), line }
+  const cell = (column: Column): string => cells[columns[column] ?? cells.length]?.trim() ?? ''
+  return {
+    prefix: withLength(cell('prefix'), cell('mask')),
+    sites: cell('sites'),
+    country: cell('country'),
+    region: cell('region'),
+    city: cell('city'),
+    latitude: cell('latitude'),
+    longitude: cell('longitude'),
+    vantage: cell('vantage'),
+    until: cell('until'),
+    comment: cell('comment'),
+    line,
+  }
 }
 
 /** Joins an address and its mask, which may be a length or a netmask such as 255.255.0.0. */

@@ -42,7 +42,7 @@ export interface Begun<Result> {
   readonly result: Promise<Result | CompileRefusal>
 }
 
-const YOUNG_MEGABYTES = 128
+const YOUNG_MEGABYTES = 24
 
 /** Half of a small reload is loading the code, and zone transfers often come one after the other. */
 const IDLE_MS = 1000
