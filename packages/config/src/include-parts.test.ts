@@ -1,7 +1,9 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { includeParts } from './include-parts.ts'
 import { readConfiguration } from './read-configuration.ts'
+import { readDocument } from './read-document.ts'
 import { listProblems, readWritten } from './written-configuration.arbitraries.ts'
 
 const MAIN = `include: conf.d/*.yaml
@@ -145,4 +147,29 @@ test('reads settings of the machine from the environment, and reports invalid on
     ['WINDROSE_LISTEN', '"53" is not an address and a port'],
   ])
   rmSync(folder, { recursive: true })
+})
+
+/** The names of the sites after joining files of one site each. */
+function joinSites(count: number): string[] {
+  const main = readDocument('windrose.yaml', 'include: "*.yaml"\nsites: { a: {}, b: {} }\n').document!
+  const reader = {
+    list: () => Array.from({ length: count }, (_, i) => `s${i}`),
+    read: (file: string) => ({ file, text: `sites: { ${file}: {} }` }),
+  }
+  return Object.keys(includeParts(main, { reader, problems: [] }).value.sites)
+}
+
+test('the sections of included files keep the order of keys that revisions are made from', () => {
+  expect(joinSites(3)).toEqual(['s2', 's1', 's0', 'a', 'b'])
+})
+
+test('joining ten times the files copies at most twelve times the entries', () => {
+  const copied = (count: number): number => {
+    const assign = jest.spyOn(Object, 'assign')
+    joinSites(count)
+    const sources = assign.mock.calls.flatMap(([, ...from]) => from)
+    assign.mockRestore()
+    return sources.reduce((sum, source) => sum + Object.keys(source ?? {}).length, 0)
+  }
+  expect(copied(200)).toBeLessThanOrEqual(12 * copied(20))
 })

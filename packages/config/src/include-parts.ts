@@ -1,8 +1,10 @@
-import { isMap, isScalar, type Pair } from 'yaml'
+import { type Alias, isMap, type Node } from 'yaml'
 import type { Compilation } from './compilation.ts'
+import { keyText } from './mapping-pairs.ts'
 import { readDocument } from './read-document.ts'
 import { relativeFile } from './relative-file.ts'
 import { type Finding, positionOf, problemAt, type SourceDocument } from './source-document.ts'
+import type { SourceText } from './source-text.ts'
 
 /** Sections whose keys are names chosen by people: only these can be split over files. */
 export const NAMED_SECTIONS: ReadonlySet<string> = new Set(['sites', 'checks', 'services', 'zones'])
@@ -20,83 +22,112 @@ export function includeParts(
   const { include } = (document.value ?? {}) as { readonly include?: unknown }
   // The schema refuses other values.
   const patterns = [include].flat().filter((pattern): pattern is string => typeof pattern === 'string')
-  return patterns.reduce<SourceDocument>((joined, pattern, i) => {
+  const joined: Joined = { main: document, sections: new Map(), sources: new Map(), targets: new Map(document.targets) }
+  for (const [i, pattern] of patterns.entries()) {
     const files = reader.list(relativeFile(document.source.file, pattern))
     const path = Array.isArray(include) ? ['include', i] : ['include']
     const report = (finding: Omit<Finding, 'path'>): void =>
       void problems.push(problemAt(document, { ...finding, path }))
     if ('problem' in files) {
       report({ severity: 'error', message: files.problem })
-      return joined
+      continue
     }
     if (files.length === 0) report({ severity: 'warning', message: `no file is named ${pattern}` })
-    return files.reduce((before, file) => {
+    for (const file of files) {
       const read = reader.read(file)
       if ('problem' in read) {
         report({ severity: 'error', message: read.problem })
-        return before
+        continue
       }
       const { document: part, problems: faults } = readDocument(file, read.text)
-      problems.push(...faults)
-      return part === undefined ? before : join(before, part, problems)
-    }, joined)
-  }, document)
+      for (const fault of faults) problems.push(fault)
+      if (part !== undefined) join(joined, part, problems)
+    }
+  }
+  if (joined.sections.size === 0) return document
+  const value = { ...(document.value as Mapping) }
+  for (const [name, { mappings }] of joined.sections) {
+    // The last file first: the revision depends on the order of these keys.
+    value[name] = mappings.reduceRight((all, mapping) => Object.assign(all, mapping), Object.create(null))
+  }
+  return { ...document, value, sources: joined.sources, targets: joined.targets, pairs: new WeakMap() }
 }
 
-function join(document: SourceDocument, part: SourceDocument, problems: Compilation['problems']): SourceDocument {
+/** The files so far. Adding one costs only the time of its own entries. */
+interface Joined {
+  readonly main: SourceDocument
+  readonly sections: Map<string, Section>
+  readonly sources: Map<string, SourceText>
+  readonly targets: Map<Alias, Node>
+}
+
+interface Section {
+  /** The section's value in each file. */
+  readonly mappings: Mapping[]
+  /** The file that has each name first. */
+  readonly owners: Map<string, SourceDocument>
+}
+
+function join(joined: Joined, part: SourceDocument, problems: Compilation['problems']): void {
   const refuse = (finding: Omit<Finding, 'severity'>): void =>
     void problems.push(problemAt(part, { severity: 'error', ...finding }))
   const { contents } = part.yaml
+  const root = joined.main.yaml.contents
   // A file with only comments counts as empty.
-  if ((part.value ?? null) === null) return document
-  if (!isMap(contents) || !isMap(document.yaml.contents)) {
+  if ((part.value ?? null) === null) return
+  if (!isMap(contents) || !isMap(root)) {
     refuse({ path: [], message: 'expected a mapping (KEY: VALUE)' })
-    return document
+    return
   }
-  const value = { ...(document.value as Mapping) }
-  const sources = new Map(document.sources)
   for (const pair of contents.items) {
-    const section = keyOf(pair)
-    const entries = (part.value as Mapping)[section] ?? null
+    const name = keyText(pair)
+    const entries = (part.value as Mapping)[name] ?? null
     // As in windrose.yaml, `x-` keys may have any content, and a section may be empty.
-    if (section.startsWith('x-') || entries === null) continue
-    if (!NAMED_SECTIONS.has(section)) {
+    if (name.startsWith('x-') || entries === null) continue
+    if (!NAMED_SECTIONS.has(name)) {
       const hint = `put it into the main file; an included file has ${[...NAMED_SECTIONS].join(', ')}`
-      const at = { path: [section], part: 'key' } as const
-      refuse({ path: [section], at, message: 'cannot be in an included file', hint })
+      const at = { path: [name], part: 'key' } as const
+      refuse({ path: [name], at, message: 'cannot be in an included file', hint })
       continue
     }
     if (!isMap(pair.value)) {
-      refuse({ path: [section], message: 'expected a mapping (NAME: VALUE)' })
+      refuse({ path: [name], message: 'expected a mapping (NAME: VALUE)' })
       continue
     }
-    const target = document.yaml.contents.items.find((one) => keyOf(one) === section)
-    const known = (value[section] ?? {}) as Mapping
+    const section = sectionOf(joined, name)
     const news = pair.value.items.filter((entry) => {
-      const path = [section, keyOf(entry)]
-      if (!Object.hasOwn(known, path[1]!)) return true
-      const { file, line, column } = positionOf({ ...document, sources }, path, 'key')
-      refuse({
-        path,
-        at: { path, part: 'key' },
-        message: 'defined twice',
-        hint: `first at ${file}:${line}:${column}`,
-      })
+      const path = [name, keyText(entry)]
+      const owner = section.owners.get(path[1]!)
+      if (owner === undefined) return true
+      const { file, line, column } = positionOf(owner, path, 'key')
+      const hint = `first at ${file}:${line}:${column}`
+      refuse({ path, at: { path, part: 'key' }, message: 'defined twice', hint })
       return false
     })
-    for (const entry of news) sources.set(`${section}/${keyOf(entry)}`, part.source)
-    value[section] = Object.assign(Object.create(null), entries, known)
-    if (isMap(target?.value)) target.value.items = target.value.items.concat(news)
+    for (const entry of news) joined.sources.set(`${name}/${keyText(entry)}`, part.source)
+    addMapping(section, entries as Mapping, part)
+    const target = root.items.find((one) => keyText(one) === name)
+    if (isMap(target?.value)) for (const entry of news) target.value.items.push(entry)
     else {
-      sources.set(section, part.source)
-      if (target === undefined) document.yaml.contents.items.push(pair)
+      joined.sources.set(name, part.source)
+      if (target === undefined) root.items.push(pair)
       else target.value = pair.value
     }
   }
-  const targets = new Map([...document.targets, ...part.targets])
-  return { ...document, value, sources, targets, pairs: new WeakMap() }
+  for (const [alias, node] of part.targets) joined.targets.set(alias, node)
 }
 
-function keyOf({ key }: Pair): string {
-  return isScalar(key) ? String(key.value) : ''
+function sectionOf({ main, sections }: Joined, name: string): Section {
+  let section = sections.get(name)
+  if (section === undefined) {
+    section = { mappings: [], owners: new Map() }
+    addMapping(section, ((main.value as Mapping)[name] ?? {}) as Mapping, main)
+    sections.set(name, section)
+  }
+  return section
+}
+
+function addMapping({ mappings, owners }: Section, mapping: Mapping, owner: SourceDocument): void {
+  mappings.push(mapping)
+  for (const key of Object.keys(mapping)) if (!owners.has(key)) owners.set(key, owner)
 }
