@@ -81,6 +81,19 @@ test('any configuration is accepted, or refused with a position', async () => {
   }
 })
 
+test('any steer_file is accepted, or refused with a position', async () => {
+  const random = seededRandom(SEED)
+  const yaml = `sites: { fra: {} }
+services: { web: { policy: all, pools: { fra: [192.0.2.1] } } }
+zones: { gslb.example: { records: zone, steer_file: names } }
+`
+  for (let i = 0; i < INPUTS / 5; i++) {
+    const names = mutated('# shops\nshop web\n*.app\tweb/fra # one site\nme.gslb.example. whoami\n', random)
+    const listing = await listProblems({ 'windrose.yaml': yaml, zone: ZONE, names })
+    if (listing !== '') expect(listing).toMatch(/^[^\n]+:\d+:\d+: /)
+  }
+})
+
 test('any entry of a store is accepted, or refused with a reason', () => {
   const random = seededRandom(SEED)
   const good = JSON.stringify({

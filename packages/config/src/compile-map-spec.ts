@@ -15,6 +15,8 @@ interface MappedService {
 interface MapSources {
   readonly sites: readonly Site[]
   readonly rules: readonly MapRule[]
+  /** The rules without their sites: if only the view matters, sites would split classes for nothing. */
+  readonly viewRules: readonly MapRule[]
   readonly learnt: LearntMap | undefined
   /** Undefined if all clients have the global view. */
   readonly views: ViewSpec | undefined
@@ -27,7 +29,7 @@ interface MapSources {
 export function compileMapSpec(
   compilation: Compilation,
   services: readonly MappedService[],
-  { sites, rules, views, learnt }: MapSources,
+  { sites, rules, viewRules, views, learnt }: MapSources,
 ): MapSpec | undefined {
   const areas = services.flatMap(({ policy }) => policy.areas)
   const choosing = services.filter(
@@ -45,8 +47,7 @@ export function compileMapSpec(
     ...(isAlongCables(compilation, choosing) ? { isAlongCables: true } : {}),
     ...(learnt === undefined || choosing.length === 0 ? {} : { learnt }),
     ...(groups.length < 2 ? {} : { groups: groups.map((group) => group.map(({ index }) => index)) }),
-    // If only the view matters, the sites of a rule would split classes for nothing.
-    rules: asksForSites ? rules : rules.map((rule) => ({ ...rule, sites: [] })),
+    rules: asksForSites ? rules : viewRules,
     ...(views === undefined ? {} : { views }),
     ...(areas.length === 0 ? {} : { areas }),
   }

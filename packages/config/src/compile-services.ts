@@ -5,6 +5,7 @@ import type { NamedArea } from './compile-geo-step.ts'
 import { compileMapSpec } from './compile-map-spec.ts'
 import { type CompiledPolicy, compilePolicy } from './compile-policy.ts'
 import { compilePools, type DraftPool, type Inventory } from './compile-pools.ts'
+import { steeredServices } from './compile-steer-file.ts'
 import { type CompiledViews, compileViewSpec } from './compile-views.ts'
 import type { DocumentPath } from './document-path.ts'
 import { type DraftService, findService } from './draft-service.ts'
@@ -40,7 +41,9 @@ export function compileServices(
   const mapSpecs: MapSpec[] = []
   const mapIndexes = new Map<string, number>()
   const policies: CompiledPolicy[] = []
-  const sources = { sites: inventory.sites, rules, learnt, views: compileViewSpec(views) }
+  const viewSpec = compileViewSpec(views)
+  const viewRules = viewSpec === undefined ? [] : rules.map((rule) => ({ ...rule, sites: [] }))
+  const sources = { sites: inventory.sites, rules, viewRules, learnt, views: viewSpec }
 
   function clientMapOf(service: Service): number {
     const tree = servicesWithin(service).map(({ name, index, pools }) => ({ name, pools, policy: policies[index]! }))
@@ -72,7 +75,7 @@ export function compileServices(
         report(compilation, { severity: 'warning', path: [...path, 'on_all_down'], message, hint })
       }
       const answers = countAnswers(compilation, name, service, policy)
-      if (policy.manualFailback) markManualFailback(inventory, index)
+      if (policy.manualFailback) markManualFailback(inventory, pools)
       return {
         name,
         index,
@@ -92,7 +95,7 @@ export function compileServices(
       }
     },
   )
-  for (const part of steeredParts(settings, drafts)) {
+  for (const part of steeredParts(compilation, drafts)) {
     drafts.push(part)
     policies.push({ steps: [], bias: {}, manualFailback: false, areas: [], namedAreas: [] })
   }
@@ -106,12 +109,12 @@ export function compileServices(
 }
 
 /** Services for names that are steered to a single site of a service: `web/fra`. */
-function steeredParts({ zones }: Compilation['settings'], drafts: readonly DraftService[]): DraftService[] {
-  const steered = new Set(Object.values(zones).flatMap(({ steer }) => Object.values(steer)))
-  const names = [...steered].filter((name) => name.includes('/'))
+function steeredParts(compilation: Compilation, drafts: readonly DraftService[]): DraftService[] {
+  const names = [...steeredServices(compilation)].filter((name) => name.includes('/'))
+  const byName = new Map(drafts.map((draft) => [draft.name, draft]))
   return names.flatMap((name, i) => {
-    const found = findService(drafts, name)
-    if ('message' in found) return []
+    const found = findService(byName, name)
+    if (found === undefined) return []
     const [{ site, siteName }] = found.pools as [DraftPool]
     const pool = { site, siteName, endpoints: [], standsFor: { service: name, weight: 1 } }
     const { capacity: _, ...settings } = found
@@ -158,9 +161,9 @@ function compileCapacity(
   return {}
 }
 
-function markManualFailback({ endpoints }: Inventory, service: number): void {
-  for (const [index, endpoint] of endpoints.entries()) {
-    if (endpoint.service === service) endpoints[index] = { ...endpoint, manualFailback: true }
+function markManualFailback({ endpoints }: Inventory, pools: readonly DraftPool[]): void {
+  for (const { index } of pools.flatMap((pool) => pool.endpoints)) {
+    endpoints[index] = { ...endpoints[index]!, manualFailback: true }
   }
 }
 

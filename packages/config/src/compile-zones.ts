@@ -17,6 +17,7 @@ import { boundedInclude } from './bounded-include.ts'
 import { type Compilation, isLeftOut, reportAtKey, reportError } from './compilation.ts'
 import { compileChallenges } from './compile-challenges.ts'
 import { compileSecondaries } from './compile-secondaries.ts'
+import { compileSteerFile } from './compile-steer-file.ts'
 import { compileTransfer, reportMissingCopy, type TransferredZone, withoutSteered } from './compile-transfer.ts'
 import type { DocumentPath } from './document-path.ts'
 import { noService } from './draft-service.ts'
@@ -37,6 +38,7 @@ export function compileZoneFiles(
   const zones: ConfiguredZone[] = []
   const transfers: TransferredZone[] = []
   const apexes = new Set<string>()
+  const byName = new Map(services.map((service) => [service.name, service]))
   let isComplete = true
   for (const [text, zoneSettings] of entriesInOrder(document, ['zones'], settings.zones)) {
     const path = ['zones', text]
@@ -54,7 +56,7 @@ export function compileZoneFiles(
     apexes.add(nameKey(apex))
     const transfer = compileTransfer(compilation, { path, apex, settings: zoneSettings })
     if (transfer !== undefined) transfers.push(transfer)
-    const zone = compileZone(compilation, { path, apex, settings: zoneSettings, services, transfer })
+    const zone = compileZone(compilation, { path, apex, settings: zoneSettings, services, byName, transfer })
     if (zone === undefined) isComplete = false
     else zones.push(zone)
   }
@@ -72,6 +74,7 @@ interface ZoneToCompile {
   readonly apex: Name
   readonly settings: ZoneSettings
   readonly services: readonly Service[]
+  readonly byName: ReadonlyMap<string, Service>
   readonly transfer: TransferredZone | undefined
 }
 
@@ -81,7 +84,7 @@ function compileZone(compilation: Compilation, source: ZoneToCompile): Configure
   const isSigned = keys !== undefined
   const signing = isSigned ? signZone(compilation, [...path, 'dnssec', 'keys'], apex, keys) : undefined
   const secondaries = compileSecondaries(compilation, path, settings)
-  const steered = compileSteeredNames(compilation, source)
+  const steered = [...compileSteeredNames(compilation, source), ...compileSteerFile(compilation, source, source.byName)]
   const { reader, problems } = compilation
   const read = readRecords(compilation, source)
   if (read === undefined) return undefined
@@ -129,12 +132,12 @@ function readRecords(
 
 function compileSteeredNames(
   compilation: Compilation,
-  { path, apex, settings, services }: ZoneToCompile,
+  { path, apex, settings, services, byName }: ZoneToCompile,
 ): SteeredKey[] {
   const steerPath = [...path, 'steer']
   return entriesInOrder(compilation.document, steerPath, settings.steer).flatMap(([text, serviceName]) => {
     const namePath = [...steerPath, text]
-    const service = serviceName === 'whoami' ? WHOAMI_SERVICE : services.findIndex(({ name }) => name === serviceName)
+    const service = serviceName === 'whoami' ? WHOAMI_SERVICE : (byName.get(serviceName)?.index ?? -1)
     if (service === -1 && !isLeftOut(compilation, 'services', serviceName.split('/')[0]!)) {
       const { message, hint } = noService(services, serviceName)
       reportError(compilation, namePath, message, hint)

@@ -18,12 +18,12 @@ interface NoService {
 }
 
 /** Finds the service that `web` or `web/fra` names. The second form is a service with only this pool. */
-export function findService(drafts: readonly DraftService[], reference: string): DraftService | NoService {
+export function findService(byName: ReadonlyMap<string, DraftService>, reference: string): DraftService | undefined {
   const [name, site] = reference.split('/')
-  const draft = drafts.find((each) => each.name === name)
-  if (site === undefined && draft !== undefined) return draft
-  const position = draft?.pools.findIndex(({ siteName }) => siteName === site) ?? -1
-  return position < 0 ? noService(drafts, reference) : withOnePool(draft!, position)
+  const draft = byName.get(name!)
+  if (site === undefined || draft === undefined) return draft
+  const position = draft.pools.findIndex(({ siteName }) => siteName === site)
+  return position < 0 ? undefined : withOnePool(draft, position)
 }
 
 export function noService(

@@ -4,7 +4,7 @@ import { withTablesFrom } from './compile-map-spec.ts'
 import type { DraftPool } from './compile-pools.ts'
 import type { ConfiguredEndpoint } from './configuration.ts'
 import { didYouMean } from './did-you-mean.ts'
-import { type DraftService, findService } from './draft-service.ts'
+import { type DraftService, findService, noService } from './draft-service.ts'
 
 /**
  * Puts services into the pools that refer to them. A nested service is a copy: it uses the client class of the outermost service,
@@ -14,6 +14,7 @@ import { type DraftService, findService } from './draft-service.ts'
  * make a million.
  */
 export function nestServices(compilation: Compilation, drafts: readonly DraftService[]): Service[] {
+  const byName = new Map(drafts.map((draft) => [draft.name, draft]))
   const nest = (draft: DraftService, chain: readonly string[], numbering: Numbering): Service => {
     const { tables, lastResort, ...rest } = draft
     const steps = withTablesFrom(draft.steps, numbering.next)
@@ -23,11 +24,12 @@ export function nestServices(compilation: Compilation, drafts: readonly DraftSer
       const { service, weight } = standsFor
       const end = pool.isLastResort ? ['on_all_down'] : ['pools', pool.siteName, 'service']
       const path = ['services', draft.name, ...end]
-      const child = findService(drafts, service)
-      if ('message' in child) {
+      const child = findService(byName, service)
+      if (child === undefined) {
         if (chain.length === 1 && !isLeftOut(compilation, 'services', service.split('/')[0]!)) {
           const words = pool.isLastResort ? didYouMean(service, ['serve_all', 'nodata', 'servfail']) : undefined
-          reportError(compilation, path, child.message, words ?? child.hint)
+          const { message, hint } = noService(drafts, service)
+          reportError(compilation, path, message, words ?? hint)
         }
         return []
       }

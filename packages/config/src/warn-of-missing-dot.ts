@@ -2,14 +2,21 @@ import { lacksFinalDot, type Name, printName } from '@windrose/dns'
 import { type Compilation, report } from './compilation.ts'
 import type { Finding } from './source-document.ts'
 
-/** Warns, as in zone files, of a name that repeats its zone: `text` was read as `name` below `apex`. */
-export function warnOfMissingDot(
-  compilation: Compilation,
-  at: Pick<Finding, 'path' | 'at'>,
-  { text, name, apex }: { readonly text: string; readonly name: Name; readonly apex: Name },
-): void {
-  if (!lacksFinalDot(text, apex)) return
+/** `text` was read as `name` below `apex`. */
+interface WrittenName {
+  readonly text: string
+  readonly name: Name
+  readonly apex: Name
+}
+
+/** Warns, as in zone files, of a name that repeats its zone. */
+export function warnOfMissingDot(compilation: Compilation, at: Pick<Finding, 'path' | 'at'>, name: WrittenName): void {
+  const warning = missingDot(name)
+  if (warning !== undefined) report(compilation, { severity: 'warning', ...at, ...warning })
+}
+
+export function missingDot({ text, name, apex }: WrittenName): { message: string; hint: string } | undefined {
+  if (!lacksFinalDot(text, apex)) return undefined
   const relative = text.slice(0, -printName(apex).length) || '@'
-  const message = `"${text}" is relative and becomes ${printName(name)}`
-  report(compilation, { severity: 'warning', ...at, message, hint: `write "${relative}" or "${text}."` })
+  return { message: `"${text}" is relative and becomes ${printName(name)}`, hint: `write "${relative}" or "${text}."` }
 }

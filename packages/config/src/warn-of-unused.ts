@@ -1,4 +1,5 @@
 import { type Compilation, reportAtKey } from './compilation.ts'
+import { steeredServices } from './compile-steer-file.ts'
 import { type CheckRuleSettings, checkNamesIn } from './schema/check-rule.ts'
 import type { PoolSettings } from './schema/service.ts'
 
@@ -22,7 +23,7 @@ export function warnOfUnused(compilation: Compilation): void {
   const nested = services.flatMap(({ pools }) =>
     Object.values(pools).flatMap((pool) => ('service' in pool ? [pool.service] : [])),
   )
-  const steered = Object.values(settings.zones).flatMap(({ steer }) => Object.values(steer))
+  const steered = steeredServices(compilation)
   const lastResorts = services.map((service) => service.on_all_down)
   const usedServices = new Set([...steered, ...nested, ...lastResorts].map((name) => name.split('/')[0]!))
   if (!hasNetworkFiles) warn(compilation, 'sites', usedSites, 'no service has a pool here')

@@ -39,6 +39,9 @@ const zoneSchema = z.strictObject({
     .describe(
       'Which names are steered, by which service: "@" is the apex, "www" and "*.app" are relative to it, a name with a final dot is absolute. SERVICE/SITE is the pool of a service at one site.',
     ),
+  steer_file: textSchema
+    .optional()
+    .describe('A file with more steered names, for long lists: NAME SERVICE on each line. Relative to this file.'),
   acme: z
     .array(textSchema)
     .prefault([])
