@@ -64,11 +64,11 @@ function clientText(explanation: ExplanationBody): string {
   for (const name of names) {
     const where = [name.kind, name.zone && `in zone ${name.zone}`, name.service && `by service ${name.service}`]
     lines.push('', `${paint('bold', name.owner)} is ${where.filter(Boolean).join(' ')}`)
-    lines.push(...decisionLines(name))
+    for (const line of decisionLines(name)) lines.push(line)
     for (const hint of name.hints ?? []) {
       const family = hint.family === 'ipv4' ? 'IPv4' : 'IPv6'
       lines.push(`  ${paint('bold', `${family} addresses of ${hint.target}`)} by service ${hint.service}`)
-      lines.push(...decisionLines(hint))
+      for (const line of decisionLines(hint)) lines.push(line)
     }
   }
   const scope = response.scope === null ? '' : `, scope /${response.scope}`

@@ -107,7 +107,7 @@ function compileStep(
         path: [...path, 'geo'],
         compileSteps: (policy, position) => compileSteps(compilation, { source, compiled, policy, path: position }),
       })
-      compiled.namedAreas.push(...step.written)
+      for (const area of step.written) compiled.namedAreas.push(area)
       return { kind, table: compiled.areas.push(step.table) - 1, areas: step.areas }
     }
     default:

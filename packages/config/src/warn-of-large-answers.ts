@@ -69,7 +69,7 @@ function largestTier(service: Service, family: Family): number {
   const all = service.pools.map((_, pool) => pool)
   const sizeOf = (tier: Tier): number => tier.reduce((sum, pool) => sum + (sizes[pool] ?? 0), 0)
   const largest = (tiers: readonly Tier[], [step, ...following]: readonly Step[]): number => {
-    if (step === undefined) return Math.max(0, ...tiers.map(sizeOf))
+    if (step === undefined) return tiers.reduce((max, tier) => Math.max(max, sizeOf(tier)), 0)
     const split = (groups: readonly Tier[]): readonly Tier[] =>
       tiers
         .flatMap((tier) => groups.map((group) => group.filter((pool) => tier.includes(pool))))
@@ -84,7 +84,7 @@ function largestTier(service: Service, family: Family): number {
         const sizesByArea = step.areas.map(({ tiers: listed, fence, steps }) =>
           largest(split(fence ? listed : [...listed, unlisted(listed)]), steps ?? following),
         )
-        return Math.max(...sizesByArea)
+        return sizesByArea.reduce((max, size) => Math.max(max, size), 0)
       }
       default:
         return largest(tiers, following)

@@ -37,7 +37,7 @@ function Override({ status, override }: { status: StatusBody; override: Override
     ask(`/api/v1/overrides/${id}`, { method: 'DELETE' }).catch(({ message }: Error) => setError(message))
   }
   const now = Date.parse(status.now)
-  const cachedMs = 1000 * Math.max(0, ...status.services.map(({ ttl }) => ttl.max))
+  const cachedMs = 1000 * status.services.reduce((max, { ttl }) => Math.max(max, ttl.max), 0)
   const start = Date.parse(startsAt)
   const isPlanned = start > now
   const leftMs = isPlanned ? 0 : start + cachedMs - now

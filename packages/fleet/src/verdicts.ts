@@ -15,6 +15,7 @@ import {
   Word,
 } from '@windrose/health'
 import type { HealthTable, Verdict } from '@windrose/steering'
+import { maxOf, minOf } from '@windrose/system'
 import { findFormerIds } from './former-ids.ts'
 import { FirstFailures } from './incidents/first-failures.ts'
 import type { Situation } from './situation.ts'
@@ -241,9 +242,9 @@ export class Verdicts {
     if (checks.length === 0) return Number.POSITIVE_INFINITY
     const before = this.#before
     if (before === undefined || (before.isCut && before.isBlind) || wordOn(endpoint, before.words[0]!) === Word.none) {
-      return now + SILENCE_MS + Math.max(...checks.map((check) => (check.initialDelayMs ?? 0) + detectionMs(check)))
+      return now + SILENCE_MS + maxOf(checks.map((check) => (check.initialDelayMs ?? 0) + detectionMs(check)))
     }
-    const at = now + Math.min(...checks.map((check) => Math.min(detectionMs(check), check.timeoutMs + SILENCE_MS)))
+    const at = now + minOf(checks.map((check) => Math.min(detectionMs(check), check.timeoutMs + SILENCE_MS)))
     // One cause ends the votes on many endpoints one after the other. They become stale together, or the last would get all clients.
     if (this.#nextStaleAt <= now || at < this.#nextStaleAt) this.#nextStaleAt = at
     return this.#nextStaleAt

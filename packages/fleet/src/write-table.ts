@@ -1,5 +1,6 @@
 import { type Check, type EndpointMemory, isStale, isUpWord, type Override, Word } from '@windrose/health'
 import { STABILITY_MAX } from '@windrose/steering'
+import { minOf } from '@windrose/system'
 import { endpointCell } from './endpoint-cell.ts'
 import type { FirstFailures } from './incidents/first-failures.ts'
 import type { Situation } from './situation.ts'
@@ -30,7 +31,7 @@ export function writeEndpoint(
     const row = words[view]!
     const stability = Math.min(
       STABILITY_MAX,
-      ...counting.map((i) => steadySeconds(targets[i]!.check, row[i]!, failures.lastedMs(targets[i]!.id, now))),
+      minOf(counting.map((i) => steadySeconds(targets[i]!.check, row[i]!, failures.lastedMs(targets[i]!.id, now)))),
     )
     const word = wordOn(endpoint, row)
     const { rampMs } = configuration.health
@@ -47,7 +48,7 @@ export function writeEndpoint(
     changesInMs = Math.min(changesInMs, written.changesInMs)
   }
   const starts = planned.flatMap(({ startsAt }) => startsAt ?? [])
-  const at = Math.min(timeMs + changesInMs, override?.expiresAt ?? Number.POSITIVE_INFINITY, ...starts)
+  const at = Math.min(timeMs + changesInMs, override?.expiresAt ?? Number.POSITIVE_INFINITY, minOf(starts))
   const known = health.changesAt[endpoint.index]!
   // Rounded up to whole seconds, with a tolerance of 5 ms: LivedClock and the time of day are read one after the other.
   if (known !== at && !(Math.abs(known - 500 - at) <= 505)) {

@@ -21,7 +21,10 @@ export function rampUp(question: Question, judge: (question: Question) => Findin
   let found = findRamping(whole, waiting)
   while (found.length > 0) {
     for (const one of found) ramping.set(one.endpoint.index, one)
-    waiting = { ...question, ramped: Math.min(...found.map(({ percent }) => percent)) }
+    waiting = {
+      ...question,
+      ramped: found.reduce((min, { percent }) => Math.min(min, percent), Number.POSITIVE_INFINITY),
+    }
     const { ramped } = waiting
     const findings = judge(waiting)
     const { outcome } = findings

@@ -3,6 +3,7 @@
  *
  * Read `source.ts` first: everything that changes answers without a restart is a source.
  */
+export { maxOf, minOf } from './extremes.ts'
 export { followFile } from './follow-file.ts'
 export { keepProgram, keptFile } from './kept-program.ts'
 export { type Libc, loadLibc } from './libc.ts'

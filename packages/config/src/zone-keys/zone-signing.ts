@@ -27,7 +27,9 @@ export function signingOf(apex: Name, keys: readonly ZoneKey[], now: number): Zo
   if (zoneKey === undefined) return undefined
   // So validation works with any of these keys in the parent's DS record: before, during and after a rollover.
   const entries = published.filter(({ isEntry }) => isEntry)
-  const endsAt = Math.max(...keys.map(({ times }) => Math.min(times.Inactive ?? FOREVER, times.Delete ?? FOREVER)))
+  const endsAt = keys
+    .map(({ times }) => Math.min(times.Inactive ?? FOREVER, times.Delete ?? FOREVER))
+    .reduce((max, time) => Math.max(max, time), Number.NEGATIVE_INFINITY)
   const record = { owner: apex, rclass: Rclass.IN, ttl: DNSKEY_TTL }
   return {
     signer: { zoneKeys: [signingKey(zoneKey)], entryKeys: (entries.length > 0 ? entries : [zoneKey]).map(signingKey) },
@@ -42,10 +44,9 @@ export function signingOf(apex: Name, keys: readonly ZoneKey[], now: number): Zo
         ]),
     ],
     algorithms: [...new Set(published.map(({ algorithm }) => algorithm))],
-    changesAt: Math.min(
-      FOREVER,
-      ...[...keys.flatMap(({ times }) => Object.values(times)), endsAt - WARNED_SECONDS].filter((time) => time > now),
-    ),
+    changesAt: [...keys.flatMap(({ times }) => Object.values(times)), endsAt - WARNED_SECONDS]
+      .filter((time) => time > now)
+      .reduce((min, time) => Math.min(min, time), FOREVER),
     endsAt: endsAt - WARNED_SECONDS <= now ? endsAt : undefined,
   }
 }

@@ -1,4 +1,5 @@
 import type { LoadFigure } from '@windrose/health'
+import { maxOf } from '@windrose/system'
 
 /** An endpoint whose check reads the load. */
 export interface LoadTarget {
@@ -35,16 +36,16 @@ export function figureOfSite(
     if (figures.length > 0) known.figures.push(median(figures))
     else if (reports.length === 0 || reports.some(({ isDown }) => !isDown)) {
       known.silent++
-      problems.push(...reports.flatMap(({ load }) => (load !== undefined && 'problem' in load ? [load.problem] : [])))
+      for (const { load } of reports) if (load !== undefined && 'problem' in load) problems.push(load.problem)
     }
   }
   const loads = [...families.values()].flatMap(({ figures, silent }) => {
     if (figures.length === 0) return []
     const sum = figures.reduce((total, figure) => total + figure, 0)
-    if (combine === 'max') return [Math.max(...figures)]
+    if (combine === 'max') return [maxOf(figures)]
     return [combine === 'mean' ? sum / figures.length : (sum / figures.length) * (figures.length + silent)]
   })
-  return loads.length > 0 ? { figure: Math.max(...loads) } : { problem: problems[0] ?? 'no endpoint reports it' }
+  return loads.length > 0 ? { figure: maxOf(loads) } : { problem: problems[0] ?? 'no endpoint reports it' }
 }
 
 function median(values: readonly number[]): number {

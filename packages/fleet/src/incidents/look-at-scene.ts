@@ -8,6 +8,7 @@ import {
   VERDICT_MASK,
   Verdict,
 } from '@windrose/steering'
+import { minOf } from '@windrose/system'
 import { createReporter } from '../endpoint-report.ts'
 import type { Fleet } from '../fleet.ts'
 import type { WatchedEndpoint } from '../watched.ts'
@@ -124,5 +125,5 @@ const TOGETHER_MS = 300_000
 
 function firstFailure({ verdicts, watched }: Fleet, { counting }: WatchedEndpoint): number | undefined {
   const times = counting.flatMap((position) => verdicts.failures.of(watched.list.ids[position]!) ?? [])
-  return times.length === 0 ? undefined : Math.min(...times)
+  return times.length === 0 ? undefined : minOf(times)
 }

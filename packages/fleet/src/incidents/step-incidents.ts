@@ -1,3 +1,4 @@
+import { maxOf } from '@windrose/system'
 import type { ChangedServer, FullSite, HurtService, Incident, MovedClients, Weight } from './incident.ts'
 
 /** What a server knows at one moment. Times are epoch milliseconds. */
@@ -88,7 +89,7 @@ function goOn(incident: Incident, pools: readonly AvoidedPool[], scene: Scene): 
   const added = pools.filter(({ service }) => !known.has(service))
   const servers = followServers(incident, scene.servers)
   const changes = servers.flatMap(({ answersChangedAt }) => answersChangedAt ?? [])
-  const ttlMs = Math.max(...pools.map((pool) => pool.ttlMs))
+  const ttlMs = maxOf(pools.map((pool) => pool.ttlMs))
   const next: Incident = {
     ...incident,
     worseAt: added.length > 0 && Math.abs(at - incident.worseAt) > TOGETHER_MS ? at : incident.worseAt,
@@ -98,8 +99,8 @@ function goOn(incident: Incident, pools: readonly AvoidedPool[], scene: Scene): 
     servers,
     cachesExpireAt: Math.max(
       incident.cachesExpireAt,
-      ...added.map((pool) => at + pool.ttlMs),
-      ...(servers === incident.servers ? [] : changes.map((changedAt) => changedAt + ttlMs)),
+      maxOf(added.map((pool) => at + pool.ttlMs)),
+      maxOf(servers === incident.servers ? [] : changes.map((changedAt) => changedAt + ttlMs)),
     ),
     full: followFull(incident.full, scene.full, at),
   }

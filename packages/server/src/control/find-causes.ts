@@ -1,5 +1,6 @@
 import type { CauseBody, StatusBody } from '@windrose/api'
 import { listWords } from '@windrose/api'
+import { maxOf } from '@windrose/system'
 
 type Facts = Pick<StatusBody, 'problems' | 'incidents' | 'sites' | 'servers' | 'agents'>
 type Problem = StatusBody['problems'][number]
@@ -25,7 +26,7 @@ export function findCauses({ problems, incidents, sites, servers, agents }: Fact
     const incident = incidents.find((one) => one.site === site)
     const isUnseen = problems.some(({ kind, subject }) => kind === 'endpoints_unconfirmed' && subject === site)
     if (silences.length === 0 || (incident === undefined && !isUnseen)) return []
-    const lostAt = Math.max(...silences.map(({ since }) => Date.parse(since)))
+    const lostAt = maxOf(silences.map(({ since }) => Date.parse(since)))
     const follows = ({ kind, subject, since, message }: Problem): boolean => {
       const laterMs = Date.parse(since) - lostAt
       switch (kind) {

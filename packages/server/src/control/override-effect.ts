@@ -2,6 +2,7 @@ import type { EffectBody } from '@windrose/api'
 import { matchesOverride, type Override } from '@windrose/health'
 import type { ServedConfiguration } from '@windrose/snapshot'
 import { cellVerdict, DRAINED, type Endpoint, listFences, type Service, Verdict } from '@windrose/steering'
+import { maxOf } from '@windrose/system'
 
 /** The effect of overrides on users. Warnings are about users who may get no working site. */
 export type OverrideEffect = Omit<EffectBody, 'servers'>
@@ -39,7 +40,7 @@ export function foreseeOverride(
   })
   return {
     affected: { endpoints: [...matched], services: affected.map(({ name }) => name) },
-    ttlSeconds: Math.max(0, ...affected.map(({ ttl }) => ttl.max)),
+    ttlSeconds: Math.max(0, maxOf(affected.map(({ ttl }) => ttl.max))),
     warnings: overrides.every(({ action }) => action === 'up') ? [] : warnings,
   }
 }

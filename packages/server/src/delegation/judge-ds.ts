@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto'
 import { digestedOctets, keyTag, type Name, printName, printRdata, Rtype } from '@windrose/dns'
 import { recordsAt } from '@windrose/nameserver'
+import { maxOf } from '@windrose/system'
 import type { DelegatedZone, DelegationFinding } from './delegated-zone.ts'
 
 /**
@@ -38,7 +39,7 @@ export function judgeDs(
     const message = `no DS record of the parent names a key of ${zone}: validating resolvers refuse its answers`
     return [{ level: 'error', message, hint }]
   }
-  const end = Math.max(...named.map(({ withdrawnAt = Number.POSITIVE_INFINITY }) => withdrawnAt))
+  const end = maxOf(named.map(({ withdrawnAt = Number.POSITIVE_INFINITY }) => withdrawnAt))
   if (end > now + WARNED_SECONDS) return []
   const date = new Date(end * 1000).toISOString().slice(0, 10)
   const message = `the DS records of the parent name only a key of ${zone} that is withdrawn on ${date}: validating resolvers will refuse its answers`

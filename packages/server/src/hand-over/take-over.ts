@@ -31,7 +31,7 @@ export async function findPredecessor(libc: Libc, stateDir: string): Promise<Pre
   for (let isMore = true; isMore; ) {
     const received = receiveWithSockets(libc, over, 1)
     if (received === undefined) throw new StartRefused('the running server does not hand over its sockets; see its log')
-    fds.push(...received.fds)
+    for (const fd of received.fds) fds.push(fd)
     isMore = received.text[0] === 1
   }
   const socket = new Socket({ fd: over })

@@ -1,5 +1,6 @@
 import type { LoadHistoryBody } from '@windrose/api'
 import type { CountedAnswers, Fleet } from '@windrose/fleet'
+import { maxOf, minOf } from '@windrose/system'
 import { roundRate } from '../answer-rates.ts'
 import { printTime } from '../control/print-values.ts'
 import type { HistoryFiles, HistoryLine, TimeRange } from './history-files.ts'
@@ -75,8 +76,8 @@ export async function readLoads(
   const lines = new Map<number, LoadLine>()
   for await (const line of files.read<LoadLine>('load', range)) lines.set(Math.floor(line.at / STEP_MS), line)
   const steps = [...lines.keys()]
-  const first = steps.length === 0 ? Math.floor(range.to / STEP_MS) : Math.min(...steps)
-  const last = steps.length === 0 ? first - 1 : Math.max(...steps)
+  const first = steps.length === 0 ? Math.floor(range.to / STEP_MS) : minOf(steps)
+  const last = steps.length === 0 ? first - 1 : maxOf(steps)
   const listed = Array.from({ length: last - first + 1 }, (_, i) => lines.get(first + i))
   return {
     from: printTime(first * STEP_MS),

@@ -1,4 +1,5 @@
 import type { TrafficBody } from '@windrose/api'
+import { minOf } from '@windrose/system'
 import { type List, type SharedTally, Tally, TOPS } from './tally.ts'
 
 const MINUTE = 60_000
@@ -55,7 +56,7 @@ export class Ledger {
     const steps = within(this.#spans[span].lists, now, ms)
     const sum = new Tally()
     for (const [, tally] of steps) sum.add(tally, LISTS)
-    const since = Math.min(now, ...steps.map(([at]) => at))
+    const since = Math.min(now, minOf(steps.map(([at]) => at)))
     return { series: within(this.#spans[span].series, now, ms), since, lists: sum.top(KEYS_KEPT) }
   }
 

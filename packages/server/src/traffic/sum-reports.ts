@@ -1,4 +1,5 @@
 import type { TrafficBody } from '@windrose/api'
+import { minOf } from '@windrose/system'
 import { printTime } from '../control/print-values.ts'
 import { LISTS, SPANS, type Span } from './ledger.ts'
 import type { Report } from './report.ts'
@@ -51,9 +52,9 @@ function shareWithin({ at, spans }: Report, span: Span, now: number): number {
 function sumSeries(reports: readonly Report[], span: Span, now: number): TrafficBody['series'] {
   const { ms, stepMs } = SPANS[span]
   const isFresh = ({ at }: Report): boolean => Math.abs(now - at) <= FRESH_MS
-  const firstAt = Math.min(now, ...reports.map((report) => report.firstAt))
+  const firstAt = Math.min(now, minOf(reports.map((report) => report.firstAt)))
   // A step that only some servers have reported yet would look like a fall in traffic.
-  const reported = Math.min(now, ...reports.filter(isFresh).map(({ at }) => at))
+  const reported = Math.min(now, minOf(reports.filter(isFresh).map(({ at }) => at)))
   const end = Math.max(firstAt, reported - SHORTEST_MS)
   const length = ms / stepMs
   const from = end - (end % stepMs) - (length - 1) * stepMs
