@@ -1,6 +1,6 @@
 import type { Position, Problem } from '@windrose/dns'
 import type { MapRule } from '@windrose/geo'
-import { printPrefix, readPrefix } from '@windrose/ip'
+import { type Address, printPrefix, readPrefix } from '@windrose/ip'
 import { type Compilation, isKnown, report, reportError } from './compilation.ts'
 import type { Site } from './configuration.ts'
 import { didYouMean } from './did-you-mean.ts'
@@ -29,6 +29,7 @@ export function compileNetworks(
     rules: [],
     seen: new Map(),
     orders: new Map(),
+    pack: addressPacker(),
   }
   const here = geo.networks.filter((entry) => typeof entry !== 'string').length
   if (here >= MANY) {
@@ -45,19 +46,7 @@ export function compileNetworks(
   geo.databases?.forEach((name, i) => {
     if (listsSites(compilation, name)) addFile(compilation, known, name, ['geo', 'databases', i])
   })
-  return withPackedAddresses(known.rules)
-}
-
-/** Puts all addresses into one buffer: a buffer each takes more memory than the rest of a rule, in every thread that gets them. */
-function withPackedAddresses(rules: readonly MapRule[]): MapRule[] {
-  const octets = new Uint8Array(rules.reduce((sum, { prefix }) => sum + prefix.address.length, 0))
-  let end = 0
-  return rules.map((rule) => {
-    const { address, length } = rule.prefix
-    octets.set(address, end)
-    end += address.length
-    return { ...rule, prefix: { address: octets.subarray(end - address.length, end), length } }
-  })
+  return known.rules
 }
 
 /** This many networks take about a second as YAML, and stay in memory with all their positions. */
@@ -73,7 +62,25 @@ interface Known {
   readonly seen: Map<string, Position>
   /** Rules with the same sites share one list. */
   readonly orders: Map<string, readonly number[]>
+  readonly pack: (address: Address) => Address
 }
+
+/** Copies addresses into common buffers: a buffer each takes more memory than the rest of a rule, in every thread that gets it. */
+function addressPacker(): (address: Address) => Address {
+  let octets = new Uint8Array(0)
+  let end = 0
+  return (address) => {
+    if (end + address.length > octets.length) {
+      octets = new Uint8Array(PACK_OCTETS)
+      end = 0
+    }
+    octets.set(address, end)
+    end += address.length
+    return octets.subarray(end - address.length, end)
+  }
+}
+
+const PACK_OCTETS = 4096
 
 interface FoundNetwork {
   readonly entry: NetworkSettings
@@ -167,7 +174,7 @@ function addRule(compilation: Compilation, known: Known, found: FoundNetwork): v
   const order = indexes.join()
   if (!orders.has(order)) orders.set(order, indexes)
   rules.push({
-    prefix: read.prefix,
+    prefix: { address: known.pack(read.prefix.address), length: read.prefix.length },
     sites: orders.get(order)!,
     ...(view === 0 ? {} : { view }),
     comment: entry.comment ?? '',

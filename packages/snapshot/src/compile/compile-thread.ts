@@ -1,3 +1,4 @@
+import { setFlagsFromString } from 'node:v8'
 import { Worker } from 'node:worker_threads'
 import { keptFile, returnMemory } from '@windrose/system'
 import type {
@@ -42,7 +43,10 @@ export interface Begun<Result> {
   readonly result: Promise<Result | CompileRefusal>
 }
 
-const YOUNG_MEGABYTES = 24
+const YOUNG_MEGABYTES = 12
+
+/** By default V8 lets a heap grow to four times its live objects, and that garbage would be most of the peak memory. */
+const HEAP_GROWTH_PERCENT = 30
 
 /** Half of a small reload is loading the code, and zone transfers often come one after the other. */
 const IDLE_MS = 1000
@@ -99,6 +103,8 @@ function run<Result>(
 }
 
 function start(file: URL): Worker {
+  // The flag holds for all threads, so it is set only while this one lives.
+  setFlagsFromString(`--heap-growing-percent=${HEAP_GROWTH_PERCENT}`)
   const worker = new Worker(file, {
     name: 'compile',
     // Compiling makes many short-lived objects. With more room for them, the garbage collector copies fewer.
@@ -136,6 +142,7 @@ function watch(worker: Worker): void {
   worker.once('error', () => undefined)
   worker.once('exit', () => {
     if (idle?.worker === worker) idle = undefined
+    setFlagsFromString('--heap-growing-percent=0')
     void returnMemory()
   })
 }
