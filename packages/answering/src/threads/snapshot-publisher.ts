@@ -1,0 +1,63 @@
+import { setImmediate as nextTurn } from 'node:timers/promises'
+import type { Snapshot } from '@windrose/nameserver'
+import type { AnsweringThread } from './answering-thread.ts'
+import { changesBetween, type SnapshotChanges } from './snapshot-changes.ts'
+
+/** Sends snapshots to all answering threads, in order. */
+export class SnapshotPublisher {
+  readonly #threads: readonly AnsweringThread[]
+  #latest: Snapshot
+  #sent: Snapshot
+  /** Pending while a snapshot is being copied. */
+  #copying: Promise<void> | undefined
+
+  constructor(threads: readonly AnsweringThread[], first: Snapshot) {
+    this.#threads = threads
+    this.#latest = this.#sent = first
+  }
+
+  /** The snapshot that a thread starts with. */
+  get latest(): Snapshot {
+    return this.#latest
+  }
+
+  /** The last snapshot that was sent completely. The threads count answers by its services. */
+  get sent(): Snapshot {
+    return this.#sent
+  }
+
+  publish(snapshot: Snapshot): void {
+    const changes = changesBetween(this.#latest, snapshot)
+    this.#latest = snapshot
+    if (this.#copying === undefined && changes.services.length <= SLICE) {
+      this.#send(snapshot, changes)
+      return
+    }
+    const copying = (this.#copying ?? Promise.resolve()).then(async () => {
+      await this.#sendInSlices(snapshot, changes)
+      if (this.#copying === copying) this.#copying = undefined
+    })
+    this.#copying = copying
+  }
+
+  /** Copies a large number of services in slices, because the main thread has other work. */
+  async #sendInSlices(snapshot: Snapshot, changes: SnapshotChanges): Promise<void> {
+    const { services } = changes
+    let sent = 0
+    for (; services.length - sent > SLICE; sent += SLICE) {
+      for (const thread of this.#threads) {
+        thread.sendEarly(services.slice(sent, sent + SLICE))
+        await nextTurn()
+      }
+    }
+    this.#send(snapshot, { ...changes, services: services.slice(sent) })
+  }
+
+  #send(snapshot: Snapshot, changes: SnapshotChanges): void {
+    for (const thread of this.#threads) thread.publish(snapshot, changes)
+    this.#sent = snapshot
+  }
+}
+
+/** Number of services copied at a time: a few milliseconds of work. */
+const SLICE = 500

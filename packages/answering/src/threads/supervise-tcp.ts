@@ -1,0 +1,30 @@
+import { ListenError, printListenAddress } from '../listen-error.ts'
+import type { TcpSockets } from '../transport/tcp-sockets.ts'
+import type { ListenAddress, TcpLimits } from './thread-data.ts'
+import { threadFile } from './thread-file.ts'
+import type { ThreadSupervisor } from './thread-supervisor.ts'
+
+/** Adds the TCP thread. Returns a function that starts it and resolves to its addresses, or throws a ListenError. */
+export function superviseTcp(
+  supervisor: ThreadSupervisor,
+  sockets: TcpSockets,
+  { tcp, warmUp }: { readonly tcp: TcpLimits; readonly warmUp: boolean },
+): () => Promise<readonly ListenAddress[]> {
+  const own = {
+    tcp,
+    warmUp,
+    get listen() {
+      return sockets.copies()
+    },
+  }
+  const thread = supervisor.add('tcp', { file: threadFile('tcp'), own })
+  return async () => {
+    const outcome = await thread.start(supervisor.snapshots.latest)
+    if (outcome.kind === 'refused') throw new ListenError('tcp', outcome.address, outcome.code)
+    sockets.keep(outcome.addresses)
+    own.warmUp = false
+    // There may be several inherited sockets for one address.
+    const places = outcome.addresses.map(({ fd: _, ...place }) => [printListenAddress(place), place] as const)
+    return [...new Map(places).values()]
+  }
+}

@@ -1,0 +1,82 @@
+import { randomBytes, randomInt } from 'node:crypto'
+import { createGains, type GuardMemory, type Snapshot } from '@windrose/nameserver'
+import type { AnsweringEvent } from '../answering-event.ts'
+import { AnsweringThread, type ThreadEvents } from './answering-thread.ts'
+import { type HeldMemory, heldBatch } from './held-batch.ts'
+import { SnapshotPublisher } from './snapshot-publisher.ts'
+import { watchHeartbeats } from './watch-heartbeats.ts'
+
+/** Keeps the answering threads running: one that fails or hangs starts again with the latest snapshot. */
+export class ThreadSupervisor {
+  readonly snapshots: SnapshotPublisher
+  readonly #threads: AnsweringThread[] = []
+  readonly #onEvent: (event: AnsweringEvent) => void
+  readonly #guard: GuardMemory = { gains: createGains(randomInt(2 ** 32)), cookieSecret: randomBytes(16) }
+  #stopWatching: (() => void) | undefined
+  #stopping = false
+
+  constructor(first: Snapshot, onEvent: (event: AnsweringEvent) => void) {
+    this.snapshots = new SnapshotPublisher(this.#threads, first)
+    this.#onEvent = onEvent
+  }
+
+  get threads(): readonly AnsweringThread[] {
+    return this.#threads
+  }
+
+  /** Adds a thread, which the caller starts the first time. `own` is its start data, and is read again at each restart. */
+  add(name: string, parts: { file: URL; own: object; held?: HeldMemory }): AnsweringThread {
+    let startedAt = performance.now()
+    let delayMs = 0
+    const died = (reason: string): void => {
+      if (this.#stopping) return
+      const message = `thread ${name} failed: ${reason}${heldBatch(thread, parts.held)}`
+      this.#onEvent({ kind: 'thread_failed', thread: name, message })
+      if (performance.now() - startedAt > RESTART_FORGIVEN_MS) delayMs = 0
+      setTimeout(() => {
+        if (this.#stopping) return
+        startedAt = performance.now()
+        thread.restarts++
+        try {
+          thread.load()
+        } catch (error) {
+          // The system may allow no more threads at the moment.
+          died((error as Error).message)
+          return
+        }
+        thread.start(this.snapshots.latest).then(
+          (outcome) => {
+            // Another process took the port in the meantime. It may be free at the next try.
+            if (outcome.kind === 'refused') thread.abandon(`its port was taken (${outcome.code})`)
+            else this.#onEvent({ kind: 'thread_restarted', thread: name, message: `thread ${name} restarted` })
+          },
+          // `died` is also called if the start fails.
+          () => undefined,
+        )
+      }, delayMs)
+      delayMs = Math.min(RESTART_DELAY_MAX_MS, Math.max(100, delayMs * 2))
+    }
+    const told: ThreadEvents['told'] = (event) => this.#onEvent({ ...event, thread: name })
+    const events = { died, told }
+    const thread = new AnsweringThread({ name, file: parts.file, own: parts.own, guard: this.#guard, events })
+    this.#threads.push(thread)
+    return thread
+  }
+
+  /** Call it when all threads answer. */
+  watch(): void {
+    this.#stopWatching = watchHeartbeats(this.#threads)
+  }
+
+  async stop(): Promise<void> {
+    this.#stopping = true
+    await Promise.all(this.#threads.map((thread) => thread.stop(STOP_GRACE_MS)))
+    this.#stopWatching?.()
+  }
+}
+
+/** A thread that fails restarts at once, then with growing delays, so that a permanent fault does not cause a busy loop. */
+const RESTART_DELAY_MAX_MS = 5000
+/** After this time, a thread that fails restarts without delay again. */
+const RESTART_FORGIVEN_MS = 60_000
+const STOP_GRACE_MS = 3000
