@@ -1,21 +1,17 @@
 import type { KeyObject } from 'node:crypto'
 import type { Prober, ProberMemory } from '@windrose/agent'
-import type { Challenge, LivedClock, Override, Revocation } from '@windrose/health'
+import type { LivedClock } from '@windrose/health'
 import type { ExchangeMemory, FleetKeys, Store, StoreProblem } from '@windrose/store'
 import type { Log } from '@windrose/system'
-import type { SavedSet } from './fleet-set.ts'
+import type { SavedInstructions } from './instructions.ts'
 import type { CountedAnswers } from './load-sharing.ts'
 import type { SavedPushes } from './pushes.ts'
 import type { QueryRates } from './server-body.ts'
 import type { SavedVerdicts, Turn } from './verdicts.ts'
 
 /** State that survives a restart, in one file. */
-export interface SavedFleet {
+export interface SavedFleet extends SavedInstructions {
   readonly verdicts: SavedVerdicts
-  readonly overrides: SavedSet<Override>
-  readonly challenges: SavedSet<Challenge>
-  /** Missing in the files of release b7b9a8c8. */
-  readonly revoked?: SavedSet<Revocation>
   readonly pushes: SavedPushes
   /** The shares of clients that full sites keep and take. */
   readonly shares: unknown

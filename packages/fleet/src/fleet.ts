@@ -17,18 +17,17 @@ import { Ballot, type Voter } from './ballot.ts'
 import { findProblems } from './find-problems.ts'
 import type { FleetOptions, FleetProber, SavedFleet } from './fleet-options.ts'
 import { findServiceProblems } from './fleet-problems.ts'
-import { FleetSet, type SavedSet } from './fleet-set.ts'
+import type { FleetSet, SavedSet } from './fleet-set.ts'
+import { Instructions } from './instructions.ts'
 import { type CountedAnswers, LoadSharing } from './load-sharing.ts'
-import { ManualFailback } from './manual-failback.ts'
-import { onceEach } from './once-each.ts'
 import { PARTS, type PartName } from './parts.ts'
 import { type ProblemClock, Problems } from './problems.ts'
+import { PushSharing } from './push-sharing.ts'
 import { Pushes } from './pushes.ts'
-import { isChallenge, isOverride, isRevocation, logOverride } from './read-instruction.ts'
-import { readServerBody } from './server-body.ts'
 import { StateSaver } from './state-saver.ts'
+import { TableUpdater } from './table-updater.ts'
 import { countTargets } from './unseen-targets.ts'
-import { type Turn, Verdicts } from './verdicts.ts'
+import { Verdicts } from './verdicts.ts'
 import type { Watched } from './watched.ts'
 import { type Witness, Witnesses } from './witnesses.ts'
 
@@ -36,33 +35,28 @@ import { type Witness, Witnesses } from './witnesses.ts'
  * The health of everything that this server answers with, from its own checks and those of others. There is no leader: all
  * servers compute the same result from the same entries.
  *
- * Call `beat` every BEAT_MS.
+ * Call `beat` every BEAT_MS. Read `step` first: it is the way from check results to the health table.
  */
 export class Fleet {
   readonly #options: FleetOptions
   readonly #exchange: Exchange
   readonly #prober: FleetProber
   readonly #announcer: Announcer
-  readonly #pushes = new Pushes()
+  readonly #instructions: Instructions
+  readonly #pushSharing: PushSharing
   readonly #witnesses: Witnesses
-  readonly #isUnread = onceEach()
-  readonly #verdicts: Verdicts
+  readonly #ballot: Ballot
+  readonly #table: TableUpdater
   readonly #saver: StateSaver
+  readonly #stepAfterPush: () => void
   readonly overrides: FleetSet<Override>
   readonly challenges: FleetSet<Challenge>
   readonly revoked: FleetSet<Revocation>
+  readonly pushes: Pushes = new Pushes()
+  readonly verdicts: Verdicts
   readonly problems: Problems
   readonly capacity: LoadSharing
   #watched: Watched
-  readonly #ballot: Ballot
-  readonly #failback: ManualFailback
-  /** The overrides in force when problems of services were last checked. */
-  #judged: readonly Override[] | undefined
-  /** Services whose answers may have changed, but whose epochs were not moved yet. */
-  readonly #moved = new Set<number>()
-  /** Whether a target has pushed since the others were told. */
-  #hasPushes = false
-  readonly #judgePushes: () => void
   #beats = 0
   #refused = 0
 
@@ -73,15 +67,15 @@ export class Fleet {
     this.problems = new Problems(log, this.clock)
     this.capacity = new LoadSharing(options.counted ?? (() => NOTHING_COUNTED), saved?.shares)
     this.#saver = new StateSaver({ ...options, problems: this.problems, state: () => this.#saveInSteps() })
-    this.#verdicts = new Verdicts(saved?.verdicts ?? {}, clock.now())
+    this.verdicts = new Verdicts(saved?.verdicts ?? {}, clock.now())
     // When a site with thousands of endpoints fails, its results arrive one after the other, and a step looks at all of them.
     const soon = (run: () => void): (() => void) => {
       const throttle = new Throttle(run, STEP_MS, this.clock.now, later)
       return () => (this.#watched.targets.length < MANY_TARGETS ? run() : throttle.ask())
     }
     const stepSoon = soon(() => this.step())
-    this.#judgePushes = soon(() => {
-      this.#sayPushes(true)
+    this.#stepAfterPush = soon(() => {
+      this.#pushSharing.publish(this.#watched, true)
       this.step()
     })
     this.#exchange = new Exchange({
@@ -93,9 +87,7 @@ export class Fleet {
       startedAt: options.startedAt,
       remembered: saved?.exchange,
       onHeard: stepSoon,
-      onOwnPart: (part, body) => {
-        for (const name of SET_NAMES) if (name === part) this[name].merge(body, timeMs())
-      },
+      onOwnPart: (part, body) => this.#instructions.merge({ [part]: body }, timeMs()),
       onProblem: (problem) => {
         if (problem.event === 'entry_refused') this.#refused++
         onStoreProblem?.(problem)
@@ -108,13 +100,15 @@ export class Fleet {
     this.#announcer = new Announcer(this.#exchange, this.#prober, options)
     this.#witnesses = new Witnesses(() => this.#exchange.heard)
     this.#ballot = new Ballot(self, this.#prober, this.#witnesses, this.#exchange)
-    this.#pushes.merge(saved?.pushes, clock.now())
-    this.overrides = new FleetSet(this.#exchange, 'overrides', isOverride)
-    this.challenges = new FleetSet(this.#exchange, 'challenges', isChallenge)
-    this.revoked = new FleetSet(this.#exchange, 'revoked', isRevocation)
-    for (const name of SET_NAMES) this[name].begin(saved?.[name], timeMs())
-    this.#failback = new ManualFailback(this.overrides, log)
-    this.#sayPushes(false)
+    this.#instructions = new Instructions(this.#exchange, saved, timeMs())
+    this.overrides = this.#instructions.overrides
+    this.challenges = this.#instructions.challenges
+    this.revoked = this.#instructions.revoked
+    this.pushes.merge(saved?.pushes, clock.now())
+    this.#pushSharing = new PushSharing(this.pushes, this.#exchange, this.clock)
+    this.#pushSharing.publish(watched, false)
+    const { verdicts, overrides, capacity } = this
+    this.#table = new TableUpdater({ self, ballot: this.#ballot, verdicts, overrides, capacity, log })
     this.adopt(watched)
   }
 
@@ -122,16 +116,10 @@ export class Fleet {
   adopt(watched: Watched, changed?: readonly number[]): void {
     const before = this.#watched
     this.#watched = watched
-    if (changed !== undefined) {
-      this.#verdicts.follow(watched, before, changed, this.#moved)
-      this.#moveEpochs()
-      if (watched.list === before.list) return
-    } else {
-      this.#verdicts.reset(watched, before)
-      this.#failback.reset()
-      this.#judged = undefined
-    }
-    this.#pushes.forgetGone(before, watched)
+    if (changed === undefined) this.#table.reset(watched, before)
+    else this.#table.replaceRows(watched, before, changed)
+    if (changed !== undefined && watched.list === before.list) return
+    this.pushes.forgetGone(before, watched)
     this.#witnesses.setList(watched.list)
     this.#prober.setTargets(watched.targets, watched.configuration.health.control ?? [])
     this.#exchange.sayPart('checks', { list: watched.list.hash, targets: watched.targets.map(toPublishedTarget) }, true)
@@ -141,9 +129,9 @@ export class Fleet {
   /** Call it every BEAT_MS: writes what this server knows, reads the others, and decides. */
   async beat(): Promise<void> {
     this.capacity.measure(this.#watched, this.#options.clock.now())
-    if (this.#hasPushes) this.#sayPushes(false)
+    if (this.#pushSharing.hasUnsent) this.#pushSharing.publish(this.#watched, false)
     // Endpoints that have never worked change no verdict: from time to time, look at all services without news.
-    if (this.#beats % 5 === 0) this.#judged = undefined
+    if (this.#beats % 5 === 0) this.#table.expectNews()
     this.step()
     this.#announcer.sayDetails(this.#watched, this.#options.clock.now())
     await this.#exchange.beat()
@@ -153,34 +141,18 @@ export class Fleet {
 
   /** Computes the verdicts from everything that is known now. Cheap if nothing has changed. */
   step(): void {
-    const { self, log, onTurns } = this.#options
     const [now, timeMs] = [this.clock.now(), this.clock.timeMs()]
     const watched = this.#watched
     const { isCut } = this.#prober
-    this.#hearParts(timeMs)
-    for (const [event, override] of this.overrides.passTime(timeMs)) logOverride(log, event, override)
-    this.challenges.passTime(timeMs)
-    const situation = { ...this.#ballot.count(watched, this.#pushes, this.#verdicts, now), isCut, now, timeMs }
-    const decide = (): readonly Turn[] => {
-      const { inForce: overrides, planned } = this.overrides
-      return this.#verdicts.step(watched, { ...situation, overrides, planned }, this.#moved)
-    }
-    const turns = decide()
-    const isNews = turns.length > 0 || this.#verdicts.isRestless || this.overrides.inForce !== this.#judged
-    const { witnesses } = this
-    const votingMs = (key: string): number => this.#ballot.votingMs(key, now)
-    const isHeld = this.#failback.step({ ...situation, watched, vantage: self.vantage, witnesses, votingMs, isNews })
-    if (isHeld) decide()
-    const servers = witnesses.filter(({ kind, isAlive }) => kind === 'server' && isAlive)
-    for (const service of this.capacity.step(this, self, servers, now)) this.#moved.add(service)
-    this.#moveEpochs()
-    if (turns.length > 0 || isHeld) this.#saver.noteTurn()
-    if (turns.length > 0) onTurns?.(turns)
-    if (isNews || isHeld) {
-      this.#judged = this.overrides.inForce
-      this.problems.setAll(findServiceProblems(watched, this.details(), isCut))
-    }
-    const body = this.#announcer.say(watched, { ...this.capacity.said, steady: this.#failback.steadyMs }, situation)
+    this.#hearServers(timeMs)
+    this.#instructions.passTime(timeMs, this.#options.log)
+    const situation = { ...this.#ballot.count(watched, this.pushes, this.verdicts, now), isCut, now, timeMs }
+    const { turns, mustSave, isNews } = this.#table.update(this, situation)
+    // Answers follow the new table from here on. The rest tells the disk, the operators and the other servers.
+    if (mustSave) this.#saver.noteTurn()
+    if (turns.length > 0) this.#options.onTurns?.(turns)
+    if (isNews) this.problems.setAll(findServiceProblems(watched, this.details(), isCut))
+    const body = this.#announcer.say(watched, { ...this.capacity.said, steady: this.#table.steadyMs }, situation)
     const found = findProblems(this, this.#options, body)
     this.problems.setAll(found)
     this.#prober.doubtClock?.(found.get('clock_wrong')!.some(({ subject }) => subject === ''))
@@ -208,13 +180,8 @@ export class Fleet {
    * Records a state that a target has pushed to this server. Most pushes repeat the last state: there may be thousands a second, so
    * the others get them with the next beat.
    */
-  push({ id, check }: ProbeTarget, push: Omit<Push, 'takenAt'>): void {
-    const now = this.#options.clock.now()
-    const before = this.#pushes.of(id)
-    this.#pushes.push(id, { ...push, takenAt: now }, this.#options.timeMs())
-    this.#hasPushes = true
-    if (before?.status === push.status && check.type === 'push' && now - before.takenAt < check.ttlMs) return
-    this.#judgePushes()
+  push(target: ProbeTarget, push: Omit<Push, 'takenAt'>): void {
+    if (this.#pushSharing.add(target, push)) this.#stepAfterPush()
   }
 
   /** Sends a part to the others; `partOf` reads theirs. */
@@ -231,12 +198,6 @@ export class Fleet {
   }
   get votes(): Votes {
     return this.#ballot.votes
-  }
-  get verdicts(): Verdicts {
-    return this.#verdicts
-  }
-  get pushes(): Pushes {
-    return this.#pushes
   }
   /** All other processes that are known from the stores. */
   get witnesses(): readonly Witness[] {
@@ -289,22 +250,16 @@ export class Fleet {
 
   /** The present state to save for the next start. */
   get state(): SavedFleet {
-    const steps = this.#saveInSteps()
-    for (;;) {
-      const { done, value } = steps.next()
-      if (done) return value
-    }
+    return this.#saver.state
   }
 
   *#saveInSteps(): Generator<void, SavedFleet> {
     const now = this.#options.clock.now()
-    const verdicts = yield* this.#verdicts.save(now)
+    const verdicts = yield* this.verdicts.save(now)
     return {
       verdicts,
-      overrides: this.overrides.saved,
-      challenges: this.challenges.saved,
-      revoked: this.revoked.saved,
-      pushes: this.#pushes.save(this.#watched, now),
+      ...this.#instructions.saved,
+      pushes: this.pushes.save(this.#watched, now),
       shares: this.capacity.state,
       prober: this.#prober.memory(),
       exchange: this.#exchange.memory(),
@@ -312,11 +267,11 @@ export class Fleet {
   }
 
   /** Adds what operators and targets told the previous process after it handed over its `state`. */
-  async recall({ overrides, challenges, revoked = { made: [], cleared: [] }, pushes }: SavedFleet): Promise<void> {
-    if (this.#pushes.merge(pushes, this.#options.clock.now())) this.step()
-    await this.change(this.overrides, overrides)
-    await this.change(this.challenges, challenges)
-    await this.change(this.revoked, revoked)
+  async recall(last: SavedFleet): Promise<void> {
+    const hasPushes = this.pushes.merge(last.pushes, this.#options.clock.now())
+    const hasInstructions = this.#instructions.merge(last, this.#options.timeMs())
+    if (hasPushes || hasInstructions) this.step()
+    if (hasInstructions) await this.save()
   }
 
   /** Resolves when the present state is in the state file, or cannot be written. */
@@ -329,36 +284,16 @@ export class Fleet {
     await Promise.all([this.#exchange.stop(), this.#prober.stop()])
   }
 
-  #sayPushes(isUrgent: boolean): void {
-    this.#hasPushes = false
-    this.#exchange.sayPart('pushes', this.#pushes.said(this.#watched, this.#options.clock.now()), isUrgent)
-  }
-
-  /**
-   * Moves the epochs once for all consequences of a change: verdicts, shares, a drain. It runs after the table is written: a
-   * thread that decides in between stores its answer under the old epoch, so it is soon replaced.
-   */
-  #moveEpochs(): void {
-    for (const service of this.#moved) Atomics.add(this.#watched.table.epochs, service, 1)
-    this.#moved.clear()
-  }
-
-  /** Reads the instructions and pushes of other servers. */
-  #hearParts(epochMs: number): void {
+  /** Instructions and pushes count only from servers: agents only vote. */
+  #hearServers(timeMs: number): void {
     for (const heard of this.#exchange.heard.values()) {
-      const { kind, parts, body, heardAt } = heard
-      if (kind !== 'server') continue
-      for (const name of SET_NAMES) if (this[name].hear(heard, epochMs)) this.#saver.noteNews()
-      const pushes = parts.get('pushes')
-      // The age of an entry is known only after its writer was seen to write again.
-      if (pushes === undefined || !Number.isFinite(heardAt) || !this.#isUnread(pushes)) continue
-      if (this.#pushes.hear(pushes.body, readServerBody(body).lived, heardAt)) this.#saver.noteNews()
+      if (heard.kind !== 'server') continue
+      if (this.#instructions.hear(heard, timeMs)) this.#saver.noteNews()
+      if (this.#pushSharing.hear(heard)) this.#saver.noteNews()
     }
   }
 }
 
-/** Each name is also that of a part, and of a field of the state file. */
-const SET_NAMES = ['overrides', 'challenges', 'revoked'] as const
 const STEP_MS = 50
 const MANY_TARGETS = 500
 const NOTHING_COUNTED: CountedAnswers = { pools: [], moved: [] }

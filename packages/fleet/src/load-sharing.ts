@@ -41,7 +41,7 @@ export interface SiteUse {
 }
 
 /** The witnesses that vote now, with their details of targets. */
-interface LoadWitnesses {
+export interface LoadWitnesses {
   readonly watched: Watched
   voters(): readonly (Voice & { readonly key: string | undefined })[]
   details(key?: string): DetailLookup

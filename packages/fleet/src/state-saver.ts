@@ -23,6 +23,15 @@ export class StateSaver {
     this.#sources = sources
   }
 
+  /** The present state, made without a pause. */
+  get state(): SavedFleet {
+    const steps = this.#sources.state()
+    for (;;) {
+      const { done, value } = steps.next()
+      if (done) return value
+    }
+  }
+
   /** Notes a change that a restart must not lose. */
   noteNews(): void {
     this.#hasNews = true

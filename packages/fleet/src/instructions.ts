@@ -1,0 +1,52 @@
+import type { Challenge, Override, Revocation } from '@windrose/health'
+import type { Exchange, Heard } from '@windrose/store'
+import type { Log } from '@windrose/system'
+import { FleetSet, type SavedSet } from './fleet-set.ts'
+import { isChallenge, isOverride, isRevocation, logOverride } from './read-instruction.ts'
+
+/** Each name is also that of a part, and of a field of the state file. */
+const NAMES = ['overrides', 'challenges', 'revoked'] as const
+
+/** The sets from a state file or another process. Each set checks its own entries. */
+type UncheckedSets = { readonly [Name in (typeof NAMES)[number]]?: unknown }
+
+export interface SavedInstructions {
+  readonly overrides: SavedSet<Override>
+  readonly challenges: SavedSet<Challenge>
+  /** Missing in the files of release b7b9a8c8. */
+  readonly revoked?: SavedSet<Revocation>
+}
+
+/** All sets of instructions that operators give to the fleet. Times are in epoch milliseconds. */
+export class Instructions {
+  readonly overrides: FleetSet<Override>
+  readonly challenges: FleetSet<Challenge>
+  readonly revoked: FleetSet<Revocation>
+
+  constructor(exchange: Pick<Exchange, 'sayPart' | 'heard'>, saved: UncheckedSets | undefined, timeMs: number) {
+    this.overrides = new FleetSet(exchange, 'overrides', isOverride)
+    this.challenges = new FleetSet(exchange, 'challenges', isChallenge)
+    this.revoked = new FleetSet(exchange, 'revoked', isRevocation)
+    for (const name of NAMES) this[name].begin(saved?.[name], timeMs)
+  }
+
+  get saved(): SavedInstructions {
+    return { overrides: this.overrides.saved, challenges: this.challenges.saved, revoked: this.revoked.saved }
+  }
+
+  /** Adds the entries of an earlier process of this server. True if any entry is new. */
+  merge(sets: UncheckedSets, timeMs: number): boolean {
+    return NAMES.map((name) => this[name].merge(sets[name], timeMs)).includes(true)
+  }
+
+  /** Adds the entries that another server has sent. True if any entry is new. */
+  hear(server: Heard, timeMs: number): boolean {
+    return NAMES.map((name) => this[name].hear(server, timeMs)).includes(true)
+  }
+
+  /** Begins and ends the entries whose time has come. */
+  passTime(timeMs: number, log: Log): void {
+    for (const [event, override] of this.overrides.passTime(timeMs)) logOverride(log, event, override)
+    this.challenges.passTime(timeMs)
+  }
+}
