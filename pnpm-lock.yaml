@@ -329,6 +329,9 @@ importers:
       '@windrose/system':
         specifier: workspace:*
         version: link:../system
+      zod:
+        specifier: 4.6.7
+        version: 4.6.7
 
   packages/geo:
     dependencies:

@@ -11,13 +11,14 @@ import {
 } from '@windrose/health'
 import type { Exchange } from '@windrose/store'
 import type { FleetOptions, FleetProber } from './fleet-options.ts'
+import { isVoting } from './is-voting.ts'
 import type { Pushes } from './pushes.ts'
 import { ReturningWitnesses } from './returning-witnesses.ts'
 import type { Situation } from './situation.ts'
 import { countTargets } from './unseen-targets.ts'
 import type { Verdicts } from './verdicts.ts'
 import type { Watched } from './watched.ts'
-import { isVoting, type Witness, type Witnesses } from './witnesses.ts'
+import type { Witness, Witnesses } from './witnesses.ts'
 
 /** A process that votes. This server has no key. */
 export interface Voter extends Voice {

@@ -1,8 +1,9 @@
 import { type DetailLookup, Word } from '@windrose/health'
+import { isVoting } from './is-voting.ts'
 import type { Found } from './problems.ts'
 import type { BlindChecks } from './server-body.ts'
 import type { Watched, WatchedEndpoint } from './watched.ts'
-import { isVoting, type Witness } from './witnesses.ts'
+import type { Witness } from './witnesses.ts'
 
 /** What this server knows about endpoints without a vote. */
 export interface Unconfirmed {

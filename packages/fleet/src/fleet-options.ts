@@ -6,6 +6,7 @@ import type { Log } from '@windrose/system'
 import type { SavedInstructions } from './instructions.ts'
 import type { CountedAnswers } from './load-sharing.ts'
 import type { SavedPushes } from './pushes.ts'
+import type { RestoredFleet } from './read-saved-fleet.ts'
 import type { QueryRates } from './server-body.ts'
 import type { SavedVerdicts, Turn } from './verdicts.ts'
 
@@ -41,7 +42,7 @@ export interface FleetOptions {
   readonly timeMs: () => number
   /** A time that has certainly passed, in epoch milliseconds: a clock before it is wrong. */
   readonly notBefore?: number
-  readonly saved: SavedFleet | undefined
+  readonly saved: RestoredFleet | undefined
   /** Writes the state file; never called while a write is running. Rejects if the file cannot be written. */
   readonly save: (state: SavedFleet) => Promise<void>
   readonly log: Log

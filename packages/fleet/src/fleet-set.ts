@@ -10,9 +10,12 @@ import {
   tidySet,
 } from '@windrose/health'
 import type { Exchange, Heard } from '@windrose/store'
+import * as z from 'zod'
+import { fieldsOf } from './fields-of.ts'
+import type { TypeGuard } from './foreign-data.ts'
 import { onceEach } from './once-each.ts'
 import type { PartName } from './parts.ts'
-import { fieldsOf } from './server-body.ts'
+import { isClearing } from './read-instruction.ts'
 
 /** The form in which servers exchange a set and keep it on disk. */
 export interface SavedSet<T extends Instruction> {
@@ -34,7 +37,7 @@ export interface SavedSet<T extends Instruction> {
 export class FleetSet<T extends Instruction> {
   readonly #exchange: Pick<Exchange, 'sayPart' | 'heard'>
   readonly #part: PartName
-  readonly #isOne: (value: unknown) => value is T
+  readonly #isOne: TypeGuard<T>
   readonly #isUnread = onceEach()
   readonly #followers: (() => void)[] = []
   #set: GrowingSet<T> = EMPTY_SET
@@ -45,7 +48,7 @@ export class FleetSet<T extends Instruction> {
   #lookedAt = 0
 
   /** `part` is the name under which servers exchange the set. Malformed entries are ignored. */
-  constructor(exchange: Pick<Exchange, 'sayPart' | 'heard'>, part: PartName, isOne: (value: unknown) => value is T) {
+  constructor(exchange: Pick<Exchange, 'sayPart' | 'heard'>, part: PartName, isOne: TypeGuard<T>) {
     this.#exchange = exchange
     this.#part = part
     this.#isOne = isOne
@@ -75,7 +78,7 @@ export class FleetSet<T extends Instruction> {
   /** This server's tentative entries, or those of another one, by id. */
   tentative(key?: string): ReadonlyMap<string, T> {
     if (key === undefined) return this.#tentative
-    return byId(fieldsOf(this.#exchange.heard.get(key)?.parts.get(this.#part)?.body)['tentative'], this.#isOne)
+    return byId(listsOf(this.#exchange.heard.get(key)?.parts.get(this.#part)?.body).tentative, this.#isOne)
   }
 
   setTentative(tentative: readonly T[], timeMs: number): void {
@@ -91,7 +94,7 @@ export class FleetSet<T extends Instruction> {
 
   /** Loads what this server knew before its restart. */
   begin(saved: unknown, timeMs: number): void {
-    this.#tentative = byId(fieldsOf(saved)['tentative'], this.#isOne)
+    this.#tentative = byId(listsOf(saved).tentative, this.#isOne)
     this.#take(saved, timeMs)
     this.#look(timeMs)
     // Send it before the first beat: otherwise others would take the entries for withdrawn.
@@ -129,7 +132,7 @@ export class FleetSet<T extends Instruction> {
   }
 
   #read(saved: unknown): GrowingSet<T> {
-    const { made, planned, cleared } = fieldsOf(saved)
+    const { made, planned, cleared } = listsOf(saved)
     return {
       made: new Map([...byId(made, this.#isOne), ...byId(planned, this.#isOne)]),
       cleared: byId(cleared, isClearing),
@@ -152,14 +155,17 @@ export class FleetSet<T extends Instruction> {
   }
 }
 
-function byId<T extends { readonly id: string }>(
-  list: unknown,
-  isOne: (value: unknown) => value is T,
-): ReadonlyMap<string, T> {
-  return new Map(Array.isArray(list) ? list.filter(isOne).map((one) => [one.id, one]) : [])
+const LIST = z.array(z.unknown()).catch([])
+const LISTS = z.object({ made: LIST, planned: LIST, tentative: LIST, cleared: LIST })
+
+/** The lists of a SavedSet, whose entries are not checked yet. */
+function listsOf(saved: unknown): z.infer<typeof LISTS> {
+  return LISTS.parse(fieldsOf(saved))
 }
 
-function isClearing(value: unknown): value is Clearing {
-  const { id, by, at } = fieldsOf(value)
-  return typeof id === 'string' && typeof by === 'string' && Number.isFinite(at)
+function byId<T extends { readonly id: string }>(
+  list: readonly unknown[],
+  isOne: TypeGuard<T>,
+): ReadonlyMap<string, T> {
+  return new Map(list.filter(isOne).map((one) => [one.id, one]))
 }

@@ -1,5 +1,6 @@
 import { type DetailLookup, type Voice, Word } from '@windrose/health'
 import { cellVerdict, DRAINED, Verdict, WHOLE } from '@windrose/steering'
+import { isCapacityState } from './capacity/read-shares.ts'
 import { FIGURE_STANDS_MS, NOTHING_REPORTED } from './capacity/reported-load.ts'
 import { figureOfSite, type LoadReport } from './capacity/site-figure.ts'
 import {
@@ -10,7 +11,7 @@ import {
   type SiteFlow,
   stepCapacity,
 } from './capacity/step-capacity.ts'
-import { fieldsOf, type ServerBody } from './server-body.ts'
+import type { ServerBody } from './server-body.ts'
 import type { Watched } from './watched.ts'
 import type { Witness } from './witnesses.ts'
 
@@ -64,7 +65,7 @@ export class LoadSharing {
   /** `saved` are the shares that were in force before a restart. */
   constructor(counted: () => CountedAnswers, saved: unknown) {
     this.#counted = counted
-    if (isState(saved)) this.#state = saved
+    if (isCapacityState(saved)) this.#state = saved
   }
 
   /** The shares that are in force. */
@@ -121,7 +122,7 @@ export class LoadSharing {
     if (!isLimited(watched)) return []
     // A server that has just started publishes no shares: its own may be old, and the others would follow them.
     const [leader] = servers
-      .flatMap(({ vantage, name, body: { shares } }) => (isState(shares) ? [{ vantage, name, shares }] : []))
+      .flatMap(({ vantage, name, body: { shares } }) => (isCapacityState(shares) ? [{ vantage, name, shares }] : []))
       .sort((a, b) => (isBefore(a, b) ? -1 : 1))
     this.#isLeading = now >= COUNTED_MS && (leader === undefined || isBefore(self, leader))
     const upSites = findUpSites(watched)
@@ -241,30 +242,6 @@ function findUpSites({ configuration, table }: Watched): ReadonlySet<string> {
     if (cellVerdict(cell) === Verdict.up && (cell & DRAINED) === 0) up.add(configuration.sites[site]!.name)
   }
   return up
-}
-
-/** Checks the shares, because another server wrote them, maybe with another release. */
-function isState(shares: unknown): shares is CapacityState {
-  const { sites, sought } = fieldsOf(shares)
-  const areShares = Object.values(fieldsOf(sites)).every((site) => {
-    const { mean, reported } = fieldsOf(site)
-    const { perAnswer = 0 } = fieldsOf(reported)
-    return (
-      hasFigures(site, ['keeps', 'takes'], isShare) &&
-      hasFigures(mean, ['fixed', 'own', 'taken', 'gone', 'keeps', 'takes']) &&
-      hasFigures(reported, ['ageMs', 'sent', 'sentLong', 'countedMs']) &&
-      Number.isFinite(perAnswer)
-    )
-  })
-  return Number.isFinite(sought) && areShares
-}
-
-function hasFigures(value: unknown, names: readonly string[], isGood: typeof isShare = Number.isFinite): boolean {
-  return names.every((name) => isGood(fieldsOf(value)[name]))
-}
-
-function isShare(value: unknown): boolean {
-  return typeof value === 'number' && value >= 0 && value <= 1
 }
 
 /** Do not decide before answers were counted for this long: until then every site seems to have room. */

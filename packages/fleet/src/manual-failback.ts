@@ -2,8 +2,9 @@ import { BEAT_MS, drainAfterFall, type Override, printOverrideTarget, SILENCE_MS
 import { DISPUTED, DRAINED, failedPools, VERDICT_MASK, Verdict } from '@windrose/steering'
 import type { Log } from '@windrose/system'
 import type { FleetSet } from './fleet-set.ts'
+import { isVoting } from './is-voting.ts'
 import type { Watched } from './watched.ts'
-import { isVoting, type Witness } from './witnesses.ts'
+import type { Witness } from './witnesses.ts'
 
 export interface FailedPool {
   readonly service: string

@@ -1,5 +1,8 @@
 import type { Heard } from '@windrose/store'
-import { fieldsOf } from './server-body.ts'
+import * as z from 'zod'
+import { type Fields, fieldsOf } from './fields-of.ts'
+import { guardOf } from './foreign-data.ts'
+import { AGENT_PARTS } from './published-checks.ts'
 
 const MIB = 1024 * 1024
 const ID_LENGTH_MAX = 512
@@ -11,7 +14,7 @@ const ID_LENGTH_MAX = 512
  * A new part is a new row. Releases that do not know it skip it.
  */
 export const PARTS: { readonly [Name in PartName]: PartKind<PartBodies[Name]> } = {
-  checks: { maxOctets: 16 * MIB, read: fieldsOf },
+  checks: { ...AGENT_PARTS.checks, read: fieldsOf },
   detail: { maxOctets: 4 * MIB, read: fieldsOf },
   overrides: { maxOctets: 4 * MIB, read: fieldsOf },
   challenges: { maxOctets: 4 * MIB, read: fieldsOf },
@@ -23,15 +26,10 @@ export const PARTS: { readonly [Name in PartName]: PartKind<PartBodies[Name]> } 
   revoked: { maxOctets: 4 * MIB, read: fieldsOf },
 }
 
-/** An agent reads only what to probe. */
-export const AGENT_PARTS: Pick<typeof PARTS, 'checks'> = { checks: PARTS.checks }
-
 interface PartKind<Body> {
   readonly maxOctets: number
   readonly read: (body: unknown) => Body
 }
-
-type Fields = Readonly<Record<string, unknown>>
 
 interface PartBodies {
   /** The targets that the server wants to have probed. */
@@ -74,17 +72,32 @@ export function partOf<Name extends PartName>(heard: Heard | undefined, name: Na
   return PARTS[name].read(heard?.parts.get(name)?.body)
 }
 
+const isSentNotice = guardOf<SentNotice>(
+  z.object({
+    status: z.enum(['down', 'up']),
+    at: z.number(),
+    id: z
+      .string()
+      .refine((id) => id.length <= ID_LENGTH_MAX)
+      .optional(),
+    services: z.number().optional(),
+  }),
+)
+
 function readTold(body: unknown): Told {
-  const isWhole = ([, one]: readonly [string, unknown]): boolean => {
-    const { status, at, id = '', services = 0 } = fieldsOf(one)
-    const hasId = typeof id === 'string' && id.length <= ID_LENGTH_MAX
-    return (status === 'down' || status === 'up') && Number.isFinite(at) && hasId && Number.isFinite(services)
-  }
-  return Object.fromEntries(Object.entries(fieldsOf(body)).filter(isWhole)) as Told
+  const entries = Object.entries(fieldsOf(body))
+  return Object.fromEntries(entries.flatMap(([key, notice]) => (isSentNotice(notice) ? [[key, notice]] : [])))
 }
 
 /** Only links that a browser opens as a page. */
+const PAGE = z.object({
+  url: z
+    .string()
+    .refine((url) => /^https?:\/\//.test(url) && URL.canParse(url))
+    .nullable()
+    .catch(null),
+})
+
 function readPage(body: unknown): PartBodies['page'] {
-  const { url } = fieldsOf(body)
-  return { url: typeof url === 'string' && /^https?:\/\//.test(url) && URL.canParse(url) ? url : null }
+  return PAGE.parse(fieldsOf(body))
 }

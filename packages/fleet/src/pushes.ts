@@ -1,5 +1,7 @@
 import { PUSH_STATUSES, type Push, type PushStatus, Word, wordOfPush } from '@windrose/health'
-import { fieldsOf, numberOf } from './server-body.ts'
+import * as z from 'zod'
+import { fieldsOf } from './fields-of.ts'
+import { AMOUNT } from './foreign-data.ts'
 import type { Verdicts } from './verdicts.ts'
 import type { Watched } from './watched.ts'
 
@@ -31,6 +33,7 @@ export class Pushes {
    */
   merge(saved: unknown, readAt: number): boolean {
     let isNews = false
+    // Without zod: each server may send thousands at every beat, and a schema takes several times as long.
     for (const [target, one] of Object.entries(fieldsOf(saved))) {
       const [word, reason, ageMs, count] = Array.isArray(one) ? (one as unknown[]) : []
       const status = PUSH_STATUSES.find((known) => known === word)
@@ -53,8 +56,8 @@ export class Pushes {
    * server read that beat: together they give the age of the pushes.
    */
   hear(said: unknown, livedMs: number, heardAt: number): boolean {
-    const { lived, last } = fieldsOf(said)
-    return this.merge(last, heardAt - Math.max(0, livedMs - numberOf(lived)))
+    const { lived, last } = SENT_PUSHES.parse(fieldsOf(said))
+    return this.merge(last, heardAt - Math.max(0, livedMs - lived))
   }
 
   of(target: string): Push | undefined {
@@ -105,6 +108,8 @@ export class Pushes {
     )
   }
 }
+
+const SENT_PUSHES = z.object({ lived: AMOUNT.catch(0), last: z.unknown().optional() })
 
 function isCount(value: unknown): value is number {
   return Number.isSafeInteger(value) && (value as number) >= 0

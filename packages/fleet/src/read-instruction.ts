@@ -1,6 +1,7 @@
-import { type Challenge, type Override, printOverrideTarget, type Revocation } from '@windrose/health'
+import { type Challenge, type Clearing, type Override, printOverrideTarget, type Revocation } from '@windrose/health'
 import type { Log } from '@windrose/system'
-import { fieldsOf, isTime } from './server-body.ts'
+import * as z from 'zod'
+import { guardOf, TIME, type TypeGuard } from './foreign-data.ts'
 
 export function logOverride(
   log: Log,
@@ -12,37 +13,43 @@ export function logOverride(
   log.info(fields, `${action} of ${name} ${event} (${author}: ${reason})`)
 }
 
+const TARGET = z.union([
+  z.object({ kind: z.literal('site'), site: z.string() }),
+  z.object({ kind: z.literal('service'), service: z.string() }),
+  z.object({ kind: z.literal('pool'), service: z.string(), site: z.string() }),
+  z.object({ kind: z.literal('endpoint'), service: z.string(), site: z.string(), endpoint: z.string() }),
+])
+
 /** Checks an override that another server sent, maybe with another version. */
-export function isOverride(value: unknown): value is Override {
-  const { id, target, action, reason, author, createdAt, startsAt = 0, expiresAt } = fieldsOf(value)
-  const { kind, ...names } = fieldsOf(target)
-  const wanted = TARGETS.get(kind)
-  return (
-    [id, reason, author].every((text) => typeof text === 'string') &&
-    ['drain', 'down', 'up'].includes(action as string) &&
-    wanted?.every((name) => typeof names[name] === 'string') === true &&
-    isTime(createdAt) &&
-    isTime(startsAt) &&
-    (expiresAt === undefined || isTime(expiresAt))
-  )
-}
+export const isOverride: TypeGuard<Override> = guardOf(
+  z.object({
+    id: z.string(),
+    target: TARGET,
+    action: z.enum(['drain', 'down', 'up']),
+    reason: z.string(),
+    author: z.string(),
+    createdAt: TIME,
+    startsAt: TIME.optional(),
+    expiresAt: TIME.optional(),
+  }),
+)
 
 /** Checks a challenge that another server sent. */
-export function isChallenge(value: unknown): value is Challenge {
-  const { id, name, value: text, author, createdAt, expiresAt } = fieldsOf(value)
-  const hasTexts = [id, name, text, author].every((one) => typeof one === 'string')
-  return hasTexts && isTime(createdAt) && isTime(expiresAt)
-}
+export const isChallenge: TypeGuard<Challenge> = guardOf(
+  z.object({
+    id: z.string(),
+    name: z.string(),
+    value: z.string(),
+    author: z.string(),
+    createdAt: TIME,
+    expiresAt: TIME,
+  }),
+)
 
 /** Checks a revocation that another server sent. */
-export function isRevocation(value: unknown): value is Revocation {
-  const { id, sha256, createdAt } = fieldsOf(value)
-  return typeof id === 'string' && typeof sha256 === 'string' && isTime(createdAt)
-}
+export const isRevocation: TypeGuard<Revocation> = guardOf(
+  z.object({ id: z.string(), sha256: z.string(), createdAt: TIME }),
+)
 
-const TARGETS: ReadonlyMap<unknown, readonly string[]> = new Map([
-  ['site', ['site']],
-  ['service', ['service']],
-  ['pool', ['service', 'site']],
-  ['endpoint', ['service', 'site', 'endpoint']],
-])
+/** Checks the end of an instruction that another server sent. */
+export const isClearing: TypeGuard<Clearing> = guardOf(z.object({ id: z.string(), by: z.string(), at: z.number() }))

@@ -1,6 +1,7 @@
 import { isUpWord, SILENCE_MS, type Voice, Word } from '@windrose/health'
+import { isVoting } from './is-voting.ts'
 import type { Watched } from './watched.ts'
-import { isVoting, type Witness } from './witnesses.ts'
+import type { Witness } from './witnesses.ts'
 
 interface Presence {
   /** Since when it votes, in milliseconds of LivedClock; undefined while it does not. */

@@ -1,5 +1,8 @@
 import { printableText } from '@windrose/health'
+import * as z from 'zod'
 import type { SiteFlow } from './capacity/step-capacity.ts'
+import { fieldsOf } from './fields-of.ts'
+import { AMOUNT, goodFields, TIME } from './foreign-data.ts'
 
 /** Queries a second of one server, as the mean of the last minute. */
 export interface QueryRates {
@@ -27,88 +30,61 @@ export interface ServerBody {
   /** Release b7b9a8c8 does not send it. */
   readonly commit?: string | undefined
   /** Only of agents: due probes that were skipped in the last hour. Older releases do not send it. */
-  readonly skipped?: number
+  readonly skipped?: number | undefined
   /** Its time of day in epoch milliseconds, rounded to CLOCK_STEP_MS. Release b7b9a8c8 sends neither this nor `blind`. */
-  readonly time?: number
+  readonly time?: number | undefined
   /** Absent if it can run all its checks. */
-  readonly blind?: BlindChecks
+  readonly blind?: BlindChecks | undefined
   /** For how many milliseconds it has run without a pause or a cut. */
   readonly steady?: number
   readonly revision: string
   /** A digest of all verdicts that it steers by. Servers with the same revision and digest give the same answers. */
   readonly digest: string
   /** When the digest last changed, in epoch milliseconds. Older releases do not send it. */
-  readonly digestAt?: number
+  readonly digestAt?: number | undefined
   /** The time of its LivedClock, from which others compute the age of its pushes. */
   readonly lived: number
   /** Older releases do not send it. */
-  readonly queries?: QueryRates
+  readonly queries?: QueryRates | undefined
   /** Its answer rates by site. */
   readonly load: Readonly<Record<string, SiteFlow>>
   /** The shares of clients that full sites keep and take, if this server decides on them. */
   readonly shares?: unknown
 }
 
+const PRINTABLE = z.string().transform((text) => printableText(text))
+const TEXT = PRINTABLE.catch('')
+const FLAG = z.boolean().catch(false)
+const FIGURE = AMOUNT.catch(0)
+
+function ifValid<T>(schema: z.ZodType<T>): z.ZodType<T | undefined> {
+  return schema.optional().catch(undefined)
+}
+
+const SERVER_BODY = z.object({
+  left: FLAG,
+  cut: FLAG,
+  words: goodFields(z.string()),
+  version: TEXT,
+  commit: PRINTABLE.optional().catch(''),
+  skipped: ifValid(AMOUNT),
+  time: ifValid(TIME),
+  blind: ifValid(z.object({ count: z.number().positive(), reason: TEXT })),
+  steady: FIGURE,
+  revision: TEXT,
+  digest: TEXT,
+  digestAt: ifValid(TIME.transform((time) => Math.max(0, time))),
+  lived: FIGURE,
+  queries: ifValid(z.object({ answered: AMOUNT, lost: AMOUNT.nullable().catch(null) })),
+  load: goodFields(
+    z
+      .object({ fixed: FIGURE, own: FIGURE, taken: FIGURE, gone: FIGURE })
+      .catch({ fixed: 0, own: 0, taken: 0, gone: 0 }),
+  ),
+  shares: z.unknown().optional(),
+})
+
 /** Reads the body of another process. Missing fields and those of a wrong type become empty; unknown fields are dropped. */
 export function readServerBody(body: unknown): ServerBody {
-  const { left, cut, words, version, commit, skipped, revision, digest, digestAt, lived, queries, load, shares } =
-    fieldsOf(body)
-  const { time, blind, steady } = fieldsOf(body)
-  const { count, reason } = fieldsOf(blind)
-  return {
-    left: left === true,
-    cut: cut === true,
-    words: textsOf(words),
-    version: textOf(version),
-    ...(commit === undefined ? {} : { commit: textOf(commit) }),
-    ...(Number.isFinite(skipped) ? { skipped: numberOf(skipped) } : {}),
-    ...(isTime(time) ? { time: time as number } : {}),
-    ...(numberOf(count) > 0 ? { blind: { count: numberOf(count), reason: textOf(reason) } } : {}),
-    steady: numberOf(steady),
-    revision: textOf(revision),
-    digest: textOf(digest),
-    ...(isTime(digestAt) ? { digestAt: numberOf(digestAt) } : {}),
-    lived: numberOf(lived),
-    ...ratesOf(queries),
-    load: flowsOf(load),
-    ...(shares === undefined ? {} : { shares }),
-  }
-}
-
-export function fieldsOf(value: unknown): Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Record<string, unknown>) : {}
-}
-
-/** Whether a value is a time in epoch milliseconds that a Date can hold (ECMA-262, 21.4.1.1). */
-export function isTime(value: unknown): boolean {
-  return Number.isFinite(value) && Math.abs(value as number) <= 8.64e15
-}
-
-function textOf(value: unknown): string {
-  return typeof value === 'string' ? printableText(value) : ''
-}
-
-export function numberOf(value: unknown): number {
-  return Number.isFinite(value) ? Math.max(0, value as number) : 0
-}
-
-function textsOf(value: unknown): Readonly<Record<string, string>> {
-  return Object.fromEntries(
-    Object.entries(fieldsOf(value)).filter((entry): entry is [string, string] => typeof entry[1] === 'string'),
-  )
-}
-
-function ratesOf(value: unknown): Pick<ServerBody, 'queries'> {
-  const { answered, lost } = fieldsOf(value)
-  if (!Number.isFinite(answered)) return {}
-  return { queries: { answered: numberOf(answered), lost: Number.isFinite(lost) ? numberOf(lost) : null } }
-}
-
-function flowsOf(value: unknown): Readonly<Record<string, SiteFlow>> {
-  return Object.fromEntries(
-    Object.entries(fieldsOf(value)).map(([site, flow]) => {
-      const { fixed, own, taken, gone } = fieldsOf(flow)
-      return [site, { fixed: numberOf(fixed), own: numberOf(own), taken: numberOf(taken), gone: numberOf(gone) }]
-    }),
-  )
+  return SERVER_BODY.parse(fieldsOf(body))
 }

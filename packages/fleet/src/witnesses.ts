@@ -8,7 +8,9 @@ import {
   unpackWords,
 } from '@windrose/health'
 import { type Heard, writerKey } from '@windrose/store'
-import { fieldsOf, readServerBody, type ServerBody } from './server-body.ts'
+import { fieldsOf } from './fields-of.ts'
+import { readPublished } from './published-checks.ts'
+import { readServerBody, type ServerBody } from './server-body.ts'
 
 /** A process that is known from the stores. */
 export interface Witness {
@@ -26,10 +28,6 @@ export interface Witness {
   readonly body: ServerBody
   /** Its check results, by position of the target. */
   readonly words: Uint8Array
-}
-
-export function isVoting({ isAlive, body }: Witness): boolean {
-  return isAlive && !body.cut
 }
 
 /**
@@ -154,17 +152,6 @@ export class Witnesses {
     this.#read.clear()
     this.#details.clear()
   }
-}
-
-/**
- * Reads the targets that a server has published. They are not validated, except that the list has only texts. Its hash is
- * computed here: otherwise a writer could change the order of another server's list.
- */
-export function readPublished(body: unknown): { readonly targets: readonly unknown[]; readonly list: TargetList } {
-  const { targets } = fieldsOf(body)
-  const published: readonly unknown[] = Array.isArray(targets) ? targets : []
-  const ids = published.map((target) => fieldsOf(target)['id']).filter((id) => typeof id === 'string')
-  return { targets: published, list: listTargets(ids) }
 }
 
 /** The check results of a witness in the form in which it sends them. */

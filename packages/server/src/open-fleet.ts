@@ -1,6 +1,15 @@
 import { join } from 'node:path'
 import { readEarlierVerdicts } from '@windrose/compat'
-import { createReporter, Fleet, type FleetOptions, type SavedFleet, type Turn, type Watched } from '@windrose/fleet'
+import {
+  createReporter,
+  Fleet,
+  type FleetOptions,
+  type RestoredFleet,
+  readSavedFleet,
+  type SavedFleet,
+  type Turn,
+  type Watched,
+} from '@windrose/fleet'
 import { BEAT_MS, judgeRule, LivedClock, NO_MEMORY, NOT_BEFORE_MS, saveMemory, Word } from '@windrose/health'
 import type { ServedConfiguration } from '@windrose/snapshot'
 import { openRedis, type Store } from '@windrose/store'
@@ -113,7 +122,7 @@ export function logTurns(
   }
 }
 
-function readState(file: string, log: Logger): SavedFleet | undefined {
+function readState(file: string, log: Logger): RestoredFleet | undefined {
   const read = readCheckedFile(file, STATE_FORMAT)
   if (read === undefined) return undefined
   if ('problem' in read) {
@@ -123,19 +132,18 @@ function readState(file: string, log: Logger): SavedFleet | undefined {
     )
     return undefined
   }
-  return read.content as unknown as SavedFleet
+  return readSavedFleet(read.content)
 }
 
 /** The verdicts that release 8ff3baa saved, for the first start without a state file. */
-export function earlierState(stateDir: string, { endpoints }: Watched): SavedFleet | undefined {
+export function earlierState(stateDir: string, { endpoints }: Watched): RestoredFleet | undefined {
   const words = readEarlierVerdicts(stateDir)
   if (words.size === 0) return undefined
   const memories = endpoints.map(({ id, rule }) => {
     const verdict = judgeRule(rule, ({ target }) => words.get(target) ?? Word.none)
     return [id, saveMemory({ ...NO_MEMORY, verdict }, 0)] as const
   })
-  // Like a state file of another release, it may lack parts.
-  return { verdicts: { '': Object.fromEntries(memories) } } as unknown as SavedFleet
+  return { verdicts: { '': Object.fromEntries(memories) } }
 }
 
 export const STATE_FILE = 'state.json'
