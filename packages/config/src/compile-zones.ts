@@ -5,6 +5,7 @@ import { checkZones, childApexes, dropHints } from '@windrose/zone'
 import { type Compilation, reportAtKey, reportError } from './compilation.ts'
 import { compileChallenges } from './compile-challenges.ts'
 import { compileSecondaries } from './compile-secondaries.ts'
+import { compileSteerFile } from './compile-steer-file.ts'
 import { compileSteeredNames } from './compile-steered.ts'
 import { compileTransfer, reportMissingCopy, type TransferredZone } from './compile-transfer.ts'
 import type { DocumentPath } from './document-path.ts'
@@ -83,7 +84,10 @@ function compileZone(compilation: Compilation, source: ZoneToCompile, steering: 
   const isSigned = keys !== undefined
   const signing = isSigned ? signZone(compilation, [...path, 'dnssec', 'keys'], apex, keys) : undefined
   const secondaries = compileSecondaries(compilation, path, settings)
-  const steered = compileSteeredNames(compilation, source, steering.byName)
+  const steered = [
+    ...compileSteeredNames(compilation, source, steering.byName),
+    ...compileSteerFile(compilation, source, steering.byName),
+  ]
   const file = readRecords(compilation, source)
   if (file === undefined) return undefined
   const cnames = steered.filter(({ service }) => steering.withCnames.has(service))

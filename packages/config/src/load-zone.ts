@@ -1,4 +1,4 @@
-import { type FileRr, nameKey, type Problem, printRr, scanMasterFile } from '@windrose/dns'
+import { type FileRr, nameKey, type Problem, printName, printRr, scanMasterFile } from '@windrose/dns'
 import { type BuiltZone, type CompiledZone, type Zone, ZoneBuilder, type ZoneSource } from '@windrose/zone'
 import { boundedInclude } from './bounded-include.ts'
 import { buildKey } from './build-key.ts'
@@ -57,8 +57,8 @@ const WARNINGS_MAX = 10_000
 /** Positions in the configuration are left out: only errors name them. */
 function keyOf({ apex, steered, isSigned, children, file, isTransferred, signing, check }: ZoneInputs): string {
   return buildKey([
-    [String.fromCharCode(...apex), file.file, file.digest, isTransferred, isSigned],
-    steered.map(({ owner, service }) => `${service} ${String.fromCharCode(...owner)}`),
+    [printName(apex), file.file, file.digest, isTransferred, isSigned],
+    steered.map(({ owner, service }) => `${service} ${printName(owner)}`),
     children.map(nameKey),
     signing?.records.map(printRr),
     check.inputs,

@@ -69,7 +69,7 @@ function compileFile(
     return undefined
   }
   const { document: main, problems: syntaxProblems } = readDocument(file, read.text)
-  problems.push(...syntaxProblems)
+  for (const problem of syntaxProblems) problems.push(problem)
   if (main === undefined) return undefined
   const document = withTodaysKeys(includeParts(main, { reader, problems }), problems)
   const { settings, findings, leftOut } = readSettings(document)

@@ -1,6 +1,5 @@
 import { statSync } from 'node:fs'
-import { type Database, defaultDatabase, openDatabase } from '@windrose/geo'
-import { countryFinder } from '@windrose/geo/country-finder'
+import { countryFinder, type Database, defaultDatabase, openDatabase } from '@windrose/geo'
 import type { Address } from '@windrose/ip'
 import type { Compiled } from '@windrose/snapshot'
 
