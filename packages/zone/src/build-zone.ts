@@ -9,7 +9,7 @@ import { checkWildcards } from './check-wildcards.ts'
 import { listHinted } from './hints.ts'
 import { APEX, NameTable } from './name-table.ts'
 import { addChain } from './nsec-chain.ts'
-import { findOcclusion } from './occlusion.ts'
+import { type CheckedZone, findOcclusion } from './occlusion.ts'
 import { RecordTable } from './record-table.ts'
 import { settleTree } from './settle-tree.ts'
 import { findMisfit } from './sift-records.ts'
@@ -60,9 +60,9 @@ export class ZoneBuilder {
    * error there is no zone. With warnings there is one, without the records that a warning names as left out.
    */
   build(): BuiltZone {
-    const { apex, position, isSigned = false, children = [], key = printName(apex) } = this.#source
+    const { apex, position, isSigned = false } = this.#source
     const { steered, problems: outside } = siftSteered(apex, this.#source.steered)
-    const tree = this.#growTree(steered, children)
+    const tree = this.#growTree(steered)
     const unsettled = settleTree(tree)
     const checked = findOcclusion(tree)
     const problems = sortProblems([
@@ -82,21 +82,34 @@ export class ZoneBuilder {
       return node < 0 ? [] : tree.recordsAt(node, () => true)
     }
     if (problems.some(({ severity }) => severity === 'error')) return { problems, recordsAt }
+    return { zone: this.#compile(checked), problems, recordsAt }
+  }
+
+  /** Makes a zone, once, of records and steered names that are known to pass the checks. Duplicates are dropped. */
+  buildUnchecked(): Zone {
+    const tree = this.#growTree(this.#source.steered)
+    settleTree(tree)
+    return this.#compile(findOcclusion(tree))
+  }
+
+  #compile(checked: CheckedZone): Zone {
+    const { apex, steered, isSigned = false, children = [], key = printName(apex) } = this.#source
+    const { tree } = checked
     const records = tree.rows.length
     const soa = tree.recordsOfType(APEX, Rtype.SOA)[0]!
     const image = writeImage(checked, isSigned ? addChain(checked, soa) : undefined)
     const compiled = { image, records, soaPosition: soa.position, hinted: listHinted(tree) }
-    return { zone: { apex, steered, isSigned, children, key, ...compiled }, problems, recordsAt }
+    return { apex, steered, isSigned, children, key, ...compiled }
   }
 
-  #growTree(steered: readonly SteeredName[], children: readonly Name[]): ZoneTree {
+  #growTree(steered: readonly SteeredName[]): ZoneTree {
     const byNode = new Map<number, SteeredName[]>()
     for (const name of steered) {
       const node = this.#names.add(name.owner)
       if (byNode.get(node)?.push(name) === undefined) byNode.set(node, [name])
     }
-    for (const child of children) this.#names.add(child)
-    return new ZoneTree(this.#names, this.#table, byNode)
+    const children = new Set(this.#source.children?.map((child) => this.#names.add(child)))
+    return new ZoneTree(this.#names, this.#table, byNode, children)
   }
 }
 

@@ -21,9 +21,7 @@ export function rebuildZone(before: Zone, records: Iterable<Rr>): Zone {
   const builder = new ZoneBuilder({ ...before, position }, before.records)
   for (const { owner, rtype, rclass, ttl, rdata } of records)
     builder.add({ owner, rtype, rclass, ttl, rdata, position })
-  const { zone, problems } = builder.build()
-  if (zone === undefined) throw new Error(problems.find(({ severity }) => severity === 'error')!.message)
-  return zone
+  return builder.buildUnchecked()
 }
 
 /** A copy of an image with another serial. The rdata of an SOA ends with five numbers, the serial first (RFC 1035 3.3.13). */

@@ -115,8 +115,8 @@ export function linkPlain(zones: readonly PlainZone[]): ZoneSet {
       const owner = nameOf(printLabels(labels))
       return [names.add(owner), [{ owner, service, position }]] as const
     })
-    for (const child of children[zone]!) names.add(child)
-    return writeImage(findOcclusion(new ZoneTree(names, table, new Map(byNode.toReversed()))), undefined)
+    const childNodes = new Set(children[zone]!.map((child) => names.add(child)))
+    return writeImage(findOcclusion(new ZoneTree(names, table, new Map(byNode.toReversed()), childNodes)), undefined)
   })
   return linkZones(images.map((image, zone) => ({ apex: apexes[zone]!, image })))
 }

@@ -107,7 +107,9 @@ function writeNodes({ words, octets }: ZoneImage, { tree, occluders, hiddenBy }:
       const isCut = occluders.get(hiddenBy[node]!) === 'cut'
       words[at + Layout.NODE_SHAPE]! |= isCut ? Layout.IS_DELEGATED : Layout.IS_BELOW_DNAME
     }
-    if (names.isWildcard(node)) words[nodeAt(names.parent(node)) + Layout.NODE_WILDCARD] = node
+    if (names.isWildcard(node) && !tree.children.has(node)) {
+      words[nodeAt(names.parent(node)) + Layout.NODE_WILDCARD] = node
+    }
     for (let i = 0; i < below && below <= Layout.NODE_NAME_OCTETS; i++) {
       words[at + Layout.NODE_NAME + (i >> 2)]! |= octets[start + i]! << ((i & 3) * 8)
     }

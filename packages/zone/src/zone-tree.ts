@@ -12,13 +12,21 @@ export class ZoneTree {
   readonly table: RecordTable
   /** By node. */
   readonly steered: ReadonlyMap<number, readonly SteeredName[]>
+  /** The nodes that are the apexes of other served zones. */
+  readonly children: ReadonlySet<number>
   /** The rows by node, then by type, then in the order of the files. */
   rows: Int32Array = new Int32Array(0)
   /** By node: where its rows begin. One more entry has the end. */
   readonly firsts: Int32Array
 
   /** No name may be added afterwards. */
-  constructor(names: NameTable, table: RecordTable, steered: ReadonlyMap<number, readonly SteeredName[]>) {
+  constructor(
+    names: NameTable,
+    table: RecordTable,
+    steered: ReadonlyMap<number, readonly SteeredName[]>,
+    children: ReadonlySet<number>,
+  ) {
+    this.children = children
     this.names = names
     this.table = table
     this.steered = steered

@@ -138,8 +138,8 @@ test('a server with other keys, or with other dates for them, has another revisi
 test('a CDS record that asks the parent to remove the DS record is alone', async () => {
   write(makeZoneKey(apex, Algorithm.ECDSAP256SHA256, {}))
   expect(await keyRecords('@ CDS 0 0 0 00\n')).toEqual([
-    expect.stringMatching(/ CDS 0 0 0 00$/),
     expect.stringMatching(/ DNSKEY /),
+    expect.stringMatching(/ CDS 0 0 0 00$/),
   ])
 })
 

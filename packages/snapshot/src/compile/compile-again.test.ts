@@ -48,6 +48,8 @@ function ask(compiled, name, type) {
     createGeneration(compiled).snapshot,
   )
   const exchange = new Exchange(new Uint8Array(0), new Uint8Array(512))
+  // Over UDP, the hosts of MX records come without addresses.
+  exchange.tcp = true
   exchange.take(composeMessage(queryMessage({ qname: readName(name), qtype: rtypeOf(type) })))
   const { answers, additionals } = parseMessage(exchange.out.subarray(0, respond(exchange, runtime)))
   return [...answers, ...additionals].map((record) => printRr(record).replace(/^.* IN /, ''))
