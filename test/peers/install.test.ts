@@ -88,7 +88,7 @@ async function expectSteeringDemo(cwd, ...windrose) {
     const dig = [...inside, 'dig', '@127.0.0.1', '-p', '5300', 'www.gslb.example', '+short', '+time=30']
     const ask = async (client) => (await run(cwd, ...dig, `+subnet=${client}`)).trim().split('\n').sort()
     expect(await ask('81.2.69.0/24')).toEqual(['127.0.1.10', '127.0.1.11'])
-    expect(await ask('8.8.8.0/24')).toEqual(['127.0.2.10', '127.0.2.11'])
+    expect(await ask('8.8.8.0/24')).toEqual(['127.0.4.10', '127.0.4.11'])
     // The user may not be allowed to write beside the package.
     expect(readdirSync(join(states, 'windrose-demo'))).toContain('token')
   } finally {
