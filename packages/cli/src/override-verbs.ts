@@ -54,7 +54,7 @@ async function printMoves(client: ControlClient, { override, affected }: Overrid
     const query = new URLSearchParams({ service, drain: override.target.slice('site:'.length) })
     // A server of an earlier release has no weights, and a busy one may refuse: the dry run is complete without them.
     const { weighted } = await client
-      .get<Partial<ClientsBody>>(`/api/v1/clients?${query}`)
+      .get<Partial<ClientsBody>>(`/api/v1/clients?${query}`, PREVIEW_TIMEOUT_MS)
       .catch((error: Error): Partial<ClientsBody> => {
         say(`no preview for ${service}: ${error.message}`)
         return {}
@@ -68,6 +68,9 @@ async function printMoves(client: ControlClient, { override, affected }: Overrid
 }
 
 const SERVICES_PREVIEWED = 3
+
+/** The server goes through all client networks for it, in a thread that yields to answering. */
+const PREVIEW_TIMEOUT_MS = 120_000
 
 function printEffect({ override, affected, ttlSeconds, servers }: OverrideMadeBody, dryRun: boolean): void {
   const { startsAt, createdAt, expiresAt } = override
