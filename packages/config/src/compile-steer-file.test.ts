@@ -16,9 +16,9 @@ zones:
 })
 
 test('the names of a steer_file follow those of steer, and their services count as used', async () => {
-  const { configuration, problems } = await readWritten(files('# shops\r\n@ api # apex\r\n\r\n  *.app\tweb/fra'))
+  const { configuration, zones, problems } = await readWritten(files('# shops\r\n@ api # apex\r\n\r\n  *.app\tweb/fra'))
   expect(problems).toEqual([])
-  const { zones, services } = configuration
+  const { services } = configuration
   expect(zones[0].steered.map(({ owner, service }) => `${printName(owner)} ${services[service].name}`)).toEqual([
     'www.example.org. web',
     'example.org. api',

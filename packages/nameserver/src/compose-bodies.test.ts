@@ -1,4 +1,5 @@
-import { BODY_WORDS, Body, bodyWord } from './body-image.ts'
+import { Blocks, openZones } from '@windrose/zone'
+import { BODY_WORDS, Body, BodyHalf, bodyHalf, negativeBody } from './body-image.ts'
 import { lines, Scene } from './scene.arbitraries.ts'
 
 const numbers = (count: number): number[] => Array.from({ length: count }, (_, i) => i)
@@ -66,11 +67,12 @@ describe('composed bodies', () => {
   })
 })
 
-test('the body image is in shared memory, with one cache line per body', () => {
-  const { bodies } = new Scene({ zones: { 'example.org.': 'www A 192.0.2.1\n' } }).snapshot
+test('the body image is in shared memory, with two bodies in each cache line', () => {
+  const { snapshot } = new Scene({ zones: { 'example.org.': 'www A 192.0.2.1\n' } })
+  const bodies = new Blocks(snapshot.bodies).at(0)
   expect(bodies.words.buffer).toBeInstanceOf(SharedArrayBuffer)
-  expect(bodies.octets.buffer).toBeInstanceOf(SharedArrayBuffer)
-  expect(BODY_WORDS * 4).toBe(64)
-  expect(Object.values(Body).every((word) => word < BODY_WORDS)).toBe(true)
-  expect(bodyWord(bodies, bodies.rrsets, Body.authorities)).toBe(1)
+  expect(BODY_WORDS * 4).toBe(32)
+  const halves = [...Object.values(Body).flatMap((word) => [2 * word, 2 * word + 1]), ...Object.values(BodyHalf)]
+  expect(halves).toEqual(numbers(2 * BODY_WORDS))
+  expect(bodyHalf(bodies, negativeBody(openZones(snapshot.zones).image(0)), BodyHalf.authorities)).toBe(1)
 })

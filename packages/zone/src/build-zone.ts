@@ -92,6 +92,11 @@ export class ZoneBuilder {
     return this.#compile(findOcclusion(tree))
   }
 
+  /** In place of `build`, if records are missing: only the warnings of duplicates and of different TTLs. */
+  abandon(): readonly Problem[] {
+    return settleTree(this.#growTree([]))
+  }
+
   #compile(checked: CheckedZone): Zone {
     const { apex, steered, isSigned = false, children = [], key = printName(apex) } = this.#source
     const { tree } = checked
