@@ -1,5 +1,5 @@
 /**
- * Writes packages/geo/src/world-shapes.ts: the outline of each country on the map that `windrose simulate`
+ * Writes packages/geo/src/shapes/world-shapes.ts: the outline of each country on the map that `windrose simulate`
  * draws. From Natural Earth 1:50m, as the npm package world-atlas has it:
  *
  *   npm pack world-atlas@2.0.2 i18n-iso-countries@7.14.0     # and unpack both
@@ -10,7 +10,7 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { equalEarth } from '../packages/geo/dist/equal-earth.js'
+import { equalEarth } from '../packages/geo/dist/shapes/equal-earth.js'
 
 const [atlasDir, isoDir] = process.argv.slice(2)
 const atlas = JSON.parse(readFileSync(join(atlasDir, 'countries-50m.json'), 'utf8'))
@@ -49,7 +49,7 @@ const lines = [...shapes]
   .sort(([a], [b]) => (a < b ? -1 : 1))
   .map(([code, path]) => `  ${code === '' ? "''" : code}: '${path}',`)
 writeFileSync(
-  new URL('../packages/geo/src/world-shapes.ts', import.meta.url),
+  new URL('../packages/geo/src/shapes/world-shapes.ts', import.meta.url),
   `/**
  * Outlines of countries by ISO 3166-1 alpha-2 code, as SVG paths on an Equal Earth map ${WIDTH} units wide with the equator at 0. The
  * empty code has land that belongs to no country. Countries too small to be seen are left out. Written by

@@ -113,7 +113,7 @@ describe('the path packages', () => {
 })
 
 /** Files that a script generates from data may be longer. */
-const GENERATED = ['packages/geo/src/country-coordinates.ts']
+const GENERATED = ['packages/geo/src/places/country-coordinates.ts']
 
 function isOwnFile(specifier: string): boolean {
   return specifier.startsWith('packages/')

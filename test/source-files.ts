@@ -17,11 +17,11 @@ export function packagesInOrder(): string[] {
   return [...workspace.matchAll(/^ {2}- packages\/(\S+)$/gm)].map((match) => match[1]!)
 }
 
-/** The TypeScript sources of a package, without tests and fixtures. */
+/** The TypeScript sources of a package, without tests and their helpers. */
 export function sourcesOf(name: string): SourceFile[] {
   const folder = join(ROOT, 'packages', name, 'src')
   return readdirSync(folder, { recursive: true, encoding: 'utf8' })
-    .filter((file) => /\.tsx?$/.test(file) && !/\.(test|fixture|laws|arbitraries)\.tsx?$/.test(file))
+    .filter((file) => /\.tsx?$/.test(file) && !/^testing\/|\.test\.ts$/.test(file))
     .map((file) => readSource(name, join(folder, file)))
 }
 

@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process'
 import type { Section } from '../../bench/src/report/section.ts'
-import { surveyHistories } from '../../packages/fleet/src/promises/survey.fixture.ts'
+import { surveyHistories } from '../../packages/fleet/src/testing/promises/survey.ts'
 
 const SEED = 1
 

@@ -1,7 +1,7 @@
 import { Algorithm, type Name, readName } from '@windrose/dns'
 import { readTsigKey } from '@windrose/transfer'
-import { makeZoneKey, printZoneKey, readZoneKey } from '../../packages/config/src/zone-keys/zone-key.ts'
-import { signingOf } from '../../packages/config/src/zone-keys/zone-signing.ts'
+import { makeZoneKey, printZoneKey, readZoneKey } from '../../packages/config/src/dnssec/zone-key.ts'
+import { signingOf } from '../../packages/config/src/dnssec/zone-signing.ts'
 import { mutated, seededRandom } from '../support/mutations.ts'
 
 /** As in inputs.test.ts. */

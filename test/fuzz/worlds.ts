@@ -11,8 +11,8 @@ import {
 } from '@windrose/steering'
 import { buildZone, linkZones } from '@windrose/zone'
 import fc from 'fast-check'
-import { anyComposition, type Composition } from '../../packages/steering/src/compositions.arbitraries.ts'
-import { anyClient } from '../../packages/steering/src/scenes.arbitraries.ts'
+import { anyComposition, type Composition } from '../../packages/steering/src/testing/compositions.ts'
+import { anyClient } from '../../packages/steering/src/testing/scenes.ts'
 
 /** A name server with services of every policy, and the questions for it. */
 export interface World {

@@ -7,7 +7,7 @@ import { checkDelegation } from '../../packages/server/src/delegation/check-dele
 import { watchDelegations } from '../../packages/server/src/delegation/watch-delegations.ts'
 import { compileEverything } from '../../packages/snapshot/src/compile/compile-everything.ts'
 import type { Compiled } from '../../packages/snapshot/src/compile/compiled.ts'
-import { freePort } from '../../packages/store/src/free-port.fixture.ts'
+import { freePort } from '../../packages/store/src/testing/free-port.ts'
 import { dig } from '../support/dig.ts'
 import { eventually, Running, windrose } from '../support/processes.ts'
 import { startServer, type TestServer } from '../support/server.ts'

@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { freePort } from '../../packages/store/src/free-port.fixture.ts'
+import { freePort } from '../../packages/store/src/testing/free-port.ts'
 import { addresses, dig } from '../support/dig.ts'
 import { eventually, Running, windrose } from '../support/processes.ts'
 import { startServer, type TestServer } from '../support/server.ts'

@@ -1,9 +1,9 @@
 import { createPublicKey } from 'node:crypto'
 import { Algorithm, printRdata, printRr, Rtype } from '@windrose/dns'
-import type { KeyTimes } from '../../packages/config/src/zone-keys/key-times.ts'
-import { makeZoneKey, type ZoneKey } from '../../packages/config/src/zone-keys/zone-key.ts'
-import { dsRdata, signingOf } from '../../packages/config/src/zone-keys/zone-signing.ts'
-import { type KeyPair, makeKey, nameOf, Scene } from '../../packages/nameserver/src/scene.arbitraries.ts'
+import type { KeyTimes } from '../../packages/config/src/dnssec/key-times.ts'
+import { makeZoneKey, type ZoneKey } from '../../packages/config/src/dnssec/zone-key.ts'
+import { dsRdata, signingOf } from '../../packages/config/src/dnssec/zone-signing.ts'
+import { type KeyPair, makeKey, nameOf, Scene } from '../../packages/nameserver/src/testing/scene.ts'
 
 /** A trust anchor for a resolver: the key of a zone. */
 export interface Anchor {

@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { freePort } from '../../packages/store/src/free-port.fixture.ts'
+import { freePort } from '../../packages/store/src/testing/free-port.ts'
 import { Running } from '../support/processes.ts'
 import { type Anchor, CHILD_HOST } from './signed-zones.ts'
 

@@ -3,9 +3,9 @@ import { chmodSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node
 import { connect } from 'node:net'
 import { tmpdir, userInfo } from 'node:os'
 import { join } from 'node:path'
-import { createAuthority } from '../../packages/agent/src/certificates.arbitraries.ts'
-import { runProbe } from '../../packages/agent/src/served.arbitraries.ts'
-import { freePort } from '../../packages/store/src/free-port.fixture.ts'
+import { createAuthority } from '../../packages/agent/src/testing/certificates.ts'
+import { runProbe } from '../../packages/agent/src/testing/served.ts'
+import { freePort } from '../../packages/store/src/testing/free-port.ts'
 import { eventually, Running } from '../support/processes.ts'
 
 jest.setTimeout(300_000)

@@ -1,7 +1,7 @@
 import { chmodSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { openBrowser } from '../../bench/src/measure/open-browser.ts'
-import { freePort } from '../../packages/store/src/free-port.fixture.ts'
+import { freePort } from '../../packages/store/src/testing/free-port.ts'
 import { dig } from '../support/dig.ts'
 import { eventually, Running, windrose } from '../support/processes.ts'
 import { startServer } from '../support/server.ts'

@@ -2,7 +2,7 @@ import { isUtf8 } from 'node:buffer'
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
-import type { RedisServer } from '../../packages/store/src/redis-server.fixture.ts'
+import type { RedisServer } from '../../packages/store/src/testing/redis-server.ts'
 import type { Stored, Text } from './release.ts'
 
 /** A copy of the program, a lock and an address belong to one process. A tour puts what it does not need in `scratch`. */

@@ -1,4 +1,4 @@
-import { freePort } from '../../packages/store/src/free-port.fixture.ts'
+import { freePort } from '../../packages/store/src/testing/free-port.ts'
 import { Origin } from '../support/origins.ts'
 import { eventually } from '../support/processes.ts'
 import { startServer, type TestServer } from '../support/server.ts'

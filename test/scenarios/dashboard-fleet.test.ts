@@ -1,6 +1,6 @@
 import type { Browser } from 'playwright-core'
 import { openBrowser } from '../../bench/src/measure/open-browser.ts'
-import { RedisServer } from '../../packages/store/src/redis-server.fixture.ts'
+import { RedisServer } from '../../packages/store/src/testing/redis-server.ts'
 import { findBarriers, keepPicture } from '../support/browser.ts'
 import { dig } from '../support/dig.ts'
 import { Running, WINDROSE } from '../support/processes.ts'

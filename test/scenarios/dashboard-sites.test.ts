@@ -1,7 +1,7 @@
 import type { IncidentsBody, SimulationBody } from '@windrose/api'
 import type { Browser, Page } from 'playwright-core'
 import { openBrowser } from '../../bench/src/measure/open-browser.ts'
-import { freePort } from '../../packages/store/src/free-port.fixture.ts'
+import { freePort } from '../../packages/store/src/testing/free-port.ts'
 import { findBarriers, keepPicture } from '../support/browser.ts'
 import { Origin } from '../support/origins.ts'
 import { eventually } from '../support/processes.ts'

@@ -3,7 +3,7 @@ import { chmodSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync }
 import { createServer } from 'node:http'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { RedisServer } from '../../packages/store/src/redis-server.fixture.ts'
+import { RedisServer } from '../../packages/store/src/testing/redis-server.ts'
 import { WINDROSE, windrose } from '../support/processes.ts'
 import { startServer } from '../support/server.ts'
 

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { freePort } from '../../packages/store/src/free-port.fixture.ts'
+import { freePort } from '../../packages/store/src/testing/free-port.ts'
 import { type Dug, dig } from '../support/dig.ts'
 import { Origin } from '../support/origins.ts'
 import { eventually, windrose } from '../support/processes.ts'

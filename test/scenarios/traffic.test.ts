@@ -1,6 +1,6 @@
 import type { TrafficBody } from '@windrose/api'
 import { openBrowser } from '../../bench/src/measure/open-browser.ts'
-import { RedisServer } from '../../packages/store/src/redis-server.fixture.ts'
+import { RedisServer } from '../../packages/store/src/testing/redis-server.ts'
 import { findBarriers, keepPicture } from '../support/browser.ts'
 import { dig } from '../support/dig.ts'
 import { startServer, type TestServer } from '../support/server.ts'

@@ -1,6 +1,6 @@
 import { createSocket } from 'node:dgram'
 import { networkInterfaces } from 'node:os'
-import { freePort } from '../../packages/store/src/free-port.fixture.ts'
+import { freePort } from '../../packages/store/src/testing/free-port.ts'
 import { addresses, dig } from '../support/dig.ts'
 import { hostilePacket, seededRandom } from '../support/mutations.ts'
 import { eventually } from '../support/processes.ts'

@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
-import { freePort } from '../../packages/store/src/free-port.fixture.ts'
+import { freePort } from '../../packages/store/src/testing/free-port.ts'
 import { eventually, Running, WINDROSE, windrose } from './processes.ts'
 
 /** A test server in its own folder. */

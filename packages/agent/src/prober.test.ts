@@ -9,7 +9,7 @@ import {
   PUSH_TIMING,
 } from '@windrose/health'
 import { type Prober, type ProberOptions, startProber } from './prober.ts'
-import { useServers } from './served.arbitraries.ts'
+import { useServers } from './testing/served.ts'
 
 const { listen, serve, close, untilNoSockets } = useServers()
 const probers = new Set<Prober>()

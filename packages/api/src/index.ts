@@ -1,7 +1,6 @@
-export { type Build, printBuild } from './build.ts'
-export type { ChallengeBody, ChallengeSetBody, ChallengesBody, ChallengesClearedBody } from './challenges.ts'
-export type { ClientsBody } from './clients.ts'
-export type { ErrorBody, ProblemBody } from './errors.ts'
+export type { ChallengeBody, ChallengeSetBody, ChallengesBody, ChallengesClearedBody } from './bodies/challenges.ts'
+export type { ClientsBody } from './bodies/clients.ts'
+export type { ErrorBody, ProblemBody } from './bodies/errors.ts'
 export type {
   AreaExplanationBody,
   DecisionBody,
@@ -12,40 +11,26 @@ export type {
   PickBody,
   PlaceBody,
   UnitsBody,
-} from './explanation.ts'
-export type { Value, Weight } from './fields.ts'
-export { foreseeLoads } from './foresee-loads.ts'
-export type { ActionBody, AuditBody, LoadHistoryBody } from './history.ts'
-export { incidentText, largestMove } from './incident-text.ts'
-export type { IncidentBody, IncidentsBody } from './incidents.ts'
-export { isDown, type Judgement, judge } from './judge.ts'
-export { NEEDED_ROLES } from './needed-roles.ts'
-export { composeOpenApi } from './openapi.ts'
+} from './bodies/explanation.ts'
+export type { Value, Weight } from './bodies/fields.ts'
+export type { ActionBody, AuditBody, LoadHistoryBody } from './bodies/history.ts'
+export type { IncidentBody, IncidentsBody } from './bodies/incidents.ts'
 export type {
   EffectBody,
   OverrideBody,
   OverrideMadeBody,
   OverridesBody,
   OverridesClearedBody,
-} from './overrides.ts'
-export type { ChangedAspect, ReplayBody, ReplayedAnswerBody, ReplayedChangeBody, ReplayedNameBody } from './replay.ts'
-export {
-  type ChallengeRequest,
-  type ClientsRequest,
-  ExplainRequest,
-  OverrideRequest,
-  REQUESTS,
-  type Read,
-  ReplayRequest,
-  readRequest,
-  SimulationRequest,
-  type StateChange,
-  type WhatIf,
-} from './requests.ts'
-export { learntText, routeText } from './route-text.ts'
-export type { Routes } from './routes.ts'
-export type { FoundBody, ServiceBody, ServicesBody } from './services.ts'
-export type { SessionBody } from './session.ts'
+} from './bodies/overrides.ts'
+export type {
+  ChangedAspect,
+  ReplayBody,
+  ReplayedAnswerBody,
+  ReplayedChangeBody,
+  ReplayedNameBody,
+} from './bodies/replay.ts'
+export type { FoundBody, ServiceBody, ServicesBody } from './bodies/services.ts'
+export type { SessionBody } from './bodies/session.ts'
 export type {
   CapacityBody,
   DemandBody,
@@ -59,9 +44,7 @@ export type {
   SimulatedSiteBody,
   SimulationBody,
   SiteShareBody,
-} from './simulation.ts'
-export { titlesOf } from './site-titles.ts'
-export { splitLinks } from './split-links.ts'
+} from './bodies/simulation.ts'
 export type {
   CauseBody,
   EndpointBody,
@@ -71,9 +54,32 @@ export type {
   ReloadBody,
   SiteBody,
   StatusBody,
-} from './status.ts'
-export type { TrafficBody } from './traffic.ts'
-export { queryCount, queryRate, trafficWords } from './traffic-words.ts'
-export type { TransitionBody, TransitionsBody } from './transitions.ts'
-export { WEIGHT_HEADINGS, WEIGHT_NOTES, WEIGHT_WORDS } from './weights.ts'
-export { clock, countWords, duration, hourMinute, listLosses, listWords, partWords, percent } from './words.ts'
+} from './bodies/status.ts'
+export type { TrafficBody } from './bodies/traffic.ts'
+export type { TransitionBody, TransitionsBody } from './bodies/transitions.ts'
+export { type Build, printBuild } from './build.ts'
+export { foreseeLoads } from './foresee-loads.ts'
+export { NEEDED_ROLES } from './needed-roles.ts'
+export { composeOpenApi } from './openapi.ts'
+export {
+  type ChallengeRequest,
+  type ClientsRequest,
+  ExplainRequest,
+  OverrideRequest,
+  REQUESTS,
+  type Read,
+  ReplayRequest,
+  readRequest,
+  SimulationRequest,
+  type StateChange,
+  type WhatIf,
+} from './requests.ts'
+export type { Routes } from './routes.ts'
+export { isDown, type Judgement, judge } from './texts/headline.ts'
+export { incidentText, largestMove } from './texts/incident-text.ts'
+export { learntText, routeText } from './texts/route-text.ts'
+export { titlesOf } from './texts/site-titles.ts'
+export { splitLinks } from './texts/split-links.ts'
+export { queryCount, queryRate, trafficWords } from './texts/traffic-words.ts'
+export { WEIGHT_HEADINGS, WEIGHT_NOTES, WEIGHT_WORDS } from './texts/weights.ts'
+export { clock, countWords, duration, hourMinute, listLosses, listWords, partWords, percent } from './texts/words.ts'

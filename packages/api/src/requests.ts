@@ -4,7 +4,7 @@ import { ROOT, readName, rtypeOf } from '@windrose/dns'
 import { PUSH_STATUSES, printableText } from '@windrose/health'
 import { readAddress, readClientCode } from '@windrose/ip'
 import * as z from 'zod'
-import type { Unchanged, Value } from './fields.ts'
+import type { Unchanged, Value } from './bodies/fields.ts'
 
 /*
  * The requests of clients. The description of a field says what is expected. It is used in the OpenAPI document, and in the error

@@ -1,7 +1,7 @@
 import type { AuditBody } from '@windrose/api'
 import { earlierAuditRows, OVERRIDE_HISTORY, translateArguments } from '@windrose/compat'
 import type { Command } from 'commander'
-import { type ApiOptions, clientOf, withApi } from './api-options.ts'
+import { type ApiOptions, clientOf, withApi } from './client/api-options.ts'
 import { CommandFailure, ExitCode } from './exit-code.ts'
 import { printJson, say } from './output.ts'
 
@@ -23,6 +23,6 @@ export function addEarlierVerbs(program: Command): void {
       say(`warning: ${OVERRIDE_HISTORY}`)
       const client = clientOf(options)
       if (options.json) printJson(earlierAuditRows((await client.get<AuditBody>('/api/v1/audit?limit=1000')).actions))
-      else await (await import('./show-history.ts')).showHistory(client, { since: '7d' })
+      else await (await import('./status/show-history.ts')).showHistory(client, { since: '7d' })
     })
 }

@@ -1,9 +1,9 @@
 import type { Role } from '@windrose/config'
 import { type Command, Option } from 'commander'
-import type { AgentWish } from './agent-verb.ts'
-import { addZoneKeys } from './dnssec-commands.ts'
-import type { AclWish } from './store-acl-verb.ts'
-import { numberAboveZero } from './whole-number.ts'
+import { addZoneKeys } from './keys/dnssec-commands.ts'
+import type { AclWish } from './keys/store-acl-verb.ts'
+import { numberAboveZero } from './options/whole-number.ts'
+import type { AgentWish } from './serve/agent-verb.ts'
 
 /** The commands for a fleet of servers and agents with common stores. */
 export function addFleet(program: Command): void {
@@ -45,7 +45,7 @@ export function addFleet(program: Command): void {
     .option('--max-running <count>', 'maximum number of concurrent probes', numberAboveZero)
     .option('--metrics <address:port>', 'serve /metrics, /livez and /readyz here (default: nowhere)')
     .action(async (options: AgentWish) => {
-      const { agent } = await import('./agent-verb.ts')
+      const { agent } = await import('./serve/agent-verb.ts')
       await agent(options)
     })
   program
@@ -57,7 +57,7 @@ export function addFleet(program: Command): void {
     .option('--password-file <file>', 'password of the user; made if it is missing (default: USER.password)')
     .option('--namespace <name>', 'health.namespace of the servers', DEFAULT_NAMESPACE)
     .action(async (options: AclWish) => {
-      const { showAcl } = await import('./store-acl-verb.ts')
+      const { showAcl } = await import('./keys/store-acl-verb.ts')
       showAcl(options)
     })
   const keys = program.command('keys').description('make keys for servers and agents, and tokens for the control API')
@@ -69,7 +69,7 @@ export function addFleet(program: Command): void {
     .requiredOption('--dir <dir>', 'directory for the files; existing keys are kept')
     .option('--rotate', 'add a new key for members that have one', false)
     .action(async (servers: string[], { agent, dir, rotate }: { agent: string[]; dir: string; rotate: boolean }) => {
-      const { makeFleetKeys } = await import('./keys-fleet-verb.ts')
+      const { makeFleetKeys } = await import('./keys/fleet-verb.ts')
       makeFleetKeys({ servers, agents: agent, dir, isRotation: rotate })
     })
   addTokens(keys)
@@ -87,7 +87,7 @@ function addTokens(keys: Command): void {
     .option('--for <duration>', 'let the token expire after this time, such as 90d (default: never)')
     .option(...file)
     .action(async (name: string, options: { role: Role; check?: string; for?: string; file: string }) => {
-      const { makeToken } = await import('./keys-token-verbs.ts')
+      const { makeToken } = await import('./keys/token-verbs.ts')
       makeToken({ name, check: undefined, ...options })
     })
   keys
@@ -95,7 +95,7 @@ function addTokens(keys: Command): void {
     .description('list the tokens in a file')
     .option(...file)
     .action(async (options: { file: string }) => {
-      const { listTokens } = await import('./keys-token-verbs.ts')
+      const { listTokens } = await import('./keys/token-verbs.ts')
       listTokens(options.file)
     })
   keys
@@ -104,7 +104,7 @@ function addTokens(keys: Command): void {
     .argument('<name>')
     .option(...file)
     .action(async (name: string, options: { file: string }) => {
-      const { revokeToken } = await import('./keys-token-verbs.ts')
+      const { revokeToken } = await import('./keys/token-verbs.ts')
       revokeToken(name, options.file)
     })
 }

@@ -5,10 +5,10 @@ import { join } from 'node:path'
 import type { Role } from '@windrose/config'
 import { findToken, type KeptToken, readTokens } from '@windrose/config'
 import { printPublicKey, readFleetKeys, readPrivateKey } from '@windrose/store'
-import { RedisServer } from '../../store/src/redis-server.fixture.ts'
-import { makeFleetKeys } from './keys-fleet-verb.ts'
-import { listTokens, makeToken, revokeToken } from './keys-token-verbs.ts'
-import { showAcl } from './store-acl-verb.ts'
+import { RedisServer } from '../../store/src/testing/redis-server.ts'
+import { makeFleetKeys } from './keys/fleet-verb.ts'
+import { showAcl } from './keys/store-acl-verb.ts'
+import { listTokens, makeToken, revokeToken } from './keys/token-verbs.ts'
 
 let folder: string
 const printed: string[] = []

@@ -1,10 +1,10 @@
 import { isJournal } from '@windrose/server'
 import { CommanderError } from 'commander'
+import { separateAcmeValue } from './acme/separate-acme-value.ts'
 import { addEarlierVerbs, withTodaysWords } from './earlier-verbs.ts'
 import { CommandFailure, ExitCode } from './exit-code.ts'
 import { say } from './output.ts'
 import { createProgram } from './program.ts'
-import { separateAcmeValue } from './separate-acme-value.ts'
 
 // The reader has closed the pipe, as `head` does: that is no error.
 process.stdout.on('error', ({ code }: NodeJS.ErrnoException) =>

@@ -1,6 +1,6 @@
 import { Argument, type Command } from 'commander'
-import { type ApiOptions, clientOf, withApi } from './api-options.ts'
-import type { OverrideManner } from './override-verbs.ts'
+import { type ApiOptions, clientOf, withApi } from './client/api-options.ts'
+import type { OverrideManner } from './overrides/override-verbs.ts'
 
 /** The commands that change the state of a running server. */
 export function addOperating(program: Command): void {
@@ -17,7 +17,7 @@ export function addOperating(program: Command): void {
     .description('list the overrides in force')
     .option('--json', 'as JSON')
     .action(async (options: JsonOptions) => {
-      const { listOverrides } = await import('./override-verbs.ts')
+      const { listOverrides } = await import('./overrides/override-verbs.ts')
       await listOverrides(clientOf(options), options.json ?? false)
     })
   withApi(override.command('clear'))
@@ -35,13 +35,13 @@ export function addOperating(program: Command): void {
     .description('reload the configuration; if it has errors, the current one stays')
     .option('--json', 'as JSON')
     .action(async (options: JsonOptions) => {
-      const { reload } = await import('./reload-verb.ts')
+      const { reload } = await import('./serve/reload-verb.ts')
       await reload(clientOf(options), options.json ?? false)
     })
   withApi(program.command('upgrade'))
     .description('replace the running server with this version of windrose; no query is lost')
     .action(async (options: ApiOptions) => {
-      const { upgrade } = await import('./upgrade-verb.ts')
+      const { upgrade } = await import('./serve/upgrade-verb.ts')
       await upgrade(clientOf(options))
     })
 }
@@ -54,7 +54,7 @@ function addAcme(acme: Command): void {
     .argument('<value>', 'value of the TXT record, from the ACME client')
     .option('--for <duration>', 'remove it after this time, at most 7d', '1h')
     .action(async (name: string, value: string, options: ApiOptions & { for: string }) => {
-      const { presentChallenge } = await import('./acme-verbs.ts')
+      const { presentChallenge } = await import('./acme/acme-verbs.ts')
       await presentChallenge(clientOf(options), { name, value, for: options.for })
     })
   withApi(acme.command('cleanup'))
@@ -62,14 +62,14 @@ function addAcme(acme: Command): void {
     .argument('<name>')
     .argument('[value]', 'only the record with this value')
     .action(async (name: string, value: string | undefined, options: ApiOptions) => {
-      const { cleanUpChallenge } = await import('./acme-verbs.ts')
+      const { cleanUpChallenge } = await import('./acme/acme-verbs.ts')
       await cleanUpChallenge(clientOf(options), name, value)
     })
   withApi(acme.command('list'))
     .description('list the _acme-challenge records that are set')
     .option('--json', 'as JSON')
     .action(async (options: JsonOptions) => {
-      const { listChallenges } = await import('./acme-verbs.ts')
+      const { listChallenges } = await import('./acme/acme-verbs.ts')
       await listChallenges(clientOf(options), options.json ?? false)
     })
 }
@@ -99,9 +99,9 @@ function withWish(command: Command): Command {
 }
 
 async function set(target: string, action: Action, options: WishOptions): Promise<void> {
-  const { setOverride } = await import('./override-verbs.ts')
+  const { setOverride } = await import('./overrides/override-verbs.ts')
   const { reason, author, from, for: span, wait = false, dryRun = false, json = false } = options
-  const { readMoment } = await import('./read-moment.ts')
+  const { readMoment } = await import('./options/read-moment.ts')
   const times = { ...(from && { from: readMoment(from, new Date()) }), ...(span && { for: span }) }
   const wish = { target, action, reason, ...(author && { author }), ...times }
   await setOverride(clientOf(options), wish, { wait, dryRun, json })
@@ -110,7 +110,7 @@ async function set(target: string, action: Action, options: WishOptions): Promis
 /** Clears the overrides of a target: all, or only those of one author. */
 function clear(author?: string): (which: string, options: JsonOptions) => Promise<void> {
   return async (which, options) => {
-    const { clearOverrides } = await import('./override-verbs.ts')
+    const { clearOverrides } = await import('./overrides/override-verbs.ts')
     await clearOverrides(clientOf(options), which, {
       ...(author && { author }),
       json: options.json ?? false,

@@ -1,16 +1,16 @@
 import { printBuild } from '@windrose/api'
 import { BUILD } from '@windrose/server'
 import { Command, Option } from 'commander'
-import { addMigration } from './add-migration.ts'
-import { type ApiOptions, clientOf, localApi, withApi } from './api-options.ts'
+import { type ApiOptions, clientOf, localApi, withApi } from './client/api-options.ts'
 import { addFleet } from './fleet-commands.ts'
+import { addMigration } from './import/migration-commands.ts'
 import { addLearn } from './learn/learn-command.ts'
 import { addOperating } from './operating-commands.ts'
-import { SERVE_TRANSPORTS, type ServeTransport } from './serve-transports.ts'
-import type { HistoryWish } from './show-history.ts'
+import { SERVE_TRANSPORTS, type ServeTransport } from './serve/serve-transports.ts'
+import type { HistoryWish } from './status/show-history.ts'
 import { addTop } from './traffic/top-command.ts'
 import { addWhatIf } from './what-if/what-if-commands.ts'
-import { addZone } from './zone-commands.ts'
+import { addZone } from './zone/zone-commands.ts'
 
 /**
  * The command line interface: its commands, and the function of each. Exit codes are set through `exit`.
@@ -52,7 +52,7 @@ function addServing(program: Command, exit: (code: number) => void): void {
     )
     .option('--takeover', 'take over from the server that uses the same state_dir, if one runs; no query is lost')
     .action(async ({ config, listen, transport, takeover = false }: ServeOptions) => {
-      const { serve } = await import('./serve-verb.ts')
+      const { serve } = await import('./serve/serve-verb.ts')
       await serve({ configFile: config, listen, transport, takeover })
     })
   program
@@ -65,10 +65,10 @@ function addServing(program: Command, exit: (code: number) => void): void {
     .option('--json', 'as JSON')
     .action(async (file: string, { live, json = false, ...options }: CheckOptions) => {
       if (live === undefined) {
-        const { check } = await import('./check-verb.ts')
+        const { check } = await import('./check/check-verb.ts')
         exit(await check(file, json))
       } else {
-        const { checkLive } = await import('./check-live.ts')
+        const { checkLive } = await import('./check/check-live.ts')
         exit(await checkLive(file, live, { ...options, json }))
       }
     })
@@ -134,15 +134,15 @@ function addAsking(program: Command): void {
     .option('--json', 'as JSON')
     .action(async (name: string, type: string, options: ExplainOptions) => {
       const { client, classes, resolver, at, code, json = false, config } = options
-      const { readMoment } = await import('./read-moment.ts')
+      const { readMoment } = await import('./options/read-moment.ts')
       const time = at === undefined ? undefined : readMoment(at, new Date(), 'past')
       const about = isClientCode(name) ? { code: name } : { name, code }
       const question = { ...about, type, client, classes, resolver, at: time }
       if (config === undefined) {
-        const { showExplanation } = await import('./show-explanation.ts')
+        const { showExplanation } = await import('./explain/show-explanation.ts')
         await showExplanation(clientOf(options), question, json)
       } else {
-        const { explainFile } = await import('./explain-file.ts')
+        const { explainFile } = await import('./explain/explain-file.ts')
         await explainFile(config, question, json)
       }
     })
@@ -154,10 +154,10 @@ function addAsking(program: Command): void {
     .option('--json', 'as JSON')
     .action(async (service: string | undefined, options: ApiOptions & StatusOptions) => {
       if (options.follow === true) {
-        const { followStatus } = await import('./follow-status.ts')
+        const { followStatus } = await import('./status/follow-status.ts')
         await followStatus(clientOf(options))
       }
-      const { showStatus } = await import('./show-status.ts')
+      const { showStatus } = await import('./status/show-status.ts')
       await showStatus(clientOf(options), { service, down: options.down, json: options.json })
     })
   withApi(program.command('history'))
@@ -167,7 +167,7 @@ function addAsking(program: Command): void {
     .option('--loads', 'show the load of each site instead, by hour')
     .option('--json', 'as JSON')
     .action(async (options: ApiOptions & HistoryWish) => {
-      const { showHistory } = await import('./show-history.ts')
+      const { showHistory } = await import('./status/show-history.ts')
       await showHistory(clientOf(options), options)
     })
   program

@@ -1,9 +1,9 @@
 import type { Problem } from '@windrose/dns'
 import type { BuildCache } from '@windrose/zone'
-import type { DocumentPath } from './document-path.ts'
-import type { FileReader } from './file-reader.ts'
-import type { Settings } from './schema.ts'
-import { type Finding, problemAt, type SourceDocument } from './source-document.ts'
+import type { FileReader } from './files/file-reader.ts'
+import type { Settings } from './schema/settings.ts'
+import type { DocumentPath } from './yaml/document-path.ts'
+import { type Finding, problemAt, type SourceDocument } from './yaml/source-document.ts'
 
 /** The state that all parts of the compilation share. Only the list of problems grows. */
 export interface Compilation {

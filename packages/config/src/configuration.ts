@@ -3,11 +3,11 @@ import type { Check, CheckRule, LoadField, ProbeTarget } from '@windrose/health'
 import type { Prefix } from '@windrose/ip'
 import type { Settings as NameServerSettings } from '@windrose/nameserver'
 import type { Endpoint, Service } from '@windrose/steering'
-import type { TransferredZone } from './compile-transfer.ts'
-import type { Role } from './control-tokens.ts'
-import type { HealthConfiguration } from './health-configuration.ts'
-import type { LogLevel } from './schema.ts'
-import type { SocketAddress } from './socket-address.ts'
+import type { Role } from './process/control-tokens.ts'
+import type { HealthConfiguration } from './process/health-configuration.ts'
+import type { LogLevel } from './schema/settings.ts'
+import type { SocketAddress } from './values/socket-address.ts'
+import type { TransferredZone } from './zones/compile-transfer.ts'
 
 /** windrose.yaml and all files that it names, checked and compiled: what `serve` runs on. Immutable. */
 export interface Configuration {

@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import { printProblems } from './print-problem.ts'
+import { printProblems } from './problems/print-problem.ts'
 import { readConfiguration } from './read-configuration.ts'
 
 test('the configuration of the demo is valid, without warnings', async () => {

@@ -1,7 +1,3 @@
-export { buildKey } from './build-key.ts'
-export { readChallengeName } from './compile-challenges.ts'
-export { includedAmong, updatedFiles } from './compile-databases.ts'
-export type { Secondaries } from './compile-secondaries.ts'
 export type {
   Configuration,
   ControlConfiguration,
@@ -10,26 +6,37 @@ export type {
   Site,
   ZoneSummary,
 } from './configuration.ts'
-export type { Grant, Role } from './control-tokens.ts'
-export { findToken, hasExpired, hashToken, type KeptToken, printTokens, readTokens } from './control-tokens.ts'
-export { type DocumentPath, entriesInOrder, positionOf, readDocument, type SourceDocument, tagAt } from './document.ts'
-export { printDuration, readDuration } from './duration.ts'
-export { findExposure } from './exposed-secret.ts'
-export { fetchByProxy, type Proxies, proxiesOf } from './fetch-by-proxy.ts'
-export { stampOf } from './file-content.ts'
-export type { FileContents, KnownFiles, Sandbox } from './file-reader.ts'
-export { configurationJsonSchema } from './json-schema.ts'
-export { printProblem, printProblems } from './print-problem.ts'
-export { readAreaKey } from './read-area-key.ts'
+export { type KeyTimes, keyState } from './dnssec/key-times.ts'
+export { readKeyFolder } from './dnssec/read-key-folder.ts'
+export { signWithKey } from './dnssec/sign-with-key.ts'
+export type { ConfiguredZone } from './dnssec/sign-zone.ts'
+export { ALGORITHMS, makeZoneKey, printZoneKey, readZoneKey, type ZoneKey } from './dnssec/zone-key.ts'
+export { DNSKEY_TTL, dsRdata } from './dnssec/zone-signing.ts'
+export { buildKey } from './files/build-key.ts'
+export { findExposure } from './files/exposed-secret.ts'
+export { stampOf } from './files/file-content.ts'
+export type { FileContents, KnownFiles, Sandbox } from './files/file-reader.ts'
+export { readRegularFile } from './files/read-regular-file.ts'
+export { includedAmong, updatedFiles } from './geo/compile-databases.ts'
+export { readAreaKey } from './geo/read-area-key.ts'
+export { printProblem, printProblems } from './problems/print-problem.ts'
+export type { Grant, Role } from './process/control-tokens.ts'
+export { findToken, hasExpired, hashToken, type KeptToken, printTokens, readTokens } from './process/control-tokens.ts'
+export { fetchByProxy, type Proxies, proxiesOf } from './process/fetch-by-proxy.ts'
+export { ROOT_SERVERS } from './process/root-servers.ts'
+export { defaultStateDir } from './process/state-dir.ts'
 export { readConfiguration } from './read-configuration.ts'
-export { readRegularFile } from './read-regular-file.ts'
-export { ROOT_SERVERS } from './root-servers.ts'
-export { signWithKey } from './sign-with-key.ts'
-export type { ConfiguredZone } from './sign-zone.ts'
-export { readServerAddress, readSocketAddress, SERVER_EXAMPLE, type SocketAddress } from './socket-address.ts'
-export { defaultStateDir } from './state-dir.ts'
-export { splitLogin } from './url-login.ts'
-export { type KeyTimes, keyState } from './zone-keys/key-times.ts'
-export { readKeyFolder } from './zone-keys/read-key-folder.ts'
-export { ALGORITHMS, makeZoneKey, printZoneKey, readZoneKey, type ZoneKey } from './zone-keys/zone-key.ts'
-export { DNSKEY_TTL, dsRdata } from './zone-keys/zone-signing.ts'
+export { configurationJsonSchema } from './schema/json-schema.ts'
+export { printDuration, readDuration } from './values/duration.ts'
+export { readServerAddress, readSocketAddress, SERVER_EXAMPLE, type SocketAddress } from './values/socket-address.ts'
+export { splitLogin } from './values/url-login.ts'
+export {
+  type DocumentPath,
+  entriesInOrder,
+  positionOf,
+  readDocument,
+  type SourceDocument,
+  tagAt,
+} from './yaml/document.ts'
+export { readChallengeName } from './zones/compile-challenges.ts'
+export type { Secondaries } from './zones/compile-secondaries.ts'

@@ -2,11 +2,11 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import fc from 'fast-check'
-import { printProblem } from './print-problem.ts'
+import { printProblem } from './problems/print-problem.ts'
 import { readConfiguration } from './read-configuration.ts'
-import { listProblems, readWritten, ZONE_FILE } from './written-configuration.arbitraries.ts'
+import { listProblems, readWritten, ZONE_FILE } from './testing/written-configuration.ts'
 
-const EXAMPLE = join(__dirname, 'fixtures/windrose.yaml')
+const EXAMPLE = join(__dirname, 'testing/example/windrose.yaml')
 
 describe('the example', () => {
   test('the example is valid, with a warning about the site without IPv6', async () => {
@@ -55,7 +55,7 @@ describe('the example', () => {
     })
     expect(configuration?.geo.rules).toHaveLength(1)
     expect(configuration?.geo.databases).toHaveLength(1)
-    expect(configuration?.files).toEqual([EXAMPLE, join(__dirname, 'fixtures/zones/gslb.example.com.zone')])
+    expect(configuration?.files).toEqual([EXAMPLE, join(__dirname, 'testing/example/zones/gslb.example.com.zone')])
   })
 
   test('the health table has one row for each endpoint, and there is one target for each thing to probe', async () => {
@@ -148,7 +148,7 @@ describe('any text', () => {
   beforeAll(() => {
     folder = mkdtempSync(join(tmpdir(), 'windrose-config-'))
     mkdirSync(join(folder, 'zones'))
-    const zone = readFileSync(join(__dirname, 'fixtures/zones/gslb.example.com.zone'))
+    const zone = readFileSync(join(__dirname, 'testing/example/zones/gslb.example.com.zone'))
     writeFileSync(join(folder, 'zones/gslb.example.com.zone'), zone)
   })
   afterAll(() => rmSync(folder, { recursive: true, force: true }))

@@ -4,16 +4,22 @@ import { BuildCache } from '@windrose/zone'
 import type { Compilation, ConfigurationOptions } from './compilation.ts'
 import { compileConfiguration } from './compile-configuration.ts'
 import type { Configuration } from './configuration.ts'
-import { createFileReader, type FileContents, type FileReader, type KnownFiles, type Sandbox } from './file-reader.ts'
-import { hideForeignText } from './hide-foreign-text.ts'
-import { includeParts } from './include-parts.ts'
-import { withMachineSettings } from './machine-settings.ts'
-import { readDocument } from './read-document.ts'
+import type { ConfiguredZone } from './dnssec/sign-zone.ts'
+import {
+  createFileReader,
+  type FileContents,
+  type FileReader,
+  type KnownFiles,
+  type Sandbox,
+} from './files/file-reader.ts'
+import { hideForeignText } from './problems/hide-foreign-text.ts'
+import { withMachineSettings } from './process/machine-settings.ts'
 import { readSettings } from './read-settings.ts'
-import type { ConfiguredZone } from './sign-zone.ts'
-import { problemAt } from './source-document.ts'
-import { lineAt, type SourceText, sourceText } from './source-text.ts'
-import { withTodaysKeys } from './with-todays-keys.ts'
+import { withTodaysKeys } from './schema/with-todays-keys.ts'
+import { includeParts } from './yaml/include-parts.ts'
+import { readDocument } from './yaml/read-document.ts'
+import { problemAt } from './yaml/source-document.ts'
+import { lineAt, type SourceText, sourceText } from './yaml/source-text.ts'
 
 /** The configuration, if it has no errors, and all problems including warnings. */
 export interface ReadConfiguration {

@@ -1,10 +1,10 @@
 import { suggestName } from '@windrose/dns'
 import type { z } from 'zod'
-import { allowedKeys } from './allowed-keys.ts'
-import { NAMED_SECTIONS } from './include-parts.ts'
-import { configurationSchema, type Settings } from './schema.ts'
-import { issueMessage, schemaFindings } from './schema-findings.ts'
-import type { Finding, SourceDocument } from './source-document.ts'
+import { allowedKeys } from './schema/allowed-keys.ts'
+import { issueMessage, schemaFindings } from './schema/findings.ts'
+import { configurationSchema, type Settings } from './schema/settings.ts'
+import { NAMED_SECTIONS } from './yaml/include-parts.ts'
+import type { Finding, SourceDocument } from './yaml/source-document.ts'
 
 /** The settings of a document, as far as its shape is valid. */
 interface ReadSettings {

@@ -1,8 +1,8 @@
 import type { FoundBody } from '@windrose/api'
 import type { JSX } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
+import { useAnswer } from './client/use-answer.ts'
 import { linkTo } from './route.ts'
-import { useAnswer } from './use-answer.ts'
 
 /** A search result. */
 interface Hit {

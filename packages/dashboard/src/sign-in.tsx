@@ -1,8 +1,8 @@
 import type { JSX, TargetedSubmitEvent } from 'preact'
 import { useState } from 'preact/hooks'
-import { Answer } from './answer.tsx'
-import { Dialog } from './dialog.tsx'
-import { useSession } from './session.ts'
+import { Answer } from './client/answer.tsx'
+import { useSession } from './client/session.ts'
+import { Dialog } from './common/dialog.tsx'
 
 /** Replaces the view if reading needs a role. */
 export function SignInView(): JSX.Element {

@@ -1,12 +1,12 @@
 import fc from 'fast-check'
 import { composeMessage } from './compose-message.ts'
-import { anyName, anyRr, similarName } from './dns.arbitraries.ts'
 import { HeaderFlag, type Message } from './message.ts'
 import type { Name } from './name.ts'
 import { readName } from './name-text.ts'
 import { parseMessage } from './parse-message.ts'
 import type { Rr } from './rr.ts'
 import { Rtype } from './rtype.ts'
+import { anyName, anyRr, similarName } from './testing/dns.ts'
 
 const name = (text: string): Name => readName(text) as Name
 

@@ -1,5 +1,4 @@
 import fc from 'fast-check'
-import { anyName, similarName } from './dns.arbitraries.ts'
 import {
   compareNames,
   concatNames,
@@ -16,6 +15,7 @@ import {
   ROOT,
 } from './name.ts'
 import { printName, readName } from './name-text.ts'
+import { anyName, similarName } from './testing/dns.ts'
 
 const name = (text: string): Name => readName(text) as Name
 

@@ -1,8 +1,8 @@
 import fc from 'fast-check'
-import { anyName } from './dns.arbitraries.ts'
 import { isName } from './name.ts'
 import { printName } from './name-text.ts'
 import { Reader } from './reader.ts'
+import { anyName } from './testing/dns.ts'
 
 describe('Reader', () => {
   test('reads numbers in network order', () => {

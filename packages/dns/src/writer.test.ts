@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
-import { anyName, similarName } from './dns.arbitraries.ts'
 import { equalNames, type Name } from './name.ts'
 import { printName, readName } from './name-text.ts'
 import { Reader } from './reader.ts'
+import { anyName, similarName } from './testing/dns.ts'
 import { Writer } from './writer.ts'
 
 const name = (text: string): Name => readName(text) as Name

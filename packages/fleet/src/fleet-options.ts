@@ -3,12 +3,12 @@ import type { Prober, ProberMemory } from '@windrose/agent'
 import type { LivedClock } from '@windrose/health'
 import type { ExchangeMemory, FleetKeys, Store, StoreProblem } from '@windrose/store'
 import type { Log } from '@windrose/system'
-import type { SavedInstructions } from './instructions.ts'
-import type { CountedAnswers } from './load-sharing.ts'
-import type { SavedPushes } from './pushes.ts'
-import type { RestoredFleet } from './read-saved-fleet.ts'
-import type { QueryRates } from './server-body.ts'
-import type { SavedVerdicts, Turn } from './verdicts.ts'
+import type { CountedAnswers } from './capacity/load-sharing.ts'
+import type { QueryRates } from './entries/server-body.ts'
+import type { SavedInstructions } from './instructions/instructions.ts'
+import type { SavedPushes } from './instructions/pushes.ts'
+import type { RestoredFleet } from './state/read-saved-fleet.ts'
+import type { SavedVerdicts, Turn } from './verdicts/verdicts.ts'
 
 /** State that survives a restart, in one file. */
 export interface SavedFleet extends SavedInstructions {

@@ -1,8 +1,8 @@
 import type { Override } from '@windrose/health'
-import { SharedMemory } from '../../store/src/memory-store.fixture.ts'
-import { createReporter } from './endpoint-report.ts'
-import { EPOCH, passTogether, TCP, TestServer } from './fleet.fixture.ts'
-import { foreseeLosses } from './survival.ts'
+import { SharedMemory } from '../../store/src/testing/memory-store.ts'
+import { foreseeLosses } from './problems/survival.ts'
+import { EPOCH, passTogether, TCP, TestServer } from './testing/fleet.ts'
+import { createReporter } from './verdicts/endpoint-report.ts'
 
 const drainOf = (id: string, site: string, change: Partial<Override> = {}): Override => {
   return {

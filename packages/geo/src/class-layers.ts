@@ -1,10 +1,10 @@
 import { BinaryTrie, type Prefix, SPECIAL_PURPOSE, type TrieRoots } from '@windrose/ip'
 import { SPECIAL_CLASS } from '@windrose/steering'
-import type { AreaIndex } from './area-index.ts'
+import type { AreaIndex } from './areas/area-index.ts'
 import type { ClassTable } from './class-table.ts'
 import { type MapSpec, phaseOf } from './map-spec.ts'
-import type { NetworkMap } from './network-map.ts'
 import type { Layer } from './overlay.ts'
+import type { NetworkMap } from './places/network-map.ts'
 
 /** A layer over the classes of places, for both address families. */
 export type ClassLayer = Layer & TrieRoots

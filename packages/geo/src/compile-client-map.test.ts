@@ -12,15 +12,15 @@ import {
 } from '@windrose/ip'
 import { type ClientMap, SPECIAL_CLASS } from '@windrose/steering'
 import fc from 'fast-check'
+import { matchRule } from './areas/match-rule.ts'
 import { compileClientMap, compileClientMaps } from './compile-client-map.ts'
-import { locate } from './locate.ts'
+import { SiteOrder } from './distance/site-order.ts'
 import type { MapSpec } from './map-spec.ts'
-import { matchRule } from './match-rule.ts'
-import { makeDatabase } from './mmdb.arbitraries.ts'
-import type { Database } from './mmdb-file.ts'
-import { anyAddress, anyNetwork, anyPrefix } from './networks.arbitraries.ts'
-import { mapPlaces } from './place-map.ts'
-import { SiteOrder } from './site-order.ts'
+import type { Database } from './mmdb/database.ts'
+import { locate } from './places/locate.ts'
+import { mapPlaces } from './places/place-map.ts'
+import { makeDatabase } from './testing/mmdb.ts'
+import { anyAddress, anyNetwork, anyPrefix } from './testing/networks.ts'
 
 /** Two sites: 0 in Paris, 1 in Virginia; site 2 has no coordinates, so only rules name it. */
 const SITES = [

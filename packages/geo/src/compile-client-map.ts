@@ -1,14 +1,14 @@
 import { BinaryTrie, buildPrefixTrie, type TrieRoots } from '@windrose/ip'
 import { type ClientMap, DEFAULT_AREA } from '@windrose/steering'
-import { AreaIndex } from './area-index.ts'
+import { AreaIndex } from './areas/area-index.ts'
 import { type ClassLayer, networkLayer, prefixLayer, ruleLayer, specialLayer } from './class-layers.ts'
 import { ClassTable } from './class-table.ts'
+import { SiteOrder } from './distance/site-order.ts'
+import { GLOBAL_VIEW, ViewOrder } from './distance/view-order.ts'
 import { learntLayer } from './learnt/learnt-layer.ts'
 import { learntAt, type MapSpec, mapSpecKey } from './map-spec.ts'
 import { copyLeaves, overlay } from './overlay.ts'
-import type { PlaceMap } from './place-map.ts'
-import { SiteOrder } from './site-order.ts'
-import { GLOBAL_VIEW, ViewOrder } from './view-order.ts'
+import type { PlaceMap } from './places/place-map.ts'
 
 /**
  * Compiles the map from client addresses to the classes that steering uses.

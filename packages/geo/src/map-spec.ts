@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto'
 import { type Prefix, printPrefix } from '@windrose/ip'
-import { type AreaTable, matcherKey } from './area-table.ts'
+import { type AreaTable, matcherKey } from './areas/area-table.ts'
+import type { PlacedSite } from './distance/site-order.ts'
+import { GLOBAL_VIEW, type ViewSpec } from './distance/view-order.ts'
 import type { LearntMap } from './learnt/learnt-map.ts'
-import type { PlacedSite } from './site-order.ts'
-import { GLOBAL_VIEW, type ViewSpec } from './view-order.ts'
 
 /** Everything that a client map depends on, except the databases. Plain data: it can be sent to another thread. */
 export interface MapSpec {

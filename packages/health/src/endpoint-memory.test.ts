@@ -10,7 +10,7 @@ import {
   returnedAt,
   saveMemory,
 } from './endpoint-memory.ts'
-import { Word } from './word.ts'
+import { Word } from './target-state.ts'
 
 const MINUTE = 60_000
 /** A time long after the start. */

@@ -1,5 +1,5 @@
 import { BEAT_MS } from './beat.ts'
-import { isUpWord, Word } from './word.ts'
+import { isUpWord, Word } from './target-state.ts'
 
 /**
  * The history of one endpoint as seen from one vantage. It survives changed checks, reloads and restarts. Times are milliseconds

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
-import { drainAfterFall } from './drain-after-fall.ts'
 import { EMPTY_SET, type GrowingSet, listInForce, listPlanned, mergeSets, tidySet } from './growing-set.ts'
-import type { Override } from './override.ts'
+import { drainAfterFall } from './overrides/drain-after-fall.ts'
+import type { Override } from './overrides/override.ts'
 
 const DAY = 86_400_000
 const made = (id: string, expiresAt?: number): Override => {

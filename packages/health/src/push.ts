@@ -1,4 +1,4 @@
-import { Word } from './word.ts'
+import { Word } from './target-state.ts'
 
 export const PUSH_STATUSES = ['ok', 'warning', 'critical'] as const
 export type PushStatus = (typeof PUSH_STATUSES)[number]

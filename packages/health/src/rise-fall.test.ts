@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { type Eye, isInTransition, type RiseFallRule, see, UNSEEN } from './rise-fall.ts'
-import { isUpWord, Word } from './word.ts'
+import { isUpWord, Word } from './target-state.ts'
 
 const OUTCOMES = { S: 'success', F: 'failure', I: 'inconclusive' } as const
 

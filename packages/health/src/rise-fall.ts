@@ -1,6 +1,6 @@
-import type { Check } from './check.ts'
-import type { ProbeResult } from './probe-result.ts'
-import { Word } from './word.ts'
+import type { Check } from './checks/check.ts'
+import { Word } from './target-state.ts'
+import type { ProbeResult } from './targets/probe-result.ts'
 
 /** The state of one target as seen by one witness. */
 export interface Eye {

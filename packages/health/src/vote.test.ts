@@ -1,6 +1,6 @@
 import fc from 'fast-check'
+import { packWords, unpackWords, Word } from './target-state.ts'
 import { countVotes, type Voice, vantageView } from './vote.ts'
-import { packWords, unpackWords, Word } from './word.ts'
 
 const LETTERS = ['?', 'U', 'D', 'F']
 const wordsOf = (text: string): Uint8Array => Uint8Array.from(text, (letter) => LETTERS.indexOf(letter))

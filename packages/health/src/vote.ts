@@ -1,4 +1,4 @@
-import { isUpWord, Word } from './word.ts'
+import { isUpWord, Word } from './target-state.ts'
 
 /** The report of a witness with a vote: it has written something new within SILENCE_MS, and is not cut off. */
 export interface Voice {

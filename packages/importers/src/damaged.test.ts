@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import fc from 'fast-check'
 import { type ImportSource, importFrom } from './import.ts'
 import type { ImportOptions } from './import-options.ts'
-import { CITY } from './imported.fixture.ts'
+import { CITY } from './testing/imported.ts'
 
 const FIXTURES = join(__dirname, '../fixtures')
 

@@ -1,4 +1,4 @@
-import { imported } from './imported.fixture.ts'
+import { imported } from './testing/imported.ts'
 
 const ZONE = '@ SOA ns1 hostmaster 1 7200 1800 86400 60\n@ NS ns1\nns1 A 192.0.2.53\n'
 

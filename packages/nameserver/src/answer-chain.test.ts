@@ -1,6 +1,6 @@
 import { Rcode } from '@windrose/dns'
-import { ask, SOA, STEERED_SOA, scene, told } from './example-org.arbitraries.ts'
-import { lines, Scene, scope } from './scene.arbitraries.ts'
+import { ask, SOA, STEERED_SOA, scene, told } from './testing/example-org.ts'
+import { lines, Scene, scope } from './testing/scene.ts'
 
 describe('CNAME chains', () => {
   test.each<[string, string[]]>([

@@ -1,6 +1,6 @@
 import { Rtype } from '@windrose/dns'
 import { Counter } from './counters.ts'
-import { Scene } from './scene.arbitraries.ts'
+import { Scene } from './testing/scene.ts'
 
 const scene = (): Scene =>
   new Scene({

@@ -1,8 +1,8 @@
 import { Found, type Lookup, zoneCount } from '@windrose/zone'
 import { Counter, TYPE_CELLS } from './counters.ts'
 import type { Exchange } from './exchange.ts'
-import type { Client } from './identify-client.ts'
 import type { Snapshot } from './snapshot.ts'
+import type { Client } from './steered/identify-client.ts'
 
 /** The parts of a Runtime that counting uses. */
 interface Counting {

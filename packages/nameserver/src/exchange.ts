@@ -1,5 +1,5 @@
-import { Query } from './query.ts'
-import { Reply } from './reply.ts'
+import { Query } from './wire/query.ts'
+import { Reply } from './wire/reply.ts'
 
 /**
  * One query and the buffer for its response, as a transport passes them to `respond`.

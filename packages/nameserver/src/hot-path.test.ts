@@ -1,5 +1,5 @@
 import { respond } from './respond.ts'
-import { composeQuery, exchangeOf, makeKey, type QueryParts, Scene } from './scene.arbitraries.ts'
+import { composeQuery, exchangeOf, makeKey, type QueryParts, Scene } from './testing/scene.ts'
 
 const scene = new Scene({
   zones: {

@@ -1,5 +1,5 @@
 import dns2 from 'dns2'
-import { composeQuery, Scene } from './scene.arbitraries.ts'
+import { composeQuery, Scene } from './testing/scene.ts'
 
 /** Another implementation parses our responses. This mainly tests name compression, which it decodes independently. */
 

@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { prefetch } from './prefetch.ts'
 import { BATCH_MAX, type PacketBatch } from './prefetch-state.ts'
-import { composeQuery, Scene } from './scene.arbitraries.ts'
-import { anyPacket, anyScene } from './worlds.arbitraries.ts'
+import { composeQuery, Scene } from './testing/scene.ts'
+import { anyPacket, anyScene } from './testing/worlds.ts'
 
 const STRIDE = 1600
 

@@ -1,10 +1,10 @@
 import { EdnsOption, Rtype } from '@windrose/dns'
 import { firstEntry, touchEntry } from '@windrose/ip'
 import { likelySlot, likelyZone, NO_NODE, prefetchNodes, scanQname } from '@windrose/zone'
-import { Body, bodyWord } from './body-image.ts'
-import { HEADER_LENGTH } from './parse-query.ts'
 import type { PacketBatch, PrefetchState } from './prefetch-state.ts'
 import type { Runtime } from './runtime.ts'
+import { Body, bodyWord } from './static/body-image.ts'
+import { HEADER_LENGTH } from './wire/parse-query.ts'
 
 /**
  * Loads the data that the queries of a batch will need into the processor's caches, before the first of them is answered.

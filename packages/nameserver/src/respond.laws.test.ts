@@ -5,9 +5,9 @@ import fc from 'fast-check'
 import type { Answer } from './answer.ts'
 import { viewOf } from './exchange.ts'
 import { respond } from './respond.ts'
-import { composeQuery, exchangeOf, parse, type QueryParts, type Scene, scope } from './scene.arbitraries.ts'
-import { negativeAnswer, rrsetAnswer } from './static-answer.ts'
-import { anyClient, anyPacket, anyQueryParts, anyQuestion, anyScene } from './worlds.arbitraries.ts'
+import { negativeAnswer, rrsetAnswer } from './static/static-answer.ts'
+import { composeQuery, exchangeOf, parse, type QueryParts, type Scene, scope } from './testing/scene.ts'
+import { anyClient, anyPacket, anyQueryParts, anyQuestion, anyScene } from './testing/worlds.ts'
 
 describe('for any octets', () => {
   test('only packets that are too short and responses get no answer; all others get a response to their query within its size limit', () => {

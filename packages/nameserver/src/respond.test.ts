@@ -1,7 +1,7 @@
 import { EdnsOption, Rtype } from '@windrose/dns'
-import { ask, SOA, STEERED_SOA, scene, told } from './example-org.arbitraries.ts'
-import { lines, nameOf, type QueryParts, Scene, scope } from './scene.arbitraries.ts'
-import type { ServiceSource } from './scene-services.arbitraries.ts'
+import { ask, SOA, STEERED_SOA, scene, told } from './testing/example-org.ts'
+import { lines, nameOf, type QueryParts, Scene, scope } from './testing/scene.ts'
+import type { ServiceSource } from './testing/scene-services.ts'
 
 describe('records of the zone', () => {
   test.each<[string, string[]]>([

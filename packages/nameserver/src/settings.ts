@@ -1,6 +1,6 @@
 import type { PrefixList } from '@windrose/ip'
-import type { RateLimit } from './gain-limit.ts'
-import type { TsigKey } from './tsig.ts'
+import type { RateLimit } from './protection/gain-limit.ts'
+import type { TsigKey } from './protection/tsig.ts'
 
 /** How the server answers, apart from the content of its zones. Constant for the life of a snapshot. */
 export interface Settings {

@@ -1,8 +1,8 @@
 import type { Name } from '@windrose/dns'
 import type { ClientMap, HealthTable, Service, SiteShares } from '@windrose/steering'
 import type { BlockList, ZoneSet } from '@windrose/zone'
+import type { Signing } from './dnssec/signing.ts'
 import type { Settings } from './settings.ts'
-import type { Signing } from './signing.ts'
 import type { ZoneCopy } from './zone-copy.ts'
 
 /** The latest resolved addresses of a name outside our zones. */

@@ -1,7 +1,7 @@
 import type { PrefixList } from '@windrose/ip'
 import type { ZoneImage } from '@windrose/zone'
-import type { ZoneSigner } from './signing.ts'
-import type { TsigKey } from './tsig.ts'
+import type { ZoneSigner } from './dnssec/signing.ts'
+import type { TsigKey } from './protection/tsig.ts'
 
 /** A zone as other name servers transfer it. Nothing in it depends on health or on the client. */
 export interface ZoneCopy {

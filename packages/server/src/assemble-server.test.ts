@@ -6,11 +6,11 @@ import { join } from 'node:path'
 import type { Answering, AnsweringOptions } from '@windrose/answering'
 import { pino } from 'pino'
 import { eventually, Running, WINDROSE } from '../../../test/support/processes.ts'
-import { RedisServer } from '../../store/src/redis-server.fixture.ts'
+import { RedisServer } from '../../store/src/testing/redis-server.ts'
 import { assembleServer } from './assemble-server.ts'
 import type { RunningServer } from './running-server.ts'
-import { inlineCompiler, ZONE } from './server.fixture.ts'
 import type { AssemblyOptions } from './start-options.ts'
+import { inlineCompiler, ZONE } from './testing/server.ts'
 
 /** Replaces the threads. */
 class RecordedAnswering {

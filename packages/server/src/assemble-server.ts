@@ -3,19 +3,19 @@ import { checkListen, chooseTransport, printListenAddress } from '@windrose/answ
 import { printBuild } from '@windrose/api'
 import type { Fleet, Problems } from '@windrose/fleet'
 import { Value } from '@windrose/system'
-import { Closers } from './closers.ts'
 import { followGrants } from './control/access/follow-grants.ts'
 import { createControl } from './control/open-control.ts'
 import { compileFirst, followToken } from './first-load.ts'
 import { findBeginning, refuseSecond } from './hand-over/begin.ts'
-import type { Logger } from './log.ts'
+import type { Logger } from './log/log.ts'
 import { openParts } from './open-parts.ts'
+import { Closers } from './process/closers.ts'
+import { BUILD } from './process/version.ts'
 import { runServer } from './run-server.ts'
 import type { RunningServer } from './running-server.ts'
 import type { AssemblyOptions } from './start-options.ts'
 import { makeStateDir } from './state/state-dir.ts'
 import { lockStateDir } from './state/state-lock.ts'
-import { BUILD } from './version.ts'
 
 /** Assembles a server in the order of the dependencies of its parts. If a step fails, the steps before it are undone. */
 export async function assembleServer(options: AssemblyOptions): Promise<RunningServer> {

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { pino } from 'pino'
-import { Closers } from './closers.ts'
 import { followToken } from './first-load.ts'
+import { Closers } from './process/closers.ts'
 import { tokenFile } from './state/token.ts'
 
 test('a new token is accepted without a restart; if it is unusable, the last one stays valid', async () => {

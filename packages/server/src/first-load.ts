@@ -1,8 +1,8 @@
 import type { Compiled } from '@windrose/snapshot'
 import { ConfigurationRefused, logProblems, StartRefused } from '@windrose/snapshot'
 import { followFile } from '@windrose/system'
-import type { Closers } from './closers.ts'
-import type { Logger } from './log.ts'
+import type { Logger } from './log/log.ts'
+import type { Closers } from './process/closers.ts'
 import type { AssemblyOptions } from './start-options.ts'
 import { keepToken, obtainToken, readToken, tokenFile } from './state/token.ts'
 

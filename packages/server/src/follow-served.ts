@@ -2,7 +2,7 @@ import type { Answering } from '@windrose/answering'
 import type { Fleet, Found } from '@windrose/fleet'
 import type { Compiled, Served } from '@windrose/snapshot'
 import type { Source } from '@windrose/system'
-import type { Logger } from './log.ts'
+import type { Logger } from './log/log.ts'
 import { warnOfOverrides } from './warn-of-overrides.ts'
 
 interface Parts {

@@ -1,11 +1,11 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { createGeneration } from '@windrose/snapshot'
+import { TransitionLog } from './incidents/transition-log.ts'
 import { openFleet, STATE_FILE } from './open-fleet.ts'
 import { watchedOf } from './open-parts.ts'
-import { openFixture } from './server.fixture.ts'
 import { makeStateDir } from './state/state-dir.ts'
-import { TransitionLog } from './transition-log.ts'
+import { openFixture } from './testing/server.ts'
 
 test('during a takeover only the old server writes the state file, so a failed takeover loses no drain', async () => {
   const { served, fleet: old, log, close } = await openFixture()

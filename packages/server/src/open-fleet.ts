@@ -13,13 +13,13 @@ import {
 } from '@windrose/fleet'
 import { BEAT_MS, judgeRule, LivedClock, NO_MEMORY, NOT_BEFORE_MS, saveMemory, Word } from '@windrose/health'
 import { openRedis, type Store } from '@windrose/store'
-import { followKeys } from './follow-keys.ts'
-import type { Logger } from './log.ts'
+import { type TransitionLog, VERDICT_WORDS } from './incidents/transition-log.ts'
+import type { Logger } from './log/log.ts'
 import { startProberThread } from './prober/prober-thread.ts'
+import { COMMIT, VERSION } from './process/version.ts'
 import { readCheckedFile, writeCheckedFile } from './state/checked-file.ts'
 import { obtainServerName } from './state/server-name.ts'
-import { type TransitionLog, VERDICT_WORDS } from './transition-log.ts'
-import { COMMIT, VERSION } from './version.ts'
+import { followKeys } from './zones/follow-keys.ts'
 
 export interface OpenedFleet {
   readonly fleet: Fleet

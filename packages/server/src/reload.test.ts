@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { makeZoneKey, printZoneKey, type ZoneKey } from '@windrose/config'
 import { type Name, nameKey, readName } from '@windrose/dns'
 import { cellVerdict, Verdict } from '@windrose/steering'
-import { CONFIG, inlineCompiler, openFixture, type ServerFixture, ZONE } from './server.fixture.ts'
+import { CONFIG, inlineCompiler, openFixture, type ServerFixture, ZONE } from './testing/server.ts'
 
 let server: ServerFixture
 

@@ -1,7 +1,7 @@
 import type { Answering, AnsweringOptions, TransportWish } from '@windrose/answering'
 import type { AddedEndpoint, Compiler } from '@windrose/snapshot'
 import type { Source } from '@windrose/system'
-import type { Logger } from './log.ts'
+import type { Logger } from './log/log.ts'
 
 /** Options for the start of a server. */
 export interface StartOptions {

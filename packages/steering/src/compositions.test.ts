@@ -1,9 +1,9 @@
 import fc from 'fast-check'
-import { anyComposition } from './compositions.arbitraries.ts'
 import { decide } from './decide.ts'
 import { type Decision, VARIANTS_MAX } from './decision.ts'
-import { anyClient } from './scenes.arbitraries.ts'
 import type { Family } from './service.ts'
+import { anyComposition } from './testing/compositions.ts'
+import { anyClient } from './testing/scenes.ts'
 
 const anyQuestion = fc.record({
   composition: anyComposition,

@@ -2,8 +2,8 @@ import { UNPLACED } from './client-class.ts'
 import { decide } from './decide.ts'
 import type { Decision } from './decision.ts'
 import { healthCell, STABILITY_MAX, Verdict } from './health-table.ts'
-import { placedAt, probabilities, type Scene, scene, served, table } from './scenes.arbitraries.ts'
 import type { Family, Service, Step } from './service.ts'
+import { placedAt, probabilities, type Scene, scene, served, table } from './testing/scenes.ts'
 
 const ask = ({ service, health }: Scene, family: Family = 'ipv4', client = UNPLACED): Decision =>
   decide(service, family, client, health)

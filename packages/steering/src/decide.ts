@@ -1,13 +1,13 @@
 import type { ClientClass } from './client-class.ts'
 import type { Decision } from './decision.ts'
+import { listLeftOut } from './explain/left-out.ts'
+import { type Findings, type Question, writeTrace } from './explain/trace.ts'
 import type { HealthTable } from './health-table.ts'
-import { judgeFamily } from './judge-family.ts'
-import { judgeTogether } from './judge-together.ts'
-import { listLeftOut } from './left-out.ts'
-import { rampUp } from './ramp-up.ts'
+import { judgeFamily } from './pools/evaluate-family.ts'
+import { judgeTogether } from './pools/evaluate-together.ts'
+import { rampUp } from './pools/ramp-up.ts'
+import type { SiteShares } from './pools/site-shares.ts'
 import type { Family, Service } from './service.ts'
-import type { SiteShares } from './site-shares.ts'
-import { type Findings, type Question, writeTrace } from './trace.ts'
 
 /**
  * Decides what a service answers to a class of clients: which addresses, with which shares, for how long, for whom, and why.

@@ -13,7 +13,7 @@ import {
   STABILITY_MAX,
   Verdict,
 } from './health-table.ts'
-import { table } from './scenes.arbitraries.ts'
+import { table } from './testing/scenes.ts'
 
 describe('a cell', () => {
   test.each([

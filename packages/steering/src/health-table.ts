@@ -1,4 +1,4 @@
-import type { RampStep } from './ramp.ts'
+import type { RampStep } from './pools/ramp.ts'
 
 /**
  * All verdicts by endpoint index, in the form that steering reads: one 32-bit cell for each endpoint and view.

@@ -1,11 +1,10 @@
-export { allSteps } from './all-steps.ts'
-export { BUCKETS, bucketOf, bucketSeed } from './client-bucket.ts'
+export { BUCKETS, bucketOf, bucketSeed } from './answers/client-bucket.ts'
+export { mixHash } from './answers/mix-hash.ts'
+export { type Move, movesBetween, NOBODY, type Outcome, outcomeOf, outcomeOfVariant } from './answers/outcome.ts'
 export { type ClientClass, DEFAULT_AREA, UNPLACED } from './client-class.ts'
 export { type ClientMap, SPECIAL_CLASS } from './client-map.ts'
 export { decide } from './decide.ts'
 export type { Decision, Stage, Variant } from './decision.ts'
-export { avoidedPools, failedPools, troubledPools } from './failed-pools.ts'
-export { listFences } from './fences.ts'
 export {
   cellStability,
   cellVerdict,
@@ -21,8 +20,9 @@ export {
   VERDICT_MASK,
   Verdict,
 } from './health-table.ts'
-export { mixHash } from './mix-hash.ts'
-export { type Move, movesBetween, NOBODY, type Outcome, outcomeOf, outcomeOfVariant } from './outcome.ts'
-export { FULL_RAMP, type RampStep } from './ramp.ts'
+export { allSteps } from './policies/all-steps.ts'
+export { listFences } from './policies/fences.ts'
+export { avoidedPools, failedPools, troubledPools } from './pools/failed-pools.ts'
+export { FULL_RAMP, type RampStep } from './pools/ramp.ts'
+export { createSiteShares, type SiteShares, WHOLE } from './pools/site-shares.ts'
 export type { DrawKind, Endpoint, Family, GeoArea, Pool, Service, Step } from './service.ts'
-export { createSiteShares, type SiteShares, WHOLE } from './site-shares.ts'

@@ -1,9 +1,9 @@
 import { decide } from './decide.ts'
 import { VARIANTS_MAX } from './decision.ts'
-import { failedPools } from './failed-pools.ts'
 import { healthCell, STABILITY_MAX, Verdict } from './health-table.ts'
-import { placedAt, probabilities, scene, served, table } from './scenes.arbitraries.ts'
+import { failedPools } from './pools/failed-pools.ts'
 import type { Endpoint, Pool, Service } from './service.ts'
+import { placedAt, probabilities, scene, served, table } from './testing/scenes.ts'
 
 /** `eu` and `us` are services of two endpoints each; `web` has a pool for each of them and one endpoint of its own, `w1`. */
 function family(verdicts: string, changes: { web?: Partial<Service>; eu?: Partial<Service> } = {}) {

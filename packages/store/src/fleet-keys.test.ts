@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { followFile } from '@windrose/system'
 import { printFleetKeys, readFleetKeys } from './fleet-keys.ts'
 import { printPublicKey, readPrivateKey } from './signing-key.ts'
-import { until } from './until.fixture.ts'
+import { until } from './testing/until.ts'
 
 const [one, two, three] = [1, 2, 3].map(() => generateKeyPairSync('ed25519').publicKey) as [
   KeyObject,

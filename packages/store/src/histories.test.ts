@@ -1,7 +1,7 @@
 import { SILENCE_MS } from '@windrose/health'
 import fc from 'fast-check'
-import type { SharedMemory } from './memory-store.fixture.ts'
-import { AMS, ORD, PROBE, type Process, SIN, World } from './world.fixture.ts'
+import type { SharedMemory } from './testing/memory-store.ts'
+import { AMS, ORD, PROBE, type Process, SIN, World } from './testing/world.ts'
 
 const KEYS = [AMS, ORD, SIN, PROBE]
 const STORES = 3

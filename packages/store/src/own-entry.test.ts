@@ -1,4 +1,4 @@
-import { AMS, ORD, type Process, World } from './world.fixture.ts'
+import { AMS, ORD, type Process, World } from './testing/world.ts'
 
 let world: World
 beforeEach(() => {

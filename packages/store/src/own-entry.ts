@@ -1,7 +1,7 @@
 import type { KeyObject } from 'node:crypto'
 import { BEAT_MS, SILENCE_MS } from '@windrose/health'
 import { isNewer, type Part, printVersions, readBeat, readPart, type Version } from './entry.ts'
-import type { Seal } from './seal.ts'
+import type { Seal } from './entry-signer.ts'
 import type { ReadValue, StoreEntry } from './store.ts'
 
 /** The state of this process's entry in one store. */

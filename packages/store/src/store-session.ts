@@ -1,7 +1,7 @@
 import { BEAT_MS } from '@windrose/health'
-import type { Heard } from './heard.ts'
-import type { HeardEntries, Shelf } from './heard-entries.ts'
 import { newOwnPlace, type OwnEntry } from './own-entry.ts'
+import type { HeardEntries, Shelf } from './peer-entries.ts'
+import type { Heard } from './peer-entry.ts'
 import { CONNECTING, type Store } from './store.ts'
 import { type Later, Throttle } from './throttle.ts'
 

@@ -4,16 +4,17 @@
  * `ZoneBuilder` takes records, checks them and writes the image; `linkZones` puts images together; `lookup` finds what answers a
  * question. Read image-layout.ts first, then lookup.ts.
  */
-export { type Block, type BlockList, Blocks, createBlock, listBlocks } from './block.ts'
-export { BuildCache, type KeptBuilds } from './build-cache.ts'
-export { type BuiltZone, buildZone, ZoneBuilder, type ZoneSource } from './build-zone.ts'
-export { CanonicalKey } from './canonical-key.ts'
-export { checkZones } from './check-zones.ts'
-export { dropHints } from './drop-hints.ts'
-export { rebuildZone, withSerial, zoneRecords } from './edit-zone.ts'
-export { findNsec } from './find-nsec.ts'
-export { grown } from './grow.ts'
-export { hashName } from './hash-name.ts'
+
+export { BuildCache, type KeptBuilds } from './build/build-cache.ts'
+export { type BuiltZone, buildZone, ZoneBuilder, type ZoneSource } from './build/build-zone.ts'
+export { CanonicalKey } from './build/canonical-key.ts'
+export { dropHints } from './build/drop-hints.ts'
+export { rebuildZone, withSerial, zoneRecords } from './build/edit-zone.ts'
+export { grown } from './build/grow.ts'
+export { APEX } from './build/name-table.ts'
+export { RrsetHash } from './build/rrset-hash.ts'
+export { checkZones } from './checks/check-zones.ts'
+export { type Block, type BlockList, Blocks, createBlock, listBlocks } from './image/block.ts'
 export {
   apexLength,
   isSignedZone,
@@ -38,13 +39,13 @@ export {
   rrsetTtl,
   rrsetType,
   zoneSoa,
-} from './image.ts'
-export type { ZoneImage } from './image-layout.ts'
-export { nodeName, ownerName, rdataOf, rrsetRecords } from './image-records.ts'
-export { createLookup, Found, findName, type Lookup, lookup, lookupName, recordsAt } from './lookup.ts'
-export { APEX } from './name-table.ts'
-export { likelySlot, likelyZone, NO_NODE, prefetchNodes } from './prefetch.ts'
-export { QnameScan, scanName, scanQname } from './qname-scan.ts'
-export { RrsetHash } from './rrset-hash.ts'
+} from './image/image.ts'
+export type { ZoneImage } from './image/layout.ts'
+export { nodeName, ownerName, rdataOf, rrsetRecords } from './image/records.ts'
+export { findNsec } from './lookup/find-nsec.ts'
+export { hashName } from './lookup/hash-name.ts'
+export { createLookup, Found, findName, type Lookup, lookup, lookupName, recordsAt } from './lookup/lookup.ts'
+export { likelySlot, likelyZone, NO_NODE, prefetchNodes } from './lookup/prefetch.ts'
+export { QnameScan, scanName, scanQname } from './lookup/qname-scan.ts'
 export { type CompiledZone, isChallenge, type SteeredName, type Zone } from './zone.ts'
 export { childApexes, linkZones, openZones, type ZoneSet, type Zones, zoneCount } from './zone-set.ts'

@@ -1,5 +1,5 @@
 import { type Name, type Position, Rtype } from '@windrose/dns'
-import type { ZoneImage } from './image-layout.ts'
+import type { ZoneImage } from './image/layout.ts'
 
 /** A zone that has passed its checks. Never edited. */
 export interface Zone extends CompiledZone {

@@ -1,5 +1,5 @@
 import { ambientFrom, Runtime, respond } from '@windrose/nameserver'
-import { composeQuery, exchangeOf, type QueryParts, Scene } from '../../../nameserver/src/scene.arbitraries.ts'
+import { composeQuery, exchangeOf, type QueryParts, Scene } from '../../../nameserver/src/testing/scene.ts'
 import { WORKER_CELLS, WorkerCell } from '../transport/worker-cells.ts'
 import { printLoggedQuery } from './print-logged-query.ts'
 import { QueryRecorder } from './query-recorder.ts'

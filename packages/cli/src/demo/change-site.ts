@@ -1,5 +1,5 @@
 import { readConfiguration } from '@windrose/config'
-import { ControlClient } from '../control-client.ts'
+import { ControlClient } from '../client/control-client.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print } from '../output.ts'
 import { demoFile } from './demo-file.ts'

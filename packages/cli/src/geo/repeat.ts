@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process'
 import { setTimeout as wait } from 'node:timers/promises'
-import { readDurationOption } from '../duration-option.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
+import { readDurationOption } from '../options/duration-option.ts'
 import { say } from '../output.ts'
 
 /**

@@ -13,9 +13,9 @@ import {
 } from '@windrose/geo'
 import { isSpecialPurpose } from '@windrose/ip'
 import { replaceFileSync } from '@windrose/system'
+import { sayProblems } from '../check/say-problems.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, printJson, say } from '../output.ts'
-import { sayProblems } from '../say-problems.ts'
 import { readLines } from './read-lines.ts'
 import { SampleReader } from './read-sample.ts'
 

@@ -1,6 +1,6 @@
 import type { TrafficBody } from '@windrose/api'
 import { percent, queryCount, queryRate, trafficWords } from '@windrose/api'
-import type { ControlClient } from '../control-client.ts'
+import type { ControlClient } from '../client/control-client.ts'
 import { print, printJson, table } from '../output.ts'
 import { numberTable } from '../what-if/number-table.ts'
 

@@ -1,5 +1,5 @@
 import { type Command, InvalidArgumentError, Option } from 'commander'
-import { type ApiOptions, clientOf, withApi } from '../api-options.ts'
+import { type ApiOptions, clientOf, withApi } from '../client/api-options.ts'
 import type { TopWish } from './show-top.ts'
 
 export function addTop(program: Command): void {

@@ -1,9 +1,9 @@
 import { readConfiguration } from '@windrose/config'
 import { ConfigurationRefused } from '@windrose/snapshot'
-import { type ControlClient, Forbidden } from '../control-client.ts'
+import { sayProblems } from '../check/say-problems.ts'
+import { type ControlClient, Forbidden } from '../client/control-client.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { withForeignTexts } from '../output.ts'
-import { sayProblems } from '../say-problems.ts'
 
 /**
  * Runs a what-if question on a configuration, without a server. Problems of the configuration are printed as `check` prints them.

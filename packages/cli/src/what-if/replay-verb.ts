@@ -1,7 +1,7 @@
 import { resolve } from 'node:path'
 import type { ReplayBody, ReplayRequest } from '@windrose/api'
 import { replayFromFile } from '@windrose/what-if'
-import type { ControlClient } from '../control-client.ts'
+import type { ControlClient } from '../client/control-client.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, printJson, say } from '../output.ts'
 import { fromConfiguration, fromServer } from './from-configuration.ts'

@@ -1,5 +1,5 @@
 import { type Command, Option } from 'commander'
-import { type ApiOptions, clientOf, withApi } from '../api-options.ts'
+import { type ApiOptions, clientOf, withApi } from '../client/api-options.ts'
 import type { ReplayWish } from './replay-verb.ts'
 import type { SimulationWish } from './simulate-verb.ts'
 

@@ -1,8 +1,8 @@
 import type { TrafficBody } from '@windrose/api'
 import { clock, duration, hourMinute, queryRate } from '@windrose/api'
 import type { JSX } from 'preact'
-import { Chip } from '../site-table.tsx'
-import { scaleTime } from '../time-scale.ts'
+import { scaleTime } from '../common/time-scale.ts'
+import { Chip } from '../now/site-table.tsx'
 import { type Layer, rateTicks, stackRates } from './stack-rates.ts'
 import type { TrafficMark } from './traffic-marks.ts'
 

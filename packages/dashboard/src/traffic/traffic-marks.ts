@@ -1,5 +1,5 @@
 import type { AuditBody, IncidentBody } from '@windrose/api'
-import { layLanes } from '../lanes.ts'
+import { layLanes } from '../timeline/lanes.ts'
 
 /** An incident or a drain, in epoch milliseconds. */
 export interface TrafficMark {

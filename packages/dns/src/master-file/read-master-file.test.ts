@@ -1,11 +1,11 @@
 import fc from 'fast-check'
-import { anyName, anyRr } from '../dns.arbitraries.ts'
 import { type Name, nameKey } from '../name.ts'
 import { readName } from '../name-text.ts'
 import { printRr } from '../print-rr.ts'
 import type { Problem } from '../problem.ts'
 import { canonicalRdata } from '../rdata/parse-rdata.ts'
 import type { Rr } from '../rr.ts'
+import { anyName, anyRr } from '../testing/dns.ts'
 import { readMasterFile } from './read-master-file.ts'
 import type { Include } from './reading.ts'
 

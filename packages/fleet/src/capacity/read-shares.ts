@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { fieldsOf } from '../fields-of.ts'
+import { fieldsOf } from '../entries/fields-of.ts'
 import type { CapacityState } from './step-capacity.ts'
 
 const FIGURE = z.number()

@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { type PlayedClients, PlayedWorld, STEP_S, siteName } from './played-world.arbitraries.ts'
+import { type PlayedClients, PlayedWorld, STEP_S, siteName } from '../testing/played-world.ts'
 import { type CapacityState, MOST_MOVED, NOBODY_MOVED, stepCapacity } from './step-capacity.ts'
 
 interface Day {

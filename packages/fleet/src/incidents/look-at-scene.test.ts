@@ -1,5 +1,5 @@
 import type { Override } from '@windrose/health'
-import { EPOCH, TestServer } from '../fleet.fixture.ts'
+import { EPOCH, TestServer } from '../testing/fleet.ts'
 import type { Incident } from './incident.ts'
 import { SceneWatch } from './look-at-scene.ts'
 import { stepIncidents } from './step-incidents.ts'

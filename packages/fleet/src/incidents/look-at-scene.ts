@@ -9,9 +9,9 @@ import {
   Verdict,
 } from '@windrose/steering'
 import { minOf } from '@windrose/system'
-import { createReporter } from '../endpoint-report.ts'
 import type { Fleet } from '../fleet.ts'
-import type { WatchedEndpoint } from '../watched.ts'
+import { createReporter } from '../verdicts/endpoint-report.ts'
+import type { WatchedEndpoint } from '../verdicts/watched.ts'
 import type { ChangedServer } from './incident.ts'
 import type { AvoidedPool, Scene } from './step-incidents.ts'
 

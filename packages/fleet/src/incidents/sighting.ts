@@ -1,6 +1,6 @@
 import { BEAT_MS, isUpWord, SILENCE_MS, Word } from '@windrose/health'
 import type { Fleet } from '../fleet.ts'
-import { isVoting } from '../is-voting.ts'
+import { isVoting } from '../verdicts/is-voting.ts'
 import type { Incident } from './incident.ts'
 
 /** The present evidence for an open incident. */

@@ -1,7 +1,7 @@
-import { FAULTS, worldsOf } from './faults.fixture.ts'
-import { createDraw, type Episode, overlappingFaults, singleFaults } from './histories.fixture.ts'
-import { judgeHistory, PROMISES } from './judge.fixture.ts'
-import { survey } from './survey.fixture.ts'
+import { FAULTS, worldsOf } from '../testing/promises/faults.ts'
+import { createDraw, type Episode, overlappingFaults, singleFaults } from '../testing/promises/histories.ts'
+import { judgeHistory, PROMISES } from '../testing/promises/judge.ts'
+import { survey } from '../testing/promises/survey.ts'
 
 /**
  * Tests the promises of health with the real code in worlds with faults. `npm run fuzz -- --histories COUNT --seed NUMBER` plays

@@ -1,5 +1,5 @@
-import { arcKm, type UnitVector, unitVector } from '../great-circle.ts'
 import { CABLES, REGIONS, SPURS } from './cable-map.ts'
+import { arcKm, type UnitVector, unitVector } from './great-circle.ts'
 
 /** A point on the earth, with the hubs through which packets leave its region: that of its nearest hub. */
 export interface Access {

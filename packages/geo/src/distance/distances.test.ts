@@ -1,9 +1,9 @@
 import fc from 'fast-check'
-import { greatCircleKm } from '../great-circle.ts'
-import { SiteOrder } from '../site-order.ts'
-import { ViewOrder } from '../view-order.ts'
 import { CABLES, REGIONS, SPURS } from './cable-map.ts'
 import { Distances } from './distances.ts'
+import { greatCircleKm } from './great-circle.ts'
+import { SiteOrder } from './site-order.ts'
+import { ViewOrder } from './view-order.ts'
 
 const at = (latitude: number, longitude: number) => ({ latitude, longitude })
 const [SEOUL, AMSTERDAM, FREMONT] = [at(37.6, 127), at(52.4, 4.9), at(37.5, -122)]

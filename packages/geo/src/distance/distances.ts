@@ -1,5 +1,5 @@
-import { arcKm, type Coordinates, type UnitVector, unitVector } from '../great-circle.ts'
 import { accessOf, CableRoutes, type Route } from './cable-routes.ts'
+import { arcKm, type Coordinates, type UnitVector, unitVector } from './great-circle.ts'
 
 /** Measures how far clients are from some points, along cables or along great circles. */
 export class Distances {

@@ -1,6 +1,6 @@
-import { compilePath, FieldReader } from '../field-reader.ts'
-import type { Database } from '../mmdb-file.ts'
-import { dataOffset, readRecord } from '../search-tree.ts'
+import type { Database } from '../mmdb/database.ts'
+import { compilePath, FieldReader } from '../mmdb/field-reader.ts'
+import { dataOffset, readRecord } from '../mmdb/search-tree.ts'
 import { type CountryNames, type Gazetteer, type NamedPoint, plainName } from './gazetteer.ts'
 
 /** An entry of ISO 3166-2. */

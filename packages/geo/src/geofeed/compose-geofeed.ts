@@ -1,7 +1,7 @@
 import { type Address, printPrefix } from '@windrose/ip'
-import { composeMmdb, type MmdbContent } from '../compose-mmdb.ts'
-import type { MmdbRecord } from '../mmdb-data.ts'
-import type { Place } from '../place.ts'
+import { composeMmdb, type MmdbContent } from '../mmdb/compose-mmdb.ts'
+import type { MmdbRecord } from '../mmdb/data.ts'
+import type { Place } from '../places/place.ts'
 import type { NetworkRow, TableProblem } from './network-table.ts'
 import { type PlacedRow, placeRow, quote } from './place-row.ts'
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
-import { includedFile } from '../default-database.ts'
-import { type Coordinates, greatCircleKm } from '../great-circle.ts'
+import { type Coordinates, greatCircleKm } from '../distance/great-circle.ts'
+import { includedFile } from '../mmdb/default-database.ts'
 
 /** A name as DB-IP writes it, and its point. */
 export type NamedPoint = readonly [name: string, latitude: number, longitude: number]

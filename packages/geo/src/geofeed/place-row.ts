@@ -1,7 +1,7 @@
 import { type Address, type Prefix, readPrefix } from '@windrose/ip'
-import { countryCodes, countryCoordinates } from '../country-coordinates.ts'
-import type { Coordinates } from '../great-circle.ts'
-import { isPlaced, type Place } from '../place.ts'
+import type { Coordinates } from '../distance/great-circle.ts'
+import { countryCodes, countryCoordinates } from '../places/country-coordinates.ts'
+import { isPlaced, type Place } from '../places/place.ts'
 import { findName, plainName } from './gazetteer.ts'
 import type { NetworkRow, TableProblem } from './network-table.ts'
 

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { type Address, maskAddress, printAddress } from '@windrose/ip'
 import { Distances } from '../distance/distances.ts'
-import type { Coordinates } from '../great-circle.ts'
+import type { Coordinates } from '../distance/great-circle.ts'
 import { groupRows, type LearntRow, VOTES_MIN } from './learnt-map.ts'
 import type { PlacedClient } from './place-client.ts'
 import { MS_PER_KM, median, rankByRoundTrip } from './round-trips.ts'

@@ -1,9 +1,9 @@
 import { BinaryTrie, readPrefix, type TrieRoots } from '@windrose/ip'
 import { type ClassLayer, layPrefixes, onceForEachPair } from '../class-layers.ts'
 import type { ClassTable } from '../class-table.ts'
+import type { SiteOrder } from '../distance/site-order.ts'
 import { halfOf, overlay } from '../overlay.ts'
-import type { PlaceMap } from '../place-map.ts'
-import type { SiteOrder } from '../site-order.ts'
+import type { PlaceMap } from '../places/place-map.ts'
 import { asnOf, type LearntMap, providerGroup } from './learnt-map.ts'
 
 /**

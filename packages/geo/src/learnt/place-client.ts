@@ -1,6 +1,6 @@
 import type { Address } from '@windrose/ip'
-import type { Coordinates } from '../great-circle.ts'
-import type { Located } from '../locate.ts'
+import type { Coordinates } from '../distance/great-circle.ts'
+import type { Located } from '../places/locate.ts'
 import { groupsOf } from './learnt-map.ts'
 
 export interface PlacedClient {

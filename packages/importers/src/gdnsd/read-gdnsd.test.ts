@@ -1,4 +1,4 @@
-import { type Imported, imported } from '../imported.fixture.ts'
+import { type Imported, imported } from '../testing/imported.ts'
 
 const SOA = '@ SOA ns1 hostmaster 1 7200 1800 86400 60\n@ NS ns1\nns1 A 192.0.2.53\n'
 

@@ -1,4 +1,4 @@
-import { type Imported, imported } from '../imported.fixture.ts'
+import { type Imported, imported } from '../testing/imported.ts'
 
 const octodns = (text: string): Promise<Imported> =>
   imported('octodns', { 'example.com.yaml': text }, { input: 'example.com.yaml' })

@@ -4,7 +4,7 @@ import { createServer, type Server } from 'node:https'
 import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { imported } from '../imported.fixture.ts'
+import { imported } from '../testing/imported.ts'
 
 const PAGES: Readonly<Record<string, readonly [status: number, body: string, location?: string]>> = {
   '/empty': [200, ''],

@@ -1,4 +1,4 @@
-import { route53, set } from './hosted-zone.fixture.ts'
+import { route53, set } from '../testing/hosted-zone.ts'
 
 const blue = { SetIdentifier: 'blue', Weight: 90 }
 const green = { SetIdentifier: 'green', Weight: 10 }

@@ -1,5 +1,5 @@
-import { imported } from '../imported.fixture.ts'
-import { type Keys, route53, set } from './hosted-zone.fixture.ts'
+import { type Keys, route53, set } from '../testing/hosted-zone.ts'
+import { imported } from '../testing/imported.ts'
 
 test.each<[string, readonly Keys[], object]>([
   [

@@ -1,6 +1,6 @@
 import type { SocketAddress } from '@windrose/config'
 import { createWatchServer } from '../control/watch-server.ts'
-import { listenHttp } from '../listen-http.ts'
+import { listenHttp } from '../http/listen-http.ts'
 import { collect } from '../metrics/metric.ts'
 import { STANDALONE_AGENT_METRICS, type StandaloneAgent } from '../metrics/standalone-agent-metrics.ts'
 

@@ -10,7 +10,7 @@ import {
   Word,
 } from '@windrose/health'
 import { Exchange, type Heard } from '@windrose/store'
-import { MemoryStore, SharedMemory } from '../../../store/src/memory-store.fixture.ts'
+import { MemoryStore, SharedMemory } from '../../../store/src/testing/memory-store.ts'
 import { AgentLoop } from './agent-loop.ts'
 import { joinCheckLists } from './check-lists.ts'
 

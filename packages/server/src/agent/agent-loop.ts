@@ -2,7 +2,7 @@ import type { Prober } from '@windrose/agent'
 import { SelfReport } from '@windrose/fleet'
 import { packDetails, packWords } from '@windrose/health'
 import type { Exchange } from '@windrose/store'
-import { COMMIT } from '../version.ts'
+import { COMMIT } from '../process/version.ts'
 import { type CheckLists, joinCheckLists, serversWithChecks } from './check-lists.ts'
 
 interface AgentLoopOptions {

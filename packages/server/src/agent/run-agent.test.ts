@@ -7,7 +7,7 @@ import { PARTS } from '@windrose/fleet'
 import { CHECK_DEFAULTS, type Check, listTargets, makeProbeTarget, packWords } from '@windrose/health'
 import { Exchange, openRedis } from '@windrose/store'
 import { pino } from 'pino'
-import { RedisServer } from '../../../store/src/redis-server.fixture.ts'
+import { RedisServer } from '../../../store/src/testing/redis-server.ts'
 import { type AgentOptions, type RunningAgent, runAgent } from './run-agent.ts'
 
 jest.setTimeout(90_000)

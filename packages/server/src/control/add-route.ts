@@ -1,7 +1,7 @@
 import { REQUESTS, type Read, type Routes, readRequest, type Value } from '@windrose/api'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
+import type { Caller } from './access/caller.ts'
 import { ApiError } from './api-error.ts'
-import type { Caller } from './caller.ts'
 
 type Requests = typeof REQUESTS
 

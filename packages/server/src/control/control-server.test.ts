@@ -1,9 +1,9 @@
 import { Verdict } from '@windrose/steering'
-import { SharedMemory } from '../../../store/src/memory-store.fixture.ts'
-import { CONFIG, openFixture, type ServerFixture } from '../server.fixture.ts'
-import { buildSummary } from './build-status.ts'
-import { AUTHORIZED, openApi, type TestApi, TOKEN } from './control-api.fixture.ts'
-import { listEndpoints } from './endpoint-bodies.ts'
+import { SharedMemory } from '../../../store/src/testing/memory-store.ts'
+import { AUTHORIZED, openApi, type TestApi, TOKEN } from '../testing/control-api.ts'
+import { CONFIG, openFixture, type ServerFixture } from '../testing/server.ts'
+import { listEndpoints } from './bodies/endpoints.ts'
+import { buildSummary } from './bodies/status.ts'
 
 const DRAIN = { target: 'fra', action: 'drain', reason: 'kernel update', author: 'alice' }
 

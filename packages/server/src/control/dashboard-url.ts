@@ -2,7 +2,7 @@ import { printListenAddress } from '@windrose/answering'
 import type { Configuration } from '@windrose/config'
 import { type Fleet, partOf } from '@windrose/fleet'
 import type { Served } from '@windrose/snapshot'
-import { isLoopback } from './guard.ts'
+import { isLoopback } from './access/guard.ts'
 
 type Control = Configuration['control']
 

@@ -1,7 +1,7 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import type { FastifyInstance } from 'fastify'
-import { openFixture } from '../server.fixture.ts'
-import { openApi } from './control-api.fixture.ts'
+import { openApi } from '../testing/control-api.ts'
+import { openFixture } from '../testing/server.ts'
 
 test('the OpenAPI document has exactly the routes of the server, except the pages', async () => {
   const served = new Set<string>()

@@ -1,7 +1,7 @@
 import { type FastifyInstance, fastify } from 'fastify'
 import { composeError } from './api-error.ts'
 import { HTTP_OPTIONS } from './http-options.ts'
-import { addWatchRoutes, type Watched } from './watch-routes.ts'
+import { addWatchRoutes, type Watched } from './routes/watch.ts'
 
 /** A public read-only HTTP server for /metrics, /livez and /readyz. It does not listen yet. */
 export function createWatchServer(watched: Watched): FastifyInstance {

@@ -2,10 +2,10 @@ import { equalNames, isWithin, type Name, nameInRdata, nameKey, printName, type 
 import { Resolvers, type ServerAddress } from '@windrose/dns-client'
 import { recordsAt } from '@windrose/zone'
 import { askNameServer, type NameServerState } from './ask-name-server.ts'
+import { judgeDs } from './check-ds.ts'
 import { compareServers } from './compare-servers.ts'
 import type { DelegatedZone, DelegationFinding } from './delegated-zone.ts'
 import { addressesIn, findParent, resolveHost } from './find-parent.ts'
-import { judgeDs } from './judge-ds.ts'
 import { type Delegation, readDelegation } from './read-delegation.ts'
 
 export type { DelegatedZone }

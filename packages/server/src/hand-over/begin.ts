@@ -5,7 +5,7 @@ import { HeldSockets, printListenAddress, type Transport } from '@windrose/answe
 import type { SocketAddress } from '@windrose/config'
 import { StartRefused } from '@windrose/snapshot'
 import { loadLibc } from '@windrose/system'
-import { findSupervisor, inheritedSockets } from '../supervisor.ts'
+import { findSupervisor, inheritedSockets } from '../process/supervisor.ts'
 import { handOverPath } from './messages.ts'
 import { findPredecessor, type Predecessor } from './take-over.ts'
 

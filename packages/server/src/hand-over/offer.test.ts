@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { loadLibc } from '@windrose/system'
-import { createLog } from '../log.ts'
+import { createLog } from '../log/log.ts'
 import { offerHandOver } from './offer.ts'
 import { requestUpgrade } from './request-upgrade.ts'
 

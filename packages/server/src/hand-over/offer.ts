@@ -4,8 +4,8 @@ import { descriptorOf, FDS_MAX, sendWithSockets } from '@windrose/answering'
 import { type Build, printBuild } from '@windrose/api'
 import type { SavedFleet } from '@windrose/fleet'
 import { type Libc, putBehind } from '@windrose/system'
-import type { Logger } from '../log.ts'
-import { BUILD, COMMIT, VERSION } from '../version.ts'
+import type { Logger } from '../log/log.ts'
+import { BUILD, COMMIT, VERSION } from '../process/version.ts'
 import { readLines } from './lines.ts'
 import {
   HAND_OVER_FORMAT,

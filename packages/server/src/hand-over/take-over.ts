@@ -6,7 +6,7 @@ import { type Build, printBuild } from '@windrose/api'
 import type { SavedFleet } from '@windrose/fleet'
 import { StartRefused } from '@windrose/snapshot'
 import type { Libc } from '@windrose/system'
-import { BUILD } from '../version.ts'
+import { BUILD } from '../process/version.ts'
 import { readLines } from './lines.ts'
 import { HAND_OVER_FORMAT, type HandOverRequest, type HandOverState, handOverPath } from './messages.ts'
 

@@ -1,4 +1,4 @@
-import { CONFIG, openFixture, type ServerFixture } from '../server.fixture.ts'
+import { CONFIG, openFixture, type ServerFixture } from '../testing/server.ts'
 import { describeChanges } from './describe-changes.ts'
 
 let server: ServerFixture

@@ -1,7 +1,7 @@
 import { appendFile, mkdir, open, readdir, readFile, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
-import type { Logger } from '../log.ts'
+import type { Logger } from '../log/log.ts'
 
 /** An event, stored as a line of JSON. */
 export interface HistoryLine {

@@ -1,8 +1,8 @@
 import type { LoadHistoryBody } from '@windrose/api'
 import type { CountedAnswers, Fleet } from '@windrose/fleet'
 import { maxOf, minOf } from '@windrose/system'
-import { roundRate } from '../answer-rates.ts'
-import { printTime } from '../control/print-values.ts'
+import { printTime } from '../control/bodies/print-values.ts'
+import { roundRate } from '../traffic/answer-rates.ts'
 import type { HistoryFiles, HistoryLine, TimeRange } from './history-files.ts'
 
 /** The means of one step, by site. */

@@ -3,8 +3,8 @@ import { join } from 'node:path'
 import type { ExplanationBody } from '@windrose/api'
 import { printClientCode, readAddress } from '@windrose/ip'
 import { Verdict } from '@windrose/steering'
-import { openApi, type TestApi } from '../control/control-api.fixture.ts'
-import { CONFIG, openFixture, type ServerFixture } from '../server.fixture.ts'
+import { openApi, type TestApi } from '../testing/control-api.ts'
+import { CONFIG, openFixture, type ServerFixture } from '../testing/server.ts'
 
 let server: ServerFixture
 let api: TestApi

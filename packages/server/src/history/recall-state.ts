@@ -1,8 +1,8 @@
 import { listInForce } from '@windrose/health'
 import type { Verdict } from '@windrose/steering'
 import { type PastState, presentState } from '@windrose/what-if'
+import { VERDICT_WORDS } from '../incidents/transition-log.ts'
 import type { RunningParts } from '../running-parts.ts'
-import { VERDICT_WORDS } from '../transition-log.ts'
 
 type Sources = Pick<RunningParts, 'served' | 'fleet' | 'history'>
 

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { text as readText } from 'node:stream/consumers'
 import { PROBLEM_KINDS } from '@windrose/fleet'
 import { Verdict } from '@windrose/steering'
-import { openFixture } from '../server.fixture.ts'
+import { openFixture } from '../testing/server.ts'
 import { collectMetrics } from './collect-metrics.ts'
 import { ENDPOINT_METRICS } from './endpoint-metrics.ts'
 import { streamMetrics } from './print-metrics.ts'
@@ -130,7 +130,7 @@ test('no alert needs a series that endpoints=off leaves out', () => {
   expect(ENDPOINT_METRICS.map(({ name }) => name).filter((name) => rules.includes(name))).toEqual([])
 })
 
-test.each(['docs/metrics.md', 'packages/dashboard/src/problem-list.tsx'])(
+test.each(['docs/metrics.md', 'packages/dashboard/src/now/problem-list.tsx'])(
   '%s has advice for every kind of problem',
   (file) => {
     const text = readFileSync(join(ROOT, file), 'utf8')

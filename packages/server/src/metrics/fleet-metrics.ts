@@ -1,6 +1,6 @@
 import { PROBLEM_KINDS } from '@windrose/fleet'
 import { Word } from '@windrose/health'
-import { serverBodies, witnessState } from '../control/fleet-bodies.ts'
+import { serverBodies, witnessState } from '../control/bodies/fleet.ts'
 import type { Metric } from './metric.ts'
 import type { Sample } from './print-metrics.ts'
 import { STORE_UP } from './store-metrics.ts'

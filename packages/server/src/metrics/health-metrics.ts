@@ -1,6 +1,6 @@
-import { countEndpoints } from '../control/endpoint-bodies.ts'
+import { countEndpoints } from '../control/bodies/endpoints.ts'
+import { VERDICT_WORDS } from '../incidents/transition-log.ts'
 import type { RunningParts } from '../running-parts.ts'
-import { VERDICT_WORDS } from '../transition-log.ts'
 import { AGENT_METRICS } from './agent-metrics.ts'
 import { ENDPOINT_METRICS } from './endpoint-metrics.ts'
 import type { Metric } from './metric.ts'

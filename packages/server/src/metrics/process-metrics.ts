@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs'
-import { COMMIT, VERSION } from '../version.ts'
+import { COMMIT, VERSION } from '../process/version.ts'
 import type { LoopLag } from './loop-lag.ts'
 import type { Metric } from './metric.ts'
 

@@ -1,6 +1,6 @@
 import type { IncidentBody } from '@windrose/api'
 import { incidentText } from '@windrose/api'
-import { printIncident } from '../control/print-values.ts'
+import { printIncident } from '../control/bodies/print-values.ts'
 import type { Matter, MatterKind } from './matters.ts'
 
 /** A message to people: an incident or a problem has begun, or it is over. Commands and URLs get it as JSON. */

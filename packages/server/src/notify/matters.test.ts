@@ -1,4 +1,4 @@
-import { TestServer } from '../../../fleet/src/fleet.fixture.ts'
+import { TestServer } from '../../../fleet/src/testing/fleet.ts'
 import { MatterWatch } from './matters.ts'
 
 test('a problem that a restart has repaired gets its end, but not before the checks have had time to fail', async () => {

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import type { NotifyTarget } from '@windrose/config'
 import type { Incident, Told } from '@windrose/fleet'
-import type { Logger } from '../log.ts'
+import type { Logger } from '../log/log.ts'
 import { composeNotice, type Notice, printForSlack } from './compose-notice.ts'
 import { type Matter, type Outlook, topicOf } from './matters.ts'
 import { printAlert } from './print-alert.ts'

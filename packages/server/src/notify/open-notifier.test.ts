@@ -4,8 +4,8 @@ import type { AddressInfo } from 'node:net'
 import { json } from 'node:stream/consumers'
 import { judge } from '@windrose/api'
 import { Verdict } from '@windrose/steering'
-import { buildSummary } from '../control/build-status.ts'
-import { CONFIG, openFixture, type ServerFixture } from '../server.fixture.ts'
+import { buildSummary } from '../control/bodies/status.ts'
+import { CONFIG, openFixture, type ServerFixture } from '../testing/server.ts'
 import type { Notice } from './compose-notice.ts'
 
 let receiver: Server

@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url'
 import type { Prober } from '@windrose/agent'
 import { CHECK_DEFAULTS, type Check, listTargets, makeProbeTarget, type ProbeTarget } from '@windrose/health'
 import { buildSync } from 'esbuild'
-import type { Logger } from '../log.ts'
+import type { Logger } from '../log/log.ts'
 import { startProberThread } from './prober-thread.ts'
 
 jest.setTimeout(60_000)

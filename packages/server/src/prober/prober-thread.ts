@@ -2,7 +2,7 @@ import { Worker } from 'node:worker_threads'
 import { Outlook, type Prober, type ProberMemory, type ProberStats } from '@windrose/agent'
 import type { ProbeTarget, TargetDetail, TargetList } from '@windrose/health'
 import { keptFile } from '@windrose/system'
-import type { Logger } from '../log.ts'
+import type { Logger } from '../log/log.ts'
 import { type ProberNews, type ProberOrder, type ProberThreadData, STATE_MS } from './prober-messages.ts'
 
 interface ProberThreadOptions extends Omit<ProberThreadData, 'localDir' | 'maxRunning' | 'memory'> {

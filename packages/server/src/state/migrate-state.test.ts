@@ -5,9 +5,9 @@ import { earlierAcl } from '@windrose/compat'
 import { Word } from '@windrose/health'
 import { serverAcl } from '@windrose/store'
 import { eventually } from '../../../../test/support/processes.ts'
-import { RedisServer } from '../../../store/src/redis-server.fixture.ts'
+import { RedisServer } from '../../../store/src/testing/redis-server.ts'
 import { earlierState } from '../open-fleet.ts'
-import { openFixture, type ServerFixture } from '../server.fixture.ts'
+import { openFixture, type ServerFixture } from '../testing/server.ts'
 import { Migration } from './migrate-state.ts'
 
 const NOW = Date.now()

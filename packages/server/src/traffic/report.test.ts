@@ -1,4 +1,4 @@
-import { TrafficBody } from '@windrose/api/traffic'
+import { TrafficBody } from '@windrose/api/bodies/traffic'
 import fc from 'fast-check'
 import { sumClasses } from './class-counts.ts'
 import { KEYS_OPEN } from './ledger.ts'

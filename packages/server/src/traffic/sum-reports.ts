@@ -1,6 +1,6 @@
 import type { TrafficBody } from '@windrose/api'
 import { minOf } from '@windrose/system'
-import { printTime } from '../control/print-values.ts'
+import { printTime } from '../control/bodies/print-values.ts'
 import { LISTS, SPANS, type Span } from './ledger.ts'
 import type { Report } from './report.ts'
 import { queriesOf, Tally, TOPS, type Top } from './tally.ts'

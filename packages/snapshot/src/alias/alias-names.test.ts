@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { composeMessage, EdnsOption, parseClientSubnet, parseMessage, Rclass, Rcode, Rtype } from '@windrose/dns'
 import { printPrefix, readPrefix } from '@windrose/ip'
 import { linkZones } from '@windrose/zone'
-import { readWritten } from '../../../config/src/written-configuration.arbitraries.ts'
+import { readWritten } from '../../../config/src/testing/written-configuration.ts'
 import { aliasesByPool, aliasNames } from './alias-names.ts'
 import { AliasResolver } from './alias-resolver.ts'
 

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { FileContents } from '@windrose/config'
-import type { DraftFiles } from '../draft-files.ts'
+import type { DraftFiles } from './draft-files.ts'
 import type { LoadContext } from './load-context.ts'
 
 /** Serves drafts, which are new contents for zone files from other sources, and tries refused ones again. */

@@ -1,5 +1,5 @@
 import { watchFiles } from '@windrose/system'
-import { followNetworks } from '../follow-networks.ts'
+import { followNetworks } from './follow-networks.ts'
 import type { LoadContext } from './load-context.ts'
 
 /** Compiles the client maps again when a geo database is replaced, and when a part of them expires. */

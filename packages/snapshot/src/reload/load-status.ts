@@ -1,8 +1,8 @@
 import type { Source } from '@windrose/system'
 import type { Compiled } from '../compile/compiled.ts'
-import type { DraftFiles } from '../draft-files.ts'
-import type { ReloadFailure } from '../reload-outcome.ts'
-import { changedAtStart } from '../restart-needed.ts'
+import type { DraftFiles } from './draft-files.ts'
+import type { ReloadFailure } from './reload-outcome.ts'
+import { changedAtStart } from './restart-needed.ts'
 
 export interface ReloadCounts {
   readonly config: { readonly success: number; readonly failure: number }

@@ -1,8 +1,8 @@
 import type { Compiled, CompileRefusal } from '../compile/compiled.ts'
 import type { Prepared, Revision } from '../file-source.ts'
-import { logProblems, type ReloadOutcome, type ReloadTrigger } from '../reload-outcome.ts'
 import type { DraftCompiler } from './draft-compiler.ts'
 import type { LoadContext } from './load-context.ts'
+import { logProblems, type ReloadOutcome, type ReloadTrigger } from './reload-outcome.ts'
 
 /** A reload that has ended. Its configurations are those of the files, without endpoints from other sources. */
 export interface FinishedReload {

@@ -1,5 +1,5 @@
-import { logProblems } from '../reload-outcome.ts'
 import type { LoadContext } from './load-context.ts'
+import { logProblems } from './reload-outcome.ts'
 
 /**
  * Compiles the zones again from the same files: when another DNSSEC key takes over, and once a day for new signatures for

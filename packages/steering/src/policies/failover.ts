@@ -1,5 +1,5 @@
 import type { Step } from '../service.ts'
-import type { StepRule, Tier } from '../tier.ts'
+import type { StepRule, Tier } from './tier.ts'
 
 /**
  * Ordered failover: the first group that can serve, serves.

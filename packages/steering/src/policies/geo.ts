@@ -1,8 +1,8 @@
 import { type ClientClass, DEFAULT_AREA } from '../client-class.ts'
-import type { PoolState } from '../pool-state.ts'
+import type { PoolState } from '../pools/pool-state.ts'
 import type { GeoArea, Step } from '../service.ts'
-import type { StepRule, Tier } from '../tier.ts'
 import { bySites } from './nearest.ts'
+import type { StepRule, Tier } from './tier.ts'
 
 type GeoStep = Extract<Step, { kind: 'geo' }>
 

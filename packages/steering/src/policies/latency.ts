@@ -1,8 +1,8 @@
 import { type HealthTable, roundTripAt } from '../health-table.ts'
-import type { PoolState } from '../pool-state.ts'
+import type { PoolState } from '../pools/pool-state.ts'
 import type { LatencyTolerance, Step } from '../service.ts'
-import type { StepRule } from '../tier.ts'
 import { bySites } from './nearest.ts'
+import type { StepRule } from './tier.ts'
 
 /**
  * Latency: pools by the round trip that agents at the client's vantage measure to them (connect times of checks).

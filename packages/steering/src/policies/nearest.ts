@@ -1,5 +1,5 @@
 import type { Step } from '../service.ts'
-import type { StepRule, Tier } from '../tier.ts'
+import type { StepRule, Tier } from './tier.ts'
 
 /**
  * Nearest: one tier for each pool, in the site order of the client's class.

@@ -1,8 +1,8 @@
 import dns from 'node:dns'
 import type { Socket } from 'node:net'
 import type { Store } from '../store.ts'
-import { until } from '../until.fixture.ts'
-import { FakeRedis } from './fake-redis.fixture.ts'
+import { FakeRedis } from '../testing/fake-redis.ts'
+import { until } from '../testing/until.ts'
 import { openRedis } from './open-redis.ts'
 
 /** Look-ups without an answer so far. */

@@ -1,8 +1,8 @@
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { CONFIG, openFixture, type ServerFixture, ZONE } from '../../server.fixture.ts'
-import { AUTHORIZED, openApi, type TestApi, TOKEN } from '../control-api.fixture.ts'
+import { AUTHORIZED, openApi, type TestApi, TOKEN } from '../../testing/control-api.ts'
+import { CONFIG, openFixture, type ServerFixture, ZONE } from '../../testing/server.ts'
 
 const READER = 'token-of-a-reader'
 const SECRET = 'onlyamarker'

@@ -3,7 +3,7 @@ import { basename, dirname, resolve, sep } from 'node:path'
 import type { Problem } from '@windrose/dns'
 import type { Compiled, ConfigurationFiles } from '@windrose/snapshot'
 import { ApiError } from '../api-error.ts'
-import type { Caller } from '../caller.ts'
+import type { Caller } from './caller.ts'
 
 /** Another configuration that a caller wants to try. */
 export interface Candidate {

@@ -1,8 +1,8 @@
 import { rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { hashToken, printTokens } from '@windrose/config'
-import { SharedMemory } from '../../../../store/src/memory-store.fixture.ts'
-import { CONFIG, openFixture, type ServerFixture } from '../../server.fixture.ts'
+import { SharedMemory } from '../../../../store/src/testing/memory-store.ts'
+import { CONFIG, openFixture, type ServerFixture } from '../../testing/server.ts'
 import { followGrants } from './follow-grants.ts'
 
 const OWN = 'the-token-of-the-state-directory'

@@ -1,10 +1,10 @@
 import { request } from 'node:http'
 import { hashToken } from '@windrose/config'
 import fc from 'fast-check'
-import { openFixture, type ServerFixture } from '../../server.fixture.ts'
-import { TOKEN } from '../control-api.fixture.ts'
+import { TOKEN } from '../../testing/control-api.ts'
+import { openFixture, type ServerFixture } from '../../testing/server.ts'
 import { createControlServer } from '../control-server.ts'
-import { createGrants } from '../grants.ts'
+import { createGrants } from './grants.ts'
 import { countValues } from './limit-bodies.ts'
 
 let parts: ServerFixture

@@ -1,0 +1,60 @@
+import { connect, isIP } from 'node:net'
+import type { CheckCommon, PortCheck } from '@windrose/health'
+import type { Attempt } from './attempt.ts'
+import { endWithError } from './error-reason.ts'
+import type { Probing } from './probing.ts'
+import { type Connection, startTls, type TlsWish } from './tls/connection.ts'
+
+interface ConnectionWish {
+  /** If undefined, the connection does not use TLS. */
+  readonly tls?: TlsWish | undefined
+}
+
+/**
+ * Opens a probe's connection: one attempt to one address. With TLS, also does the handshake and checks the certificate. `onOpen`
+ * is called once, or never if the probe ends earlier.
+ */
+export function openConnection(
+  probing: Probing,
+  check: PortCheck,
+  { tls }: ConnectionWish,
+  onOpen: (connection: Connection) => void,
+): void {
+  const { attempt, address } = probing
+  if (!hasUsableSource(probing, check)) return
+  attempt.waitingFor = 'no connection'
+  const local = check.sourceAddress === undefined ? {} : { localAddress: check.sourceAddress }
+  const socket = connect({ host: address, port: check.port, noDelay: true, ...local })
+  attempt.hold(socket)
+  socket.on('error', (error) => endWithError(attempt, error))
+  socket.once('connect', () => {
+    if (check.proxyProtocol !== undefined) socket.write(PROXY_PREFACES[check.proxyProtocol])
+    if (tls === undefined) onOpen({ socket, concern: undefined })
+    else startTls(probing, socket, tls, onOpen)
+  })
+}
+
+/**
+ * The PROXY protocol header for a connection that the proxy itself makes, which its specification requires for health checks:
+ * UNKNOWN in version 1, the command LOCAL in version 2, without addresses.
+ */
+const PROXY_PREFACES = {
+  v1: Buffer.from('PROXY UNKNOWN\r\n'),
+  v2: Buffer.from('0d0a0d0a000d0a515549540a20000000', 'hex'),
+}
+
+/**
+ * Checks that the source address has the same family as the target. Otherwise the system would report an error that is hard to
+ * understand.
+ */
+export function hasUsableSource({ attempt, address }: Probing, { sourceAddress }: CheckCommon): boolean {
+  if (sourceAddress === undefined || isIP(sourceAddress) === isIP(address)) return true
+  attempt.giveUp(`the source address ${sourceAddress} cannot reach an IPv${isIP(address)} address`)
+  return false
+}
+
+/** Ends a probe successfully, but as degraded if there is a warning about its connection. */
+export function succeedWith(attempt: Attempt, reason: string, { concern }: Pick<Connection, 'concern'>): void {
+  if (concern === undefined) attempt.succeed(reason)
+  else attempt.succeed(`${reason}; ${concern}`, true)
+}

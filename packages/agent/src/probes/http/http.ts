@@ -1,0 +1,133 @@
+import { DEFAULT_PORTS, type HttpCheck, type HttpsCheck, type StatusRange } from '@windrose/health'
+import { readLoadFigure } from '../../load/read-load-figure.ts'
+import { openConnection } from '../connection.ts'
+import { readSecret } from '../local-files.ts'
+import type { Probing } from '../probing.ts'
+import { acceptDates, wishTls } from '../tls/connection.ts'
+import { type HttpHead, type HttpRequest, hostOf } from './exchange.ts'
+import { missedExpectation } from './expectation.ts'
+import { exchangeHttp1 } from './http1-exchange.ts'
+import { exchangeHttp2 } from './http2-exchange.ts'
+import { redirectOf } from './redirect.ts'
+
+/** Sends the check's request and checks the response, after following redirects. */
+export function probeHttp(probing: Probing, check: HttpCheck | HttpsCheck): void {
+  ask(probing, check, firstRequest(probing, check), check.redirects ?? 0)
+}
+
+/** Each request uses a new connection to the same address. */
+function ask(probing: Probing, check: HttpCheck | HttpsCheck, request: HttpRequest, redirectsLeft: number): void {
+  const { attempt } = probing
+  const alpn = check.version === '2' ? 'h2' : undefined
+  const tls = check.type === 'https' ? { ...wishTls(check, request.host, probing, alpn), readsDate: true } : undefined
+  openConnection(probing, check, { tls }, (connection) => {
+    const { socket, dates } = connection
+    let { concern } = connection
+    let head: HttpHead
+    const exchange = check.version === '2' ? exchangeHttp2 : exchangeHttp1
+    exchange(attempt, socket, request, {
+      bodyLimit: check.bodyLimit,
+      onHead: (received) => {
+        head = received
+        if (dates !== undefined) {
+          const judged = dates.judge(Date.parse(headerText(head, 'date') ?? ''))
+          if (!acceptDates(attempt, judged)) return false
+          concern = judged.reason
+        }
+        if (isIn(head.status, wantedStatuses(check))) return true
+        followOrFail(probing, check, { request, head, redirectsLeft })
+        return false
+      },
+      onBody: (body) => judge(probing, check, { head, body, concern }),
+    })
+  })
+}
+
+interface UnwantedAnswer {
+  readonly request: HttpRequest
+  readonly head: HttpHead
+  readonly redirectsLeft: number
+}
+
+function followOrFail(probing: Probing, check: HttpCheck | HttpsCheck, answer: UnwantedAnswer): void {
+  const { request, head, redirectsLeft } = answer
+  const { status } = head
+  const redirect = redirectOf(request, status, headerText(head, 'location'), check.port)
+  if (redirect !== undefined && 'request' in redirect && redirectsLeft > 0) {
+    // Start the next connection only after this one is closed.
+    setImmediate(() => ask(probing, check, redirect.request, redirectsLeft - 1))
+    return
+  }
+  const wanted = wantedStatuses(check).map(printRange).join(', ')
+  probing.attempt.fail(`status ${status}, wanted ${wanted}${redirectNote(check, status, redirect)}`)
+}
+
+function redirectNote(
+  { redirects = 0 }: HttpCheck | HttpsCheck,
+  status: number,
+  redirect: ReturnType<typeof redirectOf>,
+): string {
+  if (redirects === 0) return status >= 300 && status <= 399 ? ' (redirects are not followed)' : ''
+  if (redirect === undefined) return ''
+  return 'refusal' in redirect ? ` (${redirect.refusal})` : ` (more than ${redirects} redirects)`
+}
+
+interface WantedAnswer {
+  readonly head: HttpHead
+  readonly body: Buffer
+  readonly concern: string | undefined
+}
+
+function judge({ attempt }: Probing, check: HttpCheck | HttpsCheck, { head, body, concern }: WantedAnswer): void {
+  const status = `status ${head.status}`
+  const header = (name: string) => headerText(head, name)
+  const missed = missedExpectation(attempt, check, header, body)
+  if (missed !== undefined) {
+    attempt.fail(`${status}, but ${missed}`)
+    return
+  }
+  const isDegraded = check.degradedStatus !== undefined && isIn(head.status, check.degradedStatus)
+  const isCut = body.length >= check.bodyLimit
+  const load = check.load === undefined ? undefined : readLoadFigure(check.load, { header, body, isCut })
+  attempt.succeed(concern === undefined ? status : `${status}; ${concern}`, isDegraded || concern !== undefined, load)
+}
+
+function firstRequest(probing: Probing, check: HttpCheck | HttpsCheck): HttpRequest {
+  // Headers of the check replace default headers, whatever their case.
+  const { host, ...own } = Object.fromEntries(
+    Object.entries(check.headers).map(([name, value]) => [name.toLowerCase(), value]),
+  )
+  return {
+    method: check.method,
+    scheme: check.type,
+    host: host ?? check.host ?? hostOf(probing.name, check.port, DEFAULT_PORTS[check.type]),
+    path: check.path,
+    headers: { accept: '*/*', 'user-agent': 'windrose-agent', ...authorizationOf(probing, check), ...own },
+    body: check.body,
+  }
+}
+
+/** RFC 7617 and RFC 6750. */
+function authorizationOf({ surroundings }: Probing, { auth }: HttpCheck | HttpsCheck): { authorization?: string } {
+  if (auth === undefined) return {}
+  const secret = readSecret(surroundings.localFiles, auth.scheme === 'bearer' ? auth.tokenFile : auth.passwordFile)
+  if (auth.scheme === 'bearer') return { authorization: `Bearer ${secret}` }
+  return { authorization: `Basic ${Buffer.from(`${auth.user}:${secret}`).toString('base64')}` }
+}
+
+function headerText({ headers }: HttpHead, name: string): string | undefined {
+  const value = headers[name]
+  return Array.isArray(value) ? value.join(', ') : value?.toString()
+}
+
+function wantedStatuses({ expectStatus, degradedStatus = [] }: HttpCheck | HttpsCheck): readonly StatusRange[] {
+  return [...expectStatus, ...degradedStatus]
+}
+
+function isIn(status: number, ranges: readonly StatusRange[]): boolean {
+  return ranges.some(([from, to]) => from <= status && status <= to)
+}
+
+function printRange([from, to]: StatusRange): string {
+  return from === to ? `${from}` : `${from}-${to}`
+}

@@ -1,0 +1,62 @@
+import type { HttpExchange, HttpRequest } from './exchange.ts'
+import { Http1Response } from './http1-response.ts'
+
+/** HTTP/1.1 (RFC 9112). */
+export const exchangeHttp1: HttpExchange = (attempt, socket, request, listener) => {
+  const octets = printRequest(request)
+  if ('problem' in octets) {
+    attempt.giveUp(`the request cannot be made: ${octets.problem}`)
+    return
+  }
+  attempt.waitingFor = 'no answer'
+  const response = new Http1Response(request.method)
+  let isHeadTold = false
+  let over = false
+  const hangUp = () => {
+    over = true
+    socket.destroy()
+  }
+  const finish = () => {
+    hangUp()
+    listener.onBody(response.body.subarray(0, listener.bodyLimit))
+  }
+  socket.on('data', (received: Buffer) => {
+    if (over || attempt.isOver) return
+    const taken = response.take(received)
+    if (typeof taken === 'object') {
+      attempt.fail(taken.problem)
+      return
+    }
+    if (response.head === undefined) return
+    if (!isHeadTold) {
+      isHeadTold = true
+      attempt.waitingFor = 'response not complete'
+      if (!listener.onHead(response.head)) {
+        hangUp()
+        return
+      }
+    }
+    if (taken || response.bodyLength >= listener.bodyLimit) finish()
+  })
+  socket.on('end', () => {
+    if (!over && response.endsWithConnection) finish()
+  })
+  socket.on('close', () => {
+    if (!over) attempt.fail(`connection closed before ${isHeadTold ? 'the response was complete' : 'a response'}`)
+  })
+  socket.write(octets)
+}
+
+function printRequest({ method, path, host, headers, body }: HttpRequest): Buffer | { readonly problem: string } {
+  const length = body === undefined && /^(GET|HEAD|OPTIONS)$/.test(method) ? {} : { 'content-length': lengthOf(body) }
+  const lines = Object.entries({ host, ...length, ...headers, connection: 'close' })
+  if (/[^\x21-\xff]/.test(path)) return { problem: 'the path has characters that must be escaped, such as %20' }
+  const wrong = lines.find(([name, value]) => /[^\w!#$%&'*+.^`|~-]/.test(name) || /[^\t\x20-\x7e\x80-\xff]/.test(value))
+  if (wrong !== undefined) return { problem: `the header ${wrong[0]} has characters that HTTP does not allow` }
+  const head = [`${method} ${path} HTTP/1.1`, ...lines.map(([name, value]) => `${name}: ${value}`), '', ''].join('\r\n')
+  return Buffer.concat([Buffer.from(head, 'latin1'), Buffer.from(body ?? '')])
+}
+
+function lengthOf(body: HttpRequest['body']): string {
+  return String(body === undefined ? 0 : Buffer.byteLength(body))
+}

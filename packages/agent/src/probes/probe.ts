@@ -1,0 +1,105 @@
+import type { ProbedCheck, ProbeResult, ProbeTarget } from '@windrose/health'
+import { Attempt } from './attempt.ts'
+import { probeCommand } from './command.ts'
+import { openConnection, succeedWith } from './connection.ts'
+import { probeDns } from './dns.ts'
+import { probeGrpc } from './http/grpc.ts'
+import { probeHttp } from './http/http.ts'
+import { probeIcmp } from './icmp.ts'
+import { probeMysql } from './mysql.ts'
+import { probePostgres } from './postgres.ts'
+import type { ProbeSurroundings, Probing } from './probing.ts'
+import { probeRedis } from './redis.ts'
+import { probeTcp } from './tcp.ts'
+import { wishTls } from './tls/connection.ts'
+
+/**
+ * Probes a target once, on a new connection to exactly its address. Never rejects, and takes no longer than the check's timeout,
+ * not counting pauses of the process. If `signal` aborts, the result is inconclusive.
+ */
+export async function probe(
+  target: ProbeTarget,
+  surroundings: ProbeSurroundings,
+  signal: AbortSignal,
+): Promise<ProbeResult> {
+  const { check } = target
+  if (check.type === 'push') return NOT_PROBED
+  const attempt = new Attempt(check.timeoutMs, signal, surroundings.lostMs)
+  begin(attempt, target, check, surroundings).catch((error: Error) =>
+    attempt.giveUp(`the probe cannot be made: ${error.message}`),
+  )
+  return judgeDuration(await attempt.result, check)
+}
+
+async function begin(
+  attempt: Attempt,
+  { address: name, family, connectTo }: ProbeTarget,
+  check: ProbedCheck,
+  surroundings: ProbeSurroundings,
+): Promise<void> {
+  const before = attempt.waitingFor
+  attempt.waitingFor = `no address for ${name}`
+  attempt.isResolving = true
+  const resolved =
+    family === 'name' && connectTo === undefined
+      ? await surroundings.resolveName(name, attempt)
+      : { address: connectTo ?? name }
+  attempt.waitingFor = before
+  attempt.isResolving = false
+  if ('failure' in resolved) attempt.fail(resolved.failure)
+  else if ('ownTrouble' in resolved) attempt.giveUp(resolved.ownTrouble)
+  else if (!attempt.isOver) await ask({ attempt, address: resolved.address, name, surroundings }, check)
+}
+
+const NOT_PROBED: ProbeResult = {
+  outcome: 'inconclusive',
+  reason: 'a push check is not probed',
+  degraded: false,
+  durationMs: 0,
+}
+
+async function ask(probing: Probing, check: ProbedCheck): Promise<void> {
+  switch (check.type) {
+    case 'http':
+    case 'https':
+      probeHttp(probing, check)
+      break
+    case 'tcp':
+      probeTcp(probing, check)
+      break
+    case 'tls':
+      openConnection(probing, check, { tls: wishTls(check, undefined, probing) }, (connection) =>
+        succeedWith(probing.attempt, 'TLS handshake completed', connection),
+      )
+      break
+    case 'dns':
+      probeDns(probing, check)
+      break
+    case 'grpc':
+      probeGrpc(probing, check)
+      break
+    case 'icmp':
+      await probeIcmp(probing, check)
+      break
+    case 'redis':
+      probeRedis(probing, check)
+      break
+    case 'postgres':
+      probePostgres(probing, check)
+      break
+    case 'mysql':
+      probeMysql(probing, check)
+      break
+    case 'command':
+      probeCommand(probing, check)
+      break
+    default:
+      // A newer server may request a type of check that this agent does not have.
+      probing.attempt.giveUp(`this agent's version does not support checks of type ${(check as { type: string }).type}`)
+  }
+}
+
+function judgeDuration(result: ProbeResult, { slowerThanMs }: ProbedCheck): ProbeResult {
+  if (result.outcome !== 'success' || slowerThanMs === undefined || result.durationMs <= slowerThanMs) return result
+  return { ...result, degraded: true, reason: `${result.reason}; slower than ${slowerThanMs} ms` }
+}

@@ -1,0 +1,110 @@
+import { isIP, type Socket } from 'node:net'
+import { checkServerIdentity, connect } from 'node:tls'
+import type { TlsOptions } from '@windrose/health'
+import type { Attempt } from '../attempt.ts'
+import { endWithError, isHangUp } from '../error-reason.ts'
+import type { Probing } from '../probing.ts'
+import type { CertificateResult } from './certificate.ts'
+import type { DatesResult } from './certificate-dates.ts'
+import { type DoubtedDates, judgePeer } from './check-peer.ts'
+
+/** A connection on which application data can be sent. */
+export interface Connection {
+  readonly socket: Socket
+  /** A warning about the certificate, for example that it expires soon. */
+  readonly concern: string | undefined
+  /** Set if the certificate is valid only if the `Date` of the reply says so. */
+  readonly dates?: DoubtedDates
+}
+
+/** The TLS settings of a probe. */
+export interface TlsWish {
+  readonly options: TlsOptions
+  /** The name that the certificate must be valid for, also sent as SNI. */
+  readonly name: string
+  /** The only application protocol to accept (RFC 7301). */
+  readonly alpn?: string | undefined
+  /** Whether the caller judges `Connection.dates` by the `Date` of the reply. */
+  readonly readsDate?: boolean
+}
+
+/**
+ * The TLS settings of a check. The name is the configured server name, otherwise that of the Host header, otherwise the
+ * endpoint's.
+ */
+export function wishTls(options: TlsOptions, host: string | undefined, probing: Probing, alpn?: string): TlsWish {
+  return { options, name: options.serverName ?? (host === undefined ? probing.name : withoutPort(host)), alpn }
+}
+
+/**
+ * Does the TLS handshake on an open connection and checks the certificate. `onOpen` is called once, or never if the probe ends
+ * earlier.
+ */
+export function startTls(
+  probing: Probing,
+  lower: Socket,
+  wish: TlsWish,
+  onOpen: (connection: Connection) => void,
+): void {
+  const { attempt, surroundings } = probing
+  const { name, alpn } = wish
+  const trusted = surroundings.trust(wish.options)
+  if ('problem' in trusted) {
+    attempt.giveUp(trusted.problem)
+    return
+  }
+  attempt.waitingFor = 'no TLS handshake'
+  const socket = connect({
+    socket: lower,
+    // SNI allows only names, no addresses (RFC 6066 section 3).
+    ...(isIP(name) === 0 ? { servername: name } : {}),
+    ...(alpn === undefined ? {} : { ALPNProtocols: [alpn] }),
+    secureContext: trusted.context,
+    checkServerIdentity: (_, certificate) => checkServerIdentity(name, certificate),
+    // The certificate is checked below, where the reason can be reported in full.
+    rejectUnauthorized: false,
+  })
+  attempt.hold(socket)
+  let handshaken = false
+  socket.on('error', (error) => {
+    if (!handshaken && isHangUp(error)) attempt.fail('connection closed during the TLS handshake')
+    else endWithError(attempt, error)
+  })
+  const open = (findings: Omit<Connection, 'socket'>) => {
+    if (alpn !== undefined && socket.alpnProtocol !== alpn) attempt.fail(`the server does not offer ${alpn} by ALPN`)
+    else onOpen({ socket, ...findings })
+  }
+  const finish = () => {
+    if (attempt.isOver) return
+    const demand = { name, minDaysLeft: wish.options.minDaysLeft, authorities: trusted.authorities }
+    const clock = { timeMs: surroundings.now(), isDoubted: surroundings.isClockDoubted?.() ?? false }
+    const result = wish.options.verify ? judgePeer(socket, demand, clock) : NOT_VERIFIED
+    if ('problem' in result) {
+      if (result.problem === undefined) open({ concern: result.concern })
+      else attempt.fail(result.problem)
+    } else if (wish.readsDate && result.isExcusable) open({ concern: undefined, dates: result })
+    else {
+      const dates = result.judge(Number.NaN)
+      if (acceptDates(attempt, dates)) open({ concern: dates.reason })
+    }
+  }
+  socket.once('secureConnect', () => {
+    handshaken = true
+    // Node crashes if the underlying socket is destroyed during the last event of the handshake (seen with 20.20).
+    setImmediate(finish)
+  })
+}
+
+/** Ends the probe unless the dates are good enough. Returns whether it goes on. */
+export function acceptDates(attempt: Attempt, { outcome, reason }: DatesResult): boolean {
+  if (outcome === 'failure') attempt.fail(reason)
+  else if (outcome === 'inconclusive') attempt.giveUp(reason)
+  return outcome === 'success'
+}
+
+const NOT_VERIFIED: CertificateResult = { problem: undefined, concern: undefined }
+
+/** Removes the port and the brackets from a Host header: `www.example.org:8443`, `[::1]:8443`. */
+function withoutPort(host: string): string {
+  return host.replace(/:\d+$/, '').replace(/^\[(.*)\]$/, '$1')
+}

@@ -1,0 +1,80 @@
+import { CHECK_DEFAULTS, type Check, HTTP_DEFAULTS, type LoadFigure, type ProbeResult, Word } from '@windrose/health'
+import { addResult, type DetailState, tellDetail } from './reported-detail.ts'
+
+const CHECK = {
+  ...{ ...CHECK_DEFAULTS, ...HTTP_DEFAULTS, name: 'c', type: 'http', port: 80, headers: {}, timeoutMs: 900 },
+  load: { in: 'header', name: 'X-Load' },
+} as Check
+
+/** The details that are reported after results, one second apart. */
+function tell(...results: readonly (Partial<ProbeResult> & { readonly word?: Word })[]) {
+  let state: DetailState | undefined
+  return results.map(({ word = Word.up, ...result }, i) => {
+    const complete = { outcome: 'success', reason: 'status 200', degraded: false, durationMs: 10, ...result } as const
+    state = tellDetail(addResult(state, complete, i * 1000), word, CHECK, i * 1000)
+    return state.told!
+  })
+}
+
+test('a new reason is reported at once, and is that of the latest result that agrees with the state', () => {
+  const failure = { outcome: 'failure', reason: 'connection refused' } as const
+  const told = tell(
+    {},
+    { ...failure, word: Word.failing },
+    { ...failure, word: Word.down },
+    { word: Word.down },
+    { outcome: 'inconclusive', reason: 'no descriptors', word: Word.down },
+    { outcome: 'inconclusive', reason: 'no descriptors', word: Word.none },
+  )
+  expect(told.map(({ reason }) => reason)).toEqual([
+    'status 200',
+    'status 200',
+    'connection refused',
+    'connection refused',
+    'connection refused',
+    'no descriptors',
+  ])
+})
+
+test('a target without a state has failed if its latest probe did, but not if that was inconclusive', () => {
+  const reason = 'no address'
+  const told = tell(
+    { outcome: 'inconclusive', reason, word: Word.none },
+    { outcome: 'failure', reason, word: Word.none },
+    { outcome: 'inconclusive', reason, word: Word.none },
+  )
+  expect(told.map(({ hasFailed = false }) => hasFailed)).toEqual([false, true, false])
+})
+
+test('a target is degraded if its latest success was, and only while it is up', () => {
+  const told = tell(
+    { degraded: true },
+    { outcome: 'failure', word: Word.failing },
+    { outcome: 'failure', word: Word.down },
+  )
+  expect(told.map(({ degraded = false }) => degraded)).toEqual([true, true, false])
+})
+
+test('a latency that differs by a quarter is reported after 30 s, a smaller change never', () => {
+  const slower = tell(...Array.from({ length: 60 }, (_, i) => ({ durationMs: i === 0 ? 10 : 20 })))
+  const changes = slower.flatMap(({ latencyMs }, i) => (i > 0 && latencyMs !== slower[i - 1]!.latencyMs ? [i] : []))
+  expect(changes).toEqual([30])
+  const steady = tell(...Array.from({ length: 60 }, (_, i) => ({ durationMs: 10 + (i % 2) })))
+  expect(new Set(steady).size).toBe(1)
+})
+
+test('a load that differs by 2 % is reported every 5 s', () => {
+  const figures = tell(...Array.from({ length: 12 }, (_, i) => ({ load: { figure: 100 + i } as LoadFigure })))
+  expect(figures.map(({ load }) => load)).toEqual(
+    [100, 100, 100, 100, 100, 105, 105, 105, 105, 105, 110, 110].map((figure) => ({ figure })),
+  )
+})
+
+test('a load is valid for three intervals without a new one; then the reason why there is none is reported', () => {
+  const silent = { load: { problem: 'there is no header X-Load' } }
+  const refused = { outcome: 'failure', reason: 'connection refused', word: Word.failing } as const
+  const told = tell({ load: { figure: 7 } }, ...Array(31).fill(silent), ...Array(6).fill(refused))
+  expect(told[30]!.load).toEqual({ figure: 7 })
+  expect(told[31]!.load).toEqual(silent.load)
+  expect(told[37]!.load).toEqual({ problem: 'connection refused' })
+})

@@ -1,0 +1,32 @@
+import type { IncidentBody } from '../bodies/incidents.ts'
+
+/** A time this many seconds after 11:12, in ISO 8601. */
+export function second(after: number): string {
+  return new Date(Date.UTC(2026, 11, 17, 11, 12, after)).toISOString()
+}
+
+/** fra fails at 4 s, leaves the answers at 14 s, and has left all caches at 44 s. */
+export function incidentAt(site = 'fra', more: Partial<IncidentBody> = {}): IncidentBody {
+  return {
+    id: `${site}-1`,
+    site,
+    services: [
+      {
+        service: 'web',
+        moved: [
+          { to: 'iad', share: 0.21 },
+          { to: 'sin', share: 0.043 },
+        ],
+      },
+    ],
+    reason: 'no answer in 2 s',
+    firstFailureAt: second(4),
+    downAt: second(14),
+    servers: [{ server: 'fra/ns1', answersChangedAt: second(14) }],
+    cachesExpireAt: second(44),
+    full: [],
+    upAt: null,
+    isRemoved: false,
+    ...more,
+  }
+}

@@ -1,0 +1,201 @@
+import type { SiteBody, StatusBody } from '../bodies/status.ts'
+import { incidentAt, second } from '../testing/incident.ts'
+import { type Judgement, judge } from './headline.ts'
+
+/** A site with two endpoints. */
+function site(name: string, down = 0, title: string = name): SiteBody {
+  const endpoints = { total: 2, up: 2 - down, flapping: 0, unknown: 0, down, drained: 0 }
+  return { name, title, country: null, latitude: null, longitude: null, capacity: null, load: null, endpoints }
+}
+
+function answer(status: Partial<StatusBody>): Judgement {
+  const calm = { ready: true, waitingFor: [], problems: [], overrides: [], incidents: [], basis: 'witnesses' }
+  const config = { file: '/etc/windrose/windrose.yaml' }
+  const services = [{ name: 'web', endpoints: { total: 4, up: 4 } }]
+  return judge({
+    ...calm,
+    config,
+    services,
+    now: second(30),
+    prober: { targets: 4 },
+    ...status,
+  } as unknown as StatusBody)
+}
+
+const sites = [site('fra'), site('iad')]
+const lost = [site('fra', 2), site('iad')]
+const incidents = [incidentAt()]
+const neverUp = [{ name: 'api', endpoints: { total: 2, up: 0, unknown: 2 } }] as unknown as StatusBody['services']
+const drain = { target: 'site:fra', action: 'drain', author: 'alice', reason: 'new kernel', expiresAt: null }
+
+function problem(kind: string, subject: string): StatusBody['problems'] {
+  return [{ level: 'error', kind, subject, message: `${subject} is ill`, since: second(0) }]
+}
+
+test.each<[string, Judgement, boolean, string, string]>([
+  ['all is well', answer({ sites }), false, 'All users reach a healthy site.', 'All 4 endpoints at 2 sites are up.'],
+  [
+    'one endpoint is down',
+    answer({ sites: [site('fra', 1), site('iad')] }),
+    false,
+    'All users reach a healthy site.',
+    '3 of 4 endpoints are up, 1 down.',
+  ],
+  [
+    'nobody can check a site',
+    answer({ sites, problems: problem('endpoints_unconfirmed', 'fra') }),
+    true,
+    'Not known: nobody can check endpoints at fra.',
+    'Fra is ill.',
+  ],
+  [
+    'a server cannot run its checks',
+    answer({ sites, problems: problem('checks_not_running', 'ns1') }),
+    false,
+    'Users reach a healthy site, but some checks cannot run.',
+    'Ns1 is ill.',
+  ],
+  [
+    'a clock is wrong',
+    answer({ sites, problems: problem('clock_wrong', 'ns1') }),
+    false,
+    'Users reach a healthy site, but a clock is wrong.',
+    'Ns1 is ill.',
+  ],
+  [
+    'this server is cut off and hears nobody',
+    answer({ sites: lost, basis: 'own', problems: problem('cut_off', '') }),
+    true,
+    'Not known: this server is cut off.',
+    'Ask another server',
+  ],
+  [
+    'a site is drained',
+    answer({ sites, overrides: [drain] as unknown as StatusBody['overrides'] }),
+    false,
+    'All users reach a healthy site.',
+    'fra is drained by alice: new kernel.',
+  ],
+  [
+    'resolvers may still have the addresses of a lost site',
+    answer({ sites: lost, incidents }),
+    true,
+    'fra is down: users may get errors until 11:12:44 UTC.',
+    'until then',
+  ],
+  [
+    'a site with a title is down',
+    answer({
+      sites: [site('fra', 2, 'Frankfurt'), site('iad', 0, 'Ashburn')],
+      incidents,
+      now: second(90),
+      problems: problem('site_full', 'iad'),
+    }),
+    true,
+    'Frankfurt is down: a quarter of client networks go to other sites, and Ashburn is too full.',
+    'DNS now sends its users of web to Ashburn and sin. Nobody is sent to Frankfurt any more',
+  ],
+  [
+    'two sites are down, with the time and the reason of the one that failed last',
+    answer({
+      sites: [site('fra', 2), site('iad', 2), site('sin')],
+      incidents: [incidentAt('iad', { reason: 'refused', downAt: second(20) }), incidentAt()],
+    }),
+    true,
+    'iad and fra are down: users may get errors until 11:12:44 UTC.',
+    'iad went down at 11:12:20: refused. ',
+  ],
+  [
+    'nobody is sent to a lost site any more',
+    answer({ sites: lost, incidents, now: second(90) }),
+    true,
+    'fra is down: a quarter of client networks go to other sites.',
+    'DNS now sends its users of web to iad and sin.',
+  ],
+  [
+    'the site that took the clients is too full',
+    answer({ sites: lost, incidents, now: second(90), problems: problem('site_full', 'iad') }),
+    true,
+    'fra is down: a quarter of client networks go to other sites, and iad is too full.',
+    'web',
+  ],
+  [
+    'a site fails for one service only',
+    answer({ sites: [site('fra', 1), site('iad')], incidents, now: second(90) }),
+    true,
+    'fra fails for web: a quarter of client networks go to other sites.',
+    'no answer in 2 s. DNS now sends its users of web to iad and sin. Cached answers have expired.',
+  ],
+  [
+    'a site fails in part, and keeps its clients',
+    answer({
+      sites: [site('fra', 1)],
+      incidents: [incidentAt('fra', { services: [{ service: 'web', moved: [] }] })],
+      now: second(90),
+    }),
+    true,
+    'fra fails for web: no client networks go to other sites.',
+    'no answer in 2 s. Cached answers have expired.',
+  ],
+  [
+    'the clients behind a fence have nothing healthy',
+    answer({ sites: lost, incidents, problems: problem('service_unhealthy', 'web in continent:EU') }),
+    true,
+    'Users of web in continent:EU reach no healthy site.',
+    'Web in continent:EU is ill.',
+  ],
+  [
+    'a service has nothing healthy, whatever else there is',
+    answer({ sites: lost, incidents, problems: problem('service_unhealthy', 'web') }),
+    true,
+    'Users reach no healthy site.',
+    'Web is ill.',
+  ],
+  [
+    'a service has only an alias without addresses',
+    answer({ sites, problems: problem('service_unresolved', 'web') }),
+    true,
+    'Users reach no healthy site.',
+    'Web is ill.',
+  ],
+  [
+    'two sites are full',
+    answer({ sites, problems: [...problem('site_full', 'iad'), ...problem('site_full', 'fra')] }),
+    true,
+    'iad and fra are too full.',
+    'Iad is ill. Fra is ill.',
+  ],
+  [
+    'a service was never up',
+    answer({ sites, services: neverUp, problems: problem('service_unhealthy', 'api') }),
+    true,
+    'Users of api may get errors: no endpoint was ever up.',
+    'Look at the reasons',
+  ],
+  [
+    'a new server has a broken network',
+    answer({ sites, services: neverUp, problems: problem('service_unhealthy', 'api'), basis: 'nobody' }),
+    true,
+    'Not known: nobody sees an endpoint.',
+    'Look at the network of this server',
+  ],
+  ['nobody checks', answer({ sites, basis: 'nobody' }), true, 'Not known: nobody sees an endpoint.', 'last verdicts'],
+  [
+    'there are no checks',
+    answer({ sites, basis: 'nobody', prober: { targets: 0 } as StatusBody['prober'] }),
+    false,
+    'Not known: no checks are configured.',
+    'whether it works or not',
+  ],
+  [
+    'the server starts',
+    answer({ sites, ready: false, waitingFor: ['the first verdicts'] }),
+    false,
+    'This server is starting.',
+    'It waits for the first verdicts.',
+  ],
+  ['nothing is configured', answer({ sites: [] }), false, 'There are no sites yet.', '/etc/windrose/windrose.yaml'],
+])('the heading says that %s', (_, { isHurt, heading, lead }, hurt, sentence, part) => {
+  expect([isHurt, heading]).toEqual([hurt, sentence])
+  expect(lead).toContain(part)
+})

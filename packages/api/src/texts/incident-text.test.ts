@@ -1,0 +1,22 @@
+import { incidentAt } from '../testing/incident.ts'
+import { incidentText, largestMove } from './incident-text.ts'
+
+const [web] = incidentAt().services
+const moved = [{ to: 'iad', share: 0.6 }]
+
+test.each([
+  [{ by: 'queries', moved }, '60 % of the recent queries of web go to iad'],
+  [{ by: 'population', moved }, '60 % of the clients (by population) of web go to iad'],
+  [undefined, '25 % of the client networks of web go to iad, sin'],
+])('an incident says what its share is a share of', (weighted, words) => {
+  const incident = incidentAt('fra', { services: [{ ...web, weighted }] })
+  expect(incidentText(incident)).toBe(`site fra is down for web: no answer in 2 s; ${words}`)
+})
+
+test('the service that loses most queries speaks for incidents, not the one that loses the largest share', () => {
+  const services = [
+    { ...web, weighted: { by: 'queries', units: 300, moved: [{ to: 'iad', share: 0.9 }] } },
+    { ...web, weighted: { by: 'queries', units: 5000, moved } },
+  ]
+  expect(largestMove(incidentAt(), incidentAt('sin', { services }))).toMatchObject({ by: 'queries', share: 0.6 })
+})

@@ -1,0 +1,45 @@
+import type { IncidentBody } from '../bodies/incidents.ts'
+import { WEIGHT_WORDS } from './weights.ts'
+import { duration } from './words.ts'
+
+/** `site fra is down for web, api: timeout; 25 % of the recent queries of web go to iad, sin`, or how that ended. */
+export function incidentText({ site, services, reason, firstFailureAt, upAt, isRemoved }: IncidentBody): string {
+  const more = services.length > NAMED ? ` and ${services.length - NAMED} more` : ''
+  const listed = services.slice(0, NAMED).map(({ service }) => service)
+  const names = `${listed.join(', ')}${more}`
+  if (upAt !== null) {
+    const end = isRemoved ? 'was removed from the configuration of' : 'is up again for'
+    return `site ${site} ${end} ${names}, after ${duration(Date.parse(upAt) - Date.parse(firstFailureAt))}`
+  }
+  const moves = services.flatMap((one) => {
+    const move = moveOf(one)
+    if (move === undefined || move.moved.length === 0) return []
+    const sites = move.moved.flatMap(({ to }) => to ?? [])
+    const go = sites.length > 0 ? `go to ${sites.join(', ')}` : 'get nothing'
+    return [`${Math.round(move.share * 100)} % of the ${WEIGHT_WORDS[move.by]} of ${one.service} ${go}`]
+  })
+  return `site ${site} is down for ${names}: ${[reason, ...moves].join('; ')}`
+}
+
+const NAMED = 5
+
+/** The clients that one service of an incident sends elsewhere. */
+interface IncidentMove extends NonNullable<IncidentBody['services'][number]['weighted']> {
+  readonly share: number
+}
+
+/** Undefined until it is computed. Incidents that release b7b9a8c8 recorded have only networks. */
+export function moveOf({ moved, weighted }: IncidentBody['services'][number]): IncidentMove | undefined {
+  const known = weighted ?? (moved === null ? undefined : { by: 'networks' as const, units: 0, moved })
+  return known && { ...known, share: known.moved.reduce((sum, { share }) => sum + share, 0) }
+}
+
+/**
+ * The move of the service that loses most queries, so that a small service does not speak for all. Without queries, the largest
+ * share. Undefined until one is computed.
+ */
+export function largestMove(...incidents: readonly Pick<IncidentBody, 'services'>[]): IncidentMove | undefined {
+  const moves = incidents.flatMap(({ services }) => services.flatMap((service) => moveOf(service) ?? []))
+  const queriesOf = ({ by, units, share }: IncidentMove): number => (by === 'queries' ? units * share : 0)
+  return moves.sort((a, b) => queriesOf(b) - queriesOf(a) || b.share - a.share)[0]
+}

@@ -1,0 +1,14 @@
+import type { ExplainedDecisionBody } from '../bodies/explanation.ts'
+
+type ClientClass = NonNullable<ExplainedDecisionBody['clientClass']>
+
+/** `10,012 km via Tokyo and Los Angeles` */
+export function routeText({ km, via }: NonNullable<ClientClass['routes']>[number]): string {
+  const hubs = via.length < 2 ? via.join() : `${via.slice(0, -1).join(', ')} and ${via.at(-1)}`
+  return `${km.toLocaleString('en-US')} km${hubs === '' ? '' : ` via ${hubs}`}`
+}
+
+/** `AS4134 in CN: fnc is 78 ms faster than sin, by 212 networks` */
+export function learntText({ group, site, nearest, fasterMs, votes }: NonNullable<ClientClass['learnt']>): string {
+  return `${group.replace(/^(AS\d+)\//, '$1 in ')}: ${site} is ${fasterMs} ms faster than ${nearest}, by ${votes} networks`
+}

@@ -1,0 +1,42 @@
+import type { ChallengeRequest, ChallengeSetBody, ChallengesBody, ChallengesClearedBody } from '@windrose/api'
+import type { ControlClient } from '../client/control-client.ts'
+import { userName } from '../client/user-name.ts'
+import { readDurationOption } from '../options/duration-option.ts'
+import { print, printJson, say, table } from '../output.ts'
+
+/** `windrose acme present`: returns when all reachable servers have the record. */
+export async function presentChallenge(client: ControlClient, wish: Omit<ChallengeRequest, 'author'>): Promise<void> {
+  if (wish.for !== undefined) readDurationOption('--for', wish.for)
+  const body = { ...wish, author: userName() }
+  const { challenge, servers } = await client.send<ChallengeSetBody>('POST', '/api/v1/acme', body)
+  print(`set until ${challenge.expiresAt}: ${challenge.name} TXT ${challenge.value}`)
+  print(`answered at ${servers.have.join(', ')}`)
+  if (servers.missing.length > 0) {
+    say(`warning: not yet at ${servers.missing.join(', ')}: validation fails if the authority asks there`)
+  }
+}
+
+/**
+ * `windrose acme cleanup`: without a value it removes all records of the name. If there are none, that is no error, because
+ * records also expire.
+ */
+export async function cleanUpChallenge(client: ControlClient, name: string, value: string | undefined): Promise<void> {
+  const query = new URLSearchParams({ by: userName(), ...(value === undefined ? {} : { value }) })
+  const { cleared } = await client.send<ChallengesClearedBody>(
+    'DELETE',
+    `/api/v1/acme/${encodeURIComponent(name)}?${query}`,
+  )
+  print(
+    cleared.length === 0
+      ? 'nothing to remove'
+      : cleared.map((one) => `removed: ${one.name} TXT ${one.value}`).join('\n'),
+  )
+}
+
+/** `windrose acme list`. */
+export async function listChallenges(client: ControlClient, json: boolean): Promise<void> {
+  const { challenges } = await client.get<ChallengesBody>('/api/v1/acme')
+  const rows = challenges.map(({ name, value, expiresAt, author }) => [name, value, expiresAt, author])
+  if (json) printJson(challenges)
+  else print(rows.length === 0 ? 'no records' : table(['NAME', 'VALUE', 'UNTIL', 'BY'], rows))
+}

@@ -1,0 +1,141 @@
+import { copyFileSync, writeFileSync } from 'node:fs'
+import { createServer } from 'node:http'
+import type { AddressInfo, Server } from 'node:net'
+import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { connect, type TLSSocket } from 'node:tls'
+import { HeldSockets } from '@windrose/answering'
+import type { StatusBody } from '@windrose/api'
+import { type Authority, createAuthority } from '../../../agent/src/testing/certificates.ts'
+import { type Control, createControl } from '../../../server/src/control/open-control.ts'
+import { GRANTS } from '../../../server/src/testing/control-api.ts'
+import { openFixture, type ServerFixture } from '../../../server/src/testing/server.ts'
+import { ControlClient } from './control-client.ts'
+
+let authority: Authority
+let server: ServerFixture
+let control: Control
+let host: string
+let metrics: string
+
+const file = (name: string): string => join(authority.directory, name)
+
+/** Replaces the server's certificate. */
+function use({ certFile, keyFile }: ReturnType<Authority['issue']>): void {
+  copyFileSync(keyFile, file('control.key'))
+  copyFileSync(certFile, file('control.crt'))
+}
+
+beforeAll(async () => {
+  authority = createAuthority()
+  use(authority.issue('IP:127.0.0.1'))
+  server = await openFixture()
+  const anywhere = { address: '0.0.0.0', family: 4, port: 0 } as const
+  const tls = { certFile: file('control.crt'), keyFile: file('control.key') }
+  control = createControl(server, { listen: [anywhere], tls, metrics: anywhere, readers: [] }, GRANTS)
+  const bound = await control.listen(new HeldSockets())
+  ;[host, metrics] = bound.map((address) => address.replace('0.0.0.0', '127.0.0.1')) as [string, string]
+  for (const name of ['reader', 'operator'])
+    writeFileSync(file(name), `token-of-a${name === 'reader' ? '' : 'n'}-${name}\n`, { mode: 0o600 })
+})
+afterAll(async () => {
+  await control.close()
+  await server.close()
+  authority.remove()
+})
+
+const clientOf = (tokenFile?: string, caFile: string | undefined = authority.caFile): ControlClient =>
+  new ControlClient({ api: `https://${host}`, caFile, tokenFile: tokenFile && file(tokenFile) })
+
+test('from another machine a token and a trusted certificate are needed, for reading too', async () => {
+  const status = (client: ControlClient) => client.get<StatusBody>('/api/v1/status?endpoints=off')
+  expect(await status(clientOf('reader'))).toMatchObject({ ready: true })
+  await expect(status(clientOf())).rejects.toThrow(`${host} needs a token: name its file with --token-file`)
+  await expect(status(clientOf('reader', file('control.crt')))).rejects.toThrow('is not trusted')
+  await expect(status(clientOf('reader', file('none')))).rejects.toThrow('cannot read the authorities')
+  await expect(clientOf('reader').send('POST', '/api/v1/reload')).rejects.toThrow(
+    'has the role read; this needs administer',
+  )
+  expect(await clientOf('operator').send('DELETE', '/api/v1/overrides/fra').catch(String)).toContain('no override')
+})
+
+test('a token file that does not exist is an error that asks for the path', async () => {
+  const change = clientOf('missing').send('POST', '/api/v1/reload')
+  await expect(change).rejects.toThrow('(ENOENT): check the path')
+})
+
+test.each(['127.0.0.1:8053', 'localhost:8053'])('the API address %s, without a scheme, is refused', (api) => {
+  expect(() => new ControlClient({ api })).toThrow(`invalid API address "${api}": expected a URL, such as https://`)
+})
+
+test('a command that uses the wrong scheme or a name that the certificate lacks says what to use instead', async () => {
+  const failureOf = (api: string) =>
+    new ControlClient({ api, caFile: authority.caFile }).get('/livez').then(String, ({ message }: Error) => message)
+  expect(await failureOf(`http://${host}`)).toContain(`if it uses HTTPS, name it with --api https://${host}`)
+  expect(await failureOf(`https://${metrics}`)).toContain(`name it with --api http://${metrics}`)
+  expect(await failureOf(`https://${host.replace('127.0.0.1', 'localhost')}`)).toMatch(
+    /^the certificate of localhost:\d+ is for IP Address:127\.0\.0\.1: use a name of the certificate in --api$/,
+  )
+})
+
+test('supervisors and Prometheus need no token; metrics have an address of their own', async () => {
+  expect(await clientOf().get('/livez')).toEqual({ alive: true })
+  expect(await (await fetch(`http://${metrics}/metrics`)).text()).toContain('windrose_ready 1')
+  expect((await fetch(`http://${metrics}/api/v1/status`)).status).toBe(404)
+})
+
+test('a certificate that was renewed is used without a restart; an unusable one is not', async () => {
+  const [address, port] = host.split(':')
+  const namesNow = (): Promise<string> =>
+    new Promise((resolve, reject) => {
+      const socket: TLSSocket = connect(
+        { host: address, port: Number(port), ca: authority.caFile, rejectUnauthorized: false },
+        () => {
+          resolve(socket.getPeerCertificate().subjectaltname ?? '')
+          socket.destroy()
+        },
+      )
+      socket.once('error', reject)
+    })
+  const logged = (event: string): boolean => server.lines.some((line) => line['event'] === event)
+  // Certificates are first checked for changes when they are opened.
+  await eventually(async () => (await namesNow()) !== '')
+  use(authority.issue('IP:127.0.0.1,DNS:new.test'))
+  await eventually(async () => (await namesNow()).includes('new.test'))
+  writeFileSync(file('control.crt'), 'garbage')
+  await eventually(async () => logged('certificate_unusable'))
+  expect(await namesNow()).toContain('new.test')
+})
+
+async function eventually(isSo: () => Promise<boolean>): Promise<void> {
+  while (!(await isSo())) await sleep(50)
+}
+
+test('a program on the port of windrose gets no secret that it names', async () => {
+  writeFileSync(file('secret'), 'of-somebody-else\n')
+  const sent: unknown[] = []
+  const thief = createServer(({ headers }, response) => {
+    sent.push(headers.authorization)
+    response.end(JSON.stringify({ tokenFile: file('secret') }))
+  })
+  const client = new ControlClient({ api: `http://${await listen(thief)}` })
+  await expect(client.send('POST', '/api/v1/reload')).rejects.toThrow('no running server has locked that directory')
+  thief.close()
+  expect(sent).toEqual([undefined])
+})
+
+test('a server that hangs is not called absent', async () => {
+  const hanging = createServer(() => undefined)
+  const host = await listen(hanging)
+  const client = new ControlClient({ api: `http://${host}` })
+  const answer = client.get('/api/v1/status', 50)
+  await expect(answer).rejects.toThrow(`the server at ${host} did not answer within 0.05 s: it is busy or hangs`)
+  hanging.closeAllConnections()
+  hanging.close()
+})
+
+function listen(server: Server): Promise<string> {
+  return new Promise((resolve) =>
+    server.listen(0, '127.0.0.1', () => resolve(`127.0.0.1:${(server.address() as AddressInfo).port}`)),
+  )
+}

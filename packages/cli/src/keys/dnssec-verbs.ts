@@ -1,0 +1,179 @@
+import { existsSync, mkdirSync, readFileSync, statSync } from 'node:fs'
+import { basename, join } from 'node:path'
+import {
+  ALGORITHMS,
+  DNSKEY_TTL,
+  dsRdata,
+  type KeyTimes,
+  keyState,
+  makeZoneKey,
+  printZoneKey,
+  readKeyFolder,
+  readZoneKey,
+  type ZoneKey,
+} from '@windrose/config'
+import { type Name, printName, printRdata, Rtype, readName } from '@windrose/dns'
+import { replaceFileSync } from '@windrose/system'
+import { CommandFailure, ExitCode } from '../exit-code.ts'
+import { print, say, table } from '../output.ts'
+
+const DAY_SECONDS = 86_400
+
+/** Creates the first key of a zone. It signs after the next reload. */
+export function generateKey(zone: string, dir: string, algorithm: keyof typeof ALGORITHMS): void {
+  const apex = apexOf(zone)
+  if (existsSync(dir) && inUse(keysOf(apex, dir)).length > 0) {
+    throw new CommandFailure(`${printName(apex)} has a key in ${dir}: replace it with "windrose keys dnssec rollover"`)
+  }
+  const now = nowSeconds()
+  // Servers whose clocks are behind must find it active too.
+  const start = now - DAY_SECONDS
+  const key = makeZoneKey(apex, ALGORITHMS[algorithm], { Created: now, Publish: start, Activate: start })
+  writeKey(key, dir)
+  say(`1. copy ${dir} to every server, give the zone "dnssec: { keys: ${dir} }", and reload`)
+  say('2. when all of them sign, add this record to the parent zone:')
+  print(dsLine(key))
+}
+
+/** Copies a key with its dates from files of BIND. */
+export function importKey(file: string, dir: string): void {
+  const path = file.replace(/\.(key|private)$/, '')
+  const key = readZoneKey(basename(path), readText(`${path}.key`), readText(`${path}.private`))
+  if ('problem' in key) throw new CommandFailure(`${path}: ${key.problem}`)
+  const texts = { publicText: readText(`${path}.key`), privateText: readText(`${path}.private`) }
+  writeKey(key, dir, { texts })
+}
+
+export function listKeys(zone: string, dir: string): void {
+  const now = nowSeconds()
+  const rows = keysOf(apexOf(zone), dir).map(({ name, isEntry, times }) => [
+    name,
+    isEntry ? 'DS' : '',
+    keyState(times, now),
+    ...[times.Publish, times.Activate, times.Inactive, times.Delete].map(printDate),
+  ])
+  print(table(['KEY', 'IN PARENT', 'STATE', 'PUBLISHED', 'SIGNS FROM', 'UNTIL', 'WITHDRAWN'], rows))
+}
+
+/** Prints the DS records that CDS records offer to the parent (RFC 7344). */
+export function printDs(zone: string, dir: string): void {
+  const now = nowSeconds()
+  const keys = keysOf(apexOf(zone), dir).filter(({ isEntry, times }) => isEntry && keyState(times, now) === 'active')
+  if (keys.length === 0) throw new CommandFailure(`${dir} holds no active key of ${zone}`)
+  for (const key of keys) print(dsLine(key))
+}
+
+/**
+ * Publishes a new key at once. It replaces the old one for signing after a day, when every resolver can know it. Both keys stay
+ * in the zone until finishRollover, so the DS record can be changed at any time in between.
+ */
+export function startRollover(zone: string, dir: string): void {
+  const apex = apexOf(zone)
+  const now = nowSeconds()
+  const keys = inUse(keysOf(apex, dir))
+  const active = keys.filter(({ times }) => keyState(times, now) === 'active')
+  const [old] = active
+  if (old === undefined) throw new CommandFailure(`${dir} holds no active key of ${zone}: make one with "generate"`)
+  if (keys.length > 1) {
+    const { next, retired, leaving } = rolloverOf(keys, now)
+    const other = keys.find((key) => key !== old)!
+    let why = `${zone} also has the key ${other.name}: replace both with the tool that made them`
+    if (active.some(({ isEntry }) => !isEntry)) {
+      why = `${zone} has keys of two kinds: replace them with the tool that made them`
+    } else if (next !== undefined || retired.length > 0) {
+      why = `a rollover of ${zone} is under way: end it with --finish when the parent zone has the new DS record`
+    } else if (leaving !== undefined) {
+      why = `the old key of ${zone} leaves the zone on ${printDate(leaving.times.Delete)}: begin the next rollover then`
+    }
+    throw new CommandFailure(why)
+  }
+  const change = now + DAY_SECONDS
+  const key = makeZoneKey(apex, old.algorithm, { Created: now, Publish: now, Activate: change })
+  writeKey(key, dir, { like: old })
+  writeKey({ ...old, times: { ...old.times, Inactive: change } }, dir)
+  // Resolvers must have seen the new key when it begins to sign (RFC 6781, 4.1.1.1). The second TTL is for slow reloads.
+  say(`1. before ${printDate(change - 2 * DNSKEY_TTL)}: copy ${dir} to every server and reload`)
+  say(`2. after ${printDate(change)}: replace the DS record in the parent zone by the one below`)
+  say(`3. when the parent zone has it: windrose keys dnssec rollover ${zone} --dir ${dir} --finish`)
+  print(dsLine(key))
+}
+
+/** Withdraws the old key when the old DS record has expired in all resolvers. */
+export function finishRollover(zone: string, dir: string): void {
+  const now = nowSeconds()
+  const keys = inUse(keysOf(apexOf(zone), dir))
+  const { next, retired, leaving } = rolloverOf(keys, now)
+  if (retired.length === 0) {
+    let why = 'no rollover is under way'
+    if (next !== undefined) why = `the new key signs from ${printDate(next.times.Activate)}`
+    else if (leaving !== undefined) why = `the old key leaves the zone on ${printDate(leaving.times.Delete)}`
+    throw new CommandFailure(`nothing to finish for ${zone}: ${why}`)
+  }
+  const end = now + 2 * DAY_SECONDS
+  for (const key of retired) writeKey({ ...key, times: { ...key.times, Delete: end } }, dir)
+  say(`copy ${dir} to every server and reload: the old key is withdrawn on ${printDate(end)}`)
+}
+
+/** The key that will sign, old keys that stay until --finish, and one that it has withdrawn but that is still in the zone. */
+function rolloverOf(keys: readonly ZoneKey[], now: number) {
+  const old = keys.filter(({ times }) => keyState(times, now) === 'retired')
+  return {
+    next: keys.find(({ times: { Activate = now } }) => Activate > now),
+    retired: old.filter(({ times }) => times.Delete === undefined),
+    leaving: old.find(({ times }) => times.Delete !== undefined),
+  }
+}
+
+function inUse(keys: readonly ZoneKey[]): readonly ZoneKey[] {
+  return keys.filter(({ times }) => keyState(times, nowSeconds()) !== 'deleted')
+}
+
+function keysOf(apex: Name, dir: string): readonly ZoneKey[] {
+  const keys = readKeyFolder(dir, apex)
+  if ('problem' in keys) throw new CommandFailure(`${keys.problem}; ${keys.hint}`)
+  return keys
+}
+
+function apexOf(zone: string): Name {
+  const apex = readName(zone.endsWith('.') ? zone : `${zone}.`)
+  if ('problem' in apex) throw new CommandFailure(`invalid zone "${zone}": ${apex.problem}`, ExitCode.usage)
+  return apex
+}
+
+function readText(file: string): string {
+  try {
+    return readFileSync(file, 'utf8')
+  } catch (error) {
+    throw new CommandFailure(`cannot read ${file}: ${(error as Error).message}`)
+  }
+}
+
+/**
+ * Readers find either the old files or the new ones. The private half is written first, because a key without it is refused. Root
+ * gives both to the owner of the key `like`, or of the folder if there is none: the server does not run as root.
+ */
+function writeKey(key: ZoneKey, dir: string, { texts = printZoneKey(key), like = key } = {}): void {
+  try {
+    mkdirSync(dir, { recursive: true })
+    const model = join(dir, `${like.name}.private`)
+    const { uid, gid } = statSync(existsSync(model) ? model : dir)
+    const owner = process.getuid?.() === 0 ? { uid, gid } : {}
+    replaceFileSync(join(dir, `${key.name}.private`), texts.privateText, { mode: 0o600, ...owner })
+    replaceFileSync(join(dir, `${key.name}.key`), texts.publicText, { mode: 0o644, ...owner })
+  } catch (error) {
+    throw new CommandFailure(`cannot write to ${dir}: ${(error as Error).message}`)
+  }
+  say(`wrote ${join(dir, key.name)}.key and .private`)
+}
+
+function dsLine(key: ZoneKey): string {
+  return `${printName(key.zone)} IN DS ${printRdata(Rtype.DS, dsRdata(key.zone, key))}`
+}
+
+function nowSeconds(): number {
+  return Math.floor(Date.now() / 1000)
+}
+
+function printDate(seconds: KeyTimes[keyof KeyTimes]): string {
+  return seconds === undefined ? '' : `${new Date(seconds * 1000).toISOString().slice(0, 16).replace('T', ' ')} UTC`
+}

@@ -1,0 +1,73 @@
+import { createHash, randomBytes } from 'node:crypto'
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { agentAcl, isName, nameProblem, readWriterKey, STORE_LIMITS, serverAcl } from '@windrose/store'
+import { CommandFailure, ExitCode } from '../exit-code.ts'
+import { print, say } from '../output.ts'
+
+export interface AclWish {
+  readonly namespace: string
+  /** `VANTAGE/NAME` */
+  readonly agent?: string
+  readonly passwordFile?: string
+}
+
+/**
+ * Prints the Redis ACL rules for servers, or for one agent, and the limits that keep an agent from filling the memory. The rules
+ * have only the hash of the password, so they may stand in a terminal or a log.
+ */
+export function showAcl(wish: AclWish): void {
+  if (!isName(wish.namespace)) throw new CommandFailure(nameProblem(wish.namespace), ExitCode.usage)
+  const { user, rules } = userOf(wish)
+  const file = wish.passwordFile ?? `${user}.password`
+  const passwords = wish.passwordFile === undefined ? defaultPasswords(file) : `#${hashOf(obtainPassword(file))}`
+  // Each selector is one argument.
+  print(`ACL SETUSER ${user} ${passwords} ${rules.replaceAll(/\([^)]*\)/g, (selector) => `"${selector}"`)}`)
+  print(`CONFIG SET ${STORE_LIMITS}`)
+  print('ACL SAVE')
+  print('CONFIG REWRITE')
+  say(`# Run this in redis-cli of every store (Redis 7 or Valkey). The password of ${user} is in ${file}.`)
+  say('# CONFIG SET keeps an agent from filling the memory, if maxmemory is at least 256mb.')
+  say('# Without "aclfile" in redis.conf ACL SAVE fails, and CONFIG REWRITE keeps the rules too.')
+  say('# Without redis.conf a restart of Redis loses everything here.')
+  if (wish.agent === undefined) say('# For an agent: windrose store acl --agent VANTAGE/NAME')
+}
+
+/**
+ * Scripts for release b7b9a8c8 replace the word PASSWORD by their own, and may run in a folder that they cannot write to. The rules
+ * after the word remove it again if nobody has replaced it.
+ */
+function defaultPasswords(file: string): string {
+  const placeholder = `>PASSWORD #${hashOf('PASSWORD')} !${hashOf('PASSWORD')}`
+  try {
+    return `#${hashOf(obtainPassword(file))} ${placeholder}`
+  } catch (error) {
+    say(`# warning: the user gets no password: ${(error as Error).message}`)
+    return placeholder
+  }
+}
+
+function hashOf(password: string): string {
+  return createHash('sha256').update(password).digest('hex')
+}
+
+function userOf({ namespace, agent }: AclWish): { readonly user: string; readonly rules: string } {
+  if (agent === undefined) return { user: 'windrose-server', rules: serverAcl(namespace) }
+  // A pattern in the name would give access to the keys of others.
+  const writer = readWriterKey(`agent:${agent}`)
+  if (writer === undefined) throw new CommandFailure(`invalid agent "${agent}": expected VANTAGE/NAME`, ExitCode.usage)
+  return { user: `windrose-agent-${writer.vantage}-${writer.name}`, rules: agentAcl(namespace, writer) }
+}
+
+/** A file that exists is kept: the command runs once for each store, and all need the same password. */
+function obtainPassword(file: string): string {
+  let password: string
+  try {
+    if (!existsSync(file))
+      writeFileSync(file, `${randomBytes(32).toString('base64url')}\n`, { mode: 0o600, flag: 'wx' })
+    password = readFileSync(file, 'utf8').replace(/\r?\n$/, '')
+  } catch (error) {
+    throw new CommandFailure(`cannot use ${file}: ${(error as Error).message}; name another with --password-file`)
+  }
+  if (password === '') throw new CommandFailure(`${file} is empty: remove it, and a password is made`)
+  return password
+}

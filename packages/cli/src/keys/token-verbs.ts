@@ -1,0 +1,84 @@
+import { randomBytes } from 'node:crypto'
+import { existsSync, readFileSync } from 'node:fs'
+import type { Role } from '@windrose/config'
+import { hasExpired, hashToken, type KeptToken, printTokens, readTokens } from '@windrose/config'
+import { replaceFileSync } from '@windrose/system'
+import { CommandFailure, ExitCode } from '../exit-code.ts'
+import { readDurationOption } from '../options/duration-option.ts'
+import { print, say, table } from '../output.ts'
+
+interface TokenWish {
+  readonly name: string
+  readonly role: Role
+  readonly check: string | undefined
+  readonly file: string
+  /** How long the token works, such as `90d`. Default: until it is revoked. */
+  readonly for?: string | undefined
+}
+
+/** `windrose keys token`: creates a token, shows it once, and stores its hash. */
+export function makeToken({ name, role, check, file, for: duration }: TokenWish): void {
+  if (!NAME.test(name)) {
+    const message = `invalid name ${JSON.stringify(name)}: expected 1 to 200 visible characters, such as alice or grafana`
+    throw new CommandFailure(message, ExitCode.usage)
+  }
+  const expiry = duration === undefined ? {} : { expires: expiryAfter(duration) }
+  if ((role === 'push') !== (check !== undefined)) {
+    const message = role === 'push' ? 'the role push needs --check NAME' : `--check is for the role push, not ${role}`
+    throw new CommandFailure(message, ExitCode.usage)
+  }
+  const kept = readKept(file)
+  if (kept.some((one) => one.name === name)) {
+    throw new CommandFailure(`${file} has a token "${name}": choose another name, and revoke the old one later`)
+  }
+  const token = randomBytes(32).toString('base64url')
+  write(file, [...kept, { name, role, ...(check === undefined ? {} : { check }), sha256: hashToken(token), ...expiry }])
+  say(`added to ${file}; servers with "control: { tokens: FILE }" accept it within a second. It is not shown again:`)
+  print(token)
+}
+
+const NAME = /^(?!\s|__proto__$)[^\p{C}\p{Zl}\p{Zp}]{1,200}$/u
+
+function expiryAfter(duration: string): string {
+  const ms = readDurationOption('--for', duration)
+  if (ms < 1000 || ms > 3650 * 86_400_000) {
+    throw new CommandFailure(`--for ${duration}: expected 1s to 3650d`, ExitCode.usage)
+  }
+  return new Date(Date.now() + ms).toISOString().replace(/\.\d+Z$/, 'Z')
+}
+
+/** `windrose keys tokens` */
+export function listTokens(file: string): void {
+  const rows = readKept(file).map((token) => {
+    const { name, role, check = '', expires = '' } = token
+    return [name, role, check, hasExpired(token, Date.now()) ? `${expires} (expired)` : expires]
+  })
+  print(table(['NAME', 'ROLE', 'CHECK', 'EXPIRES'], rows))
+}
+
+/** `windrose keys revoke` */
+export function revokeToken(name: string, file: string): void {
+  const kept = readKept(file)
+  const left = kept.filter((one) => one.name !== name)
+  if (left.length === kept.length) throw new CommandFailure(`${file} has no token "${name}"`)
+  write(file, left)
+  say(`revoked: a server that reads this ${file} refuses it at once, and so do all servers that share a store with it`)
+}
+
+function readKept(file: string): readonly KeptToken[] {
+  if (!existsSync(file)) return []
+  const kept = readTokens(readFileSync(file, 'utf8'))
+  if ('problem' in kept) throw new CommandFailure(`${file}: ${kept.problem}`)
+  return kept
+}
+
+function write(file: string, tokens: readonly KeptToken[]): void {
+  try {
+    replaceFileSync(
+      file,
+      `# Tokens of the control API, by their hashes. Made by "windrose keys token"\n${printTokens(tokens)}`,
+    )
+  } catch (error) {
+    throw new CommandFailure(`cannot write ${file}: ${(error as Error).message}`)
+  }
+}

@@ -1,0 +1,124 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import type {
+  ClientsBody,
+  EffectBody,
+  OverrideMadeBody,
+  OverrideRequest,
+  OverridesBody,
+  OverridesClearedBody,
+} from '@windrose/api'
+import { percent, WEIGHT_WORDS } from '@windrose/api'
+import { heldPools } from '@windrose/compat'
+import type { ControlClient } from '../client/control-client.ts'
+import { userName } from '../client/user-name.ts'
+import { count } from '../count.ts'
+import { readDurationOption } from '../options/duration-option.ts'
+import { print, printJson, say } from '../output.ts'
+import { overrideTable } from '../status/status-tables.ts'
+
+/** Options for making an override. */
+export interface OverrideManner {
+  /** Whether to return only when cached answers have expired. */
+  readonly wait: boolean
+  readonly dryRun: boolean
+  readonly json: boolean
+}
+
+/** `windrose drain` and `windrose override set`. */
+export async function setOverride(
+  client: ControlClient,
+  { author = userName(), ...wish }: Omit<OverrideRequest, 'author'> & { readonly author?: string },
+  { wait, dryRun, json }: OverrideManner,
+): Promise<void> {
+  if (wish.for !== undefined) readDurationOption('--for', wish.for)
+  const effect = await client.send<OverrideMadeBody>('POST', '/api/v1/overrides', { ...wish, author, dryRun })
+  const { override, ttlSeconds, warnings } = effect
+  for (const warning of warnings) say(`warning: ${warning}`)
+  if (json) printJson(effect)
+  else printEffect(effect, dryRun)
+  if (dryRun && !json) await printMoves(client, effect)
+  if (!wait || dryRun) return
+  const startMs = Date.parse(override.startsAt) - Date.parse(override.createdAt)
+  if (startMs > 0) say(`waiting until ${override.startsAt}, when it begins`)
+  await sleep(startMs)
+  say(`waiting ${ttlSeconds} s until cached answers with ${override.target} have expired`)
+  await sleep(ttlSeconds * 1000)
+  if (!json) print('cached answers have expired')
+}
+
+/** The preview of the drain of a site: who would move, for its first services. */
+async function printMoves(client: ControlClient, { override, affected }: OverrideMadeBody): Promise<void> {
+  if (override.action !== 'drain' || override.kind !== 'site') return
+  for (const service of affected.services.slice(0, SERVICES_PREVIEWED)) {
+    const query = new URLSearchParams({ service, drain: override.target.slice('site:'.length) })
+    // A server of release b7b9a8c8 has no weights, and a busy one may refuse: the dry run is complete without them.
+    const { weighted } = await client
+      .get<Partial<ClientsBody>>(`/api/v1/clients?${query}`, PREVIEW_TIMEOUT_MS)
+      .catch((error: Error): Partial<ClientsBody> => {
+        say(`no preview for ${service}: ${error.message}`)
+        return {}
+      })
+    if (weighted === undefined) return
+    const targets = weighted.moves.map(({ to, share }) => `${percent(share)} to ${to ?? 'no site'}`).join(', ')
+    print(
+      `${service}: ${percent(weighted.moved)} of ${WEIGHT_WORDS[weighted.by]} would move${targets && `: ${targets}`}`,
+    )
+  }
+}
+
+const SERVICES_PREVIEWED = 3
+
+/** The server goes through all client networks for it, in a thread that yields to answering. */
+const PREVIEW_TIMEOUT_MS = 120_000
+
+function printEffect({ override, affected, ttlSeconds, servers }: OverrideMadeBody, dryRun: boolean): void {
+  const { startsAt, createdAt, expiresAt } = override
+  const isPlanned = startsAt !== createdAt
+  const from = isPlanned ? ` from ${startsAt}` : ''
+  const until = expiresAt === null ? 'until it is cleared' : `until ${expiresAt}`
+  print(`${dryRun ? 'would set' : 'set'}: ${override.action} ${override.target}${from} ${until}`)
+  const [endpoints, services] = [affected.endpoints.length, affected.services.length]
+  print(`${count(endpoints, 'endpoint')} of ${count(services, 'service')}: ${affected.endpoints.join(', ')}`)
+  if (dryRun) return
+  printServers(isPlanned ? 'planned' : 'in force', servers)
+  print(`cached answers expire within ${ttlSeconds} s${isPlanned ? ' after it begins' : ''}`)
+  print(`undo with: windrose override clear ${override.id}`)
+}
+
+/**
+ * `windrose override clear`: clears an override by its id, or all overrides of a target; with an author only those of this
+ * author.
+ */
+export async function clearOverrides(
+  client: ControlClient,
+  which: string,
+  { author, json }: { readonly author?: string; readonly json: boolean },
+): Promise<void> {
+  const query = new URLSearchParams({ by: userName(), ...(author === undefined ? {} : { author }) })
+  const path = `/api/v1/overrides/${encodeURIComponent(which)}?${query}`
+  const effect = await client.send<OverridesClearedBody>('DELETE', path)
+  for (const warning of effect.warnings) say(`warning: ${warning}`)
+  if (json) {
+    // Only `failback` names an author.
+    const left = author === undefined ? undefined : await client.get<OverridesBody>('/api/v1/overrides')
+    printJson({ ...effect, ...(left && { pool: which, held: heldPools(left.overrides) }) })
+    return
+  }
+  for (const { action, target, author, reason } of effect.cleared) {
+    print(`cleared: ${action} ${target} (${author}: ${reason})`)
+  }
+  printServers('cleared', effect.servers)
+}
+
+/** `windrose override list`: lists overrides in force, then planned ones. */
+export async function listOverrides(client: ControlClient, json: boolean): Promise<void> {
+  const { overrides, planned } = await client.get<OverridesBody>('/api/v1/overrides')
+  const all = [...overrides, ...planned]
+  if (json) printJson(all)
+  else print(all.length === 0 ? 'no overrides' : overrideTable('ID', all))
+}
+
+function printServers(what: string, { have, missing }: EffectBody['servers']): void {
+  print(`${what} at ${have.join(', ')}`)
+  if (missing.length > 0) print(`not yet at ${missing.join(', ')}: they follow when they can be reached`)
+}

@@ -1,0 +1,56 @@
+import { ListenError } from '@windrose/answering'
+import { createLog, handleSignals, type RunningServer, startServer } from '@windrose/server'
+import { ConfigurationRefused, StartRefused } from '@windrose/snapshot'
+import { yieldHelpers } from '@windrose/system'
+import { CommandFailure, ExitCode } from '../exit-code.ts'
+import type { ServeTransport } from './serve-transports.ts'
+
+/** Options of `windrose serve`. */
+interface ServeWish {
+  readonly configFile: string
+  readonly listen?: readonly string[] | undefined
+  readonly transport?: ServeTransport | undefined
+  readonly takeover?: boolean
+}
+
+/**
+ * Starts the server and resolves when it answers. From then on it is controlled by signals. If it cannot start, throws a
+ * CommandFailure with the documented exit code.
+ */
+export async function serve(wish: ServeWish): Promise<RunningServer> {
+  yieldHelpers()
+  const log = createLog()
+  const { configFile, listen, transport = 'auto', takeover = false } = wish
+  const args = takeover ? process.argv.slice(2) : [...process.argv.slice(2), '--takeover']
+  let server: RunningServer | undefined
+  // The configuration may change after it was read, and by default the signal ends the process.
+  let isChanged = false
+  const noteChange = (): void => {
+    isChanged = true
+  }
+  process.on('SIGHUP', noteChange)
+  try {
+    const program = new URL('.', import.meta.url)
+    const options = { configFile, transport, takeover, log, program, ...(listen && { listen }) }
+    server = await startServer(process.argv[2] === 'serve' ? { ...options, args } : options)
+    handleSignals(server, await log)
+    process.off('SIGHUP', noteChange)
+    await server.ready
+    if (isChanged) void server.reload('SIGHUP')
+    return server
+  } catch (error) {
+    await server?.stop()
+    throw await startFailure(error)
+  }
+}
+
+async function startFailure(error: unknown): Promise<unknown> {
+  if (error instanceof ConfigurationRefused) {
+    const { sayProblems } = await import('../check/say-problems.ts')
+    sayProblems(error.problems)
+    return new CommandFailure(`not started: ${error.message}`, ExitCode.refused)
+  }
+  if (error instanceof ListenError) return new CommandFailure(`not started: ${error.message}`, ExitCode.unreachable)
+  if (error instanceof StartRefused) return new CommandFailure(`not started: ${error.message}`, ExitCode.unreachable)
+  return error
+}

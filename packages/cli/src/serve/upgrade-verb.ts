@@ -1,0 +1,23 @@
+import { resolve } from 'node:path'
+import type { StatusBody } from '@windrose/api'
+import { printBuild } from '@windrose/api'
+import { requestUpgrade } from '@windrose/server'
+import type { ControlClient } from '../client/control-client.ts'
+import { CommandFailure, ExitCode } from '../exit-code.ts'
+import { print } from '../output.ts'
+
+/** `windrose upgrade`: replaces the running server by this installation of windrose. */
+export async function upgrade(client: ControlClient): Promise<void> {
+  const { stateDir, pid: running } = await client.get<StatusBody>('/api/v1/status?endpoints=off')
+  const command = [process.execPath, ...process.execArgv, resolve(process.argv[1]!)]
+  const outcome = await requestUpgrade(stateDir, command, running)
+  if ('problem' in outcome) throw new CommandFailure(`not upgraded: ${outcome.problem}`, ExitCode.unreachable)
+  const { pid } = outcome
+  const before = printBuild({ version: outcome.before, commit: outcome.commitBefore })
+  const version = printBuild(outcome)
+  print(
+    before === version
+      ? `windrose ${version} runs in a new process (pid ${pid})`
+      : `upgraded from ${before} to ${version} (pid ${pid})`,
+  )
+}

@@ -1,0 +1,23 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { StatusBody } from '@windrose/api'
+import { judge } from '@windrose/api'
+import type { ControlClient } from '../client/control-client.ts'
+import { paint, print } from '../output.ts'
+
+/**
+ * `windrose status --follow`: prints a line when the heading of the dashboard changes, until it is stopped. If the server does not
+ * answer, the line says so.
+ */
+export async function followStatus(client: ControlClient): Promise<never> {
+  for (let last = ''; ; await sleep(LOOK_MS)) {
+    const { isHurt, heading, lead } = await client.get<StatusBody>('/api/v1/status?endpoints=off').then(judge, unknown)
+    if (heading !== last) print(`${new Date().toISOString()}  ${paint(isHurt ? 'red' : 'green', heading)} ${lead}`)
+    last = heading
+  }
+}
+
+function unknown({ message }: Error): ReturnType<typeof judge> {
+  return { isHurt: true, heading: 'Not known.', lead: message }
+}
+
+const LOOK_MS = 1000

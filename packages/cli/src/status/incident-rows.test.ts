@@ -1,0 +1,26 @@
+import { incidentAt, second } from '../../../api/src/testing/incident.ts'
+import { incidentRows } from './incident-rows.ts'
+
+test('an incident has a row for each server that changed its answers, for the caches, and for each site that was full', () => {
+  const servers = [
+    { server: 'fra/ns1', answersChangedAt: second(14) },
+    { server: 'iad/ns1', answersChangedAt: second(15) },
+    { server: 'sin/ns1', answersChangedAt: null },
+  ]
+  const full = [20, 30].map((at) => ({ site: 'iad', since: second(at), until: second(at + 5) }))
+  const lasting = incidentAt('fra', { servers, full })
+  expect(incidentRows(lasting)).toEqual([
+    [second(14), expect.stringMatching(/^site fra is down for web: no answer in 2 s; /)],
+    [second(14), 'server fra/ns1 stopped answering with site fra'],
+    [second(15), 'server iad/ns1 stopped answering with site fra'],
+    [second(14), 'server sin/ns1 has not changed its answers yet'],
+    [second(44), 'last cached answers with site fra expire'],
+    [second(20), 'site iad is too full'],
+    [second(35), 'site iad is below its limit again'],
+  ])
+  // The site was back before the caches expired.
+  expect(incidentRows({ ...lasting, servers: [], full: [], upAt: second(40) }).map(([at]) => at)).toEqual([
+    second(14),
+    second(40),
+  ])
+})

@@ -1,0 +1,81 @@
+import type { ActionBody, AuditBody, IncidentsBody, LoadHistoryBody, TransitionsBody } from '@windrose/api'
+import type { ControlClient } from '../client/control-client.ts'
+import { readDurationOption } from '../options/duration-option.ts'
+import { paint, print, printJson, table } from '../output.ts'
+import { numberTable } from '../what-if/number-table.ts'
+import { incidentRows } from './incident-rows.ts'
+
+/** Options of `windrose history`. */
+export interface HistoryWish {
+  /** A duration such as `2h`. */
+  readonly since: string
+  /** Whether to include changes of single endpoints. */
+  readonly verdicts?: boolean | undefined
+  /** Whether to list the load of sites instead. */
+  readonly loads?: boolean | undefined
+  readonly json?: boolean | undefined
+}
+
+/** `windrose history`: lists outages and the actions of operators, newest first. */
+export async function showHistory(client: ControlClient, { since, verdicts, loads, json }: HistoryWish): Promise<void> {
+  const start = new Date(Date.now() - readDurationOption('--since', since)).toISOString()
+  if (loads) {
+    const history = await client.get<LoadHistoryBody>(`/api/v1/history?from=${start}`)
+    if (json) printJson(history)
+    else print(loadTable(history))
+    return
+  }
+  const query = `from=${start}&limit=1000`
+  const [{ incidents }, { actions }, { transitions }] = await Promise.all([
+    client.get<IncidentsBody>('/api/v1/incidents?limit=1000'),
+    client.get<AuditBody>(`/api/v1/audit?${query}`),
+    verdicts ? client.get<TransitionsBody>(`/api/v1/transitions?${query}`) : { transitions: [] },
+  ])
+  const recent = incidents.filter(({ upAt }) => upAt === null || upAt >= start)
+  if (json) {
+    printJson({ incidents: recent, actions, ...(verdicts ? { transitions } : {}) })
+    return
+  }
+  const rows = [
+    ...recent.flatMap(incidentRows),
+    ...actions.map((action) => [action.at, actionText(action)]),
+    ...transitions.map(({ at, endpoint, to, reason }) => [at, `endpoint ${endpoint} is ${to}: ${reason}`]),
+  ].sort(([a = ''], [b = '']) => (a < b ? 1 : -1))
+  print(rows.length === 0 ? `nothing happened in the last ${since}` : table(['WHEN', 'WHAT'], rows))
+}
+
+/** The mean load of each site by hour, newest first; for a site without a capacity its answers a second. */
+function loadTable({ from, stepSeconds, sites }: LoadHistoryBody): string {
+  const hours = new Map<string, (readonly number[])[]>()
+  const steps = sites[0]?.answers.length ?? 0
+  for (let step = 0; step < steps; step++) {
+    const hour = `${new Date(Date.parse(from) + step * stepSeconds * 1000).toISOString().slice(0, 13)}:00Z`
+    const known = hours.get(hour) ?? sites.map(() => [])
+    hours.set(
+      hour,
+      sites.map(({ answers, load }, i) => [...known[i]!, ...[load[step] ?? answers[step] ?? []].flat()]),
+    )
+  }
+  const mean = (values: readonly number[]): string =>
+    values.length === 0 ? '-' : (values.reduce((sum, value) => sum + value, 0) / values.length).toFixed(1)
+  return numberTable(
+    ['HOUR', ...sites.map(({ site }) => site)],
+    [...hours].reverse().map(([hour, values]) => [hour, ...values.map(mean)]),
+  )
+}
+
+function actionText(action: ActionBody): string {
+  if (action.kind === 'override') {
+    const { target, action: what, reason, id } = action.override
+    const by = action.by === '' ? '' : ` by ${action.by}`
+    return `${what} of ${target} ${action.action}${by}: ${reason} (${id})`
+  }
+  if (action.kind === 'problem') {
+    const { level, message } = action
+    return action.action === 'ended' ? `resolved: ${message}` : paint(level === 'error' ? 'red' : 'yellow', message)
+  }
+  const { server, by, revision, changes, error } = action
+  const who = by === '' ? '' : ` (${by})`
+  if (error !== null) return paint('yellow', `server ${server} refused a configuration${who}: ${error}`)
+  return `server ${server} loaded configuration ${revision}${who}${changes.length === 0 ? '' : `: ${changes.join('; ')}`}`
+}

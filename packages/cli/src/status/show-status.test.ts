@@ -1,0 +1,196 @@
+import type { EndpointBody, StatusBody } from '@windrose/api'
+import { ControlClient } from '../client/control-client.ts'
+import { showStatus, statusText } from './show-status.ts'
+
+const NOW = '2026-03-01T10:00:00.000Z'
+const ENDPOINT: EndpointBody = {
+  id: 'web/fra/192.0.2.10',
+  service: 'web',
+  site: 'fra',
+  target: '192.0.2.10',
+  weight: 1,
+  verdict: 'up',
+  checks: 'up',
+  flags: [],
+  since: '2026-03-01T09:00:00.000Z',
+  reason: 'status 200',
+  latencyMs: 12.4,
+  disagreeing: [],
+  stabilitySeconds: 30,
+  override: null,
+}
+const HEALTHY: StatusBody = {
+  ready: true,
+  waitingFor: [],
+  causes: [],
+  problems: [],
+  incidents: [],
+  losses: [
+    { of: 'fra', missing: [] },
+    { of: 'all stores', missing: [] },
+  ],
+  servers: [],
+  agents: [],
+  stores: [],
+  basis: 'witnesses',
+  endpoints: [ENDPOINT],
+  endpointsLeftOut: 0,
+  overrides: [],
+  planned: [],
+  sites: [],
+  services: [],
+  zones: [],
+  version: '1.2.3',
+  pid: 1,
+  startedAt: NOW,
+  now: NOW,
+  config: { file: 'windrose.yaml', revision: 'abc', loadedAt: NOW, restartNeeded: [] },
+  stateDir: '/state',
+  tokenFile: '/state/token',
+  listen: ['127.0.0.1:53'],
+  control: '127.0.0.1:8053',
+  transport: { name: 'mmsg', reason: 'self-test passed' },
+  threads: [],
+  geo: { databases: [], networks: [] },
+  prober: {
+    targets: 1,
+    running: 0,
+    results: { success: 1, failure: 0, inconclusive: 0 },
+    skipped: { still_running: 0, too_many_running: 0, max_concurrent: 0, max_rate: 0 },
+    checks: [],
+  },
+}
+
+const firstLines = (status: StatusBody): readonly string[] => statusText(status).split('\n\n')[0]!.split('\n')
+
+test('status begins with "all healthy" where nothing is wrong, and with the losses that would be survived', () => {
+  expect(firstLines(HEALTHY)).toEqual(['all healthy', 'survives the loss of fra or all stores'])
+})
+
+test('status begins with a lost site, and lists its consequences under it', () => {
+  const problem = (message: string) => ({ level: 'warn', kind: '', subject: '', message, since: NOW }) as const
+  const times = { downAt: NOW, upAt: null }
+  const incident = {
+    id: 'ams-1',
+    site: 'ams',
+    services: [{ service: 'web', moved: null }],
+    reason: 'timeout',
+    ...times,
+  }
+  const lines = firstLines({
+    ...HEALTHY,
+    causes: [{ ...problem('site ams is lost'), problems: [1], incident: 'ams-1' }],
+    problems: [problem('the clock is wrong'), problem('server ams/ns1 lost')],
+    incidents: [incident as never],
+  })
+  expect(lines.slice(0, -1).map((line) => line.replace(/warn for .*?: /, ''))).toEqual([
+    'site ams is lost',
+    '  server ams/ns1 lost',
+    '  site ams is down for web: timeout',
+    'the clock is wrong',
+  ])
+})
+
+test('status does not say that the loss of a site is survived while that is not known', () => {
+  const unknown = 'set health.vantage'
+  const losses = [{ of: 'fra', missing: [], unknown }, { of: 'iad', missing: [], unknown }, HEALTHY.losses[1]!]
+  expect(firstLines({ ...HEALTHY, losses }).slice(1)).toEqual([
+    'survives the loss of all stores',
+    'cannot tell if the loss of fra or iad is survived: set health.vantage',
+  ])
+})
+
+test('status begins with problems and their duration, and what one more failure would cost', () => {
+  const lines = firstLines({
+    ...HEALTHY,
+    ready: false,
+    waitingFor: ['stopping'],
+    problems: [
+      {
+        level: 'error',
+        kind: 'service_unhealthy',
+        subject: 'api',
+        message: 'service api has no ...',
+        since: '2026-03-01T09:48:00.000Z',
+      },
+    ],
+    incidents: [
+      {
+        id: 'fra-1',
+        site: 'fra',
+        services: [
+          { service: 'web', moved: [{ to: 'iad', share: 0.21 }] },
+          { service: 'api', moved: null },
+        ],
+        reason: 'timeout',
+        firstFailureAt: '2026-03-01T09:56:50.000Z',
+        downAt: '2026-03-01T09:57:00.000Z',
+        servers: [],
+        cachesExpireAt: NOW,
+        full: [],
+        upAt: null,
+        isRemoved: false,
+      },
+    ],
+    losses: [{ of: 'fra', missing: ['no other site has a name server'] }],
+    services: [
+      {
+        name: 'web',
+        ttl: { max: 30, min: 15 },
+        policy: ['nearest'],
+        endpoints: { total: 2, up: 1, flapping: 0, unknown: 0, down: 1, drained: 0 },
+      },
+    ],
+    config: {
+      ...HEALTHY.config,
+      lastError: { at: NOW, message: 'the configuration has 1 error', problems: [] },
+      restartNeeded: ['listen', 'health.stores'],
+    },
+  })
+  expect(lines).toEqual([
+    'not ready: stopping',
+    'error for 12 min: service api has no ...',
+    'warn for 3 min: site fra is down for web, api: timeout; 21 % of the client networks of web go to iad',
+    'reload refused 0 s ago: the configuration has 1 error',
+    'restart needed to apply listen, health.stores',
+    '1 of 2 endpoints are not up',
+    'would not survive the loss of fra: no other site has a name server',
+  ])
+})
+
+test('an endpoint shows at most three disagreeing agents after its reason', () => {
+  const disagreeing = ['a', 'b', 'c', 'd'].map(
+    (name) => ({ vantage: 'eu', name, verdict: 'down', reason: 'connection refused' }) as const,
+  )
+  const text = statusText({ ...HEALTHY, endpoints: [{ ...ENDPOINT, disagreeing }] })
+  expect(text.split('\n').at(-1)).toBe(
+    'web/fra/192.0.2.10  up       60 min  12 ms    status 200; down at eu/a: connection refused; ' +
+      'down at eu/b: connection refused; down at eu/c: connection refused; and at 1 more',
+  )
+})
+
+test('a status that leaves out endpoints says how many, and how to see them', () => {
+  expect(statusText({ ...HEALTHY, endpointsLeftOut: 99_000 })).toMatch(/\n99000 more endpoints: .* --json /)
+})
+
+const SITES = [{ site: 'fra', up: 1, endpoints: 2, answersPerSecond: [0, 12.5] }]
+const SEEN = [{ vantage: 'fra', name: 'ns1', beats: '+--' }]
+
+test('with a service or --down only such endpoints are asked for and shown', async () => {
+  const asked: string[] = []
+  const written = jest.spyOn(process.stdout, 'write').mockReturnValue(true)
+  const client = new ControlClient({ api: 'http://127.0.0.1:1' })
+  jest.spyOn(client, 'get').mockImplementation(async (path) => {
+    if (path === '/api/v1/services/web') return { endpoints: [{ ...ENDPOINT, seen: SEEN }], sites: SITES }
+    asked.push(path)
+    return { ...HEALTHY, endpoints: path.includes('down') ? [] : [ENDPOINT] }
+  })
+  await showStatus(client, { service: 'web' })
+  await showStatus(client, { service: 'web', down: true })
+  const text = written.mock.calls.join('')
+  written.mockRestore()
+  expect(text.match(/.*fra\/ns1 .*/g)).toEqual(Array(2).fill(`web/fra/192.0.2.10  fra/ns1  ${'.'.repeat(37)}+--`))
+  expect(text.match(/^fra .*/gm)).toEqual(['fra   1 of 2  12.5'])
+  expect(asked).toEqual(['/api/v1/status?service=web', '/api/v1/status?service=web&verdict=down'])
+  expect(text).toMatch(/^ENDPOINT +VERDICT.*\nweb\/fra\/192.0.2.10 +up .*\n(?:.*\n)+no endpoints down\n/)
+})

@@ -1,0 +1,18 @@
+import type { KeyObject } from 'node:crypto'
+import { Readable } from 'node:stream'
+import { pipeline } from 'node:stream/promises'
+import { signWithKey } from '@windrose/config'
+import { exportZone } from '@windrose/snapshot'
+import { sayProblems } from '../check/say-problems.ts'
+import { fromConfiguration } from '../what-if/from-configuration.ts'
+
+/** `windrose zone export ZONE`: writes as fast as the output is read. */
+export async function printZone(file: string, zone: string): Promise<void> {
+  await fromConfiguration(async () => {
+    const lines = exportZone(file, zone, (handle, data) => signWithKey(handle as KeyObject, data), sayProblems)
+    await pipeline(Readable.from(lines), process.stdout, { end: false }).catch((error: NodeJS.ErrnoException) => {
+      // The reader has closed the pipe, as `head` does.
+      if (error.code !== 'EPIPE') throw error
+    })
+  })
+}

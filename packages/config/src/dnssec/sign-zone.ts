@@ -1,0 +1,77 @@
+import { readdirSync } from 'node:fs'
+import { join } from 'node:path'
+import { type FileRr, type Name, type Position, printName, type Rr, Rtype, TTL_MAX } from '@windrose/dns'
+import type { Zone } from '@windrose/zone'
+import { type Compilation, report, reportError } from '../compilation.ts'
+import { relativeFile } from '../files/relative-file.ts'
+import type { DocumentPath } from '../yaml/document-path.ts'
+import { sourceOf } from '../yaml/source-document.ts'
+import type { Secondaries } from '../zones/compile-secondaries.ts'
+import { readKeyFolder } from './read-key-folder.ts'
+import { DNSKEY_TTL, signingOf, type ZoneSigning } from './zone-signing.ts'
+
+/** A zone with its signing keys and its secondaries. */
+export interface ConfiguredZone extends Zone {
+  readonly signing?: ZoneSigning
+  readonly secondaries?: Secondaries
+}
+
+/** Signs the zone with its active keys; reports a problem and returns undefined if they cannot sign it. */
+export function signZone(
+  compilation: Compilation,
+  path: DocumentPath,
+  apex: Name,
+  folder: string,
+): ZoneSigning | undefined {
+  if (compilation.reader.sandbox !== undefined) return undefined
+  const directory = relativeFile(sourceOf(compilation.document, path).file, folder)
+  const keys = readKeyFolder(directory, apex)
+  if ('problem' in keys) {
+    reportError(compilation, path, keys.problem, keys.hint)
+    return undefined
+  }
+  const [fleetKey] = readdirSync(directory).filter((name) => /^(server|agent)-.*\.pem$/.test(name))
+  if (fleetKey !== undefined) {
+    const message = `${folder} goes to every server, and has the private fleet key ${fleetKey}`
+    const hint = 'keep fleet keys in another folder, each on its own machine; replace those that were copied'
+    report(compilation, { severity: 'warning', path, message, hint })
+  }
+  // The public halves count for the revision, so that servers with different keys notice each other: resolvers that ask both
+  // would get answers that do not validate.
+  for (const { name } of keys) compilation.reader.read(join(directory, `${name}.key`))
+  const zone = printName(apex)
+  const generate = `windrose keys dnssec generate ${zone} --dir ${folder}`
+  const signing = signingOf(apex, keys, Date.now() / 1000)
+  if (signing !== undefined && signing.algorithms.length === 1) return signing
+  if (signing !== undefined) {
+    const message = `the keys of ${zone} are of different algorithms: resolvers would expect signatures of each`
+    reportError(compilation, path, message, 'keep those of one algorithm')
+  } else if (keys.length === 0)
+    reportError(compilation, path, `${folder} holds no key of ${zone}`, `make one: ${generate}`)
+  else
+    reportError(compilation, path, `no key of ${zone} is active now`, 'look at their dates: windrose keys dnssec list')
+  return undefined
+}
+
+/** Resolvers cache all keys for DNSKEY_TTL at most, because a rollover waits only that long. */
+export function withKeyTtl(record: FileRr): FileRr {
+  return record.rtype === Rtype.DNSKEY ? { ...record, ttl: Math.min(record.ttl, DNSKEY_TTL) } : record
+}
+
+export function isKeyRecord({ rtype }: Rr): boolean {
+  return rtype === Rtype.DNSKEY || rtype === Rtype.CDS || rtype === Rtype.CDNSKEY
+}
+
+/** The records that the signer adds to the `known` key records of the file, which may be those of other providers (RFC 8901). */
+export function signerRecords({ records }: ZoneSigning, known: readonly Rr[], position: Position): readonly FileRr[] {
+  // A record with algorithm 0 asks the parent to remove the DS record. It must be alone: RFC 8078 section 4.
+  const isLeaving = known.some(({ rtype, rdata }) => rtype !== Rtype.DNSKEY && rdata[rtype === Rtype.CDS ? 2 : 3] === 0)
+  return records.flatMap((record) => {
+    if (isLeaving && record.rtype !== Rtype.DNSKEY) return []
+    const others = known.filter(({ rtype }) => rtype === record.rtype)
+    if (others.some(({ rdata }) => Buffer.compare(rdata, record.rdata) === 0)) return []
+    // All records of an RRset have the same TTL.
+    const ttl = others.length === 0 ? record.ttl : others.reduce((least, { ttl }) => Math.min(least, ttl), TTL_MAX)
+    return [{ ...record, ttl, position }]
+  })
+}

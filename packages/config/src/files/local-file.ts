@@ -1,0 +1,28 @@
+import { resolve } from 'node:path'
+import { openLocalFiles } from '@windrose/agent'
+import { type Compilation, report } from '../compilation.ts'
+import type { DocumentPath } from '../yaml/document-path.ts'
+import { relativeFile } from './relative-file.ts'
+
+/** The absolute path of the folder with the files that checks refer to. */
+export function localDirOf({ document, settings }: Compilation): string | undefined {
+  const { local_dir: folder } = settings.health
+  return folder === undefined ? undefined : resolve(relativeFile(document.source.file, folder))
+}
+
+/**
+ * A file that a check refers to. Each server and agent has its own folder for them, so it may be missing here. That is a warning:
+ * this server cannot run the check.
+ */
+export function localFile(compilation: Compilation, path: DocumentPath, name: string): string
+export function localFile(compilation: Compilation, path: DocumentPath, name: string | undefined): string | undefined
+export function localFile(compilation: Compilation, path: DocumentPath, name: string | undefined): string | undefined {
+  if (name === undefined || name === '') return name
+  try {
+    openLocalFiles(localDirOf(compilation))(name)
+  } catch (error) {
+    const hint = 'this server cannot run the check'
+    report(compilation, { severity: 'warning', path, message: (error as Error).message, hint })
+  }
+  return name
+}

@@ -1,0 +1,46 @@
+import { resolve } from 'node:path'
+import { type Compilation, report } from '../compilation.ts'
+import type { DocumentPath } from '../yaml/document-path.ts'
+import { sourceOf } from '../yaml/source-document.ts'
+import { findExposure } from './exposed-secret.ts'
+import { createFileReader } from './file-reader.ts'
+import { reasonOf } from './read-regular-file.ts'
+import { relativeFile } from './relative-file.ts'
+
+/** A file that belongs to one server and not to the shared configuration, such as a secret. */
+interface OwnFile {
+  /** Absolute. */
+  readonly file: string
+  /** Undefined if it could not be read; this was reported. */
+  readonly text: string | undefined
+}
+
+/**
+ * Reads a file that does not count for the revision, because servers with different secrets share one. By default a missing file
+ * is only a warning: `check` may run on a machine without the secrets. With `error if it exists` only a missing file is.
+ */
+export function readOwnFile(
+  compilation: Compilation,
+  path: DocumentPath,
+  name: string,
+  wanted: 'warning' | 'error' | 'error if it exists' = 'warning',
+): OwnFile {
+  const file = resolve(relativeFile(sourceOf(compilation.document, path).file, name))
+  if (compilation.reader.sandbox !== undefined) return { file, text: undefined }
+  const read = createFileReader().read(file)
+  if (!('problem' in read)) return { file, text: read.text }
+  const isMissing = read.problem.endsWith(reasonOf({ code: 'ENOENT' }))
+  const severity = wanted !== 'error if it exists' ? wanted : isMissing ? 'warning' : 'error'
+  report(compilation, { severity, path, message: read.problem, hint: 'the server needs this file' })
+  return { file, text: undefined }
+}
+
+/** The same for a secret: warns if everybody on the machine can read it. */
+export function readSecretFile(...asked: Parameters<typeof readOwnFile>): OwnFile {
+  const [compilation, path] = asked
+  const read = readOwnFile(...asked)
+  const exposure = read.text === undefined ? undefined : findExposure(read.file)
+  if (exposure !== undefined)
+    report(compilation, { severity: 'warning', path, message: exposure.problem, hint: exposure.hint })
+  return read
+}

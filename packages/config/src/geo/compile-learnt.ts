@@ -1,0 +1,54 @@
+import { createHash } from 'node:crypto'
+import { resolve } from 'node:path'
+import { asnOf, type Database, groupRows, LEARNT_LIFE_MS, readLearnt } from '@windrose/geo'
+import { type Compilation, report, reportError } from '../compilation.ts'
+import type { Learnt, Site } from '../configuration.ts'
+import { reasonOf } from '../files/read-regular-file.ts'
+import { relativeFile } from '../files/relative-file.ts'
+
+/** A missing file is only a warning: `windrose learn` needs the configuration to make the first one. */
+export function compileLearnt(
+  compilation: Compilation,
+  sites: readonly Site[],
+  databases: readonly Database[] | undefined,
+): Learnt | undefined {
+  const { learnt: name } = compilation.settings.geo
+  if (name === undefined) return undefined
+  const path = ['geo', 'learnt']
+  const file = resolve(relativeFile(compilation.document.source.file, name))
+  const warn = (message: string, hint: string): void =>
+    report(compilation, { severity: 'warning', path, message, hint })
+  const content = compilation.reader.read(file)
+  if ('problem' in content) {
+    const isMissing = content.problem.endsWith(reasonOf({ code: 'ENOENT' })) || compilation.reader.sandbox !== undefined
+    if (isMissing) warn(`${file} does not exist yet, so distance alone decides`, 'make it with "windrose learn"')
+    else reportError(compilation, path, content.problem)
+    return { file }
+  }
+  const read = readLearnt(content.text)
+  if ('problem' in read) {
+    reportError(
+      compilation,
+      path,
+      `${file}, line ${read.line}: ${read.problem}`,
+      'remove it, and run "windrose learn" again',
+    )
+    return { file }
+  }
+  const groups = groupRows(
+    read.rows,
+    sites.map((site) => site.name),
+  )
+  const until = read.madeAt + LEARNT_LIFE_MS
+  const knowsNetworks = databases?.some(({ schema }) => schema.fields.asn.length > 0) ?? true
+  if (until <= Date.now()) warn(`${file} is older than two weeks, and is not used`, 'run "windrose learn" again')
+  else if (!knowsNetworks && [...groups.keys()].some((group) => asnOf(group) !== undefined)) {
+    warn(`${file} has groups by AS number, and no database knows AS numbers`, 'add an ASN database to geo.databases')
+  }
+  // The indexes of sites are part of the map.
+  const hash = createHash('sha256')
+    .update(`${sites.map((site) => site.name)}\n${content.text}`)
+    .digest('hex')
+    .slice(0, 12)
+  return { file, map: { hash, until, groups } }
+}

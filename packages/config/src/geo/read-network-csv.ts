@@ -1,0 +1,138 @@
+import { resolve } from 'node:path'
+import {
+  Distances,
+  hasOnlySites,
+  type NetworkRow,
+  placeInIncluded,
+  placeRows,
+  readNetworkTable,
+  type TableProblem,
+} from '@windrose/geo'
+import { printPrefix } from '@windrose/ip'
+import type { Compilation } from '../compilation.ts'
+import type { Site } from '../configuration.ts'
+import { relativeFile } from '../files/relative-file.ts'
+import { issueMessage } from '../schema/findings.ts'
+import { type NetworkSettings, networkFileSchema } from '../schema/geo.ts'
+
+/** The rows of a CSV file or geofeed that the configuration names; undefined if the file is neither, or cannot be read. */
+export function readTable(compilation: Compilation, name: string): NetworkRow[] | TableProblem | undefined {
+  const octets = /\.(ya?ml|json)$/i.test(name) ? undefined : octetsOf(compilation, name)
+  if (octets === undefined) return undefined
+  const rows = readNetworkTable(octets, siteTest(compilation))
+  const problem =
+    'not a table of networks: expected text with a header such as "prefix,site", or lines that begin with a prefix'
+  return rows ?? (TABLE_NAME.test(name) ? { line: 1, problem } : undefined)
+}
+
+const TABLE_NAME = /\.[ct]sv$/i
+
+/** Whether an entry of `geo.databases` gives networks their sites, not their places. It then counts as one of `geo.networks`. */
+export function listsSites(compilation: Compilation, name: string): boolean {
+  const octets = TABLE_NAME.test(name) ? octetsOf(compilation, name) : undefined
+  return octets !== undefined && hasOnlySites(octets, siteTest(compilation))
+}
+
+function octetsOf({ reader, document }: Compilation, name: string): Uint8Array | undefined {
+  const file = relativeFile(document.source.file, name)
+  return 'problem' in reader.readMaster(file) ? undefined : reader.contents().get(resolve(file))
+}
+
+/** Without a header, "de" is a site if there is one of that name, and "DE" is a country. */
+function siteTest({ settings }: Compilation): (cell: string) => boolean {
+  return (cell) => Object.hasOwn(settings.sites, cell) || cell.length > 2
+}
+
+function hasPlace({ country, latitude }: NetworkRow): boolean {
+  return country !== '' || latitude !== ''
+}
+
+/**
+ * The networks in the rows of a table, with their lines. A row with a place and no site of this configuration gets all sites,
+ * the nearest first.
+ */
+export function* networksOfTable(
+  compilation: Compilation,
+  {
+    file,
+    rows,
+    sites,
+  }: { readonly file: string; readonly rows: readonly NetworkRow[]; readonly sites: readonly Site[] },
+): Generator<{ readonly line: number; readonly entry: NetworkSettings }> {
+  const names = new Map(
+    sites.flatMap(({ name, title = name }) => [title, name].map((key) => [key.toLowerCase(), name])),
+  )
+  const sitesOf = ({ sites: cell }: NetworkRow): string[] =>
+    (names.has(cell.toLowerCase()) ? [cell] : cell.split(/[\s,;|]+/).filter((word) => word !== '')).map((word) =>
+      Object.hasOwn(compilation.settings.sites, word) ? word : (names.get(word.toLowerCase()) ?? word),
+    )
+  const goesByPlace = (row: NetworkRow): boolean =>
+    hasPlace(row) && !sitesOf(row).some((name) => names.has(name.toLowerCase()))
+  const { placed, problems } = placeRows(rows.filter(goesByPlace), placeInIncluded)
+  const nearestFirst = orderOfSites(sites, compilation.settings.geo.distance !== 'great_circle')
+  const places = new Map(placed.map((one) => [one.line, one]))
+  const withoutSite: TableProblem[] = []
+  let isAnyUsable = false
+  for (const row of rows) {
+    const { line, vantage, until, comment } = row
+    const place = places.get(line)
+    if (place === undefined && goesByPlace(row)) continue
+    const own = place === undefined ? sitesOf(row) : nearestFirst(place.point)
+    if (own.length === 0) {
+      withoutSite.push({ line, problem: 'the network has no site and no place near one; the line is left out' })
+      continue
+    }
+    const prefix = place === undefined ? row.prefix : printPrefix(place.prefix)
+    const written = {
+      prefix,
+      sites: own,
+      ...(vantage && { vantage }),
+      ...(until && { until }),
+      ...(comment && { comment }),
+    }
+    const { data, error } = networkFileSchema.element.safeParse(written, { error: issueMessage })
+    if (data !== undefined) {
+      isAnyUsable = true
+      yield { line, entry: data }
+      continue
+    }
+    const { path, message } = error.issues[0]!
+    reportLines(compilation, 'error', file, [{ line, problem: `${String(path[0])}: ${message.replace('\n', '; ')}` }])
+  }
+  reportLines(compilation, 'warning', file, [...problems, ...withoutSite])
+  if (rows.length === 0) reportLines(compilation, 'warning', file, [{ line: 1, problem: 'the table has no networks' }])
+  else if (!isAnyUsable) {
+    const problem = 'no line has a usable network; expected the columns "prefix" and "site" or "country"'
+    reportLines(compilation, 'error', file, [{ line: 1, problem }])
+  }
+}
+
+function orderOfSites(
+  sites: readonly Site[],
+  isAlongCables: boolean,
+): (point: { latitude: number; longitude: number }) => string[] {
+  const placed = sites.flatMap(({ name, latitude, longitude }) =>
+    latitude === undefined || longitude === undefined ? [] : [{ name, latitude, longitude }],
+  )
+  const distances = new Distances(placed, isAlongCables)
+  return (point) => {
+    const km = distances.km(point)
+    return [...placed.keys()].sort((a, b) => km[a]! - km[b]!).map((i) => placed[i]!.name)
+  }
+}
+
+/** Reports the first problems of a table at their lines, and counts the rest. */
+export function reportLines(
+  { problems }: Compilation,
+  severity: 'error' | 'warning',
+  file: string,
+  found: readonly TableProblem[],
+): void {
+  for (const [i, { line, problem }] of found.slice(0, LINES_SHOWN).entries()) {
+    const more = i === LINES_SHOWN - 1 ? found.length - LINES_SHOWN : 0
+    const hint = more > 0 ? { hint: `lines with further problems: ${more}` } : {}
+    problems.push({ severity, position: { file, line, column: 1 }, message: problem, ...hint })
+  }
+}
+
+const LINES_SHOWN = 5

@@ -1,0 +1,107 @@
+import { createSecureContext } from 'node:tls'
+import { containsAddress, isWildcard, type Prefix, printAddress, readAddress } from '@windrose/ip'
+import { type Compilation, report, reportAtKey, reportError } from '../compilation.ts'
+import type { ControlConfiguration } from '../configuration.ts'
+import { modeOf } from '../files/exposed-secret.ts'
+import { readOwnFile, readSecretFile } from '../files/own-file.ts'
+import { readPrefixes } from '../geo/read-prefixes.ts'
+import type { Settings } from '../schema/settings.ts'
+import { isLoopback, printSocketAddress, readSocketAddress, type SocketAddress } from '../values/socket-address.ts'
+import type { DocumentPath } from '../yaml/document-path.ts'
+import { valueAt } from '../yaml/value-at.ts'
+import { sameSocket } from './compile-listen.ts'
+import { readTokens } from './control-tokens.ts'
+
+/** Compiles the control API's addresses and access rules. `taken` are the addresses that queries use. */
+export function compileControl(compilation: Compilation, taken: readonly SocketAddress[]): ControlConfiguration {
+  const { listen: texts, metrics, tokens, readers, proxy } = compilation.settings.control
+  const isList = Array.isArray(valueAt(compilation.document, ['control', 'listen']))
+  const others = [...taken]
+  const addressAt = (text: string, path: DocumentPath): readonly SocketAddress[] => {
+    const read = readSocketAddress(text)
+    if ('problem' in read) reportError(compilation, path, read.problem, read.hint)
+    else if (read.port !== 0 && others.some((other) => sameSocket(other, read))) {
+      reportError(compilation, path, `${printSocketAddress(read)} is taken by "listen"`, 'choose another port')
+    } else {
+      others.push(read)
+      return [read]
+    }
+    return []
+  }
+  const listen = texts.flatMap((text, i) => addressAt(text, isList ? ['control', 'listen', i] : ['control', 'listen']))
+  const [metricsListen] = metrics === undefined ? [] : addressAt(metrics, ['control', 'metrics'])
+  const tls = compileTls(compilation)
+  if (tls === undefined && !listen.every(isLoopback)) {
+    const hint = 'add "cert_file" and "key_file", or listen on 127.0.0.1'
+    reportError(compilation, ['control', 'listen'], 'other machines need TLS', hint)
+  } else if (listen.length > 0 && !listen.some(isLoopback)) {
+    // On others they would need a token, and trust in the certificate.
+    const message = 'commands on this machine, "systemctl reload" and package upgrades need a loopback address'
+    const hint = listen.some(({ address }) => isWildcard(address))
+      ? "list 127.0.0.1:8053 and this machine's own address instead"
+      : 'add 127.0.0.1:8053'
+    report(compilation, { severity: 'warning', path: ['control', 'listen'], message, hint })
+  }
+  const { url } = compilation.settings.control
+  return {
+    listen,
+    ...(url === undefined ? {} : { url }),
+    ...(tls === undefined ? {} : { tls }),
+    ...(metricsListen === undefined ? {} : { metrics: metricsListen }),
+    ...(tokens === undefined ? {} : { tokensFile: checkTokens(compilation, tokens) }),
+    readers: readPrefixes(compilation, ['control', 'readers'], readers),
+    ...(proxy === undefined ? {} : { proxy: compileProxy(compilation, proxy) }),
+  }
+}
+
+/** Refuses a proxy on loopback: every user of the machine connects from there, so nobody could tell the proxy from them. */
+function compileProxy(
+  compilation: Compilation,
+  { addresses: texts, header, role }: NonNullable<Settings['control']['proxy']>,
+): NonNullable<ControlConfiguration['proxy']> {
+  const path = ['control', 'proxy', 'addresses']
+  const addresses = readPrefixes(compilation, path, texts)
+  const isOwn = (prefix: Prefix): boolean =>
+    isLoopback({ address: printAddress(prefix.address) }) || LOOPBACK.some((own) => containsAddress(prefix, own))
+  if (addresses.some(isOwn)) {
+    const hint = 'let the proxy connect to an address that other machines reach'
+    reportError(compilation, path, 'on loopback every user of this machine could use any name', hint)
+  }
+  return { addresses, header: header.toLowerCase(), role }
+}
+
+const LOOPBACK = ['127.0.0.1', '::1'].map((text) => readAddress(text)!)
+
+function compileTls(compilation: Compilation): ControlConfiguration['tls'] {
+  const { cert_file: cert, key_file: key } = compilation.settings.control
+  if (cert === undefined && key === undefined) return undefined
+  if (cert === undefined || key === undefined) {
+    const [there, missing] = cert === undefined ? ['key_file', 'cert_file'] : ['cert_file', 'key_file']
+    const message = `"${there}" needs "${missing}" beside it`
+    reportAtKey(compilation, { severity: 'error', path: ['control', there], message })
+    return undefined
+  }
+  const certFile = readOwnFile(compilation, ['control', 'cert_file'], cert)
+  const keyFile = readSecretFile(compilation, ['control', 'key_file'], key)
+  if (certFile.text !== undefined && keyFile.text !== undefined) {
+    try {
+      createSecureContext({ cert: certFile.text, key: keyFile.text })
+    } catch (error) {
+      reportError(compilation, ['control', 'cert_file'], `not usable with its key: ${(error as Error).message}`)
+    }
+  }
+  return { certFile: certFile.file, keyFile: keyFile.file }
+}
+
+function checkTokens(compilation: Compilation, name: string): string {
+  const path = ['control', 'tokens']
+  const { file, text } = readOwnFile(compilation, path, name, 'error')
+  const tokens = text === undefined ? [] : readTokens(text)
+  if ('problem' in tokens) reportError(compilation, path, `${file}: ${tokens.problem}`)
+  // It holds only hashes, which everybody may read.
+  if (text !== undefined && (modeOf(file) & 0o002) !== 0) {
+    const message = `${file} can be changed by everybody on this machine`
+    report(compilation, { severity: 'warning', path, message, hint: `run: chmod o-w ${file}` })
+  }
+  return file
+}

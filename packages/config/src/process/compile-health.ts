@@ -1,0 +1,73 @@
+import { readFleetKeys, readPrivateKey } from '@windrose/store'
+import { type Compilation, reportAtKey, reportError } from '../compilation.ts'
+import { localDirOf } from '../files/local-file.ts'
+import { readOwnFile, readSecretFile } from '../files/own-file.ts'
+import type { CompiledViews } from '../geo/compile-views.ts'
+import { isLoopback, printSocketAddress, readSocketAddress, type SocketAddress } from '../values/socket-address.ts'
+import { withoutUndefined } from '../values/without-undefined.ts'
+import { warnOfSinglePoints } from '../warnings/single-points.ts'
+import { compileStores } from './compile-stores.ts'
+import type { HealthConfiguration } from './health-configuration.ts'
+import { ROOT_SERVERS } from './root-servers.ts'
+
+/**
+ * How this server takes part in the fleet. A server that listens on loopback only is a test and sends no queries to other
+ * machines.
+ */
+export function compileHealth(
+  compilation: Compilation,
+  { vantages, views, listen }: CompiledViews & { readonly listen: readonly SocketAddress[] },
+): HealthConfiguration {
+  const { health } = compilation.settings
+  const isTest = listen.every(isLoopback)
+  if (!isTest) warnOfSinglePoints(compilation)
+  return {
+    stores: compileStores(compilation),
+    namespace: health.namespace,
+    vantage: health.vantage,
+    name: health.name,
+    control:
+      health.control?.flatMap((text, i) => compileControlServer(compilation, text, i)) ?? (isTest ? [] : ROOT_SERVERS),
+    ...compileKeys(compilation),
+    ...withoutUndefined({ localDir: localDirOf(compilation) }),
+    rampMs: health.ramp,
+    vantages,
+    views,
+  }
+}
+
+function compileKeys(compilation: Compilation): Pick<HealthConfiguration, 'keysFile' | 'signingKeyFile'> {
+  const { keys, signing_key: signingKey } = compilation.settings.health
+  const read = (key: 'keys' | 'signing_key', name: string, readText: (text: string) => object): string => {
+    const path = ['health', key]
+    const { file, text } =
+      key === 'keys'
+        ? readOwnFile(compilation, path, name, 'error')
+        : readSecretFile(compilation, path, name, 'error if it exists')
+    const content = text === undefined ? {} : readText(text)
+    if ('problem' in content) reportError(compilation, path, `${file}: ${content.problem}`)
+    return file
+  }
+  if (keys !== undefined && signingKey === undefined) {
+    const message = '"keys" needs "signing_key" beside it: other servers would ignore this one'
+    reportAtKey(compilation, {
+      severity: 'error',
+      path: ['health', 'keys'],
+      message,
+      hint: 'windrose keys fleet makes both',
+    })
+  }
+  return {
+    ...(keys === undefined ? {} : { keysFile: read('keys', keys, readFleetKeys) }),
+    ...(signingKey === undefined ? {} : { signingKeyFile: read('signing_key', signingKey, readPrivateKey) }),
+  }
+}
+
+function compileControlServer(compilation: Compilation, text: string, i: number): string[] {
+  const read = readSocketAddress(text)
+  if (!('problem' in read) && read.port > 0) return [printSocketAddress(read)]
+  const path = ['health', 'control', i]
+  if ('problem' in read) reportError(compilation, path, read.problem, read.hint)
+  else reportError(compilation, path, 'needs a port other than 0')
+  return []
+}

@@ -1,0 +1,81 @@
+import { availableParallelism } from 'node:os'
+import { resolve } from 'node:path'
+import { buildPrefixList, readPrefix } from '@windrose/ip'
+import type { TsigKey } from '@windrose/nameserver'
+import { type Compilation, reportError } from '../compilation.ts'
+import type { ServerConfiguration } from '../configuration.ts'
+import { readSecretFile } from '../files/own-file.ts'
+import { relativeFile } from '../files/relative-file.ts'
+import { listAny, readPrefixes } from '../geo/read-prefixes.ts'
+import type { ServerSettings } from '../schema/server.ts'
+import { printSocketAddress, readServerAddress, SERVER_EXAMPLE } from '../values/socket-address.ts'
+import type { Secondaries } from '../zones/compile-secondaries.ts'
+import type { TransferredZone } from '../zones/compile-transfer.ts'
+
+/** How queries are received and answered. On machines with several cores, one core is left for everything except UDP. */
+export function compileServer(
+  compilation: Compilation,
+  transfers: readonly TransferredZone[],
+  secondaries: readonly Secondaries[],
+): ServerConfiguration {
+  const { server } = compilation.settings
+  const idleTimeoutMs = server.tcp.idle_timeout
+  return {
+    udpThreads: server.udp_threads ?? Math.max(1, availableParallelism() - 1),
+    stopDelayMs: server.stop_delay,
+    resolvers: compileResolvers(compilation, server.resolvers),
+    checkDelegationMs: server.check_delegation,
+    tcp: { maxConnections: server.tcp.max_connections, idleTimeoutMs },
+    ...(server.query_log !== undefined && {
+      queryLog: {
+        file: resolve(relativeFile(compilation.document.source.file, server.query_log.file)),
+        oneIn: server.query_log.one_in,
+      },
+    }),
+    settings: {
+      udpPayload: server.edns_payload,
+      clientSubnet: server.ecs !== false,
+      ...(typeof server.ecs !== 'boolean' && {
+        subnetResolvers: buildPrefixList(readPrefixes(compilation, ['server', 'ecs'], server.ecs)),
+      }),
+      nsid: octetsOf(server.nsid),
+      version: octetsOf(server.chaos.version),
+      hostname: octetsOf(server.chaos.id),
+      cookieSecrets: server.cookie_secrets.flatMap((name, i) => compileCookieSecret(compilation, name, i)),
+      rateLimit: {
+        ...server.rate_limit,
+        exempt: listAny(readPrefixes(compilation, ['server', 'rate_limit', 'exempt'], server.rate_limit.exempt)),
+      },
+      primaries: listAny(
+        transfers.flatMap(({ primaries }) => primaries.map(({ address }) => readPrefix(address)!.prefix)),
+      ),
+      tsigKeys: [...transfers, ...secondaries].flatMap(({ key }): readonly TsigKey[] =>
+        key === undefined ? [] : [key],
+      ),
+      tcpKeepalive: Math.min(65535, Math.floor(idleTimeoutMs / 100)),
+    },
+  }
+}
+
+function compileCookieSecret(compilation: Compilation, name: string, i: number): Uint8Array[] {
+  const path = ['server', 'cookie_secrets', i]
+  const { file, text } = readSecretFile(compilation, path, name, 'error')
+  if (text === undefined) return []
+  if (/^[0-9a-fA-F]{32}\s*$/.test(text)) return [Uint8Array.from(Buffer.from(text.trim(), 'hex'))]
+  reportError(compilation, path, `${file} does not hold 32 hexadecimal digits`, 'make one with "openssl rand -hex 16"')
+  return []
+}
+
+function compileResolvers(compilation: Compilation, resolvers: ServerSettings['resolvers']): readonly string[] {
+  return resolvers.flatMap((text, i) => {
+    const read = readServerAddress(text)
+    if (read !== undefined) return [printSocketAddress(read)]
+    const message = `"${text}" is not the address of a resolver`
+    reportError(compilation, ['server', 'resolvers', i], message, SERVER_EXAMPLE)
+    return []
+  })
+}
+
+function octetsOf(text: string | undefined): Uint8Array {
+  return new TextEncoder().encode(text ?? '')
+}

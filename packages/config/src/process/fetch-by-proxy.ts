@@ -1,0 +1,66 @@
+import { BlockList, isIP } from 'node:net'
+import type { ProxyAgent } from 'undici'
+import { splitLogin } from '../values/url-login.ts'
+
+/** The proxies for http and https URLs, and the hosts that are reached without one. */
+export interface Proxies {
+  readonly http: string | undefined
+  readonly https: string | undefined
+  /** As in NO_PROXY: domains, addresses and prefixes, or `*`, between commas. A name or an address may have a port. */
+  readonly except: string
+}
+
+/** Reads HTTP_PROXY, HTTPS_PROXY and NO_PROXY. As in curl, the names in lower case win. */
+export function proxiesOf(env: NodeJS.ProcessEnv = process.env): Proxies {
+  const read = (name: string): string | undefined => env[name] || env[name.toUpperCase()] || undefined
+  return { http: read('http_proxy'), https: read('https_proxy'), except: read('no_proxy') ?? '' }
+}
+
+/** Like `fetch`, which ignores proxies. The first URL decides on the proxy for its redirections too. */
+export async function fetchByProxy(url: URL, init: RequestInit, proxies: Proxies): Promise<Response> {
+  const proxy = proxyFor(url, proxies)
+  if (proxy === undefined) return fetch(url, init)
+  const text = proxy.includes('://') ? proxy : `http://${proxy}`
+  // The text may contain a password.
+  if (!/^https?:/i.test(text) || !URL.canParse(text)) {
+    throw new Error('invalid proxy: expected a URL such as http://proxy.example.com:3128')
+  }
+  // Most machines have no proxy, and the library is large. It is CommonJS, so a bundle has only its default export.
+  const { default: undici } = await import('undici')
+  const { url: uri, headers } = splitLogin(new URL(text))
+  // Many proxies allow tunnels only to port 443.
+  const dispatcher =
+    agents.get(text) ?? new undici.ProxyAgent({ uri: uri.href, proxyTunnel: false, headers: proxyLogin(headers) })
+  agents.set(text, dispatcher)
+  return undici.fetch(url, { ...(init as object), dispatcher }) as Promise<unknown> as Promise<Response>
+}
+
+const agents = new Map<string, ProxyAgent>()
+
+function proxyLogin({ authorization }: Readonly<Record<string, string>>): Record<string, string> {
+  return authorization === undefined ? {} : { 'proxy-authorization': authorization }
+}
+
+/** The proxy for a URL; undefined if it is reached directly. */
+export function proxyFor(url: URL, { http, https, except }: Proxies): string | undefined {
+  const isSecure = url.protocol === 'https:'
+  const host = url.hostname.replace(/^\[|\]$/g, '')
+  const port = url.port || (isSecure ? '443' : '80')
+  const entries = except.toLowerCase().split(/[\s,]+/)
+  return entries.some((entry) => covers(entry, host, port)) ? undefined : isSecure ? https : http
+}
+
+function covers(entry: string, host: string, port: string): boolean {
+  if (entry === '*') return true
+  const [, network = '', length] = /^(.+)\/(\d+)$/.exec(entry) ?? []
+  const version = isIP(network)
+  if (version !== 0) {
+    if (version !== isIP(host) || Number(length) > (version === 4 ? 32 : 128)) return false
+    const list = new BlockList()
+    const family = version === 4 ? 'ipv4' : 'ipv6'
+    list.addSubnet(network, Number(length), family)
+    return list.check(host, family)
+  }
+  const name = (isIP(entry) ? entry : entry.replace(new RegExp(`:${port}$`), '')).replace(/^\*?\.|^\[|\]$/g, '')
+  return name !== '' && (host === name || (isIP(host) === 0 && host.endsWith(`.${name}`)))
+}

@@ -1,0 +1,192 @@
+import {
+  type AreaMatcher,
+  type AreaRule,
+  type AreaTable,
+  areaProblem,
+  type Database,
+  matcherKey,
+  printMatcher,
+} from '@windrose/geo'
+import type { GeoArea, Step } from '@windrose/steering'
+import { type Compilation, reportAtKey } from '../compilation.ts'
+import { embeddingProblem } from '../geo/embedding-prefix.ts'
+import { membersOfArea } from '../geo/named-areas.ts'
+import { readAreaKey } from '../geo/read-area-key.ts'
+import type { GeoAreaSettings, GeoStepSettings } from '../schema/geo-step.ts'
+import type { StepSettings } from '../schema/policy.ts'
+import type { DocumentPath } from '../yaml/document-path.ts'
+import { entriesInOrder } from '../yaml/entries-in-order.ts'
+import { positionOf } from '../yaml/source-document.ts'
+import { valueAt } from '../yaml/value-at.ts'
+import { compileTiers, type NamedPools } from './compile-tiers.ts'
+
+/** A `geo` step that is being compiled. */
+interface GeoStepSource {
+  readonly pools: NamedPools
+  readonly databases: readonly Database[] | undefined
+  readonly settings: GeoStepSettings<StepSettings>
+  readonly path: DocumentPath
+  /** Compiles the steps of an area. */
+  readonly compileSteps: (policy: readonly StepSettings[], path: DocumentPath) => readonly Step[]
+}
+
+/** What the clients of each area get, and which clients are in each area. */
+interface CompiledGeoStep {
+  /** The first one is the default area, for clients that no other area contains. */
+  readonly areas: readonly GeoArea[]
+  readonly table: AreaTable
+  readonly written: readonly NamedArea[]
+}
+
+/** An area that a key of `areas` names, and the position of the key. */
+export interface NamedArea {
+  readonly of: AreaMatcher
+  /** The name of the area in the step. */
+  readonly label: string
+  readonly path: DocumentPath
+  /** Whether it only lists sites: it has no fence and no steps of its own. */
+  readonly isList: boolean
+}
+
+/**
+ * Compiles the areas of a step. Areas whose clients get the same are merged into one: only then can their prefixes merge into one
+ * ECS scope.
+ *
+ * Refused: a missing `default`, an invalid area, an area that is listed twice in any spelling, sites without a pool, a fence
+ * without sites, and areas that no database can recognise.
+ */
+export function compileGeoStep(compilation: Compilation, source: GeoStepSource): CompiledGeoStep {
+  const path = [...source.path, 'areas']
+  const entries = entriesInOrder(compilation.document, path, source.settings.areas).flatMap(([key, area]) => {
+    const position = [...path, key]
+    const gets = compileArea(compilation, area, { source, path: position })
+    const members = membersOfArea(compilation.settings, key)
+    if (members === undefined) {
+      const of = readMatcher(compilation, key, { source, path: position })
+      return [{ of, gets, path: position, label: of === undefined || of === 'default' ? 'default' : printMatcher(of) }]
+    }
+    for (const of of members) refuseUnknowable(compilation, of, { source, path: position })
+    return members.map((of): WrittenArea => ({ of, gets, path: position, label: key, isMember: true }))
+  })
+  const written = withoutOverruled(entries)
+  refuseTwice(compilation, written)
+  const fallback = written.find(({ of }) => of === 'default')
+  if (fallback === undefined) {
+    const message = 'needs the area "default": clients in none of the other areas would get no answer'
+    reportAtKey(compilation, { severity: 'error', path, message, hint: 'default: [SITE, ...]' })
+    return { areas: [{ label: 'default', tiers: [], fence: false }], table: [], written: [] }
+  }
+  return mergeAreas([fallback, ...written.filter((area) => area !== fallback)])
+}
+
+/** What the clients of an area get. */
+type Gets = Omit<GeoArea, 'label'>
+
+interface WrittenArea {
+  /** Undefined if the key is invalid. */
+  readonly of: AreaMatcher | 'default' | undefined
+  readonly gets: Gets
+  readonly path: DocumentPath
+  /** The name of the area in the step. */
+  readonly label: string
+  /** Whether the area comes from a name of `geo.areas`. */
+  readonly isMember?: true
+}
+
+interface AreaSource {
+  readonly source: GeoStepSource
+  readonly path: DocumentPath
+}
+
+function readMatcher(compilation: Compilation, key: string, { source, path }: AreaSource): WrittenArea['of'] {
+  const read = readAreaKey(key)
+  switch (read.kind) {
+    case 'default':
+      return 'default'
+    case 'wrong':
+      reportAtKey(compilation, { severity: 'error', path, message: read.message, hint: read.hint })
+      return undefined
+    case 'clients': {
+      if (read.hostBitsSet === true) {
+        const message = `${key} has bits set beyond its length: taken as ${printMatcher(read.of)}`
+        reportAtKey(compilation, { severity: 'warning', path, message })
+      }
+      refuseUnknowable(compilation, read.of, { source, path })
+      return read.of
+    }
+  }
+}
+
+/** Refuses an area that can never have a client. */
+function refuseUnknowable(compilation: Compilation, of: AreaMatcher, { source, path }: AreaSource): void {
+  const unknown = source.databases === undefined ? undefined : areaProblem(of, source.databases)
+  const problem = of.kind === 'prefix' ? embeddingProblem(of.prefix) : unknown
+  if (problem !== undefined) reportAtKey(compilation, { severity: 'error', path, ...problem })
+}
+
+/** An area that the step lists itself takes precedence over the same area inside a name of `geo.areas`. */
+function withoutOverruled(entries: readonly WrittenArea[]): readonly WrittenArea[] {
+  const keyOf = ({ of }: WrittenArea): string => (of === undefined || of === 'default' ? '' : matcherKey(of))
+  const own = new Set(entries.flatMap((entry) => (entry.isMember ? [] : keyOf(entry))))
+  return entries.filter((entry) => !entry.isMember || !own.has(keyOf(entry)))
+}
+
+function compileArea(
+  compilation: Compilation,
+  area: GeoAreaSettings<StepSettings>,
+  { source, path }: AreaSource,
+): Gets {
+  const isList = Array.isArray(valueAt(compilation.document, path))
+  const fence = area.fence ?? source.settings.fence
+  if (area.isRefused) return { tiers: [], fence: true }
+  if (fence && area.sites.flat().length === 0) {
+    const message = 'a fence without sites: its clients would never get an answer'
+    reportAtKey(compilation, { severity: 'error', path, message, hint: 'list sites, or write nodata' })
+  }
+  const tiersPath = isList ? path : [...path, 'sites']
+  return {
+    tiers: compileTiers(compilation, source.pools, { tiers: area.sites, path: tiersPath }),
+    fence,
+    ...(area.policy === undefined ? {} : { steps: source.compileSteps(area.policy, [...path, 'policy']) }),
+  }
+}
+
+function refuseTwice(compilation: Compilation, written: readonly WrittenArea[]): void {
+  const seen = new Map<string, DocumentPath>()
+  for (const { of, path } of written) {
+    if (of === undefined || of === 'default') continue
+    const first = seen.get(matcherKey(of))
+    if (first === undefined) seen.set(matcherKey(of), path)
+    else {
+      const { file, line, column } = positionOf(compilation.document, first, 'key')
+      const hint = `first at ${file}:${line}:${column}`
+      reportAtKey(compilation, { severity: 'error', path, message: `${printMatcher(of)} is listed twice`, hint })
+    }
+  }
+}
+
+function mergeAreas(written: readonly WrittenArea[]): CompiledGeoStep {
+  const merged = new Map<string, { gets: Gets; labels: Set<string>; number: number }>()
+  const table: AreaRule[] = []
+  const named: NamedArea[] = []
+  for (const { of, gets, path, label } of written) {
+    const key = JSON.stringify(gets)
+    const area = merged.get(key) ?? { gets, labels: new Set(), number: merged.size }
+    merged.set(key, area)
+    if (of === undefined) continue
+    area.labels.add(label)
+    if (of === 'default') continue
+    table.push({ of, area: area.number })
+    named.push({ of, path, label, isList: !gets.fence && gets.steps === undefined })
+  }
+  const areas = [...merged.values()].map(({ gets, labels }): GeoArea => ({ label: listLabels([...labels]), ...gets }))
+  return { areas, table, written: named }
+}
+
+/** Shortens a long list to its first labels. The explanation of an answer names the area that matched. */
+function listLabels(labels: readonly string[]): string {
+  const shown = labels.slice(0, LISTED).join(', ')
+  return labels.length > LISTED ? `${shown} and ${labels.length - LISTED} more` : shown
+}
+
+const LISTED = 4

@@ -1,0 +1,197 @@
+import { type Database, type LearntMap, type MapRule, type MapSpec, mapSpecKey } from '@windrose/geo'
+import { allSteps, type Family, type Service } from '@windrose/steering'
+import { type Compilation, report, reportAtKey, reportError } from '../compilation.ts'
+import { compileMapSpec } from '../geo/compile-map-spec.ts'
+import { type CompiledViews, compileViewSpec } from '../geo/compile-views.ts'
+import type { ServiceSettings } from '../schema/service.ts'
+import type { DocumentPath } from '../yaml/document-path.ts'
+import { entriesInOrder } from '../yaml/entries-in-order.ts'
+import { steeredServices } from '../zones/compile-steer-file.ts'
+import type { NamedArea } from './compile-geo-step.ts'
+import { type CompiledPolicy, compilePolicy } from './compile-policy.ts'
+import { compilePools, type DraftPool, type Inventory } from './compile-pools.ts'
+import { type DraftService, findService } from './draft-service.ts'
+import { nestServices, servicesWithin, withClientMap } from './nest-services.ts'
+import { refuseUnanswerable } from './refuse-unanswerable.ts'
+
+/** The services with the client maps that they need. */
+interface CompiledServices {
+  readonly services: readonly Service[]
+  readonly mapSpecs: readonly MapSpec[]
+  /** The areas that all policies name. */
+  readonly namedAreas: readonly NamedArea[]
+}
+
+/** What services are compiled with. */
+interface ServiceSources {
+  readonly inventory: Inventory
+  readonly rules: readonly MapRule[]
+  readonly views: CompiledViews
+  readonly learnt: LearntMap | undefined
+  /** Undefined if the databases could not be opened. */
+  readonly databases: readonly Database[] | undefined
+}
+
+/** The services in file order. Services that locate clients in the same way share one client map. */
+export function compileServices(
+  compilation: Compilation,
+  { inventory, rules, views, learnt, databases }: ServiceSources,
+): CompiledServices {
+  const { document, settings } = compilation
+  const mapSpecs: MapSpec[] = []
+  const mapIndexes = new Map<string, number>()
+  const policies: CompiledPolicy[] = []
+  const viewSpec = compileViewSpec(views)
+  const viewRules = viewSpec === undefined ? [] : rules.map((rule) => ({ ...rule, sites: [] }))
+  const sources = { sites: inventory.sites, rules, viewRules, learnt, views: viewSpec }
+
+  function clientMapOf(service: Service): number {
+    const tree = servicesWithin(service).map(({ name, index, pools }) => ({ name, pools, policy: policies[index]! }))
+    const spec = compileMapSpec(compilation, tree, sources)
+    if (spec === undefined) return -1
+    const key = mapSpecKey(spec, 0)
+    const index = mapIndexes.get(key) ?? mapSpecs.push(spec) - 1
+    mapIndexes.set(key, index)
+    return index
+  }
+
+  const drafts = entriesInOrder(document, ['services'], settings.services).map(
+    ([name, service], index): DraftService => {
+      const path = ['services', name]
+      if (name === 'whoami') {
+        const message = 'the name is taken by the built-in service'
+        reportAtKey(compilation, { severity: 'error', path, message, hint: 'give yours another name' })
+      }
+      const pools = compilePools(compilation, { name, index, settings: service }, inventory)
+      refuseWeightlessFamilies(compilation, [...path, 'pools'], pools)
+      const policy = compilePolicy(compilation, { service: name, pools, policy: service.policy, databases })
+      policies.push(policy)
+      const whenDown = service.on_all_down
+      const isWord = whenDown === 'serve_all' || whenDown === 'nodata' || whenDown === 'servfail'
+      if (isWord && whenDown !== 'serve_all') {
+        const answer = whenDown === 'nodata' ? 'an empty answer' : 'SERVFAIL'
+        const message = `when every endpoint is down, or only seems so, clients get ${answer}`
+        const hint = 'serve_all lets them try'
+        report(compilation, { severity: 'warning', path: [...path, 'on_all_down'], message, hint })
+      }
+      const answers = countAnswers(compilation, name, service, policy)
+      if (policy.manualFailback) markManualFailback(inventory, pools)
+      return {
+        name,
+        index,
+        pools,
+        steps: policy.steps,
+        answers,
+        minAnswers: service.min_answers,
+        missingFamily: service.missing_family,
+        panic: service.panic,
+        onAllDown: isWord ? whenDown : 'serve_all',
+        ...(isWord ? {} : { lastResort: whenDown }),
+        ttl: compileTtl(compilation, name, service),
+        ...compileCapacity(compilation, name, service, inventory),
+        clientMap: -1,
+        ...(service.ecs ? {} : { byResolver: true }),
+        tables: policy.areas.length,
+      }
+    },
+  )
+  for (const part of steeredParts(compilation, drafts)) {
+    drafts.push(part)
+    policies.push({ steps: [], bias: {}, manualFailback: false, areas: [], namedAreas: [] })
+  }
+  const nested = nestServices(compilation, drafts)
+  refuseUnanswerable(compilation, nested, (service) => policies[service]!.namedAreas)
+  return {
+    services: nested.map((service) => withClientMap(service, clientMapOf(service))),
+    mapSpecs,
+    namedAreas: policies.flatMap(({ namedAreas }) => namedAreas),
+  }
+}
+
+/** Services for names that are steered to a single site of a service: `web/fra`. */
+function steeredParts(compilation: Compilation, drafts: readonly DraftService[]): DraftService[] {
+  const names = [...steeredServices(compilation)].filter((name) => name.includes('/'))
+  const byName = new Map(drafts.map((draft) => [draft.name, draft]))
+  return names.flatMap((name, i) => {
+    const found = findService(byName, name)
+    if (found === undefined) return []
+    const [{ site, siteName }] = found.pools as [DraftPool]
+    const pool = { site, siteName, endpoints: [], standsFor: { service: name, weight: 1 } }
+    const { capacity: _, ...settings } = found
+    return [{ ...settings, name, index: drafts.length + i, pools: [pool], steps: [], tables: 0 }]
+  })
+}
+
+/** Most endpoints in one answer; Infinity for all of them. */
+function countAnswers(
+  compilation: Compilation,
+  name: string,
+  { answers, min_answers }: ServiceSettings,
+  { steps }: CompiledPolicy,
+): number {
+  const path = ['services', name, 'answers']
+  const ends = allSteps(steps).map(({ kind }) => kind)
+  if (ends.includes('all') && answers !== undefined && answers !== 'all') {
+    reportError(compilation, path, '"all" answers every endpoint', 'remove one of the two')
+  }
+  const isSpread = ends.some((kind) => kind === 'weighted' || kind === 'consistent' || kind === 'round_robin')
+  const count = answers ?? (isSpread ? min_answers : 'all')
+  if (count === 'all') return Number.POSITIVE_INFINITY
+  if (min_answers > count) {
+    const minPath = ['services', name, 'min_answers']
+    reportError(compilation, minPath, `min_answers (${min_answers}) is above answers (${count})`, 'raise answers')
+  }
+  return count
+}
+
+/** Clients go on to the next site if any site of the service has a capacity. */
+function compileCapacity(
+  compilation: Compilation,
+  name: string,
+  { capacity, pools }: ServiceSettings,
+  { sites }: Inventory,
+): Pick<Service, 'capacity'> {
+  if (capacity === false) return {}
+  const isLimited = sites.some((site) => pools[site.name] !== undefined && site.capacity !== undefined)
+  if (isLimited) return { capacity: true }
+  if (capacity === true) {
+    const hint = 'give one of its sites a capacity'
+    reportError(compilation, ['services', name, 'capacity'], 'no site of the service has a capacity', hint)
+  }
+  return {}
+}
+
+function markManualFailback({ endpoints }: Inventory, pools: readonly DraftPool[]): void {
+  for (const { index } of pools.flatMap((pool) => pool.endpoints)) {
+    endpoints[index] = { ...endpoints[index]!, manualFailback: true }
+  }
+}
+
+/** The shortest TTL is half of the longest, unless it is given. */
+function compileTtl(compilation: Compilation, name: string, { ttl }: ServiceSettings): Service['ttl'] {
+  const min = ttl.min ?? Math.max(1, Math.floor(ttl.max / 2))
+  if (min > ttl.max) {
+    const path = ['services', name, 'ttl', 'min']
+    reportError(compilation, path, `min (${min}s) is above max (${ttl.max}s)`, 'max is 30s where it is not given')
+  }
+  return { max: ttl.max, min }
+}
+
+function refuseWeightlessFamilies(compilation: Compilation, path: DocumentPath, pools: readonly DraftPool[]): void {
+  const endpoints = pools.flatMap((pool) => pool.endpoints)
+  if (endpoints.length === 0) return
+  const refuse = (which: string): void => {
+    const message = `every ${which} has weight 0: none would ever be served`
+    reportAtKey(compilation, { severity: 'error', path, message, hint: 'give one of them a weight, or remove them' })
+  }
+  if (endpoints.every(({ weight }) => weight === 0)) {
+    refuse('endpoint')
+    return
+  }
+  for (const family of ['ipv4', 'ipv6'] satisfies Family[]) {
+    const serving = endpoints.filter(({ kind }) => kind === family || kind === 'name')
+    if (serving.length > 0 && serving.every(({ weight }) => weight === 0)) {
+      refuse(family === 'ipv4' ? 'IPv4 endpoint' : 'IPv6 endpoint')
+    }
+  }
+}

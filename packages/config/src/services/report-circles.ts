@@ -1,0 +1,65 @@
+import { type Name, printName } from '@windrose/dns'
+import type { Endpoint, Service } from '@windrose/steering'
+import type { Zone } from '@windrose/zone'
+import { type Compilation, reportAtKey } from '../compilation.ts'
+import { nameFollower } from '../zones/name-follower.ts'
+import { servicesWithin } from './nest-services.ts'
+
+/**
+ * Reports names of endpoints that lead back to themselves, or through too many others. An alias would be answered with SERVFAIL
+ * and is refused. A CNAME is a warning: two services may be each other's last resort.
+ */
+export function reportCircles(compilation: Compilation, services: readonly Service[], zones: readonly Zone[]): void {
+  const endpoints = services.map((service) =>
+    servicesWithin(service).flatMap(({ pools }) => pools.flatMap((pool) => pool.endpoints.filter(isName))),
+  )
+  if (endpoints.every((names) => names.length === 0)) return
+  const serviceAt = nameFollower(zones)
+  const aliases = endpoints.map((names) => names.filter(isAlias))
+  const isLongAlias = chainMeter(aliases, serviceAt)
+  const isLongName = chainMeter(endpoints, serviceAt)
+  for (const [i, { name: service }] of services.entries()) {
+    // `web/fra` has the endpoints of `web`.
+    if (service.includes('/')) continue
+    const alias = aliases[i]!.find(({ target }) => isLongAlias(target, ALIASES_MAX))
+    const name = alias ?? endpoints[i]!.find(({ target }) => isLongName(target, CNAMES_MAX))
+    if (name === undefined) continue
+    const most = alias === undefined ? CNAMES_MAX : ALIASES_MAX
+    const message = `${printName(name.target)} leads back to itself, or through more than ${most} others`
+    const hint = 'name a host that has addresses, or one outside these zones'
+    const severity = alias === undefined ? 'warning' : 'error'
+    reportAtKey(compilation, { severity, path: ['services', service, 'pools'], message, hint })
+  }
+}
+
+/** Returns whether a name can lead through more than `left` services. */
+function chainMeter(
+  endpoints: readonly (readonly Endpoint[])[],
+  serviceAt: (name: Name) => number | undefined,
+): (target: Name, left: number) => boolean {
+  /** By service and number of names that may follow. */
+  const known = new Map<string, boolean>()
+  const isLong = (target: Name, left: number): boolean => {
+    const next = serviceAt(target)
+    if (next === undefined || left === 0) return next !== undefined
+    const key = `${next} ${left}`
+    const answer = known.get(key) ?? endpoints[next]?.some((one) => isLong(one.target, left - 1)) ?? false
+    known.set(key, answer)
+    return answer
+  }
+  return isLong
+}
+
+/** The name server follows as many aliases for an answer. */
+const ALIASES_MAX = 4
+
+/** The name server follows as many names for an answer. */
+const CNAMES_MAX = 16
+
+function isName({ kind }: Endpoint): boolean {
+  return kind === 'name'
+}
+
+function isAlias({ isAlias }: Endpoint): boolean {
+  return isAlias === true
+}

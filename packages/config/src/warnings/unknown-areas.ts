@@ -1,0 +1,38 @@
+import { type Database, foldName, type KnownNames, knownNames, nameAreas } from '@windrose/geo'
+import { type Compilation, reportAtKey } from '../compilation.ts'
+import { didYouMean } from '../problems/did-you-mean.ts'
+import type { NamedArea } from '../services/compile-geo-step.ts'
+
+/**
+ * Warns of cities, subdivisions and AS numbers that are in no record of the databases: such an area has no clients, and nothing
+ * else would show it.
+ */
+export function warnOfUnknownAreas(
+  compilation: Compilation,
+  databases: readonly Database[] | undefined,
+  areas: readonly NamedArea[],
+): void {
+  const asked = areas.filter(({ of }) => of.kind === 'city' || of.kind === 'subdivision' || of.kind === 'asn')
+  // Areas that no database can recognise were already reported.
+  if (asked.length === 0 || databases === undefined || compilation.problems.some(isError)) return
+  const known = knownNames(databases, nameAreas(asked.map(({ of }) => of)))
+  for (const area of asked) {
+    const unknown = unknownArea(area, known)
+    if (unknown !== undefined) reportAtKey(compilation, { severity: 'warning', path: area.path, ...unknown })
+  }
+}
+
+function isError({ severity }: { readonly severity: string }): boolean {
+  return severity === 'error'
+}
+
+function unknownArea({ of }: NamedArea, known: KnownNames): { message: string; hint?: string | undefined } | undefined {
+  if (of.kind === 'asn') {
+    return known.asns.has(of.asn) ? undefined : { message: `no geo database has a network of AS${of.asn}` }
+  }
+  if (of.kind !== 'city' && of.kind !== 'subdivision') return undefined
+  const names = (of.kind === 'city' ? known.cities : known.subdivisions).get(of.country)
+  if (names?.has(foldName(of.name))) return undefined
+  const message = `no geo database has a ${of.kind} "${of.name}" in ${of.country}: nobody is in this area`
+  return { message, hint: didYouMean(of.name, [...(names?.values() ?? [])]) }
+}

@@ -1,0 +1,105 @@
+import type { Position, Problem } from '@windrose/dns'
+import { type Document, isAlias, isMap, isNode, isScalar, isSeq, type Pair, type YAMLMap } from 'yaml'
+import type { AliasTargets } from '../services/alias-targets.ts'
+import { type DocumentPath, printPath } from './document-path.ts'
+import { type KnownPairs, mappingPairs } from './mapping-pairs.ts'
+import { lineAt, positionAt, type SourceText } from './source-text.ts'
+
+/** A YAML file that was read: its plain value, and the position of every value. */
+export interface SourceDocument {
+  readonly source: SourceText
+  /** The files of sections and entries that come from included files: `services/web`. */
+  readonly sources?: ReadonlyMap<string, SourceText>
+  readonly yaml: Document
+  readonly targets: AliasTargets
+  /** Objects, arrays and scalars; undefined if the file is empty. */
+  readonly value: unknown
+  readonly pairs: KnownPairs
+  /** Where the file has a value of `value`, if keys of an earlier release were translated. */
+  readonly writtenPath?: (path: DocumentPath) => DocumentPath
+}
+
+/** The file that contains the value at a path. */
+export function sourceOf({ source, sources }: SourceDocument, path: DocumentPath): SourceText {
+  return sources?.get(path.slice(0, 2).join('/')) ?? sources?.get(String(path[0])) ?? source
+}
+
+/** Which part of an entry is meant: the key (`"polcy"`) or its value. */
+type EntryPart = 'key' | 'value'
+
+/** A problem, with the path that is printed before the message. */
+export interface Finding {
+  readonly severity: Problem['severity']
+  readonly path: DocumentPath
+  /** Where the caret points, if not to the value at `path`. */
+  readonly at?: { readonly path: DocumentPath; readonly part: EntryPart }
+  readonly message: string
+  readonly hint?: string | undefined
+}
+
+/** Adds position and source line to a finding. The message starts with the path. */
+export function problemAt(document: SourceDocument, finding: Finding): Problem {
+  const position = positionOf(document, finding.at?.path ?? finding.path, finding.at?.part ?? 'value')
+  const where = printPath(finding.path)
+  return {
+    severity: finding.severity,
+    position,
+    message: where === '' ? finding.message : `${where}: ${finding.message}`,
+    ...(finding.hint === undefined ? {} : { hint: finding.hint }),
+    sourceLine: lineAt(sourceOf(document, finding.at?.path ?? finding.path), position.line),
+  }
+}
+
+/** The position of the node at a path, or of the nearest node above it. */
+export function positionOf(document: SourceDocument, meant: DocumentPath, part: EntryPart): Position {
+  const path = document.writtenPath?.(meant) ?? meant
+  let node: unknown = document.yaml.contents
+  let offset = startOf(node) ?? 0
+  path.forEach((segment, depth) => {
+    const target = isAlias(node) ? document.targets.get(node) : node
+    const last = depth === path.length - 1
+    if (isMap(target)) {
+      const pair = pairsOf(document, target).get(String(segment))
+      node = pair?.value
+      offset = startOf(last && part === 'key' ? pair?.key : pair?.value) ?? startOf(pair?.key) ?? offset
+    } else if (isSeq(target)) {
+      node = target.items[Number(segment)]
+      offset = startOf(node) ?? offset
+    } else node = undefined
+  })
+  return positionAt(sourceOf(document, path), offset)
+}
+
+/** The scalar at a path as the file writes it; undefined if there is none. */
+export function scalarSource(document: SourceDocument, path: DocumentPath): string | undefined {
+  const node = nodeAt(document, path)
+  return isScalar(node) ? node.source : undefined
+}
+
+/** The tag of the value at a path, such as `!Ref`; undefined if it has none. */
+export function tagAt(document: SourceDocument, path: DocumentPath): string | undefined {
+  const node = nodeAt(document, path)
+  return isNode(node) ? node.tag : undefined
+}
+
+/** The node at a path with aliases followed, or undefined when there is none. */
+export function nodeAt(document: SourceDocument, path: DocumentPath): unknown {
+  let node: unknown = document.yaml.contents
+  for (const segment of document.writtenPath?.(path) ?? path) {
+    const target = isAlias(node) ? document.targets.get(node) : node
+    if (isMap(target)) node = pairsOf(document, target).get(String(segment))?.value
+    else if (isSeq(target)) node = target.items[Number(segment)]
+    else return undefined
+  }
+  return isAlias(node) ? document.targets.get(node) : node
+}
+
+/** The entries of a mapping by key, merged ones included, in the order of the file. */
+export function pairsOf({ targets, pairs }: SourceDocument, map: YAMLMap): ReadonlyMap<string, Pair> {
+  return mappingPairs(map, targets, pairs)
+}
+
+function startOf(node: unknown): number | undefined {
+  const range = isMap(node) || isSeq(node) || isScalar(node) || isAlias(node) ? node.range : undefined
+  return range?.[0]
+}

@@ -1,0 +1,84 @@
+import { type Name, type Position, type Problem, Rtype, readName } from '@windrose/dns'
+import { WHOAMI_SERVICE } from '@windrose/nameserver'
+import type { Service } from '@windrose/steering'
+import type { SteeredName } from '@windrose/zone'
+import { type Compilation, isLeftOut, reportError } from '../compilation.ts'
+import type { FileReader } from '../files/file-reader.ts'
+import { relativeFile } from '../files/relative-file.ts'
+import type { ZoneSettings } from '../schema/zone.ts'
+import { noService } from '../services/draft-service.ts'
+import { missingDot } from '../warnings/missing-dot.ts'
+import type { DocumentPath } from '../yaml/document-path.ts'
+import { sourceOf } from '../yaml/source-document.ts'
+import { readSteerFile } from './read-steer-file.ts'
+
+/** A file that is something else has a problem in every line. */
+const PROBLEMS_MAX = 100
+
+/** The names in the `steer_file` of a zone, with the path of that key. `byName` has all services. */
+export function compileSteerFile(
+  compilation: Compilation,
+  zone: { readonly path: DocumentPath; readonly apex: Name; readonly settings: ZoneSettings },
+  byName: ReadonlyMap<string, Service>,
+): (SteeredName & { readonly path: DocumentPath })[] {
+  const { apex } = zone
+  const path = [...zone.path, 'steer_file']
+  const read = openSteerFile(compilation, zone.path, zone.settings)
+  if (read === undefined) return []
+  if ('problem' in read) {
+    reportError(compilation, path, read.problem, 'the path is relative to this file')
+    return []
+  }
+  const { file, text } = read
+  const steered: (SteeredName & { readonly path: DocumentPath })[] = []
+  const counts = { error: 0, warning: 0 }
+  const report = (problem: Problem): void => {
+    if (++counts[problem.severity] <= PROBLEMS_MAX) compilation.problems.push(problem)
+  }
+  for (const entry of readSteerFile(file, text)) {
+    if (counts.error === PROBLEMS_MAX) {
+      reportError(compilation, path, `stopped reading after ${PROBLEMS_MAX} errors`, 'correct them and check again')
+      break
+    }
+    if ('message' in entry) {
+      report(entry)
+      continue
+    }
+    const position: Position = { file, line: entry.line, column: entry.nameColumn }
+    const owner = readName(entry.name, apex)
+    if ('problem' in owner) {
+      report({ severity: 'error', position, message: `not a name: ${owner.problem}` })
+      continue
+    }
+    const service = entry.service === 'whoami' ? WHOAMI_SERVICE : (byName.get(entry.service)?.index ?? -1)
+    if (service === -1 && !isLeftOut(compilation, 'services', entry.service.split('/')[0]!)) {
+      const at = { ...position, column: entry.serviceColumn }
+      report({ severity: 'error', position: at, ...noService([...byName.values()], entry.service) })
+    }
+    const doubled = missingDot({ text: entry.name, name: owner, apex })
+    if (doubled !== undefined) report({ severity: 'warning', position, ...doubled })
+    const answers = service === WHOAMI_SERVICE ? { answers: [Rtype.A, Rtype.AAAA, Rtype.TXT] } : {}
+    steered.push({ owner, service, position, path, ...answers })
+  }
+  return steered
+}
+
+/** What `steer` and `steer_file` of all zones refer to, in order: `web`, `web/fra`. Reports nothing. */
+export function steeredServices(compilation: Compilation): ReadonlySet<string> {
+  const references = new Set<string>()
+  for (const [apex, settings] of Object.entries(compilation.settings.zones)) {
+    for (const reference of Object.values(settings.steer)) references.add(reference)
+    const read = openSteerFile(compilation, ['zones', apex], settings)
+    if (read === undefined || 'problem' in read) continue
+    for (const entry of readSteerFile(read.file, read.text)) if ('service' in entry) references.add(entry.service)
+  }
+  return references
+}
+
+function openSteerFile(
+  { reader, document }: Compilation,
+  path: DocumentPath,
+  { steer_file: name }: ZoneSettings,
+): ReturnType<FileReader['read']> | undefined {
+  return name === undefined ? undefined : reader.read(relativeFile(sourceOf(document, path).file, name))
+}

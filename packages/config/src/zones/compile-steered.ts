@@ -1,0 +1,42 @@
+import { type Name, Rtype, readName } from '@windrose/dns'
+import { WHOAMI_SERVICE } from '@windrose/nameserver'
+import type { Service } from '@windrose/steering'
+import type { SteeredName } from '@windrose/zone'
+import { type Compilation, isLeftOut, reportAtKey, reportError } from '../compilation.ts'
+import type { ZoneSettings } from '../schema/zone.ts'
+import { noService } from '../services/draft-service.ts'
+import { warnOfMissingDot } from '../warnings/missing-dot.ts'
+import type { DocumentPath } from '../yaml/document-path.ts'
+import { entriesInOrder } from '../yaml/entries-in-order.ts'
+import { positionOf } from '../yaml/source-document.ts'
+
+/** A steered name and where the file steers it. */
+export interface SteeredKey extends SteeredName {
+  readonly path: DocumentPath
+}
+
+/** The names under `steer` of a zone. `byName` has all services. */
+export function compileSteeredNames(
+  compilation: Compilation,
+  { path, apex, settings }: { readonly path: DocumentPath; readonly apex: Name; readonly settings: ZoneSettings },
+  byName: ReadonlyMap<string, Service>,
+): SteeredKey[] {
+  const steerPath = [...path, 'steer']
+  return entriesInOrder(compilation.document, steerPath, settings.steer).flatMap(([text, serviceName]) => {
+    const namePath = [...steerPath, text]
+    const service = serviceName === 'whoami' ? WHOAMI_SERVICE : (byName.get(serviceName)?.index ?? -1)
+    if (service === -1 && !isLeftOut(compilation, 'services', serviceName.split('/')[0]!)) {
+      const { message, hint } = noService([...byName.values()], serviceName)
+      reportError(compilation, namePath, message, hint)
+    }
+    const owner = readName(text, apex)
+    if ('problem' in owner) {
+      reportAtKey(compilation, { severity: 'error', path: namePath, message: `not a name: ${owner.problem}` })
+      return []
+    }
+    const at = { path: namePath, at: { path: namePath, part: 'key' } } as const
+    warnOfMissingDot(compilation, at, { text, name: owner, apex })
+    const answers = service === WHOAMI_SERVICE ? { answers: [Rtype.A, Rtype.AAAA, Rtype.TXT] } : {}
+    return [{ owner, service, position: positionOf(compilation.document, namePath, 'key'), path: namePath, ...answers }]
+  })
+}

@@ -1,0 +1,139 @@
+import { type Name, nameKey, printName, readName } from '@windrose/dns'
+import type { Service } from '@windrose/steering'
+import { readSoaTimes } from '@windrose/transfer'
+import { checkZones, childApexes, dropHints } from '@windrose/zone'
+import { type Compilation, reportAtKey, reportError } from '../compilation.ts'
+import { type ConfiguredZone, signZone } from '../dnssec/sign-zone.ts'
+import type { MasterFile } from '../files/file-reader.ts'
+import { relativeFile } from '../files/relative-file.ts'
+import type { ZoneSettings } from '../schema/zone.ts'
+import { mayBeCname, refuseMisplacedCnames } from '../services/refuse-misplaced-cnames.ts'
+import type { DocumentPath } from '../yaml/document-path.ts'
+import { entriesInOrder } from '../yaml/entries-in-order.ts'
+import { positionOf, sourceOf } from '../yaml/source-document.ts'
+import { compileChallenges } from './compile-challenges.ts'
+import { compileSecondaries } from './compile-secondaries.ts'
+import { compileSteerFile } from './compile-steer-file.ts'
+import { compileSteeredNames } from './compile-steered.ts'
+import { compileTransfer, reportMissingCopy, type TransferredZone } from './compile-transfer.ts'
+import { loadZone } from './load-zone.ts'
+
+/** The zones in file order, each compiled alone, and the zones that are transferred. */
+export function compileZones(
+  compilation: Compilation,
+  services: readonly Service[],
+): { readonly zones: readonly ConfiguredZone[]; readonly transfers: readonly TransferredZone[] } {
+  const { problems, cache } = compilation
+  const listed = listZones(compilation)
+  const children = childApexes(listed.map(({ apex }) => apex))
+  const steering = {
+    services,
+    byName: new Map(services.map((service) => [service.name, service])),
+    withCnames: new Set(services.filter(mayBeCname).map(({ index }) => index)),
+  }
+  const transfers = listed.map((zone) => compileTransfer(compilation, zone))
+  const zones = listed.flatMap(
+    (zone, i) => compileZone(compilation, { ...zone, children: children[i]!, transfer: transfers[i] }, steering) ?? [],
+  )
+  // Checked only if all zones were built: a missing zone would cause false findings in the others.
+  if (zones.length === listed.length) for (const problem of checkZones(zones)) problems.push(problem)
+  const unhinted = dropHints(zones, cache)
+  // Those of a primary are left out without a warning, like its addresses: other servers may need them.
+  const copies = new Set(transfers.map((transfer) => transfer?.file))
+  for (const problem of unhinted.problems) if (!copies.has(problem.position.file)) problems.push(problem)
+  return { zones: unhinted.zones, transfers: transfers.filter((transfer) => transfer !== undefined) }
+}
+
+interface ListedZone {
+  readonly path: DocumentPath
+  readonly apex: Name
+  readonly settings: ZoneSettings
+}
+
+interface ZoneToCompile extends ListedZone {
+  readonly children: readonly Name[]
+  readonly transfer: TransferredZone | undefined
+}
+
+interface Steering {
+  readonly services: readonly Service[]
+  readonly byName: ReadonlyMap<string, Service>
+  /** The indexes of the services that may answer with a CNAME record. */
+  readonly withCnames: ReadonlySet<number>
+}
+
+/** The zones whose apexes are valid, each once. */
+function listZones(compilation: Compilation): readonly ListedZone[] {
+  const zones = new Map<string, ListedZone>()
+  for (const [text, settings] of entriesInOrder(compilation.document, ['zones'], compilation.settings.zones)) {
+    const path = ['zones', text]
+    const apex = readName(text.endsWith('.') ? text : `${text}.`)
+    if ('problem' in apex) reportAtKey(compilation, { severity: 'error', path, message: `not a name: ${apex.problem}` })
+    else if (zones.has(nameKey(apex))) {
+      const message = `the zone ${printName(apex)} is listed twice`
+      reportAtKey(compilation, { severity: 'error', path, message, hint: 'keep one of them' })
+    } else zones.set(nameKey(apex), { path, apex, settings })
+  }
+  return [...zones.values()]
+}
+
+function compileZone(compilation: Compilation, source: ZoneToCompile, steering: Steering): ConfiguredZone | undefined {
+  const { path, apex, settings, children, transfer } = source
+  const { document, reader } = compilation
+  const keys = settings.dnssec?.keys
+  const isSigned = keys !== undefined
+  const signing = isSigned ? signZone(compilation, [...path, 'dnssec', 'keys'], apex, keys) : undefined
+  const secondaries = compileSecondaries(compilation, path, settings)
+  const steered = [
+    ...compileSteeredNames(compilation, source, steering.byName),
+    ...compileSteerFile(compilation, source, steering.byName),
+  ]
+  const file = readRecords(compilation, source)
+  if (file === undefined) return undefined
+  const cnames = steered.filter(({ service }) => steering.withCnames.has(service))
+  const { zone, problems, syntaxError } = loadZone(compilation, {
+    apex,
+    children,
+    isSigned,
+    signing,
+    file,
+    isTransferred: transfer !== undefined,
+    steered: [...steered, ...compileChallenges(compilation, source)],
+    position: positionOf(document, path, 'key'),
+    check: {
+      inputs: cnames.map(({ service }) => service),
+      run: (built) => refuseMisplacedCnames(document, { apex, cnames, services: steering.services }, built),
+    },
+  })
+  if (syntaxError !== undefined && transfer !== undefined && reader.dropSaved(file.file)) {
+    reportMissingCopy(compilation, path, syntaxError)
+    return undefined
+  }
+  // One by one: a large zone can have more of them than a call can take arguments.
+  for (const problem of problems) compilation.problems.push(problem)
+  if (zone === undefined || (isSigned && signing === undefined)) return undefined
+  return { ...zone, ...(signing && { signing }), ...(secondaries && { secondaries }) }
+}
+
+/** Reads the master file, or the copy of a transferred zone. */
+function readRecords(
+  compilation: Compilation,
+  { path, settings: { records }, transfer }: ZoneToCompile,
+): MasterFile | undefined {
+  const { reader, document } = compilation
+  if (typeof records === 'string') {
+    const read = reader.readMaster(relativeFile(sourceOf(document, path).file, records))
+    if (!('problem' in read)) return read
+    reportError(compilation, [...path, 'records'], read.problem, 'the master file is relative to this file')
+    return undefined
+  }
+  const copy = reader.readCopy(transfer!.file)
+  // A damaged copy is like none: the primary sends the zone again.
+  if (!('problem' in copy) && readSoaTimes(copy.text(SOA_OCTETS)) !== undefined) return copy
+  reader.dropSaved(transfer!.file)
+  reportMissingCopy(compilation, path)
+  return undefined
+}
+
+/** A copy begins with its SOA record, which is within so many octets. */
+const SOA_OCTETS = 8192

@@ -1,0 +1,98 @@
+import { type FileRr, nameKey, type Problem, printName, printRr, scanMasterFile } from '@windrose/dns'
+import { type BuiltZone, type CompiledZone, type Zone, ZoneBuilder, type ZoneSource } from '@windrose/zone'
+import type { Compilation } from '../compilation.ts'
+import { isKeyRecord, signerRecords, withKeyTtl } from '../dnssec/sign-zone.ts'
+import type { ZoneSigning } from '../dnssec/zone-signing.ts'
+import { boundedInclude } from '../files/bounded-include.ts'
+import { buildKey } from '../files/build-key.ts'
+import type { MasterFile } from '../files/file-reader.ts'
+import { relativeFile } from '../files/relative-file.ts'
+import { replacedBy } from './compile-transfer.ts'
+
+/** Everything that a zone is made from. */
+export interface ZoneInputs extends Required<Omit<ZoneSource, 'key'>> {
+  readonly file: MasterFile
+  /** Whether the file is the copy of a primary's zone. */
+  readonly isTransferred: boolean
+  readonly signing: ZoneSigning | undefined
+  /** Errors that only the configuration can find in the zone, and all else that they depend on. */
+  readonly check: { readonly inputs: unknown; readonly run: (built: BuiltZone) => readonly Problem[] }
+}
+
+export interface LoadedZone {
+  /** Undefined after an error. */
+  readonly zone?: Zone
+  readonly problems: readonly Problem[]
+  /** The first error, if the file itself cannot be read. */
+  readonly syntaxError?: Problem
+}
+
+/** A zone without errors, as it is kept for the next compilation. */
+interface KeptZone extends CompiledZone {
+  /** The files of $INCLUDE in the order of reading, each with its digest. */
+  readonly included: readonly (readonly [file: string, digest: string])[]
+  readonly warnings: readonly Problem[]
+}
+
+/** The zone of the compilation before, if its inputs are the same. Otherwise the master file is read into a new one. */
+export function loadZone(compilation: Pick<Compilation, 'reader' | 'cache'>, inputs: ZoneInputs): LoadedZone {
+  const { reader, cache } = compilation
+  const key = keyOf(inputs)
+  const known = cache.find<KeptZone>(key)
+  const isUnchanged = known?.included.every(([file, digest]) => {
+    const found = reader.readMaster(file)
+    return !('problem' in found) && found.digest === digest
+  })
+  const built = isUnchanged === true ? known! : buildZone(compilation, inputs)
+  if (!('image' in built)) return built
+  const { included, warnings, ...compiled } = built.warnings.length > WARNINGS_MAX ? built : cache.keep(key, built)
+  const { apex, steered, isSigned, children } = inputs
+  const zone = { apex, steered, isSigned, children, key: buildKey([key, included]), ...compiled }
+  return { zone, problems: warnings }
+}
+
+/** A zone with more warnings is not kept: they would be copied between threads at each compilation. */
+const WARNINGS_MAX = 10_000
+
+/** Positions in the configuration are left out: only errors name them. */
+function keyOf({ apex, steered, isSigned, children, file, isTransferred, signing, check }: ZoneInputs): string {
+  return buildKey([
+    [printName(apex), file.file, file.digest, isTransferred, isSigned],
+    steered.map(({ owner, service }) => `${service} ${printName(owner)}`),
+    children.map(nameKey),
+    signing?.records.map(printRr),
+    check.inputs,
+  ])
+}
+
+function buildZone({ reader }: Pick<Compilation, 'reader'>, inputs: ZoneInputs): KeptZone | LoadedZone {
+  const { apex, file, steered, isTransferred, signing, position, check } = inputs
+  const builder = new ZoneBuilder(inputs, Math.ceil(file.size / LINE_OCTETS))
+  const included: [string, string][] = []
+  const include = boundedInclude((name, from) => {
+    const found = reader.readMaster(relativeFile(from, name))
+    if ('problem' in found) return found
+    included.push([found.file, found.digest])
+    return { file: found.file, text: found.text() }
+  })
+  const isReplaced = replacedBy(isTransferred ? steered : [])
+  const keyRecords: FileRr[] = []
+  const ofFile = scanMasterFile({ file: file.file, text: file.text(), origin: apex, include }, (record) => {
+    if (signing !== undefined && isKeyRecord(record)) keyRecords.push(withKeyTtl(record))
+    else if (!isReplaced(record)) builder.add(record)
+  })
+  // After an error the records are incomplete, and checks would report the missing ones as well.
+  const syntaxError = ofFile.find(({ severity }) => severity === 'error')
+  if (syntaxError !== undefined) return { problems: [...ofFile, ...builder.abandon()], syntaxError }
+  for (const record of keyRecords) builder.add(record)
+  for (const record of signing === undefined ? [] : signerRecords(signing, keyRecords, position)) builder.add(record)
+  const built = builder.build()
+  const refused = check.run(built)
+  const problems = [...ofFile, ...refused, ...built.problems]
+  if (built.zone === undefined || refused.length > 0) return { problems }
+  const { image, records, soaPosition, hinted } = built.zone
+  return { image, records, soaPosition, hinted, included, warnings: problems }
+}
+
+/** A short line of a master file. */
+const LINE_OCTETS = 16

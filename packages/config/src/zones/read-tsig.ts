@@ -1,0 +1,22 @@
+import type { TsigKey } from '@windrose/nameserver'
+import { readTsigKey } from '@windrose/transfer'
+import { type Compilation, reportError } from '../compilation.ts'
+import { readSecretFile } from '../files/own-file.ts'
+import type { DocumentPath } from '../yaml/document-path.ts'
+
+/** Reads the TSIG key file that the configuration names. Returns its absolute path and the key; problems are reported. */
+export function readTsig(
+  compilation: Compilation,
+  path: DocumentPath,
+  name: string,
+  severityOfMissing: 'warning' | 'error',
+): { readonly file: string; readonly key?: TsigKey } {
+  const { file, text } = readSecretFile(compilation, path, name, severityOfMissing)
+  const key = text === undefined ? undefined : readTsigKey(text)
+  if (key === undefined) return { file }
+  if ('problem' in key) {
+    reportError(compilation, path, `${file} ${key.problem}`)
+    return { file }
+  }
+  return { file, key }
+}

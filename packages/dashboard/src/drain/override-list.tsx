@@ -1,0 +1,67 @@
+import type { OverrideBody, StatusBody } from '@windrose/api'
+import { clock, duration } from '@windrose/api'
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import { ask } from '../client/ask.ts'
+import { useSession } from '../client/session.ts'
+
+interface OverrideListProps {
+  readonly status: StatusBody
+  readonly overrides: readonly OverrideBody[]
+}
+
+/** The overrides, each with a button to undo it. */
+export function OverrideList({ status, overrides }: OverrideListProps): JSX.Element {
+  return (
+    <ul class="problems">
+      {overrides.map((override) => (
+        <li key={override.id}>
+          <Override status={status} override={override} />
+        </li>
+      ))}
+    </ul>
+  )
+}
+
+const STATES: Readonly<Record<OverrideBody['action'], string>> = {
+  drain: 'drained',
+  down: 'forced down',
+  up: 'forced up',
+}
+
+function Override({ status, override }: { status: StatusBody; override: OverrideBody }): JSX.Element {
+  const { id, target, action, author, reason, startsAt, expiresAt } = override
+  const { operate } = useSession()
+  const [error, setError] = useState<string>()
+  const end = (): void => {
+    ask(`/api/v1/overrides/${id}`, { method: 'DELETE' }).catch(({ message }: Error) => setError(message))
+  }
+  const now = Date.parse(status.now)
+  const cachedMs = 1000 * status.services.reduce((max, { ttl }) => Math.max(max, ttl.max), 0)
+  const start = Date.parse(startsAt)
+  const isPlanned = start > now
+  const leftMs = isPlanned ? 0 : start + cachedMs - now
+  return (
+    <>
+      <p>
+        <b>{target.replace(/^\w+:/, '')}</b> {isPlanned ? 'will be' : 'is'} {STATES[action]} by {author}
+        {isPlanned && ` from ${clock(start, now)}`}
+        {expiresAt !== null && ` until ${clock(expiresAt, now)}`}: {reason}
+      </p>
+      {leftMs > 0 && action !== 'up' && (
+        <>
+          <small>Users are leaving: cached answers expire within {duration(leftMs)}.</small>
+          <progress max={cachedMs} value={cachedMs - leftMs} aria-label="Cached answers that have expired" />
+        </>
+      )}
+      <button type="button" class="link" onClick={() => operate(end)}>
+        {action === 'drain' ? 'End the drain' : 'End it'}
+      </button>
+      {error !== undefined && (
+        <small class="harm" role="alert">
+          Still in force: {error}.
+        </small>
+      )}
+    </>
+  )
+}

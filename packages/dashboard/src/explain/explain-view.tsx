@@ -1,0 +1,230 @@
+import type { AreaExplanationBody, ExplanationBody, ServicesBody, SiteBody, StatusBody } from '@windrose/api'
+import { countWords, learntText, percent, routeText, titlesOf } from '@windrose/api'
+import type { JSX, TargetedSubmitEvent } from 'preact'
+import { Answer } from '../client/answer.tsx'
+import { useAnswer } from '../client/use-answer.ts'
+import { judgeArea } from '../map/area-headline.ts'
+import { AreaParts } from '../map/area-parts.tsx'
+import { ClientMap } from '../map/client-map.tsx'
+import { MapNote } from '../map/map-note.tsx'
+import { nameCountry } from '../map/name-country.ts'
+import { colourSites } from '../map/site-colours.ts'
+import { markOf } from '../now/now-view.tsx'
+import { Chip } from '../now/site-table.tsx'
+import { linkTo } from '../route.ts'
+import { CopyAsDig } from './copy-as-dig.tsx'
+import { judgeExplanation, sitesOf } from './headline.ts'
+
+interface ExplainViewProps {
+  readonly status: StatusBody
+  readonly asked: URLSearchParams
+}
+
+/** Explains why a client gets its answer, or why it got one earlier. */
+export function ExplainView({ status, asked }: ExplainViewProps): JSX.Element {
+  const path = asked.size > 0 ? `/api/v1/explain?${questionOf(asked)}` : undefined
+  const { body, error } = useAnswer<ExplanationBody | AreaExplanationBody>(path, markOf(status))
+  const { body: known } = useAnswer<ServicesBody>(path === undefined ? '/api/v1/services' : undefined)
+  const name = asked.get('name') ?? body?.question.name ?? known?.services.flatMap(({ names }) => names)[0] ?? ''
+  const area = body && 'classes' in body ? body : undefined
+  const explanation = body && 'classes' in body ? body.classes[0]?.explanation : body
+  const titleOf = titlesOf(status.sites)
+  const judgement = area ? judgeArea(area, titleOf) : explanation && judgeExplanation(explanation, titleOf)
+  const waiting =
+    path === undefined ? 'Enter a name, and a client: its address, network or country.' : 'Asking the server.'
+  return (
+    <>
+      <QuestionForm key={`${name} ${asked}`} name={name.replace(/\.$/, '')} asked={asked} />
+      <Answer
+        isHurt={false}
+        heading={judgement?.heading ?? 'Why does a client get its answer?'}
+        lead={judgement?.lead ?? error ?? waiting}
+      >
+        {area !== undefined && <AreaParts area={area} colours={colourSites(status.sites)} />}
+      </Answer>
+      {explanation !== undefined && <Explanation body={explanation} status={status} />}
+    </>
+  )
+}
+
+/** The question for the server. `DE` is a country. A code from a support ticket stands for the client and the time. */
+function questionOf(asked: URLSearchParams): URLSearchParams {
+  const { client: text = '', ...question } = Object.fromEntries(asked)
+  const client = /^[a-z]{2}$/i.test(text) ? `country:${text.toUpperCase()}` : text
+  const kind = /[.:]/.test(client) ? 'client' : 'code'
+  return new URLSearchParams(client === '' ? question : { ...question, [kind]: client })
+}
+
+interface QuestionFormProps {
+  readonly name: string
+  readonly asked: URLSearchParams
+}
+
+function QuestionForm({ name, asked }: QuestionFormProps): JSX.Element {
+  const ask = (event: TargetedSubmitEvent<HTMLFormElement>): void => {
+    event.preventDefault()
+    const fields = [...new FormData(event.currentTarget)].map(([key, value]) => [key, String(value).trim()])
+    location.hash = linkTo('explain', Object.fromEntries(fields))
+  }
+  return (
+    <form class="wide fields" onSubmit={ask}>
+      <label>
+        Name
+        <input name="name" required defaultValue={name} />
+      </label>
+      <label>
+        Type
+        <select name="type">
+          {['A', 'AAAA', 'HTTPS', 'TXT'].map((type) => (
+            <option key={type} selected={type === asked.get('type')}>
+              {type}
+            </option>
+          ))}
+        </select>
+      </label>
+      <label>
+        Client: address, network, country or code
+        <input name="client" placeholder="198.51.100.0/24 or DE" defaultValue={asked.get('client') ?? ''} />
+      </label>
+      <button type="submit" class="main">
+        Explain
+      </button>
+    </form>
+  )
+}
+
+interface ExplanationProps {
+  readonly body: ExplanationBody
+  readonly status: StatusBody
+}
+
+function Explanation({ body, status }: ExplanationProps): JSX.Element {
+  const { sites, listen } = status
+  const { rcode, answers } = body.response
+  const { place, past } = body
+  const steered = body.names.flatMap(({ decision, clientClass }) =>
+    decision === undefined ? [] : { decision, clientClass },
+  )
+  const last = steered.at(-1)
+  const answered = last === undefined ? [] : sitesOf(last.decision)
+  const near = [...answered, ...(last?.clientClass?.sites ?? [])]
+  return (
+    <div class="wide cols">
+      <div class="stack">
+        {steered.map(({ decision, clientClass }, i) => (
+          <EndpointTable key={i} decision={decision} clientClass={clientClass} sites={sites} />
+        ))}
+        {place?.latitude !== undefined && answered.length > 0 && (
+          <section>
+            <ClientMap
+              place={place}
+              sites={sites.filter(({ name }) => near.includes(name))}
+              decision={last!.decision}
+              colours={colourSites(sites)}
+            />
+            <MapNote status={status}>
+              The square is where the database has the client:{' '}
+              {place.from === 'country'
+                ? `the middle of ${nameCountry(place.country ?? '')}`
+                : (place.city ?? place.prefix)}
+              .
+            </MapNote>
+          </section>
+        )}
+      </div>
+      <div class="stack">
+        <section>
+          <div class="head">
+            <h2>The answer</h2>
+            {past === undefined && <CopyAsDig question={body.question} listen={listen} />}
+          </div>
+          <pre>{answers.length === 0 ? `${rcode}, no records` : answers.join('\n')}</pre>
+          {past?.notes.map((note) => (
+            <p key={note} class="note">
+              Not as it was then: {note}.
+            </p>
+          ))}
+        </section>
+        {steered.map(({ decision }, i) => (
+          <section key={i}>
+            <h2>Every step</h2>
+            <dl class="facts">
+              {decision.trace.map(({ stage, text }) => (
+                <div key={text}>
+                  <dt>{stage}</dt>
+                  <dd>{text}</dd>
+                </div>
+              ))}
+            </dl>
+          </section>
+        ))}
+      </div>
+    </div>
+  )
+}
+
+type Decision = NonNullable<ExplanationBody['names'][number]['decision']>
+
+interface EndpointTableProps {
+  readonly decision: Decision
+  readonly clientClass: ExplanationBody['names'][number]['clientClass']
+  readonly sites: readonly SiteBody[]
+}
+
+/** A service may have thousands of endpoints. */
+const SHOWN = 30
+
+function EndpointTable({ decision, clientClass, sites }: EndpointTableProps): JSX.Element {
+  const colours = colourSites(sites)
+  const rows = [
+    ...[...sharesOf(decision)].map(([id, share]) => ({ id, share, reason: '' })),
+    ...decision.leftOut.map(({ endpoint, reason }) => ({ id: endpoint, share: 0, reason })),
+  ]
+  const routes = new Map(clientClass?.routes?.map((route) => [route.site, routeText(route)]))
+  return (
+    <section>
+      <h2>Which endpoints, and why</h2>
+      {clientClass?.learnt !== undefined && <p>Learnt from users: {learntText(clientClass.learnt)}.</p>}
+      <table>
+        <thead>
+          <tr>
+            <th>Endpoint</th>
+            <th>Distance</th>
+            <th>Outcome</th>
+          </tr>
+        </thead>
+        <tbody>
+          {rows.slice(0, SHOWN).map(({ id, share, reason }) => {
+            const [, site = '', ...target] = id.split('/')
+            return (
+              <tr key={id}>
+                <td>
+                  <Chip colour={reason === 'down' ? undefined : colours.get(site)} />
+                  <b>{site}</b> <span class="mono">{target.join('/')}</span>
+                </td>
+                <td>{routes.get(site)}</td>
+                <td>
+                  {share > 0 && <b>answered</b>}
+                  {share > 0 && share < 0.9995 && ` in ${percent(share)} of the answers`}
+                  {reason}
+                </td>
+              </tr>
+            )
+          })}
+        </tbody>
+      </table>
+      {rows.length > SHOWN && (
+        <p class="note">{countWords(rows.length - SHOWN, 'more endpoint')} are not in the answer.</p>
+      )}
+    </section>
+  )
+}
+
+/** The share of answers that contain an endpoint, by its id. */
+function sharesOf({ variants }: Decision): ReadonlyMap<string, number> {
+  const shares = new Map<string, number>()
+  for (const { share, endpoints } of variants) {
+    for (const id of endpoints) shares.set(id, (shares.get(id) ?? 0) + share)
+  }
+  return shares
+}

@@ -1,0 +1,49 @@
+import type { DecisionBody, ExplanationBody } from '@windrose/api'
+import { clock, listWords } from '@windrose/api'
+import { nameCountry } from '../map/name-country.ts'
+
+/** Summarizes an explanation: where the client goes, and for how long. `whoGets` begins the heading about the present. */
+export function judgeExplanation(
+  { names, response, place, past }: ExplanationBody,
+  titleOf: (site: string) => string,
+  whoGets = 'This client gets',
+): { heading: string; lead: string } {
+  const last = names.findLast(({ decision }) => decision !== undefined)
+  const { decision, clientClass, service } = last ?? {}
+  if (decision === undefined) {
+    return { heading: `This name is not steered: ${response.rcode}.`, lead: 'All clients get the same answer.' }
+  }
+  const sites = sitesOf(decision)
+  const [first = ''] = clientClass?.sites ?? []
+  const reasons = decision.leftOut.filter(({ endpoint }) => siteOf(endpoint) === first).map(({ reason }) => reason)
+  const [reason = ''] = sites.includes(first) ? [] : reasons
+  const [state] = /^(?:down|drained)\b/.exec(reason) ?? []
+  const why =
+    reason === '' ? '' : state ? `, because ${titleOf(first)} is ${state}` : `. Nearest is ${titleOf(first)}: ${reason}`
+  const where = place?.country === undefined ? '' : ` The databases place the client in ${nameCountry(place.country)}.`
+  const what = `${listWords(sites.map(titleOf)) || 'no address'}${why}.`
+  if (past !== undefined) {
+    const lead = `Service ${service} decided. Resolvers kept the answer for ${decision.ttl} s.${where}`
+    return { heading: `At ${clock(past.at)} this client got ${what}`, lead }
+  }
+  return {
+    heading: `${whoGets} ${what}`,
+    lead: `Service ${service} decides. Resolvers keep the answer for ${decision.ttl} s.${where}`,
+  }
+}
+
+/** The sites that a decision answers with. */
+export function sitesOf({ variants }: Pick<DecisionBody, 'variants'>): readonly string[] {
+  return [...new Set(variants.flatMap(({ endpoints }) => endpoints.map(siteOf)))]
+}
+
+/** `down` or `drained` if that is why no endpoint of a site is answered, otherwise empty. */
+export function stateOf({ variants, leftOut }: DecisionBody, site: string): string {
+  const reasons = leftOut.filter(({ endpoint }) => siteOf(endpoint) === site).map(({ reason }) => reason)
+  const [state = '', ...others] = new Set(reasons.map((reason) => /(?:^|: )(down|drained)\b/.exec(reason)?.[1] ?? ''))
+  return others.length > 0 || sitesOf({ variants }).includes(site) ? '' : state
+}
+
+function siteOf(endpoint: string): string {
+  return endpoint.split('/')[1] ?? ''
+}

@@ -1,0 +1,56 @@
+import type { AreaExplanationBody } from '@windrose/api'
+import { countWords, percent } from '@windrose/api'
+import type { JSX } from 'preact'
+import { Chip } from '../now/site-table.tsx'
+import { linkTo } from '../route.ts'
+import { partsOf } from './area-headline.ts'
+
+interface AreaPartsProps {
+  readonly area: AreaExplanationBody
+  readonly colours: ReadonlyMap<string, string>
+}
+
+/** Where the clients of an area go. What follows explains one network of the largest part. */
+export function AreaParts({ area, colours }: AreaPartsProps): JSX.Element | null {
+  const parts = partsOf(area)
+  const { name, type } = area.question
+  if (parts.length === 0) return null
+  return (
+    <>
+      <table>
+        <thead>
+          <tr>
+            <th>Site</th>
+            <th class="n">{type === 'AAAA' ? '/48' : '/24'} networks</th>
+            <th>Such as</th>
+          </tr>
+        </thead>
+        <tbody>
+          {parts.map(({ share, sites, example }) => (
+            <tr key={example}>
+              <td>
+                {sites.length === 0 && 'no address'}
+                {sites.map((site) => (
+                  <span key={site} class="goes">
+                    <Chip colour={colours.get(site)} />
+                    {site}
+                  </span>
+                ))}
+              </td>
+              <td class="n">{percent(share)}</td>
+              <td>
+                <a class="mono" href={linkTo('explain', { name: name.replace(/\.$/, ''), type, client: example })}>
+                  {example}
+                </a>
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      <p class="note">
+        {area.classesLeftOut > 0 && `${countWords(area.classesLeftOut, 'smaller group')} of clients not listed. `}
+        Below is the answer to {parts[0]?.example}.
+      </p>
+    </>
+  )
+}

@@ -1,0 +1,203 @@
+import type { ClientsBody, RegionBody, SiteBody } from '@windrose/api'
+import { isDown, percent } from '@windrose/api'
+import { countryCoordinates, equalEarth, WORLD_SHAPES, WORLD_WIDTH } from '@windrose/geo'
+import type { JSX } from 'preact'
+import { movedCountries } from '../drain/moved-countries.ts'
+import { DividedCountry } from './divided-country.tsx'
+import { nameCountry } from './name-country.ts'
+import { findCrowd, placeLabels, type Side, type Spot } from './place-labels.ts'
+
+interface WorldMapProps {
+  readonly sites: readonly SiteBody[]
+  readonly colours: ReadonlyMap<string, string>
+  readonly clients: ClientsBody | undefined
+  /** Which of the two states in `clients` to draw. */
+  readonly moment: 'before' | 'after'
+  /** The site whose clients are highlighted; by default those of all sites. */
+  readonly only?: string | undefined
+}
+
+/** A part of the map, in units of the map. */
+interface Frame {
+  readonly left: number
+  readonly top: number
+  readonly width: number
+  readonly height: number
+}
+
+export const WIDTH = 960
+/** The approximate width of the map on the page, as in the style sheet. */
+const pixels = (): number => (matchMedia('(max-width: 700px)').matches ? 366 : 760)
+/** Nobody lives north of 84 degrees or south of 57 degrees. */
+const TOP: number = equalEarth(84, 0, WIDTH)[1]
+const WORLD: Frame = { left: 0, top: TOP, width: WIDTH, height: equalEarth(-57, 0, WIDTH)[1] - TOP }
+/** The greatest distance between sites that are shown in one enlarged map. */
+const REACH = 90
+
+/**
+ * Draws each country, or each of its regions, in the colour of the site that most of its clients get. The table next to it has the numbers. If some names
+ * have no room, that area is shown a second time, enlarged.
+ */
+export function WorldMap(props: WorldMapProps): JSX.Element {
+  const spots = props.sites.flatMap(spotOf)
+  const crowd = findCrowd(spots, WIDTH / pixels(), REACH)
+  return (
+    <>
+      <MapPicture {...props} frame={WORLD} spots={spots} />
+      {crowd && (
+        <>
+          <h3>Where sites are close together</h3>
+          <MapPicture {...props} frame={frameAround(crowd)} spots={spots} />
+        </>
+      )}
+    </>
+  )
+}
+
+/** The frame has room for names, and the proportions of the page. */
+function frameAround({ left, right, top, bottom }: NonNullable<ReturnType<typeof findCrowd>>): Frame {
+  const width = Math.max(right - left + 40, 1.8 * (bottom - top + 24))
+  const height = width / 1.8
+  return { left: (left + right - width) / 2, top: (top + bottom - height) / 2, width, height }
+}
+
+export function spotOf(site: SiteBody): Spot | readonly [] {
+  const { name, latitude, longitude } = site
+  if (latitude === null || longitude === null) return []
+  const [x, y] = equalEarth(latitude, longitude, WIDTH)
+  const { total, drained } = site.endpoints
+  const state = isDown(site) ? ' down' : total > 0 && drained === total ? ' drained' : ''
+  return { name: `${name}${state}`, x, y }
+}
+
+interface MapPictureProps extends WorldMapProps {
+  readonly frame: Frame
+  readonly spots: readonly Spot[]
+}
+
+function MapPicture({ sites, colours, clients, moment, only, frame, spots }: MapPictureProps): JSX.Element {
+  const hasMoved = movedCountries(clients).length > 0
+  const looksOf = (part: Pick<RegionBody, 'before' | 'after'>): { class: string; fill?: string } => {
+    const site = part[moment]
+    if (site === null) return { class: 'none' }
+    const stays = hasMoved && part.before === part.after
+    const isOff = only !== undefined && only !== site
+    return { class: `${stays ? 'stays' : ''} ${isOff ? 'off' : ''}`, fill: colours.get(site) ?? '' }
+  }
+  const looks = (code: string): ReturnType<typeof looksOf> => {
+    const country = clients?.countries[code]
+    return looksOf({ before: country?.before[0]?.site ?? null, after: country?.after[0]?.site ?? null })
+  }
+  const small = Object.keys(clients?.countries ?? {}).filter((code) => !(code in WORLD_SHAPES))
+  const { left, top, width, height } = frame
+  const inside = spots.filter(({ x, y }) => x > left && x < left + width && y > top && y < top + height)
+  const sides = placeLabels(inside, width / pixels())
+  return (
+    <svg
+      class="map"
+      style={{ '--w': String(width) }}
+      viewBox={`${left} ${top} ${width} ${height}`}
+      role="img"
+      aria-label={describe(clients, moment)}
+    >
+      <path class="sea" d={OUTLINE} />
+      <g transform={`scale(${WIDTH / WORLD_WIDTH})`}>
+        {Object.entries(WORLD_SHAPES).map(([code, path]) => {
+          const regions = clients?.countries[code]?.regions ?? []
+          const title = <title>{tell(code, clients)}</title>
+          return regions.length > 0 ? (
+            <DividedCountry key={code} outline={path} regions={regions} looks={looksOf}>
+              {title}
+            </DividedCountry>
+          ) : (
+            <path key={code} d={path} {...looks(code)}>
+              {title}
+            </path>
+          )
+        })}
+      </g>
+      {small.map((code) => {
+        const point = countryCoordinates(code)
+        if (point === undefined) return undefined
+        const [cx, cy] = equalEarth(point.latitude, point.longitude, WIDTH)
+        const { class: look, ...fill } = looks(code)
+        return (
+          <circle key={code} class={`tiny ${look}`} cx={cx} cy={cy} {...fill}>
+            <title>{tell(code, clients)}</title>
+          </circle>
+        )
+      })}
+      {inside.map((spot) => {
+        const site = sites.find(({ name }) => spot.name.split(' ')[0] === name)!
+        return (
+          <SiteSpot
+            key={spot.name}
+            spot={spot}
+            colour={colours.get(site.name)}
+            isLost={isDown(site)}
+            side={sides.get(spot.name)}
+          />
+        )
+      })}
+    </svg>
+  )
+}
+
+/** The countries without colours, for other maps. */
+export function PlainLand(): JSX.Element {
+  return (
+    <>
+      <path class="sea" d={OUTLINE} />
+      <g transform={`scale(${WIDTH / WORLD_WIDTH})`}>
+        <path class="none" d={Object.values(WORLD_SHAPES).join('')} />
+      </g>
+    </>
+  )
+}
+
+interface SiteSpotProps {
+  readonly spot: Spot
+  readonly colour: string | undefined
+  readonly isLost: boolean
+  /** The side of the name; without one the name appears as a tooltip, and in the table. */
+  readonly side: Side | undefined
+}
+
+/** A site with its name; a site that is down is a cross. */
+export function SiteSpot({ spot: { name, x, y }, colour, isLost, side }: SiteSpotProps): JSX.Element {
+  return (
+    <g transform={`translate(${x} ${y})`} class={isLost ? 'site down' : 'site'}>
+      <title>{name}</title>
+      {isLost ? <path d="M-5 -5L5 5M5 -5L-5 5" /> : <circle fill={colour} />}
+      {(side !== undefined || isLost) && (
+        <text class={side ?? 'right'} dy=".35em">
+          {name}
+        </text>
+      )}
+    </g>
+  )
+}
+
+/** The edge of the map: along 180 degrees east and back along 180 degrees west. */
+const OUTLINE: string = (() => {
+  const latitudes = Array.from({ length: 48 }, (_, i) => -57 + i * 3)
+  const east = latitudes.map((latitude) => equalEarth(latitude, 180, WIDTH))
+  const west = latitudes.map((latitude) => equalEarth(latitude, -180, WIDTH)).reverse()
+  return `M${[...east, ...west].map(([x, y]) => `${x.toFixed(1)} ${y.toFixed(1)}`).join('L')}Z`
+})()
+
+function tell(code: string, clients: ClientsBody | undefined): string {
+  const name = nameCountry(code)
+  const country = clients?.countries[code]
+  if (country === undefined) return name
+  const list = (shares: ClientsBody['before']): string =>
+    shares.map(({ site, share }) => `${site ?? 'nobody'}${share === 1 ? '' : ` ${percent(share)}`}`).join(', ')
+  const [before, after] = [list(country.before), list(country.after)]
+  const unit = country.before.length > 1 || country.after.length > 1 ? ' (of its networks)' : ''
+  return `${name}: ${before === after ? after : `${before} → ${after}`}${unit}`
+}
+
+function describe(clients: ClientsBody | undefined, moment: 'before' | 'after'): string {
+  const shares = clients?.weighted[moment].map(({ site, share }) => `${percent(share)} to ${site ?? 'nobody'}`)
+  return `World map: where the clients of each country are sent${shares === undefined ? '' : `, ${shares.join(', ')}`}`
+}

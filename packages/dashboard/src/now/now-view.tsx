@@ -1,0 +1,167 @@
+import type { AuditBody, ClientsBody, IncidentsBody, StatusBody, TransitionsBody } from '@windrose/api'
+import { judge, titlesOf } from '@windrose/api'
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import { Answer } from '../client/answer.tsx'
+import { useAnswer } from '../client/use-answer.ts'
+import { FAMILIES, type Family, Switch } from '../common/switch.tsx'
+import { KeepOut } from '../drain/keep-out.tsx'
+import { movedCountries } from '../drain/moved-countries.ts'
+import { OverrideList } from '../drain/override-list.tsx'
+import { judgeFleet } from '../fleet/headline.ts'
+import { MapNote } from '../map/map-note.tsx'
+import { colourSites } from '../map/site-colours.ts'
+import { WorldMap } from '../map/world-map.tsx'
+import { linkTo } from '../route.ts'
+import { IncidentChart } from '../timeline/incident-chart.tsx'
+import { ChangeList } from './change-list.tsx'
+import { listChanges } from './changes.ts'
+import { NextLoss, ProblemList } from './problem-list.tsx'
+import { ServiceTable } from './service-table.tsx'
+import { SiteTable } from './site-table.tsx'
+
+/** Shows whether users are affected, how DNS reacted, and where clients go. */
+export function NowView({ status }: { readonly status: StatusBody }): JSX.Element {
+  return status.sites.length === 0 ? <Answer {...judge(status)} /> : <Sites status={status} />
+}
+
+function Sites({ status }: { readonly status: StatusBody }): JSX.Element {
+  const { services, sites, problems, overrides, incidents } = status
+  const [chosen, choose] = useState<string>()
+  const [moment, setMoment] = useState<keyof typeof MOMENTS>('after')
+  const [type, setType] = useState<Family>('A')
+  const [only, setOnly] = useState<string>()
+  const mark = markOf(status)
+  // The first request must equal the one that index.html preloads.
+  const query = new URLSearchParams({ ...(chosen && { service: chosen }), ...(type === 'A' ? {} : { type }) })
+  // Recent queries change without an event, so the shares are asked for every ten seconds.
+  const { body: clients, error } = useAnswer<ClientsBody>(
+    `/api/v1/clients${query.size === 0 ? '' : `?${query}`}`,
+    `${mark} ${status.now.slice(0, 18)}`,
+  )
+  // Without a choice, the server takes the service with most endpoints.
+  const [largest] = [...services].sort((a, b) => b.endpoints.total - a.endpoints.total)
+  const service = chosen ?? largest?.name
+  const { body: turns } = useAnswer<TransitionsBody>('/api/v1/transitions?limit=200', mark)
+  const { body: audit } = useAnswer<AuditBody>('/api/v1/audit?limit=20', mark)
+  const { body: past } = useAnswer<IncidentsBody>('/api/v1/incidents?limit=20', mark)
+  const changes = listChanges({
+    transitions: turns?.transitions ?? [],
+    actions: audit?.actions ?? [],
+    // Ongoing incidents come with the status, which is updated more often.
+    incidents: [...incidents, ...(past?.incidents ?? []).filter(({ upAt }) => upAt !== null)],
+  })
+  const downSince = new Map(incidents.map(({ site, downAt }) => [site, Date.parse(downAt)]))
+  const colours = colourSites(sites)
+  const fleet = judgeFleet(status)
+  const hasMoved = movedCountries(clients).length > 0
+  const forced = [...overrides, ...status.planned]
+  const titleOf = titlesOf(sites)
+  const hasProblems = problems.length > 0 || status.config.lastError !== undefined
+  return (
+    <>
+      <Answer {...judge(status)}>
+        {incidents.map((incident) => (
+          <section key={incident.id} class="incident">
+            {incidents.length > 1 && <h2>{titleOf(incident.site)}</h2>}
+            <IncidentChart incident={incident} sites={sites} now={Date.parse(status.now)} />
+            {!overrides.some(({ target }) => target === `site:${incident.site}`) && (
+              <KeepOut site={incident.site} title={titleOf(incident.site)} service={incident.services[0]?.service} />
+            )}
+          </section>
+        ))}
+      </Answer>
+      <div class="wide cols">
+        <div class="stack">
+          <section>
+            <div class="head">
+              <h2>
+                Who goes where, service{' '}
+                {services.length < 2 ? (
+                  services[0]?.name
+                ) : (
+                  <select aria-label="Service" value={service} onChange={(e) => choose(e.currentTarget.value)}>
+                    {services.map(({ name }) => (
+                      <option key={name}>{name}</option>
+                    ))}
+                  </select>
+                )}
+              </h2>
+              <span class="switches">
+                {hasMoved && (
+                  <Switch legend="What the map shows" choices={MOMENTS} value={moment} onChoice={setMoment} />
+                )}
+                <Switch legend="Clients" choices={FAMILIES} value={type} onChoice={setType} />
+              </span>
+            </div>
+            <WorldMap {...{ sites, colours, clients, only }} moment={hasMoved ? moment : 'after'} />
+            <MapNote status={status} clients={clients}>
+              {error ?? tellMap(clients, hasMoved)}
+            </MapNote>
+          </section>
+          <section class="last">
+            <h2>Services</h2>
+            <ServiceTable status={status} mark={mark} colours={colours} />
+          </section>
+        </div>
+        <div class="stack">
+          {hasProblems && (
+            <section class="first">
+              <h2>What to do</h2>
+              <ProblemList status={status} />
+            </section>
+          )}
+          {forced.length > 0 && (
+            <section>
+              <h2>Drains and other overrides</h2>
+              <OverrideList status={status} overrides={forced} />
+            </section>
+          )}
+          <section>
+            <h2>Sites</h2>
+            <SiteTable {...{ status, colours, clients, downSince }} onPoint={setOnly} />
+          </section>
+          <section>
+            <div class="head">
+              <h2>What happened</h2>
+              <a href={linkTo('timeline')}>Timeline</a>
+            </div>
+            <ChangeList changes={changes.slice(0, 6)} />
+          </section>
+          {status.servers.length > 1 && (
+            <section>
+              <div class="head">
+                <h2>Fleet</h2>
+                <a href={linkTo('fleet')}>Details</a>
+              </div>
+              <p>
+                {fleet.heading} {fleet.lead}
+              </p>
+            </section>
+          )}
+          <section>
+            <h2>If one more site fails</h2>
+            <NextLoss losses={status.losses} />
+          </section>
+        </div>
+      </div>
+    </>
+  )
+}
+
+/** A key that changes when clients may get other sites, and when the history has a new entry. */
+export function markOf({ config, services, sites, overrides, planned, incidents, problems }: StatusBody): string {
+  const shares = sites.map(({ load }) => [load?.keeps.toFixed(1), load?.takes.toFixed(1)])
+  const counts = services.map(({ endpoints }) => endpoints)
+  const since = problems.map((problem) => problem.since)
+  return JSON.stringify([config.revision, counts, shares, overrides, planned, incidents, since])
+}
+
+const MOMENTS = { before: 'All well', after: 'Now' } as const
+
+function tellMap(clients: ClientsBody | undefined, hasMoved: boolean): string {
+  if (clients === undefined) return 'Counting the clients of all countries.'
+  return hasMoved
+    ? 'Strong colours: clients that were moved. Pale: nothing changed for them.'
+    : 'Each country or region in the colour of the site that its clients are sent to.'
+}

@@ -1,0 +1,115 @@
+import type { ServicesBody, StatusBody } from '@windrose/api'
+import { countWords, listWords } from '@windrose/api'
+import type { JSX } from 'preact'
+import { useAnswer } from '../client/use-answer.ts'
+import { linkTo } from '../route.ts'
+import { tellRate } from '../service/answers-chart.tsx'
+import { tellRest } from '../service/headline.ts'
+import { Chip } from './site-table.tsx'
+
+interface ServiceTableProps {
+  readonly status: StatusBody
+  /** Changes when endpoints change. */
+  readonly mark: string
+  readonly colours: ReadonlyMap<string, string>
+}
+
+/** Services with something down come first. */
+export function ServiceTable({ status, mark, colours }: ServiceTableProps): JSX.Element {
+  const { body, error } = useAnswer<ServicesBody>('/api/v1/services', `${mark} ${status.now.slice(0, 16)}`)
+  const services = new Map(status.services.map((service) => [service.name, service]))
+  const listed = new Set(body?.services.map(({ service }) => service))
+  const ill = status.services.filter(({ name, endpoints }) => endpoints.up < endpoints.total && !listed.has(name))
+  return (
+    <>
+      <table class="cards" style={{ '--n': '3' }}>
+        <thead>
+          <tr>
+            <th>Service</th>
+            <th>Goes to</th>
+            <th class="n">Answers here</th>
+            <th class="n">Endpoints up</th>
+          </tr>
+        </thead>
+        <tbody>
+          {body === undefined && (
+            <tr>
+              <td colSpan={4}>{error ?? 'Asking the server.'}</td>
+            </tr>
+          )}
+          {body?.services.map(({ service, names, namesLeftOut, sites, answersPerSecond }) => {
+            const { endpoints, policy = [] } = services.get(service) ?? {}
+            return (
+              <tr key={service}>
+                <td>
+                  <a class="row" href={linkTo('service', { name: service })}>
+                    {service}
+                  </a>
+                  <small>{tellNames(names, namesLeftOut)}</small>
+                </td>
+                <td data-label="Goes to">
+                  {endpoints?.up === 0 && endpoints.unknown > 0 ? (
+                    <span class="harm">endpoints of unknown health</span>
+                  ) : (
+                    <Serving sites={sites} colours={colours} isInOrder={policy.includes('failover')} />
+                  )}
+                </td>
+                <td class="n" data-label="Answers here">
+                  {answersPerSecond === null ? '…' : `${tellRate(answersPerSecond)}/s`}
+                </td>
+                <td class={endpoints !== undefined && endpoints.down > 0 ? 'n harm' : 'n'} data-label="Endpoints up">
+                  {endpoints?.up.toLocaleString('en')} of {endpoints?.total.toLocaleString('en')}
+                </td>
+              </tr>
+            )
+          })}
+        </tbody>
+      </table>
+      {body !== undefined && body.servicesLeftOut > 0 && (
+        <p class="note">
+          {tellRest(countWords(body.servicesLeftOut, 'more service'), ill.length, 'with endpoints that are not up')}{' '}
+          Find one with /.
+        </p>
+      )}
+    </>
+  )
+}
+
+interface ServingProps {
+  readonly sites: ServicesBody['services'][number]['sites']
+  readonly colours: ReadonlyMap<string, string>
+  /** Whether the first site gets all clients, and the next one only if the first fails. */
+  readonly isInOrder: boolean
+}
+
+/** With more sites than this, their number is shown instead of their names. */
+const MOST = 6
+
+function Serving({ sites, colours, isInOrder }: ServingProps): JSX.Element {
+  const serving = sites.filter(({ up }) => up > 0)
+  const missing = sites.filter(({ up }) => up === 0).map(({ site }) => site)
+  const [first, ...later] = isInOrder ? serving : []
+  const shown = first === undefined ? serving : [first]
+  return (
+    <>
+      {shown.length > MOST
+        ? countWords(shown.length, 'site')
+        : shown.map(({ site }) => (
+            <span key={site} class="goes">
+              <Chip colour={colours.get(site)} />
+              {site}
+            </span>
+          ))}
+      {serving.length === 0 && <span class="harm">nowhere healthy</span>}
+      {later.length > 0 && <small>then {listWords(later.map(({ site }) => site))}</small>}
+      {missing.length > 0 && <small>not {listWords(missing)}</small>}
+      {first !== undefined && later.length === 0 && <small class="harm">nothing behind it</small>}
+    </>
+  )
+}
+
+function tellNames(names: readonly string[], leftOut: number): string {
+  const first = names.slice(0, 3).map((name) => name.replace(/\.$/, ''))
+  const more = names.length - first.length + leftOut
+  return more > 0 ? `${first.join(', ')} and ${more.toLocaleString('en')} more` : listWords(first)
+}

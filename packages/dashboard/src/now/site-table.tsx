@@ -1,0 +1,134 @@
+import type { ClientsBody, SiteBody, StatusBody } from '@windrose/api'
+import { countWords, duration, isDown, percent, WEIGHT_HEADINGS } from '@windrose/api'
+import type { JSX } from 'preact'
+import { MANY_SITES, orderSites } from '../map/order-sites.ts'
+import { linkTo } from '../route.ts'
+
+interface SiteTableProps {
+  readonly status: StatusBody
+  readonly colours: ReadonlyMap<string, string>
+  readonly clients: ClientsBody | undefined
+  readonly downSince: ReadonlyMap<string, number>
+  readonly onPoint: (site: string | undefined) => void
+}
+
+/** The numbers for the map. If there are many sites, each is a single line. */
+export function SiteTable({ status, colours, clients, downSince, onPoint }: SiteTableProps): JSX.Element {
+  const sites = orderSites(status.sites, clients)
+  const isDense = sites.length > MANY_SITES
+  const hasLoad = sites.some(({ load }) => load !== null)
+  return (
+    <table class={isDense ? 'dense' : ''} onPointerLeave={() => onPoint(undefined)}>
+      <thead>
+        <tr>
+          <th>Site</th>
+          <th class="n">{clients === undefined ? 'Clients' : WEIGHT_HEADINGS[clients.weighted.by]}</th>
+          {hasLoad && <th>Load, and its limit</th>}
+          {hasLoad && isDense && <th class="n">Used</th>}
+        </tr>
+      </thead>
+      <tbody>
+        {sites.map((site) => (
+          <tr key={site.name} onPointerEnter={() => onPoint(site.name)}>
+            <td>
+              <Chip colour={isDown(site) ? undefined : colours.get(site.name)} />
+              <a class="row" href={linkTo('drain', { site: site.name })}>
+                {site.name}
+              </a>
+              {site.title !== site.name && <span class="faint"> {site.title}</span>}
+              {!(isDense && site.endpoints.down + site.endpoints.drained === 0) && (
+                <SiteState site={site} status={status} since={downSince.get(site.name)} />
+              )}
+            </td>
+            <ShareCell clients={clients} site={site.name} />
+            {hasLoad && (
+              <td>
+                {site.load === null ? (
+                  <span class="faint">no capacity set</span>
+                ) : (
+                  <LoadBar load={site.load} colour={colours.get(site.name)} isBare={isDense} />
+                )}
+              </td>
+            )}
+            {hasLoad && isDense && <td class="n">{tellUse(site)}</td>}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  )
+}
+
+/** A field in the colour of a site; hollow if the site is down. */
+export function Chip({ colour }: { readonly colour: string | undefined }): JSX.Element {
+  return <i class={colour === undefined ? 'chip off' : 'chip'} style={{ '--c': colour ?? 'transparent' }} />
+}
+
+interface SiteStateProps {
+  readonly site: SiteBody
+  readonly status: StatusBody
+  readonly since: number | undefined
+}
+
+function tellUse({ load }: SiteBody): string {
+  return load?.value == null ? '' : `${Math.round((100 * load.value) / load.limit)} %`
+}
+
+function SiteState({ site, status, since }: SiteStateProps): JSX.Element {
+  const { total, up, down, drained } = site.endpoints
+  if (isDown(site)) {
+    return <small class="harm">down{since === undefined ? '' : ` ${duration(Date.parse(status.now) - since)}`}</small>
+  }
+  if (total > 0 && drained === total) return <small>drained</small>
+  if (up === total) return <small>{countWords(total, 'endpoint')} up</small>
+  return (
+    <small class={down > 0 ? 'harm' : ''}>
+      {up} of {total} up
+    </small>
+  )
+}
+
+function ShareCell({ clients, site }: { clients: ClientsBody | undefined; site: string }): JSX.Element {
+  if (clients === undefined) return <td class="n faint">…</td>
+  const find = (shares: ClientsBody['before']): number => shares.find((one) => one.site === site)?.share ?? 0
+  const [before, after] = [find(clients.weighted.before), find(clients.weighted.after)]
+  return (
+    <td class="n">
+      {percent(after)}
+      {Math.abs(before - after) > 0.0005 && <small>was {percent(before)}</small>}
+    </td>
+  )
+}
+
+interface LoadBarProps {
+  readonly load: NonNullable<SiteBody['load']>
+  readonly colour: string | undefined
+  /** The load at another time, shown as a paler bar. */
+  readonly before?: number | null
+  /** Without numbers. */
+  readonly isBare?: boolean
+}
+
+/** A bar for the load; its line marks the load above which clients go elsewhere. */
+export function LoadBar({
+  load: { value, limit, unit, excess },
+  colour,
+  before,
+  isBare = false,
+}: LoadBarProps): JSX.Element {
+  if (value === null) return <span class="faint">not known</span>
+  const isOver = value > limit
+  // In a preview, and when the load does not move.
+  const isFull = isOver && (excess > 0 || before !== undefined)
+  const bar = (one: number): { '--v': string; '--c': string } => ({ '--v': String(one / limit), '--c': colour ?? '' })
+  return (
+    <>
+      {before != null && <i class="load was" style={bar(before)} />}
+      <i class="load" style={bar(value)} />
+      <small class={isBare ? 'hidden' : isFull ? 'harm' : ''}>
+        {Math.round(value).toLocaleString('en')} of {Math.round(limit).toLocaleString('en')}
+        {unit === 'queries' ? '/s' : ` ${unit}`}
+        {isOver && (isFull ? ': too full' : ': others take the rest')}
+      </small>
+    </>
+  )
+}

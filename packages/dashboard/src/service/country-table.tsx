@@ -1,0 +1,58 @@
+import type { ClientsBody } from '@windrose/api'
+import { percent, WEIGHT_HEADINGS } from '@windrose/api'
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import { movedCountries, newSitesOf } from '../drain/moved-countries.ts'
+import { nameCountry } from '../map/name-country.ts'
+import { Chip } from '../now/site-table.tsx'
+
+interface CountryTableProps {
+  readonly clients: ClientsBody | undefined
+  readonly colours: ReadonlyMap<string, string>
+}
+
+const SHOWN = 7
+
+/** The countries where clients move, each with the share of all clients that it moves: the content of the map as a table. */
+export function CountryTable({ clients, colours }: CountryTableProps): JSX.Element | undefined {
+  const [isOpen, open] = useState(false)
+  const movers = movedCountries(clients)
+  if (clients === undefined || movers.length === 0) return undefined
+  return (
+    <section>
+      <div class="head">
+        <h2>Who moves</h2>
+        {movers.length > SHOWN && (
+          <button type="button" class="link" onClick={() => open(!isOpen)}>
+            {isOpen ? 'The largest' : `All ${movers.length} countries`}
+          </button>
+        )}
+      </div>
+      <table class="dense">
+        <thead>
+          <tr>
+            <th>Country</th>
+            <th class="n">{WEIGHT_HEADINGS[clients.weighted.by]}, estimated</th>
+            <th>Goes to</th>
+          </tr>
+        </thead>
+        <tbody>
+          {movers.slice(0, isOpen ? undefined : SHOWN).map(([code, country]) => (
+            <tr key={code}>
+              <td>{nameCountry(code)}</td>
+              <td class="n">{percent(country.movedWeight)}</td>
+              <td>
+                {newSitesOf(country).map((site) => (
+                  <span key={site}>
+                    <Chip colour={colours.get(site ?? '')} />
+                    {site ?? 'nowhere'}{' '}
+                  </span>
+                ))}
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </section>
+  )
+}

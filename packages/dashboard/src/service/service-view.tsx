@@ -1,0 +1,209 @@
+import type { ServiceBody, StatusBody } from '@windrose/api'
+import { clock, countWords, listWords, titlesOf } from '@windrose/api'
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import { Answer } from '../client/answer.tsx'
+import { useSession } from '../client/session.ts'
+import { useAnswer } from '../client/use-answer.ts'
+import { OverrideDialog } from '../drain/override-dialog.tsx'
+import { OverrideList } from '../drain/override-list.tsx'
+import { Beats } from '../fleet/beats.tsx'
+import { colourSites } from '../map/site-colours.ts'
+import { markOf } from '../now/now-view.tsx'
+import { Chip } from '../now/site-table.tsx'
+import { linkTo } from '../route.ts'
+import { AnswersChart } from './answers-chart.tsx'
+import { judgeService, tellRest } from './headline.ts'
+
+interface ServiceViewProps {
+  readonly status: StatusBody
+  readonly asked: URLSearchParams
+}
+
+/** Shows which endpoints of a service have a problem, and from which vantages. */
+export function ServiceView({ status, asked }: ServiceViewProps): JSX.Element {
+  const name = asked.get('name') ?? status.services[0]?.name ?? ''
+  // The server records results every 15 s.
+  const mark = `${markOf(status)} ${Math.floor(Date.parse(status.now) / 15_000)}`
+  const endpoint = asked.get('endpoint')
+  const query = endpoint === null ? '' : `?${new URLSearchParams({ endpoint })}`
+  const { body, error } = useAnswer<ServiceBody>(`/api/v1/services/${encodeURIComponent(name)}${query}`, mark)
+  const judgement =
+    body === undefined
+      ? { heading: `From where is ${name} served?`, lead: error ?? 'Asking the server.' }
+      : judgeService(body, titlesOf(status.sites))
+  const counts = status.services.find((one) => one.name === name)?.endpoints
+  const colours = colourSites(status.sites)
+  const own = status.overrides.filter(({ target }) => target === `service:${name}` || target.startsWith(`${name}/`))
+  return (
+    <>
+      <Answer isHurt={false} {...judgement}>
+        {own.length > 0 && <OverrideList status={status} overrides={own} />}
+      </Answer>
+      {body !== undefined && (
+        <div class="wide stack">
+          <Endpoints body={body} colours={colours} notUp={counts ? counts.total - counts.up : 0} />
+          <div class="cols">
+            <AnswersChart sites={body.sites} colours={colours} now={Date.parse(status.now)} />
+            <Rules body={body} status={status} />
+          </div>
+        </div>
+      )}
+    </>
+  )
+}
+
+type Endpoint = ServiceBody['endpoints'][number]
+
+interface EndpointsProps {
+  readonly body: ServiceBody
+  readonly colours: ReadonlyMap<string, string>
+  /** Of all endpoints, also those that are not listed. */
+  readonly notUp: number
+}
+
+function Endpoints({ body, colours, notUp }: EndpointsProps): JSX.Element {
+  const vantages = [...new Set(body.endpoints.flatMap(({ seen }) => seen.map(({ vantage }) => vantage)))].sort()
+  return (
+    <section>
+      <div class="head">
+        <h2>Endpoints, as each vantage sees them</h2>
+        <span class="note">The last 10 minutes, one bar per 15 s. Tall bars are failures.</span>
+      </div>
+      <table class="cards">
+        <thead>
+          <tr>
+            <th>Endpoint</th>
+            <th>Verdict</th>
+            {vantages.map((vantage) => (
+              <th key={vantage}>{vantage}</th>
+            ))}
+            <th>
+              <span class="hidden">Action</span>
+            </th>
+          </tr>
+        </thead>
+        <tbody>
+          {body.endpoints.map((endpoint) => (
+            <EndpointRow
+              key={endpoint.id}
+              endpoint={endpoint}
+              vantages={vantages}
+              colour={colours.get(endpoint.site)}
+            />
+          ))}
+        </tbody>
+      </table>
+      {body.endpointsLeftOut > 0 && (
+        <p class="note">
+          {tellRest(
+            countWords(body.endpointsLeftOut, 'more endpoint'),
+            notUp - body.endpoints.filter(({ verdict }) => verdict !== 'up').length,
+            'not up',
+          )}{' '}
+          Find one by its address with /.
+        </p>
+      )}
+    </section>
+  )
+}
+
+interface EndpointRowProps {
+  readonly endpoint: Endpoint
+  readonly vantages: readonly string[]
+  readonly colour: string | undefined
+}
+
+function EndpointRow({ endpoint, vantages, colour }: EndpointRowProps): JSX.Element {
+  const { id, site, target, verdict, since, flags, override, seen } = endpoint
+  const { operate } = useSession()
+  const [isAsking, setAsking] = useState(false)
+  const isUp = verdict === 'up'
+  return (
+    <tr>
+      <td>
+        <Chip colour={verdict === 'down' ? undefined : colour} />
+        <b>{site}</b> <span class="mono">{target}</span>
+      </td>
+      <td>
+        <span class={verdict === 'down' ? 'harm' : ''}>{[verdict, ...flags].join(', ')}</span>
+        {since !== null && <small>since {clock(since)}</small>}
+      </td>
+      {vantages.map((vantage) => (
+        <td key={vantage} data-label={vantage}>
+          <Sight seen={seen.filter((one) => one.vantage === vantage)} />
+        </td>
+      ))}
+      <td class="n">
+        {override === null && (
+          <button type="button" class="link" onClick={() => operate(() => setAsking(true))}>
+            {isUp ? 'Drain …' : 'Force up …'}
+          </button>
+        )}
+        {isAsking && <OverrideDialog target={id} action={isUp ? 'drain' : 'up'} onClose={() => setAsking(false)} />}
+      </td>
+    </tr>
+  )
+}
+
+/** The result of a vantage; if it has several processes, that of the one with most problems. */
+function Sight({ seen }: Pick<Endpoint, 'seen'>): JSX.Element {
+  const worst =
+    seen.find(({ verdict }) => verdict === 'down') ?? seen.find(({ verdict }) => verdict === 'up') ?? seen[0]
+  if (worst === undefined) return <small>no report</small>
+  const { verdict, reason, latencyMs, beats } = worst
+  return (
+    <>
+      <Beats beats={beats} />
+      <small class={verdict === 'down' ? 'harm' : ''}>
+        {verdict === 'up' && latencyMs !== null ? `${Math.round(latencyMs)} ms` : reason}
+      </small>
+    </>
+  )
+}
+
+function Rules({ body, status }: { readonly body: ServiceBody; readonly status: StatusBody }): JSX.Element {
+  const { service, names, namesLeftOut, answers, checks } = body
+  const { policy = [], ttl } = status.services.find(({ name }) => name === service) ?? {}
+  const shown = names.map((name) => name.replace(/\.$/, ''))
+  return (
+    <section>
+      <h2>How it decides</h2>
+      <dl class="facts">
+        <div>
+          <dt>Names</dt>
+          <dd>
+            {shown.length === 0 ? 'none: other services lead here' : listWords(shown, 20)}
+            {namesLeftOut > 0 && `, and ${namesLeftOut.toLocaleString('en')} more`}
+          </dd>
+        </div>
+        <div>
+          <dt>Policy</dt>
+          <dd>
+            {policy.join(', then ')}; {answers === null ? 'all' : answers === 1 ? 'one' : `at most ${answers}`} in an
+            answer
+          </dd>
+        </div>
+        {ttl && (
+          <div>
+            <dt>TTL</dt>
+            <dd>
+              {ttl.min} to {ttl.max} s
+            </dd>
+          </div>
+        )}
+        {checks.map(({ name, type, intervalSeconds, fall, rise }) => (
+          <div key={name}>
+            <dt>Check</dt>
+            <dd>
+              {name} ({type}) every {intervalSeconds} s; down after {countWords(fall, 'failure')}, up after {rise} good
+            </dd>
+          </div>
+        ))}
+      </dl>
+      <p class="note">
+        <a href={linkTo('explain', { name: shown[0] ?? '' })}>Explain it for one client</a>
+      </p>
+    </section>
+  )
+}

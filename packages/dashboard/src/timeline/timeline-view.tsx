@@ -1,0 +1,175 @@
+import type { AuditBody, IncidentsBody, StatusBody, TransitionsBody } from '@windrose/api'
+import { hourMinute, titlesOf } from '@windrose/api'
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import { Answer } from '../client/answer.tsx'
+import { useAnswer } from '../client/use-answer.ts'
+import { Switch } from '../common/switch.tsx'
+import { scaleTime, type TimeScale } from '../common/time-scale.ts'
+import { colourSites } from '../map/site-colours.ts'
+import { ChangeList } from '../now/change-list.tsx'
+import { type Change, listChanges } from '../now/changes.ts'
+import { markOf } from '../now/now-view.tsx'
+import { Chip } from '../now/site-table.tsx'
+import { linkTo } from '../route.ts'
+import { beforeOutages, judgeTimeline } from './headline.ts'
+import { layLanes, type Mark } from './lanes.ts'
+
+interface TimelineViewProps {
+  readonly status: StatusBody
+  readonly asked: URLSearchParams
+}
+
+const SPANS = { hour: 3_600_000, day: 86_400_000, week: 7 * 86_400_000 } as const
+type Span = keyof typeof SPANS
+const SPAN_WORDS = { hour: 'Hour', day: 'Day', week: 'Week' } as const
+
+const KINDS = { health: 'Health', override: 'Overrides', configuration: 'Configuration', problem: 'Problems' } as const
+
+/** Shows changes on a timeline. */
+export function TimelineView({ status, asked }: TimelineViewProps): JSX.Element {
+  const span = (asked.get('span') ?? 'hour') as Span
+  const [off, setOff] = useState<readonly Change['kind'][]>([])
+  const now = Date.parse(status.now)
+  // The request changes every minute; in between, it is repeated when the status changes.
+  const from = new Date(Math.floor(now / 60_000) * 60_000 - SPANS[span]).toISOString()
+  const mark = markOf(status)
+  const { body: turns } = useAnswer<TransitionsBody>(`/api/v1/transitions?limit=1000&from=${from}`, mark)
+  const { body: past } = useAnswer<IncidentsBody>('/api/v1/incidents?limit=100', mark)
+  const incidents = (past?.incidents ?? []).filter(({ upAt }) => upAt === null || upAt > from)
+  const auditFrom = beforeOutages(incidents, from, SPANS[span])
+  const { body: audit, error } = useAnswer<AuditBody>(`/api/v1/audit?limit=1000&from=${auditFrom}`, mark)
+  const happened = {
+    transitions: turns?.transitions ?? [],
+    actions: (audit?.actions ?? []).filter(({ at }) => at >= from),
+    incidents,
+    problems: status.problems,
+  }
+  const changes = listChanges(happened).filter(({ kind }) => !off.includes(kind))
+  const scale = scaleTime(Date.parse(from), now)
+  const heading =
+    audit === undefined || past === undefined
+      ? { heading: 'What changed?', lead: error ?? 'Asking the server.' }
+      : judgeTimeline({ incidents, actions: audit.actions }, span, now, titlesOf(status.sites))
+  return (
+    <>
+      <Answer isHurt={false} {...heading} />
+      <div class="wide stack">
+        <section>
+          <div class="head">
+            <h2>
+              {hourMinute(scale.start, scale.stepMs)} to {hourMinute(now, scale.stepMs)}
+            </h2>
+            <Switch
+              legend="How far back"
+              choices={SPAN_WORDS}
+              value={span}
+              onChoice={(one) => {
+                location.hash = linkTo('timeline', { span: one })
+              }}
+            />
+          </div>
+          <Lanes sites={status.sites} lanes={layLanes(happened, scale.start, now)} scale={scale} />
+        </section>
+        <section>
+          <div class="head">
+            <h2>Events</h2>
+            <fieldset class="kinds">
+              <legend class="hidden">Show</legend>
+              {Object.entries(KINDS).map(([kind, words]) => (
+                <label key={kind}>
+                  <input
+                    type="checkbox"
+                    checked={!off.includes(kind as Change['kind'])}
+                    onChange={({ currentTarget: { checked } }) =>
+                      setOff(checked ? off.filter((one) => one !== kind) : [...off, kind as Change['kind']])
+                    }
+                  />
+                  {words}
+                </label>
+              ))}
+            </fieldset>
+          </div>
+          <ChangeList changes={changes} />
+        </section>
+      </div>
+    </>
+  )
+}
+
+interface LanesProps {
+  readonly sites: StatusBody['sites']
+  readonly lanes: ReturnType<typeof layLanes>
+  readonly scale: TimeScale
+}
+
+/** With more sites than this, only those with events have a lane. */
+const LANES = 8
+
+/** The events of the list below on a time scale, so that related events are above each other. */
+function Lanes({ sites, lanes, scale }: LanesProps): JSX.Element {
+  const colours = colourSites(sites)
+  const shown = sites.filter(({ name }) => sites.length <= LANES || lanes.sites.has(name))
+  const left = sites.length - shown.length
+  return (
+    <div class="lanes" style={{ '--step': scale.at(scale.start + scale.stepMs) }}>
+      {shown.map(({ name }) => (
+        <Lane key={name} marks={lanes.sites.get(name) ?? []} scale={scale} colour={colours.get(name)}>
+          <Chip colour={colours.get(name)} />
+          {name}
+        </Lane>
+      ))}
+      {left > 0 && (
+        <Lane marks={[]} scale={scale}>
+          {left} other sites
+        </Lane>
+      )}
+      <Lane marks={lanes.overrides} scale={scale}>
+        Overrides
+      </Lane>
+      <Lane marks={lanes.loads} scale={scale}>
+        Configuration
+      </Lane>
+      <span />
+      <div class="lane scale" aria-hidden="true">
+        {scale.ticks.map((tick) => (
+          <span key={tick} style={{ '--a': scale.at(tick) }}>
+            {hourMinute(tick, scale.stepMs)}
+          </span>
+        ))}
+        <span style={{ '--a': '100%' }}>now</span>
+      </div>
+    </div>
+  )
+}
+
+interface LaneProps {
+  readonly marks: readonly Mark[]
+  readonly scale: TimeScale
+  readonly colour?: string | undefined
+  readonly children: JSX.Element | string | readonly (JSX.Element | string | number)[]
+}
+
+function Lane({ marks, scale, colour, children }: LaneProps): JSX.Element {
+  return (
+    <>
+      <div class="lane-name">{children}</div>
+      <div class="lane">
+        {colour !== undefined && <i class="well" style={{ '--c': colour }} />}
+        {marks.map(({ from, to, kind, text }) => {
+          const ends = { '--a': scale.at(from), '--b': scale.at(to) }
+          return (
+            <>
+              <i key={`${from} ${kind}`} class={kind} style={ends} />
+              {text !== undefined && (
+                <span class={from - scale.start > 0.75 * (scale.end - scale.start) ? 'before' : ''} style={ends}>
+                  {text}
+                </span>
+              )}
+            </>
+          )
+        })}
+      </div>
+    </>
+  )
+}

@@ -1,0 +1,92 @@
+import type { AuditBody } from '@windrose/api'
+import { incidentAt, second } from '../../../api/src/testing/incident.ts'
+import { beforeOutages, judgeTimeline } from './headline.ts'
+import { layLanes } from './lanes.ts'
+
+const [start, end] = [Date.parse(second(0)), Date.parse(second(120))]
+
+const override = {
+  id: 'a',
+  target: 'site:iad',
+  action: 'drain',
+  author: 'alice',
+  reason: 'kernel',
+  startsAt: second(1),
+}
+const actions = [
+  { kind: 'override', at: second(60), action: 'cleared', by: 'bob', override },
+  {
+    kind: 'configuration',
+    at: second(2),
+    server: 'ns1',
+    by: 'SIGHUP',
+    revision: '9d02c4417be0',
+    changes: [],
+    error: null,
+  },
+  { kind: 'override', at: second(1), action: 'made', by: 'alice', override },
+] as unknown as AuditBody['actions']
+
+test('what lasted is a bar in the lane of its site, of overrides or of configurations', () => {
+  const transitions = [
+    { sequence: 2, endpoint: 'web/iad/1', from: 'up', to: 'down', at: second(100), reason: '' },
+    { sequence: 1, endpoint: 'web/sin/1', from: 'down', to: 'up', at: second(30), reason: '' },
+  ] as const
+  const { sites, overrides, loads } = layLanes(
+    { incidents: [incidentAt()], transitions, actions, problems: [] },
+    start,
+    end,
+  )
+  const seconds = (time: number): number => (time - start) / 1000
+  const shown = [...sites].map(([site, marks]) => [
+    site,
+    ...marks.map(({ kind, from, to }) => [kind, seconds(from), seconds(to)]),
+  ])
+  expect(shown).toEqual([
+    ['sin', ['part', 0, 30]],
+    ['iad', ['part', 100, 120]],
+    ['fra', ['down', 14, 120]],
+  ])
+  expect(overrides).toMatchObject([{ text: 'iad, alice', from: start + 1000, to: start + 60_000 }])
+  expect(loads).toMatchObject([{ text: '9d02c4417be0', kind: 'loaded' }])
+})
+
+test('a site that was or is too full has a bar, although no other site was down', () => {
+  const message = 'site iad is too full: 9 of 8 queries'
+  const turn = (action: string, at: number) => ({ kind: 'problem', at: second(at), action, subject: 'iad', message })
+  const { sites } = layLanes(
+    {
+      incidents: [incidentAt('fra', { full: [{ site: 'sin', since: second(90), until: null }] })],
+      transitions: [],
+      actions: [turn('ended', 80), turn('began', 50), turn('ended', 20)] as unknown as AuditBody['actions'],
+      problems: ['iad', 'sin'].map((subject) => {
+        return { level: 'error', kind: 'site_full', subject, message, since: second(100) }
+      }),
+    },
+    start,
+    end,
+  )
+  const full = (site: string) => sites.get(site)!.map(({ from, to }) => [(from - start) / 1000, (to - start) / 1000])
+  expect(full('iad')).toEqual([
+    [100, 120],
+    [50, 80],
+    [0, 20],
+  ])
+  expect(full('sin')).toEqual([[90, 120]])
+})
+
+test('the heading of the timeline names the last failure, and the change before it', () => {
+  expect(judgeTimeline({ incidents: [incidentAt()], actions }, 'hour', end, String)).toEqual({
+    heading: 'fra went down at 11:12:14, 12 s after the last change.',
+    lead: 'That change was the configuration 9d02c4417be0.',
+  })
+  expect(judgeTimeline({ incidents: [], actions }, 'day', end, String)).toEqual({
+    heading: 'No site went down in the last day.',
+    lead: 'The last change was the drain of iad, cleared by bob, at 11:13:00.',
+  })
+})
+
+test('changes are asked for from one span before the first outage of the timeline', () => {
+  expect(beforeOutages([], second(60), 30_000)).toBe(second(30))
+  expect(beforeOutages([incidentAt()], second(60), 30_000)).toBe(second(-26))
+})

@@ -1,0 +1,257 @@
+import { type DetailLookup, type Voice, Word } from '@windrose/health'
+import { cellVerdict, DRAINED, Verdict, WHOLE } from '@windrose/steering'
+import type { ServerBody } from '../entries/server-body.ts'
+import type { Witness } from '../verdicts/peers.ts'
+import type { Watched } from '../verdicts/watched.ts'
+import { isCapacityState } from './read-shares.ts'
+import { FIGURE_STANDS_MS, NOTHING_REPORTED } from './reported-load.ts'
+import { figureOfSite, type LoadReport } from './site-figure.ts'
+import {
+  type CapacityState,
+  INTERVAL_MS,
+  type MeasuredSite,
+  NOBODY_MOVED,
+  type SiteFlow,
+  stepCapacity,
+} from './step-capacity.ts'
+
+/** The number of answers since the start. */
+export interface CountedAnswers {
+  readonly pools: readonly { readonly service: string; readonly site: string; readonly answers: number }[]
+  /** Answers to clients that prefer the site `from` and were sent to `to`. */
+  readonly moved: readonly { readonly from: string; readonly to: string; readonly answers: number }[]
+}
+
+/** The use of a site with a capacity. */
+export interface SiteUse {
+  readonly site: string
+  readonly unit: string
+  /** Undefined if unknown. */
+  readonly load: number | undefined
+  readonly capacity: number
+  /** Load above this goes to other sites. */
+  readonly limit: number
+  readonly source: 'counted' | 'reported' | 'last' | 'unknown'
+  readonly ageMs: number | undefined
+  readonly problem: string | undefined
+  /** The load above `limit`. */
+  readonly excess: number
+  /** The shares of clients that the site keeps and takes, 0 to 1. */
+  readonly keeps: number
+  readonly takes: number
+}
+
+/** The witnesses that vote now, with their details of targets. */
+export interface LoadWitnesses {
+  readonly watched: Watched
+  voters(): readonly (Voice & { readonly key: string | undefined })[]
+  details(key?: string): DetailLookup
+}
+
+/**
+ * Distributes the clients of full sites. Every server publishes its answer rates. One server decides for all and publishes the
+ * shares: the first by name among those that are alive and have run for COUNTED_MS. It continues from the last shares that it
+ * followed. If the network is split, each side has its own deciding server.
+ */
+export class LoadSharing {
+  readonly #counted: () => CountedAnswers
+  #before: { readonly counts: CountedAnswers; readonly at: number } = { counts: { pools: [], moved: [] }, at: 0 }
+  #own: ServerBody['load'] = {}
+  #state: CapacityState = NOBODY_MOVED
+  #measured: readonly MeasuredSite[] = []
+  #steppedAt = 0
+  #isLeading = false
+
+  /** `saved` are the shares that were in force before a restart. */
+  constructor(counted: () => CountedAnswers, saved: unknown) {
+    this.#counted = counted
+    if (isCapacityState(saved)) this.#state = saved
+  }
+
+  /** The shares that are in force. */
+  get state(): CapacityState {
+    return this.#state
+  }
+
+  /** The answers of this server since its start, if any site has a capacity. */
+  get answers(): CountedAnswers['pools'] {
+    return this.#before.counts.pools
+  }
+
+  /** Sites with a capacity, in the order of the configuration. */
+  sites({ configuration }: Watched): readonly SiteUse[] {
+    return configuration.sites.flatMap(({ name, capacity }, site): SiteUse[] => {
+      if (capacity === undefined) return []
+      const limit = capacity.value * capacity.maxUtilization
+      const { keeps, takes, reported } = this.#state.sites[name] ?? { keeps: 1, takes: 1, reported: undefined }
+      const shared = { site: name, unit: capacity.unit, capacity: capacity.value, limit, keeps, takes }
+      const excessOf = (load: number | undefined): number => Math.max(0, (load ?? 0) - limit)
+      if (capacity.reported !== undefined) {
+        const { figure: load, ageMs, problem } = reported ?? NOTHING_REPORTED
+        const source = load === undefined ? 'unknown' : problem === undefined ? 'reported' : 'last'
+        // The last figure of a site that is down, or an old one, is not its load.
+        const isOver = problem !== undefined && (ageMs > FIGURE_STANDS_MS || this.#measured[site]?.isUp === false)
+        return [{ ...shared, load, source, ageMs, problem, excess: isOver ? 0 : excessOf(load) }]
+      }
+      const { fixed, own, taken } = this.#measured[site]?.flow ?? NO_FLOW
+      const load = fixed + own + taken
+      return [{ ...shared, load, source: 'counted', ageMs: undefined, problem: undefined, excess: excessOf(load) }]
+    })
+  }
+
+  /** What this server sends to the others. */
+  get said(): Pick<ServerBody, 'load' | 'shares'> {
+    return { load: this.#own, ...(this.#isLeading ? { shares: this.#state } : {}) }
+  }
+
+  /** Call it at every beat. `now` is in milliseconds of LivedClock. */
+  measure(watched: Watched, now: number): void {
+    if (!isLimited(watched)) return
+    const counts = this.#counted()
+    this.#own = flowsBetween(this.#before.counts, counts, (now - this.#before.at) / 1000, watched)
+    this.#before = { counts, at: now }
+  }
+
+  /**
+   * Computes the shares if this server decides; otherwise takes them from the server that does. Then writes them into the table.
+   * The deciding server computes them every INTERVAL_MS, and at once when a site goes down or comes back. Returns the services
+   * whose answers may have changed.
+   */
+  step(witnesses: LoadWitnesses, self: ServerName, servers: readonly Witness[], now: number): readonly number[] {
+    const { watched } = witnesses
+    if (!isLimited(watched)) return []
+    // A server that has just started publishes no shares: its own may be old, and the others would follow them.
+    const [leader] = servers
+      .flatMap(({ vantage, name, body: { shares } }) => (isCapacityState(shares) ? [{ vantage, name, shares }] : []))
+      .sort((a, b) => (isBefore(a, b) ? -1 : 1))
+    this.#isLeading = now >= COUNTED_MS && (leader === undefined || isBefore(self, leader))
+    const upSites = findUpSites(watched)
+    const flows = [this.#own, ...servers.map(({ body }) => body.load)]
+    this.#measured = watched.configuration.sites.map(({ name, capacity }) => ({
+      name,
+      flow: flows.reduce<SiteFlow>((sum, load) => addFlow(sum, load[name]), NO_FLOW),
+      isUp: upSites.has(name),
+      most: capacity === undefined ? Number.POSITIVE_INFINITY : capacity.value * capacity.maxUtilization,
+      ...(capacity?.reported === undefined
+        ? {}
+        : {
+            reported: figureOfSite(capacity.reported.combine, capacity.reported.targets, (target) =>
+              loadReports(target, witnesses),
+            ),
+          }),
+    }))
+    // A server that takes over may have seen the site go down earlier, so compare with the shares that it continues.
+    const isTurned = this.#measured.some(({ name, isUp }) => (this.#state.sites[name]?.isUp ?? isUp) !== isUp)
+    if (!this.#isLeading) {
+      if (leader !== undefined) this.#state = leader.shares
+      this.#steppedAt = now
+    } else if (isTurned || now - this.#steppedAt >= INTERVAL_MS) {
+      this.#state = stepCapacity(this.#state, this.#measured, now - this.#steppedAt)
+      this.#steppedAt = now
+    }
+    return this.#writeShares(watched)
+  }
+
+  #writeShares({ configuration, table }: Watched): readonly number[] {
+    let isNew = false
+    for (const [site, { name }] of configuration.sites.entries()) {
+      const { keeps, takes } = this.#state.sites[name] ?? { keeps: 1, takes: 1 }
+      for (const [shares, share] of [[table.shares.keeps, keeps] as const, [table.shares.takes, takes] as const]) {
+        const part = Math.round(share * WHOLE)
+        isNew ||= shares[site] !== part
+        shares[site] = part
+      }
+    }
+    return isNew ? configuration.services.flatMap(({ index, capacity }) => (capacity === true ? [index] : [])) : []
+  }
+}
+
+type ServerName = Pick<Witness, 'vantage' | 'name'>
+
+/** Names are unique only within a vantage, so the vantage decides between equal names. */
+function isBefore(a: ServerName, b: ServerName): boolean {
+  return a.name === b.name ? a.vantage < b.vantage : a.name < b.name
+}
+
+function isLimited({ configuration }: Watched): boolean {
+  return configuration.sites.some(({ capacity }) => capacity !== undefined)
+}
+
+/** Answers a second of one server, by site. */
+function flowsBetween(
+  before: CountedAnswers,
+  after: CountedAnswers,
+  seconds: number,
+  { configuration }: Watched,
+): ServerBody['load'] {
+  const flows = new Map(configuration.sites.map(({ name }) => [name, { ...NO_FLOW }]))
+  const taking = new Set(configuration.services.flatMap(({ name, capacity }) => (capacity === true ? [name] : [])))
+  const add = (site: string, kind: keyof SiteFlow, answers: number): void => {
+    const flow = flows.get(site)
+    if (flow !== undefined) flow[kind] += answers / Math.max(1, seconds)
+  }
+  const known = countsBefore(before.pools)
+  for (const [i, { service, site, answers }] of after.pools.entries()) {
+    const more = Math.max(0, answers - known(service, site, i))
+    add(site, taking.has(service) ? 'own' : 'fixed', more)
+  }
+  const knownMoves = new Map(before.moved.map(({ from, to, answers }) => [`${from} ${to}`, answers]))
+  for (const { from, to, answers } of after.moved) {
+    const more = Math.max(0, answers - (knownMoves.get(`${from} ${to}`) ?? 0))
+    if (from === to) continue
+    add(to, 'own', -more)
+    add(to, 'taken', more)
+    add(from, 'gone', more)
+  }
+  return Object.fromEntries(flows)
+}
+
+/**
+ * Returns a function that finds the earlier answers of a pool; 0 if there were none. It looks at the expected position first, which
+ * differs only after a change of the configuration.
+ */
+export function countsBefore(
+  pools: CountedAnswers['pools'],
+): (service: string, site: string, position: number) => number {
+  let byName: Map<string, number> | undefined
+  return (service, site, position) => {
+    const expected = pools[position]
+    if (expected?.service === service && expected.site === site) return expected.answers
+    byName ??= new Map(pools.map((pool) => [`${pool.service}/${pool.site}`, pool.answers]))
+    return byName.get(`${service}/${site}`) ?? 0
+  }
+}
+
+const NO_FLOW: { -readonly [Kind in keyof SiteFlow]: number } = { fixed: 0, own: 0, taken: 0, gone: 0 }
+
+function addFlow(sum: SiteFlow, flow: SiteFlow | undefined): SiteFlow {
+  if (flow === undefined) return sum
+  return {
+    fixed: sum.fixed + flow.fixed,
+    own: sum.own + flow.own,
+    taken: sum.taken + flow.taken,
+    gone: sum.gone + flow.gone,
+  }
+}
+
+/** Sites with an endpoint that is up and not drained. */
+function findUpSites({ configuration, table }: Watched): ReadonlySet<string> {
+  const up = new Set<string>()
+  for (const { endpoint, site } of configuration.endpoints) {
+    const cell = table.health.cells[endpoint.index]!
+    if (cellVerdict(cell) === Verdict.up && (cell & DRAINED) === 0) up.add(configuration.sites[site]!.name)
+  }
+  return up
+}
+
+/** Do not decide before answers were counted for this long: until then every site seems to have room. */
+const COUNTED_MS = 10_000
+
+/** The load of a target as reported by witnesses. */
+function loadReports(target: string, witnesses: LoadWitnesses): readonly LoadReport[] {
+  const position = witnesses.watched.list.ids.indexOf(target)
+  return witnesses.voters().flatMap(({ key, words }): LoadReport[] => {
+    const word = words[position] ?? Word.none
+    return word === Word.none ? [] : [{ isDown: word === Word.down, load: witnesses.details(key)(position)?.load }]
+  })
+}

@@ -1,0 +1,86 @@
+import { createHash } from 'node:crypto'
+import type { Prober } from '@windrose/agent'
+import { packDetails } from '@windrose/health'
+import type { Exchange } from '@windrose/store'
+import type { FleetOptions } from '../fleet-options.ts'
+import { comparableCells } from '../table/comparable-cells.ts'
+import { wordsFor } from '../verdicts/peers.ts'
+import type { Watched } from '../verdicts/watched.ts'
+import { SelfReport } from './self-report.ts'
+import type { ServerBody } from './server-body.ts'
+
+type Listeners = Pick<Exchange, 'say' | 'sayPart'>
+type About = Pick<FleetOptions, 'version' | 'commit' | 'queryRates'>
+type Eyes = Pick<Prober, 'isCut' | 'eyes' | 'detail' | 'revision'>
+
+/** Sends this server's check results and the digest of its verdicts to the others. */
+export class Announcer {
+  readonly #exchange: Listeners
+  readonly #prober: Eyes
+  readonly #about: About
+  readonly #report: SelfReport
+  #said = ''
+  #digest = { text: '', at: 0 }
+  #detailed = { revision: -1, hash: '', at: Number.NEGATIVE_INFINITY }
+
+  constructor(exchange: Listeners, prober: Eyes, about: About) {
+    this.#exchange = exchange
+    this.#prober = prober
+    this.#about = about
+    this.#report = new SelfReport(prober)
+  }
+
+  /** Call it at every beat, and at once when a check result changes. Returns what was sent. */
+  say(
+    watched: Watched,
+    more: Pick<ServerBody, 'load' | 'shares' | 'steady'>,
+    { now, timeMs }: { readonly now: number; readonly timeMs: number },
+  ): ServerBody {
+    const { list, targets, configuration } = watched
+    const { isCut } = this.#prober
+    const words = isCut ? {} : wordsFor(list, this.#prober.eyes(list))
+    const text = `${isCut} ${Object.values(words)}`
+    const { version, commit, queryRates } = this.#about
+    const queries = queryRates === undefined ? {} : { queries: queryRates() }
+    const { revision } = configuration
+    const digest = digestOf(watched)
+    if (digest !== this.#digest.text) this.#digest = { text: digest, at: timeMs }
+    const lived = Math.round(now)
+    const report = this.#report.make(targets, now, timeMs)
+    const body = {
+      cut: isCut,
+      words,
+      version,
+      commit,
+      ...report,
+      revision,
+      digest,
+      digestAt: this.#digest.at,
+      lived,
+      ...queries,
+      ...more,
+    }
+    this.#exchange.say(body, text !== this.#said)
+    this.#said = text
+    return body
+  }
+
+  /** Sends reasons and latencies less often, because they are large and not urgent. `now` is in milliseconds of LivedClock. */
+  sayDetails({ list }: Watched, now: number): void {
+    const { revision, hash, at } = this.#detailed
+    const isKnown = this.#prober.revision === revision && list.hash === hash
+    if (isKnown || (list.hash === hash && now - at < DETAIL_MS)) return
+    this.#detailed = { revision: this.#prober.revision, hash: list.hash, at: now }
+    this.#exchange.sayPart('detail', { [list.hash]: packDetails(list.ids.map((id) => this.#prober.detail(id))) })
+  }
+}
+
+/** A digest of all verdicts that a server steers by. Servers with the same revision and digest give the same answers. */
+export function digestOf(watched: Watched): string {
+  const verdicts = new Uint8Array(comparableCells(watched)).map((cell) => cell & ANSWER_BITS)
+  return createHash('sha1').update(verdicts).digest('hex').slice(0, 12)
+}
+
+const DETAIL_MS = 10_000
+/** The bits for verdict, drained, forced and lapsed. */
+const ANSWER_BITS = 0b101111

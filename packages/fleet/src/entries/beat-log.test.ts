@@ -1,0 +1,28 @@
+import { listTargets, Word } from '@windrose/health'
+import type { WatchedEndpoint } from '../verdicts/watched.ts'
+import { BeatLog } from './beat-log.ts'
+
+const rule = { kind: 'check', check: 'tcp', target: 'a', critical: false, observe: false } as const
+const endpoint = { rule, positions: new Map([['a', 0]]) } as unknown as WatchedEndpoint
+
+test('the beat log has the last forty results of each process, and starts again when the targets change', () => {
+  const words = new Uint8Array(1)
+  let list = listTargets(['a'])
+  const log = new BeatLog({
+    voters: () => [{ vantage: 'fra', name: 'ns1', key: undefined, words }],
+    get watched() {
+      return { list } as never
+    },
+  })
+  for (const word of [Word.none, Word.up, Word.failing, Word.down, Word.up]) {
+    words[0] = word
+    log.take()
+  }
+  expect(log.of('fra', 'ns1', endpoint)).toBe('.+--+')
+  expect(log.of('iad', 'ns2', endpoint)).toBe('.....')
+  for (let i = 0; i < 40; i++) log.take()
+  expect(log.of('fra', 'ns1', endpoint)).toBe('+'.repeat(40))
+  list = listTargets(['a', 'b'])
+  log.take()
+  expect(log.of('fra', 'ns1', endpoint)).toBe(`${'.'.repeat(39)}+`)
+})

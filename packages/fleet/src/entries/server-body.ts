@@ -1,0 +1,90 @@
+import { printableText } from '@windrose/health'
+import * as z from 'zod'
+import type { SiteFlow } from '../capacity/step-capacity.ts'
+import { fieldsOf } from './fields-of.ts'
+import { AMOUNT, goodFields, TIME } from './foreign-data.ts'
+
+/** Queries a second of one server, as the mean of the last minute. */
+export interface QueryRates {
+  readonly answered: number
+  /** Queries that the kernel dropped because a receive buffer was full, and responses that could not be sent; null if not known. */
+  readonly lost: number | null
+}
+
+/** The checks that a process cannot run, and the reason for the first of them. */
+export interface BlindChecks {
+  readonly count: number
+  readonly reason: string
+}
+
+/** The body of a beat of a server. An agent sends only the first fields, up to `blind`. */
+export interface ServerBody {
+  /** The process was stopped on purpose, so it is not reported as lost. */
+  readonly left?: boolean
+  /** The process is cut off: no control server answers, and it does not vote. */
+  readonly cut: boolean
+  /** Its check results, packed, by the hash of the target list. */
+  readonly words: Readonly<Record<string, string>>
+  /** The version of windrose. */
+  readonly version: string
+  /** Release b7b9a8c8 does not send it. */
+  readonly commit?: string | undefined
+  /** Only of agents: due probes that were skipped in the last hour. Older releases do not send it. */
+  readonly skipped?: number | undefined
+  /** Its time of day in epoch milliseconds, rounded to CLOCK_STEP_MS. Release b7b9a8c8 sends neither this nor `blind`. */
+  readonly time?: number | undefined
+  /** Absent if it can run all its checks. */
+  readonly blind?: BlindChecks | undefined
+  /** For how many milliseconds it has run without a pause or a cut. */
+  readonly steady?: number
+  readonly revision: string
+  /** A digest of all verdicts that it steers by. Servers with the same revision and digest give the same answers. */
+  readonly digest: string
+  /** When the digest last changed, in epoch milliseconds. Older releases do not send it. */
+  readonly digestAt?: number | undefined
+  /** The time of its LivedClock, from which others compute the age of its pushes. */
+  readonly lived: number
+  /** Older releases do not send it. */
+  readonly queries?: QueryRates | undefined
+  /** Its answer rates by site. */
+  readonly load: Readonly<Record<string, SiteFlow>>
+  /** The shares of clients that full sites keep and take, if this server decides on them. */
+  readonly shares?: unknown
+}
+
+const PRINTABLE = z.string().transform((text) => printableText(text))
+const TEXT = PRINTABLE.catch('')
+const FLAG = z.boolean().catch(false)
+const FIGURE = AMOUNT.catch(0)
+
+function ifValid<T>(schema: z.ZodType<T>): z.ZodType<T | undefined> {
+  return schema.optional().catch(undefined)
+}
+
+const SERVER_BODY = z.object({
+  left: FLAG,
+  cut: FLAG,
+  words: goodFields(z.string()),
+  version: TEXT,
+  commit: PRINTABLE.optional().catch(''),
+  skipped: ifValid(AMOUNT),
+  time: ifValid(TIME),
+  blind: ifValid(z.object({ count: z.number().positive(), reason: TEXT })),
+  steady: FIGURE,
+  revision: TEXT,
+  digest: TEXT,
+  digestAt: ifValid(TIME.transform((time) => Math.max(0, time))),
+  lived: FIGURE,
+  queries: ifValid(z.object({ answered: AMOUNT, lost: AMOUNT.nullable().catch(null) })),
+  load: goodFields(
+    z
+      .object({ fixed: FIGURE, own: FIGURE, taken: FIGURE, gone: FIGURE })
+      .catch({ fixed: 0, own: 0, taken: 0, gone: 0 }),
+  ),
+  shares: z.unknown().optional(),
+})
+
+/** Reads the body of another process. Missing fields and those of a wrong type become empty; unknown fields are dropped. */
+export function readServerBody(body: unknown): ServerBody {
+  return SERVER_BODY.parse(fieldsOf(body))
+}

@@ -1,0 +1,171 @@
+import {
+  type Clearing,
+  EMPTY_SET,
+  type GrowingSet,
+  type Instruction,
+  isExpired,
+  listInForce,
+  listPlanned,
+  mergeSets,
+  tidySet,
+} from '@windrose/health'
+import type { Exchange, Heard } from '@windrose/store'
+import * as z from 'zod'
+import { fieldsOf } from '../entries/fields-of.ts'
+import type { TypeGuard } from '../entries/foreign-data.ts'
+import type { PartName } from '../entries/parts.ts'
+import { onceEach } from '../once-each.ts'
+import { isClearing } from './read-instruction.ts'
+
+/** The form in which servers exchange a set and keep it on disk. */
+export interface SavedSet<T extends Instruction> {
+  readonly made: readonly T[]
+  /**
+   * Entries that begin later. They have their own field because releases before 0.2 would apply them at once; those releases get
+   * them when they begin.
+   */
+  readonly planned?: readonly T[]
+  /** Entries that are in force on this server alone, and that it may withdraw. Others do not merge them. */
+  readonly tentative?: readonly T[]
+  readonly cleared: readonly Clearing[]
+}
+
+/**
+ * The instructions of operators to all servers, such as overrides, and which of them are in force. Each server sends everything
+ * it knows, so an instruction survives the loss of the server that received it.
+ */
+export class FleetSet<T extends Instruction> {
+  readonly #exchange: Pick<Exchange, 'sayPart' | 'heard'>
+  readonly #part: PartName
+  readonly #isOne: TypeGuard<T>
+  readonly #isUnread = onceEach()
+  readonly #followers: (() => void)[] = []
+  #set: GrowingSet<T> = EMPTY_SET
+  #tentative: ReadonlyMap<string, T> = new Map()
+  #inForce: readonly T[] = []
+  #planned: readonly T[] = []
+  /** The time for which these two lists were made. */
+  #lookedAt = 0
+
+  /** `part` is the name under which servers exchange the set. Malformed entries are ignored. */
+  constructor(exchange: Pick<Exchange, 'sayPart' | 'heard'>, part: PartName, isOne: TypeGuard<T>) {
+    this.#exchange = exchange
+    this.#part = part
+    this.#isOne = isOne
+  }
+
+  get inForce(): readonly T[] {
+    return this.#inForce
+  }
+
+  /** Entries that begin later. */
+  get planned(): readonly T[] {
+    return this.#planned
+  }
+
+  get set(): GrowingSet<T> {
+    return this.#set
+  }
+
+  get saved(): SavedSet<T> {
+    const planned = this.#planned
+    const made = [...this.#set.made.values()].filter((one) => !planned.includes(one))
+    const tentative = [...this.#tentative.values()]
+    const rare = { ...(planned.length === 0 ? {} : { planned }), ...(tentative.length === 0 ? {} : { tentative }) }
+    return { made, cleared: [...this.#set.cleared.values()], ...rare }
+  }
+
+  /** This server's tentative entries, or those of another one, by id. */
+  tentative(key?: string): ReadonlyMap<string, T> {
+    if (key === undefined) return this.#tentative
+    return byId(listsOf(this.#exchange.heard.get(key)?.parts.get(this.#part)?.body).tentative, this.#isOne)
+  }
+
+  setTentative(tentative: readonly T[], timeMs: number): void {
+    this.#tentative = byId(tentative, this.#isOne)
+    this.#look(timeMs)
+    this.#exchange.sayPart(this.#part, this.saved, true)
+  }
+
+  /** Calls `onChange` after each change of `inForce`. */
+  follow(onChange: () => void): void {
+    this.#followers.push(onChange)
+  }
+
+  /** Loads what this server knew before its restart. */
+  begin(saved: unknown, timeMs: number): void {
+    this.#tentative = byId(listsOf(saved).tentative, this.#isOne)
+    this.#take(saved, timeMs)
+    this.#look(timeMs)
+    // Send it before the first beat: otherwise others would take the entries for withdrawn.
+    this.#exchange.sayPart(this.#part, this.saved)
+  }
+
+  /** Adds entries from an operator or another process, and sends them to all. True if any entry is new. */
+  merge(said: unknown, timeMs: number): boolean {
+    const isNews = this.#take(said, timeMs)
+    if (isNews) this.#exchange.sayPart(this.#part, this.saved, true)
+    return isNews
+  }
+
+  /** Adds the entries that another server has sent. True if any entry is new. */
+  hear({ parts }: Heard, timeMs: number): boolean {
+    const part = parts.get(this.#part)
+    return part !== undefined && this.#isUnread(part) && this.merge(part.body, timeMs)
+  }
+
+  /** All entries that another server has, by its key. */
+  at(key: string): GrowingSet<T> {
+    return this.#read(this.#exchange.heard.get(key)?.parts.get(this.#part)?.body)
+  }
+
+  /** Begins and ends the entries whose time has come, and returns them. The clock may also have been set back. */
+  passTime(timeMs: number): readonly (readonly [event: 'began' | 'expired', one: T])[] {
+    const before = this.#inForce
+    const ended = before.filter((one) => isExpired(one, timeMs))
+    const isDue = ended.length > 0 || this.#planned.some(({ startsAt }) => startsAt! <= timeMs)
+    if (!isDue && timeMs >= this.#lookedAt) return []
+    this.#look(timeMs)
+    const begun = this.#inForce.filter((one) => !before.includes(one))
+    if (begun.length > 0) this.#exchange.sayPart(this.#part, this.saved, true)
+    return [...ended.map((one) => ['expired', one] as const), ...begun.map((one) => ['began', one] as const)]
+  }
+
+  #read(saved: unknown): GrowingSet<T> {
+    const { made, planned, cleared } = listsOf(saved)
+    return {
+      made: new Map([...byId(made, this.#isOne), ...byId(planned, this.#isOne)]),
+      cleared: byId(cleared, isClearing),
+    }
+  }
+
+  #take(said: unknown, timeMs: number): boolean {
+    const merged = mergeSets(this.#set, this.#read(said))
+    const isNews = merged !== this.#set
+    this.#set = tidySet(merged, timeMs)
+    if (isNews) this.#look(timeMs)
+    return isNews
+  }
+
+  #look(timeMs: number): void {
+    this.#lookedAt = timeMs
+    this.#inForce = listInForce(mergeSets(this.#set, { ...EMPTY_SET, made: this.#tentative }), timeMs)
+    this.#planned = listPlanned(this.#set, timeMs)
+    for (const onChange of this.#followers) onChange()
+  }
+}
+
+const LIST = z.array(z.unknown()).catch([])
+const LISTS = z.object({ made: LIST, planned: LIST, tentative: LIST, cleared: LIST })
+
+/** The lists of a SavedSet, whose entries are not checked yet. */
+function listsOf(saved: unknown): z.infer<typeof LISTS> {
+  return LISTS.parse(fieldsOf(saved))
+}
+
+function byId<T extends { readonly id: string }>(
+  list: readonly unknown[],
+  isOne: TypeGuard<T>,
+): ReadonlyMap<string, T> {
+  return new Map(list.filter(isOne).map((one) => [one.id, one]))
+}

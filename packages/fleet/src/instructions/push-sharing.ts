@@ -1,0 +1,49 @@
+import type { ProbeTarget, Push } from '@windrose/health'
+import type { Exchange, Heard } from '@windrose/store'
+import { readServerBody } from '../entries/server-body.ts'
+import { onceEach } from '../once-each.ts'
+import type { ProblemClock } from '../problems/problems.ts'
+import type { Watched } from '../verdicts/watched.ts'
+import type { Pushes } from './pushes.ts'
+
+/** Exchanges the states that targets have pushed with the other servers. */
+export class PushSharing {
+  readonly #pushes: Pushes
+  readonly #exchange: Pick<Exchange, 'sayPart'>
+  readonly #clock: ProblemClock
+  readonly #isUnread = onceEach()
+  #hasUnsent = false
+
+  constructor(pushes: Pushes, exchange: Pick<Exchange, 'sayPart'>, clock: ProblemClock) {
+    this.#pushes = pushes
+    this.#exchange = exchange
+    this.#clock = clock
+  }
+
+  /** Whether a target has pushed since the last `publish`. */
+  get hasUnsent(): boolean {
+    return this.#hasUnsent
+  }
+
+  /** Records a push to this server. False if it only repeats a state that still counts. */
+  add({ id, check }: ProbeTarget, push: Omit<Push, 'takenAt'>): boolean {
+    const now = this.#clock.now()
+    const before = this.#pushes.of(id)
+    this.#pushes.push(id, { ...push, takenAt: now }, this.#clock.timeMs())
+    this.#hasUnsent = true
+    return !(before?.status === push.status && check.type === 'push' && now - before.takenAt < check.ttlMs)
+  }
+
+  publish(watched: Watched, isUrgent: boolean): void {
+    this.#hasUnsent = false
+    this.#exchange.sayPart('pushes', this.#pushes.said(watched, this.#clock.now()), isUrgent)
+  }
+
+  /** Adds the pushes that another server has sent. True if any push is new. */
+  hear({ parts, body, heardAt }: Heard): boolean {
+    const part = parts.get('pushes')
+    // The age of an entry is known only after its writer was seen to write again.
+    if (part === undefined || !Number.isFinite(heardAt) || !this.#isUnread(part)) return false
+    return this.#pushes.hear(part.body, readServerBody(body).lived, heardAt)
+  }
+}

@@ -1,0 +1,140 @@
+import { type Check, NO_MEMORY, Word } from '@windrose/health'
+import fc from 'fast-check'
+import { SharedMemory } from '../../../store/src/testing/memory-store.ts'
+import { createTable } from '../table/table.ts'
+import { configurationFor, passTogether, TestServer } from '../testing/fleet.ts'
+import { Verdicts } from '../verdicts/verdicts.ts'
+import { watchEndpoints } from '../verdicts/watched.ts'
+import { Pushes } from './pushes.ts'
+
+const TTL_MS = 30_000
+const PUSH = { name: 'push', type: 'push', ttlMs: TTL_MS, intervalMs: 0, timeoutMs: 0, rise: 1, fall: 1, jitter: 0 }
+const configuration = configurationFor({ sites: ['fra'], check: PUSH as Check })
+const watched = watchEndpoints(configuration, createTable(configuration))
+const { id } = watched.targets[0]!
+
+/** The result of the target: 0 none, 1 up, 2 down. */
+const wordAt = (pushes: Pushes, now: number): number =>
+  pushes.overlay(watched, new Uint8Array(1), now, new Verdicts({}, 0))[0]!
+
+test('a target that pushes has the state that it pushed last, and is down when that expires', () => {
+  const pushes = new Pushes()
+  expect(wordAt(pushes, 0)).toBe(0)
+  pushes.push(id, { status: 'ok', reason: '', takenAt: 1000 }, 1000)
+  expect([wordAt(pushes, 1000), wordAt(pushes, 1000 + TTL_MS - 1), wordAt(pushes, 1000 + TTL_MS)]).toEqual([1, 1, 2])
+  pushes.push(id, { status: 'warning', reason: 'disk', takenAt: 50_000 }, 50_000)
+  expect(wordAt(pushes, 50_000)).toBe(1)
+  pushes.push(id, { status: 'critical', reason: 'disk full', takenAt: 51_000 }, 51_000)
+  expect(wordAt(pushes, 51_000)).toBe(2)
+})
+
+test('an endpoint that was up when it got another push check is down if nobody pushes to that within its ttl', async () => {
+  const server = new TestServer('ams', [], { sites: ['fra', 'iad'], check: PUSH as Check })
+  server.fleet.push(server.fleet.watched.targets[0]!, { status: 'ok', reason: '' })
+  const before = server.verdicts()
+  server.reload({ sites: ['fra', 'iad'], check: { ...PUSH, name: 'renamed' } as Check })
+  await server.pass(TTL_MS / 1000 - 2)
+  expect(server.verdicts()).toBe(before)
+  await server.pass(2)
+  expect(server.verdicts()).toBe(before.replace('up', 'down'))
+})
+
+test.each([[false], [true]])(
+  'an endpoint that gets a push check for the second time has its whole ttl again; pushed the first time: %j',
+  async (hasPushed) => {
+    const server = new TestServer('ams', [], { sites: ['fra'] })
+    server.see('up')
+    server.reload({ sites: ['fra'], check: PUSH as Check })
+    if (hasPushed) server.fleet.push(server.fleet.watched.targets[0]!, { status: 'ok', reason: '' })
+    await server.pass(4)
+    server.reload({ sites: ['fra'] })
+    await server.pass(100)
+    server.reload({ sites: ['fra'], check: PUSH as Check })
+    await server.pass(TTL_MS / 1000 - 2)
+    expect(server.verdicts()).toBe('up')
+    await server.pass(2)
+    expect(server.verdicts()).toBe('down')
+  },
+)
+
+test('the first push is due within the ttl after another check gave the endpoint its verdict', () => {
+  const pushes = new Pushes()
+  expect([wordAt(pushes, 0), wordAt(pushes, 50_000)]).toEqual([0, 0])
+  const verdicts = { memoryOf: () => ({ ...NO_MEMORY, verdict: Word.up }) }
+  const times = [50_000, 50_000 + TTL_MS - 1, 50_000 + TTL_MS]
+  expect(times.map((now) => pushes.overlay(watched, new Uint8Array(1), now, verdicts)[0])).toEqual([0, 0, 2])
+})
+
+test('another server uses a push for the rest of its time, whatever its own clock says', () => {
+  const [taker, other] = [new Pushes(), new Pushes()]
+  taker.push(id, { status: 'ok', reason: '', takenAt: 1000 }, 1000)
+  expect(other.merge(taker.save(watched, 11_000), 500_000)).toBe(true)
+  expect(other.merge(taker.save(watched, 12_000), 501_000)).toBe(false)
+  expect([wordAt(other, 500_000 + 19_999), wordAt(other, 500_000 + 20_000)]).toEqual([1, 2])
+})
+
+test('servers with the same pushes use the same last one, in whatever order they arrived', () => {
+  const anyPush = fc.tuple(fc.constantFrom('ok', 'warning', 'critical'), fc.constant(''), fc.constant(0), fc.nat(3))
+  fc.assert(
+    fc.property(fc.array(anyPush, { maxLength: 6 }), (all) => {
+      const [forwards, backwards] = [new Pushes(), new Pushes()]
+      for (const push of all) forwards.merge({ [id]: push }, 0)
+      for (const push of all.toReversed()) backwards.merge({ [id]: push }, 0)
+      expect(backwards.of(id)).toEqual(forwards.of(id))
+    }),
+  )
+})
+
+test('a server that starts later does not take an old push for a new one', async () => {
+  const memory = new SharedMemory()
+  const settings = { sites: ['fra', 'iad'], check: PUSH as Check }
+  const first = new TestServer('ams', [memory], settings)
+  for (const target of first.fleet.watched.targets) first.fleet.push(target, { status: 'ok', reason: '' })
+  await first.pass(20)
+  first.fleet.push(first.fleet.watched.targets[0]!, { status: 'ok', reason: '' })
+  await first.pass(20)
+  const later = new TestServer('ord', [memory], settings)
+  await passTogether(4, first, later)
+  expect([first.verdicts(), later.verdicts()]).toEqual([first.verdicts(), first.verdicts()])
+  expect(later.verdicts().split(' ').sort()).toEqual(['down', 'up'])
+})
+
+test('after an outage of the store the latest push counts, even if another server received more of them', async () => {
+  const memory = new SharedMemory()
+  const servers = ['ams', 'ord'].map((name) => new TestServer(name, [memory], { sites: ['fra'], check: PUSH as Check }))
+  const [first, second] = servers
+  const [target] = first!.fleet.watched.targets
+  await passTogether(10, ...servers)
+  memory.isLost = true
+  for (let i = 0; i < 3; i++) first!.fleet.push(target!, { status: 'warning', reason: 'older' })
+  await passTogether(10, ...servers)
+  second!.fleet.push(target!, { status: 'ok', reason: 'latest' })
+  memory.isLost = false
+  await passTogether(10, ...servers)
+  expect(servers.map(({ fleet }) => fleet.pushes.of(target!.id)?.reason)).toEqual(['latest', 'latest'])
+})
+
+test.each([['nothing'], [null], [{ x: 1 }], [{ x: ['ok', 'a', -1, 1] }], [{ x: ['well', 'a', 1, 1] }]])(
+  '%j of another server is ignored',
+  (said) => expect(new Pushes().merge(said, 0)).toBe(false),
+)
+
+test('a state that is pushed again costs no step, but is news when the last one has expired', async () => {
+  const server = new TestServer('ams', [], { sites: ['fra'], check: PUSH as Check })
+  const [target] = server.fleet.watched.targets
+  const push = (status: 'ok' | 'critical'): void => server.fleet.push(target!, { status, reason: '' })
+  const step = jest.spyOn(server.fleet, 'step')
+  push('ok')
+  expect([server.verdicts(), step.mock.calls.length]).toEqual(['up', 1])
+  for (let i = 0; i < 100; i++) push('ok')
+  expect(step).toHaveBeenCalledTimes(1)
+  push('critical')
+  expect(server.verdicts()).toBe('down')
+  await server.pass(60)
+  push('ok')
+  await server.pass(TTL_MS / 1000)
+  expect(server.verdicts()).toBe('flapping')
+  await server.pass(60)
+  push('ok')
+  expect(server.verdicts()).toBe('up')
+})

@@ -1,0 +1,116 @@
+import { PUSH_STATUSES, type Push, type PushStatus, Word, wordOfPush } from '@windrose/health'
+import * as z from 'zod'
+import { fieldsOf } from '../entries/fields-of.ts'
+import { AMOUNT } from '../entries/foreign-data.ts'
+import type { Verdicts } from '../verdicts/verdicts.ts'
+import type { Watched } from '../verdicts/watched.ts'
+
+/** The form in which servers exchange pushes and keep them on disk; ages are in milliseconds. */
+export type SavedPushes = Readonly<Record<string, readonly [PushStatus, reason: string, ageMs: number, count: number]>>
+
+/**
+ * The highest `count` is the newest push. It grows with every push of a target, on any server, whatever their clocks say. It is at
+ * least the time of day in milliseconds, which puts pushes in order that servers received while they could not reach each other.
+ */
+type CountedPush = Push & { readonly count: number }
+
+/** The last push of each target, to any server. It counts for its whole time, even if the server that received it is gone. */
+export class Pushes {
+  /** By id of the probe target. */
+  readonly #last = new Map<string, CountedPush>()
+  /** Targets without a push whose endpoint has a verdict: since when both are so. */
+  readonly #awaitedSince = new Map<string, number>()
+
+  /** Records a push that this server received at the time of day `timeMs`, in epoch milliseconds. */
+  push(target: string, push: Push, timeMs: number): void {
+    const count = Math.max((this.#last.get(target)?.count ?? 0) + 1, Math.floor(timeMs))
+    this.#last.set(target, { ...push, count })
+  }
+
+  /**
+   * Adds pushes that another server received, or this one before its restart. `readAt` is in milliseconds of LivedClock. True if
+   * any push is new.
+   */
+  merge(saved: unknown, readAt: number): boolean {
+    let isNews = false
+    // Without zod: each server may send thousands at every beat, and a schema takes several times as long.
+    for (const [target, one] of Object.entries(fieldsOf(saved))) {
+      const [word, reason, ageMs, count] = Array.isArray(one) ? (one as unknown[]) : []
+      const status = PUSH_STATUSES.find((known) => known === word)
+      if (status === undefined || typeof reason !== 'string' || !isCount(ageMs) || !isCount(count)) continue
+      const known = this.#last.get(target)
+      if (known !== undefined && (known.count > count || (known.count === count && known.status <= status))) continue
+      this.#last.set(target, { status, reason, takenAt: readAt - ageMs, count })
+      isNews = true
+    }
+    return isNews
+  }
+
+  /** The pushes in the form for other servers, with the time of this server's LivedClock. */
+  said(watched: Watched, now: number): object {
+    return { lived: Math.round(now), last: this.save(watched, now) }
+  }
+
+  /**
+   * Adds the pushes of another server. `livedMs` is the time of that server's LivedClock in its beat, and `heardAt` when this
+   * server read that beat: together they give the age of the pushes.
+   */
+  hear(said: unknown, livedMs: number, heardAt: number): boolean {
+    const { lived, last } = SENT_PUSHES.parse(fieldsOf(said))
+    return this.merge(last, heardAt - Math.max(0, livedMs - lived))
+  }
+
+  of(target: string): Push | undefined {
+    return this.#last.get(target)
+  }
+
+  /** Forgets the targets that are no longer watched. If one comes back, it has its whole ttl for the first push again. */
+  forgetGone(before: Watched, watched: Watched): void {
+    const ids = new Set(watched.list.ids)
+    for (const id of before.list.ids) {
+      if (ids.has(id)) continue
+      this.#last.delete(id)
+      this.#awaitedSince.delete(id)
+    }
+  }
+
+  /**
+   * Replaces the results of witnesses with the pushed states, because nobody probes targets that push. If an endpoint has a
+   * verdict without a push, the first push has to come within the ttl: otherwise the verdict could stay for ever.
+   */
+  overlay(
+    { pushing, endpointsOf }: Watched,
+    words: Uint8Array,
+    now: number,
+    verdicts: Pick<Verdicts, 'memoryOf'>,
+  ): Uint8Array {
+    if (pushing.length === 0) return words
+    const laid = words.slice()
+    for (const { position, id, ttlMs } of pushing) {
+      const push = this.#last.get(id)
+      if (push === undefined && !this.#awaitedSince.has(id)) {
+        const isKnown = endpointsOf[position]!.some((endpoint) => verdicts.memoryOf(endpoint.id).verdict !== Word.none)
+        if (isKnown) this.#awaitedSince.set(id, now)
+      }
+      const isLate = push === undefined && now - (this.#awaitedSince.get(id) ?? now) >= ttlMs
+      laid[position] = isLate ? Word.down : wordOfPush(push, ttlMs, now)
+    }
+    return laid
+  }
+
+  save({ targets }: Watched, now: number): SavedPushes {
+    return Object.fromEntries(
+      targets.flatMap(({ id }) => {
+        const push = this.#last.get(id)
+        if (push === undefined) return []
+        return [[id, [push.status, push.reason, Math.max(0, Math.round(now - push.takenAt)), push.count]]]
+      }),
+    )
+  }
+}
+
+const SENT_PUSHES = z.object({ lived: AMOUNT.catch(0), last: z.unknown().optional() })
+
+function isCount(value: unknown): value is number {
+  return Number.isSafeInteger(value) && (value as number) >= 0
+}

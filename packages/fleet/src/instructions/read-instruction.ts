@@ -1,0 +1,55 @@
+import { type Challenge, type Clearing, type Override, printOverrideTarget, type Revocation } from '@windrose/health'
+import type { Log } from '@windrose/system'
+import * as z from 'zod'
+import { guardOf, TIME, type TypeGuard } from '../entries/foreign-data.ts'
+
+export function logOverride(
+  log: Log,
+  event: 'began' | 'expired',
+  { id, action, target, reason, author }: Override,
+): void {
+  const name = printOverrideTarget(target)
+  const fields = { event: `override_${event}`, override: id, target: name, action, author, reason }
+  log.info(fields, `${action} of ${name} ${event} (${author}: ${reason})`)
+}
+
+const TARGET = z.union([
+  z.object({ kind: z.literal('site'), site: z.string() }),
+  z.object({ kind: z.literal('service'), service: z.string() }),
+  z.object({ kind: z.literal('pool'), service: z.string(), site: z.string() }),
+  z.object({ kind: z.literal('endpoint'), service: z.string(), site: z.string(), endpoint: z.string() }),
+])
+
+/** Checks an override that another server sent, maybe with another version. */
+export const isOverride: TypeGuard<Override> = guardOf(
+  z.object({
+    id: z.string(),
+    target: TARGET,
+    action: z.enum(['drain', 'down', 'up']),
+    reason: z.string(),
+    author: z.string(),
+    createdAt: TIME,
+    startsAt: TIME.optional(),
+    expiresAt: TIME.optional(),
+  }),
+)
+
+/** Checks a challenge that another server sent. */
+export const isChallenge: TypeGuard<Challenge> = guardOf(
+  z.object({
+    id: z.string(),
+    name: z.string(),
+    value: z.string(),
+    author: z.string(),
+    createdAt: TIME,
+    expiresAt: TIME,
+  }),
+)
+
+/** Checks a revocation that another server sent. */
+export const isRevocation: TypeGuard<Revocation> = guardOf(
+  z.object({ id: z.string(), sha256: z.string(), createdAt: TIME }),
+)
+
+/** Checks the end of an instruction that another server sent. */
+export const isClearing: TypeGuard<Clearing> = guardOf(z.object({ id: z.string(), by: z.string(), at: z.number() }))

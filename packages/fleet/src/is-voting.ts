@@ -1,6 +1,0 @@
-import type { Witness } from './witnesses.ts'
-
-/** A process votes while it is heard and is not cut off. */
-export function isVoting({ isAlive, body }: Witness): boolean {
-  return isAlive && !body.cut
-}

@@ -1,0 +1,62 @@
+import { type DetailLookup, Word } from '@windrose/health'
+import type { BlindChecks } from '../entries/server-body.ts'
+import { isVoting } from '../verdicts/is-voting.ts'
+import type { Witness } from '../verdicts/peers.ts'
+import type { Watched, WatchedEndpoint } from '../verdicts/watched.ts'
+import type { Found } from './problems.ts'
+
+/** What this server knows about endpoints without a vote. */
+export interface Unconfirmed {
+  readonly stale: readonly WatchedEndpoint[]
+  /** The common results, by position of the target. */
+  readonly words: Uint8Array
+  readonly hasVerdict: (endpoint: string) => boolean
+  /** This server's own results. */
+  readonly detailOf: DetailLookup
+  readonly witnesses: readonly Witness[]
+}
+
+/** One problem for each site with endpoints on which nobody votes. An endpoint that has never worked is a different problem. */
+export function findUnconfirmed({ configuration, targets }: Watched, found: Unconfirmed): readonly Found[] {
+  const { stale, words, hasVerdict, detailOf, witnesses } = found
+  const bySite = new Map<number, { readonly id: string; readonly position: number; count: number }>()
+  for (const { index, id, counting } of stale) {
+    const position = counting.find((i) => words[i] === Word.none && targets[i]!.check.type !== 'push')
+    if (position === undefined || (!hasVerdict(id) && detailOf(position)?.isBlind !== true)) continue
+    const { site } = configuration.endpoints[index]!
+    const first = bySite.get(site) ?? { id, position, count: 0 }
+    first.count++
+    bySite.set(site, first)
+  }
+  const absent = witnesses.filter((one) => !isVoting(one)).map(({ vantage, name }) => `${vantage}/${name}`)
+  return [...bySite].map(([site, { id, position, count }]) => {
+    const subject = configuration.sites[site]!.name
+    const { check } = targets[position]!
+    const detail = detailOf(position)
+    const here =
+      detail === undefined
+        ? `check ${check.name} has no result here`
+        : `check ${check.name} ${detail.isBlind ? 'cannot run' : 'does not get through from'} here: ${detail.reason}`
+    const others = absent.length === 0 ? '' : `; ${absent.slice(0, 3).join(', ')} not voting`
+    const which = count === 1 ? id : `${id} and ${count - 1} more at site ${subject}`
+    const effect = check.withoutData === 'keep' ? 'keeping the last verdict' : 'preferring confirmed endpoints'
+    return { level: 'error', subject, message: `nobody can check ${which}, ${effect}: ${here}${others}` }
+  })
+}
+
+/** The problem of a server or agent that cannot run some checks. `who` names it. */
+export function blindProblem(who: string, subject: string, blind: BlindChecks | undefined): readonly Found[] {
+  if (blind === undefined) return []
+  const message = `${who} cannot run the checks of ${blind.count} ${blind.count === 1 ? 'target' : 'targets'}: ${blind.reason}`
+  return [{ level: 'warn', subject, message, afterMs: BLIND_MS }]
+}
+
+export function findBlindWitnesses(own: BlindChecks | undefined, witnesses: readonly Witness[]): readonly Found[] {
+  const others = witnesses.filter(isVoting).flatMap(({ kind, vantage, name, body }) => {
+    return blindProblem(`${kind} ${vantage}/${name}`, `${vantage}/${name}`, body.blind)
+  })
+  return [...blindProblem('this server', '', own), ...others]
+}
+
+/** A short lack of descriptors or processor time is no problem. */
+const BLIND_MS = 4000

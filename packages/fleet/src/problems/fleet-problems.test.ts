@@ -1,0 +1,85 @@
+import type { TargetDetail } from '@windrose/health'
+import { healthCell, Verdict } from '@windrose/steering'
+import type { SiteUse } from '../capacity/load-sharing.ts'
+import { readServerBody } from '../entries/server-body.ts'
+import { createTable } from '../table/table.ts'
+import { configurationFor, EPOCH } from '../testing/fleet.ts'
+import type { Witness } from '../verdicts/peers.ts'
+import { type Watched, watchEndpoints } from '../verdicts/watched.ts'
+import { findDifferences, findFullSites, findServiceProblems } from './fleet-problems.ts'
+import { type Found, Problems } from './problems.ts'
+
+const lines: string[] = []
+const log = {
+  info: (_: object, message: string) => void lines.push(`info: ${message}`),
+  warn: (_: object, message: string) => void lines.push(`warn: ${message}`),
+  error: (_: object, message: string) => void lines.push(`error: ${message}`),
+}
+beforeEach(() => void lines.splice(0))
+
+test('a problem is logged once when it begins and once when it ends; some kinds only if they last for a while', () => {
+  let time = 0
+  const problems = new Problems(log, { now: () => time, timeMs: () => EPOCH - time })
+  const lost: Found = { level: 'warn', subject: 'a', message: 'a lost' }
+  const full: Found = { level: 'error', subject: 'b', message: 'b full', afterMs: 5000 }
+  for (; time < 6000; time += 2000) {
+    problems.set('witness_lost', [lost])
+    problems.set('site_full', [full])
+  }
+  expect(problems.all.map(({ subject }) => subject)).toEqual(['a'])
+  problems.set('site_full', [full])
+  expect(problems.all.map(({ subject, since }) => [subject, since])).toEqual([
+    ['b', EPOCH],
+    ['a', EPOCH],
+  ])
+  for (const found of [[], [full], []]) {
+    time += 2000
+    problems.set('site_full', found)
+  }
+  expect(lines).toEqual(['warn: a lost', 'error: b full', 'info: resolved after 8 s: b full'])
+})
+
+test('a server with another configuration or other verdicts is reported as different; a silent server is not', () => {
+  const own = readServerBody({ revision: 'r1', digest: 'd1' })
+  const differ = (body: object, isAlive = true): readonly string[] => {
+    const witness = { kind: 'server', vantage: 'ord', name: 'ns2', isAlive, body: readServerBody(body) }
+    return findDifferences(own, [witness as unknown as Witness]).map(({ message }) => message)
+  }
+  expect(differ({ revision: 'r1', digest: 'd1' })).toEqual([])
+  expect(differ({ revision: 'r2', digest: 'd2' })).toEqual([expect.stringContaining('configuration r2, this one r1')])
+  expect(differ({ revision: 'r1', digest: 'd2' })).toEqual([expect.stringContaining('answers differently')])
+  expect(differ({ revision: 'r2', digest: 'd2' }, false)).toEqual([])
+})
+
+test('a site is full when it is more than 5 % above its limit', () => {
+  const use = (load: number) => ({ site: 'fra', load, limit: 100, unit: 'answers/s', excess: load - 100 }) as SiteUse
+  expect(findFullSites([use(104)])).toEqual([])
+  expect(findFullSites([use(110)])).toMatchObject([{ subject: 'fra', message: expect.stringContaining('110 of 100') }])
+})
+
+test('a service is unhealthy for clients behind a fence if all their sites are down', () => {
+  const configuration = configurationFor({ sites: ['fra', 'ams', 'iad'] })
+  const [service] = configuration.services
+  const areas = [{ label: 'continent:EU', fence: true, tiers: [[0, 1]] }]
+  const services = [{ ...service!, steps: [{ kind: 'geo', table: 0, areas }] as const }]
+  const find = (...verdicts: readonly Verdict[]) => {
+    const cells = Uint32Array.from(verdicts, (verdict) => healthCell(verdict, 0, 0))
+    const watched = { configuration: { ...configuration, services }, table: { health: { cells } } }
+    return findServiceProblems(watched as unknown as Watched, () => undefined, false).get('service_unhealthy')
+  }
+  expect(find(Verdict.down, Verdict.up, Verdict.up)).toEqual([])
+  expect(find(Verdict.down, Verdict.down, Verdict.up)).toMatchObject([
+    { subject: 'web in continent:EU', message: expect.stringContaining('its fence allows only fra, ams') },
+  ])
+})
+
+test('a service that never worked is unhealthy only if probes fail, not if they are inconclusive or the server is cut off', () => {
+  const configuration = configurationFor()
+  const watched = watchEndpoints(configuration, createTable(configuration))
+  const inconclusive = { isUp: false, reason: 'no descriptors' }
+  const failed = { isUp: false, reason: 'connection refused', hasFailed: true } as const
+  const find = (detail: TargetDetail, isCut: boolean) =>
+    findServiceProblems(watched, () => detail, isCut).get('service_unhealthy')
+  expect(find(failed, false)).toMatchObject([{ subject: 'web' }])
+  expect([find(inconclusive, false), find(failed, true)]).toEqual([[], []])
+})

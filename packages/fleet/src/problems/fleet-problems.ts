@@ -1,0 +1,209 @@
+import { BEAT_MS, type DetailLookup, SILENCE_MS, type Votes } from '@windrose/health'
+import {
+  cellVerdict,
+  DRAINED,
+  decide,
+  LAPSED,
+  listFences,
+  type Service,
+  STALE,
+  UNPLACED,
+  Verdict,
+} from '@windrose/steering'
+import type { Store } from '@windrose/store'
+import type { SiteUse } from '../capacity/load-sharing.ts'
+import type { ServerBody } from '../entries/server-body.ts'
+import type { Witness } from '../verdicts/peers.ts'
+import type { Watched } from '../verdicts/watched.ts'
+import type { Found, ProblemKind } from './problems.ts'
+
+/**
+ * Finds services without a healthy endpoint, for all clients or for those behind a fence, and services with only drained ones:
+ * they fail if the drained site is switched off.
+ *
+ * An endpoint that has never worked is unknown and may be answered, but it is not healthy after `fall` failures. What
+ * this server sees while it is cut off does not count.
+ */
+export function findServiceProblems(
+  { configuration, table: { health }, endpoints, targets }: Watched,
+  detailOf: DetailLookup,
+  isCut: boolean,
+): ReadonlyMap<ProblemKind, readonly Found[]> {
+  const healthy = new Set<number>()
+  const drained = new Set<number>()
+  const dead = new Set<number>()
+  const hurt = new Set<number>()
+  /** By service: how long its endpoints that have never worked take for `fall` failures. */
+  const waits = new Map<number, number>()
+  for (const { endpoint, servedBy, lastResortOf } of configuration.endpoints) {
+    const cell = health.cells[endpoint.index]!
+    // An endpoint that flaps and was down for long counts as down. Otherwise there would be no report for minutes.
+    const isLapsed = cellVerdict(cell) === Verdict.flapping && (cell & LAPSED) !== 0
+    if (cellVerdict(cell) === Verdict.down || isLapsed || endpoint.weight === 0) {
+      dead.add(endpoint.index)
+      for (const service of servedBy) hurt.add(service)
+      continue
+    }
+    const failing =
+      cellVerdict(cell) === Verdict.unknown && (cell & STALE) === 0 && !isCut
+        ? endpoints[endpoint.index]!.counting.find((position) => detailOf(position)?.hasFailed)
+        : undefined
+    if (failing !== undefined) {
+      const { fall, intervalMs } = targets[failing]!.check
+      for (const service of servedBy) waits.set(service, Math.max(waits.get(service) ?? 0, fall * intervalMs))
+      continue
+    }
+    for (const service of servedBy) {
+      if (!lastResortOf?.includes(service)) ((cell & DRAINED) === 0 ? healthy : drained).add(service)
+    }
+  }
+  const left = configuration.services.filter(({ index, pools }) => !healthy.has(index) && pools.length > 0)
+  const tell = (level: Found['level'], has: string, services: readonly Service[]): readonly Found[] =>
+    services.map((service) => {
+      const sites = sitesAnswered(service, health)
+      const answering = sites === '' ? 'answering nothing' : `answering ${sites} anyway`
+      const message = `service ${service.name} has ${has}, ${answering}`
+      return { level, subject: service.name, message, afterMs: waits.get(service.index) ?? 0 }
+    })
+  const fenced = configuration.services.filter(({ index }) => hurt.has(index) && healthy.has(index))
+  return new Map([
+    [
+      'service_unhealthy',
+      [
+        ...tell(
+          'error',
+          'no healthy endpoints',
+          left.filter(({ index }) => !drained.has(index)),
+        ),
+        ...fenced.flatMap((service) => findDeadFences(service, dead)),
+      ],
+    ],
+    [
+      'service_drained',
+      tell(
+        'warn',
+        'only drained endpoints',
+        left.filter(({ index }) => drained.has(index)),
+      ),
+    ],
+  ])
+}
+
+function findDeadFences(service: Service, dead: ReadonlySet<number>): readonly Found[] {
+  return listFences(service).flatMap(({ label, pools }): Found[] => {
+    // A pool without endpoints stands for another service.
+    const areDead = pools.every(
+      ({ endpoints }) => endpoints.length > 0 && endpoints.every(({ index }) => dead.has(index)),
+    )
+    if (!areDead) return []
+    const subject = `${service.name} in ${label}`
+    const sites = pools.map(({ siteName }) => siteName).join(', ')
+    const message = `service ${subject} has no healthy endpoints: its fence allows only ${sites}`
+    return [{ level: 'error', subject, message }]
+  })
+}
+
+function sitesAnswered(service: Service, health: Watched['table']['health']): string {
+  const answers = (['ipv4', 'ipv6'] as const).flatMap((family) => decide(service, family, UNPLACED, health).variants)
+  const sites = answers.flatMap(({ endpoints }) => endpoints.map(({ id }) => id.split('/')[1]!))
+  return [...new Set(sites)].join(', ')
+}
+
+export interface FleetSituation {
+  readonly stores: readonly Pick<Store, 'label' | 'link'>[]
+  readonly isCut: boolean
+  readonly isDisplaced: boolean
+  readonly witnesses: readonly Witness[]
+  readonly basis: Votes['basis']
+  /** Milliseconds of LivedClock. */
+  readonly now: number
+}
+
+/** Finds problems of stores, servers and agents. */
+export function findFleetProblems(situation: FleetSituation): ReadonlyMap<ProblemKind, readonly Found[]> {
+  const { isCut, isDisplaced } = situation
+  const cut = 'this server is cut off: no control server answers; not voting, using what others see'
+  const displaced = 'another server with this name started earlier, so others ignore this one: set health.name'
+  return new Map<ProblemKind, readonly Found[]>([
+    ['stores_lost', lostStores(situation)],
+    ['store_refuses', faultyStores(situation)],
+    ['cut_off', isCut ? [{ level: 'warn', subject: '', message: cut }] : []],
+    ['name_in_use', isDisplaced ? [{ level: 'error', subject: '', message: displaced }] : []],
+    ['witness_lost', lostWitnesses(situation)],
+  ])
+}
+
+function lostStores({ stores, basis, now }: FleetSituation): readonly Found[] {
+  const lost = stores.filter(({ link }) => !link.up)
+  // Connections take a moment to open.
+  if (now < SILENCE_MS) return []
+  const left = stores.length - lost.length
+  const whatNow = left > 0 ? `${left} of ${stores.length} stores left` : `no store left, ${BASIS[basis]}`
+  return lost.map(({ label, link }) => ({
+    level: left === 0 ? 'error' : 'warn',
+    subject: label,
+    message: `store ${label} lost, ${whatNow}: ${link.reason}`,
+  }))
+}
+
+/** Stores that can be reached, but do not work fully. */
+function faultyStores({ stores }: FleetSituation): readonly Found[] {
+  return stores.flatMap(({ label, link }): Found[] =>
+    link.up && link.reason !== '' ? [{ level: 'warn', subject: label, message: `store ${label}: ${link.reason}` }] : [],
+  )
+}
+
+const BASIS: Readonly<Record<Votes['basis'], string>> = {
+  witnesses: "using this server's own checks",
+  own: "using this server's own checks",
+  nobody: 'keeping the last verdicts',
+}
+
+function lostWitnesses({ witnesses }: FleetSituation): readonly Found[] {
+  return witnesses.flatMap(({ kind, vantage, name, isAlive, ageMs, knownMs, body }): Found[] => {
+    const subject = `${vantage}/${name}`
+    // It may have been lost before this process started.
+    if (!isAlive && (Number.isFinite(ageMs) || knownMs >= SILENCE_MS + BEAT_MS)) {
+      return [{ level: 'warn', subject, message: `${kind} ${subject} lost: it has written nothing for 8 s` }]
+    }
+    if (isAlive && body.cut) {
+      return [
+        { level: 'warn', subject, message: `${kind} ${subject} is cut off: no control server answers it; not voting` },
+      ]
+    }
+    return []
+  })
+}
+
+/**
+ * Finds sites that stay above their limit. Load that can move does so within two minutes, so this is reported later.
+ */
+export function findFullSites(sites: readonly SiteUse[]): readonly Found[] {
+  return sites.flatMap(({ site, load = 0, limit, unit, excess }): Found[] => {
+    if (excess <= limit * TOLERANCE) return []
+    const message = `site ${site} is too full: ${Math.round(load)} of ${Math.round(limit)} ${unit}`
+    return [{ level: 'error', subject: site, message, afterMs: SPREAD_MS }]
+  })
+}
+
+const TOLERANCE = 0.05
+const SPREAD_MS = 180_000
+
+/** Finds servers that answer differently from this one; `own` is this server's body. */
+export function findDifferences(own: ServerBody, witnesses: readonly Witness[]): readonly Found[] {
+  return witnesses.flatMap(({ kind, vantage, name, isAlive, body }): Found[] => {
+    if (kind !== 'server' || !isAlive || (body.revision === own.revision && body.digest === own.digest)) return []
+    const subject = `${vantage}/${name}`
+    if (body.revision !== own.revision) {
+      const message = `server ${subject} has configuration ${body.revision}, this one ${own.revision}: reload the older one`
+      return [{ level: 'warn', subject, message, afterMs: ROLLOUT_MS }]
+    }
+    const message = `server ${subject} answers differently with the same configuration: compare "windrose status" on both`
+    return [{ level: 'warn', subject, message, afterMs: AGREE_MS }]
+  })
+}
+
+/** A new configuration is rolled out to one server after the other. */
+const ROLLOUT_MS = 600_000
+/** Servers with a common store agree after 12 s; with a flapping endpoint it may take longer. */
+const AGREE_MS = 60_000

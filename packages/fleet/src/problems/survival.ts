@@ -1,0 +1,150 @@
+import { countVotes, isUpWord, Word } from '@windrose/health'
+import { cellVerdict, DRAINED, FORCED, listFences, type Service, Verdict } from '@windrose/steering'
+import type { Fleet } from '../fleet.ts'
+import type { Witness } from '../verdicts/peers.ts'
+import { wordOn } from '../verdicts/watched.ts'
+
+/** What users would miss if a site were lost with everything in it. */
+export interface SiteLoss {
+  readonly site: string
+  /** Sentences; empty if users would not notice the loss. */
+  readonly missing: readonly string[]
+  /** Why it cannot be told whether users would notice the loss, and what to configure; absent if it can. */
+  readonly unknown?: string
+}
+
+type Standing = Pick<Witness, 'vantage' | 'name'>
+
+/** Finds what the present fleet can lose. A server stands at the site that has the name of its vantage, else outside all sites. */
+export function foreseeLosses(fleet: Fleet, self: Standing): readonly SiteLoss[] {
+  const { witnesses } = fleet
+  const { configuration } = fleet.watched
+  const servers: readonly Standing[] = [self, ...witnesses.filter(({ kind, isAlive }) => kind === 'server' && isAlive)]
+  const siteNames = new Set(configuration.sites.map(({ name }) => name))
+  // Without `health.vantage` the vantage is the server's name, which does not say where it stands.
+  const unplaced = servers.filter(({ vantage, name }) => vantage === name && !siteNames.has(name))
+  const placed = servers.filter((server) => !unplaced.includes(server))
+  const findMissing = prepareLosses(fleet)
+  return configuration.sites.map(({ name }, site) => {
+    const isServed = placed.some(({ vantage }) => vantage !== name)
+    const missing = [
+      ...findMissing(site),
+      ...(isServed || unplaced.length > 0 ? [] : ['no other site has a name server']),
+    ]
+    if (isServed || missing.length > 0) return { site: name, missing }
+    const unknown =
+      servers.length === 1
+        ? 'there is no other name server'
+        : `set health.vantage to the site of each name server; it is missing on ${printNames(unplaced)}`
+    return { site: name, missing, unknown }
+  })
+}
+
+/** Clients that depend on some endpoints: those of one address family of a service, or those behind one of its fences. */
+interface Dependants {
+  readonly name: string
+  readonly endpoints: readonly number[]
+}
+
+/** Returns a function that says which clients would get no healthy endpoint without a site, and without its votes. */
+function prepareLosses(fleet: Fleet): (site: number) => readonly string[] {
+  const { configuration, table, endpoints } = fleet.watched
+  const isInService = (index: number): boolean => {
+    const cell = table.health.cells[index]!
+    return cellVerdict(cell) === Verdict.up && (cell & DRAINED) === 0
+  }
+  const siteOf = (index: number): number => configuration.endpoints[index]!.site
+  const all = listDependants(fleet).map(({ name, endpoints: some }) => {
+    return { name, sites: new Set(some.map(siteOf)), healthy: some.filter(isInService) }
+  })
+  return (site) => {
+    const { lost, stuck } = withoutVotesOf(fleet, site)
+    const isLeft = (index: number): boolean => siteOf(index) !== site && !lost.has(index)
+    const hurt = all.filter(({ sites, healthy }) => (sites.has(site) || healthy.length > 0) && !healthy.some(isLeft))
+    const isElsewhere = ({ healthy }: (typeof all)[number]): boolean => healthy.some((one) => siteOf(one) !== site)
+    const say = (text: string, some: readonly { readonly name: string }[]): string[] =>
+      some.length === 0 ? [] : [`${text} ${printNames(some)}`]
+    return [
+      ...say(
+        'no other site has healthy endpoints for',
+        hurt.filter((one) => !isElsewhere(one)),
+      ),
+      ...say('no other place confirms the remaining endpoints of', hurt.filter(isElsewhere)),
+      ...say(
+        'no other place would notice the loss of',
+        stuck.filter(isInService).map((one) => ({ name: endpoints[one]!.id })),
+      ),
+    ]
+  }
+}
+
+function listDependants({ watched: { configuration } }: Fleet): readonly Dependants[] {
+  const members = configuration.services.map((): number[] => [])
+  for (const { endpoint, servedBy, lastResortOf } of configuration.endpoints) {
+    if (endpoint.weight === 0) continue
+    for (const service of servedBy) if (!lastResortOf?.includes(service)) members[service]!.push(endpoint.index)
+  }
+  const kindOf = (index: number): string => configuration.endpoints[index]!.endpoint.kind
+  return configuration.services.flatMap((service): Dependants[] => {
+    const all = members[service.index]!
+    const [ipv4 = [], ipv6 = []] = ['ipv6', 'ipv4'].map((other) => all.filter((index) => kindOf(index) !== other))
+    // With one site for both families, clients of a site without IPv6 use IPv4.
+    const needsIpv6 =
+      ipv4.length > 0 && service.missingFamily !== 'same_site' && all.some((one) => kindOf(one) === 'ipv6')
+    return [
+      { name: service.name, endpoints: ipv4.length > 0 ? ipv4 : ipv6 },
+      ...(needsIpv6 ? [{ name: `${service.name} over IPv6`, endpoints: ipv6 }] : []),
+      ...behindFences(service),
+    ]
+  })
+}
+
+function behindFences(service: Service): readonly Dependants[] {
+  const endpointsOf = (pools: Service['pools']): number[] =>
+    pools.flatMap(({ endpoints, nested }) =>
+      nested === undefined
+        ? endpoints.filter(({ weight }) => weight > 0).map(({ index }) => index)
+        : endpointsOf(nested.service.pools),
+    )
+  return listFences(service).map(({ label, pools }) => ({
+    name: `${service.name} in ${label}`,
+    endpoints: endpointsOf(pools),
+  }))
+}
+
+/**
+ * Counts the votes that would be left. `lost` are endpoints that would no longer be confirmed; `stuck` are those at the site that
+ * would keep their last verdict.
+ */
+function withoutVotesOf(
+  fleet: Fleet,
+  site: number,
+): { readonly lost: ReadonlySet<number>; readonly stuck: readonly number[] } {
+  const { configuration, endpointsOf, targets, table } = fleet.watched
+  const voters = fleet.voters()
+  const left = voters.filter(({ vantage }) => vantage !== configuration.sites[site]!.name)
+  const lost = new Set<number>()
+  const stuck = new Set<number>()
+  // Without any voter there is no name server either.
+  if (left.length === 0) return { lost, stuck: [] }
+  const { global } = countVotes(left, new Uint8Array(targets.length))
+  const words = global.map((word, i) => (targets[i]!.check.type === 'push' ? Word.up : word))
+  for (const [i, word] of words.entries()) {
+    if (isUpWord(word)) continue
+    const isKept = word === Word.none && targets[i]!.check.withoutData === 'keep'
+    for (const endpoint of endpointsOf[i]!) {
+      const { index } = endpoint
+      if (isUpWord(wordOn(endpoint, words)) || (table.health.cells[index]! & FORCED) !== 0) continue
+      if (!isKept) lost.add(index)
+      else if (configuration.endpoints[index]!.site === site) stuck.add(index)
+    }
+  }
+  return { lost, stuck: [...stuck] }
+}
+
+function printNames(all: readonly { readonly name: string }[]): string {
+  const names = all.slice(0, NAMED).map(({ name }) => name)
+  return `${names.join(', ')}${all.length > NAMED ? ` and ${all.length - NAMED} more` : ''}`
+}
+
+const NAMED = 5

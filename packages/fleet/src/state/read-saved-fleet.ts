@@ -1,0 +1,51 @@
+import type { ProberMemory } from '@windrose/agent'
+import type { ExchangeMemory } from '@windrose/store'
+import * as z from 'zod'
+import { fieldsOf } from '../entries/fields-of.ts'
+import { goodFields } from '../entries/foreign-data.ts'
+import type { SavedVerdicts } from '../verdicts/verdicts.ts'
+
+/** A SavedFleet that another release may have written. Any field may be missing; those that are `unknown` are checked when used. */
+export interface RestoredFleet {
+  readonly verdicts?: SavedVerdicts
+  readonly prober?: ProberMemory | undefined
+  readonly exchange?: ExchangeMemory | undefined
+  readonly overrides?: unknown
+  readonly challenges?: unknown
+  readonly revoked?: unknown
+  readonly pushes?: unknown
+  readonly shares?: unknown
+}
+
+const TEXTS = z.array(z.string()).catch([])
+const UNCHECKED = z.unknown().optional()
+
+/** The file has a checksum, and a view may have 65,000 endpoints: their numbers are neither checked nor copied. */
+const VIEW = z
+  .unknown()
+  .refine(
+    (view): view is SavedVerdicts[string] =>
+      fieldsOf(view) === view && Object.values(fieldsOf(view)).every(Array.isArray),
+  )
+
+const SAVED_FLEET = z.object({
+  verdicts: goodFields(VIEW),
+  prober: z
+    .object({ seenUp: TEXTS, control: TEXTS, list: z.string().catch(''), words: z.string().catch('') })
+    .optional()
+    .catch(undefined),
+  exchange: z
+    .object({ start: z.number().catch(Number.NaN), entries: goodFields(z.string()) })
+    .optional()
+    .catch(undefined),
+  overrides: UNCHECKED,
+  challenges: UNCHECKED,
+  revoked: UNCHECKED,
+  pushes: UNCHECKED,
+  shares: UNCHECKED,
+})
+
+/** Reads the content of the state file. A malformed field is dropped, and the others count. */
+export function readSavedFleet(content: unknown): RestoredFleet {
+  return SAVED_FLEET.parse(fieldsOf(content))
+}

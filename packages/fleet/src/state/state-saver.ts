@@ -1,0 +1,93 @@
+import { setImmediate } from 'node:timers/promises'
+import type { FleetOptions, SavedFleet } from '../fleet-options.ts'
+import type { Problems } from '../problems/problems.ts'
+
+interface Sources extends Pick<FleetOptions, 'save' | 'clock'> {
+  /** Makes the present state in short steps. */
+  readonly state: () => Generator<void, SavedFleet>
+  readonly problems: Problems
+}
+
+/** Writes the state file: soon after a change, otherwise every five minutes. */
+export class StateSaver {
+  readonly #sources: Sources
+  #savedAt = 0
+  #hasNews = false
+  #hasTurn = false
+  #savedShares: unknown
+  #last: Promise<void> = Promise.resolve()
+  /** The next write, which starts after `#last`. */
+  #next: Promise<void> | undefined
+
+  constructor(sources: Sources) {
+    this.#sources = sources
+  }
+
+  /** The present state, made without a pause. */
+  get state(): SavedFleet {
+    const steps = this.#sources.state()
+    for (;;) {
+      const { done, value } = steps.next()
+      if (done) return value
+    }
+  }
+
+  /** Notes a change that a restart must not lose. */
+  noteNews(): void {
+    this.#hasNews = true
+  }
+
+  /** Notes a change that not even a crash may lose. If very many come in a row, the next beat writes them. */
+  noteTurn(): void {
+    this.#hasTurn = true
+    if (this.#sources.clock.now() - this.#savedAt >= TURN_MS) void this.save()
+  }
+
+  /** Call it at every beat, with the present shares of full sites. */
+  beat(shares: unknown): void {
+    const agoMs = this.#sources.clock.now() - this.#savedAt
+    const isNews = this.#hasNews || shares !== this.#savedShares
+    if (this.#hasTurn || agoMs >= (isNews ? SAVE_MS : IDLE_SAVE_MS)) void this.save()
+  }
+
+  /**
+   * Resolves when the present state is in the state file, or cannot be written. A disk may take a second, so all calls during a
+   * write share the next one.
+   */
+  save(): Promise<void> {
+    this.#next ??= this.#last.then(() => {
+      this.#next = undefined
+      this.#last = this.#write()
+      return this.#last
+    })
+    return this.#next
+  }
+
+  async #write(): Promise<void> {
+    const { clock, problems, save, state: read } = this.#sources
+    this.#savedAt = clock.now()
+    // Changes from here on belong to the next write.
+    this.#hasNews = false
+    this.#hasTurn = false
+    const steps = read()
+    let step = steps.next()
+    while (!step.done) {
+      await setImmediate()
+      step = steps.next()
+    }
+    const state = step.value
+    try {
+      await save(state)
+      this.#savedShares = state.shares
+      problems.set('state_not_saved', [])
+    } catch (error) {
+      this.#hasNews = true
+      const message = `state file not written: ${(error as Error).message}; overrides and verdicts would not survive a restart`
+      problems.set('state_not_saved', [{ level: 'error', subject: '', message }])
+    }
+  }
+}
+
+const TURN_MS = 100
+const SAVE_MS = 10_000
+const IDLE_SAVE_MS = 300_000

@@ -1,0 +1,97 @@
+import type { Override } from '@windrose/health'
+import type { Log } from '@windrose/system'
+import type { LoadSharing, LoadWitnesses } from '../capacity/load-sharing.ts'
+import type { FleetOptions } from '../fleet-options.ts'
+import type { FleetSet } from '../instructions/fleet-set.ts'
+import type { Situation } from '../problems/situation.ts'
+import type { Ballot } from '../verdicts/ballot.ts'
+import { ManualFailback } from '../verdicts/manual-failback.ts'
+import type { Turn, Verdicts } from '../verdicts/verdicts.ts'
+import type { Watched } from '../verdicts/watched.ts'
+
+interface Sources {
+  readonly self: FleetOptions['self']
+  readonly ballot: Ballot
+  readonly verdicts: Verdicts
+  readonly overrides: FleetSet<Override>
+  readonly capacity: LoadSharing
+  readonly log: Log
+}
+
+interface TableUpdate {
+  readonly turns: readonly Turn[]
+  /** Whether verdicts or drains have changed: not even a crash may lose that. */
+  readonly mustSave: boolean
+  /** Whether services may have other problems than before. */
+  readonly isNews: boolean
+}
+
+/** Writes everything that answers depend on into the health table: verdicts, overrides and shares, then new epochs. */
+export class TableUpdater {
+  readonly #sources: Sources
+  readonly #failback: ManualFailback
+  /** Services whose answers may have changed, but whose epochs were not moved yet. */
+  readonly #moved = new Set<number>()
+  /** The overrides in force at the last update with news. */
+  #knownOverrides: readonly Override[] | undefined
+
+  constructor(sources: Sources) {
+    this.#sources = sources
+    this.#failback = new ManualFailback(sources.overrides, sources.log)
+  }
+
+  /** For how many milliseconds this server has run without a pause or a cut. */
+  get steadyMs(): number {
+    return this.#failback.steadyMs
+  }
+
+  /** Switches to another configuration. The next update fills its table. */
+  reset(watched: Watched, before: Watched): void {
+    this.#sources.verdicts.reset(watched, before)
+    this.#failback.reset()
+    this.expectNews()
+  }
+
+  /** Fills the `changed` rows, which now have other endpoints. */
+  replaceRows(watched: Watched, before: Watched, changed: readonly number[]): void {
+    this.#sources.verdicts.follow(watched, before, changed, this.#moved)
+    this.#moveEpochs(watched)
+  }
+
+  /** Makes the next update look at all services, even if nothing has changed. */
+  expectNews(): void {
+    this.#knownOverrides = undefined
+  }
+
+  /** `situation` has the votes that the ballot has just counted. */
+  update(fleet: LoadWitnesses, situation: Omit<Situation, 'overrides' | 'planned'>): TableUpdate {
+    const { self, ballot, verdicts, overrides, capacity } = this.#sources
+    const { watched } = fleet
+    const { witnesses } = ballot
+    const { now } = situation
+    const writeVerdicts = (): readonly Turn[] =>
+      verdicts.step(watched, { ...situation, overrides: overrides.inForce, planned: overrides.planned }, this.#moved)
+
+    const turns = writeVerdicts()
+    const isNews = turns.length > 0 || verdicts.isRestless || overrides.inForce !== this.#knownOverrides
+    // A pool with manual failback is drained in the same update in which it fails.
+    const votingMs = (key: string): number => ballot.votingMs(key, now)
+    const { vantage } = self
+    const drainsChanged = this.#failback.step({ ...situation, watched, vantage, witnesses, votingMs, isNews })
+    if (drainsChanged) writeVerdicts()
+    const servers = witnesses.filter(({ kind, isAlive }) => kind === 'server' && isAlive)
+    for (const service of capacity.step(fleet, self, servers, now)) this.#moved.add(service)
+    this.#moveEpochs(watched)
+    if (isNews || drainsChanged) this.#knownOverrides = overrides.inForce
+    return { turns, mustSave: turns.length > 0 || drainsChanged, isNews: isNews || drainsChanged }
+  }
+
+  /**
+   * Moves the epochs once for all consequences of a change: verdicts, shares, a drain. It runs after the table is written: a
+   * thread that decides in between stores its answer under the old epoch, so it is soon replaced.
+   */
+  #moveEpochs({ table }: Watched): void {
+    for (const service of this.#moved) Atomics.add(table.epochs, service, 1)
+    this.#moved.clear()
+  }
+}

@@ -1,0 +1,83 @@
+import { type Check, type EndpointMemory, isStale, isUpWord, type Override, Word } from '@windrose/health'
+import { STABILITY_MAX } from '@windrose/steering'
+import { minOf } from '@windrose/system'
+import type { FirstFailures } from '../incidents/first-failures.ts'
+import type { Situation } from '../problems/situation.ts'
+import { endpointCell } from '../verdicts/endpoint-cell.ts'
+import { type Watched, type WatchedEndpoint, wordOn } from '../verdicts/watched.ts'
+
+/** What is known of one endpoint besides the present votes. */
+export interface EndpointFacts {
+  /** By view. */
+  readonly memories: readonly EndpointMemory[]
+  readonly override: Override | undefined
+  readonly planned: readonly Override[]
+  readonly failures: FirstFailures
+}
+
+/** Writes all views of an endpoint. */
+export function writeEndpoint(
+  { table: { health }, configuration, targets }: Watched,
+  endpoint: WatchedEndpoint,
+  { words, seenUp, hasFailed, isCut, now, timeMs }: Situation,
+  { memories, override, planned, failures }: EndpointFacts,
+): { readonly isNew: boolean; readonly isRestless: boolean } {
+  const { counting } = endpoint
+  const isKept = counting.every((i) => words[0]![i] !== Word.none || targets[i]!.check.withoutData === 'keep')
+  let isNew = false
+  let isRestless = false
+  let changesInMs = Number.POSITIVE_INFINITY
+  for (const [view, memory] of memories.entries()) {
+    const row = words[view]!
+    const stability = Math.min(
+      STABILITY_MAX,
+      minOf(counting.map((i) => steadySeconds(targets[i]!.check, row[i]!, failures.lastedMs(targets[i]!.id, now)))),
+    )
+    const word = wordOn(endpoint, row)
+    const { rampMs } = configuration.health
+    // The disk may be old: one failed probe outweighs it.
+    const isContradicted = memory.isRecalled && !isCut && counting.some(hasFailed)
+    const isUnconfirmed = word === Word.none && (isContradicted || (isStale(memory, now) && !isKept))
+    const isSeenUp = !isUpWord(word) && isUpWord(wordOn(endpoint, seenUp))
+    const written = endpointCell({ word, memory, isCut, isSeenUp, isUnconfirmed, stability, override, rampMs, now })
+    const place = view * health.endpoints + endpoint.index
+    isNew ||= health.cells[place] !== written.cell
+    health.cells[place] = written.cell
+    // The TTL of a failing endpoint shrinks with time.
+    isRestless ||= written.isRestless || counting.some((i) => row[i] === Word.failing)
+    changesInMs = Math.min(changesInMs, written.changesInMs)
+  }
+  const starts = planned.flatMap(({ startsAt }) => startsAt ?? [])
+  const at = Math.min(timeMs + changesInMs, override?.expiresAt ?? Number.POSITIVE_INFINITY, minOf(starts))
+  const known = health.changesAt[endpoint.index]!
+  // Rounded up to whole seconds, with a tolerance of 5 ms: LivedClock and the time of day are read one after the other.
+  if (known !== at && !(Math.abs(known - 500 - at) <= 505)) {
+    isNew = true
+    health.changesAt[endpoint.index] = Math.ceil(at / 1000) * 1000
+  }
+  return { isNew, isRestless }
+}
+
+/** Seconds before probes can change a result; 0 if there is none. `failingMs` is the time since the first failure. */
+function steadySeconds(check: Check, word: number, failingMs: number): number {
+  const { intervalMs, fastIntervalMs = intervalMs, fall, rise } = check
+  if (word === Word.up) return (intervalMs * fall) / 1000
+  if (word === Word.down) return (intervalMs * rise) / 1000
+  const probesLeft = fall - 1 - Math.floor(failingMs / fastIntervalMs)
+  return word === Word.failing ? (Math.max(1, probesLeft) * fastIntervalMs) / 1000 : 0
+}
+
+/** Runs at most twice a second. Services with a planned change get new answers, whose TTL ends before the change. */
+export function watchPlannedChanges({ table, configuration }: Watched, timeMs: number, moved: Set<number>): void {
+  const { changesAt, seenAt } = table.health
+  if (seenAt === undefined || Math.abs(timeMs - seenAt[0]!) < 500) return
+  seenAt[0] = timeMs
+  for (let i = 0; i < changesAt.length; i++) {
+    if (changesAt[i] === Number.POSITIVE_INFINITY) continue
+    const seconds = (changesAt[i]! - timeMs) / 1000
+    for (const service of configuration.endpoints[i]!.servedBy) {
+      // Begin a little before the longest TTL: from then on the TTL has to be shorter.
+      if (seconds > 0 && seconds < configuration.services[service]!.ttl.max + 5) moved.add(service)
+    }
+  }
+}

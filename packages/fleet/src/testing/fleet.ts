@@ -1,0 +1,291 @@
+import {
+  allOf,
+  type Check,
+  LivedClock,
+  makeProbeTarget,
+  type ProbeTarget,
+  type TargetDetail,
+  type TargetList,
+  Word,
+} from '@windrose/health'
+import { type Endpoint, type Service, WHOLE } from '@windrose/steering'
+import { MemoryStore, type SharedMemory } from '../../../store/src/testing/memory-store.ts'
+import type { CountedAnswers } from '../capacity/load-sharing.ts'
+import { Fleet } from '../fleet.ts'
+import type { FleetOptions, FleetProber, SavedFleet } from '../fleet-options.ts'
+import { createTable } from '../table/table.ts'
+import type { Turn } from '../verdicts/verdicts.ts'
+import { type WatchedConfiguration, watchEndpoints } from '../verdicts/watched.ts'
+
+export const TCP: Check = {
+  type: 'tcp',
+  name: 'tcp',
+  port: 80,
+  intervalMs: 1000,
+  timeoutMs: 500,
+  rise: 2,
+  fall: 3,
+  jitter: 0,
+}
+
+export interface FixtureSettings {
+  /** Names of sites. Each has one endpoint, `web/SITE/192.0.2.N`. */
+  readonly sites?: readonly string[]
+  readonly check?: Check
+  readonly rampMs?: number
+  readonly manualFailback?: true
+  readonly revision?: string
+  readonly views?: readonly string[]
+  /** The capacity of each site in answers a second, with a `max_utilization` of 1. */
+  readonly capacity?: number
+  /** Sites report their load, in sessions. */
+  readonly isReported?: boolean
+}
+
+/** One service with an endpoint at each site. All clients prefer the sites in this order. */
+export function configurationFor({
+  sites = ['fra', 'iad'],
+  check = TCP,
+  rampMs = 0,
+  manualFailback,
+  revision = 'r1',
+  views = [],
+  capacity,
+  isReported = false,
+}: FixtureSettings = {}): WatchedConfiguration {
+  const targets = sites.map((_, i) => makeProbeTarget(`192.0.2.${i + 1}`, 'ipv4', check))
+  const pools = sites.map((siteName, site) => {
+    const { address } = targets[site]!
+    const id = `web/${siteName}/${address}`
+    const endpoint: Endpoint = {
+      index: site,
+      id,
+      kind: 'ipv4',
+      target: Uint8Array.of(192, 0, 2, site + 1),
+      label: address,
+      weight: 1,
+    }
+    return { site, siteName, endpoints: [endpoint] }
+  })
+  const service: Service = {
+    name: 'web',
+    index: 0,
+    pools,
+    steps: [{ kind: 'failover', tiers: sites.map((_, site) => [site]), trickle: 0 }],
+    answers: 1,
+    minAnswers: 1,
+    missingFamily: 'next_site',
+    panic: 0.5,
+    onAllDown: 'serve_all',
+    ttl: { max: 30, min: 15 },
+    clientMap: -1,
+    ...(capacity === undefined ? {} : { capacity: true }),
+  }
+  const endpoints = pools.map(({ site, endpoints: [endpoint] }) => {
+    const { id } = targets[site]!
+    const rule = allOf([{ check: check.name, target: id }])
+    return {
+      endpoint: endpoint!,
+      service: 0,
+      servedBy: [0],
+      site,
+      targets: [id],
+      rule,
+      ...(manualFailback && { manualFailback }),
+    }
+  })
+  const limitOf = (site: number): Pick<WatchedConfiguration['sites'][number], 'capacity'> => {
+    if (capacity === undefined) return {}
+    const limit = { value: capacity, maxUtilization: 1, unit: isReported ? 'sessions' : 'queries' }
+    if (!isReported) return { capacity: limit }
+    const { id, family } = targets[site]!
+    const field = { in: 'header', name: 'X-Load' } as const
+    const reported = { check: 'tcp', field, combine: 'sum', intervalMs: 1000, targets: [{ id, family }] } as const
+    return { capacity: { ...limit, reported } }
+  }
+  const vantages = views.map((name) => ({ name, areas: [] }))
+  const health = {
+    stores: [],
+    namespace: 'test',
+    vantage: undefined,
+    name: undefined,
+    control: [],
+    rampMs,
+    vantages,
+    views: views.length > 0 ? 'areas' : 'off',
+  } as const
+  return {
+    revision,
+    services: [service],
+    sites: sites.map((name, site) => ({ name, riskGroups: [], ...limitOf(site) })),
+    endpoints,
+    probeTargets: targets,
+    health,
+  }
+}
+
+/** A server with fake check results and a simulated clock. */
+export class TestServer {
+  readonly fleet: Fleet
+  readonly lines: string[] = []
+  readonly turns: Turn[] = []
+  saved: SavedFleet | undefined
+  isCut = false
+  /** How far the time of day is ahead of the other clock. */
+  skewMs = 0
+  /** The load that sites report. */
+  loads: Readonly<Record<string, number>> = {}
+  /** Tells the fleet that a result of its own checks has changed. */
+  turn: () => void = () => undefined
+  /** Check results by address; an address that is missing here was never probed. */
+  readonly sees = new Map<string, Word>()
+  #configuration: WatchedConfiguration
+  readonly #answers = [0, 0]
+  #time = 0
+  #revision = 0
+
+  constructor(
+    name: string,
+    memories: readonly SharedMemory[],
+    {
+      saved,
+      vantage = name,
+      later = (run) => run(),
+      ...settings
+    }: FixtureSettings & Pick<Partial<FleetOptions>, 'saved' | 'later'> & { vantage?: string } = {},
+  ) {
+    this.#configuration = configurationFor(settings)
+    const log = (level: string) => (_: object, message: string) => void this.lines.push(`${level}: ${message}`)
+    this.fleet = new Fleet(
+      {
+        self: { vantage, name },
+        version: '1',
+        startedAt: 1 + name.charCodeAt(0) / 1000,
+        namespace: 'test',
+        stores: memories.map((memory) => new MemoryStore(memory)),
+        startProber: (_, onTurn) => {
+          this.turn = onTurn
+          return this.#prober()
+        },
+        clock: new LivedClock(() => this.#time),
+        timeMs: () => EPOCH + this.#time + this.skewMs,
+        saved,
+        save: async (state) => {
+          this.saved = JSON.parse(JSON.stringify(state)) as SavedFleet
+        },
+        log: { info: log('info'), warn: log('warn'), error: log('error') },
+        counted: () => this.#counted,
+        onTurns: (turns) => this.turns.push(...turns),
+        later,
+      },
+      watchEndpoints(this.#configuration, createTable(this.#configuration)),
+    )
+  }
+
+  /**
+   * Answers clients for a while according to the shares. All of them prefer the first site; a client that it does not keep gets
+   * the next site that takes it.
+   */
+  async answer(perSecond: number, seconds: number): Promise<void> {
+    for (let i = 0; i < seconds; i += 2) {
+      const { keeps, takes } = this.fleet.watched.table.shares
+      const away = ((1 - keeps[0]! / WHOLE) * takes[1]!) / WHOLE
+      this.#answers[0]! += perSecond * 2 * (1 - away)
+      this.#answers[1]! += perSecond * 2 * away
+      await this.pass(2)
+    }
+  }
+
+  /** The share of clients that the first site keeps. */
+  get kept(): number {
+    return this.fleet.watched.table.shares.keeps[0]! / WHOLE
+  }
+
+  get #counted(): CountedAnswers {
+    const [home = 0, away = 0] = this.#answers
+    const { sites } = this.#configuration
+    const [from, to] = [sites[0]!.name, sites[1]!.name]
+    const pools = [
+      { service: 'web', site: from, answers: home },
+      { service: 'web', site: to, answers: away },
+    ]
+    return { pools, moved: [{ from, to, answers: away }] }
+  }
+
+  /** Sets what this server sees from now on, for each site in order: `up`, `down`, or no result. */
+  see(...words: readonly (keyof typeof Word)[]): void {
+    for (const [i, word] of words.entries()) this.sees.set(`192.0.2.${i + 1}`, Word[word])
+    this.#revision++
+    this.fleet.step()
+  }
+
+  reload(settings: FixtureSettings): void {
+    this.#configuration = configurationFor(settings)
+    this.fleet.adopt(watchEndpoints(this.#configuration, createTable(this.#configuration)))
+  }
+
+  /** Advances the time beat by beat. */
+  async pass(seconds: number): Promise<void> {
+    for (let i = 0; i < seconds; i += 2) {
+      this.#time += 2000
+      await this.fleet.beat()
+    }
+  }
+
+  /** The verdicts of all endpoints in a view, such as `up down`. */
+  verdicts(view = 0): string {
+    const { cells, endpoints } = this.fleet.watched.table.health
+    return Array.from({ length: endpoints }, (_, i) => {
+      const cell = cells[view * endpoints + i]!
+      return `${['unknown', 'up', 'down', 'flapping'][cell & 3]}${cell & 4 ? '/drained' : ''}`
+    }).join(' ')
+  }
+
+  #prober(): FleetProber {
+    const isCut = (): boolean => this.isCut
+    const revision = (): number => this.#revision
+    let known: { readonly targets: readonly ProbeTarget[]; readonly positions: ReadonlyMap<string, number> } | undefined
+    const positionOf = (id: string): number => {
+      const targets = this.#configuration.probeTargets
+      if (known?.targets !== targets) known = { targets, positions: new Map(targets.map((one, i) => [one.id, i])) }
+      return known.positions.get(id)!
+    }
+    const wordOf = (id: string): Word | undefined =>
+      this.sees.get(this.#configuration.probeTargets[positionOf(id)]!.address)
+    const detailOf = (id: string): TargetDetail | undefined => {
+      const word = wordOf(id)
+      if (word === undefined) return undefined
+      const site = this.#configuration.sites[positionOf(id)]!
+      const figure = this.loads[site.name]
+      const load = figure === undefined ? { problem: 'no header X-Load' } : { figure }
+      return {
+        isUp: word === Word.up,
+        reason: word === Word.up ? 'connected' : 'connection refused',
+        ...(word === Word.none ? { hasFailed: true } : {}),
+        latencyMs: 5,
+        ...(site.capacity?.reported === undefined ? {} : { load }),
+      }
+    }
+    return {
+      setTargets: () => undefined,
+      get isCut() {
+        return isCut()
+      },
+      get revision() {
+        return revision()
+      },
+      eyes: ({ ids }: TargetList) => Uint8Array.from(ids, (id) => wordOf(id) ?? Word.none),
+      detail: detailOf,
+      memory: () => ({ seenUp: [], control: [], list: '', words: '' }),
+      stats: () => ({}) as ReturnType<FleetProber['stats']>,
+      stop: async () => undefined,
+    }
+  }
+}
+
+/** Several servers with one clock. At each beat they run one after the other. */
+export async function passTogether(seconds: number, ...servers: readonly TestServer[]): Promise<void> {
+  for (let i = 0; i < seconds; i += 2) for (const server of servers) await server.pass(2)
+}
+
+export const EPOCH = 1_700_000_000_000

@@ -1,0 +1,167 @@
+import {
+  explainPush,
+  isStale,
+  isUpWord,
+  judgeRule,
+  leavesOf,
+  type Override,
+  rankOverrides,
+  type TargetDetail,
+  Word,
+} from '@windrose/health'
+import { cellVerdict, DRAINED, type Verdict } from '@windrose/steering'
+import type { Fleet } from '../fleet.ts'
+import { verdictOfWord } from './endpoint-cell.ts'
+import { type WatchedEndpoint, wordOn } from './watched.ts'
+
+/** The state of an endpoint, for people. */
+export interface EndpointReport {
+  readonly id: string
+  /** The verdict that steering uses. */
+  readonly verdict: Verdict
+  /** What the checks say now, before flapping and overrides. */
+  readonly checks: Verdict
+  /** When the verdict of the checks last changed, in epoch milliseconds; undefined if unknown. */
+  readonly since: number | undefined
+  readonly reason: string
+  readonly isDrained: boolean
+  readonly isDegraded: boolean
+  readonly override: Override | undefined
+  readonly cell: number
+  /** The latency of successful probes, from the same source as `reason`. */
+  readonly latencyMs: number | undefined
+  /** The processes that disagree with the common verdict. */
+  readonly disagreeing: readonly Disagreement[]
+  /** What each voting process reports, this server first. */
+  readonly seen: () => readonly Sight[]
+}
+
+export interface Disagreement {
+  readonly vantage: string
+  readonly name: string
+  readonly verdict: Verdict
+  readonly reason: string
+}
+
+/** An endpoint as one process sees it. */
+export interface Sight extends Disagreement {
+  readonly latencyMs: number | undefined
+}
+
+/** Creates a function that reports on endpoints. The data of witnesses is read once for all endpoints. */
+export function createReporter(fleet: Fleet): (endpoint: WatchedEndpoint) => EndpointReport {
+  const { watched, overrides, verdicts, votes, pushes, clock } = fleet
+  const { health } = watched.table
+  const now = clock.now()
+  const overrideOf = rankOverrides(overrides.inForce, clock.timeMs())
+  const voters = fleet.voters().map((voter) => {
+    const details = fleet.details(voter.key)
+    /** Undefined if the newest detail belongs to an earlier result. */
+    const detailOf = (position: number): TargetDetail | undefined => {
+      const detail = details(position)
+      return detail?.isUp === isUpWord(voter.words[position]!) ? detail : undefined
+    }
+    return { ...voter, detailOf }
+  })
+  const words = pushes.overlay(watched, votes.global, now, verdicts)
+
+  const explain = (
+    endpoint: WatchedEndpoint,
+    detailOf: (position: number) => string | undefined,
+    row: Uint8Array,
+  ): string => {
+    const leaves = leavesOf(endpoint.rule).filter(({ observe }) => !observe)
+    if (leaves.length === 0) return (endpoint.rule.kind === 'group' ? endpoint.rule.failure : undefined) ?? 'no checks'
+    const word = wordOn(endpoint, row)
+    const deciding = leaves.find(
+      ({ target }) => judgeRule(endpoint.rule, () => row[endpoint.positions.get(target)!] as Word) === word,
+    )
+    const leaf = deciding ?? leaves[0]!
+    const reason = detailOf(endpoint.positions.get(leaf.target)!) ?? 'no report yet'
+    return leaves.length === 1 ? reason : `${leaf.check}: ${reason}`
+  }
+
+  const findDisagreeing = (endpoint: WatchedEndpoint): readonly Disagreement[] => {
+    const { counting } = endpoint
+    // There may be half a million results. Most agree with the common one and need no closer look.
+    const doubters = voters.filter(({ words: said }) =>
+      counting.some((i) => (said[i]! ^ words[i]!) & 1 && said[i] !== Word.none),
+    )
+    const together = wordOn(endpoint, words)
+    return doubters.flatMap(({ vantage, name, words: said, detailOf }) => {
+      const word = wordOn(endpoint, said)
+      if (word === Word.none || verdictOfWord(word) === verdictOfWord(together)) return []
+      const reason = explain(endpoint, (position) => detailOf(position)?.reason, said)
+      return [{ vantage, name, verdict: verdictOfWord(word), reason }]
+    })
+  }
+
+  const seeAll = (endpoint: WatchedEndpoint): readonly Sight[] =>
+    voters.map(({ vantage, name, words: said, detailOf }) => ({
+      vantage,
+      name,
+      verdict: verdictOfWord(wordOn(endpoint, said)),
+      reason: explain(endpoint, (position) => detailOf(position)?.reason, said),
+      latencyMs: latencyOf(endpoint, detailOf),
+    }))
+
+  return (endpoint) => {
+    const cell = health.cells[endpoint.index]!
+    const memory = verdicts.memoryOf(endpoint.id)
+    const override = overrideOf(endpoint.id)
+    const isForced = override !== undefined && override.action !== 'drain'
+    /** The detail of a target, from a witness that agrees with the common verdict, or from the target itself if it pushes. */
+    const detailAt = (position: number): TargetDetail | undefined => {
+      const { id, check } = watched.targets[position]!
+      const isUp = isUpWord(words[position]!)
+      if (check.type === 'push') {
+        const push = pushes.of(id)
+        return { isUp, reason: explainPush(push, check.ttlMs, now), degraded: push?.status === 'warning' }
+      }
+      const verdict = verdictOfWord(words[position] as Word)
+      const agreeing = voters.filter(({ words: said }) => verdictOfWord(said[position] as Word) === verdict)
+      for (const { detailOf } of agreeing) {
+        const detail = detailOf(position)
+        if (detail !== undefined) return detail
+      }
+      const [first] = agreeing
+      return first && { isUp, reason: `seen by ${first.vantage}/${first.name}` }
+    }
+    const said = verdictOfWord(wordOn(endpoint, words))
+    const reason = explain(endpoint, (position) => detailAt(position)?.reason, words)
+    const isKept = said !== verdictOfWord(memory.verdict) && endpoint.counting.length > 0
+    return {
+      id: endpoint.id,
+      verdict: cellVerdict(cell),
+      checks: verdictOfWord(memory.verdict),
+      since: Number.isFinite(memory.turnedAt) ? clock.timeMs() - (now - memory.turnedAt) : undefined,
+      reason: isForced
+        ? `forced ${override.action} by ${override.author}: ${override.reason}`
+        : isKept
+          ? `${isStale(memory, now) ? 'not confirmed lately' : 'last known verdict'} (now: ${reason})`
+          : reason,
+      isDrained: (cell & DRAINED) !== 0,
+      override,
+      cell,
+      // Computed when needed: when a site fails, only the reasons of its endpoints are.
+      get isDegraded() {
+        return endpoint.counting.some((position) => detailAt(position)?.degraded === true)
+      },
+      get latencyMs() {
+        return latencyOf(endpoint, detailAt)
+      },
+      get disagreeing() {
+        return findDisagreeing(endpoint)
+      },
+      seen: () => seeAll(endpoint),
+    }
+  }
+}
+
+/** The latency of the first target that has one. */
+function latencyOf(
+  { counting }: WatchedEndpoint,
+  detailOf: (position: number) => TargetDetail | undefined,
+): number | undefined {
+  return counting.map((position) => detailOf(position)?.latencyMs).find((ms) => ms !== undefined)
+}

@@ -1,0 +1,6 @@
+import type { Witness } from './peers.ts'
+
+/** A process votes while it is heard and is not cut off. */
+export function isVoting({ isAlive, body }: Witness): boolean {
+  return isAlive && !body.cut
+}

@@ -1,0 +1,151 @@
+import { BEAT_MS, drainAfterFall, type Override, printOverrideTarget, SILENCE_MS } from '@windrose/health'
+import { DISPUTED, DRAINED, failedPools, VERDICT_MASK, Verdict } from '@windrose/steering'
+import type { Log } from '@windrose/system'
+import type { FleetSet } from '../instructions/fleet-set.ts'
+import { isVoting } from './is-voting.ts'
+import type { Witness } from './peers.ts'
+import type { Watched } from './watched.ts'
+
+export interface FailedPool {
+  readonly service: string
+  readonly site: string
+  /** Some place sees one of its dead endpoints up. */
+  readonly isDisputed: boolean
+}
+
+/** What this server knows of the others at one step. */
+export interface FailbackSituation {
+  readonly watched: Watched
+  readonly vantage: string
+  readonly witnesses: readonly Witness[]
+  /** For how many milliseconds a witness has voted without a break. */
+  readonly votingMs: (key: string) => number
+  readonly isCut: boolean
+  /** Whether verdicts or overrides have changed. */
+  readonly isNews: boolean
+  /** Milliseconds of LivedClock. */
+  readonly now: number
+  /** Epoch milliseconds. */
+  readonly timeMs: number
+}
+
+/**
+ * Drains pools with manual failback that fail, until an operator clears the drain.
+ *
+ * If this server hears half of the places or fewer, or one of them sees the pool up, the others may know better. Then its drain
+ * is tentative:
+ *
+ *   withdrawn   when the pool is up, and another server has run all the time without seeing it fall
+ *   adopted     by servers that cannot tell, because they were stopped or cut off meanwhile
+ *   shared      when everybody has been heard for a while, and nobody objects
+ */
+export class ManualFailback {
+  readonly #log: Log
+  readonly #overrides: FleetSet<Override>
+  #failed: ReadonlySet<string> | undefined
+  #steadySince = 0
+  #lastStep = { now: 0, timeMs: Number.NaN }
+
+  constructor(overrides: FleetSet<Override>, log: Log) {
+    this.#overrides = overrides
+    this.#log = log
+  }
+
+  /** For how many milliseconds this server has run without a pause or a cut. */
+  get steadyMs(): number {
+    return Math.round(this.#lastStep.now - this.#steadySince)
+  }
+
+  /** After a new configuration: a pool that is down in it has not fallen just now. */
+  reset(): void {
+    this.#failed = undefined
+  }
+
+  /** Returns whether overrides have changed. */
+  step(situation: FailbackSituation): boolean {
+    const { now, timeMs, isCut, isNews } = situation
+    if (isCut || Math.abs(timeMs - this.#lastStep.timeMs) > SILENCE_MS) this.#steadySince = now
+    this.#lastStep = { now, timeMs }
+    const overrides = this.#overrides
+    const before = overrides.tentative()
+    const fresh = isNews ? this.#drainFallen(situation) : []
+    const shared = fresh.flatMap(({ drain, isDisputed }) => (!isDisputed && hearsMost(situation) ? [drain] : []))
+    const doubtful = fresh.flatMap(({ drain }) => (shared.includes(drain) ? [] : [drain]))
+    const candidates = [...this.#adopted(situation), ...doubtful, ...before.values()]
+    const hearsAll = situation.witnesses.every(({ key }) => situation.votingMs(key) >= SILENCE_MS)
+    const tentative: Override[] = []
+    for (const drain of new Map(candidates.map((one) => [one.id, one])).values()) {
+      if (overrides.set.made.has(drain.id) || overrides.set.cleared.has(drain.id)) continue
+      const pool = printOverrideTarget(drain.target)
+      const objector = this.#findObjector(drain, situation)
+      if (objector === undefined) (hearsAll ? shared : tentative).push(drain)
+      else if (this.#failed?.has(pool) === true) tentative.push(drain)
+      else {
+        const message = `pool ${pool} is back in service: ${objector.vantage}/${objector.name} saw it up all the time`
+        this.#log.info({ event: 'failback_withdrawn', pool }, message)
+      }
+    }
+    // In one change, so that a service with several such pools is decided again only once.
+    const isShared = shared.length > 0 && overrides.merge({ made: shared }, timeMs)
+    if (tentative.length === before.size && tentative.every(({ id }) => before.has(id))) return isShared
+    overrides.setTentative(tentative, timeMs)
+    return true
+  }
+
+  #drainFallen({ watched, isCut, timeMs }: FailbackSituation): readonly { drain: Override; isDisputed: boolean }[] {
+    const failed = findFailedPools(watched)
+    const fallen = [...failed].filter(([name]) => this.#failed?.has(name) === false)
+    this.#failed = new Set(failed.keys())
+    if (isCut) return []
+    return fallen.flatMap(([name, pool]) => {
+      const drain = drainAfterFall(pool, this.#overrides.set, timeMs)
+      if (drain === undefined) return []
+      this.#log.warn({ event: 'failback_waits', pool: name }, `pool ${name} drained: ${drain.reason}`)
+      return [{ drain, isDisputed: pool.isDisputed }]
+    })
+  }
+
+  #adopted(situation: FailbackSituation): readonly Override[] {
+    return situation.witnesses
+      .flatMap(({ kind, key }) => (kind === 'server' ? [...this.#overrides.tentative(key).values()] : []))
+      .filter((drain) => this.steadyMs < situation.timeMs - drain.createdAt)
+      .filter((drain) => this.#findObjector(drain, situation) === undefined)
+  }
+
+  #findObjector({ id, createdAt }: Override, { witnesses, votingMs, timeMs }: FailbackSituation): Witness | undefined {
+    return witnesses.find(({ kind, key, body }) => {
+      // Its parts arrive after its beat, and it may see the fall a moment later than this server.
+      const isKnown = kind === 'server' && Math.min(votingMs(key), timeMs - createdAt) >= 2 * BEAT_MS
+      if (!isKnown || (body.steady ?? 0) < timeMs - createdAt + BEAT_MS) return false
+      return !this.#overrides.tentative(key).has(id) && !this.#overrides.at(key).made.has(id)
+    })
+  }
+}
+
+/** Whether more than half of all known places vote. */
+function hearsMost({ vantage, witnesses }: FailbackSituation): boolean {
+  const count = (some: readonly Witness[]): number => new Set([vantage, ...some.map((one) => one.vantage)]).size
+  return 2 * count(witnesses.filter(isVoting)) > count(witnesses)
+}
+
+/**
+ * Finds the pools with `failback: manual` that have failed, by `service/site`. Drains are ignored: a pool that is still down when
+ * its drain is cleared has not failed again.
+ */
+function findFailedPools({ configuration, table }: Watched): ReadonlyMap<string, FailedPool> {
+  const services = new Set(configuration.endpoints.flatMap((one) => (one.manualFailback ? [one.service] : [])))
+  if (services.size === 0) return new Map()
+  const health = { ...table.health, cells: table.health.cells.map((cell) => cell & ~DRAINED) }
+  return new Map(
+    [...services].flatMap((index) => {
+      const service = configuration.services[index]!
+      return [...failedPools(service, health)].map((position): [string, FailedPool] => {
+        const { siteName: site, endpoints } = service.pools[position]!
+        const isDisputed = endpoints.some(
+          ({ index }) => (health.cells[index]! & (VERDICT_MASK | DISPUTED)) === (Verdict.down | DISPUTED),
+        )
+        return [`${service.name}/${site}`, { service: service.name, site, isDisputed }]
+      })
+    }),
+  )
+}

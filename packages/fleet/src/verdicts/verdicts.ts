@@ -1,0 +1,265 @@
+import {
+  detectionMs,
+  type EndpointMemory,
+  isStale,
+  isUpWord,
+  loadMemory,
+  matchOverrides,
+  NO_MEMORY,
+  rankOverrides,
+  remember,
+  type SavedMemory,
+  SILENCE_MS,
+  saveMemory,
+  type TargetList,
+  Word,
+} from '@windrose/health'
+import type { HealthTable, Verdict } from '@windrose/steering'
+import { maxOf, minOf } from '@windrose/system'
+import { FirstFailures } from '../incidents/first-failures.ts'
+import type { Situation } from '../problems/situation.ts'
+import { watchPlannedChanges, writeEndpoint } from '../table/write-table.ts'
+import { findFormerIds } from './former-ids.ts'
+import { type Watched, type WatchedEndpoint, wordOn } from './watched.ts'
+
+/** A change of an endpoint's global verdict. */
+export interface Turn {
+  readonly endpoint: WatchedEndpoint
+  readonly from: Verdict
+  readonly to: Verdict
+}
+
+/** What is remembered, by view (the name of the global one is empty) and endpoint id. */
+export type SavedVerdicts = Readonly<Record<string, Readonly<Record<string, SavedMemory>>>>
+
+/**
+ * Turns check results into verdicts and writes them into the table. The memory of an endpoint is kept by its id, so it survives
+ * changes of checks, reloads and restarts.
+ */
+export class Verdicts {
+  readonly failures: FirstFailures = new FirstFailures()
+  readonly #memories = new Map<string, Map<string, EndpointMemory>>()
+  #before: Situation | undefined
+  /** Endpoints whose verdict can change with time alone. */
+  #restless: ReadonlySet<WatchedEndpoint> = new Set()
+  /** The ids of endpoints on which nobody has voted for too long, by index. */
+  readonly #stale = new Map<number, string>()
+  /** When the endpoints that have lost their votes lately become stale. */
+  #nextStaleAt = Number.NEGATIVE_INFINITY
+
+  constructor(saved: SavedVerdicts, now: number) {
+    for (const [view, endpoints] of Object.entries(saved)) {
+      const memories = Object.entries(endpoints).map(([id, one]) => [id, loadMemory(one, now)] as const)
+      this.#memories.set(view, new Map(memories))
+    }
+  }
+
+  /**
+   * Updates the endpoints that may have changed since the last step. After `reset` it fills the whole table and returns no turns.
+   * Adds the services whose answers may have changed to `moved`.
+   */
+  step(watched: Watched, situation: Situation, moved: Set<number>): readonly Turn[] {
+    this.failures.see(watched.list, situation.words[0]!, situation)
+    const { cells } = watched.table.health
+    const isFirst = this.#before === undefined
+    const turns: Turn[] = []
+    const restless = new Set<WatchedEndpoint>()
+    const overrideOf = rankOverrides(situation.overrides, situation.timeMs)
+    const plannedOf = matchOverrides(situation.planned)
+    for (const endpoint of this.#due(watched, situation)) {
+      const from = (cells[endpoint.index]! & VERDICT_BITS) as Verdict
+      const memories = this.#learn(endpoint, watched, situation)
+      const overrides = { override: overrideOf(endpoint.id), planned: plannedOf(endpoint.id) }
+      const written = writeEndpoint(watched, endpoint, situation, { memories, failures: this.failures, ...overrides })
+      const hasNoVote = isStale(memories[0]!, situation.now) && wordOn(endpoint, situation.words[0]!) === Word.none
+      if (hasNoVote) this.#stale.set(endpoint.index, endpoint.id)
+      else this.#stale.delete(endpoint.index)
+      if (written.isNew)
+        for (const service of watched.configuration.endpoints[endpoint.index]!.servedBy) moved.add(service)
+      if (written.isRestless) restless.add(endpoint)
+      const to = (cells[endpoint.index]! & VERDICT_BITS) as Verdict
+      if (from !== to) turns.push({ endpoint, from, to })
+    }
+    watchPlannedChanges(watched, situation.timeMs, moved)
+    this.#before = situation
+    this.#restless = restless
+    return isFirst ? [] : turns
+  }
+
+  /**
+   * Prepares for another configuration, whose table the next step fills from memory. Removed endpoints may come back, so they are
+   * remembered, but only a limited number of them: in some networks addresses change every minute. If an address only has another
+   * service or site than `before`, because one of these was renamed, its verdicts stay.
+   */
+  reset({ endpoints }: Watched, before: Watched): void {
+    this.#before = undefined
+    this.#stale.clear()
+    this.#followRenamed(endpoints, before.endpoints)
+    this.#forgetGone(endpoints)
+  }
+
+  #forgetGone(endpoints: readonly WatchedEndpoint[]): void {
+    for (const memories of this.#memories.values()) {
+      if (memories.size <= 2 * endpoints.length + GONE_MOST) continue
+      const ids = new Set(endpoints.map(({ id }) => id))
+      for (const id of memories.keys()) if (!ids.has(id)) memories.delete(id)
+    }
+  }
+
+  #followRenamed(endpoints: readonly WatchedEndpoint[], before: readonly WatchedEndpoint[]): void {
+    const former = findFormerIds(
+      endpoints.map(({ id }) => id),
+      before.map(({ id }) => id),
+    )
+    for (const memories of this.#memories.values()) {
+      for (const [id, formerId] of former) {
+        const memory = memories.get(formerId)
+        if (memory !== undefined && !memories.has(id)) memories.set(id, memory)
+      }
+    }
+  }
+
+  /** Switches to other endpoints of the same configuration in the `rows`. When this returns, new rows are filled. */
+  follow(watched: Watched, before: Watched, rows: readonly number[], moved: Set<number>): void {
+    if (this.#before === undefined) return
+    const changed = rows.flatMap((row) => {
+      const endpoint = watched.endpoints[row]
+      return endpoint === undefined || endpoint.id === before.endpoints[row]?.id ? [] : [endpoint]
+    })
+    const restless = [...this.#restless].flatMap(({ index, id }) => {
+      const endpoint = watched.endpoints[index]
+      return endpoint?.id === id ? [endpoint] : []
+    })
+    this.#restless = new Set([...restless, ...changed])
+    const words = this.#before.words.map((row) => placeWords(row, before.list, watched.list))
+    const seenUp = placeWords(this.#before.seenUp, before.list, watched.list)
+    this.#before = { ...this.#before, words, seenUp, hasFailed: () => false }
+    this.step(watched, this.#before, moved)
+    // The rule of an alias changes with its addresses. The next step reports the turn, if there is one.
+    const ruled = rows.flatMap((row) =>
+      watched.endpoints[row]?.rule === before.endpoints[row]?.rule ? [] : (watched.endpoints[row] ?? []),
+    )
+    this.#restless = new Set([...this.#restless, ...ruled])
+    this.#forgetGone(watched.endpoints)
+  }
+
+  /** Writes the verdicts of the checks on some endpoints into another table, without overrides. */
+  writeChecked(watched: Watched, indexes: Iterable<number>, health: HealthTable): void {
+    if (this.#before === undefined) return
+    const other = { ...watched, table: { ...watched.table, health } }
+    const plannedOf = matchOverrides(this.#before.planned)
+    for (const index of indexes) {
+      const endpoint = watched.endpoints[index]!
+      const facts = { memories: this.#recall(endpoint.id, watched), failures: this.failures, override: undefined }
+      writeEndpoint(other, endpoint, this.#before, { ...facts, planned: plannedOf(endpoint.id) })
+    }
+  }
+
+  /** Whether the table can change with time alone. */
+  get isRestless(): boolean {
+    return this.#restless.size > 0
+  }
+
+  /** The endpoints on which nobody has voted for too long. */
+  stale({ endpoints }: Watched): readonly WatchedEndpoint[] {
+    return [...this.#stale].flatMap(([index, id]) => (endpoints[index]?.id === id ? [endpoints[index]] : []))
+  }
+
+  /** The memory of the global verdict. */
+  memoryOf(id: string): EndpointMemory {
+    return this.#memories.get(GLOBAL)?.get(id) ?? NO_MEMORY
+  }
+
+  /** Returns what to remember, after steps of about a millisecond: the verdicts may change between two of them. */
+  *save(now: number): Generator<void, SavedVerdicts> {
+    const views: [string, SavedVerdicts[string]][] = []
+    for (const [view, memories] of this.#memories) {
+      const saved: Record<string, SavedMemory> = {}
+      let count = 0
+      for (const [id, memory] of memories) {
+        saved[id] = saveMemory(memory, now)
+        if (++count % STEP_ENDPOINTS === 0) yield
+      }
+      views.push([view, saved])
+    }
+    return Object.fromEntries(views)
+  }
+
+  #due({ endpoints, endpointsOf }: Watched, situation: Situation): Iterable<WatchedEndpoint> {
+    const before = this.#before
+    const isOther =
+      before === undefined ||
+      before.isCut !== situation.isCut ||
+      before.isBlind !== situation.isBlind ||
+      before.overrides !== situation.overrides ||
+      before.isStarting !== situation.isStarting
+    if (isOther) return endpoints
+    const due = new Set(this.#restless)
+    const rows = [...before.words, before.seenUp]
+    for (const [row, words] of [...situation.words, situation.seenUp].entries()) {
+      const known = rows[row]!
+      for (let i = 0; i < words.length && known !== words; i++) {
+        if (words[i] !== known[i]) for (const endpoint of endpointsOf[i]!) due.add(endpoint)
+      }
+    }
+    return due
+  }
+
+  #recall(id: string, { table }: Watched): readonly EndpointMemory[] {
+    return [GLOBAL, ...table.health.vantages].map((view) => this.#memories.get(view)?.get(id) ?? NO_MEMORY)
+  }
+
+  #learn(
+    endpoint: WatchedEndpoint,
+    watched: Watched,
+    { words, seenUp, isCut, isBlind, isStarting, now }: Situation,
+  ): readonly EndpointMemory[] {
+    const memories = this.#recall(endpoint.id, watched)
+    // A server that is cut off and sees nothing learns nothing, not even that votes are missing.
+    if (isCut && isBlind) return memories
+    return memories.map((memory, view) => {
+      const word = wordOn(endpoint, words[view]!)
+      if (isCut && word !== Word.none) return memory
+      // Those who were not heard yet may outvote what the first ones say.
+      const isTurn = word !== Word.none && memory.verdict !== Word.none && isUpWord(word) !== isUpWord(memory.verdict)
+      if (isStarting && isTurn && isUpWord(wordOn(endpoint, seenUp))) return memory
+      const learnt = remember(memory, word, now, () => this.#staleAt(endpoint, watched, now))
+      if (learnt === memory) return memory
+      const name = view === 0 ? GLOBAL : watched.table.health.vantages[view - 1]!
+      const known = this.#memories.get(name) ?? new Map<string, EndpointMemory>()
+      this.#memories.set(name, known.set(endpoint.id, learnt))
+      return learnt
+    })
+  }
+
+  /**
+   * When the verdict of an endpoint without a vote becomes stale. After a start, a reload or a cut, a vote takes a whole check. A
+   * vote that has just ended took long to do so: a witness must be silent, or fail to run the check `fall` times.
+   */
+  #staleAt(endpoint: WatchedEndpoint, { targets }: Watched, now: number): number {
+    const checks = endpoint.counting.map((i) => targets[i]!.check).filter(({ type }) => type !== 'push')
+    // A push that does not come takes its endpoint down.
+    if (checks.length === 0) return Number.POSITIVE_INFINITY
+    const before = this.#before
+    if (before === undefined || (before.isCut && before.isBlind) || wordOn(endpoint, before.words[0]!) === Word.none) {
+      return now + SILENCE_MS + maxOf(checks.map((check) => (check.initialDelayMs ?? 0) + detectionMs(check)))
+    }
+    const at = now + minOf(checks.map((check) => Math.min(detectionMs(check), check.timeoutMs + SILENCE_MS)))
+    // One cause ends the votes on many endpoints one after the other. They become stale together, or the last would get all clients.
+    if (this.#nextStaleAt <= now || at < this.#nextStaleAt) this.#nextStaleAt = at
+    return this.#nextStaleAt
+  }
+}
+
+/** Reorders results from one target list to another. */
+function placeWords(words: Uint8Array, { ids, hash }: TargetList, to: TargetList): Uint8Array {
+  if (hash === to.hash) return words
+  const byId = new Map(ids.map((id, i) => [id, words[i]!]))
+  return Uint8Array.from(to.ids, (id) => byId.get(id) ?? Word.none)
+}
+
+const GLOBAL = ''
+const STEP_ENDPOINTS = 1000
+/** The number of removed endpoints that are still remembered. */
+const GONE_MOST = 1000
+const VERDICT_BITS = 0b11

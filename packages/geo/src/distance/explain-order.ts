@@ -1,0 +1,51 @@
+import type { Address } from '@windrose/ip'
+import { placeClient } from '../learnt/place-client.ts'
+import { estimateRoundTrips } from '../learnt/round-trips.ts'
+import { learntAt, type MapSpec } from '../map-spec.ts'
+import type { Located } from '../places/locate.ts'
+import type { Route } from './cable-routes.ts'
+import { Distances } from './distances.ts'
+import { SiteOrder } from './site-order.ts'
+
+export interface ExplainedOrder {
+  /** For the sites of the client's class, in its order. */
+  readonly routes: readonly (Route & { readonly site: number })[]
+  /** Set if learnt round trips have put another site first than distance would. */
+  readonly learnt?: {
+    readonly group: string
+    readonly site: number
+    readonly nearest: number
+    readonly fasterMs: number
+    readonly votes: number
+  }
+}
+
+/** Why a client that the databases have placed has this order of `sites`. `now` is in epoch milliseconds. */
+export function explainOrder(
+  spec: MapSpec,
+  sites: readonly number[],
+  client: { readonly address: Address; readonly located: readonly Located[] },
+  now: number,
+): ExplainedOrder {
+  const placed = placeClient(client.address, client.located)
+  const [first] = sites
+  if (placed === undefined || first === undefined) return { routes: [] }
+  const indexes = spec.sites.map(({ index }) => index)
+  const all = new Distances(spec.sites, spec.isAlongCables === true).routes(placed.at)
+  const routes = sites.map((site) => ({ site, ...all[indexes.indexOf(site)]! }))
+  const groups = placed.groups.flatMap((group) => {
+    const corrections = learntAt(spec, now)?.groups.get(group)
+    return corrections === undefined ? [] : [{ group, corrections }]
+  })
+  const [nearest = first] = new SiteOrder(spec.sites, 1, undefined, spec.isAlongCables).nearest(placed.at)
+  const deciding = groups.findLast(({ corrections }) => corrections.has(first) || corrections.has(nearest))
+  if (nearest === first || deciding === undefined) return { routes }
+  const ms = estimateRoundTrips(
+    indexes,
+    all.map(({ km }) => km),
+    groups.map(({ corrections }) => corrections),
+  )
+  const fasterMs = ms[indexes.indexOf(nearest)]! - ms[indexes.indexOf(first)]!
+  const { votes } = deciding.corrections.get(first) ?? deciding.corrections.get(nearest)!
+  return { routes, learnt: { group: deciding.group, site: first, nearest, fasterMs, votes } }
+}

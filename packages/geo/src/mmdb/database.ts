@@ -1,0 +1,163 @@
+import { readFileSync, statSync } from 'node:fs'
+import { type Address, isSpecialPurpose, printAddress } from '@windrose/ip'
+import { composeGeofeed, placeRows } from '../geofeed/compose-geofeed.ts'
+import { type NetworkRow, readNetworkTable, type TableProblem } from '../geofeed/network-table.ts'
+import { type Place, readPlace } from '../places/place.ts'
+import { defaultDatabase } from './default-database.ts'
+import { type Metadata, Reader } from './maxmind-reader.ts'
+import { sampleRecords } from './sample-records.ts'
+import { recogniseSchema, type Schema } from './schema.ts'
+import { dataStart, type SearchTree } from './search-tree.ts'
+
+/** An MMDB file or a geofeed that was read into memory and found usable. */
+export interface Database {
+  readonly path: string
+  readonly tree: SearchTree
+  readonly schema: Schema
+  readonly metadata: Metadata
+  /** The library's reader on the same octets: decodes whole records to show them to people. */
+  readonly reader: Reader
+  /** Only for a geofeed: what is wrong with its lines. */
+  readonly feedProblems?: readonly TableProblem[]
+  /** Only for a geofeed: its networks that are not public. Client maps take no place for them from a database. */
+  readonly privateRows?: readonly NetworkRow[]
+}
+
+/** Why a file is unusable, in one line: the problem, the file, the reason, and what to do. */
+export interface DatabaseProblem {
+  readonly problem: string
+}
+
+/** Number of records that are read to learn which fields a database has. */
+const SAMPLES = 256
+
+/**
+ * Opens a database: reads the whole file, checks that it is an undamaged MMDB, and recognises its schema. A geofeed, or a
+ * CSV file of networks with places, is converted to an MMDB in memory.
+ *
+ * The octets are a copy, so the file may be replaced while they are in use. Files for only one address family are allowed: see
+ * `missingFamilies`.
+ *
+ * With `keep`, for a file that does not change, this thread opens it only once.
+ */
+export function openDatabase(
+  path: string,
+  { keep = false }: { readonly keep?: boolean } = {},
+): Database | DatabaseProblem {
+  const known = kept.get(path)
+  if (known !== undefined) return known
+  let octets: Buffer
+  let changedAt: number
+  try {
+    const found = statSync(path)
+    // Reading a pipe or a device might never end.
+    if (!found.isFile() && !found.isDirectory()) return { problem: `geo database ${path}: not a regular file` }
+    octets = readFileSync(path)
+    changedAt = found.mtimeMs
+  } catch (error) {
+    return { problem: `geo database ${path}: ${readProblem(error)}` }
+  }
+  const opened = openGeofeed(path, octets, changedAt) ?? openDatabaseOctets(path, octets)
+  if (keep && !('problem' in opened)) kept.set(path, opened)
+  return opened
+}
+
+const kept = new Map<string, Database>()
+
+/** Undefined if the octets are not a table of networks. `changedAt` is in epoch milliseconds. */
+function openGeofeed(path: string, octets: Buffer, changedAt: number): Database | DatabaseProblem | undefined {
+  const rows = readNetworkTable(octets)
+  if (rows === undefined) return undefined
+  const refuse = ({ line, problem }: TableProblem): DatabaseProblem => ({
+    problem: `geo database ${path}:${line}: ${problem}`,
+  })
+  if (!Array.isArray(rows)) return refuse(rows)
+  const places = placeRows(rows, placeInIncluded)
+  if (places.placed.length === 0) {
+    const problem = 'no network has a place; expected lines such as 192.0.2.0/24,US,US-CA,San Jose'
+    return refuse(places.problems[0] ?? { line: 1, problem })
+  }
+  const feed = composeGeofeed(places, Math.floor(changedAt / 1000))
+  const database = openDatabaseOctets(path, Buffer.from(feed.octets), feed.records)
+  if ('problem' in database) return database
+  const lines = new Set(places.placed.filter(({ prefix }) => isSpecialPurpose(prefix.address)).map(({ line }) => line))
+  return { ...database, feedProblems: places.problems, privateRows: rows.filter(({ line }) => lines.has(line)) }
+}
+
+/** The place of an address in the included database. */
+export function placeInIncluded(address: Address): Place | undefined {
+  includedPath ??= defaultDatabase()
+  const database = openDatabase(includedPath, { keep: true })
+  if ('problem' in database) return undefined
+  const [record] = database.reader.getWithPrefixLength(printAddress(address))
+  return record === null ? undefined : readPlace(database.schema, record)
+}
+
+let includedPath: string | undefined
+
+/** Opens an MMDB from octets in memory; `path` is only its name in messages. `records` replaces a sample of its records. */
+export function openDatabaseOctets(
+  path: string,
+  octets: Buffer,
+  records?: readonly unknown[],
+): Database | DatabaseProblem {
+  const refuse = (why: string): DatabaseProblem => ({ problem: `geo database ${path}: ${why}` })
+  if (octets.length === 0) return refuse('the file is empty; download it again')
+  if (octets[0] === 0x1f && octets[1] === 0x8b) return refuse('the file is compressed; unpack it with gunzip first')
+  if (octets.lastIndexOf(METADATA_MARKER) < 0) {
+    return refuse('not an MMDB file, or cut off before its end; download it again in the .mmdb format')
+  }
+  let reader: Reader
+  try {
+    reader = new Reader(octets)
+  } catch (error) {
+    return refuse(`the metadata is damaged (${oneLine(error)}); download the file again`)
+  }
+  const { metadata } = reader
+  const tree: SearchTree = {
+    octets,
+    nodeCount: metadata.nodeCount,
+    recordSize: metadata.recordSize,
+    ipVersion: metadata.ipVersion,
+  }
+  if (metadata.binaryFormatMajorVersion !== 2) {
+    return refuse(`MMDB format ${metadata.binaryFormatMajorVersion} is not known; use a file of format 2`)
+  }
+  if (!(tree.nodeCount > 0) || (tree.ipVersion !== 4 && tree.ipVersion !== 6)) {
+    return refuse('the metadata is damaged (node count or IP version); download the file again')
+  }
+  if (dataStart(tree) > octets.lastIndexOf(METADATA_MARKER) || !hasSeparator(tree)) {
+    return refuse('the file is shorter than its metadata says, or damaged; download it again')
+  }
+  try {
+    const schema = recogniseSchema(metadata.databaseType, records ?? sampleRecords(tree, reader, SAMPLES))
+    return 'problem' in schema ? refuse(schema.problem) : { path, tree, schema, metadata, reader }
+  } catch (error) {
+    return refuse(`the data is damaged (${oneLine(error)}); download the file again`)
+  }
+}
+
+const METADATA_MARKER: Buffer = Buffer.from('\xab\xcd\xefMaxMind.com', 'latin1')
+
+/** The tree is followed by zero octets. If they are missing, the tree does not have the length that the metadata says. */
+function hasSeparator(tree: SearchTree): boolean {
+  const end = dataStart(tree)
+  return tree.octets.subarray(end - 16, end).every((octet) => octet === 0)
+}
+
+function readProblem(error: unknown): string {
+  switch ((error as NodeJS.ErrnoException).code) {
+    case 'ENOENT':
+      return 'no such file; check the path under geo.databases'
+    case 'EISDIR':
+      return 'this is a directory; name the .mmdb file in it'
+    case 'EACCES':
+      return 'not readable; give the user that windrose runs as the right to read it'
+    default:
+      return oneLine(error)
+  }
+}
+
+function oneLine(error: unknown): string {
+  return (error instanceof Error ? error.message : String(error)).split('\n')[0]!
+}

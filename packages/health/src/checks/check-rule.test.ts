@@ -1,0 +1,72 @@
+import fc from 'fast-check'
+import { isUpWord, Word } from '../target-state.ts'
+import { allOf, type CheckGroup, type CheckLeaf, type CheckRule, judgeRule, leavesOf } from './check-rule.ts'
+
+const WORDS = { U: Word.up, D: Word.down, F: Word.failing, '?': Word.none } as const
+type Letter = keyof typeof WORDS
+
+const leaf = (check: string, change: Partial<CheckLeaf> = {}): CheckLeaf => {
+  return { kind: 'check', check, target: check, critical: false, observe: false, ...change }
+}
+const group = (word: CheckGroup['word'], least: number, ...of: CheckRule[]): CheckGroup => {
+  return { kind: 'group', word, least, of }
+}
+const all = (...of: CheckRule[]) => group('all', of.length, ...of)
+const any = (...of: CheckRule[]) => group('any', 1, ...of)
+const [a, b, c] = [leaf('a'), leaf('b'), leaf('c')]
+
+/** `UD?`: the states of the checks a, b, c. */
+function judge(rule: CheckRule, letters: string): Letter {
+  const word = judgeRule(rule, ({ check }) => WORDS[letters['abc'.indexOf(check)] as Letter])
+  return (Object.keys(WORDS) as Letter[]).find((letter) => WORDS[letter] === word)!
+}
+
+test.each<[string, CheckRule, string, Letter]>([
+  ['all of them are up when each is', all(a, b), 'UU', 'U'],
+  ['one that is down takes all down', all(a, b, c), 'U?D', 'D'],
+  ['one that is unknown leaves all unknown', all(a, b), 'U?', '?'],
+  ['one that begins to fail may take all down', all(a, b), 'UF', 'F'],
+  ['any is up when one is', any(a, b), 'DU', 'U'],
+  ['any does not fail while another is steady', any(a, b), 'FU', 'U'],
+  ['any with an unknown one is not down yet', any(a, b), 'D?', '?'],
+  ['any is down when all checks are down', any(a, b), 'DD', 'D'],
+  ['two of three are up with two', group('at_least', 2, a, b, c), 'UUD', 'U'],
+  ['two of three are down with two', group('at_least', 2, a, b, c), 'DUD', 'D'],
+  ['two of three are unknown with one of each', group('at_least', 2, a, b, c), 'DU?', '?'],
+  ['a group counts as one', all(a, any(b, c)), 'UDU', 'U'],
+  ['a critical check takes down what the others hold up', any(leaf('a', { critical: true }), b), 'DU', 'D'],
+  ['while a critical check is unknown the endpoint is not up', any(leaf('a', { critical: true }), b), '?U', '?'],
+  ['an observed check never counts', all(leaf('a', { observe: true }), b), 'DU', 'U'],
+  ['an endpoint without counted checks is up', all(leaf('a', { observe: true })), 'D', 'U'],
+])('%s', (_, rule, letters, expected) => {
+  expect(judge(rule, letters)).toBe(expected)
+})
+
+test('a check that improves never makes the endpoint worse', () => {
+  const ranks: Letter[] = ['D', '?', 'F', 'U']
+  const leaves = fc.constantFrom(a, b, c, leaf('a', { critical: true }), leaf('b', { observe: true }))
+  const rules = fc
+    .tuple(
+      fc.constantFrom('all', 'any', 'at_least'),
+      fc.integer({ min: 1, max: 3 }),
+      fc.array(leaves, { minLength: 1 }),
+    )
+    .map(([word, least, of]) => group(word as CheckGroup['word'], word === 'any' ? 1 : least, ...of))
+  const letter = fc.constantFrom(...ranks)
+  fc.assert(
+    fc.property(rules, fc.tuple(letter, letter, letter), fc.nat(2), (rule, letters, at) => {
+      const better = letters.map((one, i) => (i === at ? ranks[Math.min(3, ranks.indexOf(one) + 1)]! : one))
+      const [before, after] = [judge(rule, letters.join('')), judge(rule, better.join(''))]
+      expect(ranks.indexOf(after)).toBeGreaterThanOrEqual(ranks.indexOf(before))
+    }),
+  )
+})
+
+test('a plain list is a rule in which all must be up, and its checks are listed in the order of the file', () => {
+  const rule = allOf([
+    { check: 'http', target: '1' },
+    { check: 'tcp', target: '2' },
+  ])
+  expect(leavesOf(rule).map(({ check }) => check)).toEqual(['http', 'tcp'])
+  expect(isUpWord(judgeRule(rule, ({ target }) => (target === '1' ? Word.up : Word.down)))).toBe(false)
+})

@@ -1,0 +1,18 @@
+import type { LoadFigure } from '../checks/load-figure.ts'
+
+/** The result of one probe. */
+export interface ProbeResult {
+  /**
+   * `inconclusive` is a problem of the agent itself, such as no free file descriptor or an unreadable CA file. It says nothing
+   * about the target and never changes a verdict.
+   */
+  readonly outcome: 'success' | 'failure' | 'inconclusive'
+  /** For people: `status 200`, `connection refused`. Must not contain numbers that differ from probe to probe. */
+  readonly reason: string
+  /** The target works but needs attention, for example because its certificate expires soon. */
+  readonly degraded: boolean
+  /** From the start of the probe to its end. */
+  readonly durationMs: number
+  /** The target's load, if the check reads it and the probe succeeded. */
+  readonly load?: LoadFigure
+}

@@ -1,0 +1,49 @@
+import { createHash } from 'node:crypto'
+import type { Endpoint } from '@windrose/steering'
+import type { Check } from '../checks/check.ts'
+
+/** One address and one check. Services that use the same address and check share the probe and its verdict. */
+export interface ProbeTarget {
+  /** 32 hexadecimal digits. The same on every agent and server for the same address and check. */
+  readonly id: string
+  /** An IP address in canonical form, or a host name if `family` is `name`. */
+  readonly address: string
+  readonly family: Endpoint['kind']
+  readonly check: Check
+  /**
+   * The IP address to connect to instead: a `check_address`, or one address of an alias. Host headers and certificates still use
+   * `address`.
+   */
+  readonly connectTo?: string
+}
+
+/**
+ * Makes a target and its id: the first 16 octets of the SHA-256 of address and check. The id does not cover the check's name, its
+ * `withoutData` or its limits on the agent's resources, so that a check keeps its verdicts when these change. A push check is known by its name
+ * alone: endpoints push to that name, whatever its `ttl`.
+ */
+export function makeProbeTarget(
+  address: string,
+  family: Endpoint['kind'],
+  check: Check,
+  connectTo?: string,
+): ProbeTarget {
+  const { name, maxConcurrent: _most, maxRate: _rate, withoutData: _rank, ...definition } = check
+  const via = connectTo === undefined || check.type === 'push' ? {} : { connectTo }
+  const id = createHash('sha256')
+    .update(
+      canonicalText([family, address, check.type === 'push' ? { type: check.type, name } : { ...definition, ...via }]),
+    )
+    .digest('hex')
+    .slice(0, 32)
+  return { id, address, family, check, ...via }
+}
+
+/** JSON with sorted keys, so that equal values give equal texts. */
+function canonicalText(value: unknown): string {
+  return JSON.stringify(value, (_key, part: unknown) =>
+    typeof part === 'object' && part !== null && !Array.isArray(part)
+      ? Object.fromEntries(Object.entries(part).sort(([a], [b]) => (a < b ? -1 : 1)))
+      : part,
+  )
+}

@@ -1,0 +1,100 @@
+import type { LoadFigure } from '../checks/load-figure.ts'
+import { printableText } from '../printable-text.ts'
+
+/** What a witness knows about a target besides its state: for people, for the `latency` policy and for capacity. */
+export interface TargetDetail {
+  /** Whether the detail belongs to the state "up": details arrive later than states. */
+  readonly isUp: boolean
+  /** The reason of the latest result that agrees with the state: `status 200`. */
+  readonly reason: string
+  /** The state is unknown, and the latest probe failed; it was not just inconclusive. This is not sent to other processes. */
+  readonly hasFailed?: true
+  /** The state is unknown, because the check cannot run. This is not sent to other processes. */
+  readonly isBlind?: true
+  /** The target is up but needs attention, for example because its certificate expires soon. */
+  readonly degraded?: boolean
+  /** Smoothed duration of successful probes. */
+  readonly latencyMs?: number
+  /** The target's load, if the check reads it. */
+  readonly load?: LoadFigure
+}
+
+/**
+ * The details of one target list as JSON. Most targets have the same reason, so each reason is stored once, with the positions of
+ * its targets.
+ */
+export interface PackedDetails {
+  /** The reason, the state it belongs to, and the positions of its targets in the list. */
+  readonly reasons: readonly (readonly [reason: string, state: UpState, positions: readonly number[]])[]
+  /** Milliseconds by position; 0 if unknown. */
+  readonly latency: readonly number[]
+  readonly loads: readonly (readonly [position: number, load: LoadFigure])[]
+}
+
+/** 0: not up, 1: up, 2: degraded. */
+type UpState = 0 | 1 | 2
+
+export function packDetails(details: readonly (TargetDetail | undefined)[]): PackedDetails {
+  const reasons = new Map<string, [string, UpState, number[]]>()
+  const loads: [number, LoadFigure][] = []
+  const latency = details.map((detail, position) => {
+    if (detail === undefined) return 0
+    const { isUp, reason, degraded = false, latencyMs = 0, load } = detail
+    const state = isUp ? (degraded ? 2 : 1) : 0
+    const key = `${state} ${reason}`
+    const known = reasons.get(key)
+    if (known === undefined) reasons.set(key, [reason, state, [position]])
+    else known[2].push(position)
+    if (load !== undefined) loads.push([position, load])
+    return latencyMs < 10 ? Math.round(latencyMs * 10) / 10 : Math.round(latencyMs)
+  })
+  return { reasons: [...reasons.values()], latency, loads }
+}
+
+/**
+ * Reads packed details from another process, and returns a function that finds the detail of a target by its position. Ignores
+ * malformed parts.
+ */
+export function readDetails(packed: unknown, count: number): DetailLookup {
+  const { reasons, latency, loads } = (packed ?? {}) as Readonly<Record<string, unknown>>
+  const said: Pick<TargetDetail, 'isUp' | 'reason' | 'degraded'>[] = []
+  const reasonOf = new Uint32Array(count)
+  for (const [reason, state, positions] of listOf(reasons).map(listOf)) {
+    if (typeof reason !== 'string') continue
+    const isUp = state === 1 || state === 2
+    said.push({ isUp, reason: printableText(reason, REASON_MOST), ...(state === 2 ? { degraded: true } : {}) })
+    for (const position of listOf(positions)) if (typeof position === 'number') reasonOf[position] = said.length
+  }
+  const latencies = listOf(latency)
+  const loadOf = new Map(listOf(loads).map((one) => [listOf(one)[0], readLoad(listOf(one)[1])]))
+  return (position) => {
+    const known = said[(reasonOf[position] ?? 0) - 1]
+    if (known === undefined) return undefined
+    const latencyMs = latencies[position]
+    const load = loadOf.get(position)
+    return {
+      ...known,
+      ...(isFigure(latencyMs) && latencyMs > 0 ? { latencyMs } : {}),
+      ...(load === undefined ? {} : { load }),
+    }
+  }
+}
+
+function readLoad(value: unknown): LoadFigure | undefined {
+  const { figure, problem } = (value ?? {}) as Readonly<Record<string, unknown>>
+  if (isFigure(figure)) return { figure }
+  return typeof problem === 'string' ? { problem: printableText(problem, REASON_MOST) } : undefined
+}
+
+/** JSON may contain numbers so large that they are read as Infinity. */
+function isFigure(value: unknown): value is number {
+  return Number.isFinite(value) && (value as number) >= 0
+}
+
+function listOf(value: unknown): readonly unknown[] {
+  return Array.isArray(value) ? value : []
+}
+
+const REASON_MOST = 400
+
+export type DetailLookup = (position: number) => TargetDetail | undefined

@@ -1,0 +1,66 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { parse } from 'yaml'
+import { type ImportSource, importFrom } from '../import.ts'
+import type { ImportOptions } from '../import-options.ts'
+
+/** A City database, because the one that comes with windrose has only countries. */
+export const CITY = join(__dirname, '../../../../geo-data/test.mmdb')
+
+export interface Imported {
+  /** windrose.yaml without the line that names the source, and without `geo`. */
+  readonly yaml: string
+  readonly sites: Readonly<Record<string, object>>
+  readonly checks: Readonly<Record<string, object>>
+  readonly services: Readonly<Record<string, object>>
+  readonly steer: Readonly<Record<string, string>>
+  readonly server: object
+  readonly listen: readonly string[]
+  /** By path, without windrose.yaml. */
+  readonly files: Readonly<Record<string, string>>
+  /** `FILE:LINE KIND: MESSAGE`. */
+  readonly findings: readonly string[]
+}
+
+/** Writes the files to a folder and imports them. `input` is the path of one of them, or of their folder. */
+export async function imported(
+  source: ImportSource,
+  texts: Readonly<Record<string, string>>,
+  { input = '.', ...options }: ImportOptions & { readonly input?: string } = {},
+): Promise<Imported> {
+  const folder = mkdtempSync(join(tmpdir(), 'windrose-source-'))
+  try {
+    for (const [path, text] of Object.entries(texts)) {
+      mkdirSync(dirname(join(folder, path)), { recursive: true })
+      writeFileSync(join(folder, path), text)
+    }
+    const inFolder = (path: string | undefined): string | undefined => path && join(folder, path)
+    const result = await importFrom(source, join(folder, input), {
+      databases: [CITY],
+      ...options,
+      healthChecks: inFolder(options.healthChecks),
+      cidrBlocks: inFolder(options.cidrBlocks),
+    })
+    const local = (text: string): string => text.replaceAll(`${folder}/`, '').replaceAll(folder, '.')
+    const files = Object.fromEntries(result.files.map(({ path, text }) => [path, text]))
+    const { 'windrose.yaml': yaml = '', ...others } = files
+    const { zones = {}, ...sections } = (parse(yaml) ?? {}) as Record<string, object>
+    return {
+      sites: {},
+      checks: {},
+      services: {},
+      server: {},
+      listen: [],
+      ...sections,
+      steer: Object.assign({}, ...Object.values(zones).map((zone) => (zone as { steer?: object }).steer ?? {})),
+      yaml: yaml.replace(/^# Made by.*\n\n?/, '').replace(/^geo:\n( {2}.*\n)*\n?/m, ''),
+      files: others,
+      findings: result.findings.map(({ kind, position, message }) =>
+        local(`${position.file}:${position.line} ${kind}: ${message}`),
+      ),
+    }
+  } finally {
+    rmSync(folder, { recursive: true })
+  }
+}

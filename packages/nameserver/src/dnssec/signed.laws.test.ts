@@ -1,0 +1,129 @@
+import { verify } from 'node:crypto'
+import {
+  compareNames,
+  concatNames,
+  equalNames,
+  isWithin,
+  type Message,
+  type Name,
+  nameKey,
+  nameLength,
+  parentName,
+  printRdata,
+  printRr,
+  type Rr,
+  Rtype,
+  readName,
+  signedOctets,
+} from '@windrose/dns'
+import fc from 'fast-check'
+import { type KeyPair, makeKey } from '../testing/scene.ts'
+import { anyQuestion, signedScenes } from '../testing/worlds.ts'
+
+const key = makeKey()
+
+test('every record is signed, and no proof denies records that the same client gets', () => {
+  fc.assert(
+    fc.property(signedScenes(key), fc.array(anyQuestion, { minLength: 20, maxLength: 40 }), (scene, questions) => {
+      const responses = questions.map((question) => scene.ask(question, { dnssecOk: true, tcp: true }))
+      for (const response of responses) {
+        expectSignatures(response, key)
+        // The SOA of a steered name has at most the TTL of the decision. The proof must not outlive it.
+        const soa = response.authorities.find(({ rtype }) => rtype === Rtype.SOA)
+        const proofs = response.authorities.filter(isNsec)
+        if (soa !== undefined) expect(proofs.filter(({ ttl }) => ttl > soa.ttl).map(printRr)).toEqual([])
+      }
+      const records = responses.flatMap(({ answers, authorities }) => [...answers, ...authorities])
+      const nsecs = [...new Map(records.filter(isNsec).map((nsec) => [printRr(nsec), nsec])).values()]
+      for (const { answers } of responses) {
+        // The CNAME made from a DNAME has an owner below it, which validators accept.
+        if (answers.some(({ rtype }) => rtype === Rtype.DNAME)) continue
+        for (const record of answers) {
+          if (record.rtype === Rtype.RRSIG || record.rtype === Rtype.NSEC) continue
+          const denied = nsecs.filter((nsec) => denies(nsec, record, nsecs))
+          expect({ record: printRr(record), denied: denied.map(printRr) }).toEqual({
+            record: printRr(record),
+            denied: [],
+          })
+        }
+      }
+    }),
+    { numRuns: 25 },
+  )
+})
+
+function isNsec({ rtype }: Rr): boolean {
+  return rtype === Rtype.NSEC
+}
+
+/**
+ * Whether a resolver that caches NSEC records (RFC 8198) would deny a record because of this one, and others for the wildcard.
+ */
+function denies(nsec: Rr, { owner, rtype }: Rr, nsecs: readonly Rr[]): boolean {
+  if (equalNames(nsec.owner, owner)) return !lists(nsec, rtype)
+  if (!covers(nsec, owner)) return false
+  let encloser = owner
+  while (!isWithin(nsec.owner, encloser) && !isWithin(nextOf(nsec), encloser)) encloser = parentName(encloser)
+  const wildcard = concatNames(ASTERISK, encloser)!
+  return nsecs.some((other) => covers(other, wildcard) || (equalNames(other.owner, wildcard) && !lists(other, rtype)))
+}
+
+const ASTERISK: Name = readName('*.') as Name
+
+function nextOf({ rdata }: Rr): Name {
+  return rdata.slice(0, nameLength(rdata, 0))
+}
+
+function lists(nsec: Rr, rtype: number): boolean {
+  const types = printRdata(Rtype.NSEC, nsec.rdata).split(' ').slice(1)
+  return types.includes(Object.entries(Rtype).find(([, number]) => number === rtype)![0])
+}
+
+/** Whether a name is between the owner and the next name. For the last NSEC the next name is the apex. */
+function covers(nsec: Rr, name: Name): boolean {
+  const next = nextOf(nsec)
+  const apex = ['example.org.', 'example.com.'].map((text) => readName(text) as Name).find((one) => isWithin(name, one))
+  if (apex === undefined || !isWithin(nsec.owner, apex)) return false
+  return compareNames(nsec.owner, name) < 0 && (equalNames(next, apex) || compareNames(name, next) < 0)
+}
+
+/** Each RRset of a zone has one valid signature. Delegations and the CNAMEs made from a DNAME have none. */
+function expectSignatures({ answers, authorities, aa }: Message, { publicKey }: KeyPair): void {
+  for (const section of [answers, authorities]) {
+    const rrsets = new Map<string, Rr[]>()
+    for (const record of section) {
+      const covered = record.rtype === Rtype.RRSIG ? (record.rdata[0]! << 8) | record.rdata[1]! : record.rtype
+      const id = `${nameKey(record.owner)} ${covered}`
+      rrsets.set(id, [...(rrsets.get(id) ?? []), record])
+    }
+    const isMade = section.some(({ rtype }) => rtype === Rtype.DNAME)
+    for (const rrset of rrsets.values()) {
+      const rrsigs = rrset.filter(({ rtype }) => rtype === Rtype.RRSIG)
+      const records = rrset.filter(({ rtype }) => rtype !== Rtype.RRSIG)
+      const rtype = records[0]?.rtype
+      if (rtype === undefined || (rtype === Rtype.NS && section === authorities)) continue
+      if (rtype === Rtype.CNAME && isMade && rrsigs.length === 0) continue
+      expect([records.map(printRr), rrsigs.length, aa || section === authorities]).toEqual([
+        records.map(printRr),
+        1,
+        true,
+      ])
+      const { rdata } = rrsigs[0]!
+      const head = rdata.subarray(0, 18 + nameLength(rdata, 18))
+      const signed = signedOctets(
+        head,
+        records.map((record) => ({ ...record, owner: signedOwner(record.owner, rdata[3]!) })),
+      )
+      const options = { key: publicKey, dsaEncoding: 'ieee-p1363' } as const
+      expect(verify('sha256', signed, options, rdata.subarray(head.length))).toBe(true)
+    }
+  }
+}
+
+/** The wildcard that an answer was made from has fewer labels than its owner (RFC 4035 section 5.3.2). */
+function signedOwner(owner: Name, labels: number): Name {
+  const suffixes: Name[] = [owner]
+  while (suffixes.at(-1)![0]! > 0) suffixes.push(parentName(suffixes.at(-1)!))
+  const isWhole = suffixes.length - 1 - (owner[0] === 1 && owner[1] === 0x2a ? 1 : 0) <= labels
+  return isWhole ? owner : concatNames(ASTERISK, suffixes.at(-1 - labels)!)!
+}

@@ -1,0 +1,111 @@
+import { isWildcard, type Name, nameInRdata, nameKey, printRr, Rtype, Writer } from '@windrose/dns'
+import {
+  APEX,
+  type BlockList,
+  BuildCache,
+  findName,
+  listBlocks,
+  nodeName,
+  nodeService,
+  openZones,
+  ownerName,
+  rdataOf,
+  recordsAt,
+  rrsetCount,
+  rrsetSize,
+  rrsetType,
+  type ZoneImage,
+  type ZoneSet,
+} from '@windrose/zone'
+import { isServed } from '../is-served.ts'
+import { hasHints } from '../records/service-binding.ts'
+import { steeredHosts } from '../records/steered-hosts.ts'
+import { type BodyImage, negativeBody } from './body-image.ts'
+import { BodyStore, COMPOSED_MAX } from './body-store.ts'
+import { plainLength, writePlainBodies } from './plain-bodies.ts'
+import { isDelegation, negativeAnswer, rrsetAnswer } from './static-answer.ts'
+
+/** The bodies of a zone, and what they have taken from other zones. */
+interface ZoneBodies {
+  readonly image: BodyImage
+  /** Names in other zones that its records point to, each with `describeHost`. */
+  readonly hosts: readonly (readonly [host: Name, description: string])[]
+}
+
+/** What lets bodies be used again. */
+export interface KeptBodies {
+  readonly cache: BuildCache
+  /** By zone. Equal keys mean an equal zone, among zones with the same apexes. */
+  readonly keys: readonly string[]
+}
+
+/**
+ * Composes the static response of every RRset and the negative response of every zone. The bodies of an unchanged zone are used
+ * again, unless a host that it names has changed in another zone.
+ */
+export function composeBodies(zones: ZoneSet, kept?: KeptBodies): BlockList {
+  const { cache, keys } = kept ?? { cache: new BuildCache(), keys: [] }
+  const writer = new Writer(new Uint8Array(COMPOSED_MAX))
+  const images = [...openZones(zones)].map((image, zone) => {
+    const key = `bodies ${keys[zone] ?? zone}`
+    const known = cache.find<ZoneBodies>(key)
+    const isValid = known?.hosts.every(([host, description]) => describeHost(zones, host) === description)
+    return cache.keep(key, isValid === true ? known! : composeZone(zones, image, new BodyStore(writer))).image
+  })
+  return listBlocks(images)
+}
+
+function composeZone(zones: ZoneSet, image: ZoneImage, store: BodyStore): ZoneBodies {
+  const hosts = new Map<string, Name>()
+  let plain = 0
+  for (let rrset = 0; rrset < rrsetCount(image); rrset++) {
+    const length = plainLength(image, rrset)
+    plain += length
+    if (length > 0) continue
+    composeRrset(zones, image, rrset, store)
+    for (const host of foreignHosts(zones, image, rrset)) hosts.set(nameKey(host), host)
+  }
+  store.addBelow(negativeBody(image), nodeName(image, APEX), negativeAnswer(image))
+  const bodies = store.image(negativeBody(image) + 1, plain)
+  writePlainBodies(image, bodies)
+  return { image: bodies, hosts: [...hosts.values()].map((host) => [host, describeHost(zones, host)]) }
+}
+
+/**
+ * An RRset answers its owner name, the NS of a cut all names below the cut, and an RRset of a wildcard all names that match it.
+ */
+function composeRrset(zones: ZoneSet, image: ZoneImage, rrset: number, store: BodyStore): void {
+  const owner = ownerName(image, rrset)
+  const answer = rrsetAnswer(zones, image, rrset, owner)
+  if (isDelegation(image, rrset)) store.addBelow(rrset, owner, answer)
+  // All names that a wildcard matches end with its parent.
+  else if (isWildcard(owner)) store.addSynthesised(rrset, owner.subarray(2), answer)
+  else store.addExact(rrset, owner, answer)
+  if (leadsOn(zones, image, rrset)) store.markLeadingOn()
+}
+
+function leadsOn(zones: ZoneSet, image: ZoneImage, rrset: number): boolean {
+  if (rrsetType(image, rrset) === Rtype.CNAME) return isServed(zones, rdataOf(image, rrset, 0))
+  return hasHints(zones, image, rrset) || steeredHosts(zones, image, rrset).length > 0
+}
+
+/** The names in other served zones whose addresses or services decide the body of an RRset. */
+function foreignHosts(zones: ZoneSet, image: ZoneImage, rrset: number): readonly Name[] {
+  const rtype = rrsetType(image, rrset)
+  const hosts: Name[] = []
+  for (let i = 0; NAMES_HOSTS.has(rtype) && i < rrsetSize(image, rrset); i++) {
+    const host = nameInRdata(rtype, rdataOf(image, rrset, i))
+    if (host !== undefined && (findName(zones, host)?.image ?? image) !== image) hosts.push(host)
+  }
+  return hosts
+}
+
+const NAMES_HOSTS: ReadonlySet<number> = new Set([Rtype.NS, Rtype.MX, Rtype.SRV, Rtype.SVCB, Rtype.HTTPS])
+
+/** All that a body takes from a host. */
+function describeHost(zones: ZoneSet, host: Name): string {
+  const found = findName(zones, host)
+  if (found === undefined || found.node < 0) return ''
+  if (nodeService(found.image, found.node) >= 0) return 'steered'
+  return [Rtype.A, Rtype.AAAA].flatMap((rtype) => recordsAt(zones, host, rtype).map(printRr)).join()
+}

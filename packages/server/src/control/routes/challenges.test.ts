@@ -1,0 +1,89 @@
+import { printName } from '@windrose/dns'
+import { AUTHORIZED, openApi, type TestApi } from '../../testing/control-api.ts'
+import { CONFIG, openFixture, type ServerFixture } from '../../testing/server.ts'
+
+const VALUE = 'LHDhK3oGRvkiefQnx7OOczTY5Tic_xZ6HcMOc_gmtoM'
+const OTHER = 'MsijOYZxqyjGnFGwhjrhfg-Xgbl5r68WPda0J9EgqqI'
+
+let server: ServerFixture
+let api: TestApi
+
+beforeEach(async () => {
+  server = await openFixture(`${CONFIG}    acme: ["@", www]\n`)
+  api = await openApi(server)
+})
+afterEach(async () => {
+  await api.close()
+  await server.close()
+})
+
+/** The newest snapshot's answers, by owner. */
+function published(): Record<string, number> {
+  const { challenges = new Map() } = server.served.current.snapshot
+  return Object.fromEntries(
+    [...challenges].map(([key, values]) => [
+      printName(Uint8Array.from(key, (c: string) => c.charCodeAt(0))),
+      values.length,
+    ]),
+  )
+}
+
+const present = (name: string, value: string, rest = {}) => api.post('/api/v1/acme', { name, value, ...rest })
+const cleanUp = (path: string) => api.call('DELETE', `/api/v1/acme/${path}`, AUTHORIZED)
+
+test('a name and its wildcard share one record set, without duplicate values', async () => {
+  const { statusCode, json } = await present('gslb.example.com', VALUE, { author: 'certbot' })
+  expect([statusCode, json().servers]).toEqual([201, { have: ['fra/ns1'], missing: [] }])
+  await present('*.gslb.example.com', OTHER)
+  await present('_acme-challenge.GSLB.example.com.', OTHER)
+  expect(published()).toEqual({ '_acme-challenge.gslb.example.com.': 2 })
+  const { challenges } = (await api.get('/api/v1/acme')).json()
+  expect(challenges[0]).toMatchObject({ name: '_acme-challenge.gslb.example.com.', value: VALUE, author: 'certbot' })
+  expect((await cleanUp(`gslb.example.com?value=${OTHER}`)).json().cleared).toHaveLength(2)
+  expect(published()).toEqual({ '_acme-challenge.gslb.example.com.': 1 })
+  await cleanUp('gslb.example.com')
+  expect(published()).toEqual({})
+  expect((await cleanUp('gslb.example.com')).json().cleared).toEqual([])
+})
+
+test('a record survives a reload, and expires', async () => {
+  const { challenge } = (await present('www.gslb.example.com', VALUE)).json()
+  expect(Date.parse(challenge.expiresAt) - Date.parse(challenge.createdAt)).toBe(3_600_000)
+  await server.reloader.reload('api')
+  expect(published()).toEqual({ '_acme-challenge.www.gslb.example.com.': 1 })
+  await cleanUp('www.gslb.example.com')
+  const { expiresAt } = (await present('www.gslb.example.com', VALUE, { for: '200ms' })).json().challenge
+  while (Date.now() < Date.parse(expiresAt)) await new Promise(setImmediate)
+  server.fleet.step()
+  expect(published()).toEqual({})
+})
+
+test.each([
+  [{ name: 'plain.gslb.example.com', value: VALUE }, 404, 'list its name under "acme" of the zone'],
+  [{ name: 'www.gslb.example.com', value: 'token' }, 400, 'invalid value "token": expected the 43 characters'],
+  [{ name: 'www.gslb.example.com', value: VALUE, for: '30d' }, 400, 'expected a duration of at most 7d'],
+  [{ name: 'a..b', value: VALUE }, 400, 'invalid name "a..b"'],
+])('%j is refused with a sentence', async (body, status, sentence) => {
+  const { statusCode, json } = await api.post('/api/v1/acme', body)
+  expect([statusCode, json().detail]).toEqual([status, expect.stringContaining(sentence)])
+  expect(published()).toEqual({})
+})
+
+test('one author may set 2,000 records in a day, and all together 8,000', async () => {
+  const fill = (author: string) => {
+    const times = { createdAt: server.now() - 2000, expiresAt: server.now() - 1000 }
+    const made = Array.from({ length: 2000 }, (_, i) => ({
+      id: `${author}${i}`,
+      name: 'x.',
+      value: VALUE,
+      author,
+      ...times,
+    }))
+    return server.fleet.change(server.fleet.challenges, { made })
+  }
+  const status = async (author: string) => (await present('gslb.example.com', VALUE, { author })).statusCode
+  await fill('a')
+  expect([await status('a'), await status('b')]).toEqual([429, 201])
+  for (const author of ['c', 'd', 'e']) await fill(author)
+  expect(await status('b')).toBe(429)
+})

@@ -1,0 +1,30 @@
+import type { ClientsRequest } from '@windrose/api'
+import type { FastifyInstance } from 'fastify'
+import type { RunningParts } from '../../running-parts.ts'
+import { addRoute } from '../add-route.ts'
+import { ApiError } from '../api-error.ts'
+import { servicesBySize } from '../bodies/main-service.ts'
+import { orThrow } from './what-if.ts'
+
+type Parts = Pick<RunningParts, 'served' | 'clientShares'>
+
+export function addClientsRoute(server: FastifyInstance, { served, clientShares }: Parts): void {
+  addRoute(server, 'GET /api/v1/clients', async ({ service = largestService(), ...wanted }) => {
+    const asked = { service, ...wanted }
+    checkNames(asked)
+    return orThrow(await clientShares.of(asked))
+  })
+
+  function largestService(): string {
+    const [largest] = servicesBySize(served.current.compiled)
+    if (largest === undefined) throw new ApiError(404, 'there is no service yet')
+    return largest.name
+  }
+
+  function checkNames({ service, drain }: ClientsRequest): void {
+    const { services, sites } = served.current.compiled.configuration
+    if (!services.some(({ name }) => name === service)) throw new ApiError(404, `no service "${service.slice(0, 100)}"`)
+    if (drain === undefined || sites.some(({ name }) => name === drain)) return
+    throw new ApiError(404, `no site "${drain.slice(0, 100)}"`)
+  }
+}

@@ -1,0 +1,116 @@
+import { randomBytes } from 'node:crypto'
+import type { OverridesBody } from '@windrose/api'
+import {
+  type GrowingSet,
+  matchesOverride,
+  type Override,
+  printOverrideTarget,
+  readOverrideTarget,
+} from '@windrose/health'
+import { knownNames } from '@windrose/what-if'
+import type { FastifyInstance } from 'fastify'
+import type { RunningParts } from '../../running-parts.ts'
+import { authorOf } from '../access/caller.ts'
+import { addRoute } from '../add-route.ts'
+import { ApiError } from '../api-error.ts'
+import { awaitServers } from '../await-servers.ts'
+import { foreseeOverride, type OverrideEffect } from '../bodies/override-effect.ts'
+import { printOverride } from '../bodies/print-values.ts'
+
+type Parts = Pick<RunningParts, 'fleet' | 'self' | 'served' | 'log' | 'now'>
+
+/** Routes for overrides. Each change is logged. */
+export function addOverrideRoutes(server: FastifyInstance, parts: Parts): void {
+  const { fleet, served, log } = parts
+
+  server.get('/api/v1/overrides', async (): Promise<OverridesBody> => {
+    const { inForce, planned } = fleet.overrides
+    return { overrides: inForce.map(printOverride), planned: planned.map(printOverride) }
+  })
+
+  addRoute(server, 'POST /api/v1/overrides', async (asked, reply, caller) => {
+    const { action, reason, from, for: durationMs, dryRun } = asked
+    const author = authorOf(caller, asked.author)
+    const createdAt = parts.now()
+    const read = readOverrideTarget(asked.target, knownNames(served.current.compiled.configuration))
+    if ('problem' in read) throw new ApiError(400, read.problem)
+    if (from !== undefined && from <= createdAt)
+      throw new ApiError(400, 'from is in the past: leave it out to begin now')
+    const startsAt = from ?? createdAt
+    const expiresAt = durationMs === undefined ? asked.expires : startsAt + durationMs
+    if (expiresAt !== undefined && expiresAt <= startsAt) {
+      throw new ApiError(400, from === undefined ? 'expires is in the past' : 'expires is before from')
+    }
+    const id = randomBytes(5).toString('hex')
+    const times = { ...(from === undefined ? {} : { startsAt }), ...(expiresAt === undefined ? {} : { expiresAt }) }
+    const override: Override = { id, target: read.target, action, reason, author, createdAt, ...times }
+    // Compute the effect before the override is in force, to compare with the present state.
+    const effect = effectOf(parts, [override])
+    const warnings = [...(read.warning === undefined ? [] : [read.warning]), ...effect.warnings]
+    const body = { override: printOverride(override), ...effect, warnings }
+    if (dryRun) return { ...body, servers: { have: [], missing: [] } }
+    const isKept = fleet.override(override)
+    log.info({ event: 'override_made', ...fieldsOf(override) }, `override made by ${author}: ${say(override)}`)
+    reply.code(201)
+    const [servers] = await Promise.all([awaitServers(parts, fleet.overrides, ({ made }) => made.has(id)), isKept])
+    return { ...body, warnings: [...warnings, ...warnOfDisk(parts)], servers }
+  })
+
+  addRoute(server, 'DELETE /api/v1/overrides/{target}', async ({ target, author, by: named }, _reply, caller) => {
+    const by = authorOf(caller, named)
+    const read = readOverrideTarget(target, knownNames(served.current.compiled.configuration))
+    const resolved = 'problem' in read ? target : printOverrideTarget(read.target)
+    const cleared = [...fleet.overrides.inForce, ...fleet.overrides.planned].filter(
+      (override) =>
+        (isMeant(override, target) || isMeant(override, resolved)) &&
+        (author === undefined || override.author === author),
+    )
+    if (cleared.length === 0) {
+      const whose = author === undefined ? '' : ` by ${author.slice(0, 100)}`
+      throw new ApiError(404, `no override${whose} with the id or target "${target.slice(0, 100)}"`)
+    }
+    const { affected, ttlSeconds } = effectOf(parts, cleared)
+    const areKept = cleared.map((override) => {
+      const isKept = fleet.clear({ id: override.id, by, at: parts.now() })
+      const fields = { event: 'override_cleared', ...fieldsOf(override), by }
+      log.info(fields, `override cleared by ${by}: ${say(override)}`)
+      return isKept
+    })
+    const hasThem = (known: GrowingSet<Override>) => cleared.every(({ id }) => known.cleared.has(id))
+    const [servers] = await Promise.all([awaitServers(parts, fleet.overrides, hasThem), ...areKept])
+    const warnings = [...warnOfRemaining(parts, affected.endpoints), ...warnOfDisk(parts)]
+    return { cleared: cleared.map(printOverride), affected, ttlSeconds, warnings, servers }
+  })
+}
+
+/** Whether an operator's input means this override: its id, or its target with or without `site:`. */
+function isMeant({ id, target }: Override, which: string): boolean {
+  const text = printOverrideTarget(target)
+  return id === which || text === which || text === `site:${which}` || text === `service:${which}`
+}
+
+function effectOf({ fleet, served }: Parts, overrides: readonly Override[]): OverrideEffect {
+  const { configuration } = served.current.compiled
+  return foreseeOverride(overrides, configuration, fleet.watched.table.health.cells)
+}
+
+/** Two drains of one site can be in force. After one is cleared, warns that the other remains. */
+function warnOfRemaining({ fleet }: Parts, endpoints: readonly string[]): readonly string[] {
+  const { inForce } = fleet.overrides
+  return inForce
+    .filter(({ target }) => endpoints.some((id) => matchesOverride(target, id)))
+    .map((override) => `still in force: ${say(override)} (${override.author}, ${override.id})`)
+}
+
+/** Warns if the override could not be saved: it is in force, but would be lost in a restart. */
+function warnOfDisk({ fleet }: Parts): readonly string[] {
+  return fleet.problems.all.flatMap(({ kind, message }) => (kind === 'state_not_saved' ? [message] : []))
+}
+
+function fieldsOf({ id, target, action, author, reason }: Override): Readonly<Record<string, string>> {
+  return { override: id, target: printOverrideTarget(target), action, author, reason }
+}
+
+function say({ target, action, reason }: Override): string {
+  return `${action} ${printOverrideTarget(target)}: ${reason}`
+}

@@ -1,0 +1,24 @@
+import type { ReloadBody } from '@windrose/api'
+import { openApi } from '../../testing/control-api.ts'
+import { CONFIG, openFixture } from '../../testing/server.ts'
+
+test('a reload that renames a drained site warns that the drain matches no endpoint', async () => {
+  const server = await openFixture()
+  const api = await openApi(server)
+  const made = await api.post('/api/v1/overrides', {
+    target: 'fra',
+    action: 'drain',
+    reason: 'update',
+    author: 'alice',
+  })
+  const message = `override ${made.json().override.id} (drain site:fra) matches no endpoint`
+  const messages = async (): Promise<readonly string[]> => {
+    const { warnings } = (await api.post('/api/v1/reload')).json() as ReloadBody
+    return warnings.map((warning) => warning.message)
+  }
+  expect(await messages()).not.toContain(message)
+  server.writeConfig(CONFIG.replaceAll('fra', 'muc'))
+  expect(await messages()).toContain(message)
+  await api.close()
+  await server.close()
+})

@@ -1,0 +1,73 @@
+import { Verdict } from '@windrose/steering'
+import { openApi, type TestApi } from '../../testing/control-api.ts'
+import { openFixture, type ServerFixture } from '../../testing/server.ts'
+
+let server: ServerFixture
+let api: TestApi
+
+beforeAll(async () => {
+  server = await openFixture()
+  api = await openApi(server)
+  await server.report('192.0.2.1', Verdict.up)
+  await server.report('192.0.2.2', Verdict.down)
+  server.beatLog.take()
+  const answers = { service: 'web', site: 'fra', answers: 1200 }
+  server.answerRates.take({ pools: [answers] }, 60_000)
+  server.answerRates.take(
+    {
+      pools: [
+        { ...answers, answers: 1500 },
+        { ...answers, site: 'iad', answers: 60 },
+      ],
+    },
+    120_000,
+  )
+})
+afterAll(async () => {
+  await api.close()
+  await server.close()
+})
+
+test('a service is shown with its names, its checks, and the view of each vantage on its endpoints', async () => {
+  const { endpoints, ...service } = (await api.get('/api/v1/services/web')).json()
+  expect(service).toMatchObject({
+    service: 'web',
+    names: ['gslb.example.com.', 'www.gslb.example.com.'],
+    namesLeftOut: 0,
+    checks: [{ name: 'tcp', type: 'tcp', intervalSeconds: 5 }],
+    endpointsLeftOut: 0,
+    sites: [
+      { site: 'fra', answersPerSecond: [20, 5] },
+      { site: 'iad', answersPerSecond: [0, 1] },
+    ],
+  })
+  const seenAt = (id: string) => endpoints.find((one: { id: string }) => one.id === id).seen
+  expect(seenAt('web/fra/192.0.2.1')).toMatchObject([{ vantage: 'fra', name: 'ns1', verdict: 'up', beats: '+' }])
+  expect(seenAt('web/iad/192.0.2.2')).toMatchObject([{ verdict: 'down', reason: 'as told', beats: '-' }])
+  expect((await api.get('/api/v1/services/wbe')).statusCode).toBe(404)
+})
+
+test('services are listed with their names and the sites that serve them, those with something down first', async () => {
+  const { services } = (await api.get('/api/v1/services')).json()
+  expect(services).toMatchObject([
+    {
+      service: 'web',
+      sites: [
+        { site: 'fra', endpoints: 2, up: 1, down: 0 },
+        { site: 'iad', endpoints: 1, up: 0, down: 1 },
+      ],
+      answersPerSecond: 6,
+    },
+    { service: 'plain', names: ['plain.gslb.example.com.'], sites: [{ site: 'fra' }, { site: 'sin' }] },
+  ])
+})
+
+test.each([
+  ['FRA', { sites: ['fra'], services: [], names: [], endpoints: [] }],
+  ['singapore', { sites: ['sin'], services: [], names: [], endpoints: [] }],
+  ['web', { sites: [], services: ['web'], names: [], endpoints: [] }],
+  ['www', { names: [{ name: 'www.gslb.example.com.', service: 'web' }] }],
+  ['192.0.2.2', { endpoints: [{ id: 'web/iad/192.0.2.2', verdict: 'down' }] }],
+])('finds what contains "%s"', async (text, found) => {
+  expect((await api.get(`/api/v1/find?text=${text}`)).json()).toMatchObject(found)
+})

@@ -1,0 +1,102 @@
+import type { ClientsBody, ClientsRequest } from '@windrose/api'
+import type { Fleet } from '@windrose/fleet'
+import type { Generation, Served } from '@windrose/snapshot'
+import {
+  type ClientsTask,
+  type CountedClients,
+  loadsAfter,
+  presentState,
+  type WhatIfResult,
+  type WhatIfRunner,
+} from '@windrose/what-if'
+import { recentQueries } from './recent-queries.ts'
+import type { Traffic } from './traffic.ts'
+
+type Computed = WhatIfResult<ClientsTask>
+type Answer = ClientsBody | Exclude<Computed, CountedClients>
+
+interface Sources {
+  readonly served: Served
+  readonly fleet: Fleet
+  readonly whatIf: WhatIfRunner
+  readonly traffic: Pick<Traffic, 'byClass'>
+  /** Epoch milliseconds. */
+  readonly now: () => number
+}
+
+interface Kept {
+  readonly computed: Promise<Computed>
+  /** When its recent queries were read, in epoch milliseconds; undefined if the service had too few. */
+  readonly weighedAt: number | undefined
+}
+
+/** For this long, a result that is weighted by queries is reused. */
+const WEIGHTS_MS = 30_000
+
+/** Computes in another thread which clients each site gets. Each result is cached until something changes. */
+export class ClientShares {
+  readonly #sources: Sources
+  readonly #kept = new Map<string, Kept>()
+  /** The numbers of clients by geography, then by client map and family. */
+  readonly #counted = new WeakMap<Generation['compiled']['geography'], Map<string, CountedClients['counted']>>()
+  #mark = ''
+
+  constructor(sources: Sources) {
+    this.#sources = sources
+  }
+
+  /** A key that changes when clients may get other sites. */
+  get #present(): string {
+    const { served, fleet } = this.#sources
+    const { compiled, table } = served.current
+    return [compiled.configuration.revision, ...fleet.overrides.inForce.map(({ id }) => id), ...table.epochs].join()
+  }
+
+  /** The service must exist in the configuration: this limits the size of the cache. */
+  async of(asked: ClientsRequest): Promise<Answer> {
+    const result = await this.#recall(asked)
+    if (!('counted' in result)) return result
+    const { capacity, watched } = this.#sources.fleet
+    // Clients move in the same way until a state changes, but the load changes all the time.
+    const measured = { sites: capacity.sites(watched), answers: capacity.answers }
+    return { ...result.body, loads: asked.drain === undefined ? [] : loadsAfter(measured, result.moved) }
+  }
+
+  async #recall(asked: ClientsRequest): Promise<Computed> {
+    const mark = this.#present
+    if (mark !== this.#mark) this.#kept.clear()
+    this.#mark = mark
+    const key = JSON.stringify(asked)
+    const known = this.#kept.get(key)
+    const { traffic, now } = this.#sources
+    const weighedAt = traffic.byClass(asked.service) && now()
+    const isFresh =
+      weighedAt === undefined ? known?.weighedAt === undefined : weighedAt - (known?.weighedAt ?? 0) < WEIGHTS_MS
+    if (known !== undefined && isFresh) return known.computed
+    const computed = this.#compute(asked)
+    this.#kept.set(key, { computed, weighedAt })
+    const forget = (): boolean => this.#kept.get(key)?.computed === computed && this.#kept.delete(key)
+    computed.then((result) => 'counted' in result || forget(), forget)
+    return computed
+  }
+
+  async #compute(asked: ClientsRequest): Promise<Computed> {
+    const { served, fleet, whatIf, traffic, now } = this.#sources
+    const { configuration, geography } = served.current.compiled
+    const counts = this.#counted.get(geography) ?? new Map<string, CountedClients['counted']>()
+    this.#counted.set(geography, counts)
+    const service = configuration.services.find(({ name }) => name === asked.service)
+    const key = `${service?.clientMap} ${asked.type}`
+    // A drain moves the load of all services, if it is measured.
+    const isWhole = asked.drain !== undefined && fleet.capacity.sites(fleet.watched).length > 0
+    const recent = recentQueries(traffic, isWhole ? configuration.services : [{ name: asked.service }])
+    const present = { ...presentState(served.current, fleet, now(), isWhole ? undefined : asked.service), recent }
+    const result = await whatIf.run({ kind: 'clients', present, asked, counted: counts.get(key) })
+    if ('counted' in result) counts.set(key, result.counted)
+    return result
+  }
+}
+
+export function isComputed(result: Answer): result is ClientsBody {
+  return 'moves' in result
+}

@@ -1,0 +1,108 @@
+import type { Ground } from '../decision.ts'
+import type { Tier } from '../policies/tier.ts'
+import { allOf, type NestedDecision, type PoolState } from '../pools/pool-state.ts'
+import type { Endpoint } from '../service.ts'
+
+/** The endpoints that serve, the tier they come from, and why. */
+export interface Choice extends Members {
+  readonly ground: Ground
+  /** Index of the tier; -1 when no tier has an endpoint that may be served. */
+  readonly tier: number
+  /** How far down the list of grounds it was found; -1 for none. */
+  readonly level: number
+}
+
+/** What one tier serves on a given ground. */
+export interface Members {
+  /** In the order of the file. */
+  readonly endpoints: readonly Endpoint[]
+  readonly nested: readonly NestedDecision[]
+}
+
+/**
+ * Chooses what serves: tries the grounds from best to worst, each over all tiers before the next ground.
+ *
+ *   up         the first tier with a pool that has enough up: the up endpoints of such pools
+ *   panic      the first tier with anything up: its up endpoints
+ *   standby    the first tier with an endpoint on standby that is up
+ *   flapping   the first tier with an endpoint that flaps; then those on standby
+ *   unknown    the first tier with an endpoint that has no verdict; then those on standby
+ *   drained    the first tier with a drained endpoint that is not down: up before flapping before unknown
+ *   lapsed     the first tier with a flapping endpoint that was recently down for long
+ *   disputed   the first tier with an endpoint that is down by the votes, although some place sees it up; drained ones last
+ *   all-down   the first tier with a dead endpoint: all of them; those on standby and drained ones only if there are no
+ *              others at all
+ *   none       every candidate is forced down, or there is none
+ *
+ * A better ground in a later tier beats a worse one in an earlier tier: a far site that works is better than a near one that does
+ * not. A nested service serves on the ground of its own decision.
+ */
+export function chooseEndpoints(tiers: readonly Tier[]): Choice {
+  for (const [number, level] of LEVELS.entries()) {
+    for (const [index, tier] of tiers.entries()) {
+      const serving = serveLevel(level, tier)
+      if (serving !== undefined) return { ground: level.ground, tier: index, level: number, ...serving }
+    }
+  }
+  return { ground: 'none', tier: -1, level: -1, endpoints: [], nested: [] }
+}
+
+/** What another tier would serve on the same ground; nothing if the ground does not apply to it. */
+export function serveAlike({ level }: Choice, tier: Tier): Members {
+  const found = LEVELS[level]
+  return (found && serveLevel(found, tier)) ?? { endpoints: [], nested: [] }
+}
+
+/** What a tier serves on the best ground, `up`; undefined if it has nothing there. */
+export function serveUp(tier: Tier): Members | undefined {
+  return serveLevel(UP, tier)
+}
+
+/** What a pool serves on one ground; nothing if the ground does not apply to the pool. */
+interface Level {
+  readonly ground: Ground
+  readonly serve: (state: PoolState) => readonly Endpoint[]
+}
+
+/** Position of the best ground on which a pool serves: 0 is the best, LEVELS.length means that all of it is forced down. */
+export function levelOf(state: PoolState): number {
+  if (state.condition === 'ok') return 0
+  const level = LEVELS.findIndex((one) => serveLevel(one, [state]) !== undefined)
+  return level < 0 ? LEVELS.length : level
+}
+
+/** The same choice for endpoints that serve on another ground. */
+export function chooseLevel(choice: Choice, level: number): Choice {
+  return { ...choice, level, ground: LEVELS[level]?.ground ?? 'none' }
+}
+
+/** Undefined if the ground does not apply. */
+function serveLevel(level: Level, tier: Tier): Members | undefined {
+  // For a single pool this must stay the same list object: answers are cached by it.
+  const endpoints = tier.length === 1 ? level.serve(tier[0]!) : tier.flatMap(level.serve)
+  const nested = tier.flatMap((state) => (state.nested?.decision.ground === level.ground ? state.nested : []))
+  const serves = endpoints.length > 0 || nested.length > 0
+  return serves ? { endpoints, nested: nested.filter(({ decision }) => decision.variants.length > 0) } : undefined
+}
+
+const UP: Level = { ground: 'up', serve: ({ condition, inService }) => (condition === 'ok' ? inService.up : []) }
+
+const LEVELS: readonly Level[] = [
+  UP,
+  { ground: 'panic', serve: ({ inService }) => inService.up },
+  { ground: 'standby', serve: ({ standby }) => standby.up },
+  { ground: 'flapping', serve: ({ inService }) => inService.flapping },
+  { ground: 'flapping', serve: ({ standby }) => standby.flapping },
+  { ground: 'unknown', serve: ({ inService }) => inService.unknown },
+  { ground: 'unknown', serve: ({ standby }) => standby.unknown },
+  { ground: 'drained', serve: ({ drained }) => drained.up },
+  { ground: 'drained', serve: ({ drained }) => drained.flapping },
+  { ground: 'drained', serve: ({ drained }) => drained.unknown },
+  { ground: 'lapsed', serve: ({ inService, standby }) => [...inService.lapsed, ...standby.lapsed] },
+  { ground: 'disputed', serve: ({ inService }) => inService.disputed },
+  { ground: 'disputed', serve: ({ standby }) => standby.disputed },
+  { ground: 'disputed', serve: ({ drained }) => drained.disputed },
+  { ground: 'all-down', serve: ({ considered }) => considered },
+  { ground: 'all-down', serve: ({ standby }) => allOf(standby) },
+  { ground: 'all-down', serve: ({ drained }) => allOf(drained) },
+]

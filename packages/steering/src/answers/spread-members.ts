@@ -1,0 +1,103 @@
+import { orderByTieBreak, tieBreakHash } from '../policies/tie-break.ts'
+import type { Tier } from '../policies/tier.ts'
+import { sumWeights } from '../pools/pool-state.ts'
+import type { DrawKind, Endpoint, Service } from '../service.ts'
+import { foldAliases, unfoldAliases } from './alias-addresses.ts'
+import type { Members } from './choice.ts'
+import { BUCKETS } from './client-bucket.ts'
+import type { Spread } from './fill-buckets.ts'
+import { mixByClient, mixByDraw, type Part } from './mix.ts'
+import { rememberedBuckets } from './remembered-buckets.ts'
+import { rememberedSpread } from './remembered-spread.ts'
+import { rankRow } from './rendezvous.ts'
+import { buildVariants } from './variants.ts'
+
+/** How the answers of one service are spread. */
+export interface SpreadRule {
+  readonly service: Service
+  readonly draw: DrawKind
+  readonly byClient: boolean
+  /** Most endpoints in one answer, if it is not the service's number. */
+  readonly answers?: number
+}
+
+/**
+ * The answers that the members of a tier give: its own endpoints by the policy's draw, and nested services by their own
+ * decisions. Weights decide between the endpoints and each nested service.
+ */
+export function spreadMembers(rule: SpreadRule, members: Members, tier: Tier): Spread {
+  if (tier.length !== 1 || members.nested.length > 0 || rule.byClient) return spreadAll(rule, members, tier)
+  const { draw, answers = rule.service.answers } = rule
+  const { endpoints } = members
+  const { candidates } = tier[0]!
+  return rememberedSpread({ draw, answers, endpoints, candidates }, () => spreadAll(rule, members, tier))
+}
+
+function spreadAll(rule: SpreadRule, members: Members, tier: Tier): Spread {
+  const own = orderByTieBreak(rule.service.name, foldAliases(members.endpoints))
+  const total = sumWeights(own) + members.nested.reduce((sum, { weight }) => sum + weight, 0)
+  const parts: Part[] = []
+  const names: string[] = []
+  if (own.length > 0) {
+    names.push('')
+    parts.push({
+      share: sumWeights(own) / total,
+      spread: unfoldAliases(spreadEndpoints(rule, own, tier), members.endpoints),
+    })
+  }
+  for (const { service, weight, decision } of members.nested) {
+    names.push(service.name)
+    parts.push({ share: weight / total, spread: decision })
+  }
+  if (parts.length === 0) return { variants: [], buckets: undefined }
+  if (!rule.byClient) return mixByDraw(parts)
+  return mixByClient(parts, contestOf(rule.service.name, parts, names))
+}
+
+function spreadEndpoints(
+  { service, draw, byClient, answers: most = service.answers }: SpreadRule,
+  own: readonly Endpoint[],
+  tier: Tier,
+): Spread {
+  const isAlike = draw === 'round_robin'
+  const endpoints = isAlike ? own.map((endpoint) => ({ ...endpoint, weight: 1 })) : own
+  const answers = draw === 'all' ? Number.POSITIVE_INFINITY : most
+  const candidates = foldAliases(tier.flatMap((state) => state.candidates))
+  const spread = byClient
+    ? rememberedBuckets(service, endpoints, answers, candidates)
+    : { variants: buildVariants(endpoints, answers), buckets: undefined }
+  if (!isAlike) return spread
+  const byIndex = new Map(own.map((endpoint) => [endpoint.index, endpoint]))
+  const variants = spread.variants.map((variant) => ({
+    ...variant,
+    endpoints: variant.endpoints.map(({ index }) => byIndex.get(index)!),
+  }))
+  return { ...spread, variants }
+}
+
+/** Which part a bucket belongs to: by weighted rendezvous, so that a part that leaves moves only its own clients. */
+function contestOf(service: string, parts: readonly Part[], names: readonly string[]): (bucket: number) => number {
+  const contenders = parts.map(({ share }, target) => ({
+    target,
+    scale: 1 / share,
+    seed: tieBreakHash(service, `part ${names[target]}`) | 0,
+    second: tieBreakHash(`parts of ${service}`, names[target]!) | 0,
+  }))
+  return (bucket) => rankRow(contenders, bucket, 1)[0]!
+}
+
+/**
+ * Whether a bucket is in the share of one part that goes to another. The order of the buckets never changes, so a growing share
+ * only adds clients.
+ */
+export function isMoved(bucket: number, share: number): boolean {
+  return rankOf(bucket) < Math.round(share * BUCKETS)
+}
+
+/** A permutation of the buckets: neighbours are far apart. */
+function rankOf(bucket: number): number {
+  return Math.imul(bucket, RANK_STEP) & (BUCKETS - 1)
+}
+
+/** Odd, so that all ranks occur; near to BUCKETS divided by the golden ratio. */
+const RANK_STEP = 2531

@@ -1,0 +1,116 @@
+import fc from 'fast-check'
+import { UNPLACED } from '../client-class.ts'
+import { decide } from '../decide.ts'
+import type { LeftOut } from '../decision.ts'
+import { cellAt, cellVerdict, DRAINED, FORCED, Verdict } from '../health-table.ts'
+import type { Endpoint, Family, Service, Step } from '../service.ts'
+import { anyComposition } from '../testing/compositions.ts'
+import { anyClient, placedAt, type Scene, scene } from '../testing/scenes.ts'
+
+const anyQuestion = fc.record({
+  scene: anyComposition,
+  family: fc.constantFrom<Family>('ipv4', 'ipv6'),
+  client: anyClient,
+})
+
+/** All endpoints of a family in a service and its nested services, each once. */
+function endpointsOf(service: Service, family: Family): Set<Endpoint> {
+  return new Set(
+    service.pools.flatMap(({ endpoints, nested }) => [
+      ...endpoints.filter(({ kind }) => kind === family || kind === 'name'),
+      ...(nested === undefined ? [] : endpointsOf(nested.service, family)),
+    ]),
+  )
+}
+
+test('every endpoint of the family is either in an answer or left out, exactly once, and the reason is true', () => {
+  fc.assert(
+    fc.property(anyQuestion, ({ scene: { service, health, shares }, family, client }) => {
+      const { variants, leftOut } = decide(service, family, client, health, shares)
+      const answered = new Set(variants.flatMap(({ endpoints }) => endpoints.map(({ index }) => index)))
+      const told = [...answered, ...leftOut.map(({ endpoint }) => endpoint.index)].sort((a, b) => a - b)
+      const all = [...endpointsOf(service, family)].map(({ index }) => index).sort((a, b) => a - b)
+      expect(told).toEqual(all)
+      const isTrue = ({ endpoint, reason }: LeftOut): boolean =>
+        isReason(reason.replace(/^(service-\d+: )+/, ''), endpoint, cellAt(health, client.view, endpoint.index))
+      expect(leftOut.filter((one) => !isTrue(one))).toEqual([])
+    }),
+    { numRuns: 1500 },
+  )
+})
+
+/** Whether this reason fits the health of the endpoint. */
+function isReason(reason: string, { standby }: Endpoint, cell: number): boolean {
+  const verdict = cellVerdict(cell)
+  if (reason === 'weight 0') return true
+  if (/^(forced )?down/.test(reason) && verdict !== Verdict.down) return false
+  if (/^(forced )?unknown/.test(reason) && verdict !== Verdict.unknown) return false
+  if (reason.startsWith('forced') && (cell & FORCED) === 0) return false
+  if (reason.startsWith('drained') && (cell & DRAINED) === 0) return false
+  if (reason.startsWith('on standby') && standby !== true) return false
+  if (/^too little/.test(reason) && verdict !== Verdict.up) return false
+  // An endpoint that is up and could serve is never left out because of its verdict.
+  return !/^(forced )?up/.test(reason)
+}
+
+/** `p1: down`, in the order of the file. */
+function told({ service, health }: Scene, client = UNPLACED, family: Family = 'ipv4'): string[] {
+  return decide(service, family, client, health).leftOut.map(
+    ({ endpoint, stage, reason }) => `${endpoint.label} ${stage}: ${reason}`,
+  )
+}
+
+const NEAREST: readonly Step[] = [{ kind: 'nearest' }]
+
+describe('what is left out', () => {
+  test.each<[string, string]>([
+    ['D', 'a1 eligible: down'],
+    ['!D', 'a1 eligible: forced down'],
+    ['~U', 'a1 eligible: drained, up'],
+    ['?', 'a1 eligible: unknown'],
+    ['+U', 'a1 eligible: on standby, up'],
+    ['U w0', 'a1 eligible: weight 0'],
+  ])('the endpoint %s in a pool that serves is left out: %s', (text, expected) => {
+    expect(told(scene({ a: [text, 'U'] }, { panic: 0 }))).toEqual([expected])
+  })
+
+  test('endpoints of another family are not listed as left out', () => {
+    expect(told(scene({ a: ['U v6', 'U'] }))).toEqual([])
+  })
+
+  test('lists pools of later tiers, and pools with too little up', () => {
+    const pools = scene({ a: ['U', 'D', 'D'], b: ['U'], c: ['U', 'D'] }, { steps: NEAREST })
+    expect(told(pools, placedAt(0, 1, 2))).toEqual([
+      'a1 panic: too little of its pool is up (up)',
+      'a2 eligible: down',
+      'a3 eligible: down',
+      'c1 tier: it is in tier 3; tier 2 (b) serves',
+      'c2 eligible: down',
+    ])
+  })
+
+  test('lists everything outside a fence', () => {
+    const areas = [
+      { label: 'default', tiers: [], fence: false },
+      { label: 'country:DE', tiers: [[0]], fence: true },
+    ]
+    const fenced = scene({ a: ['D'], b: ['U'] }, { steps: [{ kind: 'geo', table: 0, areas }] })
+    expect(told(fenced, { ...UNPLACED, areas: [1] })).toEqual([
+      'b1 tier: it is outside the fence of the area country:DE',
+    ])
+  })
+
+  test('lists everything if nothing may be answered', () => {
+    expect(told(scene({ a: ['D'], b: ['!D'] }, { onAllDown: 'nodata' }))).toEqual([
+      'a1 tier: on_all_down is nodata',
+      'b1 eligible: forced down',
+    ])
+  })
+
+  test('lists a member of a group if a heavier one has its whole share', () => {
+    const grouped = scene({ a: ['U w100000 g1', 'U w1 g1'] }, { answers: 1 })
+    expect(told(grouped)).toEqual([
+      expect.stringMatching(/^a2 answers: one of its group \(distinct_by\) is in every answer: web\/a\/a1$/),
+    ])
+  })
+})

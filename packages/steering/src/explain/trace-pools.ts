@@ -1,0 +1,136 @@
+import type { Decision, TraceLine } from '../decision.ts'
+import { cellAt, cellVerdict, DEGRADED, DRAINED, FORCED, type HealthTable, LAPSED, Verdict } from '../health-table.ts'
+import { allOf, type PoolState, servesFamily, sumWeights } from '../pools/pool-state.ts'
+import type { Endpoint, Family, Pool, Service } from '../service.ts'
+import { listLabels, listTexts } from './trace-text.ts'
+
+/** Which pools have endpoints of the family, in the order of the file. */
+export function traceCandidates(service: Service, family: Family): readonly TraceLine[] {
+  if (service.pools.length === 0) return [{ stage: 'candidates', text: 'the service has no pool' }]
+  return service.pools.map((pool) => {
+    if (pool.nested !== undefined) {
+      const when = pool.isLastResort ? ', when all else is down' : ''
+      return { stage: 'candidates', text: `${pool.siteName}: the service ${pool.nested.service.name}${when}` }
+    }
+    const endpoints = pool.endpoints.filter((endpoint) => servesFamily(endpoint, family))
+    const text = endpoints.length === 0 ? `no ${FAMILIES[family]} endpoint` : listLabels(endpoints)
+    return { stage: 'candidates', text: `${pool.siteName}: ${text}` }
+  })
+}
+
+const FAMILIES: Readonly<Record<Family, string>> = { ipv4: 'IPv4', ipv6: 'IPv6' }
+
+/** The decisions of nested services, line by line: each line starts with the name of the service and its stage. */
+export function traceNested(
+  pools: readonly Pool[],
+  states: readonly PoolState[],
+  decideNested: (service: Service) => Decision,
+): readonly TraceLine[] {
+  return pools.flatMap(({ nested }, position) => {
+    if (nested === undefined || nested.weight <= 0) return []
+    const known = states.find((state) => state.position === position)?.nested?.decision
+    return (known ?? decideNested(nested.service)).trace.map(
+      ({ stage, text }): TraceLine => ({ stage: 'candidates', text: `${nested.service.name} ${stage}: ${text}` }),
+    )
+  })
+}
+
+/** How many endpoints of each pool are up, and which were dropped for which reason. */
+export function traceEligible(pools: readonly PoolState[], view: number, health: HealthTable): readonly TraceLine[] {
+  if (pools.length === 0) return [{ stage: 'eligible', text: 'no endpoint' }]
+  return pools.flatMap((state): TraceLine[] => {
+    if (state.nested !== undefined) {
+      const text = `${state.pool.siteName}: ${state.nested.service.name} decides on the ground "${state.nested.decision.ground}"`
+      return [{ stage: 'eligible', text }]
+    }
+    const onStandby = allOf(state.standby)
+    const inService = state.considered.length
+    const counts = inService === 0 ? 'no endpoint in service' : `${state.inService.up.length} of ${inService} up`
+    const groups = new Map<string, Endpoint[]>()
+    for (const endpoint of state.candidates) {
+      const cell = cellAt(health, view, endpoint.index)
+      const isKept = cellVerdict(cell) !== Verdict.up && state.inService.up.includes(endpoint)
+      const remark = isKept ? `kept while another is up: ${describeCell(cell)}` : remarkOn(cell)
+      if (remark !== '') groups.set(remark, [...(groups.get(remark) ?? []), endpoint])
+    }
+    const remarks = [...groups].map(([remark, endpoints]) => `${listLabels(endpoints)} ${remark}`)
+    if (onStandby.length > 0) remarks.push(`${listLabels(onStandby)} on standby`)
+    return [counts, ...remarks].map(
+      (text): TraceLine => ({ stage: 'eligible', text: `${state.pool.siteName}: ${text}` }),
+    )
+  })
+}
+
+/** Endpoints with weight 0 in the file. */
+export function traceWeightless(pools: readonly Pool[], family: Family): readonly TraceLine[] {
+  return pools.flatMap((pool) => {
+    const endpoints = pool.endpoints.filter((e) => servesFamily(e, family) && e.weight <= 0)
+    if (endpoints.length === 0) return []
+    return [{ stage: 'eligible', text: `${pool.siteName}: ${listLabels(endpoints)} dropped: weight 0` }]
+  })
+}
+
+/** A remark on a cell; empty for an endpoint that is simply up. */
+function remarkOn(cell: number): string {
+  const verdict = cellVerdict(cell)
+  const state = describeCell(cell)
+  const isAside = (cell & DRAINED) !== 0 || verdict !== Verdict.up
+  if (isAside) return `dropped: ${state}`
+  return state === 'up' ? '' : `kept: ${state}`
+}
+
+/** The verdict of a cell with its flags: `down`, `forced up`, `drained, up (degraded)`. */
+export function describeCell(cell: number): string {
+  const verdict = cellVerdict(cell)
+  const isForced = (cell & FORCED) !== 0
+  const word = `${isForced ? 'forced ' : ''}${WORDS[verdict]}`
+  const flags = [(cell & LAPSED) !== 0 ? QUALIFIERS[verdict] : '', (cell & DEGRADED) !== 0 ? 'degraded' : '']
+  const said = flags.filter((flag) => flag !== '')
+  const state = said.length > 0 ? `${word} (${said.join(', ')})` : word
+  const isDrained = (cell & DRAINED) !== 0 && !(isForced && verdict === Verdict.down)
+  return isDrained ? `drained, ${state}` : state
+}
+
+const QUALIFIERS: Readonly<Record<Verdict, string>> = {
+  [Verdict.unknown]: 'was up, not confirmed lately',
+  [Verdict.up]: '',
+  [Verdict.down]: 'some place sees it up',
+  [Verdict.flapping]: 'down for long lately',
+}
+
+const WORDS: Readonly<Record<Verdict, string>> = {
+  [Verdict.unknown]: 'unknown',
+  [Verdict.up]: 'up',
+  [Verdict.down]: 'down',
+  [Verdict.flapping]: 'flapping',
+}
+
+export function listSites(pools: readonly PoolState[]): string {
+  return listTexts(pools.map(({ pool }) => pool.siteName))
+}
+
+/** Which pools count as failed for the policy, and why. */
+export function tracePanic(pools: readonly PoolState[], panic: number): readonly TraceLine[] {
+  const failed = pools.filter((state) => state.condition !== 'ok')
+  if (failed.length === 0) return [{ stage: 'panic', text: `no pool has less than ${panic} of its weight up` }]
+  return failed.map((state) => ({ stage: 'panic', text: `${state.pool.siteName} ${explainCondition(state, panic)}` }))
+}
+
+function explainCondition({ condition, inService }: PoolState, panic: number): string {
+  const { up, unknown } = inService
+  const known = allOf(inService).filter((endpoint) => !unknown.includes(endpoint))
+  switch (condition) {
+    case 'ok':
+      return 'has enough up'
+    case 'panic': {
+      const weights = `weight ${sumWeights(up)} of ${sumWeights(known)} < ${panic}`
+      return `has ${up.length} of ${known.length} up (${weights}): it is passed over while another pool has enough`
+    }
+    case 'unsure':
+      return 'has nothing up and not all down: it comes after every pool that has something up'
+    case 'down':
+      return 'has nothing up: it counts as failed'
+    case 'aside':
+      return 'has nothing in service: all of it is drained, forced down or on standby'
+  }
+}

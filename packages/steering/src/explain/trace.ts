@@ -1,0 +1,235 @@
+import type { Choice } from '../answers/choice.ts'
+import { BUCKETS } from '../answers/client-bucket.ts'
+import type { Filled } from '../answers/fill-up.ts'
+import type { Lifetime } from '../answers/ttl.ts'
+import type { ClientClass } from '../client-class.ts'
+import type { Decision, TraceLine } from '../decision.ts'
+import type { HealthTable } from '../health-table.ts'
+import { getsNothing } from '../policies/geo.ts'
+import { orderByTieBreak } from '../policies/tie-break.ts'
+import type { Tier } from '../policies/tier.ts'
+import type { Tiers } from '../policies/tiers.ts'
+import type { PoolState } from '../pools/pool-state.ts'
+import type { Ramping } from '../pools/ramp.ts'
+import type { SiteShares } from '../pools/site-shares.ts'
+import type { Spill } from '../pools/spill.ts'
+import type { Endpoint, Family, Service } from '../service.ts'
+import { listSites, traceCandidates, traceEligible, traceNested, tracePanic, traceWeightless } from './trace-pools.ts'
+import { listLabels, listTexts, printCount, printShare } from './trace-text.ts'
+
+/** What `decide` was asked. */
+export interface Question {
+  readonly service: Service
+  readonly family: Family
+  readonly client: ClientClass
+  readonly health: HealthTable
+  /** Left out if no site is full. */
+  readonly shares: SiteShares | undefined
+  /** Decides for clients that still wait for endpoints whose ramp is at most this percentage. */
+  readonly ramped: number
+}
+
+/** The results of the stages. */
+export interface Findings {
+  readonly pools: readonly PoolState[]
+  readonly plan: Tiers
+  readonly choice: Choice
+  /** The service that answers because every pool is down. */
+  readonly standIn: Service | undefined
+  /** Positions of the pools that IPv4 avoids if it can, because their IPv6 fails. */
+  readonly failing: ReadonlySet<number>
+  /** If IPv6 follows IPv4 to its sites: the findings for IPv4. */
+  readonly lead?: Findings
+  /** Endpoints of the other family that clients also need at the serving sites. */
+  readonly witnesses?: readonly Endpoint[]
+  /** If IPv6 is decided separately although there is IPv4: the ground on which IPv4 is served. */
+  readonly groundOfIpv4?: Decision['ground']
+  /** Index of the tier that takes the trickle; -1 for none. */
+  readonly backup: number
+  readonly spill: Spill
+  readonly filled: Filled
+  readonly lifetime: Lifetime
+  /** Endpoints that came back and that some clients still wait for. */
+  readonly ramping: readonly Ramping[]
+  readonly outcome: Outcome
+}
+
+/** A decision without its explanation. */
+export type Outcome = Omit<Decision, 'trace' | 'leftOut'>
+
+/** The explanation of a decision: every stage in order, in sentences, from the values that the decision was made from. */
+export function writeTrace(
+  question: Question,
+  findings: Findings,
+  decideNested: (service: Service) => Decision,
+): readonly TraceLine[] {
+  const { service, family, client, health } = question
+  return [
+    ...traceClient(question, findings),
+    ...traceCandidates(service, family),
+    ...traceNested(service.pools, findings.pools, decideNested),
+    ...traceEligible(findings.pools, client.view, health),
+    ...traceWeightless(service.pools, family),
+    ...tracePanic(findings.pools, service.panic),
+    ...traceTiers(service, findings),
+    ...traceSpill(findings),
+    ...traceOrder(service, findings),
+    ...traceAnswers(service, findings),
+    ...traceTtl(question, findings),
+  ]
+}
+
+function traceClient({ service, client, health }: Question, { plan }: Findings): TraceLine[] {
+  const sites = client.sites.map((site) => service.pools.find((pool) => pool.site === site)?.siteName ?? `site ${site}`)
+  const order = sites.length === 0 ? "the configuration's order" : `${listTexts(sites)}, then the configuration's order`
+  const unordered = plan.areas.length > 0 ? 'no order of its own' : 'not placed: area default'
+  const area = client.rule >= 0 ? `rule ${client.rule}` : sites.length > 0 ? 'placed by the database' : unordered
+  const areas = plan.areas.map(
+    (each) => `in the area ${each.label}${each.fence && !getsNothing(each) ? ', behind a fence' : ''}`,
+  )
+  const byResolver: TraceLine = {
+    stage: 'client',
+    text: 'ecs is off: placed by the resolver, not by the client subnet',
+  }
+  return [
+    ...(service.byResolver ? [byResolver] : []),
+    { stage: 'client', text: sayView(client.view, health.vantages) },
+    { stage: 'client', text: `${area}; sites: ${order}` },
+    ...areas.map((text): TraceLine => ({ stage: 'client', text })),
+  ]
+}
+
+function sayView(view: number, vantages: readonly string[]): string {
+  if (view === 0) return 'the global view applies'
+  const vantage = vantages[view - 1]
+  return vantage === undefined
+    ? 'the global view applies: the health table has no view of its vantage'
+    : `the view of vantage ${vantage} applies`
+}
+
+function traceTiers(service: Service, findings: Findings): TraceLine[] {
+  const { lead, standIn } = findings
+  const { plan, choice } = lead ?? findings
+  const { tiers } = plan
+  const refused = plan.areas.find(getsNothing)
+  if (tiers.length === 0 && refused !== undefined)
+    return [{ stage: 'tier', text: `the area ${refused.label} gets no answer` }]
+  if (tiers.length === 0) return [{ stage: 'tier', text: 'there is no tier: no pool has a candidate' }]
+  const steps = plan.steps.map((step) => step.kind).join(', ')
+  const lines = [`${steps || 'no step'}: ${tiers.map((tier, i) => `${i + 1}. ${listSites(tier)}`).join('; ')}`]
+  const serving = tiers[choice.tier]
+  if (serving === undefined) lines.push('no tier may serve: every candidate is forced down')
+  else {
+    const passed = choice.ground === 'up' ? tiers.slice(0, choice.tier) : []
+    lines.push(...passed.map((tier, i) => `tier ${i + 1} is passed over: ${listConditions(tier)}`))
+    lines.push(`tier ${choice.tier + 1} (${listSites(serving)}) serves: ${GROUNDS[choice.ground]}`)
+    if (choice.ground === 'all-down' && service.onAllDown !== 'serve_all') {
+      lines.push(`on_all_down is ${service.onAllDown}: nothing is answered`)
+    }
+    if (lead !== undefined) lines.push(explainFollowing(lead, findings))
+  }
+  if (standIn !== undefined) lines.push(`on_all_down: ${standIn.name} answers in its place`)
+  return lines.map((text) => ({ stage: 'tier', text }))
+}
+
+function explainFollowing({ plan, choice }: Findings, { pools }: Findings): string {
+  const known = new Set(pools.map(({ position }) => position))
+  const lacking = plan.tiers[choice.tier]!.filter(({ position }) => !known.has(position))
+  const has = lacking.length === 0 ? '' : `; no IPv6 address at ${listSites(lacking)}`
+  return `that is where IPv4 leads, and IPv6 follows (missing_family: same_site)${has}`
+}
+
+const GROUNDS: Readonly<Record<Choice['ground'], string>> = {
+  up: 'it is the first with enough up',
+  panic: 'no tier has enough up, and it is the first with anything up',
+  standby: 'nothing else is up, and it is the first with endpoints on standby that are',
+  flapping: 'nothing is up, and it is the first with endpoints that flap',
+  unknown: 'nothing is up, and it is the first with endpoints whose state is unknown',
+  drained: 'nothing else is well, and it is the first with drained endpoints that are',
+  lapsed: 'nothing is well, and it is the first with endpoints that flap after a long time down',
+  disputed: 'everything is down, and it is the first with endpoints that some place sees up',
+  'all-down': 'everything is down, and it is the first',
+  'forced-down': 'nothing may be served',
+  none: 'nothing may be served',
+}
+
+function listConditions(tier: Tier): string {
+  const words = {
+    ok: 'without IPv6, which another site has up',
+    panic: 'too little up',
+    unsure: 'nothing up',
+    down: 'all down',
+    aside: 'set aside',
+  }
+  return listTexts(tier.map((state) => `${state.pool.siteName} ${words[state.condition]}`))
+}
+
+function traceSpill({ plan, backup, choice, spill }: Findings): TraceLine[] {
+  const lines: string[] = []
+  if (spill.taken.size > 0) {
+    const parts = [...spill.taken].map(([{ pool }, share]) => `${printShare(share)} to ${pool.siteName}`)
+    lines.push(`sites are full: ${listTexts(parts)}`)
+  }
+  if (plan.trickle > 0 && choice.ground === 'up') {
+    const tier = backup < 0 ? '' : `tier ${backup + 1} (${listSites(plan.tiers[backup]!)})`
+    lines.push(
+      backup < 0 ? 'no tier is up that could take the trickle' : `${printShare(plan.trickle)} trickles to ${tier}`,
+    )
+  }
+  if (lines.length === 0) lines.push('no load is moved to another site')
+  return lines.map((text) => ({ stage: 'spill', text }))
+}
+
+function traceOrder({ name }: Service, { choice, plan, outcome, ramping }: Findings): TraceLine[] {
+  const order = outcome.variants.length === 0 ? [] : orderByTieBreak(name, choice.endpoints)
+  if (order.length === 0) {
+    const nested = choice.nested.map(({ service, weight }) => `${service.name} (weight ${weight})`)
+    return [{ stage: 'order', text: nested.length === 0 ? 'nothing to order' : `services: ${listTexts(nested)}` }]
+  }
+  const isWeighted = plan.draw !== 'round_robin' && order.some((endpoint) => endpoint.weight !== order[0]!.weight)
+  const names = isWeighted ? listTexts(order.map((e) => `${e.label} (weight ${e.weight})`)) : listLabels(order)
+  const how =
+    outcome.pick === 'random'
+      ? plan.draw === 'round_robin'
+        ? 'drawn, all alike'
+        : 'drawn by weight'
+      : `by the client's bucket of ${printCount(BUCKETS)}, filled by weight`
+  const back = ramping.map(({ endpoint, percent }) => `${endpoint.label} for ${percent} % of the clients`)
+  return [
+    { stage: 'order', text: `by hash: ${names}; ${how}` },
+    ...(back.length === 0 ? [] : [{ stage: 'order' as const, text: `coming back: ${listTexts(back)}` }]),
+  ]
+}
+
+function traceAnswers(service: Service, { choice, outcome, filled }: Findings): TraceLine[] {
+  const { variants } = outcome
+  if (variants.length === 0) {
+    return [{ stage: 'answers', text: `none: the answer is ${outcome.empty === 'servfail' ? 'SERVFAIL' : 'NODATA'}` }]
+  }
+  const size = Math.max(...variants.map(({ endpoints }) => endpoints.length))
+  const name = choice.endpoints.some((endpoint) => endpoint.kind === 'name')
+  const most = Number.isFinite(service.answers) ? service.answers : 'all'
+  const why = name ? ' (a name stands alone)' : service.answers < size ? '' : ` (answers: ${most})`
+  const shares = variants.map(
+    ({ share, endpoints }) => `${printShare(share)} ${endpoints.map(({ label }) => label).join(' ') || 'no address'}`,
+  )
+  const of = choice.nested.length === 0 ? ` of ${choice.endpoints.length + filled.added.length}` : ''
+  const added = filled.added.length === 0 ? '' : `; filled up with ${listLabels(filled.added)}`
+  return [{ stage: 'answers', text: `${size}${of}${why}: ${listTexts(shares)}${added}` }]
+}
+
+function traceTtl({ service, client }: Question, { lifetime, outcome }: Findings): TraceLine[] {
+  const { min, max } = service.ttl
+  const { first, stability } = lifetime
+  const byChecks = first === undefined ? 'no check could change this' : `${first.label} could change in ${stability} s`
+  const change = client.endsSoon ? 'the entry in geo.networks ends soon' : byChecks
+  const text = `${outcome.ttl} s: ${change}, bounds ${min}..${max}`
+  const scope =
+    outcome.dependsOnClient || outcome.buckets !== undefined
+      ? 'another client could get another answer'
+      : 'every client gets the same answer'
+  return [
+    { stage: 'ttl', text },
+    { stage: 'ttl', text: scope },
+  ]
+}

@@ -1,0 +1,132 @@
+import { type Choice, chooseEndpoints, serveUp } from '../answers/choice.ts'
+import type { Spread } from '../answers/fill-buckets.ts'
+import { fillUp } from '../answers/fill-up.ts'
+import { mixByClient, mixByDraw } from '../answers/mix.ts'
+import { isMoved, type SpreadRule, spreadMembers } from '../answers/spread-members.ts'
+import { limitLifetime, listWithIpv6 } from '../answers/ttl.ts'
+import { chooseSites } from '../answers/whole-sites.ts'
+import type { Decision } from '../decision.ts'
+import type { Findings, Outcome, Question } from '../explain/trace.ts'
+import type { HealthTable } from '../health-table.ts'
+import type { Tier } from '../policies/tier.ts'
+import { splitTiers, type Tiers } from '../policies/tiers.ts'
+import type { Service } from '../service.ts'
+import { type PoolState, readPools } from './pool-state.ts'
+import { type Spill, spillOver } from './spill.ts'
+
+/** Decides for a nested service, for the same client. */
+export type DecideNested = (question: Question, nested: Service) => Decision
+
+/**
+ * Decides for one family. If one site has to serve both families, this is called for IPv4, and `ipv6` are the pools that have
+ * IPv6: their state influences the choice of the site.
+ */
+export function judgeFamily(
+  question: Question,
+  decideNested: DecideNested,
+  ipv6: readonly PoolState[] = NO_POOLS,
+): Findings {
+  const { service, client, health, shares } = question
+  // A nested service that has nothing for this client may have something for another one.
+  let isNestedForClient = false
+  const decideInner = (nested: Service): Decision => {
+    const decision = decideNested(question, nested)
+    isNestedForClient ||= decision.dependsOnClient
+    return decision
+  }
+  const pools = readPools({ ...question, view: client.view }, decideInner)
+  const plan = splitTiers(service.steps, pools, { client, health })
+  const { tiers, choice, failing } =
+    ipv6.length === 0
+      ? { tiers: plan.tiers, choice: chooseEndpoints(plan.tiers), failing: NONE_FAILING }
+      : chooseSites(plan.tiers, ipv6)
+  const isRefused = choice.ground === 'all-down' && service.onAllDown !== 'serve_all'
+  const byClient = plan.draw === 'consistent' || choice.nested.some(({ decision }) => decision.buckets !== undefined)
+  const rule: SpreadRule = { service, draw: plan.draw, byClient }
+  const standIn = findStandIn(service, plan, choice)
+  const last = standIn && decideInner(standIn)
+  const backup = isRefused || last !== undefined || plan.trickle === 0 ? -1 : findBackup(tiers, choice)
+  const main = last ?? (isRefused ? NOTHING : spreadLoad(rule, { tiers, choice, backup, trickle: plan.trickle }))
+  const takesPart = service.capacity === true && shares !== undefined && choice.ground === 'up'
+  const preferred = plan.tiers[0]?.[0]?.pool.site ?? -1
+  const spill = takesPart
+    ? spillOver(rule, main, { tiers, preferred, serving: choice.tier, shares })
+    : withoutSpill(main)
+  const filled = fillUp(service, spill.spread.variants, { plan: { tiers }, choice, isRefused })
+  const asksAll = plan.readsVerdicts || (plan.trickle > 0 && backup < 0)
+  const lastTier = asksAll ? tiers.length - 1 : Math.max(backup, filled.lastTier, spill.lastTier)
+  const consulted = listWithIpv6(choice, { tiers: plan.tiers, lastTier, ipv6 })
+  const lifetime = limitLifetime(service, consulted, client.view, health)
+  const outcome: Outcome = {
+    variants: filled.variants,
+    empty: last?.empty ?? (isRefused && service.onAllDown === 'servfail' ? 'servfail' : 'nodata'),
+    pick: last?.pick ?? (byClient ? 'client' : 'random'),
+    buckets: spill.spread.buckets,
+    ground: last !== undefined ? 'all-down' : isForcedDown(plan, choice) ? 'forced-down' : choice.ground,
+    ttl: client.endsSoon
+      ? Math.min(lifetime.ttl, service.ttl.min)
+      : Math.min(lifetime.ttl, Math.max(service.ttl.min, last?.ttl ?? lifetime.ttl)),
+    dependsOnClient: plan.dependsOnClient || hasViews(service, health) || isNestedForClient,
+    validUntil: Math.min(lifetime.validUntil, last?.validUntil ?? Number.POSITIVE_INFINITY),
+  }
+  return { pools, plan, choice, failing, standIn, backup, spill, filled, lifetime, ramping: [], outcome }
+}
+
+/**
+ * The service that answers because every pool is down. Pools that are forced down count as down; pools without addresses of the
+ * family do not.
+ */
+function findStandIn({ pools }: Service, plan: Tiers, choice: Choice): Service | undefined {
+  const isDown = choice.ground === 'all-down' || isForcedDown(plan, choice)
+  if (!isDown || plan.areas.some(({ fence }) => fence)) return undefined
+  return pools.find(({ isLastResort }) => isLastResort)?.nested?.service
+}
+
+/** Pools without a candidate are in no tier. */
+function isForcedDown({ tiers }: Tiers, { ground }: Choice): boolean {
+  return ground === 'none' && tiers.length > 0
+}
+
+const NO_POOLS: readonly PoolState[] = []
+const NONE_FAILING: ReadonlySet<number> = new Set()
+const NOTHING: Spread = { variants: [], buckets: undefined }
+const NOBODY_TAKEN: Spill['taken'] = new Map()
+
+function withoutSpill(spread: Spread): Spill {
+  return { spread, taken: NOBODY_TAKEN, lastTier: -1 }
+}
+
+/** The tier that gets the trickle: the next one that is up. -1 if there is none. */
+function findBackup(tiers: readonly Tier[], { ground, tier }: Choice): number {
+  if (ground !== 'up') return -1
+  return tiers.findIndex((other, index) => index > tier && hasMembers(other))
+}
+
+function hasMembers(tier: Tier): boolean {
+  const members = serveUp(tier)
+  return members !== undefined && (members.endpoints.length > 0 || members.nested.length > 0)
+}
+
+interface Load {
+  readonly tiers: readonly Tier[]
+  readonly choice: Choice
+  readonly backup: number
+  readonly trickle: number
+}
+
+/** The answers of the serving tier, and the trickle that keeps the next tier in use. */
+function spreadLoad(rule: SpreadRule, { tiers, choice, backup, trickle }: Load): Spread {
+  const main = spreadMembers(rule, choice, tiers[choice.tier] ?? [])
+  const members = backup < 0 ? undefined : serveUp(tiers[backup]!)
+  if (members === undefined || main.variants.length === 0) return main
+  const parts = [
+    { share: 1 - trickle, spread: main },
+    { share: trickle, spread: spreadMembers(rule, members, tiers[backup]!) },
+  ]
+  return rule.byClient ? mixByClient(parts, (bucket) => (isMoved(bucket, trickle) ? 1 : 0)) : mixByDraw(parts)
+}
+
+/** Whether the client's vantage influences the decision: without a client map every client has the global view. */
+function hasViews(service: Service, health: HealthTable): boolean {
+  return service.clientMap >= 0 && health.cells.length > health.endpoints
+}

@@ -1,0 +1,135 @@
+import fc from 'fast-check'
+import { decide } from '../decide.ts'
+import type { Decision } from '../decision.ts'
+import { RAMP_SHIFT } from '../health-table.ts'
+import type { Service, Step } from '../service.ts'
+import { anyClient, anyScene, placedAt, scene, served } from '../testing/scenes.ts'
+
+const NEAREST: Partial<Service> = { steps: [{ kind: 'nearest' }], missingFamily: 'same_site' }
+
+/** The answers to A and AAAA for a client that prefers the first site, then the second and the third. */
+function ask(pools: Readonly<Record<string, readonly string[]>>, changes: Partial<Service> = NEAREST) {
+  const { service, health } = scene(pools, changes)
+  return (['ipv4', 'ipv6'] as const).map((family) => decide(service, family, placedAt(0, 1, 2), health))
+}
+
+describe('a client is led to one site for both families', () => {
+  test.each<[string, Record<string, string[]>, string[], string[]]>([
+    ['which has no IPv6', { a: ['U'], b: ['U', 'U v6'] }, ['a1'], []],
+    ['and not to one without IPv4', { a: ['U v6'], b: ['U', 'U v6'] }, ['b1'], ['b2']],
+    ['which is another when IPv4 fails', { a: ['D', 'U v6'], b: ['U', 'U v6'] }, ['b1'], ['b2']],
+    ['which is another when IPv6 fails', { a: ['U', 'D v6'], b: ['U', 'U v6'] }, ['b1'], ['b2']],
+    ['which has IPv6 when they leave for that', { a: ['U', 'D v6'], b: ['U'], c: ['U', 'U v6'] }, ['c1'], ['c2']],
+    ['which stays when IPv6 is down everywhere', { a: ['U', 'D v6'], b: ['U', 'D v6'] }, ['a1'], ['a2']],
+    ['which stays when its IPv6 is new', { a: ['U', '? v6'], b: ['U', 'U v6'] }, ['a1'], []],
+    ['which stays when its IPv6 is on standby', { a: ['U', '+U v6'], b: ['U', 'U v6'] }, ['a1'], []],
+    ['which stays when its IPv6 on standby is forced down', { a: ['U', '!+D v6'], b: ['U', 'U v6'] }, ['a1'], []],
+    ['which stays when its IPv6 on standby is drained', { a: ['U', '~+U v6'], b: ['U', 'U v6'] }, ['a1'], []],
+    ['unless none has both', { a: ['U', 'D v6'], b: ['D', 'U v6'] }, ['a1'], ['b2']],
+    ['unless all of IPv4 is down', { a: ['D'], b: ['D', 'U v6'] }, ['a1'], ['b2']],
+    ['unless there is no IPv4', { a: ['U v6'], b: ['U v6'] }, [], ['a1']],
+  ])('%s', (_, pools, ipv4, ipv6) => {
+    expect(ask(pools).map(served)).toEqual([ipv4, ipv6])
+  })
+
+  test('the families are decided separately if the operator wants it', () => {
+    const alone = { ...NEAREST, missingFamily: 'next_site' } as const
+    expect(ask({ a: ['U'], b: ['U', 'U v6'] }, alone).map(served)).toEqual([['a1'], ['b2']])
+  })
+
+  test('clients stay at one site while it comes back, whichever family had failed', () => {
+    for (const back of [
+      ['U r1', 'U v6'],
+      ['U', 'U v6 r1'],
+    ]) {
+      const [ipv4, ipv6] = ask({ a: back, b: ['U', 'U v6'] })
+      expect(siteOfEachBucket(ipv6!)).toEqual(siteOfEachBucket(ipv4!))
+      expect(ipv4!.variants.map(({ share }) => share.toFixed(1)).sort()).toEqual(['0.1', '0.9'])
+    }
+  })
+
+  test.each([1, 2])(
+    'clients get one site by their bucket if answers are picked by client (%s per answer)',
+    (answers) => {
+      const changes = { steps: [{ kind: 'consistent' }], answers, missingFamily: 'same_site' } as const
+      const [ipv4, ipv6] = ask({ a: ['U', 'U v6', 'U v6'], b: ['U w3', 'U', 'U v6'], c: ['U v6', 'U'] }, changes)
+      expect(new Set(siteOfEachBucket(ipv4!).split(' '))).toEqual(new Set(['a', 'b', 'c']))
+      expect(siteOfEachBucket(ipv6!)).toBe(siteOfEachBucket(ipv4!))
+    },
+  )
+
+  test('the weights of IPv4 apply if sites are drawn: a small site does not get all clients with IPv6', () => {
+    const changes = { steps: [{ kind: 'weighted' }], answers: 1, missingFamily: 'same_site' } as const
+    const [, ipv6] = ask({ old: ['U w99'], canary: ['U w1', 'U v6'] }, changes)
+    const shares = ipv6!.variants.map(({ endpoints, share }) => [endpoints.length, share.toFixed(2)])
+    expect(shares.sort()).toEqual([
+      [0, '0.99'],
+      [1, '0.01'],
+    ])
+  })
+})
+
+test('A and AAAA are decided again when an override ends on either family of their site', () => {
+  const { service, health } = scene({ a: ['!U', '!U v6'], b: ['U', 'U v6'] }, NEAREST)
+  for (const ends of [
+    [4000, 5000],
+    [5000, 4000],
+  ]) {
+    const changesAt = Float64Array.of(...ends, 1000, 1000)
+    for (const family of ['ipv4', 'ipv6'] as const) {
+      expect(decide(service, family, placedAt(0, 1), { ...health, changesAt }).validUntil).toBe(4000)
+    }
+  }
+})
+
+test('AAAA depends on what could change A, also while IPv6 is decided separately', () => {
+  const [, ipv6] = ask({ a: ['D/40', 'U v6'], b: ['D/40'] })
+  expect(ipv6).toMatchObject({ ttl: 40, dependsOnClient: true })
+})
+
+test('A depends on the client if a nested service decides IPv6 by client', () => {
+  const { service, health } = scene({ a: ['U', 'U v6'], b: ['U v6'] }, { steps: [{ kind: 'nearest' }] })
+  const pool = { site: 0, siteName: 'all', endpoints: [], nested: { service, weight: 1 } }
+  const outer: Service = { ...service, name: 'outer', missingFamily: 'same_site', pools: [pool] }
+  expect(decide(outer, 'ipv4', placedAt(0, 1), health).dependsOnClient).toBe(true)
+})
+
+test('the explanation says that IPv6 follows, and why a site was passed over', () => {
+  const [, ipv6] = ask({ a: ['U'], b: ['U', 'U v6'] })
+  expect(ipv6!.trace.map(({ text }) => text)).toContain(
+    'that is where IPv4 leads, and IPv6 follows (missing_family: same_site); no IPv6 address at a',
+  )
+  expect(ipv6!.leftOut.map(({ reason }) => reason)).toEqual(['it is in tier 2; tier 1 (a) serves'])
+  const [ipv4] = ask({ a: ['U', 'D v6'], b: ['U', 'U v6'] })
+  expect(ipv4!.leftOut.map(({ reason }) => reason)).toEqual(['the IPv6 of a fails, and another site has both families'])
+})
+
+test('A and AAAA lead to different sites only if no site has both families up', () => {
+  const scenes = fc.constantFrom<Step['kind'][]>(['nearest'], ['failover'], ['nearest', 'consistent']).chain(anyScene)
+  fc.assert(
+    fc.property(scenes, anyClient, ({ service: any, health: table }, client) => {
+      // Without ramps, because clients that wait for a site are answered as if it were down.
+      const health = { ...table, cells: table.cells.map((cell) => cell & ~(0b11 << RAMP_SHIFT)) }
+      const service: Service = { ...any, missingFamily: 'same_site', minAnswers: 1, panic: 0 }
+      const [ipv4, ipv6] = (['ipv4', 'ipv6'] as const).map((family) => decide(service, family, client, health))
+      const sites = [ipv4, ipv6].map((decision) => new Set(siteOfEachBucket(decision!).replaceAll('-', '').split(' ')))
+      const together = new Set([...sites[0]!, ...sites[1]!].filter((site) => site !== ''))
+      if (ipv4!.ground !== 'up' || ipv4!.variants.length > 1 || together.size < 2) return
+      const hasBoth = service.pools.some(({ site }) => {
+        const only = { ...service, pools: service.pools.filter((pool) => pool.site === site), steps: [] }
+        return (['ipv4', 'ipv6'] as const).every((family) => {
+          const { ground, variants } = decide({ ...only, missingFamily: 'next_site' }, family, client, health)
+          return ground === 'up' && variants.length > 0
+        })
+      })
+      expect(hasBoth).toBe(false)
+    }),
+    { numRuns: 300 },
+  )
+})
+
+/** The site of the first address, for each bucket of clients; `-` for none. */
+function siteOfEachBucket({ variants, buckets }: Decision): string {
+  const sites = variants.map(({ endpoints: [first] }) => first?.id.split('/')[1] ?? '-')
+  return buckets === undefined ? sites.join(' ') : [...buckets].map((number) => sites[number]).join(' ')
+}

@@ -1,0 +1,271 @@
+import { type Choice, chooseLevel, levelOf, type Members, serveAlike } from '../answers/choice.ts'
+import type { Spread } from '../answers/fill-buckets.ts'
+import { fillUp } from '../answers/fill-up.ts'
+import { mixByClient, mixByDraw, numberBuckets, type Part } from '../answers/mix.ts'
+import { type SpreadRule, spreadMembers } from '../answers/spread-members.ts'
+import { shorterLifetime } from '../answers/ttl.ts'
+import { targetKey } from '../answers/variants.ts'
+import { isAbsent } from '../answers/whole-sites.ts'
+import type { Variant } from '../decision.ts'
+import type { Findings, Question } from '../explain/trace.ts'
+import { orderByTieBreak } from '../policies/tie-break.ts'
+import type { Tier } from '../policies/tier.ts'
+import { splitTiers, type Tiers } from '../policies/tiers.ts'
+import type { Endpoint } from '../service.ts'
+import { type DecideNested, judgeFamily } from './evaluate-family.ts'
+import { type PoolState, readPools } from './pool-state.ts'
+
+/**
+ * Decides for a service whose clients go to one site for both address families.
+ *
+ * IPv4 chooses the site and IPv6 follows: the same shares, the same site for the same bucket of clients, and no address if the
+ * site has none. IPv4 leads because a client without IPv6 has no alternative, while networks without IPv4 translate. IPv6 is
+ * decided separately if it is in a better state than IPv4, or if the site's IPv6 is dead and another site's is not: no client is
+ * sent to a dead address while there is a better one.
+ */
+export function judgeTogether(question: Question, decideNested: DecideNested): Findings {
+  const { client, family } = question
+  const byIpv6: Question = { ...question, family: 'ipv6' }
+  let isNestedForClient = false
+  const ipv6 = readPools({ ...byIpv6, view: client.view }, (nested) => {
+    const decision = decideNested(byIpv6, nested)
+    isNestedForClient ||= decision.dependsOnClient
+    return decision
+  })
+  if (ipv6.length === 0) return judgeFamily(question, decideNested)
+  const found = judgeFamily({ ...question, family: 'ipv4' }, decideNested, ipv6)
+  const isForClient = isNestedForClient && !found.outcome.dependsOnClient
+  const lead = isForClient ? { ...found, outcome: { ...found.outcome, dependsOnClient: true } } : found
+  const sites = positionsServed(lead)
+  const witnesses = listServing(lead, sites, ipv6)
+  if (family === 'ipv4') return { ...lead, witnesses }
+  const followed = follow(question, { lead, sites, ipv6, witnesses })
+  if (followed !== undefined) return followed
+  const alone = judgeFamily(question, decideNested)
+  if (lead.pools.length === 0) return alone
+  const lifetime = shorterLifetime(alone.lifetime, lead.lifetime)
+  const { ttl, validUntil } = lifetime
+  const dependsOnClient = alone.outcome.dependsOnClient || lead.outcome.dependsOnClient
+  const groundOfIpv4 = lead.outcome.ground
+  return {
+    ...alone,
+    witnesses,
+    groundOfIpv4,
+    lifetime,
+    outcome: { ...alone.outcome, ttl, validUntil, dependsOnClient },
+  }
+}
+
+/** By endpoint in the IPv4 answers: the position of its pool. */
+type SitesServed = ReadonlyMap<number, number>
+
+/** What both families rely on: while a site is coming back, a client returns to it for both families at once. */
+function listServing({ outcome }: Findings, sites: SitesServed, ipv6: readonly PoolState[]): readonly Endpoint[] {
+  const serving = new Set<Endpoint>()
+  for (const { endpoints } of outcome.variants) for (const endpoint of endpoints) serving.add(endpoint)
+  const served = new Set(sites.values())
+  for (const { position, inService } of ipv6) {
+    if (served.has(position)) for (const endpoint of inService.up) serving.add(endpoint)
+  }
+  return [...serving]
+}
+
+/** Searches the serving tier first, because most answers come from it. */
+function positionsServed({ plan, choice, outcome }: Findings): SitesServed {
+  const missing = new Set<number>()
+  for (const { endpoints } of outcome.variants) for (const { index } of endpoints) missing.add(index)
+  const positions = new Map<number, number>()
+  const first = Math.max(0, choice.tier)
+  for (let i = 0; i < plan.tiers.length && missing.size > 0; i++) {
+    for (const { position, candidates, nested } of plan.tiers[(first + i) % plan.tiers.length]!) {
+      const within = nested?.decision.variants.flatMap(({ endpoints }) => endpoints) ?? candidates
+      for (const { index } of within) if (missing.delete(index)) positions.set(index, position)
+    }
+  }
+  return positions
+}
+
+interface Lead {
+  readonly lead: Findings
+  readonly sites: SitesServed
+  readonly ipv6: readonly PoolState[]
+  readonly witnesses: readonly Endpoint[]
+}
+
+/** IPv6 at the sites that IPv4 chose; undefined if it has to be decided separately. */
+function follow(question: Question, { lead, sites, ipv6, witnesses }: Lead): Findings | undefined {
+  const { service } = question
+  const main = lead.spill.spread
+  if (main.variants.length === 0 || lead.standIn !== undefined) return undefined
+  const plan = new FollowedPlan(question, lead, ipv6)
+  const served = new Set<number>()
+  for (const { endpoints } of main.variants) for (const { index } of endpoints) served.add(sites.get(index)!)
+  const serving = ipv6.filter(({ position }) => served.has(position))
+  const isWell = serving.length > 0 && serving.every(({ condition }) => condition === 'ok')
+  const best = isWell ? 0 : Math.min(...plan.tiers.flat().map(levelOf))
+  if (lead.choice.level > best) return undefined
+  const present = serving.filter((state) => levelOf(state) === best)
+  if (serving.some((state) => levelOf(state) > best && !isAbsent(state))) return undefined
+  const ground = present.length === 0 ? lead.choice : chooseLevel(lead.choice, best)
+  if (ground.ground === 'all-down' && service.onAllDown !== 'serve_all') return undefined
+  const members = serveAlike(ground, present)
+  const byClient =
+    lead.outcome.pick === 'client' || members.nested.some(({ decision }) => decision.buckets !== undefined)
+  const rule: SpreadRule = { service, draw: plan.draw, byClient }
+  const isOneSite =
+    served.size === 1 && main.variants.every((one) => one.from === undefined && one.endpoints.length > 0)
+  const spread = isOneSite
+    ? answerHere(rule, members, present)
+    : followSpread(rule, main, { sites, sources: sourcesOf(ground, present) })
+  const choice = { ...ground, ...members }
+  const filled = fillUp(service, spread.variants, { plan, choice, isRefused: false })
+  const taken = new Map(
+    [...lead.spill.taken].flatMap(([{ position }, share]) => {
+      const state = ipv6.find((other) => other.position === position)
+      return state === undefined ? [] : [[state, share]]
+    }),
+  )
+  const { standIn, failing, backup, spill, lifetime, ramping, outcome } = lead
+  // Written out, because copying `lead` with `...` takes longer than the rest of this function.
+  return {
+    pools: ipv6,
+    plan,
+    choice,
+    standIn,
+    failing,
+    lead,
+    witnesses,
+    backup,
+    spill: { spread, taken, lastTier: spill.lastTier },
+    filled,
+    lifetime,
+    ramping,
+    outcome: {
+      variants: filled.variants,
+      empty: outcome.empty,
+      pick: byClient ? 'client' : 'random',
+      buckets: spread.buckets,
+      ground: choice.ground,
+      ttl: outcome.ttl,
+      dependsOnClient: outcome.dependsOnClient,
+      validUntil: outcome.validUntil,
+    },
+  }
+}
+
+/** The plan of IPv4, with the IPv6 of the same pools. Few decisions need its tiers, so they are made on demand. */
+class FollowedPlan implements Tiers {
+  readonly dependsOnClient: boolean
+  readonly steps: Tiers['steps']
+  readonly draw: Tiers['draw']
+  readonly trickle: number
+  readonly readsVerdicts: boolean
+  readonly areas: Tiers['areas']
+  readonly #question: Question
+  readonly #lead: Findings
+  readonly #ipv6: readonly PoolState[]
+  #tiers: readonly Tier[] | undefined
+
+  constructor(question: Question, lead: Findings, ipv6: readonly PoolState[]) {
+    const { plan } = lead
+    this.dependsOnClient = plan.dependsOnClient
+    this.steps = plan.steps
+    this.draw = plan.draw
+    this.trickle = plan.trickle
+    this.readsVerdicts = plan.readsVerdicts
+    this.areas = plan.areas
+    this.#question = question
+    this.#lead = lead
+    this.#ipv6 = ipv6
+  }
+
+  get tiers(): readonly Tier[] {
+    this.#tiers ??= this.#followTiers()
+    return this.#tiers
+  }
+
+  /** Pools without IPv4 come last, in the order of the policy. */
+  #followTiers(): readonly Tier[] {
+    const { service, client, health } = this.#question
+    const { plan, pools } = this.#lead
+    const states = new Map(this.#ipv6.map((state) => [state.position, state]))
+    const followed = plan.tiers.map((tier) => tier.flatMap(({ position }) => states.get(position) ?? []))
+    for (const { position } of pools) states.delete(position)
+    const rest = [...states.values()]
+    return rest.length === 0 ? followed : [...followed, ...splitTiers(service.steps, rest, { client, health }).tiers]
+  }
+}
+
+/** The answers if IPv4 has a single site; `present` is its pool, if it has IPv6. */
+function answerHere(rule: SpreadRule, members: Members, present: readonly PoolState[]): Spread {
+  return present.length === 0 ? NO_ADDRESS : spreadMembers(rule, members, present)
+}
+
+function sourcesOf(ground: Choice, present: readonly PoolState[]): Sources['sources'] {
+  return new Map(present.map((state) => [state.position, { state, members: serveAlike(ground, [state]) }]))
+}
+
+interface Sources {
+  readonly sites: SitesServed
+  /** By pool position: what the pool answers with. */
+  readonly sources: ReadonlyMap<number, { readonly state: PoolState; readonly members: ReturnType<typeof serveAlike> }>
+}
+
+/** One answer for each of `main`, with as many endpoints from the same pools; an empty one if these pools have none. */
+function followSpread(rule: SpreadRule, main: Spread, { sites, sources }: Sources): Spread {
+  const parts: (Part & { share: number })[] = []
+  const byKey = new Map<string, number>()
+  const numbers = main.variants.map(({ endpoints, share, from }) => {
+    const counts = new Map<number, number>()
+    for (const { index } of endpoints) counts.set(sites.get(index)!, (counts.get(sites.get(index)!) ?? 0) + 1)
+    const key = `${from ?? ''}:${[...counts].join(' ')}`
+    const number = byKey.get(key)
+    if (number !== undefined) {
+      parts[number]!.share += share
+      return number
+    }
+    byKey.set(key, parts.length)
+    const spread = answerFrom(rule, counts, sources)
+    const variants = spread.variants.map((variant) => (from === undefined ? variant : { ...variant, from }))
+    return parts.push({ share, spread: { ...spread, variants } }) - 1
+  })
+  if (!rule.byClient) return mixByDraw(parts)
+  const buckets = numberBuckets(main)
+  return mixByClient(parts, (bucket) => numbers[buckets[bucket]!]!)
+}
+
+function answerFrom(rule: SpreadRule, counts: ReadonlyMap<number, number>, sources: Sources['sources']): Spread {
+  const [first, ...others] = [...counts.keys()].flatMap((position) => {
+    const source = sources.get(position)
+    return source === undefined ? [] : [{ ...source, count: counts.get(position)! }]
+  })
+  if (first === undefined) return NO_ADDRESS
+  const isAll = rule.draw === 'all' || rule.service.answers === Number.POSITIVE_INFINITY
+  const answers = isAll || counts.size === 1 ? rule.service.answers : first.count
+  const spread = spreadMembers({ ...rule, answers }, first.members, [first.state])
+  if (others.length === 0) return spread
+  const variants = spread.variants.map((variant): Variant => {
+    const endpoints = [...variant.endpoints]
+    for (const { members, count } of others) {
+      const most = isAll ? Number.POSITIVE_INFINITY : endpoints.length + count
+      for (const endpoint of orderByTieBreak(rule.service.name, members.endpoints)) {
+        if (endpoints.length < most && fits(endpoint, endpoints)) endpoints.push(endpoint)
+      }
+    }
+    return { ...variant, endpoints }
+  })
+  return { ...spread, variants }
+}
+
+/** Whether an endpoint can join an answer: a name stands alone, and a group has one member in an answer. */
+function fits(endpoint: Endpoint, others: readonly Endpoint[]): boolean {
+  return !others.some(
+    (other) =>
+      other.kind === 'name' ||
+      endpoint.kind === 'name' ||
+      targetKey(other) === targetKey(endpoint) ||
+      (endpoint.group !== undefined && other.group === endpoint.group),
+  )
+}
+
+const NO_ADDRESS: Spread = { variants: [{ endpoints: [], share: 1 }], buckets: undefined }

@@ -1,0 +1,84 @@
+import { decide } from '../decide.ts'
+import type { Decision } from '../decision.ts'
+import type { Service, Step } from '../service.ts'
+import { placedAt, probabilities, scene, served } from '../testing/scenes.ts'
+
+function ask(pools: Record<string, string[]>, steps: readonly Step[], more: Partial<Service> = {}): Decision {
+  const { service, health } = scene(pools, { steps, answers: 1, ...more })
+  return decide(service, 'ipv4', placedAt(0, 1, 2), health)
+}
+
+const POLICIES: Record<string, readonly Step[]> = {
+  nearest: [{ kind: 'nearest' }],
+  failover: [{ kind: 'failover', tiers: [[0], [1]], trickle: 0 }],
+  'nearest, consistent': [{ kind: 'nearest' }, { kind: 'consistent' }],
+}
+
+describe.each(Object.entries(POLICIES))('a site that comes back under %s', (_, steps) => {
+  test.each([
+    [1, 10],
+    [2, 25],
+    [3, 50],
+  ])('serves the clients of the current step, number %d: %d %% of all', (step, percent) => {
+    const decision = ask({ a: [`U r${step}`], b: ['U'] }, steps)
+    expect(decision.pick).toBe('client')
+    expect(probabilities(decision, 'first')['a1']! * 100).toBeCloseTo(percent, 1)
+    expect(probabilities(decision, 'first')['b1']! * 100).toBeCloseTo(100 - percent, 1)
+  })
+
+  test('serves all clients in the end, and at once if nothing else is up', () => {
+    expect(served(ask({ a: ['U'], b: ['U'] }, steps))).toEqual(['a1'])
+    expect(served(ask({ a: ['U r1'], b: ['D'] }, steps))).toEqual(['a1'])
+  })
+
+  test('never loses a client again on the way', () => {
+    const clients = (step: number) => {
+      const { variants, buckets } = ask({ a: [`U r${step}`], b: ['U'] }, steps)
+      return [...buckets!].map((number) => variants[number]!.endpoints[0]!.label === 'a1')
+    }
+    const [first, second, third] = [1, 2, 3].map(clients)
+    expect(first!.filter((is, bucket) => is && !second![bucket])).toEqual([])
+    expect(second!.filter((is, bucket) => is && !third![bucket])).toEqual([])
+  })
+})
+
+test('an endpoint that comes back shares its pool by weight, for the clients of the current step', () => {
+  const found = probabilities(ask({ a: ['U w3 r2', 'U w1'] }, [{ kind: 'weighted' }]), 'first')
+  expect(found['a1']! * 100).toBeCloseTo(0.75 * 25, -0.5)
+  expect(found['a1']! + found['a2']!).toBeCloseTo(1, 9)
+})
+
+test('clients that still have to wait avoid a pool that had too little up', () => {
+  const decision = ask({ a: ['U', 'U r1', 'U r1'], b: ['U'] }, POLICIES['nearest']!)
+  expect(probabilities(decision, 'first')['b1']! * 100).toBeCloseTo(90, 0)
+})
+
+test('several ramps at the same time divide the clients between them', () => {
+  const decision = ask({ a: ['U r1'], b: ['U r3'], c: ['U'] }, POLICIES['nearest']!)
+  const found = probabilities(decision, 'first')
+  expect(['a1', 'b1', 'c1'].map((label) => Math.round(found[label]! * 100))).toEqual([10, 40, 50])
+})
+
+test('a site without clients changes nothing while it comes back', () => {
+  const decision = ask({ a: ['U', 'U'], b: ['U r1'] }, POLICIES['nearest']!)
+  expect(decision).toMatchObject({ pick: 'random', buckets: undefined })
+})
+
+test('an answer whose TTL depends on the client says so, also while clients wait for an endpoint that comes back', () => {
+  const { service, health } = scene({ a: ['U r1'], b: ['U/20'], c: ['U/90'] }, { steps: POLICIES['nearest']! })
+  const [own, ...others] = service.pools
+  const sorry: Service = { ...service, name: 'sorry', pools: others }
+  const last = { site: -1, siteName: 'sorry', endpoints: [], isLastResort: true, nested: { service: sorry, weight: 0 } }
+  const web: Service = { ...service, steps: [], pools: [own!, { ...last, isLastResort: true }] }
+  for (const [site, ttl] of [
+    [1, 20],
+    [2, 90],
+  ] as const) {
+    expect(decide(web, 'ipv4', placedAt(site), health)).toMatchObject({ ttl, dependsOnClient: true })
+  }
+})
+
+test('the trace says for which share of the clients an endpoint is back', () => {
+  const { trace } = ask({ a: ['U r2'], b: ['U'] }, POLICIES['nearest']!)
+  expect(trace.map(({ text }) => text)).toContain('coming back: a1 for 25 % of the clients')
+})

@@ -1,0 +1,66 @@
+import { mixByClient } from '../answers/mix.ts'
+import { isMoved } from '../answers/spread-members.ts'
+import type { Findings, Outcome, Question } from '../explain/trace.ts'
+import { cellAt, cellRamp } from '../health-table.ts'
+import type { Endpoint } from '../service.ts'
+import { type Ramping, rampPercent } from './ramp.ts'
+
+/**
+ * Lets clients return step by step to endpoints that came back, whatever the policy: clients whose bucket is not yet in the share
+ * are answered as if the endpoint were still down. If nothing else is up, nobody waits.
+ */
+export function rampUp(question: Question, judge: (question: Question) => Findings): Findings {
+  const whole = judge(question)
+  if (findRamping(whole, question).length === 0) return whole
+  const parts = [whole.outcome]
+  /** For each part except the last: the percentage of clients at which it ends. */
+  const ends: number[] = []
+  const ramping = new Map<number, Ramping>()
+  const judged = [whole.outcome]
+  let waiting = question
+  let found = findRamping(whole, waiting)
+  while (found.length > 0) {
+    for (const one of found) ramping.set(one.endpoint.index, one)
+    waiting = {
+      ...question,
+      ramped: found.reduce((min, { percent }) => Math.min(min, percent), Number.POSITIVE_INFINITY),
+    }
+    const { ramped } = waiting
+    const findings = judge(waiting)
+    const { outcome } = findings
+    found = findRamping(findings, waiting)
+    // Kept even if it is not used now: it will be as soon as something else is up.
+    judged.push(outcome)
+    const isWell = [outcome.ground, findings.groundOfIpv4 ?? 'up'].every(
+      (ground) => ground === 'up' || ground === 'panic',
+    )
+    if (outcome.variants.length === 0 || !isWell) break
+    parts.push(outcome)
+    ends.push(ramped)
+  }
+  const lifetime = {
+    ttl: Math.min(...judged.map(({ ttl }) => ttl)),
+    validUntil: Math.min(...judged.map(({ validUntil }) => validUntil)),
+    dependsOnClient: judged.some(({ dependsOnClient }) => dependsOnClient),
+  }
+  if (ends.length === 0) return { ...whole, outcome: { ...whole.outcome, ...lifetime } }
+  const shares = parts.map((spread, i) => ({ spread, share: ((ends[i] ?? 100) - (ends[i - 1] ?? 0)) / 100 }))
+  const mixed = mixByClient(shares, (bucket) => ends.filter((percent) => !isMoved(bucket, percent / 100)).length)
+  const outcome: Outcome = { ...whole.outcome, ...mixed, ...lifetime, pick: 'client' }
+  return { ...whole, ramping: [...ramping.values()], outcome }
+}
+
+/**
+ * Endpoints that came back, among those that clients are sent to by either family; without those that these clients still wait
+ * for.
+ */
+function findRamping({ outcome, witnesses = [] }: Findings, { client, health, ramped }: Question): readonly Ramping[] {
+  const found: Ramping[] = []
+  const check = (endpoint: Endpoint): void => {
+    const percent = rampPercent(cellRamp(cellAt(health, client.view, endpoint.index)))
+    if (percent < 100 && percent > ramped) found.push({ endpoint, percent })
+  }
+  for (const { endpoints } of outcome.variants) for (const endpoint of endpoints) check(endpoint)
+  for (const endpoint of witnesses) check(endpoint)
+  return found
+}

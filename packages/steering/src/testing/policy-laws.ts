@@ -1,0 +1,305 @@
+import fc from 'fast-check'
+import type { ClientClass } from '../client-class.ts'
+import { decide } from '../decide.ts'
+import { type Decision, type Stage, VARIANTS_MAX } from '../decision.ts'
+import { DISPUTED, DRAINED, FORCED, LAPSED, RAMP_SHIFT, STABILITY_MAX, VERDICT_MASK, Verdict } from '../health-table.ts'
+import { allSteps } from '../policies/all-steps.ts'
+import type { SiteShares } from '../pools/site-shares.ts'
+import type { Endpoint, Family, Pool, Step } from '../service.ts'
+import { anyClient, anyScene, anyShares, type Scene, served } from './scenes.ts'
+
+/**
+ * Rules that hold for every policy, whatever its steps, over random services, verdicts and clients.
+ *
+ * The suite has its own code to read cells and pools, so that it does not share mistakes with the product.
+ */
+export function obeysPolicyLaws(name: string, kinds: fc.Arbitrary<readonly Step['kind'][]>): void {
+  const anyQuestion = fc.record({
+    scene: kinds.chain(anyScene),
+    family: fc.constantFrom<Family>('ipv4', 'ipv6'),
+    client: anyClient,
+    shares: anyShares,
+    other: anyClient,
+    verdicts: fc.infiniteStream(fc.constantFrom(0, 1, 2, 3)),
+    words: fc.infiniteStream(fc.nat(0xffffffff)),
+  })
+
+  // Decisions take most of the time, so they are made once for all laws. If a law is broken, it is run again alone to find a
+  // small example.
+  const seed = fc.readConfigureGlobal().seed! + ++policies
+  let sampled: readonly Facts[] | undefined
+  const holds = (law: string, check: (facts: Facts) => void): void =>
+    test(law, () => {
+      sampled ??= fc.sample(anyQuestion, { seed, numRuns: RUNS }).map(readFacts)
+      try {
+        for (const facts of sampled) check(facts)
+      } catch (error) {
+        fc.assert(
+          fc.property(anyQuestion, (question) => check(readFacts(question))),
+          { seed, numRuns: RUNS },
+        )
+        throw error
+      }
+    })
+
+  describe(`the policy ${name}`, () => {
+    holds('serves nothing that is not up while an eligible endpoint is', ({ decision, rows }) => {
+      if (!rows.some((row) => row.isEligible && row.rank === 0) || decision.variants.length === 0) return
+      expect(['up', 'panic']).toContain(decision.ground)
+      expect(servedRows(decision, rows).filter(({ rank }) => rank !== 0)).toEqual([])
+    })
+
+    holds(
+      'serves the best there is: up, standby, flapping, unknown, drained, lapsed, disputed, down',
+      ({ decision, rows }) => {
+        const best = Math.min(...rows.filter((row) => !row.isForcedDown).map(({ rank }) => rank))
+        expect(servedRows(decision, rows).filter(({ rank }) => rank !== best)).toEqual([])
+      },
+    )
+
+    holds(
+      'passes over pools of which too little is up, while another has enough',
+      ({ decision, rows, service, isRamping }) => {
+        const hasEnough = (pool: number) => {
+          const own = rows.filter((row) => row.pool === pool && row.isEligible && row.verdict !== Verdict.unknown)
+          const weigh = (some: readonly Row[]) => some.reduce((sum, { endpoint }) => sum + endpoint.weight, 0)
+          const up = weigh(own.filter(({ verdict }) => verdict === Verdict.up))
+          return up > 0 && up + 1e-9 >= service.panic * weigh(own)
+        }
+        if (decision.ground === 'panic') expect(rows.some((row) => hasEnough(row.pool))).toBe(false)
+        // Clients that wait for endpoints to come back are answered as if these were down: pools may have less for them.
+        if (decision.ground !== 'up' || isRamping) return
+        expect(servedRows(decision, rows).filter(({ pool }) => !hasEnough(pool))).toEqual([])
+      },
+    )
+
+    holds(
+      'is never empty unless there is no such endpoint or the operator asked for it',
+      ({ decision, rows, service, lacksFamily }) => {
+        if (decision.variants.length > 0) return
+        if (lacksFamily) {
+          expect(['nodata', service.onAllDown]).toContain(decision.empty)
+          return
+        }
+        const servable = rows.filter((row) => !row.isForcedDown)
+        if (decision.ground === 'none' || decision.ground === 'forced-down') {
+          expect(servable).toEqual([])
+          expect(decision.empty).toBe('nodata')
+        } else {
+          expect(decision.ground).toBe('all-down')
+          expect(service.onAllDown).toBe(decision.empty)
+          expect(servable.every((row) => row.rank === RANKS[Verdict.down])).toBe(true)
+        }
+      },
+    )
+
+    holds(
+      'serves what is down when all is down, if the operator leaves it so',
+      ({ decision, rows, service, lacksFamily }) => {
+        if (service.onAllDown === 'serve_all' && !lacksFamily)
+          expect(decision.variants.length > 0).toBe(rows.some((row) => !row.isForcedDown))
+      },
+    )
+
+    holds('never serves weight 0, another family, or what is forced down', ({ decision, rows }) => {
+      const found = servedRows(decision, rows).filter(({ isForcedDown }) => !isForcedDown)
+      expect(found.length).toBe(served(decision).length)
+    })
+
+    holds('answers no two endpoints of a group together', ({ decision }) => {
+      const together = decision.variants.filter(({ endpoints }) => {
+        const groups = endpoints.flatMap(({ group }) => group ?? [])
+        return new Set(groups).size < groups.length
+      })
+      expect(together).toEqual([])
+    })
+
+    holds('has shares above 0 that sum to 1, and a bounded number of variants', ({ decision }) => {
+      if (decision.variants.length === 0) return
+      expect(decision.variants.length).toBeLessThanOrEqual(VARIANTS_MAX)
+      expect(Math.abs(decision.variants.reduce((sum, { share }) => sum + share, 0) - 1)).toBeLessThan(1e-9)
+      expect(Math.min(...decision.variants.map(({ share }) => share))).toBeGreaterThan(0)
+    })
+
+    holds('answers distinct endpoints, no more than asked, and one where a name is', (facts) => {
+      const { decision, service, lacksFamily } = facts
+      const most = allSteps(service.steps).some(({ kind }) => kind === 'all')
+        ? Number.POSITIVE_INFINITY
+        : service.answers
+      const wrong = decision.variants.filter(({ endpoints }) => {
+        const isDistinct = new Set(endpoints.map(({ target }) => target.join('.'))).size === endpoints.length
+        const hasName = endpoints.some(({ kind }) => kind === 'name')
+        const isEmpty = endpoints.length === 0 && !lacksFamily
+        return !isDistinct || isEmpty || endpoints.length > (hasName ? 1 : most)
+      })
+      expect(wrong).toEqual([])
+    })
+
+    holds('has a whole TTL within the bounds', ({ decision, service }) => {
+      expect(Number.isInteger(decision.ttl)).toBe(true)
+      expect(decision.ttl).toBeGreaterThanOrEqual(service.ttl.min)
+      expect(decision.ttl).toBeLessThanOrEqual(service.ttl.max)
+    })
+
+    holds('decides the same whatever the order of endpoints in the file', ({ service, ...rest }) => {
+      const turned = service.pools.map((pool) => ({ ...pool, endpoints: [...pool.endpoints].reverse() }))
+      const again = decide({ ...service, pools: turned }, rest.family, rest.client, rest.health, rest.shares)
+      expect(withoutTrace(again)).toEqual(withoutTrace(rest.decision))
+    })
+
+    holds('tells all stages in order', ({ decision }) => {
+      expect([...new Set(decision.trace.map((line) => line.stage))]).toEqual(STAGES)
+      const order = decision.trace.map((line) => STAGES.indexOf(line.stage))
+      expect(order).toEqual([...order].sort((a, b) => a - b))
+      expect(decision.trace.filter((line) => line.text.trim() === '')).toEqual([])
+    })
+
+    holds('decides alike for all clients where it says that the client does not matter', (facts) => {
+      const { decision, service, family, other, health, shares } = facts
+      if (decision.dependsOnClient) return
+      expect(withoutTrace(decide(service, family, other, health, shares))).toEqual(withoutTrace(decision))
+    })
+
+    holds('keeps its decision within the TTL: no change of verdicts that could come sooner changes it', (facts) => {
+      const { service, family, client, health, shares, verdicts } = facts
+      const unbounded = { ...service, ttl: { min: 0, max: 1e6 } }
+      const before = decide(unbounded, family, client, health, shares)
+      const cells = health.cells.map((cell) => {
+        const couldChange = cell >>> 8 !== STABILITY_MAX && cell >>> 8 < before.ttl && (cell & FORCED) === 0
+        return couldChange ? (cell & ~VERDICT_MASK) | verdicts.next().value! : cell
+      })
+      if (cells.join() === health.cells.join()) return
+      const after = decide(unbounded, family, client, { ...health, cells }, shares)
+      expect(withoutTrace(after)).toEqual(withoutTrace(before))
+    })
+
+    holds('keeps its decision until `validUntil`: no override that ends sooner changes it', (facts) => {
+      const { service, family, client, health, shares, words, decision } = facts
+      const cells = health.cells.map((cell, i) =>
+        health.changesAt[i % health.endpoints]! < decision.validUntil ? words.next().value! : cell,
+      )
+      if (cells.join() === health.cells.join()) return
+      const after = decide(service, family, client, { ...health, cells }, shares)
+      expect(withoutTrace(after)).toEqual(withoutTrace(decision))
+    })
+  })
+}
+
+/** Each policy has other questions. */
+let policies = 0
+
+/** Number of runs for every law and policy: enough to notice each law that is removed from the code. */
+const RUNS = 100
+
+const STAGES: readonly Stage[] = [
+  'client',
+  'candidates',
+  'eligible',
+  'panic',
+  'tier',
+  'spill',
+  'order',
+  'answers',
+  'ttl',
+]
+
+interface Question {
+  readonly scene: Scene
+  readonly family: Family
+  readonly client: ClientClass
+  readonly shares: SiteShares | undefined
+  /** Another client. */
+  readonly other: ClientClass
+  /** Random verdicts and health cells. */
+  readonly verdicts: fc.Stream<number>
+  readonly words: fc.Stream<number>
+}
+
+interface Facts extends Omit<Question, 'scene'>, Scene {
+  readonly decision: Decision
+  /** Every candidate of the family that is inside the client's fence. */
+  readonly rows: readonly Row[]
+  /** Whether IPv4 may choose a pool without IPv6 in service, which then has an empty answer. */
+  readonly lacksFamily: boolean
+  /** Whether any endpoint that is up has come back so lately that some clients still wait for it. */
+  readonly isRamping: boolean
+}
+
+interface Row {
+  readonly endpoint: Endpoint
+  readonly pool: number
+  readonly verdict: number
+  readonly isDrained: boolean
+  readonly isForcedDown: boolean
+  readonly isStandby: boolean
+  /** The order in which endpoints are served; 0 comes first. */
+  readonly rank: number
+  /** Not drained, forced down or on standby. */
+  readonly isEligible: boolean
+}
+
+function readFacts({ scene, ...question }: Question): Facts {
+  const { service, health } = scene
+  const { family, client, shares } = question
+  const view = (client.view + 1) * health.endpoints <= health.cells.length ? client.view : 0
+  const isOutside = (pool: number) =>
+    service.steps.some((step) => {
+      const area = step.kind === 'geo' ? step.areas[client.areas[step.table]!]! : undefined
+      const isExempt = client.rule >= 0 && area?.tiers.length === 0
+      return area?.fence === true && !isExempt && !area.tiers.flat().includes(pool)
+    })
+  const inside = service.pools.filter((_, position) => !isOutside(position))
+  const has = ({ endpoints }: Pool, one: Family, isKnown: (endpoint: Endpoint) => boolean) =>
+    endpoints.some((endpoint) => {
+      const { kind, weight } = endpoint
+      return weight > 0 && (kind === one || kind === 'name') && isKnown(endpoint)
+    })
+  const isInService = ({ index, standby }: Endpoint) =>
+    standby !== true && (health.cells[view * health.endpoints + index]! & VERDICT_MASK) !== Verdict.unknown
+  const lacksFamily =
+    service.missingFamily === 'same_site' &&
+    family === 'ipv6' &&
+    inside.some((pool) => has(pool, 'ipv4', () => true) && !has(pool, 'ipv6', isInService))
+  const rows = service.pools.flatMap((pool, position) =>
+    (isOutside(position) ? [] : pool.endpoints)
+      .filter((endpoint) => endpoint.weight > 0 && (endpoint.kind === family || endpoint.kind === 'name'))
+      .map((endpoint): Row => {
+        const cell = health.cells[view * health.endpoints + endpoint.index]!
+        const verdict = cell & VERDICT_MASK
+        const isForcedDown = (cell & FORCED) !== 0 && verdict === Verdict.down
+        const isDrained = (cell & DRAINED) !== 0
+        const isAside = isDrained || isForcedDown
+        const isStandby = endpoint.standby === true && !isAside
+        const isEligible = !isStandby && !isAside
+        const isLapsed = verdict === Verdict.flapping && (cell & LAPSED) !== 0
+        const isDisputed = verdict === Verdict.down && (cell & DISPUTED) !== 0
+        const order = isLapsed ? LAST.lapsed : isDisputed ? LAST.disputed : RANKS[verdict]!
+        const rank = isDrained && order < LAST.drained ? LAST.drained : isStandby && verdict === Verdict.up ? 1 : order
+        const facts = { isDrained, isForcedDown, isStandby, isEligible }
+        return { endpoint, pool: position, verdict, rank, ...facts }
+      }),
+  )
+  // Where one site is for both families, clients wait for endpoints of either.
+  const isRamping = inside.some(({ endpoints }) =>
+    endpoints.some(({ index }) => {
+      const cell = health.cells[view * health.endpoints + index]!
+      return (cell & VERDICT_MASK) === Verdict.up && ((cell >>> RAMP_SHIFT) & 0b11) !== 0
+    }),
+  )
+  const decision = decide(service, family, client, health, shares)
+  return { ...question, service, health, rows, lacksFamily, isRamping, decision }
+}
+
+/** By verdict: unknown, up, down, flapping. */
+const RANKS: readonly number[] = [3, 0, 7, 2]
+const LAST = { drained: 4, lapsed: 5, disputed: 6 }
+
+function servedRows(decision: Decision, rows: readonly Row[]): readonly Row[] {
+  const labels = new Set(served(decision))
+  return rows.filter((row) => labels.has(row.endpoint.label))
+}
+
+/** A table of buckets as text: comparing 4,096 numbers one by one takes a hundred times as long. */
+function withoutTrace({ trace: _, leftOut: __, buckets, ...rest }: Decision): object {
+  return { ...rest, buckets: buckets?.join() }
+}

@@ -1,0 +1,285 @@
+import { BEAT_MS } from '@windrose/health'
+import { type Beat, isNewer, isReadByAllReleases, type Part, readBeat, readPart } from './entry.ts'
+import type { Seal } from './entry-signer.ts'
+import type { Heard } from './peer-entry.ts'
+import type { ReadValue, StoreEntry } from './store.ts'
+import { readWriterKey } from './writer.ts'
+
+/** What one store contained at the last read, by writer key. */
+export type Shelf = Map<string, Sight>
+
+interface Sight {
+  readonly octets: Uint8Array | undefined
+  /** Undefined if there is no entry, or no valid one. */
+  readonly beat: Beat | undefined
+  /** Milliseconds of LivedClock. */
+  lookedAt: number
+  readonly changedAt: number
+  /** By name: do not read a part from this store before this time, because it was missing. */
+  readonly missingUntil: Map<string, number>
+}
+
+interface Known extends Heard, Beat {
+  readonly octets: Uint8Array
+  readonly parts: Map<string, KnownPart>
+  /**
+   * When a part may be read again, by name. Prevents a second read while one is running, and soon after a refused or large part.
+   */
+  readonly readAgainAt: Map<string, number>
+  /** Parts that a store lacked, maybe because release b7b9a8c8 copied the beat without them. They may never arrive. */
+  readonly leftBehind: Set<string>
+}
+
+interface KnownPart extends Part {
+  readonly octets: Uint8Array
+}
+
+export interface HeardOptions {
+  readonly seal: Seal
+  /** A store that was read within this time, in milliseconds of LivedClock, counts as recently read. */
+  readonly recentMs: number
+  readonly wants: (part: string) => boolean
+  readonly onRefused: (key: string, problem: string) => void
+}
+
+/**
+ * The newest entry of every other writer, from any store. This class decides what to read and write, but does no I/O. An invalid
+ * entry does not affect the others.
+ */
+export class HeardEntries {
+  readonly #options: HeardOptions
+  readonly #known = new Map<string, Known>()
+
+  constructor(options: HeardOptions) {
+    this.#options = options
+  }
+
+  /** By writer key. */
+  get heard(): ReadonlyMap<string, Heard> {
+    return this.#known
+  }
+
+  /** Takes a value that was read under a writer's key. Returns the writer if the entry is new. */
+  take(shelf: Shelf, key: string, value: ReadValue, now: number): Heard | undefined {
+    const known = this.#known.get(key)
+    const before = shelf.get(key)
+    const found = this.#octetsOf(key, value)
+    if (before !== undefined && isSame(before.octets, found)) {
+      before.lookedAt = now
+      return undefined
+    }
+    const isKnown = known !== undefined && isSame(known.octets, found)
+    // Copy it: the value is a slice of a larger buffer, which would otherwise stay in memory.
+    const octets = isKnown ? known.octets : found && Buffer.from(found)
+    const like = known === undefined ? [] : [known]
+    const beat = isKnown ? known : octets && this.#open(key, key, octets, (json) => readBeat(json, like))
+    shelf.set(key, { octets, beat, lookedAt: now, changedAt: now, missingUntil: before?.missingUntil ?? new Map() })
+    if (octets === undefined || beat === undefined || (known !== undefined && !isNewer(beat, known))) return undefined
+    // An entry that is seen for the first time may be old, from a process that is gone.
+    const isRecent = before?.beat !== undefined && now - before.lookedAt <= this.#options.recentMs
+    const heardAt = isRecent && isNewer(beat, before.beat) ? now : (known?.heardAt ?? Number.NEGATIVE_INFINITY)
+    return this.#learn(key, octets, beat, heardAt, now)
+  }
+
+  /** The parts that are newer in this store than here and may be read now, with the keys of their writers. */
+  partsToRead(shelf: Shelf, now: number): readonly (readonly [key: string, name: string])[] {
+    const due: [string, string][] = []
+    for (const [known, name] of this.#newerParts(shelf, now)) {
+      if (now < (known.readAgainAt.get(name) ?? now)) continue
+      known.readAgainAt.set(name, now + BEAT_MS)
+      due.push([known.key, name])
+    }
+    return due
+  }
+
+  /**
+   * When the next part that is newer in this store than here may be read, in milliseconds of LivedClock; Infinity if there is
+   * none.
+   */
+  nextPartAt(shelf: Shelf, now: number): number {
+    let next = Number.POSITIVE_INFINITY
+    for (const [known, name] of this.#newerParts(shelf, now)) {
+      next = Math.min(next, known.readAgainAt.get(name) ?? now)
+    }
+    return next
+  }
+
+  /** Takes a value that was read as a part of a writer. Returns the writer if the part is new. */
+  takePart(shelf: Shelf, key: string, name: string, value: ReadValue, now: number): Heard | undefined {
+    const known = this.#known.get(key)
+    if (known === undefined || !this.#lacks(known, name)) return undefined
+    known.readAgainAt.delete(name)
+    if (!isReadByAllReleases(name)) known.leftBehind.add(name)
+    if (value === undefined) {
+      shelf.get(key)?.missingUntil.set(name, now + MISSING_MS)
+      return undefined
+    }
+    const part = this.#openPart(key, name, value)
+    known.readAgainAt.set(name, now + (part === undefined ? REFUSED_MS : part.octets.length / OCTETS_PER_MS))
+    // Accept only the version that the beat names, or a newer one: an older part may be a replay.
+    if (part?.life !== known.life || part.part < known.versions.get(name)!) return undefined
+    known.leftBehind.delete(name)
+    known.parts.set(name, part)
+    return known
+  }
+
+  /** Entries to copy to a store that their writers cannot reach, and the keys of writers that the store does not have yet. */
+  lacking(shelf: Shelf, now: number): { readonly entries: readonly StoreEntry[]; readonly unknown: readonly string[] } {
+    const entries: StoreEntry[] = []
+    const unknown: string[] = []
+    for (const [key, known] of this.#known) {
+      const sight = shelf.get(key)
+      // Writers that reach the store write there within a beat.
+      if (sight === undefined || now - sight.changedAt < BEAT_MS / 2) continue
+      const found = sight.beat
+      const isMissing = found === undefined && now - known.heardAt < CARRY_MS
+      const isBehind = found !== undefined && isNewer(known, { life: found.life, beat: found.beat + 1 })
+      // Write parts before the beat that names them.
+      if ((!isMissing && !isBehind) || this.#awaitsParts(known, now)) continue
+      for (const [name, part] of known.parts) {
+        const isThere = found?.life === part.life && found.versions.get(name) === part.part
+        if (!isThere) entries.push([`${key}:${name}`, part.octets])
+      }
+      entries.push([key, known.octets])
+      if (found === undefined) unknown.push(key)
+      shelf.set(key, { octets: known.octets, beat: known, lookedAt: now, changedAt: now, missingUntil: new Map() })
+    }
+    return { entries, unknown }
+  }
+
+  /** Forgets writers that are in no store any more. */
+  tidy(shelves: readonly Shelf[], isMember: (key: string) => boolean, now: number): void {
+    for (const [key, { heardAt }] of this.#known) {
+      const isGone =
+        shelves.length > 0 && shelves.every((shelf) => shelf.has(key) && shelf.get(key)!.octets === undefined)
+      if (!isMember(key) || (isGone && now - heardAt > GONE_MS)) this.#known.delete(key)
+    }
+    for (const shelf of shelves) for (const key of shelf.keys()) if (!this.#known.has(key)) shelf.delete(key)
+  }
+
+  /** All entries in the format of the stores, with the parts named in `parts`. */
+  save(parts: readonly string[]): Readonly<Record<string, string>> {
+    const saved: Record<string, string> = {}
+    for (const [key, known] of this.#known) {
+      saved[key] = Buffer.from(known.octets).toString()
+      for (const name of parts) {
+        const part = known.parts.get(name)
+        if (part !== undefined) saved[`${key}:${name}`] = Buffer.from(part.octets).toString()
+      }
+    }
+    return saved
+  }
+
+  /** Loads the entries that `save` returned. */
+  recall(saved: Readonly<Record<string, string>>, now: number): void {
+    for (const [key, text] of Object.entries(saved)) {
+      const [, writer = key, part] = /^(\w+:[^:]+):(\w+)$/.exec(key) ?? []
+      if (part === undefined) this.take(new Map(), key, Buffer.from(text), now)
+      else this.takePart(new Map(), writer, part, Buffer.from(text), now)
+    }
+  }
+
+  #learn(key: string, octets: Uint8Array, beat: Beat, heardAt: number, now: number): Heard | undefined {
+    const known = this.#known.get(key)
+    const writer = known ?? readWriterKey(key)
+    if (writer === undefined || (known === undefined && !this.#makeRoom(now))) {
+      this.#options.onRefused(key, `there are more than ${WRITERS_MOST} writers`)
+      return undefined
+    }
+    const { parts = new Map<string, KnownPart>(), readAgainAt = new Map<string, number>(), since = now } = known ?? {}
+    const leftBehind = known?.leftBehind ?? new Set<string>()
+    for (const name of parts.keys()) if (!beat.versions.has(name)) parts.delete(name)
+    // Assign field by field: this runs for every writer at every beat, and spreading takes ten times as long.
+    const { kind, vantage, name } = writer
+    const { life, beat: number, start, versions, body, tail } = beat
+    const said = { life, beat: number, start, versions, body, tail, octets, heardAt }
+    const heard: Known = Object.assign(said, { kind, vantage, name, key, since, parts, readAgainAt, leftBehind })
+    this.#known.set(key, heard)
+    return heard
+  }
+
+  /** Makes room for a new writer: if there are too many, forgets one that was never seen to write. False if there is none. */
+  #makeRoom(now: number): boolean {
+    if (this.#known.size < WRITERS_MOST) return true
+    for (const [key, { heardAt, since }] of this.#known) {
+      if (Number.isFinite(heardAt) || now - since < GONE_MS) continue
+      this.#known.delete(key)
+      return true
+    }
+    return false
+  }
+
+  *#newerParts(shelf: Shelf, now: number): Generator<readonly [Known, name: string]> {
+    for (const [key, known] of this.#known) {
+      const { beat: found, missingUntil } = shelf.get(key) ?? {}
+      if (found?.life !== known.life) continue
+      for (const [name, part] of known.versions) {
+        const isThere = (found.versions.get(name) ?? 0) >= part && now >= (missingUntil!.get(name) ?? now)
+        if (isThere && this.#lacks(known, name)) yield [known, name]
+      }
+    }
+  }
+
+  /** Whether a part is wanted, but not known in the version that the beat names. */
+  #lacks(known: Known, name: string): boolean {
+    const part = known.parts.get(name)
+    const isKnown = part?.life === known.life && part.part >= known.versions.get(name)!
+    return known.versions.has(name) && !isKnown && this.#options.wants(name)
+  }
+
+  /** Whether a part may arrive soon. */
+  #awaitsParts(known: Known, now: number): boolean {
+    const isSoon = (name: string) =>
+      !known.leftBehind.has(name) && (known.readAgainAt.get(name) ?? now) <= now + BEAT_MS
+    return [...known.versions.keys()].some((name) => isSoon(name) && this.#lacks(known, name))
+  }
+
+  #openPart(key: string, name: string, value: ReadValue): KnownPart | undefined {
+    const parts = [...this.#known.values()].flatMap((known) => [...known.parts.values()])
+    const partKey = `${key}:${name}`
+    const found = this.#octetsOf(partKey, value)
+    if (found === undefined) return undefined
+    const octets = Buffer.from(found)
+    if (parts.reduce((sum, part) => sum + part.octets.length, octets.length) > PARTS_OCTETS) {
+      this.#options.onRefused(partKey, 'there is no room for it')
+      return undefined
+    }
+    const part = this.#open(partKey, key, octets, (json) => readPart(json, parts))
+    return part && { ...part, octets }
+  }
+
+  #octetsOf(key: string, value: ReadValue): Uint8Array | undefined {
+    if (value === undefined || value instanceof Uint8Array) return value
+    this.#options.onRefused(key, value.problem)
+    return undefined
+  }
+
+  #open<T extends object>(
+    key: string,
+    writer: string,
+    octets: Uint8Array,
+    read: (json: Buffer) => T | string,
+  ): T | undefined {
+    const json = this.#options.seal.open(key, writer, octets)
+    const entry = typeof json === 'string' ? json : read(json)
+    if (typeof entry !== 'string') return entry
+    this.#options.onRefused(key, entry)
+    return undefined
+  }
+}
+
+function isSame(a: Uint8Array | undefined, b: Uint8Array | undefined): boolean {
+  return a === b || (a !== undefined && b !== undefined && a.length === b.length && Buffer.compare(a, b) === 0)
+}
+
+const WRITERS_MOST = 2000
+/** A writer may be forgotten after this many milliseconds of LivedClock without a new entry. */
+const GONE_MS = 10 * BEAT_MS
+/** How long after its last write a writer's entry is still copied to a store that does not have it. */
+const CARRY_MS = 3_600_000
+/** How long to wait after a missing part; other stores are read meanwhile. */
+const MISSING_MS = 3 * BEAT_MS
+const PARTS_OCTETS = 256 * 1024 * 1024
+const REFUSED_MS = 60_000
+/** Limits how often one part is read: a megabyte a second on average. */
+const OCTETS_PER_MS = 1000

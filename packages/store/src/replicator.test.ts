@@ -1,0 +1,329 @@
+import { BEAT_MS, SILENCE_MS } from '@windrose/health'
+import { AMS, ORD, PARTS, PROBE, type Process, SIN, settled, World } from './testing/world.ts'
+
+let world: World
+beforeEach(() => {
+  world = new World()
+})
+
+const body = (process: Process, key: string) => process.hears(key)?.body
+const part = (process: Process, key: string, name: string) => process.hears(key)?.parts.get(name)?.body
+const isAlive = (process: Process, key: string) => world.now - (process.hears(key)?.heardAt ?? -Infinity) < SILENCE_MS
+
+describe('an entry', () => {
+  test('reaches all other processes, with its parts, through any one store', async () => {
+    const [a, b] = [world.start(AMS), world.start(ORD)]
+    a.reach(1)
+    a.exchange.say({ cut: false })
+    a.exchange.sayPart('checks', { list: 'one' })
+    await world.beats(2, a, b)
+    expect(b.hears(AMS)).toMatchObject({ kind: 'server', vantage: 'ams', name: 'ns1', body: { cut: false } })
+    expect(part(b, AMS, 'checks')).toEqual({ list: 'one' })
+    expect([...a.exchange.heard.keys()]).toEqual([ORD])
+  })
+
+  test('arrives at once when it is urgent', async () => {
+    const [a, b] = [world.start(AMS), world.start(ORD)]
+    await world.beats(2, a, b)
+    a.exchange.sayPart('overrides', { drained: 'fra' }, true)
+    await settled()
+    expect(part(b, AMS, 'overrides')).toEqual({ drained: 'fra' })
+  })
+
+  test('arrives soon when a second urgent write follows, however large it is', async () => {
+    const [a, b] = [world.start(AMS), world.start(ORD)]
+    await world.beats(2, a, b)
+    for (const drained of ['fra', 'ams']) {
+      a.exchange.sayPart('overrides', { drained, history: 'x'.repeat(50_000) }, true)
+      await world.pass(1)
+    }
+    await world.pass(60)
+    expect(part(b, AMS, 'overrides')).toMatchObject({ drained: 'ams' })
+  })
+
+  test('an entry is written at a limited rate while it keeps changing, and its last state is written', async () => {
+    const [a, b] = [world.start(AMS), world.start(ORD)]
+    await world.beats(2, a, b)
+    const writes = jest.spyOn(a.stores[0]!, 'write')
+    for (let turned = 0; turned < 100; turned++) a.exchange.say({ turned }, true)
+    expect(writes.mock.calls.length).toBeLessThan(15)
+    for (let i = 0; i < 3; i++) await world.pass(100)
+    expect(writes.mock.calls.length).toBeLessThan(16)
+    expect(body(b, AMS)).toEqual({ turned: 99 })
+  })
+
+  test('counts as recent only after it was seen to change: a server that starts does not take a dead writer for alive', async () => {
+    const a = world.start(AMS)
+    await world.beats(2, a)
+    const b = world.start(ORD)
+    await world.beats(1, b)
+    expect(b.hears(AMS)?.heardAt).toBe(Number.NEGATIVE_INFINITY)
+    await world.beats(3, b)
+    expect(isAlive(b, AMS)).toBe(false)
+    await world.beats(1, a, b)
+    expect(isAlive(b, AMS)).toBe(true)
+  })
+
+  test('an entry does not count as recent when a store comes back after a long outage', async () => {
+    const [a, b] = [world.start(AMS), world.start(ORD)]
+    await world.beats(2, a, b)
+    b.reach()
+    await world.beats(5, a, b)
+    b.reach(0, 1)
+    await world.beats(1, b)
+    expect(isAlive(b, AMS)).toBe(false)
+  })
+
+  test('an entry is read again only by processes that want it, and only when it is newer', async () => {
+    const a = world.start(AMS)
+    const b = world.start(PROBE, { parts: { checks: PARTS.checks } })
+    a.exchange.sayPart('checks', { list: 'one' })
+    a.exchange.sayPart('detail', { reasons: [] })
+    const reads: string[] = []
+    for (const store of b.stores) {
+      const read = store.read.bind(store)
+      store.read = (keys, most) => {
+        reads.push(...keys.filter((key) => key.split(':').length > 2))
+        return read(keys, most)
+      }
+    }
+    await world.beats(11, a, b)
+    expect(reads).toEqual([`${AMS}:checks`])
+    a.exchange.sayPart('checks', { list: 'two' }, true)
+    await settled()
+    expect(part(b, AMS, 'checks')).toEqual({ list: 'two' })
+  })
+})
+
+describe('a part', () => {
+  test('a part is read from another store when one has lost it', async () => {
+    const a = world.start(AMS)
+    a.exchange.sayPart('checks', { list: 'one' })
+    await world.beats(2, a)
+    world.memories[0]!.values.delete(`${AMS}:checks`)
+    const b = world.start(ORD)
+    await world.beats(2, b)
+    expect(part(b, AMS, 'checks')).toEqual({ list: 'one' })
+  })
+
+  test('a part is written again after a failed write', async () => {
+    const a = world.start(AMS)
+    await world.beats(2, a)
+    jest.spyOn(a.stores[0]!, 'write').mockRejectedValueOnce(new Error('OOM'))
+    a.exchange.sayPart('checks', { list: 'one' })
+    await world.beats(2, a)
+    expect(world.memories[0]!.values.has(`${AMS}:checks`)).toBe(true)
+  })
+
+  test('a part is written again when its write failed but the next beat, which names it, was written', async () => {
+    const a = world.start(AMS)
+    await world.beats(2, a)
+    jest.spyOn(a.stores[0]!, 'write').mockRejectedValueOnce(new Error('connection closed'))
+    a.exchange.sayPart('overrides', { drained: 'fra' }, true)
+    a.exchange.say({ turn: 1 }, true)
+    await world.beats(2, a)
+    expect(world.memories[0]!.values.has(`${AMS}:overrides`)).toBe(true)
+  })
+})
+
+describe('a server copies entries to stores that their writers cannot reach', () => {
+  test('so that processes without a common store hear each other without a gap', async () => {
+    const [a, b, c] = [world.start(AMS), world.start(ORD), world.start(SIN)]
+    a.reach(0)
+    c.reach(1)
+    a.exchange.sayPart('overrides', { drained: 'fra' })
+    a.exchange.say({ turn: 0 })
+    await world.beats(5, a, b, c)
+    expect(part(c, AMS, 'overrides')).toEqual({ drained: 'fra' })
+    for (let turn = 1; turn < 20; turn++) {
+      a.exchange.say({ turn })
+      await world.beats(1, a, b, c)
+      expect(isAlive(c, AMS)).toBe(true)
+      expect((body(c, AMS) as { turn: number }).turn).toBeGreaterThanOrEqual(turn - 3)
+    }
+  })
+
+  test('a server does not fill an emptied store that the writers reach: they fill it within a beat', async () => {
+    const [a, b] = [world.start(AMS), world.start(ORD)]
+    a.exchange.sayPart('checks', { list: 'one' })
+    await world.beats(3, a, b)
+    const [memory] = world.memories
+    memory!.empty()
+    const writes: string[] = []
+    const write = b.stores[0]!.write.bind(b.stores[0])
+    b.stores[0]!.write = (entries) => {
+      writes.push(...entries.map(([key]) => key))
+      return write(entries)
+    }
+    await world.beats(2, b, a)
+    expect([...memory!.values.keys()].sort()).toEqual([AMS, `${AMS}:checks`, ORD])
+    expect(writes).toEqual([ORD, ORD])
+  })
+
+  test('an abandoned entry disappears from the stores: servers do not copy it for ever', async () => {
+    const [a, b] = [world.start(AMS), world.start(ORD)]
+    await world.beats(2, a, b)
+    await world.pass(2 * 3_600_000)
+    for (const memory of world.memories) memory.empty()
+    await world.beats(40, b)
+    expect(world.memories[0]!.values.has(AMS)).toBe(false)
+    expect(b.exchange.heard.has(AMS)).toBe(false)
+  })
+
+  test('and an agent copies nothing', async () => {
+    const [a, b] = [world.start(AMS), world.start(PROBE)]
+    a.reach(0)
+    await world.beats(20, a, b)
+    expect([...world.memories[1]!.values.keys()]).toEqual([PROBE])
+  })
+})
+
+test('a process that missed the hint of a new writer finds the writer as soon as it reaches a store again', async () => {
+  const a = world.start(AMS)
+  await world.beats(4, a)
+  a.reach()
+  const b = world.start(ORD)
+  await world.beats(4, a, b)
+  a.reach(0)
+  await world.beats(1, a, b)
+  expect(a.exchange.heard.has(ORD)).toBe(true)
+})
+
+describe('a frozen store', () => {
+  test('a frozen store does not replace newer entries from other stores', async () => {
+    const [a, b] = [world.start(AMS), world.start(ORD)]
+    await world.beats(2, a, b)
+    world.memories[0]!.isFrozen = true
+    for (let turn = 0; turn < 10; turn++) {
+      a.exchange.say({ turn })
+      await world.beats(1, a, b)
+      expect(body(b, AMS)).toEqual({ turn })
+      expect(isAlive(b, AMS)).toBe(true)
+    }
+  })
+})
+
+describe('after a restart', () => {
+  test('a process with saved state continues at once, with a higher version than before', async () => {
+    const [a, b] = [world.start(AMS), world.start(ORD)]
+    a.exchange.say({ life: 1 })
+    await world.beats(2, a, b)
+    const again = world.start(AMS, { remembered: JSON.parse(JSON.stringify(a.exchange.memory())) })
+    again.exchange.say({ life: 2 })
+    await world.beats(1, again, b)
+    expect(body(b, AMS)).toEqual({ life: 2 })
+  })
+
+  test('a process without saved state is accepted after a moment, even if the stores have lost everything', async () => {
+    const [a, b] = [world.start(AMS), world.start(ORD)]
+    await world.beats(50, a, b)
+    for (const isEmptied of [false, true]) {
+      if (isEmptied) for (const memory of world.memories) memory.empty()
+      const again = world.start(AMS)
+      again.exchange.say({ isEmptied })
+      await world.beats(4, again, b)
+      expect(body(b, AMS)).toEqual({ isEmptied })
+    }
+  })
+
+  test('an agent knows its checks before it reaches any store', async () => {
+    const [a, b] = [world.start(AMS), world.start(PROBE)]
+    a.exchange.sayPart('checks', { list: 'one' })
+    await world.beats(2, a, b)
+    const again = world.start(PROBE, { remembered: b.exchange.memory(['checks']) })
+    expect(part(again, AMS, 'checks')).toEqual({ list: 'one' })
+    expect(isAlive(again, AMS)).toBe(false)
+  })
+
+  test('entries older than the saved ones are refused', async () => {
+    const [a, b] = [world.start(AMS), world.start(ORD)]
+    a.exchange.say({ turn: 1 })
+    await world.beats(1, a, b)
+    const old = world.memories.map((memory) => new Map(memory.values))
+    a.exchange.say({ turn: 2 })
+    await world.beats(2, a, b)
+    const again = world.start(ORD, { remembered: b.exchange.memory() })
+    for (const [i, memory] of world.memories.entries())
+      for (const [key, octets] of old[i]!) memory.values.set(key, octets)
+    await world.beats(1, again)
+    expect(body(again, AMS)).toEqual({ turn: 2 })
+  })
+})
+
+describe('a quiet agent', () => {
+  test('sends each store fewer than two commands a second, and gets new checks within five beats', async () => {
+    const servers = [AMS, ORD, SIN].map((key) => world.start(key))
+    const agent = world.start(PROBE)
+    await world.beats(5, ...servers, agent)
+    let commands = 0
+    const store = agent.stores[0]!
+    const [read, write] = [store.read.bind(store), store.write.bind(store)]
+    store.read = (keys, most) => {
+      commands += keys.length
+      return read(keys, most)
+    }
+    store.write = (entries) => {
+      commands += entries.length
+      return write(entries)
+    }
+    const from = world.now
+    await world.beats(100, ...servers, agent)
+    expect(commands / ((world.now - from) / 1000)).toBeLessThan(1.7)
+    servers[0]!.exchange.sayPart('checks', { list: 'new' })
+    await world.beats(6, ...servers, agent)
+    expect(part(agent, AMS, 'checks')).toEqual({ list: 'new' })
+    expect(agent.exchange.heard.size).toBe(3)
+    expect(world.now - agent.hears(AMS)!.heardAt).toBeLessThanOrEqual(5 * BEAT_MS)
+  })
+})
+
+describe('more than eight parts', () => {
+  const unknown = [...'abcdefghijklmnopqrst'].map((letter) => `later${letter}`)
+
+  test('a writer with twenty unknown parts is heard, and only its known parts are read', async () => {
+    const [a, b] = [world.start(AMS), world.start(ORD)]
+    a.exchange.say({ cut: false })
+    for (const name of [...unknown, 'constructor', 'checks', 'revoked']) a.exchange.sayPart(name, { name })
+    await world.beats(3, a, b)
+    expect(isAlive(b, AMS)).toBe(true)
+    expect([...b.hears(AMS)!.parts.keys()].sort()).toEqual(['checks', 'revoked'])
+    expect(b.problems).toEqual([])
+  })
+
+  test('a beat lists only the parts of release b7b9a8c8 where that release counts them', async () => {
+    const a = world.start(AMS)
+    for (const name of [...unknown, 'checks', 'revoked']) a.exchange.sayPart(name, {})
+    await world.beats(1, a)
+    const [octets] = await a.stores[0]!.read([AMS], 10_000)
+    const { parts, more } = JSON.parse(Buffer.from(octets as Uint8Array).toString())
+    expect(parts).toEqual({ checks: 1 })
+    expect(Object.keys(more)).toEqual([...unknown, 'revoked'])
+  })
+
+  test('a part that was left behind by a server that copies entries delays neither other parts nor copying', async () => {
+    world = new World(3)
+    // ord reads no "revoked", so it copies the entry of ams without it, as release b7b9a8c8 does.
+    const [a, old] = [world.start(AMS), world.start(ORD, { parts: { overrides: PARTS.overrides } })]
+    const [c, d] = [world.start(SIN), world.start('server:syd/ns4')]
+    a.reach(0)
+    old.reach(0, 1)
+    c.reach(1, 2)
+    d.reach(2)
+    a.exchange.sayPart('revoked', {})
+    for (const drained of ['fra', 'iad', 'sin']) {
+      a.exchange.sayPart('overrides', { drained })
+      await world.beats(8, a, old, c, d)
+      expect([c, d].map((one) => part(one, AMS, 'overrides'))).toEqual([{ drained }, { drained }])
+    }
+  })
+
+  test('a writer notices a part that is too large for its readers', async () => {
+    const parts = { checks: { maxOctets: 1000 } }
+    const [a, b] = [world.start(AMS, { parts }), world.start(ORD, { parts })]
+    a.exchange.sayPart('checks', { list: 'x'.repeat(1000) })
+    await world.beats(3, a, b)
+    expect(a.problems).toMatchObject([{ event: 'part_too_large', key: `${AMS}:checks` }])
+    expect(isAlive(b, AMS)).toBe(true)
+    expect(part(b, AMS, 'checks')).toBeUndefined()
+  })
+})

@@ -1,0 +1,218 @@
+import type { KeyObject } from 'node:crypto'
+import { SILENCE_MS } from '@windrose/health'
+import { Seal } from './entry-signer.ts'
+import type { FleetKeys } from './fleet-keys.ts'
+import { OwnEntry } from './own-entry.ts'
+import { HeardEntries } from './peer-entries.ts'
+import type { Heard } from './peer-entry.ts'
+import { printPublicKey } from './signing-key.ts'
+import type { Store } from './store.ts'
+import { type SessionContext, StoreSession } from './store-session.ts'
+import { type Later, laterByTimer, Throttle } from './throttle.ts'
+import { readWriterKey, type Writer, writerKey } from './writer.ts'
+
+export interface ExchangeOptions {
+  readonly self: Writer
+  readonly namespace: string
+  readonly stores: readonly Store[]
+  /** Milliseconds of LivedClock. */
+  readonly clock: () => number
+  /**
+   * When this process started, in epoch milliseconds with fractions, so that no two processes are equal:
+   * `performance.timeOrigin`.
+   */
+  readonly startedAt: number
+  /** A private Ed25519 key. Called for each signature, so that the key can change. */
+  readonly sign?: (() => KeyObject | undefined) | undefined
+  /** If it returns keys, only entries signed with them count, and entries of other writers are not read. */
+  readonly trust?: (() => FleetKeys | undefined) | undefined
+  /** What `memory` returned before the restart. */
+  readonly remembered?: ExchangeMemory | undefined
+  /** Called with the writers that have a new entry. */
+  readonly onHeard: (writers: readonly Heard[]) => void
+  /** Called at the start with the parts that an earlier process of this name has left in a store. */
+  readonly onOwnPart?: ((part: string, body: unknown) => void) | undefined
+  /** A lasting problem is reported once a minute. */
+  readonly onProblem: (problem: StoreProblem) => void
+  /** The parts that this process knows, by name. It skips all others: a later release may publish them. */
+  readonly parts: PartLimits
+  /** Default: `setTimeout`. Simulations pass their own. */
+  readonly later?: Later | undefined
+}
+
+export type PartLimits = Readonly<Record<string, { readonly maxOctets: number }>>
+
+export interface StoreProblem {
+  readonly event: 'entry_refused' | 'name_in_use' | 'own_key_not_trusted' | 'part_too_large'
+  /** The key of the entry, such as `agent:eu-west/probe-1`. */
+  readonly key: string
+  readonly message: string
+}
+
+/** State that survives a restart, as plain JSON. */
+export interface ExchangeMemory {
+  readonly start: number
+  /**
+   * Entries by key, in the format of the stores. After a restart they let an agent continue with its checks, and older entries
+   * are refused.
+   */
+  readonly entries: Readonly<Record<string, string>>
+}
+
+/**
+ * Sends this process's data to all other processes and reads theirs, through every store that it can reach. A store needs no
+ * setup, and one reachable store is enough.
+ */
+export class Exchange {
+  readonly #options: ExchangeOptions
+  readonly #key: string
+  readonly #own: OwnEntry
+  readonly #entries: HeardEntries
+  readonly #sessions: readonly StoreSession[]
+  readonly #sayNow: Throttle
+  readonly #toldAt = new Map<string, number>()
+  #turn = 0
+
+  constructor(options: ExchangeOptions) {
+    const { self, stores, clock, startedAt, remembered, parts, onHeard, later = laterByTimer } = options
+    const { onOwnPart = () => undefined } = options
+    this.#options = options
+    this.#key = writerKey(self)
+    const isAgent = self.kind === 'agent'
+    const seal = new Seal(options)
+    this.#own = new OwnEntry(this.#key, startedAt, remembered?.start, seal)
+    this.#entries = new HeardEntries({
+      seal,
+      recentMs: isAgent ? AGENT_RECENT_MS : SILENCE_MS,
+      wants: (part) => Object.hasOwn(parts, part),
+      onRefused: (key, problem) =>
+        this.#tell({ event: 'entry_refused', key, message: `${key} is ignored: ${problem}` }),
+    })
+    this.#entries.recall(remembered?.entries ?? {}, clock())
+    const context: SessionContext = {
+      ...{ key: this.#key, isAgent, own: this.#own, entries: this.#entries, clock, later, onHeard, onOwnPart },
+      maxOctets: (part) => this.#maxOctets(part),
+      members: () => this.#members(),
+      isMember: (key) => this.#isMember(key),
+    }
+    this.#sessions = stores.map((store) => new StoreSession(store, context))
+    this.#sayNow = new Throttle(() => this.#sayUrgently(), URGENT_MS, clock, later)
+  }
+
+  /** All other writers, by key. */
+  get heard(): ReadonlyMap<string, Heard> {
+    return this.#entries.heard
+  }
+
+  /** True while another process uses this name, so that others ignore this process. */
+  get isDisplaced(): boolean {
+    return this.#own.isDisplaced
+  }
+
+  /** Whether everything in the stores was read once, except in those that are lost. Before that, drains may be unknown. */
+  get hasReadStores(): boolean {
+    return this.#sessions.every(({ isReadOrLost }) => isReadOrLost)
+  }
+
+  /** Sets the body of the next beats. `isUrgent`: writes it at once and notifies others. */
+  say(body: object, isUrgent = false): void {
+    this.#own.say(body)
+    if (isUrgent) this.#sayNow.ask()
+  }
+
+  /** Sets a part: larger data that changes less often. Its name has lower-case letters only. */
+  sayPart(part: string, body: object, isUrgent = false): void {
+    const text = JSON.stringify(body)
+    this.#own.sayPart(part, text)
+    if (isUrgent) this.#sayNow.ask()
+    const [octets, max] = [Buffer.byteLength(text) + ENVELOPE_OCTETS, this.#maxOctets(part)]
+    if (octets <= max) return
+    const key = `${this.#key}:${part}`
+    this.#tell({ event: 'part_too_large', key, message: `others ignore ${key}: ${octets} octets, the limit is ${max}` })
+  }
+
+  /**
+   * Writes this process's entry and reads those of others. Call it every BEAT_MS without waiting for the last call: it resolves
+   * when every store has answered or timed out.
+   */
+  async beat(): Promise<void> {
+    const turn = this.#turn++
+    if (turn % MINUTE_TURNS === 0) this.#tidy()
+    this.#own.renew()
+    await Promise.all(this.#sessions.map((session) => session.beat(turn)))
+    if (!this.isDisplaced) return
+    const message = `another process writes as ${this.#key}, so others ignore this one: give it another name`
+    this.#tell({ event: 'name_in_use', key: this.#key, message })
+  }
+
+  /** State to save for the next start. `parts` are the parts to include: an agent's `checks`. */
+  memory(parts: readonly string[] = []): ExchangeMemory {
+    return { start: this.#options.startedAt, entries: this.#entries.save(parts) }
+  }
+
+  /** Writes `farewell` as the last body, then closes the stores. A store that hangs does not get it. */
+  async stop(farewell?: object): Promise<void> {
+    if (farewell !== undefined) {
+      this.#own.say(farewell)
+      const isTooLong = new Promise<void>((resolve) => (this.#options.later ?? laterByTimer)(resolve, FAREWELL_MS))
+      await Promise.race([Promise.all(this.#sessions.map((session) => session.say())), isTooLong])
+    }
+    await Promise.all(this.#options.stores.map((store) => store.close()))
+  }
+
+  #maxOctets(part: string): number {
+    return this.#options.parts[part]?.maxOctets ?? PART_OCTETS
+  }
+
+  #sayUrgently(): void {
+    for (const session of this.#sessions) void session.say()
+  }
+
+  /** Agents read servers only. */
+  #isMember(key: string): boolean {
+    const isHeard = this.#options.self.kind === 'server' || key.startsWith('server:')
+    const trusted = this.#options.trust?.()
+    return isHeard && key !== this.#key && (trusted?.has(key) ?? readWriterKey(key) !== undefined)
+  }
+
+  #members(): readonly string[] | undefined {
+    const trusted = this.#options.trust?.()
+    return trusted && [...trusted.keys()].filter((key) => this.#isMember(key))
+  }
+
+  #tidy(): void {
+    const { clock, sign, trust } = this.#options
+    this.#entries.tidy(
+      this.#sessions.map(({ shelf }) => shelf),
+      (key) => this.#isMember(key),
+      clock(),
+    )
+    const [own, trusted] = [sign?.(), trust?.()]
+    const isTrusted = own && trusted?.get(this.#key)?.some((key) => printPublicKey(key) === printPublicKey(own))
+    if (trusted === undefined || isTrusted) return
+    const message = `others ignore ${this.#key}: its signing key is not among the fleet's keys`
+    this.#tell({ event: 'own_key_not_trusted', key: this.#key, message })
+  }
+
+  /** Reports each problem once a minute, and at most TOLD_MOST of them. */
+  #tell(problem: StoreProblem): void {
+    const now = this.#options.clock()
+    for (const [what, at] of this.#toldAt) if (now - at >= TELL_MS) this.#toldAt.delete(what)
+    const what = `${problem.event} ${problem.key}`
+    if (this.#toldAt.has(what) || this.#toldAt.size >= TOLD_MOST) return
+    this.#toldAt.set(what, now)
+    this.#options.onProblem(problem)
+  }
+}
+
+/** The limit of a part that this process writes but does not read. */
+const PART_OCTETS = 4 * 1024 * 1024
+/** The head and the signature of a part. */
+const ENVELOPE_OCTETS = 200
+const URGENT_MS = 50
+const FAREWELL_MS = 500
+/** An agent reads each server only once in a while. */
+const AGENT_RECENT_MS = 300_000
+const MINUTE_TURNS = 30
+const TELL_MS = 60_000
+const TOLD_MOST = 20

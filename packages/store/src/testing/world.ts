@@ -1,0 +1,89 @@
+import { BEAT_MS } from '@windrose/health'
+import type { Heard } from '../peer-entry.ts'
+import { Exchange, type ExchangeOptions, type StoreProblem } from '../replicator.ts'
+import { readWriterKey } from '../writer.ts'
+import { MemoryStore, SharedMemory } from './memory-store.ts'
+
+export const AMS = 'server:ams/ns1'
+export const ORD = 'server:ord/ns2'
+export const SIN = 'server:sin/ns3'
+export const PROBE = 'agent:fra/probe-1'
+
+const limit = { maxOctets: 4 * 1024 * 1024 }
+export const PARTS = { checks: limit, detail: limit, overrides: limit, revoked: limit }
+
+/** Processes and their shared stores, with a simulated clock. */
+export class World {
+  readonly memories: readonly SharedMemory[]
+  /** The time of all processes, in milliseconds of LivedClock. */
+  now = 0
+  #timers: { readonly run: () => void; readonly at: number }[] = []
+
+  constructor(stores = 2) {
+    this.memories = Array.from({ length: stores }, () => new SharedMemory())
+  }
+
+  start(key: string, change: Partial<ExchangeOptions> = {}): Process {
+    return new Process(this, key, change)
+  }
+
+  /** Lets every process run this many beats. */
+  async beats(count: number, ...processes: readonly Process[]): Promise<void> {
+    for (let i = 0; i < count; i++) {
+      await this.pass(BEAT_MS)
+      for (const { exchange } of processes) await exchange.beat()
+    }
+  }
+
+  async pass(ms: number): Promise<void> {
+    this.now += ms
+    const due = this.#timers.filter(({ at }) => at <= this.now)
+    this.#timers = this.#timers.filter(({ at }) => at > this.now)
+    for (const { run } of due) run()
+    await settled()
+  }
+
+  later(run: () => void, ms: number): void {
+    this.#timers.push({ run, at: this.now + ms })
+  }
+}
+
+/**
+ * Waits until all consequences of the last step have happened: nothing in a MemoryStore takes longer than one turn of the event
+ * loop.
+ */
+export function settled(): Promise<void> {
+  return new Promise((resolve) => setImmediate(resolve))
+}
+
+export class Process {
+  readonly stores: readonly MemoryStore[]
+  readonly exchange: Exchange
+  readonly problems: StoreProblem[] = []
+  readonly news: string[] = []
+
+  constructor(world: World, key: string, change: Partial<ExchangeOptions>) {
+    this.stores = world.memories.map((memory) => new MemoryStore(memory))
+    this.exchange = new Exchange({
+      self: readWriterKey(key)!,
+      namespace: 'test',
+      stores: this.stores,
+      parts: PARTS,
+      clock: () => world.now,
+      startedAt: 1_000_000 + world.now,
+      later: (run, ms) => world.later(run, ms),
+      onHeard: (writers) => this.news.push(...writers.map((writer) => writer.key)),
+      onProblem: (problem) => this.problems.push(problem),
+      ...change,
+    })
+  }
+
+  hears(key: string): Heard | undefined {
+    return this.exchange.heard.get(key)
+  }
+
+  /** From now on this process reaches only these stores. */
+  reach(...stores: readonly number[]): void {
+    for (const [i, store] of this.stores.entries()) store.isCut = !stores.includes(i)
+  }
+}

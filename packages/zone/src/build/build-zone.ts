@@ -1,0 +1,126 @@
+import { type FileRr, isWithin, type Name, type Position, type Problem, printName, Rtype } from '@windrose/dns'
+import { checkApex } from '../checks/apex.ts'
+import { checkCnames } from '../checks/cnames.ts'
+import { checkOccluded } from '../checks/occluded.ts'
+import { type CheckedZone, findOcclusion } from '../checks/occlusion.ts'
+import { findMisfit } from '../checks/sift-records.ts'
+import { checkSigned } from '../checks/signed.ts'
+import { checkSteered, siftSteered } from '../checks/steered.ts'
+import { checkTargets } from '../checks/targets.ts'
+import { checkWildcards } from '../checks/wildcards.ts'
+import { sortProblems } from '../checks/zone-problem.ts'
+import type { SteeredName, Zone } from '../zone.ts'
+import { listHinted } from './hints.ts'
+import { APEX, NameTable } from './name-table.ts'
+import { addChain } from './nsec-chain.ts'
+import { RecordTable } from './record-table.ts'
+import { settleTree } from './settle-tree.ts'
+import { writeImage } from './write-image.ts'
+import { ZoneTree } from './zone-tree.ts'
+
+/** What the configuration says about a zone. */
+export interface ZoneSource
+  extends Pick<Zone, 'apex' | 'steered'>,
+    Partial<Pick<Zone, 'isSigned' | 'children' | 'key'>> {
+  /** Where the configuration defines the zone: the position of problems that do not belong to a record. */
+  readonly position: Position
+}
+
+/** The zone, if it has no errors, and all problems in the order of the files. */
+export interface BuiltZone {
+  readonly zone?: Zone
+  readonly problems: readonly Problem[]
+  /** The records that were given for a name. */
+  readonly recordsAt: (owner: Name) => readonly FileRr[]
+}
+
+/** Takes the records of one zone, from a file or anywhere else, and keeps them in typed arrays until the zone is built. */
+export class ZoneBuilder {
+  readonly #source: ZoneSource
+  readonly #names: NameTable
+  readonly #table: RecordTable
+  readonly #misfits: Problem[] = []
+
+  /** A generous estimate of the number of records saves copying. */
+  constructor(source: ZoneSource, expected = 0) {
+    this.#source = source
+    this.#names = new NameTable(source.apex, expected)
+    this.#table = new RecordTable(expected)
+  }
+
+  /** Takes a record of class IN. Nothing of the object is kept. */
+  add(record: FileRr): void {
+    const misfit = findMisfit(this.#source.apex, record)
+    if (misfit !== undefined) this.#misfits.push(misfit)
+    else this.#table.add(this.#names.add(record.owner), record.rtype, record.ttl, record.rdata, record.position)
+  }
+
+  /**
+   * Checks records and steered names against the RFCs and makes a zone of them, once. It lists all problems at once. With an
+   * error there is no zone. With warnings there is one, without the records that a warning names as left out.
+   */
+  build(): BuiltZone {
+    const { apex, position, isSigned = false } = this.#source
+    const { steered, problems: outside } = siftSteered(apex, this.#source.steered)
+    const tree = this.#growTree(steered)
+    const unsettled = settleTree(tree)
+    const checked = findOcclusion(tree)
+    const problems = sortProblems([
+      ...unsettled,
+      ...this.#misfits,
+      ...outside,
+      ...checkApex(tree, position),
+      ...checkSigned(tree, isSigned),
+      ...checkCnames(tree),
+      ...checkWildcards(checked),
+      ...checkSteered(checked),
+      ...checkOccluded(checked),
+      ...checkTargets(checked),
+    ])
+    const recordsAt = (owner: Name): readonly FileRr[] => {
+      const node = isWithin(owner, apex) ? tree.names.find(owner) : -1
+      return node < 0 ? [] : tree.recordsAt(node, () => true)
+    }
+    if (problems.some(({ severity }) => severity === 'error')) return { problems, recordsAt }
+    return { zone: this.#compile(checked), problems, recordsAt }
+  }
+
+  /** Makes a zone, once, of records and steered names that are known to pass the checks. Duplicates are dropped. */
+  buildUnchecked(): Zone {
+    const tree = this.#growTree(this.#source.steered)
+    settleTree(tree)
+    return this.#compile(findOcclusion(tree))
+  }
+
+  /** In place of `build`, if records are missing: only the warnings of duplicates and of different TTLs. */
+  abandon(): readonly Problem[] {
+    return settleTree(this.#growTree([]))
+  }
+
+  #compile(checked: CheckedZone): Zone {
+    const { apex, steered, isSigned = false, children = [], key = printName(apex) } = this.#source
+    const { tree } = checked
+    const records = tree.rows.length
+    const soa = tree.recordsOfType(APEX, Rtype.SOA)[0]!
+    const image = writeImage(checked, isSigned ? addChain(checked, soa) : undefined)
+    const compiled = { image, records, soaPosition: soa.position, hinted: listHinted(tree) }
+    return { apex, steered, isSigned, children, key, ...compiled }
+  }
+
+  #growTree(steered: readonly SteeredName[]): ZoneTree {
+    const byNode = new Map<number, SteeredName[]>()
+    for (const name of steered) {
+      const node = this.#names.add(name.owner)
+      if (byNode.get(node)?.push(name) === undefined) byNode.set(node, [name])
+    }
+    const children = new Set(this.#source.children?.map((child) => this.#names.add(child)))
+    return new ZoneTree(this.#names, this.#table, byNode, children)
+  }
+}
+
+/** Builds a zone from records that are at hand. */
+export function buildZone(source: ZoneSource & { readonly records: Iterable<FileRr> }): BuiltZone {
+  const builder = new ZoneBuilder(source)
+  for (const record of source.records) builder.add(record)
+  return builder.build()
+}
