@@ -120,7 +120,7 @@ async function playAll(slot: number): Promise<void> {
   for (let trial = trials.shift(); trial !== undefined; trial = trials.shift()) {
     const result = await play(trial, slot, join(folder, `${played.length}-${slot}`), !values.loopback)
     played.push(result)
-    const isFine = result.problem === undefined && goalsOf([result]).every(({ value, most }) => value <= most)
+    const isFine = result.problem === undefined && goalsOf([result]).every(({ value, max }) => value <= max)
     console.error(
       `${isFine ? 'ok    ' : 'FAILED'} ${describeTrial(trial)}${result.problem ? `: ${result.problem}` : ''}`,
     )
@@ -142,6 +142,6 @@ sections.push(sectionOf(played), sightSectionOf(played))
 if (modelled !== undefined) sections.push(await modelled)
 const goals = sections.flatMap((section) => section.goals)
 console.log(`${printGoals(goals)}\n${sections.map(printSection).join('\n')}`)
-if (goals.some(({ value, most }) => value > most)) process.exitCode = 1
+if (goals.some(({ value, max }) => value > max)) process.exitCode = 1
 if (process.exitCode !== 1) rmSync(folder, { recursive: true })
 process.exit()

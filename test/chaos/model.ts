@@ -30,11 +30,11 @@ export async function model(overlapping: number): Promise<Section> {
       ['two or three', `${several.played}`, `${several.broken.length}`, `${several.uninformed}`],
     ],
     goals: [
-      { what: 'model histories with one fault that break a promise', value: single.broken.length, most: 0, unit: '' },
+      { what: 'model histories with one fault that break a promise', value: single.broken.length, max: 0, unit: '' },
       {
         what: 'model histories with two or three faults that break a promise',
         value: (100 * several.broken.length) / Math.max(1, several.played),
-        most: 1,
+        max: 1,
         unit: ' %',
       },
     ],

@@ -22,12 +22,12 @@ function failoverGoals(trials: readonly Played[]): readonly Goal[] {
   const longest = (key: keyof Outcome, of = trials): number =>
     Math.max(0, ...of.flatMap(({ outcomes }) => outcomes.map((outcome) => outcome[key])))
   return [
-    { what: 'last answer with a dead address', value: longest('lastDead'), most: BOUND_S, unit: ' s' },
-    { what: 'all servers give the same answers after the fault', value: longest('healed'), most: ALIKE_S, unit: ' s' },
+    { what: 'last answer with a dead address', value: longest('lastDead'), max: BOUND_S, unit: ' s' },
+    { what: 'all servers give the same answers after the fault', value: longest('healed'), max: ALIKE_S, unit: ' s' },
     {
       what: 'answers that sent clients away from a healthy site',
       value: longest('astray', trials.filter(hasThirdPlace)),
-      most: 0,
+      max: 0,
       unit: '',
     },
   ]
@@ -76,7 +76,7 @@ function sightGoals(trials: readonly Played[]): readonly (Goal & { readonly time
   const of = (figure: Fault['figure']) => outcomesFor(trials, (fault) => fault.figure === figure)
   const none = (what: string, outcomes: readonly StepOutcome[], ...keys: (keyof StepOutcome)[]) => {
     const value = outcomes.flatMap((outcome) => keys.map((key) => outcome[key])).reduce((sum, one) => sum + one, 0)
-    return { what, value, most: 0, unit: '', times: outcomes.length }
+    return { what, value, max: 0, unit: '', times: outcomes.length }
   }
   const repairs = outcomesFor(trials, ({ figure, drops }) => figure === undefined && drops !== undefined)
   const all = outcomesFor(trials, () => true)
@@ -84,7 +84,7 @@ function sightGoals(trials: readonly Played[]): readonly (Goal & { readonly time
     {
       what: 'from the last vote until an endpoint ranks behind confirmed ones, and status, log, metric and notice say why',
       value: Math.max(...of('unconfirmed').map(({ explained }) => explained)),
-      most: BOUND_S,
+      max: BOUND_S,
       unit: ' s',
       times: of('unconfirmed').length,
     },
@@ -103,11 +103,11 @@ export function sightSectionOf(trials: readonly Played[]): Section {
     title: 'Healthy means seen healthy',
     text: 'Every fault is repaired. `faults` is the number of faults that a figure was measured in.',
     columns: ['figure', 'faults', 'measured', 'at most'],
-    rows: goals.map(({ what, times, value, most, unit }) => [
+    rows: goals.map(({ what, times, value, max, unit }) => [
       what,
       `${times}`,
       `${Number(value.toFixed(1))}${unit}`,
-      `${most}${unit}`,
+      `${max}${unit}`,
     ]),
     goals,
   }

@@ -117,11 +117,11 @@ async function callServer(world: World, site: number, method: string, path: stri
 
 function sectionOf(drains: readonly number[], failures: readonly number[]): Section {
   const figures = [
-    { what: 'a drain, to the changed answer on every server', values: drains, most: 50, unit: ' ms' },
+    { what: 'a drain, to the changed answer on every server', values: drains, max: 50, unit: ' ms' },
     {
       what: 'an endpoint that refuses connections, to the changed answer on every server',
       values: failures,
-      most: CHECK.intervalS * CHECK.fall + 0.2,
+      max: CHECK.intervalS * CHECK.fall + 0.2,
       unit: ' s',
     },
   ].map((figure) => ({ ...figure, sorted: figure.values.toSorted((a, b) => a - b) }))
@@ -134,6 +134,6 @@ function sectionOf(drains: readonly number[], failures: readonly number[]): Sect
       `${sorted.length}`,
       ...[quantile(sorted, 0.5), quantile(sorted, 0.99), sorted.at(-1)!].map((value) => `${value.toFixed(2)}${unit}`),
     ]),
-    goals: figures.map(({ what, sorted, most, unit }): Goal => ({ what, value: quantile(sorted, 0.99), most, unit })),
+    goals: figures.map(({ what, sorted, max, unit }): Goal => ({ what, value: quantile(sorted, 0.99), max, unit })),
   }
 }

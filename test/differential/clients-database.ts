@@ -25,14 +25,14 @@ const PLACES: readonly (readonly [string, string, string, string, number, number
 /** Blocks whose parts have different locations, and the location that covers most of the block. */
 const FINE: readonly {
   readonly block: string
-  readonly most: number
+  readonly max: number
   readonly parts: Readonly<Record<string, number>>
 }[] = [
-  { block: '81.2.69.0/24', most: 0, parts: { '81.2.69.0/24': 0, '81.2.69.0/28': 10, '81.2.69.64/26': 3 } },
+  { block: '81.2.69.0/24', max: 0, parts: { '81.2.69.0/24': 0, '81.2.69.0/28': 10, '81.2.69.64/26': 3 } },
   // Both parts cover half of the block.
-  { block: '81.2.70.0/24', most: 6, parts: { '81.2.70.0/25': 6, '81.2.70.128/25': 12 } },
-  { block: '8.8.8.0/24', most: 9, parts: { '8.8.8.0/24': 9, '8.8.8.8/30': 4, '8.8.8.255/32': 15 } },
-  { block: '2a02:2e0:3fe:1000::/56', most: 2, parts: { '2a02:2e0:3fe:1000::/56': 2, '2a02:2e0:3fe:1000::/58': 13 } },
+  { block: '81.2.70.0/24', max: 6, parts: { '81.2.70.0/25': 6, '81.2.70.128/25': 12 } },
+  { block: '8.8.8.0/24', max: 9, parts: { '8.8.8.0/24': 9, '8.8.8.8/30': 4, '8.8.8.255/32': 15 } },
+  { block: '2a02:2e0:3fe:1000::/56', max: 2, parts: { '2a02:2e0:3fe:1000::/56': 2, '2a02:2e0:3fe:1000::/58': 13 } },
 ]
 export const FINE_BLOCKS: readonly string[] = FINE.map(({ block }) => block)
 
@@ -59,9 +59,9 @@ export function composeClientsDatabase(random: () => number, applied: readonly D
     const prefix = prefixOf(`${start}:${rest}::/${14 + below(43)}`)
     entries.push({ prefix, record: recordOf(below(PLACES.length), random() < 0.15) })
   }
-  for (const { block, most, parts } of FINE) {
+  for (const { block, max, parts } of FINE) {
     const isCoarse = has('all clients in a /24 or /56 have the same location')
-    for (const [network, place] of Object.entries(isCoarse ? { [block]: most } : parts))
+    for (const [network, place] of Object.entries(isCoarse ? { [block]: max } : parts))
       entries.push({ prefix: prefixOf(network), record: recordOf(place, false) })
   }
   return composeMmdb({

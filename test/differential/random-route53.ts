@@ -19,7 +19,7 @@ const PLACES = [
 export function randomSets(random: () => number, names: number): RecordSet[] {
   const below = (limit: number): number => Math.floor(random() * limit)
   const oneOf = <T>(items: readonly T[]): T => items[below(items.length)]!
-  const several = <T>(most: number, make: () => T): T[] => Array.from({ length: 1 + below(most) }, make)
+  const several = <T>(max: number, make: () => T): T[] => Array.from({ length: 1 + below(max) }, make)
   let next = 0
   const content = (owner: number, type: RecordSet['Type'], routing: Routing): Routing => {
     if (owner > 0 && routing.MultiValueAnswer === undefined && random() < 0.2) {

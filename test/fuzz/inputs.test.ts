@@ -109,7 +109,7 @@ test('any entry of a store is accepted, or refused with a reason', () => {
     const json = Buffer.from(mutated(good, random))
     for (const entry of [readBeat(json, []), readPart(json, [])]) {
       if (typeof entry === 'string') expect(entry).not.toBe('')
-      else expect(Number.isSafeInteger(entry.life)).toBe(true)
+      else expect(Number.isSafeInteger(entry.incarnation)).toBe(true)
     }
   }
 })

@@ -52,7 +52,7 @@ export const anyWorld: fc.Arbitrary<World> = fc
           { ipv4: [Uint8Array.of(192, 0, 2, 77)], ipv6: [new Uint8Array(16).fill(7)], ttl: 17 },
         ],
       ]),
-      shares: composition.shares ?? createSiteShares(MOST_SITES),
+      shares: composition.shares ?? createSiteShares(SITES_MAX),
       settings: {
         udpPayload: 1232,
         clientSubnet: true,
@@ -85,7 +85,7 @@ export const anyWorld: fc.Arbitrary<World> = fc
   })
 
 const APEX = 'example.org.'
-const MOST_SITES = 8
+const SITES_MAX = 8
 
 export function nameOf(text: string): Uint8Array {
   const name = readName(text)

@@ -21,15 +21,15 @@ const IAD = '127.0.6.20'
 
 /** The longest time that this process could not run: on a busy machine that is not the server's fault. */
 function watchLag(): { stop(): number } {
-  let [last, most] = [performance.now(), 0]
+  let [last, max] = [performance.now(), 0]
   const timer = setInterval(() => {
-    most = Math.max(most, performance.now() - last - 50)
+    max = Math.max(max, performance.now() - last - 50)
     last = performance.now()
   }, 50).unref()
   return {
     stop: () => {
       clearInterval(timer)
-      return most
+      return max
     },
   }
 }

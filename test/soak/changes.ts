@@ -43,7 +43,7 @@ export class Changes {
   }
 
   async watchHealth(server: TestServer, end: number): Promise<void> {
-    while (performance.now() < end + 2 * LOOK_MS) {
+    while (performance.now() < end + 2 * POLL_MS) {
       const askedAt = performance.now()
       const { endpoints } = await statusOf(server)
       const sitesThatAre = (...wanted: readonly string[]): Look['up'] =>
@@ -52,7 +52,7 @@ export class Changes {
       const best = up.size > 0 ? up : sitesThatAre('flapping')
       this.#looks.push({ askedAt, toldAt: performance.now(), best, up })
       if (this.#looks.length > LOOKS_KEPT) this.#looks.shift()
-      await pause(LOOK_MS)
+      await pause(POLL_MS)
     }
   }
 
@@ -85,7 +85,7 @@ export class Changes {
   }
 }
 
-const LOOK_MS = 250
+const POLL_MS = 250
 const LOOKS_KEPT = 400
 /** Time for two failed probes, with room for a busy machine. */
 const TURN_MS = 8000

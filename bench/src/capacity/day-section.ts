@@ -39,11 +39,11 @@ another. DNS moves new sessions only: those that last ten minutes leave a full s
     goals: reports
       .filter(({ name }) => name !== 'off')
       .flatMap(({ name, report }) => [
-        { what: `${name}: largest step of a country`, value: round(report.largestStep * 100), most: 10, unit: ' %' },
-        { what: `${name}: turns in the worst hour`, value: report.turnsAnHour, most: 20, unit: '' },
+        { what: `${name}: largest step of a country`, value: round(report.largestStep * 100), max: 10, unit: ' %' },
+        { what: `${name}: turns in the worst hour`, value: report.turnsAnHour, max: 20, unit: '' },
         ...(SOURCES[name]!.sessionS > 0
           ? []
-          : [{ what: `${name}: minutes over target`, value: round(report.minutesOver), most: 16, unit: '' }]),
+          : [{ what: `${name}: minutes over target`, value: round(report.minutesOver), max: 16, unit: '' }]),
       ]),
   }
 }

@@ -36,8 +36,8 @@ export async function agentCapacity(say: (line: string) => void): Promise<Sectio
         String(figures.skipped),
       ])
       if (kind === 'https') continue
-      goals.push({ what: `CPU of an agent, ${kind}`, value: cpu, most: 60, unit: ' %' })
-      goals.push({ what: `memory of an agent, ${kind}`, value: figures.residentMegabytes, most: 250, unit: ' MB' })
+      goals.push({ what: `CPU of an agent, ${kind}`, value: cpu, max: 60, unit: ' %' })
+      goals.push({ what: `memory of an agent, ${kind}`, value: figures.residentMegabytes, max: 250, unit: ' MB' })
     }
   } finally {
     rmSync(folder, { recursive: true, force: true })

@@ -5,8 +5,8 @@ import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { PARTS } from '@windrose/fleet'
-import { BEAT_MS, packDetails, packWords, type TargetDetail, Word } from '@windrose/health'
-import { Exchange, openRedis, type Writer, writerKey } from '@windrose/store'
+import { BEAT_MS, packDetails, packStates, type TargetDetail, TargetState } from '@windrose/health'
+import { type EntryWriter, openRedis, Replicator, writerKey } from '@windrose/store'
 import { median } from '../measure/statistics.ts'
 import { threadTimes } from '../measure/threads.ts'
 import type { Section } from '../report/section.ts'
@@ -67,10 +67,10 @@ export async function fleetSize(say: (line: string) => void): Promise<Section> {
     // Do not count the INFO command itself.
     const commands = Math.max(...(await counts()).map((count, i) => (count - counted[i]! - 1) / MEASURE_S))
     const goals = [
-      { what: 'memory of one store', value: megabytes, most: 20, unit: ' MB' },
-      { what: 'first full reading of three stores', value: median(readings), most: 0.4, unit: ' s' },
-      { what: 'commands of a quiet agent at each store, a second', value: commands, most: 2, unit: '' },
-      { what: "CPU of a quiet server's main thread", value: cpu, most: 3, unit: ' %' },
+      { what: 'memory of one store', value: megabytes, max: 20, unit: ' MB' },
+      { what: 'first full reading of three stores', value: median(readings), max: 0.4, unit: ' s' },
+      { what: 'commands of a quiet agent at each store, a second', value: commands, max: 2, unit: '' },
+      { what: "CPU of a quiet server's main thread", value: cpu, max: 3, unit: ' %' },
     ]
     return {
       title: 'A large fleet',
@@ -91,7 +91,7 @@ connection to each store until everything is there that anybody says, with all r
 /** Many agents in this process that repeat the same report at every beat. */
 class BenchFleet {
   readonly #urls: readonly string[]
-  readonly #exchanges: Exchange[] = []
+  readonly #exchanges: Replicator[] = []
   readonly #timers: NodeJS.Timeout[] = []
 
   constructor(urls: readonly string[]) {
@@ -100,12 +100,14 @@ class BenchFleet {
 
   /** The hash of the server's target list. */
   async checkList(): Promise<string> {
-    const exchange = this.#join({ kind: 'server', vantage: 'bench', name: 'watcher' })
+    const replicator = this.#join({ kind: 'server', vantage: 'bench', name: 'watcher' })
     for (;;) {
-      await exchange.beat()
-      const checks = [...exchange.heard.values()][0]?.parts.get('checks')?.body as { readonly list: string } | undefined
+      await replicator.beat()
+      const checks = [...replicator.heard.values()][0]?.parts.get('checks')?.body as
+        | { readonly list: string }
+        | undefined
       if (checks !== undefined) {
-        await exchange.stop()
+        await replicator.stop()
         return checks.list
       }
       await pause(100)
@@ -116,8 +118,8 @@ class BenchFleet {
     for (let i = 0; i < AGENTS; i++) {
       const agent = this.#join({ kind: 'agent', vantage: `vantage-${i % VANTAGES}`, name: `agent-${i}` })
       this.#exchanges.push(agent)
-      agent.say({ cut: false, words: { [list]: packWords(wordsOf(i)) }, version: '0.1.0' })
-      agent.sayPart('detail', { [list]: packDetails(detailsOf(i)) })
+      agent.publish({ cut: false, words: { [list]: packStates(statesOf(i)) }, version: '0.1.0' })
+      agent.publishPart('detail', { [list]: packDetails(detailsOf(i)) })
       await agent.beat()
       this.#timers.push(setInterval(() => void agent.beat(), BEAT_MS))
     }
@@ -140,18 +142,18 @@ class BenchFleet {
 
   async stop(): Promise<void> {
     for (const timer of this.#timers.splice(0)) clearInterval(timer)
-    await Promise.all(this.#exchanges.splice(0).map((exchange) => exchange.stop()))
+    await Promise.all(this.#exchanges.splice(0).map((replicator) => replicator.stop()))
   }
 
-  #join(self: Writer): Exchange {
-    return new Exchange({
+  #join(self: EntryWriter): Replicator {
+    return new Replicator({
       parts: PARTS,
       self,
       namespace: NAMESPACE,
       stores: this.#urls.map((url) => openRedis({ url }, { namespace: NAMESPACE, name: writerKey(self) })),
       clock: () => performance.now(),
       startedAt: performance.timeOrigin + performance.now(),
-      onHeard: () => undefined,
+      onReceived: () => undefined,
       onProblem: ({ message }) => console.error(message),
     })
   }
@@ -160,8 +162,8 @@ class BenchFleet {
 /** Every agent reports a fiftieth of the targets as down, each a different fiftieth. */
 const isDown = (agent: number, target: number): boolean => (target + agent) % 50 === 0
 
-function wordsOf(agent: number): Uint8Array {
-  return Uint8Array.from({ length: TARGETS }, (_, i) => (isDown(agent, i) ? Word.down : Word.up))
+function statesOf(agent: number): Uint8Array {
+  return Uint8Array.from({ length: TARGETS }, (_, i) => (isDown(agent, i) ? TargetState.down : TargetState.up))
 }
 
 const FAILURES = ['status 503', 'connection refused', 'no answer within 2000 ms', 'certificate expired']

@@ -53,7 +53,7 @@ export async function watching(say: (line: string) => void): Promise<Section> {
 /metrics prints all series; later ones print what has changed.`,
       columns: ['call', 'ms', 'the first', 'MB'],
       rows: rows.map(({ path, ms, first, bytes }) => [path, ms.toFixed(0), first.toFixed(0), (bytes / 1e6).toFixed(1)]),
-      goals: rows.map(({ path, ms }) => ({ what: `main thread for ${path}`, value: ms, most: 50, unit: ' ms' })),
+      goals: rows.map(({ path, ms }) => ({ what: `main thread for ${path}`, value: ms, max: 50, unit: ' ms' })),
     }
   } finally {
     server.kill('SIGKILL')

@@ -37,12 +37,12 @@ export async function costAgainst(bench: Bench, other: string): Promise<Section>
     for (const [which, peer] of peers.entries()) starts[which]!.push(await startOnce(bench, 10, peer))
   }
   const figures = [
-    { what: 'processor time of a steered answer, all threads, us', values: cpu, most: 1.03 },
-    { what: 'time to the first answer, s', values: starts.map((own) => own.map(({ seconds }) => seconds)), most: 1.25 },
+    { what: 'processor time of a steered answer, all threads, us', values: cpu, max: 1.03 },
+    { what: 'time to the first answer, s', values: starts.map((own) => own.map(({ seconds }) => seconds)), max: 1.25 },
     {
       what: 'resident memory then, MB',
       values: starts.map((own) => own.map(({ megabytes }) => megabytes)),
-      most: 1.25,
+      max: 1.25,
     },
   ].map((figure) => ({ ...figure, ratio: median(ratios(figure.values[0]!, figure.values[1]!)) }))
   return {
@@ -53,10 +53,10 @@ export async function costAgainst(bench: Bench, other: string): Promise<Section>
       what,
       ...[...values.map(median), ratio].map((one) => one.toFixed(2)),
     ]),
-    goals: figures.map(({ what, ratio, most }) => ({
+    goals: figures.map(({ what, ratio, max }) => ({
       what: `${what.replace(/, \w+$/, '')}: ratio`,
       value: ratio,
-      most,
+      max,
       unit: '',
     })),
   }

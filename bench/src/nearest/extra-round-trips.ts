@@ -20,7 +20,7 @@ const WEIGHTS: Readonly<Record<string, (client: Client) => number>> = {
   'US clients': ({ country }) => (country === 'US' ? 1 : 0),
 }
 
-const GOALS: readonly (readonly [setup: string, deployment: string, weight: string, most: number])[] = [
+const GOALS: readonly (readonly [setup: string, deployment: string, weight: string, max: number])[] = [
   ['default', 'us2-eu', 'US clients', 3],
   ['default', 'us2-eu', 'users without China', 1.5],
   ['default', 'continents3', 'users without China', 1.5],
@@ -60,9 +60,9 @@ export async function extraRoundTrips(clients: readonly Client[], folder: string
           ...scores.map(({ mean, p95 }) => `${mean.toFixed(1)} / ${p95.toFixed(0)}`),
           `/${scope}`,
         ])
-        for (const [, , weight, most] of GOALS.filter((goal) => goal[0] === setup && goal[1] === deployment)) {
+        for (const [, , weight, max] of GOALS.filter((goal) => goal[0] === setup && goal[1] === deployment)) {
           const value = scores.find(({ name }) => name === weight)!.mean
-          goals.push({ what: `mean extra round trip, ${setup}, ${deployment}, ${weight}`, value, most, unit: ' ms' })
+          goals.push({ what: `mean extra round trip, ${setup}, ${deployment}, ${weight}`, value, max, unit: ' ms' })
         }
       }
     } finally {

@@ -7,11 +7,11 @@ export function printSection({ title, text, columns, rows }: Section): string {
 
 /** Prints all goals with the measured values. */
 export function printGoals(goals: readonly Goal[]): string {
-  const rows = goals.map(({ what, value, most, unit }) => [
+  const rows = goals.map(({ what, value, max, unit }) => [
     what,
     `${round(value)}${unit}`,
-    `${most}${unit}`,
-    value <= most ? 'yes' : '**no**',
+    `${max}${unit}`,
+    value <= max ? 'yes' : '**no**',
   ])
   return printTable(['figure', 'measured', 'at most', 'reached'], rows)
 }

@@ -12,6 +12,6 @@ export interface Section {
 export interface Goal {
   readonly what: string
   readonly value: number
-  readonly most: number
+  readonly max: number
   readonly unit: string
 }

@@ -114,7 +114,7 @@ other. \`not sent\` are queries that the generator skipped because it did not ge
         {
           what: `queries lost in ${bench.changes} reloads and ${bench.changes} health changes`,
           value: reloads.lost + health.lost,
-          most: 0,
+          max: 0,
           unit: '',
         },
       ],

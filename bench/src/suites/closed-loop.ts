@@ -20,14 +20,14 @@ export function closedLoop(
 }
 
 /** Knot has no answer for the few clients that are not in the database. */
-const RIGHT_LEAST = 0.99
+const RIGHT_MIN = 0.99
 
 /** Throws unless all answers are as the workload expects, because other figures would be meaningless. */
 export function checkAnswers(name: string, workload: Workload, samples: readonly Sample[]): void {
   for (const { result } of samples) {
     const right = result.rcodes[workload.rcode]!
     const total = result.rcodes.reduce((sum, count) => sum + count, 0)
-    if (right < total * RIGHT_LEAST || Math.abs(result.records / total - workload.records) > 0.02) {
+    if (right < total * RIGHT_MIN || Math.abs(result.records / total - workload.records) > 0.02) {
       throw new Error(
         `${name} does not answer "${workload.name}": rcodes ${result.rcodes}, ${result.records} records in ${total} answers`,
       )

@@ -108,13 +108,13 @@ function goalsOf(workload: Workload, servers: readonly RunningPeer[], samples: r
     )
   }
   if (workload.name === CONSISTENT) return []
-  const most = workload.name === 'NXDOMAIN' ? 1.15 : 1
-  const goals = [{ what: `CPU per query, ${workload.name}, windrose / gdnsd`, value: against('gdnsd'), most, unit: '' }]
+  const max = workload.name === 'NXDOMAIN' ? 1.15 : 1
+  const goals = [{ what: `CPU per query, ${workload.name}, windrose / gdnsd`, value: against('gdnsd'), max, unit: '' }]
   if (workload === STEERED) {
     goals.push({
       what: `CPU per query, ${workload.name}, windrose / echo`,
       value: against('echo'),
-      most: 1.12,
+      max: 1.12,
       unit: '',
     })
   }

@@ -32,7 +32,7 @@ export const dashboard: Suite = (bench) =>
 counts the clients of all countries.`,
         columns: ['first s', 'median s', 'slowest s'],
         rows: [[first, median(later), Math.max(...later)].map((seconds) => seconds.toFixed(2))],
-        goals: [{ what: 'from the address to the complete dashboard', value: median(later), most: 1, unit: ' s' }],
+        goals: [{ what: 'from the address to the complete dashboard', value: median(later), max: 1, unit: ' s' }],
       }
     } finally {
       await browser.close()

@@ -15,15 +15,15 @@ import type { Suite } from './bench.ts'
 /** Duration of one measurement, in milliseconds. */
 const SLICE_MS = 100
 const WORLDS = [
-  { sites: 3, endpoints: 6, most: 0.45 },
-  { sites: 30, endpoints: 240, most: 0.15 },
+  { sites: 3, endpoints: 6, max: 0.45 },
+  { sites: 30, endpoints: 240, max: 0.15 },
 ]
 
 /** Measures the cost of a decision, with and without its explanation. */
 export const decisions: Suite = async (bench) => {
   const rows: string[][] = []
   const goals: Goal[] = []
-  for (const { sites, endpoints, most } of WORLDS) {
+  for (const { sites, endpoints, max } of WORLDS) {
     const service = serviceOf(sites, endpoints / sites)
     const health = allUp(endpoints)
     const client: ClientClass = { rule: -1, view: 0, sites: service.pools.map(({ site }) => site), areas: [] }
@@ -52,7 +52,7 @@ export const decisions: Suite = async (bench) => {
       goals.push({
         what: `a decision beside an explained one, ${sites} sites, ${family}`,
         value: ratio,
-        most,
+        max,
         unit: '',
       })
     }

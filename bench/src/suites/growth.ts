@@ -67,7 +67,7 @@ export const growth: Suite = async (bench) => {
           goals.push({
             what: `CPU per query, ${workload.name}, ${label} ${what} / ${first}`,
             value: median(shares),
-            most: 1.1,
+            max: 1.1,
             unit: '',
           })
         }

@@ -30,8 +30,8 @@ answer; ${HANGS} servers.`,
     columns: ['until', 'median s', 'slowest s'],
     rows: [row('noticed', noticed), row('clients are answered', answered)],
     goals: [
-      { what: 'a thread that hangs: until noticed, slowest', value: Math.max(...noticed), most: 2, unit: ' s' },
-      { what: 'a thread that hangs: until answers, slowest', value: Math.max(...answered), most: 2, unit: ' s' },
+      { what: 'a thread that hangs: until noticed, slowest', value: Math.max(...noticed), max: 2, unit: ' s' },
+      { what: 'a thread that hangs: until answers, slowest', value: Math.max(...answered), max: 2, unit: ' s' },
     ],
   }
 }

@@ -79,7 +79,7 @@ ${BEHIND_MAX_NS / 1e6} ms behind.`,
         {
           what: 'p99.9 latency at half the peak, windrose / gdnsd',
           value: median(ratios(tails[0]!, tails[1]!)),
-          most: 1.5,
+          max: 1.5,
           unit: '',
         },
       ],

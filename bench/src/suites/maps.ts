@@ -53,18 +53,18 @@ export const maps: Suite = async (bench) => {
     return { seconds: median(seconds), megabytes }
   }
   const country = [3, 30, 100].map((sites) => compile('country', [defaultDatabase()], sites))
-  goals.push({ what: 'client map of the country database, 3 sites', value: country[0]!.seconds, most: 0.4, unit: ' s' })
+  goals.push({ what: 'client map of the country database, 3 sites', value: country[0]!.seconds, max: 0.4, unit: ' s' })
   goals.push({
     what: 'ten client maps of the country database, 30 sites',
     value: country[1]!.megabytes * 10,
-    most: 60,
+    max: 60,
     unit: ' MB',
   })
   compile('country, an area for each', [defaultDatabase()], 30, [AREAS])
   for (const file of CITY_FILES) {
     const city = compile(basename(file), [file], 30)
-    goals.push({ what: `client map of ${basename(file)}, 30 sites`, value: city.seconds, most: 4, unit: ' s' })
-    goals.push({ what: `client map of ${basename(file)}, 30 sites`, value: city.megabytes, most: 60, unit: ' MB' })
+    goals.push({ what: `client map of ${basename(file)}, 30 sites`, value: city.seconds, max: 4, unit: ' s' })
+    goals.push({ what: `client map of ${basename(file)}, 30 sites`, value: city.megabytes, max: 60, unit: ' MB' })
   }
   if (CITY_FILES.length > 1) compile('these together', CITY_FILES, 30)
   return {

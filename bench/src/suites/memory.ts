@@ -66,7 +66,7 @@ export const memory: Suite = (bench) => {
       text: `The country database, ${MAPS} client maps of ${MAPS - 1} sites each, two workers, after two seconds of steered queries.`,
       columns: ['resident MB', 'peak MB'],
       rows: [[now.toFixed(0), peak.toFixed(0)]],
-      goals: [{ what: 'resident memory, ten client maps, two workers', value: now, most: 260, unit: ' MB' }],
+      goals: [{ what: 'resident memory, ten client maps, two workers', value: now, max: 260, unit: ' MB' }],
     }
   })
 }

@@ -53,9 +53,7 @@ export const newEndpoint: Suite = async ({ folder, say }) => {
 ${SERVICES.toLocaleString('en')} services: from the source's notice until all threads (${UDP_THREADS} UDP, 1 TCP) have answered with it; ${ADDED} times.`,
     columns: ['median ms', 'worst ms'],
     rows: [[median(times).toFixed(1), worst.toFixed(1)]],
-    goals: [
-      { what: 'from news of an endpoint to answers of every thread, worst', value: worst, most: 50, unit: ' ms' },
-    ],
+    goals: [{ what: 'from news of an endpoint to answers of every thread, worst', value: worst, max: 50, unit: ' ms' }],
   }
 }
 

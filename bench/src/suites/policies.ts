@@ -44,7 +44,7 @@ export const policies: Suite = (bench) => {
         `${low.toFixed(2)}–${high.toFixed(2)}`,
         (median(own!.map(({ result }) => result.latency.p999)) / 1000).toFixed(0),
       ])
-      goals.push({ what: `CPU per query, ${policy.title}, windrose / gdnsd by distance`, value, most: 1, unit: '' })
+      goals.push({ what: `CPU per query, ${policy.title}, windrose / gdnsd by distance`, value, max: 1, unit: '' })
     }
     return {
       title: 'Policies',

@@ -62,7 +62,7 @@ export const protection: Suite = (bench) => {
       goals.push({
         what: `CPU per query, ${workload.name}, with / without ${what}`,
         value: median(shares),
-        most: 1.03,
+        max: 1.03,
         unit: '',
       })
     }

@@ -66,7 +66,7 @@ export const scrape: Suite = (bench) =>
       const cost = median(costs)
       const figures = [cost, Math.max(...costs), median(waits), Math.max(...waits)].map((ms) => ms.toFixed(0))
       rows.push([path, (octets / 1e6).toFixed(1), ...figures])
-      goals.push({ what: `CPU of the main thread for ${path}`, value: cost, most: 50, unit: ' ms' })
+      goals.push({ what: `CPU of the main thread for ${path}`, value: cost, max: 50, unit: ' ms' })
     }
     return {
       title: 'Metrics and status of many endpoints',

@@ -44,10 +44,10 @@ export const signed: Suite = (bench) => {
     const goals: Goal[] = []
     const contenders = (workload: Workload, names: number) =>
       [ours!, plain!].map((server) => ({ server, load: closedLoop(bench, withDnssec(workload), { names }) }))
-    for (const { workload, most } of [
-      { workload: STATIC, most: 1.15 },
-      { workload: STEERED, most: 1.15 },
-      { workload: NXDOMAIN, most: 1.4 },
+    for (const { workload, max } of [
+      { workload: STATIC, max: 1.15 },
+      { workload: STEERED, max: 1.15 },
+      { workload: NXDOMAIN, max: 1.4 },
     ]) {
       bench.say(`signed answers: ${workload.name}`)
       const samples = await alternate(bench.generator, contenders(workload, WARM_NAMES), bench.rounds)
@@ -64,11 +64,11 @@ export const signed: Suite = (bench) => {
         value.toFixed(2),
         `${low.toFixed(2)}–${high.toFixed(2)}`,
       ])
-      goals.push({ what: `CPU per query, ${workload.name}, signed / not signed`, value, most, unit: '' })
+      goals.push({ what: `CPU per query, ${workload.name}, signed / not signed`, value, max, unit: '' })
     }
-    for (const { kind, only, most } of [
-      { kind: 'static', only: 'a#', most: 60 },
-      { kind: 'steered, 3 sites', only: 'g#', most: 110 },
+    for (const { kind, only, max } of [
+      { kind: 'static', only: 'a#', max: 60 },
+      { kind: 'steered, 3 sites', only: 'g#', max: 110 },
     ] as const) {
       bench.say(`signed answers: memory, ${kind}`)
       const world: World = { ...WORLD, names: MANY_NAMES, only }
@@ -78,11 +78,11 @@ export const signed: Suite = (bench) => {
       ]
       const names = `${MANY_NAMES.toLocaleString('en')} ${kind} names`
       rows.push([`memory, ${names}`, `${own.toFixed(0)} MB`, `${other.toFixed(0)} MB`, '', ''])
-      goals.push({ what: `memory of signatures, ${names}`, value: own - other, most, unit: ' MB' })
+      goals.push({ what: `memory of signatures, ${names}`, value: own - other, max, unit: ' MB' })
     }
     const [made, possible] = [signaturesASecond(), opensslSpeed()]
     rows.push(['signatures a second', made.toFixed(0), `${possible.toFixed(0)} (openssl speed)`, '', ''])
-    goals.push({ what: 'signatures a second, openssl speed / windrose', value: possible / made, most: 1.82, unit: '' })
+    goals.push({ what: 'signatures a second, openssl speed / windrose', value: possible / made, max: 1.82, unit: '' })
     return {
       title: 'Signed answers',
       text: `The same zone with and without DNSSEC (ECDSA P-256), asked with DO: microseconds of CPU a query when all signatures are known.`,

@@ -43,7 +43,7 @@ ports every five seconds.`,
         [sent.toLocaleString('en'), String(lost), before.toFixed(1), after.toFixed(1), (after - before).toFixed(1)],
       ],
       goals: [
-        { what: `growth of resident memory in ${bench.soakSeconds} s`, value: after - before, most: 5, unit: ' MB' },
+        { what: `growth of resident memory in ${bench.soakSeconds} s`, value: after - before, max: 5, unit: ' MB' },
       ],
     }
   })

@@ -28,7 +28,7 @@ export const startUp: Suite = async (bench) => {
     goals.push({
       what: `from serve to the first right answer, ${names} names`,
       value: median(times),
-      most: 1.5,
+      max: 1.5,
       unit: ' s',
     })
   }

@@ -46,14 +46,14 @@ export const whatIf: Suite = async (bench) => {
   }
   for (const sites of [3, 30]) {
     const seconds = measure('country, a site lost', sites, [], kill('near'))
-    goals.push({ what: `what-if over the country database, ${sites} sites`, value: seconds, most: 1, unit: ' s' })
+    goals.push({ what: `what-if over the country database, ${sites} sites`, value: seconds, max: 1, unit: ' s' })
   }
   measure('country, all services, another configuration', 30, [], move)
   const log = measure(`country, replay of ${LINES.toLocaleString('en-US')} queries`, 30, [], replay)
-  goals.push({ what: `replay of ${LINES.toLocaleString('en-US')} queries`, value: log, most: 10, unit: ' s' })
+  goals.push({ what: `replay of ${LINES.toLocaleString('en-US')} queries`, value: log, max: 10, unit: ' s' })
   if (CITY_FILES.length > 0) {
     const seconds = measure('City, a site lost', 30, CITY_FILES, kill('near'))
-    goals.push({ what: 'what-if over a City database, 30 sites', value: seconds, most: 6, unit: ' s' })
+    goals.push({ what: 'what-if over a City database, 30 sites', value: seconds, max: 6, unit: ' s' })
   }
   return {
     title: 'What if',

@@ -130,10 +130,10 @@ try {
     )
   }
   const goals = [
-    { what: 'UDP queries lost', value: sum(busy, ({ lost }) => lost), most: 0, unit: '' },
-    { what: 'TCP queries lost', value: busy.lost, most: 0, unit: '' },
-    { what: 'slowest UDP answer, of that without takeovers', value: slowest(busy) / slowest(calm), most: 2, unit: 'x' },
-    { what: 'slowest TCP answer, of that without takeovers', value: busy.slowest / calm.slowest, most: 2, unit: 'x' },
+    { what: 'UDP queries lost', value: sum(busy, ({ lost }) => lost), max: 0, unit: '' },
+    { what: 'TCP queries lost', value: busy.lost, max: 0, unit: '' },
+    { what: 'slowest UDP answer, of that without takeovers', value: slowest(busy) / slowest(calm), max: 2, unit: 'x' },
+    { what: 'slowest TCP answer, of that without takeovers', value: busy.slowest / calm.slowest, max: 2, unit: 'x' },
   ]
   console.log(`\n${printGoals(goals)}`)
 } finally {

@@ -40,7 +40,7 @@ export class ControlRounds {
     if (this.isEmpty || waitedMs < everyMs || budget < 1) return []
     this.#budget = budget - 1
     this.#askedAt = now
-    this.#asked = this.#control.slice(0, ASKED_MOST)
+    this.#asked = this.#control.slice(0, ASKED_MAX)
     return this.#asked
   }
 
@@ -60,7 +60,7 @@ export class ControlRounds {
   }
 }
 
-const ASKED_MOST = 3
+const ASKED_MAX = 3
 /** Limits the average to one round in 10 s. Unused rounds are saved, so that a new failure need not wait. */
 const EARN_MS = 10_000
 const BUDGET = 100

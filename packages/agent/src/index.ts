@@ -1,5 +1,5 @@
-export { Outlook, type Sight } from './observations.ts'
+export { type Observation, Observations } from './observations.ts'
 export { type Prober, type ProberMemory, type ProberStats, startProber } from './prober.ts'
 export { openLocalFiles } from './probes/local-files.ts'
-export { Witness, type WitnessMemory } from './reporter.ts'
+export { Reporter, type ReporterMemory } from './reporter.ts'
 export { DURATION_BOUNDS_MS, type DurationCounts } from './schedule/duration-histogram.ts'

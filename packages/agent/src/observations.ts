@@ -1,18 +1,18 @@
-import { type TargetDetail, type TargetList, Word } from '@windrose/health'
+import { type TargetDetail, type TargetList, TargetState } from '@windrose/health'
 
 /** The state of one target as this prober sees it. */
-export interface Sight {
-  readonly word: Word
+export interface Observation {
+  readonly state: TargetState
   /** Undefined before the first result. */
   readonly detail: TargetDetail | undefined
 }
 
 /** What a prober sees of its targets, by id. */
-export class Outlook {
-  readonly #sights = new Map<string, Sight>()
+export class Observations {
+  readonly #byId = new Map<string, Observation>()
   #isCut = false
   #revision = 0
-  #eyes: { readonly list: TargetList; readonly revision: number; readonly words: Uint8Array } | undefined
+  #states: { readonly list: TargetList; readonly revision: number; readonly states: Uint8Array } | undefined
 
   get revision(): number {
     return this.#revision
@@ -29,39 +29,39 @@ export class Outlook {
 
   /** Keeps only these targets, and adds new ones. */
   retain(targets: ReadonlyMap<string, unknown>): void {
-    for (const id of this.#sights.keys()) if (!targets.has(id)) this.#sights.delete(id)
-    for (const id of targets.keys()) if (!this.#sights.has(id)) this.#sights.set(id, NOTHING_SEEN)
+    for (const id of this.#byId.keys()) if (!targets.has(id)) this.#byId.delete(id)
+    for (const id of targets.keys()) if (!this.#byId.has(id)) this.#byId.set(id, NO_OBSERVATION)
     this.#revision++
   }
 
   /** Undefined for an unknown target. */
-  get(id: string): Sight | undefined {
-    return this.#sights.get(id)
+  get(id: string): Observation | undefined {
+    return this.#byId.get(id)
   }
 
-  set(id: string, sight: Sight): void {
-    if (!this.#sights.has(id)) return
-    this.#sights.set(id, sight)
+  set(id: string, observation: Observation): void {
+    if (!this.#byId.has(id)) return
+    this.#byId.set(id, observation)
     this.#revision++
   }
 
   /** Clears all results. */
   forget(): void {
-    for (const id of this.#sights.keys()) this.#sights.set(id, NOTHING_SEEN)
+    for (const id of this.#byId.keys()) this.#byId.set(id, NO_OBSERVATION)
     this.#revision++
   }
 
   /** Returns the same array as long as nothing changes. */
-  eyes(list: TargetList): Uint8Array {
-    if (this.#eyes?.list !== list || this.#eyes.revision !== this.#revision) {
+  states(list: TargetList): Uint8Array {
+    if (this.#states?.list !== list || this.#states.revision !== this.#revision) {
       const { ids } = list
-      const words = new Uint8Array(ids.length)
+      const states = new Uint8Array(ids.length)
       // There may be 10,000 targets, and this loop takes a third of the time of Uint8Array.from.
-      for (let i = 0; i < ids.length; i++) words[i] = this.#sights.get(ids[i]!)?.word ?? Word.none
-      this.#eyes = { list, revision: this.#revision, words }
+      for (let i = 0; i < ids.length; i++) states[i] = this.#byId.get(ids[i]!)?.state ?? TargetState.none
+      this.#states = { list, revision: this.#revision, states }
     }
-    return this.#eyes.words
+    return this.#states.states
   }
 }
 
-const NOTHING_SEEN: Sight = { word: Word.none, detail: undefined }
+const NO_OBSERVATION: Observation = { state: TargetState.none, detail: undefined }

@@ -62,8 +62,8 @@ async function until(happened: () => boolean): Promise<void> {
 /** `up: connected`, or `(down): connection refused` while the prober is cut off. */
 function say(prober: Prober, { id }: ProbeTarget): string {
   const list = listTargets([id])
-  const word = ['none', 'up', 'down', 'failing'][prober.eyes(list)[0]!]
-  return `${prober.isCut ? `(${word})` : word}: ${prober.detail(list.ids[0]!)?.reason}`
+  const state = ['none', 'up', 'down', 'failing'][prober.states(list)[0]!]
+  return `${prober.isCut ? `(${state})` : state}: ${prober.detail(list.ids[0]!)?.reason}`
 }
 
 describe('a prober', () => {
@@ -181,7 +181,7 @@ describe('a prober', () => {
     const prober = start()
     prober.setTargets(targets, [])
     const list = listTargets(targets.map(({ id }) => id))
-    await until(() => prober.eyes(list).every((word) => word === 1))
+    await until(() => prober.states(list).every((state) => state === 1))
     expect(Object.values(prober.stats().skipped)).toEqual([0, 0, 0, 0])
   })
 })

@@ -8,14 +8,14 @@ import {
 } from '@windrose/health'
 import { askControl } from './ask-control.ts'
 import { CounterRates } from './load/counter-rates.ts'
-import { Outlook, type Sight } from './observations.ts'
+import { type Observation, Observations } from './observations.ts'
 import { openLocalFiles } from './probes/local-files.ts'
 import { probe } from './probes/probe.ts'
 import type { ProbeSurroundings } from './probes/probing.ts'
 import { createNameResolver } from './probes/resolve-name.ts'
 import { createTrustStore } from './probes/tls/trust-store.ts'
-import { addResult, type DetailState, tellDetail } from './reported-detail.ts'
-import { Witness, type WitnessMemory } from './reporter.ts'
+import { addResult, type DetailState, reportDetail } from './reported-detail.ts'
+import { Reporter, type ReporterMemory } from './reporter.ts'
 import { type DurationCounts, DurationHistogram } from './schedule/duration-histogram.ts'
 import { LostTime } from './schedule/lost-time.ts'
 import { discountPause } from './schedule/paused-result.ts'
@@ -35,10 +35,10 @@ export interface Prober {
   /** Cut off: no control server answers, so this prober must not vote. */
   readonly isCut: boolean
   /** The `Word` for each position of the list, even while cut off. */
-  eyes(list: TargetList): Uint8Array
+  states(list: TargetList): Uint8Array
   /** Why a target has its state; undefined before the first result. */
   detail(id: string): TargetDetail | undefined
-  /** Grows when the result of `eyes`, `detail` or `isCut` changes. */
+  /** Grows when the result of `states`, `detail` or `isCut` changes. */
   readonly revision: number
   /** State for the next start, as plain JSON; undefined if there is none yet. */
   memory(): ProberMemory | undefined
@@ -47,7 +47,7 @@ export interface Prober {
   stop(): Promise<void>
 }
 
-export type ProberMemory = WitnessMemory
+export type ProberMemory = ReporterMemory
 
 export interface ProberOptions {
   /**
@@ -69,7 +69,7 @@ export interface ProberOptions {
   /** Called when a state or `isCut` changes, possibly many times in one turn of the event loop. */
   readonly onTurn: () => void
   /** Called for every change of a target's state or details. */
-  readonly onSight?: (id: string, sight: Sight) => void
+  readonly onObservation?: (id: string, observation: Observation) => void
   /** Called for every result. */
   readonly onResult?: (target: ProbeTarget, result: ProbeResult) => void
 }
@@ -81,9 +81,9 @@ export interface ProberStats extends SchedulerStats {
 }
 
 export function startProber(options: ProberOptions): Prober {
-  const { name, localDir, maxRunning = MAX_RUNNING, random, now, onTurn, onSight, onResult } = options
-  const witness = new Witness(options.memory)
-  const outlook = new Outlook()
+  const { name, localDir, maxRunning = MAX_RUNNING, random, now, onTurn, onObservation, onResult } = options
+  const reporter = new Reporter(options.memory)
+  const observations = new Observations()
   const lost = new LostTime()
   const counters = new CounterRates()
   const limit = new RunningLimit(maxRunning, () => scheduler.admit())
@@ -104,29 +104,29 @@ export function startProber(options: ProberOptions): Prober {
   let isStopped = false
 
   const show = ({ id, check }: ProbeTarget) => {
-    const before = outlook.get(id)
-    const word = witness.eye(id)
+    const before = observations.get(id)
+    const state = reporter.stateOf(id)
     const known = details.get(id)
-    const state = known && tellDetail(known, word, check, performance.now())
-    if (state !== undefined) details.set(id, state)
-    if (before === undefined || (before.word === word && before.detail === state?.told)) return
-    const sight = { word, detail: state?.told }
-    outlook.set(id, sight)
-    onSight?.(id, sight)
+    const updated = known && reportDetail(known, state, check, performance.now())
+    if (updated !== undefined) details.set(id, updated)
+    if (before === undefined || (before.state === state && before.detail === updated?.told)) return
+    const observation = { state, detail: updated?.told }
+    observations.set(id, observation)
+    onObservation?.(id, observation)
     // The first answers of a server wait for the first results.
-    if (before.word !== word || before.detail === undefined) onTurn()
+    if (before.state !== state || before.detail === undefined) onTurn()
   }
 
   const showAll = () => {
     for (const target of targets.values()) show(target)
-    if (outlook.isCut === witness.isCut) return
-    outlook.isCut = witness.isCut
+    if (observations.isCut === reporter.isCut) return
+    observations.isCut = reporter.isCut
     onTurn()
   }
 
   /** Runs a round of queries to the control servers, if one is due. */
   const askControls = async () => {
-    const controls = isAsking ? [] : witness.beginRound(performance.now())
+    const controls = isAsking ? [] : reporter.beginRound(performance.now())
     if (controls.length === 0) return
     isAsking = true
     const lostBefore = lost.ms
@@ -138,7 +138,7 @@ export function startProber(options: ProberOptions): Prober {
     isAsking = false
     // After a pause of this process, answers may have been missed. The next round decides.
     if (isStopped || (answered === undefined && lost.ms - lostBefore > CONTROL_MS)) return
-    witness.endRound(answered, performance.now())
+    reporter.endRound(answered, performance.now())
     showAll()
   }
 
@@ -147,7 +147,7 @@ export function startProber(options: ProberOptions): Prober {
     random,
     maxRunning,
     mayRun: () => limit.value,
-    isInTransition: ({ id }) => witness.isInTransition(id),
+    isInTransition: ({ id }) => reporter.isInTransition(id),
     probe: async (target, signal) => {
       const lostBefore = lost.ms
       const result = await probe(target, surroundings, signal)
@@ -156,24 +156,24 @@ export function startProber(options: ProberOptions): Prober {
     },
     onResult: (target, result) => {
       if (result.outcome !== 'inconclusive') observe(durations, target.check.type, result.durationMs)
-      const { sweeps } = witness
-      witness.take(target, result, performance.now())
+      const { sweeps } = reporter
+      reporter.take(target, result, performance.now())
       details.set(target.id, addResult(details.get(target.id), result, performance.now()))
-      if (witness.sweeps === sweeps) show(target)
+      if (reporter.sweeps === sweeps) show(target)
       else showAll()
       void askControls()
       onResult?.(target, result)
     },
   })
-  const rounds = setInterval(() => void askControls(), LOOK_MS).unref()
+  const rounds = setInterval(() => void askControls(), POLL_MS).unref()
 
   return {
     setTargets: (all, control) => {
       const probed = all.filter(({ check }) => check.type !== 'push').map(fromPublishedTarget)
       targets = new Map(probed.map((target) => [target.id, target]))
       for (const id of details.keys()) if (!targets.has(id)) details.delete(id)
-      witness.setTargets(probed, control, performance.now())
-      outlook.retain(targets)
+      reporter.setTargets(probed, control, performance.now())
+      observations.retain(targets)
       counters.retain(targets)
       showAll()
       scheduler.setTargets(probed)
@@ -183,17 +183,17 @@ export function startProber(options: ProberOptions): Prober {
       isClockDoubted = isDoubted
     },
     get isCut() {
-      return outlook.isCut
+      return observations.isCut
     },
     get revision() {
-      return outlook.revision
+      return observations.revision
     },
-    eyes: (list) => outlook.eyes(list),
-    detail: (id) => outlook.get(id)?.detail,
-    memory: () => witness.memory(),
+    states: (list) => observations.states(list),
+    detail: (id) => observations.get(id)?.detail,
+    memory: () => reporter.memory(),
     stats: () => ({
       ...scheduler.stats,
-      isCut: witness.isCut,
+      isCut: reporter.isCut,
       durations: [...durations].map(([type, histogram]) => ({ type, ...histogram.counts })),
     }),
     stop: async () => {
@@ -209,7 +209,7 @@ export function startProber(options: ProberOptions): Prober {
 const MAX_RUNNING = 1000
 const CONTROL_TRIES = 3
 const CONTROL_MS = 1000
-const LOOK_MS = 1000
+const POLL_MS = 1000
 
 function observe(durations: Map<Check['type'], DurationHistogram>, type: Check['type'], durationMs: number): void {
   const histogram = durations.get(type) ?? new DurationHistogram()

@@ -1,5 +1,12 @@
-import { CHECK_DEFAULTS, type Check, HTTP_DEFAULTS, type LoadFigure, type ProbeResult, Word } from '@windrose/health'
-import { addResult, type DetailState, tellDetail } from './reported-detail.ts'
+import {
+  CHECK_DEFAULTS,
+  type Check,
+  HTTP_DEFAULTS,
+  type LoadFigure,
+  type ProbeResult,
+  TargetState,
+} from '@windrose/health'
+import { addResult, type DetailState, reportDetail } from './reported-detail.ts'
 
 const CHECK = {
   ...{ ...CHECK_DEFAULTS, ...HTTP_DEFAULTS, name: 'c', type: 'http', port: 80, headers: {}, timeoutMs: 900 },
@@ -7,12 +14,12 @@ const CHECK = {
 } as Check
 
 /** The details that are reported after results, one second apart. */
-function tell(...results: readonly (Partial<ProbeResult> & { readonly word?: Word })[]) {
-  let state: DetailState | undefined
-  return results.map(({ word = Word.up, ...result }, i) => {
+function tell(...results: readonly (Partial<ProbeResult> & { readonly state?: TargetState })[]) {
+  let known: DetailState | undefined
+  return results.map(({ state = TargetState.up, ...result }, i) => {
     const complete = { outcome: 'success', reason: 'status 200', degraded: false, durationMs: 10, ...result } as const
-    state = tellDetail(addResult(state, complete, i * 1000), word, CHECK, i * 1000)
-    return state.told!
+    known = reportDetail(addResult(known, complete, i * 1000), state, CHECK, i * 1000)
+    return known.told!
   })
 }
 
@@ -20,11 +27,11 @@ test('a new reason is reported at once, and is that of the latest result that ag
   const failure = { outcome: 'failure', reason: 'connection refused' } as const
   const told = tell(
     {},
-    { ...failure, word: Word.failing },
-    { ...failure, word: Word.down },
-    { word: Word.down },
-    { outcome: 'inconclusive', reason: 'no descriptors', word: Word.down },
-    { outcome: 'inconclusive', reason: 'no descriptors', word: Word.none },
+    { ...failure, state: TargetState.failing },
+    { ...failure, state: TargetState.down },
+    { state: TargetState.down },
+    { outcome: 'inconclusive', reason: 'no descriptors', state: TargetState.down },
+    { outcome: 'inconclusive', reason: 'no descriptors', state: TargetState.none },
   )
   expect(told.map(({ reason }) => reason)).toEqual([
     'status 200',
@@ -39,9 +46,9 @@ test('a new reason is reported at once, and is that of the latest result that ag
 test('a target without a state has failed if its latest probe did, but not if that was inconclusive', () => {
   const reason = 'no address'
   const told = tell(
-    { outcome: 'inconclusive', reason, word: Word.none },
-    { outcome: 'failure', reason, word: Word.none },
-    { outcome: 'inconclusive', reason, word: Word.none },
+    { outcome: 'inconclusive', reason, state: TargetState.none },
+    { outcome: 'failure', reason, state: TargetState.none },
+    { outcome: 'inconclusive', reason, state: TargetState.none },
   )
   expect(told.map(({ hasFailed = false }) => hasFailed)).toEqual([false, true, false])
 })
@@ -49,8 +56,8 @@ test('a target without a state has failed if its latest probe did, but not if th
 test('a target is degraded if its latest success was, and only while it is up', () => {
   const told = tell(
     { degraded: true },
-    { outcome: 'failure', word: Word.failing },
-    { outcome: 'failure', word: Word.down },
+    { outcome: 'failure', state: TargetState.failing },
+    { outcome: 'failure', state: TargetState.down },
   )
   expect(told.map(({ degraded = false }) => degraded)).toEqual([true, true, false])
 })
@@ -72,7 +79,7 @@ test('a load that differs by 2 % is reported every 5 s', () => {
 
 test('a load is valid for three intervals without a new one; then the reason why there is none is reported', () => {
   const silent = { load: { problem: 'there is no header X-Load' } }
-  const refused = { outcome: 'failure', reason: 'connection refused', word: Word.failing } as const
+  const refused = { outcome: 'failure', reason: 'connection refused', state: TargetState.failing } as const
   const told = tell({ load: { figure: 7 } }, ...Array(31).fill(silent), ...Array(6).fill(refused))
   expect(told[30]!.load).toEqual({ figure: 7 })
   expect(told[31]!.load).toEqual(silent.load)

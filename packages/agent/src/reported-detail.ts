@@ -1,4 +1,11 @@
-import { type Check, isUpWord, type LoadFigure, type ProbeResult, type TargetDetail, Word } from '@windrose/health'
+import {
+  type Check,
+  isUpState,
+  type LoadFigure,
+  type ProbeResult,
+  type TargetDetail,
+  TargetState,
+} from '@windrose/health'
 
 /** The details of a target from its results, and the version that was last reported. Times are on the monotonic clock. */
 export interface DetailState {
@@ -31,24 +38,25 @@ export function addResult(before: DetailState | undefined, latest: ProbeResult, 
  * Updates the reported details if the change is worth reporting: a new reason at once, a latency that differs by a quarter after
  * 30 s, a load that differs by 2 % after 5 s.
  */
-export function tellDetail(state: DetailState, word: Word, check: Check, now: number): DetailState {
-  const { results, latest, latencyMs, told, toldAt } = state
-  const isUp = isUpWord(word)
+export function reportDetail(known: DetailState, state: TargetState, check: Check, now: number): DetailState {
+  const { results, latest, latencyMs, told, toldAt } = known
+  const isUp = isUpState(state)
   // The latest result that agrees with the state.
-  const { reason, degraded } = (word === Word.none ? undefined : results[isUp ? 'success' : 'failure']) ?? latest
-  const load = loadOf(state, check, now)
+  const { reason, degraded } =
+    (state === TargetState.none ? undefined : results[isUp ? 'success' : 'failure']) ?? latest
+  const load = loadOf(known, check, now)
   const detail: TargetDetail = {
     isUp,
     reason,
-    ...(word === Word.none && latest.outcome === 'failure' ? { hasFailed: true } : {}),
-    ...(word === Word.none && latest.outcome === 'inconclusive' ? { isBlind: true } : {}),
+    ...(state === TargetState.none && latest.outcome === 'failure' ? { hasFailed: true } : {}),
+    ...(state === TargetState.none && latest.outcome === 'inconclusive' ? { isBlind: true } : {}),
     ...(isUp && degraded ? { degraded } : {}),
     ...(latencyMs === undefined ? {} : { latencyMs }),
     ...(load === undefined ? {} : { load }),
   }
   return told === undefined || isWorthTelling(told, detail, now - toldAt)
-    ? { ...state, told: detail, toldAt: now }
-    : state
+    ? { ...known, told: detail, toldAt: now }
+    : known
 }
 
 /** The last number stays valid for a few intervals of the check. After that, the reason why there is none is reported. */

@@ -1,6 +1,6 @@
-import { CHECK_DEFAULTS, type Check, makeProbeTarget, type ProbeTarget, Word } from '@windrose/health'
+import { CHECK_DEFAULTS, type Check, makeProbeTarget, type ProbeTarget, TargetState } from '@windrose/health'
 import fc from 'fast-check'
-import { Witness } from './reporter.ts'
+import { Reporter } from './reporter.ts'
 
 const INTERVAL_MS = 1000
 const CONTROL = ['192.0.2.53:53', '[2001:db8::53]:53', '198.51.100.53:53', '203.0.113.53:53']
@@ -12,7 +12,7 @@ function target(address: string, change: Partial<Check> = {}): ProbeTarget {
 
 const [a, b] = [target('192.0.2.1'), target('192.0.2.2')]
 
-/** A witness with a clock, and a network that can be switched off. Each round probes every target once, a second apart. */
+/** A reporter with a clock, and a network that can be switched off. Each round probes every target once, a second apart. */
 class Place {
   now = 0
   isOnline = true
@@ -20,7 +20,7 @@ class Place {
   answering: readonly string[]
   readonly dead = new Set<string>()
   readonly rounds: { readonly at: number; readonly asked: readonly string[] }[] = []
-  readonly witness = new Witness()
+  readonly reporter = new Reporter()
   targets: readonly ProbeTarget[] = []
 
   constructor(control: readonly string[] = CONTROL, answering = control) {
@@ -31,7 +31,7 @@ class Place {
 
   probe(targets: readonly ProbeTarget[], control: readonly string[] = CONTROL): void {
     this.targets = targets
-    this.witness.setTargets(targets, control, this.now)
+    this.reporter.setTargets(targets, control, this.now)
   }
 
   look(times = 1): void {
@@ -39,7 +39,7 @@ class Place {
       this.now += INTERVAL_MS
       for (const one of this.targets) {
         const outcome = this.isOnline && !this.dead.has(one.address) ? 'success' : 'failure'
-        this.witness.take(one, { outcome, durationMs: 1 }, this.now)
+        this.reporter.take(one, { outcome, durationMs: 1 }, this.now)
         this.ask()
       }
       this.ask()
@@ -47,16 +47,16 @@ class Place {
   }
 
   ask(): void {
-    const asked = this.witness.beginRound(this.now)
+    const asked = this.reporter.beginRound(this.now)
     if (asked.length === 0) return
     this.rounds.push({ at: this.now, asked })
-    this.witness.endRound(this.isOnline ? asked.find((one) => this.answering.includes(one)) : undefined, this.now)
+    this.reporter.endRound(this.isOnline ? asked.find((one) => this.answering.includes(one)) : undefined, this.now)
   }
 
   /** `U` up, `D` down, `f` failing, `.` unknown; in brackets while cut off. */
-  get words(): string {
-    const words = this.targets.map(({ id }) => '.UDf'[this.witness.eye(id)]).join('')
-    return this.witness.isCut ? `(${words})` : words
+  get states(): string {
+    const states = this.targets.map(({ id }) => '.UDf'[this.reporter.stateOf(id)]).join('')
+    return this.reporter.isCut ? `(${states})` : states
   }
 }
 
@@ -66,26 +66,26 @@ describe('a witness', () => {
     place.look()
     place.dead.add(a.address)
     place.look(2)
-    expect(place.words).toBe('fU')
+    expect(place.states).toBe('fU')
     place.look()
-    expect(place.words).toBe('DU')
+    expect(place.states).toBe('DU')
     place.dead.clear()
     place.look(2)
-    expect(place.words).toBe('UU')
+    expect(place.states).toBe('UU')
   })
 
-  test('a witness is cut off when no control server answers, and must see every failure again when one does', () => {
+  test('a reporter is cut off when no control server answers, and must see every failure again when one does', () => {
     const place = new Place()
     place.look()
     place.dead.add(a.address)
     place.look(3)
     place.isOnline = false
     place.look(12)
-    expect(place.words).toBe('(DD)')
+    expect(place.states).toBe('(DD)')
     place.isOnline = true
     place.look(14)
-    expect(place.words).toBe('DU')
-    expect(place.witness.isCut).toBe(false)
+    expect(place.states).toBe('DU')
+    expect(place.reporter.isCut).toBe(false)
   })
 
   test('forgets what it saw while it was cut off as soon as the network works again', () => {
@@ -93,29 +93,29 @@ describe('a witness', () => {
     place.look()
     place.isOnline = false
     place.look(3)
-    expect(place.words).toBe('(DD)')
+    expect(place.states).toBe('(DD)')
     place.now += 10_000
     place.isOnline = true
     place.ask()
-    expect(place.words).toBe('..')
+    expect(place.states).toBe('..')
     // This probe started while the network was down.
-    place.witness.take(a, { outcome: 'failure', durationMs: 400 }, place.now + 300)
-    for (const at of [1000, 2000]) place.witness.take(a, { outcome: 'failure', durationMs: 1 }, place.now + at)
+    place.reporter.take(a, { outcome: 'failure', durationMs: 400 }, place.now + 300)
+    for (const at of [1000, 2000]) place.reporter.take(a, { outcome: 'failure', durationMs: 1 }, place.now + at)
     place.now += 3000
     place.ask()
     // With that probe there would be three failures, and a control server has answered.
-    expect(place.words).toBe('..')
+    expect(place.states).toBe('..')
   })
 
   test('reports an endpoint as down only after a control server answered later than the first failure', () => {
-    const witness = new Witness({ seenUp: [a.address], control: CONTROL, list: '', words: '' })
-    witness.setTargets([a], CONTROL, 0)
-    witness.take(a, { outcome: 'success', durationMs: 1 }, 0)
-    for (const at of [1000, 2000, 3000]) witness.take(a, { outcome: 'failure', durationMs: 1 }, at)
-    expect(witness.eye(a.id)).toBe(Word.failing)
-    const [asked] = witness.beginRound(3000)
-    witness.endRound(asked, 3010)
-    expect(witness.eye(a.id)).toBe(Word.down)
+    const reporter = new Reporter({ seenUp: [a.address], control: CONTROL, list: '', words: '' })
+    reporter.setTargets([a], CONTROL, 0)
+    reporter.take(a, { outcome: 'success', durationMs: 1 }, 0)
+    for (const at of [1000, 2000, 3000]) reporter.take(a, { outcome: 'failure', durationMs: 1 }, at)
+    expect(reporter.stateOf(a.id)).toBe(TargetState.failing)
+    const [asked] = reporter.beginRound(3000)
+    reporter.endRound(asked, 3010)
+    expect(reporter.stateOf(a.id)).toBe(TargetState.down)
   })
 
   test('queries control servers at once when a target starts to fail, then every 20 s while it is down, and otherwise not at all', () => {
@@ -150,7 +150,7 @@ describe('a witness', () => {
     place.answering = CONTROL.slice(1)
     place.look(25)
     expect(place.rounds.map(({ asked }) => asked[0])).toEqual([CONTROL[0], CONTROL[0], CONTROL[1]])
-    expect(place.words).toBe('DU')
+    expect(place.states).toBe('DU')
   })
 
   test('assumes that its network works if no control server has ever answered, as behind a firewall that blocks DNS', () => {
@@ -158,14 +158,14 @@ describe('a witness', () => {
     place.look()
     place.dead.add(a.address)
     place.look(3)
-    expect(place.words).toBe('DU')
+    expect(place.states).toBe('DU')
   })
 
   test('never reports an endpoint as down that it has not seen up, and queries no control server about it', () => {
     const place = new Place()
     place.dead.add(a.address)
     place.look(50)
-    expect(place.words).toBe('.U')
+    expect(place.states).toBe('.U')
     expect(place.rounds).toHaveLength(1)
   })
 
@@ -175,9 +175,9 @@ describe('a witness', () => {
     const edited = target(a.address, { port: 81 } as Partial<Check>)
     place.probe([edited, b])
     place.dead.add(a.address)
-    expect(place.words).toBe('.U')
+    expect(place.states).toBe('.U')
     place.look(3)
-    expect(place.words).toBe('DU')
+    expect(place.states).toBe('DU')
   })
 
   test('trusts no "up" from before a restart, and reports "down" again when a control server has answered', () => {
@@ -185,33 +185,33 @@ describe('a witness', () => {
     place.look()
     place.dead.add(a.address)
     place.look(3)
-    const memory = JSON.parse(JSON.stringify(place.witness.memory()))
-    const again = new Witness(memory)
+    const memory = JSON.parse(JSON.stringify(place.reporter.memory()))
+    const again = new Reporter(memory)
     again.setTargets([b, a], CONTROL, 0)
-    expect([again.eye(a.id), again.eye(b.id)]).toEqual([Word.none, Word.none])
+    expect([again.stateOf(a.id), again.stateOf(b.id)]).toEqual([TargetState.none, TargetState.none])
     again.endRound(again.beginRound(0)[0], 10)
-    expect([again.eye(a.id), again.eye(b.id)]).toEqual([Word.down, Word.none])
-    const offline = new Witness(memory)
+    expect([again.stateOf(a.id), again.stateOf(b.id)]).toEqual([TargetState.down, TargetState.none])
+    const offline = new Reporter(memory)
     offline.setTargets([a, b], CONTROL, 0)
     offline.beginRound(0)
     offline.endRound(undefined, 3000)
     expect(offline.isCut).toBe(true)
   })
 
-  test('a witness without control servers assumes that its network works, also if they are removed while it is cut off', () => {
+  test('a reporter without control servers assumes that its network works, also if they are removed while it is cut off', () => {
     const place = new Place([])
     place.look()
     place.isOnline = false
     place.look(3)
-    expect(place.words).toBe('DD')
+    expect(place.states).toBe('DD')
     expect(place.rounds).toEqual([])
     const cut = new Place()
     cut.look()
     cut.isOnline = false
     cut.look(12)
-    expect(cut.words).toBe('(DD)')
+    expect(cut.states).toBe('(DD)')
     cut.probe([a, b], [])
-    expect(cut.words).toBe('..')
+    expect(cut.states).toBe('..')
   })
 
   test('keeps the state of targets when control servers are configured', () => {
@@ -220,7 +220,7 @@ describe('a witness', () => {
     place.dead.add(a.address)
     place.look(3)
     place.probe([a, b])
-    expect(place.words).toBe('DU')
+    expect(place.states).toBe('DU')
   })
 
   test('never reports a healthy endpoint as down, however often its network fails and recovers', () => {
@@ -233,7 +233,7 @@ describe('a witness', () => {
           for (let second = 0; second < away + back; second++) {
             place.isOnline = second >= away
             place.look()
-            if (!place.witness.isCut && place.words.includes('D')) return false
+            if (!place.reporter.isCut && place.states.includes('D')) return false
           }
         }
         return true
@@ -252,52 +252,52 @@ describe('a witness that is cut off', () => {
     const take = (one: ProbeTarget, outcome: 'success' | 'failure', times = 1) => {
       for (let i = 0; i < times; i++) {
         place.now += 100
-        place.witness.take(one, { outcome, durationMs: 1 }, place.now)
+        place.reporter.take(one, { outcome, durationMs: 1 }, place.now)
       }
       place.ask()
     }
     place.now += 1000
     take(a, 'failure')
-    expect(place.witness.isCut).toBe(true)
-    return { place, take, eyes: () => targets.map(({ id }) => place.witness.eye(id)) }
+    expect(place.reporter.isCut).toBe(true)
+    return { place, take, states: () => targets.map(({ id }) => place.reporter.stateOf(id)) }
   }
 
   test('shows "up" only for what has answered since, and "down" only when it knows about all targets', () => {
-    const { take, eyes } = cutOff([a, b, own])
-    expect(eyes()).toEqual([Word.none, Word.none, Word.none])
+    const { take, states } = cutOff([a, b, own])
+    expect(states()).toEqual([TargetState.none, TargetState.none, TargetState.none])
     take(own, 'success')
     take(a, 'failure', 2)
-    expect(eyes()).toEqual([Word.none, Word.none, Word.up])
+    expect(states()).toEqual([TargetState.none, TargetState.none, TargetState.up])
     take(b, 'failure', 3)
-    expect(eyes()).toEqual([Word.down, Word.down, Word.up])
+    expect(states()).toEqual([TargetState.down, TargetState.down, TargetState.up])
   })
 
   test('does not wait for a much slower check', () => {
     const fast = target(a.address, { intervalMs: 1000 })
-    const { place, take, eyes } = cutOff([a, fast])
+    const { place, take, states } = cutOff([a, fast])
     take(fast, 'failure', 3)
-    expect(eyes()).toEqual([Word.none, Word.none])
+    expect(states()).toEqual([TargetState.none, TargetState.none])
     place.now += 3500
     take(fast, 'failure')
-    expect(eyes()).toEqual([Word.none, Word.down])
+    expect(states()).toEqual([TargetState.none, TargetState.down])
   })
 })
 
 test('a probe that was under way while the own network returned confirms no failure', () => {
-  const witness = new Witness({ seenUp: [a.address], control: CONTROL, list: '', words: '' })
-  witness.setTargets([a], CONTROL, 0)
+  const reporter = new Reporter({ seenUp: [a.address], control: CONTROL, list: '', words: '' })
+  reporter.setTargets([a], CONTROL, 0)
   // No round ends meanwhile, as on a machine that is too busy.
-  for (let now = 1000; now <= 9000; now += 1000) witness.take(a, { outcome: 'failure', durationMs: 500 }, now)
-  witness.endRound(witness.beginRound(9800)[0], 9800)
-  witness.take(a, { outcome: 'failure', durationMs: 500 }, 10_000)
-  expect(witness.eye(a.id)).toBe(Word.none)
-  witness.take(a, { outcome: 'failure', durationMs: 500 }, 11_000)
-  expect(witness.eye(a.id)).toBe(Word.down)
+  for (let now = 1000; now <= 9000; now += 1000) reporter.take(a, { outcome: 'failure', durationMs: 500 }, now)
+  reporter.endRound(reporter.beginRound(9800)[0], 9800)
+  reporter.take(a, { outcome: 'failure', durationMs: 500 }, 10_000)
+  expect(reporter.stateOf(a.id)).toBe(TargetState.none)
+  reporter.take(a, { outcome: 'failure', durationMs: 500 }, 11_000)
+  expect(reporter.stateOf(a.id)).toBe(TargetState.down)
 })
 
 test('a target that was up before a restart and fails after it is probed at the fast interval; one that never worked is not', () => {
-  const witness = new Witness({ seenUp: [a.address], control: [], list: '', words: '' })
-  witness.setTargets([a, b], [], 0)
-  for (const one of [a, b]) witness.take(one, { outcome: 'failure', durationMs: 1 }, 1)
-  expect([a, b].map(({ id }) => witness.isInTransition(id))).toEqual([true, false])
+  const reporter = new Reporter({ seenUp: [a.address], control: [], list: '', words: '' })
+  reporter.setTargets([a, b], [], 0)
+  for (const one of [a, b]) reporter.take(one, { outcome: 'failure', durationMs: 1 }, 1)
+  expect([a, b].map(({ id }) => reporter.isInTransition(id))).toEqual([true, false])
 })

@@ -1,16 +1,16 @@
 import {
+  applyResult,
   detectionMs,
-  type Eye,
   isInTransition,
-  isUpWord,
+  isUpState,
   listTargets,
   type ProbeResult,
   type ProbeTarget,
-  packWords,
-  see,
+  packStates,
+  type RiseFall,
+  TargetState,
   UNSEEN,
-  unpackWords,
-  Word,
+  unpackStates,
 } from '@windrose/health'
 import { ControlRounds, type Need } from './control-rounds.ts'
 
@@ -23,14 +23,14 @@ import { ControlRounds, type Need } from './control-rounds.ts'
  * What it sees while it is cut off matters to a server that hears nobody else. Its targets then fail one after the other, so it
  * shows "up" only for those that have answered since the cut, and "down" only when it knows about all of them.
  */
-export class Witness {
+export class Reporter {
   readonly #watched = new Map<string, Watched>()
   /** Addresses that were ever up, with any check. */
   readonly #seenUp: Set<string>
   /** Targets that are down or failing. While there are any, control servers are queried. */
   readonly #troubled = new Set<string>()
   readonly #controls: ControlRounds
-  #memory: WitnessMemory | undefined
+  #memory: ReporterMemory | undefined
   /** When the last run of failures started, and when the network was last known to work. */
   #newsAt = Number.NEGATIVE_INFINITY
   #clearedAt = Number.NEGATIVE_INFINITY
@@ -41,7 +41,7 @@ export class Witness {
   readonly #undecided = new Set<string>()
   #sweeps = 0
 
-  constructor(memory?: WitnessMemory) {
+  constructor(memory?: ReporterMemory) {
     this.#memory = memory
     this.#seenUp = new Set(memory?.seenUp)
     this.#controls = new ControlRounds(memory?.control)
@@ -57,15 +57,18 @@ export class Witness {
   }
 
   /** The state of a target, even while cut off. */
-  eye(id: string): Word {
-    return this.#watched.get(id)?.shown ?? Word.none
+  stateOf(id: string): TargetState {
+    return this.#watched.get(id)?.shown ?? TargetState.none
   }
 
   /** Whether the latest results contradict the state of a target. */
   isInTransition(id: string): boolean {
-    const { eye = UNSEEN, address = '' } = this.#watched.get(id) ?? {}
+    const { riseFall = UNSEEN, address = '' } = this.#watched.get(id) ?? {}
     // After a start, a target that was up has no state until it answers or has failed `fall` times.
-    return isInTransition(eye) || (eye.word === Word.none && eye.failures > 0 && this.#seenUp.has(address))
+    return (
+      isInTransition(riseFall) ||
+      (riseFall.state === TargetState.none && riseFall.failures > 0 && this.#seenUp.has(address))
+    )
   }
 
   /** Known targets keep their state. `control` are DNS servers, `ADDRESS:PORT`; if empty, the network is assumed to work. */
@@ -82,8 +85,8 @@ export class Witness {
     for (const [id, address] of wanted) {
       if (this.#watched.has(id)) continue
       // An "up" from before the start is no evidence: the target may have died meanwhile.
-      const eye = remembered.get(id) === Word.down ? { ...UNSEEN, word: Word.down } : UNSEEN
-      this.#look(id, { address, eye, failedAt: now, isBorneOut: false, shown: Word.none })
+      const riseFall = remembered.get(id) === TargetState.down ? { ...UNSEEN, state: TargetState.down } : UNSEEN
+      this.#look(id, { address, riseFall, failedAt: now, isBorneOut: false, shown: TargetState.none })
     }
     if (control.length === 0 && this.#isCut) this.#clear(now)
     if (this.#seenUp.size <= SEEN_UP_MAX) return
@@ -101,25 +104,25 @@ export class Witness {
       // A target answers again, so the network works. No need to wait for the next query to a control server.
       if (this.#isCut && this.#troubled.has(id)) this.#clear(now)
       // "Down" was never reported, so one success is enough.
-      if (this.#isDoubted(watched)) watched.eye = UNSEEN
+      if (this.#isDoubted(watched)) watched.riseFall = UNSEEN
     }
     if (outcome === 'failure') {
       // The probe started while the network was down, so its failure says nothing.
       if (now - durationMs < this.#healedAt) return
-      const isFirst = watched.eye.failures === 0 && watched.eye.word !== Word.down
+      const isFirst = watched.riseFall.failures === 0 && watched.riseFall.state !== TargetState.down
       if (isFirst) watched.failedAt = now
       if (isFirst && this.#seenUp.has(address)) this.#newsAt = now
       // A probe that began before the control server answered may have been lost in this side's own network.
       const isConfirmed = watched.failedAt <= this.#clearedAt && now - durationMs >= this.#clearedAt
       watched.isBorneOut = this.#controls.isEmpty || (!isFirst && (watched.isBorneOut || isConfirmed))
     }
-    watched.eye = see(watched.eye, outcome, check, this.#seenUp.has(address))
+    watched.riseFall = applyResult(watched.riseFall, outcome, check, this.#seenUp.has(address))
     const wasWaiting = this.#undecided.size > 0
-    if (outcome === 'success' || !isUpWord(watched.eye.word)) this.#undecided.delete(id)
+    if (outcome === 'success' || !isUpState(watched.riseFall.state)) this.#undecided.delete(id)
     this.#look(id, watched)
     // A much slower check must not hold back the others.
-    const isLate = watched.eye.word === Word.down && now - this.#cutAt >= detectionMs(check)
-    if (isLate) watched.shown = this.#isCut ? Word.down : watched.shown
+    const isLate = watched.riseFall.state === TargetState.down && now - this.#cutAt >= detectionMs(check)
+    if (isLate) watched.shown = this.#isCut ? TargetState.down : watched.shown
     if (wasWaiting && this.#undecided.size === 0) this.#lookAgain()
   }
 
@@ -145,15 +148,16 @@ export class Witness {
     if (this.#isCut) return
     this.#isCut = true
     this.#cutAt = now
-    for (const [id, { eye }] of this.#watched) if (isUpWord(eye.word)) this.#undecided.add(id)
+    for (const [id, { riseFall }] of this.#watched) if (isUpState(riseFall.state)) this.#undecided.add(id)
     this.#lookAgain(this.#watched.keys())
   }
 
-  memory(): WitnessMemory {
+  memory(): ReporterMemory {
     const { hash, ids } = listTargets(this.#watched.keys())
     // While cut off, targets that seem down must be checked again after a restart.
-    const wordOf = (word: Word): Word => (this.#isCut && word === Word.down ? Word.none : word)
-    const words = packWords(Uint8Array.from(ids, (id) => wordOf(this.eye(id))))
+    const stateOf = (state: TargetState): TargetState =>
+      this.#isCut && state === TargetState.down ? TargetState.none : state
+    const words = packStates(Uint8Array.from(ids, (id) => stateOf(this.stateOf(id))))
     return { seenUp: [...this.#seenUp], control: [...this.#controls.answered], list: hash, words }
   }
 
@@ -164,7 +168,9 @@ export class Witness {
       const watched = this.#watched.get(id)!
       // A late answer may mean that the network was down during the failure. In that case another failure is needed.
       if (now - watched.failedAt <= PROMPT_MS) watched.isBorneOut = true
-      if (this.#isCut) watched.eye = watched.eye.word === Word.failing ? { ...UNSEEN, word: Word.up } : UNSEEN
+      if (this.#isCut)
+        watched.riseFall =
+          watched.riseFall.state === TargetState.failing ? { ...UNSEEN, state: TargetState.up } : UNSEEN
     }
     if (this.#isCut) this.#healedAt = now
     this.#isCut = false
@@ -179,39 +185,45 @@ export class Witness {
   }
 
   #look(id: string, watched: Watched): void {
-    const { eye, address, shown } = watched
-    const isHidden = this.#undecided.has(id) || (eye.word === Word.down && this.#undecided.size > 0)
+    const { riseFall, address, shown } = watched
+    const isHidden = this.#undecided.has(id) || (riseFall.state === TargetState.down && this.#undecided.size > 0)
     watched.shown = isHidden
-      ? Word.none
+      ? TargetState.none
       : this.#isDoubted(watched)
-        ? isUpWord(shown)
-          ? Word.failing
-          : Word.none
-        : eye.word
+        ? isUpState(shown)
+          ? TargetState.failing
+          : TargetState.none
+        : riseFall.state
     this.#watched.set(id, watched)
-    if (eye.word !== Word.up && (eye.word !== Word.none || eye.failures > 0) && this.#seenUp.has(address))
+    if (
+      riseFall.state !== TargetState.up &&
+      (riseFall.state !== TargetState.none || riseFall.failures > 0) &&
+      this.#seenUp.has(address)
+    )
       this.#troubled.add(id)
     else this.#troubled.delete(id)
   }
 
   /** Whether the target looks down, but the network itself may have failed. */
-  #isDoubted({ eye, isBorneOut }: Watched): boolean {
-    return eye.word === Word.down && !isBorneOut && !this.#isCut && !this.#controls.isEmpty
+  #isDoubted({ riseFall, isBorneOut }: Watched): boolean {
+    return riseFall.state === TargetState.down && !isBorneOut && !this.#isCut && !this.#controls.isEmpty
   }
 
   /** The states from before a restart. Used for the first list of targets, if it is the same list. */
-  #recall(ids: readonly string[]): ReadonlyMap<string, Word> {
+  #recall(ids: readonly string[]): ReadonlyMap<string, TargetState> {
     const memory = this.#memory
     if (memory === undefined || ids.length === 0) return NOTHING
     this.#memory = undefined
     const list = listTargets(ids)
-    const words = list.hash === memory.list ? unpackWords(memory.words, list.ids.length) : undefined
-    return words === undefined ? NOTHING : new Map(list.ids.map((id, position) => [id, words[position] as Word]))
+    const states = list.hash === memory.list ? unpackStates(memory.words, list.ids.length) : undefined
+    return states === undefined
+      ? NOTHING
+      : new Map(list.ids.map((id, position) => [id, states[position] as TargetState]))
   }
 }
 
 /** The state that is kept for the next start, as plain JSON. */
-export interface WitnessMemory {
+export interface ReporterMemory {
   /** Addresses that were ever up. */
   readonly seenUp: readonly string[]
   /** Control targets that have ever answered. */
@@ -225,17 +237,17 @@ export type TakenResult = Pick<ProbeResult, 'outcome' | 'durationMs'>
 
 interface Watched {
   readonly address: string
-  eye: Eye
+  riseFall: RiseFall
   /** Time of the first failure in the present run. */
   failedAt: number
   /** Whether a control server has answered since then. */
   isBorneOut: boolean
-  /** The state to report: that of `eye`, except for an unconfirmed "down". */
-  shown: Word
+  /** The state to report: that of `riseFall`, except for an unconfirmed "down". */
+  shown: TargetState
 }
 
 /** A little more than the maximum duration of a round. */
 const PROMPT_MS = 5000
 /** If there are more, addresses that are no longer probed are removed. */
 const SEEN_UP_MAX = 50_000
-const NOTHING: ReadonlyMap<string, Word> = new Map()
+const NOTHING: ReadonlyMap<string, TargetState> = new Map()

@@ -141,13 +141,13 @@ const REST_US = 200
 /** Lowers the limit on TCP connections if the process may not open enough descriptors. */
 function withinDescriptors(tcp: TcpLimits, onEvent: AnsweringOptions['onEvent']): TcpLimits {
   const limit = descriptorLimit()
-  const most = connectionShares(limit).tcp
-  if (tcp.maxConnections <= most) return tcp
+  const max = connectionShares(limit).tcp
+  if (tcp.maxConnections <= max) return tcp
   const message =
-    `${most} TCP connections at once instead of ${tcp.maxConnections}: the process may open only ${limit} files and ` +
+    `${max} TCP connections at once instead of ${tcp.maxConnections}: the process may open only ${limit} files and ` +
     `sockets. Raise that limit to ${tcp.maxConnections * 2 + 200} (LimitNOFILE= in systemd), or lower server.tcp.max_connections`
   onEvent({ kind: 'tcp_limited', thread: 'tcp', message })
-  return { ...tcp, maxConnections: most }
+  return { ...tcp, maxConnections: max }
 }
 
 function statusOf(thread: AnsweringThread, drops: number): ThreadStatus {

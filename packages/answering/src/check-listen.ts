@@ -24,13 +24,13 @@ export async function checkListen(
         break
       } catch (error) {
         if (performance.now() >= end) throw error
-        await sleep(LOOK_MS)
+        await sleep(POLL_MS)
       }
     }
   }
 }
 
-const LOOK_MS = 10
+const POLL_MS = 10
 
 function tryTcp(address: SocketAddress): Promise<void> {
   return new Promise((resolve, reject) => {

@@ -22,14 +22,14 @@ export function descriptorLimit(): number {
 export function connectionShares(limit: number): { readonly tcp: number; readonly control: number } {
   const left = Math.max(0, limit - RELOAD)
   return {
-    tcp: Math.max(LEAST, Math.floor(left / 2)),
-    control: Math.max(LEAST, Math.min(CONTROL_MAX, Math.floor(left / 8))),
+    tcp: Math.max(MIN, Math.floor(left / 2)),
+    control: Math.max(MIN, Math.min(CONTROL_MAX, Math.floor(left / 8))),
   }
 }
 
 /** Descriptors that a server has open, plus those that the compile thread needs at once to load its code. */
 const RELOAD = 192
-const LEAST = 8
+const MIN = 8
 
 /** Enough for everyone who watches one server. */
 const CONTROL_MAX = 256

@@ -12,7 +12,7 @@ export type {
   PlaceBody,
   UnitsBody,
 } from './bodies/explanation.ts'
-export type { Value, Weight } from './bodies/fields.ts'
+export type { BodyOf, Weight } from './bodies/fields.ts'
 export type { ActionBody, AuditBody, LoadHistoryBody } from './bodies/history.ts'
 export type { IncidentBody, IncidentsBody } from './bodies/incidents.ts'
 export type {
@@ -75,7 +75,7 @@ export {
   type WhatIf,
 } from './requests.ts'
 export type { Routes } from './routes.ts'
-export { isDown, type Judgement, judge } from './texts/headline.ts'
+export { type Headline, isDown, statusHeadline } from './texts/headline.ts'
 export { incidentText, largestMove } from './texts/incident-text.ts'
 export { learntText, routeText } from './texts/route-text.ts'
 export { titlesOf } from './texts/site-titles.ts'

@@ -4,7 +4,7 @@ import { ROOT, readName, rtypeOf } from '@windrose/dns'
 import { PUSH_STATUSES, printableText } from '@windrose/health'
 import { readAddress, readClientCode } from '@windrose/ip'
 import * as z from 'zod'
-import type { Unchanged, Value } from './bodies/fields.ts'
+import type { BodyOf, Unchanged } from './bodies/fields.ts'
 
 /*
  * The requests of clients. The description of a field says what is expected. It is used in the OpenAPI document, and in the error
@@ -37,8 +37,8 @@ function clientsOf(text: string) {
   return read.kind === 'clients' ? read.of : wrong
 }
 
-function wholeNumber(least: number, most: number) {
-  return z.coerce.number<string>().int().min(least).max(most)
+function wholeNumber(min: number, max: number) {
+  return z.coerce.number<string>().int().min(min).max(max)
 }
 
 /** One line of text for tables and logs, where a line break could forge a line. */
@@ -214,7 +214,7 @@ const sites = z.array(z.string()).default([])
 
 export type StateChange = NonNullable<SimulationRequest['set']>[number]
 export type SimulationRequest = Sent<typeof SimulationRequest>
-export type WhatIf = Value<typeof SimulationRequest>
+export type WhatIf = BodyOf<typeof SimulationRequest>
 export const SimulationRequest = z
   .strictObject({
     type: z.enum(['A', 'AAAA']).default('A').describe('A or AAAA'),

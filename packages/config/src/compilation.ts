@@ -3,7 +3,7 @@ import type { BuildCache } from '@windrose/zone'
 import type { FileReader } from './files/file-reader.ts'
 import type { Settings } from './schema/settings.ts'
 import type { DocumentPath } from './yaml/document-path.ts'
-import { type Finding, problemAt, type SourceDocument } from './yaml/source-document.ts'
+import { type DocumentFinding, problemAt, type SourceDocument } from './yaml/source-document.ts'
 
 /** The state that all parts of the compilation share. Only the list of problems grows. */
 export interface Compilation {
@@ -26,7 +26,7 @@ export interface ConfigurationOptions {
 }
 
 /** Reports a problem in the configuration file. */
-export function report(compilation: Compilation, finding: Finding): void {
+export function report(compilation: Compilation, finding: DocumentFinding): void {
   compilation.problems.push(problemAt(compilation.document, finding))
 }
 
@@ -36,12 +36,12 @@ export function reportError(compilation: Compilation, path: DocumentPath, messag
 }
 
 /** Reports an error or warning at the key that a path ends with. */
-export function reportAtKey(compilation: Compilation, finding: Omit<Finding, 'at'>): void {
+export function reportAtKey(compilation: Compilation, finding: Omit<DocumentFinding, 'at'>): void {
   report(compilation, { ...finding, at: { path: finding.path, part: 'key' } })
 }
 
 /** Reports a finding once, even if several parts of the compilation find it at the same key. */
-export function reportOnce(compilation: Compilation, finding: Omit<Finding, 'at'>): void {
+export function reportOnce(compilation: Compilation, finding: Omit<DocumentFinding, 'at'>): void {
   const problem = problemAt(compilation.document, { ...finding, at: { path: finding.path, part: 'key' } })
   if (!compilation.problems.some((other) => sameProblem(other, problem))) compilation.problems.push(problem)
 }

@@ -1,7 +1,7 @@
 import type { LearntMap, MapRule, MapSpec } from '@windrose/geo'
 import type { Check, CheckRule, LoadField, ProbeTarget } from '@windrose/health'
 import type { Prefix } from '@windrose/ip'
-import type { Settings as NameServerSettings } from '@windrose/nameserver'
+import type { ResponseSettings as NameServerSettings } from '@windrose/nameserver'
 import type { Endpoint, Service } from '@windrose/steering'
 import type { Role } from './process/control-tokens.ts'
 import type { HealthConfiguration } from './process/health-configuration.ts'
@@ -65,11 +65,11 @@ export interface SiteCapacity {
   /** The unit of `value`: `queries` without a load report. */
   readonly unit: string
   /** How its load is reported; left out: the server counts answers. */
-  readonly reported?: ReportedLoad
+  readonly reported?: LoadReporting
 }
 
 /** How a site's load is reported by its endpoints. */
-export interface ReportedLoad {
+export interface LoadReporting {
   readonly check: string
   readonly field: LoadField
   /** How the site's load is computed from the loads of its endpoints. */

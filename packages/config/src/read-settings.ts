@@ -4,14 +4,14 @@ import { allowedKeys } from './schema/allowed-keys.ts'
 import { issueMessage, schemaFindings } from './schema/findings.ts'
 import { configurationSchema, type Settings } from './schema/settings.ts'
 import { NAMED_SECTIONS } from './yaml/include-parts.ts'
-import type { Finding, SourceDocument } from './yaml/source-document.ts'
+import type { DocumentFinding, SourceDocument } from './yaml/source-document.ts'
 
 /** The settings of a document, as far as its shape is valid. */
 interface ReadSettings {
   /** Without the entries whose shape is invalid; missing if too little would be left. */
   readonly settings?: Settings
   /** The problems with the shape. */
-  readonly findings: readonly Finding[]
+  readonly findings: readonly DocumentFinding[]
   /** Sections and entries that were left out (`services.web` as `services/web`): references to them are not reported. */
   readonly leftOut: ReadonlySet<string>
 }

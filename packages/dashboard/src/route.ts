@@ -1,13 +1,13 @@
 import { useEffect, useState } from 'preact/hooks'
 
 /** The view and its parameters in the URL: `#explain?name=www.example.com`. */
-export interface Route {
+export interface PageRoute {
   readonly view: string
   readonly asked: URLSearchParams
 }
 
 /** The present route; it follows the back and forward buttons. */
-export function useRoute(): Route {
+export function useRoute(): PageRoute {
   const [hash, setHash] = useState(location.hash)
   useEffect(() => {
     const follow = (): void => setHash(location.hash)

@@ -1,11 +1,11 @@
 import { connect } from 'node:net'
-import type { Exchange } from './exchange-udp.ts'
+import type { PendingQuery } from './exchange-udp.ts'
 import { NoResponse } from './no-response.ts'
 import type { ServerAddress } from './server-address.ts'
 import { FrameReader, frameMessage } from './tcp-frames.ts'
 
 /** Sends a query once, over a new connection. All waits together limit the whole exchange. Rejects with a NoResponse. */
-export function exchangeTcp<T>(server: ServerAddress, { compose, read, waitsMs, signal }: Exchange<T>): Promise<T> {
+export function exchangeTcp<T>(server: ServerAddress, { compose, read, waitsMs, signal }: PendingQuery<T>): Promise<T> {
   const timeoutMs = Math.round(waitsMs.reduce((sum, ms) => sum + ms, 0))
   return new Promise((resolve, reject) => {
     const socket = connect({ host: server.address, port: server.port, ...(signal === undefined ? {} : { signal }) })

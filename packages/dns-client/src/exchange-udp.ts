@@ -3,7 +3,7 @@ import { NoResponse } from './no-response.ts'
 import type { ServerAddress } from './server-address.ts'
 
 /** One query, and how to recognise its response. */
-export interface Exchange<T> {
+export interface PendingQuery<T> {
   /** Called for each transmission, because a signature contains the time. */
   readonly compose: () => Uint8Array
   /** Returns undefined for a message that is not the response: the wait goes on. */
@@ -13,7 +13,7 @@ export interface Exchange<T> {
   readonly signal?: AbortSignal | undefined
 }
 
-interface UdpExchange<T> extends Exchange<T> {
+interface UdpExchange<T> extends PendingQuery<T> {
   /** The source address. By default the system chooses. */
   readonly from?: string | undefined
   /** Keeps trying while the port is closed, and does not keep the process alive. */

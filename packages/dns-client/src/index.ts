@@ -2,7 +2,7 @@
  * The DNS client of aliases, probes, transfers, delegation checks and the command.
  *
  * Read `ask-server.ts` first: one question for one server. `resolvers.ts` and `look-up-addresses.ts` build on it. Callers that
- * sign or judge raw messages use the transports below it, `exchange-udp.ts` and `tcp-frames.ts`.
+ * sign or check raw messages use the transports below it, `exchange-udp.ts` and `tcp-frames.ts`.
  */
 export { type Ask, askServer } from './ask-server.ts'
 export { exchangeUdp } from './exchange-udp.ts'

@@ -12,8 +12,8 @@ export function composeMessage(message: Message): Uint8Array {
   const ednsOctets =
     message.edns === undefined ? 0 : 11 + message.edns.options.reduce((n, o) => n + 4 + o.data.length, 0)
   const writer = WRITER
-  const most = Math.min(MESSAGE_OCTETS_MAX, octetsAtMost(message) + ednsOctets)
-  writer.reset(new Uint8Array(most), 0, most)
+  const max = Math.min(MESSAGE_OCTETS_MAX, octetsAtMost(message) + ednsOctets)
+  writer.reset(new Uint8Array(max), 0, max)
   writer.u16(message.id)
   writer.u16(flagsOf(message))
   for (let i = 0; i < 4; i++) writer.u16(0)

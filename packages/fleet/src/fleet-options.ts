@@ -1,7 +1,7 @@
 import type { KeyObject } from 'node:crypto'
 import type { Prober, ProberMemory } from '@windrose/agent'
 import type { LivedClock } from '@windrose/health'
-import type { ExchangeMemory, FleetKeys, Store, StoreProblem } from '@windrose/store'
+import type { FleetKeys, ReplicatorMemory, Store, StoreProblem } from '@windrose/store'
 import type { Log } from '@windrose/system'
 import type { CountedAnswers } from './capacity/load-sharing.ts'
 import type { QueryRates } from './entries/server-body.ts'
@@ -17,7 +17,7 @@ export interface SavedFleet extends SavedInstructions {
   /** The shares of clients that full sites keep and take. */
   readonly shares: unknown
   readonly prober: ProberMemory | undefined
-  readonly exchange: ExchangeMemory | undefined
+  readonly exchange: ReplicatorMemory | undefined
 }
 
 export interface FleetOptions {
@@ -59,6 +59,6 @@ export interface FleetOptions {
 
 export type FleetProber = Pick<
   Prober,
-  'setTargets' | 'eyes' | 'detail' | 'isCut' | 'revision' | 'memory' | 'stop' | 'stats'
+  'setTargets' | 'states' | 'detail' | 'isCut' | 'revision' | 'memory' | 'stop' | 'stats'
 > &
   Partial<Pick<Prober, 'doubtClock'>>

@@ -107,7 +107,7 @@ describe('a server by itself', () => {
 
   test('uses what it sees while it is cut off, and has the verdicts from before when the network works again', async () => {
     const server = new TestServer('ns1', [])
-    for (const word of ['up', 'down', 'up', 'down', 'up'] as const) server.see(word, 'up')
+    for (const state of ['up', 'down', 'up', 'down', 'up'] as const) server.see(state, 'up')
     expect(server.verdicts()).toBe('flapping up')
     server.isCut = true
     server.see('up', 'down')
@@ -178,8 +178,8 @@ test('a service whose endpoints have never worked has no healthy endpoints after
 
 test('a service whose endpoints all flapped before they died has no healthy endpoints either', async () => {
   const server = new TestServer('ns1', [])
-  for (const word of ['up', 'down', 'up', 'down', 'up', 'down'] as const) {
-    server.see(word, word)
+  for (const state of ['up', 'down', 'up', 'down', 'up', 'down'] as const) {
+    server.see(state, state)
     await server.pass(2)
   }
   expect(server.verdicts()).toBe('flapping flapping')
@@ -209,7 +209,7 @@ describe('servers that share a store', () => {
     expect([one.verdicts(), two.verdicts()]).toEqual(['up up', 'up up'])
   })
 
-  test('servers that share a store take an endpoint as down when one of two witnesses says so', async () => {
+  test('servers that share a store take an endpoint as down when one of two peers says so', async () => {
     const [one, two] = await meet()
     one.see('down', 'up')
     await passTogether(4, one, two)
@@ -260,8 +260,8 @@ describe('servers that share a store', () => {
 
   test('servers that share a store make no new drain when it is cleared while the pool is still down, but make one when the pool fails again', async () => {
     const [one, two] = await meet({ manualFailback: true })
-    const see = async (word: 'up' | 'down') => {
-      for (const server of [one, two]) server.see(word, 'up')
+    const see = async (state: 'up' | 'down') => {
+      for (const server of [one, two]) server.see(state, 'up')
       await passTogether(4, one, two)
     }
     await see('down')

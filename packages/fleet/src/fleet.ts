@@ -11,7 +11,7 @@ import type {
   Votes,
 } from '@windrose/health'
 import { toPublishedTarget } from '@windrose/health'
-import { Exchange, Throttle } from '@windrose/store'
+import { Replicator, Throttle } from '@windrose/store'
 import { type CountedAnswers, LoadSharing } from './capacity/load-sharing.ts'
 import { Announcer, digestOf } from './entries/announcer.ts'
 import { PARTS, type PartName } from './entries/parts.ts'
@@ -27,7 +27,7 @@ import { countTargets } from './problems/unseen-targets.ts'
 import { StateSaver } from './state/state-saver.ts'
 import { TableUpdater } from './table/table-updater.ts'
 import { Ballot, type Voter } from './verdicts/ballot.ts'
-import { type Witness, Witnesses } from './verdicts/peers.ts'
+import { type Peer, Peers } from './verdicts/peers.ts'
 import { Verdicts } from './verdicts/verdicts.ts'
 import type { Watched } from './verdicts/watched.ts'
 
@@ -39,12 +39,12 @@ import type { Watched } from './verdicts/watched.ts'
  */
 export class Fleet {
   readonly #options: FleetOptions
-  readonly #exchange: Exchange
+  readonly #replicator: Replicator
   readonly #prober: FleetProber
   readonly #announcer: Announcer
   readonly #instructions: Instructions
   readonly #pushSharing: PushSharing
-  readonly #witnesses: Witnesses
+  readonly #peers: Peers
   readonly #ballot: Ballot
   readonly #table: TableUpdater
   readonly #saver: StateSaver
@@ -78,7 +78,7 @@ export class Fleet {
       this.#pushSharing.publish(this.#watched, true)
       this.step()
     })
-    this.#exchange = new Exchange({
+    this.#replicator = new Replicator({
       self: { kind: 'server', ...self },
       namespace,
       stores,
@@ -86,7 +86,7 @@ export class Fleet {
       clock: () => clock.now(),
       startedAt: options.startedAt,
       remembered: saved?.exchange,
-      onHeard: stepSoon,
+      onReceived: stepSoon,
       onOwnPart: (part, body) => this.#instructions.merge({ [part]: body }, timeMs()),
       onProblem: (problem) => {
         if (problem.event === 'entry_refused') this.#refused++
@@ -97,15 +97,15 @@ export class Fleet {
       later,
     })
     this.#prober = options.startProber(saved?.prober, stepSoon)
-    this.#announcer = new Announcer(this.#exchange, this.#prober, options)
-    this.#witnesses = new Witnesses(() => this.#exchange.heard)
-    this.#ballot = new Ballot(self, this.#prober, this.#witnesses, this.#exchange)
-    this.#instructions = new Instructions(this.#exchange, saved, timeMs())
+    this.#announcer = new Announcer(this.#replicator, this.#prober, options)
+    this.#peers = new Peers(() => this.#replicator.heard)
+    this.#ballot = new Ballot(self, this.#prober, this.#peers, this.#replicator)
+    this.#instructions = new Instructions(this.#replicator, saved, timeMs())
     this.overrides = this.#instructions.overrides
     this.challenges = this.#instructions.challenges
     this.revoked = this.#instructions.revoked
     this.pushes.merge(saved?.pushes, clock.now())
-    this.#pushSharing = new PushSharing(this.pushes, this.#exchange, this.clock)
+    this.#pushSharing = new PushSharing(this.pushes, this.#replicator, this.clock)
     this.#pushSharing.publish(watched, false)
     const { verdicts, overrides, capacity } = this
     this.#table = new TableUpdater({ self, ballot: this.#ballot, verdicts, overrides, capacity, log })
@@ -120,9 +120,13 @@ export class Fleet {
     else this.#table.replaceRows(watched, before, changed)
     if (changed !== undefined && watched.list === before.list) return
     this.pushes.forgetGone(before, watched)
-    this.#witnesses.setList(watched.list)
+    this.#peers.setList(watched.list)
     this.#prober.setTargets(watched.targets, watched.configuration.health.control ?? [])
-    this.#exchange.sayPart('checks', { list: watched.list.hash, targets: watched.targets.map(toPublishedTarget) }, true)
+    this.#replicator.publishPart(
+      'checks',
+      { list: watched.list.hash, targets: watched.targets.map(toPublishedTarget) },
+      true,
+    )
     this.step()
   }
 
@@ -133,8 +137,8 @@ export class Fleet {
     // Endpoints that have never worked change no verdict: from time to time, look at all services without news.
     if (this.#beats % 5 === 0) this.#table.expectNews()
     this.step()
-    this.#announcer.sayDetails(this.#watched, this.#options.clock.now())
-    await this.#exchange.beat()
+    this.#announcer.publishDetails(this.#watched, this.#options.clock.now())
+    await this.#replicator.beat()
     this.#beats++
     this.#saver.beat(this.capacity.state)
   }
@@ -144,7 +148,7 @@ export class Fleet {
     const [now, timeMs] = [this.clock.now(), this.clock.timeMs()]
     const watched = this.#watched
     const { isCut } = this.#prober
-    this.#hearServers(timeMs)
+    this.#receiveFromServers(timeMs)
     this.#instructions.passTime(timeMs, this.#options.log)
     const situation = { ...this.#ballot.count(watched, this.pushes, this.verdicts, now), isCut, now, timeMs }
     const { turns, mustSave, isNews } = this.#table.update(this, situation)
@@ -152,7 +156,7 @@ export class Fleet {
     if (mustSave) this.#saver.noteTurn()
     if (turns.length > 0) this.#options.onTurns?.(turns)
     if (isNews) this.problems.setAll(findServiceProblems(watched, this.details(), isCut))
-    const body = this.#announcer.say(watched, { ...this.capacity.said, steady: this.#table.steadyMs }, situation)
+    const body = this.#announcer.publish(watched, { ...this.capacity.said, steady: this.#table.steadyMs }, situation)
     const found = findProblems(this, this.#options, body)
     this.problems.setAll(found)
     this.#prober.doubtClock?.(found.get('clock_wrong')!.some(({ subject }) => subject === ''))
@@ -186,12 +190,12 @@ export class Fleet {
 
   /** Sends a part to the others; `partOf` reads theirs. */
   publish(part: PartName, body: object, isUrgent = false): void {
-    this.#exchange.sayPart(part, body, isUrgent)
+    this.#replicator.publishPart(part, body, isUrgent)
   }
 
   /** Data of other processes. */
-  get exchange(): Pick<Exchange, 'heard' | 'hasReadStores' | 'isDisplaced'> {
-    return this.#exchange
+  get replicator(): Pick<Replicator, 'heard' | 'hasReadStores' | 'isDisplaced'> {
+    return this.#replicator
   }
   get watched(): Watched {
     return this.#watched
@@ -200,16 +204,16 @@ export class Fleet {
     return this.#ballot.votes
   }
   /** All other processes that are known from the stores. */
-  get witnesses(): readonly Witness[] {
-    return this.#ballot.witnesses
+  get peers(): readonly Peer[] {
+    return this.#ballot.peers
   }
   /** All processes that vote now, this server first. */
   voters(): readonly Voter[] {
     return this.#ballot.voters(this.#watched)
   }
-  /** The details of the targets that a witness has, by position; without a key those of this server. */
+  /** The details of the targets that a peer has, by position; without a key those of this server. */
   details(key?: string): DetailLookup {
-    if (key !== undefined) return this.#witnesses.details(key)
+    if (key !== undefined) return this.#peers.details(key)
     const { ids } = this.#watched.list
     return (position) => this.#prober.detail(ids[position]!)
   }
@@ -218,7 +222,7 @@ export class Fleet {
     return { now: () => clock.now(), timeMs }
   }
   /** The prober of this server. */
-  get prober(): Pick<Prober, 'isCut' | 'eyes' | 'stats'> {
+  get prober(): Pick<Prober, 'isCut' | 'states' | 'stats'> {
     return this.#prober
   }
   /** Number of exchanges with the stores since the start, including failed ones. */
@@ -234,8 +238,8 @@ export class Fleet {
     return this.#ballot.hasSeenHealth
   }
   /** Whether the first answers should wait a moment: somebody who was not heard yet disagrees with this server's checks. */
-  get awaitsWitnesses(): boolean {
-    return this.#ballot.awaitsWitnesses(this.#watched)
+  get awaitsPeers(): boolean {
+    return this.#ballot.awaitsPeers(this.#watched)
   }
 
   /** Number of targets without any result, which this server has not probed yet either. Targets that push are not counted. */
@@ -262,7 +266,7 @@ export class Fleet {
       pushes: this.pushes.save(this.#watched, now),
       shares: this.capacity.state,
       prober: this.#prober.memory(),
-      exchange: this.#exchange.memory(),
+      exchange: this.#replicator.memory(),
     }
   }
 
@@ -281,15 +285,15 @@ export class Fleet {
 
   async stop(): Promise<void> {
     await this.save()
-    await Promise.all([this.#exchange.stop(), this.#prober.stop()])
+    await Promise.all([this.#replicator.stop(), this.#prober.stop()])
   }
 
   /** Instructions and pushes count only from servers: agents only vote. */
-  #hearServers(timeMs: number): void {
-    for (const heard of this.#exchange.heard.values()) {
+  #receiveFromServers(timeMs: number): void {
+    for (const heard of this.#replicator.heard.values()) {
       if (heard.kind !== 'server') continue
-      if (this.#instructions.hear(heard, timeMs)) this.#saver.noteNews()
-      if (this.#pushSharing.hear(heard)) this.#saver.noteNews()
+      if (this.#instructions.receive(heard, timeMs)) this.#saver.noteNews()
+      if (this.#pushSharing.receive(heard)) this.#saver.noteNews()
     }
   }
 }

@@ -10,7 +10,7 @@ import {
   returnedAt,
   saveMemory,
 } from './endpoint-memory.ts'
-import { Word } from './target-state.ts'
+import { TargetState } from './target-state.ts'
 
 const MINUTE = 60_000
 /** A time long after the start. */
@@ -19,8 +19,8 @@ const START = 10 * MINUTE
 /** Turns at these seconds after START: `U0 D10 U20`. */
 function history(text: string): EndpointMemory {
   return text.split(' ').reduce((memory, turn) => {
-    const word = turn.startsWith('U') ? Word.up : Word.down
-    return remember(memory, word, START + Number(turn.slice(1)) * 1000)
+    const state = turn.startsWith('U') ? TargetState.up : TargetState.down
+    return remember(memory, state, START + Number(turn.slice(1)) * 1000)
   }, NO_MEMORY)
 }
 const flapsFor = (memory: EndpointMemory, seconds: number): number => {
@@ -47,9 +47,9 @@ test('a flapping endpoint that is down for 16 s ranks behind the others, until i
   const down = history('U0 D10 U20 D30')
   const at = (seconds: number): number => START + seconds * 1000
   expect([isLapsed(down, at(45)), isLapsed(down, at(46))]).toEqual([false, true])
-  const back = remember(down, Word.up, at(50))
+  const back = remember(down, TargetState.up, at(50))
   expect([isLapsed(back, at(109)), isLapsed(back, at(110))]).toEqual([true, false])
-  const shortly = remember(remember(back, Word.down, at(60)), Word.up, at(62))
+  const shortly = remember(remember(back, TargetState.down, at(60)), TargetState.up, at(62))
   expect(isLapsed(shortly, at(63))).toBe(true)
 })
 
@@ -61,8 +61,8 @@ test('an endpoint has recovered when it is up and no longer flapping; one that n
 
 test('the memory of an endpoint is the same object while nothing changes', () => {
   const memory = history('U0')
-  expect(remember(memory, Word.none, START + 1)).toBe(memory)
-  expect(remember(memory, Word.failing, START + 1)).toBe(memory)
+  expect(remember(memory, TargetState.none, START + 1)).toBe(memory)
+  expect(remember(memory, TargetState.failing, START + 1)).toBe(memory)
 })
 
 test('a saved memory behaves the same after a restart', () => {
@@ -73,7 +73,7 @@ test('a saved memory behaves the same after a restart', () => {
       let memory = NO_MEMORY
       for (const [isUp, elapsed] of steps) {
         now += elapsed
-        memory = remember(memory, isUp ? Word.up : Word.down, now)
+        memory = remember(memory, isUp ? TargetState.up : TargetState.down, now)
       }
       const loaded = loadMemory(JSON.parse(JSON.stringify(saveMemory(memory, now))), START)
       const look = (one: EndpointMemory, from: number) => [one.verdict, isFlapping(one, from), isLapsed(one, from)]

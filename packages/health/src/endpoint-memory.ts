@@ -1,5 +1,5 @@
 import { BEAT_MS } from './beat.ts'
-import { isUpWord, Word } from './target-state.ts'
+import { isUpState, TargetState } from './target-state.ts'
 
 /**
  * The history of one endpoint as seen from one vantage. It survives changed checks, reloads and restarts. Times are milliseconds
@@ -7,7 +7,7 @@ import { isUpWord, Word } from './target-state.ts'
  */
 export interface EndpointMemory {
   /** The last known verdict: up, down, or none before the first. */
-  readonly verdict: Word
+  readonly verdict: TargetState
   readonly turnedAt: number
   /** Number of changes from up to down, each within WINDOW_MS of the one before. */
   readonly falls: number
@@ -23,7 +23,7 @@ export interface EndpointMemory {
 }
 
 export const NO_MEMORY: EndpointMemory = {
-  verdict: Word.none,
+  verdict: TargetState.none,
   turnedAt: Number.NEGATIVE_INFINITY,
   falls: 0,
   fellAt: Number.NEGATIVE_INFINITY,
@@ -41,21 +41,21 @@ export const NO_MEMORY: EndpointMemory = {
  */
 export function remember(
   memory: EndpointMemory,
-  word: Word,
+  state: TargetState,
   now: number,
   staleAt: () => number = () => Number.POSITIVE_INFINITY,
 ): EndpointMemory {
   const hadVote = memory.staleAt === Number.POSITIVE_INFINITY
-  if (word === Word.none) {
+  if (state === TargetState.none) {
     const at = hadVote ? staleAt() : memory.staleAt
     return at === memory.staleAt ? memory : { ...memory, staleAt: at }
   }
-  const verdict = isUpWord(word) ? Word.up : word
+  const verdict = isUpState(state) ? TargetState.up : state
   const confirmed =
     hadVote && !memory.isRecalled ? memory : { ...memory, staleAt: NO_MEMORY.staleAt, isRecalled: false }
   if (verdict === memory.verdict) return confirmed
   const turned = { ...confirmed, verdict, turnedAt: now, lapsed: isLapsed(memory, now) }
-  if (memory.verdict !== Word.up) return turned
+  if (memory.verdict !== TargetState.up) return turned
   const falls = now - memory.fellAt > WINDOW_MS ? 1 : memory.falls + 1
   const flapsForMs = falls < 2 ? 0 : Math.min(FIRST_MS * 2 ** (falls - 2), LONGEST_MS)
   return { ...turned, falls, fellAt: now, flapsUntil: now + flapsForMs }
@@ -74,7 +74,7 @@ export function isFlapping({ flapsUntil }: EndpointMemory, now: number): boolean
  * Otherwise a site that flapped before it failed for good would stay in answers for minutes.
  */
 export function isLapsed({ verdict, turnedAt, lapsed }: EndpointMemory, now: number): boolean {
-  if (verdict === Word.down) return lapsed || now - turnedAt >= LAPSE_MS
+  if (verdict === TargetState.down) return lapsed || now - turnedAt >= LAPSE_MS
   return lapsed && now - turnedAt < REGAIN_MS
 }
 
@@ -84,14 +84,14 @@ export function returnedAt({ turnedAt, fellAt, flapsUntil }: EndpointMemory): nu
 }
 
 /** Whether the state of the endpoint may change although no check result does. */
-export function isRestless(memory: EndpointMemory, now: number): boolean {
+export function changesWithTime(memory: EndpointMemory, now: number): boolean {
   const getsStale = Number.isFinite(memory.staleAt) && now < memory.staleAt
   return getsStale || isFlapping(memory, now) || (memory.lapsed && now - memory.turnedAt < REGAIN_MS)
 }
 
 /** The format on disk. Times are ages, because the LivedClock starts at 0 in each process. */
 export type SavedMemory = readonly [
-  Word,
+  TargetState,
   turned: number,
   falls: number,
   fell: number,
@@ -102,7 +102,7 @@ export type SavedMemory = readonly [
 
 export function saveMemory(memory: EndpointMemory, now: number): SavedMemory {
   const { verdict, turnedAt, falls, fellAt, flapsUntil, lapsed } = memory
-  const age = (at: number): number => Math.min(MOST_MS, Math.round(now - at))
+  const age = (at: number): number => Math.min(MAX_MS, Math.round(now - at))
   const flapsFor = Math.max(0, Math.round(flapsUntil - now))
   const saved = [verdict, age(turnedAt), falls, age(fellAt), flapsFor, lapsed ? 1 : 0] as const
   return isStale(memory, now) ? [...saved, 1] : saved
@@ -111,7 +111,7 @@ export function saveMemory(memory: EndpointMemory, now: number): SavedMemory {
 export function loadMemory(saved: SavedMemory, now: number): EndpointMemory {
   const [verdict, turned, falls, fell, flapsFor, lapsed, stale] = saved
   const staleAt = stale === 1 ? now : NO_MEMORY.staleAt
-  const at = (age: number): number => (age >= MOST_MS ? Number.NEGATIVE_INFINITY : now - age)
+  const at = (age: number): number => (age >= MAX_MS ? Number.NEGATIVE_INFINITY : now - age)
   const flapsUntil = flapsFor > 0 ? now + flapsFor : Number.NEGATIVE_INFINITY
   return {
     verdict,
@@ -131,4 +131,4 @@ const LONGEST_MS = 10 * 60_000
 const LAPSE_MS = 8 * BEAT_MS
 const REGAIN_MS = 30 * BEAT_MS
 /** A week. Older events make no difference. */
-const MOST_MS = 7 * 86_400_000
+const MAX_MS = 7 * 86_400_000

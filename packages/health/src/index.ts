@@ -8,7 +8,7 @@ export {
   detectionMs,
   type ProbedCheck,
 } from './checks/check.ts'
-export { allOf, type CheckLeaf, type CheckRule, judgeRule, leavesOf } from './checks/check-rule.ts'
+export { allOf, type CheckLeaf, type CheckRule, evaluateRule, leavesOf } from './checks/check-rule.ts'
 export type { CommandCheck } from './checks/command-check.ts'
 export type { GrpcCheck, IcmpCheck, Octets, TcpCheck } from './checks/connection-checks.ts'
 export type { MysqlCheck, PostgresCheck, RedisCheck } from './checks/database-checks.ts'
@@ -27,10 +27,10 @@ export type { LoadField, LoadFigure } from './checks/load-figure.ts'
 export { PUSH_TIMING } from './checks/push-check.ts'
 export { EXPIRY_CONCERN_DAYS, type TlsOptions } from './checks/tls-options.ts'
 export {
+  changesWithTime,
   type EndpointMemory,
   isFlapping,
   isLapsed,
-  isRestless,
   isStale,
   loadMemory,
   NO_MEMORY,
@@ -61,15 +61,15 @@ export {
   warnUnmatched,
 } from './overrides/match.ts'
 export type { Override, OverrideTarget } from './overrides/override.ts'
-export { type KnownNames, readOverrideTarget } from './overrides/target.ts'
+export { type OverridableNames, readOverrideTarget } from './overrides/target.ts'
 export { printableText } from './printable-text.ts'
-export { explainPush, PUSH_STATUSES, type Push, type PushStatus, wordOfPush } from './push.ts'
+export { explainPush, PUSH_STATUSES, type Push, type PushStatus, stateOfPush } from './push.ts'
 export type { Revocation } from './revocation.ts'
-export { type Eye, isInTransition, see, UNSEEN } from './rise-fall.ts'
-export { isUpWord, packWords, unpackWords, Word } from './target-state.ts'
+export { applyResult, isInTransition, type RiseFall, UNSEEN } from './rise-fall.ts'
+export { isUpState, packStates, TargetState, unpackStates } from './target-state.ts'
 export type { ProbeResult } from './targets/probe-result.ts'
 export { makeProbeTarget, type ProbeTarget } from './targets/probe-target.ts'
 export { fromPublishedTarget, toPublishedTarget } from './targets/published-check.ts'
 export { type DetailLookup, packDetails, readDetails, type TargetDetail } from './targets/target-detail.ts'
 export { listTargets, type TargetList } from './targets/target-list.ts'
-export { countVotes, seenUpAnywhere, type Voice, type Votes, vantageView } from './vote.ts'
+export { countVotes, seenUpAnywhere, type Vote, type Votes, vantageView } from './vote.ts'

@@ -1,4 +1,4 @@
-import { Word } from './target-state.ts'
+import { TargetState } from './target-state.ts'
 
 export const PUSH_STATUSES = ['ok', 'warning', 'critical'] as const
 export type PushStatus = (typeof PUSH_STATUSES)[number]
@@ -13,9 +13,9 @@ export interface Push {
 }
 
 /** A push is valid for `ttlMs`. After that the target is down until the next push. A target that never pushed is unknown. */
-export function wordOfPush(push: Push | undefined, ttlMs: number, now: number): Word {
-  if (push === undefined) return Word.none
-  return push.status === 'critical' || now - push.takenAt >= ttlMs ? Word.down : Word.up
+export function stateOfPush(push: Push | undefined, ttlMs: number, now: number): TargetState {
+  if (push === undefined) return TargetState.none
+  return push.status === 'critical' || now - push.takenAt >= ttlMs ? TargetState.down : TargetState.up
 }
 
 export function explainPush(push: Push | undefined, ttlMs: number, now: number): string {

@@ -1,24 +1,24 @@
 import fc from 'fast-check'
-import { type Eye, isInTransition, type RiseFallRule, see, UNSEEN } from './rise-fall.ts'
-import { isUpWord, Word } from './target-state.ts'
+import { applyResult, isInTransition, type RiseFall, type RiseFallRule, UNSEEN } from './rise-fall.ts'
+import { isUpState, TargetState } from './target-state.ts'
 
 const OUTCOMES = { S: 'success', F: 'failure', I: 'inconclusive' } as const
 
 /** Results as letters: S success, F failure, I inconclusive. Returns the state after each. */
-function run(rule: RiseFallRule, letters: string, { from = UNSEEN, wasSeenUp = true } = {}): Eye[] {
-  const eyes: Eye[] = []
-  let eye: Eye = from
+function run(rule: RiseFallRule, letters: string, { from = UNSEEN, wasSeenUp = true } = {}): RiseFall[] {
+  const states: RiseFall[] = []
+  let riseFall: RiseFall = from
   let isSeenUp = wasSeenUp
   for (const letter of letters) {
     isSeenUp ||= letter === 'S'
-    eye = see(eye, OUTCOMES[letter as keyof typeof OUTCOMES], rule, isSeenUp)
-    eyes.push(eye)
+    riseFall = applyResult(riseFall, OUTCOMES[letter as keyof typeof OUTCOMES], rule, isSeenUp)
+    states.push(riseFall)
   }
-  return eyes
+  return states
 }
 
 /** `.` none, U up, D down, f failing. */
-const print = (eyes: readonly Eye[]) => eyes.map(({ word }) => '.UDf'[word]).join('')
+const print = (states: readonly RiseFall[]) => states.map(({ state }) => '.UDf'[state]).join('')
 const times = (letter: string, count: number) => letter.repeat(count)
 
 const plain: RiseFallRule = { rise: 2, fall: 3 }
@@ -36,15 +36,15 @@ describe('a witness', () => {
     ['with tolerance nine successes of ten clear no failure', lasting, `SF${times('S', 9)}`, `Uf${times('f', 9)}`],
     ['with tolerance the tenth success clears them', lasting, `SF${times('S', 10)}`, `Uf${times('f', 9)}U`],
     ['with tolerance scattered failures take it down', lasting, `S${times('FS', 9)}F`, `U${times('ff', 9)}D`],
-  ])('sees that %s', (_, rule, letters, words) => {
-    expect(print(run(rule, letters))).toBe(words)
+  ])('sees that %s', (_, rule, letters, states) => {
+    expect(print(run(rule, letters))).toBe(states)
   })
 
   test('never reports an endpoint as down that it has never seen up', () => {
     expect(print(run(plain, 'FFFFFFSFFF', { wasSeenUp: false }))).toBe('......UffD')
   })
 
-  test('a witness is in transition from the first contrary result until its verdict changes or the result is cleared', () => {
+  test('a reporter is in transition from the first contrary result until its verdict changes or the result is cleared', () => {
     expect(run(plain, 'SFFFFSSFS').map(isInTransition)).toEqual([
       false,
       true,
@@ -73,15 +73,17 @@ test('a verdict changes only after `rise` or `fall` contrary results, whatever t
   fc.assert(
     fc.property(rules, letters, (rule, text) => {
       let contrary = 0
-      let before: Eye = UNSEEN
-      for (const [index, eye] of run(rule, text).entries()) {
-        const isContrary = text[index] === (before.word === Word.down ? 'S' : 'F')
+      let before: RiseFall = UNSEEN
+      for (const [index, riseFall] of run(rule, text).entries()) {
+        const isContrary = text[index] === (before.state === TargetState.down ? 'S' : 'F')
         if (isContrary) contrary++
-        else if (before.word === Word.down && text[index] === 'F') contrary = 0
-        if (eye.word === Word.down && before.word !== Word.down) expect(contrary).toBeGreaterThanOrEqual(rule.fall)
-        if (isUpWord(eye.word) && before.word === Word.down) expect(contrary).toBeGreaterThanOrEqual(rule.rise)
-        if (isUpWord(eye.word) !== isUpWord(before.word)) contrary = 0
-        before = eye
+        else if (before.state === TargetState.down && text[index] === 'F') contrary = 0
+        if (riseFall.state === TargetState.down && before.state !== TargetState.down)
+          expect(contrary).toBeGreaterThanOrEqual(rule.fall)
+        if (isUpState(riseFall.state) && before.state === TargetState.down)
+          expect(contrary).toBeGreaterThanOrEqual(rule.rise)
+        if (isUpState(riseFall.state) !== isUpState(before.state)) contrary = 0
+        before = riseFall
       }
     }),
   )

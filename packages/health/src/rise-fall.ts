@@ -1,10 +1,10 @@
 import type { Check } from './checks/check.ts'
-import { Word } from './target-state.ts'
+import { TargetState } from './target-state.ts'
 import type { ProbeResult } from './targets/probe-result.ts'
 
-/** The state of one target as seen by one witness. */
-export interface Eye {
-  readonly word: Word
+/** The state of one target as seen by one reporter. */
+export interface RiseFall {
+  readonly state: TargetState
   /** Successes in a row: counted against `rise` while down, and against `tolerant` while failing. */
   readonly successes: number
   /** Failures, counted against `fall`. */
@@ -14,7 +14,7 @@ export interface Eye {
 }
 
 /** Before the first result. */
-export const UNSEEN: Eye = { word: Word.none, successes: 0, failures: 0, blind: 0 }
+export const UNSEEN: RiseFall = { state: TargetState.none, successes: 0, failures: 0, blind: 0 }
 
 /** The part of a check that the state machine needs. */
 export type RiseFallRule = Pick<Check, 'rise' | 'fall' | 'tolerant'>
@@ -23,28 +23,38 @@ export type RiseFallRule = Pick<Check, 'rise' | 'fall' | 'tolerant'>
  * The state after one more result.
  *
  *   none   the first success brings it up; `fall` failures take it down, but only if the endpoint was ever seen up: otherwise
- *          this witness may simply be unable to reach it
+ *          this reporter may simply be unable to reach it
  *   up     `fall` failures take it down; they add up until there are `tolerant` successes in a row (1 by default)
  *   down   `rise` successes in a row bring it up
  *
- * An inconclusive result counts as neither. After `fall` of them in a row the state is unknown: otherwise a witness without free
+ * An inconclusive result counts as neither. After `fall` of them in a row the state is unknown: otherwise a reporter without free
  * file descriptors would report a dead endpoint as up forever.
  */
-export function see(eye: Eye, outcome: ProbeResult['outcome'], rule: RiseFallRule, wasSeenUp: boolean): Eye {
-  const { word, successes, failures, blind } = eye
-  if (outcome === 'inconclusive') return blind + 1 >= rule.fall ? UNSEEN : { ...eye, blind: blind + 1 }
+export function applyResult(
+  riseFall: RiseFall,
+  outcome: ProbeResult['outcome'],
+  rule: RiseFallRule,
+  wasSeenUp: boolean,
+): RiseFall {
+  const { state, successes, failures, blind } = riseFall
+  if (outcome === 'inconclusive') return blind + 1 >= rule.fall ? UNSEEN : { ...riseFall, blind: blind + 1 }
   if (outcome === 'success') {
-    const needed = word === Word.down ? rule.rise : word === Word.failing ? (rule.tolerant ?? 1) : 1
-    return successes + 1 >= needed ? UP : { word, successes: successes + 1, failures, blind: 0 }
+    const needed = state === TargetState.down ? rule.rise : state === TargetState.failing ? (rule.tolerant ?? 1) : 1
+    return successes + 1 >= needed ? UP : { state, successes: successes + 1, failures, blind: 0 }
   }
-  if (word === Word.down || (failures + 1 >= rule.fall && wasSeenUp)) return DOWN
-  return { word: word === Word.none ? Word.none : Word.failing, successes: 0, failures: failures + 1, blind: 0 }
+  if (state === TargetState.down || (failures + 1 >= rule.fall && wasSeenUp)) return DOWN
+  return {
+    state: state === TargetState.none ? TargetState.none : TargetState.failing,
+    successes: 0,
+    failures: failures + 1,
+    blind: 0,
+  }
 }
 
 /** Whether the latest results contradict the verdict, so that the next ones may change it. */
-export function isInTransition({ word, successes }: Eye): boolean {
-  return word === Word.failing || (word === Word.down && successes > 0)
+export function isInTransition({ state, successes }: RiseFall): boolean {
+  return state === TargetState.failing || (state === TargetState.down && successes > 0)
 }
 
-const UP: Eye = { ...UNSEEN, word: Word.up }
-const DOWN: Eye = { ...UNSEEN, word: Word.down }
+const UP: RiseFall = { ...UNSEEN, state: TargetState.up }
+const DOWN: RiseFall = { ...UNSEEN, state: TargetState.down }

@@ -1,30 +1,30 @@
-/** The state of a target as a witness reports it, in two bits. */
-export const Word = {
-  /** Unknown: not probed yet, never seen up, or the witness is cut off. */
+/** The state of a target as a reporter reports it, in two bits. */
+export const TargetState = {
+  /** Unknown: not probed yet, never seen up, or the reporter is cut off. */
   none: 0,
   up: 1,
   down: 2,
   /** Up, but the latest probe failed, so it may go down soon. Counts as up, and shortens TTLs. */
   failing: 3,
 } as const
-export type Word = (typeof Word)[keyof typeof Word]
+export type TargetState = (typeof TargetState)[keyof typeof TargetState]
 
-export function isUpWord(word: number): boolean {
-  return (word & 1) === 1
+export function isUpState(state: number): boolean {
+  return (state & 1) === 1
 }
 
 /** Packs four states into each octet, the first in the lowest bits, as base64. */
-export function packWords(words: Uint8Array): string {
-  const octets = new Uint8Array((words.length + 3) >> 2)
-  for (let i = 0; i < words.length; i++) octets[i >> 2]! |= words[i]! << ((i & 3) << 1)
+export function packStates(states: Uint8Array): string {
+  const octets = new Uint8Array((states.length + 3) >> 2)
+  for (let i = 0; i < states.length; i++) octets[i >> 2]! |= states[i]! << ((i & 3) << 1)
   return Buffer.from(octets).toString('base64')
 }
 
 /** Returns undefined if the text does not hold exactly `count` states. */
-export function unpackWords(text: string, count: number): Uint8Array | undefined {
+export function unpackStates(text: string, count: number): Uint8Array | undefined {
   const octets = Buffer.from(text, 'base64')
   if (octets.length !== (count + 3) >> 2) return undefined
-  const words = new Uint8Array(count)
-  for (let i = 0; i < count; i++) words[i] = (octets[i >> 2]! >> ((i & 3) << 1)) & 3
-  return words
+  const states = new Uint8Array(count)
+  for (let i = 0; i < count; i++) states[i] = (octets[i >> 2]! >> ((i & 3) << 1)) & 3
+  return states
 }

@@ -1,18 +1,18 @@
 import fc from 'fast-check'
-import { packWords, unpackWords, Word } from './target-state.ts'
-import { countVotes, type Voice, vantageView } from './vote.ts'
+import { packStates, TargetState, unpackStates } from './target-state.ts'
+import { countVotes, type Vote, vantageView } from './vote.ts'
 
 const LETTERS = ['?', 'U', 'D', 'F']
-const wordsOf = (text: string): Uint8Array => Uint8Array.from(text, (letter) => LETTERS.indexOf(letter))
-const textOf = (words: Uint8Array): string => [...words].map((word) => LETTERS[word]).join('')
+const statesOf = (text: string): Uint8Array => Uint8Array.from(text, (letter) => LETTERS.indexOf(letter))
+const textOf = (states: Uint8Array): string => [...states].map((state) => LETTERS[state]).join('')
 
-/** `ams:UD ord:DD`: the vantage of each witness, and its state for each target. */
-function vote(text: string, eyes = '?'): string {
-  const voices = text.split(' ').flatMap((one): Voice[] => {
-    const [vantage = '', words = ''] = one.split(':')
-    return words === '' ? [] : [{ vantage, words: wordsOf(words) }]
+/** `ams:UD ord:DD`: the vantage of each reporter, and its state for each target. */
+function vote(text: string, own = '?'): string {
+  const votes = text.split(' ').flatMap((one): Vote[] => {
+    const [vantage = '', states = ''] = one.split(':')
+    return states === '' ? [] : [{ vantage, states: statesOf(states) }]
   })
-  const { global, basis } = countVotes(voices, wordsOf(eyes.padEnd(voices[0]?.words.length ?? 1, '?')))
+  const { global, basis } = countVotes(votes, statesOf(own.padEnd(votes[0]?.states.length ?? 1, '?')))
   return `${textOf(global)} ${basis}`
 }
 
@@ -26,24 +26,24 @@ test.each([
   ['one of three vantages that starts to fail cannot change the verdict', 'ams:F ord:U sin:U', 'U witnesses'],
   ['one of two vantages that starts to fail can change the verdict: a tie is down', 'ams:F ord:U', 'F witnesses'],
   ['two of three vantages that start to fail can change the verdict', 'ams:F ord:F sin:U', 'F witnesses'],
-])('%s', (_, voices, expected) => {
-  expect(vote(voices)).toBe(expected)
+])('%s', (_, votes, expected) => {
+  expect(vote(votes)).toBe(expected)
 })
 
-test('witnesses that say the same are not counted again, and one that says something else is', () => {
-  const [ams, ord, sin] = ['UU', 'UD', 'UU'].map(wordsOf) as [Uint8Array, Uint8Array, Uint8Array]
+test('reporters that say the same are not counted again, and one that says something else is', () => {
+  const [ams, ord, sin] = ['UU', 'UD', 'UU'].map(statesOf) as [Uint8Array, Uint8Array, Uint8Array]
   const count = (last: Uint8Array) =>
     countVotes(
-      [ams, ord, last].map((words, i) => ({ vantage: `v${i}`, words })),
-      wordsOf('??'),
+      [ams, ord, last].map((states, i) => ({ vantage: `v${i}`, states })),
+      statesOf('??'),
     ).global
   const global = count(sin)
   expect(textOf(global)).toBe('UU')
   expect(count(sin)).toBe(global)
-  expect(textOf(count(wordsOf('UD')))).toBe('UD')
+  expect(textOf(count(statesOf('UD')))).toBe('UD')
 })
 
-test('when no other witness reports, this server uses its own checks', () => {
+test('when no other reporter reports, this server uses its own checks', () => {
   expect(vote('', 'UD')).toBe('UD own')
   expect(vote('ams:??', 'UD')).toBe('UD own')
 })
@@ -53,31 +53,31 @@ test('a server that sees nothing up does not trust its own checks', () => {
 })
 
 test('in the view of a vantage, targets that it does not check have the common result', () => {
-  const votes = countVotes([{ vantage: 'ams', words: wordsOf('D?') }], wordsOf('??'))
-  expect(textOf(vantageView(votes, 'ams', wordsOf('UU')))).toBe('DU')
+  const votes = countVotes([{ vantage: 'ams', states: statesOf('D?') }], statesOf('??'))
+  expect(textOf(vantageView(votes, 'ams', statesOf('UU')))).toBe('DU')
 })
 
-test('the order of the witnesses makes no difference', () => {
-  const voice = fc.record({
+test('the order of the reporters makes no difference', () => {
+  const vote = fc.record({
     vantage: fc.constantFrom('ams', 'ord', 'sin'),
-    words: fc.array(fc.nat(3), { minLength: 5, maxLength: 5 }).map((words) => Uint8Array.from(words)),
+    states: fc.array(fc.nat(3), { minLength: 5, maxLength: 5 }).map((states) => Uint8Array.from(states)),
   })
   fc.assert(
-    fc.property(fc.array(voice), fc.gen(), (voices, draw) => {
-      const shuffled = [...voices].sort(() => draw(fc.nat, 1) - 0.5)
-      const eyes = new Uint8Array(5)
-      expect(countVotes(shuffled, eyes).global).toEqual(countVotes(voices, eyes).global)
+    fc.property(fc.array(vote), fc.gen(), (votes, draw) => {
+      const shuffled = [...votes].sort(() => draw(fc.nat, 1) - 0.5)
+      const states = new Uint8Array(5)
+      expect(countVotes(shuffled, states).global).toEqual(countVotes(votes, states).global)
     }),
   )
 })
 
 test('packed states can be unpacked, and a text of another length is refused', () => {
   fc.assert(
-    fc.property(fc.array(fc.nat(3), { maxLength: 50 }), (words) => {
-      const packed = packWords(Uint8Array.from(words))
-      expect([...unpackWords(packed, words.length)!]).toEqual(words)
-      expect(unpackWords(packed, words.length + 4)).toBeUndefined()
+    fc.property(fc.array(fc.nat(3), { maxLength: 50 }), (states) => {
+      const packed = packStates(Uint8Array.from(states))
+      expect([...unpackStates(packed, states.length)!]).toEqual(states)
+      expect(unpackStates(packed, states.length + 4)).toBeUndefined()
     }),
   )
-  expect(packWords(new Uint8Array(10_000).fill(Word.up)).length).toBeLessThan(3400)
+  expect(packStates(new Uint8Array(10_000).fill(TargetState.up)).length).toBeLessThan(3400)
 })

@@ -1,10 +1,10 @@
-import { isUpWord, Word } from './target-state.ts'
+import { isUpState, TargetState } from './target-state.ts'
 
-/** The report of a witness with a vote: it has written something new within SILENCE_MS, and is not cut off. */
-export interface Voice {
+/** The report of a reporter with a vote: it has written something new within SILENCE_MS, and is not cut off. */
+export interface Vote {
   readonly vantage: string
   /** By position of the target. */
-  readonly words: Uint8Array
+  readonly states: Uint8Array
 }
 
 /** The counted votes for every target, by position. */
@@ -17,84 +17,84 @@ export interface Votes {
 }
 
 /**
- * Each vantage has one vote, however many witnesses it has: first the witnesses of each vantage are counted, then the vantages.
- * If no witness knows the state of any target, this server's own checks decide, unless they see nothing up.
+ * Each vantage has one vote, however many reporters it has: first the reporters of each vantage are counted, then the vantages.
+ * If no reporter knows the state of any target, this server's own checks decide, unless they see nothing up.
  */
-export function countVotes(voices: readonly Voice[], eyes: Uint8Array): Votes {
+export function countVotes(votes: readonly Vote[], own: Uint8Array): Votes {
   const places = new Map<string, Uint8Array[]>()
-  for (const { vantage, words } of voices) {
+  for (const { vantage, states } of votes) {
     const together = places.get(vantage)
-    if (together === undefined) places.set(vantage, [words])
-    else together.push(words)
+    if (together === undefined) places.set(vantage, [states])
+    else together.push(states)
   }
-  const vantages = new Map([...places].map(([vantage, words]) => [vantage, judgeAll(words, eyes.length)]))
-  const global = judgeAll([...vantages.values()], eyes.length)
-  if (global.some((word) => word !== Word.none)) return { global, vantages, basis: 'witnesses' }
-  const seesAnything = eyes.some(isUpWord)
-  return { global: seesAnything ? eyes : global, vantages, basis: seesAnything ? 'own' : 'nobody' }
+  const vantages = new Map([...places].map(([vantage, rows]) => [vantage, countOnce(rows, own.length)]))
+  const global = countOnce([...vantages.values()], own.length)
+  if (global.some((state) => state !== TargetState.none)) return { global, vantages, basis: 'witnesses' }
+  const seesAnything = own.some(isUpState)
+  return { global: seesAnything ? own : global, vantages, basis: seesAnything ? 'own' : 'nobody' }
 }
 
 /** The results of one vantage. Targets on which it has none get the common result. */
 export function vantageView({ vantages }: Votes, vantage: string, global: Uint8Array): Uint8Array {
   const own = vantages.get(vantage)
-  return own === undefined ? global : global.map((word, i) => own[i] || word)
+  return own === undefined ? global : global.map((state, i) => own[i] || state)
 }
 
 /** For each target, whether any of the rows sees it up: "up" or "none". */
 export function seenUpAnywhere(rows: readonly Uint8Array[], targets: number): Uint8Array {
-  const [first = NO_WORDS] = rows
+  const [first = NO_STATES] = rows
   const known = joined.get(first)
   if (known?.up.length === targets && isSameRows(known.rows, rows)) return known.up
   const up = new Uint8Array(targets)
-  for (const row of rows) for (let i = 0; i < targets; i++) up[i]! |= row[i]! & Word.up
+  for (const row of rows) for (let i = 0; i < targets; i++) up[i]! |= row[i]! & TargetState.up
   joined.set(first, { rows, up })
   return up
 }
 
-const NO_WORDS = new Uint8Array()
+const NO_STATES = new Uint8Array()
 const joined = new WeakMap<Uint8Array, { readonly rows: readonly Uint8Array[]; readonly up: Uint8Array }>()
 
 function isSameRows(a: readonly Uint8Array[], b: readonly Uint8Array[]): boolean {
   return a.length === b.length && a.every((row, i) => row === b[i])
 }
 
-/** The last count by its first row. Most witnesses say the same for hours, and their words are then the same array. */
-const counted = new WeakMap<Uint8Array, { readonly words: readonly Uint8Array[]; readonly judged: Uint8Array }>()
+/** The last count by its first row. Most reporters send the same states for hours, which are then the same array. */
+const lastCounts = new WeakMap<Uint8Array, { readonly rows: readonly Uint8Array[]; readonly counted: Uint8Array }>()
 
-function judgeAll(words: readonly Uint8Array[], targets: number): Uint8Array {
-  const [first] = words
+function countOnce(rows: readonly Uint8Array[], targets: number): Uint8Array {
+  const [first] = rows
   if (first === undefined) return new Uint8Array(targets)
-  if (words.length === 1) return first
-  const known = counted.get(first)
-  if (known?.judged.length === targets && isSameRows(known.words, words)) return known.judged
-  const judged = countAll(words, targets)
-  counted.set(first, { words, judged })
-  return judged
+  if (rows.length === 1) return first
+  const known = lastCounts.get(first)
+  if (known?.counted.length === targets && isSameRows(known.rows, rows)) return known.counted
+  const counted = countAll(rows, targets)
+  lastCounts.set(first, { rows, counted })
+  return counted
 }
 
-function countAll(words: readonly Uint8Array[], targets: number): Uint8Array {
-  const judged = new Uint8Array(targets)
+function countAll(rows: readonly Uint8Array[], targets: number): Uint8Array {
+  const counted = new Uint8Array(targets)
   for (let i = 0; i < targets; i++) {
     let ups = 0
     let downs = 0
     let failing = 0
-    for (const row of words) {
-      const word = row[i]!
-      if (word === Word.down) downs++
-      else if (word !== Word.none) ups++
-      if (word === Word.failing) failing++
+    for (const row of rows) {
+      const state = row[i]!
+      if (state === TargetState.down) downs++
+      else if (state !== TargetState.none) ups++
+      if (state === TargetState.failing) failing++
     }
-    judged[i] = judge(ups, downs, failing)
+    counted[i] = majorityOf(ups, downs, failing)
   }
-  return judged
+  return counted
 }
 
 /**
  * Up needs more than half of the votes. A tie is down, because a wrong "down" only sends users further away, while a wrong "up"
- * sends them to a dead endpoint. The state is "failing" if it would be down once all witnesses with a recent failure voted down.
+ * sends them to a dead endpoint. The state is "failing" if it would be down once all reporters with a recent failure voted down.
  */
-function judge(ups: number, downs: number, failing: number): Word {
-  if (ups + downs === 0) return Word.none
-  if (ups <= downs) return Word.down
-  return ups - failing > downs + failing ? Word.up : Word.failing
+function majorityOf(ups: number, downs: number, failing: number): TargetState {
+  if (ups + downs === 0) return TargetState.none
+  if (ups <= downs) return TargetState.down
+  return ups - failing > downs + failing ? TargetState.up : TargetState.failing
 }

@@ -1,15 +1,15 @@
 import { printDuration } from '@windrose/config'
-import { type Draft, Noted, type Origin, type Section, section, type Value, valueKey } from './draft.ts'
+import { type Draft, Noted, type Origin, type Section, section, valueKey, type YamlValue } from './draft.ts'
 import { groupBy } from './group-by.ts'
 import { entryName } from './names.ts'
-import type { Areas, Choice, Draw, Endpoint, Plan } from './plan.ts'
+import type { Areas, Draw, Plan, PlannedEndpoint, SiteSelection } from './plan.ts'
 import { familyOf, isSingle, rivalKey, simplifyPlan, styleKey } from './simplify-plan.ts'
 
 export interface ServiceRequest {
   /** The wanted name; it gets a number if it is taken. */
   readonly name: string
   /** See `ttlValue`. */
-  readonly ttl: Value | undefined
+  readonly ttl: YamlValue | undefined
   readonly origin: Origin
   /** The name of the service in the source. Equal services without such a name are merged. */
   readonly own?: string | undefined
@@ -22,7 +22,7 @@ export function addService(draft: Draft, plan: Plan, request: ServiceRequest): s
 }
 
 /** The TTL bounds in seconds for `ttl`, limited to one second and one week; undefined for the default. */
-export function ttlValue(max: number, min: number = max / 2): Value | undefined {
+export function ttlValue(max: number, min: number = max / 2): YamlValue | undefined {
   const print = (seconds: number): string => printDuration(Math.min(Math.max(1, Math.trunc(seconds)), WEEK) * 1000)
   if (print(min) !== print(max / 2)) return section({ max: print(max), min: print(Math.min(min, max)) })
   return max === 30 ? undefined : print(max)
@@ -32,14 +32,15 @@ const WEEK = 7 * 86_400
 
 function writeService(draft: Draft, plan: Plan, request: ServiceRequest, isNested = false): string {
   const { name, ttl, origin, own } = request
-  const choice: Choice = 'draw' in plan ? { by: 'order', sites: new Map([[plan.site ?? 'main', { plan }]]) } : plan
+  const choice: SiteSelection =
+    'draw' in plan ? { by: 'order', sites: new Map([[plan.site ?? 'main', { plan }]]) } : plan
   const { by, sites } = choice
   const style = styleOf(choice)
   const pools = splitPools(draft, choice, { style, request })
   const draws = [...pools.values()].flatMap((pool) => ('draw' in pool ? [pool] : []))
   const checks = mostCommon(draws.flatMap(({ endpoints }) => endpoints.map((endpoint) => endpoint.checks ?? [])))
   const hasNext = by instanceof Map ? [...(by as Areas).values()].some((area) => area.sites.length > 1) : sites.size > 1
-  const printed = [...pools].map(([site, pool]): [string, Value] => {
+  const printed = [...pools].map(([site, pool]): [string, YamlValue] => {
     return [site, 'draw' in pool ? pool.endpoints.map((one) => endpointValue(one, checks)) : pool]
   })
   const service = section({
@@ -56,7 +57,7 @@ function writeService(draft: Draft, plan: Plan, request: ServiceRequest, isNeste
 }
 
 /** How the service selects endpoints in all pools: like its first site with several endpoints. */
-function styleOf({ by, sites }: Choice): Draw {
+function styleOf({ by, sites }: SiteSelection): Draw {
   const draws = [...sites.values()].flatMap(({ plan }) => ('draw' in plan ? [plan] : []))
   const style = draws.find(({ endpoints }) => !isSingle(endpoints)) ?? draws[0]
   return by === 'weight' || by === 'each' || style === undefined ? DRAWN : style
@@ -70,7 +71,11 @@ interface PoolSource {
 }
 
 /** Sites that select endpoints like the service become pools; the others become nested services. */
-function splitPools(draft: Draft, { by, sites }: Choice, { style, request }: PoolSource): Map<string, Draw | Section> {
+function splitPools(
+  draft: Draft,
+  { by, sites }: SiteSelection,
+  { style, request }: PoolSource,
+): Map<string, Draw | Section> {
   const { name, own, origin } = request
   const taken = new Set<string>()
   const most = Math.max(...[...sites.values()].map(({ weight = 0 }) => weight))
@@ -97,7 +102,7 @@ function splitPools(draft: Draft, { by, sites }: Choice, { style, request }: Poo
 }
 
 /** Whether clients go to another site if theirs lacks their address family; the default is to stay. */
-function crossesSites(draft: Draft, { sites, keepsSite }: Choice, { name, origin }: ServiceRequest): boolean {
+function crossesSites(draft: Draft, { sites, keepsSite }: SiteSelection, { name, origin }: ServiceRequest): boolean {
   const served = [...sites.values()].map(({ plan }) => familiesOf(plan))
   // The families of a name are unknown: it counts like the addresses beside it.
   const known = ['ipv4', 'ipv6'].filter((family) => served.some((one) => one.includes(family))).join(' ')
@@ -110,14 +115,14 @@ function crossesSites(draft: Draft, { sites, keepsSite }: Choice, { name, origin
   return false
 }
 
-function policyOf({ by, sites }: Choice, draw: Draw['draw']): Value {
+function policyOf({ by, sites }: SiteSelection, draw: Draw['draw']): YamlValue {
   if (by === 'weight' || by === 'each') return 'weighted'
   const draws = draw === 'all' ? [] : [draw]
   const steps = [stepOf({ by, sites }, draws), ...draws]
   return steps.length === 1 && typeof steps[0] === 'string' ? steps[0] : steps
 }
 
-function stepOf({ by, sites }: Choice, draws: readonly string[]): Value {
+function stepOf({ by, sites }: SiteSelection, draws: readonly string[]): YamlValue {
   if (by === 'order') return 'failover'
   if (by === 'latency') return 'latency'
   if (by instanceof Map) return section({ geo: geoStep(by as Areas, [...sites.keys()].map(entryName), draws) })
@@ -126,13 +131,13 @@ function stepOf({ by, sites }: Choice, draws: readonly string[]): Value {
 }
 
 /** All programs that are imported from measure along great circles. */
-function nearestStep(bias?: Value): Value {
+function nearestStep(bias?: YamlValue): YamlValue {
   return section({ nearest: section({ distance: 'great_circle', bias }) })
 }
 
 /** Clients of an area get only the sites of that area. */
 function geoStep(by: Areas, all: readonly string[], draws: readonly string[]): Section {
-  const areas = new Map<string, Value>()
+  const areas = new Map<string, YamlValue>()
   for (const [area, { sites, byDistance, origin = {} }] of by) {
     const listed = sites.map(entryName)
     const nearest = section({ sites: [listed], policy: [nearestStep(), ...draws] })
@@ -149,7 +154,7 @@ function familiesOf(plan: Plan): string {
   return [...new Set(families.join(' ').split(' '))].sort().join(' ')
 }
 
-function mostCommon(lists: readonly (readonly Value[])[]): readonly Value[] {
+function mostCommon(lists: readonly (readonly YamlValue[])[]): readonly YamlValue[] {
   const counts = new Map<string, number>()
   for (const list of lists) counts.set(valueKey(list), (counts.get(valueKey(list)) ?? 0) + 1)
   const [most] = [...counts].sort((a, b) => b[1] - a[1])
@@ -167,7 +172,7 @@ function needsPanic({ panic, endpoints }: Draw): boolean {
 }
 
 /** Converts weights to what windrose accepts: whole numbers up to 65,535, and none if all are equal. */
-function fitWeights(endpoints: readonly Endpoint[]): Endpoint[] {
+function fitWeights(endpoints: readonly PlannedEndpoint[]): PlannedEndpoint[] {
   const keyOf = rivalKey(endpoints)
   const groups = groupBy(endpoints, keyOf)
   return endpoints.map((endpoint) => {
@@ -188,9 +193,9 @@ function fitWeight(weight: number, most: number): number {
 const WEIGHT_MAX = 65_535
 
 function endpointValue(
-  { target, as, weight, standby, checks = [], comment }: Endpoint,
-  common: readonly Value[],
-): Value {
+  { target, as, weight, standby, checks = [], comment }: PlannedEndpoint,
+  common: readonly YamlValue[],
+): YamlValue {
   const own = valueKey(checks) === valueKey(common) ? undefined : checks
   const options = section({ weight: weight === 1 ? undefined : weight, standby, checks: own })
   const isPlain = as === undefined && options.size === 0

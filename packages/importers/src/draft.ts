@@ -4,8 +4,8 @@ import { freeName } from './names.ts'
 import type { Piece } from './piece.ts'
 
 /** A value of windrose.yaml. Mappings keep their order, even if keys look like numbers. */
-export type Value = string | number | boolean | readonly Value[] | Section | Noted
-export type Section = Map<string, Value>
+export type YamlValue = string | number | boolean | readonly YamlValue[] | Section | Noted
+export type Section = Map<string, YamlValue>
 
 /** The position of an entry in the source, with its comments there. */
 export interface Origin {
@@ -18,23 +18,23 @@ export interface Origin {
 
 /** A value with its origin. */
 export class Noted {
-  readonly value: Value
+  readonly value: YamlValue
   readonly origin: Origin
 
-  constructor(value: Value, origin: Origin) {
+  constructor(value: YamlValue, origin: Origin) {
     this.value = value
     this.origin = origin
   }
 
   /** Values are compared without their origins. */
-  toJSON(): Value {
+  toJSON(): YamlValue {
     return this.value
   }
 }
 
 /** A mapping without the undefined entries. */
-export function section(entries: Readonly<Record<string, Value | undefined>>): Section {
-  return new Map(Object.entries(entries).filter((entry): entry is [string, Value] => entry[1] !== undefined))
+export function section(entries: Readonly<Record<string, YamlValue | undefined>>): Section {
+  return new Map(Object.entries(entries).filter((entry): entry is [string, YamlValue] => entry[1] !== undefined))
 }
 
 /** A text that is equal for equal values. */

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { readConfiguration } from '@windrose/config'
 import { type Problem, printName } from '@windrose/dns'
-import { type Draft, Noted, type Section, section, type Value, valueKey, type ZoneFile } from './draft.ts'
+import { type Draft, Noted, type Section, section, valueKey, type YamlValue, type ZoneFile } from './draft.ts'
 import type { Finding } from './finding.ts'
 import { quote } from './master-file.ts'
 import type { Piece } from './piece.ts'
@@ -89,7 +89,7 @@ function sectionsOf({ listen, geo, sites, checks, services, zones, server, scrip
   return sections
 }
 
-function isEmpty(value: Value): boolean {
+function isEmpty(value: YamlValue): boolean {
   return ['[]', '{}'].includes(valueKey(value))
 }
 
@@ -154,7 +154,7 @@ function removePiece(draft: Draft, path: string, piece: Piece, { message, hint }
 /** Removes an entry from windrose.yaml, and parents that become empty. */
 function removeEntry(draft: Draft, { position, message, hint }: Problem, text: string): void {
   const path = pathAt(text, position, message)
-  const containers: (Section | Value[])[] = [sectionsOf(draft)]
+  const containers: (Section | YamlValue[])[] = [sectionsOf(draft)]
   let from = position
   let isExact = false
   for (const key of path) {
@@ -163,7 +163,7 @@ function removeEntry(draft: Draft, { position, message, hint }: Problem, text: s
     const own = value instanceof Noted ? value.origin.position : undefined
     isExact = own !== undefined
     from = own ?? from
-    containers.push((value instanceof Noted ? value.value : value) as Section | Value[])
+    containers.push((value instanceof Noted ? value.value : value) as Section | YamlValue[])
   }
   if (path.length < 2) throw new Error(`${message} (${position.line}:${position.column})`)
   for (let depth = path.length - 1; depth > 0; depth--) {

@@ -1,5 +1,5 @@
 import { valueKey } from './draft.ts'
-import type { Area, Choice, Draw, Part, Plan } from './plan.ts'
+import type { Area, Draw, Plan, PlanPart, SiteSelection } from './plan.ts'
 import { familyOf, isSingle, simplifyPlan, styleKey } from './simplify-plan.ts'
 
 /** Joins the plans for IPv4 and IPv6, which the source may steer in different ways. */
@@ -39,11 +39,11 @@ function joinDraws(one: Draw, other: Draw): Draw | undefined {
 }
 
 /** Adds a family that is not steered as one more site, the last choice for all clients. */
-function withLast(choice: Plan, last: Plan): Choice | undefined {
+function withLast(choice: Plan, last: Plan): SiteSelection | undefined {
   if ('draw' in choice || !('draw' in last) || choice.keepsSite === true) return undefined
   const { by } = choice
   const site = familyOf(last.endpoints[0]!)
-  const sites = new Map<string, Part>([...choice.sites, [site, { plan: last }]])
+  const sites = new Map<string, PlanPart>([...choice.sites, [site, { plan: last }]])
   if (by === 'order') return { by, sites }
   if (!(by instanceof Map)) return undefined
   const areas = [...(by as ReadonlyMap<string, Area>)]

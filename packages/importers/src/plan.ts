@@ -1,7 +1,7 @@
-import type { Origin, Value } from './draft.ts'
+import type { Origin, YamlValue } from './draft.ts'
 
 /** How a name is answered, in terms that are common to all sources. */
-export type Plan = Draw | Choice
+export type Plan = Draw | SiteSelection
 
 interface NamedPlan {
   /** Its name in the source, if it has one: `multifo!web`. */
@@ -11,7 +11,7 @@ interface NamedPlan {
 /** The endpoints of one site, and how answers are selected from the healthy ones. */
 export interface Draw extends NamedPlan {
   readonly draw: 'all' | 'weighted' | 'consistent'
-  readonly endpoints: readonly Endpoint[]
+  readonly endpoints: readonly PlannedEndpoint[]
   /** The number of endpoints in an answer, if it is neither one nor all. */
   readonly answers?: number | undefined
   /** The share of endpoints that must be up; below it the next site is used. 0: one is enough. */
@@ -19,7 +19,7 @@ export interface Draw extends NamedPlan {
   readonly site?: string
 }
 
-export interface Endpoint {
+export interface PlannedEndpoint {
   /** An address, or a name with its final dot. */
   readonly target: string
   /** Whether a name is answered as a CNAME, or with its addresses. */
@@ -27,20 +27,20 @@ export interface Endpoint {
   readonly weight?: number | undefined
   readonly standby?: true
   /** Checks and combinations of checks, all of which must pass. */
-  readonly checks?: readonly Value[]
+  readonly checks?: readonly YamlValue[]
   readonly comment?: string | undefined
 }
 
 /** Several sites, and the rule by which a client gets one. */
-export interface Choice extends NamedPlan {
+export interface SiteSelection extends NamedPlan {
   /** At random, one endpoint of each, in order, by distance, by latency, or by the client's area. */
   readonly by: 'weight' | 'each' | 'order' | 'distance' | 'latency' | Areas
-  readonly sites: ReadonlyMap<string, Part>
+  readonly sites: ReadonlyMap<string, PlanPart>
   /** Whether clients stay at their site even if it lacks their address family. */
   readonly keepsSite?: boolean
 }
 
-export interface Part {
+export interface PlanPart {
   readonly plan: Plan
   /** For a choice by weight. 0: only if nothing else is up. */
   readonly weight?: number

@@ -1,6 +1,6 @@
 import type { Position } from '@windrose/dns'
 import { Document, isMap, isScalar, isSeq, type Node, Pair, parseDocument, type Scalar, YAMLMap, YAMLSeq } from 'yaml'
-import { Noted, type Section, type Value, valueKey } from './draft.ts'
+import { Noted, type Section, valueKey, type YamlValue } from './draft.ts'
 
 /**
  * Prints windrose.yaml. Values that are short and have no comments are printed on one line; long lists that repeat become YAML
@@ -10,7 +10,7 @@ export function printConfiguration(root: Section, title: string): string {
   const document = new Document({})
   const known = new Map<string, YAMLMap>()
 
-  function nodeOf(noted: Value, key: string, depth: number): Node {
+  function nodeOf(noted: YamlValue, key: string, depth: number): Node {
     const { value, origin } = noted instanceof Noted ? noted : { value: noted, origin: {} }
     const node =
       value instanceof Map
@@ -36,7 +36,7 @@ export function printConfiguration(root: Section, title: string): string {
     return map
   }
 
-  function pairOf(name: string, inner: Value, { depth, isFirst }: { depth: number; isFirst: boolean }): Pair {
+  function pairOf(name: string, inner: YamlValue, { depth, isFirst }: { depth: number; isFirst: boolean }): Pair {
     const key = document.createNode(name) as Scalar
     const above = inner instanceof Noted ? (inner.origin.above ?? []) : []
     if (above.length > 0) key.commentBefore = above.map((line) => ` ${oneLine(line)}`).join('\n')
@@ -44,7 +44,7 @@ export function printConfiguration(root: Section, title: string): string {
     return new Pair(key, nodeOf(inner, name, depth + 1))
   }
 
-  function listOf(value: readonly Value[], key: string, depth: number): Node {
+  function listOf(value: readonly YamlValue[], key: string, depth: number): Node {
     const list = new YAMLSeq()
     for (const inner of value) list.add(nodeOf(inner, key, depth + 1))
     list.flow = isShort(value)
@@ -65,12 +65,12 @@ const SHARED_MIN = 8
 const BLOCKS: ReadonlySet<string> = new Set(['pools', 'areas'])
 const APART: ReadonlySet<string> = new Set([...BLOCKS, 'steer'])
 
-function isShort(value: Value): boolean {
+function isShort(value: YamlValue): boolean {
   return valueKey(value).length < WIDTH - 30 && !isLong(value)
 }
 
 /** Whether a part of the value needs its own lines. */
-function isLong(value: Value): boolean {
+function isLong(value: YamlValue): boolean {
   if (value instanceof Noted)
     return value.origin.beside !== undefined || value.origin.above !== undefined || isLong(value.value)
   if (value instanceof Map) return [...value].some(([key, inner]) => APART.has(key) || isLong(inner))

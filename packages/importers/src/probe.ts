@@ -1,5 +1,5 @@
 import type { Position } from '@windrose/dns'
-import { type Draft, type Origin, section, type Value } from './draft.ts'
+import { type Draft, type Origin, section, type YamlValue } from './draft.ts'
 import { entryName } from './names.ts'
 
 /** A check in terms that are common to all sources. Times are in seconds; missing values mean the defaults of windrose. */
@@ -8,12 +8,12 @@ export interface Probe {
   readonly port?: number | undefined
   readonly path?: string | undefined
   readonly host?: string | undefined
-  readonly headers?: Value | undefined
-  readonly tls?: Value | undefined
+  readonly headers?: YamlValue | undefined
+  readonly tls?: YamlValue | undefined
   /** Maximum number of redirects to follow. */
   readonly redirects?: number
   readonly command?: readonly string[]
-  readonly status?: Value
+  readonly status?: YamlValue
   readonly body?: string | undefined
   /** Maximum number of octets to read from the body. */
   readonly bodyLimit?: number | undefined

@@ -1,6 +1,6 @@
 import { areasAround } from './areas.ts'
 import { valueKey } from './draft.ts'
-import type { Area, Areas, Choice, Draw, Endpoint, Part, Plan } from './plan.ts'
+import type { Area, Areas, Draw, Plan, PlannedEndpoint, PlanPart, SiteSelection } from './plan.ts'
 
 /**
  * Simplifies a plan: removes empty sites and duplicates, and choices where all clients get the same. Undefined if nothing is
@@ -9,7 +9,7 @@ import type { Area, Areas, Choice, Draw, Endpoint, Part, Plan } from './plan.ts'
 export function simplifyPlan(plan: Plan): Plan | undefined {
   if ('draw' in plan) return plan.endpoints.length === 0 ? undefined : { ...plan, endpoints: eachOnce(plan) }
   const { by } = plan
-  const sites = new Map<string, Part>()
+  const sites = new Map<string, PlanPart>()
   const names = new Map<string, string>()
   const byContent = new Map<string, string>()
   // In these choices, equal endpoints at two sites have a meaning: another distance, or a second chance in a draw.
@@ -57,7 +57,7 @@ function withoutRepeats(areas: Areas): Areas {
   return new Map([...areas].filter(isNeeded))
 }
 
-function onlySite(sites: ReadonlyMap<string, Part>, by: Choice['by']): Plan | undefined {
+function onlySite(sites: ReadonlyMap<string, PlanPart>, by: SiteSelection['by']): Plan | undefined {
   const [[site, part] = []] = sites
   if (site === undefined || part === undefined) return undefined
   return 'draw' in part.plan && by !== 'weight' ? { site, ...part.plan } : part.plan
@@ -69,18 +69,20 @@ function withoutComments({ own: _, ...plan }: Plan): Plan {
 }
 
 /** Merges single endpoints with weights into one pool. Endpoints with weight 0 become standby. */
-function byWeight(plan: Choice): Plan {
+function byWeight(plan: SiteSelection): Plan {
   const isEven = [...plan.sites.values()].every(({ weight }) => weight === 0)
   const parts = [...plan.sites].map(([name, part]) => ({ name, ...part, weight: isEven ? 1 : (part.weight ?? 1) }))
   const draws = parts.flatMap(({ plan: inner, ...part }) => ('draw' in inner ? [{ ...part, ...inner }] : []))
   if (draws.length === parts.length && draws.every(({ endpoints }) => isSingle(endpoints))) {
     const endpoints = draws.flatMap(({ name, weight, endpoints: [...own] }) =>
-      own.map((one): Endpoint => ({ comment: name, ...one, ...(weight === 0 ? { standby: true } : { weight }) })),
+      own.map(
+        (one): PlannedEndpoint => ({ comment: name, ...one, ...(weight === 0 ? { standby: true } : { weight }) }),
+      ),
     )
     const draw: Draw = { draw: 'weighted', endpoints, panic: Math.max(...draws.map(({ panic }) => panic)) }
     return { ...draw, endpoints: eachOnce(draw) }
   }
-  const choose = (of: typeof parts): Choice => ({
+  const choose = (of: typeof parts): SiteSelection => ({
     ...plan,
     sites: new Map(of.map(({ name, plan: inner, weight }) => [name, { plan: inner, weight: weight || 1 }])),
   })
@@ -92,8 +94,8 @@ function byWeight(plan: Choice): Plan {
 }
 
 /** Merges duplicate addresses, and adds their weights. One that serves has precedence over a standby. */
-function eachOnce({ draw, endpoints }: Draw): Endpoint[] {
-  const byTarget = new Map<string, Endpoint>()
+function eachOnce({ draw, endpoints }: Draw): PlannedEndpoint[] {
+  const byTarget = new Map<string, PlannedEndpoint>()
   for (const endpoint of endpoints) {
     const known = byTarget.get(endpoint.target)
     if (known === undefined || (known.standby && !endpoint.standby)) byTarget.set(endpoint.target, endpoint)
@@ -105,17 +107,17 @@ function eachOnce({ draw, endpoints }: Draw): Endpoint[] {
 }
 
 /** The type of an endpoint: ipv4, ipv6, cname or alias. */
-export function familyOf({ target, as }: Endpoint): string {
+export function familyOf({ target, as }: PlannedEndpoint): string {
   return as ?? (target.includes(':') ? 'ipv6' : 'ipv4')
 }
 
 /** Returns the key of the endpoints that compete for an answer: the family, or the same for all if a name is among them. */
-export function rivalKey(endpoints: readonly Endpoint[]): (endpoint: Endpoint) => string {
+export function rivalKey(endpoints: readonly PlannedEndpoint[]): (endpoint: PlannedEndpoint) => string {
   return endpoints.some(({ as }) => as !== undefined) ? () => 'any' : familyOf
 }
 
 /** Whether an answer can contain only one of the endpoints. */
-export function isSingle(endpoints: readonly Endpoint[]): boolean {
+export function isSingle(endpoints: readonly PlannedEndpoint[]): boolean {
   return new Set(endpoints.map(rivalKey(endpoints))).size === endpoints.length
 }
 

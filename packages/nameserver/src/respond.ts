@@ -4,12 +4,12 @@ import { countType } from './count-question.ts'
 import { Counter } from './counters.ts'
 import { type Exchange, isAtItsAddress } from './exchange.ts'
 import { checkCookie } from './protection/cookie.ts'
-import type { Guard } from './protection/protection.ts'
+import type { Protection } from './protection/protection.ts'
 import { answerChaos } from './records/answer-chaos.ts'
 import type { Runtime } from './runtime.ts'
-import type { Settings } from './settings.ts'
+import type { ResponseSettings } from './settings.ts'
 import { answer } from './walk.ts'
-import { InfoCode, tellWhy } from './wire/extended-error.ts'
+import { addExtendedError, InfoCode } from './wire/extended-error.ts'
 import { DROP, parseQuery } from './wire/parse-query.ts'
 import { measureOpt } from './wire/write-opt.ts'
 import { AA, clearAuthority, writeEmpty } from './wire/write-response.ts'
@@ -24,11 +24,11 @@ export const SILENCE = 0 as const
  */
 export function respond(exchange: Exchange, runtime: Runtime): number {
   const { query, reply } = exchange
-  const { guard } = runtime
+  const { protection } = runtime
   const { settings } = runtime.snapshot
   const rcode = parseQuery(exchange, settings.clientSubnet && isHeard(exchange, settings))
-  if (guard === undefined) query.cookieLength = 0
-  else if (query.cookieLength > 0) checkCookie(exchange, guard, settings)
+  if (protection === undefined) query.cookieLength = 0
+  else if (query.cookieLength > 0) checkCookie(exchange, protection, settings)
   reply.scope = 0
   reply.service = -1
   reply.isLimited = false
@@ -46,9 +46,13 @@ export function respond(exchange: Exchange, runtime: Runtime): number {
 
 /** Signs the answer with the key that signed the query; a query with a wrong signature gets NOTAUTH (RFC 8945 5.2). */
 function answerSigned(exchange: Exchange, runtime: Runtime, rcode: number): number {
-  const { guard, checkTsig, snapshot } = runtime
-  if (guard === undefined || checkTsig === undefined) return answerParsed(exchange, runtime, rcode)
-  const signed = checkTsig(exchange.packet.slice(0, exchange.length), snapshot.settings.tsigKeys, guard.seconds >>> 0)
+  const { protection, checkTsig, snapshot } = runtime
+  if (protection === undefined || checkTsig === undefined) return answerParsed(exchange, runtime, rcode)
+  const signed = checkTsig(
+    exchange.packet.slice(0, exchange.length),
+    snapshot.settings.tsigKeys,
+    protection.seconds >>> 0,
+  )
   if (signed === undefined) return writeEmpty(exchange, runtime, Rcode.FORMERR, 0)
   exchange.reply.tsigLength = signed.octets
   const length = signed.isAccepted
@@ -63,7 +67,7 @@ function answerSigned(exchange: Exchange, runtime: Runtime, rcode: number): numb
 
 function answerParsed(exchange: Exchange, runtime: Runtime, rcode: number): number {
   const { query } = exchange
-  const { guard } = runtime
+  const { protection } = runtime
   const { settings } = runtime.snapshot
   if (rcode === Rcode.NOTIMP && isNotify(exchange, settings)) {
     runtime.counters[Counter.notifies]!++
@@ -78,15 +82,15 @@ function answerParsed(exchange: Exchange, runtime: Runtime, rcode: number): numb
   if (query.edns) runtime.counters[Counter.edns]!++
   if (query.subnetLength > 0) runtime.counters[Counter.clientSubnet]!++
   if (query.isProven) runtime.counters[Counter.proven]!++
-  const isFree = guard === undefined || isAtItsAddress(exchange) || settings.rateLimit.mode === 'off'
-  return isFree ? answerClass(exchange, runtime) : answerWithin(exchange, runtime, guard)
+  const isFree = protection === undefined || isAtItsAddress(exchange) || settings.rateLimit.mode === 'off'
+  return isFree ? answerClass(exchange, runtime) : answerWithin(exchange, runtime, protection)
 }
 
 /**
  * Answers a client without a valid cookie. If it has reached its rate limit, it gets a truncated response and asks again over
  * TCP.
  */
-function answerWithin(exchange: Exchange, runtime: Runtime, { gains, milliseconds }: Guard): number {
+function answerWithin(exchange: Exchange, runtime: Runtime, { gains, milliseconds }: Protection): number {
   const { mode, octets, exempt } = runtime.snapshot.settings.rateLimit
   if (!gains.isReached(exchange, milliseconds, octets)) {
     const length = answerClass(exchange, runtime)
@@ -101,7 +105,7 @@ function answerWithin(exchange: Exchange, runtime: Runtime, { gains, millisecond
 }
 
 /** Makes the response about as short as the query: no records, and no NSID. */
-function limit(exchange: Exchange, settings: Settings): void {
+function limit(exchange: Exchange, settings: ResponseSettings): void {
   const { query, reply } = exchange
   reply.isLimited = true
   query.nsid = false
@@ -112,7 +116,7 @@ function answerClass(exchange: Exchange, runtime: Runtime): number {
   const { query } = exchange
   // Permitted zone transfers do not get here: TCP connections handle them.
   if (query.qtype === Rtype.AXFR || query.qtype === Rtype.IXFR) {
-    tellWhy(exchange, InfoCode.PROHIBITED)
+    addExtendedError(exchange, InfoCode.PROHIBITED)
     return writeEmpty(exchange, runtime, Rcode.REFUSED, 0)
   }
   if (query.qclass === Rclass.IN) return answer(exchange, runtime)
@@ -123,12 +127,12 @@ function answerClass(exchange: Exchange, runtime: Runtime): number {
 }
 
 /** Whether client subnets from this sender are used. */
-function isHeard({ source, family }: Exchange, { subnetResolvers }: Settings): boolean {
+function isHeard({ source, family }: Exchange, { subnetResolvers }: ResponseSettings): boolean {
   return subnetResolvers === undefined || isListed(subnetResolvers, source, family)
 }
 
 /** Whether this is a NOTIFY from one of our primaries: a zone has changed (RFC 1996 3.10). */
-function isNotify({ query, family, source }: Exchange, { primaries }: Settings): boolean {
+function isNotify({ query, family, source }: Exchange, { primaries }: ResponseSettings): boolean {
   return query.opcode === Opcode.NOTIFY && query.questionLength > 0 && isListed(primaries, source, family)
 }
 

@@ -3,19 +3,19 @@ import { Blocks, createLookup, type Lookup, openZones, QnameScan, type Zones } f
 import { countQuestionCells } from './count-question.ts'
 import { COUNTER_CELLS } from './counters.ts'
 import { Proof } from './dnssec/proof.ts'
-import { Covered } from './dnssec/rrset-to-sign.ts'
+import { RrsetToSign } from './dnssec/rrset-to-sign.ts'
 import { Signer } from './dnssec/signer.ts'
 import type { Sign, ZoneSigner } from './dnssec/signing.ts'
 import type { Journal } from './explain/journal.ts'
 import { PrefetchState } from './prefetch-state.ts'
-import { Guard, type GuardMemory } from './protection/protection.ts'
+import { Protection, type ProtectionMemory } from './protection/protection.ts'
 import type { CheckTsig } from './protection/tsig.ts'
 import type { Snapshot } from './snapshot.ts'
 import type { BodyImage } from './static/body-image.ts'
 import { AnswerCache } from './steered/answer-cache.ts'
 import { Client } from './steered/identify-client.ts'
 import { countLoadCells } from './steered/load-cells.ts'
-import { Part } from './wire/answer-part.ts'
+import { AnswerPart } from './wire/answer-part.ts'
 import { Slice } from './wire/slice.ts'
 
 /** What the answer path gets passed in, because it must not access it itself. Made once per thread. */
@@ -25,7 +25,7 @@ export interface Ambient {
   /** COUNTER_CELLS cells, written only by this thread. */
   readonly counters: Float64Array
   /** If undefined, there is no rate limit, and cookies are ignored. */
-  readonly guard?: GuardMemory
+  readonly protection?: ProtectionMemory
   /** Records how answers are made, for `explain`. Usually undefined. */
   readonly journal?: Journal
   /** If undefined, nothing is signed. Signatures need the guard's clock. */
@@ -39,11 +39,11 @@ export class Runtime {
   readonly random: () => number
   readonly counters: Float64Array
   readonly journal: Journal | undefined
-  readonly guard: Guard | undefined
+  readonly protection: Protection | undefined
   readonly checkTsig: CheckTsig | undefined
   readonly found: Lookup = createLookup()
   readonly client: Client = new Client()
-  readonly part: Part = new Part()
+  readonly part: AnswerPart = new AnswerPart()
   /** The octets to copy next. */
   readonly slice: Slice = new Slice()
   /** Composes answers that are not cached. */
@@ -54,7 +54,7 @@ export class Runtime {
   aliasDepth = 0
   readonly prefetchState: PrefetchState = new PrefetchState()
   readonly proof: Proof = new Proof()
-  readonly covered: Covered = new Covered()
+  readonly covered: RrsetToSign = new RrsetToSign()
   readonly #sign: Sign | undefined
   #signer: Signer | undefined
   #zones: Zones
@@ -69,7 +69,7 @@ export class Runtime {
     this.random = ambient.random
     this.counters = ambient.counters
     this.journal = ambient.journal
-    this.guard = ambient.guard && new Guard(ambient.guard)
+    this.protection = ambient.protection && new Protection(ambient.protection)
     this.checkTsig = ambient.checkTsig
     this.#snapshot = snapshot
     this.#bodies = new Blocks(snapshot.bodies)
@@ -137,8 +137,8 @@ export class Runtime {
   }
 
   #signerFor({ signing }: Snapshot): Signer | undefined {
-    if (signing === undefined || this.#sign === undefined || this.guard === undefined) return undefined
-    return new Signer(this.#sign, signing.table, this.counters, this.guard)
+    if (signing === undefined || this.#sign === undefined || this.protection === undefined) return undefined
+    return new Signer(this.#sign, signing.table, this.counters, this.protection)
   }
 }
 

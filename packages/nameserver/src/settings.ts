@@ -3,7 +3,7 @@ import type { RateLimit } from './protection/gain-limit.ts'
 import type { TsigKey } from './protection/tsig.ts'
 
 /** How the server answers, apart from the content of its zones. Constant for the life of a snapshot. */
-export interface Settings {
+export interface ResponseSettings {
   /** Maximum size of a UDP response in octets, even if the client accepts more (RFC 9715: 1232 avoids fragments). */
   readonly udpPayload: number
   /** Whether ECS is used. If not, it is treated as an unknown option. */

@@ -2,7 +2,7 @@ import type { Name } from '@windrose/dns'
 import type { ClientMap, HealthTable, Service, SiteShares } from '@windrose/steering'
 import type { BlockList, ZoneSet } from '@windrose/zone'
 import type { Signing } from './dnssec/signing.ts'
-import type { Settings } from './settings.ts'
+import type { ResponseSettings } from './settings.ts'
 import type { ZoneCopy } from './zone-copy.ts'
 
 /** The latest resolved addresses of a name outside our zones. */
@@ -46,7 +46,7 @@ export interface Snapshot {
   readonly awaited?: readonly Name[]
   /** By zone: whether its copy is older than its SOA allows. Undefined if none is. */
   readonly expired?: readonly boolean[]
-  readonly settings: Settings
+  readonly settings: ResponseSettings
   /** Undefined if no zone is signed. */
   readonly signing?: Signing
   /** The zones that other name servers may transfer; undefined if there are none. */

@@ -13,7 +13,7 @@ import {
 import type { Answer } from './answer.ts'
 import { countService, countZone } from './count-question.ts'
 import { Counter } from './counters.ts'
-import { evidenceFor, mergeProofs, signatureAnswer } from './dnssec/dnssec-records.ts'
+import { dnssecRecordsFor, mergeProofs, signatureAnswer } from './dnssec/dnssec-records.ts'
 import { measureProof } from './dnssec/write-proof.ts'
 import type { Exchange } from './exchange.ts'
 import { isServed } from './is-served.ts'
@@ -30,7 +30,7 @@ import { Entry, EntryFlag, Variant, VariantKind } from './steered/answer-cache.t
 import { countLoad } from './steered/count-load.ts'
 import { steer } from './steered/steer.ts'
 import { variantRecords } from './steered/variant-records.ts'
-import { InfoCode, tellWhy } from './wire/extended-error.ts'
+import { addExtendedError, InfoCode } from './wire/extended-error.ts'
 import { HEADER_LENGTH } from './wire/parse-query.ts'
 import { AA, writeAnswer, writeBody, writeEmpty, writeTruncated, writeVariant } from './wire/write-response.ts'
 
@@ -66,7 +66,8 @@ export function answer(exchange: Exchange, runtime: Runtime): number {
 
 /** Marks answers of an expired zone as stale, except steered ones, which do not come from the transferred copy. */
 function tellExpired(exchange: Exchange, { snapshot, found }: Runtime): void {
-  if (snapshot.expired![found.zone] === true && found.kind !== Found.steered) tellWhy(exchange, InfoCode.STALE_ANSWER)
+  if (snapshot.expired![found.zone] === true && found.kind !== Found.steered)
+    addExtendedError(exchange, InfoCode.STALE_ANSWER)
 }
 
 /** Whether the question is for a zone that has not been transferred yet. */
@@ -83,7 +84,7 @@ function prove(exchange: Exchange, runtime: Runtime): void {
   }
   const owner = qnameOf(exchange)
   const here = answerOf(runtime, owner)
-  const { answers, authorities } = evidenceFor(runtime, owner, exchange.query.qtype, here)
+  const { answers, authorities } = dnssecRecordsFor(runtime, owner, exchange.query.qtype, here)
   part.body = -1
   part.answer = {
     ...here,
@@ -144,7 +145,7 @@ function visit(exchange: Exchange, runtime: Runtime, owner?: Name): void {
   switch (found.kind) {
     case Found.outside:
       part.rcode = Rcode.REFUSED
-      tellWhy(exchange, isAwaited(exchange, snapshot) ? InfoCode.NOT_READY : InfoCode.NOT_AUTHORITATIVE)
+      addExtendedError(exchange, isAwaited(exchange, snapshot) ? InfoCode.NOT_READY : InfoCode.NOT_AUTHORITATIVE)
       return
     case Found.steered:
       visitSteered(exchange, runtime, owner)
@@ -275,9 +276,9 @@ function followChain(exchange: Exchange, runtime: Runtime, qname: Name): Answer 
     const news = here.answers.filter((record) => !chain.some((known) => isSameDname(known, record)))
     chain.push(...news)
     if (isSigned) {
-      const evidence = evidenceFor(runtime, owner, exchange.query.qtype, here)
-      if (news.length === here.answers.length) signatures.push(...evidence.answers)
-      proofs = mergeProofs(proofs, evidence.authorities)
+      const dnssecRecords = dnssecRecordsFor(runtime, owner, exchange.query.qtype, here)
+      if (news.length === here.answers.length) signatures.push(...dnssecRecords.answers)
+      proofs = mergeProofs(proofs, dnssecRecords.authorities)
     }
     if (!part.leadsOn) {
       const whole = { ...here, authoritative: true, answers: [...chain, ...signatures] }

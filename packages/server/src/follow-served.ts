@@ -1,5 +1,5 @@
 import type { Answering } from '@windrose/answering'
-import type { Fleet, Found } from '@windrose/fleet'
+import type { Fleet, FoundProblem } from '@windrose/fleet'
 import type { Compiled, Served } from '@windrose/snapshot'
 import type { Source } from '@windrose/system'
 import type { Logger } from './log/log.ts'
@@ -33,7 +33,7 @@ export function followServed({ served, answering, fleet, log }: Parts): void {
   applyConfiguration()
 }
 
-function keyProblem({ zone, at }: NonNullable<Compiled['keys']>['ending'][number]): Found {
+function keyProblem({ zone, at }: NonNullable<Compiled['keys']>['ending'][number]): FoundProblem {
   const date = new Date(at).toISOString().slice(0, 10)
   const message = `the DNSSEC key of ${zone} ends on ${date} and there is no next one: windrose keys dnssec rollover`
   return { level: 'warn', subject: zone, message }

@@ -11,7 +11,7 @@ import {
   type Turn,
   type Watched,
 } from '@windrose/fleet'
-import { BEAT_MS, judgeRule, LivedClock, NO_MEMORY, NOT_BEFORE_MS, saveMemory, Word } from '@windrose/health'
+import { BEAT_MS, evaluateRule, LivedClock, NO_MEMORY, NOT_BEFORE_MS, saveMemory, TargetState } from '@windrose/health'
 import { openRedis, type Store } from '@windrose/store'
 import { type TransitionLog, VERDICT_WORDS } from './incidents/transition-log.ts'
 import type { Logger } from './log/log.ts'
@@ -140,7 +140,7 @@ export function earlierState(stateDir: string, { endpoints }: Watched): Restored
   const words = readEarlierVerdicts(stateDir)
   if (words.size === 0) return undefined
   const memories = endpoints.map(({ id, rule }) => {
-    const verdict = judgeRule(rule, ({ target }) => words.get(target) ?? Word.none)
+    const verdict = evaluateRule(rule, ({ target }) => words.get(target) ?? TargetState.none)
     return [id, saveMemory({ ...NO_MEMORY, verdict }, 0)] as const
   })
   return { verdicts: { '': Object.fromEntries(memories) } }

@@ -22,7 +22,7 @@ import { readSavedAliases, saveAliases } from './state/saved-aliases.ts'
 import { ANSWER_RATES_MS, AnswerRates } from './traffic/answer-rates.ts'
 import { ClientShares } from './traffic/client-shares.ts'
 import { QueryRateMeter } from './traffic/query-rates.ts'
-import { TRAFFIC_LOOK_MS, Traffic } from './traffic/traffic.ts'
+import { TRAFFIC_POLL_MS, Traffic } from './traffic/traffic.ts'
 import { feedSecondaries } from './zones/feed-secondaries.ts'
 import { FollowedZones } from './zones/follow-primaries.ts'
 import { watchAliases } from './zones/watch-aliases.ts'
@@ -98,7 +98,7 @@ export function openParts(
   const { stateDir } = configuration
   const traffic = new Traffic({ served, fleet, server, counting: () => answering.current, stateDir, log, now })
   closers.add(() => traffic.stop())
-  const sampling = setInterval(() => traffic.look(), TRAFFIC_LOOK_MS).unref()
+  const sampling = setInterval(() => traffic.look(), TRAFFIC_POLL_MS).unref()
   closers.add(() => clearInterval(sampling))
   const clientShares = new ClientShares({ served, fleet, whatIf, traffic, now })
   const history = new History({ stateDir: configuration.stateDir, fleet, server, counted, log, now })

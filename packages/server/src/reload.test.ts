@@ -187,10 +187,10 @@ test('a failure to renew zones is in the status until they are renewed, and does
 
 test('one reload runs at a time, and waiting reloads are merged into one', async () => {
   let running = 0
-  let most = 0
+  let max = 0
   const everything = jest.spyOn(inlineCompiler, 'everything')
   everything.mockImplementation(async () => {
-    most = Math.max(most, ++running)
+    max = Math.max(max, ++running)
     await new Promise((resolve) => setTimeout(resolve, 5))
     running--
     return { refusal: 'not now', problems: [] }
@@ -199,7 +199,7 @@ test('one reload runs at a time, and waiting reloads are merged into one', async
   await new Promise((resolve) => setImmediate(resolve))
   await Promise.all([first, ...[1, 2, 3].map(() => server.reloader.reload('api'))])
   everything.mockRestore()
-  expect([most, server.loadStatus.counts.config.failure]).toEqual([1, 2])
+  expect([max, server.loadStatus.counts.config.failure]).toEqual([1, 2])
 })
 
 describe('new databases', () => {

@@ -192,7 +192,7 @@ export function runServer(parts: RunningParts, run: RunOptions): RunningServer {
 const UPGRADE_MS = 180_000
 
 /** Short enough not to delay the first answer. */
-const LOOK_MS = 10
+const POLL_MS = 10
 const BEAT_LOOKS = 10
 
 /** How long the first answers wait for the addresses of aliases. */
@@ -217,11 +217,11 @@ function firstVerdictsMs({ probeTargets }: Configuration): number {
  */
 async function firstVerdicts(fleet: Fleet, timeoutMs: number, isOver: () => boolean): Promise<void> {
   const end = performance.now() + timeoutMs
-  const isWaiting = (): boolean => fleet.countUnseen() > 0 || !fleet.exchange.hasReadStores
-  for (let i = 1; ((isWaiting() && performance.now() < end) || fleet.awaitsWitnesses) && !isOver(); i++) {
+  const isWaiting = (): boolean => fleet.countUnseen() > 0 || !fleet.replicator.hasReadStores
+  for (let i = 1; ((isWaiting() && performance.now() < end) || fleet.awaitsPeers) && !isOver(); i++) {
     // The first beat came before the connections to the stores.
-    if (i % BEAT_LOOKS === 0 && (!fleet.exchange.hasReadStores || fleet.awaitsWitnesses)) void fleet.beat()
-    await sleep(LOOK_MS)
+    if (i % BEAT_LOOKS === 0 && (!fleet.replicator.hasReadStores || fleet.awaitsPeers)) void fleet.beat()
+    await sleep(POLL_MS)
   }
   // The first answers must know everything that has arrived.
   fleet.step()

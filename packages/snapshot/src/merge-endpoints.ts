@@ -3,7 +3,7 @@ import { makeProbeTarget, type ProbeTarget } from '@windrose/health'
 import { printAddress, readAddress } from '@windrose/ip'
 import type { Service } from '@windrose/steering'
 import { type ExpandedAlias, mapLeaves, withRule } from './alias/expand-alias.ts'
-import type { ConfiguredEndpoint } from './compile/compiled.ts'
+import type { CompiledEndpoint } from './compile/compiled.ts'
 
 /** An address that is added to a pool at run time. It is checked like the first endpoint of the pool. */
 export interface AddedEndpoint {
@@ -79,8 +79,8 @@ export function mergeEndpoints(
 /** The addresses of all aliases. Those that are known keep their rows. */
 function placeAddresses(
   aliases: MergedEndpoints['aliases'],
-  known: ReadonlyMap<string, ConfiguredEndpoint>,
-): readonly ConfiguredEndpoint[] {
+  known: ReadonlyMap<string, CompiledEndpoint>,
+): readonly CompiledEndpoint[] {
   return [...aliases.values()]
     .flatMap(({ addresses }) => addresses)
     .map((one) => {
@@ -92,9 +92,9 @@ function placeAddresses(
 }
 
 /** Appends the added endpoints. Those that have a row keep it if there are enough others to fill the rows before it. */
-function appendPlaced(endpoints: ConfiguredEndpoint[], placed: readonly ConfiguredEndpoint[]): void {
+function appendPlaced(endpoints: CompiledEndpoint[], placed: readonly CompiledEndpoint[]): void {
   const configured = endpoints.length
-  const moving: ConfiguredEndpoint[] = []
+  const moving: CompiledEndpoint[] = []
   const free = new Set(placed.keys())
   for (const one of placed) {
     const { index } = one.endpoint
@@ -115,10 +115,10 @@ function appendPlaced(endpoints: ConfiguredEndpoint[], placed: readonly Configur
 function placeAdded(
   { services, endpoints }: Configuration,
   added: readonly AddedEndpoint[],
-  known: ReadonlyMap<string, ConfiguredEndpoint>,
+  known: ReadonlyMap<string, CompiledEndpoint>,
   probes: () => Map<string, ProbeTarget>,
-): { readonly placed: readonly ConfiguredEndpoint[]; readonly refused: readonly string[] } {
-  const placed = new Map<string, ConfiguredEndpoint>()
+): { readonly placed: readonly CompiledEndpoint[]; readonly refused: readonly string[] } {
+  const placed = new Map<string, CompiledEndpoint>()
   const refused: string[] = []
   for (const { service, site, address, weight = 1 } of added) {
     const poolName = `${service}/${site}`
@@ -168,7 +168,7 @@ function indexServices(services: readonly Service[]): ReadonlyMap<string, Servic
 /** Makes new objects only for services whose endpoints have changed. */
 function renewServices(
   configuration: Configuration,
-  endpoints: readonly ConfiguredEndpoint[],
+  endpoints: readonly CompiledEndpoint[],
   before: Configuration,
   changed: readonly number[],
 ): readonly Service[] {
@@ -176,8 +176,8 @@ function renewServices(
     changed.flatMap((row) => [...(endpoints[row]?.servedBy ?? []), ...(before.endpoints[row]?.servedBy ?? [])]),
   )
   if (touched.size === 0) return before.services
-  const poolOf = ({ service, site }: ConfiguredEndpoint): string => `${service}/${site}`
-  const joined = new Map<string, ConfiguredEndpoint['endpoint'][]>()
+  const poolOf = ({ service, site }: CompiledEndpoint): string => `${service}/${site}`
+  const joined = new Map<string, CompiledEndpoint['endpoint'][]>()
   for (const one of endpoints.slice(configuration.endpoints.length)) {
     if (!joined.has(poolOf(one))) joined.set(poolOf(one), [])
     joined.get(poolOf(one))!.push(one.endpoint)
@@ -201,7 +201,7 @@ function renewServices(
 /** The targets that endpoints or load reports need. Returns the same list as before if nothing changed. */
 function targetsOf(
   { sites }: Configuration,
-  endpoints: readonly ConfiguredEndpoint[],
+  endpoints: readonly CompiledEndpoint[],
   probes: ReadonlyMap<string, ProbeTarget>,
   before: Configuration,
 ): readonly ProbeTarget[] {

@@ -15,14 +15,14 @@ export function* steeredNames(zones: ZoneSet): Generator<{ readonly name: string
 export function namesByService(
   zones: ZoneSet,
   services: number,
-  most: number,
+  max: number,
 ): readonly { readonly names: readonly string[]; readonly namesLeftOut: number }[] {
   const found = Array.from({ length: services }, () => ({ names: [] as string[], namesLeftOut: 0 }))
   for (const image of openZones(zones)) {
     for (let node = 0; node < nodeCount(image); node++) {
       const own = found[nodeService(image, node)]
       if (own === undefined) continue
-      if (own.names.length < most) own.names.push(nameAt(image, node))
+      if (own.names.length < max) own.names.push(nameAt(image, node))
       else own.namesLeftOut++
     }
   }

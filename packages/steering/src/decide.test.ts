@@ -50,9 +50,9 @@ describe('a pool of equal addresses', () => {
     ['weight 0 is never served', ['U w0', 'D'], 'all-down', ['x2'], 300],
     ['all forced down: nothing, the operator asked for it', ['!D', '!D'], 'forced-down', [], 300],
     ['all of weight 0: nothing, the operator asked for it', ['U w0'], 'none', [], 300],
-  ] as [string, string[], Decision['ground'], string[], number][])('%s', (_, endpoints, ground, labels, ttl) => {
+  ] as [string, string[], Decision['basis'], string[], number][])('%s', (_, endpoints, basis, labels, ttl) => {
     const decision = ask(scene({ x: endpoints }))
-    expect([decision.ground, served(decision), decision.ttl, decision.empty]).toEqual([ground, labels, ttl, 'nodata'])
+    expect([decision.basis, served(decision), decision.ttl, decision.empty]).toEqual([basis, labels, ttl, 'nodata'])
   })
 
   test('a service that answers with all endpoints puts each of them into its one answer', () => {
@@ -62,7 +62,7 @@ describe('a pool of equal addresses', () => {
 
   test('a family without endpoints gets NODATA', () => {
     const decision = ask(scene({ x: ['U', 'U'] }), 'ipv6')
-    expect([decision.variants, decision.empty, decision.ground]).toEqual([[], 'nodata', 'none'])
+    expect([decision.variants, decision.empty, decision.basis]).toEqual([[], 'nodata', 'none'])
   })
 
   test('families are decided separately: dead IPv6 only shortens the TTL of AAAA, and the pool does not fail for A', () => {
@@ -80,12 +80,12 @@ describe('on_all_down', () => {
     ['servfail', [], 'servfail'],
   ] as [Service['onAllDown'], string[], string][])('%s', (onAllDown, labels, empty) => {
     const decision = ask(scene({ x: ['D/20', 'D/40'] }, { onAllDown }))
-    expect([decision.ground, served(decision), decision.empty, decision.ttl]).toEqual(['all-down', labels, empty, 20])
+    expect([decision.basis, served(decision), decision.empty, decision.ttl]).toEqual(['all-down', labels, empty, 20])
   })
 
   test('on_all_down does not apply to endpoints that an operator forced down: the answer is NODATA', () => {
     const decision = ask(scene({ x: ['!D'] }, { onAllDown: 'servfail' }))
-    expect([decision.ground, decision.empty]).toEqual(['forced-down', 'nodata'])
+    expect([decision.basis, decision.empty]).toEqual(['forced-down', 'nodata'])
   })
 
   test.each(['?', '~U'])('on_all_down does not apply while an endpoint is %s', (text) => {
@@ -182,7 +182,7 @@ describe('ordered sites', () => {
 describe('weights', () => {
   const shares = (pool: string[], changes: Partial<Service> = {}) => {
     const decision = ask(scene({ x: pool }, { steps: weighted, answers: 1, ...changes }))
-    return [decision.ground, probabilities(decision, 'anywhere'), decision.ttl]
+    return [decision.basis, probabilities(decision, 'anywhere'), decision.ttl]
   }
 
   test.each([
@@ -199,8 +199,8 @@ describe('weights', () => {
     ['all down: by weight', ['D w30', 'D w10'], 'all-down', { x1: 0.75, x2: 0.25 }, 300],
     ['weight 0 takes no part', ['U w30', 'U w0'], 'up', { x1: 1 }, 300],
     ['names: exactly one in an answer', ['U w1 cname', 'U w3 cname'], 'up', { x1: 0.25, x2: 0.75 }, 300],
-  ] as [string, string[], string, object, number][])('%s', (_, pool, ground, expected, ttl) => {
-    expect(shares(pool)).toEqual([ground, expected, ttl])
+  ] as [string, string[], string, object, number][])('%s', (_, pool, basis, expected, ttl) => {
+    expect(shares(pool)).toEqual([basis, expected, ttl])
   })
 
   test('a weighted draw over sites leaves out a dead one even if the others have little weight', () => {

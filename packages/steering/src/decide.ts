@@ -1,10 +1,10 @@
 import type { ClientClass } from './client-class.ts'
 import type { Decision } from './decision.ts'
 import { listLeftOut } from './explain/left-out.ts'
-import { type Findings, type Question, writeTrace } from './explain/trace.ts'
+import { type Findings, type SteeringQuestion, writeTrace } from './explain/trace.ts'
 import type { HealthTable } from './health-table.ts'
-import { judgeFamily } from './pools/evaluate-family.ts'
-import { judgeTogether } from './pools/evaluate-together.ts'
+import { evaluateFamily } from './pools/evaluate-family.ts'
+import { evaluateTogether } from './pools/evaluate-together.ts'
 import { rampUp } from './pools/ramp-up.ts'
 import type { SiteShares } from './pools/site-shares.ts'
 import type { Family, Service } from './service.ts'
@@ -19,7 +19,7 @@ import type { Family, Service } from './service.ts'
  *   candidates, eligible, panic ... readPools         the pools of this family, each with its condition in the client's view;
  *                                                     a pool that is a service is decided first, by this same function
  *   tier .......................... splitTiers        the policy's steps put the pools into tiers, most preferred first
- *   tier .......................... chooseEndpoints   the best ground that some tier has: up, standby, flapping, unknown, ...
+ *   tier .......................... chooseEndpoints   the best basis that some tier has: up, standby, flapping, unknown, ...
  *   order, answers ................ spreadMembers     the draw that ends every policy, or each client's own answer
  *   spill ......................... spillOver         clients of full sites go on to the next ones
  *   answers ....................... fillUp            too few: the next tiers add theirs
@@ -38,23 +38,23 @@ export function decide(
   health: HealthTable,
   shares?: SiteShares,
 ): Decision {
-  const question: Question = { service, family, client, health, shares, ramped: 0 }
-  return explained(question, rampUp(question, judge))
+  const question: SteeringQuestion = { service, family, client, health, shares, ramped: 0 }
+  return explained(question, rampUp(question, evaluate))
 }
 
-function judge(question: Question): Findings {
+function evaluate(question: SteeringQuestion): Findings {
   const isTogether = question.service.missingFamily === 'same_site'
-  return isTogether ? judgeTogether(question, decideIn) : judgeFamily(question, decideIn)
+  return isTogether ? evaluateTogether(question, decideIn) : evaluateFamily(question, decideIn)
 }
 
 /** Decides for a nested service, for the same client. */
-function decideIn(question: Question, nested: Service): Decision {
+function decideIn(question: SteeringQuestion, nested: Service): Decision {
   const inner = { ...question, service: nested }
-  return explained(inner, judge(inner))
+  return explained(inner, evaluate(inner))
 }
 
 /** An answer without addresses counts as a variant only if other variants have addresses. */
-function explained(question: Question, findings: Findings): Decision {
+function explained(question: SteeringQuestion, findings: Findings): Decision {
   const { outcome } = findings
   if (outcome.variants.length === 0 || outcome.variants.some(({ endpoints }) => endpoints.length > 0)) {
     return new ExplainedDecision(question, findings)
@@ -71,20 +71,20 @@ class ExplainedDecision implements Decision {
   readonly empty: Decision['empty']
   readonly pick: Decision['pick']
   readonly buckets: Decision['buckets']
-  readonly ground: Decision['ground']
+  readonly basis: Decision['basis']
   readonly ttl: number
   readonly dependsOnClient: boolean
   readonly validUntil: number
-  readonly #question: Question
+  readonly #question: SteeringQuestion
   readonly #findings: Findings
 
-  constructor(question: Question, findings: Findings) {
+  constructor(question: SteeringQuestion, findings: Findings) {
     const { outcome } = findings
     this.variants = outcome.variants
     this.empty = outcome.empty
     this.pick = outcome.pick
     this.buckets = outcome.buckets
-    this.ground = outcome.ground
+    this.basis = outcome.basis
     this.ttl = outcome.ttl
     this.dependsOnClient = outcome.dependsOnClient
     this.validUntil = outcome.validUntil

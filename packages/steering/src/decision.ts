@@ -27,10 +27,10 @@ export interface LeftOut {
 }
 
 /**
- * The ground on which the chosen endpoints are served, best first: see `chooseEndpoints`. `forced-down`: every candidate is.
+ * The basis on which the chosen endpoints are served, best first: see `chooseEndpoints`. `forced-down`: every candidate is.
  * `none`: there is no candidate.
  */
-export type Ground =
+export type Basis =
   | 'up'
   | 'panic'
   | 'standby'
@@ -55,7 +55,7 @@ export interface Decision {
    * buckets. Undefined with fewer than two variants.
    */
   readonly buckets: Uint8Array | undefined
-  readonly ground: Ground
+  readonly basis: Basis
   /** Seconds, within the service's bounds. */
   readonly ttl: number
   /** Whether another client class could get another decision. If not, the ECS scope is 0. */

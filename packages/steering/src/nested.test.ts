@@ -47,7 +47,7 @@ test.each([
   ['is answered by what it decides', 'UUUUU', ['eu1', 'eu2']],
   ['is as good as what it has up: too little of it, and the next serves', 'DDUUU', ['us1', 'us2']],
   ['is passed over for an endpoint of the service itself', 'DDDDU', ['w1']],
-  ['serves on its own worse ground when no other is better', 'DDDDD', ['eu1', 'eu2']],
+  ['serves on its own worse basis when no other is better', 'DDDDD', ['eu1', 'eu2']],
   ['that is unknown comes before one that is down', 'DD??D', ['us1', 'us2']],
 ])('a service in a pool %s', (_, verdicts, expected) => {
   expect(served(family(verdicts))).toEqual(expected)

@@ -30,10 +30,10 @@ const isAlive = (process: Process, key: string) => world.now - (process.hears(ke
 describe('with keys', () => {
   test('members accept the entries of each other, parts included', async () => {
     const [a, b, probe] = [start(AMS), start(ORD), start(PROBE)]
-    a.exchange.say({ who: 'a' })
-    a.exchange.sayPart('checks', { list: 'one' })
+    a.replicator.publish({ who: 'a' })
+    a.replicator.publishPart('checks', { list: 'one' })
     await world.beats(3, a, b, probe)
-    expect([...b.exchange.heard.keys()].sort()).toEqual([PROBE, AMS])
+    expect([...b.replicator.heard.keys()].sort()).toEqual([PROBE, AMS])
     for (const process of [b, probe]) {
       expect(process.hears(AMS)?.body).toEqual({ who: 'a' })
       expect(process.hears(AMS)?.parts.get('checks')?.body).toEqual({ list: 'one' })
@@ -47,7 +47,7 @@ describe('with keys', () => {
     ['claims another place', 'agent:ams/probe-1', PROBE],
   ])('an entry that %s is ignored', async (_, key, signer) => {
     const [forger, b] = [signer === undefined ? world.start(key) : start(key, signer), start(ORD)]
-    forger.exchange.say({ who: 'forged' })
+    forger.replicator.publish({ who: 'forged' })
     await world.beats(3, forger, b)
     expect(b.hears(key)).toBeUndefined()
   })
@@ -55,8 +55,8 @@ describe('with keys', () => {
   test('an entry is valid only under its own key and in its own namespace', async () => {
     const [a, b] = [start(AMS), start(ORD)]
     const elsewhere = world.start(PROBE, { namespace: 'other', sign: () => privateKeys.get(PROBE) })
-    a.exchange.sayPart('checks', { list: 'one' })
-    a.exchange.sayPart('overrides', { drained: 'fra' })
+    a.replicator.publishPart('checks', { list: 'one' })
+    a.replicator.publishPart('overrides', { drained: 'fra' })
     await world.beats(2, a, b, elsewhere)
     expect(b.hears(PROBE)).toBeUndefined()
     for (const { values } of world.memories) values.set(`${AMS}:checks`, values.get(`${AMS}:overrides`)!)
@@ -68,12 +68,12 @@ describe('with keys', () => {
 
   test('replayed entries and parts are ignored', async () => {
     const [a, b] = [start(AMS), start(ORD)]
-    a.exchange.sayPart('overrides', { drained: 'fra' })
-    a.exchange.say({ turn: 1 })
+    a.replicator.publishPart('overrides', { drained: 'fra' })
+    a.replicator.publish({ turn: 1 })
     await world.beats(2, a, b)
     const old = new Map(world.memories[0]!.values)
-    a.exchange.sayPart('overrides', {})
-    a.exchange.say({ turn: 2 })
+    a.replicator.publishPart('overrides', {})
+    a.replicator.publish({ turn: 2 })
     await world.beats(2, a, b)
     for (let i = 0; i < 10; i++) {
       for (const { values } of world.memories)
@@ -84,7 +84,7 @@ describe('with keys', () => {
     }
     expect(isAlive(b, AMS)).toBe(false)
     for (const { values } of world.memories) {
-      values.set(AMS, Buffer.from(b.exchange.memory().entries[AMS]!))
+      values.set(AMS, Buffer.from(b.replicator.memory().entries[AMS]!))
       values.set(`${AMS}:overrides`, old.get(`${AMS}:overrides`)!)
     }
     const again = start(ORD)
@@ -99,12 +99,12 @@ describe('with keys', () => {
     await world.beats(5, a, b)
     expect(isAlive(b, AMS)).toBe(false)
     await world.beats(30, a, b)
-    expect(b.exchange.heard.has(AMS)).toBe(false)
+    expect(b.replicator.heard.has(AMS)).toBe(false)
   })
 
   test('a key can be changed while everything runs, without a gap in the entries of any member', async () => {
     const [a, b] = [start(AMS), start(ORD)]
-    a.exchange.sayPart('checks', { list: 'one' })
+    a.replicator.publishPart('checks', { list: 'one' })
     await world.beats(3, a, b)
     const [old] = trusted.get(AMS)!
     const before = privateKeys.get(AMS)!

@@ -5,7 +5,7 @@ import type { FleetKeys } from './fleet-keys.ts'
  * The key that this process signs with, and the keys that it trusts. Both functions are called each time, so that keys can change
  * while it runs.
  */
-export interface SealOptions {
+export interface EntrySignerOptions {
   readonly namespace: string
   /** A private Ed25519 key. */
   readonly sign?: (() => KeyObject | undefined) | undefined
@@ -17,10 +17,10 @@ export interface SealOptions {
  * Signs and verifies the entries in a store: JSON on one line, followed by the signature (Ed25519, RFC 8032) in base64 on a
  * second line if the writer signs. The signature covers the key and the namespace, so an entry cannot be copied to another name.
  */
-export class Seal {
-  readonly #options: SealOptions
+export class EntrySigner {
+  readonly #options: EntrySignerOptions
 
-  constructor(options: SealOptions) {
+  constructor(options: EntrySignerOptions) {
     this.#options = options
   }
 

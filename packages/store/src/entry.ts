@@ -1,13 +1,13 @@
 /** The version of an entry. */
 export interface Version {
-  /** Grows with every start of the writer, and when another process has written under its name. */
-  readonly life: number
-  /** Grows with every write within a life. */
+  /** Grows with every start of the writer, and when another process has written under its name. Entries call it `life`. */
+  readonly incarnation: number
+  /** Grows with every write within an incarnation. */
   readonly beat: number
 }
 
 export function isNewer(a: Version, b: Version): boolean {
-  return a.life === b.life ? a.beat > b.beat : a.life > b.life
+  return a.incarnation === b.incarnation ? a.beat > b.beat : a.incarnation > b.incarnation
 }
 
 /** The content of an entry, and its JSON from there to the end. */
@@ -25,18 +25,18 @@ export interface Beat extends Version, Body {
 }
 
 /** A larger piece of content that changes less often than the beat. */
-export interface Part extends Body {
-  readonly life: number
+export interface EntryPart extends Body {
+  readonly incarnation: number
   readonly part: number
 }
 
 /** Reads a beat, or returns a sentence that says why it is not one. `like` are known beats whose body this one may repeat. */
 export function readBeat(json: Buffer, like: readonly Body[]): Beat | string {
-  return readEntry(json, like, ({ life, beat, start, parts, more }, said) => {
-    if (!isCount(life) || !isCount(beat) || typeof start !== 'number' || !isObject(parts)) return undefined
+  return readEntry(json, like, ({ life: incarnation, beat, start, parts, more }, said) => {
+    if (!isCount(incarnation) || !isCount(beat) || typeof start !== 'number' || !isObject(parts)) return undefined
     const listed = [...Object.entries(parts), ...Object.entries(isObject(more) ? more : {})]
     const versions = listed.filter(isPartVersion).slice(0, PARTS_MAX)
-    return { life, beat, start, versions: new Map(versions), ...said }
+    return { incarnation, beat, start, versions: new Map(versions), ...said }
   })
 }
 
@@ -59,9 +59,9 @@ const FIRST_PARTS = new Set(['checks', 'detail', 'overrides', 'challenges', 'pus
 
 type PartVersion = readonly [name: string, version: number]
 
-export function readPart(json: Buffer, like: readonly Body[]): Part | string {
-  return readEntry(json, like, ({ life, part }, said) =>
-    isCount(life) && isCount(part) ? { life, part, ...said } : undefined,
+export function readPart(json: Buffer, like: readonly Body[]): EntryPart | string {
+  return readEntry(json, like, ({ life: incarnation, part }, said) =>
+    isCount(incarnation) && isCount(part) ? { incarnation, part, ...said } : undefined,
   )
 }
 

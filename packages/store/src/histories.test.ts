@@ -41,21 +41,21 @@ class History {
 
   start(i: number, before: Process | undefined): void {
     this.world.now += 1
-    const process = this.world.start(KEYS[i]!, { remembered: before?.exchange.memory(['checks']) })
+    const process = this.world.start(KEYS[i]!, { remembered: before?.replicator.memory(['checks']) })
     this.running.set(i, process)
-    this.say(i)
+    this.publish(i)
   }
 
-  say(i: number): void {
+  publish(i: number): void {
     const said = ++this.said[i]!
-    this.running.get(i)?.exchange.say({ said })
-    this.running.get(i)?.exchange.sayPart('checks', { said })
+    this.running.get(i)?.replicator.publish({ said })
+    this.running.get(i)?.replicator.publishPart('checks', { said })
   }
 
   async run([what, i, k, beats]: Step): Promise<void> {
     const process = this.running.get(i)
     const memory = this.world.memories[k]!
-    if (what === 'say') this.say(i)
+    if (what === 'say') this.publish(i)
     if (what === 'cut' || what === 'heal') if (process) process.stores[k]!.isCut = what === 'cut'
     if (what === 'empty') memory.empty()
     if (what === 'freeze') memory.isFrozen = true
@@ -92,10 +92,11 @@ class History {
   #check(process: Process, isServer: boolean): void {
     const versions = this.#versions.get(process) ?? new Map<string, readonly [number, number]>()
     this.#versions.set(process, versions)
-    for (const { key, life, beat, heardAt } of process.exchange.heard.values()) {
-      const [lifeBefore, beatBefore] = versions.get(key) ?? [0, 0]
-      if (life < lifeBefore || (life === lifeBefore && beat < beatBefore)) throw new Error(`${key} went back`)
-      versions.set(key, [life, beat])
+    for (const { key, incarnation, beat, heardAt } of process.replicator.heard.values()) {
+      const [incarnationBefore, beatBefore] = versions.get(key) ?? [0, 0]
+      if (incarnation < incarnationBefore || (incarnation === incarnationBefore && beat < beatBefore))
+        throw new Error(`${key} went back`)
+      versions.set(key, [incarnation, beat])
       // A last write may take two beats to be copied to the store where it is read, and agents read rarely.
       const silentFor = heardAt - Math.max(this.ranAt[KEYS.indexOf(key)]!, this.thawedAt)
       if (isServer && silentFor > SILENCE_MS) throw new Error(`${key} is heard long after its end`)
@@ -110,7 +111,7 @@ test('after any faults, versions never go back, dead writers expire, and finally
       for (const step of steps) await history.run(step)
       await history.heal()
       for (const [i, process] of history.running) {
-        const heard = [...process.exchange.heard.values()]
+        const heard = [...process.replicator.heard.values()]
         const others = KEYS.filter((key, j) => j !== i && (i !== 3 || key !== PROBE))
         expect(heard.map(({ key }) => key).sort()).toEqual([...others].sort())
         for (const { key, body, parts, heardAt } of heard) {

@@ -9,7 +9,7 @@ beforeEach(() => {
 function start(who: string): Process {
   world.now += 1
   const process = world.start(AMS)
-  process.exchange.say({ who })
+  process.replicator.publish({ who })
   return process
 }
 
@@ -23,10 +23,10 @@ describe('a name that two processes use', () => {
         await world.beats(1, second, first, other)
         expect(other.hears(AMS)?.body).toEqual({ who: 'first' })
       }
-      expect(second.exchange.isDisplaced).toBe(true)
+      expect(second.replicator.isDisplaced).toBe(true)
       expect(second.problems).toMatchObject([{ event: 'name_in_use', key: AMS }])
     }
-    expect(first.exchange.isDisplaced).toBe(false)
+    expect(first.replicator.isDisplaced).toBe(false)
     expect(first.problems).toEqual([])
   })
 
@@ -37,7 +37,7 @@ describe('a name that two processes use', () => {
     await world.beats(5, first, second, other)
     await world.beats(6, second, other)
     expect(other.hears(AMS)?.body).toEqual({ who: 'second' })
-    expect(second.exchange.isDisplaced).toBe(false)
+    expect(second.replicator.isDisplaced).toBe(false)
   })
 
   test('a name that two processes use goes to the process that started first, if both took it while they could not see each other', async () => {
@@ -48,7 +48,7 @@ describe('a name that two processes use', () => {
     await world.beats(10, first, second, other)
     for (const process of [first, second, other]) process.reach(0, 1)
     await world.beats(5, first, second, other)
-    expect([first, second].map(({ exchange }) => exchange.isDisplaced)).toEqual([false, true])
+    expect([first, second].map(({ replicator }) => replicator.isDisplaced)).toEqual([false, true])
     for (let i = 0; i < 10; i++) {
       await world.beats(1, second, first, other)
       expect(other.hears(AMS)?.body).toEqual({ who: 'first' })
@@ -59,22 +59,22 @@ describe('a name that two processes use', () => {
 describe('a process that finds an entry under its name that it did not write', () => {
   test('continues with a higher version number', async () => {
     const [a, b] = [start('a'), world.start(ORD)]
-    a.exchange.sayPart('checks', { list: 'one' })
+    a.replicator.publishPart('checks', { list: 'one' })
     await world.beats(2, a, b)
     const entry = { format: 1, life: 9_000_000, beat: 5, start: 1, parts: {}, body: { who: 'forged' } }
     for (const memory of world.memories) memory.values.set(AMS, Buffer.from(JSON.stringify(entry)))
     await world.beats(7, a, b)
-    expect(b.hears(AMS)).toMatchObject({ body: { who: 'a' }, life: 9_000_001 })
+    expect(b.hears(AMS)).toMatchObject({ body: { who: 'a' }, incarnation: 9_000_001 })
     expect(b.hears(AMS)?.parts.get('checks')?.body).toEqual({ list: 'one' })
   })
 
   test('writes its parts again to a store that was restored from a backup', async () => {
     const [a, b] = [start('a'), world.start(ORD)]
-    a.exchange.sayPart('checks', { list: 'old' })
+    a.replicator.publishPart('checks', { list: 'old' })
     await world.beats(2, a, b)
     const [memory] = world.memories
     const backup = new Map(memory!.values)
-    a.exchange.sayPart('checks', { list: 'new' })
+    a.replicator.publishPart('checks', { list: 'new' })
     await world.beats(2, a, b)
     for (const [key, octets] of backup) memory!.values.set(key, octets)
     await world.beats(1, a)
@@ -83,7 +83,7 @@ describe('a process that finds an entry under its name that it did not write', (
 
   test('writes its parts again to a store in which another process replaced everything with unreadable values', async () => {
     const [a, b] = [start('a'), world.start(ORD)]
-    a.exchange.sayPart('checks', { list: 'one' })
+    a.replicator.publishPart('checks', { list: 'one' })
     await world.beats(2, a, b)
     const [memory] = world.memories
     for (const key of [AMS, `${AMS}:checks`]) memory!.values.set(key, Buffer.alloc(20_000_000))

@@ -1,7 +1,7 @@
 import type { KeyObject } from 'node:crypto'
 import { BEAT_MS, SILENCE_MS } from '@windrose/health'
-import { isNewer, type Part, printVersions, readBeat, readPart, type Version } from './entry.ts'
-import type { Seal } from './entry-signer.ts'
+import { type EntryPart, isNewer, printVersions, readBeat, readPart, type Version } from './entry.ts'
+import type { EntrySigner } from './entry-signer.ts'
 import type { ReadValue, StoreEntry } from './store.ts'
 
 /** The state of this process's entry in one store. */
@@ -15,7 +15,7 @@ export interface OwnPlace {
 }
 
 export function newOwnPlace(): OwnPlace {
-  return { written: { life: 0, beat: 0 }, octets: undefined, parts: new Map(), other: undefined }
+  return { written: { incarnation: 0, beat: 0 }, octets: undefined, parts: new Map(), other: undefined }
 }
 
 /**
@@ -27,26 +27,26 @@ export class OwnEntry {
   readonly #start: number
   /** Start time of this process before its restart: an entry with it is no conflict. */
   readonly #startBefore: number | undefined
-  readonly #seal: Seal
+  readonly #signer: EntrySigner
   readonly #parts = new Map<string, { readonly part: number; readonly body: string; octets?: Uint8Array }>()
-  #partsSealedAt = Number.NEGATIVE_INFINITY
+  #partsSignedAt = Number.NEGATIVE_INFINITY
   #partsSigner: KeyObject | undefined
   #body = '{}'
   #octets: Buffer | undefined
-  #life: number
+  #incarnation: number
   #beat = 0
   #hasName = false
   /** Another process that wrote under this name, and when it was seen. `isAlive`: it wrote more than once. */
   #other: (Version & { readonly at: number; readonly isAlive: boolean }) | undefined
 
-  constructor(key: string, start: number, startBefore: number | undefined, seal: Seal) {
+  constructor(key: string, start: number, startBefore: number | undefined, signer: EntrySigner) {
     this.#key = key
     this.#start = start
     this.#startBefore = startBefore
-    this.#seal = seal
+    this.#signer = signer
     // Use the start time, not the last version in the store plus one: after the loss of the store and the state file that would
     // be too low.
-    this.#life = Math.floor(start)
+    this.#incarnation = Math.floor(start)
   }
 
   /** True if this process may write under the name. */
@@ -57,7 +57,7 @@ export class OwnEntry {
   /** Takes the name if no other process writes under it. Call it after `look`. */
   claimName(now: number): boolean {
     const other = this.#other
-    this.#hasName ||= other === undefined || now - other.at >= (other.isAlive ? SILENCE_MS : FIRST_LOOK_MS)
+    this.#hasName ||= other === undefined || now - other.at >= (other.isAlive ? SILENCE_MS : FIRST_WAIT_MS)
     return this.#hasName
   }
 
@@ -66,13 +66,13 @@ export class OwnEntry {
     return !this.#hasName && this.#other?.isAlive === true
   }
 
-  say(body: object): void {
+  publish(body: object): void {
     this.#body = JSON.stringify(body)
     this.renew()
   }
 
   /** `text` is JSON. */
-  sayPart(name: string, text: string): void {
+  publishPart(name: string, text: string): void {
     const known = this.#parts.get(name)
     if (known?.body === text) return
     this.#parts.set(name, { part: (known?.part ?? 0) + 1, body: text })
@@ -84,8 +84,8 @@ export class OwnEntry {
   }
 
   /** Reads a part that a process of this name wrote; undefined if it is missing or invalid. */
-  openPart(name: string, value: ReadValue): Part | undefined {
-    const json = value instanceof Uint8Array ? this.#seal.open(`${this.#key}:${name}`, this.#key, value) : ''
+  openPart(name: string, value: ReadValue): EntryPart | undefined {
+    const json = value instanceof Uint8Array ? this.#signer.open(`${this.#key}:${name}`, this.#key, value) : ''
     const part = typeof json === 'string' ? json : readPart(json, [])
     return typeof part === 'string' ? undefined : part
   }
@@ -99,15 +99,15 @@ export class OwnEntry {
   look(place: OwnPlace, asked: Version, value: ReadValue, now: number): void {
     const octets = value instanceof Uint8Array ? value : undefined
     if (octets !== undefined && place.octets?.equals(octets)) return
-    const json = octets === undefined ? '' : this.#seal.open(this.#key, this.#key, octets)
+    const json = octets === undefined ? '' : this.#signer.open(this.#key, this.#key, octets)
     const entry = typeof json === 'string' ? json : readBeat(json, [])
     const found = typeof entry === 'string' ? undefined : entry
     const isOwn = found?.start === this.#start
     // The store was emptied or restored, or another process wrote to it: the parts may be lost too.
     if (!isOwn || isNewer(asked, found)) place.parts.clear()
     if (found === undefined || isOwn) return
-    const isAbove = isNewer(found, { life: this.#life, beat: this.#beat })
-    if (isAbove) this.#riseAbove(found.life)
+    const isAbove = isNewer(found, { incarnation: this.#incarnation, beat: this.#beat })
+    if (isAbove) this.#riseAbove(found.incarnation)
     if (found.start === this.#startBefore) return
     const grows = place.other !== undefined && isNewer(found, place.other)
     place.other = found
@@ -124,43 +124,46 @@ export class OwnEntry {
   /** The entries that a store lacks: parts first, then the beat that names them. */
   write(place: OwnPlace, now: number): readonly StoreEntry[] {
     // Parts expire. And after a change of keys, new processes know only the new key.
-    const { signer } = this.#seal
-    if (now - this.#partsSealedAt > PARTS_MS || signer !== this.#partsSigner) this.#unsealParts(now)
+    const { signer } = this.#signer
+    if (now - this.#partsSignedAt > PARTS_MS || signer !== this.#partsSigner) this.#dropSignedParts(now)
     this.#partsSigner = signer
     const entries: StoreEntry[] = []
     for (const [name, part] of this.#parts) {
       const key = `${this.#key}:${name}`
-      part.octets ??= this.#seal.close(key, `{"format":1,"life":${this.#life},"part":${part.part},"body":${part.body}}`)
+      part.octets ??= this.#signer.close(
+        key,
+        `{"format":1,"life":${this.#incarnation},"part":${part.part},"body":${part.body}}`,
+      )
       if (place.parts.get(name) === part.octets) continue
       place.parts.set(name, part.octets)
       entries.push([key, part.octets])
     }
-    this.#octets ??= this.#sealBeat()
+    this.#octets ??= this.#signBeat()
     entries.push([this.#key, this.#octets])
-    place.written = { life: this.#life, beat: this.#beat }
+    place.written = { incarnation: this.#incarnation, beat: this.#beat }
     place.octets = this.#octets
     return entries
   }
 
-  #sealBeat(): Buffer {
+  #signBeat(): Buffer {
     this.#beat++
     const parts = printVersions([...this.#parts].map(([name, { part }]) => [name, part]))
-    const head = `"format":1,"life":${this.#life},"beat":${this.#beat},"start":${this.#start}`
-    return this.#seal.close(this.#key, `{${head},${parts},"body":${this.#body}}`)
+    const head = `"format":1,"life":${this.#incarnation},"beat":${this.#beat},"start":${this.#start}`
+    return this.#signer.close(this.#key, `{${head},${parts},"body":${this.#body}}`)
   }
 
-  #riseAbove(life: number): void {
-    this.#life = life + 1
+  #riseAbove(incarnation: number): void {
+    this.#incarnation = incarnation + 1
     this.renew()
-    this.#unsealParts(this.#partsSealedAt)
+    this.#dropSignedParts(this.#partsSignedAt)
   }
 
-  #unsealParts(now: number): void {
-    this.#partsSealedAt = now
+  #dropSignedParts(now: number): void {
+    this.#partsSignedAt = now
     for (const part of this.#parts.values()) delete part.octets
   }
 }
 
 /** A living writer is seen to write within this time. */
-const FIRST_LOOK_MS = 2 * BEAT_MS
+const FIRST_WAIT_MS = 2 * BEAT_MS
 const PARTS_MS = 3_600_000

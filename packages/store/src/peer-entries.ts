@@ -1,12 +1,12 @@
 import { BEAT_MS } from '@windrose/health'
-import { type Beat, isNewer, isReadByAllReleases, type Part, readBeat, readPart } from './entry.ts'
-import type { Seal } from './entry-signer.ts'
-import type { Heard } from './peer-entry.ts'
+import { type Beat, type EntryPart, isNewer, isReadByAllReleases, readBeat, readPart } from './entry.ts'
+import type { EntrySigner } from './entry-signer.ts'
+import type { PeerEntry } from './peer-entry.ts'
 import type { ReadValue, StoreEntry } from './store.ts'
 import { readWriterKey } from './writer.ts'
 
 /** What one store contained at the last read, by writer key. */
-export type Shelf = Map<string, Sight>
+export type StoreCache = Map<string, Sight>
 
 interface Sight {
   readonly octets: Uint8Array | undefined
@@ -19,7 +19,7 @@ interface Sight {
   readonly missingUntil: Map<string, number>
 }
 
-interface Known extends Heard, Beat {
+interface Known extends PeerEntry, Beat {
   readonly octets: Uint8Array
   readonly parts: Map<string, KnownPart>
   /**
@@ -30,12 +30,12 @@ interface Known extends Heard, Beat {
   readonly leftBehind: Set<string>
 }
 
-interface KnownPart extends Part {
+interface KnownPart extends EntryPart {
   readonly octets: Uint8Array
 }
 
-export interface HeardOptions {
-  readonly seal: Seal
+export interface PeerEntriesOptions {
+  readonly signer: EntrySigner
   /** A store that was read within this time, in milliseconds of LivedClock, counts as recently read. */
   readonly recentMs: number
   readonly wants: (part: string) => boolean
@@ -46,23 +46,23 @@ export interface HeardOptions {
  * The newest entry of every other writer, from any store. This class decides what to read and write, but does no I/O. An invalid
  * entry does not affect the others.
  */
-export class HeardEntries {
-  readonly #options: HeardOptions
+export class PeerEntries {
+  readonly #options: PeerEntriesOptions
   readonly #known = new Map<string, Known>()
 
-  constructor(options: HeardOptions) {
+  constructor(options: PeerEntriesOptions) {
     this.#options = options
   }
 
   /** By writer key. */
-  get heard(): ReadonlyMap<string, Heard> {
+  get heard(): ReadonlyMap<string, PeerEntry> {
     return this.#known
   }
 
   /** Takes a value that was read under a writer's key. Returns the writer if the entry is new. */
-  take(shelf: Shelf, key: string, value: ReadValue, now: number): Heard | undefined {
+  take(cache: StoreCache, key: string, value: ReadValue, now: number): PeerEntry | undefined {
     const known = this.#known.get(key)
-    const before = shelf.get(key)
+    const before = cache.get(key)
     const found = this.#octetsOf(key, value)
     if (before !== undefined && isSame(before.octets, found)) {
       before.lookedAt = now
@@ -73,7 +73,7 @@ export class HeardEntries {
     const octets = isKnown ? known.octets : found && Buffer.from(found)
     const like = known === undefined ? [] : [known]
     const beat = isKnown ? known : octets && this.#open(key, key, octets, (json) => readBeat(json, like))
-    shelf.set(key, { octets, beat, lookedAt: now, changedAt: now, missingUntil: before?.missingUntil ?? new Map() })
+    cache.set(key, { octets, beat, lookedAt: now, changedAt: now, missingUntil: before?.missingUntil ?? new Map() })
     if (octets === undefined || beat === undefined || (known !== undefined && !isNewer(beat, known))) return undefined
     // An entry that is seen for the first time may be old, from a process that is gone.
     const isRecent = before?.beat !== undefined && now - before.lookedAt <= this.#options.recentMs
@@ -82,9 +82,9 @@ export class HeardEntries {
   }
 
   /** The parts that are newer in this store than here and may be read now, with the keys of their writers. */
-  partsToRead(shelf: Shelf, now: number): readonly (readonly [key: string, name: string])[] {
+  partsToRead(cache: StoreCache, now: number): readonly (readonly [key: string, name: string])[] {
     const due: [string, string][] = []
-    for (const [known, name] of this.#newerParts(shelf, now)) {
+    for (const [known, name] of this.#newerParts(cache, now)) {
       if (now < (known.readAgainAt.get(name) ?? now)) continue
       known.readAgainAt.set(name, now + BEAT_MS)
       due.push([known.key, name])
@@ -96,65 +96,68 @@ export class HeardEntries {
    * When the next part that is newer in this store than here may be read, in milliseconds of LivedClock; Infinity if there is
    * none.
    */
-  nextPartAt(shelf: Shelf, now: number): number {
+  nextPartAt(cache: StoreCache, now: number): number {
     let next = Number.POSITIVE_INFINITY
-    for (const [known, name] of this.#newerParts(shelf, now)) {
+    for (const [known, name] of this.#newerParts(cache, now)) {
       next = Math.min(next, known.readAgainAt.get(name) ?? now)
     }
     return next
   }
 
   /** Takes a value that was read as a part of a writer. Returns the writer if the part is new. */
-  takePart(shelf: Shelf, key: string, name: string, value: ReadValue, now: number): Heard | undefined {
+  takePart(cache: StoreCache, key: string, name: string, value: ReadValue, now: number): PeerEntry | undefined {
     const known = this.#known.get(key)
     if (known === undefined || !this.#lacks(known, name)) return undefined
     known.readAgainAt.delete(name)
     if (!isReadByAllReleases(name)) known.leftBehind.add(name)
     if (value === undefined) {
-      shelf.get(key)?.missingUntil.set(name, now + MISSING_MS)
+      cache.get(key)?.missingUntil.set(name, now + MISSING_MS)
       return undefined
     }
     const part = this.#openPart(key, name, value)
     known.readAgainAt.set(name, now + (part === undefined ? REFUSED_MS : part.octets.length / OCTETS_PER_MS))
     // Accept only the version that the beat names, or a newer one: an older part may be a replay.
-    if (part?.life !== known.life || part.part < known.versions.get(name)!) return undefined
+    if (part?.incarnation !== known.incarnation || part.part < known.versions.get(name)!) return undefined
     known.leftBehind.delete(name)
     known.parts.set(name, part)
     return known
   }
 
   /** Entries to copy to a store that their writers cannot reach, and the keys of writers that the store does not have yet. */
-  lacking(shelf: Shelf, now: number): { readonly entries: readonly StoreEntry[]; readonly unknown: readonly string[] } {
+  lacking(
+    cache: StoreCache,
+    now: number,
+  ): { readonly entries: readonly StoreEntry[]; readonly unknown: readonly string[] } {
     const entries: StoreEntry[] = []
     const unknown: string[] = []
     for (const [key, known] of this.#known) {
-      const sight = shelf.get(key)
+      const sight = cache.get(key)
       // Writers that reach the store write there within a beat.
       if (sight === undefined || now - sight.changedAt < BEAT_MS / 2) continue
       const found = sight.beat
       const isMissing = found === undefined && now - known.heardAt < CARRY_MS
-      const isBehind = found !== undefined && isNewer(known, { life: found.life, beat: found.beat + 1 })
+      const isBehind = found !== undefined && isNewer(known, { incarnation: found.incarnation, beat: found.beat + 1 })
       // Write parts before the beat that names them.
       if ((!isMissing && !isBehind) || this.#awaitsParts(known, now)) continue
       for (const [name, part] of known.parts) {
-        const isThere = found?.life === part.life && found.versions.get(name) === part.part
+        const isThere = found?.incarnation === part.incarnation && found.versions.get(name) === part.part
         if (!isThere) entries.push([`${key}:${name}`, part.octets])
       }
       entries.push([key, known.octets])
       if (found === undefined) unknown.push(key)
-      shelf.set(key, { octets: known.octets, beat: known, lookedAt: now, changedAt: now, missingUntil: new Map() })
+      cache.set(key, { octets: known.octets, beat: known, lookedAt: now, changedAt: now, missingUntil: new Map() })
     }
     return { entries, unknown }
   }
 
   /** Forgets writers that are in no store any more. */
-  tidy(shelves: readonly Shelf[], isMember: (key: string) => boolean, now: number): void {
+  tidy(caches: readonly StoreCache[], isMember: (key: string) => boolean, now: number): void {
     for (const [key, { heardAt }] of this.#known) {
       const isGone =
-        shelves.length > 0 && shelves.every((shelf) => shelf.has(key) && shelf.get(key)!.octets === undefined)
+        caches.length > 0 && caches.every((cache) => cache.has(key) && cache.get(key)!.octets === undefined)
       if (!isMember(key) || (isGone && now - heardAt > GONE_MS)) this.#known.delete(key)
     }
-    for (const shelf of shelves) for (const key of shelf.keys()) if (!this.#known.has(key)) shelf.delete(key)
+    for (const cache of caches) for (const key of cache.keys()) if (!this.#known.has(key)) cache.delete(key)
   }
 
   /** All entries in the format of the stores, with the parts named in `parts`. */
@@ -179,11 +182,11 @@ export class HeardEntries {
     }
   }
 
-  #learn(key: string, octets: Uint8Array, beat: Beat, heardAt: number, now: number): Heard | undefined {
+  #learn(key: string, octets: Uint8Array, beat: Beat, heardAt: number, now: number): PeerEntry | undefined {
     const known = this.#known.get(key)
     const writer = known ?? readWriterKey(key)
     if (writer === undefined || (known === undefined && !this.#makeRoom(now))) {
-      this.#options.onRefused(key, `there are more than ${WRITERS_MOST} writers`)
+      this.#options.onRefused(key, `there are more than ${WRITERS_MAX} writers`)
       return undefined
     }
     const { parts = new Map<string, KnownPart>(), readAgainAt = new Map<string, number>(), since = now } = known ?? {}
@@ -191,8 +194,8 @@ export class HeardEntries {
     for (const name of parts.keys()) if (!beat.versions.has(name)) parts.delete(name)
     // Assign field by field: this runs for every writer at every beat, and spreading takes ten times as long.
     const { kind, vantage, name } = writer
-    const { life, beat: number, start, versions, body, tail } = beat
-    const said = { life, beat: number, start, versions, body, tail, octets, heardAt }
+    const { incarnation, beat: number, start, versions, body, tail } = beat
+    const said = { incarnation, beat: number, start, versions, body, tail, octets, heardAt }
     const heard: Known = Object.assign(said, { kind, vantage, name, key, since, parts, readAgainAt, leftBehind })
     this.#known.set(key, heard)
     return heard
@@ -200,7 +203,7 @@ export class HeardEntries {
 
   /** Makes room for a new writer: if there are too many, forgets one that was never seen to write. False if there is none. */
   #makeRoom(now: number): boolean {
-    if (this.#known.size < WRITERS_MOST) return true
+    if (this.#known.size < WRITERS_MAX) return true
     for (const [key, { heardAt, since }] of this.#known) {
       if (Number.isFinite(heardAt) || now - since < GONE_MS) continue
       this.#known.delete(key)
@@ -209,10 +212,10 @@ export class HeardEntries {
     return false
   }
 
-  *#newerParts(shelf: Shelf, now: number): Generator<readonly [Known, name: string]> {
+  *#newerParts(cache: StoreCache, now: number): Generator<readonly [Known, name: string]> {
     for (const [key, known] of this.#known) {
-      const { beat: found, missingUntil } = shelf.get(key) ?? {}
-      if (found?.life !== known.life) continue
+      const { beat: found, missingUntil } = cache.get(key) ?? {}
+      if (found?.incarnation !== known.incarnation) continue
       for (const [name, part] of known.versions) {
         const isThere = (found.versions.get(name) ?? 0) >= part && now >= (missingUntil!.get(name) ?? now)
         if (isThere && this.#lacks(known, name)) yield [known, name]
@@ -223,7 +226,7 @@ export class HeardEntries {
   /** Whether a part is wanted, but not known in the version that the beat names. */
   #lacks(known: Known, name: string): boolean {
     const part = known.parts.get(name)
-    const isKnown = part?.life === known.life && part.part >= known.versions.get(name)!
+    const isKnown = part?.incarnation === known.incarnation && part.part >= known.versions.get(name)!
     return known.versions.has(name) && !isKnown && this.#options.wants(name)
   }
 
@@ -260,7 +263,7 @@ export class HeardEntries {
     octets: Uint8Array,
     read: (json: Buffer) => T | string,
   ): T | undefined {
-    const json = this.#options.seal.open(key, writer, octets)
+    const json = this.#options.signer.open(key, writer, octets)
     const entry = typeof json === 'string' ? json : read(json)
     if (typeof entry !== 'string') return entry
     this.#options.onRefused(key, entry)
@@ -272,7 +275,7 @@ function isSame(a: Uint8Array | undefined, b: Uint8Array | undefined): boolean {
   return a === b || (a !== undefined && b !== undefined && a.length === b.length && Buffer.compare(a, b) === 0)
 }
 
-const WRITERS_MOST = 2000
+const WRITERS_MAX = 2000
 /** A writer may be forgotten after this many milliseconds of LivedClock without a new entry. */
 const GONE_MS = 10 * BEAT_MS
 /** How long after its last write a writer's entry is still copied to a store that does not have it. */

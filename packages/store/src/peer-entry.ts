@@ -1,10 +1,10 @@
-import type { Writer } from './writer.ts'
+import type { EntryWriter } from './writer.ts'
 
 /** The newest entry of another process in any store. */
-export interface Heard extends Writer {
+export interface PeerEntry extends EntryWriter {
   /** `server:ams/ns1` */
   readonly key: string
-  readonly life: number
+  readonly incarnation: number
   readonly beat: number
   /** Epoch milliseconds at which it started. */
   readonly start: number
@@ -13,10 +13,10 @@ export interface Heard extends Writer {
   readonly heardAt: number
   /** When its entry was first seen, in milliseconds of LivedClock. */
   readonly since: number
-  readonly parts: ReadonlyMap<string, HeardPart>
+  readonly parts: ReadonlyMap<string, PeerPart>
 }
 
-export interface HeardPart {
+export interface PeerPart {
   readonly part: number
   readonly body: unknown
 }

@@ -14,18 +14,18 @@ describe('an entry', () => {
   test('reaches all other processes, with its parts, through any one store', async () => {
     const [a, b] = [world.start(AMS), world.start(ORD)]
     a.reach(1)
-    a.exchange.say({ cut: false })
-    a.exchange.sayPart('checks', { list: 'one' })
+    a.replicator.publish({ cut: false })
+    a.replicator.publishPart('checks', { list: 'one' })
     await world.beats(2, a, b)
     expect(b.hears(AMS)).toMatchObject({ kind: 'server', vantage: 'ams', name: 'ns1', body: { cut: false } })
     expect(part(b, AMS, 'checks')).toEqual({ list: 'one' })
-    expect([...a.exchange.heard.keys()]).toEqual([ORD])
+    expect([...a.replicator.heard.keys()]).toEqual([ORD])
   })
 
   test('arrives at once when it is urgent', async () => {
     const [a, b] = [world.start(AMS), world.start(ORD)]
     await world.beats(2, a, b)
-    a.exchange.sayPart('overrides', { drained: 'fra' }, true)
+    a.replicator.publishPart('overrides', { drained: 'fra' }, true)
     await settled()
     expect(part(b, AMS, 'overrides')).toEqual({ drained: 'fra' })
   })
@@ -34,7 +34,7 @@ describe('an entry', () => {
     const [a, b] = [world.start(AMS), world.start(ORD)]
     await world.beats(2, a, b)
     for (const drained of ['fra', 'ams']) {
-      a.exchange.sayPart('overrides', { drained, history: 'x'.repeat(50_000) }, true)
+      a.replicator.publishPart('overrides', { drained, history: 'x'.repeat(50_000) }, true)
       await world.pass(1)
     }
     await world.pass(60)
@@ -45,7 +45,7 @@ describe('an entry', () => {
     const [a, b] = [world.start(AMS), world.start(ORD)]
     await world.beats(2, a, b)
     const writes = jest.spyOn(a.stores[0]!, 'write')
-    for (let turned = 0; turned < 100; turned++) a.exchange.say({ turned }, true)
+    for (let turned = 0; turned < 100; turned++) a.replicator.publish({ turned }, true)
     expect(writes.mock.calls.length).toBeLessThan(15)
     for (let i = 0; i < 3; i++) await world.pass(100)
     expect(writes.mock.calls.length).toBeLessThan(16)
@@ -77,19 +77,19 @@ describe('an entry', () => {
   test('an entry is read again only by processes that want it, and only when it is newer', async () => {
     const a = world.start(AMS)
     const b = world.start(PROBE, { parts: { checks: PARTS.checks } })
-    a.exchange.sayPart('checks', { list: 'one' })
-    a.exchange.sayPart('detail', { reasons: [] })
+    a.replicator.publishPart('checks', { list: 'one' })
+    a.replicator.publishPart('detail', { reasons: [] })
     const reads: string[] = []
     for (const store of b.stores) {
       const read = store.read.bind(store)
-      store.read = (keys, most) => {
+      store.read = (keys, max) => {
         reads.push(...keys.filter((key) => key.split(':').length > 2))
-        return read(keys, most)
+        return read(keys, max)
       }
     }
     await world.beats(11, a, b)
     expect(reads).toEqual([`${AMS}:checks`])
-    a.exchange.sayPart('checks', { list: 'two' }, true)
+    a.replicator.publishPart('checks', { list: 'two' }, true)
     await settled()
     expect(part(b, AMS, 'checks')).toEqual({ list: 'two' })
   })
@@ -98,7 +98,7 @@ describe('an entry', () => {
 describe('a part', () => {
   test('a part is read from another store when one has lost it', async () => {
     const a = world.start(AMS)
-    a.exchange.sayPart('checks', { list: 'one' })
+    a.replicator.publishPart('checks', { list: 'one' })
     await world.beats(2, a)
     world.memories[0]!.values.delete(`${AMS}:checks`)
     const b = world.start(ORD)
@@ -110,7 +110,7 @@ describe('a part', () => {
     const a = world.start(AMS)
     await world.beats(2, a)
     jest.spyOn(a.stores[0]!, 'write').mockRejectedValueOnce(new Error('OOM'))
-    a.exchange.sayPart('checks', { list: 'one' })
+    a.replicator.publishPart('checks', { list: 'one' })
     await world.beats(2, a)
     expect(world.memories[0]!.values.has(`${AMS}:checks`)).toBe(true)
   })
@@ -119,8 +119,8 @@ describe('a part', () => {
     const a = world.start(AMS)
     await world.beats(2, a)
     jest.spyOn(a.stores[0]!, 'write').mockRejectedValueOnce(new Error('connection closed'))
-    a.exchange.sayPart('overrides', { drained: 'fra' }, true)
-    a.exchange.say({ turn: 1 }, true)
+    a.replicator.publishPart('overrides', { drained: 'fra' }, true)
+    a.replicator.publish({ turn: 1 }, true)
     await world.beats(2, a)
     expect(world.memories[0]!.values.has(`${AMS}:overrides`)).toBe(true)
   })
@@ -131,12 +131,12 @@ describe('a server copies entries to stores that their writers cannot reach', ()
     const [a, b, c] = [world.start(AMS), world.start(ORD), world.start(SIN)]
     a.reach(0)
     c.reach(1)
-    a.exchange.sayPart('overrides', { drained: 'fra' })
-    a.exchange.say({ turn: 0 })
+    a.replicator.publishPart('overrides', { drained: 'fra' })
+    a.replicator.publish({ turn: 0 })
     await world.beats(5, a, b, c)
     expect(part(c, AMS, 'overrides')).toEqual({ drained: 'fra' })
     for (let turn = 1; turn < 20; turn++) {
-      a.exchange.say({ turn })
+      a.replicator.publish({ turn })
       await world.beats(1, a, b, c)
       expect(isAlive(c, AMS)).toBe(true)
       expect((body(c, AMS) as { turn: number }).turn).toBeGreaterThanOrEqual(turn - 3)
@@ -145,7 +145,7 @@ describe('a server copies entries to stores that their writers cannot reach', ()
 
   test('a server does not fill an emptied store that the writers reach: they fill it within a beat', async () => {
     const [a, b] = [world.start(AMS), world.start(ORD)]
-    a.exchange.sayPart('checks', { list: 'one' })
+    a.replicator.publishPart('checks', { list: 'one' })
     await world.beats(3, a, b)
     const [memory] = world.memories
     memory!.empty()
@@ -167,7 +167,7 @@ describe('a server copies entries to stores that their writers cannot reach', ()
     for (const memory of world.memories) memory.empty()
     await world.beats(40, b)
     expect(world.memories[0]!.values.has(AMS)).toBe(false)
-    expect(b.exchange.heard.has(AMS)).toBe(false)
+    expect(b.replicator.heard.has(AMS)).toBe(false)
   })
 
   test('and an agent copies nothing', async () => {
@@ -186,7 +186,7 @@ test('a process that missed the hint of a new writer finds the writer as soon as
   await world.beats(4, a, b)
   a.reach(0)
   await world.beats(1, a, b)
-  expect(a.exchange.heard.has(ORD)).toBe(true)
+  expect(a.replicator.heard.has(ORD)).toBe(true)
 })
 
 describe('a frozen store', () => {
@@ -195,7 +195,7 @@ describe('a frozen store', () => {
     await world.beats(2, a, b)
     world.memories[0]!.isFrozen = true
     for (let turn = 0; turn < 10; turn++) {
-      a.exchange.say({ turn })
+      a.replicator.publish({ turn })
       await world.beats(1, a, b)
       expect(body(b, AMS)).toEqual({ turn })
       expect(isAlive(b, AMS)).toBe(true)
@@ -206,10 +206,10 @@ describe('a frozen store', () => {
 describe('after a restart', () => {
   test('a process with saved state continues at once, with a higher version than before', async () => {
     const [a, b] = [world.start(AMS), world.start(ORD)]
-    a.exchange.say({ life: 1 })
+    a.replicator.publish({ life: 1 })
     await world.beats(2, a, b)
-    const again = world.start(AMS, { remembered: JSON.parse(JSON.stringify(a.exchange.memory())) })
-    again.exchange.say({ life: 2 })
+    const again = world.start(AMS, { remembered: JSON.parse(JSON.stringify(a.replicator.memory())) })
+    again.replicator.publish({ life: 2 })
     await world.beats(1, again, b)
     expect(body(b, AMS)).toEqual({ life: 2 })
   })
@@ -220,7 +220,7 @@ describe('after a restart', () => {
     for (const isEmptied of [false, true]) {
       if (isEmptied) for (const memory of world.memories) memory.empty()
       const again = world.start(AMS)
-      again.exchange.say({ isEmptied })
+      again.replicator.publish({ isEmptied })
       await world.beats(4, again, b)
       expect(body(b, AMS)).toEqual({ isEmptied })
     }
@@ -228,21 +228,21 @@ describe('after a restart', () => {
 
   test('an agent knows its checks before it reaches any store', async () => {
     const [a, b] = [world.start(AMS), world.start(PROBE)]
-    a.exchange.sayPart('checks', { list: 'one' })
+    a.replicator.publishPart('checks', { list: 'one' })
     await world.beats(2, a, b)
-    const again = world.start(PROBE, { remembered: b.exchange.memory(['checks']) })
+    const again = world.start(PROBE, { remembered: b.replicator.memory(['checks']) })
     expect(part(again, AMS, 'checks')).toEqual({ list: 'one' })
     expect(isAlive(again, AMS)).toBe(false)
   })
 
   test('entries older than the saved ones are refused', async () => {
     const [a, b] = [world.start(AMS), world.start(ORD)]
-    a.exchange.say({ turn: 1 })
+    a.replicator.publish({ turn: 1 })
     await world.beats(1, a, b)
     const old = world.memories.map((memory) => new Map(memory.values))
-    a.exchange.say({ turn: 2 })
+    a.replicator.publish({ turn: 2 })
     await world.beats(2, a, b)
-    const again = world.start(ORD, { remembered: b.exchange.memory() })
+    const again = world.start(ORD, { remembered: b.replicator.memory() })
     for (const [i, memory] of world.memories.entries())
       for (const [key, octets] of old[i]!) memory.values.set(key, octets)
     await world.beats(1, again)
@@ -258,9 +258,9 @@ describe('a quiet agent', () => {
     let commands = 0
     const store = agent.stores[0]!
     const [read, write] = [store.read.bind(store), store.write.bind(store)]
-    store.read = (keys, most) => {
+    store.read = (keys, max) => {
       commands += keys.length
-      return read(keys, most)
+      return read(keys, max)
     }
     store.write = (entries) => {
       commands += entries.length
@@ -269,10 +269,10 @@ describe('a quiet agent', () => {
     const from = world.now
     await world.beats(100, ...servers, agent)
     expect(commands / ((world.now - from) / 1000)).toBeLessThan(1.7)
-    servers[0]!.exchange.sayPart('checks', { list: 'new' })
+    servers[0]!.replicator.publishPart('checks', { list: 'new' })
     await world.beats(6, ...servers, agent)
     expect(part(agent, AMS, 'checks')).toEqual({ list: 'new' })
-    expect(agent.exchange.heard.size).toBe(3)
+    expect(agent.replicator.heard.size).toBe(3)
     expect(world.now - agent.hears(AMS)!.heardAt).toBeLessThanOrEqual(5 * BEAT_MS)
   })
 })
@@ -282,8 +282,8 @@ describe('more than eight parts', () => {
 
   test('a writer with twenty unknown parts is heard, and only its known parts are read', async () => {
     const [a, b] = [world.start(AMS), world.start(ORD)]
-    a.exchange.say({ cut: false })
-    for (const name of [...unknown, 'constructor', 'checks', 'revoked']) a.exchange.sayPart(name, { name })
+    a.replicator.publish({ cut: false })
+    for (const name of [...unknown, 'constructor', 'checks', 'revoked']) a.replicator.publishPart(name, { name })
     await world.beats(3, a, b)
     expect(isAlive(b, AMS)).toBe(true)
     expect([...b.hears(AMS)!.parts.keys()].sort()).toEqual(['checks', 'revoked'])
@@ -292,7 +292,7 @@ describe('more than eight parts', () => {
 
   test('a beat lists only the parts of release b7b9a8c8 where that release counts them', async () => {
     const a = world.start(AMS)
-    for (const name of [...unknown, 'checks', 'revoked']) a.exchange.sayPart(name, {})
+    for (const name of [...unknown, 'checks', 'revoked']) a.replicator.publishPart(name, {})
     await world.beats(1, a)
     const [octets] = await a.stores[0]!.read([AMS], 10_000)
     const { parts, more } = JSON.parse(Buffer.from(octets as Uint8Array).toString())
@@ -309,9 +309,9 @@ describe('more than eight parts', () => {
     old.reach(0, 1)
     c.reach(1, 2)
     d.reach(2)
-    a.exchange.sayPart('revoked', {})
+    a.replicator.publishPart('revoked', {})
     for (const drained of ['fra', 'iad', 'sin']) {
-      a.exchange.sayPart('overrides', { drained })
+      a.replicator.publishPart('overrides', { drained })
       await world.beats(8, a, old, c, d)
       expect([c, d].map((one) => part(one, AMS, 'overrides'))).toEqual([{ drained }, { drained }])
     }
@@ -320,7 +320,7 @@ describe('more than eight parts', () => {
   test('a writer notices a part that is too large for its readers', async () => {
     const parts = { checks: { maxOctets: 1000 } }
     const [a, b] = [world.start(AMS, { parts }), world.start(ORD, { parts })]
-    a.exchange.sayPart('checks', { list: 'x'.repeat(1000) })
+    a.replicator.publishPart('checks', { list: 'x'.repeat(1000) })
     await world.beats(3, a, b)
     expect(a.problems).toMatchObject([{ event: 'part_too_large', key: `${AMS}:checks` }])
     expect(isAlive(b, AMS)).toBe(true)

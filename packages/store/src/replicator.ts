@@ -1,18 +1,18 @@
 import type { KeyObject } from 'node:crypto'
 import { SILENCE_MS } from '@windrose/health'
-import { Seal } from './entry-signer.ts'
+import { EntrySigner } from './entry-signer.ts'
 import type { FleetKeys } from './fleet-keys.ts'
 import { OwnEntry } from './own-entry.ts'
-import { HeardEntries } from './peer-entries.ts'
-import type { Heard } from './peer-entry.ts'
+import { PeerEntries } from './peer-entries.ts'
+import type { PeerEntry } from './peer-entry.ts'
 import { printPublicKey } from './signing-key.ts'
 import type { Store } from './store.ts'
 import { type SessionContext, StoreSession } from './store-session.ts'
 import { type Later, laterByTimer, Throttle } from './throttle.ts'
-import { readWriterKey, type Writer, writerKey } from './writer.ts'
+import { type EntryWriter, readWriterKey, writerKey } from './writer.ts'
 
-export interface ExchangeOptions {
-  readonly self: Writer
+export interface ReplicatorOptions {
+  readonly self: EntryWriter
   readonly namespace: string
   readonly stores: readonly Store[]
   /** Milliseconds of LivedClock. */
@@ -27,9 +27,9 @@ export interface ExchangeOptions {
   /** If it returns keys, only entries signed with them count, and entries of other writers are not read. */
   readonly trust?: (() => FleetKeys | undefined) | undefined
   /** What `memory` returned before the restart. */
-  readonly remembered?: ExchangeMemory | undefined
+  readonly remembered?: ReplicatorMemory | undefined
   /** Called with the writers that have a new entry. */
-  readonly onHeard: (writers: readonly Heard[]) => void
+  readonly onReceived: (writers: readonly PeerEntry[]) => void
   /** Called at the start with the parts that an earlier process of this name has left in a store. */
   readonly onOwnPart?: ((part: string, body: unknown) => void) | undefined
   /** A lasting problem is reported once a minute. */
@@ -50,7 +50,7 @@ export interface StoreProblem {
 }
 
 /** State that survives a restart, as plain JSON. */
-export interface ExchangeMemory {
+export interface ReplicatorMemory {
   readonly start: number
   /**
    * Entries by key, in the format of the stores. After a restart they let an agent continue with its checks, and older entries
@@ -63,44 +63,44 @@ export interface ExchangeMemory {
  * Sends this process's data to all other processes and reads theirs, through every store that it can reach. A store needs no
  * setup, and one reachable store is enough.
  */
-export class Exchange {
-  readonly #options: ExchangeOptions
+export class Replicator {
+  readonly #options: ReplicatorOptions
   readonly #key: string
   readonly #own: OwnEntry
-  readonly #entries: HeardEntries
+  readonly #entries: PeerEntries
   readonly #sessions: readonly StoreSession[]
-  readonly #sayNow: Throttle
-  readonly #toldAt = new Map<string, number>()
+  readonly #publishNow: Throttle
+  readonly #reportedAt = new Map<string, number>()
   #turn = 0
 
-  constructor(options: ExchangeOptions) {
-    const { self, stores, clock, startedAt, remembered, parts, onHeard, later = laterByTimer } = options
+  constructor(options: ReplicatorOptions) {
+    const { self, stores, clock, startedAt, remembered, parts, onReceived, later = laterByTimer } = options
     const { onOwnPart = () => undefined } = options
     this.#options = options
     this.#key = writerKey(self)
     const isAgent = self.kind === 'agent'
-    const seal = new Seal(options)
-    this.#own = new OwnEntry(this.#key, startedAt, remembered?.start, seal)
-    this.#entries = new HeardEntries({
-      seal,
+    const signer = new EntrySigner(options)
+    this.#own = new OwnEntry(this.#key, startedAt, remembered?.start, signer)
+    this.#entries = new PeerEntries({
+      signer,
       recentMs: isAgent ? AGENT_RECENT_MS : SILENCE_MS,
       wants: (part) => Object.hasOwn(parts, part),
       onRefused: (key, problem) =>
-        this.#tell({ event: 'entry_refused', key, message: `${key} is ignored: ${problem}` }),
+        this.#report({ event: 'entry_refused', key, message: `${key} is ignored: ${problem}` }),
     })
     this.#entries.recall(remembered?.entries ?? {}, clock())
     const context: SessionContext = {
-      ...{ key: this.#key, isAgent, own: this.#own, entries: this.#entries, clock, later, onHeard, onOwnPart },
+      ...{ key: this.#key, isAgent, own: this.#own, entries: this.#entries, clock, later, onReceived, onOwnPart },
       maxOctets: (part) => this.#maxOctets(part),
       members: () => this.#members(),
       isMember: (key) => this.#isMember(key),
     }
     this.#sessions = stores.map((store) => new StoreSession(store, context))
-    this.#sayNow = new Throttle(() => this.#sayUrgently(), URGENT_MS, clock, later)
+    this.#publishNow = new Throttle(() => this.#publishUrgently(), URGENT_MS, clock, later)
   }
 
   /** All other writers, by key. */
-  get heard(): ReadonlyMap<string, Heard> {
+  get heard(): ReadonlyMap<string, PeerEntry> {
     return this.#entries.heard
   }
 
@@ -115,20 +115,24 @@ export class Exchange {
   }
 
   /** Sets the body of the next beats. `isUrgent`: writes it at once and notifies others. */
-  say(body: object, isUrgent = false): void {
-    this.#own.say(body)
-    if (isUrgent) this.#sayNow.ask()
+  publish(body: object, isUrgent = false): void {
+    this.#own.publish(body)
+    if (isUrgent) this.#publishNow.ask()
   }
 
   /** Sets a part: larger data that changes less often. Its name has lower-case letters only. */
-  sayPart(part: string, body: object, isUrgent = false): void {
+  publishPart(part: string, body: object, isUrgent = false): void {
     const text = JSON.stringify(body)
-    this.#own.sayPart(part, text)
-    if (isUrgent) this.#sayNow.ask()
+    this.#own.publishPart(part, text)
+    if (isUrgent) this.#publishNow.ask()
     const [octets, max] = [Buffer.byteLength(text) + ENVELOPE_OCTETS, this.#maxOctets(part)]
     if (octets <= max) return
     const key = `${this.#key}:${part}`
-    this.#tell({ event: 'part_too_large', key, message: `others ignore ${key}: ${octets} octets, the limit is ${max}` })
+    this.#report({
+      event: 'part_too_large',
+      key,
+      message: `others ignore ${key}: ${octets} octets, the limit is ${max}`,
+    })
   }
 
   /**
@@ -142,20 +146,20 @@ export class Exchange {
     await Promise.all(this.#sessions.map((session) => session.beat(turn)))
     if (!this.isDisplaced) return
     const message = `another process writes as ${this.#key}, so others ignore this one: give it another name`
-    this.#tell({ event: 'name_in_use', key: this.#key, message })
+    this.#report({ event: 'name_in_use', key: this.#key, message })
   }
 
   /** State to save for the next start. `parts` are the parts to include: an agent's `checks`. */
-  memory(parts: readonly string[] = []): ExchangeMemory {
+  memory(parts: readonly string[] = []): ReplicatorMemory {
     return { start: this.#options.startedAt, entries: this.#entries.save(parts) }
   }
 
   /** Writes `farewell` as the last body, then closes the stores. A store that hangs does not get it. */
   async stop(farewell?: object): Promise<void> {
     if (farewell !== undefined) {
-      this.#own.say(farewell)
+      this.#own.publish(farewell)
       const isTooLong = new Promise<void>((resolve) => (this.#options.later ?? laterByTimer)(resolve, FAREWELL_MS))
-      await Promise.race([Promise.all(this.#sessions.map((session) => session.say())), isTooLong])
+      await Promise.race([Promise.all(this.#sessions.map((session) => session.publish())), isTooLong])
     }
     await Promise.all(this.#options.stores.map((store) => store.close()))
   }
@@ -164,8 +168,8 @@ export class Exchange {
     return this.#options.parts[part]?.maxOctets ?? PART_OCTETS
   }
 
-  #sayUrgently(): void {
-    for (const session of this.#sessions) void session.say()
+  #publishUrgently(): void {
+    for (const session of this.#sessions) void session.publish()
   }
 
   /** Agents read servers only. */
@@ -183,7 +187,7 @@ export class Exchange {
   #tidy(): void {
     const { clock, sign, trust } = this.#options
     this.#entries.tidy(
-      this.#sessions.map(({ shelf }) => shelf),
+      this.#sessions.map(({ cache }) => cache),
       (key) => this.#isMember(key),
       clock(),
     )
@@ -191,16 +195,16 @@ export class Exchange {
     const isTrusted = own && trusted?.get(this.#key)?.some((key) => printPublicKey(key) === printPublicKey(own))
     if (trusted === undefined || isTrusted) return
     const message = `others ignore ${this.#key}: its signing key is not among the fleet's keys`
-    this.#tell({ event: 'own_key_not_trusted', key: this.#key, message })
+    this.#report({ event: 'own_key_not_trusted', key: this.#key, message })
   }
 
-  /** Reports each problem once a minute, and at most TOLD_MOST of them. */
-  #tell(problem: StoreProblem): void {
+  /** Reports each problem once a minute, and at most REPORTED_MAX of them. */
+  #report(problem: StoreProblem): void {
     const now = this.#options.clock()
-    for (const [what, at] of this.#toldAt) if (now - at >= TELL_MS) this.#toldAt.delete(what)
+    for (const [what, at] of this.#reportedAt) if (now - at >= REPORT_MS) this.#reportedAt.delete(what)
     const what = `${problem.event} ${problem.key}`
-    if (this.#toldAt.has(what) || this.#toldAt.size >= TOLD_MOST) return
-    this.#toldAt.set(what, now)
+    if (this.#reportedAt.has(what) || this.#reportedAt.size >= REPORTED_MAX) return
+    this.#reportedAt.set(what, now)
     this.#options.onProblem(problem)
   }
 }
@@ -214,5 +218,5 @@ const FAREWELL_MS = 500
 /** An agent reads each server only once in a while. */
 const AGENT_RECENT_MS = 300_000
 const MINUTE_TURNS = 30
-const TELL_MS = 60_000
-const TOLD_MOST = 20
+const REPORT_MS = 60_000
+const REPORTED_MAX = 20

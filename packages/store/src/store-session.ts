@@ -1,7 +1,7 @@
 import { BEAT_MS } from '@windrose/health'
 import { newOwnPlace, type OwnEntry } from './own-entry.ts'
-import type { HeardEntries, Shelf } from './peer-entries.ts'
-import type { Heard } from './peer-entry.ts'
+import type { PeerEntries, StoreCache } from './peer-entries.ts'
+import type { PeerEntry } from './peer-entry.ts'
 import { CONNECTING, type Store } from './store.ts'
 import { type Later, Throttle } from './throttle.ts'
 
@@ -12,7 +12,7 @@ export interface SessionContext {
   /** An agent reads little, and copies no entries between stores. */
   readonly isAgent: boolean
   readonly own: OwnEntry
-  readonly entries: HeardEntries
+  readonly entries: PeerEntries
   /** Milliseconds of LivedClock. */
   readonly clock: () => number
   readonly later: Later
@@ -22,7 +22,7 @@ export interface SessionContext {
   readonly members: () => readonly string[] | undefined
   /** Whether entries under this key are read. */
   readonly isMember: (key: string) => boolean
-  readonly onHeard: (writers: readonly Heard[]) => void
+  readonly onReceived: (writers: readonly PeerEntry[]) => void
   /** Called with the parts that a store has from an earlier process of this name. */
   readonly onOwnPart: (part: string, body: unknown) => void
 }
@@ -32,7 +32,7 @@ export class StoreSession {
   readonly #store: Store
   readonly #context: SessionContext
   /** What the store contained at the last read. */
-  readonly shelf: Shelf = new Map()
+  readonly cache: StoreCache = new Map()
   readonly #place = newOwnPlace()
   readonly #hinted = new Set<string>()
   readonly #lookAtHinted: Throttle
@@ -61,9 +61,9 @@ export class StoreSession {
       this.#newFor = isThere ? this.#newFor - 1 : NEW_TURNS
       if (!isThere) return
       parts = this.#readParts()
-      if (this.#place.written.life === 0) await this.#readOwnParts()
+      if (this.#place.written.incarnation === 0) await this.#readOwnParts()
       // Send a hint at the first write and once a minute, for processes that missed the first hint.
-      const isNews = this.#place.written.life === 0 || turn % LIST_TURNS === 0
+      const isNews = this.#place.written.incarnation === 0 || turn % LIST_TURNS === 0
       await Promise.all([own.claimName(clock()) && this.#write(isNews), isAgent || this.#carry()])
     } finally {
       this.#isBusy = false
@@ -80,8 +80,8 @@ export class StoreSession {
   }
 
   /** Writes now, and sends a hint. Does nothing before the first beat, which makes the first write. */
-  async say(): Promise<void> {
-    if (!this.#context.own.hasName || this.#place.written.life === 0) return
+  async publish(): Promise<void> {
+    if (!this.#context.own.hasName || this.#place.written.incarnation === 0) return
     await this.#write(true)
   }
 
@@ -94,19 +94,19 @@ export class StoreSession {
       return isAgent ? known.slice(turn % known.length).slice(0, 1) : known
     if (trusted !== undefined) return trusted
     const listed = await this.#store.list().catch(() => [])
-    return [...new Set([...known, ...listed.filter(isMember).slice(0, LISTED_MOST)])]
+    return [...new Set([...known, ...listed.filter(isMember).slice(0, LISTED_MAX)])]
   }
 
   /** Reads the entries of these writers. False if the store does not answer. */
   async #look(writers: readonly string[]): Promise<boolean> {
-    const { key, own, entries, clock, onHeard } = this.#context
+    const { key, own, entries, clock, onReceived } = this.#context
     const asked = this.#place.written
-    const most = Math.min(BEAT_OCTETS, Math.floor(ALL_OCTETS / (writers.length + 1)))
-    const values = await this.#store.read([key, ...writers], most).catch(() => undefined)
+    const max = Math.min(BEAT_OCTETS, Math.floor(ALL_OCTETS / (writers.length + 1)))
+    const values = await this.#store.read([key, ...writers], max).catch(() => undefined)
     if (values === undefined) return false
     own.look(this.#place, asked, values[0], clock())
-    const news = writers.flatMap((writer, i) => entries.take(this.shelf, writer, values[i + 1], clock()) ?? [])
-    if (news.length > 0) onHeard(news)
+    const news = writers.flatMap((writer, i) => entries.take(this.cache, writer, values[i + 1], clock()) ?? [])
+    if (news.length > 0) onReceived(news)
     return true
   }
 
@@ -136,7 +136,7 @@ export class StoreSession {
 
   async #carry(): Promise<void> {
     const { entries, clock } = this.#context
-    const lacking = entries.lacking(this.shelf, clock())
+    const lacking = entries.lacking(this.cache, clock())
     // If this fails, the next read finds out what is missing.
     if (lacking.entries.length > 0) await this.#store.write(lacking.entries).catch(() => undefined)
     for (const key of lacking.unknown) this.#store.hint(key)
@@ -150,7 +150,7 @@ export class StoreSession {
     try {
       // Parts that become due meanwhile are read too, but only for a limited number of rounds.
       for (let i = 0; i < PARTS_ROUNDS; i++) {
-        const due = entries.partsToRead(this.shelf, clock())
+        const due = entries.partsToRead(this.cache, clock())
         if (due.length === 0) break
         for (let j = 0; j < due.length; j += PARTS_AT_ONCE) {
           await Promise.all(due.slice(j, j + PARTS_AT_ONCE).map((part) => this.#readPart(...part)))
@@ -168,7 +168,7 @@ export class StoreSession {
    */
   #returnForParts(): void {
     const { entries, clock, later } = this.#context
-    const wait = entries.nextPartAt(this.shelf, clock()) - clock()
+    const wait = entries.nextPartAt(this.cache, clock()) - clock()
     if (this.#isReturning || wait > BEAT_MS / 2) return
     this.#isReturning = true
     later(
@@ -181,14 +181,14 @@ export class StoreSession {
   }
 
   async #readPart(writer: string, name: string): Promise<void> {
-    const { entries, clock, onHeard, maxOctets } = this.#context
+    const { entries, clock, onReceived, maxOctets } = this.#context
     const values = await this.#store.read([`${writer}:${name}`], maxOctets(name)).catch(() => [])
-    const heard = entries.takePart(this.shelf, writer, name, values[0], clock())
-    if (heard !== undefined) onHeard([heard])
+    const heard = entries.takePart(this.cache, writer, name, values[0], clock())
+    if (heard !== undefined) onReceived([heard])
   }
 
   #onHint(key: string): void {
-    if (this.#hinted.size >= HINTS_MOST || !this.#context.isMember(key)) return
+    if (this.#hinted.size >= HINTS_MAX || !this.#context.isMember(key)) return
     this.#hinted.add(key)
     this.#lookAtHinted.ask()
   }
@@ -203,10 +203,10 @@ export class StoreSession {
 /** A minute. In between, an agent reads one server at each beat. */
 const LIST_TURNS = 30
 const NEW_TURNS = 3
-const LISTED_MOST = 2000
+const LISTED_MAX = 2000
 /** The time between two reads that follow hints, and the number of writers in one read. */
 const HINT_MS = 50
-const HINTS_MOST = 100
+const HINTS_MAX = 100
 /** Maximum size of one beat, and of all beats in one read. */
 const BEAT_OCTETS = 256 * 1024
 const ALL_OCTETS = 64 * 1024 * 1024

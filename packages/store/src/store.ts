@@ -6,8 +6,8 @@ export interface Store {
   /** The URL without its password. */
   readonly label: string
   readonly link: StoreLink
-  /** Values in the order of the keys, each limited to `most` octets. */
-  read(keys: readonly string[], most: number): Promise<readonly ReadValue[]>
+  /** Values in the order of the keys, each limited to `max` octets. */
+  read(keys: readonly string[], max: number): Promise<readonly ReadValue[]>
   /** Writes all entries or none, in this order. An entry expires a day after its last write. */
   write(entries: readonly StoreEntry[]): Promise<void>
   /** The keys that exist. If there are very many, a call returns some of them, and the next call others. */

@@ -1,5 +1,5 @@
 /** A process that writes to the stores, only under its own name. */
-export interface Writer {
+export interface EntryWriter {
   readonly kind: 'server' | 'agent'
   /** The place that its checks speak for. */
   readonly vantage: string
@@ -7,14 +7,14 @@ export interface Writer {
 }
 
 /** `agent:eu-west/probe-1`: the key of its beats, after `windrose:{NAMESPACE}:`. */
-export function writerKey({ kind, vantage, name }: Writer): string {
+export function writerKey({ kind, vantage, name }: EntryWriter): string {
   return `${kind}:${vantage}/${name}`
 }
 
 /** Reads a writer key; undefined if the text is not one. */
-export function readWriterKey(key: string): Writer | undefined {
+export function readWriterKey(key: string): EntryWriter | undefined {
   const [, kind, vantage, name] = /^(server|agent):([^/:]+)\/([^/:]+)$/.exec(key) ?? []
-  return isName(vantage) && isName(name) ? { kind: kind as Writer['kind'], vantage, name } : undefined
+  return isName(vantage) && isName(name) ? { kind: kind as EntryWriter['kind'], vantage, name } : undefined
 }
 
 /** Allowed characters in names, vantages and namespaces: safe in a key, in a pattern of an ACL and in a URL. */

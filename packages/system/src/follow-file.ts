@@ -28,7 +28,7 @@ export function followFile<T extends object>(
   }
   const current = (): T => {
     const now = performance.now()
-    if (now - lookedAt < LOOK_MS) return known!
+    if (now - lookedAt < POLL_MS) return known!
     lookedAt = now
     try {
       look()
@@ -45,4 +45,4 @@ export function followFile<T extends object>(
   return current
 }
 
-const LOOK_MS = 1000
+const POLL_MS = 1000

@@ -136,6 +136,6 @@ const REFRESH_MAX_S = 86_400
 const RETRY_MAX_S = 3600
 const FIRST_RETRY_S = 5
 
-function bounded(seconds: number, most: number): number {
-  return Math.min(most, Math.max(1, seconds))
+function bounded(seconds: number, max: number): number {
+  return Math.min(max, Math.max(1, seconds))
 }

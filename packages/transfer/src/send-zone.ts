@@ -34,7 +34,7 @@ export interface TransferEvent {
 }
 
 /** The address of the client. */
-export interface Source {
+export interface ClientAddress {
   /** 4 or 16 octets. */
   readonly source: Uint8Array
   readonly family: 4 | 6
@@ -48,7 +48,7 @@ export interface Source {
  */
 export function sendZone(
   query: Uint8Array,
-  client: Source,
+  client: ClientAddress,
   { copies, keys, sign, now, onTransfer }: TransferOptions,
 ): Iterator<Uint8Array, undefined> | undefined {
   if (!asksForZone(query)) return undefined
@@ -75,7 +75,7 @@ export function sendZone(
 }
 
 /** Why this client does not get the zone; undefined if it does. */
-function refusalOf({ allow, key }: ZoneCopy, { source, family }: Source, opened: OpenedQuery | undefined) {
+function refusalOf({ allow, key }: ZoneCopy, { source, family }: ClientAddress, opened: OpenedQuery | undefined) {
   if (allow !== undefined && !isListed(allow, source, family)) return '"allow" does not list this address'
   if (opened === undefined) return key && 'the query is not signed'
   return opened.error === 0 ? undefined : printTsigError(opened.error)

@@ -10,7 +10,7 @@ import {
 } from '@windrose/snapshot'
 import { createSiteShares, type SiteShares, type Verdict, WHOLE } from '@windrose/steering'
 import type { PresentState, WhatIfRefusal } from './compare-states.ts'
-import { type AskedQuestion, DatabaseReaders, explainQuestion } from './explain.ts'
+import { type ClientQuestion, DatabaseReaders, explainQuestion } from './explain.ts'
 import { notKept } from './not-kept.ts'
 import { allUp, carryOver, underOverrides, withVerdicts } from './verdict-tables.ts'
 
@@ -31,7 +31,7 @@ export interface PastState {
 /** Explains an earlier answer, with the verdicts, overrides and configuration of then. */
 export async function explainPast(
   { present, verdicts, shares, files, notes }: PastState,
-  question: AskedQuestion,
+  question: ClientQuestion,
 ): Promise<ExplanationBody | WhatIfRefusal> {
   const { nowMs, aliases, compiled: now, overrides } = present
   const then = await compileThen(now, files, nowMs, aliases)

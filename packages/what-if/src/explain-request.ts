@@ -1,13 +1,13 @@
 import type { ExplainRequest, Read } from '@windrose/api'
 import type { Name } from '@windrose/dns'
-import type { AskedQuestion } from './explain.ts'
+import type { ClientQuestion } from './explain.ts'
 import type { AreaQuestion } from './explain-area/explain-area.ts'
 
 /** The question of a client, or of all clients of an area. `qname` is the requested name, or the default one. */
 export function questionOf(
   { type: qtype, client, resolver, classes = 10, code }: Read<typeof ExplainRequest>,
   qname: Name,
-): AskedQuestion | AreaQuestion {
+): ClientQuestion | AreaQuestion {
   if (code !== undefined) {
     const { prefix, isResolver } = code
     return isResolver ? { qname, qtype, resolver: prefix.address } : { qname, qtype, resolver, client: prefix }

@@ -32,7 +32,7 @@ import { BUCKETS, type ClientClass, type Decision, type Service } from '@windros
 import { classifiedAddress, explainAreas } from './explain-areas.ts'
 
 /** A question with its client and resolver. */
-export interface AskedQuestion {
+export interface ClientQuestion {
   readonly qname: Name
   readonly qtype: number
   /** The client subnet that the resolver would send. */
@@ -52,7 +52,7 @@ export interface ExplainedState {
  * client. Undefined if the question does not fit into a message. `nowMs` is the time of the answer in epoch milliseconds.
  */
 export function explainQuestion(
-  question: AskedQuestion,
+  question: ClientQuestion,
   state: ExplainedState,
   readers: DatabaseReaders,
   nowMs: number = Date.now(),
@@ -133,7 +133,7 @@ interface ExplainedWith extends Pick<Configuration, 'sites' | 'geo'> {
   readonly nowMs: number
 }
 
-function explainedName(name: ExplainedName, question: AskedQuestion, known: ExplainedWith): ExplainedNameBody {
+function explainedName(name: ExplainedName, question: ClientQuestion, known: ExplainedWith): ExplainedNameBody {
   const { owner, kind, zone, service, decision, hints } = name
   return {
     owner: printName(owner),
@@ -156,7 +156,7 @@ function explainedName(name: ExplainedName, question: AskedQuestion, known: Expl
 
 function explainedDecision(
   decided: ExplainedDecision,
-  question: AskedQuestion,
+  question: ClientQuestion,
   known: ExplainedWith,
 ): ExplainedDecisionBody {
   const { service, clientClass, classOf, scope, decision, variant, picked } = decided
@@ -174,7 +174,7 @@ function explainedDecision(
 
 function explainClass(
   { classOf, service }: { readonly classOf: ClientClass; readonly service: Service },
-  { client, resolver }: AskedQuestion,
+  { client, resolver }: ClientQuestion,
   { sites, geo, databases, nowMs }: ExplainedWith,
 ): Omit<NonNullable<ExplainedNameBody['clientClass']>, 'number'> {
   const tables = geo.mapSpecs[service.clientMap]?.areas ?? []
@@ -218,11 +218,11 @@ function printPick({ client, bucket, variant }: ClientPick, { variants }: Decisi
 }
 
 function printDecision(decision: Decision): DecisionBody {
-  const { variants, pick, ground, ttl, dependsOnClient, validUntil, trace, leftOut } = decision
+  const { variants, pick, basis, ttl, dependsOnClient, validUntil, trace, leftOut } = decision
   return {
     variants: variants.map(({ share, endpoints }) => ({ share, endpoints: endpoints.map(({ id }) => id) })),
     pick,
-    ground,
+    ground: basis,
     ttl,
     dependsOnClient,
     validUntil: Number.isFinite(validUntil) ? new Date(validUntil).toISOString() : null,

@@ -10,7 +10,7 @@ import type {
 import { ConfigurationRefused, StartRefused } from '@windrose/snapshot'
 import { CLOCK } from './clock.ts'
 import type { WhatIfRefusal } from './compare-states.ts'
-import type { MovedClients } from './simulate/simulate-database.ts'
+import type { MovedShare } from './simulate/simulate-database.ts'
 
 /**
  * Simulates changes on a configuration without a running server, with every endpoint up. Throws a ConfigurationRefused, or a
@@ -47,7 +47,7 @@ export async function explainFromFile(
  * Computes how many clients of each service would move to another site if a geo database replaced the present ones, with every
  * endpoint up. Throws like `simulateFromFile`.
  */
-export async function simulateDatabase(file: string, databases: readonly string[]): Promise<readonly MovedClients[]> {
+export async function simulateDatabase(file: string, databases: readonly string[]): Promise<readonly MovedShare[]> {
   const { runDatabaseSimulation } = await import('./simulate/simulate-database.ts')
   return orThrow(await runDatabaseSimulation(file, databases, CLOCK))
 }

@@ -1,5 +1,5 @@
 export type { RecentByService, WhatIfRefusal } from './compare-states.ts'
-export { type AskedQuestion, DatabaseReaders, explainQuestion } from './explain.ts'
+export { type ClientQuestion, DatabaseReaders, explainQuestion } from './explain.ts'
 export type { PastState } from './explain-past.ts'
 export { questionOf } from './explain-request.ts'
 export { explainFromFile, replayFromFile, simulateDatabase, simulateFromFile } from './from-file.ts'

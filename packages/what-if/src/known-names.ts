@@ -1,9 +1,9 @@
 import type { Configuration } from '@windrose/config'
-import type { KnownNames } from '@windrose/health'
+import type { OverridableNames } from '@windrose/health'
 import type { Service } from '@windrose/steering'
 
 /** The names of a configuration that override targets can refer to. */
-export function knownNames({ sites, services, endpoints }: Configuration): KnownNames {
+export function knownNames({ sites, services, endpoints }: Configuration): OverridableNames {
   return {
     sites: sites.map(({ name }) => name),
     services: services.map(({ name }) => name),

@@ -22,7 +22,7 @@ interface BadLine {
   readonly reason: string
 }
 
-export interface QueryLog {
+export interface RecordedQueries {
   readonly queries: readonly RecordedQuery[]
   readonly bad: readonly BadLine[]
 }
@@ -32,7 +32,7 @@ export interface QueryLog {
  * words `NAME [TYPE [CLIENT [RESOLVER]]]`. Empty lines and those that begin with # are skipped. An invalid line does not affect
  * the others. Other keys of an object are ignored, because logs contain more.
  */
-export function readQueryLog(text: string): QueryLog {
+export function readQueryLog(text: string): RecordedQueries {
   const reader = new LineReader()
   const queries: RecordedQuery[] = []
   const bad: BadLine[] = []

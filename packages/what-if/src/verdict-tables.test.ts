@@ -6,12 +6,12 @@ import {
   type CheckedEndpoints,
   carryOver,
   forcedAmong,
-  type Judged,
   underOverrides,
+  type VerdictTable,
 } from './verdict-tables.ts'
 
 /** Endpoints by id, in the order of the table; the vantages have views. */
-function judged(ids: readonly string[], vantages: readonly string[] = []): Judged {
+function judged(ids: readonly string[], vantages: readonly string[] = []): VerdictTable {
   return {
     services: [],
     sites: [],
@@ -20,7 +20,7 @@ function judged(ids: readonly string[], vantages: readonly string[] = []): Judge
       vantages: vantages.map((name) => ({ name })),
       views: vantages.length > 0 ? 'on' : 'off',
     },
-  } as unknown as Judged
+  } as unknown as VerdictTable
 }
 
 const FRA = 'web/fra/192.0.2.1'

@@ -4,18 +4,18 @@ import { matchesOverride, type Override, type OverrideTarget, rankOverrides } fr
 import { cellStability, FORCED, type HealthTable, healthCell, STABILITY_MAX, Verdict } from '@windrose/steering'
 
 /** The parts of a configuration that tables of verdicts depend on. */
-export type Judged = Pick<Configuration, 'endpoints' | 'services' | 'sites' | 'health'>
+export type VerdictTable = Pick<Configuration, 'endpoints' | 'services' | 'sites' | 'health'>
 
 /** The endpoints of a configuration with the verdicts of their checks, without overrides. */
 export interface CheckedEndpoints {
-  readonly configuration: Judged
+  readonly configuration: VerdictTable
   readonly health: HealthTable
 }
 
 const UP: number = healthCell(Verdict.up, 0, STABILITY_MAX)
 
 /** All endpoints are up. */
-export function allUp(configuration: Judged): CheckedEndpoints {
+export function allUp(configuration: VerdictTable): CheckedEndpoints {
   const { health } = createTable(configuration)
   health.cells.fill(UP)
   return { configuration, health }
@@ -27,7 +27,7 @@ export function allUp(configuration: Judged): CheckedEndpoints {
  */
 export function carryOver(
   from: CheckedEndpoints,
-  configuration: Judged,
+  configuration: VerdictTable,
 ): CheckedEndpoints & { readonly unknown: readonly string[] } {
   const { health } = allUp(configuration)
   const rows = new Map(from.configuration.endpoints.map(({ endpoint }) => [endpoint.id, endpoint.index]))
@@ -50,7 +50,7 @@ export function carryOver(
 }
 
 /** For each view of `to`, the view of `from` with the same vantage; 0 (the global one) for new views. */
-function viewRows(from: Judged, to: Judged): readonly number[] {
+function viewRows(from: VerdictTable, to: VerdictTable): readonly number[] {
   const known = viewsOf(from.health)
   return [0, ...viewsOf(to.health).map((vantage) => known.indexOf(vantage) + 1)]
 }
@@ -98,14 +98,22 @@ export function underOverrides(
 }
 
 /** Ids of the endpoints that targets match, but whose state an override forces anyway. */
-export function forcedAmong({ endpoints }: Judged, health: HealthTable, targets: readonly OverrideTarget[]): string[] {
+export function forcedAmong(
+  { endpoints }: VerdictTable,
+  health: HealthTable,
+  targets: readonly OverrideTarget[],
+): string[] {
   return endpoints.flatMap(({ endpoint }) => {
     const isForced = (health.cells[endpoint.index]! & FORCED) !== 0
     return isForced && targets.some((target) => matchesOverride(target, endpoint.id)) ? endpoint.id : []
   })
 }
 
-function mapCells({ endpoints }: Judged, health: HealthTable, map: (cell: number, id: string) => number): HealthTable {
+function mapCells(
+  { endpoints }: VerdictTable,
+  health: HealthTable,
+  map: (cell: number, id: string) => number,
+): HealthTable {
   const cells = health.cells.slice()
   for (const { endpoint } of endpoints) {
     for (let at = endpoint.index; at < cells.length; at += health.endpoints) cells[at] = map(cells[at]!, endpoint.id)

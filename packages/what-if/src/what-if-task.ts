@@ -9,7 +9,7 @@ import type {
 } from '@windrose/api'
 import type { ConfigurationFiles } from '@windrose/snapshot'
 import type { PresentState, WhatIfRefusal } from './compare-states.ts'
-import type { AskedQuestion } from './explain.ts'
+import type { ClientQuestion } from './explain.ts'
 import type { AreaQuestion } from './explain-area/explain-area.ts'
 import type { PastState } from './explain-past.ts'
 import type { CountedClients } from './simulate/run-clients.ts'
@@ -20,7 +20,7 @@ export type WhatIfTask =
   | ClientsTask
   | ({ readonly kind: 'replay'; readonly present: PresentState; readonly request: ReplayRequest } & Candidate)
   | { readonly kind: 'explain'; readonly present: PresentState; readonly question: AreaQuestion }
-  | { readonly kind: 'past'; readonly past: PastState; readonly question: AskedQuestion }
+  | { readonly kind: 'past'; readonly past: PastState; readonly question: ClientQuestion }
 
 interface Candidate {
   /** Replaces the path in the request. */

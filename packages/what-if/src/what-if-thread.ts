@@ -27,8 +27,8 @@ export class WhatIfThread implements WhatIfRunner {
   }
 
   async run<Task extends WhatIfTask>(task: Task): Promise<WhatIfResult<Task>> {
-    if (this.#asked === MOST_ASKED) {
-      return { unavailable: `${MOST_ASKED} simulations, replays or area explanations are waiting: try again later` }
+    if (this.#asked === ASKED_MAX) {
+      return { unavailable: `${ASKED_MAX} simulations, replays or area explanations are waiting: try again later` }
     }
     this.#asked++
     const answer = this.#last.then(() => this.#answer(task))
@@ -103,7 +103,7 @@ export class WhatIfThread implements WhatIfRunner {
 const IDLE_MS = 2000
 
 /** Each waiting task holds a copy of the served state. */
-const MOST_ASKED = 8
+const ASKED_MAX = 8
 
 interface WhatIfLimits {
   readonly seconds: number

@@ -23,13 +23,13 @@ export function composeQuestion(check: DnsCheck, id: number): Buffer {
 }
 
 /** The result of comparing a message with the check. */
-type DnsJudgement =
+type DnsResult =
   | { readonly kind: 'good'; readonly rcode: string }
   | { readonly kind: 'bad'; readonly reason: string }
   /** A response to another query. */
   | { readonly kind: 'unrelated' }
 
-export function judgeResponse(octets: Buffer, check: DnsCheck, id: number): DnsJudgement {
+export function checkResponse(octets: Buffer, check: DnsCheck, id: number): DnsResult {
   const response = parseMessage(octets)
   if ('malformed' in response) return { kind: 'bad', reason: 'not a DNS response' }
   if (response.id !== id) return { kind: 'unrelated' }

@@ -7,7 +7,7 @@ import dns2 from 'dns2'
 import fc from 'fast-check'
 import { createAuthority } from '../testing/certificates.ts'
 import { expectFailure, runProbe, useServers } from '../testing/served.ts'
-import { composeQuestion, judgeResponse } from './dns-question.ts'
+import { checkResponse, composeQuestion } from './dns-question.ts'
 
 const { Packet } = dns2
 const { listen, serve, untilNoSockets } = useServers()
@@ -242,7 +242,7 @@ describe('DNS responses', () => {
 
   test('a response to another question is refused', () => {
     const other = answer(composeQuestion({ ...check, qname: 'example.org', qtype: 'TXT' }, 5))
-    expect(judgeResponse(other, check, 5)).toEqual({ kind: 'bad', reason: 'the response is to another question' })
+    expect(checkResponse(other, check, 5)).toEqual({ kind: 'bad', reason: 'the response is to another question' })
   })
 
   test('a response of any octets is parsed without throwing', () => {
@@ -254,7 +254,7 @@ describe('DNS responses', () => {
         (length, changes) => {
           const octets = Buffer.from(good)
           for (const [at, octet] of changes) octets[at] = octet
-          expect(['good', 'bad', 'unrelated']).toContain(judgeResponse(octets.subarray(0, length), check, 5).kind)
+          expect(['good', 'bad', 'unrelated']).toContain(checkResponse(octets.subarray(0, length), check, 5).kind)
         },
       ),
     )

@@ -4,7 +4,7 @@ import { exchangeUdp, FrameReader, frameMessage, type NoResponse } from '@windro
 import type { DnsCheck } from '@windrose/health'
 import type { Attempt } from './attempt.ts'
 import { hasUsableSource, openConnection, succeedWith } from './connection.ts'
-import { composeQuestion, judgeResponse } from './dns-question.ts'
+import { checkResponse, composeQuestion } from './dns-question.ts'
 import { endWithError } from './error-reason.ts'
 import type { Probing } from './probing.ts'
 import { type Connection, wishTls } from './tls/connection.ts'
@@ -19,7 +19,7 @@ export function probeDns(probing: Probing, check: DnsCheck): void {
     openConnection(probing, check, { tls }, (connection) => {
       const { socket } = connection
       probing.attempt.waitingFor = 'no answer'
-      readMessages(probing.attempt, socket, (response) => judge(probing.attempt, response, check, id, connection))
+      readMessages(probing.attempt, socket, (response) => checkReply(probing.attempt, response, check, id, connection))
       socket.write(frameMessage(question))
     })
   }
@@ -36,7 +36,7 @@ function askOverUdp(probing: Probing, check: DnsCheck, question: Buffer, id: num
     {
       compose: () => question,
       // The attempt ends the exchange, with its result or at its deadline.
-      read: (response) => void judge(attempt, response, check, id),
+      read: (response) => void checkReply(attempt, response, check, id),
       waitsMs: [attempt.timeoutMs],
       from: check.sourceAddress,
       signal: ended.signal,
@@ -44,16 +44,16 @@ function askOverUdp(probing: Probing, check: DnsCheck, question: Buffer, id: num
   ).catch(({ cause }: NoResponse) => cause && endWithError(attempt, cause))
 }
 
-function judge(
+function checkReply(
   attempt: Attempt,
   response: Buffer,
   check: DnsCheck,
   id: number,
   connection: Pick<Connection, 'concern'> = NO_CONNECTION,
 ): void {
-  const judgement = judgeResponse(response, check, id)
-  if (judgement.kind === 'good') succeedWith(attempt, judgement.rcode, connection)
-  else if (judgement.kind === 'bad') attempt.fail(judgement.reason)
+  const result = checkResponse(response, check, id)
+  if (result.kind === 'good') succeedWith(attempt, result.rcode, connection)
+  else if (result.kind === 'bad') attempt.fail(result.reason)
 }
 
 const NO_CONNECTION: Pick<Connection, 'concern'> = { concern: undefined }

@@ -37,12 +37,12 @@ function requestTls(attempt: Attempt, socket: Socket, onGranted: () => void): vo
 
 function startUp({ attempt }: Probing, connection: Connection, check: PostgresCheck): void {
   attempt.waitingFor = 'no answer'
-  readStream(attempt, connection.socket, (received) => judge(attempt, connection, parsePostgresAnswer(received)))
+  readStream(attempt, connection.socket, (received) => checkReply(attempt, connection, parsePostgresAnswer(received)))
   const { user, database } = check
   connection.socket.write(composeStartup({ user, ...(database === undefined ? {} : { database }) }))
 }
 
-function judge(attempt: Attempt, connection: Connection, answer: PostgresAnswer): void {
+function checkReply(attempt: Attempt, connection: Connection, answer: PostgresAnswer): void {
   if (answer.kind === 'authentication') succeedWith(attempt, 'accepts connections', connection)
   else if (answer.kind === 'foreign') attempt.fail(NOT_POSTGRES)
   else if (answer.kind === 'error') {

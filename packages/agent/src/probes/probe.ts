@@ -28,7 +28,7 @@ export async function probe(
   begin(attempt, target, check, surroundings).catch((error: Error) =>
     attempt.giveUp(`the probe cannot be made: ${error.message}`),
   )
-  return judgeDuration(await attempt.result, check)
+  return checkDuration(await attempt.result, check)
 }
 
 async function begin(
@@ -99,7 +99,7 @@ async function ask(probing: Probing, check: ProbedCheck): Promise<void> {
   }
 }
 
-function judgeDuration(result: ProbeResult, { slowerThanMs }: ProbedCheck): ProbeResult {
+function checkDuration(result: ProbeResult, { slowerThanMs }: ProbedCheck): ProbeResult {
   if (result.outcome !== 'success' || slowerThanMs === undefined || result.durationMs <= slowerThanMs) return result
   return { ...result, degraded: true, reason: `${result.reason}; slower than ${slowerThanMs} ms` }
 }

@@ -13,7 +13,9 @@ export function probeRedis(probing: Probing, check: RedisCheck): void {
   const tls = check.tls === undefined ? undefined : wishTls(check.tls, undefined, probing)
   openConnection(probing, check, { tls }, (connection) => {
     attempt.waitingFor = 'no answer'
-    readStream(attempt, connection.socket, (received) => judge(attempt, connection, questions, parseReplies(received)))
+    readStream(attempt, connection.socket, (received) =>
+      checkReply(attempt, connection, questions, parseReplies(received)),
+    )
     connection.socket.write(Buffer.concat(questions.map(({ command }) => command)))
   })
 }
@@ -44,7 +46,7 @@ function questionsOf({ surroundings }: Probing, check: RedisCheck): readonly Que
   return [{ command: login, objection: wantStatus('OK') }, ...questions]
 }
 
-function judge(
+function checkReply(
   attempt: Attempt,
   connection: Connection,
   questions: readonly Question[],

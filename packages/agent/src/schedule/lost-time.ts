@@ -10,14 +10,14 @@ export class LostTime {
     this.#timer = setInterval(() => {
       this.#lostMs = this.ms
       this.#lookedAt = performance.now()
-    }, LOOK_MS).unref()
+    }, POLL_MS).unref()
   }
 
   /** Milliseconds since the start. */
   get ms(): number {
-    const lateMs = Math.max(0, performance.now() - this.#lookedAt - LOOK_MS)
+    const lateMs = Math.max(0, performance.now() - this.#lookedAt - POLL_MS)
     // A pause may have begun right after the last look.
-    return this.#lostMs + lateMs + (lateMs > LOOK_MS ? LOOK_MS - LEAST_RUN_MS : 0)
+    return this.#lostMs + lateMs + (lateMs > POLL_MS ? POLL_MS - MIN_RUN_MS : 0)
   }
 
   stop(): void {
@@ -25,6 +25,6 @@ export class LostTime {
   }
 }
 
-const LOOK_MS = 100
+const POLL_MS = 100
 /** Each look counts as this much running at least, so that timeouts end however little the process runs. */
-const LEAST_RUN_MS = 20
+const MIN_RUN_MS = 20

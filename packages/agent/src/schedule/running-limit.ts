@@ -6,18 +6,18 @@
  * it had some.
  */
 export class RunningLimit {
-  readonly #most: number
+  readonly #max: number
   readonly #onMore: () => void
   readonly #timer: NodeJS.Timeout
   #value: number
   #seen = performance.eventLoopUtilization()
 
   /** Begins with few, because the first probes of all targets start at once. `onMore` is called when more may run. */
-  constructor(most: number, onMore: () => void) {
-    this.#most = most
+  constructor(max: number, onMore: () => void) {
+    this.#max = max
     this.#onMore = onMore
-    this.#value = Math.min(most, WHILE_BUSY)
-    this.#timer = setInterval(() => this.#look(), LOOK_MS).unref()
+    this.#value = Math.min(max, WHILE_BUSY)
+    this.#timer = setInterval(() => this.#look(), POLL_MS).unref()
   }
 
   get value(): number {
@@ -29,7 +29,7 @@ export class RunningLimit {
     this.#seen = performance.eventLoopUtilization()
     const { utilization } = performance.eventLoopUtilization(this.#seen, before)
     const last = this.#value
-    this.#value = Math.min(this.#most, utilization > BUSY ? WHILE_BUSY : last * 2)
+    this.#value = Math.min(this.#max, utilization > BUSY ? WHILE_BUSY : last * 2)
     if (this.#value > last) this.#onMore()
   }
 
@@ -38,7 +38,7 @@ export class RunningLimit {
   }
 }
 
-const LOOK_MS = 100
+const POLL_MS = 100
 /** Share of the time in which the thread worked or waited for a processor. */
 const BUSY = 0.95
 /** A slow handshake takes 5 ms of the thread's time: so many take half a second. */

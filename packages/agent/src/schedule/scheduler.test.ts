@@ -154,14 +154,14 @@ describe('the scheduler', () => {
   })
 
   test('keeps its limit of running probes, and still starts every first probe soon', async () => {
-    let most = 0
+    let max = 0
     const { scheduler, starts } = start(100, { maxRunning: 2 })
     scheduler.setTargets(targetsOf(20))
     for (let step = 0; step < 300; step++) {
       await jest.advanceTimersByTimeAsync(10)
-      most = Math.max(most, scheduler.stats.running)
+      max = Math.max(max, scheduler.stats.running)
     }
-    expect(most).toBe(2)
+    expect(max).toBe(2)
     expect(starts.size).toBe(20)
     expect(scheduler.stats.skipped.too_many_running).toBeGreaterThan(0)
   })
@@ -283,17 +283,17 @@ describe('the scheduler', () => {
     })
 
     test('never runs two probes of a target at once, even if one takes longer than the fast interval', async () => {
-      let most = 0
+      let max = 0
       const { scheduler, starts } = start(1500, {
         isInTransition: () => {
-          most = Math.max(most, scheduler.stats.running)
+          max = Math.max(max, scheduler.stats.running)
           return true
         },
       })
       const [target] = targetsOf(1, fast)
       scheduler.setTargets([target!])
       await jest.advanceTimersByTimeAsync(INTERVAL_MS)
-      expect(most).toBe(0)
+      expect(max).toBe(0)
       for (const gap of gapsOf(startsOf(starts, target))) expect(gap).toBeGreaterThanOrEqual(1500)
       expect(scheduler.stats.skipped.still_running).toBe(0)
     })
@@ -336,7 +336,7 @@ describe('the scheduler', () => {
     }
 
     test('runs no more probes of a check at once than allowed, whatever else is running', async () => {
-      const most = { small: 0, large: 0 }
+      const max = { small: 0, large: 0 }
       const { scheduler } = start(300)
       const small = targetsOf(40, { name: 'small', maxConcurrent: 3 })
       const large = targetsOf(40, { name: 'large', port: 81 } as Partial<Check>)
@@ -344,10 +344,10 @@ describe('the scheduler', () => {
       for (let step = 0; step < 400; step++) {
         await jest.advanceTimersByTimeAsync(50)
         for (const { name, running } of scheduler.stats.checks)
-          most[name as 'small'] = Math.max(most[name as 'small'], running)
+          max[name as 'small'] = Math.max(max[name as 'small'], running)
       }
-      expect(most.small).toBe(3)
-      expect(most.large).toBeGreaterThan(10)
+      expect(max.small).toBe(3)
+      expect(max.large).toBeGreaterThan(10)
       const [ofSmall, ofLarge] = scheduler.stats.checks
       expect(ofSmall?.skipped.max_concurrent).toBeGreaterThan(0)
       expect(ofLarge?.skipped).toEqual({ still_running: 0, too_many_running: 0, max_concurrent: 0, max_rate: 0 })

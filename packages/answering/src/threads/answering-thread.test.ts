@@ -8,7 +8,7 @@ import { linkZones } from '@windrose/zone'
 import { AnsweringThread } from './answering-thread.ts'
 import { watchHeartbeats } from './watch-heartbeats.ts'
 
-const guard = { gains: createGains(1), cookieSecret: new Uint8Array(16) }
+const protection = { gains: createGains(1), cookieSecret: new Uint8Array(16) }
 const SNAPSHOT = { services: [], zones: linkZones([]), shares: createSiteShares(0) } as unknown as Snapshot
 
 describe('answering threads', () => {
@@ -22,7 +22,7 @@ describe('answering threads', () => {
       name: 'test',
       file: pathToFileURL(file),
       own: {},
-      guard,
+      protection,
       events: { died, told: () => undefined },
     })
   }

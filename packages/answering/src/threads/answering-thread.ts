@@ -1,5 +1,5 @@
 import { MessageChannel, type MessagePort, Worker } from 'node:worker_threads'
-import { COUNTER_CELLS, type GuardMemory, type Snapshot } from '@windrose/nameserver'
+import { COUNTER_CELLS, type ProtectionMemory, type Snapshot } from '@windrose/nameserver'
 import { keptFile } from '@windrose/system'
 import type { TransferEvent } from '@windrose/transfer'
 import { RING_OCTETS } from '../query-log/query-ring.ts'
@@ -32,7 +32,7 @@ export class AnsweringThread {
   readonly #samples = new ThreadSamples()
   readonly #file: URL
   readonly #own: object
-  readonly #guard: GuardMemory
+  readonly #protection: ProtectionMemory
   readonly #events: ThreadEvents
   #worker: Worker | undefined
   #port: MessagePort | undefined
@@ -41,11 +41,11 @@ export class AnsweringThread {
   #lastWord = ''
 
   /** `own` is the start data of this kind of thread, besides the common ThreadData. */
-  constructor(parts: { name: string; file: URL; own: object; guard: GuardMemory; events: ThreadEvents }) {
+  constructor(parts: { name: string; file: URL; own: object; protection: ProtectionMemory; events: ThreadEvents }) {
     this.name = parts.name
     this.#file = parts.file
     this.#own = parts.own
-    this.#guard = parts.guard
+    this.#protection = parts.protection
     this.#events = parts.events
   }
 
@@ -78,7 +78,7 @@ export class AnsweringThread {
     this.cells[WorkerCell.takenVersion] = version
     const { name, cells, counters, queries } = this
     const counting = { ...this.#follow(snapshot, version), samples: this.#samples.memory }
-    const shared = { cells, counters, guard: this.#guard, queries, ...counting }
+    const shared = { cells, counters, protection: this.#protection, queries, ...counting }
     const data: ThreadData = { ...this.#own, ...shared, name, snapshot, port: port2 }
     worker.postMessage(data, [port2])
     return new Promise((resolve, reject) => {

@@ -17,9 +17,9 @@ import type { ListeningThreadData } from './thread-data.ts'
 
 /** Entry point of the UDP thread on node:dgram, for systems without recvmmsg. */
 const data = await receiveOrder<ListeningThreadData>()
-const { counters, guard } = data
+const { counters, protection } = data
 const runtime = new Runtime(
-  { random: createRandom(), counters, guard, sign, checkTsig },
+  { random: createRandom(), counters, protection, sign, checkTsig },
   data.snapshot,
   data.load,
   data.questions,

@@ -35,8 +35,8 @@ const libc = await loadLibc()
 if ('problem' in libc) throw new Error(libc.problem)
 
 nameThread(libc, data.name)
-const { counters, guard, snapshot } = data
-const ambient: Ambient = { random: createRandom(), counters, guard, sign, checkTsig }
+const { counters, protection, snapshot } = data
+const ambient: Ambient = { random: createRandom(), counters, protection, sign, checkTsig }
 const runtime = new Runtime(ambient, snapshot, data.load, data.questions)
 const arena = new Arena(data.arena, data.room, libc.addressOf)
 const intake = new SnapshotIntake(runtime, port, cells)
@@ -61,9 +61,9 @@ const readAhead = (batch: PacketBatch): void => prefetch(batch, used)
 const loop = new MmsgLoop({ libc, arena, sockets, prefetch: readAhead, answer, answerAndLog, cells, takeNews, goesOn })
 if (data.warmUp) {
   // Neither counted nor limited.
-  const apart = { counters: new Float64Array(COUNTER_CELLS), guard: { ...guard, gains: createGains(0) } }
+  const apart = { counters: new Float64Array(COUNTER_CELLS), protection: { ...protection, gains: createGains(0) } }
   used = new Runtime({ ...ambient, ...apart }, snapshot)
-  loop.warmUp(() => used.guard!.setTime(Date.now()))
+  loop.warmUp(() => used.protection!.setTime(Date.now()))
   used = runtime
 }
 preferThread()

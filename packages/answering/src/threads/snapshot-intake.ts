@@ -20,7 +20,7 @@ export class SnapshotIntake {
 
   /** Reads the port only if the shared version number says that a snapshot is waiting. Otherwise this costs a single load. */
   keepUp(): void {
-    this.#runtime.guard?.setTime(Date.now())
+    this.#runtime.protection?.setTime(Date.now())
     const cells = this.#cells
     if (Atomics.load(cells, WorkerCell.snapshotVersion) === cells[WorkerCell.takenVersion]) return
     const messages: (SnapshotMessage | undefined)[] = []

@@ -21,8 +21,8 @@ import type { ListeningThreadData } from './thread-data.ts'
 
 /** Entry point of the TCP thread, which serves the connections of all listen addresses. */
 const data = await receiveOrder<ListeningThreadData>()
-const { counters, guard } = data
-const ambient = { random: createRandom(), counters, guard, sign, checkTsig }
+const { counters, protection } = data
+const ambient = { random: createRandom(), counters, protection, sign, checkTsig }
 const runtime = new Runtime(ambient, data.snapshot, data.load, data.questions)
 const recorder = new QueryRecorder(runtime, data.cells, new QueryRing(data.queries))
 const intake = new SnapshotIntake(runtime, data.port, data.cells)

@@ -1,5 +1,5 @@
 import type { MessagePort } from 'node:worker_threads'
-import type { GuardMemory, Snapshot } from '@windrose/nameserver'
+import type { ProtectionMemory, Snapshot } from '@windrose/nameserver'
 import type { UdpSocket } from '../transport/udp-socket.ts'
 import type { SnapshotChanges } from './snapshot-changes.ts'
 
@@ -27,7 +27,7 @@ export interface ThreadData {
   readonly load: Float64Array
   /** Cells that count queries by service and zone of the snapshot, read by the main thread. */
   readonly questions: Float64Array
-  readonly guard: GuardMemory
+  readonly protection: ProtectionMemory
   /** RING_OCTETS for queries to be logged. */
   readonly queries: SharedArrayBuffer
   /** SAMPLE_RING_OCTETS for queries that are drawn for the statistics. */

@@ -1,5 +1,5 @@
 import { randomBytes, randomInt } from 'node:crypto'
-import { createGains, type GuardMemory, type Snapshot } from '@windrose/nameserver'
+import { createGains, type ProtectionMemory, type Snapshot } from '@windrose/nameserver'
 import type { AnsweringEvent } from '../answering-event.ts'
 import { AnsweringThread, type ThreadEvents } from './answering-thread.ts'
 import { type HeldMemory, heldBatch } from './held-batch.ts'
@@ -11,7 +11,7 @@ export class ThreadSupervisor {
   readonly snapshots: SnapshotPublisher
   readonly #threads: AnsweringThread[] = []
   readonly #onEvent: (event: AnsweringEvent) => void
-  readonly #guard: GuardMemory = { gains: createGains(randomInt(2 ** 32)), cookieSecret: randomBytes(16) }
+  readonly #protection: ProtectionMemory = { gains: createGains(randomInt(2 ** 32)), cookieSecret: randomBytes(16) }
   #stopWatching: (() => void) | undefined
   #stopping = false
 
@@ -58,7 +58,7 @@ export class ThreadSupervisor {
     }
     const told: ThreadEvents['told'] = (event) => this.#onEvent({ ...event, thread: name })
     const events = { died, told }
-    const thread = new AnsweringThread({ name, file: parts.file, own: parts.own, guard: this.#guard, events })
+    const thread = new AnsweringThread({ name, file: parts.file, own: parts.own, protection: this.#protection, events })
     this.#threads.push(thread)
     return thread
   }

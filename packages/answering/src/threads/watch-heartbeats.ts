@@ -17,13 +17,13 @@ export function watchHeartbeats(threads: readonly AnsweringThread[]): () => void
       seen.set(thread, { beat, looks })
       if (looks < LOOKS) continue
       seen.delete(thread)
-      thread.abandon(`did not respond for ${(LOOKS * LOOK_MS) / 1000} s`)
+      thread.abandon(`did not respond for ${(LOOKS * POLL_MS) / 1000} s`)
     }
-  }, LOOK_MS)
+  }, POLL_MS)
   timer.unref()
   return () => clearInterval(timer)
 }
 
 /** Heartbeats change every 100 ms, even if there are no queries. */
-const LOOK_MS = 150
+const POLL_MS = 150
 const LOOKS = 10

@@ -40,14 +40,14 @@ const SIDES: number = HEADERS + BATCH * MMSGHDR_OCTETS
 const SCRATCH: number = SIDES + BATCH * SIDE_OCTETS
 const PACKETS: number = SCRATCH + 4096
 /** Enough for an Ethernet frame. */
-const PACKET_LEAST = 1536
+const PACKET_MIN = 1536
 
 /**
  * Octets to reserve for each packet if the server accepts and sends up to `payload` octets (EDNS). The kernel truncates longer
  * queries, and they are answered as malformed.
  */
 export function packetRoom(payload: number): number {
-  return Math.max(PACKET_LEAST, (payload + 127) & ~127)
+  return Math.max(PACKET_MIN, (payload + 127) & ~127)
 }
 
 /**

@@ -7,7 +7,7 @@ export class ClientNetworks<Member extends { readonly source: Uint8Array }> {
   readonly #networks = new Map<string, Set<Member>>()
   /** Networks by number of members. Networks and members are ordered by idle time, longest first. */
   readonly #bySize: Set<Set<Member>>[] = []
-  #most = 0
+  #max = 0
 
   add(member: Member): void {
     const key = networkOf(member.source)
@@ -36,7 +36,7 @@ export class ClientNetworks<Member extends { readonly source: Uint8Array }> {
 
   /** The connection to close when a new client needs room. */
   next(): Member | undefined {
-    const [network] = this.#bySize[this.#most] ?? []
+    const [network] = this.#bySize[this.#max] ?? []
     const [member] = network ?? []
     return member
   }
@@ -48,8 +48,8 @@ export class ClientNetworks<Member extends { readonly source: Uint8Array }> {
       this.#bySize[network.size] ??= new Set()
       this.#bySize[network.size]!.add(network)
     }
-    this.#most = Math.max(this.#most, network.size)
-    while (this.#most > 0 && (this.#bySize[this.#most]?.size ?? 0) === 0) this.#most--
+    this.#max = Math.max(this.#max, network.size)
+    while (this.#max > 0 && (this.#bySize[this.#max]?.size ?? 0) === 0) this.#max--
   }
 }
 

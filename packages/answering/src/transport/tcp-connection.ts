@@ -137,13 +137,13 @@ export class TcpConnection {
     const rest = this.#rest
     if (rest.length < LENGTH_OCTETS) return false
     const length = lengthAt(rest)
-    return length < QUERY_OCTETS_LEAST || rest.length >= LENGTH_OCTETS + length
+    return length < QUERY_OCTETS_MIN || rest.length >= LENGTH_OCTETS + length
   }
 
   /** The response to the next query, with its length prefix; undefined if the connection should be closed. */
   #answerNext(): Uint8Array | undefined {
     const end = LENGTH_OCTETS + lengthAt(this.#rest)
-    if (end < LENGTH_OCTETS + QUERY_OCTETS_LEAST) return undefined
+    if (end < LENGTH_OCTETS + QUERY_OCTETS_MIN) return undefined
     const query = this.#rest.subarray(LENGTH_OCTETS, end)
     this.#rest = this.#rest.subarray(end)
     const exchange = this.#exchange
@@ -169,7 +169,7 @@ function lengthAt(octets: Uint8Array): number {
 const NOTHING: Uint8Array = new Uint8Array(0)
 const LENGTH_OCTETS = 2
 /** The size of a header. */
-const QUERY_OCTETS_LEAST = 12
+const QUERY_OCTETS_MIN = 12
 /** A turn ends after this many queries, or this many octets of responses: well under a millisecond. */
 const TURN_QUERIES = 16
 const TURN_OCTETS = 16_384

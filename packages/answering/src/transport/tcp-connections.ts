@@ -74,7 +74,7 @@ export class TcpConnections {
         if (connection.activeAt < now - QUIET_MS || now > end) connection.finish()
       }
       if (this.#open.size === 0 || now > end) clearInterval(timer)
-    }, CLOSING_LOOK_MS)
+    }, CLOSING_POLL_MS)
   }
 
   #forget(connection: TcpConnection): void {
@@ -118,7 +118,7 @@ export class TcpConnections {
 /** While stopping, a connection is closed after it was idle for this long: a query may be on its way. */
 const QUIET_MS = 250
 const LAST_MS = 2000
-const CLOSING_LOOK_MS = 20
+const CLOSING_POLL_MS = 20
 
 /** Maximum time for answering waiting queries before new ones are read. */
 const TURNS_MS = 2

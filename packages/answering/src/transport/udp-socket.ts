@@ -58,7 +58,7 @@ export function setUpUdpSocket(libc: Libc, fd: number, address: Uint8Array): Udp
     if (wildcard) set(linux.IPPROTO_IP, linux.IP_PKTINFO, 1)
   } else {
     trySet(() => set(linux.IPPROTO_IPV6, linux.IPV6_MTU_DISCOVER, linux.PMTUDISC_OMIT))
-    trySet(() => set(linux.IPPROTO_IPV6, linux.IPV6_MTU, IPV6_MTU_LEAST))
+    trySet(() => set(linux.IPPROTO_IPV6, linux.IPV6_MTU, IPV6_MTU_MIN))
     if (wildcard) set(linux.IPPROTO_IPV6, linux.IPV6_RECVPKTINFO, 1)
   }
   // Threads wait in the kernel, but an inherited socket may be non-blocking.
@@ -94,7 +94,7 @@ export function kernelDrops(libc: Libc, socket: UdpSocket): number {
 /** How long a thread waits for a packet before it looks for a new snapshot or the order to stop. */
 export const RECEIVE_TIMEOUT_MS = 100
 
-const IPV6_MTU_LEAST = 1280
+const IPV6_MTU_MIN = 1280
 
 function setReceiveTimeout(libc: Libc, fd: number): void {
   const timeval = sharedOctets(16)

@@ -1,8 +1,8 @@
 import * as z from 'zod'
-import { time, type Value } from './fields.ts'
+import { type BodyOf, time } from './fields.ts'
 import { ReachedServers } from './overrides.ts'
 
-export type ChallengeBody = Value<typeof ChallengeBody>
+export type ChallengeBody = BodyOf<typeof ChallengeBody>
 export const ChallengeBody = z.object({
   name: z.string().describe('the owner of the TXT record'),
   value: z.string(),
@@ -11,11 +11,11 @@ export const ChallengeBody = z.object({
   expiresAt: time,
 })
 
-export type ChallengesBody = Value<typeof ChallengesBody>
+export type ChallengesBody = BodyOf<typeof ChallengesBody>
 export const ChallengesBody = z.object({ challenges: z.array(ChallengeBody).describe('oldest first') })
 
-export type ChallengeSetBody = Value<typeof ChallengeSetBody>
+export type ChallengeSetBody = BodyOf<typeof ChallengeSetBody>
 export const ChallengeSetBody = z.object({ challenge: ChallengeBody, servers: ReachedServers })
 
-export type ChallengesClearedBody = Value<typeof ChallengesClearedBody>
+export type ChallengesClearedBody = BodyOf<typeof ChallengesClearedBody>
 export const ChallengesClearedBody = z.object({ cleared: z.array(ChallengeBody), servers: ReachedServers })

@@ -1,8 +1,8 @@
 import * as z from 'zod'
-import { share, type Value } from './fields.ts'
+import { type BodyOf, share } from './fields.ts'
 import { countryParts, MoveBody, SimulationBody, SiteShareBody, WeightedBody } from './simulation.ts'
 
-export type ClientsBody = Value<typeof ClientsBody>
+export type ClientsBody = BodyOf<typeof ClientsBody>
 export const ClientsBody = z.object({
   service: z.string(),
   type: z.enum(['A', 'AAAA']),

@@ -1,7 +1,7 @@
 import * as z from 'zod'
-import type { Value } from './fields.ts'
+import type { BodyOf } from './fields.ts'
 
-export type ProblemBody = Value<typeof ProblemBody>
+export type ProblemBody = BodyOf<typeof ProblemBody>
 export const ProblemBody = z
   .object({
     severity: z.enum(['error', 'warning']),
@@ -14,7 +14,7 @@ export const ProblemBody = z
   })
   .describe('A problem in a file. Lines and columns count from 1.')
 
-export type ErrorBody = Value<typeof ErrorBody>
+export type ErrorBody = BodyOf<typeof ErrorBody>
 export const ErrorBody = z
   .object({
     type: z.literal('about:blank'),

@@ -1,7 +1,7 @@
 import * as z from 'zod'
-import { share, time, type Value } from './fields.ts'
+import { type BodyOf, share, time } from './fields.ts'
 
-export type UnitsBody = Value<typeof UnitsBody>
+export type UnitsBody = BodyOf<typeof UnitsBody>
 export const UnitsBody = z.object({ ipv4: z.number(), ipv6: z.number() })
 
 const question = z.object({
@@ -11,7 +11,7 @@ const question = z.object({
   resolver: z.string(),
 })
 
-export type PlaceBody = Value<typeof PlaceBody>
+export type PlaceBody = BodyOf<typeof PlaceBody>
 export const PlaceBody = z.object({
   address: z.string(),
   prefix: z.string().describe('the network in the database that contains it'),
@@ -30,14 +30,14 @@ export const PlaceBody = z.object({
   longitude: z.number().exactOptional(),
 })
 
-export type ExplainedAreaBody = Value<typeof ExplainedAreaBody>
+export type ExplainedAreaBody = BodyOf<typeof ExplainedAreaBody>
 export const ExplainedAreaBody = z.object({
   service: z.string().describe('the service with the geo step'),
   area: z.string().describe('as the configuration writes it, such as country:DE'),
   by: z.string().nullable().describe('the database that says so; null for a prefix and for "default"'),
 })
 
-export type PickBody = Value<typeof PickBody>
+export type PickBody = BodyOf<typeof PickBody>
 export const PickBody = z.object({
   client: z.string().describe('the network that stands for the client'),
   bucket: z.number(),
@@ -46,7 +46,7 @@ export const PickBody = z.object({
   endpoints: z.array(z.string()),
 })
 
-export type DecisionBody = Value<typeof DecisionBody>
+export type DecisionBody = BodyOf<typeof DecisionBody>
 export const DecisionBody = z.object({
   variants: z.array(z.object({ share, endpoints: z.array(z.string()) })),
   pick: z.string().describe('how a variant is chosen: random or client'),
@@ -60,7 +60,7 @@ export const DecisionBody = z.object({
     .describe('endpoints of the family that are in no variant'),
 })
 
-export type ExplainedDecisionBody = Value<typeof ExplainedDecisionBody>
+export type ExplainedDecisionBody = BodyOf<typeof ExplainedDecisionBody>
 export const ExplainedDecisionBody = z.object({
   service: z.string(),
   clientClass: z
@@ -88,7 +88,7 @@ export const ExplainedDecisionBody = z.object({
   picked: PickBody.exactOptional().describe('how the variant was chosen, if it depends on the client'),
 })
 
-export type ExplainedNameBody = Value<typeof ExplainedNameBody>
+export type ExplainedNameBody = BodyOf<typeof ExplainedNameBody>
 export const ExplainedNameBody = ExplainedDecisionBody.exactPartial().extend({
   owner: z.string(),
   kind: z.string().describe('steered, whoami, acme, rrset, cname, nodata, nxdomain, referral, dname or outside'),
@@ -99,7 +99,7 @@ export const ExplainedNameBody = ExplainedDecisionBody.exactPartial().extend({
     .describe('decisions for the steered names that HTTPS and SVCB records lead to'),
 })
 
-export type ExplanationBody = Value<typeof ExplanationBody>
+export type ExplanationBody = BodyOf<typeof ExplanationBody>
 export const ExplanationBody = z.object({
   question,
   place: PlaceBody.nullable().describe('the location of the client in the databases'),
@@ -118,7 +118,7 @@ export const ExplanationBody = z.object({
     .describe('there when the question was about an earlier time'),
 })
 
-export type AreaExplanationBody = Value<typeof AreaExplanationBody>
+export type AreaExplanationBody = BodyOf<typeof AreaExplanationBody>
 export const AreaExplanationBody = z.object({
   question,
   units: UnitsBody.describe('size of the area: /24s of IPv4, /48s of IPv6'),

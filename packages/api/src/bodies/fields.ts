@@ -1,7 +1,7 @@
 import * as z from 'zod'
 
 /** The type of a schema's value, with read-only fields. */
-export type Value<Schema extends z.ZodType> = Unchanged<z.output<Schema>>
+export type BodyOf<Schema extends z.ZodType> = Unchanged<z.output<Schema>>
 export type Unchanged<T> = { readonly [Key in keyof T]: Unchanged<T[Key]> }
 
 /** ISO 8601 in UTC. */
@@ -13,7 +13,7 @@ export const count = z.number()
 export const share = z.number().meta({ minimum: 0, maximum: 1 })
 
 /** What shares of clients are weighted by. */
-export type Weight = Value<typeof Weight>
+export type Weight = BodyOf<typeof Weight>
 export const Weight = z
   .enum(['queries', 'population', 'networks'])
   .describe("the service's recent queries; without enough of them population; networks if no country is known")

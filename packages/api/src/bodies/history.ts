@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { time, type Value } from './fields.ts'
+import { type BodyOf, time } from './fields.ts'
 import { OverrideBody } from './overrides.ts'
 
 const override = z.object({
@@ -29,17 +29,17 @@ const problem = z.object({
   message: z.string(),
 })
 
-export type ActionBody = Value<typeof ActionBody>
+export type ActionBody = BodyOf<typeof ActionBody>
 export const ActionBody = z
   .discriminatedUnion('kind', [override, load, problem])
   .describe('An override or a problem that began or ended, or a configuration that was loaded or refused.')
 
-export type AuditBody = Value<typeof AuditBody>
+export type AuditBody = BodyOf<typeof AuditBody>
 export const AuditBody = z.object({ actions: z.array(ActionBody).describe('newest first') })
 
 const series = z.array(z.number().nullable()).describe('one for each step; null where it is not known')
 
-export type LoadHistoryBody = Value<typeof LoadHistoryBody>
+export type LoadHistoryBody = BodyOf<typeof LoadHistoryBody>
 export const LoadHistoryBody = z.object({
   from: time.describe('when the first step begins'),
   stepSeconds: z.number(),

@@ -1,9 +1,9 @@
 import * as z from 'zod'
-import { share, time, type Value, Weight } from './fields.ts'
+import { type BodyOf, share, time, Weight } from './fields.ts'
 
 const moved = z.array(z.object({ to: z.string().nullable().describe('null for clients that get no address'), share }))
 
-export type IncidentBody = Value<typeof IncidentBody>
+export type IncidentBody = BodyOf<typeof IncidentBody>
 export const IncidentBody = z
   .object({
     id: z.string(),
@@ -38,5 +38,5 @@ export const IncidentBody = z
   })
   .describe('A site whose clients were sent elsewhere because too few of its endpoints were up.')
 
-export type IncidentsBody = Value<typeof IncidentsBody>
+export type IncidentsBody = BodyOf<typeof IncidentsBody>
 export const IncidentsBody = z.object({ incidents: z.array(IncidentBody).describe('newest first') })

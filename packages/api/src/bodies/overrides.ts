@@ -1,9 +1,9 @@
 import * as z from 'zod'
-import { time, type Value } from './fields.ts'
+import { type BodyOf, time } from './fields.ts'
 
 const action = z.enum(['drain', 'down', 'up'])
 
-export type OverrideBody = Value<typeof OverrideBody>
+export type OverrideBody = BodyOf<typeof OverrideBody>
 export const OverrideBody = z.object({
   id: z.string(),
   target: z.string().describe('as it can be sent again, such as site:fra'),
@@ -20,7 +20,7 @@ export const ReachedServers = z
   .object({ have: z.array(z.string()), missing: z.array(z.string()) })
   .describe('servers that have the change, this one first, and those that get it when they can be reached')
 
-export type EffectBody = Value<typeof EffectBody>
+export type EffectBody = BodyOf<typeof EffectBody>
 export const EffectBody = z.object({
   affected: z.object({ endpoints: z.array(z.string()), services: z.array(z.string()) }),
   ttlSeconds: z.number().describe('time until cached answers of the affected services have expired'),
@@ -28,13 +28,13 @@ export const EffectBody = z.object({
   servers: ReachedServers,
 })
 
-export type OverrideMadeBody = Value<typeof OverrideMadeBody>
+export type OverrideMadeBody = BodyOf<typeof OverrideMadeBody>
 export const OverrideMadeBody = EffectBody.extend({ override: OverrideBody })
 
-export type OverridesClearedBody = Value<typeof OverridesClearedBody>
+export type OverridesClearedBody = BodyOf<typeof OverridesClearedBody>
 export const OverridesClearedBody = EffectBody.extend({ cleared: z.array(OverrideBody) })
 
-export type OverridesBody = Value<typeof OverridesBody>
+export type OverridesBody = BodyOf<typeof OverridesBody>
 export const OverridesBody = z.object({
   overrides: z.array(OverrideBody).describe('those in force, oldest first'),
   planned: z.array(OverrideBody).describe('those that begin later'),

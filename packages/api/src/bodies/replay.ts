@@ -1,11 +1,11 @@
 import * as z from 'zod'
-import { share, type Value } from './fields.ts'
+import { type BodyOf, share } from './fields.ts'
 import { badLines, compared } from './simulation.ts'
 
-export type ChangedAspect = Value<typeof ChangedAspect>
+export type ChangedAspect = BodyOf<typeof ChangedAspect>
 export const ChangedAspect = z.enum(['records', 'ttl', 'scope', 'rcode'])
 
-export type ReplayedAnswerBody = Value<typeof ReplayedAnswerBody>
+export type ReplayedAnswerBody = BodyOf<typeof ReplayedAnswerBody>
 export const ReplayedAnswerBody = z
   .object({
     rcode: z.string(),
@@ -16,7 +16,7 @@ export const ReplayedAnswerBody = z
   .exactPartial()
   .describe('The part of an answer that changes.')
 
-export type ReplayedChangeBody = Value<typeof ReplayedChangeBody>
+export type ReplayedChangeBody = BodyOf<typeof ReplayedChangeBody>
 export const ReplayedChangeBody = z.object({
   aspects: z.array(ChangedAspect),
   queries: z.number(),
@@ -25,7 +25,7 @@ export const ReplayedChangeBody = z.object({
   examples: z.array(z.object({ line: z.number(), client: z.string().nullable(), resolver: z.string() })),
 })
 
-export type ReplayedNameBody = Value<typeof ReplayedNameBody>
+export type ReplayedNameBody = BodyOf<typeof ReplayedNameBody>
 export const ReplayedNameBody = z.object({
   name: z.string(),
   type: z.string(),
@@ -35,7 +35,7 @@ export const ReplayedNameBody = z.object({
   changesLeftOut: z.number(),
 })
 
-export type ReplayBody = Value<typeof ReplayBody>
+export type ReplayBody = BodyOf<typeof ReplayBody>
 export const ReplayBody = z.object({
   ...compared,
   ...badLines,

@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { count, type Value } from './fields.ts'
+import { type BodyOf, count } from './fields.ts'
 import { EndpointBody } from './status.ts'
 import { VerdictBody } from './transitions.ts'
 
@@ -28,7 +28,7 @@ const names = {
 const site = z.object({ site: z.string(), endpoints: count, up: count.describe('and not drained'), down: count })
 const sites = z.array(site).describe('where it has endpoints')
 
-export type ServicesBody = Value<typeof ServicesBody>
+export type ServicesBody = BodyOf<typeof ServicesBody>
 export const ServicesBody = z.object({
   services: z
     .array(
@@ -46,7 +46,7 @@ export const ServicesBody = z.object({
   servicesLeftOut: count,
 })
 
-export type ServiceBody = Value<typeof ServiceBody>
+export type ServiceBody = BodyOf<typeof ServiceBody>
 export const ServiceBody = z.object({
   service: z.string(),
   ...names,
@@ -67,7 +67,7 @@ export const ServiceBody = z.object({
   endpointsLeftOut: count,
 })
 
-export type FoundBody = Value<typeof FoundBody>
+export type FoundBody = BodyOf<typeof FoundBody>
 export const FoundBody = z
   .object({
     sites: z.array(z.string()),

@@ -1,7 +1,7 @@
 import * as z from 'zod'
-import type { Value } from './fields.ts'
+import type { BodyOf } from './fields.ts'
 
-export type SessionBody = Value<typeof SessionBody>
+export type SessionBody = BodyOf<typeof SessionBody>
 export const SessionBody = z.object({
   user: z.string().nullable().describe('who is signed in; null for nobody'),
   role: z

@@ -1,29 +1,29 @@
 import * as z from 'zod'
-import { share, type Value, Weight } from './fields.ts'
+import { type BodyOf, share, Weight } from './fields.ts'
 import { DatabaseBody, SiteBody } from './status.ts'
 
-export type SimulatedSideBody = Value<typeof SimulatedSideBody>
+export type SimulatedSideBody = BodyOf<typeof SimulatedSideBody>
 export const SimulatedSideBody = z.object({
   file: z.string(),
   revision: z.string(),
   verdicts: z.enum(['present', 'all up']).describe('those of a running server, or every endpoint taken to be up'),
 })
 
-export type SimulatedDatabaseBody = Value<typeof SimulatedDatabaseBody>
+export type SimulatedDatabaseBody = BodyOf<typeof SimulatedDatabaseBody>
 export const SimulatedDatabaseBody = DatabaseBody.omit({ ageDays: true })
 
-export type SimulatedSiteBody = Value<typeof SimulatedSiteBody>
+export type SimulatedSiteBody = BodyOf<typeof SimulatedSiteBody>
 export const SimulatedSiteBody = SiteBody.pick({ name: true, country: true, latitude: true, longitude: true })
 
 const site = z.string().nullable().describe('null for clients that get no address')
 
-export type SiteShareBody = Value<typeof SiteShareBody>
+export type SiteShareBody = BodyOf<typeof SiteShareBody>
 export const SiteShareBody = z.object({ site, share })
 
-export type MoveBody = Value<typeof MoveBody>
+export type MoveBody = BodyOf<typeof MoveBody>
 export const MoveBody = z.object({ from: site, to: site, share })
 
-export type PopulationBody = Value<typeof PopulationBody>
+export type PopulationBody = BodyOf<typeof PopulationBody>
 export const PopulationBody = z
   .object({
     units: z.number().describe('/24s, /48s or queries; smaller networks count as parts of one'),
@@ -34,13 +34,13 @@ export const PopulationBody = z
   })
   .describe('Some clients: the sites that they get before and after the change.')
 
-export type WeightedBody = Value<typeof WeightedBody>
+export type WeightedBody = BodyOf<typeof WeightedBody>
 export const WeightedBody = PopulationBody.extend({
   by: Weight,
   units: z.number().describe('queries, people or networks'),
 }).describe('All clients of a service, weighted by how much they use it.')
 
-export type RegionBody = Value<typeof RegionBody>
+export type RegionBody = BodyOf<typeof RegionBody>
 export const RegionBody = z
   .object({ latitude: z.number(), longitude: z.number(), before: site, after: site })
   .describe('A part of a country, about 330 km wide or more, with the site that most of its networks get.')
@@ -53,10 +53,10 @@ export const countryParts = {
   regions: z.array(RegionBody).describe('empty if all regions get the same site'),
 }
 
-export type FamiliesBody = Value<typeof FamiliesBody>
+export type FamiliesBody = BodyOf<typeof FamiliesBody>
 export const FamiliesBody = z.object({ ipv4: PopulationBody, ipv6: PopulationBody })
 
-export type CapacityBody = Value<typeof CapacityBody>
+export type CapacityBody = BodyOf<typeof CapacityBody>
 export const CapacityBody = z.object({
   site: z.string(),
   capacity: z.number().describe('answers a second'),
@@ -68,7 +68,7 @@ export const CapacityBody = z.object({
   over: z.boolean().nullable().describe('whether its share of clients is above its share of capacity'),
 })
 
-export type SimulatedServiceBody = Value<typeof SimulatedServiceBody>
+export type SimulatedServiceBody = BodyOf<typeof SimulatedServiceBody>
 export const SimulatedServiceBody = FamiliesBody.extend({
   service: z.string(),
   serviceAfter: z.string().nullable().describe('the service after the change; null when there is none'),
@@ -102,7 +102,7 @@ const siteDemand = z.object({
   exceeded: z.boolean().nullable().describe('whether the rate after the change is above the capacity'),
 })
 
-export type DemandBody = Value<typeof DemandBody>
+export type DemandBody = BodyOf<typeof DemandBody>
 export const DemandBody = z.object({
   queries: z.number(),
   others: z.number().describe('queries that no service answers'),
@@ -127,7 +127,7 @@ const siteLoad = z.object({
   limit: z.number().describe('above it clients go elsewhere'),
 })
 
-export type SimulationBody = Value<typeof SimulationBody>
+export type SimulationBody = BodyOf<typeof SimulationBody>
 export const SimulationBody = z.object({
   ...compared,
   type: z.enum(['A', 'AAAA']),

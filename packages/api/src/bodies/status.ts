@@ -1,11 +1,11 @@
 import * as z from 'zod'
 import { ProblemBody } from './errors.ts'
-import { count, time, type Value } from './fields.ts'
+import { type BodyOf, count, time } from './fields.ts'
 import { IncidentBody } from './incidents.ts'
 import { OverrideBody } from './overrides.ts'
 import { VerdictBody } from './transitions.ts'
 
-export type ReadyBody = Value<typeof ReadyBody>
+export type ReadyBody = BodyOf<typeof ReadyBody>
 export const ReadyBody = z.object({
   ready: z.boolean(),
   waitingFor: z.array(z.string()).describe('what is missing; empty when ready'),
@@ -21,7 +21,7 @@ const problem = z
   })
   .describe('A problem that lasts.')
 
-export type CauseBody = Value<typeof CauseBody>
+export type CauseBody = BodyOf<typeof CauseBody>
 export const CauseBody = problem
   .extend({
     kind: z.string().describe('site_lost: no endpoint of the site is up, and its servers and agents are silent'),
@@ -49,7 +49,7 @@ const witness = z.object({
   disagreesOnMore: count.describe('how many more there are'),
 })
 
-export type KnownServerBody = Value<typeof KnownServerBody>
+export type KnownServerBody = BodyOf<typeof KnownServerBody>
 export const KnownServerBody = witness.extend({
   revision: z.string(),
   answersAlike: z.boolean().nullable().describe('same configuration and verdicts as this server; null while silent'),
@@ -63,7 +63,7 @@ export const KnownServerBody = witness.extend({
   dashboard: z.string().nullable().describe('its URL; null if other machines cannot open it'),
 })
 
-export type KnownAgentBody = Value<typeof KnownAgentBody>
+export type KnownAgentBody = BodyOf<typeof KnownAgentBody>
 export const KnownAgentBody = witness.extend({
   targets: z.number().describe('targets of this server that it has a verdict on'),
   skipped: count
@@ -91,7 +91,7 @@ const config = z.object({
   restartNeeded: z.array(z.string()).describe('keys whose new values need a restart'),
 })
 
-export type ReloadBody = Value<typeof ReloadBody>
+export type ReloadBody = BodyOf<typeof ReloadBody>
 export const ReloadBody = z.object({
   revision: z.string(),
   changed: z.boolean().describe('whether it is another revision than before'),
@@ -127,7 +127,7 @@ const endpointCounts = z
   .object({ total: count, up: count, flapping: count, unknown: count, down: count, drained: count })
   .describe('by verdict; drained ones are also counted by their verdict')
 
-export type SiteBody = Value<typeof SiteBody>
+export type SiteBody = BodyOf<typeof SiteBody>
 export const SiteBody = z.object({
   name: z.string(),
   title: z.string().describe('for people, such as Frankfurt; the name if the configuration has no title'),
@@ -146,7 +146,7 @@ const service = z.object({
   endpoints: endpointCounts,
 })
 
-export type EndpointBody = Value<typeof EndpointBody>
+export type EndpointBody = BodyOf<typeof EndpointBody>
 export const EndpointBody = z.object({
   id: z.string().describe('service/site/target'),
   service: z.string(),
@@ -184,7 +184,7 @@ const prober = z.object({
   checks: z.array(z.object({ ...probeCounts, name: z.string(), type: z.string() })),
 })
 
-export type StatusBody = Value<typeof StatusBody>
+export type StatusBody = BodyOf<typeof StatusBody>
 export const StatusBody = ReadyBody.extend({
   causes: z.array(CauseBody),
   problems: z.array(problem).describe('the worst first'),

@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { count, time, type Value } from './fields.ts'
+import { type BodyOf, count, time } from './fields.ts'
 
 const rates = z.array(z.number().nullable()).describe('a second, one for each step; null before anything was counted')
 
@@ -7,7 +7,7 @@ function top(description: string) {
   return z.array(z.object({ key: z.string(), queries: count })).describe(`${description}; most queries first`)
 }
 
-export type TrafficBody = Value<typeof TrafficBody>
+export type TrafficBody = BodyOf<typeof TrafficBody>
 export const TrafficBody = z
   .object({
     span: z.enum(['hour', 'day', 'week']),

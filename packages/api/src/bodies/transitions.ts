@@ -1,10 +1,10 @@
 import * as z from 'zod'
-import { time, type Value } from './fields.ts'
+import { type BodyOf, time } from './fields.ts'
 
-export type VerdictBody = Value<typeof VerdictBody>
+export type VerdictBody = BodyOf<typeof VerdictBody>
 export const VerdictBody = z.enum(['unknown', 'up', 'down', 'flapping'])
 
-export type TransitionBody = Value<typeof TransitionBody>
+export type TransitionBody = BodyOf<typeof TransitionBody>
 export const TransitionBody = z
   .object({
     sequence: z.number(),
@@ -16,5 +16,5 @@ export const TransitionBody = z
   })
   .describe('A change of an endpoint’s verdict.')
 
-export type TransitionsBody = Value<typeof TransitionsBody>
+export type TransitionsBody = BodyOf<typeof TransitionsBody>
 export const TransitionsBody = z.object({ transitions: z.array(TransitionBody) })

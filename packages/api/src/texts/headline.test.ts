@@ -1,6 +1,6 @@
 import type { SiteBody, StatusBody } from '../bodies/status.ts'
 import { incidentAt, second } from '../testing/incident.ts'
-import { type Judgement, judge } from './headline.ts'
+import { type Headline, statusHeadline } from './headline.ts'
 
 /** A site with two endpoints. */
 function site(name: string, down = 0, title: string = name): SiteBody {
@@ -8,11 +8,11 @@ function site(name: string, down = 0, title: string = name): SiteBody {
   return { name, title, country: null, latitude: null, longitude: null, capacity: null, load: null, endpoints }
 }
 
-function answer(status: Partial<StatusBody>): Judgement {
+function answer(status: Partial<StatusBody>): Headline {
   const calm = { ready: true, waitingFor: [], problems: [], overrides: [], incidents: [], basis: 'witnesses' }
   const config = { file: '/etc/windrose/windrose.yaml' }
   const services = [{ name: 'web', endpoints: { total: 4, up: 4 } }]
-  return judge({
+  return statusHeadline({
     ...calm,
     config,
     services,
@@ -32,7 +32,7 @@ function problem(kind: string, subject: string): StatusBody['problems'] {
   return [{ level: 'error', kind, subject, message: `${subject} is ill`, since: second(0) }]
 }
 
-test.each<[string, Judgement, boolean, string, string]>([
+test.each<[string, Headline, boolean, string, string]>([
   ['all is well', answer({ sites }), false, 'All users reach a healthy site.', 'All 4 endpoints at 2 sites are up.'],
   [
     'one endpoint is down',

@@ -7,7 +7,7 @@ import { WEIGHT_WORDS } from './weights.ts'
 import { clock, countWords, listWords, partWords } from './words.ts'
 
 /** The answer to "are users hurt?". */
-export interface Judgement {
+export interface Headline {
   /** Whether users are affected now, or are about to be. */
   readonly isHurt: boolean
   /** One sentence. */
@@ -20,7 +20,7 @@ export interface Judgement {
  * Returns the worst condition: nothing healthy, errors, moved clients, full sites, drained sites, all healthy. The dashboard begins
  * with it, and the messages of `notify` end with it.
  */
-export function judge(status: Omit<StatusBody, 'endpoints' | 'endpointsLeftOut'>): Judgement {
+export function statusHeadline(status: Omit<StatusBody, 'endpoints' | 'endpointsLeftOut'>): Headline {
   const { problems, sites, overrides, incidents } = status
   const now = Date.parse(status.now)
   const titleOf = titlesOf(sites)
@@ -46,7 +46,7 @@ export function judge(status: Omit<StatusBody, 'endpoints' | 'endpointsLeftOut'>
     const isAll = status.services.every(({ name }) => subjects.has(name))
     return hurt(
       isAll ? 'Users reach no healthy site.' : `Users of ${listWords([...subjects])} reach no healthy site.`,
-      tellProblem(unhealthy[0]!),
+      describeProblem(unhealthy[0]!),
     )
   }
   const total = sumEndpoints(sites)
@@ -56,7 +56,7 @@ export function judge(status: Omit<StatusBody, 'endpoints' | 'endpointsLeftOut'>
   const unconfirmed = ofKind('endpoints_unconfirmed')
   const unseen = `nobody can check endpoints at ${listWords(unconfirmed.map(({ subject }) => titleOf(subject)))}`
   if (unconfirmed.length > 0 && (incidents.length === 0 || total.up === 0)) {
-    return hurt(`Not known: ${unseen}.`, tellProblem(unconfirmed[0]!))
+    return hurt(`Not known: ${unseen}.`, describeProblem(unconfirmed[0]!))
   }
   if (status.basis === 'nobody' || total.up === 0) {
     return hurt(
@@ -73,10 +73,10 @@ export function judge(status: Omit<StatusBody, 'endpoints' | 'endpointsLeftOut'>
   const full = ofKind('site_full')
   const tooFull = `${listWords(full.map(({ subject }) => titleOf(subject)))} ${full.length === 1 ? 'is' : 'are'} too full`
   if (incidents.length > 0) {
-    const { heading, lead } = judgeIncidents(status, full.length === 0 ? '' : `, and ${tooFull}`)
-    return hurt(heading, unconfirmed.length === 0 ? lead : `${lead} ${tellProblem(unconfirmed[0]!)}`)
+    const { heading, lead } = incidentHeadline(status, full.length === 0 ? '' : `, and ${tooFull}`)
+    return hurt(heading, unconfirmed.length === 0 ? lead : `${lead} ${describeProblem(unconfirmed[0]!)}`)
   }
-  if (full.length > 0) return hurt(`${tooFull}.`, full.map(tellProblem).join(' '))
+  if (full.length > 0) return hurt(`${tooFull}.`, full.map(describeProblem).join(' '))
   const others = [
     ['down', total.down],
     ['flapping', total.flapping],
@@ -88,11 +88,11 @@ export function judge(status: Omit<StatusBody, 'endpoints' | 'endpointsLeftOut'>
       : `${total.up.toLocaleString('en')} of ${countWords(total.total, 'endpoint')} are up, ${listWords(
           others.flatMap(([word, count]) => (count === 0 ? [] : `${count.toLocaleString('en')} ${word}`)),
         )}.`
-  const drained = overrides.filter(({ action }) => action === 'drain').map((one) => tellDrain(one, titleOf, now))
+  const drained = overrides.filter(({ action }) => action === 'drain').map((one) => describeDrain(one, titleOf, now))
   const lead = [state, ...drained.slice(0, 2)].join(' ')
   const doubt = problems.find(({ kind }) => kind in DOUBTS)
   if (doubt === undefined) return calm('All users reach a healthy site.', lead)
-  return calm(`Users reach a healthy site, but ${DOUBTS[doubt.kind]}.`, `${tellProblem(doubt)} ${lead}`)
+  return calm(`Users reach a healthy site, but ${DOUBTS[doubt.kind]}.`, `${describeProblem(doubt)} ${lead}`)
 }
 
 /** Problems that hurt nobody yet, but make the verdicts less certain. */
@@ -105,10 +105,10 @@ const DOUBTS: Readonly<Record<string, string>> = {
  * Describes sites that clients were moved away from. Other sites are healthy, otherwise the service would have no healthy
  * endpoint.
  */
-function judgeIncidents(
-  { incidents, sites, services: known, now: time }: Parameters<typeof judge>[0],
+function incidentHeadline(
+  { incidents, sites, services: known, now: time }: Parameters<typeof statusHeadline>[0],
   andFull: string,
-): Judgement {
+): Headline {
   const now = Date.parse(time)
   const titleOf = titlesOf(sites)
   const names = [...new Set(incidents.map(({ site }) => site))]
@@ -119,7 +119,7 @@ function judgeIncidents(
   const what = `${lost} ${verb} ${areDown ? 'down' : `for ${listWords(services)}`}`
   const { site, downAt, reason } = incidents[0]!
   const began = `${titleOf(site)} went down at ${clock(downAt, now)}: ${reason}. `
-  const go = tellMoves(
+  const go = describeMoves(
     incidents[0]!,
     titleOf,
     known.map(({ name }) => name),
@@ -141,7 +141,11 @@ function judgeIncidents(
 }
 
 /** Describes the first service in the configuration that lost clients, which is usually the main one. */
-function tellMoves({ services }: IncidentBody, titleOf: (site: string) => string, order: readonly string[]): string {
+function describeMoves(
+  { services }: IncidentBody,
+  titleOf: (site: string) => string,
+  order: readonly string[],
+): string {
   const losers = services.filter(({ moved }) => moved !== null && moved.length > 0)
   const { service, moved } = losers.sort((a, b) => order.indexOf(a.service) - order.indexOf(b.service))[0] ?? {}
   const targets = moved?.flatMap(({ to }) => (to === null ? [] : titleOf(to))) ?? []
@@ -153,7 +157,7 @@ export function isDown({ endpoints }: Pick<SiteBody, 'endpoints'>): boolean {
   return endpoints.total > 0 && endpoints.down === endpoints.total
 }
 
-function tellDrain(
+function describeDrain(
   { target, author, reason, expiresAt }: OverrideBody,
   titleOf: (site: string) => string,
   now: number,
@@ -162,7 +166,7 @@ function tellDrain(
   return `${target.startsWith('site:') ? titleOf(target.slice(5)) : target} is drained by ${author}: ${reason}${until}.`
 }
 
-function tellProblem({ message }: StatusBody['problems'][number]): string {
+function describeProblem({ message }: StatusBody['problems'][number]): string {
   return `${message[0]!.toUpperCase()}${message.slice(1)}.`
 }
 
@@ -172,10 +176,10 @@ function sumEndpoints(sites: readonly SiteBody[]): Omit<SiteBody['endpoints'], '
   return { total: sum('total'), up: sum('up'), down: sum('down'), flapping: sum('flapping'), unknown: sum('unknown') }
 }
 
-function calm(heading: string, lead: string): Judgement {
+function calm(heading: string, lead: string): Headline {
   return { isHurt: false, heading, lead }
 }
 
-function hurt(heading: string, lead: string): Judgement {
+function hurt(heading: string, lead: string): Headline {
   return { isHurt: true, heading, lead }
 }

@@ -1,8 +1,8 @@
 /** Prints numbers and lists for people. Numbers are in English, times in UTC. */
 
-/** `a`, `a and b`, `a, b and c`, or with another word. With more than `most` items, the rest are counted. */
-export function listWords(words: readonly string[], most = 4, and = 'and'): string {
-  const shown = words.length > most ? [...words.slice(0, most - 1), `${words.length - most + 1} more`] : words
+/** `a`, `a and b`, `a, b and c`, or with another word. With more than `max` items, the rest are counted. */
+export function listWords(words: readonly string[], max = 4, and = 'and'): string {
+  const shown = words.length > max ? [...words.slice(0, max - 1), `${words.length - max + 1} more`] : words
   const last = shown.at(-1) ?? ''
   return shown.length < 2 ? last : `${shown.slice(0, -1).join(', ')} ${and} ${last}`
 }

@@ -118,13 +118,13 @@ const TIMEOUT_MS = 300_000
 /** For a download, and for what it unpacks to. DB-IP City Lite has 134 MB. */
 const OCTETS_MAX = 1 << 30
 
-/** Rejects if the body is longer than `most` octets. */
-export async function readBody({ body }: Response, most: number = OCTETS_MAX): Promise<Buffer> {
+/** Rejects if the body is longer than `max` octets. */
+export async function readBody({ body }: Response, max: number = OCTETS_MAX): Promise<Buffer> {
   const chunks: Uint8Array[] = []
   let length = 0
   for await (const chunk of body ?? []) {
     length += chunk.length
-    if (length > most) throw new Error(`the file is larger than ${most >> 20} MiB`)
+    if (length > max) throw new Error(`the file is larger than ${max >> 20} MiB`)
     chunks.push(chunk)
   }
   return Buffer.concat(chunks)

@@ -1,3 +1,3 @@
 /** The formats that `windrose import` reads. */
 export const IMPORT_SOURCES = ['gdnsd', 'route53', 'octodns', 'powerdns'] as const
-export type ImportSource = (typeof IMPORT_SOURCES)[number]
+export type ImportedProgram = (typeof IMPORT_SOURCES)[number]

@@ -10,11 +10,11 @@ import {
 } from '@windrose/importers'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { ownStyles, print, printJson, say } from '../output.ts'
-import type { ImportSource } from './import-sources.ts'
+import type { ImportedProgram } from './import-sources.ts'
 
 /** Options of `windrose import`. */
 interface ImportWish {
-  readonly source: ImportSource
+  readonly source: ImportedProgram
   readonly input: string
   /** The folder for the files. Without it windrose.yaml is printed. */
   readonly out?: string | undefined

@@ -1,6 +1,6 @@
 import { Argument, type Command, Option } from 'commander'
 import { wholeNumber } from '../options/whole-number.ts'
-import { IMPORT_SOURCES, type ImportSource } from './import-sources.ts'
+import { IMPORT_SOURCES, type ImportedProgram } from './import-sources.ts'
 
 /** The commands for a migration: `import`, and `diff-answers`, which compares the answers of two servers. */
 export function addMigration(program: Command, exit: (code: number) => void): void {
@@ -19,7 +19,7 @@ function addImport(program: Command, exit: (code: number) => void): void {
     .option('--cidr-blocks <file>', 'route53: the output of "aws route53 list-cidr-blocks"')
     .option('--database <file>', 'geo database (.mmdb) to use instead of the one included')
     .option('--json', 'as JSON')
-    .action(async (source: ImportSource, input: string, { json = false, ...options }: ImportOptions) => {
+    .action(async (source: ImportedProgram, input: string, { json = false, ...options }: ImportOptions) => {
       const { importFrom } = await import('./import-verb.ts')
       exit(await importFrom({ source, input, json, ...options }))
     })

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { StatusBody } from '@windrose/api'
-import { judge } from '@windrose/api'
+import { statusHeadline } from '@windrose/api'
 import type { ControlClient } from '../client/control-client.ts'
 import { paint, print } from '../output.ts'
 
@@ -9,15 +9,17 @@ import { paint, print } from '../output.ts'
  * answer, the line says so.
  */
 export async function followStatus(client: ControlClient): Promise<never> {
-  for (let last = ''; ; await sleep(LOOK_MS)) {
-    const { isHurt, heading, lead } = await client.get<StatusBody>('/api/v1/status?endpoints=off').then(judge, unknown)
+  for (let last = ''; ; await sleep(POLL_MS)) {
+    const { isHurt, heading, lead } = await client
+      .get<StatusBody>('/api/v1/status?endpoints=off')
+      .then(statusHeadline, unknown)
     if (heading !== last) print(`${new Date().toISOString()}  ${paint(isHurt ? 'red' : 'green', heading)} ${lead}`)
     last = heading
   }
 }
 
-function unknown({ message }: Error): ReturnType<typeof judge> {
+function unknown({ message }: Error): ReturnType<typeof statusHeadline> {
   return { isHurt: true, heading: 'Not known.', lead: message }
 }
 
-const LOOK_MS = 1000
+const POLL_MS = 1000

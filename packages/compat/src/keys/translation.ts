@@ -13,7 +13,7 @@ export interface Note {
 }
 
 /** A key that the file has. */
-export interface Entry {
+export interface WrittenKey {
   readonly parent: Fields
   readonly key: string
   readonly value: unknown
@@ -31,8 +31,8 @@ export class Translation {
   }
 
   /** The entries at a dotted path. `*` stands for any key, `**` for any number of keys and indexes. */
-  find(pattern: string): readonly Entry[] {
-    const found: Entry[] = []
+  find(pattern: string): readonly WrittenKey[] {
+    const found: WrittenKey[] = []
     collect(this.#root, pattern.split('.'), [], found)
     return found
   }
@@ -51,7 +51,7 @@ export class Translation {
   }
 
   /** Gives an entry another key. If the file has both keys, refuses and returns false. */
-  rename({ parent, key, value, path }: Entry, name: string): boolean {
+  rename({ parent, key, value, path }: WrittenKey, name: string): boolean {
     delete parent[key]
     if (Object.hasOwn(parent, name)) {
       this.refuse(path, `replaced by "${name}", which is set too`, `remove "${key}"`)
@@ -72,7 +72,7 @@ export class Translation {
   }
 }
 
-function collect(node: unknown, pattern: readonly string[], path: Path, found: Entry[]): void {
+function collect(node: unknown, pattern: readonly string[], path: Path, found: WrittenKey[]): void {
   if (typeof node !== 'object' || node === null) return
   const [first = '', ...rest] = pattern
   if (first === '**') {

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { existsSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Word } from '@windrose/health'
+import type { TargetState } from '@windrose/health'
 import { type Fields, isFields } from '../fields.ts'
 import { readPackedVerdict } from './packed-verdict.ts'
 import { readJson, type StoredOverrides, sortOut } from './stored-overrides.ts'
@@ -28,10 +28,10 @@ export function readEarlierOverrides(stateDir: string, hasStores: boolean): Earl
 }
 
 /** The verdicts in health.json by the id of the target; none if the file is missing or damaged. */
-export function readEarlierVerdicts(stateDir: string): ReadonlyMap<string, Word> {
+export function readEarlierVerdicts(stateDir: string): ReadonlyMap<string, TargetState> {
   const read = readContent(stateDir, HEALTH_FILE)
   const targets = 'problem' in read ? [] : read.content['targets']
-  const verdicts = new Map<string, Word>()
+  const verdicts = new Map<string, TargetState>()
   for (const row of Array.isArray(targets) ? targets : []) {
     const [id, packed] = Array.isArray(row) ? row : []
     if (typeof packed === 'string') verdicts.set(String(id), readPackedVerdict(Buffer.from(packed, 'base64')))
@@ -43,15 +43,15 @@ const OVERRIDES_FILE = 'overrides.json'
 /** Its first line is the SHA-256 of the rest. */
 const HEALTH_FILE = 'health.json'
 /** Enough for the verdicts of a million targets. */
-const MOST_MIB = 256
+const MAX_MIB = 256
 
 function readContent(stateDir: string, name: string): { content: Fields; digest: string } | { problem: string } {
   let text: string
   try {
     const file = join(stateDir, name)
     const stats = statSync(file)
-    if (!stats.isFile() || stats.size > MOST_MIB * 2 ** 20)
-      return { problem: `expected a regular file of at most ${MOST_MIB} MiB` }
+    if (!stats.isFile() || stats.size > MAX_MIB * 2 ** 20)
+      return { problem: `expected a regular file of at most ${MAX_MIB} MiB` }
     text = readFileSync(file, 'utf8')
   } catch (error) {
     return { problem: (error as Error).message }

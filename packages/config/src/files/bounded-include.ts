@@ -1,5 +1,5 @@
 /** Gets the text of a file that a master file includes: `path` as written, `from` the file that includes it. */
-export type Include = (
+export type IncludeReader = (
   path: string,
   from: string,
 ) => { readonly file: string; readonly text: string } | { readonly problem: string }
@@ -15,7 +15,7 @@ interface IncludeLimits {
  * Limits the includes of one zone. Ten files that each include the next one ten times are small and not circular, but would be
  * read ten thousand million times. A file of 50 KB that is included ten thousand times would fill the memory.
  */
-export function boundedInclude(include: Include, limits: IncludeLimits = LIMITS): Include {
+export function boundedInclude(include: IncludeReader, limits: IncludeLimits = LIMITS): IncludeReader {
   const seen = new Set<string>()
   let files = 0
   let repeated = 0

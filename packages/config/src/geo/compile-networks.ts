@@ -10,7 +10,7 @@ import { issueMessage, schemaFindings } from '../schema/findings.ts'
 import { type NetworkSettings, networkFileSchema } from '../schema/geo.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { readList } from '../yaml/read-document.ts'
-import { type Finding, positionOf, problemAt, type SourceDocument } from '../yaml/source-document.ts'
+import { type DocumentFinding, positionOf, problemAt, type SourceDocument } from '../yaml/source-document.ts'
 import { embeddingProblem } from './embedding-prefix.ts'
 import { listsSites, networksOfTable, readTable, reportLines } from './read-network-csv.ts'
 
@@ -92,7 +92,7 @@ interface FoundNetwork {
   /** Of the prefix. */
   readonly position: Position
   /** Gives a finding in the entry its position. */
-  readonly problem: (finding: Finding) => Problem
+  readonly problem: (finding: DocumentFinding) => Problem
 }
 
 /** `skipped` entries of the list were in earlier slices. */
@@ -105,7 +105,7 @@ function inDocument(document: SourceDocument, path: DocumentPath, entry: Network
 }
 
 /** The message counts entries from the start of the file. */
-function problemInSlice(slice: SourceDocument, finding: Finding, skipped: number): Problem {
+function problemInSlice(slice: SourceDocument, finding: DocumentFinding, skipped: number): Problem {
   const { path, at = { path, part: 'value' } } = finding
   const [index] = path
   return problemAt(slice, { ...finding, at, path: typeof index === 'number' ? path.with(0, index + skipped) : path })
@@ -125,7 +125,7 @@ function addFile(compilation: Compilation, known: Known, name: string, path: Doc
 function addRows(compilation: Compilation, known: Known, file: string, rows: readonly NetworkRow[]): void {
   for (const { line, entry } of networksOfTable(compilation, { file, rows, sites: known.sites })) {
     const position = { file, line, column: 1 }
-    const problem = ({ severity, message, hint }: Finding): Problem => ({
+    const problem = ({ severity, message, hint }: DocumentFinding): Problem => ({
       severity,
       position,
       message,

@@ -5,14 +5,14 @@ import { DURATION_PATTERN, printDuration, readDuration } from '../values/duratio
 const NOT_A_DURATION = 'expected a duration\nwrite a number with its unit: 500ms, 5s, 2m, 1h30m, 1d'
 
 /** A duration within bounds, both in milliseconds and both allowed; its value is milliseconds. */
-export function durationBetween(leastMs: number, mostMs: number): z.ZodType<number> {
+export function durationBetween(minMs: number, maxMs: number): z.ZodType<number> {
   return z
     .string({ error: NOT_A_DURATION })
     .regex(DURATION_PATTERN, { error: NOT_A_DURATION })
     .transform((text, context) => {
       const durationMs = readDuration(text) ?? 0
-      if (durationMs < leastMs) context.addIssue(`must be at least ${printDuration(leastMs)}`)
-      if (durationMs > mostMs) context.addIssue(`must be at most ${printDuration(mostMs)}`)
+      if (durationMs < minMs) context.addIssue(`must be at least ${printDuration(minMs)}`)
+      if (durationMs > maxMs) context.addIssue(`must be at most ${printDuration(maxMs)}`)
       return durationMs
     })
 }

@@ -2,7 +2,7 @@ import { suggestName } from '@windrose/dns'
 import type { z } from 'zod'
 import { didYouMean } from '../problems/did-you-mean.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
-import { type Finding, type SourceDocument, scalarSource } from '../yaml/source-document.ts'
+import { type DocumentFinding, type SourceDocument, scalarSource } from '../yaml/source-document.ts'
 import { allowedKeys, allowedWords } from './allowed-keys.ts'
 
 /**
@@ -14,7 +14,7 @@ export function schemaFindings(
   issues: readonly z.core.$ZodIssue[],
   schema: z.ZodType,
   document: SourceDocument,
-): Finding[] {
+): DocumentFinding[] {
   const found = issues.flatMap((issue) => issueFindings(issue, [], { schema, document }))
   return found
     .filter((finding) => !isConsequence(finding, found))
@@ -48,7 +48,7 @@ export function issueMessage(issue: z.core.$ZodRawIssue): string {
   }
 }
 
-interface SchemaFinding extends Finding {
+interface SchemaFinding extends DocumentFinding {
   readonly code?: string
   /** The required key that is missing. */
   readonly absentKey?: string

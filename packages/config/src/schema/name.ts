@@ -26,7 +26,7 @@ export const localFileSchema = z.string().regex(/^(?!\.\.?$)[^/\0]+$/, {
 })
 
 /** A whole number within bounds, both allowed. */
-export const integerBetween = (least: number, most: number) => z.int().min(least).max(most)
+export const integerBetween = (min: number, max: number) => z.int().min(min).max(max)
 
 /** On or off. YAML 1.2 reads `on` as a word and `true` as a truth value: both are understood. */
 export const switchSchema = z

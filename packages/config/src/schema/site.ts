@@ -113,7 +113,7 @@ export const siteSchema = z.strictObject({
     .describe('Risks that the site shares with other sites: a provider, a power feed.'),
 })
 
-function degreesBetween(what: string, most: number): z.ZodType<number> {
-  const error = `${what} is a number of degrees from -${most} to ${most}`
-  return z.number({ error }).min(-most, { error }).max(most, { error })
+function degreesBetween(what: string, max: number): z.ZodType<number> {
+  const error = `${what} is a number of degrees from -${max} to ${max}`
+  return z.number({ error }).min(-max, { error }).max(max, { error })
 }

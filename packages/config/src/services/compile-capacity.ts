@@ -1,6 +1,6 @@
 import type { Check, LoadField } from '@windrose/health'
 import { type Compilation, isKnown, isLeftOut, reportAtKey, reportError } from '../compilation.ts'
-import type { ReportedLoad, Site, SiteCapacity } from '../configuration.ts'
+import type { LoadReporting, Site, SiteCapacity } from '../configuration.ts'
 import { didYouMean } from '../problems/did-you-mean.ts'
 import type { CapacitySettings, LoadSourceSettings } from '../schema/site.ts'
 import type { Inventory } from './compile-pools.ts'
@@ -24,7 +24,7 @@ export function compileCapacity(
   const field = compileField(compilation, [...path, 'source'], source)
   refuseBadCheck(compilation, [...path, 'source', 'check'], source.check, field)
   const intervalMs = 0
-  const reported: ReportedLoad = { check: source.check, field, combine: source.combine, intervalMs, targets: [] }
+  const reported: LoadReporting = { check: source.check, field, combine: source.combine, intervalMs, targets: [] }
   return { value, maxUtilization, unit: unit ?? source.header ?? source.json ?? source.metric ?? '', reported }
 }
 

@@ -24,8 +24,8 @@ export function reportCircles(compilation: Compilation, services: readonly Servi
     const alias = aliases[i]!.find(({ target }) => isLongAlias(target, ALIASES_MAX))
     const name = alias ?? endpoints[i]!.find(({ target }) => isLongName(target, CNAMES_MAX))
     if (name === undefined) continue
-    const most = alias === undefined ? CNAMES_MAX : ALIASES_MAX
-    const message = `${printName(name.target)} leads back to itself, or through more than ${most} others`
+    const max = alias === undefined ? CNAMES_MAX : ALIASES_MAX
+    const message = `${printName(name.target)} leads back to itself, or through more than ${max} others`
     const hint = 'name a host that has addresses, or one outside these zones'
     const severity = alias === undefined ? 'warning' : 'error'
     reportAtKey(compilation, { severity, path: ['services', service, 'pools'], message, hint })

@@ -1,6 +1,6 @@
 import { lacksFinalDot, type Name, printName } from '@windrose/dns'
 import { type Compilation, report } from '../compilation.ts'
-import type { Finding } from '../yaml/source-document.ts'
+import type { DocumentFinding } from '../yaml/source-document.ts'
 
 /** `text` was read as `name` below `apex`. */
 interface WrittenName {
@@ -10,7 +10,11 @@ interface WrittenName {
 }
 
 /** Warns, as in zone files, of a name that repeats its zone. */
-export function warnOfMissingDot(compilation: Compilation, at: Pick<Finding, 'path' | 'at'>, name: WrittenName): void {
+export function warnOfMissingDot(
+  compilation: Compilation,
+  at: Pick<DocumentFinding, 'path' | 'at'>,
+  name: WrittenName,
+): void {
   const warning = missingDot(name)
   if (warning !== undefined) report(compilation, { severity: 'warning', ...at, ...warning })
 }

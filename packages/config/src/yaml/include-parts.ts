@@ -3,7 +3,7 @@ import type { Compilation } from '../compilation.ts'
 import { relativeFile } from '../files/relative-file.ts'
 import { keyText } from './mapping-pairs.ts'
 import { readDocument } from './read-document.ts'
-import { type Finding, positionOf, problemAt, type SourceDocument } from './source-document.ts'
+import { type DocumentFinding, positionOf, problemAt, type SourceDocument } from './source-document.ts'
 import type { SourceText } from './source-text.ts'
 
 /** Sections whose keys are names chosen by people: only these can be split over files. */
@@ -26,7 +26,7 @@ export function includeParts(
   for (const [i, pattern] of patterns.entries()) {
     const files = reader.list(relativeFile(document.source.file, pattern))
     const path = Array.isArray(include) ? ['include', i] : ['include']
-    const report = (finding: Omit<Finding, 'path'>): void =>
+    const report = (finding: Omit<DocumentFinding, 'path'>): void =>
       void problems.push(problemAt(document, { ...finding, path }))
     if ('problem' in files) {
       report({ severity: 'error', message: files.problem })
@@ -69,7 +69,7 @@ interface Section {
 }
 
 function join(joined: Joined, part: SourceDocument, problems: Compilation['problems']): void {
-  const refuse = (finding: Omit<Finding, 'severity'>): void =>
+  const refuse = (finding: Omit<DocumentFinding, 'severity'>): void =>
     void problems.push(problemAt(part, { severity: 'error', ...finding }))
   const { contents } = part.yaml
   const root = joined.main.yaml.contents

@@ -28,7 +28,7 @@ export function sourceOf({ source, sources }: SourceDocument, path: DocumentPath
 type EntryPart = 'key' | 'value'
 
 /** A problem, with the path that is printed before the message. */
-export interface Finding {
+export interface DocumentFinding {
   readonly severity: Problem['severity']
   readonly path: DocumentPath
   /** Where the caret points, if not to the value at `path`. */
@@ -38,7 +38,7 @@ export interface Finding {
 }
 
 /** Adds position and source line to a finding. The message starts with the path. */
-export function problemAt(document: SourceDocument, finding: Finding): Problem {
+export function problemAt(document: SourceDocument, finding: DocumentFinding): Problem {
   const position = positionOf(document, finding.at?.path ?? finding.path, finding.at?.part ?? 'value')
   const where = printPath(finding.path)
   return {

@@ -1,8 +1,8 @@
-import type { Judgement } from '@windrose/api'
+import type { Headline } from '@windrose/api'
 import type { ComponentChildren, JSX } from 'preact'
 import { useLayoutEffect, useRef } from 'preact/hooks'
 
-interface AnswerProps extends Judgement {
+interface AnswerProps extends Headline {
   /** The actions that are offered. */
   readonly children?: ComponentChildren
 }

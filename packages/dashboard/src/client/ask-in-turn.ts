@@ -1,5 +1,5 @@
 /** Repeats a request, but never runs two at the same time. */
-export interface Asker {
+export interface Poller {
   /** Sends the request now, or after the running one. Several calls during a request are merged into one. */
   readonly ask: () => void
   readonly stop: () => void
@@ -10,7 +10,7 @@ export function askInTurn<Body>(
   question: () => Promise<Body>,
   onAnswer: (body: Body) => void,
   mayRetry: (error: Error) => boolean,
-): Asker {
+): Poller {
   let state: 'idle' | 'asking' | 'again' | 'stopped' = 'idle'
   let timer: ReturnType<typeof setTimeout>
   const isStopped = (): boolean => state === 'stopped'

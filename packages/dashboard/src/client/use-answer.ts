@@ -1,10 +1,10 @@
 import { type Context, createContext } from 'preact'
 import { useContext, useEffect, useRef, useState } from 'preact/hooks'
 import { ask, Refused } from './ask.ts'
-import { type Asker, askInTurn } from './ask-in-turn.ts'
+import { askInTurn, type Poller } from './ask-in-turn.ts'
 
 /** The last answer to a request, and the error of the present one. */
-export interface Answer<Body> {
+export interface Fetched<Body> {
   readonly body: Body | undefined
   readonly error: string | undefined
 }
@@ -16,10 +16,10 @@ export const GapsContext: Context<number> = createContext(0)
  * Sends a request when the path changes, and again when `mark` changes or events were missed. The old answer stays until the new
  * one arrives, unless it belongs to another path. Without a path nothing is requested.
  */
-export function useAnswer<Body>(path: string | undefined, mark = ''): Answer<Body> {
+export function useAnswer<Body>(path: string | undefined, mark = ''): Fetched<Body> {
   const [answer, setAnswer] = useState<Kept<Body>>(NONE)
   const gaps = useContext(GapsContext)
-  const asker = useRef<Asker | undefined>(undefined)
+  const asker = useRef<Poller | undefined>(undefined)
   useEffect(() => {
     if (path === undefined) return undefined
     asker.current = askInTurn(
@@ -38,7 +38,7 @@ export function useAnswer<Body>(path: string | undefined, mark = ''): Answer<Bod
 }
 
 /** The answer with its path. */
-interface Kept<Body> extends Answer<Body> {
+interface Kept<Body> extends Fetched<Body> {
   readonly path?: string | undefined
 }
 

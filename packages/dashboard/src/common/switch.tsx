@@ -25,4 +25,4 @@ export function Switch<Choice extends string>({ legend, choices, value, onChoice
 
 /** The record types by the words for their clients. */
 export const FAMILIES = { A: 'IPv4', AAAA: 'IPv6' } as const
-export type Family = keyof typeof FAMILIES
+export type ShownFamily = keyof typeof FAMILIES

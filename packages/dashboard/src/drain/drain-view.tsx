@@ -4,7 +4,7 @@ import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { Answer } from '../client/answer.tsx'
 import { useAnswer } from '../client/use-answer.ts'
-import { FAMILIES, type Family, Switch } from '../common/switch.tsx'
+import { FAMILIES, type ShownFamily, Switch } from '../common/switch.tsx'
 import { MapNote } from '../map/map-note.tsx'
 import { colourSites } from '../map/site-colours.ts'
 import { WorldMap } from '../map/world-map.tsx'
@@ -16,7 +16,7 @@ import { CountryTable } from '../service/country-table.tsx'
 import { fittingHours, nextFit } from '../service/fitting-hours.ts'
 import { HoursChart } from '../service/hours-chart.tsx'
 import { DrainActions } from './drain-actions.tsx'
-import { judgeDrain, overfilled } from './headline.ts'
+import { drainHeadline, overfilled } from './headline.ts'
 import { OverrideList } from './override-list.tsx'
 
 interface DrainViewProps {
@@ -33,7 +33,7 @@ export function DrainView({ status, asked }: DrainViewProps): JSX.Element {
   const own = [...status.overrides, ...status.planned].filter(({ target }) => target === `site:${site}`)
   const isDrained = status.overrides.some(({ target, action }) => target === `site:${site}` && action === 'drain')
   // If the site is already drained, the map shows the effect of that drain.
-  const [type, setType] = useState<Family>('A')
+  const [type, setType] = useState<ShownFamily>('A')
   const query = new URLSearchParams({ service, type, ...(!isDrained && { drain: site }) })
   // The load changes all the time: it is asked for every minute, and when it becomes known after a start.
   const known = sites.filter(({ load }) => typeof load?.value === 'number').length
@@ -44,11 +44,11 @@ export function DrainView({ status, asked }: DrainViewProps): JSX.Element {
   const { body: history } = useAnswer<LoadHistoryBody>(loads.length > 0 ? '/api/v1/history' : undefined)
   const hours = history ? fittingHours(history, loads, site) : []
   const now = Date.parse(status.now)
-  const judgement = isDrained
+  const headline = isDrained
     ? { heading: `${title} is drained.`, lead: 'New users go elsewhere. The map shows who was moved.' }
     : clients === undefined
       ? { heading: `What if ${title} is drained?`, lead: error ?? 'Counting the clients.' }
-      : judgeDrain({ site, sites, clients })
+      : drainHeadline({ site, sites, clients })
   const go = (change: Readonly<Record<string, string>>): void => {
     location.hash = linkTo('drain', { site, service, ...change })
   }
@@ -58,7 +58,7 @@ export function DrainView({ status, asked }: DrainViewProps): JSX.Element {
         <Choice label="Site" value={site} among={sites} onChoice={(name) => go({ site: name })} />
         <Choice label="Service" value={service} among={services} onChoice={(name) => go({ service: name })} />
       </div>
-      <Answer isHurt={false} {...judgement}>
+      <Answer isHurt={false} {...headline}>
         {own.length > 0 && <OverrideList status={status} overrides={own} />}
         {own.length === 0 && (
           <DrainActions site={site} title={title} fitsAt={overfilled(loads) ? nextFit(hours, now) : undefined} />

@@ -1,5 +1,5 @@
 import type { ClientsBody } from '@windrose/api'
-import { judgeDrain } from './headline.ts'
+import { drainHeadline } from './headline.ts'
 
 function load(site: string, before: number, after: number | null): ClientsBody['loads'][number] {
   return { site, before, after, limit: 1000, unit: 'queries' }
@@ -14,7 +14,7 @@ const moved: Partial<ClientsBody> = {
   ],
 }
 
-function judged(loads: ClientsBody['loads'], some: Partial<ClientsBody>): ReturnType<typeof judgeDrain> {
+function judged(loads: ClientsBody['loads'], some: Partial<ClientsBody>): ReturnType<typeof drainHeadline> {
   const clients = {
     service: 'web',
     before: [],
@@ -24,7 +24,7 @@ function judged(loads: ClientsBody['loads'], some: Partial<ClientsBody>): Return
     loads,
     ...some,
   } as unknown as ClientsBody
-  return judgeDrain({ site: 'fra', sites: [], clients: { weighted: { ...clients, by: 'queries' }, ...clients } })
+  return drainHeadline({ site: 'fra', sites: [], clients: { weighted: { ...clients, by: 'queries' }, ...clients } })
 }
 
 test.each<[string, ClientsBody['loads'], Partial<ClientsBody>, string]>([

@@ -17,7 +17,7 @@ export function overfilled(loads: ClientsBody['loads']): { readonly site: string
 }
 
 /** Describes the effect of a drain on users, the worst first. */
-export function judgeDrain({ site, sites, clients }: Foreseen): { heading: string; lead: string } {
+export function drainHeadline({ site, sites, clients }: Foreseen): { heading: string; lead: string } {
   const { service, weighted } = clients
   // A site without recent queries may still be the only one for some networks, so their numbers decide what is said.
   const { moves, moved, after } = clients

@@ -46,7 +46,7 @@ export function OverrideDialog({ target, action, from, onClose }: OverrideDialog
   return (
     <Dialog title={title} onClose={onClose}>
       <p>
-        {MEANINGS[action]} {effect && tellEffect(effect)}
+        {MEANINGS[action]} {effect && describeEffect(effect)}
       </p>
       {effect?.warnings.map((warning) => (
         <p key={warning} class="harm">
@@ -99,7 +99,7 @@ function nextTime(text: string): string {
 
 const DAY_MS = 86_400_000
 
-function tellEffect({ affected, ttlSeconds }: OverrideMadeBody): string {
+function describeEffect({ affected, ttlSeconds }: OverrideMadeBody): string {
   const endpoints = countWords(affected.endpoints.length, 'endpoint')
   const services = countWords(affected.services.length, 'service')
   return `Affects ${endpoints} of ${services}. Cached answers expire within ${duration(ttlSeconds * 1000)}; some browsers keep addresses for minutes.`

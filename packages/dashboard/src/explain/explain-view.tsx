@@ -3,7 +3,7 @@ import { countWords, learntText, percent, routeText, titlesOf } from '@windrose/
 import type { JSX, TargetedSubmitEvent } from 'preact'
 import { Answer } from '../client/answer.tsx'
 import { useAnswer } from '../client/use-answer.ts'
-import { judgeArea } from '../map/area-headline.ts'
+import { areaHeadline } from '../map/area-headline.ts'
 import { AreaParts } from '../map/area-parts.tsx'
 import { ClientMap } from '../map/client-map.tsx'
 import { MapNote } from '../map/map-note.tsx'
@@ -13,7 +13,7 @@ import { markOf } from '../now/now-view.tsx'
 import { Chip } from '../now/site-table.tsx'
 import { linkTo } from '../route.ts'
 import { CopyAsDig } from './copy-as-dig.tsx'
-import { judgeExplanation, sitesOf } from './headline.ts'
+import { explanationHeadline, sitesOf } from './headline.ts'
 
 interface ExplainViewProps {
   readonly status: StatusBody
@@ -29,7 +29,7 @@ export function ExplainView({ status, asked }: ExplainViewProps): JSX.Element {
   const area = body && 'classes' in body ? body : undefined
   const explanation = body && 'classes' in body ? body.classes[0]?.explanation : body
   const titleOf = titlesOf(status.sites)
-  const judgement = area ? judgeArea(area, titleOf) : explanation && judgeExplanation(explanation, titleOf)
+  const headline = area ? areaHeadline(area, titleOf) : explanation && explanationHeadline(explanation, titleOf)
   const waiting =
     path === undefined ? 'Enter a name, and a client: its address, network or country.' : 'Asking the server.'
   return (
@@ -37,8 +37,8 @@ export function ExplainView({ status, asked }: ExplainViewProps): JSX.Element {
       <QuestionForm key={`${name} ${asked}`} name={name.replace(/\.$/, '')} asked={asked} />
       <Answer
         isHurt={false}
-        heading={judgement?.heading ?? 'Why does a client get its answer?'}
-        lead={judgement?.lead ?? error ?? waiting}
+        heading={headline?.heading ?? 'Why does a client get its answer?'}
+        lead={headline?.lead ?? error ?? waiting}
       >
         {area !== undefined && <AreaParts area={area} colours={colourSites(status.sites)} />}
       </Answer>

@@ -3,7 +3,7 @@ import { clock, listWords } from '@windrose/api'
 import { nameCountry } from '../map/name-country.ts'
 
 /** Summarizes an explanation: where the client goes, and for how long. `whoGets` begins the heading about the present. */
-export function judgeExplanation(
+export function explanationHeadline(
   { names, response, place, past }: ExplanationBody,
   titleOf: (site: string) => string,
   whoGets = 'This client gets',

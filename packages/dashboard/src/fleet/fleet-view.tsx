@@ -2,8 +2,8 @@ import type { StatusBody } from '@windrose/api'
 import { countWords, duration, printBuild } from '@windrose/api'
 import type { JSX } from 'preact'
 import { Answer } from '../client/answer.tsx'
-import { tellRate } from '../service/answers-chart.tsx'
-import { judgeFleet } from './headline.ts'
+import { describeRate } from '../service/answers-chart.tsx'
+import { fleetHeadline } from './headline.ts'
 
 /** Shows whether all servers give the same answers, and which processes check the endpoints. */
 export function FleetView({ status }: { readonly status: StatusBody }): JSX.Element {
@@ -11,7 +11,7 @@ export function FleetView({ status }: { readonly status: StatusBody }): JSX.Elem
   const own = servers[0]?.revision
   return (
     <>
-      <Answer isHurt={false} {...judgeFleet(status)} />
+      <Answer isHurt={false} {...fleetHeadline(status)} />
       <div class="wide stack">
         <section>
           <div class="head">
@@ -27,7 +27,7 @@ export function FleetView({ status }: { readonly status: StatusBody }): JSX.Elem
                 <th class="n">Lost</th>
                 <th>Configuration</th>
                 <th>Checks</th>
-                <th>Sees otherwise than most</th>
+                <th>Sees otherwise than max</th>
                 <th>Version</th>
               </tr>
             </thead>
@@ -48,10 +48,10 @@ export function FleetView({ status }: { readonly status: StatusBody }): JSX.Elem
                     {ALIKE[String(answersAlike)]}
                   </td>
                   <td class="n" data-label="Queries">
-                    {tellQueries(server.queriesPerSecond?.answered)}
+                    {describeQueries(server.queriesPerSecond?.answered)}
                   </td>
                   <td class={server.queriesPerSecond?.lost ? 'n harm' : 'n'} data-label="Lost">
-                    {tellQueries(server.queriesPerSecond?.lost)}
+                    {describeQueries(server.queriesPerSecond?.lost)}
                   </td>
                   <td data-label="Configuration">
                     <span class="mono">{revision}</span>
@@ -66,7 +66,7 @@ export function FleetView({ status }: { readonly status: StatusBody }): JSX.Elem
           {config.lastError !== undefined && (
             <>
               <p class="note">Why this server refused the newest configuration:</p>
-              <pre>{tellRefusal(config.lastError)}</pre>
+              <pre>{describeRefusal(config.lastError)}</pre>
             </>
           )}
         </section>
@@ -83,7 +83,7 @@ export function FleetView({ status }: { readonly status: StatusBody }): JSX.Elem
                   <th class="n">Targets</th>
                   <th class="n">Skipped</th>
                   <th>Checks</th>
-                  <th>Sees otherwise than most</th>
+                  <th>Sees otherwise than max</th>
                   <th>Version</th>
                 </tr>
               </thead>
@@ -132,8 +132,8 @@ export function FleetView({ status }: { readonly status: StatusBody }): JSX.Elem
 /** The text for each value of `answersAlike`. */
 const ALIKE: Readonly<Record<string, string>> = { true: 'as this one', false: 'differently', null: 'not known' }
 
-function tellQueries(rate: number | null | undefined): string {
-  return rate == null ? 'not known' : `${tellRate(rate)}/s`
+function describeQueries(rate: number | null | undefined): string {
+  return rate == null ? 'not known' : `${describeRate(rate)}/s`
 }
 
 type Witness = Pick<StatusBody['agents'][number], 'state' | 'heardSecondsAgo' | 'disagreesOn' | 'disagreesOnMore'>
@@ -143,7 +143,7 @@ function WitnessCells({ state, heardSecondsAgo, disagreesOn, disagreesOnMore }: 
   return (
     <>
       <td data-label="Checks" class={state === 'voting' ? '' : 'harm'}>
-        {tellState(state, heardSecondsAgo)}
+        {describeState(state, heardSecondsAgo)}
       </td>
       <td data-label="Sees otherwise">
         {disagreesOn.length === 0 && (state === 'voting' ? 'nothing' : 'not known')}
@@ -156,13 +156,13 @@ function WitnessCells({ state, heardSecondsAgo, disagreesOn, disagreesOnMore }: 
   )
 }
 
-function tellState(state: Witness['state'], heardSecondsAgo: number | null): string {
+function describeState(state: Witness['state'], heardSecondsAgo: number | null): string {
   if (state === 'voting') return 'voting'
   if (state === 'cut off') return 'cut off from the network: it does not vote'
   return heardSecondsAgo === null ? 'silent' : `silent for ${duration(heardSecondsAgo * 1000)}`
 }
 
-function tellRefusal({ message, problems }: NonNullable<StatusBody['config']['lastError']>): string {
+function describeRefusal({ message, problems }: NonNullable<StatusBody['config']['lastError']>): string {
   const lines = problems.map((one) => `${one.file}:${one.line}:${one.column}: ${one.message}`)
   return (lines.length === 0 ? [message] : lines).join('\n')
 }

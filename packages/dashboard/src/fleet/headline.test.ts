@@ -1,5 +1,5 @@
 import type { StatusBody } from '@windrose/api'
-import { judgeFleet } from './headline.ts'
+import { fleetHeadline } from './headline.ts'
 
 test.each<[(boolean | null | string)[], string]>([
   [[true], 'This server knows no other server.'],
@@ -12,7 +12,7 @@ test.each<[(boolean | null | string)[], string]>([
     const [answersAlike, revision] = typeof one === 'string' ? [false, one] : [one, 'old']
     return { vantage: 'abc'[index], name: 'ns1', answersAlike, revision }
   })
-  expect(judgeFleet({ servers, agents: [], stores: [] } as unknown as StatusBody).heading).toBe(heading)
+  expect(fleetHeadline({ servers, agents: [], stores: [] } as unknown as StatusBody).heading).toBe(heading)
 })
 
 test('a server that is silent is named beside one that differs, and only working stores and agents are counted', () => {
@@ -24,5 +24,5 @@ test('a server that is silent is named beside one that differs, and only working
   ]
   const agents = [{ state: 'voting' }, { state: 'silent' }]
   const status = { servers, agents, stores: [{ up: true }, { up: true }] } as unknown as StatusBody
-  expect(judgeFleet(status).lead).toBe('b/ns1 is silent. They share 2 stores with 1 of 2 agents.')
+  expect(fleetHeadline(status).lead).toBe('b/ns1 is silent. They share 2 stores with 1 of 2 agents.')
 })

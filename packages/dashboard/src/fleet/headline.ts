@@ -2,7 +2,7 @@ import type { StatusBody } from '@windrose/api'
 import { countWords, listWords } from '@windrose/api'
 
 /** Says whether all live servers give the same answers. */
-export function judgeFleet({ servers, agents, stores }: Pick<StatusBody, 'servers' | 'agents' | 'stores'>): {
+export function fleetHeadline({ servers, agents, stores }: Pick<StatusBody, 'servers' | 'agents' | 'stores'>): {
   heading: string
   lead: string
 } {
@@ -13,7 +13,7 @@ export function judgeFleet({ servers, agents, stores }: Pick<StatusBody, 'server
     stores.length === 0
       ? 'It checks the endpoints by itself, and shares nothing.'
       : [
-          ...(different.length > 0 && silent.length > 0 ? [tellSilent(silent)] : []),
+          ...(different.length > 0 && silent.length > 0 ? [describeSilent(silent)] : []),
           `They share ${countOf(stores, ({ up }) => up, 'store')} with ${countOf(agents, ({ state }) => state !== 'silent', 'agent')}.`,
         ].join(' ')
   if (different.length > 0) {
@@ -26,13 +26,13 @@ export function judgeFleet({ servers, agents, stores }: Pick<StatusBody, 'server
     return { heading: `${listWords(different)} ${verb} ${what} than this server.`, lead }
   }
   if (silent.length > 0) {
-    return { heading: `Not known: ${tellSilent(silent)}`, lead }
+    return { heading: `Not known: ${describeSilent(silent)}`, lead }
   }
   if (servers.length === 1) return { heading: 'This server knows no other server.', lead }
   return { heading: `All ${servers.length} servers give the same answers.`, lead }
 }
 
-function tellSilent(names: readonly string[]): string {
+function describeSilent(names: readonly string[]): string {
   return `${listWords(names)} ${names.length === 1 ? 'is' : 'are'} silent.`
 }
 

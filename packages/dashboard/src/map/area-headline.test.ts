@@ -1,5 +1,5 @@
 import type { AreaExplanationBody } from '@windrose/api'
-import { judgeArea, partsOf } from './area-headline.ts'
+import { areaHeadline, partsOf } from './area-headline.ts'
 
 const part = (site: string, ipv4: number, client: string) => ({
   shares: { ipv4, ipv6: 0 },
@@ -25,7 +25,7 @@ const area = (...classes: object[]): AreaExplanationBody =>
   }) as unknown as AreaExplanationBody
 
 test('a country is explained by where most of its clients go, and by the reason if all get the same', () => {
-  const heading = (...classes: object[]): string => judgeArea(area(...classes), String).heading
+  const heading = (...classes: object[]): string => areaHeadline(area(...classes), String).heading
   expect(heading(part('iad', 1, '192.0.2.0/24'))).toBe('Clients in Germany get iad, because fra is down.')
   const mixed = [part('fra', 0.45, '1.0.0.0/24'), part('iad', 0.25, '2.0.0.0/24'), part('fra', 0.3, '3.0.0.0/24')]
   expect(heading(...mixed)).toBe('Three quarters of client networks in Germany get fra.')

@@ -1,6 +1,6 @@
 import type { AreaExplanationBody } from '@windrose/api'
 import { listWords, partWords } from '@windrose/api'
-import { judgeExplanation, sitesOf } from '../explain/headline.ts'
+import { explanationHeadline, sitesOf } from '../explain/headline.ts'
 import { nameCountry } from './name-country.ts'
 
 /** A part of an area whose clients get the same sites. */
@@ -26,7 +26,7 @@ export function partsOf({ question, classes }: AreaExplanationBody): readonly Ar
 }
 
 /** Says where most clients of an area go; if all get the same sites, also why. */
-export function judgeArea(
+export function areaHeadline(
   body: AreaExplanationBody,
   titleOf: (site: string) => string,
 ): { readonly heading: string; readonly lead: string } {
@@ -40,7 +40,7 @@ export function judgeArea(
       lead: 'Its clients get the answer for unknown places.',
     }
   }
-  const all = judgeExplanation({ ...first.explanation, place: null }, titleOf, `Clients in ${area} get`)
+  const all = explanationHeadline({ ...first.explanation, place: null }, titleOf, `Clients in ${area} get`)
   if (others.length === 0) return all
   const part = partWords(most.share)
   return {

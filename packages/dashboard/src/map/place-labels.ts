@@ -1,11 +1,11 @@
 /** A site on the map, in units of the map. */
-export interface Spot {
+export interface MapSpot {
   readonly name: string
   readonly x: number
   readonly y: number
 }
 
-export type Side = 'right' | 'left' | 'above' | 'below'
+export type LabelSide = 'right' | 'left' | 'above' | 'below'
 
 interface Box {
   readonly left: number
@@ -18,12 +18,12 @@ interface Box {
  * Finds the side of each dot where its name covers no other name or dot. Names without room are left out. `pixel` is the size of
  * a pixel in units of the map.
  */
-export function placeLabels(spots: readonly Spot[], pixel: number): ReadonlyMap<string, Side> {
+export function placeLabels(spots: readonly MapSpot[], pixel: number): ReadonlyMap<string, LabelSide> {
   const taken: Box[] = spots.map(({ x, y }) => around(x, y, 6 * pixel, 6 * pixel))
-  const sides = new Map<string, Side>()
+  const sides = new Map<string, LabelSide>()
   for (const spot of spots) {
     const [width, height, gap] = [spot.name.length * 7.4 * pixel, 14 * pixel, 9 * pixel]
-    const boxes: readonly (readonly [Side, Box])[] = [
+    const boxes: readonly (readonly [LabelSide, Box])[] = [
       ['right', around(spot.x + gap + width / 2, spot.y, width / 2, height / 2)],
       ['left', around(spot.x - gap - width / 2, spot.y, width / 2, height / 2)],
       ['above', around(spot.x, spot.y - gap - height / 2, width / 2, height / 2)],
@@ -38,10 +38,10 @@ export function placeLabels(spots: readonly Spot[], pixel: number): ReadonlyMap<
 }
 
 /** The area around the largest group of sites whose names have no room. Undefined if all names have room. */
-export function findCrowd(spots: readonly Spot[], pixel: number, reach: number): Box | undefined {
+export function findCrowd(spots: readonly MapSpot[], pixel: number, reach: number): Box | undefined {
   const sides = placeLabels(spots, pixel)
   const hidden = spots.filter(({ name }) => !sides.has(name))
-  const near = (a: Spot, of: readonly Spot[]): readonly Spot[] =>
+  const near = (a: MapSpot, of: readonly MapSpot[]): readonly MapSpot[] =>
     of.filter((b) => Math.abs(a.x - b.x) < reach && Math.abs(a.y - b.y) < reach)
   const [middle] = [...hidden].sort((a, b) => near(b, hidden).length - near(a, hidden).length)
   if (middle === undefined) return undefined

@@ -5,7 +5,7 @@ import type { JSX } from 'preact'
 import { movedCountries } from '../drain/moved-countries.ts'
 import { DividedCountry } from './divided-country.tsx'
 import { nameCountry } from './name-country.ts'
-import { findCrowd, placeLabels, type Side, type Spot } from './place-labels.ts'
+import { findCrowd, type LabelSide, type MapSpot, placeLabels } from './place-labels.ts'
 
 interface WorldMapProps {
   readonly sites: readonly SiteBody[]
@@ -61,7 +61,7 @@ function frameAround({ left, right, top, bottom }: NonNullable<ReturnType<typeof
   return { left: (left + right - width) / 2, top: (top + bottom - height) / 2, width, height }
 }
 
-export function spotOf(site: SiteBody): Spot | readonly [] {
+export function spotOf(site: SiteBody): MapSpot | readonly [] {
   const { name, latitude, longitude } = site
   if (latitude === null || longitude === null) return []
   const [x, y] = equalEarth(latitude, longitude, WIDTH)
@@ -72,7 +72,7 @@ export function spotOf(site: SiteBody): Spot | readonly [] {
 
 interface MapPictureProps extends WorldMapProps {
   readonly frame: Frame
-  readonly spots: readonly Spot[]
+  readonly spots: readonly MapSpot[]
 }
 
 function MapPicture({ sites, colours, clients, moment, only, frame, spots }: MapPictureProps): JSX.Element {
@@ -156,11 +156,11 @@ export function PlainLand(): JSX.Element {
 }
 
 interface SiteSpotProps {
-  readonly spot: Spot
+  readonly spot: MapSpot
   readonly colour: string | undefined
   readonly isLost: boolean
   /** The side of the name; without one the name appears as a tooltip, and in the table. */
-  readonly side: Side | undefined
+  readonly side: LabelSide | undefined
 }
 
 /** A site with its name; a site that is down is a cross. */

@@ -32,7 +32,7 @@ export function listChanges({ transitions, actions, incidents }: Happened): read
   const groups = groupTransitions(transitions).filter(
     ({ site, to, at }) => to !== 'down' || Math.abs(at - (falls.get(site) ?? 0)) > TOGETHER_MS,
   )
-  const changes = [...groups.map(tellGroup), ...actions.map(tellAction), ...incidents.flatMap(tellIncident)]
+  const changes = [...groups.map(describeGroup), ...actions.map(describeAction), ...incidents.flatMap(describeIncident)]
   return changes.sort((a, b) => b.at - a.at)
 }
 
@@ -57,7 +57,7 @@ function groupTransitions(transitions: readonly TransitionBody[]): readonly Grou
   return groups
 }
 
-function tellGroup({ site, to, at, endpoints, reason }: Group): Change {
+function describeGroup({ site, to, at, endpoints, reason }: Group): Change {
   const [first = ''] = endpoints
   const subject = endpoints.size === 1 ? first : `${countWords(endpoints.size, 'endpoint')} at ${site}`
   const text = `${endpoints.size === 1 ? 'is' : 'are'} ${to}${reason === '' ? '' : `: ${reason}`}`
@@ -65,7 +65,7 @@ function tellGroup({ site, to, at, endpoints, reason }: Group): Change {
 }
 
 /** The events of one outage: its start, its effects and its end. */
-function tellIncident(incident: IncidentBody): readonly Change[] {
+function describeIncident(incident: IncidentBody): readonly Change[] {
   const { site, services, reason, firstFailureAt, downAt, cachesExpireAt, full, upAt, isRemoved } = incident
   const tell = (at: string, subject: string, text: string, isHarm = false, detail?: string): Change => ({
     ...{ at: Date.parse(at), kind: 'health', isHarm, subject, text },
@@ -91,7 +91,7 @@ function tellIncident(incident: IncidentBody): readonly Change[] {
   ]
 }
 
-function tellAction(action: AuditBody['actions'][number]): Change {
+function describeAction(action: AuditBody['actions'][number]): Change {
   const at = Date.parse(action.at)
   if (action.kind === 'configuration') {
     const { revision, server, by, changes, error } = action

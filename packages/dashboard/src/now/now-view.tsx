@@ -1,14 +1,14 @@
 import type { AuditBody, ClientsBody, IncidentsBody, StatusBody, TransitionsBody } from '@windrose/api'
-import { judge, titlesOf } from '@windrose/api'
+import { statusHeadline, titlesOf } from '@windrose/api'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { Answer } from '../client/answer.tsx'
 import { useAnswer } from '../client/use-answer.ts'
-import { FAMILIES, type Family, Switch } from '../common/switch.tsx'
+import { FAMILIES, type ShownFamily, Switch } from '../common/switch.tsx'
 import { KeepOut } from '../drain/keep-out.tsx'
 import { movedCountries } from '../drain/moved-countries.ts'
 import { OverrideList } from '../drain/override-list.tsx'
-import { judgeFleet } from '../fleet/headline.ts'
+import { fleetHeadline } from '../fleet/headline.ts'
 import { MapNote } from '../map/map-note.tsx'
 import { colourSites } from '../map/site-colours.ts'
 import { WorldMap } from '../map/world-map.tsx'
@@ -22,14 +22,14 @@ import { SiteTable } from './site-table.tsx'
 
 /** Shows whether users are affected, how DNS reacted, and where clients go. */
 export function NowView({ status }: { readonly status: StatusBody }): JSX.Element {
-  return status.sites.length === 0 ? <Answer {...judge(status)} /> : <Sites status={status} />
+  return status.sites.length === 0 ? <Answer {...statusHeadline(status)} /> : <Sites status={status} />
 }
 
 function Sites({ status }: { readonly status: StatusBody }): JSX.Element {
   const { services, sites, problems, overrides, incidents } = status
   const [chosen, choose] = useState<string>()
   const [moment, setMoment] = useState<keyof typeof MOMENTS>('after')
-  const [type, setType] = useState<Family>('A')
+  const [type, setType] = useState<ShownFamily>('A')
   const [only, setOnly] = useState<string>()
   const mark = markOf(status)
   // The first request must equal the one that index.html preloads.
@@ -53,14 +53,14 @@ function Sites({ status }: { readonly status: StatusBody }): JSX.Element {
   })
   const downSince = new Map(incidents.map(({ site, downAt }) => [site, Date.parse(downAt)]))
   const colours = colourSites(sites)
-  const fleet = judgeFleet(status)
+  const fleet = fleetHeadline(status)
   const hasMoved = movedCountries(clients).length > 0
   const forced = [...overrides, ...status.planned]
   const titleOf = titlesOf(sites)
   const hasProblems = problems.length > 0 || status.config.lastError !== undefined
   return (
     <>
-      <Answer {...judge(status)}>
+      <Answer {...statusHeadline(status)}>
         {incidents.map((incident) => (
           <section key={incident.id} class="incident">
             {incidents.length > 1 && <h2>{titleOf(incident.site)}</h2>}
@@ -96,7 +96,7 @@ function Sites({ status }: { readonly status: StatusBody }): JSX.Element {
             </div>
             <WorldMap {...{ sites, colours, clients, only }} moment={hasMoved ? moment : 'after'} />
             <MapNote status={status} clients={clients}>
-              {error ?? tellMap(clients, hasMoved)}
+              {error ?? describeMap(clients, hasMoved)}
             </MapNote>
           </section>
           <section class="last">
@@ -159,7 +159,7 @@ export function markOf({ config, services, sites, overrides, planned, incidents,
 
 const MOMENTS = { before: 'All well', after: 'Now' } as const
 
-function tellMap(clients: ClientsBody | undefined, hasMoved: boolean): string {
+function describeMap(clients: ClientsBody | undefined, hasMoved: boolean): string {
   if (clients === undefined) return 'Counting the clients of all countries.'
   return hasMoved
     ? 'Strong colours: clients that were moved. Pale: nothing changed for them.'

@@ -64,15 +64,15 @@ export function ProblemList({ status }: { readonly status: StatusBody }): JSX.El
 
 /** What users would miss if one more thing failed. */
 export function NextLoss({ losses }: Pick<StatusBody, 'losses'>): JSX.Element {
-  const felt = new Map<string, string[]>()
+  const impact = new Map<string, string[]>()
   for (const { of, missing, unknown } of losses) {
     const why = unknown ? `not known: ${unknown}` : missing.join('; ')
-    if (why !== '') felt.set(why, [...(felt.get(why) ?? []), of])
+    if (why !== '') impact.set(why, [...(impact.get(why) ?? []), of])
   }
-  if (felt.size === 0) return <p>Any one site may fail now, and all services stay up.</p>
+  if (impact.size === 0) return <p>Any one site may fail now, and all services stay up.</p>
   return (
     <dl class="facts">
-      {[...felt].map(([why, lost]) => (
+      {[...impact].map(([why, lost]) => (
         <div key={why}>
           <dt>{listLosses(lost)}</dt>
           <dd>{why}</dd>

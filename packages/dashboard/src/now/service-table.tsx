@@ -3,8 +3,8 @@ import { countWords, listWords } from '@windrose/api'
 import type { JSX } from 'preact'
 import { useAnswer } from '../client/use-answer.ts'
 import { linkTo } from '../route.ts'
-import { tellRate } from '../service/answers-chart.tsx'
-import { tellRest } from '../service/headline.ts'
+import { describeRate } from '../service/answers-chart.tsx'
+import { describeRest } from '../service/headline.ts'
 import { Chip } from './site-table.tsx'
 
 interface ServiceTableProps {
@@ -45,7 +45,7 @@ export function ServiceTable({ status, mark, colours }: ServiceTableProps): JSX.
                   <a class="row" href={linkTo('service', { name: service })}>
                     {service}
                   </a>
-                  <small>{tellNames(names, namesLeftOut)}</small>
+                  <small>{describeNames(names, namesLeftOut)}</small>
                 </td>
                 <td data-label="Goes to">
                   {endpoints?.up === 0 && endpoints.unknown > 0 ? (
@@ -55,7 +55,7 @@ export function ServiceTable({ status, mark, colours }: ServiceTableProps): JSX.
                   )}
                 </td>
                 <td class="n" data-label="Answers here">
-                  {answersPerSecond === null ? '…' : `${tellRate(answersPerSecond)}/s`}
+                  {answersPerSecond === null ? '…' : `${describeRate(answersPerSecond)}/s`}
                 </td>
                 <td class={endpoints !== undefined && endpoints.down > 0 ? 'n harm' : 'n'} data-label="Endpoints up">
                   {endpoints?.up.toLocaleString('en')} of {endpoints?.total.toLocaleString('en')}
@@ -67,7 +67,7 @@ export function ServiceTable({ status, mark, colours }: ServiceTableProps): JSX.
       </table>
       {body !== undefined && body.servicesLeftOut > 0 && (
         <p class="note">
-          {tellRest(countWords(body.servicesLeftOut, 'more service'), ill.length, 'with endpoints that are not up')}{' '}
+          {describeRest(countWords(body.servicesLeftOut, 'more service'), ill.length, 'with endpoints that are not up')}{' '}
           Find one with /.
         </p>
       )}
@@ -83,7 +83,7 @@ interface ServingProps {
 }
 
 /** With more sites than this, their number is shown instead of their names. */
-const MOST = 6
+const MAX = 6
 
 function Serving({ sites, colours, isInOrder }: ServingProps): JSX.Element {
   const serving = sites.filter(({ up }) => up > 0)
@@ -92,7 +92,7 @@ function Serving({ sites, colours, isInOrder }: ServingProps): JSX.Element {
   const shown = first === undefined ? serving : [first]
   return (
     <>
-      {shown.length > MOST
+      {shown.length > MAX
         ? countWords(shown.length, 'site')
         : shown.map(({ site }) => (
             <span key={site} class="goes">
@@ -108,7 +108,7 @@ function Serving({ sites, colours, isInOrder }: ServingProps): JSX.Element {
   )
 }
 
-function tellNames(names: readonly string[], leftOut: number): string {
+function describeNames(names: readonly string[], leftOut: number): string {
   const first = names.slice(0, 3).map((name) => name.replace(/\.$/, ''))
   const more = names.length - first.length + leftOut
   return more > 0 ? `${first.join(', ')} and ${more.toLocaleString('en')} more` : listWords(first)

@@ -50,7 +50,7 @@ export function SiteTable({ status, colours, clients, downSince, onPoint }: Site
                 )}
               </td>
             )}
-            {hasLoad && isDense && <td class="n">{tellUse(site)}</td>}
+            {hasLoad && isDense && <td class="n">{describeUse(site)}</td>}
           </tr>
         ))}
       </tbody>
@@ -69,7 +69,7 @@ interface SiteStateProps {
   readonly since: number | undefined
 }
 
-function tellUse({ load }: SiteBody): string {
+function describeUse({ load }: SiteBody): string {
   return load?.value == null ? '' : `${Math.round((100 * load.value) / load.limit)} %`
 }
 

@@ -1,8 +1,8 @@
 import { incidentAt, second } from '../../../api/src/testing/incident.ts'
-import { feel } from './user-impact.ts'
+import { userImpact } from './user-impact.ts'
 
 const rows = (now: number, full = false): readonly string[] =>
-  feel(
+  userImpact(
     incidentAt('fra', full ? { full: [{ site: 'iad', since: second(50), until: null }] } : {}),
     [],
     Date.parse(second(now)),
@@ -24,6 +24,8 @@ test('an incident is described by its effect on users, then by the reaction of D
 
 test('a site that was full several times has one row with a bar for each time', () => {
   const full = [50, 60, 70].map((at) => ({ site: 'iad', since: second(at), until: second(at + 2) }))
-  const row = feel(incidentAt('fra', { full }), [], Date.parse(second(90))).find(({ name }) => name === 'iad full')
+  const row = userImpact(incidentAt('fra', { full }), [], Date.parse(second(90))).find(
+    ({ name }) => name === 'iad full',
+  )
   expect([row?.bars.length, row?.verdict]).toEqual([3, 'Over after 6 s.'])
 })

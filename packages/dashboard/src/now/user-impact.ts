@@ -10,7 +10,7 @@ interface Bar {
 }
 
 /** A row of the incident: its periods, with a text for duration and extent. */
-export interface Felt {
+export interface UserImpact {
   readonly name: string
   readonly bars: readonly Bar[]
   readonly verdict: string
@@ -21,7 +21,7 @@ export interface Felt {
  * Lists the effects of an incident on users, worst first, and then the reaction of DNS. Errors may last from the first failed
  * check until the last cached answer has expired. That is an upper limit, so the text says "up to".
  */
-export function feel(incident: IncidentBody, sites: StatusBody['sites'], now: number): readonly Felt[] {
+export function userImpact(incident: IncidentBody, sites: StatusBody['sites'], now: number): readonly UserImpact[] {
   const [failed, down, expire] = [incident.firstFailureAt, incident.downAt, incident.cachesExpireAt].map(
     Date.parse,
   ) as [number, number, number]
@@ -31,7 +31,7 @@ export function feel(incident: IncidentBody, sites: StatusBody['sites'], now: nu
   const titleOf = titlesOf(sites)
   const lasted = (from: number, to: number): string =>
     to <= now ? `Over after ${duration(to - from)}.` : `For ${duration(now - from)} now.`
-  const full = [...new Set(incident.full.map(({ site }) => site))].map((site): Felt => {
+  const full = [...new Set(incident.full.map(({ site }) => site))].map((site): UserImpact => {
     const periods = incident.full.filter((one) => one.site === site)
     const bars = periods.map(({ since, until }) => {
       return { from: Date.parse(since), to: until === null ? now : Date.parse(until), kind: 'mild' as const }

@@ -22,12 +22,12 @@ const LABELS = 6
 /** A line for each site, with its name and present rate at the end. */
 export function AnswersChart({ sites, colours, now }: AnswersChartProps): JSX.Element {
   const lines = sites
-    .map(({ site, answersPerSecond: rates }) => ({ site, rates, last: rates.at(-1) ?? 0, most: Math.max(0, ...rates) }))
-    .filter(({ most }) => most > 0)
+    .map(({ site, answersPerSecond: rates }) => ({ site, rates, last: rates.at(-1) ?? 0, max: Math.max(0, ...rates) }))
+    .filter(({ max }) => max > 0)
     .sort((a, b) => b.last - a.last)
-  const most = Math.max(...lines.map((line) => line.most))
+  const max = Math.max(...lines.map((line) => line.max))
   const named = lines.slice(0, LABELS)
-  const tops = named.map(({ last }) => (1 - last / most) * LOWEST)
+  const tops = named.map(({ last }) => (1 - last / max) * LOWEST)
   const places = spreadLabels(tops, LABEL_HEIGHT, LOWEST)
   return (
     <section>
@@ -46,7 +46,7 @@ export function AnswersChart({ sites, colours, now }: AnswersChartProps): JSX.El
               <polyline
                 key={site}
                 stroke={colours.get(site)}
-                points={rates.map((rate, i) => `${MINUTES - rates.length + i},${100 - (100 * rate) / most}`).join(' ')}
+                points={rates.map((rate, i) => `${MINUTES - rates.length + i},${100 - (100 * rate) / max}`).join(' ')}
               />
             ))}
           </svg>
@@ -54,7 +54,7 @@ export function AnswersChart({ sites, colours, now }: AnswersChartProps): JSX.El
             {named.map(({ site, last }, i) => (
               <li key={site} style={{ top: `${places[i]! - i * LABEL_HEIGHT}px` }}>
                 <Chip colour={colours.get(site)} />
-                {site} {tellRate(last)}
+                {site} {describeRate(last)}
               </li>
             ))}
           </ul>
@@ -73,6 +73,6 @@ export function AnswersChart({ sites, colours, now }: AnswersChartProps): JSX.El
 }
 
 /** `4,220`, `0.25` */
-export function tellRate(rate: number): string {
+export function describeRate(rate: number): string {
   return rate.toLocaleString('en', { maximumSignificantDigits: 3 })
 }

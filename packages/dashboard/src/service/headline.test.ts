@@ -1,6 +1,6 @@
 import type { ServiceBody } from '@windrose/api'
 import { titlesOf } from '@windrose/api'
-import { judgeService, tellRest } from './headline.ts'
+import { describeRest, serviceHeadline } from './headline.ts'
 
 const endpoint = (site: string, verdict: string, disagreeing: object[] = []) =>
   ({ site, target: '192.0.2.1', verdict, disagreeing }) as unknown as ServiceBody['endpoints'][number]
@@ -12,7 +12,7 @@ test('a service with thousands of endpoints is judged by all of them, though the
     { site: 'sin', endpoints: 330, up: 330, down: 0 },
   ]
   const endpoints = Array.from({ length: 100 }, () => endpoint('fra', 'down'))
-  expect(judgeService({ service: 'web', sites, endpoints }, String)).toEqual({
+  expect(serviceHeadline({ service: 'web', sites, endpoints }, String)).toEqual({
     heading: 'web is served from iad and sin.',
     lead: '332 endpoints at fra and iad are down.',
   })
@@ -22,12 +22,12 @@ test('an endpoint that one vantage cannot reach is named', () => {
   const sites = [{ site: 'sin', endpoints: 1, up: 1, down: 0 }]
   const titleOf = titlesOf([{ name: 'sin', title: 'Singapore' }])
   const endpoints = [endpoint('sin', 'up', [{ vantage: 'eu-west' }])]
-  expect(judgeService({ service: 'web', sites, endpoints }, titleOf).lead).toBe(
+  expect(serviceHeadline({ service: 'web', sites, endpoints }, titleOf).lead).toBe(
     'No endpoint is down. Singapore 192.0.2.1 cannot be reached from eu-west, and still counts as up.',
   )
 })
 
 test('a table does not call the rows that it leaves out up when some are not', () => {
-  expect(tellRest('9,000 more endpoints', 1230, 'not up')).toBe('9,000 more endpoints, 1,230 of them not up.')
-  expect(tellRest('900 more endpoints', 0, 'not up')).toBe('900 more endpoints, all up.')
+  expect(describeRest('9,000 more endpoints', 1230, 'not up')).toBe('9,000 more endpoints, 1,230 of them not up.')
+  expect(describeRest('900 more endpoints', 0, 'not up')).toBe('900 more endpoints, all up.')
 })

@@ -2,7 +2,7 @@ import type { ServiceBody, ServicesBody } from '@windrose/api'
 import { countWords, listWords } from '@windrose/api'
 
 /** Says which sites serve a service, and what is unusual about its endpoints. */
-export function judgeService(
+export function serviceHeadline(
   {
     service,
     sites,
@@ -31,6 +31,6 @@ export function judgeService(
 }
 
 /** Describes what a table leaves out: `ill` of it is not well, in the way that `how` says. */
-export function tellRest(leftOut: string, ill: number, how: string): string {
+export function describeRest(leftOut: string, ill: number, how: string): string {
   return `${leftOut}, ${ill > 0 ? `${ill.toLocaleString('en')} of them ${how}` : 'all up'}.`
 }

@@ -13,7 +13,7 @@ import { markOf } from '../now/now-view.tsx'
 import { Chip } from '../now/site-table.tsx'
 import { linkTo } from '../route.ts'
 import { AnswersChart } from './answers-chart.tsx'
-import { judgeService, tellRest } from './headline.ts'
+import { describeRest, serviceHeadline } from './headline.ts'
 
 interface ServiceViewProps {
   readonly status: StatusBody
@@ -28,16 +28,16 @@ export function ServiceView({ status, asked }: ServiceViewProps): JSX.Element {
   const endpoint = asked.get('endpoint')
   const query = endpoint === null ? '' : `?${new URLSearchParams({ endpoint })}`
   const { body, error } = useAnswer<ServiceBody>(`/api/v1/services/${encodeURIComponent(name)}${query}`, mark)
-  const judgement =
+  const headline =
     body === undefined
       ? { heading: `From where is ${name} served?`, lead: error ?? 'Asking the server.' }
-      : judgeService(body, titlesOf(status.sites))
+      : serviceHeadline(body, titlesOf(status.sites))
   const counts = status.services.find((one) => one.name === name)?.endpoints
   const colours = colourSites(status.sites)
   const own = status.overrides.filter(({ target }) => target === `service:${name}` || target.startsWith(`${name}/`))
   return (
     <>
-      <Answer isHurt={false} {...judgement}>
+      <Answer isHurt={false} {...headline}>
         {own.length > 0 && <OverrideList status={status} overrides={own} />}
       </Answer>
       {body !== undefined && (
@@ -96,7 +96,7 @@ function Endpoints({ body, colours, notUp }: EndpointsProps): JSX.Element {
       </table>
       {body.endpointsLeftOut > 0 && (
         <p class="note">
-          {tellRest(
+          {describeRest(
             countWords(body.endpointsLeftOut, 'more endpoint'),
             notUp - body.endpoints.filter(({ verdict }) => verdict !== 'up').length,
             'not up',

@@ -13,7 +13,7 @@ export function beforeOutages(incidents: readonly IncidentBody[], from: string, 
 }
 
 /** Names the last outage of a site and the last change before it, which is the most likely cause. */
-export function judgeTimeline(
+export function timelineHeadline(
   { incidents, actions }: Happened,
   span: string,
   now: number,
@@ -26,7 +26,7 @@ export function judgeTimeline(
     const lead =
       change === undefined
         ? 'Nobody changed anything, either.'
-        : `The last change was ${tellAction(change)}, at ${clock(change.at, now)}.`
+        : `The last change was ${describeAction(change)}, at ${clock(change.at, now)}.`
     return { heading: `No site went down in the last ${span}.`, lead }
   }
   const down = Date.parse(last.downAt)
@@ -38,11 +38,11 @@ export function judgeTimeline(
       : ` It ${last.isRemoved ? 'was removed' : 'came back'} after ${duration(Date.parse(last.upAt) - down)}.`
   return {
     heading: `${titleOf(last.site)} went down at ${clock(down, now)}${after}.`,
-    lead: `${before === undefined ? `No change is known in the ${span} before.` : `That change was ${tellAction(before)}.`}${end}`,
+    lead: `${before === undefined ? `No change is known in the ${span} before.` : `That change was ${describeAction(before)}.`}${end}`,
   }
 }
 
-function tellAction(action: Exclude<AuditBody['actions'][number], { kind: 'problem' }>): string {
+function describeAction(action: Exclude<AuditBody['actions'][number], { kind: 'problem' }>): string {
   if (action.kind === 'configuration') {
     return action.error === null ? `the configuration ${action.revision}` : 'a configuration that was refused'
   }

@@ -2,7 +2,7 @@ import type { IncidentBody, StatusBody } from '@windrose/api'
 import { hourMinute } from '@windrose/api'
 import type { JSX } from 'preact'
 import { scaleTime } from '../common/time-scale.ts'
-import { feel } from '../now/user-impact.ts'
+import { userImpact } from '../now/user-impact.ts'
 
 interface IncidentChartProps {
   readonly incident: IncidentBody
@@ -16,7 +16,7 @@ export function IncidentChart({ incident, sites, now }: IncidentChartProps): JSX
   const scale = scaleTime(Date.parse(incident.firstFailureAt) - 10_000, now)
   return (
     <ul class="felt" style={{ '--step': scale.at(scale.start + scale.stepMs) }}>
-      {feel(incident, sites, now).map(({ name, bars, verdict, detail }) => (
+      {userImpact(incident, sites, now).map(({ name, bars, verdict, detail }) => (
         <li key={name}>
           <b>{name}</b>
           <span class="track">

@@ -12,7 +12,7 @@ import { type Change, listChanges } from '../now/changes.ts'
 import { markOf } from '../now/now-view.tsx'
 import { Chip } from '../now/site-table.tsx'
 import { linkTo } from '../route.ts'
-import { beforeOutages, judgeTimeline } from './headline.ts'
+import { beforeOutages, timelineHeadline } from './headline.ts'
 import { layLanes, type Mark } from './lanes.ts'
 
 interface TimelineViewProps {
@@ -50,7 +50,7 @@ export function TimelineView({ status, asked }: TimelineViewProps): JSX.Element 
   const heading =
     audit === undefined || past === undefined
       ? { heading: 'What changed?', lead: error ?? 'Asking the server.' }
-      : judgeTimeline({ incidents, actions: audit.actions }, span, now, titlesOf(status.sites))
+      : timelineHeadline({ incidents, actions: audit.actions }, span, now, titlesOf(status.sites))
   return (
     <>
       <Answer isHurt={false} {...heading} />

@@ -1,6 +1,6 @@
 import type { AuditBody } from '@windrose/api'
 import { incidentAt, second } from '../../../api/src/testing/incident.ts'
-import { beforeOutages, judgeTimeline } from './headline.ts'
+import { beforeOutages, timelineHeadline } from './headline.ts'
 import { layLanes } from './lanes.ts'
 
 const [start, end] = [Date.parse(second(0)), Date.parse(second(120))]
@@ -76,11 +76,11 @@ test('a site that was or is too full has a bar, although no other site was down'
 })
 
 test('the heading of the timeline names the last failure, and the change before it', () => {
-  expect(judgeTimeline({ incidents: [incidentAt()], actions }, 'hour', end, String)).toEqual({
+  expect(timelineHeadline({ incidents: [incidentAt()], actions }, 'hour', end, String)).toEqual({
     heading: 'fra went down at 11:12:14, 12 s after the last change.',
     lead: 'That change was the configuration 9d02c4417be0.',
   })
-  expect(judgeTimeline({ incidents: [], actions }, 'day', end, String)).toEqual({
+  expect(timelineHeadline({ incidents: [], actions }, 'day', end, String)).toEqual({
     heading: 'No site went down in the last day.',
     lead: 'The last change was the drain of iad, cleared by bob, at 11:13:00.',
   })

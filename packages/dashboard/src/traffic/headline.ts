@@ -2,7 +2,7 @@ import type { TrafficBody } from '@windrose/api'
 import { percent, trafficWords } from '@windrose/api'
 
 /** The heading and the lead of the view. `titleOf` names a site. */
-export function judgeTraffic(
+export function trafficHeadline(
   traffic: TrafficBody,
   titleOf: (site: string) => string,
 ): { readonly heading: string; readonly lead: string } {

@@ -1,7 +1,7 @@
 import type { TrafficBody } from '@windrose/api'
 
 /** One band of the chart, in queries a second for each step. */
-export interface Layer {
+export interface Band {
   /** Undefined for the queries that led to no site. */
   readonly site: string | undefined
   readonly rates: readonly number[]
@@ -10,9 +10,9 @@ export interface Layer {
 }
 
 /** The sites from the bottom up, then all other queries if there are any. */
-export function stackRates({ queries, sites }: TrafficBody['series']): readonly Layer[] {
+export function stackRates({ queries, sites }: TrafficBody['series']): readonly Band[] {
   let tops = queries.map(() => 0)
-  const stack = (site: string | undefined, rates: readonly number[]): Layer => {
+  const stack = (site: string | undefined, rates: readonly number[]): Band => {
     tops = tops.map((below, i) => below + rates[i]!)
     return { site, rates, tops }
   }

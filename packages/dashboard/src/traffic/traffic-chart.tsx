@@ -3,7 +3,7 @@ import { clock, duration, hourMinute, queryRate } from '@windrose/api'
 import type { JSX } from 'preact'
 import { scaleTime } from '../common/time-scale.ts'
 import { Chip } from '../now/site-table.tsx'
-import { type Layer, rateTicks, stackRates } from './stack-rates.ts'
+import { type Band, rateTicks, stackRates } from './stack-rates.ts'
 import type { TrafficMark } from './traffic-marks.ts'
 
 interface TrafficChartProps {
@@ -31,8 +31,8 @@ export function TrafficChart({ series, marks, colours, now }: TrafficChartProps)
   const layers = stackRates(series)
   const peak = Math.max(0, ...(layers.at(-1)?.tops ?? []))
   const ticks = rateTicks(peak)
-  const most = ticks.at(-1)!
-  const colourOf = ({ site }: Layer): string =>
+  const max = ticks.at(-1)!
+  const colourOf = ({ site }: Band): string =>
     site === undefined ? 'var(--land)' : (colours.get(site) ?? 'var(--edge)')
   const stepText = (i: number): string =>
     [
@@ -53,7 +53,7 @@ export function TrafficChart({ series, marks, colours, now }: TrafficChartProps)
       </ul>
       <div class="traffic-plot">
         {ticks.map((tick) => (
-          <span key={tick} class="rate" style={{ '--v': String(tick / most) }}>
+          <span key={tick} class="rate" style={{ '--v': String(tick / max) }}>
             <b>{queryRate(tick)}</b>
           </span>
         ))}
@@ -69,7 +69,7 @@ export function TrafficChart({ series, marks, colours, now }: TrafficChartProps)
           aria-label={`Queries a second by site, at most ${queryRate(peak)}`}
         >
           {[...layers].reverse().map((layer) => (
-            <path key={nameOf(layer)} d={outline(layer.tops, most)} style={{ fill: colourOf(layer) }} />
+            <path key={nameOf(layer)} d={outline(layer.tops, max)} style={{ fill: colourOf(layer) }} />
           ))}
           {series.queries.map(
             (rate, i) =>
@@ -96,11 +96,11 @@ export function TrafficChart({ series, marks, colours, now }: TrafficChartProps)
   )
 }
 
-function nameOf({ site }: Layer): string {
+function nameOf({ site }: Band): string {
   return site ?? 'no site'
 }
 
 /** The area below a row of steps, each one unit wide, in a box that is 100 high. */
-function outline(tops: readonly number[], most: number): string {
-  return `M0 100${tops.map((top) => `V${(100 - (100 * top) / most).toFixed(2)}h1`).join('')}V100Z`
+function outline(tops: readonly number[], max: number): string {
+  return `M0 100${tops.map((top) => `V${(100 - (100 * top) / max).toFixed(2)}h1`).join('')}V100Z`
 }

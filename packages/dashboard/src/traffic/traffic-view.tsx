@@ -8,7 +8,7 @@ import { nameCountry } from '../map/name-country.ts'
 import { colourSites } from '../map/site-colours.ts'
 import { markOf } from '../now/now-view.tsx'
 import { linkTo } from '../route.ts'
-import { judgeTraffic } from './headline.ts'
+import { trafficHeadline } from './headline.ts'
 import { TopTable } from './top-table.tsx'
 import { TrafficChart } from './traffic-chart.tsx'
 import { trafficMarks } from './traffic-marks.ts'
@@ -33,7 +33,7 @@ export function TrafficView({ status, asked }: TrafficViewProps): JSX.Element {
   const heading =
     traffic === undefined
       ? { heading: 'Who asks?', lead: error ?? 'Asking the server.' }
-      : judgeTraffic(traffic, titlesOf(status.sites))
+      : trafficHeadline(traffic, titlesOf(status.sites))
   return (
     <>
       <Answer isHurt={false} {...heading} />

@@ -25,13 +25,13 @@ export const typeBitmap: Field = {
   print: (reader) => parseTypeBitmap(reader).map(printRtype).join(' '),
 }
 
-/** Reads all remaining words as types, none above `most`. Old zones have plain numbers. */
-export function readRtypes(words: Words, most: number): number[] {
+/** Reads all remaining words as types, none above `max`. Old zones have plain numbers. */
+export function readRtypes(words: Words, max: number): number[] {
   const rtypes: number[] = []
   while (!words.atEnd) {
     const word = words.next('a type')!
     const rtype = rtypeOf(/^[0-9]/.test(word.text) ? `TYPE${word.text}` : word.text)
-    if (rtype === undefined || rtype > most) words.invalid(word, 'type', 'one such as A or TYPE1')
+    if (rtype === undefined || rtype > max) words.invalid(word, 'type', 'one such as A or TYPE1')
     else rtypes.push(rtype)
   }
   return rtypes

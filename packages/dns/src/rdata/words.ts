@@ -54,12 +54,12 @@ export class Words {
     return undefined
   }
 
-  /** The next word as a decimal number from 0 to `most`; 0, with a problem, if it is invalid. */
-  number(what: string, most: number): number {
+  /** The next word as a decimal number from 0 to `max`; 0, with a problem, if it is invalid. */
+  number(what: string, max: number): number {
     const word = this.next(what)
     if (word === undefined) return 0
-    if (!word.quoted && /^[0-9]{1,10}$/.test(word.text) && Number(word.text) <= most) return Number(word.text)
-    this.invalid(word, what, `a number from 0 to ${most}`)
+    if (!word.quoted && /^[0-9]{1,10}$/.test(word.text) && Number(word.text) <= max) return Number(word.text)
+    this.invalid(word, what, `a number from 0 to ${max}`)
     return 0
   }
 

@@ -1,7 +1,7 @@
-import { type DetailLookup, type Voice, Word } from '@windrose/health'
+import { type DetailLookup, TargetState, type Vote } from '@windrose/health'
 import { cellVerdict, DRAINED, Verdict, WHOLE } from '@windrose/steering'
 import type { ServerBody } from '../entries/server-body.ts'
-import type { Witness } from '../verdicts/peers.ts'
+import type { Peer } from '../verdicts/peers.ts'
 import type { Watched } from '../verdicts/watched.ts'
 import { isCapacityState } from './read-shares.ts'
 import { FIGURE_STANDS_MS, NOTHING_REPORTED } from './reported-load.ts'
@@ -41,10 +41,10 @@ export interface SiteUse {
   readonly takes: number
 }
 
-/** The witnesses that vote now, with their details of targets. */
-export interface LoadWitnesses {
+/** The peers that vote now, with their details of targets. */
+export interface LoadPeers {
   readonly watched: Watched
-  voters(): readonly (Voice & { readonly key: string | undefined })[]
+  voters(): readonly (Vote & { readonly key: string | undefined })[]
   details(key?: string): DetailLookup
 }
 
@@ -117,8 +117,8 @@ export class LoadSharing {
    * The deciding server computes them every INTERVAL_MS, and at once when a site goes down or comes back. Returns the services
    * whose answers may have changed.
    */
-  step(witnesses: LoadWitnesses, self: ServerName, servers: readonly Witness[], now: number): readonly number[] {
-    const { watched } = witnesses
+  step(peers: LoadPeers, self: ServerName, servers: readonly Peer[], now: number): readonly number[] {
+    const { watched } = peers
     if (!isLimited(watched)) return []
     // A server that has just started publishes no shares: its own may be old, and the others would follow them.
     const [leader] = servers
@@ -136,7 +136,7 @@ export class LoadSharing {
         ? {}
         : {
             reported: figureOfSite(capacity.reported.combine, capacity.reported.targets, (target) =>
-              loadReports(target, witnesses),
+              loadReports(target, peers),
             ),
           }),
     }))
@@ -166,7 +166,7 @@ export class LoadSharing {
   }
 }
 
-type ServerName = Pick<Witness, 'vantage' | 'name'>
+type ServerName = Pick<Peer, 'vantage' | 'name'>
 
 /** Names are unique only within a vantage, so the vantage decides between equal names. */
 function isBefore(a: ServerName, b: ServerName): boolean {
@@ -247,11 +247,13 @@ function findUpSites({ configuration, table }: Watched): ReadonlySet<string> {
 /** Do not decide before answers were counted for this long: until then every site seems to have room. */
 const COUNTED_MS = 10_000
 
-/** The load of a target as reported by witnesses. */
-function loadReports(target: string, witnesses: LoadWitnesses): readonly LoadReport[] {
-  const position = witnesses.watched.list.ids.indexOf(target)
-  return witnesses.voters().flatMap(({ key, words }): LoadReport[] => {
-    const word = words[position] ?? Word.none
-    return word === Word.none ? [] : [{ isDown: word === Word.down, load: witnesses.details(key)(position)?.load }]
+/** The load of a target as reported by peers. */
+function loadReports(target: string, peers: LoadPeers): readonly LoadReport[] {
+  const position = peers.watched.list.ids.indexOf(target)
+  return peers.voters().flatMap(({ key, states }): LoadReport[] => {
+    const state = states[position] ?? TargetState.none
+    return state === TargetState.none
+      ? []
+      : [{ isDown: state === TargetState.down, load: peers.details(key)(position)?.load }]
   })
 }

@@ -48,7 +48,7 @@ export function learnLoad(
   const { figure } = said
   const known = { ...counted, figure, ageMs: 0, problem: undefined }
   // The load of an idle site is mostly not caused by answers.
-  if (countedMs < SETTLED_MS || sent < LEAST_SENT || figure < most * IDLE_PART) return known
+  if (countedMs < SETTLED_MS || sent < SENT_MIN || figure < most * IDLE_PART) return known
   const least = figure / Math.max(sent, sentLong) / NOISE
   const greatest = (figure / Math.min(sent, sentLong)) * NOISE
   const perAnswer = before.perAnswer ?? figure / sent
@@ -68,7 +68,7 @@ const SENT_HALF_LIFE_MS = 20_000
 const SENT_LONG_HALF_LIFE_MS = 600_000
 /** After a start users arrive one after another, but their load was there from the beginning. */
 const SETTLED_MS = 30_000
-const LEAST_SENT = 0.5
+const SENT_MIN = 0.5
 const IDLE_PART = 0.02
 const RISE_PART = 0.3
 const FALL_PART = 0.02

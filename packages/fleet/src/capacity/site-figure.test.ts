@@ -17,7 +17,7 @@ test.each([
   expect(read(combine, { 'ipv4 a': [figure(20)], 'ipv4 b': [figure(40)] })).toEqual({ figure: expected })
 })
 
-test('of several witnesses the median counts', () => {
+test('of several peers the median counts', () => {
   expect(read('sum', { 'ipv4 a': [figure(20), figure(9000), figure(21)] })).toEqual({ figure: 21 })
 })
 

@@ -7,14 +7,14 @@ export interface LoadTarget {
   readonly family: string
 }
 
-/** One witness's report on a target. */
+/** One peer's report on a target. */
 export interface LoadReport {
   readonly isDown: boolean
   readonly load?: LoadFigure | undefined
 }
 
 /**
- * Computes a site's load from what witnesses read at its endpoints. Of several witnesses the median counts, because each reads at
+ * Computes a site's load from what peers read at its endpoints. Of several peers the median counts, because each reads at
  * a slightly different time. Endpoints that are down are left out; those that are up but report nothing count with the average of
  * the others.
  *

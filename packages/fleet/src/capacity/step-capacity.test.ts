@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { type PlayedClients, PlayedWorld, STEP_S, siteName } from '../testing/played-world.ts'
-import { type CapacityState, MOST_MOVED, NOBODY_MOVED, stepCapacity } from './step-capacity.ts'
+import { type CapacityState, MOVED_MAX, NOBODY_MOVED, stepCapacity } from './step-capacity.ts'
 
 interface Day {
   /** The limit of each site, in answers a second. */
@@ -168,8 +168,8 @@ test('no share moves by more than a tenth in five seconds', () => {
           const next = stepCapacity(state, measured, 5000)
           for (const [name, { keeps, takes }] of Object.entries(next.sites)) {
             const was = state.sites[name] ?? { keeps: 1, takes: 1 }
-            expect(Math.abs(keeps - was.keeps)).toBeLessThanOrEqual(MOST_MOVED + 1e-9)
-            expect(Math.abs(takes - was.takes)).toBeLessThanOrEqual(MOST_MOVED + 1e-9)
+            expect(Math.abs(keeps - was.keeps)).toBeLessThanOrEqual(MOVED_MAX + 1e-9)
+            expect(Math.abs(takes - was.takes)).toBeLessThanOrEqual(MOVED_MAX + 1e-9)
             expect(Math.min(keeps, takes)).toBeGreaterThanOrEqual(0)
             expect(Math.max(keeps, takes)).toBeLessThanOrEqual(1)
           }

@@ -62,7 +62,7 @@ export const NOBODY_MOVED: CapacityState = { sites: {}, sought: 0 }
  *   are expected at every other site.
  * - Clients leave only above the mark `full`, and return only up to the mark `back`. The gap between them prevents moves back and
  *   forth.
- * - No share changes by more than MOST_MOVED in a step. Exception: when a site goes down, guests are refused at once.
+ * - No share changes by more than MOVED_MAX in a step. Exception: when a site goes down, guests are refused at once.
  * - A site whose load is unknown keeps its shares.
  */
 export function stepCapacity(
@@ -71,7 +71,7 @@ export function stepCapacity(
   elapsedMs: number,
 ): CapacityState {
   const weight = 1 - 2 ** (-elapsedMs / HALF_LIFE_MS)
-  const step = MOST_MOVED * Math.min(1, elapsedMs / INTERVAL_MS)
+  const step = MOVED_MAX * Math.min(1, elapsedMs / INTERVAL_MS)
   const looked = measured.map((site) => {
     const was = state.sites[site.name] ?? firstState(site)
     const mean = blend(was.mean, { ...site.flow, keeps: was.keeps, takes: was.takes }, weight)
@@ -84,7 +84,7 @@ export function stepCapacity(
   const soughtMean = state.sought + (sought - state.sought) * weight
   const sites = looked.map(({ name, was, next }): [string, SiteState] => {
     const { most, mean, keeps } = next
-    const came = mean.takes > LEAST_SHARE ? mean.taken / mean.takes : sought
+    const came = mean.takes > SHARE_MIN ? mean.taken / mean.takes : sought
     const offered = Math.min(sought, came + Math.max(0, sought - soughtMean))
     const room = (part: number): number => most! * part - mean.fixed - demandOf(mean) * keeps
     const takes = most === undefined ? was.takes : nextTakes(was.takes, { room, offered, step: isLost ? 1 : step })
@@ -129,7 +129,7 @@ function nextKeeps(keeps: number, { most, mean, isUp, step }: Own): number {
   // Clients that no other site accepted are still here, and some services may be down. So clients leave only if both the expected
   // and the measured load are above the limit.
   const expected = mean.fixed + demand * keeps
-  const here = mean.fixed + mean.taken + mean.own * (mean.keeps > LEAST_SHARE ? keeps / mean.keeps : 1)
+  const here = mean.fixed + mean.taken + mean.own * (mean.keeps > SHARE_MIN ? keeps / mean.keeps : 1)
   if (Math.min(expected, here) > most * OWN.full) return Math.max(keeps - step, Math.min(keeps, upTo(OWN.aim)))
   return Math.max(keeps, Math.min(keeps + step * HOMEWARD, upTo(OWN.back)))
 }
@@ -166,8 +166,8 @@ function blend(before: SiteState['mean'], now: SiteState['mean'], weight: number
 /** Milliseconds between two steps. */
 export const INTERVAL_MS = 5000
 /** The largest change of a share in one interval. */
-export const MOST_MOVED = 0.1
-/** Shares grow more slowly, by this part of MOST_MOVED: for a site's own clients, and for guests. */
+export const MOVED_MAX = 0.1
+/** Shares grow more slowly, by this part of MOVED_MAX: for a site's own clients, and for guests. */
 const HOMEWARD = 0.2
 const WELCOME = 0.5
 /** Smooths the noise in counts per second, and still shows moved load soon. */
@@ -176,4 +176,4 @@ const HALF_LIFE_MS = 8000
 const OWN = { full: 1, aim: 0.97, back: 0.92 }
 const GUESTS = { full: 0.97, aim: 0.94, back: 0.9 }
 /** Smaller shares are too noisy to estimate how many clients would come. */
-const LEAST_SHARE = 0.02
+const SHARE_MIN = 0.02

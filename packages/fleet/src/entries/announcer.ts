@@ -1,45 +1,45 @@
 import { createHash } from 'node:crypto'
 import type { Prober } from '@windrose/agent'
 import { packDetails } from '@windrose/health'
-import type { Exchange } from '@windrose/store'
+import type { Replicator } from '@windrose/store'
 import type { FleetOptions } from '../fleet-options.ts'
 import { comparableCells } from '../table/comparable-cells.ts'
-import { wordsFor } from '../verdicts/peers.ts'
+import { packedStates } from '../verdicts/peers.ts'
 import type { Watched } from '../verdicts/watched.ts'
 import { SelfReport } from './self-report.ts'
 import type { ServerBody } from './server-body.ts'
 
-type Listeners = Pick<Exchange, 'say' | 'sayPart'>
+type Listeners = Pick<Replicator, 'publish' | 'publishPart'>
 type About = Pick<FleetOptions, 'version' | 'commit' | 'queryRates'>
-type Eyes = Pick<Prober, 'isCut' | 'eyes' | 'detail' | 'revision'>
+type OwnStates = Pick<Prober, 'isCut' | 'states' | 'detail' | 'revision'>
 
 /** Sends this server's check results and the digest of its verdicts to the others. */
 export class Announcer {
-  readonly #exchange: Listeners
-  readonly #prober: Eyes
+  readonly #replicator: Listeners
+  readonly #prober: OwnStates
   readonly #about: About
   readonly #report: SelfReport
   #said = ''
   #digest = { text: '', at: 0 }
   #detailed = { revision: -1, hash: '', at: Number.NEGATIVE_INFINITY }
 
-  constructor(exchange: Listeners, prober: Eyes, about: About) {
-    this.#exchange = exchange
+  constructor(replicator: Listeners, prober: OwnStates, about: About) {
+    this.#replicator = replicator
     this.#prober = prober
     this.#about = about
     this.#report = new SelfReport(prober)
   }
 
   /** Call it at every beat, and at once when a check result changes. Returns what was sent. */
-  say(
+  publish(
     watched: Watched,
     more: Pick<ServerBody, 'load' | 'shares' | 'steady'>,
     { now, timeMs }: { readonly now: number; readonly timeMs: number },
   ): ServerBody {
     const { list, targets, configuration } = watched
     const { isCut } = this.#prober
-    const words = isCut ? {} : wordsFor(list, this.#prober.eyes(list))
-    const text = `${isCut} ${Object.values(words)}`
+    const states = isCut ? {} : packedStates(list, this.#prober.states(list))
+    const text = `${isCut} ${Object.values(states)}`
     const { version, commit, queryRates } = this.#about
     const queries = queryRates === undefined ? {} : { queries: queryRates() }
     const { revision } = configuration
@@ -49,7 +49,7 @@ export class Announcer {
     const report = this.#report.make(targets, now, timeMs)
     const body = {
       cut: isCut,
-      words,
+      words: states,
       version,
       commit,
       ...report,
@@ -60,18 +60,18 @@ export class Announcer {
       ...queries,
       ...more,
     }
-    this.#exchange.say(body, text !== this.#said)
+    this.#replicator.publish(body, text !== this.#said)
     this.#said = text
     return body
   }
 
   /** Sends reasons and latencies less often, because they are large and not urgent. `now` is in milliseconds of LivedClock. */
-  sayDetails({ list }: Watched, now: number): void {
+  publishDetails({ list }: Watched, now: number): void {
     const { revision, hash, at } = this.#detailed
     const isKnown = this.#prober.revision === revision && list.hash === hash
     if (isKnown || (list.hash === hash && now - at < DETAIL_MS)) return
     this.#detailed = { revision: this.#prober.revision, hash: list.hash, at: now }
-    this.#exchange.sayPart('detail', { [list.hash]: packDetails(list.ids.map((id) => this.#prober.detail(id))) })
+    this.#replicator.publishPart('detail', { [list.hash]: packDetails(list.ids.map((id) => this.#prober.detail(id))) })
   }
 }
 

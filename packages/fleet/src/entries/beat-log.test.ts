@@ -1,4 +1,4 @@
-import { listTargets, Word } from '@windrose/health'
+import { listTargets, TargetState } from '@windrose/health'
 import type { WatchedEndpoint } from '../verdicts/watched.ts'
 import { BeatLog } from './beat-log.ts'
 
@@ -6,16 +6,16 @@ const rule = { kind: 'check', check: 'tcp', target: 'a', critical: false, observ
 const endpoint = { rule, positions: new Map([['a', 0]]) } as unknown as WatchedEndpoint
 
 test('the beat log has the last forty results of each process, and starts again when the targets change', () => {
-  const words = new Uint8Array(1)
+  const states = new Uint8Array(1)
   let list = listTargets(['a'])
   const log = new BeatLog({
-    voters: () => [{ vantage: 'fra', name: 'ns1', key: undefined, words }],
+    voters: () => [{ vantage: 'fra', name: 'ns1', key: undefined, states }],
     get watched() {
       return { list } as never
     },
   })
-  for (const word of [Word.none, Word.up, Word.failing, Word.down, Word.up]) {
-    words[0] = word
+  for (const state of [TargetState.none, TargetState.up, TargetState.failing, TargetState.down, TargetState.up]) {
+    states[0] = state
     log.take()
   }
   expect(log.of('fra', 'ns1', endpoint)).toBe('.+--+')

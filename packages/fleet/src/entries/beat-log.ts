@@ -1,7 +1,7 @@
-import { isUpWord, Word } from '@windrose/health'
+import { isUpState, TargetState } from '@windrose/health'
 import type { Fleet } from '../fleet.ts'
 import type { WatchedEndpoint } from '../verdicts/watched.ts'
-import { wordOn } from '../verdicts/watched.ts'
+import { stateOn } from '../verdicts/watched.ts'
 
 /** Time between two entries of the log. */
 export const BEAT_LOG_MS = 15_000
@@ -10,7 +10,7 @@ const KEPT = 40
 /** One moment: what each process reported on the targets of a list, by `vantage/name`. */
 interface Beat {
   readonly list: string
-  readonly words: ReadonlyMap<string, Uint8Array>
+  readonly states: ReadonlyMap<string, Uint8Array>
 }
 
 /** How each voting process saw the targets in the last ten minutes. People see patterns in it that a single verdict hides. */
@@ -24,14 +24,14 @@ export class BeatLog {
 
   /** Adds the present moment. Results that did not change share one array. */
   take(): void {
-    const last = this.#beats.at(-1)?.words
-    const words = new Map<string, Uint8Array>()
-    for (const { vantage, name, words: said } of this.#fleet.voters()) {
+    const last = this.#beats.at(-1)?.states
+    const states = new Map<string, Uint8Array>()
+    for (const { vantage, name, states: said } of this.#fleet.voters()) {
       const key = `${vantage}/${name}`
       const before = last?.get(key)
-      words.set(key, before !== undefined && Buffer.compare(before, said) === 0 ? before : said.slice())
+      states.set(key, before !== undefined && Buffer.compare(before, said) === 0 ? before : said.slice())
     }
-    this.#beats.push({ list: this.#fleet.watched.list.hash, words })
+    this.#beats.push({ list: this.#fleet.watched.list.hash, states })
     if (this.#beats.length > KEPT) this.#beats.shift()
   }
 
@@ -42,11 +42,11 @@ export class BeatLog {
   of(vantage: string, name: string, endpoint: WatchedEndpoint): string {
     const { hash } = this.#fleet.watched.list
     return this.#beats
-      .map(({ list, words }) => {
-        const said = list === hash ? words.get(`${vantage}/${name}`) : undefined
-        const word = said === undefined ? Word.none : wordOn(endpoint, said)
-        if (word === Word.none) return '.'
-        return isUpWord(word) && word !== Word.failing ? '+' : '-'
+      .map(({ list, states }) => {
+        const said = list === hash ? states.get(`${vantage}/${name}`) : undefined
+        const state = said === undefined ? TargetState.none : stateOn(endpoint, said)
+        if (state === TargetState.none) return '.'
+        return isUpState(state) && state !== TargetState.failing ? '+' : '-'
       })
       .join('')
   }

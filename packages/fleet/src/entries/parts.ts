@@ -1,6 +1,6 @@
-import type { Heard } from '@windrose/store'
+import type { PeerEntry } from '@windrose/store'
 import * as z from 'zod'
-import { type Fields, fieldsOf } from './fields-of.ts'
+import { type ForeignFields, fieldsOf } from './fields-of.ts'
 import { guardOf } from './foreign-data.ts'
 import { AGENT_PARTS } from './published-checks.ts'
 
@@ -33,23 +33,23 @@ interface PartKind<Body> {
 
 interface PartBodies {
   /** The targets that the server wants to have probed. */
-  readonly checks: Fields
+  readonly checks: ForeignFields
   /** Reasons, latencies and loads of targets. */
-  readonly detail: Fields
-  readonly overrides: Fields
+  readonly detail: ForeignFields
+  readonly overrides: ForeignFields
   /** The records for ACME. */
-  readonly challenges: Fields
+  readonly challenges: ForeignFields
   /** The states that targets have pushed. */
-  readonly pushes: Fields
+  readonly pushes: ForeignFields
   readonly told: Told
   /** Where people open the dashboard of the server. */
   readonly page: { readonly url: string | null }
   /** The serials of zones that have secondaries. */
-  readonly serials: Fields
+  readonly serials: ForeignFields
   /** The statistics of the server's queries. */
-  readonly traffic: Fields
+  readonly traffic: ForeignFields
   /** Revoked tokens of the control API. */
-  readonly revoked: Fields
+  readonly revoked: ForeignFields
 }
 
 export type PartName = keyof PartBodies
@@ -68,7 +68,7 @@ interface SentNotice {
 }
 
 /** Reads a part of another process. A part that it has not published reads as an empty one. */
-export function partOf<Name extends PartName>(heard: Heard | undefined, name: Name): PartBodies[Name] {
+export function partOf<Name extends PartName>(heard: PeerEntry | undefined, name: Name): PartBodies[Name] {
   return PARTS[name].read(heard?.parts.get(name)?.body)
 }
 

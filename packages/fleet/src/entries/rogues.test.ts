@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import { MemoryStore, SharedMemory } from '../../../store/src/testing/memory-store.ts'
 import { EPOCH, passTogether, TestServer } from '../testing/fleet.ts'
 import { createReporter } from '../verdicts/endpoint-report.ts'
-import { wordsFor } from '../verdicts/peers.ts'
+import { packedStates } from '../verdicts/peers.ts'
 
 const SETTINGS = { sites: ['ams', 'ord'], capacity: 100, isReported: true }
 
@@ -56,7 +56,7 @@ test('a server still decides and reports, whatever the entry of another process 
   const { server, read, write } = await startWorld()
   const { list } = server.fleet.watched
   const details = list.ids.map(() => ({ isUp: true, reason: 'connected', latencyMs: 5, load: { figure: 10 } }))
-  const agent = { cut: false, words: wordsFor(list, Uint8Array.of(1, 1)), version: '1' }
+  const agent = { cut: false, words: packedStates(list, Uint8Array.of(1, 1)), version: '1' }
   const override = {
     id: 'o',
     target: { kind: 'service', service: 'x' },
@@ -120,7 +120,7 @@ test('a server takes overrides and ACME records from other servers, but not from
   write('agent:sin/probe', { body: { cut: false, words: {}, version: '1' }, ...partsOf('agent') })
   write('server:sin/ns', { body: read('server:ord/ord'), ...partsOf('server') })
   await server.pass(4)
-  expect([...server.fleet.exchange.heard.get('agent:sin/probe')!.parts.keys()]).toEqual(['overrides', 'challenges'])
+  expect([...server.fleet.replicator.heard.get('agent:sin/probe')!.parts.keys()]).toEqual(['overrides', 'challenges'])
   expect(server.fleet.overrides.inForce.map(({ id }) => id)).toEqual(['server'])
   expect(server.fleet.challenges.inForce.map(({ id }) => id)).toEqual(['server'])
 })

@@ -1,25 +1,25 @@
-import { type TargetList, Word } from '@windrose/health'
+import { type TargetList, TargetState } from '@windrose/health'
 
 /** Remembers when each target began to fail. Its verdict changes only after several failures. */
 export class FirstFailures {
   /** Start of the failures by target: in milliseconds of LivedClock, and in epoch milliseconds. */
   readonly #since = new Map<string, Moment>()
-  #before: { readonly hash: string; readonly words: Uint8Array } = { hash: '', words: new Uint8Array() }
+  #before: { readonly hash: string; readonly states: Uint8Array } = { hash: '', states: new Uint8Array() }
 
-  /** `words` are the results by position in the list. */
-  see({ ids, hash }: TargetList, words: Uint8Array, { now, timeMs }: Moment): void {
+  /** `states` are the results by position in the list. */
+  see({ ids, hash }: TargetList, states: Uint8Array, { now, timeMs }: Moment): void {
     const before = this.#before
-    if (before.words === words && before.hash === hash) return
-    for (const [i, word] of words.entries()) {
-      if (before.hash === hash && before.words[i] === word) continue
-      if (word !== Word.down && word !== Word.failing) this.#since.delete(ids[i]!)
+    if (before.states === states && before.hash === hash) return
+    for (const [i, state] of states.entries()) {
+      if (before.hash === hash && before.states[i] === state) continue
+      if (state !== TargetState.down && state !== TargetState.failing) this.#since.delete(ids[i]!)
       else if (!this.#since.has(ids[i]!)) this.#since.set(ids[i]!, { now, timeMs })
     }
     if (before.hash !== hash) {
       const listed = new Set(ids)
       for (const id of this.#since.keys()) if (!listed.has(id)) this.#since.delete(id)
     }
-    this.#before = { hash, words }
+    this.#before = { hash, states }
   }
 
   /** Epoch milliseconds. */

@@ -29,11 +29,11 @@ export interface HurtService {
   /** The sites that the clients of this site get instead; undefined until they are computed. */
   readonly moved: readonly MovedClients[] | undefined
   /** The same, weighted by use; `moved` counts networks. Absent until it is computed. */
-  readonly weighted?: { readonly by: Weight; readonly units: number; readonly moved: readonly MovedClients[] }
+  readonly weighted?: { readonly by: ClientWeight; readonly units: number; readonly moved: readonly MovedClients[] }
 }
 
 /** What shares of clients are weighted by. */
-export type Weight = 'queries' | 'population' | 'networks'
+export type ClientWeight = 'queries' | 'population' | 'networks'
 
 export interface MovedClients {
   /** Null for clients that get no address. */

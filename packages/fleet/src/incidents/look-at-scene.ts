@@ -64,9 +64,9 @@ export class SceneWatch {
   }
 }
 
-function otherServers({ watched, witnesses }: Fleet, digest: string, at: number): readonly ChangedServer[] {
+function otherServers({ watched, peers }: Fleet, digest: string, at: number): readonly ChangedServer[] {
   const { revision } = watched.configuration
-  return witnesses.flatMap(({ kind, vantage, name, isAlive, body }): ChangedServer[] => {
+  return peers.flatMap(({ kind, vantage, name, isAlive, body }): ChangedServer[] => {
     if (kind !== 'server' || !isAlive) return []
     const isAlike = body.revision === revision && body.digest === digest
     return [{ server: `${vantage}/${name}`, answersChangedAt: isAlike ? (body.digestAt ?? at) : undefined }]

@@ -1,4 +1,4 @@
-import { BEAT_MS, isUpWord, SILENCE_MS, Word } from '@windrose/health'
+import { BEAT_MS, isUpState, SILENCE_MS, TargetState } from '@windrose/health'
 import type { Fleet } from '../fleet.ts'
 import { isVoting } from '../verdicts/is-voting.ts'
 import type { Incident } from './incident.ts'
@@ -17,16 +17,16 @@ export function findSighting(fleet: Fleet, { site, services }: Incident): Sighti
   const hurt = new Set(services.map(({ service }) => service))
   const down = watched.configuration.services
     .flatMap(({ name, pools }) => (hurt.has(name) ? pools.filter(({ siteName }) => siteName === site) : []))
-    .flatMap(({ endpoints }) => endpoints.filter(({ id }) => verdicts.memoryOf(id).verdict === Word.down))
+    .flatMap(({ endpoints }) => endpoints.filter(({ id }) => verdicts.memoryOf(id).verdict === TargetState.down))
   if (down.length === 0) return undefined
   const places = [...votes.vantages]
   const known = countKnownPlaces(fleet)
   let best: Sighting = { seenFrom: [], isDisputed: false }
   for (const position of down.flatMap(({ index }) => watched.endpoints[index]!.counting)) {
-    if (votes.global[position] !== Word.down) continue
-    const seenFrom = places.flatMap(([place, words]) => (words[position] === Word.down ? [place] : [])).sort()
+    if (votes.global[position] !== TargetState.down) continue
+    const seenFrom = places.flatMap(([place, states]) => (states[position] === TargetState.down ? [place] : [])).sort()
     if (2 * seenFrom.length > known) return { seenFrom: [], isDisputed: false }
-    const isDisputed = places.some(([, words]) => isUpWord(words[position]!))
+    const isDisputed = places.some(([, states]) => isUpState(states[position]!))
     if (seenFrom.length > best.seenFrom.length || (best.isDisputed && !isDisputed)) best = { seenFrom, isDisputed }
   }
   return best
@@ -38,8 +38,8 @@ export function findIsolatedPlaces(fleet: Fleet): readonly string[] {
   return 2 * heard.length > countKnownPlaces(fleet) ? [] : heard
 }
 
-function countKnownPlaces({ votes, witnesses }: Fleet): number {
-  return new Set([...votes.vantages.keys(), ...witnesses.map(({ vantage }) => vantage)]).size
+function countKnownPlaces({ votes, peers }: Fleet): number {
+  return new Set([...votes.vantages.keys(), ...peers.map(({ vantage }) => vantage)]).size
 }
 
 /** Notices repairs. For a while after one, verdicts still describe the fault: endpoints have to rise first. */
@@ -60,9 +60,9 @@ export class RepairWatch {
 
   /** Call it at every beat. Returns what has happened so recently that checks may not have followed. */
   look(): { readonly hasStarted: boolean; readonly wasCut: boolean; readonly hasJoined: boolean } {
-    const { witnesses, prober, clock } = this.#fleet
+    const { peers, prober, clock } = this.#fleet
     const now = clock.now()
-    const voting = witnesses.filter(isVoting).map(({ key }) => key)
+    const voting = peers.filter(isVoting).map(({ key }) => key)
     if (voting.some((key) => !this.#voting.has(key))) this.#joinedAt = now
     this.#voting = new Set(voting)
     if (prober.isCut) this.#cutAt = now

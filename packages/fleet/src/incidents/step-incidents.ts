@@ -1,5 +1,5 @@
 import { maxOf } from '@windrose/system'
-import type { ChangedServer, FullSite, HurtService, Incident, MovedClients, Weight } from './incident.ts'
+import type { ChangedServer, ClientWeight, FullSite, HurtService, Incident, MovedClients } from './incident.ts'
 
 /** What a server knows at one moment. Times are epoch milliseconds. */
 export interface Scene {
@@ -25,7 +25,7 @@ type Moves = readonly ({ readonly from: string | null } & MovedClients)[]
 interface ServiceMoves {
   /** As shares of networks. */
   readonly moves: Moves
-  readonly weighted: { readonly by: Weight; readonly units: number; readonly moves: Moves }
+  readonly weighted: { readonly by: ClientWeight; readonly units: number; readonly moves: Moves }
 }
 
 export interface AvoidedPool {

@@ -15,8 +15,8 @@ const drain: Override = {
 /** A set, and what it has sent to others. */
 function open(): { readonly set: FleetSet<Override>; readonly said: unknown[] } {
   const said: unknown[] = []
-  const exchange = { heard: new Map(), sayPart: (_: string, body: object) => void said.push(body) }
-  return { set: new FleetSet(exchange, 'overrides', isOverride), said }
+  const replicator = { heard: new Map(), publishPart: (_: string, body: object) => void said.push(body) }
+  return { set: new FleetSet(replicator, 'overrides', isOverride), said }
 }
 
 test('a planned override is sent in a separate field until it begins, because older servers would apply it at once', () => {

@@ -9,7 +9,7 @@ import {
   mergeSets,
   tidySet,
 } from '@windrose/health'
-import type { Exchange, Heard } from '@windrose/store'
+import type { PeerEntry, Replicator } from '@windrose/store'
 import * as z from 'zod'
 import { fieldsOf } from '../entries/fields-of.ts'
 import type { TypeGuard } from '../entries/foreign-data.ts'
@@ -35,7 +35,7 @@ export interface SavedSet<T extends Instruction> {
  * it knows, so an instruction survives the loss of the server that received it.
  */
 export class FleetSet<T extends Instruction> {
-  readonly #exchange: Pick<Exchange, 'sayPart' | 'heard'>
+  readonly #replicator: Pick<Replicator, 'publishPart' | 'heard'>
   readonly #part: PartName
   readonly #isOne: TypeGuard<T>
   readonly #isUnread = onceEach()
@@ -48,8 +48,8 @@ export class FleetSet<T extends Instruction> {
   #lookedAt = 0
 
   /** `part` is the name under which servers exchange the set. Malformed entries are ignored. */
-  constructor(exchange: Pick<Exchange, 'sayPart' | 'heard'>, part: PartName, isOne: TypeGuard<T>) {
-    this.#exchange = exchange
+  constructor(replicator: Pick<Replicator, 'publishPart' | 'heard'>, part: PartName, isOne: TypeGuard<T>) {
+    this.#replicator = replicator
     this.#part = part
     this.#isOne = isOne
   }
@@ -78,13 +78,13 @@ export class FleetSet<T extends Instruction> {
   /** This server's tentative entries, or those of another one, by id. */
   tentative(key?: string): ReadonlyMap<string, T> {
     if (key === undefined) return this.#tentative
-    return byId(listsOf(this.#exchange.heard.get(key)?.parts.get(this.#part)?.body).tentative, this.#isOne)
+    return byId(listsOf(this.#replicator.heard.get(key)?.parts.get(this.#part)?.body).tentative, this.#isOne)
   }
 
   setTentative(tentative: readonly T[], timeMs: number): void {
     this.#tentative = byId(tentative, this.#isOne)
     this.#look(timeMs)
-    this.#exchange.sayPart(this.#part, this.saved, true)
+    this.#replicator.publishPart(this.#part, this.saved, true)
   }
 
   /** Calls `onChange` after each change of `inForce`. */
@@ -98,25 +98,25 @@ export class FleetSet<T extends Instruction> {
     this.#take(saved, timeMs)
     this.#look(timeMs)
     // Send it before the first beat: otherwise others would take the entries for withdrawn.
-    this.#exchange.sayPart(this.#part, this.saved)
+    this.#replicator.publishPart(this.#part, this.saved)
   }
 
   /** Adds entries from an operator or another process, and sends them to all. True if any entry is new. */
   merge(said: unknown, timeMs: number): boolean {
     const isNews = this.#take(said, timeMs)
-    if (isNews) this.#exchange.sayPart(this.#part, this.saved, true)
+    if (isNews) this.#replicator.publishPart(this.#part, this.saved, true)
     return isNews
   }
 
   /** Adds the entries that another server has sent. True if any entry is new. */
-  hear({ parts }: Heard, timeMs: number): boolean {
+  receive({ parts }: PeerEntry, timeMs: number): boolean {
     const part = parts.get(this.#part)
     return part !== undefined && this.#isUnread(part) && this.merge(part.body, timeMs)
   }
 
   /** All entries that another server has, by its key. */
   at(key: string): GrowingSet<T> {
-    return this.#read(this.#exchange.heard.get(key)?.parts.get(this.#part)?.body)
+    return this.#read(this.#replicator.heard.get(key)?.parts.get(this.#part)?.body)
   }
 
   /** Begins and ends the entries whose time has come, and returns them. The clock may also have been set back. */
@@ -127,7 +127,7 @@ export class FleetSet<T extends Instruction> {
     if (!isDue && timeMs >= this.#lookedAt) return []
     this.#look(timeMs)
     const begun = this.#inForce.filter((one) => !before.includes(one))
-    if (begun.length > 0) this.#exchange.sayPart(this.#part, this.saved, true)
+    if (begun.length > 0) this.#replicator.publishPart(this.#part, this.saved, true)
     return [...ended.map((one) => ['expired', one] as const), ...begun.map((one) => ['began', one] as const)]
   }
 

@@ -1,5 +1,5 @@
 import type { Challenge, Override, Revocation } from '@windrose/health'
-import type { Exchange, Heard } from '@windrose/store'
+import type { PeerEntry, Replicator } from '@windrose/store'
 import type { Log } from '@windrose/system'
 import { FleetSet, type SavedSet } from './fleet-set.ts'
 import { isChallenge, isOverride, isRevocation, logOverride } from './read-instruction.ts'
@@ -23,10 +23,10 @@ export class Instructions {
   readonly challenges: FleetSet<Challenge>
   readonly revoked: FleetSet<Revocation>
 
-  constructor(exchange: Pick<Exchange, 'sayPart' | 'heard'>, saved: UncheckedSets | undefined, timeMs: number) {
-    this.overrides = new FleetSet(exchange, 'overrides', isOverride)
-    this.challenges = new FleetSet(exchange, 'challenges', isChallenge)
-    this.revoked = new FleetSet(exchange, 'revoked', isRevocation)
+  constructor(replicator: Pick<Replicator, 'publishPart' | 'heard'>, saved: UncheckedSets | undefined, timeMs: number) {
+    this.overrides = new FleetSet(replicator, 'overrides', isOverride)
+    this.challenges = new FleetSet(replicator, 'challenges', isChallenge)
+    this.revoked = new FleetSet(replicator, 'revoked', isRevocation)
     for (const name of NAMES) this[name].begin(saved?.[name], timeMs)
   }
 
@@ -40,8 +40,8 @@ export class Instructions {
   }
 
   /** Adds the entries that another server has sent. True if any entry is new. */
-  hear(server: Heard, timeMs: number): boolean {
-    return NAMES.map((name) => this[name].hear(server, timeMs)).includes(true)
+  receive(server: PeerEntry, timeMs: number): boolean {
+    return NAMES.map((name) => this[name].receive(server, timeMs)).includes(true)
   }
 
   /** Begins and ends the entries whose time has come. */

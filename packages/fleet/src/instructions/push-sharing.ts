@@ -1,5 +1,5 @@
 import type { ProbeTarget, Push } from '@windrose/health'
-import type { Exchange, Heard } from '@windrose/store'
+import type { PeerEntry, Replicator } from '@windrose/store'
 import { readServerBody } from '../entries/server-body.ts'
 import { onceEach } from '../once-each.ts'
 import type { ProblemClock } from '../problems/problems.ts'
@@ -9,14 +9,14 @@ import type { Pushes } from './pushes.ts'
 /** Exchanges the states that targets have pushed with the other servers. */
 export class PushSharing {
   readonly #pushes: Pushes
-  readonly #exchange: Pick<Exchange, 'sayPart'>
+  readonly #replicator: Pick<Replicator, 'publishPart'>
   readonly #clock: ProblemClock
   readonly #isUnread = onceEach()
   #hasUnsent = false
 
-  constructor(pushes: Pushes, exchange: Pick<Exchange, 'sayPart'>, clock: ProblemClock) {
+  constructor(pushes: Pushes, replicator: Pick<Replicator, 'publishPart'>, clock: ProblemClock) {
     this.#pushes = pushes
-    this.#exchange = exchange
+    this.#replicator = replicator
     this.#clock = clock
   }
 
@@ -36,14 +36,14 @@ export class PushSharing {
 
   publish(watched: Watched, isUrgent: boolean): void {
     this.#hasUnsent = false
-    this.#exchange.sayPart('pushes', this.#pushes.said(watched, this.#clock.now()), isUrgent)
+    this.#replicator.publishPart('pushes', this.#pushes.said(watched, this.#clock.now()), isUrgent)
   }
 
   /** Adds the pushes that another server has sent. True if any push is new. */
-  hear({ parts, body, heardAt }: Heard): boolean {
+  receive({ parts, body, heardAt }: PeerEntry): boolean {
     const part = parts.get('pushes')
     // The age of an entry is known only after its writer was seen to write again.
     if (part === undefined || !Number.isFinite(heardAt) || !this.#isUnread(part)) return false
-    return this.#pushes.hear(part.body, readServerBody(body).lived, heardAt)
+    return this.#pushes.receive(part.body, readServerBody(body).lived, heardAt)
   }
 }

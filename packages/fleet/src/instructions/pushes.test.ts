@@ -1,4 +1,4 @@
-import { type Check, NO_MEMORY, Word } from '@windrose/health'
+import { type Check, NO_MEMORY, TargetState } from '@windrose/health'
 import fc from 'fast-check'
 import { SharedMemory } from '../../../store/src/testing/memory-store.ts'
 import { createTable } from '../table/table.ts'
@@ -14,18 +14,18 @@ const watched = watchEndpoints(configuration, createTable(configuration))
 const { id } = watched.targets[0]!
 
 /** The result of the target: 0 none, 1 up, 2 down. */
-const wordAt = (pushes: Pushes, now: number): number =>
+const stateAt = (pushes: Pushes, now: number): number =>
   pushes.overlay(watched, new Uint8Array(1), now, new Verdicts({}, 0))[0]!
 
 test('a target that pushes has the state that it pushed last, and is down when that expires', () => {
   const pushes = new Pushes()
-  expect(wordAt(pushes, 0)).toBe(0)
+  expect(stateAt(pushes, 0)).toBe(0)
   pushes.push(id, { status: 'ok', reason: '', takenAt: 1000 }, 1000)
-  expect([wordAt(pushes, 1000), wordAt(pushes, 1000 + TTL_MS - 1), wordAt(pushes, 1000 + TTL_MS)]).toEqual([1, 1, 2])
+  expect([stateAt(pushes, 1000), stateAt(pushes, 1000 + TTL_MS - 1), stateAt(pushes, 1000 + TTL_MS)]).toEqual([1, 1, 2])
   pushes.push(id, { status: 'warning', reason: 'disk', takenAt: 50_000 }, 50_000)
-  expect(wordAt(pushes, 50_000)).toBe(1)
+  expect(stateAt(pushes, 50_000)).toBe(1)
   pushes.push(id, { status: 'critical', reason: 'disk full', takenAt: 51_000 }, 51_000)
-  expect(wordAt(pushes, 51_000)).toBe(2)
+  expect(stateAt(pushes, 51_000)).toBe(2)
 })
 
 test('an endpoint that was up when it got another push check is down if nobody pushes to that within its ttl', async () => {
@@ -59,8 +59,8 @@ test.each([[false], [true]])(
 
 test('the first push is due within the ttl after another check gave the endpoint its verdict', () => {
   const pushes = new Pushes()
-  expect([wordAt(pushes, 0), wordAt(pushes, 50_000)]).toEqual([0, 0])
-  const verdicts = { memoryOf: () => ({ ...NO_MEMORY, verdict: Word.up }) }
+  expect([stateAt(pushes, 0), stateAt(pushes, 50_000)]).toEqual([0, 0])
+  const verdicts = { memoryOf: () => ({ ...NO_MEMORY, verdict: TargetState.up }) }
   const times = [50_000, 50_000 + TTL_MS - 1, 50_000 + TTL_MS]
   expect(times.map((now) => pushes.overlay(watched, new Uint8Array(1), now, verdicts)[0])).toEqual([0, 0, 2])
 })
@@ -70,7 +70,7 @@ test('another server uses a push for the rest of its time, whatever its own cloc
   taker.push(id, { status: 'ok', reason: '', takenAt: 1000 }, 1000)
   expect(other.merge(taker.save(watched, 11_000), 500_000)).toBe(true)
   expect(other.merge(taker.save(watched, 12_000), 501_000)).toBe(false)
-  expect([wordAt(other, 500_000 + 19_999), wordAt(other, 500_000 + 20_000)]).toEqual([1, 2])
+  expect([stateAt(other, 500_000 + 19_999), stateAt(other, 500_000 + 20_000)]).toEqual([1, 2])
 })
 
 test('servers with the same pushes use the same last one, in whatever order they arrived', () => {

@@ -1,4 +1,4 @@
-import { PUSH_STATUSES, type Push, type PushStatus, Word, wordOfPush } from '@windrose/health'
+import { PUSH_STATUSES, type Push, type PushStatus, stateOfPush, TargetState } from '@windrose/health'
 import * as z from 'zod'
 import { fieldsOf } from '../entries/fields-of.ts'
 import { AMOUNT } from '../entries/foreign-data.ts'
@@ -55,7 +55,7 @@ export class Pushes {
    * Adds the pushes of another server. `livedMs` is the time of that server's LivedClock in its beat, and `heardAt` when this
    * server read that beat: together they give the age of the pushes.
    */
-  hear(said: unknown, livedMs: number, heardAt: number): boolean {
+  receive(said: unknown, livedMs: number, heardAt: number): boolean {
     const { lived, last } = SENT_PUSHES.parse(fieldsOf(said))
     return this.merge(last, heardAt - Math.max(0, livedMs - lived))
   }
@@ -75,25 +75,27 @@ export class Pushes {
   }
 
   /**
-   * Replaces the results of witnesses with the pushed states, because nobody probes targets that push. If an endpoint has a
+   * Replaces the results of peers with the pushed states, because nobody probes targets that push. If an endpoint has a
    * verdict without a push, the first push has to come within the ttl: otherwise the verdict could stay for ever.
    */
   overlay(
     { pushing, endpointsOf }: Watched,
-    words: Uint8Array,
+    states: Uint8Array,
     now: number,
     verdicts: Pick<Verdicts, 'memoryOf'>,
   ): Uint8Array {
-    if (pushing.length === 0) return words
-    const laid = words.slice()
+    if (pushing.length === 0) return states
+    const laid = states.slice()
     for (const { position, id, ttlMs } of pushing) {
       const push = this.#last.get(id)
       if (push === undefined && !this.#awaitedSince.has(id)) {
-        const isKnown = endpointsOf[position]!.some((endpoint) => verdicts.memoryOf(endpoint.id).verdict !== Word.none)
+        const isKnown = endpointsOf[position]!.some(
+          (endpoint) => verdicts.memoryOf(endpoint.id).verdict !== TargetState.none,
+        )
         if (isKnown) this.#awaitedSince.set(id, now)
       }
       const isLate = push === undefined && now - (this.#awaitedSince.get(id) ?? now) >= ttlMs
-      laid[position] = isLate ? Word.down : wordOfPush(push, ttlMs, now)
+      laid[position] = isLate ? TargetState.down : stateOfPush(push, ttlMs, now)
     }
     return laid
   }

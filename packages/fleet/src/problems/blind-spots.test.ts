@@ -70,7 +70,7 @@ test('on_all_down applies only if no place sees any endpoint up', async () => {
   fra.see('down', 'down')
   iad.see('down', 'up')
   await passTogether(2, fra, iad)
-  expect([fra.verdicts(), answered(fra), decided(fra, { onAllDown: 'servfail' }).ground]).toEqual([
+  expect([fra.verdicts(), answered(fra), decided(fra, { onAllDown: 'servfail' }).basis]).toEqual([
     'down down',
     ['iad'],
     'disputed',

@@ -1,34 +1,34 @@
-import { type DetailLookup, Word } from '@windrose/health'
+import { type DetailLookup, TargetState } from '@windrose/health'
 import type { BlindChecks } from '../entries/server-body.ts'
 import { isVoting } from '../verdicts/is-voting.ts'
-import type { Witness } from '../verdicts/peers.ts'
+import type { Peer } from '../verdicts/peers.ts'
 import type { Watched, WatchedEndpoint } from '../verdicts/watched.ts'
-import type { Found } from './problems.ts'
+import type { FoundProblem } from './problems.ts'
 
 /** What this server knows about endpoints without a vote. */
 export interface Unconfirmed {
   readonly stale: readonly WatchedEndpoint[]
   /** The common results, by position of the target. */
-  readonly words: Uint8Array
+  readonly states: Uint8Array
   readonly hasVerdict: (endpoint: string) => boolean
   /** This server's own results. */
   readonly detailOf: DetailLookup
-  readonly witnesses: readonly Witness[]
+  readonly peers: readonly Peer[]
 }
 
 /** One problem for each site with endpoints on which nobody votes. An endpoint that has never worked is a different problem. */
-export function findUnconfirmed({ configuration, targets }: Watched, found: Unconfirmed): readonly Found[] {
-  const { stale, words, hasVerdict, detailOf, witnesses } = found
+export function findUnconfirmed({ configuration, targets }: Watched, found: Unconfirmed): readonly FoundProblem[] {
+  const { stale, states, hasVerdict, detailOf, peers } = found
   const bySite = new Map<number, { readonly id: string; readonly position: number; count: number }>()
   for (const { index, id, counting } of stale) {
-    const position = counting.find((i) => words[i] === Word.none && targets[i]!.check.type !== 'push')
+    const position = counting.find((i) => states[i] === TargetState.none && targets[i]!.check.type !== 'push')
     if (position === undefined || (!hasVerdict(id) && detailOf(position)?.isBlind !== true)) continue
     const { site } = configuration.endpoints[index]!
     const first = bySite.get(site) ?? { id, position, count: 0 }
     first.count++
     bySite.set(site, first)
   }
-  const absent = witnesses.filter((one) => !isVoting(one)).map(({ vantage, name }) => `${vantage}/${name}`)
+  const absent = peers.filter((one) => !isVoting(one)).map(({ vantage, name }) => `${vantage}/${name}`)
   return [...bySite].map(([site, { id, position, count }]) => {
     const subject = configuration.sites[site]!.name
     const { check } = targets[position]!
@@ -45,14 +45,14 @@ export function findUnconfirmed({ configuration, targets }: Watched, found: Unco
 }
 
 /** The problem of a server or agent that cannot run some checks. `who` names it. */
-export function blindProblem(who: string, subject: string, blind: BlindChecks | undefined): readonly Found[] {
+export function blindProblem(who: string, subject: string, blind: BlindChecks | undefined): readonly FoundProblem[] {
   if (blind === undefined) return []
   const message = `${who} cannot run the checks of ${blind.count} ${blind.count === 1 ? 'target' : 'targets'}: ${blind.reason}`
   return [{ level: 'warn', subject, message, afterMs: BLIND_MS }]
 }
 
-export function findBlindWitnesses(own: BlindChecks | undefined, witnesses: readonly Witness[]): readonly Found[] {
-  const others = witnesses.filter(isVoting).flatMap(({ kind, vantage, name, body }) => {
+export function findBlindPeers(own: BlindChecks | undefined, peers: readonly Peer[]): readonly FoundProblem[] {
+  const others = peers.filter(isVoting).flatMap(({ kind, vantage, name, body }) => {
     return blindProblem(`${kind} ${vantage}/${name}`, `${vantage}/${name}`, body.blind)
   })
   return [...blindProblem('this server', '', own), ...others]

@@ -1,23 +1,23 @@
-import { type DetailLookup, type Votes, Word } from '@windrose/health'
+import { type DetailLookup, TargetState, type Votes } from '@windrose/health'
 import type { LoadSharing } from '../capacity/load-sharing.ts'
 import type { ServerBody } from '../entries/server-body.ts'
 import type { FleetOptions } from '../fleet-options.ts'
-import type { Witness } from '../verdicts/peers.ts'
+import type { Peer } from '../verdicts/peers.ts'
 import type { Verdicts } from '../verdicts/verdicts.ts'
 import type { Watched } from '../verdicts/watched.ts'
-import { findBlindWitnesses, findUnconfirmed } from './blind-spots.ts'
+import { findBlindPeers, findUnconfirmed } from './blind-spots.ts'
 import { findDifferences, findFleetProblems, findFullSites } from './fleet-problems.ts'
-import type { Found, ProblemClock, ProblemKind } from './problems.ts'
+import type { FoundProblem, ProblemClock, ProblemKind } from './problems.ts'
 import { findWrongClocks } from './wrong-clocks.ts'
 
 interface FleetState {
   readonly watched: Watched
-  readonly witnesses: readonly Witness[]
+  readonly peers: readonly Peer[]
   readonly verdicts: Verdicts
   readonly votes: Votes
   readonly capacity: LoadSharing
   readonly clock: ProblemClock
-  readonly exchange: { readonly isDisplaced: boolean }
+  readonly replicator: { readonly isDisplaced: boolean }
   details(): DetailLookup
 }
 
@@ -26,22 +26,22 @@ export function findProblems(
   fleet: FleetState,
   { stores, notBefore = 0 }: Pick<FleetOptions, 'stores' | 'notBefore'>,
   own: ServerBody,
-): ReadonlyMap<ProblemKind, readonly Found[]> {
-  const { watched, witnesses, verdicts, votes, clock } = fleet
-  const { isDisplaced } = fleet.exchange
+): ReadonlyMap<ProblemKind, readonly FoundProblem[]> {
+  const { watched, peers, verdicts, votes, clock } = fleet
+  const { isDisplaced } = fleet.replicator
   const unconfirmed = findUnconfirmed(watched, {
     stale: verdicts.stale(watched),
-    words: votes.global,
-    hasVerdict: (id) => verdicts.memoryOf(id).verdict !== Word.none,
+    states: votes.global,
+    hasVerdict: (id) => verdicts.memoryOf(id).verdict !== TargetState.none,
     detailOf: fleet.details(),
-    witnesses,
+    peers,
   })
   return new Map([
-    ...findFleetProblems({ stores, isCut: own.cut, isDisplaced, witnesses, basis: votes.basis, now: clock.now() }),
+    ...findFleetProblems({ stores, isCut: own.cut, isDisplaced, peers, basis: votes.basis, now: clock.now() }),
     ['endpoints_unconfirmed', unconfirmed],
-    ['checks_not_running', findBlindWitnesses(own.blind, witnesses)],
-    ['clock_wrong', findWrongClocks(witnesses, clock.timeMs(), notBefore)],
+    ['checks_not_running', findBlindPeers(own.blind, peers)],
+    ['clock_wrong', findWrongClocks(peers, clock.timeMs(), notBefore)],
     ['site_full', findFullSites(fleet.capacity.sites(watched))],
-    ['servers_differ', findDifferences(own, witnesses)],
+    ['servers_differ', findDifferences(own, peers)],
   ])
 }

@@ -4,10 +4,10 @@ import type { SiteUse } from '../capacity/load-sharing.ts'
 import { readServerBody } from '../entries/server-body.ts'
 import { createTable } from '../table/table.ts'
 import { configurationFor, EPOCH } from '../testing/fleet.ts'
-import type { Witness } from '../verdicts/peers.ts'
+import type { Peer } from '../verdicts/peers.ts'
 import { type Watched, watchEndpoints } from '../verdicts/watched.ts'
 import { findDifferences, findFullSites, findServiceProblems } from './fleet-problems.ts'
-import { type Found, Problems } from './problems.ts'
+import { type FoundProblem, Problems } from './problems.ts'
 
 const lines: string[] = []
 const log = {
@@ -20,8 +20,8 @@ beforeEach(() => void lines.splice(0))
 test('a problem is logged once when it begins and once when it ends; some kinds only if they last for a while', () => {
   let time = 0
   const problems = new Problems(log, { now: () => time, timeMs: () => EPOCH - time })
-  const lost: Found = { level: 'warn', subject: 'a', message: 'a lost' }
-  const full: Found = { level: 'error', subject: 'b', message: 'b full', afterMs: 5000 }
+  const lost: FoundProblem = { level: 'warn', subject: 'a', message: 'a lost' }
+  const full: FoundProblem = { level: 'error', subject: 'b', message: 'b full', afterMs: 5000 }
   for (; time < 6000; time += 2000) {
     problems.set('witness_lost', [lost])
     problems.set('site_full', [full])
@@ -42,8 +42,8 @@ test('a problem is logged once when it begins and once when it ends; some kinds 
 test('a server with another configuration or other verdicts is reported as different; a silent server is not', () => {
   const own = readServerBody({ revision: 'r1', digest: 'd1' })
   const differ = (body: object, isAlive = true): readonly string[] => {
-    const witness = { kind: 'server', vantage: 'ord', name: 'ns2', isAlive, body: readServerBody(body) }
-    return findDifferences(own, [witness as unknown as Witness]).map(({ message }) => message)
+    const peer = { kind: 'server', vantage: 'ord', name: 'ns2', isAlive, body: readServerBody(body) }
+    return findDifferences(own, [peer as unknown as Peer]).map(({ message }) => message)
   }
   expect(differ({ revision: 'r1', digest: 'd1' })).toEqual([])
   expect(differ({ revision: 'r2', digest: 'd2' })).toEqual([expect.stringContaining('configuration r2, this one r1')])

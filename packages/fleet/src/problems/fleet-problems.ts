@@ -13,9 +13,9 @@ import {
 import type { Store } from '@windrose/store'
 import type { SiteUse } from '../capacity/load-sharing.ts'
 import type { ServerBody } from '../entries/server-body.ts'
-import type { Witness } from '../verdicts/peers.ts'
+import type { Peer } from '../verdicts/peers.ts'
 import type { Watched } from '../verdicts/watched.ts'
-import type { Found, ProblemKind } from './problems.ts'
+import type { FoundProblem, ProblemKind } from './problems.ts'
 
 /**
  * Finds services without a healthy endpoint, for all clients or for those behind a fence, and services with only drained ones:
@@ -28,7 +28,7 @@ export function findServiceProblems(
   { configuration, table: { health }, endpoints, targets }: Watched,
   detailOf: DetailLookup,
   isCut: boolean,
-): ReadonlyMap<ProblemKind, readonly Found[]> {
+): ReadonlyMap<ProblemKind, readonly FoundProblem[]> {
   const healthy = new Set<number>()
   const drained = new Set<number>()
   const dead = new Set<number>()
@@ -58,7 +58,7 @@ export function findServiceProblems(
     }
   }
   const left = configuration.services.filter(({ index, pools }) => !healthy.has(index) && pools.length > 0)
-  const tell = (level: Found['level'], has: string, services: readonly Service[]): readonly Found[] =>
+  const tell = (level: FoundProblem['level'], has: string, services: readonly Service[]): readonly FoundProblem[] =>
     services.map((service) => {
       const sites = sitesAnswered(service, health)
       const answering = sites === '' ? 'answering nothing' : `answering ${sites} anyway`
@@ -89,8 +89,8 @@ export function findServiceProblems(
   ])
 }
 
-function findDeadFences(service: Service, dead: ReadonlySet<number>): readonly Found[] {
-  return listFences(service).flatMap(({ label, pools }): Found[] => {
+function findDeadFences(service: Service, dead: ReadonlySet<number>): readonly FoundProblem[] {
+  return listFences(service).flatMap(({ label, pools }): FoundProblem[] => {
     // A pool without endpoints stands for another service.
     const areDead = pools.every(
       ({ endpoints }) => endpoints.length > 0 && endpoints.every(({ index }) => dead.has(index)),
@@ -113,27 +113,27 @@ export interface FleetSituation {
   readonly stores: readonly Pick<Store, 'label' | 'link'>[]
   readonly isCut: boolean
   readonly isDisplaced: boolean
-  readonly witnesses: readonly Witness[]
+  readonly peers: readonly Peer[]
   readonly basis: Votes['basis']
   /** Milliseconds of LivedClock. */
   readonly now: number
 }
 
 /** Finds problems of stores, servers and agents. */
-export function findFleetProblems(situation: FleetSituation): ReadonlyMap<ProblemKind, readonly Found[]> {
+export function findFleetProblems(situation: FleetSituation): ReadonlyMap<ProblemKind, readonly FoundProblem[]> {
   const { isCut, isDisplaced } = situation
   const cut = 'this server is cut off: no control server answers; not voting, using what others see'
   const displaced = 'another server with this name started earlier, so others ignore this one: set health.name'
-  return new Map<ProblemKind, readonly Found[]>([
+  return new Map<ProblemKind, readonly FoundProblem[]>([
     ['stores_lost', lostStores(situation)],
     ['store_refuses', faultyStores(situation)],
     ['cut_off', isCut ? [{ level: 'warn', subject: '', message: cut }] : []],
     ['name_in_use', isDisplaced ? [{ level: 'error', subject: '', message: displaced }] : []],
-    ['witness_lost', lostWitnesses(situation)],
+    ['witness_lost', lostPeers(situation)],
   ])
 }
 
-function lostStores({ stores, basis, now }: FleetSituation): readonly Found[] {
+function lostStores({ stores, basis, now }: FleetSituation): readonly FoundProblem[] {
   const lost = stores.filter(({ link }) => !link.up)
   // Connections take a moment to open.
   if (now < SILENCE_MS) return []
@@ -147,8 +147,8 @@ function lostStores({ stores, basis, now }: FleetSituation): readonly Found[] {
 }
 
 /** Stores that can be reached, but do not work fully. */
-function faultyStores({ stores }: FleetSituation): readonly Found[] {
-  return stores.flatMap(({ label, link }): Found[] =>
+function faultyStores({ stores }: FleetSituation): readonly FoundProblem[] {
+  return stores.flatMap(({ label, link }): FoundProblem[] =>
     link.up && link.reason !== '' ? [{ level: 'warn', subject: label, message: `store ${label}: ${link.reason}` }] : [],
   )
 }
@@ -159,8 +159,8 @@ const BASIS: Readonly<Record<Votes['basis'], string>> = {
   nobody: 'keeping the last verdicts',
 }
 
-function lostWitnesses({ witnesses }: FleetSituation): readonly Found[] {
-  return witnesses.flatMap(({ kind, vantage, name, isAlive, ageMs, knownMs, body }): Found[] => {
+function lostPeers({ peers }: FleetSituation): readonly FoundProblem[] {
+  return peers.flatMap(({ kind, vantage, name, isAlive, ageMs, knownMs, body }): FoundProblem[] => {
     const subject = `${vantage}/${name}`
     // It may have been lost before this process started.
     if (!isAlive && (Number.isFinite(ageMs) || knownMs >= SILENCE_MS + BEAT_MS)) {
@@ -178,8 +178,8 @@ function lostWitnesses({ witnesses }: FleetSituation): readonly Found[] {
 /**
  * Finds sites that stay above their limit. Load that can move does so within two minutes, so this is reported later.
  */
-export function findFullSites(sites: readonly SiteUse[]): readonly Found[] {
-  return sites.flatMap(({ site, load = 0, limit, unit, excess }): Found[] => {
+export function findFullSites(sites: readonly SiteUse[]): readonly FoundProblem[] {
+  return sites.flatMap(({ site, load = 0, limit, unit, excess }): FoundProblem[] => {
     if (excess <= limit * TOLERANCE) return []
     const message = `site ${site} is too full: ${Math.round(load)} of ${Math.round(limit)} ${unit}`
     return [{ level: 'error', subject: site, message, afterMs: SPREAD_MS }]
@@ -190,8 +190,8 @@ const TOLERANCE = 0.05
 const SPREAD_MS = 180_000
 
 /** Finds servers that answer differently from this one; `own` is this server's body. */
-export function findDifferences(own: ServerBody, witnesses: readonly Witness[]): readonly Found[] {
-  return witnesses.flatMap(({ kind, vantage, name, isAlive, body }): Found[] => {
+export function findDifferences(own: ServerBody, peers: readonly Peer[]): readonly FoundProblem[] {
+  return peers.flatMap(({ kind, vantage, name, isAlive, body }): FoundProblem[] => {
     if (kind !== 'server' || !isAlive || (body.revision === own.revision && body.digest === own.digest)) return []
     const subject = `${vantage}/${name}`
     if (body.revision !== own.revision) {

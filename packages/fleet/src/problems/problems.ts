@@ -1,12 +1,12 @@
 import type { Log } from '@windrose/system'
 
 /** A condition that an operator should know about while it lasts. */
-export interface Problem {
+export interface FleetProblem {
   /** `error`: users are affected or about to be; `warn`: somebody should look today. */
   readonly level: 'error' | 'warn'
   /** The kind, for searches and metrics, such as `service_unhealthy`. */
   readonly kind: ProblemKind
-  /** The name of the service, store or witness that has the problem. */
+  /** The name of the service, store or peer that has the problem. */
   readonly subject: string
   readonly message: string
 }
@@ -40,13 +40,13 @@ export const PROBLEM_KINDS = [
 export type ProblemKind = (typeof PROBLEM_KINDS)[number]
 
 /** A problem as it is found. */
-export interface Found extends Omit<Problem, 'kind'> {
+export interface FoundProblem extends Omit<FleetProblem, 'kind'> {
   /** How long the problem must last before it is reported, in milliseconds; 0 by default. */
   readonly afterMs?: number
 }
 
 interface Known {
-  readonly problem: Problem
+  readonly problem: FleetProblem
   /** Epoch milliseconds. */
   readonly since: number
   /** Milliseconds of LivedClock, so that a change of the machine's time does not make a problem look old. */
@@ -73,7 +73,7 @@ export class Problems {
   }
 
   /** Sets all present problems of a kind; those that are missing have ended. */
-  set(kind: ProblemKind, found: readonly Found[]): void {
+  set(kind: ProblemKind, found: readonly FoundProblem[]): void {
     const now = this.#clock.now()
     const subjects = new Set(found.map(({ subject }) => subject))
     for (const [key, { problem, foundAt, isTold }] of this.#known) {
@@ -96,12 +96,12 @@ export class Problems {
     }
   }
 
-  setAll(found: ReadonlyMap<ProblemKind, readonly Found[]>): void {
+  setAll(found: ReadonlyMap<ProblemKind, readonly FoundProblem[]>): void {
     for (const [kind, problems] of found) this.set(kind, problems)
   }
 
   /** The worst problems first; `since` is in epoch milliseconds. */
-  get all(): readonly (Problem & { readonly since: number })[] {
+  get all(): readonly (FleetProblem & { readonly since: number })[] {
     const listed = [...this.#known.values()].flatMap(({ problem, since, isTold }) =>
       isTold ? [{ ...problem, since }] : [],
     )

@@ -3,7 +3,7 @@ import type { Override } from '@windrose/health'
 /** The data that the table is computed from. */
 export interface Situation {
   /** The results by position of the target: first the common ones, then those of each vantage with a view. */
-  readonly words: readonly Uint8Array[]
+  readonly states: readonly Uint8Array[]
   /** By position: "up" if any place sees the target up. */
   readonly seenUp: Uint8Array
   /** Whether this server's latest probe of a target has failed, although it has no vote on it yet. */

@@ -1,8 +1,8 @@
-import { countVotes, isUpWord, Word } from '@windrose/health'
+import { countVotes, isUpState, TargetState } from '@windrose/health'
 import { cellVerdict, DRAINED, FORCED, listFences, type Service, Verdict } from '@windrose/steering'
 import type { Fleet } from '../fleet.ts'
-import type { Witness } from '../verdicts/peers.ts'
-import { wordOn } from '../verdicts/watched.ts'
+import type { Peer } from '../verdicts/peers.ts'
+import { stateOn } from '../verdicts/watched.ts'
 
 /** What users would miss if a site were lost with everything in it. */
 export interface SiteLoss {
@@ -13,13 +13,13 @@ export interface SiteLoss {
   readonly unknown?: string
 }
 
-type Standing = Pick<Witness, 'vantage' | 'name'>
+type Standing = Pick<Peer, 'vantage' | 'name'>
 
 /** Finds what the present fleet can lose. A server stands at the site that has the name of its vantage, else outside all sites. */
 export function foreseeLosses(fleet: Fleet, self: Standing): readonly SiteLoss[] {
-  const { witnesses } = fleet
+  const { peers } = fleet
   const { configuration } = fleet.watched
-  const servers: readonly Standing[] = [self, ...witnesses.filter(({ kind, isAlive }) => kind === 'server' && isAlive)]
+  const servers: readonly Standing[] = [self, ...peers.filter(({ kind, isAlive }) => kind === 'server' && isAlive)]
   const siteNames = new Set(configuration.sites.map(({ name }) => name))
   // Without `health.vantage` the vantage is the server's name, which does not say where it stands.
   const unplaced = servers.filter(({ vantage, name }) => vantage === name && !siteNames.has(name))
@@ -128,13 +128,13 @@ function withoutVotesOf(
   // Without any voter there is no name server either.
   if (left.length === 0) return { lost, stuck: [] }
   const { global } = countVotes(left, new Uint8Array(targets.length))
-  const words = global.map((word, i) => (targets[i]!.check.type === 'push' ? Word.up : word))
-  for (const [i, word] of words.entries()) {
-    if (isUpWord(word)) continue
-    const isKept = word === Word.none && targets[i]!.check.withoutData === 'keep'
+  const states = global.map((state, i) => (targets[i]!.check.type === 'push' ? TargetState.up : state))
+  for (const [i, state] of states.entries()) {
+    if (isUpState(state)) continue
+    const isKept = state === TargetState.none && targets[i]!.check.withoutData === 'keep'
     for (const endpoint of endpointsOf[i]!) {
       const { index } = endpoint
-      if (isUpWord(wordOn(endpoint, words)) || (table.health.cells[index]! & FORCED) !== 0) continue
+      if (isUpState(stateOn(endpoint, states)) || (table.health.cells[index]! & FORCED) !== 0) continue
       if (!isKept) lost.add(index)
       else if (configuration.endpoints[index]!.site === site) stuck.add(index)
     }

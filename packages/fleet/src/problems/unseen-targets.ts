@@ -1,10 +1,10 @@
-import { type DetailLookup, Word } from '@windrose/health'
+import { type DetailLookup, TargetState } from '@windrose/health'
 import type { Watched } from '../verdicts/watched.ts'
 
 /** The number of probed targets, and of those without any result. Targets that push are left out. */
-export function countTargets({ targets }: Watched, words: Uint8Array, details: DetailLookup): TargetCounts {
+export function countTargets({ targets }: Watched, states: Uint8Array, details: DetailLookup): TargetCounts {
   const probed = [...targets.keys()].filter((i) => targets[i]!.check.type !== 'push')
-  const unseen = probed.filter((i) => words[i] === Word.none && details(i) === undefined)
+  const unseen = probed.filter((i) => states[i] === TargetState.none && details(i) === undefined)
   return { probed: probed.length, unseen: unseen.length }
 }
 

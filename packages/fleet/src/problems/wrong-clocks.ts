@@ -1,18 +1,18 @@
-import type { Witness } from '../verdicts/peers.ts'
-import type { Found } from './problems.ts'
+import type { Peer } from '../verdicts/peers.ts'
+import type { FoundProblem } from './problems.ts'
 
 /**
  * Compares the clocks of all processes. If most others disagree with this one, the problem is reported as its own,
  * with an empty subject: of two, nobody knows which is right. `notBefore` is a time that has certainly passed.
  */
-export function findWrongClocks(witnesses: readonly Witness[], timeMs: number, notBefore: number): readonly Found[] {
-  const warn = (subject: string, text: string): Found => {
+export function findWrongClocks(peers: readonly Peer[], timeMs: number, notBefore: number): readonly FoundProblem[] {
+  const warn = (subject: string, text: string): FoundProblem => {
     return { level: 'warn', subject, message: `${text}: check NTP`, afterMs: subject === '' ? 0 : SETTLE_MS }
   }
   if (timeMs < notBefore) {
     return [warn('', `the clock of this server says ${new Date(timeMs).toISOString()}, before this release was made`)]
   }
-  const clocks = witnesses.flatMap(({ kind, vantage, name, isAlive, ageMs, body: { time } }) =>
+  const clocks = peers.flatMap(({ kind, vantage, name, isAlive, ageMs, body: { time } }) =>
     isAlive && time !== undefined ? [{ kind, name: `${vantage}/${name}`, aheadMs: time + ageMs - timeMs }] : [],
   )
   const differing = clocks.filter(({ aheadMs }) => Math.abs(aheadMs) > TOLERANCE_MS)

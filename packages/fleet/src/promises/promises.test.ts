@@ -1,6 +1,6 @@
 import { FAULTS, worldsOf } from '../testing/promises/faults.ts'
 import { createDraw, type Episode, overlappingFaults, singleFaults } from '../testing/promises/histories.ts'
-import { judgeHistory, PROMISES } from '../testing/promises/judge.ts'
+import { checkHistory, PROMISES } from '../testing/promises/judge.ts'
 import { survey } from '../testing/promises/survey.ts'
 
 /**
@@ -61,8 +61,8 @@ test(
     const count = Math.ceil(COUNT / 3)
     const { broken } = await survey(overlappingFaults(count, createDraw(SEED + 1)))
     // With room for the variation of a few histories.
-    const most = 0.01 * count + 5 * Math.sqrt(0.01 * count) + 1
-    expect(broken.length > most ? broken : []).toEqual([])
+    const max = 0.01 * count + 5 * Math.sqrt(0.01 * count) + 1
+    expect(broken.length > max ? broken : []).toEqual([])
   },
   LIMIT_MS,
 )
@@ -77,12 +77,12 @@ test(
         const flaps = Array.from({ length: Math.floor(140 / period / 2) }, (_, i): Episode => {
           return { fault: { kind: 'cut', at: 0 }, from: 10 + 2 * i * period, to: 10 + (2 * i + 1) * period }
         })
-        const { turns } = await judgeHistory({ world, episodes: [...base, ...flaps], beats: 150 })
+        const { turns } = await checkHistory({ world, episodes: [...base, ...flaps], beats: 150 })
         // 150 beats are 5 minutes.
-        expect({ period, liars: base.length, most: Math.max(15, turns) }).toEqual({
+        expect({ period, liars: base.length, max: Math.max(15, turns) }).toEqual({
           period,
           liars: base.length,
-          most: 15,
+          max: 15,
         })
       }
     }

@@ -1,5 +1,5 @@
 import type { ProberMemory } from '@windrose/agent'
-import type { ExchangeMemory } from '@windrose/store'
+import type { ReplicatorMemory } from '@windrose/store'
 import * as z from 'zod'
 import { fieldsOf } from '../entries/fields-of.ts'
 import { goodFields } from '../entries/foreign-data.ts'
@@ -9,7 +9,7 @@ import type { SavedVerdicts } from '../verdicts/verdicts.ts'
 export interface RestoredFleet {
   readonly verdicts?: SavedVerdicts
   readonly prober?: ProberMemory | undefined
-  readonly exchange?: ExchangeMemory | undefined
+  readonly exchange?: ReplicatorMemory | undefined
   readonly overrides?: unknown
   readonly challenges?: unknown
   readonly revoked?: unknown

@@ -1,6 +1,6 @@
 import type { Override } from '@windrose/health'
 import type { Log } from '@windrose/system'
-import type { LoadSharing, LoadWitnesses } from '../capacity/load-sharing.ts'
+import type { LoadPeers, LoadSharing } from '../capacity/load-sharing.ts'
 import type { FleetOptions } from '../fleet-options.ts'
 import type { FleetSet } from '../instructions/fleet-set.ts'
 import type { Situation } from '../problems/situation.ts'
@@ -64,22 +64,22 @@ export class TableUpdater {
   }
 
   /** `situation` has the votes that the ballot has just counted. */
-  update(fleet: LoadWitnesses, situation: Omit<Situation, 'overrides' | 'planned'>): TableUpdate {
+  update(fleet: LoadPeers, situation: Omit<Situation, 'overrides' | 'planned'>): TableUpdate {
     const { self, ballot, verdicts, overrides, capacity } = this.#sources
     const { watched } = fleet
-    const { witnesses } = ballot
+    const { peers } = ballot
     const { now } = situation
     const writeVerdicts = (): readonly Turn[] =>
       verdicts.step(watched, { ...situation, overrides: overrides.inForce, planned: overrides.planned }, this.#moved)
 
     const turns = writeVerdicts()
-    const isNews = turns.length > 0 || verdicts.isRestless || overrides.inForce !== this.#knownOverrides
+    const isNews = turns.length > 0 || verdicts.changesWithTime || overrides.inForce !== this.#knownOverrides
     // A pool with manual failback is drained in the same update in which it fails.
     const votingMs = (key: string): number => ballot.votingMs(key, now)
     const { vantage } = self
-    const drainsChanged = this.#failback.step({ ...situation, watched, vantage, witnesses, votingMs, isNews })
+    const drainsChanged = this.#failback.step({ ...situation, watched, vantage, peers, votingMs, isNews })
     if (drainsChanged) writeVerdicts()
-    const servers = witnesses.filter(({ kind, isAlive }) => kind === 'server' && isAlive)
+    const servers = peers.filter(({ kind, isAlive }) => kind === 'server' && isAlive)
     for (const service of capacity.step(fleet, self, servers, now)) this.#moved.add(service)
     this.#moveEpochs(watched)
     if (isNews || drainsChanged) this.#knownOverrides = overrides.inForce

@@ -1,10 +1,10 @@
-import { type Check, type EndpointMemory, isStale, isUpWord, type Override, Word } from '@windrose/health'
+import { type Check, type EndpointMemory, isStale, isUpState, type Override, TargetState } from '@windrose/health'
 import { STABILITY_MAX } from '@windrose/steering'
 import { minOf } from '@windrose/system'
 import type { FirstFailures } from '../incidents/first-failures.ts'
 import type { Situation } from '../problems/situation.ts'
 import { endpointCell } from '../verdicts/endpoint-cell.ts'
-import { type Watched, type WatchedEndpoint, wordOn } from '../verdicts/watched.ts'
+import { stateOn, type Watched, type WatchedEndpoint } from '../verdicts/watched.ts'
 
 /** What is known of one endpoint besides the present votes. */
 export interface EndpointFacts {
@@ -19,32 +19,32 @@ export interface EndpointFacts {
 export function writeEndpoint(
   { table: { health }, configuration, targets }: Watched,
   endpoint: WatchedEndpoint,
-  { words, seenUp, hasFailed, isCut, now, timeMs }: Situation,
+  { states, seenUp, hasFailed, isCut, now, timeMs }: Situation,
   { memories, override, planned, failures }: EndpointFacts,
-): { readonly isNew: boolean; readonly isRestless: boolean } {
+): { readonly isNew: boolean; readonly changesWithTime: boolean } {
   const { counting } = endpoint
-  const isKept = counting.every((i) => words[0]![i] !== Word.none || targets[i]!.check.withoutData === 'keep')
+  const isKept = counting.every((i) => states[0]![i] !== TargetState.none || targets[i]!.check.withoutData === 'keep')
   let isNew = false
-  let isRestless = false
+  let changesWithTime = false
   let changesInMs = Number.POSITIVE_INFINITY
   for (const [view, memory] of memories.entries()) {
-    const row = words[view]!
+    const row = states[view]!
     const stability = Math.min(
       STABILITY_MAX,
       minOf(counting.map((i) => steadySeconds(targets[i]!.check, row[i]!, failures.lastedMs(targets[i]!.id, now)))),
     )
-    const word = wordOn(endpoint, row)
+    const state = stateOn(endpoint, row)
     const { rampMs } = configuration.health
     // The disk may be old: one failed probe outweighs it.
     const isContradicted = memory.isRecalled && !isCut && counting.some(hasFailed)
-    const isUnconfirmed = word === Word.none && (isContradicted || (isStale(memory, now) && !isKept))
-    const isSeenUp = !isUpWord(word) && isUpWord(wordOn(endpoint, seenUp))
-    const written = endpointCell({ word, memory, isCut, isSeenUp, isUnconfirmed, stability, override, rampMs, now })
+    const isUnconfirmed = state === TargetState.none && (isContradicted || (isStale(memory, now) && !isKept))
+    const isSeenUp = !isUpState(state) && isUpState(stateOn(endpoint, seenUp))
+    const written = endpointCell({ state, memory, isCut, isSeenUp, isUnconfirmed, stability, override, rampMs, now })
     const place = view * health.endpoints + endpoint.index
     isNew ||= health.cells[place] !== written.cell
     health.cells[place] = written.cell
     // The TTL of a failing endpoint shrinks with time.
-    isRestless ||= written.isRestless || counting.some((i) => row[i] === Word.failing)
+    changesWithTime ||= written.changesWithTime || counting.some((i) => row[i] === TargetState.failing)
     changesInMs = Math.min(changesInMs, written.changesInMs)
   }
   const starts = planned.flatMap(({ startsAt }) => startsAt ?? [])
@@ -55,16 +55,16 @@ export function writeEndpoint(
     isNew = true
     health.changesAt[endpoint.index] = Math.ceil(at / 1000) * 1000
   }
-  return { isNew, isRestless }
+  return { isNew, changesWithTime }
 }
 
 /** Seconds before probes can change a result; 0 if there is none. `failingMs` is the time since the first failure. */
-function steadySeconds(check: Check, word: number, failingMs: number): number {
+function steadySeconds(check: Check, state: number, failingMs: number): number {
   const { intervalMs, fastIntervalMs = intervalMs, fall, rise } = check
-  if (word === Word.up) return (intervalMs * fall) / 1000
-  if (word === Word.down) return (intervalMs * rise) / 1000
+  if (state === TargetState.up) return (intervalMs * fall) / 1000
+  if (state === TargetState.down) return (intervalMs * rise) / 1000
   const probesLeft = fall - 1 - Math.floor(failingMs / fastIntervalMs)
-  return word === Word.failing ? (Math.max(1, probesLeft) * fastIntervalMs) / 1000 : 0
+  return state === TargetState.failing ? (Math.max(1, probesLeft) * fastIntervalMs) / 1000 : 0
 }
 
 /** Runs at most twice a second. Services with a planned change get new answers, whose TTL ends before the change. */

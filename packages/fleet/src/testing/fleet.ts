@@ -6,7 +6,7 @@ import {
   type ProbeTarget,
   type TargetDetail,
   type TargetList,
-  Word,
+  TargetState,
 } from '@windrose/health'
 import { type Endpoint, type Service, WHOLE } from '@windrose/steering'
 import { MemoryStore, type SharedMemory } from '../../../store/src/testing/memory-store.ts'
@@ -138,7 +138,7 @@ export class TestServer {
   /** Tells the fleet that a result of its own checks has changed. */
   turn: () => void = () => undefined
   /** Check results by address; an address that is missing here was never probed. */
-  readonly sees = new Map<string, Word>()
+  readonly sees = new Map<string, TargetState>()
   #configuration: WatchedConfiguration
   readonly #answers = [0, 0]
   #time = 0
@@ -213,8 +213,8 @@ export class TestServer {
   }
 
   /** Sets what this server sees from now on, for each site in order: `up`, `down`, or no result. */
-  see(...words: readonly (keyof typeof Word)[]): void {
-    for (const [i, word] of words.entries()) this.sees.set(`192.0.2.${i + 1}`, Word[word])
+  see(...states: readonly (keyof typeof TargetState)[]): void {
+    for (const [i, state] of states.entries()) this.sees.set(`192.0.2.${i + 1}`, TargetState[state])
     this.#revision++
     this.fleet.step()
   }
@@ -250,18 +250,18 @@ export class TestServer {
       if (known?.targets !== targets) known = { targets, positions: new Map(targets.map((one, i) => [one.id, i])) }
       return known.positions.get(id)!
     }
-    const wordOf = (id: string): Word | undefined =>
+    const stateOf = (id: string): TargetState | undefined =>
       this.sees.get(this.#configuration.probeTargets[positionOf(id)]!.address)
     const detailOf = (id: string): TargetDetail | undefined => {
-      const word = wordOf(id)
-      if (word === undefined) return undefined
+      const state = stateOf(id)
+      if (state === undefined) return undefined
       const site = this.#configuration.sites[positionOf(id)]!
       const figure = this.loads[site.name]
       const load = figure === undefined ? { problem: 'no header X-Load' } : { figure }
       return {
-        isUp: word === Word.up,
-        reason: word === Word.up ? 'connected' : 'connection refused',
-        ...(word === Word.none ? { hasFailed: true } : {}),
+        isUp: state === TargetState.up,
+        reason: state === TargetState.up ? 'connected' : 'connection refused',
+        ...(state === TargetState.none ? { hasFailed: true } : {}),
         latencyMs: 5,
         ...(site.capacity?.reported === undefined ? {} : { load }),
       }
@@ -274,7 +274,7 @@ export class TestServer {
       get revision() {
         return revision()
       },
-      eyes: ({ ids }: TargetList) => Uint8Array.from(ids, (id) => wordOf(id) ?? Word.none),
+      states: ({ ids }: TargetList) => Uint8Array.from(ids, (id) => stateOf(id) ?? TargetState.none),
       detail: detailOf,
       memory: () => ({ seenUp: [], control: [], list: '', words: '' }),
       stats: () => ({}) as ReturnType<FleetProber['stats']>,

@@ -1,27 +1,27 @@
 import {
   BEAT_MS,
   countVotes,
-  isUpWord,
+  isUpState,
   SILENCE_MS,
   seenUpAnywhere,
-  type Voice,
+  TargetState,
+  type Vote,
   type Votes,
   vantageView,
-  Word,
 } from '@windrose/health'
-import type { Exchange } from '@windrose/store'
+import type { Replicator } from '@windrose/store'
 import type { FleetOptions, FleetProber } from '../fleet-options.ts'
 import type { Pushes } from '../instructions/pushes.ts'
 import type { Situation } from '../problems/situation.ts'
 import { countTargets } from '../problems/unseen-targets.ts'
 import { isVoting } from './is-voting.ts'
-import type { Witness, Witnesses } from './peers.ts'
-import { ReturningWitnesses } from './returning-peers.ts'
+import type { Peer, Peers } from './peers.ts'
+import { ReturningPeers } from './returning-peers.ts'
 import type { Verdicts } from './verdicts.ts'
 import type { Watched } from './watched.ts'
 
 /** A process that votes. This server has no key. */
-export interface Voter extends Voice {
+export interface Voter extends Vote {
   readonly key: string | undefined
   readonly name: string
 }
@@ -30,27 +30,27 @@ export interface Voter extends Voice {
 export class Ballot {
   readonly #self: FleetOptions['self']
   readonly #prober: FleetProber
-  readonly #reader: Witnesses
-  readonly #exchange: Pick<Exchange, 'hasReadStores'>
-  readonly #returning = new ReturningWitnesses()
-  #witnesses: readonly Witness[] = []
+  readonly #reader: Peers
+  readonly #replicator: Pick<Replicator, 'hasReadStores'>
+  readonly #returning = new ReturningPeers()
+  #peers: readonly Peer[] = []
   #votes: Votes = countVotes([], new Uint8Array())
   #hasSeenHealth = false
 
   constructor(
     self: FleetOptions['self'],
     prober: FleetProber,
-    reader: Witnesses,
-    exchange: Pick<Exchange, 'hasReadStores'>,
+    reader: Peers,
+    replicator: Pick<Replicator, 'hasReadStores'>,
   ) {
     this.#self = self
     this.#prober = prober
     this.#reader = reader
-    this.#exchange = exchange
+    this.#replicator = replicator
   }
 
-  get witnesses(): readonly Witness[] {
-    return this.#witnesses
+  get peers(): readonly Peer[] {
+    return this.#peers
   }
 
   get votes(): Votes {
@@ -67,11 +67,11 @@ export class Ballot {
     pushes: Pushes,
     verdicts: Verdicts,
     now: number,
-  ): Pick<Situation, 'words' | 'seenUp' | 'hasFailed' | 'isBlind' | 'isStarting'> {
+  ): Pick<Situation, 'states' | 'seenUp' | 'hasFailed' | 'isBlind' | 'isStarting'> {
     const { list, table } = watched
-    this.#witnesses = this.#reader.all(now)
-    this.#returning.see(this.#witnesses, watched, now)
-    const votes = countVotes(this.#returning.withhold(this.voters(watched), watched, now), this.#prober.eyes(list))
+    this.#peers = this.#reader.all(now)
+    this.#returning.see(this.#peers, watched, now)
+    const votes = countVotes(this.#returning.withhold(this.voters(watched), watched, now), this.#prober.states(list))
     this.#votes = votes
     const global = pushes.overlay(watched, votes.global, now, verdicts)
     const detailOf = (position: number) => this.#prober.detail(list.ids[position]!)
@@ -80,32 +80,32 @@ export class Ballot {
       this.#hasSeenHealth = probed === 0 || unseen < probed
     }
     return {
-      words: [global, ...table.health.vantages.map((vantage) => vantageView(votes, vantage, global))],
+      states: [global, ...table.health.vantages.map((vantage) => vantageView(votes, vantage, global))],
       seenUp: seenUpAnywhere([global, ...votes.vantages.values()], global.length),
       hasFailed: (position) => detailOf(position)?.hasFailed === true,
       isBlind: votes.basis === 'nobody',
-      isStarting:
-        now < SILENCE_MS && (!this.#exchange.hasReadStores || this.#witnesses.some(({ isAlive }) => !isAlive)),
+      isStarting: now < SILENCE_MS && (!this.#replicator.hasReadStores || this.#peers.some(({ isAlive }) => !isAlive)),
     }
   }
 
   /** All processes that vote now, this server first. */
   voters({ list }: Watched): readonly Voter[] {
-    const own = { ...this.#self, key: undefined, words: this.#prober.eyes(list) }
-    return [...(this.#prober.isCut ? [] : [own]), ...this.#witnesses.filter(isVoting)]
+    const own = { ...this.#self, key: undefined, states: this.#prober.states(list) }
+    return [...(this.#prober.isCut ? [] : [own]), ...this.#peers.filter(isVoting)]
   }
 
-  /** For how many milliseconds a witness has voted without a break. */
+  /** For how many milliseconds a peer has voted without a break. */
   votingMs(key: string, now: number): number {
     return this.#returning.votingMs(key, now)
   }
 
   /** An entry counts when its writer is seen to write again, which a living one does within a beat. */
-  awaitsWitnesses({ list }: Watched): boolean {
-    const own = this.#prober.eyes(list)
-    const differs = (word: number, i: number): boolean => word !== Word.none && isUpWord(word) !== isUpWord(own[i]!)
-    return this.#witnesses.some(
-      ({ isAlive, knownMs, words }) => !isAlive && knownMs < 1.5 * BEAT_MS && words.some(differs),
+  awaitsPeers({ list }: Watched): boolean {
+    const own = this.#prober.states(list)
+    const differs = (state: number, i: number): boolean =>
+      state !== TargetState.none && isUpState(state) !== isUpState(own[i]!)
+    return this.#peers.some(
+      ({ isAlive, knownMs, states }) => !isAlive && knownMs < 1.5 * BEAT_MS && states.some(differs),
     )
   }
 }

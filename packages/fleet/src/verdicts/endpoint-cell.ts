@@ -1,12 +1,12 @@
 import {
+  changesWithTime,
   type EndpointMemory,
   isFlapping,
   isLapsed,
-  isRestless,
-  isUpWord,
+  isUpState,
   type Override,
   returnedAt,
-  Word,
+  TargetState,
 } from '@windrose/health'
 import {
   DISPUTED,
@@ -24,7 +24,7 @@ import {
 
 /** Everything that determines the cell of one endpoint in one view. */
 export interface CellSource {
-  readonly word: Word
+  readonly state: TargetState
   readonly memory: EndpointMemory
   /** This server's own checks are cut off: the present result counts alone, and nothing is flapping. */
   readonly isCut: boolean
@@ -45,14 +45,14 @@ export interface EndpointCell {
   /** Milliseconds until it changes without a new check result; Infinity if it does not. */
   readonly changesInMs: number
   /** Whether to compute it again even if no check result changes. */
-  readonly isRestless: boolean
+  readonly changesWithTime: boolean
 }
 
 /** Computes the verdict that steering uses, with its flags. */
 export function endpointCell(source: CellSource): EndpointCell {
-  const { word, memory, isCut, isSeenUp, isUnconfirmed, stability, override, rampMs, now } = source
+  const { state, memory, isCut, isSeenUp, isUnconfirmed, stability, override, rampMs, now } = source
   const flaps = !isCut && isFlapping(memory, now)
-  const known = verdictOfWord(isCut && word !== Word.none ? word : memory.verdict)
+  const known = verdictOfState(isCut && state !== TargetState.none ? state : memory.verdict)
   const isStale = !flaps && known === Verdict.up && isUnconfirmed
   const verdict = flaps ? Verdict.flapping : isStale ? Verdict.unknown : known
   const ramp = verdict === Verdict.up ? rampAt(now - returnedAt(memory), rampMs) : NO_RAMP
@@ -64,13 +64,13 @@ export function endpointCell(source: CellSource): EndpointCell {
   return {
     cell: underOverride(healthCell(verdict, flags, stability), override),
     changesInMs: flaps ? memory.flapsUntil - now : ramp.endsInMs,
-    isRestless: isRestless(memory, now) || ramp !== NO_RAMP,
+    changesWithTime: changesWithTime(memory, now) || ramp !== NO_RAMP,
   }
 }
 
-export function verdictOfWord(word: Word): Verdict {
-  if (word === Word.none) return Verdict.unknown
-  return isUpWord(word) ? Verdict.up : Verdict.down
+export function verdictOfState(state: TargetState): Verdict {
+  if (state === TargetState.none) return Verdict.unknown
+  return isUpState(state) ? Verdict.up : Verdict.down
 }
 
 /** Applies an override to a cell. */

@@ -1,18 +1,18 @@
 import {
+  evaluateRule,
   explainPush,
   isStale,
-  isUpWord,
-  judgeRule,
+  isUpState,
   leavesOf,
   type Override,
   rankOverrides,
   type TargetDetail,
-  Word,
+  TargetState,
 } from '@windrose/health'
 import { cellVerdict, DRAINED, type Verdict } from '@windrose/steering'
 import type { Fleet } from '../fleet.ts'
-import { verdictOfWord } from './endpoint-cell.ts'
-import { type WatchedEndpoint, wordOn } from './watched.ts'
+import { verdictOfState } from './endpoint-cell.ts'
+import { stateOn, type WatchedEndpoint } from './watched.ts'
 
 /** The state of an endpoint, for people. */
 export interface EndpointReport {
@@ -33,7 +33,7 @@ export interface EndpointReport {
   /** The processes that disagree with the common verdict. */
   readonly disagreeing: readonly Disagreement[]
   /** What each voting process reports, this server first. */
-  readonly seen: () => readonly Sight[]
+  readonly seen: () => readonly ReportedState[]
 }
 
 export interface Disagreement {
@@ -44,11 +44,11 @@ export interface Disagreement {
 }
 
 /** An endpoint as one process sees it. */
-export interface Sight extends Disagreement {
+export interface ReportedState extends Disagreement {
   readonly latencyMs: number | undefined
 }
 
-/** Creates a function that reports on endpoints. The data of witnesses is read once for all endpoints. */
+/** Creates a function that reports on endpoints. The data of peers is read once for all endpoints. */
 export function createReporter(fleet: Fleet): (endpoint: WatchedEndpoint) => EndpointReport {
   const { watched, overrides, verdicts, votes, pushes, clock } = fleet
   const { health } = watched.table
@@ -59,11 +59,11 @@ export function createReporter(fleet: Fleet): (endpoint: WatchedEndpoint) => End
     /** Undefined if the newest detail belongs to an earlier result. */
     const detailOf = (position: number): TargetDetail | undefined => {
       const detail = details(position)
-      return detail?.isUp === isUpWord(voter.words[position]!) ? detail : undefined
+      return detail?.isUp === isUpState(voter.states[position]!) ? detail : undefined
     }
     return { ...voter, detailOf }
   })
-  const words = pushes.overlay(watched, votes.global, now, verdicts)
+  const states = pushes.overlay(watched, votes.global, now, verdicts)
 
   const explain = (
     endpoint: WatchedEndpoint,
@@ -72,9 +72,9 @@ export function createReporter(fleet: Fleet): (endpoint: WatchedEndpoint) => End
   ): string => {
     const leaves = leavesOf(endpoint.rule).filter(({ observe }) => !observe)
     if (leaves.length === 0) return (endpoint.rule.kind === 'group' ? endpoint.rule.failure : undefined) ?? 'no checks'
-    const word = wordOn(endpoint, row)
+    const state = stateOn(endpoint, row)
     const deciding = leaves.find(
-      ({ target }) => judgeRule(endpoint.rule, () => row[endpoint.positions.get(target)!] as Word) === word,
+      ({ target }) => evaluateRule(endpoint.rule, () => row[endpoint.positions.get(target)!] as TargetState) === state,
     )
     const leaf = deciding ?? leaves[0]!
     const reason = detailOf(endpoint.positions.get(leaf.target)!) ?? 'no report yet'
@@ -84,23 +84,23 @@ export function createReporter(fleet: Fleet): (endpoint: WatchedEndpoint) => End
   const findDisagreeing = (endpoint: WatchedEndpoint): readonly Disagreement[] => {
     const { counting } = endpoint
     // There may be half a million results. Most agree with the common one and need no closer look.
-    const doubters = voters.filter(({ words: said }) =>
-      counting.some((i) => (said[i]! ^ words[i]!) & 1 && said[i] !== Word.none),
+    const doubters = voters.filter(({ states: said }) =>
+      counting.some((i) => (said[i]! ^ states[i]!) & 1 && said[i] !== TargetState.none),
     )
-    const together = wordOn(endpoint, words)
-    return doubters.flatMap(({ vantage, name, words: said, detailOf }) => {
-      const word = wordOn(endpoint, said)
-      if (word === Word.none || verdictOfWord(word) === verdictOfWord(together)) return []
+    const together = stateOn(endpoint, states)
+    return doubters.flatMap(({ vantage, name, states: said, detailOf }) => {
+      const state = stateOn(endpoint, said)
+      if (state === TargetState.none || verdictOfState(state) === verdictOfState(together)) return []
       const reason = explain(endpoint, (position) => detailOf(position)?.reason, said)
-      return [{ vantage, name, verdict: verdictOfWord(word), reason }]
+      return [{ vantage, name, verdict: verdictOfState(state), reason }]
     })
   }
 
-  const seeAll = (endpoint: WatchedEndpoint): readonly Sight[] =>
-    voters.map(({ vantage, name, words: said, detailOf }) => ({
+  const seeAll = (endpoint: WatchedEndpoint): readonly ReportedState[] =>
+    voters.map(({ vantage, name, states: said, detailOf }) => ({
       vantage,
       name,
-      verdict: verdictOfWord(wordOn(endpoint, said)),
+      verdict: verdictOfState(stateOn(endpoint, said)),
       reason: explain(endpoint, (position) => detailOf(position)?.reason, said),
       latencyMs: latencyOf(endpoint, detailOf),
     }))
@@ -110,16 +110,16 @@ export function createReporter(fleet: Fleet): (endpoint: WatchedEndpoint) => End
     const memory = verdicts.memoryOf(endpoint.id)
     const override = overrideOf(endpoint.id)
     const isForced = override !== undefined && override.action !== 'drain'
-    /** The detail of a target, from a witness that agrees with the common verdict, or from the target itself if it pushes. */
+    /** The detail of a target, from a peer that agrees with the common verdict, or from the target itself if it pushes. */
     const detailAt = (position: number): TargetDetail | undefined => {
       const { id, check } = watched.targets[position]!
-      const isUp = isUpWord(words[position]!)
+      const isUp = isUpState(states[position]!)
       if (check.type === 'push') {
         const push = pushes.of(id)
         return { isUp, reason: explainPush(push, check.ttlMs, now), degraded: push?.status === 'warning' }
       }
-      const verdict = verdictOfWord(words[position] as Word)
-      const agreeing = voters.filter(({ words: said }) => verdictOfWord(said[position] as Word) === verdict)
+      const verdict = verdictOfState(states[position] as TargetState)
+      const agreeing = voters.filter(({ states: said }) => verdictOfState(said[position] as TargetState) === verdict)
       for (const { detailOf } of agreeing) {
         const detail = detailOf(position)
         if (detail !== undefined) return detail
@@ -127,13 +127,13 @@ export function createReporter(fleet: Fleet): (endpoint: WatchedEndpoint) => End
       const [first] = agreeing
       return first && { isUp, reason: `seen by ${first.vantage}/${first.name}` }
     }
-    const said = verdictOfWord(wordOn(endpoint, words))
-    const reason = explain(endpoint, (position) => detailAt(position)?.reason, words)
-    const isKept = said !== verdictOfWord(memory.verdict) && endpoint.counting.length > 0
+    const said = verdictOfState(stateOn(endpoint, states))
+    const reason = explain(endpoint, (position) => detailAt(position)?.reason, states)
+    const isKept = said !== verdictOfState(memory.verdict) && endpoint.counting.length > 0
     return {
       id: endpoint.id,
       verdict: cellVerdict(cell),
-      checks: verdictOfWord(memory.verdict),
+      checks: verdictOfState(memory.verdict),
       since: Number.isFinite(memory.turnedAt) ? clock.timeMs() - (now - memory.turnedAt) : undefined,
       reason: isForced
         ? `forced ${override.action} by ${override.author}: ${override.reason}`

@@ -1,6 +1,6 @@
-import type { Witness } from './peers.ts'
+import type { Peer } from './peers.ts'
 
 /** A process votes while it is heard and is not cut off. */
-export function isVoting({ isAlive, body }: Witness): boolean {
+export function isVoting({ isAlive, body }: Peer): boolean {
   return isAlive && !body.cut
 }

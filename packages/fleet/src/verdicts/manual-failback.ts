@@ -3,7 +3,7 @@ import { DISPUTED, DRAINED, failedPools, VERDICT_MASK, Verdict } from '@windrose
 import type { Log } from '@windrose/system'
 import type { FleetSet } from '../instructions/fleet-set.ts'
 import { isVoting } from './is-voting.ts'
-import type { Witness } from './peers.ts'
+import type { Peer } from './peers.ts'
 import type { Watched } from './watched.ts'
 
 export interface FailedPool {
@@ -17,8 +17,8 @@ export interface FailedPool {
 export interface FailbackSituation {
   readonly watched: Watched
   readonly vantage: string
-  readonly witnesses: readonly Witness[]
-  /** For how many milliseconds a witness has voted without a break. */
+  readonly peers: readonly Peer[]
+  /** For how many milliseconds a peer has voted without a break. */
   readonly votingMs: (key: string) => number
   readonly isCut: boolean
   /** Whether verdicts or overrides have changed. */
@@ -72,7 +72,7 @@ export class ManualFailback {
     const shared = fresh.flatMap(({ drain, isDisputed }) => (!isDisputed && hearsMost(situation) ? [drain] : []))
     const doubtful = fresh.flatMap(({ drain }) => (shared.includes(drain) ? [] : [drain]))
     const candidates = [...this.#adopted(situation), ...doubtful, ...before.values()]
-    const hearsAll = situation.witnesses.every(({ key }) => situation.votingMs(key) >= SILENCE_MS)
+    const hearsAll = situation.peers.every(({ key }) => situation.votingMs(key) >= SILENCE_MS)
     const tentative: Override[] = []
     for (const drain of new Map(candidates.map((one) => [one.id, one])).values()) {
       if (overrides.set.made.has(drain.id) || overrides.set.cleared.has(drain.id)) continue
@@ -106,14 +106,14 @@ export class ManualFailback {
   }
 
   #adopted(situation: FailbackSituation): readonly Override[] {
-    return situation.witnesses
+    return situation.peers
       .flatMap(({ kind, key }) => (kind === 'server' ? [...this.#overrides.tentative(key).values()] : []))
       .filter((drain) => this.steadyMs < situation.timeMs - drain.createdAt)
       .filter((drain) => this.#findObjector(drain, situation) === undefined)
   }
 
-  #findObjector({ id, createdAt }: Override, { witnesses, votingMs, timeMs }: FailbackSituation): Witness | undefined {
-    return witnesses.find(({ kind, key, body }) => {
+  #findObjector({ id, createdAt }: Override, { peers, votingMs, timeMs }: FailbackSituation): Peer | undefined {
+    return peers.find(({ kind, key, body }) => {
       // Its parts arrive after its beat, and it may see the fall a moment later than this server.
       const isKnown = kind === 'server' && Math.min(votingMs(key), timeMs - createdAt) >= 2 * BEAT_MS
       if (!isKnown || (body.steady ?? 0) < timeMs - createdAt + BEAT_MS) return false
@@ -123,9 +123,9 @@ export class ManualFailback {
 }
 
 /** Whether more than half of all known places vote. */
-function hearsMost({ vantage, witnesses }: FailbackSituation): boolean {
-  const count = (some: readonly Witness[]): number => new Set([vantage, ...some.map((one) => one.vantage)]).size
-  return 2 * count(witnesses.filter(isVoting)) > count(witnesses)
+function hearsMost({ vantage, peers }: FailbackSituation): boolean {
+  const count = (some: readonly Peer[]): number => new Set([vantage, ...some.map((one) => one.vantage)]).size
+  return 2 * count(peers.filter(isVoting)) > count(peers)
 }
 
 /**

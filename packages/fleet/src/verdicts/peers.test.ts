@@ -1,11 +1,11 @@
-import type { Heard } from '@windrose/store'
-import { Witnesses } from './peers.ts'
+import type { PeerEntry } from '@windrose/store'
+import { Peers } from './peers.ts'
 
 test('a process that falls silent is reported as lost, but not one that was stopped', () => {
-  const agent = (name: string, body: object): Heard => {
-    return { kind: 'agent', vantage: 'eu', name, heardAt: 0, body, parts: new Map() } as unknown as Heard
+  const agent = (name: string, body: object): PeerEntry => {
+    return { kind: 'agent', vantage: 'eu', name, heardAt: 0, body, parts: new Map() } as unknown as PeerEntry
   }
   const heard = new Map([agent('lost', {}), agent('stopped', { left: true })].map((one) => [one.name, one]))
-  const known = new Witnesses(() => heard).all(60_000)
+  const known = new Peers(() => heard).all(60_000)
   expect(known.map(({ name, isAlive }) => [name, isAlive])).toEqual([['lost', false]])
 })

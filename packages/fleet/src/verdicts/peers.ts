@@ -1,19 +1,19 @@
 import {
   type DetailLookup,
   listTargets,
-  packWords,
+  packStates,
   readDetails,
   SILENCE_MS,
   type TargetList,
-  unpackWords,
+  unpackStates,
 } from '@windrose/health'
-import { type Heard, writerKey } from '@windrose/store'
+import { type PeerEntry, writerKey } from '@windrose/store'
 import { fieldsOf } from '../entries/fields-of.ts'
 import { readPublished } from '../entries/published-checks.ts'
 import { readServerBody, type ServerBody } from '../entries/server-body.ts'
 
 /** A process that is known from the stores. */
-export interface Witness {
+export interface Peer {
   /** `agent:eu-west/probe-1` */
   readonly key: string
   readonly kind: 'server' | 'agent'
@@ -27,24 +27,24 @@ export interface Witness {
   readonly knownMs: number
   readonly body: ServerBody
   /** Its check results, by position of the target. */
-  readonly words: Uint8Array
+  readonly states: Uint8Array
 }
 
 /**
  * Reads the check results of other processes for the targets of this server. A writer sends results by position in a target list,
  * and names the list by its hash: the list may be this server's or that of another server.
  */
-export class Witnesses {
-  readonly #heard: () => ReadonlyMap<string, Heard>
-  /** This server's target lists, the present one first. For a moment after a change, witnesses still use an old one. */
+export class Peers {
+  readonly #heard: () => ReadonlyMap<string, PeerEntry>
+  /** This server's target lists, the present one first. For a moment after a change, peers still use an old one. */
   #lists: readonly [TargetList, ...TargetList[]] = [listTargets([])]
   /** Target lists of other servers, by the object that they were read from. */
   #published: ReadonlyMap<unknown, TargetList> = new Map()
   /** What was last read, by writer: most writers send the same at every beat. */
-  readonly #read = new Map<string, { readonly from: unknown; readonly body: ServerBody; readonly words: Uint8Array }>()
+  readonly #read = new Map<string, { readonly from: unknown; readonly body: ServerBody; readonly states: Uint8Array }>()
   readonly #details = new Map<string, { readonly from: unknown; readonly lookup: DetailLookup }>()
 
-  constructor(heard: () => ReadonlyMap<string, Heard>) {
+  constructor(heard: () => ReadonlyMap<string, PeerEntry>) {
     this.#heard = heard
   }
 
@@ -55,13 +55,13 @@ export class Witnesses {
   }
 
   /** All known processes, except those that were stopped. */
-  all(now: number): readonly Witness[] {
+  all(now: number): readonly Peer[] {
     const heard = this.#heard()
     this.#learnLists(heard)
     return [...heard.values()].flatMap((one) => {
       const key = writerKey(one)
       const ageMs = now - one.heardAt
-      const { body, words } = this.#readBody(key, one.body)
+      const { body, states } = this.#readBody(key, one.body)
       if (body.left) return []
       return {
         key,
@@ -72,7 +72,7 @@ export class Witnesses {
         ageMs,
         knownMs: now - one.since,
         body,
-        words,
+        states,
       }
     })
   }
@@ -98,25 +98,26 @@ export class Witnesses {
     return (position) => (placed[position] === undefined ? undefined : lookup(placed[position]))
   }
 
-  #readBody(key: string, from: unknown): { readonly body: ServerBody; readonly words: Uint8Array } {
+  #readBody(key: string, from: unknown): { readonly body: ServerBody; readonly states: Uint8Array } {
     const known = this.#read.get(key)
     if (known !== undefined && known.from === from) return known
     const body = readServerBody(from)
     const isSame = known !== undefined && JSON.stringify(known.body.words) === JSON.stringify(body.words)
-    const read = { from, body, words: isSame ? known.words : this.#unpack(body) }
+    const read = { from, body, states: isSame ? known.states : this.#unpack(body) }
     this.#read.set(key, read)
     return read
   }
 
-  #unpack({ words }: ServerBody): Uint8Array {
+  #unpack({ words: states }: ServerBody): Uint8Array {
     const [{ hash: own, ids }] = this.#lists
-    const said = unpackWords(words[own] ?? '', ids.length) ?? new Uint8Array(ids.length)
-    if (words[own] !== undefined) return said
-    for (const [hash, packed] of Object.entries(words)) {
+    const said = unpackStates(states[own] ?? '', ids.length) ?? new Uint8Array(ids.length)
+    if (states[own] !== undefined) return said
+    for (const [hash, packed] of Object.entries(states)) {
       const list = this.#listOf(hash)
-      const unpacked = list && unpackWords(packed, list.ids.length)
+      const unpacked = list && unpackStates(packed, list.ids.length)
       if (unpacked === undefined) continue
-      for (const [i, word] of this.#place(list!, (at) => unpacked[at]).entries()) if (word !== undefined) said[i] = word
+      for (const [i, state] of this.#place(list!, (at) => unpacked[at]).entries())
+        if (state !== undefined) said[i] = state
     }
     return said
   }
@@ -135,7 +136,7 @@ export class Witnesses {
   }
 
   /** Reads the target lists of other servers, which may run another configuration. */
-  #learnLists(heard: ReadonlyMap<string, Heard>): void {
+  #learnLists(heard: ReadonlyMap<string, PeerEntry>): void {
     const published = new Map<unknown, TargetList>()
     for (const { kind, parts } of heard.values()) {
       const body = parts.get('checks')?.body
@@ -154,9 +155,9 @@ export class Witnesses {
   }
 }
 
-/** The check results of a witness in the form in which it sends them. */
-export function wordsFor(list: TargetList, words: Uint8Array): Readonly<Record<string, string>> {
-  return { [list.hash]: packWords(words) }
+/** The check results of a peer in the form in which it sends them. */
+export function packedStates(list: TargetList, states: Uint8Array): Readonly<Record<string, string>> {
+  return { [list.hash]: packStates(states) }
 }
 
 const OLD_LISTS = 4

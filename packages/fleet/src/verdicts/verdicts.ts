@@ -2,7 +2,7 @@ import {
   detectionMs,
   type EndpointMemory,
   isStale,
-  isUpWord,
+  isUpState,
   loadMemory,
   matchOverrides,
   NO_MEMORY,
@@ -12,7 +12,7 @@ import {
   SILENCE_MS,
   saveMemory,
   type TargetList,
-  Word,
+  TargetState,
 } from '@windrose/health'
 import type { HealthTable, Verdict } from '@windrose/steering'
 import { maxOf, minOf } from '@windrose/system'
@@ -20,7 +20,7 @@ import { FirstFailures } from '../incidents/first-failures.ts'
 import type { Situation } from '../problems/situation.ts'
 import { watchPlannedChanges, writeEndpoint } from '../table/write-table.ts'
 import { findFormerIds } from './former-ids.ts'
-import { type Watched, type WatchedEndpoint, wordOn } from './watched.ts'
+import { stateOn, type Watched, type WatchedEndpoint } from './watched.ts'
 
 /** A change of an endpoint's global verdict. */
 export interface Turn {
@@ -41,7 +41,7 @@ export class Verdicts {
   readonly #memories = new Map<string, Map<string, EndpointMemory>>()
   #before: Situation | undefined
   /** Endpoints whose verdict can change with time alone. */
-  #restless: ReadonlySet<WatchedEndpoint> = new Set()
+  #timed: ReadonlySet<WatchedEndpoint> = new Set()
   /** The ids of endpoints on which nobody has voted for too long, by index. */
   readonly #stale = new Map<number, string>()
   /** When the endpoints that have lost their votes lately become stale. */
@@ -59,11 +59,11 @@ export class Verdicts {
    * Adds the services whose answers may have changed to `moved`.
    */
   step(watched: Watched, situation: Situation, moved: Set<number>): readonly Turn[] {
-    this.failures.see(watched.list, situation.words[0]!, situation)
+    this.failures.see(watched.list, situation.states[0]!, situation)
     const { cells } = watched.table.health
     const isFirst = this.#before === undefined
     const turns: Turn[] = []
-    const restless = new Set<WatchedEndpoint>()
+    const timed = new Set<WatchedEndpoint>()
     const overrideOf = rankOverrides(situation.overrides, situation.timeMs)
     const plannedOf = matchOverrides(situation.planned)
     for (const endpoint of this.#due(watched, situation)) {
@@ -71,18 +71,19 @@ export class Verdicts {
       const memories = this.#learn(endpoint, watched, situation)
       const overrides = { override: overrideOf(endpoint.id), planned: plannedOf(endpoint.id) }
       const written = writeEndpoint(watched, endpoint, situation, { memories, failures: this.failures, ...overrides })
-      const hasNoVote = isStale(memories[0]!, situation.now) && wordOn(endpoint, situation.words[0]!) === Word.none
+      const hasNoVote =
+        isStale(memories[0]!, situation.now) && stateOn(endpoint, situation.states[0]!) === TargetState.none
       if (hasNoVote) this.#stale.set(endpoint.index, endpoint.id)
       else this.#stale.delete(endpoint.index)
       if (written.isNew)
         for (const service of watched.configuration.endpoints[endpoint.index]!.servedBy) moved.add(service)
-      if (written.isRestless) restless.add(endpoint)
+      if (written.changesWithTime) timed.add(endpoint)
       const to = (cells[endpoint.index]! & VERDICT_BITS) as Verdict
       if (from !== to) turns.push({ endpoint, from, to })
     }
     watchPlannedChanges(watched, situation.timeMs, moved)
     this.#before = situation
-    this.#restless = restless
+    this.#timed = timed
     return isFirst ? [] : turns
   }
 
@@ -100,7 +101,7 @@ export class Verdicts {
 
   #forgetGone(endpoints: readonly WatchedEndpoint[]): void {
     for (const memories of this.#memories.values()) {
-      if (memories.size <= 2 * endpoints.length + GONE_MOST) continue
+      if (memories.size <= 2 * endpoints.length + GONE_MAX) continue
       const ids = new Set(endpoints.map(({ id }) => id))
       for (const id of memories.keys()) if (!ids.has(id)) memories.delete(id)
     }
@@ -126,20 +127,20 @@ export class Verdicts {
       const endpoint = watched.endpoints[row]
       return endpoint === undefined || endpoint.id === before.endpoints[row]?.id ? [] : [endpoint]
     })
-    const restless = [...this.#restless].flatMap(({ index, id }) => {
+    const timed = [...this.#timed].flatMap(({ index, id }) => {
       const endpoint = watched.endpoints[index]
       return endpoint?.id === id ? [endpoint] : []
     })
-    this.#restless = new Set([...restless, ...changed])
-    const words = this.#before.words.map((row) => placeWords(row, before.list, watched.list))
-    const seenUp = placeWords(this.#before.seenUp, before.list, watched.list)
-    this.#before = { ...this.#before, words, seenUp, hasFailed: () => false }
+    this.#timed = new Set([...timed, ...changed])
+    const states = this.#before.states.map((row) => placeStates(row, before.list, watched.list))
+    const seenUp = placeStates(this.#before.seenUp, before.list, watched.list)
+    this.#before = { ...this.#before, states, seenUp, hasFailed: () => false }
     this.step(watched, this.#before, moved)
     // The rule of an alias changes with its addresses. The next step reports the turn, if there is one.
     const ruled = rows.flatMap((row) =>
       watched.endpoints[row]?.rule === before.endpoints[row]?.rule ? [] : (watched.endpoints[row] ?? []),
     )
-    this.#restless = new Set([...this.#restless, ...ruled])
+    this.#timed = new Set([...this.#timed, ...ruled])
     this.#forgetGone(watched.endpoints)
   }
 
@@ -156,8 +157,8 @@ export class Verdicts {
   }
 
   /** Whether the table can change with time alone. */
-  get isRestless(): boolean {
-    return this.#restless.size > 0
+  get changesWithTime(): boolean {
+    return this.#timed.size > 0
   }
 
   /** The endpoints on which nobody has voted for too long. */
@@ -194,12 +195,12 @@ export class Verdicts {
       before.overrides !== situation.overrides ||
       before.isStarting !== situation.isStarting
     if (isOther) return endpoints
-    const due = new Set(this.#restless)
-    const rows = [...before.words, before.seenUp]
-    for (const [row, words] of [...situation.words, situation.seenUp].entries()) {
+    const due = new Set(this.#timed)
+    const rows = [...before.states, before.seenUp]
+    for (const [row, states] of [...situation.states, situation.seenUp].entries()) {
       const known = rows[row]!
-      for (let i = 0; i < words.length && known !== words; i++) {
-        if (words[i] !== known[i]) for (const endpoint of endpointsOf[i]!) due.add(endpoint)
+      for (let i = 0; i < states.length && known !== states; i++) {
+        if (states[i] !== known[i]) for (const endpoint of endpointsOf[i]!) due.add(endpoint)
       }
     }
     return due
@@ -212,18 +213,21 @@ export class Verdicts {
   #learn(
     endpoint: WatchedEndpoint,
     watched: Watched,
-    { words, seenUp, isCut, isBlind, isStarting, now }: Situation,
+    { states, seenUp, isCut, isBlind, isStarting, now }: Situation,
   ): readonly EndpointMemory[] {
     const memories = this.#recall(endpoint.id, watched)
     // A server that is cut off and sees nothing learns nothing, not even that votes are missing.
     if (isCut && isBlind) return memories
     return memories.map((memory, view) => {
-      const word = wordOn(endpoint, words[view]!)
-      if (isCut && word !== Word.none) return memory
+      const state = stateOn(endpoint, states[view]!)
+      if (isCut && state !== TargetState.none) return memory
       // Those who were not heard yet may outvote what the first ones say.
-      const isTurn = word !== Word.none && memory.verdict !== Word.none && isUpWord(word) !== isUpWord(memory.verdict)
-      if (isStarting && isTurn && isUpWord(wordOn(endpoint, seenUp))) return memory
-      const learnt = remember(memory, word, now, () => this.#staleAt(endpoint, watched, now))
+      const isTurn =
+        state !== TargetState.none &&
+        memory.verdict !== TargetState.none &&
+        isUpState(state) !== isUpState(memory.verdict)
+      if (isStarting && isTurn && isUpState(stateOn(endpoint, seenUp))) return memory
+      const learnt = remember(memory, state, now, () => this.#staleAt(endpoint, watched, now))
       if (learnt === memory) return memory
       const name = view === 0 ? GLOBAL : watched.table.health.vantages[view - 1]!
       const known = this.#memories.get(name) ?? new Map<string, EndpointMemory>()
@@ -234,14 +238,18 @@ export class Verdicts {
 
   /**
    * When the verdict of an endpoint without a vote becomes stale. After a start, a reload or a cut, a vote takes a whole check. A
-   * vote that has just ended took long to do so: a witness must be silent, or fail to run the check `fall` times.
+   * vote that has just ended took long to do so: a peer must be silent, or fail to run the check `fall` times.
    */
   #staleAt(endpoint: WatchedEndpoint, { targets }: Watched, now: number): number {
     const checks = endpoint.counting.map((i) => targets[i]!.check).filter(({ type }) => type !== 'push')
     // A push that does not come takes its endpoint down.
     if (checks.length === 0) return Number.POSITIVE_INFINITY
     const before = this.#before
-    if (before === undefined || (before.isCut && before.isBlind) || wordOn(endpoint, before.words[0]!) === Word.none) {
+    if (
+      before === undefined ||
+      (before.isCut && before.isBlind) ||
+      stateOn(endpoint, before.states[0]!) === TargetState.none
+    ) {
       return now + SILENCE_MS + maxOf(checks.map((check) => (check.initialDelayMs ?? 0) + detectionMs(check)))
     }
     const at = now + minOf(checks.map((check) => Math.min(detectionMs(check), check.timeoutMs + SILENCE_MS)))
@@ -252,14 +260,14 @@ export class Verdicts {
 }
 
 /** Reorders results from one target list to another. */
-function placeWords(words: Uint8Array, { ids, hash }: TargetList, to: TargetList): Uint8Array {
-  if (hash === to.hash) return words
-  const byId = new Map(ids.map((id, i) => [id, words[i]!]))
-  return Uint8Array.from(to.ids, (id) => byId.get(id) ?? Word.none)
+function placeStates(states: Uint8Array, { ids, hash }: TargetList, to: TargetList): Uint8Array {
+  if (hash === to.hash) return states
+  const byId = new Map(ids.map((id, i) => [id, states[i]!]))
+  return Uint8Array.from(to.ids, (id) => byId.get(id) ?? TargetState.none)
 }
 
 const GLOBAL = ''
 const STEP_ENDPOINTS = 1000
 /** The number of removed endpoints that are still remembered. */
-const GONE_MOST = 1000
+const GONE_MAX = 1000
 const VERDICT_BITS = 0b11

@@ -1,12 +1,12 @@
 import type { Configuration } from '@windrose/config'
 import {
   type CheckRule,
-  judgeRule,
+  evaluateRule,
   leavesOf,
   listTargets,
   type ProbeTarget,
   type TargetList,
-  type Word,
+  type TargetState,
 } from '@windrose/health'
 import { renewRows, type Table } from '../table/table.ts'
 
@@ -111,8 +111,8 @@ function watchOne(
 }
 
 /** The state of an endpoint by one row of results. */
-export function wordOn({ rule, positions }: WatchedEndpoint, words: Uint8Array): Word {
-  return judgeRule(rule, ({ target }) => words[positions.get(target)!] as Word)
+export function stateOn({ rule, positions }: WatchedEndpoint, states: Uint8Array): TargetState {
+  return evaluateRule(rule, ({ target }) => states[positions.get(target)!] as TargetState)
 }
 
 function positionsIn({ ids }: TargetList): ReadonlyMap<string, number> {

@@ -1,5 +1,5 @@
 import type { Database } from '../mmdb/database.ts'
-import { CELL_KM, type Field } from '../mmdb/schema.ts'
+import { CELL_KM, type DatabaseField } from '../mmdb/schema.ts'
 import type { AreaMatcher } from './area-table.ts'
 
 /** The problem with an area that can never have a client, because no database has the data for it. Undefined if one does. */
@@ -7,7 +7,7 @@ export function areaProblem(
   { kind }: AreaMatcher,
   databases: readonly Database[],
 ): { readonly message: string; readonly hint: string } | undefined {
-  const knows = (field: Field): boolean =>
+  const knows = (field: DatabaseField): boolean =>
     databases.some(({ schema }) => schema.fields[field].length > 0 && (field === 'asn' || schema.precision !== 'asn'))
   const refuse = (what: string, which: string) => ({
     message: `no geo database knows ${what}`,

@@ -8,7 +8,7 @@ export interface Access {
   readonly gates: readonly { readonly hub: number; readonly km: number }[]
 }
 
-export interface Route {
+export interface CableRoute {
   readonly km: number
   /** The hubs on the way; none inside a region. */
   readonly via: readonly string[]
@@ -67,7 +67,7 @@ export class CableRoutes {
     return least
   }
 
-  route(from: Access): Route {
+  route(from: Access): CableRoute {
     const km = this.km(from)
     const via: string[] = []
     const first =

@@ -1,4 +1,4 @@
-import { accessOf, CableRoutes, type Route } from './cable-routes.ts'
+import { accessOf, type CableRoute, CableRoutes } from './cable-routes.ts'
 import { arcKm, type Coordinates, type UnitVector, unitVector } from './great-circle.ts'
 
 /** Measures how far clients are from some points, along cables or along great circles. */
@@ -19,7 +19,7 @@ export class Distances {
     return into
   }
 
-  routes(client: Coordinates): readonly Route[] {
+  routes(client: Coordinates): readonly CableRoute[] {
     const at = unitVector(client)
     return this.#points.map((point, i) => this.#cables?.[i]?.route(accessOf(at)) ?? { km: arcKm(at, point), via: [] })
   }

@@ -3,13 +3,13 @@ import { placeClient } from '../learnt/place-client.ts'
 import { estimateRoundTrips } from '../learnt/round-trips.ts'
 import { learntAt, type MapSpec } from '../map-spec.ts'
 import type { Located } from '../places/locate.ts'
-import type { Route } from './cable-routes.ts'
+import type { CableRoute } from './cable-routes.ts'
 import { Distances } from './distances.ts'
 import { SiteOrder } from './site-order.ts'
 
 export interface ExplainedOrder {
   /** For the sites of the client's class, in its order. */
-  readonly routes: readonly (Route & { readonly site: number })[]
+  readonly routes: readonly (CableRoute & { readonly site: number })[]
   /** Set if learnt round trips have put another site first than distance would. */
   readonly learnt?: {
     readonly group: string

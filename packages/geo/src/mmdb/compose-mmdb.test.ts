@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { readPrefix } from '@windrose/ip'
 import { composeMmdb, type MmdbContent } from './compose-mmdb.ts'
 import type { MmdbRecord } from './data.ts'
-import { Reader } from './maxmind-reader.ts'
+import { MmdbReader } from './maxmind-reader.ts'
 
 const prefix = (text: string) => readPrefix(text)!.prefix
 const GEO_DATA = join(__dirname, '../../../../geo-data')
@@ -16,7 +16,7 @@ function content(networks: Record<string, MmdbRecord>, more: Partial<MmdbContent
 }
 
 const compose = (networks: Record<string, MmdbRecord>, more?: Partial<MmdbContent>) =>
-  new Reader(Buffer.from(composeMmdb(content(networks, more))))
+  new MmdbReader(Buffer.from(composeMmdb(content(networks, more))))
 
 const ALL_TYPES: MmdbRecord = {
   text: 'Zürich',

@@ -4,7 +4,7 @@ import { composeGeofeed, placeRows } from '../geofeed/compose-geofeed.ts'
 import { type NetworkRow, readNetworkTable, type TableProblem } from '../geofeed/network-table.ts'
 import { type Place, readPlace } from '../places/place.ts'
 import { defaultDatabase } from './default-database.ts'
-import { type Metadata, Reader } from './maxmind-reader.ts'
+import { type Metadata, MmdbReader } from './maxmind-reader.ts'
 import { sampleRecords } from './sample-records.ts'
 import { recogniseSchema, type Schema } from './schema.ts'
 import { dataStart, type SearchTree } from './search-tree.ts'
@@ -16,7 +16,7 @@ export interface Database {
   readonly schema: Schema
   readonly metadata: Metadata
   /** The library's reader on the same octets: decodes whole records to show them to people. */
-  readonly reader: Reader
+  readonly reader: MmdbReader
   /** Only for a geofeed: what is wrong with its lines. */
   readonly feedProblems?: readonly TableProblem[]
   /** Only for a geofeed: its networks that are not public. Client maps take no place for them from a database. */
@@ -107,9 +107,9 @@ export function openDatabaseOctets(
   if (octets.lastIndexOf(METADATA_MARKER) < 0) {
     return refuse('not an MMDB file, or cut off before its end; download it again in the .mmdb format')
   }
-  let reader: Reader
+  let reader: MmdbReader
   try {
-    reader = new Reader(octets)
+    reader = new MmdbReader(octets)
   } catch (error) {
     return refuse(`the metadata is damaged (${oneLine(error)}); download the file again`)
   }

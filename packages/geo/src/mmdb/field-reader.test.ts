@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import { composeMmdb } from './compose-mmdb.ts'
 import type { MmdbRecord, MmdbValue } from './data.ts'
 import { compilePath, type FieldPath, FieldReader } from './field-reader.ts'
-import { Reader } from './maxmind-reader.ts'
+import { MmdbReader } from './maxmind-reader.ts'
 import { fieldAt, toNumber } from './schema.ts'
 import { dataStart, type SearchTree } from './search-tree.ts'
 
@@ -12,7 +12,7 @@ function open(record: MmdbRecord): { fields: FieldReader; offset: number; decode
   const entries = [record].map((one) => ({ prefix: readPrefix('192.0.2.0/24')!.prefix, record: one }))
   const content = { databaseType: 'x', buildEpoch: 1, ipVersion: 4, recordSize: 24, entries } as const
   const octets = Buffer.from(composeMmdb(content))
-  const reader = new Reader(octets)
+  const reader = new MmdbReader(octets)
   const { nodeCount, recordSize, ipVersion } = reader.metadata
   const tree: SearchTree = { octets, nodeCount, recordSize, ipVersion }
   return { fields: new FieldReader(tree), offset: dataStart(tree), decoded: reader.getWithPrefixLength('192.0.2.1')[0] }

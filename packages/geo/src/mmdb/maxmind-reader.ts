@@ -16,10 +16,10 @@ export interface Metadata {
   readonly ipVersion: number
 }
 
-export interface Reader {
+export interface MmdbReader {
   readonly metadata: Metadata
   /** The record of an address, null if there is none, and the length of its prefix. */
   getWithPrefixLength(address: string): [unknown, number]
 }
 
-export const Reader: new (octets: Buffer) => Reader = maxmind.Reader
+export const MmdbReader: new (octets: Buffer) => MmdbReader = maxmind.Reader

@@ -1,12 +1,12 @@
 import { printAddress } from '@windrose/ip'
-import type { Reader } from './maxmind-reader.ts'
+import type { MmdbReader } from './maxmind-reader.ts'
 import { ipv4Start, readRecord, type SearchTree } from './search-tree.ts'
 
 /**
  * Up to `count` decoded records from all over the database: half of them from the start of the IPv4 tree, the others from the
  * root. The same file always gives the same sample.
  */
-export function sampleRecords(tree: SearchTree, reader: Reader, count: number): unknown[] {
+export function sampleRecords(tree: SearchTree, reader: MmdbReader, count: number): unknown[] {
   const records: unknown[] = []
   for (let sample = 0; sample < count; sample++) {
     const ofIpv4 = tree.ipVersion === 4 || sample % 2 === 0

@@ -9,10 +9,10 @@ export interface Schema {
   /** Whether its points stand for cells of `CELL_KM`: see `reduceDatabases`. */
   readonly hasCells: boolean
   /** For each field the paths to try, best first; empty if the database does not have the field. */
-  readonly fields: Readonly<Record<Field, readonly FieldPath[]>>
+  readonly fields: Readonly<Record<DatabaseField, readonly FieldPath[]>>
 }
 
-export type Field =
+export type DatabaseField =
   | 'latitude'
   | 'longitude'
   | 'radius'
@@ -41,7 +41,7 @@ export const CELLS_SUFFIX = '-Cells'
  */
 export function recogniseSchema(databaseType: string, records: readonly unknown[]): Schema | { problem: string } {
   if (records.length === 0) return { problem: 'it holds no records; use another file' }
-  const fields: Record<Field, readonly FieldPath[]> = { ...NO_FIELDS }
+  const fields: Record<DatabaseField, readonly FieldPath[]> = { ...NO_FIELDS }
   for (const { field, paths, holds } of CANDIDATES) {
     fields[field] = paths.filter((path) => records.some((record) => holds(fieldAt(record, path))))
   }
@@ -81,7 +81,7 @@ const isAsn = (value: unknown): boolean => Number.isInteger(toAsn(value))
 
 /** MaxMind and DB-IP nest their fields; IPinfo and ip-location-db do not. */
 const CANDIDATES: readonly {
-  readonly field: Field
+  readonly field: DatabaseField
   readonly paths: readonly FieldPath[]
   readonly holds: (value: unknown) => boolean
 }[] = [
@@ -118,7 +118,7 @@ const CANDIDATES: readonly {
   },
 ]
 
-const NO_FIELDS: Readonly<Record<Field, readonly FieldPath[]>> = {
+const NO_FIELDS: Readonly<Record<DatabaseField, readonly FieldPath[]>> = {
   latitude: [],
   longitude: [],
   radius: [],

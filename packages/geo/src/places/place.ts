@@ -1,5 +1,5 @@
 import type { Coordinates } from '../distance/great-circle.ts'
-import { type Field, fieldAt, type Schema, toAsn, toNumber, VAGUE_KM } from '../mmdb/schema.ts'
+import { type DatabaseField, fieldAt, type Schema, toAsn, toNumber, VAGUE_KM } from '../mmdb/schema.ts'
 import { countryCoordinates } from './country-coordinates.ts'
 
 /** The data that a database has for an address. */
@@ -22,10 +22,10 @@ export interface Place {
 
 /** Reads a decoded record. The coordinates are the record's own unless they are too vague, otherwise those of its country. */
 export function readPlace(schema: Schema, record: unknown): Place {
-  const all = (field: Field): unknown[] =>
+  const all = (field: DatabaseField): unknown[] =>
     schema.fields[field].map((path) => fieldAt(record, path)).filter((value) => value !== undefined && value !== '')
-  const first = (field: Field): unknown => all(field)[0]
-  const text = (field: Field): string | undefined => {
+  const first = (field: DatabaseField): unknown => all(field)[0]
+  const text = (field: DatabaseField): string | undefined => {
     const value = first(field)
     return typeof value === 'string' ? value : undefined
   }

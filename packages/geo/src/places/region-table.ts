@@ -2,7 +2,7 @@ import { foldName } from '../areas/area-table.ts'
 import type { NamedAreas } from '../areas/named-areas.ts'
 import type { Database } from '../mmdb/database.ts'
 import { type CompiledPath, compilePath, type FieldReader } from '../mmdb/field-reader.ts'
-import type { Field, Schema } from '../mmdb/schema.ts'
+import type { DatabaseField, Schema } from '../mmdb/schema.ts'
 import { continentCode } from './continents.ts'
 
 /** The parts of a place that areas can name. Names that no area uses are left out. */
@@ -66,7 +66,7 @@ export class RegionTable {
   }
 }
 
-export function compileField(schema: Schema, field: Field): CompiledPath[] {
+export function compileField(schema: Schema, field: DatabaseField): CompiledPath[] {
   return schema.fields[field].map(compilePath)
 }
 

@@ -1,9 +1,9 @@
 import fc from 'fast-check'
-import { isUpWord, Word } from '../target-state.ts'
-import { allOf, type CheckGroup, type CheckLeaf, type CheckRule, judgeRule, leavesOf } from './check-rule.ts'
+import { isUpState, TargetState } from '../target-state.ts'
+import { allOf, type CheckGroup, type CheckLeaf, type CheckRule, evaluateRule, leavesOf } from './check-rule.ts'
 
-const WORDS = { U: Word.up, D: Word.down, F: Word.failing, '?': Word.none } as const
-type Letter = keyof typeof WORDS
+const STATES = { U: TargetState.up, D: TargetState.down, F: TargetState.failing, '?': TargetState.none } as const
+type Letter = keyof typeof STATES
 
 const leaf = (check: string, change: Partial<CheckLeaf> = {}): CheckLeaf => {
   return { kind: 'check', check, target: check, critical: false, observe: false, ...change }
@@ -16,9 +16,9 @@ const any = (...of: CheckRule[]) => group('any', 1, ...of)
 const [a, b, c] = [leaf('a'), leaf('b'), leaf('c')]
 
 /** `UD?`: the states of the checks a, b, c. */
-function judge(rule: CheckRule, letters: string): Letter {
-  const word = judgeRule(rule, ({ check }) => WORDS[letters['abc'.indexOf(check)] as Letter])
-  return (Object.keys(WORDS) as Letter[]).find((letter) => WORDS[letter] === word)!
+function evaluate(rule: CheckRule, letters: string): Letter {
+  const word = evaluateRule(rule, ({ check }) => STATES[letters['abc'.indexOf(check)] as Letter])
+  return (Object.keys(STATES) as Letter[]).find((letter) => STATES[letter] === word)!
 }
 
 test.each<[string, CheckRule, string, Letter]>([
@@ -39,7 +39,7 @@ test.each<[string, CheckRule, string, Letter]>([
   ['an observed check never counts', all(leaf('a', { observe: true }), b), 'DU', 'U'],
   ['an endpoint without counted checks is up', all(leaf('a', { observe: true })), 'D', 'U'],
 ])('%s', (_, rule, letters, expected) => {
-  expect(judge(rule, letters)).toBe(expected)
+  expect(evaluate(rule, letters)).toBe(expected)
 })
 
 test('a check that improves never makes the endpoint worse', () => {
@@ -56,7 +56,7 @@ test('a check that improves never makes the endpoint worse', () => {
   fc.assert(
     fc.property(rules, fc.tuple(letter, letter, letter), fc.nat(2), (rule, letters, at) => {
       const better = letters.map((one, i) => (i === at ? ranks[Math.min(3, ranks.indexOf(one) + 1)]! : one))
-      const [before, after] = [judge(rule, letters.join('')), judge(rule, better.join(''))]
+      const [before, after] = [evaluate(rule, letters.join('')), evaluate(rule, better.join(''))]
       expect(ranks.indexOf(after)).toBeGreaterThanOrEqual(ranks.indexOf(before))
     }),
   )
@@ -68,5 +68,7 @@ test('a plain list is a rule in which all must be up, and its checks are listed 
     { check: 'tcp', target: '2' },
   ])
   expect(leavesOf(rule).map(({ check }) => check)).toEqual(['http', 'tcp'])
-  expect(isUpWord(judgeRule(rule, ({ target }) => (target === '1' ? Word.up : Word.down)))).toBe(false)
+  expect(isUpState(evaluateRule(rule, ({ target }) => (target === '1' ? TargetState.up : TargetState.down)))).toBe(
+    false,
+  )
 })

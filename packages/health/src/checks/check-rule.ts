@@ -1,4 +1,4 @@
-import { Word } from '../target-state.ts'
+import { TargetState } from '../target-state.ts'
 
 /** Which checks must be up for an endpoint to be up. */
 export type CheckRule = CheckLeaf | CheckGroup
@@ -38,24 +38,29 @@ export function leavesOf(rule: CheckRule): readonly CheckLeaf[] {
 }
 
 /** The state of an endpoint, from the states of its checks. Up if no check counts. */
-export function judgeRule(rule: CheckRule, wordOf: (leaf: CheckLeaf) => Word): Word {
-  const whole = judge(rule, wordOf) ?? Word.up
+export function evaluateRule(rule: CheckRule, stateOf: (leaf: CheckLeaf) => TargetState): TargetState {
+  const whole = evaluate(rule, stateOf) ?? TargetState.up
   const criticals = leavesOf(rule).filter(({ critical, observe }) => critical && !observe)
-  return worst([whole, ...criticals.map(wordOf)])
+  return worst([whole, ...criticals.map(stateOf)])
 }
 
 /** The best state that the required number of checks have reached. Undefined if no check counts. */
-function judge(rule: CheckRule, wordOf: (leaf: CheckLeaf) => Word): Word | undefined {
-  if (rule.kind === 'check') return rule.observe ? undefined : wordOf(rule)
-  if (rule.failure !== undefined) return Word.down
-  const words = rule.of.flatMap((each) => judge(each, wordOf) ?? [])
-  const least = rule.word === 'all' ? words.length : Math.min(rule.least, words.length)
-  return words.sort((a, b) => RANK[b] - RANK[a])[least - 1]
+function evaluate(rule: CheckRule, stateOf: (leaf: CheckLeaf) => TargetState): TargetState | undefined {
+  if (rule.kind === 'check') return rule.observe ? undefined : stateOf(rule)
+  if (rule.failure !== undefined) return TargetState.down
+  const states = rule.of.flatMap((each) => evaluate(each, stateOf) ?? [])
+  const least = rule.word === 'all' ? states.length : Math.min(rule.least, states.length)
+  return states.sort((a, b) => RANK[b] - RANK[a])[least - 1]
 }
 
-function worst(words: readonly Word[]): Word {
-  return words.reduce((a, b) => (RANK[a] <= RANK[b] ? a : b))
+function worst(states: readonly TargetState[]): TargetState {
+  return states.reduce((a, b) => (RANK[a] <= RANK[b] ? a : b))
 }
 
 /** From worst to best. */
-const RANK: Readonly<Record<Word, number>> = { [Word.down]: 0, [Word.none]: 1, [Word.failing]: 2, [Word.up]: 3 }
+const RANK: Readonly<Record<TargetState, number>> = {
+  [TargetState.down]: 0,
+  [TargetState.none]: 1,
+  [TargetState.failing]: 2,
+  [TargetState.up]: 3,
+}

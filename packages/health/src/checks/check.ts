@@ -55,7 +55,7 @@ export function defaultTimeoutMs(intervalMs: number): number {
   return Math.min(intervalMs / 2, 3000)
 }
 
-/** The longest time from the death of a target until a witness reports it. */
+/** The longest time from the death of a target until a reporter reports it. */
 export function detectionMs({ intervalMs, fall, timeoutMs }: Check): number {
   return intervalMs * fall + timeoutMs
 }

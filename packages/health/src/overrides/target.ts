@@ -4,7 +4,7 @@ import { matchesOverride, printOverrideTarget, splitEndpointId } from './match.t
 import type { OverrideTarget } from './override.ts'
 
 /** The names that an override may refer to. */
-export interface KnownNames {
+export interface OverridableNames {
   readonly sites: readonly string[]
   readonly services: readonly string[]
   /** All endpoints as `service/site/target`. */
@@ -28,7 +28,7 @@ export type OverrideTargetRead =
  * `*` stands for any characters. A name without it must exist. A pattern that matches nothing is accepted with a warning, because
  * matching names may be added later.
  */
-export function readOverrideTarget(text: string, known: KnownNames): OverrideTargetRead {
+export function readOverrideTarget(text: string, known: OverridableNames): OverrideTargetRead {
   const [first = '', second, ...rest] = text.split('/')
   const third = rest.length > 0 ? rest.join('/') : undefined
   if (first === '' || second === '' || third === '') return { problem: `"${text}" has an empty part; ${FORMS}` }
@@ -43,7 +43,7 @@ export function readOverrideTarget(text: string, known: KnownNames): OverrideTar
   return checkEndpoint({ kind: 'endpoint', service: first, site: second, endpoint: third }, known)
 }
 
-function readSiteOrService(text: string, known: KnownNames): OverrideTargetRead {
+function readSiteOrService(text: string, known: OverridableNames): OverrideTargetRead {
   const prefixed = /^(site|service):(.+)$/.exec(text)
   if (prefixed !== null) return readPrefixed(prefixed[1] as 'site' | 'service', prefixed[2]!, known)
   const isSite = known.sites.some((name) => matchGlob(text, name))
@@ -57,7 +57,7 @@ function readSiteOrService(text: string, known: KnownNames): OverrideTargetRead 
   return { problem: `no site or service is named "${text}"${didYouMean(text, [...known.sites, ...known.services])}` }
 }
 
-function readPrefixed(kind: 'site' | 'service', name: string, known: KnownNames): OverrideTargetRead {
+function readPrefixed(kind: 'site' | 'service', name: string, known: OverridableNames): OverrideTargetRead {
   const problem = requireName(kind, name, kind === 'site' ? known.sites : known.services)
   if (problem !== undefined) return { problem }
   const outer = kind === 'service' ? refuseOuter(name, known) : undefined
@@ -69,7 +69,7 @@ function readPrefixed(kind: 'site' | 'service', name: string, known: KnownNames)
 function readNested(
   text: string,
   { inner, endpoint }: { readonly inner: string; readonly endpoint: string | undefined },
-  known: KnownNames,
+  known: OverridableNames,
 ): OverrideTargetRead {
   const [service = '', site] = inner.split('/')
   if (endpoint !== undefined) {
@@ -87,21 +87,21 @@ function readNested(
 }
 
 /** Refuses a service without endpoints of its own: overriding it would have no effect. */
-function refuseOuter(service: string, known: KnownNames): { readonly problem: string } | undefined {
+function refuseOuter(service: string, known: OverridableNames): { readonly problem: string } | undefined {
   if (isMatched({ kind: 'service', service }, known)) return undefined
   const pools = [...(known.nested?.keys() ?? [])].filter((pool) => pool.startsWith(`${service}/`))
   if (pools.length === 0) return undefined
   return { problem: `service "${service}" consists of other services; name one of its pools: ${pools.join(', ')}` }
 }
 
-function checkPool(target: OverrideTarget & { kind: 'pool' }, known: KnownNames): OverrideTargetRead {
+function checkPool(target: OverrideTarget & { kind: 'pool' }, known: OverridableNames): OverrideTargetRead {
   const { service, site } = target
   if (isGlob(service) || isGlob(site) || isMatched(target, known)) return warnOfNothing(target, known)
   const sites = new Set(known.endpoints.map(splitEndpointId).flatMap((id) => (id.service === service ? [id.site] : [])))
   return { problem: `service "${service}" has no pool at site "${site}"; it has ${[...sites].join(', ') || 'none'}` }
 }
 
-function checkEndpoint(target: OverrideTarget & { kind: 'endpoint' }, known: KnownNames): OverrideTargetRead {
+function checkEndpoint(target: OverrideTarget & { kind: 'endpoint' }, known: OverridableNames): OverrideTargetRead {
   const { service, site, endpoint } = target
   if ([service, site, endpoint].some(isGlob) || isMatched(target, known)) return warnOfNothing(target, known)
   const pool = checkPool({ kind: 'pool', service, site }, known)
@@ -112,12 +112,12 @@ function checkEndpoint(target: OverrideTarget & { kind: 'endpoint' }, known: Kno
   return { problem: `pool "${service}/${site}" has no endpoint "${endpoint}"${didYouMean(endpoint, siblings)}` }
 }
 
-function warnOfNothing(target: OverrideTarget, known: KnownNames): OverrideTargetRead {
+function warnOfNothing(target: OverrideTarget, known: OverridableNames): OverrideTargetRead {
   if (isMatched(target, known)) return { target }
   return { target, warning: `${printOverrideTarget(target)} matches no endpoint now` }
 }
 
-function isMatched(target: OverrideTarget, known: KnownNames): boolean {
+function isMatched(target: OverrideTarget, known: OverridableNames): boolean {
   return known.endpoints.some((id) => matchesOverride(target, id))
 }
 

@@ -1,7 +1,7 @@
 import type { LoadFigure } from '../checks/load-figure.ts'
 import { printableText } from '../printable-text.ts'
 
-/** What a witness knows about a target besides its state: for people, for the `latency` policy and for capacity. */
+/** What a reporter knows about a target besides its state: for people, for the `latency` policy and for capacity. */
 export interface TargetDetail {
   /** Whether the detail belongs to the state "up": details arrive later than states. */
   readonly isUp: boolean
@@ -62,7 +62,7 @@ export function readDetails(packed: unknown, count: number): DetailLookup {
   for (const [reason, state, positions] of listOf(reasons).map(listOf)) {
     if (typeof reason !== 'string') continue
     const isUp = state === 1 || state === 2
-    said.push({ isUp, reason: printableText(reason, REASON_MOST), ...(state === 2 ? { degraded: true } : {}) })
+    said.push({ isUp, reason: printableText(reason, REASON_MAX), ...(state === 2 ? { degraded: true } : {}) })
     for (const position of listOf(positions)) if (typeof position === 'number') reasonOf[position] = said.length
   }
   const latencies = listOf(latency)
@@ -83,7 +83,7 @@ export function readDetails(packed: unknown, count: number): DetailLookup {
 function readLoad(value: unknown): LoadFigure | undefined {
   const { figure, problem } = (value ?? {}) as Readonly<Record<string, unknown>>
   if (isFigure(figure)) return { figure }
-  return typeof problem === 'string' ? { problem: printableText(problem, REASON_MOST) } : undefined
+  return typeof problem === 'string' ? { problem: printableText(problem, REASON_MAX) } : undefined
 }
 
 /** JSON may contain numbers so large that they are read as Infinity. */
@@ -95,6 +95,6 @@ function listOf(value: unknown): readonly unknown[] {
   return Array.isArray(value) ? value : []
 }
 
-const REASON_MOST = 400
+const REASON_MAX = 400
 
 export type DetailLookup = (position: number) => TargetDetail | undefined

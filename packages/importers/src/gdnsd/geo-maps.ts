@@ -5,9 +5,9 @@ import { printPrefix, readPrefix } from '@windrose/ip'
 import { areaOf, areasAround } from '../areas.ts'
 import type { Draft } from '../draft.ts'
 import { entryName } from '../names.ts'
-import type { Area, Part, Plan } from '../plan.ts'
-import { hashOf, quoteEntry, Settings, textsOf } from './settings.ts'
-import { type Entry, type Hash, readVscf, type Vscf } from './vscf.ts'
+import type { Area, Plan, PlanPart } from '../plan.ts'
+import { GdnsdSettings, hashOf, quoteEntry, textsOf } from './settings.ts'
+import { type Hash, readVscf, type Vscf, type VscfEntry } from './vscf.ts'
 
 /** The maps of the geoip plugin. For each area, they list datacenters in order, or say that the nearest one counts. */
 export type GeoMaps = ReadonlyMap<string, ReadonlyMap<string, Area>>
@@ -18,10 +18,10 @@ export function readGeoMaps(draft: Draft, maps: Hash, folder: string): GeoMaps {
   const databases = [draft.geo.get('databases') ?? []].flat() as string[]
   const isGiven = databases.length > 0
   const missing = new Set<string | undefined>()
-  const ignoring: Entry[] = []
+  const ignoring: VscfEntry[] = []
   const inFolder = (path: string): string => (isAbsolute(path) ? path : join(folder, path))
   for (const { key, value } of maps.values()) {
-    const settings = new Settings(draft, value)
+    const settings = new GdnsdSettings(draft, value)
     const database = settings.take('geoip2_db')
     const file = database && inFolder(textsOf(database.value)[0] ?? '')
     if (file !== undefined && !isGiven && existsSync(file)) databases.push(resolve(file))
@@ -45,7 +45,7 @@ export function readGeoMaps(draft: Draft, maps: Hash, folder: string): GeoMaps {
   return read
 }
 
-function readAreas(draft: Draft, settings: Settings, networks: Vscf | undefined): ReadonlyMap<string, Area> {
+function readAreas(draft: Draft, settings: GdnsdSettings, networks: Vscf | undefined): ReadonlyMap<string, Area> {
   const datacenters = settings.list('datacenters') ?? []
   const coordinates = settings.hash('auto_dc_coords')
   const near = datacenters.filter((name) => coordinates.has(name))
@@ -59,7 +59,7 @@ function readAreas(draft: Draft, settings: Settings, networks: Vscf | undefined)
   const limit = settings.number('auto_dc_limit') || near.length
   if (near.length > 3 && limit > 3) draft.geo.set('preferred_sites', Math.min(limit, near.length, 16))
   const areas = new Map<string, Area>()
-  const add = (area: string, { value, position, beside }: Entry): void => {
+  const add = (area: string, { value, position, beside }: VscfEntry): void => {
     const sites = textsOf(value)
     const isAuto = near.length > 0 && sites.length === 1 && sites[0] === 'auto'
     const unknown = isAuto ? undefined : sites.find((name) => !datacenters.includes(name))
@@ -107,7 +107,7 @@ function isOutside(area: string, outer: string): boolean {
 }
 
 /** Converts a key in the hierarchy of continent, country, subdivisions and city. Levels below the country may be missing. */
-function areaWithin(draft: Draft, outer: string, { key, position }: Entry): string | undefined {
+function areaWithin(draft: Draft, outer: string, { key, position }: VscfEntry): string | undefined {
   const [, kind, country] = /^(\w+):([A-Z]{2})/.exec(outer) ?? []
   if (kind === undefined) return areaOf({ continent: key })
   if (kind === 'continent') return areaOf({ country: key })
@@ -119,7 +119,7 @@ function areaWithin(draft: Draft, outer: string, { key, position }: Entry): stri
 
 export interface MappedSites {
   readonly name: string
-  readonly sites: ReadonlyMap<string, Part>
+  readonly sites: ReadonlyMap<string, PlanPart>
   readonly skipsFirst: boolean
   readonly position: Position
 }

@@ -10,7 +10,7 @@ import { listFolder } from '../read-text.ts'
 import { readGeoMaps } from './geo-maps.ts'
 import { Resources } from './resources.ts'
 import { readServiceTypes } from './service-types.ts'
-import { hashOf, quoteEntry, Settings, textsOf } from './settings.ts'
+import { GdnsdSettings, hashOf, quoteEntry, textsOf } from './settings.ts'
 import { readVscf } from './vscf.ts'
 
 /**
@@ -21,8 +21,8 @@ export function readGdnsd(draft: Draft, input: string): void {
   const folder = listFolder(draft, input) === undefined ? join(input, '..') : input
   const root = readVscf(draft, folder === input ? join(input, 'config') : input)
   if (root === undefined) return
-  const top = new Settings(draft, root)
-  const ttls = readOptions(draft, new Settings(draft, top.hash('options')))
+  const top = new GdnsdSettings(draft, root)
+  const ttls = readOptions(draft, new GdnsdSettings(draft, top.hash('options')))
   const types = readServiceTypes(draft, top.hash('service_types'))
   const plugins = top.hash('plugins')
   const maps = readGeoMaps(draft, hashOf(hashOf(plugins.get('geoip')?.value).get('maps')?.value), join(folder, 'geoip'))
@@ -50,7 +50,7 @@ interface Ttls {
  * Reads the `options` that affect answers. Those of the process and the machine are ignored: threads, buffers, directories,
  * control sockets.
  */
-function readOptions(draft: Draft, options: Settings): Ttls {
+function readOptions(draft: Draft, options: GdnsdSettings): Ttls {
   const port = options.number('dns_port') ?? 53
   const listen = options.take('listen')
   const addresses = listen?.value instanceof Map ? [...listen.value.keys()] : textsOf(listen?.value ?? [])

@@ -1,18 +1,18 @@
-import type { Draft, Origin, Value } from '../draft.ts'
+import type { Draft, Origin, YamlValue } from '../draft.ts'
 import { joinFamilies } from '../join-families.ts'
 import { readTarget } from '../names.ts'
-import type { Draw, Endpoint, Part, Plan } from '../plan.ts'
+import type { Draw, Plan, PlannedEndpoint, PlanPart } from '../plan.ts'
 import { type GeoMaps, planByMap } from './geo-maps.ts'
 import type { ServiceTypes } from './service-types.ts'
-import { hashOf, quoteEntry, Settings, textsOf } from './settings.ts'
-import type { Entry, Hash, Vscf } from './vscf.ts'
+import { GdnsdSettings, hashOf, quoteEntry, textsOf } from './settings.ts'
+import type { Hash, Vscf, VscfEntry } from './vscf.ts'
 
 /** Keys that apply to all resources of a plugin. In the simple plugins, every other key is a resource. */
 const INHERITED: ReadonlySet<string> = new Set(['up_thresh', 'service_types', 'ignore_health', 'multi'])
 
 interface Definition {
   readonly plugin: string
-  readonly entry: Entry
+  readonly entry: VscfEntry
   /** Inherited settings, which the entry may override. */
   readonly inherited: Hash
 }
@@ -30,7 +30,7 @@ export class Resources {
     this.#types = types
     this.#maps = maps
     for (const { key: plugin, value } of plugins.values()) {
-      const settings = new Settings(draft, value)
+      const settings = new GdnsdSettings(draft, value)
       const isMeta = plugin === 'metafo' || plugin === 'geoip'
       for (const key of ['maps', 'undefined_datacenters_ok']) settings.take(key)
       const resources = isMeta ? settings.hash('resources') : settings.rest
@@ -42,7 +42,7 @@ export class Resources {
   }
 
   /** Resources that nothing has used yet, by `plugin!resource`. */
-  get unused(): ReadonlyMap<string, { readonly entry: Entry }> {
+  get unused(): ReadonlyMap<string, { readonly entry: VscfEntry }> {
     return new Map([...this.#definitions].filter(([key]) => !this.#used.has(key)))
   }
 
@@ -52,7 +52,7 @@ export class Resources {
   }
 
   /** The plan of `plugin!resource`, or of `plugin!resource/datacenter`. If there is none, reports that and returns undefined. */
-  plan(key: string, from: Entry['position'], open: readonly string[] = []): Plan | undefined {
+  plan(key: string, from: VscfEntry['position'], open: readonly string[] = []): Plan | undefined {
     const definition = this.#definitions.get(key)
     this.#used.add(key)
     if (key === 'null') return fixed('0.0.0.0', '::')
@@ -81,7 +81,7 @@ export class Resources {
       case 'simplefo': {
         const read = { multifo: this.#multifo, weighted: this.#weighted, simplefo: this.#simplefo }[plugin]
         return familiesOf(entry)
-          .map((family) => read.call(this, new Settings(this.#draft, inherited, family), entry))
+          .map((family) => read.call(this, new GdnsdSettings(this.#draft, inherited, family), entry))
           .reduce(joinFamilies)
       }
       case 'metafo': {
@@ -103,12 +103,12 @@ export class Resources {
 
   /** Reads the datacenters of metafo and geoip resources, which gdnsd allows in six forms. */
   #datacenters({ entry, inherited }: Definition, open: readonly string[]) {
-    const settings = new Settings(this.#draft, inherited, entry.value)
+    const settings = new GdnsdSettings(this.#draft, inherited, entry.value)
     const order = settings.list('datacenters') ?? []
     const [skipsFirst, map] = [settings.flag('skip_first'), settings.text('map')]
     const dcmap = settings.hash('dcmap')
     const plugin = settings.text('plugin') ?? 'multifo'
-    const sites = new Map<string, Part>()
+    const sites = new Map<string, PlanPart>()
     for (const [name, datacenter] of dcmap) {
       const plan = this.#datacenter(
         { plugin, entry: { ...datacenter, key: `${entry.key}/${name}` }, inherited: settings.rest },
@@ -140,7 +140,7 @@ export class Resources {
     return this.#planOf({ plugin: inner, entry: own.size === 0 ? entry : { ...entry, value: own }, inherited }, open)
   }
   /** All addresses that are up. If less than `up_thresh` of them are up, the next datacenter is used. */
-  #multifo(settings: Settings, entry: Entry): Plan {
+  #multifo(settings: GdnsdSettings, entry: VscfEntry): Plan {
     const panic = settings.number('up_thresh') ?? 0.5
     const checks = this.#checks(settings)
     if (settings.flag('ignore_health')) {
@@ -157,9 +157,9 @@ export class Resources {
   }
 
   /** The primary while it is up, otherwise the secondary. */
-  #simplefo(settings: Settings): Plan {
+  #simplefo(settings: GdnsdSettings): Plan {
     const checks = this.#checks(settings)
-    const sites = ['primary', 'secondary'].flatMap((name): [string, Part][] => {
+    const sites = ['primary', 'secondary'].flatMap((name): [string, PlanPart][] => {
       const entry = settings.take(name)
       const endpoints = entry === undefined ? [] : this.#endpoint(entry, textsOf(entry.value)[0], checks)
       return [[name, { plan: { draw: 'all', endpoints: endpoints.map(({ comment: _, ...one }) => one), panic: 0.5 } }]]
@@ -172,19 +172,19 @@ export class Resources {
    * `multi` each address is included with the probability weight / largest weight, so all are included if the weights are equal;
    * from groups, one address of each is included.
    */
-  #weighted(settings: Settings, { key, position }: Entry): Plan {
+  #weighted(settings: GdnsdSettings, { key, position }: VscfEntry): Plan {
     const panic = settings.number('up_thresh') ?? 0.5
     const checks = this.#checks(settings)
     const isMulti = settings.flag('multi')
-    const read = (entries: Iterable<Entry>): Endpoint[] =>
+    const read = (entries: Iterable<VscfEntry>): PlannedEndpoint[] =>
       [...entries].flatMap((entry) => {
         const [target, weight] = textsOf(entry.value)
         return this.#endpoint(entry, target, checks).map((endpoint) => ({ ...endpoint, weight: Number(weight) || 1 }))
       })
     const isEven = (weights: readonly number[]): boolean => new Set(weights).size < 2
-    const weightsOf = (endpoints: readonly Endpoint[]): number[] => endpoints.map(({ weight = 1 }) => weight)
+    const weightsOf = (endpoints: readonly PlannedEndpoint[]): number[] => endpoints.map(({ weight = 1 }) => weight)
     /** Addresses that gdnsd includes with separate probabilities. windrose has no exact equivalent. */
-    const several = (endpoints: readonly Endpoint[]): Draw => {
+    const several = (endpoints: readonly PlannedEndpoint[]): Draw => {
       if (!isEven(weightsOf(endpoints))) {
         const hint = 'every answer has all of them now; use policy: weighted for one by weight'
         this.#draft.change(position, `${key}: windrose cannot include each address with a probability of its own`, hint)
@@ -202,7 +202,7 @@ export class Resources {
     const parts = groups.map((group) => [group.key, read(hashOf(group.value).values())] as const)
     const sums = parts.map(([, endpoints]) => weightsOf(endpoints).reduce((sum, weight) => sum + weight, 0))
     if (!isMulti) {
-      const sites = parts.map(([name, endpoints], i): [string, Part] => [
+      const sites = parts.map(([name, endpoints], i): [string, PlanPart] => [
         name,
         { plan: several(endpoints), weight: sums[i]! },
       ])
@@ -217,7 +217,7 @@ export class Resources {
     }
   }
 
-  #checks(settings: Settings): readonly Value[] {
+  #checks(settings: GdnsdSettings): readonly YamlValue[] {
     const entry = settings.take('service_types')
     return textsOf(entry?.value ?? []).flatMap((name) => {
       const checks = this.#types(name)
@@ -229,7 +229,7 @@ export class Resources {
     })
   }
 
-  #endpoint(entry: Entry, text: string | undefined, checks: readonly Value[]): Endpoint[] {
+  #endpoint(entry: VscfEntry, text: string | undefined, checks: readonly YamlValue[]): PlannedEndpoint[] {
     const target = readTarget(text ?? '')
     if (target === undefined) {
       return (
@@ -249,7 +249,7 @@ function fixed(...targets: readonly string[]): Plan {
  * Returns the settings of each address family of a resource, or of its `cnames`, including the common ones; without these the
  * resource itself. Entries of a list get the labels 1, 2 and so on.
  */
-function familiesOf({ value, position }: Entry): Hash[] {
+function familiesOf({ value, position }: VscfEntry): Hash[] {
   const labelled = (items: readonly Vscf[]): Hash =>
     new Map(items.map((item, i) => [String(i + 1), { key: String(i + 1), value: item, position }]))
   const whole = value instanceof Map ? (value as Hash) : labelled(Array.isArray(value) ? value : [value])

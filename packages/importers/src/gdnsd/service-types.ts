@@ -1,17 +1,17 @@
-import { type Draft, section, type Value } from '../draft.ts'
+import { type Draft, section, type YamlValue } from '../draft.ts'
 import { entryName } from '../names.ts'
 import { addProbe, addScript, type Probe } from '../probe.ts'
-import { quoteEntry, Settings } from './settings.ts'
-import type { Entry, Hash } from './vscf.ts'
+import { GdnsdSettings, quoteEntry } from './settings.ts'
+import type { Hash, VscfEntry } from './vscf.ts'
 
 /**
  * Returns the checks of a service type, and creates them at the first use. Empty if the type is always up; undefined if it does
  * not exist.
  */
-export type ServiceTypes = (name: string) => readonly Value[] | undefined
+export type ServiceTypes = (name: string) => readonly YamlValue[] | undefined
 
 export function readServiceTypes(draft: Draft, types: Hash): ServiceTypes {
-  const known = new Map<string, readonly Value[]>()
+  const known = new Map<string, readonly YamlValue[]>()
   return (name) => {
     const entry = types.get(name)
     if (entry !== undefined && !known.has(name)) known.set(name, checksOf(draft, entry))
@@ -19,17 +19,17 @@ export function readServiceTypes(draft: Draft, types: Hash): ServiceTypes {
   }
 }
 
-function checksOf(draft: Draft, entry: Entry): readonly Value[] {
+function checksOf(draft: Draft, entry: VscfEntry): readonly YamlValue[] {
   const { key, position, above, beside } = entry
   const origin = { position, above: above ?? (beside === undefined ? undefined : [beside]) }
-  const settings = new Settings(draft, entry.value)
+  const settings = new GdnsdSettings(draft, entry.value)
   const plugin = settings.text('plugin') ?? ''
   // These are the defaults of gdnsd.
   const interval = settings.number('interval') ?? 10
   const times = { interval, timeout: settings.number('timeout') ?? interval / 2 }
   const thresholds = ['up_thresh', 'down_thresh', 'ok_thresh'].map((name) => settings.number(name))
   const [rise = 20, fall = 10, tolerant = 10] = settings.flag('direct') ? [1, 1, 1] : thresholds
-  const probe = (own: Probe): readonly Value[] => [
+  const probe = (own: Probe): readonly YamlValue[] => [
     addProbe(draft, { ...times, rise, fall, tolerant, ...own }, origin, key),
   ]
   const port = settings.number('port')

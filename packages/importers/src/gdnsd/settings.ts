@@ -1,18 +1,18 @@
 import type { Draft } from '../draft.ts'
-import type { Entry, Hash, Vscf } from './vscf.ts'
+import type { Hash, Vscf, VscfEntry } from './vscf.ts'
 
 /** Reads the keys of a hash one by one. Keys in later hashes override those in earlier ones, which are inherited. */
-export class Settings {
+export class GdnsdSettings {
   readonly #draft: Draft
   /** The entries that were not read yet, in the order of the file. */
-  readonly rest: Map<string, Entry>
+  readonly rest: Map<string, VscfEntry>
 
   constructor(draft: Draft, ...hashes: readonly (Vscf | undefined)[]) {
     this.#draft = draft
     this.rest = new Map(hashes.flatMap((hash) => [...hashOf(hash)]))
   }
 
-  take(key: string): Entry | undefined {
+  take(key: string): VscfEntry | undefined {
     const entry = this.rest.get(key)
     this.rest.delete(key)
     return entry
@@ -54,7 +54,7 @@ export function textsOf(value: Vscf): readonly string[] {
 }
 
 /** Prints an entry for findings, such as `up_thresh => 20`. */
-export function quoteEntry({ key, value }: Entry): string {
+export function quoteEntry({ key, value }: VscfEntry): string {
   if (typeof value === 'string') return `${key} => ${value.slice(0, 60)}`
   return `${key} => ${value instanceof Map ? '{...}' : `[${textsOf(value).join(', ').slice(0, 60)}]`}`
 }

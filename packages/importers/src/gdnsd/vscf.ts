@@ -6,9 +6,9 @@ import { commentsAbove } from '../source-value.ts'
 
 /** A value of gdnsd's configuration language: a text, a list or a hash. */
 export type Vscf = string | readonly Vscf[] | Hash
-export type Hash = ReadonlyMap<string, Entry>
+export type Hash = ReadonlyMap<string, VscfEntry>
 
-export interface Entry extends Origin {
+export interface VscfEntry extends Origin {
   readonly key: string
   readonly value: Vscf
   readonly position: Position
@@ -103,7 +103,7 @@ class VscfReader {
   }
 
   #readEntries(end: RegExp): Hash {
-    const entries = new Map<string, Entry>()
+    const entries = new Map<string, VscfEntry>()
     for (; this.#take(end) === undefined; this.#take(/,/y)) {
       if (this.#take(/\$include\{/y) !== undefined) {
         for (const hash of this.#include())

@@ -1,9 +1,9 @@
 import { type Name, type Position, printName } from '@windrose/dns'
 import { printPrefix, readPrefix } from '@windrose/ip'
 import { areaOf } from '../areas.ts'
-import { type Draft, type Origin, section, type Value } from '../draft.ts'
+import { type Draft, type Origin, section, type YamlValue } from '../draft.ts'
 import { freeName, readTarget } from '../names.ts'
-import type { Area, Draw, Endpoint, Part, Plan } from '../plan.ts'
+import type { Area, Draw, Plan, PlannedEndpoint, PlanPart } from '../plan.ts'
 import { addProbe } from '../probe.ts'
 import type { SourceValue } from '../source-value.ts'
 
@@ -45,7 +45,7 @@ export function planOf(draft: Draft, record: OctodnsRecord): Plan {
     const areas = codes.map(
       ([code, { position }]) => [areaOfCode(draft, code, position)!, { sites: [code.toLowerCase(), LAST] }] as const,
     )
-    const sites = codes.map(([code, { items }]): [string, Part] => [code.toLowerCase(), { plan: read(items) }])
+    const sites = codes.map(([code, { items }]): [string, PlanPart] => [code.toLowerCase(), { plan: read(items) }])
     return {
       by: new Map<string, Area>([...areas, ['default', { sites: [LAST] }]]),
       sites: new Map([...sites, [LAST, { plan: read(valuesOf(view)) }]]),
@@ -62,7 +62,7 @@ export function planOf(draft: Draft, record: OctodnsRecord): Plan {
     return last.every(({ target }) => served.has(target))
   })
   const plan: Draw = { draw: 'weighted', endpoints: isInAll ? [] : last, panic: 0 }
-  return { by, sites: new Map<string, Part>([...pools, [lastSite, { plan }]]) }
+  return { by, sites: new Map<string, PlanPart>([...pools, [lastSite, { plan }]]) }
 }
 
 /** The site for the values of the record itself. It gets a number if a pool has this name. */
@@ -117,10 +117,10 @@ function endpointsOf(
   draft: Draft,
   record: OctodnsRecord,
   values: readonly SourceValue[],
-  checks: readonly Value[],
-): Endpoint[] {
+  checks: readonly YamlValue[],
+): PlannedEndpoint[] {
   const { type, canBeCname } = record
-  return values.flatMap((value): Endpoint[] => {
+  return values.flatMap((value): PlannedEndpoint[] => {
     const text = value.textAt('value') ?? value.text ?? ''
     const isName = type === 'CNAME' || type === 'ALIAS'
     const target = readTarget(isName && !text.endsWith('.') ? `${text}.` : text)
@@ -142,7 +142,7 @@ function endpointsOf(
 }
 
 /** `octodns.healthcheck`: without it `https://ADDRESS/_dns` with the name of the record. */
-function checkOf(draft: Draft, record: OctodnsRecord): Value | undefined {
+function checkOf(draft: Draft, record: OctodnsRecord): YamlValue | undefined {
   const check = record.view.at('octodns', 'healthcheck')
   const { position } = check ?? record.view
   const protocol = (check?.textAt('protocol') ?? 'HTTPS').toUpperCase()

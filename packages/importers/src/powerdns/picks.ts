@@ -2,7 +2,7 @@ import type { Position } from '@windrose/dns'
 import { readAddress } from '@windrose/ip'
 import { type Draft, section } from '../draft.ts'
 import { readTarget } from '../names.ts'
-import type { Draw, Endpoint, Part, Plan } from '../plan.ts'
+import type { Draw, Plan, PlannedEndpoint, PlanPart } from '../plan.ts'
 import { addProbe, addScript, type Probe } from '../probe.ts'
 import { itemsOf, LuaFault, type LuaValue, tableOf, textOf } from './lua.ts'
 
@@ -26,7 +26,7 @@ export function planOfValue(picking: Picking, value: LuaValue): Plan | undefined
   return endpoints.length === 0 ? undefined : { draw: 'all', endpoints, panic: 0 }
 }
 
-function endpointsOf({ type, as }: Picking, value: LuaValue): Endpoint[] {
+function endpointsOf({ type, as }: Picking, value: LuaValue): PlannedEndpoint[] {
   return itemsOf(value).map((item) => {
     const text = textOf(item)
     const isName = type === 'CNAME'
@@ -188,8 +188,8 @@ function httpProbe(value: LuaValue, options: Options): Probe {
 }
 
 /** PowerDNS looks up the location of each address; here each location becomes a site with coordinates. */
-function closest({ siteOf }: Picking, endpoints: readonly Endpoint[]): Plan {
-  const sites = new Map<string, Part & { readonly plan: Draw }>()
+function closest({ siteOf }: Picking, endpoints: readonly PlannedEndpoint[]): Plan {
+  const sites = new Map<string, PlanPart & { readonly plan: Draw }>()
   for (const endpoint of endpoints) {
     const site = siteOf(endpoint.target)
     if (site === undefined) throw new LuaFault(`no database knows where ${endpoint.target} is`)

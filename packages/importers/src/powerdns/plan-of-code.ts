@@ -2,7 +2,7 @@ import { containsAddress, printPrefix, readPrefix } from '@windrose/ip'
 import { areaOf, areasAround } from '../areas.ts'
 import { valueKey } from '../draft.ts'
 import { freeName } from '../names.ts'
-import type { Area, Part, Plan } from '../plan.ts'
+import type { Area, Plan, PlanPart } from '../plan.ts'
 import { compileLua, itemsOf, LuaFault, type LuaScope, type LuaValue, textOf } from './lua.ts'
 import { type Picking, pick, planOfValue } from './picks.ts'
 
@@ -24,7 +24,7 @@ export interface CodeToRun extends Picking {
 export function planOfCode(source: CodeToRun): Plan | undefined {
   const run = compileLua(source.code)
   const areas = new Map<string, Area>()
-  const sites = new Map<string, Part>()
+  const sites = new Map<string, PlanPart>()
   const names = new Map<string, string>()
   const wanted = new Set(['default'])
   for (const area of wanted) {

@@ -1,7 +1,7 @@
 import type { Position } from '@windrose/dns'
 import { readAddress } from '@windrose/ip'
-import { type Draft, section, type Value, valueKey } from '../draft.ts'
-import type { Endpoint } from '../plan.ts'
+import { type Draft, section, valueKey, type YamlValue } from '../draft.ts'
+import type { PlannedEndpoint } from '../plan.ts'
 import { addProbe } from '../probe.ts'
 import type { SourceValue } from '../source-value.ts'
 import { fixedAnswer, type HealthChecks, type Owners } from './record-sets.ts'
@@ -9,7 +9,7 @@ import { fixedAnswer, type HealthChecks, type Owners } from './record-sets.ts'
 export interface CheckedSet {
   readonly id: string
   readonly position: Position
-  readonly targets: readonly Endpoint[]
+  readonly targets: readonly PlannedEndpoint[]
 }
 
 interface Source {
@@ -19,7 +19,7 @@ interface Source {
 }
 
 /** The check rules for endpoints that use a health check. Empty if the health check always counts as healthy. */
-export function rulesOf(source: Source, { id, position, targets }: CheckedSet): readonly Value[] {
+export function rulesOf(source: Source, { id, position, targets }: CheckedSet): readonly YamlValue[] {
   const { draft, checks, owners } = source
   const config = checks.get(id)
   if (config === undefined) {
@@ -61,7 +61,7 @@ function childrenOf(config: SourceValue): readonly string[] {
   return config.at('ChildHealthChecks')?.items.map((child) => child.text ?? child.textAt('Ref') ?? '') ?? []
 }
 
-function ruleOf(source: Source, id: string, open: readonly string[]): readonly Value[] {
+function ruleOf(source: Source, id: string, open: readonly string[]): readonly YamlValue[] {
   const { draft, checks } = source
   const config = checks.get(id)
   if (config === undefined || open.includes(id)) return []

@@ -1,9 +1,9 @@
 import { equalNames, type Name, nameKey, printName } from '@windrose/dns'
 import { areaOf, areasAround } from '../areas.ts'
-import { type Draft, type Value, valueKey } from '../draft.ts'
+import { type Draft, valueKey, type YamlValue } from '../draft.ts'
 import { joinAlike, joinFamilies } from '../join-families.ts'
 import { entryName, freeName, readTarget } from '../names.ts'
-import type { Area, Endpoint, Part, Plan } from '../plan.ts'
+import type { Area, Plan, PlannedEndpoint, PlanPart } from '../plan.ts'
 import { rulesOf } from './health-checks.ts'
 import { type HealthChecks, type Owners, type RecordSet, readRoute53Name } from './record-sets.ts'
 import { REGIONS } from './regions.ts'
@@ -45,7 +45,7 @@ export function planOf(zone: HostedZone, owner: Name): Plan | undefined {
 
 /** A key that is equal for plans that differ only in their addresses. */
 function namesKey(plan: Plan): string {
-  const names = (endpoints: readonly Endpoint[]) => endpoints.filter(({ as }) => as !== undefined)
+  const names = (endpoints: readonly PlannedEndpoint[]) => endpoints.filter(({ as }) => as !== undefined)
   if ('draw' in plan) return valueKey({ ...plan, endpoints: names(plan.endpoints) })
   const sites = [...plan.sites].map(([site, { weight, bias, plan: inner }]) => [site, weight, bias, namesKey(inner)])
   return valueKey([plan.by, sites])
@@ -65,7 +65,7 @@ function planOfType(question: Question, owner: Name): Plan | undefined {
   const key = nameKey(owner)
   const sets = (zone.owners.get(key) ?? []).filter((set) => set.type === type)
   if (sets.length === 0 || open.includes(key)) return undefined
-  const sites = new Map<string, Part & { readonly set: RecordSet }>()
+  const sites = new Map<string, PlanPart & { readonly set: RecordSet }>()
   for (const set of sets) {
     const plan = planOfSet({ ...question, open: [...open, key] }, set)
     const site = freeName(siteOf(set), (name) => sites.has(name))
@@ -77,7 +77,7 @@ function planOfType(question: Question, owner: Name): Plan | undefined {
 /** Routing policies, by the key that a record set has for them. If no endpoint is healthy, Route 53 treats all as healthy. */
 function route(
   { draft, blocks }: HostedZone,
-  sites: Map<string, Part & { readonly set: RecordSet }>,
+  sites: Map<string, PlanPart & { readonly set: RecordSet }>,
 ): Plan | undefined {
   const parts = [...sites]
   const [first] = parts
@@ -110,8 +110,11 @@ function route(
 }
 
 /** Routing by latency, or by distance with a bias. Each site needs a location. */
-function nearestPlan(draft: Draft, parts: readonly (readonly [string, Part & { readonly set: RecordSet }])[]): Plan {
-  const sites = new Map<string, Part>()
+function nearestPlan(
+  draft: Draft,
+  parts: readonly (readonly [string, PlanPart & { readonly set: RecordSet }])[],
+): Plan {
+  const sites = new Map<string, PlanPart>()
   const isMeasured = parts[0]![1].set.view.at('Region') !== undefined
   for (const [site, { plan, set }] of parts) {
     const { view, position } = set
@@ -190,7 +193,7 @@ function planOfSet(question: Question, set: RecordSet): Plan | undefined {
   }
   const alias = view.at('AliasTarget')
   if (alias === undefined) {
-    const endpoints = (view.at('ResourceRecords')?.items ?? []).flatMap((value): Endpoint[] => {
+    const endpoints = (view.at('ResourceRecords')?.items ?? []).flatMap((value): PlannedEndpoint[] => {
       const text = value.text ?? value.textAt('Value') ?? ''
       const target = readTarget(type === 'CNAME' && !text.endsWith('.') ? `${text}.` : text)
       if (target !== undefined && (type === 'CNAME') === (target.as === 'cname')) return [target]
@@ -233,12 +236,12 @@ function planOfSet(question: Question, set: RecordSet): Plan | undefined {
   return checked(plan)
 }
 
-function endpointsOf(plan: Plan): readonly Endpoint[] {
+function endpointsOf(plan: Plan): readonly PlannedEndpoint[] {
   return 'draw' in plan ? plan.endpoints : [...plan.sites.values()].flatMap((part) => endpointsOf(part.plan))
 }
 
 /** Adds checks to the endpoints of a plan. */
-function withChecks(plan: Plan, rules: readonly Value[]): Plan {
+function withChecks(plan: Plan, rules: readonly YamlValue[]): Plan {
   if (rules.length === 0) return plan
   if ('draw' in plan) {
     return { ...plan, endpoints: plan.endpoints.map((one) => ({ ...one, checks: [...(one.checks ?? []), ...rules] })) }

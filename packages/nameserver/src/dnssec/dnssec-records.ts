@@ -20,7 +20,7 @@ import { keysFor } from './signer.ts'
 import { signatureLength, writeSignatureData } from './write-proof.ts'
 
 /** The DNSSEC records to add to two sections of an answer that is made of values. */
-export interface Evidence {
+export interface DnssecRecords {
   readonly answers: readonly Rr[]
   readonly authorities: readonly Rr[]
 }
@@ -29,7 +29,7 @@ export interface Evidence {
  * The signatures and NSEC records for the name that was just visited. Not on the hot path: only for chains, referrals and answers
  * made for one query.
  */
-export function evidenceFor(runtime: Runtime, owner: Name, qtype: number, here: Answer): Evidence {
+export function dnssecRecordsFor(runtime: Runtime, owner: Name, qtype: number, here: Answer): DnssecRecords {
   const { found, covered, proof } = runtime
   const { image } = found
   if (runtime.zoneSigner === undefined) return { answers: [], authorities: [] }

@@ -34,7 +34,7 @@ interface Surroundings {
 }
 
 /** The RRset to sign: an RRset of a zone, the variant that was copied into the response, or records as values. One per thread. */
-export class Covered {
+export class RrsetToSign {
   /** -1 if the RRset is not in a zone. */
   rrset = -1
   #values: readonly Rr[] | undefined = undefined

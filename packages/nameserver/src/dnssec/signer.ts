@@ -2,7 +2,7 @@ import { type Name, type Rr, Rtype, signatureHead, signedOctets } from '@windros
 import type { RrsetHash } from '@windrose/zone'
 import { Counter } from '../counters.ts'
 import { viewOf } from '../exchange.ts'
-import type { Guard } from '../protection/protection.ts'
+import type { Protection } from '../protection/protection.ts'
 import { KnownDenials } from './known-denials.ts'
 import { SignatureTable, validity } from './signature-table.ts'
 import type { Sign, SigningKey, ZoneSigner } from './signing.ts'
@@ -16,12 +16,12 @@ export class Signer {
   isSpent = false
   readonly #sign: Sign
   readonly #counters: Float64Array
-  readonly #clock: Pick<Guard, 'seconds'>
+  readonly #clock: Pick<Protection, 'seconds'>
   #isOverTcp = false
   #budget = 0
   #budgetAt = 0
 
-  constructor(sign: Sign, table: Int32Array, counters: Float64Array, clock: Pick<Guard, 'seconds'>) {
+  constructor(sign: Sign, table: Int32Array, counters: Float64Array, clock: Pick<Protection, 'seconds'>) {
     this.#clock = clock
     this.#sign = sign
     this.table = new SignatureTable(table)

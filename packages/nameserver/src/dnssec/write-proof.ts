@@ -30,12 +30,12 @@ import type { SigningKey } from './signing.ts'
 
 /** Notes how many octets the DNSSEC records of the answer will take. */
 export function measureProof(exchange: Exchange, runtime: Runtime): void {
-  const { found, part, proof, guard, signer } = runtime
+  const { found, part, proof, protection, signer } = runtime
   const { image } = found
   const { qname, qtype } = exchange.query
   const isDenial = part.body === negativeBody(image)
   if (found.kind === Found.nxdomain) {
-    part.proofLength = signer!.denials.find(found.zone, proof.cover(runtime, qname), found.node, guard!.seconds)
+    part.proofLength = signer!.denials.find(found.zone, proof.cover(runtime, qname), found.node, protection!.seconds)
     if (part.proofLength > 0) return
     proof.coverWildcard(runtime, qname)
   } else proof.find(runtime, qname, qtype, isDenial)

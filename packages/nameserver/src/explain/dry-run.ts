@@ -106,7 +106,7 @@ export class DryRun {
       const drawn = this.#journal.decisions.filter(
         ({ decision: { variants, buckets } }) => variants.length > 1 && buckets === undefined,
       )[draws.length]
-      if (drawn === undefined || share <= LEAST_SHARE) {
+      if (drawn === undefined || share <= SHARE_MIN) {
         answers.push({ share, response })
         return
       }
@@ -134,7 +134,7 @@ export class DryRun {
 }
 
 /** Every draw may open another one in a chain of services. Below this share, one answer stands for all the rest. */
-const LEAST_SHARE = 2 ** -16
+const SHARE_MIN = 2 ** -16
 
 /** Draws are unsigned 32-bit numbers. */
 const DRAW_RANGE = 2 ** 32

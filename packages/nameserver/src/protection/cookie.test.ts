@@ -8,7 +8,7 @@ function sceneAt(seconds: number, ...secrets: string[]): Scene {
     zones: { 'example.org.': 'www A 192.0.2.1\n' },
     settings: { cookieSecrets: secrets.map(hex) },
   })
-  scene.runtime.guard!.setTime(seconds * 1000 + 999)
+  scene.runtime.protection!.setTime(seconds * 1000 + 999)
   return scene
 }
 
@@ -70,9 +70,9 @@ describe('server cookies', () => {
     )
     expect(others.map((other) => isProven(other, from))).toEqual([false, false, false, false])
     expect([isProven(COOKIE, '198.51.100.101'), isProven(COOKIE, 'c633:6464::')]).toEqual([false, false])
-    scene.runtime.guard!.setTime((MADE + 3601) * 1000)
+    scene.runtime.protection!.setTime((MADE + 3601) * 1000)
     expect(isProven(COOKIE, from)).toBe(false)
-    scene.runtime.guard!.setTime(MADE * 1000)
+    scene.runtime.protection!.setTime(MADE * 1000)
     const { settings } = scene.snapshot
     scene.runtime.take({ ...scene.snapshot, settings: { ...settings, cookieSecrets: [hex(NEW)] } })
     expect(isProven(COOKIE, from)).toBe(false)

@@ -1,6 +1,6 @@
 import type { Exchange } from '../exchange.ts'
-import type { Settings } from '../settings.ts'
-import type { Guard } from './protection.ts'
+import type { ResponseSettings } from '../settings.ts'
+import type { Protection } from './protection.ts'
 import { siphash } from './siphash.ts'
 
 /** Octets of a client cookie, and of a cookie with a server part like ours: RFC 7873 4, RFC 9018 4. */
@@ -22,18 +22,18 @@ const FRESH_S = 1800
  * Replaces the cookie of the query with the one for the response. Notes whether the client sent a valid server cookie for its
  * address: only a client that receives our responses has one.
  */
-export function checkCookie(exchange: Exchange, guard: Guard, settings: Settings): void {
+export function checkCookie(exchange: Exchange, protection: Protection, settings: ResponseSettings): void {
   const { query } = exchange
   const { cookie } = query
-  const secrets = guard.cookieSecrets(settings)
+  const secrets = protection.cookieSecrets(settings)
   const isWhole = query.cookieLength === COOKIE && cookie.getUint8(CLIENT_COOKIE) === 1
   query.cookieLength = COOKIE
   if (isWhole) {
     const version = cookie.getInt32(CLIENT_COOKIE)
     const made = cookie.getInt32(TIME)
-    const age = (guard.seconds - made) | 0
+    const age = (protection.seconds - made) | 0
     const isFresh = age <= FRESH_S && age >= -AHEAD_MAX_S
-    if (isFresh && guard.knownCookies.has(exchange)) {
+    if (isFresh && protection.knownCookies.has(exchange)) {
       query.isProven = true
       return
     }
@@ -44,11 +44,11 @@ export function checkCookie(exchange: Exchange, guard: Guard, settings: Settings
       if (cookie.getInt32(HASH) !== first || cookie.getInt32(HASH + 4) !== second) continue
       query.isProven = true
       if (i > 0 || !isFresh) break
-      guard.knownCookies.add(exchange)
+      protection.knownCookies.add(exchange)
       return
     }
   }
-  makeCookie(exchange, secrets[0]!, VERSION_1, guard.seconds)
+  makeCookie(exchange, secrets[0]!, VERSION_1, protection.seconds)
 }
 
 /** Writes the server part after the client part: version, time, and a hash over both and the client's address. */

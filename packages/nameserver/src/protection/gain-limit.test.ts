@@ -14,7 +14,7 @@ function sceneWith(rateLimit: Partial<RateLimit> = {}): Scene {
     settings: { rateLimit: { mode: 'on', octets: OCTETS, exempt: undefined, ...rateLimit } },
   })
   hours += 3_600_000
-  scene.runtime.guard!.setTime(hours)
+  scene.runtime.protection!.setTime(hours)
   return scene
 }
 let hours = 1.7e12
@@ -45,7 +45,7 @@ test('an address gains up to its limit per second, then every answer is truncate
   expect(truncated).toBeGreaterThan(900)
   expect(scene.count('limited')).toBe(truncated)
   // After half a second, half of the limit is available again.
-  scene.runtime.guard!.setTime(hours + 500)
+  scene.runtime.protection!.setTime(hours + 500)
   expect(ask(scene, 1000, () => ({})).octets).toBeCloseTo(OCTETS / 2, -3)
 })
 
@@ -75,7 +75,7 @@ test('with 1,000,000 octets a second, a resolver may ask for twenty signed names
   const packets = names.map((name) => composeQuery(`${name} A`, { dnssecOk: true, ecs: '81.0.0.0/24' }))
   // The limit is one of each second, so a quarter of the 30 s is enough.
   for (let i = 0; i < 2500; i++) {
-    scene.runtime.guard!.setTime(start + i * 3)
+    scene.runtime.protection!.setTime(start + i * 3)
     for (const packet of packets) {
       // A packet ends with the client's network.
       packet.set([i >> 8, i & 255], packet.length - 2)

@@ -1,10 +1,10 @@
 import { viewOf } from '../exchange.ts'
-import type { Settings } from '../settings.ts'
+import type { ResponseSettings } from '../settings.ts'
 import { GainLimit } from './gain-limit.ts'
 import { KnownCookies } from './known-cookies.ts'
 
 /** The memory of the rate limit and of cookies. All answering threads share it, and it survives reloads and thread restarts. */
-export interface GuardMemory {
+export interface ProtectionMemory {
   /** See createGains. */
   readonly gains: Int32Array
   /** 16 random octets, used for cookies if the settings have no secret. */
@@ -12,7 +12,7 @@ export interface GuardMemory {
 }
 
 /** One thread's access to the rate limit, the cookie secrets and the clock. */
-export class Guard {
+export class Protection {
   /** Seconds since 1970 modulo 2^32, as an integer. */
   seconds = 0
   /** Milliseconds modulo 2^32, as an integer. Only for differences. */
@@ -22,9 +22,9 @@ export class Guard {
   readonly knownCookies: KnownCookies = new KnownCookies()
   readonly #ownSecrets: readonly DataView[]
   #secrets: readonly DataView[] = []
-  #settings: Settings | undefined
+  #settings: ResponseSettings | undefined
 
-  constructor(memory: GuardMemory) {
+  constructor(memory: ProtectionMemory) {
     this.gains = new GainLimit(memory.gains)
     this.#ownSecrets = [viewOf(memory.cookieSecret)]
   }
@@ -36,7 +36,7 @@ export class Guard {
   }
 
   /** The secrets for cookies. New cookies use the first. */
-  cookieSecrets(settings: Settings): readonly DataView[] {
+  cookieSecrets(settings: ResponseSettings): readonly DataView[] {
     if (settings !== this.#settings) {
       this.#settings = settings
       this.knownCookies.clear()

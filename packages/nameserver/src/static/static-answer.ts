@@ -40,9 +40,9 @@ function referralAnswer(zones: ZoneSet, image: ZoneImage, cutNs: number): Answer
   })
 }
 
-/** NODATA: the zone's SOA, with the negative TTL of RFC 2308 5, but at most `most` seconds. */
-export function negativeAnswer(image: ZoneImage, most: number = TTL_MAX): Answer {
-  const ttl = Math.min(most, negativeTtl(image))
+/** NODATA: the zone's SOA, with the negative TTL of RFC 2308 5, but at most `max` seconds. */
+export function negativeAnswer(image: ZoneImage, max: number = TTL_MAX): Answer {
+  const ttl = Math.min(max, negativeTtl(image))
   return answered({ authorities: rrsetRecords(image, zoneSoa(image)).map((soa): Rr => ({ ...soa, ttl })) })
 }
 

@@ -344,8 +344,8 @@ function mayShorten({ answers, steps }: Service): boolean {
 function shorten(variant: SteeredVariant): SteeredVariant {
   const { endpoints } = variant
   if (endpoints.length === 0) return variant
-  const most = Math.floor(MESSAGE_OCTETS_MAX / (RECORD_FIXED + endpoints[0]!.target.length))
-  return endpoints.length <= most ? variant : { ...variant, endpoints: endpoints.slice(0, most) }
+  const max = Math.floor(MESSAGE_OCTETS_MAX / (RECORD_FIXED + endpoints[0]!.target.length))
+  return endpoints.length <= max ? variant : { ...variant, endpoints: endpoints.slice(0, max) }
 }
 
 function lengthen(numbers: Int32Array, length: number): Int32Array {

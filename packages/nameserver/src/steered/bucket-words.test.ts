@@ -31,7 +31,7 @@ describe('the answer cache', () => {
       empty: 'nodata',
       pick: 'client',
       buckets,
-      ground: 'up',
+      basis: 'up',
       ttl: 30,
       dependsOnClient: false,
       validUntil: Number.POSITIVE_INFINITY,

@@ -17,7 +17,7 @@ import { identifyClient } from './identify-client.ts'
  */
 export function steer(exchange: Exchange, runtime: Runtime, service: Service, isIpv6: boolean, pool = -1): number {
   const { query, reply } = exchange
-  const { snapshot, client, cache, counters, journal, guard } = runtime
+  const { snapshot, client, cache, counters, journal, protection } = runtime
   counters[Counter.steered]!++
   const clientClass = classFor(exchange, runtime, service)
   // A plain load is enough to find an entry: it was valid a moment ago. A new decision reads the epoch atomically first.
@@ -36,9 +36,9 @@ export function steer(exchange: Exchange, runtime: Runtime, service: Service, is
       variant = cache.variantOf(entry, clientBucket(exchange, cache.seedOf(entry)))
       if (pool >= 0 && cache.poolOf(variant) !== pool) variant = ~entry
     } else if (pool < 0) {
-      const isShared = (flags & EntryFlag.moves) !== 0 && guard !== undefined
+      const isShared = (flags & EntryFlag.moves) !== 0 && protection !== undefined
       variant = isShared
-        ? cache.variantAt(entry, sharedDraw(exchange, service.index, guard.seconds))
+        ? cache.variantAt(entry, sharedDraw(exchange, service.index, protection.seconds))
         : cache.draw(entry, runtime.random)
     } else {
       choices = cache.variantsAt(entry, pool)

@@ -31,12 +31,12 @@ import { createSignatures } from '../dnssec/signature-table.ts'
 import type { ZoneSigner } from '../dnssec/signing.ts'
 import { Exchange } from '../exchange.ts'
 import { createGains } from '../protection/gain-limit.ts'
-import type { GuardMemory } from '../protection/protection.ts'
+import type { ProtectionMemory } from '../protection/protection.ts'
 import { ACME_SERVICE, WHOAMI_SERVICE } from '../records/built-in-services.ts'
 import { asciiOctets, textRdata } from '../records/text-record.ts'
 import { respond, SILENCE } from '../respond.ts'
 import { ambientFrom, Runtime } from '../runtime.ts'
-import { type Settings, UDP_PAYLOAD } from '../settings.ts'
+import { type ResponseSettings, UDP_PAYLOAD } from '../settings.ts'
 import type { Snapshot } from '../snapshot.ts'
 import { composeBodies } from '../static/compose-bodies.ts'
 import {
@@ -59,7 +59,7 @@ export interface SceneSource {
   /** By owner: the TXT values that are set at run time. */
   readonly challenges?: Readonly<Record<string, readonly string[]>>
   readonly clients?: ClientsSource
-  readonly settings?: Partial<Settings>
+  readonly settings?: Partial<ResponseSettings>
   /** By apex: the key that signs the zone. */
   readonly signed?: Readonly<Record<string, KeyPair>>
 }
@@ -124,7 +124,7 @@ export class Scene {
     this.runtime = new Runtime(
       {
         ...ambientFrom(() => this.draws.shift() ?? 0),
-        guard: GUARD,
+        protection: GUARD,
         sign: (handle, data) => signWith(handle as KeyObject, data),
       },
       this.snapshot,
@@ -134,11 +134,11 @@ export class Scene {
 
   /** Epoch seconds. */
   get now(): number {
-    return this.runtime.guard!.seconds
+    return this.runtime.protection!.seconds
   }
 
   set now(seconds: number) {
-    this.runtime.guard!.setTime(seconds * 1000)
+    this.runtime.protection!.setTime(seconds * 1000)
   }
 
   /** Sends a query `NAME TYPE [CLASS]` and returns the response. Fails if there is none or it is malformed. */
@@ -286,9 +286,9 @@ const QUERY: Message = {
 //----------- Zones, services, clients ----------------------------------------
 
 /** Shared by all scenes. Scenes with a rate limit use their own client addresses. */
-const GUARD: GuardMemory = { gains: createGains(1), cookieSecret: new Uint8Array(16) }
+const GUARD: ProtectionMemory = { gains: createGains(1), cookieSecret: new Uint8Array(16) }
 
-const SETTINGS: Settings = {
+const SETTINGS: ResponseSettings = {
   udpPayload: UDP_PAYLOAD,
   clientSubnet: true,
   nsid: new Uint8Array(0),

@@ -4,7 +4,7 @@ import type { Answer } from '../answer.ts'
 /**
  * What one name adds to an answer: `body`, `variant` or `answer`, or only an rcode. One per thread, overwritten for each name.
  */
-export class Part {
+export class AnswerPart {
   rcode: number = Rcode.NOERROR
   /** Number of a composed body; -1 for none. */
   body = -1

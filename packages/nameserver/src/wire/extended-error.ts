@@ -11,7 +11,7 @@ export const EXTENDED_ERROR = 6
  * Adds an extended error to the OPT of the response. Must be called before anything is written. Does nothing if the query has no
  * EDNS or its source is rate limited.
  */
-export function tellWhy({ query, reply }: Exchange, code: InfoCode): void {
+export function addExtendedError({ query, reply }: Exchange, code: InfoCode): void {
   if (!query.edns || reply.isLimited) return
   if (reply.infoCode === 0) reply.optLength += EXTENDED_ERROR
   reply.infoCode = code

@@ -123,8 +123,8 @@ function parseSubnet(packet: DataView, option: number, query: Query): boolean {
   const family = packet.getUint16(data)
   const source = packet.getUint8(data + 2)
   if (packet.getUint8(data + 3) !== 0) return false
-  const most = family === 1 ? 32 : family === 2 ? 128 : family === 0 ? 0 : -1
-  if (source > most || length !== 4 + ((source + 7) >> 3)) return false
+  const max = family === 1 ? 32 : family === 2 ? 128 : family === 0 ? 0 : -1
+  if (source > max || length !== 4 + ((source + 7) >> 3)) return false
   const spare = source & 7
   if (spare !== 0 && (packet.getUint8(data + length - 1) & (0xff >> spare)) !== 0) return false
   query.subnetLength = length

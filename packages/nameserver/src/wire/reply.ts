@@ -8,7 +8,7 @@ export class Reply {
   optLength = 0
   /** Octets reserved for a TSIG record at the end. */
   tsigLength = 0
-  /** Info code of the extended error (see `tellWhy`), or 0. */
+  /** Info code of the extended error (see `addExtendedError`), or 0. */
   infoCode = 0
   /** The upper bits of the rcode, which only an OPT can hold (RFC 6891 6.1.3). */
   extendedRcode = 0

@@ -1,5 +1,5 @@
 import { composeMessage, EdnsOption, type Message, Opcode, Rclass, Rcode, type Rr, Rtype } from '@windrose/dns'
-import type { Settings } from '../settings.ts'
+import type { ResponseSettings } from '../settings.ts'
 import { composeQuery, lines, nameOf, parse, type QueryParts, Scene } from '../testing/scene.ts'
 
 const NSID = Uint8Array.from([0x66, 0x72, 0x61])
@@ -7,7 +7,7 @@ const NSID = Uint8Array.from([0x66, 0x72, 0x61])
 const LONG_TXT = Array.from({ length: 3 }, () => `"${'t'.repeat(199)}"`).join(' ')
 const LONGER_TXT = Array.from({ length: 6 }, () => `"${'t'.repeat(215)}"`).join(' ')
 
-const scene = (settings: Partial<Settings> = {}): Scene =>
+const scene = (settings: Partial<ResponseSettings> = {}): Scene =>
   new Scene({
     zones: { 'example.org.': `www A 192.0.2.1\nlong TXT ${LONG_TXT}\nlonger TXT ${LONGER_TXT}\n` },
     settings,

@@ -2,7 +2,7 @@ import { EdnsOption, Rtype } from '@windrose/dns'
 import type { Exchange } from '../exchange.ts'
 import { COOKIE } from '../protection/cookie.ts'
 import type { Runtime } from '../runtime.ts'
-import type { Settings } from '../settings.ts'
+import type { ResponseSettings } from '../settings.ts'
 import { EXTENDED_ERROR } from './extended-error.ts'
 
 /** Octets of the root owner, type, payload size, extended rcode, version, flags and length. */
@@ -69,7 +69,7 @@ function writeSubnet({ query, reply, outView: out }: Exchange, at: number): numb
 }
 
 /** Octets of the OPT in the response. Known before the answer is. */
-export function measureOpt({ query, tcp }: Exchange, settings: Settings): number {
+export function measureOpt({ query, tcp }: Exchange, settings: ResponseSettings): number {
   if (!query.edns) return 0
   let length = OPT_FIXED
   if (query.subnetLength > 0) length += OPTION_HEAD + query.subnetLength

@@ -8,7 +8,7 @@ import { Body, BodyHalf, bodyHalf, bodyWord } from '../static/body-image.ts'
 import { composeAnswer } from '../static/compose-answer.ts'
 import { Variant } from '../steered/answer-cache.ts'
 import { countLoad } from '../steered/count-load.ts'
-import type { Part } from './answer-part.ts'
+import type { AnswerPart } from './answer-part.ts'
 import { HEADER_LENGTH } from './parse-query.ts'
 import { copySlice } from './slice.ts'
 import { writeOpt } from './write-opt.ts'
@@ -31,7 +31,7 @@ export function writeEmpty(exchange: Exchange, runtime: Runtime, rcode: number, 
 }
 
 /** Writes a response with a body of the snapshot. Returns its length. */
-export function writeBody(exchange: Exchange, runtime: Runtime, part: Part): number {
+export function writeBody(exchange: Exchange, runtime: Runtime, part: AnswerPart): number {
   const { body, rcode, ttl, proofLength } = part
   const { bodies } = runtime
   const flags = bodyHalf(bodies, body, BodyHalf.authoritative) === 1 ? AA : 0
@@ -62,7 +62,7 @@ export function writeBody(exchange: Exchange, runtime: Runtime, part: Part): num
  * Writes a response with a variant of a steered answer. If `mayShorten`, addresses that do not fit are left out. The draw picks a
  * variant with another first address each time, so all addresses are sent equally often.
  */
-export function writeVariant(exchange: Exchange, runtime: Runtime, part: Part): number {
+export function writeVariant(exchange: Exchange, runtime: Runtime, part: AnswerPart): number {
   const { variant, mayShorten, proofLength } = part
   const { cache, slice } = runtime
   const { entries } = cache
@@ -127,12 +127,12 @@ function hasAddresses(exchange: Exchange, authorities: number): boolean {
 function roomForRecords(exchange: Exchange, runtime: Runtime): number {
   const { query, reply } = exchange
   if (reply.isLimited) return -1
-  let most = exchange.out.length
+  let max = exchange.out.length
   if (!exchange.tcp) {
     const offered = query.edns ? Math.max(query.payloadSize, UDP_PLAIN_MAX) : UDP_PLAIN_MAX
-    most = Math.min(most, offered, Math.max(runtime.snapshot.settings.udpPayload, UDP_PLAIN_MAX))
+    max = Math.min(max, offered, Math.max(runtime.snapshot.settings.udpPayload, UDP_PLAIN_MAX))
   }
-  return most - HEADER_LENGTH - query.questionLength - reply.optLength - reply.tsigLength
+  return max - HEADER_LENGTH - query.questionLength - reply.optLength - reply.tsigLength
 }
 
 /** Maximum size of a UDP response without EDNS (RFC 1035 4.2.1). A smaller size in an OPT is raised to this. */

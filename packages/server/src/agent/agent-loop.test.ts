@@ -7,9 +7,9 @@ import {
   makeProbeTarget,
   type ProbeTarget,
   type TargetList,
-  Word,
+  TargetState,
 } from '@windrose/health'
-import { Exchange, type Heard } from '@windrose/store'
+import { type PeerEntry, Replicator } from '@windrose/store'
 import { MemoryStore, SharedMemory } from '../../../store/src/testing/memory-store.ts'
 import { AgentLoop } from './agent-loop.ts'
 import { joinCheckLists } from './check-lists.ts'
@@ -33,27 +33,27 @@ class Fleet {
   readonly probed: (readonly string[])[] = []
   isCut = false
   revision = 0
-  word: Word = Word.up
+  state: TargetState = TargetState.up
   /** Since the start. */
   skipped = 0
   readonly memory = new SharedMemory()
-  readonly servers = new Map<string, Exchange>()
+  readonly servers = new Map<string, Replicator>()
   readonly silent = new Set<string>()
   readonly loop: AgentLoop
-  readonly #exchange: Exchange
+  readonly #replicator: Replicator
 
   constructor() {
-    this.#exchange = this.#join('agent', 'probe')
+    this.#replicator = this.#join('agent', 'probe')
     this.loop = new AgentLoop({
-      exchange: this.#exchange,
+      replicator: this.#replicator,
       control: [],
       clock: () => this.now,
       version: '0',
       onLists: () => undefined,
       prober: {
         setTargets: (targets) => this.probed.push(targets.map(({ address }) => address).sort()),
-        eyes: ({ ids }) => new Uint8Array(ids.length).fill(this.word),
-        detail: () => ({ isUp: this.word === 1, reason: `word ${this.word}` }),
+        states: ({ ids }) => new Uint8Array(ids.length).fill(this.state),
+        detail: () => ({ isUp: this.state === 1, reason: `word ${this.state}` }),
         isCut: this.isCut,
         revision: this.revision,
         stats: () => ({ skipped: { still_running: this.skipped } }) as unknown as ProberStats,
@@ -62,11 +62,11 @@ class Fleet {
   }
 
   wants(server: string, targets: readonly unknown[]): void {
-    const exchange = this.servers.get(server) ?? this.#join('server', server)
-    this.servers.set(server, exchange)
+    const replicator = this.servers.get(server) ?? this.#join('server', server)
+    this.servers.set(server, replicator)
     const { hash } = listTargets(targets.map((one) => (one as ProbeTarget).id))
-    exchange.say({})
-    exchange.sayPart('checks', { list: hash, targets })
+    replicator.publish({})
+    replicator.publishPart('checks', { list: hash, targets })
   }
 
   async beat(times = 1): Promise<void> {
@@ -83,15 +83,15 @@ class Fleet {
     return { body: heard?.body, detail: heard?.parts.get('detail')?.body }
   }
 
-  #join(kind: 'agent' | 'server', name: string): Exchange {
-    return new Exchange({
+  #join(kind: 'agent' | 'server', name: string): Replicator {
+    return new Replicator({
       parts: PARTS,
       self: { kind, vantage: 'here', name },
       namespace: 'test',
       stores: [new MemoryStore(this.memory)],
       clock: () => this.now,
       startedAt: 1,
-      onHeard: () => (kind === 'agent' ? this.loop.hear() : undefined),
+      onReceived: () => (kind === 'agent' ? this.loop.receive() : undefined),
       onProblem: () => undefined,
       later: (run) => run(),
     })
@@ -154,8 +154,8 @@ test('invalid targets are left out, and the rest of the list is probed', async (
 })
 
 test('a server that publishes garbage under the hash of another list does not change that list', () => {
-  const heard = (targets: unknown, { hash }: TargetList): Heard =>
-    ({ parts: new Map([['checks', { part: 1, body: { list: hash, targets } }]]) }) as unknown as Heard
+  const heard = (targets: unknown, { hash }: TargetList): PeerEntry =>
+    ({ parts: new Map([['checks', { part: 1, body: { list: hash, targets } }]]) }) as unknown as PeerEntry
   const list = listTargets([a.id, b.id])
   const { lists } = joinCheckLists([heard([c, { id: { toString: 1 } }, null], list), heard([a, b], list)])
   expect(lists).toEqual([listTargets([c.id]), list])

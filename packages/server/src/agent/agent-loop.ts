@@ -1,13 +1,13 @@
 import type { Prober } from '@windrose/agent'
 import { SelfReport } from '@windrose/fleet'
-import { packDetails, packWords } from '@windrose/health'
-import type { Exchange } from '@windrose/store'
+import { packDetails, packStates } from '@windrose/health'
+import type { Replicator } from '@windrose/store'
 import { COMMIT } from '../process/version.ts'
 import { type CheckLists, joinCheckLists, serversWithChecks } from './check-lists.ts'
 
 interface AgentLoopOptions {
-  readonly exchange: Pick<Exchange, 'heard' | 'say' | 'sayPart' | 'beat'>
-  readonly prober: Pick<Prober, 'setTargets' | 'eyes' | 'detail' | 'isCut' | 'revision' | 'stats'>
+  readonly replicator: Pick<Replicator, 'heard' | 'publish' | 'publishPart' | 'beat'>
+  readonly prober: Pick<Prober, 'setTargets' | 'states' | 'detail' | 'isCut' | 'revision' | 'stats'>
   /** External DNS servers that show whether this agent is cut off. */
   readonly control: readonly string[]
   /** Milliseconds of LivedClock. */
@@ -47,17 +47,19 @@ export class AgentLoop {
 
   /** Call it every BEAT_MS. */
   async beat(): Promise<void> {
-    this.hear()
+    this.receive()
     this.speak()
     this.#tellDetails()
-    await this.#options.exchange.beat()
+    await this.#options.replicator.beat()
   }
 
   /** Reads the check lists of servers, and changes the probed targets if a list is new. */
-  hear(): void {
-    const { exchange, prober, control, clock, onLists } = this.#options
-    const servers = serversWithChecks(exchange.heard.values(), clock())
-    const versions = servers.map(({ key, life, parts }) => `${key} ${life} ${parts.get('checks')!.part}`).join()
+  receive(): void {
+    const { replicator, prober, control, clock, onLists } = this.#options
+    const servers = serversWithChecks(replicator.heard.values(), clock())
+    const versions = servers
+      .map(({ key, incarnation, parts }) => `${key} ${incarnation} ${parts.get('checks')!.part}`)
+      .join()
     if (servers.length === 0 || versions === this.#versions) return
     this.#versions = versions
     this.#lists = joinCheckLists(servers)
@@ -67,15 +69,15 @@ export class AgentLoop {
 
   /** Sends the results; at once if any result changed. */
   speak(): void {
-    const { exchange, prober, version } = this.#options
-    const words = prober.isCut
+    const { replicator, prober, version } = this.#options
+    const states = prober.isCut
       ? {}
-      : Object.fromEntries((this.#lists?.lists ?? []).map((list) => [list.hash, packWords(prober.eyes(list))]))
-    const body = { cut: prober.isCut, words, version, commit: COMMIT }
+      : Object.fromEntries((this.#lists?.lists ?? []).map((list) => [list.hash, packStates(prober.states(list))]))
+    const body = { cut: prober.isCut, words: states, version, commit: COMMIT }
     const text = JSON.stringify(body)
     const report = this.#report.make(this.#lists?.targets ?? [], this.#options.clock(), Date.now())
     this.#blind = report.blind
-    exchange.say({ ...body, ...report, skipped: this.#countSkipped() }, text !== this.#said)
+    replicator.publish({ ...body, ...report, skipped: this.#countSkipped() }, text !== this.#said)
     this.#said = text
   }
 
@@ -90,12 +92,12 @@ export class AgentLoop {
 
   /** Sends reasons, latencies and loads less often, because they are large and not urgent. */
   #tellDetails(): void {
-    const { exchange, prober, clock } = this.#options
+    const { replicator, prober, clock } = this.#options
     const { revision, at } = this.#detail
     if (this.#lists === undefined || prober.revision === revision || clock() - at < DETAIL_MS) return
     this.#detail = { revision: prober.revision, at: clock() }
     const details = this.#lists.lists.map((list) => [list.hash, packDetails(list.ids.map((id) => prober.detail(id)))])
-    exchange.sayPart('detail', Object.fromEntries(details))
+    replicator.publishPart('detail', Object.fromEntries(details))
   }
 }
 

@@ -1,4 +1,4 @@
-import { blindProblem, type Found, type ProblemKind } from '@windrose/fleet'
+import { blindProblem, type FoundProblem, type ProblemKind } from '@windrose/fleet'
 import { SILENCE_MS } from '@windrose/health'
 import type { Store } from '@windrose/store'
 
@@ -14,13 +14,13 @@ interface AgentSituation {
 }
 
 /** Finds the problems of an agent, for its log. */
-export function findAgentProblems(situation: AgentSituation): ReadonlyMap<ProblemKind, readonly Found[]> {
+export function findAgentProblems(situation: AgentSituation): ReadonlyMap<ProblemKind, readonly FoundProblem[]> {
   const { stores, isCut, hasChecks, namespace, now } = situation
   // Connections take a moment to open.
   const lost = now < SILENCE_MS ? [] : stores.filter(({ link }) => !link.up)
   const left = `${stores.length - lost.length} of ${stores.length} stores left`
   const idle = `nothing to probe: no server of namespace ${namespace} has published checks; compare --namespace with health.namespace of the servers`
-  return new Map<ProblemKind, readonly Found[]>([
+  return new Map<ProblemKind, readonly FoundProblem[]>([
     ['cut_off', isCut ? [warn('', 'cut off: no control server answers; not voting')] : []],
     ['checks_not_running', blindProblem('this agent', '', situation.blind)],
     ['stores_lost', lost.map(({ label, link }) => warn(label, `store ${label} lost, ${left}: ${link.reason}`))],
@@ -34,7 +34,7 @@ export function findAgentProblems(situation: AgentSituation): ReadonlyMap<Proble
   ])
 }
 
-function warn(subject: string, message: string): Found {
+function warn(subject: string, message: string): FoundProblem {
   return { level: 'warn', subject, message }
 }
 

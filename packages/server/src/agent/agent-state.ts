@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import type { ProberMemory } from '@windrose/agent'
 import { defaultStateDir } from '@windrose/config'
-import type { ExchangeMemory } from '@windrose/store'
+import type { ReplicatorMemory } from '@windrose/store'
 import type { Logger } from '../log/log.ts'
 import { readCheckedFile, writeCheckedFile } from '../state/checked-file.ts'
 import { makeStateDir } from '../state/state-dir.ts'
@@ -10,7 +10,7 @@ import { lockStateDir } from '../state/state-lock.ts'
 /** What an agent keeps over a restart. */
 interface SavedAgent {
   readonly prober?: ProberMemory | undefined
-  readonly exchange?: ExchangeMemory | undefined
+  readonly exchange?: ReplicatorMemory | undefined
 }
 
 /** The state directory of an agent. */

@@ -1,6 +1,6 @@
 import { readPublished } from '@windrose/fleet'
 import type { ProbeTarget, TargetList } from '@windrose/health'
-import type { Heard } from '@windrose/store'
+import type { PeerEntry } from '@windrose/store'
 
 /** The checks that servers have published. */
 export interface CheckLists {
@@ -14,14 +14,14 @@ export interface CheckLists {
  * Returns the servers whose check lists count: those that have written within the last 10 minutes. If there are none, all known
  * servers count, because then this process is probably cut off. `now` is in milliseconds of LivedClock.
  */
-export function serversWithChecks(heard: Iterable<Heard>, now: number): readonly Heard[] {
+export function serversWithChecks(heard: Iterable<PeerEntry>, now: number): readonly PeerEntry[] {
   const servers = [...heard].filter(({ kind, parts }) => kind === 'server' && parts.has('checks'))
   // An entry that was already there at the start may be recent.
   const alive = servers.filter(({ heardAt }) => now - Math.max(heardAt, 0) < FORGET_MS)
   return alive.length > 0 ? alive : servers
 }
 
-export function joinCheckLists(servers: readonly Heard[]): CheckLists {
+export function joinCheckLists(servers: readonly PeerEntry[]): CheckLists {
   const lists = new Map<string, TargetList>()
   const targets = new Map<string, ProbeTarget>()
   for (const { parts } of servers) {
@@ -41,11 +41,11 @@ function isProbeTarget(value: unknown): value is ProbeTarget {
   return (
     typeof type === 'string' &&
     typeof name === 'string' &&
-    (type === 'push' || intervalMs >= LEAST_INTERVAL_MS) &&
+    (type === 'push' || intervalMs >= MIN_INTERVAL_MS) &&
     [intervalMs, timeoutMs, rise, fall, jitter].every((figure) => Number.isFinite(figure) && figure >= 0)
   )
 }
 
 const FORGET_MS = 600_000
 /** The minimum of the configuration. */
-const LEAST_INTERVAL_MS = 100
+const MIN_INTERVAL_MS = 100

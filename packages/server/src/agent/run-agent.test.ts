@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { PARTS } from '@windrose/fleet'
-import { CHECK_DEFAULTS, type Check, listTargets, makeProbeTarget, packWords } from '@windrose/health'
-import { Exchange, openRedis } from '@windrose/store'
+import { CHECK_DEFAULTS, type Check, listTargets, makeProbeTarget, packStates } from '@windrose/health'
+import { openRedis, Replicator } from '@windrose/store'
 import { pino } from 'pino'
 import { RedisServer } from '../../../store/src/testing/redis-server.ts'
 import { type AgentOptions, type RunningAgent, runAgent } from './run-agent.ts'
@@ -57,25 +57,25 @@ async function until(happened: () => unknown): Promise<void> {
 }
 
 /** What a server of the same namespace does by itself. */
-function serve(): Exchange {
-  const exchange = new Exchange({
+function serve(): Replicator {
+  const replicator = new Replicator({
     parts: PARTS,
     self: { kind: 'server', vantage: 'eu', name: 'ns1' },
     namespace: 'test',
     stores: [openRedis({ url: redis.url }, { namespace: 'test', name: 'ns1' })],
     clock: () => performance.now(),
     startedAt: performance.timeOrigin,
-    onHeard: () => undefined,
+    onReceived: () => undefined,
     onProblem: () => undefined,
   })
-  const timer = setInterval(() => void exchange.beat(), 200)
+  const timer = setInterval(() => void replicator.beat(), 200)
   running.add({
     stop: () => {
       clearInterval(timer)
-      return exchange.stop()
+      return replicator.stop()
     },
   })
-  return exchange
+  return replicator
 }
 
 test('an agent reports its results to servers, and continues after a restart without any store', async () => {
@@ -101,15 +101,15 @@ test('an agent reports its results to servers, and continues after a restart wit
   ])
 
   const server = serve()
-  server.say({})
-  server.sayPart('checks', { list: hash, targets: [target] }, true)
+  server.publish({})
+  server.publishPart('checks', { list: hash, targets: [target] }, true)
   const said = () =>
     (server.heard.get('agent:eu/probe')?.body as { words: Record<string, string> } | undefined)?.words[hash]
-  await until(() => said() === packWords(Uint8Array.of(1)))
+  await until(() => said() === packStates(Uint8Array.of(1)))
   expect((await get('/readyz')).status).toBe(200)
   expect(await (await get('/metrics')).text()).toContain('windrose_agent_targets{check="c"} 1')
   await new Promise((resolve) => origin.close(resolve))
-  await until(() => said() === packWords(Uint8Array.of(2)))
+  await until(() => said() === packStates(Uint8Array.of(2)))
 
   await agent.stop()
   running.delete(agent)

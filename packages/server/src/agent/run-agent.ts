@@ -11,10 +11,10 @@ import { AGENT_PARTS, Problems } from '@windrose/fleet'
 import { BEAT_MS, LivedClock } from '@windrose/health'
 import { StartRefused } from '@windrose/snapshot'
 import {
-  Exchange,
   isName,
   nameProblem,
   openRedis,
+  Replicator,
   readRedisUrl,
   type StoreAccess,
   storeAccessProblem,
@@ -96,7 +96,7 @@ export async function runAgent(options: AgentOptions): Promise<RunningAgent> {
       isTurned = true
     },
   })
-  const exchange = new Exchange({
+  const replicator = new Replicator({
     self: { kind: 'agent', vantage, name },
     namespace,
     stores,
@@ -104,12 +104,12 @@ export async function runAgent(options: AgentOptions): Promise<RunningAgent> {
     startedAt: performance.timeOrigin,
     ...keys,
     remembered: state.saved.exchange,
-    onHeard: () => loop.hear(),
+    onReceived: () => loop.receive(),
     onProblem: ({ event, key, message }) => log[event === 'name_in_use' ? 'error' : 'warn']({ event, key }, message),
     parts: AGENT_PARTS,
   })
   const loop = new AgentLoop({
-    exchange,
+    replicator,
     prober,
     control,
     clock,
@@ -124,7 +124,7 @@ export async function runAgent(options: AgentOptions): Promise<RunningAgent> {
   let saved = Promise.resolve()
   /** Starts the next write only after the last one. */
   const save = () => {
-    saved = saved.then(() => state.save({ prober: prober.memory(), exchange: exchange.memory(['checks']) }))
+    saved = saved.then(() => state.save({ prober: prober.memory(), exchange: replicator.memory(['checks']) }))
     return saved
   }
   const loopLag = watchLoopLag()
@@ -149,7 +149,7 @@ export async function runAgent(options: AgentOptions): Promise<RunningAgent> {
     await save()
     await prober.stop()
     // `left: true` tells servers that the agent was stopped on purpose, so they do not report it as lost.
-    await Promise.all([exchange.stop({ left: true }), endpoint?.close()])
+    await Promise.all([replicator.stop({ left: true }), endpoint?.close()])
     state.release()
   }
   let endpoint: AgentEndpoint | undefined
@@ -161,7 +161,7 @@ export async function runAgent(options: AgentOptions): Promise<RunningAgent> {
     startedAt: Date.now(),
     stats: () => prober.stats(),
     hasChecks: () => loop.lists !== undefined,
-    isDisplaced: () => exchange.isDisplaced,
+    isDisplaced: () => replicator.isDisplaced,
   }
   try {
     if (listen !== undefined) endpoint = await openAgentEndpoint(watched, listen)

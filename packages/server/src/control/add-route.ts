@@ -1,4 +1,4 @@
-import { REQUESTS, type Read, type Routes, readRequest, type Value } from '@windrose/api'
+import { type BodyOf, REQUESTS, type Read, type Routes, readRequest } from '@windrose/api'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { Caller } from './access/caller.ts'
 import { ApiError } from './api-error.ts'
@@ -13,7 +13,7 @@ export function addRoute<Key extends keyof Requests>(
     asked: Read<Requests[Key]>,
     reply: FastifyReply,
     caller: Caller | undefined,
-  ) => Promise<Value<Routes[Key]['answer']>>,
+  ) => Promise<BodyOf<Routes[Key]['answer']>>,
 ): void {
   const [method = '', path = ''] = key.split(' ')
   const [, last = ''] = LAST.exec(path) ?? []

@@ -12,11 +12,11 @@ export async function awaitServers<T extends Instruction>(
   { fleet, self }: Pick<RunningParts, 'fleet' | 'self'>,
   set: FleetSet<T>,
   hasIt: (known: GrowingSet<T>) => boolean,
-  mostMs = 500,
+  maxMs = 500,
 ): Promise<EffectBody['servers']> {
-  const others = () => fleet.witnesses.filter(({ kind }) => kind === 'server')
+  const others = () => fleet.peers.filter(({ kind }) => kind === 'server')
   const isWaitedFor = () => others().some(({ key, isAlive }) => isAlive && !hasIt(set.at(key)))
-  for (let waitedMs = 0; waitedMs < mostMs && isWaitedFor(); waitedMs += LOOK_MS) await sleep(LOOK_MS)
+  for (let waitedMs = 0; waitedMs < maxMs && isWaitedFor(); waitedMs += POLL_MS) await sleep(POLL_MS)
   const have = [`${self.vantage}/${self.name}`]
   const missing: string[] = []
   for (const { key, vantage, name } of others()) {
@@ -26,4 +26,4 @@ export async function awaitServers<T extends Instruction>(
   return { have, missing }
 }
 
-const LOOK_MS = 10
+const POLL_MS = 10

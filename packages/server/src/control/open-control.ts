@@ -112,7 +112,7 @@ function followPair(tls: Files, servers: readonly FastifyInstance[], log: Logger
   const { certFile } = tls
   return watchFiles({
     files: () => [certFile, tls.keyFile],
-    intervalMs: LOOK_MS,
+    intervalMs: POLL_MS,
     onChange: () => {
       try {
         const pair = readPair(tls)
@@ -129,4 +129,4 @@ function followPair(tls: Files, servers: readonly FastifyInstance[], log: Logger
   })
 }
 
-const LOOK_MS = 1000
+const POLL_MS = 1000

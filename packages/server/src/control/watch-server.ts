@@ -1,10 +1,10 @@
 import { type FastifyInstance, fastify } from 'fastify'
 import { composeError } from './api-error.ts'
 import { HTTP_OPTIONS } from './http-options.ts'
-import { addWatchRoutes, type Watched } from './routes/watch.ts'
+import { addWatchRoutes, type WatchParts } from './routes/watch.ts'
 
 /** A public read-only HTTP server for /metrics, /livez and /readyz. It does not listen yet. */
-export function createWatchServer(watched: Watched): FastifyInstance {
+export function createWatchServer(watched: WatchParts): FastifyInstance {
   const server = fastify(HTTP_OPTIONS)
   server.addHook('onSend', async (_request, reply) => {
     reply.header('cache-control', 'no-store').header('x-content-type-options', 'nosniff')

@@ -16,7 +16,7 @@ export interface NameServerState {
 }
 
 /** A question whose answers are compared, and how often to ask it: steering may answer at random. */
-export interface Sample {
+export interface SampleQuestion {
   readonly qname: Name
   readonly qtype: number
   readonly print: (records: readonly Rr[]) => readonly string[]
@@ -27,7 +27,7 @@ export async function askNameServer(
   apex: Name,
   host: Name,
   server: ServerAddress,
-  sample: Sample | undefined,
+  sample: SampleQuestion | undefined,
 ): Promise<NameServerState> {
   const ask = async (qname: Name, qtype: number, tcp = false): Promise<Message | string> => {
     try {

@@ -2,7 +2,7 @@ import { equalNames, isWithin, type Name, nameInRdata, nameKey, printName, type 
 import { Resolvers, type ServerAddress } from '@windrose/dns-client'
 import { recordsAt } from '@windrose/zone'
 import { askNameServer, type NameServerState } from './ask-name-server.ts'
-import { judgeDs } from './check-ds.ts'
+import { checkDs } from './check-ds.ts'
 import { compareServers } from './compare-servers.ts'
 import type { DelegatedZone, DelegationFinding } from './delegated-zone.ts'
 import { addressesIn, findParent, resolveHost } from './find-parent.ts'
@@ -55,8 +55,8 @@ export async function checkDelegation(
     servers: states.map(({ host, address }) => `${printName(host)} ${address}`),
     findings: [
       ...compareNames(delegation, own, apex),
-      ...found.flatMap(({ host, addresses }) => judgeAddresses(zone, delegation, host, addresses)),
-      ...judgeDs(delegation.ds, zone, Date.now() / 1000),
+      ...found.flatMap(({ host, addresses }) => checkAddresses(zone, delegation, host, addresses)),
+      ...checkDs(delegation.ds, zone, Date.now() / 1000),
       ...compareServers(apex, zones, states),
     ],
   }
@@ -83,7 +83,7 @@ function compareNames({ hosts }: Delegation, own: readonly Rr[], apex: Name): re
  * Resolvers find a host within the zone only through the parent's glue (RFC 9471); any other host needs address records of its
  * own.
  */
-function judgeAddresses(
+function checkAddresses(
   zone: DelegatedZone,
   { hosts, glueOf }: Delegation,
   host: Name,

@@ -8,7 +8,7 @@ import type { DelegatedZone, DelegationFinding } from './delegated-zone.ts'
  * Compares the DS records of the parent with the keys of the zone. One DS record of a key that stays in the zone is enough. It
  * must be a key of this configuration: the keys of other providers in the zone file do not sign here. `now` is in epoch seconds.
  */
-export function judgeDs(
+export function checkDs(
   ds: readonly Uint8Array[],
   { apex, zones, signer }: Pick<DelegatedZone, 'apex' | 'zones' | 'signer'>,
   now: number,

@@ -15,7 +15,7 @@ export function compareServers(
     .map(({ rdata }) => Buffer.from(rdata).toString('hex'))
     .sort()
   return [
-    ...states.flatMap((state) => judgeAlone(state, zone)),
+    ...states.flatMap((state) => checkAlone(state, zone)),
     ...answering
       .filter(({ dnskeys }) => dnskeys !== undefined && dnskeys.join() !== keys.join())
       .map((state): DelegationFinding => {
@@ -38,7 +38,7 @@ export function compareServers(
   ]
 }
 
-function judgeAlone(state: NameServerState, zone: string): readonly DelegationFinding[] {
+function checkAlone(state: NameServerState, zone: string): readonly DelegationFinding[] {
   const { udp, tcp } = state
   if (udp !== undefined && tcp !== undefined) {
     if (/ENETUNREACH|EADDRNOTAVAIL/.test(udp)) {

@@ -1,7 +1,7 @@
 import type { Name } from '@windrose/dns'
 import type { ZoneSigner } from '@windrose/nameserver'
 import type { ZoneSet } from '@windrose/zone'
-import type { Sample } from './ask-name-server.ts'
+import type { SampleQuestion } from './ask-name-server.ts'
 
 /** A problem of a zone's delegation. */
 export interface DelegationFinding {
@@ -20,5 +20,5 @@ export interface DelegatedZone {
   /** Undefined if the zone is not signed. */
   readonly signer: ZoneSigner | undefined
   /** A question whose answers are compared between the zone's servers. */
-  readonly sample?: Sample
+  readonly sample?: SampleQuestion
 }

@@ -1,6 +1,6 @@
 import { type Name, readName } from '@windrose/dns'
 import { resolverAddresses } from '@windrose/dns-client'
-import type { Found, Problems } from '@windrose/fleet'
+import type { FoundProblem, Problems } from '@windrose/fleet'
 import type { Served } from '@windrose/snapshot'
 import { checkDelegation, type DelegationSurroundings } from './check-delegation.ts'
 
@@ -16,12 +16,12 @@ export function watchDelegations(
   let timer: NodeJS.Timeout | undefined
   let everyMs: number | undefined
   /** The findings of each zone at its last check that was possible. */
-  let known: ReadonlyMap<string, readonly Found[]> = new Map()
+  let known: ReadonlyMap<string, readonly FoundProblem[]> = new Map()
   const check = async (): Promise<void> => {
     const { zones, keys, configuration } = served.current.compiled
     const servers = resolverAddresses(configuration.server.resolvers)
-    const found = new Map<string, readonly Found[]>()
-    const failures: Found[] = []
+    const found = new Map<string, readonly FoundProblem[]>()
+    const failures: FoundProblem[] = []
     for (const [i, { apex }] of configuration.zones.entries()) {
       const zone = { apex: readName(apex) as Name, zones, signer: keys?.signers[i] }
       try {

@@ -104,7 +104,7 @@ export async function offerHandOver(offer: Offer): Promise<() => void> {
         fail(`the new version did not answer within ${offer.upgradeMs / 1000} s`)
         process.kill(program.pid, 'SIGKILL')
       }
-    }, LOOK_MS).unref()
+    }, POLL_MS).unref()
   }
 
   const server = createServer((socket) => {
@@ -161,4 +161,4 @@ function refuse(socket: Socket, problem: string): void {
   socket.end(`${JSON.stringify({ problem } satisfies HandOverState)}\n`)
 }
 
-const LOOK_MS = 50
+const POLL_MS = 50

@@ -37,7 +37,7 @@ export async function requestUpgrade(
 
 /** Retries, because a server that has just taken over needs a moment to listen. */
 async function reach(path: string): Promise<Socket> {
-  for (let waitedMs = 0; ; waitedMs += LOOK_MS) {
+  for (let waitedMs = 0; ; waitedMs += POLL_MS) {
     const socket = connect(path)
     try {
       await new Promise<void>((resolve, reject) => {
@@ -46,11 +46,11 @@ async function reach(path: string): Promise<Socket> {
       })
       return socket
     } catch (error) {
-      if (waitedMs >= MOST_MS || (error as NodeJS.ErrnoException).code !== 'ECONNREFUSED') throw error
-      await sleep(LOOK_MS)
+      if (waitedMs >= MAX_MS || (error as NodeJS.ErrnoException).code !== 'ECONNREFUSED') throw error
+      await sleep(POLL_MS)
     }
   }
 }
 
-const LOOK_MS = 100
-const MOST_MS = 5000
+const POLL_MS = 100
+const MAX_MS = 5000

@@ -38,7 +38,7 @@ export async function findPredecessor(libc: Libc, stateDir: string): Promise<Pre
   const states: HandOverState[] = []
   readLines(socket, (text) => states.push(JSON.parse(text)))
   const next = async (): Promise<HandOverState | undefined> => {
-    while (states.length === 0 && !socket.closed) await sleep(LOOK_MS)
+    while (states.length === 0 && !socket.closed) await sleep(POLL_MS)
     return states.shift()
   }
   const first = (await next()) ?? { problem: 'it ended' }
@@ -80,4 +80,4 @@ function line(request: HandOverRequest): Uint8Array {
 
 /** The main thread of a server is never busy for that long. */
 const TIMEOUT_MS = 10_000
-const LOOK_MS = 5
+const POLL_MS = 5

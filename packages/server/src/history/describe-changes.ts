@@ -15,10 +15,10 @@ export function describeChanges(before: Served, after: Served): readonly string[
   ]
   // Changes of records and comments have no sentence of their own.
   const all = changes.length > 0 ? changes : compareFiles(before, after)
-  return all.length <= MOST ? all : [...all.slice(0, MOST), `${all.length - MOST} more changes`]
+  return all.length <= MAX ? all : [...all.slice(0, MAX), `${all.length - MAX} more changes`]
 }
 
-const MOST = 20
+const MAX = 20
 
 interface Named {
   readonly name: string

@@ -42,7 +42,7 @@ export class HistoryFiles {
     const lines = this.#waiting.get(day) ?? []
     const text = JSON.stringify(line)
     // Limits the memory if the disk hangs for minutes.
-    if (lines.length < WAITING_MOST * shareOf(text)) lines.push(text)
+    if (lines.length < WAITING_MAX * shareOf(text)) lines.push(text)
     else this.#warnFull(day, text)
     this.#waiting.set(day, lines)
     if (this.#isScheduled) return
@@ -134,7 +134,7 @@ export class HistoryFiles {
 export const KEPT_MS: number = 7 * 86_400_000
 const DAY_OCTETS = 4 * 1024 * 1024
 /** About as many as a file has room for. */
-const WAITING_MOST = 30_000
+const WAITING_MAX = 30_000
 const TRANSITION = '{"kind":"transition",'
 const TURN_LINES = 2000
 

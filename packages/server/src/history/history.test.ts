@@ -11,7 +11,7 @@ test('an override from a server whose clock is a year ahead is listed, and does 
   const overrides: { set: GrowingSet<Override> } = { set: EMPTY_SET }
   const history = new History({
     stateDir,
-    fleet: { overrides, witnesses: [], capacity: { sites: () => [] }, problems: { all: [] } } as never,
+    fleet: { overrides, peers: [], capacity: { sites: () => [] }, problems: { all: [] } } as never,
     server: 'fra/ns1',
     counted: () => ({ pools: [], moved: [] }),
     log: {} as never,

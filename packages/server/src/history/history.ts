@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import type { FileContents } from '@windrose/config'
-import type { CountedAnswers, Fleet, Incident, Problem } from '@windrose/fleet'
+import type { CountedAnswers, Fleet, FleetProblem, Incident } from '@windrose/fleet'
 import { type Clearing, EMPTY_SET, type GrowingSet, mergeSets, type Override } from '@windrose/health'
 import type { Compiled, FinishedReload } from '@windrose/snapshot'
 import type { LoggedTransition } from '../incidents/transition-log.ts'
@@ -28,7 +28,7 @@ type ClearingLine = HistoryLine & { readonly kind: 'clearing'; readonly clearing
 type ToldLine = HistoryLine & { readonly kind: 'told'; readonly told: object }
 
 /** A problem of `windrose status` that began or ended. */
-export interface ProblemLine extends HistoryLine, Pick<Problem, 'level' | 'subject' | 'message'> {
+export interface ProblemLine extends HistoryLine, Pick<FleetProblem, 'level' | 'subject' | 'message'> {
   readonly kind: 'problem'
   readonly action: 'began' | 'ended'
 }
@@ -63,7 +63,7 @@ export class History {
   #told: object | undefined
   #keeping: Promise<void> = Promise.resolve()
   #shares = { text: '', at: 0 }
-  #problems: ReadonlyMap<string, Problem> = new Map()
+  #problems: ReadonlyMap<string, FleetProblem> = new Map()
   #overrides: GrowingSet<Override>
   /** The last known revision of each other server. */
   readonly #revisions = new Map<string, string>()
@@ -73,7 +73,7 @@ export class History {
     this.files = new HistoryFiles(join(sources.stateDir, 'history'), sources.log)
     this.#configurations = new KeptConfigurations(join(sources.stateDir, 'history/configurations'))
     this.#overrides = sources.fleet.overrides.set
-    this.#timer = setInterval(() => this.look(), LOOK_MS).unref()
+    this.#timer = setInterval(() => this.look(), POLL_MS).unref()
   }
 
   /** Records what no other code reports: configurations of other servers, problems, loads, and the shares of full sites. */
@@ -87,7 +87,7 @@ export class History {
       // Receivers of a "down" must hear of the end, even if the outage lasts for more than a week.
       if (this.#told !== undefined) this.addTold(this.#told)
     }
-    for (const { kind, isAlive, vantage, name, body } of fleet.witnesses) {
+    for (const { kind, isAlive, vantage, name, body } of fleet.peers) {
       const server = `${vantage}/${name}`
       const before = this.#revisions.get(server)
       if (kind !== 'server' || !isAlive || body.revision === before) continue
@@ -233,7 +233,7 @@ export class History {
     const { fleet, now } = this.#sources
     const before = this.#problems
     this.#problems = new Map(fleet.problems.all.map((problem) => [`${problem.kind} ${problem.subject}`, problem]))
-    const add = (action: ProblemLine['action'], { level, subject, message }: Problem): void =>
+    const add = (action: ProblemLine['action'], { level, subject, message }: FleetProblem): void =>
       this.files.add({ kind: 'problem', at: now(), action, level, subject, message } satisfies ProblemLine)
     for (const [key, problem] of this.#problems) if (!before.has(key)) add('began', problem)
     for (const [key, problem] of before) if (!this.#problems.has(key)) add('ended', problem)
@@ -260,7 +260,7 @@ export class History {
   }
 }
 
-const LOOK_MS = 10_000
+const POLL_MS = 10_000
 /** They may change at every step of the capacity, and a day has room for one line a minute. */
 const SHARES_MS = 60_000
 

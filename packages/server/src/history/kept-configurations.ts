@@ -54,7 +54,7 @@ export class KeptConfigurations {
     let octets = 0
     for (const { file, mtimeMs, size } of files.sort((a, b) => b.mtimeMs - a.mtimeMs)) {
       octets += size
-      if (mtimeMs < nowMs - KEPT_MS || octets > MOST_OCTETS) await rm(file, { force: true })
+      if (mtimeMs < nowMs - KEPT_MS || octets > OCTETS_MAX) await rm(file, { force: true })
     }
   }
 
@@ -65,7 +65,7 @@ export class KeptConfigurations {
 
 /** A week, and the day between two uses that are recorded. */
 const KEPT_MS = 8 * 86_400_000
-const MOST_OCTETS = 32 * 1024 * 1024
+const OCTETS_MAX = 32 * 1024 * 1024
 /** Before compression. */
 const LARGEST = 64 * 1024 * 1024
 

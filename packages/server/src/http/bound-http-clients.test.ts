@@ -11,13 +11,13 @@ let identity: Identity | undefined
 let port: number
 const sockets: Socket[] = []
 
-async function open(most: number, stalledMs?: number): Promise<void> {
+async function open(max: number, stalledMs?: number): Promise<void> {
   const answer: http.RequestListener = (request, response) => {
     if (request.url === '/late') response.flushHeaders()
     else response.end('here')
   }
   server = identity ? https.createServer(identity, answer) : http.createServer(answer)
-  boundHttpClients(server, most, stalledMs)
+  boundHttpClients(server, max, stalledMs)
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
   port = (server.address() as AddressInfo).port
 }

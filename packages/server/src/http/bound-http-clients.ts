@@ -3,11 +3,11 @@ import type { Socket } from 'node:net'
 import type { FastifyInstance } from 'fastify'
 
 /**
- * Limits the connections of an HTTP server to `most`. At the limit, the connection that has been idle the longest is closed, so
+ * Limits the connections of an HTTP server to `max`. At the limit, the connection that has been idle the longest is closed, so
  * idle connections cannot block others. A new client is refused only while all connections have a running request. A connection
  * whose response makes no progress for `stalledMs` is closed too.
  */
-export function boundHttpClients(server: Server, most: number, stalledMs: number = STALLED_MS): void {
+export function boundHttpClients(server: Server, max: number, stalledMs: number = STALLED_MS): void {
   /** Idle connections, longest idle first. */
   const idle = new Set<Socket>()
   /** Accepted connections by their remote end: over HTTPS, a request names another object for its connection. */
@@ -25,7 +25,7 @@ export function boundHttpClients(server: Server, most: number, stalledMs: number
       // The client may already have a new connection from the same port.
       if (accepted.get(remote) === socket) accepted.delete(remote)
     })
-    if (open <= most) return
+    if (open <= max) return
     const [longest] = idle
     longest?.destroy()
   })

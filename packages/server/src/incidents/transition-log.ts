@@ -23,14 +23,14 @@ export interface LoggedTransition extends Transition {
 /** The latest transitions, limited in number. */
 export class TransitionLog {
   readonly #kept: LoggedTransition[] = []
-  readonly #most: number
+  readonly #max: number
   readonly #followers: ((transition: LoggedTransition) => void)[] = []
   #count = 0
   #last = 0
 
   /** The default is enough for an hour with a transition every few seconds. */
-  constructor(most = 1000) {
-    this.#most = most
+  constructor(max = 1000) {
+    this.#max = max
   }
 
   /** Calls `onAdded` with each new transition. */
@@ -43,7 +43,7 @@ export class TransitionLog {
     this.#last = Math.max(this.#last + 1, transition.at)
     const logged = { ...transition, sequence: this.#last }
     this.#kept.push(logged)
-    if (this.#kept.length > this.#most) this.#kept.shift()
+    if (this.#kept.length > this.#max) this.#kept.shift()
     for (const onAdded of this.#followers) onAdded(logged)
   }
 

@@ -1,6 +1,6 @@
 import { DURATION_BOUNDS_MS, type DurationCounts, type ProberStats } from '@windrose/agent'
 import type { Metric } from './metric.ts'
-import type { Sample } from './print-metrics.ts'
+import type { MetricSample } from './print-metrics.ts'
 
 /** Metrics of a prober, in a server or an agent. */
 export const AGENT_METRICS: readonly Metric<ProberStats>[] = [
@@ -48,7 +48,10 @@ export const AGENT_METRICS: readonly Metric<ProberStats>[] = [
   },
 ]
 
-function histogram(labels: Readonly<Record<string, string>>, { atMost, sumMs }: DurationCounts): readonly Sample[] {
+function histogram(
+  labels: Readonly<Record<string, string>>,
+  { atMost, sumMs }: DurationCounts,
+): readonly MetricSample[] {
   const count = atMost.at(-1)!
   const buckets = atMost.map((value, i) => {
     const bound = DURATION_BOUNDS_MS[i]

@@ -3,7 +3,7 @@ import { printRcode } from '@windrose/dns'
 import { Counter } from '@windrose/nameserver'
 import type { RunningParts } from '../running-parts.ts'
 import type { Metric } from './metric.ts'
-import type { Sample } from './print-metrics.ts'
+import type { MetricSample } from './print-metrics.ts'
 
 /** Metrics from the counters of the answering threads. */
 export const ANSWERING_METRICS: readonly Metric[] = [
@@ -107,7 +107,7 @@ const RCODES = 16
 /** Response codes that are always exported; others appear when they first occur. */
 const ALWAYS: ReadonlySet<string> = new Set(['NOERROR', 'FORMERR', 'SERVFAIL', 'NXDOMAIN', 'NOTIMP', 'REFUSED'])
 
-function responses(parts: RunningParts): readonly Sample[] {
+function responses(parts: RunningParts): readonly MetricSample[] {
   const byRcode = Array.from({ length: RCODES }, (_, rcode) => ({
     labels: { rcode: printRcode(rcode) },
     value: sum(parts, ({ counters }) => counters[Counter.rcodes + rcode]!),

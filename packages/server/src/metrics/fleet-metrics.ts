@@ -1,8 +1,8 @@
 import { PROBLEM_KINDS } from '@windrose/fleet'
-import { Word } from '@windrose/health'
-import { serverBodies, witnessState } from '../control/bodies/fleet.ts'
+import { TargetState } from '@windrose/health'
+import { peerState, serverBodies } from '../control/bodies/fleet.ts'
 import type { Metric } from './metric.ts'
-import type { Sample } from './print-metrics.ts'
+import type { MetricSample } from './print-metrics.ts'
 import { STORE_UP } from './store-metrics.ts'
 
 /** Metrics of problems, and of the servers, agents and stores that health comes from. */
@@ -23,13 +23,13 @@ export const FLEET_METRICS: readonly Metric[] = [
     type: 'gauge',
     help: 'Other servers and agents known from the stores, by vantage and state.',
     collect: ({ fleet }) => {
-      const samples = new Map<string, Sample & { value: number }>()
-      for (const witness of fleet.witnesses) {
-        const { kind, vantage } = witness
+      const samples = new Map<string, MetricSample & { value: number }>()
+      for (const peer of fleet.peers) {
+        const { kind, vantage } = peer
         for (const state of STATES) {
           const key = `${kind} ${vantage} ${state}`
           const sample = samples.get(key) ?? { labels: { kind, vantage, state }, value: 0 }
-          if (witnessState(witness) === state) sample.value++
+          if (peerState(peer) === state) sample.value++
           samples.set(key, sample)
         }
       }
@@ -47,7 +47,7 @@ export const FLEET_METRICS: readonly Metric[] = [
     type: 'gauge',
     help: 'Servers and agents that disagree with the majority about some endpoint.',
     collect: ({ fleet }) => [
-      { value: fleet.voters().filter(({ words }) => contradicts(words, fleet.votes.global)).length },
+      { value: fleet.voters().filter(({ states }) => contradicts(states, fleet.votes.global)).length },
     ],
   },
   {
@@ -74,10 +74,10 @@ export const FLEET_METRICS: readonly Metric[] = [
   },
 ]
 
-function contradicts(words: Uint8Array, together: Uint8Array): boolean {
-  const isKnown = (word: number): boolean => word !== Word.none
+function contradicts(states: Uint8Array, together: Uint8Array): boolean {
+  const isKnown = (state: number): boolean => state !== TargetState.none
   // Results for up and down differ in the lowest bit.
-  return words.some((word, i) => isKnown(word) && isKnown(together[i]!) && ((word ^ together[i]!) & 1) === 1)
+  return states.some((state, i) => isKnown(state) && isKnown(together[i]!) && ((state ^ together[i]!) & 1) === 1)
 }
 
 const STATES = ['voting', 'cut off', 'silent'] as const

@@ -4,7 +4,7 @@ import type { RunningParts } from '../running-parts.ts'
 import { AGENT_METRICS } from './agent-metrics.ts'
 import { ENDPOINT_METRICS } from './endpoint-metrics.ts'
 import type { Metric } from './metric.ts'
-import type { Sample } from './print-metrics.ts'
+import type { MetricSample } from './print-metrics.ts'
 
 /** Metrics of endpoint health, and of this server's own prober. */
 export const HEALTH_METRICS: readonly Metric[] = [
@@ -42,7 +42,7 @@ export const HEALTH_METRICS: readonly Metric[] = [
   ),
 ]
 
-function countByVerdict({ fleet: { watched }, served }: RunningParts, by: 'service' | 'site'): readonly Sample[] {
+function countByVerdict({ fleet: { watched }, served }: RunningParts, by: 'service' | 'site'): readonly MetricSample[] {
   const { configuration } = served.current.compiled
   const counts = countEndpoints(configuration, watched.table.health.cells, by)
   return configuration[`${by}s`].flatMap(({ name }, i) =>

@@ -9,7 +9,7 @@ import type { RunningParts } from '../running-parts.ts'
 import { CONFIG, openFixture, type ServerFixture } from '../testing/server.ts'
 import { collectMetrics, METRICS } from './collect-metrics.ts'
 import { parseSnmp, parseSnmp6 } from './kernel-counters.ts'
-import { type Sample, streamMetrics } from './print-metrics.ts'
+import { type MetricSample, streamMetrics } from './print-metrics.ts'
 import { STANDALONE_AGENT_METRICS } from './standalone-agent-metrics.ts'
 
 const printMetrics = (families) => readText(streamMetrics(families))
@@ -52,7 +52,7 @@ describe('the text', () => {
   })
 
   test('metrics with very many samples are printed in pieces, with other work in between', async () => {
-    function* samples(): Generator<Sample> {
+    function* samples(): Generator<MetricSample> {
       for (let i = 0; i < 100_000; i++) yield { labels: { endpoint: i }, value: 1 }
     }
     const family = () => ({ name: 'a', type: 'gauge', help: 'a', samples: samples() }) as const

@@ -8,12 +8,12 @@ export interface MetricFamily {
   /**
    * The samples. If there are many, each is created only when it is read. Octets are already printed lines; they may be empty.
    */
-  readonly samples: Iterable<Sample | Uint8Array>
+  readonly samples: Iterable<MetricSample | Uint8Array>
   /** Whether the metric has samples for every endpoint. */
   readonly isPerEndpoint?: boolean
 }
 
-export interface Sample {
+export interface MetricSample {
   /** The suffix of the name, for samples of a histogram. */
   readonly suffix?: '_bucket' | '_sum' | '_count'
   readonly labels?: Readonly<Record<string, string | number>>
@@ -30,7 +30,7 @@ export async function* streamMetrics(families: readonly MetricFamily[]): AsyncGe
   for (const lines of printLines(families)) {
     if (typeof lines === 'string') {
       text += lines
-      if (text.length < PIECE_LEAST || performance.now() < end) continue
+      if (text.length < PIECE_MIN || performance.now() < end) continue
       yield text
       text = ''
     } else {
@@ -47,7 +47,7 @@ export async function* streamMetrics(families: readonly MetricFamily[]): AsyncGe
 
 const PIECE_MS = 5
 /** Characters to print before the clock is checked again. */
-const PIECE_LEAST = 4096
+const PIECE_MIN = 4096
 
 function* printLines(families: readonly MetricFamily[]): Generator<string | Uint8Array> {
   for (const { name, type, help, samples } of families) {
@@ -63,13 +63,13 @@ function* printLines(families: readonly MetricFamily[]): Generator<string | Uint
   }
 }
 
-function printSample(name: string, { suffix, labels = {}, value }: Sample): string {
+function printSample(name: string, { suffix, labels = {}, value }: MetricSample): string {
   const pairs = printLabels(labels)
   return `${name}${suffix ?? ''}${pairs === '' ? '' : `{${pairs}}`} ${printValue(value)}\n`
 }
 
 /** Prints the labels between the braces. */
-export function printLabels(labels: NonNullable<Sample['labels']>): string {
+export function printLabels(labels: NonNullable<MetricSample['labels']>): string {
   let text = ''
   for (const label in labels) text += `${text === '' ? '' : ','}${label}="${escapeLabel(String(labels[label]))}"`
   return text

@@ -62,7 +62,7 @@ export const PROCESS_METRICS: readonly Metric<ProcessParts>[] = [
     name: 'process_max_fds',
     type: 'gauge',
     help: 'Most file descriptors that the process may open.',
-    collect: () => ifAny(mostDescriptors()),
+    collect: () => ifAny(maxDescriptors()),
   },
 ]
 
@@ -80,7 +80,7 @@ function openDescriptors(): number | undefined {
   }
 }
 
-function mostDescriptors(): number | undefined {
+function maxDescriptors(): number | undefined {
   try {
     const [, soft] = /^Max open files\s+(\d+)/m.exec(readFileSync('/proc/self/limits', 'utf8')) ?? []
     return soft === undefined ? undefined : Number(soft)

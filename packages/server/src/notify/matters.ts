@@ -1,9 +1,9 @@
 import {
   type Fleet,
+  type FleetProblem,
   findIsolatedPlaces,
   findSighting,
   type Incident,
-  type Problem,
   partOf,
   RepairWatch,
   type Told,
@@ -27,7 +27,7 @@ export interface Matter {
 }
 
 /** What a server knows at one moment. */
-export interface Outlook {
+export interface NoticeContext {
   /** The latest of each topic. */
   readonly matters: readonly Matter[]
   /** Number of servers that try to send before this one. */
@@ -67,17 +67,18 @@ export class MatterWatch {
   }
 
   /** `incidents` are newest first; `openTopics` are those that some receiver takes for open. */
-  look(incidents: readonly Incident[], openTopics: readonly string[]): Outlook {
+  look(incidents: readonly Incident[], openTopics: readonly string[]): NoticeContext {
     const fleet = this.#fleet
-    const { witnesses, prober, exchange, clock } = fleet
+    const { peers, prober, replicator, clock } = fleet
     const { hasStarted, wasCut, hasJoined } = this.#repairs.look()
     this.#recalled ??= new Set(incidents.flatMap(({ id, downAt }) => (downAt < this.#startedAt ? [id] : [])))
     this.#followProblems()
     this.#openSince = new Map(openTopics.map((topic) => [topic, this.#openSince.get(topic) ?? clock.now()]))
     if (!hasStarted && !wasCut) this.#endForgotten()
-    const others = witnesses.filter(({ kind }) => kind === 'server')
+    const others = peers.filter(({ kind }) => kind === 'server')
     // Until the others are heard, this server knows neither its turn nor what they have sent.
-    const isListening = clock.now() < SILENCE_MS && (!exchange.hasReadStores || others.some(({ isAlive }) => !isAlive))
+    const isListening =
+      clock.now() < SILENCE_MS && (!replicator.hasReadStores || others.some(({ isAlive }) => !isAlive))
     const vouch = ({ kind, incident }: Followed, isRepetition: boolean): readonly string[] | undefined => {
       if (kind === 'cut_off') return []
       if (isListening || (prober.isCut && !(isRepetition && others.length === 0))) return undefined
@@ -98,7 +99,7 @@ export class MatterWatch {
         vouch: (again) => vouch(one, again),
       })),
       rank: others.filter((one) => one.isAlive && !one.body.cut && `${one.vantage}/${one.name}` < this.#server).length,
-      told: others.map(({ key }) => partOf(exchange.heard.get(key), 'told')),
+      told: others.map(({ key }) => partOf(replicator.heard.get(key), 'told')),
       hasOldServer: others.some(({ body }) => body.time === undefined),
     }
   }
@@ -150,7 +151,7 @@ const AGREE_MS = 30_000
 /** Programs that read notices expect an incident. It has no site, so that none of them takes a site for down. */
 function asIncident(
   topic: string,
-  { message, since }: Pick<Problem, 'message'> & { readonly since: number },
+  { message, since }: Pick<FleetProblem, 'message'> & { readonly since: number },
 ): Incident {
   const times = { firstFailureAt: since, downAt: since, worseAt: since, cachesExpireAt: since, upAt: undefined }
   const id = `${topic}-${new Date(since).toISOString().replace(/[-:]|\.\d+/g, '')}`

@@ -3,7 +3,7 @@ import type { NotifyTarget } from '@windrose/config'
 import type { Incident, Told } from '@windrose/fleet'
 import type { Logger } from '../log/log.ts'
 import { composeNotice, type Notice, printForSlack } from './compose-notice.ts'
-import { type Matter, type Outlook, topicOf } from './matters.ts'
+import { type Matter, type NoticeContext, topicOf } from './matters.ts'
 import { printAlert } from './print-alert.ts'
 import { statusOf, Topic } from './topic.ts'
 
@@ -15,7 +15,7 @@ interface Sources {
     readonly link: string
   }
   /** `openTopics` are those that some receiver takes for open. */
-  readonly outlook: (incidents: readonly Incident[], openTopics: readonly string[]) => Outlook
+  readonly outlook: (incidents: readonly Incident[], openTopics: readonly string[]) => NoticeContext
   /** The present answer of the dashboard to whether users are hurt. */
   readonly heading: () => string
   /** Saves the sent notices for the next start, and sends the list to the other servers. */
@@ -180,7 +180,7 @@ function retryDelay({ target, topic, matter }: Delivery, isNews: boolean): numbe
   if (isNews && matter.kind === 'cut_off' && matter.incident.upAt === undefined) return Number.POSITIVE_INFINITY
   const delayMs = FIRST_DELAY_MS * 2 ** topic.failures
   if (isAlertmanager(target) && (!isNews || matter.incident.upAt === undefined)) return Math.min(delayMs, REPEAT_MS)
-  return topic.failures + 1 < MOST_FAILURES ? delayMs : Number.POSITIVE_INFINITY
+  return topic.failures + 1 < FAILURES_MAX ? delayMs : Number.POSITIVE_INFINITY
 }
 
 function isAlertmanager(target: NotifyTarget): boolean {
@@ -205,7 +205,7 @@ const NEWS_MS = 600_000
 const TURN_MS = 30_000
 const COMPUTING_MS = 5000
 const FIRST_DELAY_MS = 5000
-const MOST_FAILURES = 7
+const FAILURES_MAX = 7
 const REPEAT_MS = 15_000
 /** As Alertmanager asks of its clients. */
 const REPEAT_END_MS = 300_000

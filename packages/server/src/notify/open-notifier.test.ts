@@ -2,7 +2,7 @@ import { once } from 'node:events'
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { json } from 'node:stream/consumers'
-import { judge } from '@windrose/api'
+import { statusHeadline } from '@windrose/api'
 import { Verdict } from '@windrose/steering'
 import { buildSummary } from '../control/bodies/status.ts'
 import { CONFIG, openFixture, type ServerFixture } from '../testing/server.ts'
@@ -33,7 +33,7 @@ test('a message says which site is down and why, then what the dashboard says, a
   const down = nextNotice()
   await server.report('192.0.2.1', Verdict.down)
   const { text, link } = await down
-  const { heading } = judge(buildSummary(server, ''))
+  const { heading } = statusHeadline(buildSummary(server, ''))
   expect(heading).toMatch(/^fra fails for web: users may get errors until/)
   expect(text).toMatch(/^site fra is down for web: as told/)
   expect(text.endsWith(`. ${heading}`)).toBe(true)

@@ -1,4 +1,4 @@
-import { judge } from '@windrose/api'
+import { statusHeadline } from '@windrose/api'
 import { type Fleet, PARTS } from '@windrose/fleet'
 import type { Served } from '@windrose/snapshot'
 import { dashboardUrl } from '../control/dashboard-url.ts'
@@ -15,7 +15,7 @@ interface Sources {
   readonly server: string
   readonly history: History
   /** The present status. */
-  readonly summary: () => Parameters<typeof judge>[0]
+  readonly summary: () => Parameters<typeof statusHeadline>[0]
   readonly log: Logger
   /** Epoch milliseconds. */
   readonly now: () => number
@@ -30,7 +30,7 @@ export function openNotifier({ served, fleet, server, history, summary, log, now
       return { targets: notify, namespace: health.namespace, link: `${dashboardUrl(control)}/#now` }
     },
     outlook: (incidents, openTopics) => matters.look(incidents, openTopics),
-    heading: () => judge(summary()).heading,
+    heading: () => statusHeadline(summary()).heading,
     publish: (told) => {
       fleet.publish('told', told, true)
       history.addTold(told)

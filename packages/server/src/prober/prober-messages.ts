@@ -1,4 +1,4 @@
-import type { ProberMemory, ProberStats, Sight } from '@windrose/agent'
+import type { Observation, ProberMemory, ProberStats } from '@windrose/agent'
 import type { ProbeTarget } from '@windrose/health'
 
 /** The data that a prober thread starts with. */
@@ -19,7 +19,11 @@ export type ProberOrder =
 
 /** Messages from the thread. */
 export type ProberNews =
-  | { readonly kind: 'sights'; readonly isCut: boolean; readonly sights: readonly (readonly [string, Sight])[] }
+  | {
+      readonly kind: 'observations'
+      readonly isCut: boolean
+      readonly updates: readonly (readonly [string, Observation])[]
+    }
   /** Sent at intervals, as a heartbeat. `memory` is JSON that is parsed only when needed. */
   | { readonly kind: 'state'; readonly stats: ProberStats; readonly memory: string | undefined }
 

@@ -63,11 +63,11 @@ test('a prober in a thread notices when an origin starts and stops', async () =>
   const list = listTargets([target.id])
   const prober = start(ENTRY)
   prober.setTargets([target], [])
-  await until(() => prober.eyes(list)[0] === 1)
+  await until(() => prober.states(list)[0] === 1)
   expect(prober.detail(list.ids[0]!)).toMatchObject({ reason: 'connected' })
   await until(() => prober.memory()?.seenUp.length === 1 && prober.stats().results.success > 0)
   await new Promise((resolve) => server.close(resolve))
-  await until(() => prober.eyes(list)[0] === 2)
+  await until(() => prober.states(list)[0] === 2)
   expect(prober.detail(list.ids[0]!)).toMatchObject({ reason: 'connection refused' })
 })
 
@@ -76,10 +76,10 @@ test('a thread that dies is replaced, and that is logged', async () => {
     import { parentPort, workerData } from 'node:worker_threads'
     parentPort.on('message', ({ kind, targets }) => {
       if (kind === 'stop') process.exit()
-      const word = workerData.memory === undefined ? 1 : 2
-      parentPort.postMessage({ kind: 'sights', isCut: false, sights: [[targets[0].id, { word }]] })
+      const state = workerData.memory === undefined ? 1 : 2
+      parentPort.postMessage({ kind: 'observations', isCut: false, updates: [[targets[0].id, { state }]] })
       parentPort.postMessage({ kind: 'state', stats: {}, memory: '{"seenUp":["a"]}' })
-      if (word === 1) setImmediate(() => { throw new Error('out of luck') })
+      if (state === 1) setImmediate(() => { throw new Error('out of luck') })
     })`
   const logged: string[] = []
   const prober = start(new URL(`data:text/javascript,${encodeURIComponent(lines)}`), logged)
@@ -87,8 +87,8 @@ test('a thread that dies is replaced, and that is logged', async () => {
   prober.setTargets([target], [])
   const list = listTargets([target.id])
   await until(() => logged.length === 1)
-  expect(prober.eyes(list)[0]).toBe(1)
-  await until(() => prober.eyes(list)[0] === 2)
+  expect(prober.states(list)[0]).toBe(1)
+  await until(() => prober.states(list)[0] === 2)
   expect(logged).toEqual([expect.stringMatching(/^prober thread failed, restarting it: Error: out of luck/)])
 })
 
@@ -96,7 +96,7 @@ test('a thread that hangs is replaced, and its last results are dropped', async 
   const lines = `
     import { parentPort } from 'node:worker_threads'
     parentPort.once('message', ({ targets }) => {
-      parentPort.postMessage({ kind: 'sights', isCut: false, sights: [[targets[0].id, { word: 1 }]] })
+      parentPort.postMessage({ kind: 'observations', isCut: false, updates: [[targets[0].id, { state: 1 }]] })
       setImmediate(() => { for (;;); })
     })`
   jest.useFakeTimers({ doNotFake: ['performance', 'setImmediate', 'nextTick', 'queueMicrotask', 'setTimeout'] })
@@ -105,9 +105,9 @@ test('a thread that hangs is replaced, and its last results are dropped', async 
   const target = targetOf(1)
   prober.setTargets([target], [])
   const list = listTargets([target.id])
-  await until(() => prober.eyes(list)[0] === 1)
+  await until(() => prober.states(list)[0] === 1)
   jest.advanceTimersByTime(30_000)
-  expect(prober.eyes(list)[0]).toBe(0)
+  expect(prober.states(list)[0]).toBe(0)
   await until(() => logged.length === 1)
   jest.useRealTimers()
   expect(logged).toEqual(['prober thread failed, restarting it: it ended or hung without an error'])

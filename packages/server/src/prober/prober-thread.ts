@@ -1,5 +1,5 @@
 import { Worker } from 'node:worker_threads'
-import { Outlook, type Prober, type ProberMemory, type ProberStats } from '@windrose/agent'
+import { Observations, type Prober, type ProberMemory, type ProberStats } from '@windrose/agent'
 import type { ProbeTarget, TargetDetail, TargetList } from '@windrose/health'
 import { keptFile } from '@windrose/system'
 import type { Logger } from '../log/log.ts'
@@ -25,7 +25,7 @@ export function startProberThread(options: ProberThreadOptions): Prober {
 /** If the thread dies or hangs, a new one continues with its saved state. */
 class ProberThread implements Prober {
   readonly #options: ProberThreadOptions
-  readonly #outlook = new Outlook()
+  readonly #observations = new Observations()
   readonly #watchdog: NodeJS.Timeout
   #worker: Worker
   #probe: ProberOrder | undefined
@@ -49,7 +49,7 @@ class ProberThread implements Prober {
 
   setTargets(targets: readonly ProbeTarget[], control: readonly string[]): void {
     const probed = targets.filter(({ check }) => check.type !== 'push')
-    this.#outlook.retain(new Map(probed.map((target) => [target.id, target])))
+    this.#observations.retain(new Map(probed.map((target) => [target.id, target])))
     this.#probe = { kind: 'probe', targets: probed, control }
     this.#worker.postMessage(this.#probe)
   }
@@ -60,19 +60,19 @@ class ProberThread implements Prober {
   }
 
   get isCut(): boolean {
-    return this.#outlook.isCut
+    return this.#observations.isCut
   }
 
   get revision(): number {
-    return this.#outlook.revision
+    return this.#observations.revision
   }
 
-  eyes(list: TargetList): Uint8Array {
-    return this.#outlook.eyes(list)
+  states(list: TargetList): Uint8Array {
+    return this.#observations.states(list)
   }
 
   detail(id: string): TargetDetail | undefined {
-    return this.#outlook.get(id)?.detail
+    return this.#observations.get(id)?.detail
   }
 
   /** The state of a few seconds ago. */
@@ -141,9 +141,9 @@ class ProberThread implements Prober {
 
   #take(news: ProberNews): void {
     this.#silentLooks = 0
-    if (news.kind === 'sights') {
-      this.#outlook.isCut = news.isCut
-      for (const [id, sight] of news.sights) this.#outlook.set(id, sight)
+    if (news.kind === 'observations') {
+      this.#observations.isCut = news.isCut
+      for (const [id, observation] of news.updates) this.#observations.set(id, observation)
       this.#options.onTurn()
     } else {
       this.#stats = news.stats
@@ -155,7 +155,7 @@ class ProberThread implements Prober {
     this.#silentLooks++
     if (this.#silentLooks % SILENT_LOOKS_MAX !== 0) return
     // Its last results are too old to use.
-    this.#outlook.forget()
+    this.#observations.forget()
     this.#options.onTurn()
     void this.#worker.terminate()
   }

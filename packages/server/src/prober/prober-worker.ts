@@ -1,18 +1,18 @@
 import { parentPort, workerData } from 'node:worker_threads'
-import { type Sight, startProber } from '@windrose/agent'
+import { type Observation, startProber } from '@windrose/agent'
 import { type ProberNews, type ProberOrder, type ProberThreadData, STATE_MS } from './prober-messages.ts'
 
 /** The entry point of the thread that probes for a server. */
 const port = parentPort!
 const tell = (news: ProberNews) => port.postMessage(news)
-let sights = new Map<string, Sight>()
+let updates = new Map<string, Observation>()
 let isTelling = false
 let toldRevision = -1
 
-const tellSights = () => {
+const postObservations = () => {
   isTelling = false
-  tell({ kind: 'sights', isCut: prober.isCut, sights: [...sights] })
-  sights = new Map()
+  tell({ kind: 'observations', isCut: prober.isCut, updates: [...updates] })
+  updates = new Map()
 }
 
 const prober = startProber({
@@ -21,14 +21,14 @@ const prober = startProber({
   now: Date.now,
   // Sends all changes of one turn of the event loop in one message.
   onTurn: () => {
-    if (!isTelling) setImmediate(tellSights)
+    if (!isTelling) setImmediate(postObservations)
     isTelling = true
   },
-  onSight: (id, sight) => sights.set(id, sight),
+  onObservation: (id, observation) => updates.set(id, observation),
 })
 
 const rhythm = setInterval(() => {
-  if (sights.size > 0) tellSights()
+  if (updates.size > 0) postObservations()
   const isNew = prober.revision !== toldRevision
   toldRevision = prober.revision
   tell({ kind: 'state', stats: prober.stats(), memory: isNew ? JSON.stringify(prober.memory()) : undefined })

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { earlierAcl } from '@windrose/compat'
-import { Word } from '@windrose/health'
+import { TargetState } from '@windrose/health'
 import { serverAcl } from '@windrose/store'
 import { eventually } from '../../../../test/support/processes.ts'
 import { RedisServer } from '../../../store/src/testing/redis-server.ts'
@@ -141,7 +141,10 @@ test('an endpoint that was down in health.json of the first release starts as do
   const down = 'AefEq/aqNAESY29ubmVjdGlvbiByZWZ1c2VkAQoBBQEAAAFhCgEFAQAA'
   writeHealth(server, [], [[id, down]])
   const verdicts = earlierState(server.stateDir, watched)!.verdicts['']!
-  expect([verdicts['web/iad/192.0.2.2']![0], verdicts['web/fra/192.0.2.1']![0]]).toEqual([Word.down, Word.none])
+  expect([verdicts['web/iad/192.0.2.2']![0], verdicts['web/fra/192.0.2.1']![0]]).toEqual([
+    TargetState.down,
+    TargetState.none,
+  ])
 })
 
 test('the drains in Redis are in force, and its audit is in the history', async () => {

@@ -1,14 +1,14 @@
 import { join } from 'node:path'
 import { type AuditEntry, earlierAcl, readEarlierOverrides, readEarlierStore, withOwnId } from '@windrose/compat'
 import type { Configuration } from '@windrose/config'
-import type { Found } from '@windrose/fleet'
+import type { FoundProblem } from '@windrose/fleet'
 import { type Clearing, isExpired, type Override, printOverrideTarget } from '@windrose/health'
 import { type Visit, visitRedis } from '@windrose/store'
 import type { RunningParts } from '../running-parts.ts'
 import { readCheckedFile, writeCheckedFile } from './checked-file.ts'
 
 type Parts = Pick<RunningParts, 'fleet' | 'history' | 'stores' | 'stateDir' | 'log' | 'now'>
-type Failure = Found & { readonly source: string }
+type Failure = FoundProblem & { readonly source: string }
 type Health = Pick<Configuration['health'], 'stores' | 'namespace' | 'keysFile'>
 
 /**
@@ -75,7 +75,7 @@ export class Migration {
     for (const problem of problems) this.#fail(label, problem, 'make them again, and delete them there')
     if (this.#health.keysFile !== undefined) {
       // The old keys are not signed, and with `health.keys` a writer of a store must not be able to change anything.
-      for (const one of this.#unknown(overrides).slice(0, REPORTED_MOST))
+      for (const one of this.#unknown(overrides).slice(0, REPORTED_MAX))
         this.#fail(label, `${describe(one)} is not signed`, 'make it again if it is right')
     } else {
       this.#addToHistory(audit)
@@ -142,7 +142,7 @@ export class Migration {
   }
 
   #setFailures(failures: readonly Failure[]): void {
-    this.#failures = failures.slice(0, REPORTED_MOST)
+    this.#failures = failures.slice(0, REPORTED_MAX)
     this.#parts.fleet.problems.set(
       'migration_failed',
       this.#failures.map(({ source: _, ...found }) => found),
@@ -156,4 +156,4 @@ function describe({ action, target, author, reason }: Override): string {
 
 const DONE_FILE = 'migrated.json'
 const DONE_FORMAT = 1
-const REPORTED_MOST = 100
+const REPORTED_MAX = 100

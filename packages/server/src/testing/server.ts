@@ -121,7 +121,7 @@ class ToldProber {
     this.#addresses = new Map(targets.map(({ id, address }) => [id, address]))
   }
   /** The numbers for up and down are the same in Verdict and Word. */
-  eyes({ ids }: TargetList): Uint8Array {
+  states({ ids }: TargetList): Uint8Array {
     return Uint8Array.from(ids, (id) => this.seen.get(this.#addresses.get(id) ?? '') ?? 0)
   }
   detail(id: string): TargetDetail | undefined {

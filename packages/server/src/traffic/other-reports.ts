@@ -5,14 +5,14 @@ import { SERVERS_MAX } from './saved-traffic.ts'
 
 /** The last report of each other server. It is kept for a week, so that the traffic of a lost data centre stays in the charts. */
 export class OtherReports {
-  readonly #fleet: Pick<Fleet, 'exchange'>
+  readonly #fleet: Pick<Fleet, 'replicator'>
   readonly #self: string
   #reports: Map<string, Report>
   /** The parts that were read: each is checked once. */
   readonly #read = new WeakSet<object>()
 
   /** Servers are named `vantage/name`. */
-  constructor(fleet: Pick<Fleet, 'exchange'>, self: string, saved: Iterable<readonly [string, Report]>) {
+  constructor(fleet: Pick<Fleet, 'replicator'>, self: string, saved: Iterable<readonly [string, Report]>) {
     this.#fleet = fleet
     this.#self = self
     this.#reports = new Map(saved)
@@ -20,7 +20,7 @@ export class OtherReports {
 
   /** By server. `now` is in epoch milliseconds. */
   at(now: number): ReadonlyMap<string, Report> {
-    for (const heard of this.#fleet.exchange.heard.values()) {
+    for (const heard of this.#fleet.replicator.heard.values()) {
       const part = heard.parts.get('traffic')
       if (heard.kind !== 'server' || part === undefined || this.#read.has(part)) continue
       this.#read.add(part)

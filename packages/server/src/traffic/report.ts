@@ -63,12 +63,12 @@ function fieldsOf(body: unknown): Readonly<Record<string, unknown>> {
   return typeof body === 'object' && body !== null ? (body as Record<string, unknown>) : {}
 }
 
-function listOf(body: unknown, most: number): readonly unknown[] {
-  return Array.isArray(body) ? body.slice(0, most) : []
+function listOf(body: unknown, max: number): readonly unknown[] {
+  return Array.isArray(body) ? body.slice(0, max) : []
 }
 
-export function pairsOf(body: unknown, most: number): (readonly unknown[])[] {
-  return listOf(body, most).filter((pair): pair is unknown[] => Array.isArray(pair) && pair.length === 2)
+export function pairsOf(body: unknown, max: number): (readonly unknown[])[] {
+  return listOf(body, max).filter((pair): pair is unknown[] => Array.isArray(pair) && pair.length === 2)
 }
 
 export function isAmount(value: unknown): value is number {

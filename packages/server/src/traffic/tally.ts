@@ -35,8 +35,8 @@ export class Tally {
   }
 
   /** At most this many keys of each list, the most frequent first. */
-  top(most: number): SharedTally {
-    return Object.fromEntries([...this.#lists].map(([list, counts]) => [list, topOf(counts, most)]))
+  top(max: number): SharedTally {
+    return Object.fromEntries([...this.#lists].map(([list, counts]) => [list, topOf(counts, max)]))
   }
 
   get isEmpty(): boolean {
@@ -44,10 +44,10 @@ export class Tally {
   }
 }
 
-function topOf(counts: ReadonlyMap<string, number>, most: number): Counts {
+function topOf(counts: ReadonlyMap<string, number>, max: number): Counts {
   return [...counts]
     .sort(([aKey, a], [bKey, b]) => b - a || (aKey < bKey ? -1 : 1))
-    .slice(0, most)
+    .slice(0, max)
     .map(([key, queries]) => [key, Math.round(queries * 100) / 100])
 }
 

@@ -51,7 +51,7 @@ function openServer(name = 'ns1') {
   const traffic = new Traffic({
     served: { current: { snapshot, compiled: { geography: { databases: [DATABASE] } } } } as never,
     fleet: {
-      exchange: { heard },
+      replicator: { heard },
       publish: (part: string, body: object) => {
         const parts = new Map([[part, { body: JSON.parse(JSON.stringify(body)) }]])
         heard.set(name, { kind: 'server', vantage: 'eu', name, parts })

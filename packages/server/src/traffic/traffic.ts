@@ -15,7 +15,7 @@ import type { SharedTally } from './tally.ts'
 
 interface Sources {
   readonly served: Pick<Served, 'current'>
-  readonly fleet: Pick<Fleet, 'exchange' | 'publish'>
+  readonly fleet: Pick<Fleet, 'replicator' | 'publish'>
   /** `vantage/name` */
   readonly server: string
   /** Undefined until queries are answered. */
@@ -27,7 +27,7 @@ interface Sources {
 }
 
 /** Time between two looks at the answering threads. */
-export const TRAFFIC_LOOK_MS = 1000
+export const TRAFFIC_POLL_MS = 1000
 const SAVE_MS = 60_000
 
 /** The statistics of queries: counts those of this server, shares and saves them, and adds those of the other servers. */
@@ -67,7 +67,7 @@ export class Traffic {
     }
   }
 
-  /** Call it every TRAFFIC_LOOK_MS. */
+  /** Call it every TRAFFIC_POLL_MS. */
   look(): void {
     const counting = this.#sources.counting()
     if (counting === undefined) return
@@ -91,7 +91,7 @@ export class Traffic {
   read(asked: { readonly span: Span; readonly limit: number }): TrafficBody {
     const now = this.#sources.now()
     const counting = this.#sources.counting()
-    if (counting !== undefined && now - this.#bookedAt >= TRAFFIC_LOOK_MS) this.#book(counting, now)
+    if (counting !== undefined && now - this.#bookedAt >= TRAFFIC_POLL_MS) this.#book(counting, now)
     return sumReports(new Map([...this.#others.at(now), [this.#sources.server, this.#report(now)]]), asked, now)
   }
 

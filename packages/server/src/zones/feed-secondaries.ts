@@ -25,7 +25,7 @@ import type { Logger } from '../log/log.ts'
 interface Surroundings {
   readonly served: Served
   readonly zoneRenewer: ZoneRenewer
-  readonly fleet: Pick<Fleet, 'exchange' | 'publish'>
+  readonly fleet: Pick<Fleet, 'replicator' | 'publish'>
   readonly answering: Source<Answering | undefined>
   readonly log: Logger
   /** Epoch milliseconds. */
@@ -45,7 +45,7 @@ export function feedSecondaries({ served, zoneRenewer, fleet, answering, log, no
   function keepSerials(): void {
     const { copies } = served.current.compiled
     if (copies.length === 0) return
-    const bodies = [...fleet.exchange.heard.values()].map((heard) => partOf(heard, 'serials'))
+    const bodies = [...fleet.replicator.heard.values()].map((heard) => partOf(heard, 'serials'))
     const next = Object.fromEntries(
       copies.map(({ apex, hash, serial }) => {
         const heard = bodies.flatMap((body) => readContents(body, apex, now() / 1000))
@@ -95,7 +95,7 @@ export function feedSecondaries({ served, zoneRenewer, fleet, answering, log, no
     }
   }
 
-  const look = setInterval(keepSerials, LOOK_MS)
+  const look = setInterval(keepSerials, POLL_MS)
   look.unref()
   served.followFiles(() => {
     keepSerials()
@@ -113,4 +113,4 @@ export function notifySource(listen: readonly SocketAddress[], to: SocketAddress
   return listen.find(({ address, family }) => family === to.family && isUsable(address))?.address
 }
 
-const LOOK_MS = 500
+const POLL_MS = 500

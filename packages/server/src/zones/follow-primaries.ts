@@ -2,7 +2,7 @@ import { readFileSync, statSync, utimes } from 'node:fs'
 import type { Answering } from '@windrose/answering'
 import type { FileContents } from '@windrose/config'
 import { printName } from '@windrose/dns'
-import type { Found, Problems } from '@windrose/fleet'
+import type { FoundProblem, Problems } from '@windrose/fleet'
 import { Counter, type TsigKey } from '@windrose/nameserver'
 import type { Compiled, DraftCompiler, Served } from '@windrose/snapshot'
 import { type Source, Value } from '@windrose/system'
@@ -45,7 +45,7 @@ export class FollowedZones extends Value<FileContents> {
       }
       problems.set('zone_not_refreshed', this.#findProblems())
       this.#findExpired()
-    }, LOOK_MS)
+    }, POLL_MS)
     look.unref()
     this.#stopHearing = () => clearInterval(look)
   }
@@ -103,7 +103,7 @@ export class FollowedZones extends Value<FileContents> {
     if (expired.join() !== this.expired.current.join()) this.expired.set(expired)
   }
 
-  #findProblems(): readonly Found[] {
+  #findProblems(): readonly FoundProblem[] {
     return [...this.#zones.values()].flatMap(({ secondary, transfer }) => {
       const { failure, serial, isExpired } = secondary
       if (failure === undefined) return []
@@ -119,7 +119,7 @@ export class FollowedZones extends Value<FileContents> {
 }
 
 /** The longest delay of a NOTIFY. */
-const LOOK_MS = 250
+const POLL_MS = 250
 
 /** The start of a zone's text, with its SOA record. */
 function startOf(text: Uint8Array = new Uint8Array()): string {

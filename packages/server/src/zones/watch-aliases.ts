@@ -1,22 +1,22 @@
 import { type Name, nameKey } from '@windrose/dns'
-import type { Found, ProblemKind } from '@windrose/fleet'
+import type { FoundProblem, ProblemKind } from '@windrose/fleet'
 import { traceAlias } from '@windrose/snapshot'
 import type { RunningParts } from '../running-parts.ts'
 
 /** Lists aliases that cannot be resolved as problems while they last. Returns a function that stops it. */
 export function watchAliases(parts: Pick<RunningParts, 'aliases' | 'served' | 'fleet'>): () => void {
-  const look = setInterval(() => parts.fleet.problems.setAll(findAliasProblems(parts)), LOOK_MS).unref()
+  const look = setInterval(() => parts.fleet.problems.setAll(findAliasProblems(parts)), POLL_MS).unref()
   return () => clearInterval(look)
 }
 
-const LOOK_MS = 1000
+const POLL_MS = 1000
 
 function findAliasProblems({
   aliases,
   served,
-}: Pick<RunningParts, 'aliases' | 'served'>): ReadonlyMap<ProblemKind, readonly Found[]> {
-  const unresolved: Found[] = []
-  const failing: Found[] = []
+}: Pick<RunningParts, 'aliases' | 'served'>): ReadonlyMap<ProblemKind, readonly FoundProblem[]> {
+  const unresolved: FoundProblem[] = []
+  const failing: FoundProblem[] = []
   const states = aliases.states.filter(({ failure }) => failure !== '')
   const { endpoints, services } = served.current.compiled.configuration
   const leadsTo = (target: Name, key: string): boolean => {

@@ -1,5 +1,5 @@
 import { nameKey, printName, readName } from '@windrose/dns'
-import { judgeRule, matchesOverride, Word } from '@windrose/health'
+import { evaluateRule, matchesOverride, TargetState } from '@windrose/health'
 import { printAddress, readAddress } from '@windrose/ip'
 import { decide, healthCell, STABILITY_MAX, UNPLACED, Verdict } from '@windrose/steering'
 import { linkZones } from '@windrose/zone'
@@ -81,13 +81,17 @@ test('an alias is up while one address is, even if a critical check of another f
     '192.0.2.2',
   ])
   const [alias, , , first, second] = endpoints
-  const judge = (...down) => judgeRule(alias.rule, ({ target }) => (down.includes(target) ? Word.down : Word.up))
-  expect([judge(first.targets[0]), judge(first.targets[0], second.targets[0])]).toEqual([Word.up, Word.down])
+  const evaluate = (...down) =>
+    evaluateRule(alias.rule, ({ target }) => (down.includes(target) ? TargetState.down : TargetState.up))
+  expect([evaluate(first.targets[0]), evaluate(first.targets[0], second.targets[0])]).toEqual([
+    TargetState.up,
+    TargetState.down,
+  ])
 })
 
 test('an alias without an address is down, even without checks', async () => {
   const [{ rule, endpoint }] = (await open({ checks: '[]' }))([]).endpoints
-  expect([judgeRule(rule, () => Word.up), endpoint.weight]).toEqual([Word.down, 0])
+  expect([evaluateRule(rule, () => TargetState.up), endpoint.weight]).toEqual([TargetState.down, 0])
 })
 
 test('an override of an alias covers its addresses, and one of an address only that', async () => {

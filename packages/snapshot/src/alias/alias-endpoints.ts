@@ -4,7 +4,7 @@ import { printAddress } from '@windrose/ip'
 import type { AliasAddresses, Snapshot } from '@windrose/nameserver'
 import { type Family, Verdict } from '@windrose/steering'
 import type { ZoneSet } from '@windrose/zone'
-import type { ConfiguredEndpoint } from '../compile/compiled.ts'
+import type { CompiledEndpoint } from '../compile/compiled.ts'
 import { addressesFor } from './alias-names.ts'
 import { type ExpandedAlias, expandAlias } from './expand-alias.ts'
 import { traceAlias } from './trace-alias.ts'
@@ -17,7 +17,7 @@ export class AliasEndpoints {
   readonly configuration: Configuration
   /** Whether an old address is still served because its successors have no verdict yet. Then `expand` must be called again. */
   isWaiting = false
-  readonly #aliases: readonly ConfiguredEndpoint[]
+  readonly #aliases: readonly CompiledEndpoint[]
   readonly #probes: ReadonlyMap<string, ProbeTarget>
   /** The last result by row, with a text that is equal as long as the result is. */
   #last = new Map<number, ExpandedAlias & { readonly mark: string }>()
@@ -68,7 +68,7 @@ export class AliasEndpoints {
   }
 
   /** Aliases without an address are left out if their service has other endpoints. If not, the answer shows what is wrong. */
-  #findUnusable(empty: ReadonlySet<ConfiguredEndpoint>): ReadonlySet<ConfiguredEndpoint> {
+  #findUnusable(empty: ReadonlySet<CompiledEndpoint>): ReadonlySet<CompiledEndpoint> {
     if (empty.size === 0) return empty
     const usable = this.configuration.endpoints.filter((one) => one.endpoint.weight > 0 && !empty.has(one))
     const services = new Set(usable.map(({ service }) => service))

@@ -2,14 +2,14 @@ import { type CheckLeaf, type CheckRule, leavesOf, makeProbeTarget, type ProbeTa
 import { printAddress } from '@windrose/ip'
 import type { AliasAddresses } from '@windrose/nameserver'
 import type { Endpoint } from '@windrose/steering'
-import type { ConfiguredEndpoint } from '../compile/compiled.ts'
+import type { CompiledEndpoint } from '../compile/compiled.ts'
 
 /** An alias with an endpoint for each of its addresses. */
 export interface ExpandedAlias {
   /** Takes the row of the configured alias. */
-  readonly alias: ConfiguredEndpoint
+  readonly alias: CompiledEndpoint
   /** They have no row yet. */
-  readonly addresses: readonly ConfiguredEndpoint[]
+  readonly addresses: readonly CompiledEndpoint[]
   /** The targets that the addresses need, beside the configured ones. */
   readonly probes: readonly ProbeTarget[]
 }
@@ -19,7 +19,7 @@ export interface ExpandedAlias {
  * addresses is, and down without any. `probeOf` finds a configured target by id.
  */
 export function expandAlias(
-  configured: ConfiguredEndpoint,
+  configured: CompiledEndpoint,
   { ipv4, ipv6, ttl }: AliasAddresses,
   probeOf: (id: string) => ProbeTarget,
 ): ExpandedAlias {
@@ -30,7 +30,7 @@ export function expandAlias(
   const alias: Endpoint = { ...configured.endpoint, resolved }
   const { isAlias: _, ...shared } = configured.endpoint
   const probes: ProbeTarget[] = []
-  const addresses = [...ipv4, ...ipv6].map((target): ConfiguredEndpoint => {
+  const addresses = [...ipv4, ...ipv6].map((target): CompiledEndpoint => {
     const text = printAddress(target)
     const rule = mapLeaves(configured.rule, (leaf) => {
       const { address, family, check, connectTo } = probeOf(leaf.target)
@@ -55,7 +55,7 @@ export function mapLeaves(rule: CheckRule, map: (leaf: CheckLeaf) => CheckLeaf):
   return rule.kind === 'check' ? map(rule) : { ...rule, of: rule.of.map((each) => mapLeaves(each, map)) }
 }
 
-export function withRule(endpoint: ConfiguredEndpoint, rule: CheckRule): ConfiguredEndpoint {
+export function withRule(endpoint: CompiledEndpoint, rule: CheckRule): CompiledEndpoint {
   return { ...endpoint, rule, targets: [...new Set(leavesOf(rule).map(({ target }) => target))] }
 }
 

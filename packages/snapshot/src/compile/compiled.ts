@@ -107,4 +107,4 @@ export interface Compiler {
   geography(geo: Configuration['geo']): Promise<Geography | CompileRefusal>
 }
 
-export type ConfiguredEndpoint = Configuration['endpoints'][number]
+export type CompiledEndpoint = Configuration['endpoints'][number]

@@ -1,18 +1,18 @@
-import type { Ground } from '../decision.ts'
+import type { Basis } from '../decision.ts'
 import type { Tier } from '../policies/tier.ts'
 import { allOf, type NestedDecision, type PoolState } from '../pools/pool-state.ts'
 import type { Endpoint } from '../service.ts'
 
 /** The endpoints that serve, the tier they come from, and why. */
 export interface Choice extends Members {
-  readonly ground: Ground
+  readonly basis: Basis
   /** Index of the tier; -1 when no tier has an endpoint that may be served. */
   readonly tier: number
-  /** How far down the list of grounds it was found; -1 for none. */
+  /** How far down the list of bases it was found; -1 for none. */
   readonly level: number
 }
 
-/** What one tier serves on a given ground. */
+/** What one tier serves on a given basis. */
 export interface Members {
   /** In the order of the file. */
   readonly endpoints: readonly Endpoint[]
@@ -20,7 +20,7 @@ export interface Members {
 }
 
 /**
- * Chooses what serves: tries the grounds from best to worst, each over all tiers before the next ground.
+ * Chooses what serves: tries the bases from best to worst, each over all tiers before the next basis.
  *
  *   up         the first tier with a pool that has enough up: the up endpoints of such pools
  *   panic      the first tier with anything up: its up endpoints
@@ -34,75 +34,75 @@ export interface Members {
  *              others at all
  *   none       every candidate is forced down, or there is none
  *
- * A better ground in a later tier beats a worse one in an earlier tier: a far site that works is better than a near one that does
- * not. A nested service serves on the ground of its own decision.
+ * A better basis in a later tier beats a worse one in an earlier tier: a far site that works is better than a near one that does
+ * not. A nested service serves on the basis of its own decision.
  */
 export function chooseEndpoints(tiers: readonly Tier[]): Choice {
   for (const [number, level] of LEVELS.entries()) {
     for (const [index, tier] of tiers.entries()) {
       const serving = serveLevel(level, tier)
-      if (serving !== undefined) return { ground: level.ground, tier: index, level: number, ...serving }
+      if (serving !== undefined) return { basis: level.basis, tier: index, level: number, ...serving }
     }
   }
-  return { ground: 'none', tier: -1, level: -1, endpoints: [], nested: [] }
+  return { basis: 'none', tier: -1, level: -1, endpoints: [], nested: [] }
 }
 
-/** What another tier would serve on the same ground; nothing if the ground does not apply to it. */
+/** What another tier would serve on the same basis; nothing if the basis does not apply to it. */
 export function serveAlike({ level }: Choice, tier: Tier): Members {
   const found = LEVELS[level]
   return (found && serveLevel(found, tier)) ?? { endpoints: [], nested: [] }
 }
 
-/** What a tier serves on the best ground, `up`; undefined if it has nothing there. */
+/** What a tier serves on the best basis, `up`; undefined if it has nothing there. */
 export function serveUp(tier: Tier): Members | undefined {
   return serveLevel(UP, tier)
 }
 
-/** What a pool serves on one ground; nothing if the ground does not apply to the pool. */
+/** What a pool serves on one basis; nothing if the basis does not apply to the pool. */
 interface Level {
-  readonly ground: Ground
+  readonly basis: Basis
   readonly serve: (state: PoolState) => readonly Endpoint[]
 }
 
-/** Position of the best ground on which a pool serves: 0 is the best, LEVELS.length means that all of it is forced down. */
+/** Position of the best basis on which a pool serves: 0 is the best, LEVELS.length means that all of it is forced down. */
 export function levelOf(state: PoolState): number {
   if (state.condition === 'ok') return 0
   const level = LEVELS.findIndex((one) => serveLevel(one, [state]) !== undefined)
   return level < 0 ? LEVELS.length : level
 }
 
-/** The same choice for endpoints that serve on another ground. */
+/** The same choice for endpoints that serve on another basis. */
 export function chooseLevel(choice: Choice, level: number): Choice {
-  return { ...choice, level, ground: LEVELS[level]?.ground ?? 'none' }
+  return { ...choice, level, basis: LEVELS[level]?.basis ?? 'none' }
 }
 
-/** Undefined if the ground does not apply. */
+/** Undefined if the basis does not apply. */
 function serveLevel(level: Level, tier: Tier): Members | undefined {
   // For a single pool this must stay the same list object: answers are cached by it.
   const endpoints = tier.length === 1 ? level.serve(tier[0]!) : tier.flatMap(level.serve)
-  const nested = tier.flatMap((state) => (state.nested?.decision.ground === level.ground ? state.nested : []))
+  const nested = tier.flatMap((state) => (state.nested?.decision.basis === level.basis ? state.nested : []))
   const serves = endpoints.length > 0 || nested.length > 0
   return serves ? { endpoints, nested: nested.filter(({ decision }) => decision.variants.length > 0) } : undefined
 }
 
-const UP: Level = { ground: 'up', serve: ({ condition, inService }) => (condition === 'ok' ? inService.up : []) }
+const UP: Level = { basis: 'up', serve: ({ condition, inService }) => (condition === 'ok' ? inService.up : []) }
 
 const LEVELS: readonly Level[] = [
   UP,
-  { ground: 'panic', serve: ({ inService }) => inService.up },
-  { ground: 'standby', serve: ({ standby }) => standby.up },
-  { ground: 'flapping', serve: ({ inService }) => inService.flapping },
-  { ground: 'flapping', serve: ({ standby }) => standby.flapping },
-  { ground: 'unknown', serve: ({ inService }) => inService.unknown },
-  { ground: 'unknown', serve: ({ standby }) => standby.unknown },
-  { ground: 'drained', serve: ({ drained }) => drained.up },
-  { ground: 'drained', serve: ({ drained }) => drained.flapping },
-  { ground: 'drained', serve: ({ drained }) => drained.unknown },
-  { ground: 'lapsed', serve: ({ inService, standby }) => [...inService.lapsed, ...standby.lapsed] },
-  { ground: 'disputed', serve: ({ inService }) => inService.disputed },
-  { ground: 'disputed', serve: ({ standby }) => standby.disputed },
-  { ground: 'disputed', serve: ({ drained }) => drained.disputed },
-  { ground: 'all-down', serve: ({ considered }) => considered },
-  { ground: 'all-down', serve: ({ standby }) => allOf(standby) },
-  { ground: 'all-down', serve: ({ drained }) => allOf(drained) },
+  { basis: 'panic', serve: ({ inService }) => inService.up },
+  { basis: 'standby', serve: ({ standby }) => standby.up },
+  { basis: 'flapping', serve: ({ inService }) => inService.flapping },
+  { basis: 'flapping', serve: ({ standby }) => standby.flapping },
+  { basis: 'unknown', serve: ({ inService }) => inService.unknown },
+  { basis: 'unknown', serve: ({ standby }) => standby.unknown },
+  { basis: 'drained', serve: ({ drained }) => drained.up },
+  { basis: 'drained', serve: ({ drained }) => drained.flapping },
+  { basis: 'drained', serve: ({ drained }) => drained.unknown },
+  { basis: 'lapsed', serve: ({ inService, standby }) => [...inService.lapsed, ...standby.lapsed] },
+  { basis: 'disputed', serve: ({ inService }) => inService.disputed },
+  { basis: 'disputed', serve: ({ standby }) => standby.disputed },
+  { basis: 'disputed', serve: ({ drained }) => drained.disputed },
+  { basis: 'all-down', serve: ({ considered }) => considered },
+  { basis: 'all-down', serve: ({ standby }) => allOf(standby) },
+  { basis: 'all-down', serve: ({ drained }) => allOf(drained) },
 ]

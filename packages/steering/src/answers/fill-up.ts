@@ -27,7 +27,7 @@ export function fillUp(
   const lengths = variants.map(({ endpoints }) => endpoints.length || Number.POSITIVE_INFINITY)
   const missing = service.minAnswers - Math.min(...lengths)
   const isAlone = variants.some(({ endpoints }) => endpoints.some(({ kind }) => kind === 'name'))
-  if (!(missing > 0) || choice.ground !== 'up' || isRefused || isAlone) return { variants, added: [], lastTier: -1 }
+  if (!(missing > 0) || choice.basis !== 'up' || isRefused || isAlone) return { variants, added: [], lastTier: -1 }
   const { tiers } = plan
   const served = new Set(variants.flatMap(({ endpoints }) => endpoints.map(targetKey)))
   const groups = new Set(variants.flatMap(({ endpoints }) => endpoints.flatMap(({ group }) => group ?? [])))
@@ -46,8 +46,8 @@ export function fillUp(
   }
   const filled = variants.map((variant) => {
     const { length } = variant.endpoints
-    const most = length === 0 ? 0 : Math.max(length, service.answers)
-    return { ...variant, endpoints: [...variant.endpoints, ...added].slice(0, most) }
+    const max = length === 0 ? 0 : Math.max(length, service.answers)
+    return { ...variant, endpoints: [...variant.endpoints, ...added].slice(0, max) }
   })
   return { variants: added.length === 0 ? variants : filled, added, lastTier }
 }

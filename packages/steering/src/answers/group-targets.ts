@@ -28,15 +28,15 @@ export interface GroupChoice {
 }
 
 /**
- * Chooses a member of each group by weight, without making all combinations. There are at most `most` choices, and in them every
+ * Chooses a member of each group by weight, without making all combinations. There are at most `max` choices, and in them every
  * member has its share of its group as exactly as that number allows (exactly, if it is a multiple of the groups' weights).
  */
 export function chooseOfGroups(
   groups: readonly (readonly number[])[],
   targets: readonly Grouped[],
-  most: number,
+  max: number,
 ): readonly GroupChoice[] {
-  const rounds = groups.reduce((least, group) => leastMultiple(least, unitsOf(group, targets), most), 1)
+  const rounds = groups.reduce((least, group) => leastMultiple(least, unitsOf(group, targets), max), 1)
   const choices = new Map<string, { members: readonly number[]; share: number }>()
   for (let round = 0; round < rounds; round++) {
     const members = groups.map((group, place) => {
@@ -76,7 +76,7 @@ function greatestDivisor(a: number, b: number): number {
   return b === 0 ? a : greatestDivisor(b, a % b)
 }
 
-function leastMultiple(a: number, b: number, most: number): number {
-  if (!Number.isFinite(b)) return most
-  return Math.min(most, (a / greatestDivisor(a, b)) * b)
+function leastMultiple(a: number, b: number, max: number): number {
+  if (!Number.isFinite(b)) return max
+  return Math.min(max, (a / greatestDivisor(a, b)) * b)
 }

@@ -4,14 +4,14 @@ import type { Spread } from './fill-buckets.ts'
 import { mixHash } from './mix-hash.ts'
 
 /** One of several sources of answers. */
-export interface Part {
+export interface MixPart {
   /** Above 0; the shares of all parts sum to 1. */
   readonly share: number
   readonly spread: Spread
 }
 
 /** Mixes the answers of all parts by the share of each part, for answers that are drawn. */
-export function mixByDraw(parts: readonly Part[]): Spread {
+export function mixByDraw(parts: readonly MixPart[]): Spread {
   if (parts.length === 1) return parts[0]!.spread
   const merged = new Map<string, Variant & { share: number }>()
   for (const { share, spread } of parts) {
@@ -29,7 +29,7 @@ export function mixByDraw(parts: readonly Part[]): Spread {
  * Mixes the answers of all parts, for answers that are picked by client. `partOf` gives the part of a bucket: a position in
  * `parts`.
  */
-export function mixByClient(parts: readonly Part[], partOf: (bucket: number) => number): Spread {
+export function mixByClient(parts: readonly MixPart[], partOf: (bucket: number) => number): Spread {
   if (parts.length === 1) return parts[0]!.spread
   const numbers = parts.map(({ spread }) => numberBuckets(spread))
   const counts = parts.map(({ spread }) => new Uint32Array(spread.variants.length))
@@ -85,7 +85,7 @@ export function numberBuckets({ variants, buckets }: Spread): Uint8Array {
  * By part: the variants that stay if there are more than a decision holds. The ones with most clients stay, at least one per
  * part.
  */
-function keepVariants(parts: readonly Part[], counts: readonly Uint32Array[]): readonly (readonly number[])[] {
+function keepVariants(parts: readonly MixPart[], counts: readonly Uint32Array[]): readonly (readonly number[])[] {
   const used = parts.map((_, part) => [...counts[part]!.keys()].filter((number) => counts[part]![number]! > 0))
   const total = used.reduce((sum, numbers) => sum + numbers.length, 0)
   if (total <= VARIANTS_MAX) return used

@@ -25,7 +25,7 @@ function decision(
     empty: 'nodata',
     pick: buckets === undefined ? 'random' : 'client',
     buckets: buckets && Uint8Array.from({ length: BUCKETS }, (_, i) => buckets[i % buckets.length]!),
-    ground: 'up',
+    basis: 'up',
     ttl: 30,
     dependsOnClient: true,
     validUntil: Number.POSITIVE_INFINITY,
@@ -149,9 +149,9 @@ describe('moves', () => {
             ({ from }) => from,
           )
           for (const [group, share] of stays) {
-            const most = Math.min(before.shares.get(group) ?? 0, after.shares.get(group) ?? 0)
-            expect(share).toBeLessThan(most + 1e-9)
-            if (before.buckets === undefined || after.buckets === undefined) expect(share).toBeGreaterThan(most - 1e-9)
+            const max = Math.min(before.shares.get(group) ?? 0, after.shares.get(group) ?? 0)
+            expect(share).toBeLessThan(max + 1e-9)
+            if (before.buckets === undefined || after.buckets === undefined) expect(share).toBeGreaterThan(max - 1e-9)
           }
         },
       ),

@@ -19,8 +19,8 @@ describe('a row', () => {
         const { contenders } = openContest('web', endpoints(weights))
         const all = rankRow(contenders, row, weights.length)
         expect([...all].sort((a, b) => a - b)).toEqual(weights.map((_, i) => i))
-        for (let most = 1; most < weights.length; most++) {
-          expect(rankRow(contenders, row, most)).toEqual(all.slice(0, most))
+        for (let max = 1; max < weights.length; max++) {
+          expect(rankRow(contenders, row, max)).toEqual(all.slice(0, max))
         }
         expect(bestOfRow(contenders, row)).toBe(all[0])
       }),

@@ -41,7 +41,7 @@ export function openContest(service: string, endpoints: readonly Endpoint[]): Co
 }
 
 /**
- * The `most` best targets of a row, best first: weighted rendezvous hashing (highest random weight: Thaler and Ravishankar
+ * The `max` best targets of a row, best first: weighted rendezvous hashing (highest random weight: Thaler and Ravishankar
  * 1998; with weights: draft-ietf-bess-weighted-hrw).
  *
  * Every contender has a number u in (0, 1) for every row, by hash, and the lowest -ln(u) / weight wins: -ln(u) is exponentially
@@ -49,18 +49,18 @@ export function openContest(service: string, endpoints: readonly Endpoint[]): Co
  * that leaves gives up only its own rows, gets exactly these back when it returns, and a new weight moves rows only to or from
  * its endpoint.
  */
-export function rankRow(contenders: readonly Contender[], row: number, most: number): number[] {
+export function rankRow(contenders: readonly Contender[], row: number, max: number): number[] {
   const ranked: number[] = []
   const scores: number[] = []
   for (const contender of contenders) {
     const { target, scale } = contender
     const hash = rowHash(contender, row)
     // Most contenders cannot be among the best: they need no logarithm.
-    if (ranked.length === most && leastNegativeLog(hash) * scale >= scores[most - 1]!) continue
+    if (ranked.length === max && leastNegativeLog(hash) * scale >= scores[max - 1]!) continue
     const score = negativeLog(hash) * scale
     const known = ranked.indexOf(target)
     // The position to overwrite: that of the target's own worse score, else the last one, or a new one.
-    let at = known >= 0 ? known : ranked.length < most ? ranked.length : most - 1
+    let at = known >= 0 ? known : ranked.length < max ? ranked.length : max - 1
     if (at < ranked.length && score >= scores[at]!) continue
     for (; at > 0 && score < scores[at - 1]!; at--) {
       ranked[at] = ranked[at - 1]!

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { type SetSample, sampleSets } from './sample-sets.ts'
 
-const MOST = 64
+const MAX = 64
 
 /** The probability of each position in the resulting sets. */
 function inclusionOf(sample: SetSample, positions: number): number[] {
@@ -61,7 +61,7 @@ describe('sampleSets', () => {
       ],
     ],
   ] as [string, number[], number, [number[], number][]][])('%s', (_, weights, size, sets) => {
-    const sample = sampleSets(weights, size, MOST)
+    const sample = sampleSets(weights, size, MAX)
     expect(sample.sets.map(({ members }) => members)).toEqual(sets.map(([members]) => members))
     sample.sets.forEach(({ share }, i) => {
       expect(share).toBeCloseTo(sets[i]![1], 12)
@@ -70,8 +70,8 @@ describe('sampleSets', () => {
 
   test('up to 64 positions every inclusion probability is exact, and no more sets than positions are needed', () => {
     fc.assert(
-      fc.property(sampleOf(MOST), ({ weights, size }) => {
-        const sample = sampleSets(weights, size, MOST)
+      fc.property(sampleOf(MAX), ({ weights, size }) => {
+        const sample = sampleSets(weights, size, MAX)
         const expected = expectedInclusion(weights, size)
         expect(sample.sets.length).toBeLessThanOrEqual(weights.length)
         inclusionOf(sample, weights.length).forEach((chance, i) => {
@@ -84,12 +84,12 @@ describe('sampleSets', () => {
 
   test('beyond 64 positions inclusion probabilities are correct within 1/64', () => {
     fc.assert(
-      fc.property(sampleOf(300, MOST + 1), ({ weights, size }) => {
-        const sample = sampleSets(weights, size, MOST)
+      fc.property(sampleOf(300, MAX + 1), ({ weights, size }) => {
+        const sample = sampleSets(weights, size, MAX)
         const expected = expectedInclusion(weights, size)
-        expect(sample.sets.length).toBeLessThanOrEqual(MOST)
+        expect(sample.sets.length).toBeLessThanOrEqual(MAX)
         inclusionOf(sample, weights.length).forEach((chance, i) => {
-          expect(Math.abs(chance - expected[i]!)).toBeLessThan(1 / MOST + 1e-9)
+          expect(Math.abs(chance - expected[i]!)).toBeLessThan(1 / MAX + 1e-9)
         })
       }),
       { numRuns: 40 },
@@ -100,7 +100,7 @@ describe('sampleSets', () => {
     fc.assert(
       fc.property(sampleOf(100), ({ weights, size }) => {
         const expected = expectedInclusion(weights, size)
-        sampleSets(weights, size, MOST).inclusion.forEach((chance, i) => {
+        sampleSets(weights, size, MAX).inclusion.forEach((chance, i) => {
           expect(Math.abs(chance - expected[i]!)).toBeLessThan(1e-9)
         })
       }),
@@ -110,7 +110,7 @@ describe('sampleSets', () => {
   test('every set has the requested size and ascending members, and occurs once; the shares sum to 1', () => {
     fc.assert(
       fc.property(sampleOf(100), ({ weights, size }) => {
-        const { sets } = sampleSets(weights, size, MOST)
+        const { sets } = sampleSets(weights, size, MAX)
         for (const { members, share } of sets) {
           expect(members.length).toBe(size)
           expect(members.every((member, i) => i === 0 || member > members[i - 1]!)).toBe(true)

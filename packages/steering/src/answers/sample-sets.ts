@@ -21,15 +21,15 @@ export interface SetSample {
  *   |----a----|--b--|------c------|--d--|      size 2: a tooth in each half
  *        u         |       u+1       |
  *
- * so there are at most as many sets as positions, and each has an exact share. With more positions than `most`, the comb is
- * laid at `most` offsets (j + 0.5) / most instead: then an inclusion probability is met within 1 / most.
+ * so there are at most as many sets as positions, and each has an exact share. With more positions than `max`, the comb is
+ * laid at `max` offsets (j + 0.5) / most instead: then an inclusion probability is met within 1 / most.
  *
  * Weights are integers above 0; lengths are kept as integers (in units of the weight that is left when certain positions are
  * taken out), so that shares have no slivers made by rounding. `size` is 1 to the number of positions.
  */
-export function sampleSets(weights: readonly number[], size: number, most: number): SetSample {
+export function sampleSets(weights: readonly number[], size: number, max: number): SetSample {
   const line = layOut(weights, size)
-  const sets = weights.length <= most ? everySet(line, size) : evenSets(line, size, most)
+  const sets = weights.length <= max ? everySet(line, size) : evenSets(line, size, max)
   return { sets, inclusion: line.lengths.map((length) => length / line.unit) }
 }
 
@@ -73,13 +73,13 @@ function everySet(line: Line, size: number): SampledSet[] {
 }
 
 /** Equal sets are neighbours, because the teeth only ever move forward. */
-function evenSets(line: Line, size: number, most: number): SampledSet[] {
+function evenSets(line: Line, size: number, max: number): SampledSet[] {
   const sets: { members: readonly number[]; share: number }[] = []
-  for (let j = 0; j < most; j++) {
-    const members = membersAt(line, size, ((j + 0.5) / most) * line.unit)
+  for (let j = 0; j < max; j++) {
+    const members = membersAt(line, size, ((j + 0.5) / max) * line.unit)
     const last = sets.at(-1)
-    if (last?.members.every((member, i) => member === members[i])) last.share += 1 / most
-    else sets.push({ members, share: 1 / most })
+    if (last?.members.every((member, i) => member === members[i])) last.share += 1 / max
+    else sets.push({ members, share: 1 / max })
   }
   return sets
 }

@@ -6,7 +6,7 @@ import { foldAliases, unfoldAliases } from './alias-addresses.ts'
 import type { Members } from './choice.ts'
 import { BUCKETS } from './client-bucket.ts'
 import type { Spread } from './fill-buckets.ts'
-import { mixByClient, mixByDraw, type Part } from './mix.ts'
+import { type MixPart, mixByClient, mixByDraw } from './mix.ts'
 import { rememberedBuckets } from './remembered-buckets.ts'
 import { rememberedSpread } from './remembered-spread.ts'
 import { rankRow } from './rendezvous.ts'
@@ -36,7 +36,7 @@ export function spreadMembers(rule: SpreadRule, members: Members, tier: Tier): S
 function spreadAll(rule: SpreadRule, members: Members, tier: Tier): Spread {
   const own = orderByTieBreak(rule.service.name, foldAliases(members.endpoints))
   const total = sumWeights(own) + members.nested.reduce((sum, { weight }) => sum + weight, 0)
-  const parts: Part[] = []
+  const parts: MixPart[] = []
   const names: string[] = []
   if (own.length > 0) {
     names.push('')
@@ -55,13 +55,13 @@ function spreadAll(rule: SpreadRule, members: Members, tier: Tier): Spread {
 }
 
 function spreadEndpoints(
-  { service, draw, byClient, answers: most = service.answers }: SpreadRule,
+  { service, draw, byClient, answers: max = service.answers }: SpreadRule,
   own: readonly Endpoint[],
   tier: Tier,
 ): Spread {
   const isAlike = draw === 'round_robin'
   const endpoints = isAlike ? own.map((endpoint) => ({ ...endpoint, weight: 1 })) : own
-  const answers = draw === 'all' ? Number.POSITIVE_INFINITY : most
+  const answers = draw === 'all' ? Number.POSITIVE_INFINITY : max
   const candidates = foldAliases(tier.flatMap((state) => state.candidates))
   const spread = byClient
     ? rememberedBuckets(service, endpoints, answers, candidates)
@@ -76,7 +76,7 @@ function spreadEndpoints(
 }
 
 /** Which part a bucket belongs to: by weighted rendezvous, so that a part that leaves moves only its own clients. */
-function contestOf(service: string, parts: readonly Part[], names: readonly string[]): (bucket: number) => number {
+function contestOf(service: string, parts: readonly MixPart[], names: readonly string[]): (bucket: number) => number {
   const contenders = parts.map(({ share }, target) => ({
     target,
     scale: 1 / share,

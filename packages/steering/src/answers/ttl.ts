@@ -72,7 +72,7 @@ export interface ConsultedPool {
 }
 
 /**
- * The pools of the tiers up to the one that serves. On any ground worse than up these are all pools, because an ok pool anywhere
+ * The pools of the tiers up to the one that serves. On any basis worse than up these are all pools, because an ok pool anywhere
  * would have been better.
  *
  * `lastTier` is a later tier that was also asked: for a trickle, for clients of full sites, or to fill up an answer. Drained
@@ -80,9 +80,9 @@ export interface ConsultedPool {
  * are not used. A forced-down endpoint counts, too: its cell has a limit only if the override ends, and then the answer changes.
  */
 function listConsulted(choice: Choice, tiers: readonly Tier[], lastTier: number): readonly ConsultedPool[] {
-  const reached = choice.ground === 'up' ? tiers.slice(0, Math.max(choice.tier, lastTier) + 1) : tiers
-  const asksStandby = choice.ground !== 'up' && choice.ground !== 'panic'
-  const asksDrained = asksStandby && !['standby', 'flapping', 'unknown'].includes(choice.ground)
+  const reached = choice.basis === 'up' ? tiers.slice(0, Math.max(choice.tier, lastTier) + 1) : tiers
+  const asksStandby = choice.basis !== 'up' && choice.basis !== 'panic'
+  const asksDrained = asksStandby && !['standby', 'flapping', 'unknown'].includes(choice.basis)
   return reached.flat().map((state) => {
     const drained = asksDrained ? allOf(state.drained) : []
     const standby = asksStandby ? allOf(state.standby) : []
@@ -102,7 +102,7 @@ export function listWithIpv6(
   if (ipv6.length === 0) return consulted
   const positions = new Set(consulted.map(({ state }) => state.position))
   const asked = ipv6.filter(({ position }) => positions.has(position))
-  if (choice.ground === 'up' && asked.every(({ condition }) => condition === 'ok')) {
+  if (choice.basis === 'up' && asked.every(({ condition }) => condition === 'ok')) {
     return [...consulted, ...asked.map((state) => ({ state, byChecks: [...state.considered, ...state.forcedDown] }))]
   }
   const all = listConsulted(choice, tiers, tiers.length - 1)

@@ -35,12 +35,12 @@ export function buildVariants(endpoints: readonly Endpoint[], answers: number): 
       share,
     }))
   }
-  const most = Math.max(1, Math.floor(VARIANTS_MAX / turned.length))
+  const max = Math.max(1, Math.floor(VARIANTS_MAX / turned.length))
   return turned.flatMap(({ members, share }) =>
     chooseOfGroups(
       members.map((member) => groups[member]!),
       targets,
-      most,
+      max,
     ).map((choice) => ({
       endpoints: choice.members.map((position) => targets[position]!.endpoint),
       share: share * choice.share,

@@ -51,6 +51,6 @@ function levelsOf(tiers: readonly Tier[], ipv6: readonly PoolState[]): ReadonlyM
 
 /** Addresses that are new or on standby do not count: their site is as good as without them. */
 export function isAbsent({ candidates, inService, nested }: PoolState): boolean {
-  if (nested !== undefined) return nested.decision.ground === 'unknown' || nested.decision.ground === 'standby'
+  if (nested !== undefined) return nested.decision.basis === 'unknown' || nested.decision.basis === 'standby'
   return inService.unknown.length === candidates.length || candidates.every(({ standby }) => standby === true)
 }

@@ -5,7 +5,7 @@ import { cellAt } from '../health-table.ts'
 import { getsNothing } from '../policies/geo.ts'
 import { type PoolState, servesFamily } from '../pools/pool-state.ts'
 import type { Endpoint, Family, Pool, Service } from '../service.ts'
-import type { Findings, Question } from './trace.ts'
+import type { Findings, SteeringQuestion } from './trace.ts'
 import { describeCell, listSites } from './trace-pools.ts'
 import { listTexts } from './trace-text.ts'
 
@@ -16,7 +16,7 @@ type Reason = Pick<LeftOut, 'stage' | 'reason'>
  * evaluation. It reads the same values as the trace.
  */
 export function listLeftOut(
-  question: Question,
+  question: SteeringQuestion,
   findings: Findings,
   decideNested: (service: Service) => Decision,
 ): readonly LeftOut[] {
@@ -62,15 +62,15 @@ function endpointsWithin(pool: Pool, family: Family): readonly Endpoint[] {
 
 /** Finds out why an endpoint is in no answer: the first stage that excludes it. */
 class Reasons {
-  readonly #question: Question
+  readonly #question: SteeringQuestion
   readonly #findings: Findings
   /** The tier of each pool, by pool position. */
   readonly #tierOf: ReadonlyMap<number, number>
-  /** By tier: the endpoints and services that it would serve on the chosen ground. */
+  /** By tier: the endpoints and services that it would serve on the chosen basis. */
   readonly #eligible: readonly ReadonlySet<Endpoint | Service>[]
   readonly answered: readonly Endpoint[]
 
-  constructor(question: Question, findings: Findings) {
+  constructor(question: SteeringQuestion, findings: Findings) {
     this.#question = question
     this.#findings = findings
     const { plan, choice, outcome } = findings
@@ -91,12 +91,12 @@ class Reasons {
 
   /** Why an endpoint of a nested service is left out. */
   ofNested(state: PoolState | undefined, name: string, endpoint: Endpoint): Reason {
-    const reason = `${name} has nothing better than the ground "${state?.nested?.decision.ground ?? 'none'}"`
+    const reason = `${name} has nothing better than the ground "${state?.nested?.decision.basis ?? 'none'}"`
     if (state?.nested === undefined) return { stage: 'eligible', reason }
     return this.#ofPlace(state, state.nested.service, endpoint) ?? { stage: 'eligible', reason }
   }
 
-  /** The reason that follows from the pool's place in the order; undefined if the ground does not apply to the member. */
+  /** The reason that follows from the pool's place in the order; undefined if the basis does not apply to the member. */
   #ofPlace(state: PoolState, member: Endpoint | Service, endpoint: Endpoint): Reason | undefined {
     const tier = this.#tierOf.get(state.position)
     if (tier === undefined) return { stage: 'tier', reason: this.#outside() }

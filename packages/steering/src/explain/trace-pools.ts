@@ -40,7 +40,7 @@ export function traceEligible(pools: readonly PoolState[], view: number, health:
   if (pools.length === 0) return [{ stage: 'eligible', text: 'no endpoint' }]
   return pools.flatMap((state): TraceLine[] => {
     if (state.nested !== undefined) {
-      const text = `${state.pool.siteName}: ${state.nested.service.name} decides on the ground "${state.nested.decision.ground}"`
+      const text = `${state.pool.siteName}: ${state.nested.service.name} decides on the ground "${state.nested.decision.basis}"`
       return [{ stage: 'eligible', text }]
     }
     const onStandby = allOf(state.standby)

@@ -81,7 +81,7 @@ describe('the trace says', () => {
     ],
     ['all-down', ['D'], 'tier 1 (fra) serves: everything is down, and it is the first'],
     ['none', ['!D'], 'no tier may serve: every candidate is forced down'],
-  ])('the trace says why a tier serves on the ground %s', (_, fra, text) => {
+  ])('the trace says why a tier serves on the basis %s', (_, fra, text) => {
     expect(told(scene({ fra }), 'tier')[1]).toBe(text)
   })
 

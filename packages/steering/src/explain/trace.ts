@@ -18,7 +18,7 @@ import { listSites, traceCandidates, traceEligible, traceNested, tracePanic, tra
 import { listLabels, listTexts, printCount, printShare } from './trace-text.ts'
 
 /** What `decide` was asked. */
-export interface Question {
+export interface SteeringQuestion {
   readonly service: Service
   readonly family: Family
   readonly client: ClientClass
@@ -42,8 +42,8 @@ export interface Findings {
   readonly lead?: Findings
   /** Endpoints of the other family that clients also need at the serving sites. */
   readonly witnesses?: readonly Endpoint[]
-  /** If IPv6 is decided separately although there is IPv4: the ground on which IPv4 is served. */
-  readonly groundOfIpv4?: Decision['ground']
+  /** If IPv6 is decided separately although there is IPv4: the basis on which IPv4 is served. */
+  readonly basisOfIpv4?: Decision['basis']
   /** Index of the tier that takes the trickle; -1 for none. */
   readonly backup: number
   readonly spill: Spill
@@ -51,15 +51,15 @@ export interface Findings {
   readonly lifetime: Lifetime
   /** Endpoints that came back and that some clients still wait for. */
   readonly ramping: readonly Ramping[]
-  readonly outcome: Outcome
+  readonly outcome: BareDecision
 }
 
 /** A decision without its explanation. */
-export type Outcome = Omit<Decision, 'trace' | 'leftOut'>
+export type BareDecision = Omit<Decision, 'trace' | 'leftOut'>
 
 /** The explanation of a decision: every stage in order, in sentences, from the values that the decision was made from. */
 export function writeTrace(
-  question: Question,
+  question: SteeringQuestion,
   findings: Findings,
   decideNested: (service: Service) => Decision,
 ): readonly TraceLine[] {
@@ -79,7 +79,7 @@ export function writeTrace(
   ]
 }
 
-function traceClient({ service, client, health }: Question, { plan }: Findings): TraceLine[] {
+function traceClient({ service, client, health }: SteeringQuestion, { plan }: Findings): TraceLine[] {
   const sites = client.sites.map((site) => service.pools.find((pool) => pool.site === site)?.siteName ?? `site ${site}`)
   const order = sites.length === 0 ? "the configuration's order" : `${listTexts(sites)}, then the configuration's order`
   const unordered = plan.areas.length > 0 ? 'no order of its own' : 'not placed: area default'
@@ -120,10 +120,10 @@ function traceTiers(service: Service, findings: Findings): TraceLine[] {
   const serving = tiers[choice.tier]
   if (serving === undefined) lines.push('no tier may serve: every candidate is forced down')
   else {
-    const passed = choice.ground === 'up' ? tiers.slice(0, choice.tier) : []
+    const passed = choice.basis === 'up' ? tiers.slice(0, choice.tier) : []
     lines.push(...passed.map((tier, i) => `tier ${i + 1} is passed over: ${listConditions(tier)}`))
-    lines.push(`tier ${choice.tier + 1} (${listSites(serving)}) serves: ${GROUNDS[choice.ground]}`)
-    if (choice.ground === 'all-down' && service.onAllDown !== 'serve_all') {
+    lines.push(`tier ${choice.tier + 1} (${listSites(serving)}) serves: ${BASES[choice.basis]}`)
+    if (choice.basis === 'all-down' && service.onAllDown !== 'serve_all') {
       lines.push(`on_all_down is ${service.onAllDown}: nothing is answered`)
     }
     if (lead !== undefined) lines.push(explainFollowing(lead, findings))
@@ -139,7 +139,7 @@ function explainFollowing({ plan, choice }: Findings, { pools }: Findings): stri
   return `that is where IPv4 leads, and IPv6 follows (missing_family: same_site)${has}`
 }
 
-const GROUNDS: Readonly<Record<Choice['ground'], string>> = {
+const BASES: Readonly<Record<Choice['basis'], string>> = {
   up: 'it is the first with enough up',
   panic: 'no tier has enough up, and it is the first with anything up',
   standby: 'nothing else is up, and it is the first with endpoints on standby that are',
@@ -170,7 +170,7 @@ function traceSpill({ plan, backup, choice, spill }: Findings): TraceLine[] {
     const parts = [...spill.taken].map(([{ pool }, share]) => `${printShare(share)} to ${pool.siteName}`)
     lines.push(`sites are full: ${listTexts(parts)}`)
   }
-  if (plan.trickle > 0 && choice.ground === 'up') {
+  if (plan.trickle > 0 && choice.basis === 'up') {
     const tier = backup < 0 ? '' : `tier ${backup + 1} (${listSites(plan.tiers[backup]!)})`
     lines.push(
       backup < 0 ? 'no tier is up that could take the trickle' : `${printShare(plan.trickle)} trickles to ${tier}`,
@@ -208,8 +208,8 @@ function traceAnswers(service: Service, { choice, outcome, filled }: Findings): 
   }
   const size = Math.max(...variants.map(({ endpoints }) => endpoints.length))
   const name = choice.endpoints.some((endpoint) => endpoint.kind === 'name')
-  const most = Number.isFinite(service.answers) ? service.answers : 'all'
-  const why = name ? ' (a name stands alone)' : service.answers < size ? '' : ` (answers: ${most})`
+  const max = Number.isFinite(service.answers) ? service.answers : 'all'
+  const why = name ? ' (a name stands alone)' : service.answers < size ? '' : ` (answers: ${max})`
   const shares = variants.map(
     ({ share, endpoints }) => `${printShare(share)} ${endpoints.map(({ label }) => label).join(' ') || 'no address'}`,
   )
@@ -218,7 +218,7 @@ function traceAnswers(service: Service, { choice, outcome, filled }: Findings): 
   return [{ stage: 'answers', text: `${size}${of}${why}: ${listTexts(shares)}${added}` }]
 }
 
-function traceTtl({ service, client }: Question, { lifetime, outcome }: Findings): TraceLine[] {
+function traceTtl({ service, client }: SteeringQuestion, { lifetime, outcome }: Findings): TraceLine[] {
   const { min, max } = service.ttl
   const { first, stability } = lifetime
   const byChecks = first === undefined ? 'no check could change this' : `${first.label} could change in ${stability} s`

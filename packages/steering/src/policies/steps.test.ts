@@ -98,7 +98,7 @@ describe('a trickle', () => {
     expect(decision.trace).toContainEqual({ stage: 'spill', text: '10 % trickles to tier 3 (c)' })
   })
 
-  test('there is no trickle if the first tier does not serve on the ground up', () => {
+  test('there is no trickle if the first tier does not serve on the basis up', () => {
     const { service, health } = scene({ a: ['D'], b: ['D'], c: ['D'] }, { steps, answers: 1 })
     expect(served(decide(service, 'ipv4', ANYWHERE, health))).toEqual(['a1'])
   })
@@ -134,11 +134,11 @@ describe('standby', () => {
     ['behind one that is unknown when it is unknown itself', { a: ['+?', '?'], b: ['D'] }, ['a2'], 'unknown'],
     ['behind the dead when it is dead itself', { a: ['+D', 'D'] }, ['a2'], 'all-down'],
     ['when there is nothing else', { a: ['+D'] }, ['a1'], 'all-down'],
-  ])('serves %s', (_, pools, expected, ground) => {
+  ])('serves %s', (_, pools, expected, basis) => {
     const { service, health } = scene(pools)
     const decision = decide(service, 'ipv4', ANYWHERE, health)
     expect(served(decision)).toEqual(expected)
-    expect(decision.ground).toBe(ground)
+    expect(decision.basis).toBe(basis)
   })
 })
 

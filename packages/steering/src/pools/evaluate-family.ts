@@ -6,7 +6,7 @@ import { isMoved, type SpreadRule, spreadMembers } from '../answers/spread-membe
 import { limitLifetime, listWithIpv6 } from '../answers/ttl.ts'
 import { chooseSites } from '../answers/whole-sites.ts'
 import type { Decision } from '../decision.ts'
-import type { Findings, Outcome, Question } from '../explain/trace.ts'
+import type { BareDecision, Findings, SteeringQuestion } from '../explain/trace.ts'
 import type { HealthTable } from '../health-table.ts'
 import type { Tier } from '../policies/tier.ts'
 import { splitTiers, type Tiers } from '../policies/tiers.ts'
@@ -15,14 +15,14 @@ import { type PoolState, readPools } from './pool-state.ts'
 import { type Spill, spillOver } from './spill.ts'
 
 /** Decides for a nested service, for the same client. */
-export type DecideNested = (question: Question, nested: Service) => Decision
+export type DecideNested = (question: SteeringQuestion, nested: Service) => Decision
 
 /**
  * Decides for one family. If one site has to serve both families, this is called for IPv4, and `ipv6` are the pools that have
  * IPv6: their state influences the choice of the site.
  */
-export function judgeFamily(
-  question: Question,
+export function evaluateFamily(
+  question: SteeringQuestion,
   decideNested: DecideNested,
   ipv6: readonly PoolState[] = NO_POOLS,
 ): Findings {
@@ -40,14 +40,14 @@ export function judgeFamily(
     ipv6.length === 0
       ? { tiers: plan.tiers, choice: chooseEndpoints(plan.tiers), failing: NONE_FAILING }
       : chooseSites(plan.tiers, ipv6)
-  const isRefused = choice.ground === 'all-down' && service.onAllDown !== 'serve_all'
+  const isRefused = choice.basis === 'all-down' && service.onAllDown !== 'serve_all'
   const byClient = plan.draw === 'consistent' || choice.nested.some(({ decision }) => decision.buckets !== undefined)
   const rule: SpreadRule = { service, draw: plan.draw, byClient }
   const standIn = findStandIn(service, plan, choice)
   const last = standIn && decideInner(standIn)
   const backup = isRefused || last !== undefined || plan.trickle === 0 ? -1 : findBackup(tiers, choice)
   const main = last ?? (isRefused ? NOTHING : spreadLoad(rule, { tiers, choice, backup, trickle: plan.trickle }))
-  const takesPart = service.capacity === true && shares !== undefined && choice.ground === 'up'
+  const takesPart = service.capacity === true && shares !== undefined && choice.basis === 'up'
   const preferred = plan.tiers[0]?.[0]?.pool.site ?? -1
   const spill = takesPart
     ? spillOver(rule, main, { tiers, preferred, serving: choice.tier, shares })
@@ -57,12 +57,12 @@ export function judgeFamily(
   const lastTier = asksAll ? tiers.length - 1 : Math.max(backup, filled.lastTier, spill.lastTier)
   const consulted = listWithIpv6(choice, { tiers: plan.tiers, lastTier, ipv6 })
   const lifetime = limitLifetime(service, consulted, client.view, health)
-  const outcome: Outcome = {
+  const outcome: BareDecision = {
     variants: filled.variants,
     empty: last?.empty ?? (isRefused && service.onAllDown === 'servfail' ? 'servfail' : 'nodata'),
     pick: last?.pick ?? (byClient ? 'client' : 'random'),
     buckets: spill.spread.buckets,
-    ground: last !== undefined ? 'all-down' : isForcedDown(plan, choice) ? 'forced-down' : choice.ground,
+    basis: last !== undefined ? 'all-down' : isForcedDown(plan, choice) ? 'forced-down' : choice.basis,
     ttl: client.endsSoon
       ? Math.min(lifetime.ttl, service.ttl.min)
       : Math.min(lifetime.ttl, Math.max(service.ttl.min, last?.ttl ?? lifetime.ttl)),
@@ -77,14 +77,14 @@ export function judgeFamily(
  * family do not.
  */
 function findStandIn({ pools }: Service, plan: Tiers, choice: Choice): Service | undefined {
-  const isDown = choice.ground === 'all-down' || isForcedDown(plan, choice)
+  const isDown = choice.basis === 'all-down' || isForcedDown(plan, choice)
   if (!isDown || plan.areas.some(({ fence }) => fence)) return undefined
   return pools.find(({ isLastResort }) => isLastResort)?.nested?.service
 }
 
 /** Pools without a candidate are in no tier. */
-function isForcedDown({ tiers }: Tiers, { ground }: Choice): boolean {
-  return ground === 'none' && tiers.length > 0
+function isForcedDown({ tiers }: Tiers, { basis }: Choice): boolean {
+  return basis === 'none' && tiers.length > 0
 }
 
 const NO_POOLS: readonly PoolState[] = []
@@ -97,8 +97,8 @@ function withoutSpill(spread: Spread): Spill {
 }
 
 /** The tier that gets the trickle: the next one that is up. -1 if there is none. */
-function findBackup(tiers: readonly Tier[], { ground, tier }: Choice): number {
-  if (ground !== 'up') return -1
+function findBackup(tiers: readonly Tier[], { basis, tier }: Choice): number {
+  if (basis !== 'up') return -1
   return tiers.findIndex((other, index) => index > tier && hasMembers(other))
 }
 

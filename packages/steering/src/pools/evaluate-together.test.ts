@@ -114,12 +114,12 @@ test('A and AAAA lead to different sites only if no site has both families up', 
       const [ipv4, ipv6] = (['ipv4', 'ipv6'] as const).map((family) => decide(service, family, client, health))
       const sites = [ipv4, ipv6].map((decision) => new Set(siteOfEachBucket(decision!).replaceAll('-', '').split(' ')))
       const together = new Set([...sites[0]!, ...sites[1]!].filter((site) => site !== ''))
-      if (ipv4!.ground !== 'up' || ipv4!.variants.length > 1 || together.size < 2) return
+      if (ipv4!.basis !== 'up' || ipv4!.variants.length > 1 || together.size < 2) return
       const hasBoth = service.pools.some(({ site }) => {
         const only = { ...service, pools: service.pools.filter((pool) => pool.site === site), steps: [] }
         return (['ipv4', 'ipv6'] as const).every((family) => {
-          const { ground, variants } = decide({ ...only, missingFamily: 'next_site' }, family, client, health)
-          return ground === 'up' && variants.length > 0
+          const { basis, variants } = decide({ ...only, missingFamily: 'next_site' }, family, client, health)
+          return basis === 'up' && variants.length > 0
         })
       })
       expect(hasBoth).toBe(false)

@@ -1,18 +1,18 @@
 import { type Choice, chooseLevel, levelOf, type Members, serveAlike } from '../answers/choice.ts'
 import type { Spread } from '../answers/fill-buckets.ts'
 import { fillUp } from '../answers/fill-up.ts'
-import { mixByClient, mixByDraw, numberBuckets, type Part } from '../answers/mix.ts'
+import { type MixPart, mixByClient, mixByDraw, numberBuckets } from '../answers/mix.ts'
 import { type SpreadRule, spreadMembers } from '../answers/spread-members.ts'
 import { shorterLifetime } from '../answers/ttl.ts'
 import { targetKey } from '../answers/variants.ts'
 import { isAbsent } from '../answers/whole-sites.ts'
 import type { Variant } from '../decision.ts'
-import type { Findings, Question } from '../explain/trace.ts'
+import type { Findings, SteeringQuestion } from '../explain/trace.ts'
 import { orderByTieBreak } from '../policies/tie-break.ts'
 import type { Tier } from '../policies/tier.ts'
 import { splitTiers, type Tiers } from '../policies/tiers.ts'
 import type { Endpoint } from '../service.ts'
-import { type DecideNested, judgeFamily } from './evaluate-family.ts'
+import { type DecideNested, evaluateFamily } from './evaluate-family.ts'
 import { type PoolState, readPools } from './pool-state.ts'
 
 /**
@@ -23,17 +23,17 @@ import { type PoolState, readPools } from './pool-state.ts'
  * decided separately if it is in a better state than IPv4, or if the site's IPv6 is dead and another site's is not: no client is
  * sent to a dead address while there is a better one.
  */
-export function judgeTogether(question: Question, decideNested: DecideNested): Findings {
+export function evaluateTogether(question: SteeringQuestion, decideNested: DecideNested): Findings {
   const { client, family } = question
-  const byIpv6: Question = { ...question, family: 'ipv6' }
+  const byIpv6: SteeringQuestion = { ...question, family: 'ipv6' }
   let isNestedForClient = false
   const ipv6 = readPools({ ...byIpv6, view: client.view }, (nested) => {
     const decision = decideNested(byIpv6, nested)
     isNestedForClient ||= decision.dependsOnClient
     return decision
   })
-  if (ipv6.length === 0) return judgeFamily(question, decideNested)
-  const found = judgeFamily({ ...question, family: 'ipv4' }, decideNested, ipv6)
+  if (ipv6.length === 0) return evaluateFamily(question, decideNested)
+  const found = evaluateFamily({ ...question, family: 'ipv4' }, decideNested, ipv6)
   const isForClient = isNestedForClient && !found.outcome.dependsOnClient
   const lead = isForClient ? { ...found, outcome: { ...found.outcome, dependsOnClient: true } } : found
   const sites = positionsServed(lead)
@@ -41,16 +41,16 @@ export function judgeTogether(question: Question, decideNested: DecideNested): F
   if (family === 'ipv4') return { ...lead, witnesses }
   const followed = follow(question, { lead, sites, ipv6, witnesses })
   if (followed !== undefined) return followed
-  const alone = judgeFamily(question, decideNested)
+  const alone = evaluateFamily(question, decideNested)
   if (lead.pools.length === 0) return alone
   const lifetime = shorterLifetime(alone.lifetime, lead.lifetime)
   const { ttl, validUntil } = lifetime
   const dependsOnClient = alone.outcome.dependsOnClient || lead.outcome.dependsOnClient
-  const groundOfIpv4 = lead.outcome.ground
+  const basisOfIpv4 = lead.outcome.basis
   return {
     ...alone,
     witnesses,
-    groundOfIpv4,
+    basisOfIpv4,
     lifetime,
     outcome: { ...alone.outcome, ttl, validUntil, dependsOnClient },
   }
@@ -93,7 +93,7 @@ interface Lead {
 }
 
 /** IPv6 at the sites that IPv4 chose; undefined if it has to be decided separately. */
-function follow(question: Question, { lead, sites, ipv6, witnesses }: Lead): Findings | undefined {
+function follow(question: SteeringQuestion, { lead, sites, ipv6, witnesses }: Lead): Findings | undefined {
   const { service } = question
   const main = lead.spill.spread
   if (main.variants.length === 0 || lead.standIn !== undefined) return undefined
@@ -106,9 +106,9 @@ function follow(question: Question, { lead, sites, ipv6, witnesses }: Lead): Fin
   if (lead.choice.level > best) return undefined
   const present = serving.filter((state) => levelOf(state) === best)
   if (serving.some((state) => levelOf(state) > best && !isAbsent(state))) return undefined
-  const ground = present.length === 0 ? lead.choice : chooseLevel(lead.choice, best)
-  if (ground.ground === 'all-down' && service.onAllDown !== 'serve_all') return undefined
-  const members = serveAlike(ground, present)
+  const basis = present.length === 0 ? lead.choice : chooseLevel(lead.choice, best)
+  if (basis.basis === 'all-down' && service.onAllDown !== 'serve_all') return undefined
+  const members = serveAlike(basis, present)
   const byClient =
     lead.outcome.pick === 'client' || members.nested.some(({ decision }) => decision.buckets !== undefined)
   const rule: SpreadRule = { service, draw: plan.draw, byClient }
@@ -116,8 +116,8 @@ function follow(question: Question, { lead, sites, ipv6, witnesses }: Lead): Fin
     served.size === 1 && main.variants.every((one) => one.from === undefined && one.endpoints.length > 0)
   const spread = isOneSite
     ? answerHere(rule, members, present)
-    : followSpread(rule, main, { sites, sources: sourcesOf(ground, present) })
-  const choice = { ...ground, ...members }
+    : followSpread(rule, main, { sites, sources: sourcesOf(basis, present) })
+  const choice = { ...basis, ...members }
   const filled = fillUp(service, spread.variants, { plan, choice, isRefused: false })
   const taken = new Map(
     [...lead.spill.taken].flatMap(([{ position }, share]) => {
@@ -145,7 +145,7 @@ function follow(question: Question, { lead, sites, ipv6, witnesses }: Lead): Fin
       empty: outcome.empty,
       pick: byClient ? 'client' : 'random',
       buckets: spread.buckets,
-      ground: choice.ground,
+      basis: choice.basis,
       ttl: outcome.ttl,
       dependsOnClient: outcome.dependsOnClient,
       validUntil: outcome.validUntil,
@@ -161,12 +161,12 @@ class FollowedPlan implements Tiers {
   readonly trickle: number
   readonly readsVerdicts: boolean
   readonly areas: Tiers['areas']
-  readonly #question: Question
+  readonly #question: SteeringQuestion
   readonly #lead: Findings
   readonly #ipv6: readonly PoolState[]
   #tiers: readonly Tier[] | undefined
 
-  constructor(question: Question, lead: Findings, ipv6: readonly PoolState[]) {
+  constructor(question: SteeringQuestion, lead: Findings, ipv6: readonly PoolState[]) {
     const { plan } = lead
     this.dependsOnClient = plan.dependsOnClient
     this.steps = plan.steps
@@ -201,8 +201,8 @@ function answerHere(rule: SpreadRule, members: Members, present: readonly PoolSt
   return present.length === 0 ? NO_ADDRESS : spreadMembers(rule, members, present)
 }
 
-function sourcesOf(ground: Choice, present: readonly PoolState[]): Sources['sources'] {
-  return new Map(present.map((state) => [state.position, { state, members: serveAlike(ground, [state]) }]))
+function sourcesOf(basis: Choice, present: readonly PoolState[]): Sources['sources'] {
+  return new Map(present.map((state) => [state.position, { state, members: serveAlike(basis, [state]) }]))
 }
 
 interface Sources {
@@ -213,7 +213,7 @@ interface Sources {
 
 /** One answer for each of `main`, with as many endpoints from the same pools; an empty one if these pools have none. */
 function followSpread(rule: SpreadRule, main: Spread, { sites, sources }: Sources): Spread {
-  const parts: (Part & { share: number })[] = []
+  const parts: (MixPart & { share: number })[] = []
   const byKey = new Map<string, number>()
   const numbers = main.variants.map(({ endpoints, share, from }) => {
     const counts = new Map<number, number>()
@@ -247,9 +247,9 @@ function answerFrom(rule: SpreadRule, counts: ReadonlyMap<number, number>, sourc
   const variants = spread.variants.map((variant): Variant => {
     const endpoints = [...variant.endpoints]
     for (const { members, count } of others) {
-      const most = isAll ? Number.POSITIVE_INFINITY : endpoints.length + count
+      const max = isAll ? Number.POSITIVE_INFINITY : endpoints.length + count
       for (const endpoint of orderByTieBreak(rule.service.name, members.endpoints)) {
-        if (endpoints.length < most && fits(endpoint, endpoints)) endpoints.push(endpoint)
+        if (endpoints.length < max && fits(endpoint, endpoints)) endpoints.push(endpoint)
       }
     }
     return { ...variant, endpoints }

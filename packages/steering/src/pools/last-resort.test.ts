@@ -33,9 +33,9 @@ test.each([
   ['waits while something has no verdict', ['D', '?', 'U'], 'unknown', ['b1'], 300],
   ['waits while something drained is up', ['D', '~U', 'U'], 'drained', ['b1'], 300],
   ['has no say where the service has no address of the family', ['U v6', 'U v6', 'U'], 'none', [], 300],
-])('the service of on_all_down %s', (_, verdicts, ground, labels, ttl) => {
+])('the service of on_all_down %s', (_, verdicts, basis, labels, ttl) => {
   const decision = ask(verdicts)
-  expect([decision.ground, served(decision), decision.ttl]).toEqual([ground, labels, ttl])
+  expect([decision.basis, served(decision), decision.ttl]).toEqual([basis, labels, ttl])
 })
 
 test('the service of on_all_down also answers when a service in a pool is forced down', () => {

@@ -72,7 +72,7 @@ export interface NestedDecision {
 export type Condition = 'ok' | 'panic' | 'unsure' | 'down' | 'aside'
 
 /** Decides for the service that a pool stands for, with the family and the client of the question. */
-export type DecideNested = (service: Service) => Decision
+export type NestedDecider = (service: Service) => Decision
 
 /** What the state of the pools depends on. */
 export interface PoolQuestion {
@@ -85,7 +85,7 @@ export interface PoolQuestion {
 }
 
 /** The pools that have a candidate for a family, in the order of the file. The others are left out before tiers are made. */
-export function readPools(question: PoolQuestion, decideNested: DecideNested): readonly PoolState[] {
+export function readPools(question: PoolQuestion, decideNested: NestedDecider): readonly PoolState[] {
   const { service, family } = question
   const well = wellPools(service)[family]
   const states: PoolState[] = []
@@ -95,7 +95,7 @@ export function readPools(question: PoolQuestion, decideNested: DecideNested): r
       if (weight <= 0) return
       const decision = decideNested(pool.nested.service)
       // A refusal is an answer, too. Having no address of the family at the chosen site is not.
-      const isRefusal = decision.ground === 'all-down' || decision.ground === 'forced-down'
+      const isRefusal = decision.basis === 'all-down' || decision.basis === 'forced-down'
       if (decision.variants.length === 0 && !isRefusal) return
       states.push(nestedState(pool, position, { service: pool.nested.service, weight, decision }))
       return
@@ -108,7 +108,7 @@ export function readPools(question: PoolQuestion, decideNested: DecideNested): r
     }
     const sorted = sortByHealth(whole.candidates, question)
     const inService = pool.allWhileAnyUp ? allOrNone(sorted) : sorted.inService
-    states.push({ ...whole, ...sorted, inService, condition: judgePool(inService, service.panic) })
+    states.push({ ...whole, ...sorted, inService, condition: poolCondition(inService, service.panic) })
   })
   return states
 }
@@ -145,7 +145,7 @@ function isWell(candidates: readonly Endpoint[], { view, health, ramped }: PoolQ
   return true
 }
 
-/** The state of a nested service follows from the ground of its decision. */
+/** The state of a nested service follows from the basis of its decision. */
 function nestedState(pool: Pool, position: number, nested: NestedDecision): PoolState {
   return {
     pool,
@@ -156,7 +156,7 @@ function nestedState(pool: Pool, position: number, nested: NestedDecision): Pool
     standby: NOTHING,
     drained: NOTHING,
     forcedDown: [],
-    condition: CONDITIONS[nested.decision.ground],
+    condition: CONDITIONS[nested.decision.basis],
     nested,
   }
 }
@@ -171,7 +171,7 @@ const NOTHING: ByHealth = {
   down: NOBODY,
 }
 
-const CONDITIONS: Readonly<Record<Decision['ground'], Condition>> = {
+const CONDITIONS: Readonly<Record<Decision['basis'], Condition>> = {
   up: 'ok',
   panic: 'panic',
   standby: 'aside',
@@ -250,7 +250,7 @@ function healthOf(cell: number, ramped: number): keyof ByHealth {
  * Unknown endpoints prove nothing, so they do not count. A share that is just enough is enough: two of four equal endpoints, two
  * of three. The tolerance is there because 0.55 * 100 is 55.00000000000001 in floating point, and 55 of 100 must satisfy 0.55.
  */
-function judgePool({ up, flapping, unknown, lapsed, disputed, down }: ByHealth, panic: number): Condition {
+function poolCondition({ up, flapping, unknown, lapsed, disputed, down }: ByHealth, panic: number): Condition {
   if (up.length > 0) {
     if (flapping.length + lapsed.length + disputed.length + down.length === 0) return 'ok'
     const upWeight = sumWeights(up)

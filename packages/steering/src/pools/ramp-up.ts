@@ -1,6 +1,6 @@
 import { mixByClient } from '../answers/mix.ts'
 import { isMoved } from '../answers/spread-members.ts'
-import type { Findings, Outcome, Question } from '../explain/trace.ts'
+import type { BareDecision, Findings, SteeringQuestion } from '../explain/trace.ts'
 import { cellAt, cellRamp } from '../health-table.ts'
 import type { Endpoint } from '../service.ts'
 import { type Ramping, rampPercent } from './ramp.ts'
@@ -9,7 +9,7 @@ import { type Ramping, rampPercent } from './ramp.ts'
  * Lets clients return step by step to endpoints that came back, whatever the policy: clients whose bucket is not yet in the share
  * are answered as if the endpoint were still down. If nothing else is up, nobody waits.
  */
-export function rampUp(question: Question, judge: (question: Question) => Findings): Findings {
+export function rampUp(question: SteeringQuestion, judge: (question: SteeringQuestion) => Findings): Findings {
   const whole = judge(question)
   if (findRamping(whole, question).length === 0) return whole
   const parts = [whole.outcome]
@@ -31,9 +31,7 @@ export function rampUp(question: Question, judge: (question: Question) => Findin
     found = findRamping(findings, waiting)
     // Kept even if it is not used now: it will be as soon as something else is up.
     judged.push(outcome)
-    const isWell = [outcome.ground, findings.groundOfIpv4 ?? 'up'].every(
-      (ground) => ground === 'up' || ground === 'panic',
-    )
+    const isWell = [outcome.basis, findings.basisOfIpv4 ?? 'up'].every((basis) => basis === 'up' || basis === 'panic')
     if (outcome.variants.length === 0 || !isWell) break
     parts.push(outcome)
     ends.push(ramped)
@@ -46,7 +44,7 @@ export function rampUp(question: Question, judge: (question: Question) => Findin
   if (ends.length === 0) return { ...whole, outcome: { ...whole.outcome, ...lifetime } }
   const shares = parts.map((spread, i) => ({ spread, share: ((ends[i] ?? 100) - (ends[i - 1] ?? 0)) / 100 }))
   const mixed = mixByClient(shares, (bucket) => ends.filter((percent) => !isMoved(bucket, percent / 100)).length)
-  const outcome: Outcome = { ...whole.outcome, ...mixed, ...lifetime, pick: 'client' }
+  const outcome: BareDecision = { ...whole.outcome, ...mixed, ...lifetime, pick: 'client' }
   return { ...whole, ramping: [...ramping.values()], outcome }
 }
 
@@ -54,7 +52,10 @@ export function rampUp(question: Question, judge: (question: Question) => Findin
  * Endpoints that came back, among those that clients are sent to by either family; without those that these clients still wait
  * for.
  */
-function findRamping({ outcome, witnesses = [] }: Findings, { client, health, ramped }: Question): readonly Ramping[] {
+function findRamping(
+  { outcome, witnesses = [] }: Findings,
+  { client, health, ramped }: SteeringQuestion,
+): readonly Ramping[] {
   const found: Ramping[] = []
   const check = (endpoint: Endpoint): void => {
     const percent = rampPercent(cellRamp(cellAt(health, client.view, endpoint.index)))

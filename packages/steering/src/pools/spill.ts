@@ -1,6 +1,6 @@
 import { type Members, serveUp } from '../answers/choice.ts'
 import type { Spread } from '../answers/fill-buckets.ts'
-import { mixByClient, mixByDraw, numberBuckets, type Part } from '../answers/mix.ts'
+import { type MixPart, mixByClient, mixByDraw, numberBuckets } from '../answers/mix.ts'
 import { mixHash } from '../answers/mix-hash.ts'
 import { type SpreadRule, spreadMembers } from '../answers/spread-members.ts'
 import type { Tier } from '../policies/tier.ts'
@@ -42,7 +42,7 @@ export function spillOver(rule: SpreadRule, main: Spread, { tiers, preferred, se
   const stops = listStops(tiers, serving, shares)
   const homes = findHomes(main, stops)
   const ways = new Map([...new Set(homes)].map((home) => [home, shareOut(stops, home, lost !== undefined)]))
-  const parts: Part[] = []
+  const parts: MixPart[] = []
   const positions = new Map<number, readonly number[]>()
   const taken = new Map<PoolState, number>()
   for (const [home, { to }] of ways) {

@@ -45,7 +45,7 @@ export function obeysPolicyLaws(name: string, kinds: fc.Arbitrary<readonly Step[
   describe(`the policy ${name}`, () => {
     holds('serves nothing that is not up while an eligible endpoint is', ({ decision, rows }) => {
       if (!rows.some((row) => row.isEligible && row.rank === 0) || decision.variants.length === 0) return
-      expect(['up', 'panic']).toContain(decision.ground)
+      expect(['up', 'panic']).toContain(decision.basis)
       expect(servedRows(decision, rows).filter(({ rank }) => rank !== 0)).toEqual([])
     })
 
@@ -66,9 +66,9 @@ export function obeysPolicyLaws(name: string, kinds: fc.Arbitrary<readonly Step[
           const up = weigh(own.filter(({ verdict }) => verdict === Verdict.up))
           return up > 0 && up + 1e-9 >= service.panic * weigh(own)
         }
-        if (decision.ground === 'panic') expect(rows.some((row) => hasEnough(row.pool))).toBe(false)
+        if (decision.basis === 'panic') expect(rows.some((row) => hasEnough(row.pool))).toBe(false)
         // Clients that wait for endpoints to come back are answered as if these were down: pools may have less for them.
-        if (decision.ground !== 'up' || isRamping) return
+        if (decision.basis !== 'up' || isRamping) return
         expect(servedRows(decision, rows).filter(({ pool }) => !hasEnough(pool))).toEqual([])
       },
     )
@@ -82,11 +82,11 @@ export function obeysPolicyLaws(name: string, kinds: fc.Arbitrary<readonly Step[
           return
         }
         const servable = rows.filter((row) => !row.isForcedDown)
-        if (decision.ground === 'none' || decision.ground === 'forced-down') {
+        if (decision.basis === 'none' || decision.basis === 'forced-down') {
           expect(servable).toEqual([])
           expect(decision.empty).toBe('nodata')
         } else {
-          expect(decision.ground).toBe('all-down')
+          expect(decision.basis).toBe('all-down')
           expect(service.onAllDown).toBe(decision.empty)
           expect(servable.every((row) => row.rank === RANKS[Verdict.down])).toBe(true)
         }
@@ -123,14 +123,14 @@ export function obeysPolicyLaws(name: string, kinds: fc.Arbitrary<readonly Step[
 
     holds('answers distinct endpoints, no more than asked, and one where a name is', (facts) => {
       const { decision, service, lacksFamily } = facts
-      const most = allSteps(service.steps).some(({ kind }) => kind === 'all')
+      const max = allSteps(service.steps).some(({ kind }) => kind === 'all')
         ? Number.POSITIVE_INFINITY
         : service.answers
       const wrong = decision.variants.filter(({ endpoints }) => {
         const isDistinct = new Set(endpoints.map(({ target }) => target.join('.'))).size === endpoints.length
         const hasName = endpoints.some(({ kind }) => kind === 'name')
         const isEmpty = endpoints.length === 0 && !lacksFamily
-        return !isDistinct || isEmpty || endpoints.length > (hasName ? 1 : most)
+        return !isDistinct || isEmpty || endpoints.length > (hasName ? 1 : max)
       })
       expect(wrong).toEqual([])
     })

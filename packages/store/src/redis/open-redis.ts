@@ -51,16 +51,16 @@ class RedisStore implements Store {
     return this.#link
   }
 
-  async read(keys: readonly string[], most: number): Promise<readonly ReadValue[]> {
+  async read(keys: readonly string[], max: number): Promise<readonly ReadValue[]> {
     const pipeline = this.#demandClient().pipeline()
     const onReply = () => this.#commands.answered()
-    for (const key of keys) pipeline.getrangeBuffer(this.#prefix + key, 0, most, onReply)
+    for (const key of keys) pipeline.getrangeBuffer(this.#prefix + key, 0, max, onReply)
     return this.#attempt('reading', async () => {
       const replies = (await pipeline.exec()) ?? []
       return replies.map(([error, octets]) => {
         if (error !== null) return problemOfKey(error)
         const value = octets as Buffer
-        if (value.length > most) return { problem: `more than ${most} octets` }
+        if (value.length > max) return { problem: `more than ${max} octets` }
         return value.length === 0 ? undefined : value
       })
     })
@@ -94,7 +94,7 @@ class RedisStore implements Store {
       onReady: (client) => {
         client.on('message', (_, key) => {
           hints.answered()
-          if (++count <= HINTS_MOST) onHint(key)
+          if (++count <= HINTS_MAX) onHint(key)
           else hints.leave('flooded', PAUSE_MS)
         })
         const subscribe = () => client.subscribe(this.#channel)
@@ -105,7 +105,7 @@ class RedisStore implements Store {
     })
     this.#hints = hints
     this.#pings = setInterval(() => {
-      this.#note('hints', count > HINTS_MOST ? 'flooded with hints: changes may arrive 2 s late' : undefined)
+      this.#note('hints', count > HINTS_MAX ? 'flooded with hints: changes may arrive 2 s late' : undefined)
       count = 0
       hints.client?.ping().catch((error: Error) => hints.leave(error.message))
     }, PING_MS)
@@ -122,12 +122,12 @@ class RedisStore implements Store {
   async #scan(node: Redis): Promise<readonly string[]> {
     const found: string[] = []
     let cursor = this.#cursors.get(node) ?? '0'
-    for (let i = 0; i < SCANS_MOST; i++) {
+    for (let i = 0; i < SCANS_MAX; i++) {
       const [next, keys] = await node.scan(cursor, 'MATCH', `${this.#prefix}*`, 'COUNT', SCAN_COUNT)
       this.#commands.answered()
       for (const key of keys) found.push(key.slice(this.#prefix.length))
       cursor = next
-      if (cursor === '0' || found.length > FOUND_MOST) break
+      if (cursor === '0' || found.length > FOUND_MAX) break
     }
     this.#cursors.set(node, cursor)
     return found
@@ -185,8 +185,8 @@ function problemOfKey(error: Error): ReadValue {
 const EXPIRY_S = '86400'
 const PING_MS = 10_000
 /** Maximum number of hints between two pings. Above it hints are ignored for a while: beats carry the same news. */
-const HINTS_MOST = 10_000
+const HINTS_MAX = 10_000
 const PAUSE_MS = 10_000
 const SCAN_COUNT = 5000
-const SCANS_MOST = 100
-const FOUND_MOST = 10_000
+const SCANS_MAX = 100
+const FOUND_MAX = 10_000

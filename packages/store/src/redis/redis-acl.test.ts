@@ -1,6 +1,6 @@
 import { connect, type Socket } from 'node:net'
 import type { Redis } from 'ioredis'
-import { Exchange } from '../replicator.ts'
+import { Replicator } from '../replicator.ts'
 import type { Store } from '../store.ts'
 import { RedisServer } from '../testing/redis-server.ts'
 import { until } from '../testing/until.ts'
@@ -57,23 +57,23 @@ test('the printed rules allow everything that a server and an agent do', async (
     }
     return {
       store,
-      exchange: new Exchange({ ...options, parts: PARTS, onHeard: () => undefined, onProblem: () => undefined }),
+      replicator: new Replicator({ ...options, parts: PARTS, onReceived: () => undefined, onProblem: () => undefined }),
     }
   }
   const [server, agent] = [await start(SERVER), await start(AGENT)]
-  server.exchange.sayPart('checks', { list: 'one' })
-  agent.exchange.sayPart('detail', { reasons: [] })
+  server.replicator.publishPart('checks', { list: 'one' })
+  agent.replicator.publishPart('detail', { reasons: [] })
   for (let i = 0; i < 3; i++, now += 2000) {
-    await server.exchange.beat()
-    await agent.exchange.beat()
+    await server.replicator.beat()
+    await agent.replicator.beat()
   }
-  expect(server.exchange.heard.get(AGENT)?.parts.size).toBe(1)
-  expect(agent.exchange.heard.get(SERVER)?.parts.get('checks')?.body).toEqual({ list: 'one' })
+  expect(server.replicator.heard.get(AGENT)?.parts.size).toBe(1)
+  expect(agent.replicator.heard.get(SERVER)?.parts.get('checks')?.body).toEqual({ list: 'one' })
   // Hints pass in both directions.
-  agent.exchange.say({ turned: 1 }, true)
-  await until(() => JSON.stringify(server.exchange.heard.get(AGENT)?.body) === '{"turned":1}')
-  server.exchange.sayPart('checks', { list: 'two' }, true)
-  await until(() => JSON.stringify(agent.exchange.heard.get(SERVER)?.parts.get('checks')?.body) === '{"list":"two"}')
+  agent.replicator.publish({ turned: 1 }, true)
+  await until(() => JSON.stringify(server.replicator.heard.get(AGENT)?.body) === '{"turned":1}')
+  server.replicator.publishPart('checks', { list: 'two' }, true)
+  await until(() => JSON.stringify(agent.replicator.heard.get(SERVER)?.parts.get('checks')?.body) === '{"list":"two"}')
   expect([server, agent].map(({ store }) => store.link.reason)).toEqual(['', ''])
 })
 
@@ -140,18 +140,18 @@ test('an agent cannot fill a store that has the printed limits: servers can stil
       socket.write('\r\n', () => resolve(socket))
     })
   const keys = [`windrose:{prod}:${AGENT}`, `windrose:{prod}:${AGENT}:detail`]
-  const most = value(32 * 1024 * 1024)
+  const max = value(32 * 1024 * 1024)
   const sockets: Socket[] = []
-  for (const key of keys) sockets.push(await send(...setOf(key, most)))
+  for (const key of keys) sockets.push(await send(...setOf(key, max)))
   for (const key of keys) sockets.push(await send(...setOf(key, value(200 * 1024 * 1024))))
   // Values that never end, and commands that are never executed.
-  const half = setOf(keys[0]!, most).map((part) => (part === most ? most.subarray(100) : part))
+  const half = setOf(keys[0]!, max).map((part) => (part === max ? max.subarray(100) : part))
   for (let i = 0; i < 10; i++) sockets.push(await send(...half))
-  sockets.push(await send('MULTI\r\n', ...Array.from({ length: 10 }, () => [...setOf(keys[0]!, most), '\r\n']).flat()))
+  sockets.push(await send('MULTI\r\n', ...Array.from({ length: 10 }, () => [...setOf(keys[0]!, max), '\r\n']).flat()))
   const server = small.client()
   await server.auth('server', 'secret')
   expect(await server.set(`windrose:{prod}:${SERVER}`, 'x')).toBe('OK')
-  expect(await root.strlen(keys[0]!)).toBe(most.length)
+  expect(await root.strlen(keys[0]!)).toBe(max.length)
   for (const socket of sockets) socket.destroy()
   for (const client of [root, server]) client.disconnect()
   await small.stop()

@@ -1,4 +1,4 @@
-import { type Writer, writerKey } from '../writer.ts'
+import { type EntryWriter, writerKey } from '../writer.ts'
 
 /**
  * Rules for a Redis or Valkey ACL (`ACL SETUSER`, with the selectors of Redis 7) that give a server the least privilege it needs.
@@ -9,7 +9,7 @@ export function serverAcl(namespace: string): string {
 }
 
 /** Rules for an agent: it reads entries of servers, and writes only under its own name. */
-export function agentAcl(namespace: string, agent: Omit<Writer, 'kind'>): string {
+export function agentAcl(namespace: string, agent: Omit<EntryWriter, 'kind'>): string {
   const base = `windrose:{${namespace}}`
   const own = `${base}:${writerKey({ ...agent, kind: 'agent' })}`
   return `${rules([`~${own}`, `~${own}:detail`, `&${base}`], OF_ALL)} (%R~${base}:server:* %R~${own} +getrange)`

@@ -5,7 +5,7 @@ import { explainError, isConsequence } from './explain-error.ts'
 import { ReplyGuard } from './reply-guard.ts'
 import { readLogin, type StoreAccess } from './store-access.ts'
 
-export interface ConnectionEvents {
+export interface RedisEvents {
   readonly onReady: (client: RedisClient) => void
   /** Called when the connection is lost, and for each failed attempt to open it. */
   readonly onLost: (reason: string) => void
@@ -18,7 +18,7 @@ export interface ConnectionEvents {
 export class RedisConnection {
   readonly #access: StoreAccess
   readonly #name: string
-  readonly #events: ConnectionEvents
+  readonly #events: RedisEvents
   readonly #sockets = new Set<Socket>()
   #client: RedisClient | undefined
   #isReady = false
@@ -29,7 +29,7 @@ export class RedisConnection {
   #patience: NodeJS.Timeout | undefined
   #isClosed = false
 
-  constructor(access: StoreAccess, name: string, events: ConnectionEvents) {
+  constructor(access: StoreAccess, name: string, events: RedisEvents) {
     this.#access = access
     this.#name = name
     this.#events = events

@@ -57,7 +57,7 @@ export class ReplyGuard {
   #begin(type: string | undefined, length: number): boolean {
     if (type === '$' && length >= 0) this.#awaited = length + LINE_END
     else if (type === '*' && length > 0) {
-      if (length > ELEMENTS_MOST || this.#open.length === DEPTH_MOST) return false
+      if (length > ELEMENTS_MAX || this.#open.length === DEPTH_MAX) return false
       this.#open.push(length)
     } else if (type === '+' || type === '-' || type === ':' || ((type === '$' || type === '*') && length <= 0)) {
       this.#endElement()
@@ -83,5 +83,5 @@ const LINE_END = 2
 /** Enough for a type and a length. */
 const HEADER_LENGTH = 24
 /** More than a SCAN returns, and more than the nodes of a Cluster. */
-const ELEMENTS_MOST = 100_000
-const DEPTH_MOST = 8
+const ELEMENTS_MAX = 100_000
+const DEPTH_MAX = 8

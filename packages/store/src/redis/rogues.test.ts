@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { BEAT_MS, SILENCE_MS } from '@windrose/health'
 import type { Redis } from 'ioredis'
-import { Exchange, type StoreProblem } from '../replicator.ts'
+import { Replicator, type StoreProblem } from '../replicator.ts'
 import type { Store } from '../store.ts'
 import { RedisServer } from '../testing/redis-server.ts'
 import { until } from '../testing/until.ts'
@@ -22,21 +22,21 @@ let rogue: Redis
 let now = 0
 const stores: Store[] = []
 const problems: StoreProblem[] = []
-let ams: Exchange
-let ord: Exchange
+let ams: Replicator
+let ord: Replicator
 
-async function start(name: string): Promise<Exchange> {
+async function start(name: string): Promise<Replicator> {
   const store = openRedis({ url: redis.url }, { namespace: 'test', name })
   stores.push(store)
   await until(() => store.link.up)
-  return new Exchange({
+  return new Replicator({
     parts: PARTS,
     self: readWriterKey(name)!,
     namespace: 'test',
     stores: [store],
     clock: () => now,
     startedAt: Date.now() + Math.random(),
-    onHeard: () => undefined,
+    onReceived: () => undefined,
     onProblem: (problem) => problems.push(problem),
   })
 }
@@ -52,7 +52,7 @@ async function beats(count: number): Promise<void> {
 /** At every beat each process reads what the other has just written. */
 async function hearEachOther(): Promise<void> {
   for (let turn = 0; turn < 5; turn++) {
-    ams.say({ turn })
+    ams.publish({ turn })
     await beats(1)
     expect(ord.heard.get(AMS)?.body).toEqual({ turn })
     expect(now - ams.heard.get(ORD)!.heardAt).toBeLessThan(SILENCE_MS)

@@ -43,7 +43,7 @@ function openVisit(client: RedisClient, connection: RedisConnection): Visit {
       const found: string[] = []
       for (const node of client instanceof Cluster ? client.nodes('master') : [client]) {
         let cursor = '0'
-        for (let i = 0; i < SCANS_MOST && (i === 0 || cursor !== '0'); i++) {
+        for (let i = 0; i < SCANS_MAX && (i === 0 || cursor !== '0'); i++) {
           const [next, keys] = await node.scan(cursor, 'MATCH', pattern, 'COUNT', SCAN_COUNT)
           found.push(...keys)
           cursor = next
@@ -56,4 +56,4 @@ function openVisit(client: RedisClient, connection: RedisConnection): Visit {
 
 const RETRY_MS = 30_000
 const SCAN_COUNT = 5000
-const SCANS_MOST = 100
+const SCANS_MAX = 100

@@ -49,12 +49,12 @@ export class MemoryStore implements Store {
     return { up, since: 0, reason: up ? '' : 'unreachable' }
   }
 
-  async read(keys: readonly string[], most: number): Promise<readonly ReadValue[]> {
+  async read(keys: readonly string[], max: number): Promise<readonly ReadValue[]> {
     this.#demandLink()
     const { seen } = this.#memory
     return keys.map((key) => {
       const octets = seen.get(key)
-      return octets !== undefined && octets.length > most ? { problem: `more than ${most} octets` } : octets
+      return octets !== undefined && octets.length > max ? { problem: `more than ${max} octets` } : octets
     })
   }
 

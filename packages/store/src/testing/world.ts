@@ -1,6 +1,6 @@
 import { BEAT_MS } from '@windrose/health'
-import type { Heard } from '../peer-entry.ts'
-import { Exchange, type ExchangeOptions, type StoreProblem } from '../replicator.ts'
+import type { PeerEntry } from '../peer-entry.ts'
+import { Replicator, type ReplicatorOptions, type StoreProblem } from '../replicator.ts'
 import { readWriterKey } from '../writer.ts'
 import { MemoryStore, SharedMemory } from './memory-store.ts'
 
@@ -23,7 +23,7 @@ export class World {
     this.memories = Array.from({ length: stores }, () => new SharedMemory())
   }
 
-  start(key: string, change: Partial<ExchangeOptions> = {}): Process {
+  start(key: string, change: Partial<ReplicatorOptions> = {}): Process {
     return new Process(this, key, change)
   }
 
@@ -31,7 +31,7 @@ export class World {
   async beats(count: number, ...processes: readonly Process[]): Promise<void> {
     for (let i = 0; i < count; i++) {
       await this.pass(BEAT_MS)
-      for (const { exchange } of processes) await exchange.beat()
+      for (const { replicator } of processes) await replicator.beat()
     }
   }
 
@@ -58,13 +58,13 @@ export function settled(): Promise<void> {
 
 export class Process {
   readonly stores: readonly MemoryStore[]
-  readonly exchange: Exchange
+  readonly replicator: Replicator
   readonly problems: StoreProblem[] = []
   readonly news: string[] = []
 
-  constructor(world: World, key: string, change: Partial<ExchangeOptions>) {
+  constructor(world: World, key: string, change: Partial<ReplicatorOptions>) {
     this.stores = world.memories.map((memory) => new MemoryStore(memory))
-    this.exchange = new Exchange({
+    this.replicator = new Replicator({
       self: readWriterKey(key)!,
       namespace: 'test',
       stores: this.stores,
@@ -72,14 +72,14 @@ export class Process {
       clock: () => world.now,
       startedAt: 1_000_000 + world.now,
       later: (run, ms) => world.later(run, ms),
-      onHeard: (writers) => this.news.push(...writers.map((writer) => writer.key)),
+      onReceived: (writers) => this.news.push(...writers.map((writer) => writer.key)),
       onProblem: (problem) => this.problems.push(problem),
       ...change,
     })
   }
 
-  hears(key: string): Heard | undefined {
-    return this.exchange.heard.get(key)
+  hears(key: string): PeerEntry | undefined {
+    return this.replicator.heard.get(key)
   }
 
   /** From now on this process reaches only these stores. */

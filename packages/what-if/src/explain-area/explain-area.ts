@@ -3,12 +3,12 @@ import { printName, printRtype } from '@windrose/dns'
 import { type AreaMatcher, printMatcher } from '@windrose/geo'
 import { printAddress } from '@windrose/ip'
 import type { ClientMap } from '@windrose/steering'
-import { type AskedQuestion, DatabaseReaders, type ExplainedState, explainQuestion } from '../explain.ts'
+import { type ClientQuestion, DatabaseReaders, type ExplainedState, explainQuestion } from '../explain.ts'
 import type { AreaMembers } from './area-members.ts'
 import { type ClientGroup, groupClients } from './group-clients.ts'
 
 /** A question, and the area whose clients ask it. */
-export interface AreaQuestion extends Omit<AskedQuestion, 'client'> {
+export interface AreaQuestion extends Omit<ClientQuestion, 'client'> {
   readonly area: AreaMatcher
   /** Maximum number of classes to explain. */
   readonly classes: number

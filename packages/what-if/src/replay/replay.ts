@@ -2,7 +2,7 @@ import type { ChangedAspect, ReplayBody, ReplayedAnswerBody, ReplayedChangeBody,
 import { nameKey, printName, printRtype } from '@windrose/dns'
 import { printAddress, printPrefix } from '@windrose/ip'
 import { type ComposedQuestion, composeQuestion, DryRun, type Snapshot } from '@windrose/nameserver'
-import type { QueryLog, RecordedQuery } from '../read-query-log.ts'
+import type { RecordedQueries, RecordedQuery } from '../read-query-log.ts'
 import { type AnswerSets, answerSets } from './answer-sets.ts'
 
 /** The part of a replay that is computed from both states. */
@@ -15,7 +15,7 @@ type ReplayedQueries = Pick<
  * Asks two snapshots the same queries, and reports which answers differ, and how. The name server itself composes all possible
  * answers. An answer is computed once for each client class, and reused for its other clients.
  */
-export function replay(log: QueryLog, one: Snapshot, other: Snapshot): ReplayedQueries {
+export function replay(log: RecordedQueries, one: Snapshot, other: Snapshot): ReplayedQueries {
   const [before, after] = [new ReplayedSide(one), new ReplayedSide(other)]
   const names = new Map<string, NameTally>()
   const aspects: Record<ChangedAspect, number> = { records: 0, ttl: 0, scope: 0, rcode: 0 }

@@ -8,7 +8,7 @@ import type { SiteNumbers } from './site-numbers.ts'
  * Compares the sites' shares of clients with their capacities. The whole demand is unknown here. So this reports which sites
  * have a larger share of the clients than of the remaining capacity, and the demand at which each site is full.
  */
-export function judgeCapacity(
+export function checkCapacity(
   clients: MoveSums,
   sides: readonly SidedService[],
   sites: SiteNumbers,

@@ -1,7 +1,7 @@
 import type { DemandBody } from '@windrose/api'
 import { composeQuestion, DryRun, type Steering } from '@windrose/nameserver'
 import { type Move, movesBetween, NOBODY, type Outcome, outcomeOf, outcomeOfVariant } from '@windrose/steering'
-import type { QueryLog, RecordedQuery } from '../read-query-log.ts'
+import type { RecordedQueries, RecordedQuery } from '../read-query-log.ts'
 import { capacitiesOf } from './judge-capacity.ts'
 import { MoveSums } from './move-sums.ts'
 import type { SidedService } from './service-moves.ts'
@@ -21,7 +21,7 @@ export interface Demand {
 }
 
 /** Replays recorded queries on both states. Each counts as often as it was recorded. */
-export function measureDemand(log: QueryLog, sides: ComparedSides, sites: SiteNumbers): Demand {
+export function measureDemand(log: RecordedQueries, sides: ComparedSides, sites: SiteNumbers): Demand {
   const answering = new LoggedMoves(sides)
   const services = new Map<string, MoveSums>()
   const all = new MoveSums()
@@ -92,7 +92,7 @@ function outcomeFor(steering: Steering | undefined, { siteOf }: ComparedSides['b
 }
 
 function printDemand(
-  { queries, bad }: QueryLog,
+  { queries, bad }: RecordedQueries,
   all: MoveSums,
   others: number,
   { sides, sites }: { readonly sides: ComparedSides; readonly sites: SiteNumbers },

@@ -7,7 +7,7 @@ import { clientSpace } from './client-space.ts'
 import { simulate } from './simulate.ts'
 
 /** The share of a service's clients, 0 to 1, that move to other sites with another database. */
-export interface MovedClients {
+export interface MovedShare {
   readonly service: string
   readonly ipv4: number
   readonly ipv6: number
@@ -18,7 +18,7 @@ export async function runDatabaseSimulation(
   file: string,
   databases: readonly string[],
   clock: Clock,
-): Promise<readonly MovedClients[] | WhatIfRefusal> {
+): Promise<readonly MovedShare[] | WhatIfRefusal> {
   const geographies = new Geographies()
   const present = await presentFromFile(file, geographies, clock.now())
   if ('refusal' in present) return present

@@ -2,7 +2,7 @@ import type { FamiliesBody, SimulatedServiceBody } from '@windrose/api'
 import type { Family, Service } from '@windrose/steering'
 import type { ClientSpace } from './client-space.ts'
 import type { ClassCount, ClientCount } from './count-clients.ts'
-import { judgeCapacity } from './judge-capacity.ts'
+import { checkCapacity } from './judge-capacity.ts'
 import { mapRegions } from './map-regions.ts'
 import type { MoveSums } from './move-sums.ts'
 import { ServiceMoves, type SidedService } from './service-moves.ts'
@@ -65,7 +65,7 @@ export function simulateService(
     weighted: {
       by: weighed.by,
       ...weighted.print((site) => sites.name(site)),
-      capacity: judgeCapacity(weighted, [before, after], sites),
+      capacity: checkCapacity(weighted, [before, after], sites),
     },
     named: print(sumFamilies(({ named }) => named)),
     countries: countries
@@ -79,7 +79,7 @@ export function simulateService(
       .sort((a, b) => b.ipv4.units - a.ipv4.units || (a.country < b.country ? -1 : 1)),
     networks: networks.first.map(({ network, ...sums }) => ({ ...network, ...print(sums) })),
     networksLeftOut: networks.leftOut,
-    capacity: judgeCapacity(all.ipv4, [before, after], sites),
+    capacity: checkCapacity(all.ipv4, [before, after], sites),
   }
 }
 

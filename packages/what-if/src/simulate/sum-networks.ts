@@ -16,12 +16,12 @@ interface SummedNetworks {
   readonly leftOut: number
 }
 
-/** Sums the clients of the first `most` networks. All networks are counted, but only these are listed. */
+/** Sums the clients of the first `max` networks. All networks are counted, but only these are listed. */
 export function sumNetworks(
   networks: AllNetworks | undefined,
   counts: { readonly ipv4: NetworkCount; readonly ipv6: NetworkCount },
   moves: ServiceMoves,
-  most: number,
+  max: number,
 ): SummedNetworks {
   if (networks === undefined) return { first: [], leftOut: 0 }
   const size = networks.list.length
@@ -34,7 +34,7 @@ export function sumNetworks(
     for (const column of columns) if (column[a] !== column[b]) return column[b]! - column[a]!
     return networks.list[a]!.asn - networks.list[b]!.asn
   })
-  const first = ranked.slice(0, most)
+  const first = ranked.slice(0, max)
   const sums = new Map(
     first.map((index) => [index, { network: networks.list[index]!, ipv4: new MoveSums(), ipv6: new MoveSums() }]),
   )

@@ -1,12 +1,12 @@
 import { type Block, copyBlock } from '../image/block.ts'
 
 /** Something that is expensive to make, and whose bulk is one block. */
-export interface Build {
+export interface Built {
   readonly image: Block
 }
 
 /** The builds of one compilation by their keys, which name their kind and their inputs. It is handed to the next one. */
-export type KeptBuilds = ReadonlyMap<string, Build>
+export type KeptBuilds = ReadonlyMap<string, Built>
 
 /**
  * Lets a compilation use the builds of the one before. Only builds that it asks for are kept, so nothing accumulates.
@@ -15,7 +15,7 @@ export type KeptBuilds = ReadonlyMap<string, Build>
  */
 export class BuildCache {
   readonly #before: KeptBuilds
-  readonly #kept = new Map<string, Build>()
+  readonly #kept = new Map<string, Built>()
   #slab = new SharedArrayBuffer(0)
   #used = 0
 
@@ -28,19 +28,19 @@ export class BuildCache {
   }
 
   /** The earlier build with this key. The kind in the key decides its type. */
-  find<Kind extends Build>(key: string): Kind | undefined {
+  find<Kind extends Built>(key: string): Kind | undefined {
     return this.#before.get(key) as Kind | undefined
   }
 
   /** Keeps a build for the next compilation, and returns it as it is kept. */
-  keep<Kind extends Build>(key: string, build: Kind): Kind {
+  keep<Kind extends Built>(key: string, build: Kind): Kind {
     const kept = { ...build, image: this.#pack(build.image) }
     this.#kept.set(key, kept)
     return kept
   }
 
   /** The earlier build with this key, or a new one. */
-  take<Kind extends Build>(key: string, build: () => Kind): Kind {
+  take<Kind extends Built>(key: string, build: () => Kind): Kind {
     return this.keep(key, this.find<Kind>(key) ?? build())
   }
 

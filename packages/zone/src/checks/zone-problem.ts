@@ -1,18 +1,18 @@
 import { type FileRr, type Position, type Problem, printRtype } from '@windrose/dns'
 
 /** A problem and what to do about it, for the people who edit the file. */
-export interface Finding {
+export interface ZoneFinding {
   readonly message: string
   readonly hint: string
 }
 
 /** A problem that makes the zone unusable. */
-export function refuse(position: Position, finding: Finding): Problem {
+export function refuse(position: Position, finding: ZoneFinding): Problem {
   return { severity: 'error', position, ...finding }
 }
 
 /** A problem that does not prevent serving the zone. */
-export function warn(position: Position, finding: Finding): Problem {
+export function warn(position: Position, finding: ZoneFinding): Problem {
   return { severity: 'warning', position, ...finding }
 }
 

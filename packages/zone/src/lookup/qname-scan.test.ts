@@ -61,9 +61,9 @@ describe('scanQname', () => {
   })
 
   test('127 labels are a name and 128 are not', () => {
-    const most = nameOf('a.'.repeat(127))
-    expect(scanOf(most)!.labels).toBe(127)
-    expect(scanOf(Uint8Array.from([1, 0x61, ...most]))).toBeUndefined()
+    const max = nameOf('a.'.repeat(127))
+    expect(scanOf(max)!.labels).toBe(127)
+    expect(scanOf(Uint8Array.from([1, 0x61, ...max]))).toBeUndefined()
   })
 })
 

@@ -30,15 +30,15 @@ function ask(probing: Probing, check: HttpCheck | HttpsCheck, request: HttpReque
       onHead: (received) => {
         head = received
         if (dates !== undefined) {
-          const judged = dates.judge(Date.parse(headerText(head, 'date') ?? ''))
-          if (!acceptDates(attempt, judged)) return false
-          concern = judged.reason
+          const checked = dates.checkAgainst(Date.parse(headerText(head, 'date') ?? ''))
+          if (!acceptDates(attempt, checked)) return false
+          concern = checked.reason
         }
         if (isIn(head.status, wantedStatuses(check))) return true
         followOrFail(probing, check, { request, head, redirectsLeft })
         return false
       },
-      onBody: (body) => judge(probing, check, { head, body, concern }),
+      onBody: (body) => checkResponse(probing, check, { head, body, concern }),
     })
   })
 }
@@ -78,7 +78,11 @@ interface WantedAnswer {
   readonly concern: string | undefined
 }
 
-function judge({ attempt }: Probing, check: HttpCheck | HttpsCheck, { head, body, concern }: WantedAnswer): void {
+function checkResponse(
+  { attempt }: Probing,
+  check: HttpCheck | HttpsCheck,
+  { head, body, concern }: WantedAnswer,
+): void {
   const status = `status ${head.status}`
   const header = (name: string) => headerText(head, name)
   const missed = missedExpectation(attempt, check, header, body)

@@ -112,8 +112,8 @@ export class Http1Response {
     }
   }
 
-  #takeData(most: number): number {
-    const data = this.#octets.subarray(0, most)
+  #takeData(max: number): number {
+    const data = this.#octets.subarray(0, max)
     this.#octets = this.#octets.subarray(data.length)
     if (data.length > 0) this.#body.push(data)
     this.#bodyLength += data.length

@@ -29,7 +29,7 @@ export function isClockWrong({ timeMs, isDoubted }: ProberClock): boolean {
  * if there is none. It can show that the prober's clock is behind. It excuses an expired certificate only if there is other
  * evidence against the clock, because otherwise a server whose clock has stopped would excuse itself.
  */
-export function judgeDates({ from, to }: Validity, clock: ProberClock, replyMs: number): DatesResult {
+export function checkDates({ from, to }: Validity, clock: ProberClock, replyMs: number): DatesResult {
   const expired: DatesResult = { outcome: 'failure', reason: `certificate expired on ${printDay(to)}` }
   const early: DatesResult = { outcome: 'failure', reason: `certificate is not valid before ${printDay(from)}` }
   const isPast = clock.timeMs > to

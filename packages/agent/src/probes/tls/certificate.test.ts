@@ -1,4 +1,4 @@
-import { judgeCertificate } from './certificate.ts'
+import { checkCertificate } from './certificate.ts'
 
 const certificate = {
   valid_from: 'May  1 00:00:00 2026 GMT',
@@ -17,7 +17,7 @@ describe('certificates', () => {
     ['SELF_SIGNED_CERT_IN_CHAIN', JUNE, 'certificate is from an authority that is not trusted'],
     ['CERT_REVOKED', JUNE, 'certificate refused: cert revoked'],
   ])('a certificate with the error %s gets a readable reason', (error, timeMs, problem) => {
-    expect(judgeCertificate(certificate, { error, name: 'www.test', minDaysLeft: 14 }, timeMs)).toEqual({
+    expect(checkCertificate(certificate, { error, name: 'www.test', minDaysLeft: 14 }, timeMs)).toEqual({
       problem,
       concern: undefined,
     })
@@ -25,7 +25,7 @@ describe('certificates', () => {
 
   test('a certificate without alternative names is identified by its common name', () => {
     const { subjectaltname: _, ...old } = certificate
-    const { problem } = judgeCertificate(
+    const { problem } = checkCertificate(
       old,
       { error: 'ERR_TLS_CERT_ALTNAME_INVALID', name: 'www.test', minDaysLeft: 14 },
       JUNE,
@@ -40,7 +40,7 @@ describe('certificates', () => {
     [0, Date.UTC(2026, 6, 30), undefined],
   ])('a valid certificate is reported from %i days before it expires (%i)', (minDaysLeft, timeMs, concern) => {
     const demand = { error: undefined, name: 'a.test', minDaysLeft }
-    expect(judgeCertificate(certificate, demand, timeMs)).toEqual({ problem: undefined, concern })
+    expect(checkCertificate(certificate, demand, timeMs)).toEqual({ problem: undefined, concern })
   })
 })
 
@@ -53,6 +53,6 @@ test.each([
   (minDaysLeft, day, concern) => {
     const short = { ...certificate, valid_to: 'May  7 00:00:00 2026 GMT' }
     const demand = { error: undefined, name: 'a.test', minDaysLeft }
-    expect(judgeCertificate(short, demand, Date.UTC(2026, 4, day)).concern).toBe(concern)
+    expect(checkCertificate(short, demand, Date.UTC(2026, 4, day)).concern).toBe(concern)
   },
 )

@@ -18,7 +18,7 @@ interface CertificateDemand {
   readonly minDaysLeft: number | undefined
 }
 
-export function judgeCertificate(
+export function checkCertificate(
   certificate: Pick<PeerCertificate, 'valid_from' | 'valid_to' | 'subject' | 'subjectaltname'>,
   { error, name, minDaysLeft }: CertificateDemand,
   timeMs: number,

@@ -1,9 +1,9 @@
 import type { X509Certificate } from 'node:crypto'
 import { checkServerIdentity, type TLSSocket } from 'node:tls'
 import { NOT_BEFORE_MS } from '@windrose/health'
-import { type CertificateResult, judgeCertificate } from './certificate.ts'
+import { type CertificateResult, checkCertificate } from './certificate.ts'
 import { validityOfChain } from './certificate-chain.ts'
-import { type DatesResult, isClockWrong, judgeDates, type ProberClock, UNKNOWN_DATES } from './certificate-dates.ts'
+import { checkDates, type DatesResult, isClockWrong, type ProberClock, UNKNOWN_DATES } from './certificate-dates.ts'
 
 interface PeerDemand {
   /** The name that the certificate must be valid for. */
@@ -17,26 +17,26 @@ export interface DoubtedDates {
   /** Whether a reply with the right `Date` would make the certificate valid. */
   readonly isExcusable: boolean
   /** Takes the `Date` of the reply in epoch milliseconds, or NaN. */
-  readonly judge: (replyMs: number) => DatesResult
+  readonly checkAgainst: (replyMs: number) => DatesResult
 }
 
 /** Judges the certificate of a server after the handshake. */
-export function judgePeer(socket: TLSSocket, demand: PeerDemand, clock: ProberClock): CertificateResult | DoubtedDates {
+export function checkPeer(socket: TLSSocket, demand: PeerDemand, clock: ProberClock): CertificateResult | DoubtedDates {
   const { name, minDaysLeft } = demand
   // Declared as an Error, but it is the code of OpenSSL or of the name check.
   const error = socket.authorized ? undefined : String(socket.authorizationError)
   const isAboutDates = error === 'CERT_HAS_EXPIRED' || error === 'CERT_NOT_YET_VALID'
   const certificate = socket.getPeerCertificate(isAboutDates)
-  const judgeAs = (code: string | undefined, timeMs = clock.timeMs) =>
-    judgeCertificate(certificate, { error: code, name, minDaysLeft }, timeMs)
+  const checkAs = (code: string | undefined, timeMs = clock.timeMs) =>
+    checkCertificate(certificate, { error: code, name, minDaysLeft }, timeMs)
   // A clock that is behind does not bring back a certificate that had expired when this program was made.
-  if (Date.parse(certificate.valid_to) < NOT_BEFORE_MS) return judgeAs('CERT_HAS_EXPIRED', NOT_BEFORE_MS)
-  if (!isAboutDates || (error === 'CERT_HAS_EXPIRED' && !isClockWrong(clock))) return judgeAs(error)
+  if (Date.parse(certificate.valid_to) < NOT_BEFORE_MS) return checkAs('CERT_HAS_EXPIRED', NOT_BEFORE_MS)
+  if (!isAboutDates || (error === 'CERT_HAS_EXPIRED' && !isClockWrong(clock))) return checkAs(error)
   // Node compares the names only if OpenSSL has no objection.
-  if (checkServerIdentity(name, certificate) !== undefined) return judgeAs('ERR_TLS_CERT_ALTNAME_INVALID')
+  if (checkServerIdentity(name, certificate) !== undefined) return checkAs('ERR_TLS_CERT_ALTNAME_INVALID')
   const validity = validityOfChain(socket.getPeerCertificate(true), demand.authorities())
   if (validity === undefined)
-    return isClockWrong(clock) ? { isExcusable: false, judge: () => UNKNOWN_DATES } : judgeAs(error)
-  const judge = (replyMs: number) => judgeDates(validity, clock, replyMs)
-  return { isExcusable: judge(validity.to).outcome === 'success', judge }
+    return isClockWrong(clock) ? { isExcusable: false, checkAgainst: () => UNKNOWN_DATES } : checkAs(error)
+  const checkAgainst = (replyMs: number) => checkDates(validity, clock, replyMs)
+  return { isExcusable: checkAgainst(validity.to).outcome === 'success', checkAgainst }
 }

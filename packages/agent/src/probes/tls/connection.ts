@@ -6,7 +6,7 @@ import { endWithError, isHangUp } from '../error-reason.ts'
 import type { Probing } from '../probing.ts'
 import type { CertificateResult } from './certificate.ts'
 import type { DatesResult } from './certificate-dates.ts'
-import { type DoubtedDates, judgePeer } from './check-peer.ts'
+import { checkPeer, type DoubtedDates } from './check-peer.ts'
 
 /** A connection on which application data can be sent. */
 export interface Connection {
@@ -78,13 +78,13 @@ export function startTls(
     if (attempt.isOver) return
     const demand = { name, minDaysLeft: wish.options.minDaysLeft, authorities: trusted.authorities }
     const clock = { timeMs: surroundings.now(), isDoubted: surroundings.isClockDoubted?.() ?? false }
-    const result = wish.options.verify ? judgePeer(socket, demand, clock) : NOT_VERIFIED
+    const result = wish.options.verify ? checkPeer(socket, demand, clock) : NOT_VERIFIED
     if ('problem' in result) {
       if (result.problem === undefined) open({ concern: result.concern })
       else attempt.fail(result.problem)
     } else if (wish.readsDate && result.isExcusable) open({ concern: undefined, dates: result })
     else {
-      const dates = result.judge(Number.NaN)
+      const dates = result.checkAgainst(Number.NaN)
       if (acceptDates(attempt, dates)) open({ concern: dates.reason })
     }
   }

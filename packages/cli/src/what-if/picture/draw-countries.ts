@@ -27,7 +27,7 @@ export function drawCountries(service: SimulatedServiceBody, moment: Moment, fil
     const country = known.get(code)
     const shape = `href="#land-${code}"`
     if (country === undefined) return `<use class="land" ${shape}/>`
-    const title = `<title>${tellCountry(code, country, moment)}</title>`
+    const title = `<title>${describeCountry(code, country, moment)}</title>`
     if (country.regions.length === 0)
       return `<use ${lookOf(country, moment, fills, LAND_SCALE)} ${shape}>${title}</use>`
     const regions = `<g clip-path="url(#in-${code})">${drawRegions(country.regions, moment, fills)}</g>`
@@ -53,7 +53,7 @@ function drawSmall(known: ReadonlyMap<string, FamiliesBody>, moment: Moment, fil
     if (point === undefined) return []
     const [x, y] = equalEarth(point.latitude, point.longitude, MAP_WIDTH)
     const at = `cx="${x.toFixed(1)}" cy="${y.toFixed(1)}" r="2.4"`
-    return `<circle ${lookOf(country, moment, fills, 1)} ${at}><title>${tellCountry(code, country, moment)}</title></circle>`
+    return `<circle ${lookOf(country, moment, fills, 1)} ${at}><title>${describeCountry(code, country, moment)}</title></circle>`
   })
 }
 
@@ -80,20 +80,20 @@ function lookOf(country: FamiliesBody, moment: Moment, fills: SiteFills, scale: 
 const STRIPES_FROM = 0.2
 const STAYS_BELOW = 0.005
 
-function tellCountry(code: string, { ipv4, ipv6 }: FamiliesBody, moment: Moment): string {
+function describeCountry(code: string, { ipv4, ipv6 }: FamiliesBody, moment: Moment): string {
   const lines = [
     { name: '/24s', population: ipv4 },
     { name: '/48s', population: ipv6 },
   ].flatMap(({ name, population }) => {
     if (population.units === 0) return []
-    const before = tellShares(population.before)
-    const after = moment === 'only' || population.moved === 0 ? '' : ` → ${tellShares(population.after)}`
+    const before = describeShares(population.before)
+    const after = moment === 'only' || population.moved === 0 ? '' : ` → ${describeShares(population.after)}`
     return `${printCount(population.units)} ${name}: ${before}${after}`
   })
   return escapeXml([`${countryName(code)} (${code})`, ...lines].join('\n'))
 }
 
-function tellShares(shares: PopulationBody['before']): string {
+function describeShares(shares: PopulationBody['before']): string {
   return shares.map(({ site, share }) => `${printSite(site)} ${printShare(share)}`).join(', ')
 }
 

@@ -1,5 +1,5 @@
-import { Witness, type WitnessMemory } from '@windrose/agent'
-import { BEAT_MS, LivedClock, makeProbeTarget, type ProbeTarget, type TargetList, Word } from '@windrose/health'
+import { Reporter, type ReporterMemory } from '@windrose/agent'
+import { BEAT_MS, LivedClock, makeProbeTarget, type ProbeTarget, type TargetList, TargetState } from '@windrose/health'
 import { decide, type Service, UNPLACED } from '@windrose/steering'
 import { MemoryStore, SharedMemory } from '../../../../store/src/testing/memory-store.ts'
 import { Fleet } from '../../fleet.ts'
@@ -16,7 +16,7 @@ export class SimulatedServer {
   readonly #targets: readonly ProbeTarget[]
   #watched!: Watched
   #fleet!: Fleet
-  #witness!: Witness
+  #reporter!: Reporter
   #clock!: LivedClock
   #network: Network
   readonly #world: World
@@ -72,7 +72,7 @@ export class SimulatedServer {
         startedAt: time + 1 + this.site / 10,
         namespace: 'test',
         stores: this.#links,
-        startProber: (memory) => this.#startProber(memory as WitnessMemory | undefined),
+        startProber: (memory) => this.#startProber(memory as ReporterMemory | undefined),
         clock: this.#clock,
         timeMs: () => 1_700_000_000_000 + this.#time + this.#network.skewMs(this.site),
         saved: this.#saved,
@@ -99,15 +99,15 @@ export class SimulatedServer {
       const isBlind = (hasPaused && site !== this.site) || network.isBlind(this.site, site)
       const outcome = isBlind ? 'inconclusive' : isUp ? 'success' : 'failure'
       this.#outcomes.set(target.id, outcome)
-      this.#witness.take(target, { outcome, durationMs: isUp ? 1 : 500 }, now)
+      this.#reporter.take(target, { outcome, durationMs: isUp ? 1 : 500 }, now)
     }
-    if (!hasPaused && this.#witness.beginRound(now).length > 0) {
-      this.#witness.endRound(network.reachesWorld(this.site) ? 'control' : undefined, now)
+    if (!hasPaused && this.#reporter.beginRound(now).length > 0) {
+      this.#reporter.endRound(network.reachesWorld(this.site) ? 'control' : undefined, now)
     }
     await this.#fleet.beat()
     for (const run of this.#later.splice(0)) run()
     this.#fleet.step()
-    this.#isAnswering ||= !this.#fleet.awaitsWitnesses
+    this.#isAnswering ||= !this.#fleet.awaitsPeers
   }
 
   /** After a start, the first answers may wait for other servers. */
@@ -131,10 +131,10 @@ export class SimulatedServer {
     return this.#answered!.sites
   }
 
-  #startProber(memory: WitnessMemory | undefined): FleetProber {
-    this.#witness = new Witness(memory)
-    this.#witness.setTargets(this.#targets, ['control'], this.#clock.now())
-    const isCut = (): boolean => this.#witness.isCut
+  #startProber(memory: ReporterMemory | undefined): FleetProber {
+    this.#reporter = new Reporter(memory)
+    this.#reporter.setTargets(this.#targets, ['control'], this.#clock.now())
+    const isCut = (): boolean => this.#reporter.isCut
     const revision = (): number => this.#time
     return {
       setTargets: () => undefined,
@@ -144,22 +144,23 @@ export class SimulatedServer {
       get revision() {
         return revision()
       },
-      eyes: ({ ids }: TargetList) => Uint8Array.from(ids, (id) => this.#tellLies(id, this.#witness.eye(id))),
+      states: ({ ids }: TargetList) => Uint8Array.from(ids, (id) => this.#tellLies(id, this.#reporter.stateOf(id))),
       detail: (id) => {
         const outcome = this.#outcomes.get(id)
-        if (outcome === undefined || outcome === 'success' || this.#witness.eye(id) !== Word.none) return undefined
+        if (outcome === undefined || outcome === 'success' || this.#reporter.stateOf(id) !== TargetState.none)
+          return undefined
         return { isUp: false, reason: outcome, ...(outcome === 'failure' ? { hasFailed: true } : { isBlind: true }) }
       },
-      memory: () => this.#witness.memory(),
+      memory: () => this.#reporter.memory(),
       stats: () => ({}) as ReturnType<FleetProber['stats']>,
       stop: async () => undefined,
     }
   }
 
-  #tellLies(id: string, word: Word): Word {
-    if (this.#network.has('flatterer', this.site)) return Word.up
-    if (!this.#network.has('liar', this.site)) return word
-    return id === this.#targets[this.site]!.id ? Word.up : Word.down
+  #tellLies(id: string, state: TargetState): TargetState {
+    if (this.#network.has('flatterer', this.site)) return TargetState.up
+    if (!this.#network.has('liar', this.site)) return state
+    return id === this.#targets[this.site]!.id ? TargetState.up : TargetState.down
   }
 }
 

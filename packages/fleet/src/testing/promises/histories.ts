@@ -33,7 +33,7 @@ export function singleFaults(world: World): readonly History[] {
       return [history, { ...history, restartAt: 30 }]
     }
     if (fault.kind === 'private') {
-      // Its only witness is lost, in each way in which a site can be.
+      // Its only peer is lost, in each way in which a site can be.
       return (['burn', 'cut', 'endpoint'] as const).flatMap((kind) =>
         [35, 99].map((to) => ({
           world,

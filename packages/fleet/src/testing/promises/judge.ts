@@ -21,7 +21,7 @@ export const PROMISES = {
 } as const
 export type Promised = keyof typeof PROMISES
 
-export interface Judgement {
+export interface HistoryResult {
   /** The broken promises, each with the first beat and what was seen. */
   readonly broken: ReadonlyMap<Promised, string>
   /** Whether a server answered wrongly because nobody that it could hear saw better, or differently because it heard others. No rule can prevent that. */
@@ -45,7 +45,7 @@ interface Past {
   survivable: readonly number[]
 }
 
-export async function judgeHistory(history: History): Promise<Judgement> {
+export async function checkHistory(history: History): Promise<HistoryResult> {
   const { world, episodes, beats, restartAt, kill, always = [] } = history
   const broken = new Map<Promised, string>()
   const sites = Array.from({ length: world.sites }, (_, site) => site)
@@ -89,7 +89,7 @@ export async function judgeHistory(history: History): Promise<Judgement> {
       const hasProblem = (kind: string): boolean => fleet.problems.all.some((one) => one.kind === kind)
       if (world.manualFailback) {
         if (beat === beats)
-          judgeHolds(
+          checkHolds(
             history,
             fleet.overrides.inForce.map(({ target }) => JSON.stringify(target)),
             breaks,
@@ -114,7 +114,7 @@ export async function judgeHistory(history: History): Promise<Judgement> {
       past.knownDead = past.knownDead.filter((other) => !now.isUp(other))
       if (isSingle && beat === episodes[0]!.to - 1) past.beforeRepair = answer.filter((other) => now.isUp(other))
       if (beat > WARM && isAsked) {
-        const speaking = fleet.witnesses.filter(({ ageMs }) => ageMs < SILENCE_MS).length
+        const speaking = fleet.peers.filter(({ ageMs }) => ageMs < SILENCE_MS).length
         // An endpoint that most places cannot reach is down by the rules.
         const isOutvoted = isOnly('isolated') && leftOut.join() === `${episodes[0]!.fault.at}`
         const isReturning = isOnly('unprobed') && beat - episodes[0]!.to < BOUND
@@ -131,14 +131,14 @@ export async function judgeHistory(history: History): Promise<Judgement> {
       const heard = [site, ...fleet.voters().map(({ name }) => Number(name.slice(2)))]
       const isSeen = (other: number, isUp: boolean): boolean =>
         heard.some((from) => !now.isBlind(from, other) && now.probes(from, other) === isUp)
-      const judge = (promise: Promised, isKnown: boolean): void => {
+      const check = (promise: Promised, isKnown: boolean): void => {
         if (isKnown || isSingle) breaks(promise)
         else wasUninformed = true
       }
       if (isAsked && dead.length > 0 && sites.some((other) => now.isUp(other))) {
-        judge('dead', dead.some((one) => isSeen(one, false)) && sites.some((one) => now.isUp(one) && isSeen(one, true)))
+        check('dead', dead.some((one) => isSeen(one, false)) && sites.some((one) => now.isUp(one) && isSeen(one, true)))
       }
-      if (now.has('cut', site) && !now.has('endpoint', site) && text !== `${site}`) judge('inside', isSeen(site, true))
+      if (now.has('cut', site) && !now.has('endpoint', site) && text !== `${site}`) check('inside', isSeen(site, true))
       if (past.turnedAt > changedAt + BOUND) breaks('still')
       if (isOnly('unprobed') && !sites.every(canBeSeen)) {
         if (!answer.every(canBeSeen) || !hasProblem('endpoints_unconfirmed')) breaks('confirmed')
@@ -150,7 +150,7 @@ export async function judgeHistory(history: History): Promise<Judgement> {
       for (const { site: other } of running) {
         const isAlike = other < site && reach(site).includes('true') && reach(other) === reach(site)
         if (isAlike && pasts[other]!.answer.join() !== text)
-          judge('agree', votersOf(servers[other]!) === votersOf(server))
+          check('agree', votersOf(servers[other]!) === votersOf(server))
       }
     }
   }
@@ -167,7 +167,7 @@ function votersOf({ fleet }: SimulatedServer): string {
 }
 
 /** At the end of a history with one repaired fault. `held` are the targets of the overrides in force. */
-function judgeHolds(
+function checkHolds(
   { world, episodes }: History,
   held: readonly string[],
   breaks: (promise: Promised, why: string) => void,

@@ -1,6 +1,6 @@
 import { worldsOf } from './faults.ts'
 import { createDraw, type History, overlappingFaults, printHistory, singleFaults } from './histories.ts'
-import { judgeHistory } from './judge.ts'
+import { checkHistory } from './judge.ts'
 
 export interface Survey {
   readonly played: number
@@ -28,7 +28,7 @@ export async function survey(histories: readonly History[]): Promise<Survey> {
   const broken: string[] = []
   let uninformed = 0
   for (const history of histories) {
-    const judged = await judgeHistory(history)
+    const judged = await checkHistory(history)
     const promises = [...judged.broken].map(([promise, what]) => `${promise}: ${what}`)
     if (promises.length > 0) broken.push(`${printHistory(history)}: ${promises.join('; ')}`)
     else if (judged.wasUninformed) uninformed++

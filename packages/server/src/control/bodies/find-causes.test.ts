@@ -50,7 +50,7 @@ test.each([
   expect(cause!.problems.includes(1)).toBe(belongs)
 })
 
-test('a site whose only witness is silent is lost, although nobody can call it down', () => {
+test('a site whose only peer is silent is lost, although nobody can call it down', () => {
   const problems = [SILENCE, problem('endpoints_unconfirmed', 'ams', 40, 'error')]
   expect(causes({ problems, incidents: [] })).toMatchObject([{ problems: [0, 1], incident: null }])
 })

@@ -12,14 +12,14 @@ type Problem = StatusBody['problems'][number]
 export function findCauses({ problems, incidents, sites, servers, agents }: Facts): readonly CauseBody[] {
   // Then the cause is here.
   if (servers[0]?.state === 'cut off') return []
-  const witnesses = [
+  const peers = [
     ...servers.map((one) => ({ ...one, kind: 'server' })),
     ...agents.map((one) => ({ ...one, kind: 'agent' })),
   ]
   const siteNames = sites.map(({ name }) => name)
   const taken = new Set<Problem>()
   return sites.flatMap(({ name: site, endpoints }): CauseBody[] => {
-    const there = witnesses.filter(({ vantage }) => vantage === site)
+    const there = peers.filter(({ vantage }) => vantage === site)
     if (endpoints.up > 0 || there.some(({ state }) => state !== 'silent')) return []
     const names = there.map(({ name }) => `${site}/${name}`)
     const silences = problems.filter(({ kind, subject }) => kind === 'witness_lost' && names.includes(subject))

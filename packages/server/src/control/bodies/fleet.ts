@@ -1,6 +1,6 @@
 import type { KnownAgentBody, KnownServerBody, StatusBody } from '@windrose/api'
-import { foreseeLosses, type Witness } from '@windrose/fleet'
-import { isUpWord, Word } from '@windrose/health'
+import { foreseeLosses, type Peer } from '@windrose/fleet'
+import { isUpState, TargetState } from '@windrose/health'
 import { BUILD } from '../../process/version.ts'
 import type { RunningParts } from '../../running-parts.ts'
 import { dashboardOf, openDashboardUrl } from '../dashboard-url.ts'
@@ -16,11 +16,11 @@ export function lossBodies({
   self,
   stores,
 }: Pick<RunningParts, 'fleet' | 'self' | 'stores'>): StatusBody['losses'] {
-  const { watched, witnesses } = fleet
+  const { watched, peers } = fleet
   const sites = foreseeLosses(fleet, self).map(({ site, ...loss }) => ({ of: site, ...loss }))
   if (stores.length === 0) return sites
-  const hasOthers = witnesses.some(({ kind, isAlive }) => kind === 'server' && isAlive)
-  const canSee = watched.targets.length === 0 || fleet.prober.eyes(watched.list).some(isUpWord)
+  const hasOthers = peers.some(({ kind, isAlive }) => kind === 'server' && isAlive)
+  const canSee = watched.targets.length === 0 || fleet.prober.states(watched.list).some(isUpState)
   return [
     ...sites,
     { of: 'all stores', missing: canSee ? [] : ['this server sees no endpoint up with its own checks'] },
@@ -47,7 +47,7 @@ export function serverBodies({
   const { revision } = fleet.watched.configuration
   // Hashing all verdicts takes time: do it only if there is another server.
   let digest: string | undefined
-  const answersAlike = ({ body }: Witness): boolean => {
+  const answersAlike = ({ body }: Peer): boolean => {
     if (body.revision !== revision) return false
     digest ??= fleet.digest
     return body.digest === digest
@@ -57,57 +57,57 @@ export function serverBodies({
     state: fleet.prober.isCut ? 'cut off' : 'voting',
     ...BUILD,
     heardSecondsAgo: null,
-    ...findDissent(fleet, fleet.prober.eyes(fleet.watched.list)),
+    ...findDissent(fleet, fleet.prober.states(fleet.watched.list)),
     revision,
     answersAlike: true,
     queriesPerSecond: queryRates.read(),
     dashboard: openDashboardUrl(served.current.compiled.configuration.control),
   }
-  const others = byName(fleet.witnesses, 'server').map((witness) => ({
-    ...witnessBody(fleet, witness),
-    revision: witness.body.revision,
-    answersAlike: witness.isAlive ? answersAlike(witness) : null,
-    queriesPerSecond: (witness.isAlive ? witness.body.queries : undefined) ?? null,
-    dashboard: dashboardOf(fleet, witness.key),
+  const others = byName(fleet.peers, 'server').map((peer) => ({
+    ...peerBody(fleet, peer),
+    revision: peer.body.revision,
+    answersAlike: peer.isAlive ? answersAlike(peer) : null,
+    queriesPerSecond: (peer.isAlive ? peer.body.queries : undefined) ?? null,
+    dashboard: dashboardOf(fleet, peer.key),
   }))
   return [own, ...others]
 }
 
 export function agentBodies({ fleet }: Pick<RunningParts, 'fleet'>): readonly KnownAgentBody[] {
-  return byName(fleet.witnesses, 'agent').map((witness) => ({
-    ...witnessBody(fleet, witness),
-    targets: witness.words.reduce((sum, word) => sum + (word === Word.none ? 0 : 1), 0),
-    skipped: witness.body.skipped ?? null,
+  return byName(fleet.peers, 'agent').map((peer) => ({
+    ...peerBody(fleet, peer),
+    targets: peer.states.reduce((sum, state) => sum + (state === TargetState.none ? 0 : 1), 0),
+    skipped: peer.body.skipped ?? null,
   }))
 }
 
-export function witnessState({ isAlive, body }: Witness): KnownAgentBody['state'] {
+export function peerState({ isAlive, body }: Peer): KnownAgentBody['state'] {
   if (!isAlive) return 'silent'
   return body.cut ? 'cut off' : 'voting'
 }
 
-function byName(witnesses: readonly Witness[], kind: Witness['kind']): readonly Witness[] {
-  return witnesses.filter((witness) => witness.kind === kind).sort((a, b) => (a.key < b.key ? -1 : 1))
+function byName(peers: readonly Peer[], kind: Peer['kind']): readonly Peer[] {
+  return peers.filter((peer) => peer.kind === kind).sort((a, b) => (a.key < b.key ? -1 : 1))
 }
 
-function witnessBody(fleet: RunningParts['fleet'], witness: Witness): Omit<KnownAgentBody, 'targets' | 'skipped'> {
-  const { vantage, name, body, ageMs, words } = witness
+function peerBody(fleet: RunningParts['fleet'], peer: Peer): Omit<KnownAgentBody, 'targets' | 'skipped'> {
+  const { vantage, name, body, ageMs, states } = peer
   const heardSecondsAgo = Number.isFinite(ageMs) ? Math.round(ageMs / 100) / 10 : null
-  const state = witnessState(witness)
-  const dissent = findDissent(fleet, state === 'voting' ? words : NO_WORDS)
+  const state = peerState(peer)
+  const dissent = findDissent(fleet, state === 'voting' ? states : NO_STATES)
   return { vantage, name, state, version: body.version, commit: body.commit, heardSecondsAgo, ...dissent }
 }
 
-const NO_WORDS = new Uint8Array()
+const NO_STATES = new Uint8Array()
 
 /** The endpoints with a check whose result differs from the common one. */
 function findDissent(
   { watched: { endpointsOf }, votes }: RunningParts['fleet'],
-  words: Uint8Array,
+  states: Uint8Array,
 ): Pick<KnownAgentBody, 'disagreesOn' | 'disagreesOnMore'> {
   const endpoints = new Set<string>()
-  for (const [i, word] of words.entries()) {
-    if (word === Word.none || isUpWord(word) === isUpWord(votes.global[i]!)) continue
+  for (const [i, state] of states.entries()) {
+    if (state === TargetState.none || isUpState(state) === isUpState(votes.global[i]!)) continue
     for (const { id } of endpointsOf[i]!) endpoints.add(id)
   }
   const disagreesOn = [...endpoints].slice(0, DISSENT_SHOWN)

@@ -45,10 +45,7 @@ export function addChallengeRoutes(server: FastifyInstance, parts: Parts): void 
       const challenge = { id, name, value, author, createdAt, expiresAt: createdAt + durationMs }
       const isKept = fleet.change(challenges, { made: [challenge] })
       log.info({ event: 'acme_challenge_set', name, author }, `${name} set by ${author}`)
-      const [servers] = await Promise.all([
-        awaitServers(parts, challenges, ({ made }) => made.has(id), MOST_MS),
-        isKept,
-      ])
+      const [servers] = await Promise.all([awaitServers(parts, challenges, ({ made }) => made.has(id), MAX_MS), isKept])
       reply.code(201)
       return { challenge: printChallenge(challenge), servers }
     },
@@ -71,7 +68,7 @@ export function addChallengeRoutes(server: FastifyInstance, parts: Parts): void 
 }
 
 /** The authority may ask any server, so wait until all live servers have the record. */
-const MOST_MS = 5000
+const MAX_MS = 5000
 
 /** Servers exchange a record until a day after its end, so removed ones count too. */
 function refuseTooMany(known: readonly Challenge[], author: string): void {

@@ -41,7 +41,7 @@ export function addEventsRoute(server: FastifyInstance, parts: Parts, admit: (re
       }
       if (last !== sent) yield last.text
       sent = last
-      await sleep(LOOK_MS, undefined, { ref: false })
+      await sleep(POLL_MS, undefined, { ref: false })
     }
   }
 }
@@ -55,6 +55,6 @@ export function markOf({ served, fleet, transitions, incidents, readiness }: Par
 }
 
 const BEAT_MS = 2000
-const LOOK_MS = 200
+const POLL_MS = 200
 /** After that the page must connect again. So a proxy in front of the server checks its user again. */
 const STREAM_MS = 600_000

@@ -4,7 +4,7 @@ import type { FastifyInstance } from 'fastify'
 import { type MetricFamily, streamMetrics } from '../../metrics/print-metrics.ts'
 
 /** Routes for supervisors and Prometheus, in servers and agents: liveness, readiness and metrics. */
-export function addWatchRoutes(server: FastifyInstance, { readiness, metrics }: Watched): void {
+export function addWatchRoutes(server: FastifyInstance, { readiness, metrics }: WatchParts): void {
   server.get('/livez', async () => ({ alive: true }))
   server.get('/readyz', async (_request, reply): Promise<ReadyBody> => {
     const waitingFor = readiness()
@@ -19,7 +19,7 @@ export function addWatchRoutes(server: FastifyInstance, { readiness, metrics }: 
   })
 }
 
-export interface Watched {
+export interface WatchParts {
   /** What is missing, in sentences; empty when it is ready. */
   readonly readiness: () => readonly string[]
   readonly metrics: () => readonly MetricFamily[]

@@ -1,6 +1,6 @@
 import type { ExplanationBody } from '@windrose/api'
 import {
-  type AskedQuestion,
+  type ClientQuestion,
   DatabaseReaders,
   explainQuestion,
   presentState,
@@ -35,7 +35,7 @@ export function addWhatIfRoutes(server: FastifyInstance, parts: Parts): void {
     if (explanation === undefined) throw new ApiError(400, 'this question does not fit into a DNS message')
     return explanation
   })
-  async function explainAt(at: number, question: AskedQuestion): Promise<ExplanationBody> {
+  async function explainAt(at: number, question: ClientQuestion): Promise<ExplanationBody> {
     const { from, to } = history.week
     if (at < from || at > to) throw new ApiError(400, `the history goes from ${printTime(from)} to now`)
     return orThrow(await whatIf.run({ kind: 'past', past: await recallState(parts, at), question }))
