@@ -55,6 +55,6 @@ describe('a server with a site that is too small', () => {
     )
     expect([...new Set(sent)].sort()).toEqual([FRANKFURT, ASHBURN].sort())
     expect((await client.ask({ name: 'www.gslb.example', subnet: SAMPLETON }))?.addresses).toBe(ASHBURN)
-    expect((await server.verb('status')).output).toMatch(/^fra +\d+ .* keeps \d+ % of its clients/m)
+    expect((await server.verb('status')).output).toMatch(/^fra +[\d.]+ .* keeps \d+ % of its clients/m)
   })
 })
