@@ -1,5 +1,5 @@
-import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { existsSync, readFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
 import { codeOf, packagesInOrder, ROOT, type SourceFile, sourcesOf } from './source-files.ts'
 
 const PACKAGES = packagesInOrder()
@@ -41,6 +41,15 @@ describe('the packages', () => {
     expect(/```mermaid\ngraph BT\n(.*?)\n```/s.exec(page)?.[1]?.split('\n')).toEqual(drawing)
   })
 
+  test.each(PACKAGES)('%s begins with what it does, and names files to read that exist', (name) => {
+    const folder = join(ROOT, 'packages', name, 'src')
+    const text = readFileSync(join(folder, name === 'dashboard' ? 'main.tsx' : 'index.ts'), 'utf8')
+    const header = /^\/\*\*.*?\*\//s.exec(text)?.[0] ?? ''
+    expect(header).toMatch(/Read `\S+` first/)
+    const named = [...header.matchAll(/`(\w\S*(?:\.tsx?|\/))`/g)].map(([, path]) => path)
+    expect(named.filter((path) => !existsSync(join(folder, path)))).toEqual([])
+  })
+
   test('import other packages through their index', () => {
     const bypasses = SOURCES.flatMap(({ path, imports }) =>
       imports.filter((target) => /^@windrose\/.+\//.test(target)).map((target) => `${path} -> ${target}`),
@@ -66,6 +75,18 @@ describe('the files', () => {
   test('files hold at most 400 lines', () => {
     const long = SOURCES.filter(({ text }) => text.split('\n').length > 400).map(({ path }) => path)
     expect(long.filter((path) => !GENERATED.includes(path))).toEqual([])
+  })
+
+  test('a folder holds at most 25 source files', () => {
+    const folders = SOURCES.map(({ path }) => dirname(path))
+    expect([...new Set(folders)].filter((one) => folders.filter((other) => other === one).length > 25)).toEqual([])
+  })
+
+  test('an exported type has one meaning in all packages', () => {
+    const names = SOURCES.flatMap(({ text }) =>
+      [...text.matchAll(/^export (?:interface|type|class) (\w+)/gm)].map(([, name]) => name),
+    )
+    expect(names.filter((name, i) => names.indexOf(name) !== i)).toEqual([])
   })
 
   test('files are named for what they hold', () => {

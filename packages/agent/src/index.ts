@@ -1,3 +1,9 @@
+/**
+ * Runs checks against endpoints, in a server or in an agent of its own, and reports the state of each target.
+ *
+ * Read `prober.ts` first. `probes/` has one file for each type of check, and `reporter.ts` decides which results are reported.
+ */
+
 export { type Observation, Observations } from './observations.ts'
 export { type Prober, type ProberMemory, type ProberStats, startProber } from './prober.ts'
 export { openLocalFiles } from './probes/local-files.ts'

@@ -1,3 +1,9 @@
+/**
+ * The sockets and threads that answer queries, and their supervision.
+ *
+ * Read `answering.ts` first. `threads/` runs and replaces the threads, and `transport/` moves the packets.
+ */
+
 export {
   type Answering,
   type AnsweringOptions,

@@ -1,3 +1,9 @@
+/**
+ * The control API as data: its routes, requests and bodies, and the texts that the command and the dashboard share. No server.
+ *
+ * Read `routes.ts` first. The OpenAPI document and the types of all clients are made from it.
+ */
+
 export type { ChallengeBody, ChallengeSetBody, ChallengesBody, ChallengesClearedBody } from './bodies/challenges.ts'
 export type { ClientsBody } from './bodies/clients.ts'
 export type { ErrorBody, ProblemBody } from './bodies/errors.ts'

@@ -1,3 +1,9 @@
+/**
+ * Translates the keys, flags, routes and stored state of earlier releases, so that other packages know only today's forms.
+ *
+ * Read `configuration.ts` first. docs/how-to/upgrade.md lists what is translated.
+ */
+
 export {
   addEarlierFields,
   EARLIER_FIELDS,

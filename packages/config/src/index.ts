@@ -1,3 +1,10 @@
+/**
+ * Reads windrose.yaml and all files that it names, and compiles them into a configuration, or into problems with positions.
+ *
+ * Read `read-configuration.ts` first, then `compile-configuration.ts`. `schema/` has the keys, and each other folder compiles
+ * one subject.
+ */
+
 export type {
   Configuration,
   ControlConfiguration,

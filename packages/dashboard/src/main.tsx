@@ -1,3 +1,9 @@
+/**
+ * The page that the control API serves at `/`. It uses only the public routes.
+ *
+ * Read `app.tsx` first. Each tab has a folder, and `client/` talks to the server.
+ */
+
 import { render } from 'preact'
 import { App } from './app.tsx'
 import { applyTheme } from './theme.tsx'

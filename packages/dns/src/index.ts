@@ -1,3 +1,10 @@
+/**
+ * The DNS itself: names, records, messages and zone files, as text and on the wire. No I/O.
+ *
+ * Read `name.ts` first, then `message.ts`. `rdata/layouts.ts` has the fields of each type of record, and
+ * `master-file/read-master-file.ts` reads zone files.
+ */
+
 export { composeClientSubnet, parseClientSubnet } from './client-subnet.ts'
 export { composeMessage } from './compose-message.ts'
 export { composeRdata, composeRr } from './compose-rr.ts'

@@ -1,3 +1,9 @@
+/**
+ * What all servers and agents know together: verdicts, overrides, load, incidents and problems. It writes the health table.
+ *
+ * Read `fleet.ts` first, and there `step()`. `verdicts/` counts the votes, and `table/` hands the result to the answering threads.
+ */
+
 export { type CountedAnswers, countsBefore, type SiteUse } from './capacity/load-sharing.ts'
 export {
   type CapacityState,

@@ -1,3 +1,9 @@
+/**
+ * The rules of health as plain functions and values: checks, rise and fall, votes, flapping, overrides. No I/O.
+ *
+ * Read `rise-fall.ts` first: what one process makes of its probe results. `vote.ts` then counts the states of all processes.
+ */
+
 export { BEAT_MS, LivedClock, NOT_BEFORE_MS, SILENCE_MS } from './beat.ts'
 export type { Challenge } from './challenge.ts'
 export {

@@ -1,3 +1,9 @@
+/**
+ * Reads the configurations of gdnsd, PowerDNS, Route 53 and octoDNS, and writes one for windrose with a list of what differs.
+ *
+ * Read `import.ts` first. Each program has a folder, whose reader fills a `Draft` (`draft.ts`).
+ */
+
 export { type Finding, isLoss } from './finding.ts'
 export type { ImportResult } from './finish-draft.ts'
 export { type ImportSource, importFrom } from './import.ts'

@@ -1,3 +1,9 @@
+/**
+ * IP addresses and prefixes, and the table from a prefix to a class of clients. No I/O.
+ *
+ * Read `prefix-trie.ts` first: the flat table in which every steered query looks up its client. `binary-trie.ts` builds it.
+ */
+
 export { type Address, isWildcard, printAddress, readAddress } from './address.ts'
 export { BinaryTrie } from './binary-trie.ts'
 export { buildPrefixTrie, type TrieRoots } from './build-prefix-trie.ts'

@@ -1,3 +1,10 @@
+/**
+ * Turns the octets of a query into the octets of a response. No I/O, and no allocation for a static or cached answer.
+ *
+ * Read `respond.ts` first, then `walk.ts`, which follows a name to its answer. `static/` has the prepared responses, and
+ * `steered/` the cache of decisions.
+ */
+
 export type { Answer } from './answer.ts'
 export { COUNTER_CELLS, Counter, TYPE_CELLS } from './counters.ts'
 export { createSignatures, validity } from './dnssec/signature-table.ts'

@@ -1,3 +1,9 @@
+/**
+ * The process: it joins all other packages, and has the state directory, the control API, metrics, notices and the history.
+ *
+ * Read `run-server.ts` first. `open-parts.ts` opens what it needs, and `control/routes/` has one file for each family of routes.
+ */
+
 export { type RunningAgent, runAgent } from './agent/run-agent.ts'
 export { checkDelegation, type DelegatedZone } from './delegation/check-delegation.ts'
 export { requestUpgrade } from './hand-over/request-upgrade.ts'

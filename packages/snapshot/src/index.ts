@@ -1,3 +1,9 @@
+/**
+ * Compiles a configuration with all that it names into a snapshot for the answering threads, and follows every change.
+ *
+ * Read `served.ts` first. `file-source.ts` has `prepare` and `serve`, the two steps of a reload.
+ */
+
 export type { AliasResolver, SavedAliases } from './alias/alias-resolver.ts'
 export { outsideNames, traceAlias } from './alias/trace-alias.ts'
 export { buildSnapshot } from './build-snapshot.ts'

@@ -1,3 +1,10 @@
+/**
+ * Load balancing as one pure function: a service, a class of clients and the health table give a decision. It knows no DNS.
+ *
+ * Read `decide.ts` first. `policies/` orders the pools, `pools/` tells which can serve, `answers/` makes the answers and their
+ * shares, and `explain/` says why.
+ */
+
 export { BUCKETS, bucketOf, bucketSeed } from './answers/client-bucket.ts'
 export { mixHash } from './answers/mix-hash.ts'
 export { type Move, movesBetween, NOBODY, type Outcome, outcomeOf, outcomeOfVariant } from './answers/outcome.ts'

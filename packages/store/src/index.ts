@@ -1,3 +1,9 @@
+/**
+ * Lets servers and agents exchange entries through several Redis servers, of which any one is enough.
+ *
+ * Read `replicator.ts` first. `entry.ts` is the format of an entry, and `redis/` the only folder that knows Redis.
+ */
+
 export { type FleetKeys, printFleetKeys, readFleetKeys } from './fleet-keys.ts'
 export type { PeerEntry } from './peer-entry.ts'
 export { openRedis } from './redis/open-redis.ts'

@@ -1,3 +1,9 @@
+/**
+ * Zone transfers in both directions, with TSIG and NOTIFY.
+ *
+ * Read `secondary-zone.ts` first for zones that windrose fetches from a primary, and `send-zone.ts` for those that it hands out.
+ */
+
 export { copyRecords } from './copy-records.ts'
 export type { Primary } from './receive-zone.ts'
 export { SecondaryZone, type ZoneNews } from './secondary-zone.ts'

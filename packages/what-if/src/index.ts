@@ -1,3 +1,9 @@
+/**
+ * Explains answers, simulates failures and changes over the whole address space, and replays query logs.
+ *
+ * Read `explain.ts` first, then `simulate/simulate.ts`. All use the same `decide()` as the name server.
+ */
+
 export type { RecentByService, WhatIfRefusal } from './compare-states.ts'
 export { type ClientQuestion, DatabaseReaders, explainQuestion } from './explain.ts'
 export type { PastState } from './explain-past.ts'

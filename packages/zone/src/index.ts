@@ -2,7 +2,7 @@
  * Zones as flat, immutable images, one for each zone, and the look-up of a name in them. No I/O.
  *
  * `ZoneBuilder` takes records, checks them and writes the image; `linkZones` puts images together; `lookup` finds what answers a
- * question. Read image-layout.ts first, then lookup.ts.
+ * question. Read `image/layout.ts` first, then `lookup/lookup.ts`.
  */
 
 export { BuildCache, type KeptBuilds } from './build/build-cache.ts'

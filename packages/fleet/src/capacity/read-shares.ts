@@ -1,5 +1,4 @@
 import * as z from 'zod'
-import { fieldsOf } from '../entries/fields-of.ts'
 import type { CapacityState } from './step-capacity.ts'
 
 const FIGURE = z.number()
@@ -20,10 +19,7 @@ const SITE = z.object({
 
 const STATE = z.object({
   sought: FIGURE,
-  sites: z
-    .unknown()
-    .refine((sites) => Object.values(fieldsOf(sites)).every((site) => SITE.safeParse(site).success))
-    .optional(),
+  sites: z.record(z.string(), SITE),
 })
 
 /** Checks the shares, because another server wrote them, maybe with another release. Most servers send none. */
