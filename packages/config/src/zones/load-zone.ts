@@ -1,4 +1,4 @@
-import { type FileRr, nameKey, type Problem, printName, printRr, scanMasterFile } from '@windrose/dns'
+import { copyRecord, type FileRr, nameKey, type Problem, printName, printRr, scanMasterFile } from '@windrose/dns'
 import { type BuiltZone, type CompiledZone, type Zone, ZoneBuilder, type ZoneSource } from '@windrose/zone'
 import type { Compilation } from '../compilation.ts'
 import { isKeyRecord, signerRecords, withKeyTtl } from '../dnssec/sign-zone.ts'
@@ -78,7 +78,7 @@ function buildZone({ reader }: Pick<Compilation, 'reader'>, inputs: ZoneInputs):
   const isReplaced = replacedBy(isTransferred ? steered : [])
   const keyRecords: FileRr[] = []
   const ofFile = scanMasterFile({ file: file.file, text: file.text(), origin: apex, include }, (record) => {
-    if (signing !== undefined && isKeyRecord(record)) keyRecords.push(withKeyTtl(record))
+    if (signing !== undefined && isKeyRecord(record)) keyRecords.push(withKeyTtl(copyRecord(record)))
     else if (!isReplaced(record)) builder.add(record)
   })
   // After an error the records are incomplete, and checks would report the missing ones as well.

@@ -24,6 +24,7 @@ export interface Fault {
  */
 export class EntryReader {
   readonly #text: string
+  readonly #shortcut: { read(start: number, line: number): number } | undefined
   #position = 0
   #line = 1
   #lineStart = 0
@@ -37,8 +38,10 @@ export class EntryReader {
   /** Offset after its last line. */
   end = 0
 
-  constructor(text: string) {
+  /** `shortcut` is offered each line that begins an entry. If it has read the line, it returns the start of the next one, or else -1. */
+  constructor(text: string, shortcut?: { read(start: number, line: number): number }) {
     this.#text = text
+    this.#shortcut = shortcut
     // A byte order mark belongs to the encoding, not to the text.
     if (text.startsWith('\ufeff')) this.#position = this.#lineStart = 1
   }
@@ -46,6 +49,12 @@ export class EntryReader {
   /** The next entry, or undefined at the end of the file. Empty lines are skipped. */
   next(): Entry | undefined {
     while (this.#position < this.#text.length) {
+      const next = this.#shortcut?.read(this.#position, this.#line) ?? -1
+      if (next >= 0) {
+        this.#position = this.#lineStart = next
+        this.#line++
+        continue
+      }
       const isIndented = isBlank(this.#text[this.#position]!)
       this.#words = []
       this.#fault = undefined

@@ -6,14 +6,15 @@ import { Writer } from '../writer.ts'
 import { readDate, readDefaultTtl, readInclude, readOrigin, refuseDirective } from './directives.ts'
 import { type Entry, EntryReader } from './entries.ts'
 import { readGenerate } from './generate.ts'
+import { PlainRecords } from './plain-records.ts'
 import { addError, type Include, type OpenFile, type Reading } from './reading.ts'
 import { readRecord } from './record.ts'
 import { settleRrsets } from './settle-rrsets.ts'
 
 /**
  * Reads a master file (RFC 1035 section 5, RFC 2308 section 4, RFC 3597 section 5, and BIND's TTL units and $GENERATE). Hands
- * each record to `take` in order, and returns all problems. Reading continues after an error, so that all errors are found at once; with an error
- * the records are incomplete.
+ * each record to `take` in order, which must copy the octets that it keeps, and returns all problems. Reading continues after an
+ * error, so that all errors are found at once; with an error the records are incomplete.
  *
  * It opens no file: `include` provides the text of files that $INCLUDE names. It does not check whether the records make a valid
  * zone (one SOA, nothing beside a CNAME, nothing outside).
@@ -36,9 +37,14 @@ export function scanMasterFile(source: MasterFileSource, take: (record: FileRr) 
 /** The records of a small master file as a list, without duplicates and with one TTL for each RRset. */
 export function readMasterFile(source: MasterFileSource): { records: FileRr[]; problems: Problem[] } {
   const records: FileRr[] = []
-  const problems = scanMasterFile(source, (record) => records.push(record))
+  const problems = scanMasterFile(source, (record) => records.push(copyRecord(record)))
   const settled = settleRrsets(records)
   return { records: settled.records, problems: [...problems, ...settled.problems] }
+}
+
+/** A record from `scanMasterFile` with octets of its own. */
+export function copyRecord(record: FileRr): FileRr {
+  return { ...record, owner: record.owner.slice(), rdata: record.rdata.slice() }
 }
 
 export interface MasterFileSource {
@@ -60,7 +66,7 @@ function openFile({ file, text }: Pick<OpenFile, 'file' | 'text'>, origin: Name,
 }
 
 function readFile(reading: Reading, open: OpenFile): void {
-  const entries = new EntryReader(open.text)
+  const entries = new EntryReader(open.text, new PlainRecords(reading, open))
   for (let entry = entries.next(); entry !== undefined; entry = entries.next()) {
     if (entry.fault !== undefined) addError(reading, open, entry.fault, entry.fault)
     else if (isDirective(entry)) readDirective(reading, open, entry)

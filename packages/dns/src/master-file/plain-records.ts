@@ -1,0 +1,134 @@
+import { readAddress } from '@windrose/ip'
+import { TTL_MAX } from '../period.ts'
+import { Rclass } from '../rclass.ts'
+import { Rtype } from '../rtype.ts'
+import { PlainName } from './plain-name.ts'
+import type { OpenFile, Reading } from './reading.ts'
+
+/**
+ * A shortcut for the lines that make up large zones: `[owner] [TTL] [IN] A|AAAA|CNAME|NS|PTR value`. It makes no words, and reuses
+ * its octets. It takes only lines that `readRecord` would read the same and without a problem, and leaves all others to it.
+ */
+export class PlainRecords {
+  readonly #reading: Reading
+  readonly #open: OpenFile
+  readonly #text: string
+  /** They take turns, so that the last owner outlives a line that turns out not to be plain. */
+  #owner = new PlainName()
+  #lastOwner = new PlainName()
+  readonly #target = new PlainName()
+  readonly #ipv4 = new Uint8Array(4)
+  #at = 0
+
+  constructor(reading: Reading, open: OpenFile) {
+    this.#reading = reading
+    this.#open = open
+    this.#text = open.text
+  }
+
+  /** Hands on the record of the line at `start`, and returns the start of the next line; -1 if the line is not plain. */
+  read(start: number, line: number): number {
+    const reading = this.#reading
+    const open = this.#open
+    this.#at = start
+    const isIndented = this.#skipBlanks()
+    const column = this.#at - start + 1
+    const owner = isIndented ? open.owner : this.#owner.read(this.#text, start, open.origin)
+    if (owner === undefined) return -1
+    if (!isIndented) {
+      this.#at = this.#owner.end
+      if (!this.#skipBlanks()) return -1
+    }
+    const written = this.#number()
+    if (written >= 0 && !this.#skipBlanks()) return -1
+    const ttl = written >= 0 ? written : reading.defaultTtl
+    if (ttl === undefined || ttl > TTL_MAX) return -1
+    let word = this.#mnemonic()
+    if (word === IN) word = this.#mnemonic()
+    const rtype = RTYPES.get(word)
+    const rdata = rtype === undefined ? undefined : this.#rdata(rtype)
+    if (rdata === undefined || !this.#endLine()) return -1
+    if (written >= 0) reading.lastTtl = written
+    if (!isIndented) {
+      const free = this.#lastOwner
+      this.#lastOwner = this.#owner
+      this.#owner = free
+      open.owner = owner
+      open.isOwnerLost = false
+    }
+    reading.take({ owner, rtype: rtype!, rclass: Rclass.IN, ttl, rdata, position: { file: open.file, line, column } })
+    return this.#at
+  }
+
+  #rdata(rtype: number): Uint8Array | undefined {
+    if (rtype === Rtype.A) return this.#readIpv4()
+    if (rtype === Rtype.AAAA) return this.#readIpv6()
+    const name = this.#target.read(this.#text, this.#at, this.#open.origin)
+    this.#at = this.#target.end
+    // A relative target with dots may be meant as an absolute one, which is worth a warning.
+    return this.#target.isDotted ? undefined : name
+  }
+
+  #readIpv4(): Uint8Array | undefined {
+    for (let i = 0; i < 4; i++) {
+      if (i > 0 && this.#code(this.#at++) !== DOT) return undefined
+      const start = this.#at
+      const value = this.#number()
+      if (value < 0 || value > 255 || (this.#code(start) === ZERO && this.#at > start + 1)) return undefined
+      this.#ipv4[i] = value
+    }
+    return this.#ipv4
+  }
+
+  #readIpv6(): Uint8Array | undefined {
+    const start = this.#at
+    while (this.#code(this.#at) > SPACE && this.#code(this.#at) !== SEMICOLON) this.#at++
+    const address = readAddress(this.#text.slice(start, this.#at))
+    return address?.length === 16 ? address : undefined
+  }
+
+  /** -1 if there is no digit. */
+  #number(): number {
+    let value = -1
+    for (let code = this.#code(this.#at); code >= ZERO && code <= NINE; code = this.#code(++this.#at)) {
+      value = Math.max(value, 0) * 10 + code - ZERO
+    }
+    return value
+  }
+
+  /** A word of capital letters as a number, if blanks follow it; otherwise -1. */
+  #mnemonic(): number {
+    let packed = 0
+    for (let code = this.#code(this.#at); code >= A && code <= Z; code = this.#code(++this.#at)) {
+      packed = packed * 32 + code - A + 1
+    }
+    return this.#skipBlanks() ? packed : -1
+  }
+
+  /** Returns whether there were any. */
+  #skipBlanks(): boolean {
+    const start = this.#at
+    while (this.#code(this.#at) === SPACE || this.#code(this.#at) === TAB) this.#at++
+    return this.#at > start
+  }
+
+  /** Moves past the line feed, if only blanks and a comment come before it. */
+  #endLine(): boolean {
+    this.#skipBlanks()
+    if (this.#code(this.#at) === SEMICOLON) this.#at = this.#text.indexOf('\n', this.#at)
+    else if (this.#code(this.#at) === CR) this.#at++
+    return this.#at >= 0 && this.#code(this.#at++) === LF
+  }
+
+  /** 0 past the end, where `charCodeAt` would make V8 drop the compiled code. */
+  #code(at: number): number {
+    return at < this.#text.length ? this.#text.charCodeAt(at) : 0
+  }
+}
+
+const [TAB, LF, CR, SPACE, DOT, ZERO, NINE, SEMICOLON, A, Z] = [9, 10, 13, 32, 46, 48, 57, 59, 65, 90]
+
+const pack = (word: string): number =>
+  [...word].reduce((packed, letter) => packed * 32 + letter.charCodeAt(0) - A + 1, 0)
+const IN = pack('IN')
+const RTYPES = new Map((['A', 'AAAA', 'CNAME', 'NS', 'PTR'] as const).map((name) => [pack(name), Rtype[name]]))
