@@ -1,20 +1,21 @@
 import type { Prober } from '@windrose/agent'
-import type {
-  Challenge,
-  Clearing,
-  DetailLookup,
-  Instruction,
-  Override,
-  ProbeTarget,
-  Push,
-  Revocation,
-  Votes,
+import {
+  type Challenge,
+  type Clearing,
+  type DetailLookup,
+  type Instruction,
+  type Override,
+  type ProbeTarget,
+  type Push,
+  type Revocation,
+  toPublishedTarget,
+  type Votes,
 } from '@windrose/health'
-import { toPublishedTarget } from '@windrose/health'
 import { Replicator, Throttle } from '@windrose/store'
 import { type CountedAnswers, LoadSharing } from './capacity/load-sharing.ts'
 import { Announcer, digestOf } from './entries/announcer.ts'
 import { PARTS, type PartName } from './entries/parts.ts'
+import { printPublished } from './entries/published-checks.ts'
 import type { FleetOptions, FleetProber, SavedFleet } from './fleet-options.ts'
 import type { FleetSet, SavedSet } from './instructions/fleet-set.ts'
 import { Instructions } from './instructions/instructions.ts'
@@ -122,11 +123,7 @@ export class Fleet {
     this.pushes.forgetGone(before, watched)
     this.#peers.setList(watched.list)
     this.#prober.setTargets(watched.targets, watched.configuration.health.control ?? [])
-    this.#replicator.publishPart(
-      'checks',
-      { list: watched.list.hash, targets: watched.targets.map(toPublishedTarget) },
-      true,
-    )
+    this.#replicator.publishPart('checks', printPublished(watched.list, watched.targets), true)
     this.step()
   }
 

@@ -1,6 +1,6 @@
+import { checkHistory, PROMISES } from '../testing/promises/check-history.ts'
 import { FAULTS, worldsOf } from '../testing/promises/faults.ts'
 import { createDraw, type Episode, overlappingFaults, singleFaults } from '../testing/promises/histories.ts'
-import { checkHistory, PROMISES } from '../testing/promises/judge.ts'
 import { survey } from '../testing/promises/survey.ts'
 
 /**

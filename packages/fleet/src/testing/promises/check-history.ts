@@ -17,7 +17,7 @@ export const PROMISES = {
   holds: 'manual failback holds a pool that was down, and none that most places saw up',
   start: 'a start does not answer with an endpoint that was known to be dead',
   clock: 'a wrong clock moves nobody, and is a problem',
-  survives: 'a site of which the status says that it can be lost, can be',
+  survives: 'if the status says that the loss of a site is survived, it is',
 } as const
 export type Promised = keyof typeof PROMISES
 

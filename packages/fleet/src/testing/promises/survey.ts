@@ -1,6 +1,6 @@
+import { checkHistory } from './check-history.ts'
 import { worldsOf } from './faults.ts'
 import { createDraw, type History, overlappingFaults, printHistory, singleFaults } from './histories.ts'
-import { checkHistory } from './judge.ts'
 
 export interface Survey {
   readonly played: number

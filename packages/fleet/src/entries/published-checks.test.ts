@@ -1,0 +1,28 @@
+import { listTargets } from '@windrose/health'
+import { TCP } from '../testing/fleet.ts'
+import { AGENT_PARTS, printPublished, readPublished } from './published-checks.ts'
+
+function publish(count) {
+  const checks = [TCP, { ...TCP, name: 'other', port: 81 }]
+  const targets = Array.from({ length: count }, (_, i) => ({
+    id: i.toString(16).padStart(32, '0'),
+    address: `198.18.${i >> 9}.${(i >> 1) & 255}`,
+    family: 'ipv4',
+    check: checks[i & 1],
+  }))
+  const list = listTargets(targets.map(({ id }) => id))
+  return { targets, list, text: JSON.stringify(printPublished(list, targets)) }
+}
+
+test('a list of the usual size has a check in each target, as agents of b7b9a8c8 need it', () => {
+  const { targets, list, text } = publish(4)
+  expect(JSON.parse(text)).toEqual({ list: list.hash, targets })
+})
+
+test('the targets of 65,000 endpoints with two checks fit into their part, and are read back whole', () => {
+  const { targets, list, text } = publish(130_000)
+  expect(text.length).toBeLessThan(AGENT_PARTS.checks.maxOctets)
+  const read = readPublished(JSON.parse(text))
+  expect(read.list.hash).toBe(list.hash)
+  expect(JSON.stringify(read.targets) === JSON.stringify(targets)).toBe(true)
+})
