@@ -19,6 +19,7 @@ import { decisions } from './suites/decisions.ts'
 import { growth } from './suites/growth.ts'
 import { hang } from './suites/hang.ts'
 import { latency } from './suites/latency.ts'
+import { loading } from './suites/loading.ts'
 import { maps } from './suites/maps.ts'
 import { memory } from './suites/memory.ts'
 import { newEndpoint } from './suites/new-endpoint.ts'
@@ -43,6 +44,7 @@ const SUITES: Readonly<Record<string, Suite>> = {
   maps,
   simulate: whatIf,
   start: startUp,
+  loading,
   memory,
   signed,
   protection,
@@ -153,7 +155,7 @@ function printReport(sections: readonly Section[], args: readonly string[]): str
     '# Results\n',
     `Measured with \`npm run bench${args.length > 0 ? ` -- ${args.join(' ')}` : ''}\` in one run. How it measures: [README.md](README.md).\n`,
     describeMachine(),
-    `## What was set out to be reached\n\n${printGoals(goals)}`,
+    `## Figures and their limits\n\n${printGoals(goals)}`,
     ...sections.map(printSection),
   ].join('\n')
 }

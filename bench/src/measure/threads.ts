@@ -43,6 +43,12 @@ export function cpuBetween(
   return { answering, rest }
 }
 
+/** The CPU time of a process so far, with that of threads that have ended, in steps of 10 ms. */
+export function processSeconds(pid: number): number {
+  const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ')[1]!.split(' ')
+  return (Number(fields[11]) + Number(fields[12])) / 100
+}
+
 /** The present and the highest resident memory of a process, in megabytes. */
 export function residentMegabytes(pid: number): { readonly now: number; readonly peak: number } {
   const status = readFileSync(`/proc/${pid}/status`, 'utf8')

@@ -72,7 +72,7 @@ export async function extraRoundTrips(clients: readonly Client[], folder: string
   return {
     title: 'Extra round trip over the fastest site',
     text: `Mean and 95th percentile in milliseconds, for ${clients.length.toLocaleString('en')} networks of RIPE Atlas. \`learnt\` is after
-${VISITS.toLocaleString('en')} simulated visits, of which a tenth lie. Narrower scopes cost resolvers more cache.`,
+${VISITS.toLocaleString('en')} simulated visits, a tenth of them with false times. Narrower scopes cost resolvers more cache.`,
     columns: ['steering', 'sites', ...Object.keys(WEIGHTS), 'median scope'],
     rows,
     goals,

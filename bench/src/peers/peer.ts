@@ -40,6 +40,7 @@ export interface Command {
 export interface RunningPeer {
   readonly peer: Peer
   readonly pid: number
+  readonly folder: string
   readonly target: Target
   stop(): Promise<void>
 }
@@ -65,7 +66,7 @@ export async function startPeer(peer: Peer, world: World, place: PeerPlace, core
     await endProcess(child)
     throw new Error(`${peer.name} does not answer: ${(error as Error).message}\n${said}`)
   }
-  return { peer, pid: child.pid!, target, stop: () => endProcess(child) }
+  return { peer, pid: child.pid!, folder: place.folder, target, stop: () => endProcess(child) }
 }
 
 const SAID_MAX = 4000

@@ -67,7 +67,8 @@ export function writeConfiguration(
 ): void {
   const settings = `
 listen: ${JSON.stringify(listenAddresses(world, port))}
-server: { udp_threads: ${world.udpThreads}, rate_limit: { exempt: [127.0.0.0/8, "::1"] } }
+health: { control: [] }
+server: { udp_threads: ${world.udpThreads}, resolvers: ["127.0.0.1:${port + 1}"], rate_limit: { exempt: [127.0.0.0/8, "::1"] } }
 control: { listen: 127.0.0.1:${port + 1} }
 state_dir: state
 `

@@ -1,6 +1,7 @@
-import { copyFileSync, readFileSync } from 'node:fs'
+import { copyFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
+import { controlCall } from '../measure/control-call.ts'
 import { windrose, writeWindroseFiles } from '../peers/windrose.ts'
 import { WORLD, type World } from '../world/world.ts'
 import { type Suite, withPeers } from './bench.ts'
@@ -30,21 +31,9 @@ interface UnderLoad {
 export const changes: Suite = (bench) => {
   const world: World = { ...WORLD, names: NAMES / 3 }
   return withPeers(bench, [{ peer: windrose, world }], async ([server]) => {
-    const folder = join(bench.folder, `${windrose.name}-${server!.target.port}`)
-    const api = `http://127.0.0.1:${server!.target.port + 1}/api/v1`
-    const token = readFileSync(join(folder, 'state', 'token'), 'utf8').trim()
-    const call = async (method: string, path: string, body?: object): Promise<unknown> => {
-      const response = await fetch(`${api}${path}`, {
-        method,
-        headers: {
-          authorization: `Bearer ${token}`,
-          ...(body === undefined ? {} : { 'content-type': 'application/json' }),
-        },
-        ...(body === undefined ? {} : { body: JSON.stringify(body) }),
-      })
-      if (!response.ok) throw new Error(`${method} ${path}: ${response.status} ${await response.text()}`)
-      return response.status === 204 ? undefined : response.json()
-    }
+    const { folder } = server!
+    const call = (method: string, path: string, body?: object): Promise<unknown> =>
+      controlCall(server!, method, path, body)
     const underLoad = async (make: () => Promise<void>): Promise<UnderLoad> => {
       let isDone = false
       const made = make().finally(() => {

@@ -8,7 +8,6 @@ import {
   type ProbeTarget,
   type Push,
   type Revocation,
-  toPublishedTarget,
   type Votes,
 } from '@windrose/health'
 import { Replicator, Throttle } from '@windrose/store'
