@@ -193,7 +193,7 @@ const UPGRADE_MS = 180_000
 
 /** Short enough not to delay the first answer. */
 const POLL_MS = 10
-const BEAT_LOOKS = 10
+const BEAT_POLLS = 10
 
 /** How long the first answers wait for the addresses of aliases. */
 const FIRST_ALIASES_MS = 2000
@@ -218,9 +218,9 @@ function firstVerdictsMs({ probeTargets }: Configuration): number {
 async function firstVerdicts(fleet: Fleet, timeoutMs: number, isOver: () => boolean): Promise<void> {
   const end = performance.now() + timeoutMs
   const isWaiting = (): boolean => fleet.countUnseen() > 0 || !fleet.replicator.hasReadStores
-  for (let i = 1; ((isWaiting() && performance.now() < end) || fleet.awaitsPeers) && !isOver(); i++) {
+  for (let i = 1; ((performance.now() < end && isWaiting()) || fleet.awaitsPeers) && !isOver(); i++) {
     // The first beat came before the connections to the stores.
-    if (i % BEAT_LOOKS === 0 && (!fleet.replicator.hasReadStores || fleet.awaitsPeers)) void fleet.beat()
+    if (i % BEAT_POLLS === 0 && (!fleet.replicator.hasReadStores || fleet.awaitsPeers)) void fleet.beat()
     await sleep(POLL_MS)
   }
   // The first answers must know everything that has arrived.

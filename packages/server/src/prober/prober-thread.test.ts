@@ -92,6 +92,27 @@ test('a thread that dies is replaced, and that is logged', async () => {
   expect(logged).toEqual([expect.stringMatching(/^prober thread failed, restarting it: Error: out of luck/)])
 })
 
+test('many messages that wait together cause one turn, not one each', async () => {
+  const lines = `
+    import { parentPort } from 'node:worker_threads'
+    parentPort.once('message', ({ targets: [{ id, sent }] }) => {
+      for (let i = 0; i < 200; i++) {
+        parentPort.postMessage({ kind: 'observations', isCut: false, updates: [[id, { state: 2 - (i & 1) }]] })
+      }
+      Atomics.store(sent, 0, 1)
+    })`
+  const onTurn = jest.fn()
+  const prober = startProberThread({ name: 'here', onTurn, log: {}, entry: new URL(`data:text/javascript,${encodeURIComponent(lines)}`) })
+  probers.add(prober)
+  const sent = new Int32Array(new SharedArrayBuffer(4))
+  prober.setTargets([{ ...targetOf(1), sent }], [])
+  // This thread is busy until all are sent.
+  for (let i = 0; i < 10_000 && Atomics.wait(sent, 0, 0, 10) === 'timed-out'; i++);
+  await until(() => onTurn.mock.calls.length > 0)
+  expect(prober.revision).toBeGreaterThanOrEqual(200)
+  expect(onTurn).toHaveBeenCalledTimes(1)
+})
+
 test('a thread that hangs is replaced, and its last results are dropped', async () => {
   const lines = `
     import { parentPort } from 'node:worker_threads'

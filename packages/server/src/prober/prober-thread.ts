@@ -36,6 +36,8 @@ class ProberThread implements Prober {
    * process all threads are late.
    */
   #silentLooks = 0
+  #isTurnDue = false
+  #restUntil = 0
   #isClockDoubted = false
   #restartTimer: NodeJS.Timeout | undefined
   #isStopping = false
@@ -144,11 +146,30 @@ class ProberThread implements Prober {
     if (news.kind === 'observations') {
       this.#observations.isCut = news.isCut
       for (const [id, observation] of news.updates) this.#observations.set(id, observation)
-      this.#options.onTurn()
+      this.#turnSoon()
     } else {
       this.#stats = news.stats
       this.#memory = news.memory ?? this.#memory
     }
+  }
+
+  /**
+   * Node hands over all waiting messages in a row, and a turn takes time for every target. With one turn for each message, a
+   * hundred thousand targets would leave no time for timers and signals. So turns get at most half of this thread.
+   */
+  #turnSoon(): void {
+    if (this.#isTurnDue) return
+    this.#isTurnDue = true
+    const turn = (): void => {
+      this.#isTurnDue = false
+      if (this.#isStopping) return
+      const start = performance.now()
+      this.#options.onTurn()
+      this.#restUntil = 2 * performance.now() - start
+    }
+    const restMs = this.#restUntil - performance.now()
+    if (restMs > 1) setTimeout(turn, restMs).unref()
+    else setImmediate(turn)
   }
 
   #watch(): void {
