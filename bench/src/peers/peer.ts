@@ -70,7 +70,7 @@ export async function startPeer(peer: Peer, world: World, place: PeerPlace, core
 }
 
 const SAID_MAX = 4000
-const START_MS = 60_000
+const START_MS = 120_000
 const STOP_MS = 10_000
 const ASK_AGAIN_MS = 5
 const ANSWER_MS = 50
@@ -90,7 +90,7 @@ export function endProcess(child: ChildProcess): Promise<void> {
 
 /**
  * Queries a steered name for a client in London until the answer has addresses. `isRight` can define another condition. Throws
- * after a minute without such an answer, or if the process ends.
+ * after two minutes without such an answer, or if the process ends.
  */
 export async function untilAnswering(
   child: ChildProcess,

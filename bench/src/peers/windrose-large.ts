@@ -45,7 +45,7 @@ export function windroseWith(extras: Extras): Peer {
       const lists = [...(networks > 0 ? ['networks.csv'] : []), ...(yamlNetworks > 0 ? ['networks.yaml'] : [])]
       const checked = endpoints / POOL
       const yaml = `
-include: conf.d/*.yaml
+${files > 0 ? 'include: conf.d/*.yaml' : ''}
 geo: { networks: [${lists.join(', ')}] }
 sites: { fra: { at: [50.11, 8.68] }, iad: { at: [38.95, -77.45] } }
 checks:

@@ -34,7 +34,7 @@ export interface Prober {
   doubtClock(isDoubted: boolean): void
   /** Cut off: no control server answers, so this prober must not vote. */
   readonly isCut: boolean
-  /** The `Word` for each position of the list, even while cut off. */
+  /** The `TargetState` for each position of the list, even while cut off. */
   states(list: TargetList): Uint8Array
   /** Why a target has its state; undefined before the first result. */
   detail(id: string): TargetDetail | undefined

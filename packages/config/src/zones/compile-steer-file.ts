@@ -1,15 +1,14 @@
-import { type Name, type Position, type Problem, Rtype, readName } from '@windrose/dns'
-import { WHOAMI_SERVICE } from '@windrose/nameserver'
+import { type Name, type Position, type Problem, readName } from '@windrose/dns'
 import type { Service } from '@windrose/steering'
 import type { SteeredName } from '@windrose/zone'
-import { type Compilation, isLeftOut, reportError } from '../compilation.ts'
+import { type Compilation, reportError } from '../compilation.ts'
 import type { FileReader } from '../files/file-reader.ts'
 import { relativeFile } from '../files/relative-file.ts'
 import type { ZoneSettings } from '../schema/zone.ts'
-import { noService } from '../services/draft-service.ts'
 import { missingDot } from '../warnings/missing-dot.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { sourceOf } from '../yaml/source-document.ts'
+import { steeringBy } from './compile-steered.ts'
 import { readSteerFile } from './read-steer-file.ts'
 
 /** A file that is something else has a problem in every line. */
@@ -50,15 +49,12 @@ export function compileSteerFile(
       report({ severity: 'error', position, message: `not a name: ${owner.problem}` })
       continue
     }
-    const service = entry.service === 'whoami' ? WHOAMI_SERVICE : (byName.get(entry.service)?.index ?? -1)
-    if (service === -1 && !isLeftOut(compilation, 'services', entry.service.split('/')[0]!)) {
-      const at = { ...position, column: entry.serviceColumn }
-      report({ severity: 'error', position: at, ...noService([...byName.values()], entry.service) })
-    }
+    const { problem, ...steering } = steeringBy(compilation, byName, entry.service)
+    if (problem !== undefined)
+      report({ severity: 'error', position: { ...position, column: entry.serviceColumn }, ...problem })
     const doubled = missingDot({ text: entry.name, name: owner, apex })
     if (doubled !== undefined) report({ severity: 'warning', position, ...doubled })
-    const answers = service === WHOAMI_SERVICE ? { answers: [Rtype.A, Rtype.AAAA, Rtype.TXT] } : {}
-    steered.push({ owner, service, position, path, ...answers })
+    steered.push({ owner, ...steering, position, path })
   }
   return steered
 }

@@ -24,11 +24,8 @@ export function compileSteeredNames(
   const steerPath = [...path, 'steer']
   return entriesInOrder(compilation.document, steerPath, settings.steer).flatMap(([text, serviceName]) => {
     const namePath = [...steerPath, text]
-    const service = serviceName === 'whoami' ? WHOAMI_SERVICE : (byName.get(serviceName)?.index ?? -1)
-    if (service === -1 && !isLeftOut(compilation, 'services', serviceName.split('/')[0]!)) {
-      const { message, hint } = noService([...byName.values()], serviceName)
-      reportError(compilation, namePath, message, hint)
-    }
+    const { problem, ...steering } = steeringBy(compilation, byName, serviceName)
+    if (problem !== undefined) reportError(compilation, namePath, problem.message, problem.hint)
     const owner = readName(text, apex)
     if ('problem' in owner) {
       reportAtKey(compilation, { severity: 'error', path: namePath, message: `not a name: ${owner.problem}` })
@@ -36,7 +33,18 @@ export function compileSteeredNames(
     }
     const at = { path: namePath, at: { path: namePath, part: 'key' } } as const
     warnOfMissingDot(compilation, at, { text, name: owner, apex })
-    const answers = service === WHOAMI_SERVICE ? { answers: [Rtype.A, Rtype.AAAA, Rtype.TXT] } : {}
-    return [{ owner, service, position: positionOf(compilation.document, namePath, 'key'), path: namePath, ...answers }]
+    return [{ owner, ...steering, position: positionOf(compilation.document, namePath, 'key'), path: namePath }]
   })
+}
+
+/** What answers a name that is steered to `web`, `web/fra` or `whoami`. The service is -1 if there is none. */
+export function steeringBy(
+  compilation: Compilation,
+  byName: ReadonlyMap<string, Service>,
+  reference: string,
+): Pick<SteeredName, 'service' | 'answers'> & { readonly problem?: ReturnType<typeof noService> } {
+  if (reference === 'whoami') return { service: WHOAMI_SERVICE, answers: [Rtype.A, Rtype.AAAA, Rtype.TXT] }
+  const service = byName.get(reference)?.index ?? -1
+  if (service >= 0 || isLeftOut(compilation, 'services', reference.split('/')[0]!)) return { service }
+  return { service, problem: noService([...byName.values()], reference) }
 }

@@ -28,15 +28,22 @@ export function makeProbeTarget(
   check: Check,
   connectTo?: string,
 ): ProbeTarget {
-  const { name, maxConcurrent: _most, maxRate: _rate, withoutData: _rank, ...definition } = check
   const via = connectTo === undefined || check.type === 'push' ? {} : { connectTo }
+  if (!TEXTS.has(check)) TEXTS.set(check, definitionText(check, {}))
+  const text = 'connectTo' in via ? definitionText(check, via) : TEXTS.get(check)!
   const id = createHash('sha256')
-    .update(
-      canonicalText([family, address, check.type === 'push' ? { type: check.type, name } : { ...definition, ...via }]),
-    )
+    .update(`["${family}",${JSON.stringify(address)},${text}]`)
     .digest('hex')
     .slice(0, 32)
   return { id, address, family, check, ...via }
+}
+
+/** Thousands of endpoints share a check. */
+const TEXTS = new WeakMap<Check, string>()
+
+function definitionText(check: Check, via: Pick<ProbeTarget, 'connectTo'>): string {
+  const { name, maxConcurrent: _concurrent, maxRate: _rate, withoutData: _rank, ...definition } = check
+  return canonicalText(check.type === 'push' ? { type: check.type, name } : { ...definition, ...via })
 }
 
 /** JSON with sorted keys, so that equal values give equal texts. */
