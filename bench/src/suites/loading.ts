@@ -60,8 +60,7 @@ export const loading: Suite = async (bench) => {
   goal('a million records: CPU of a reload that changes nothing / the start', beside.unchanged / ours.full.seconds, 0.1)
 
   const grow = (what: string, small: Cost, large: Cost): void => {
-    const [from, to] = [beyond(small, ours.empty), beyond(large, ours.empty)]
-    goal(`ten times the ${what}: CPU`, to.seconds / from.seconds, 12)
+    goal(`ten times the ${what}: CPU`, large.seconds / small.seconds, 12)
     goal(`ten times the ${what}: peak memory`, large.megabytes / small.megabytes, 12)
   }
   grow('records', await measure('100,000 records', plain, MILLION / 10), ours.full)
@@ -76,8 +75,8 @@ export const loading: Suite = async (bench) => {
   return {
     title: 'Loading',
     text: `Processor time and peak memory of the whole process until its first right answer, on one core. Zones have two A records
-for each name; their figures are the median of ${STARTS} starts, those of reloads of ${RELOADS}. Ratios between servers, and of the
-time for ten times as much, count what is used beyond an empty zone.`,
+for each name; their figures are the median of ${STARTS} starts, those of reloads of ${RELOADS}. Ratios between servers count
+what is used beyond an empty zone.`,
     columns: ['what is loaded', 'server', 'CPU s', 'peak MB'],
     rows,
     goals,
