@@ -119,6 +119,9 @@ importers:
       '@windrose/ip':
         specifier: workspace:*
         version: link:../ip
+      '@windrose/system':
+        specifier: workspace:*
+        version: link:../system
       koffi:
         specifier: 3.3.4
         version: 3.3.4
@@ -266,6 +269,9 @@ importers:
       '@windrose/store':
         specifier: workspace:*
         version: link:../store
+      '@windrose/system':
+        specifier: workspace:*
+        version: link:../system
       '@windrose/transfer':
         specifier: workspace:*
         version: link:../transfer
@@ -374,6 +380,9 @@ importers:
       '@windrose/ip':
         specifier: workspace:*
         version: link:../ip
+      '@windrose/system':
+        specifier: workspace:*
+        version: link:../system
       yaml:
         specifier: 2.9.1
         version: 2.9.1

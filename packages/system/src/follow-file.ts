@@ -1,4 +1,5 @@
-import { readFileSync, statSync } from 'node:fs'
+import { statSync } from 'node:fs'
+import { readText } from './read-text.ts'
 
 /**
  * Returns a function that gives the current content of a file, so that keys can change without a restart. It checks the file at
@@ -20,7 +21,7 @@ export function followFile<T extends object>(
     if (`${mtimeMs} ${size} ${ino}` === stamp) return
     // Reading a pipe would block the process for ever.
     if (!found.isFile()) throw new Error('not a regular file')
-    const content = read(readFileSync(file, 'utf8'))
+    const content = read(readText(file))
     if ('problem' in content) throw new Error(content.problem)
     known = content
     // Remember this version only after a successful read: a file may become readable without a new write.

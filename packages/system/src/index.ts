@@ -1,14 +1,19 @@
 /**
- * What a process needs from its machine, and what joins its parts: libc, threads, files, sources and the log. It knows no DNS.
+ * What a process needs from its machine, and what joins its parts: libc, threads, files, times, sources and the log. It knows no DNS.
  *
  * Read `source.ts` first: everything that changes answers without a restart is a source.
  */
+
+export { binaryProblem, decodeText, encodingOf, plainSpaces } from './decode-text.ts'
 export { maxOf, minOf } from './extremes.ts'
 export { followFile } from './follow-file.ts'
 export { keepProgram, keptFile } from './kept-program.ts'
 export { type Libc, loadLibc } from './libc.ts'
 export type { Log } from './log.ts'
 export { nameThread } from './name-thread.ts'
+export { readRegularFile, reasonOf, shared } from './read-regular-file.ts'
+export { readSecret, readText, streamLines, streamText } from './read-text.ts'
+export { readTime } from './read-time.ts'
 export { replaceFile, replaceFileSync } from './replace-file.ts'
 export { returnMemory } from './return-memory.ts'
 export { type Source, Value } from './source.ts'

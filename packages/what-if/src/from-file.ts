@@ -3,13 +3,13 @@ import type {
   ExplainRequest,
   ExplanationBody,
   ReplayBody,
-  ReplayRequest,
   SimulationBody,
   SimulationRequest,
 } from '@windrose/api'
 import { ConfigurationRefused, StartRefused } from '@windrose/snapshot'
 import { CLOCK } from './clock.ts'
 import type { WhatIfRefusal } from './compare-states.ts'
+import type { StreamedReplay } from './replay/run-replay.ts'
 import type { MovedShare } from './simulate/simulate-database.ts'
 
 /**
@@ -26,7 +26,7 @@ export async function simulateFromFile(file: string, request: SimulationRequest)
 }
 
 /** Replays recorded queries on two configurations with every endpoint up. Throws like `simulateFromFile`. */
-export async function replayFromFile(file: string, request: ReplayRequest): Promise<ReplayBody> {
+export async function replayFromFile(file: string, request: StreamedReplay): Promise<ReplayBody> {
   const { runReplay } = await import('./replay/run-replay.ts')
   return orThrow(await runReplay(file, request, CLOCK))
 }

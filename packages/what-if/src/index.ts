@@ -5,6 +5,7 @@
  */
 
 export type { RecentByService, WhatIfRefusal } from './compare-states.ts'
+export { type CondensedLog, condenseQueryLog, DIFFERENT_QUERIES_MAX } from './condense-query-log.ts'
 export { type ClientQuestion, DatabaseReaders, explainQuestion } from './explain.ts'
 export type { PastState } from './explain-past.ts'
 export { questionOf } from './explain-request.ts'

@@ -1,5 +1,7 @@
 import { type Name, ROOT, readName, rtypeOf } from '@windrose/dns'
 import { type Address, type Prefix, readPrefix } from '@windrose/ip'
+import { readTime } from '@windrose/system'
+import { ENTRY_MAX, type LogEntry, LogSplitter } from './log-splitter.ts'
 
 /** A recorded query, which may stand for several equal ones. */
 export interface RecordedQuery {
@@ -22,31 +24,59 @@ interface BadLine {
   readonly reason: string
 }
 
-export interface RecordedQueries {
+export interface RecordedQueries extends BadLines {
   readonly queries: readonly RecordedQuery[]
+}
+
+export interface BadLines {
+  /** The first hundred. */
   readonly bad: readonly BadLine[]
+  readonly badLeftOut: number
+}
+
+/** The queries of a log that is in memory. */
+export function readQueryLog(text: string): RecordedQueries {
+  const reader = new QueryLogReader()
+  const queries = [...reader.read(text), ...reader.end()]
+  return { queries, bad: reader.bad, badLeftOut: reader.badLeftOut }
 }
 
 /**
- * Reads recorded queries, one per line: a JSON object with `name`, `type`, `client`, `resolver`, `time` and `count`, or plain
- * words `NAME [TYPE [CLIENT [RESOLVER]]]`. Empty lines and those that begin with # are skipped. An invalid line does not affect
- * the others. Other keys of an object are ignored, because logs contain more.
+ * Reads recorded queries, piece by piece: JSON objects with `name`, `type`, `client`, `resolver`, `time` and `count`, one a line or
+ * in an array; CSV with such columns; or plain words `NAME [TYPE [CLIENT [RESOLVER]]]`. Empty lines and those that begin with #
+ * are skipped. An invalid line does not affect the others. Other keys and columns are ignored, because logs contain more.
  */
-export function readQueryLog(text: string): RecordedQueries {
-  const reader = new LineReader()
-  const queries: RecordedQuery[] = []
-  const bad: BadLine[] = []
-  let line = 0
-  for (const [raw] of text.matchAll(/[^\n]*\n|[^\n]+$/g)) {
-    line++
-    const words = raw.trim()
-    if (words === '' || words.startsWith('#')) continue
-    const read = reader.read(words, line)
-    if (typeof read === 'string') bad.push({ line, reason: read })
-    else queries.push(read)
+export class QueryLogReader implements BadLines {
+  readonly bad: BadLine[] = []
+  badLeftOut = 0
+  readonly #splitter = new LogSplitter()
+  readonly #reader = new LineReader()
+
+  read(piece: string): readonly RecordedQuery[] {
+    return this.#splitter.split(piece).flatMap((entry) => this.#take(entry))
   }
-  return { queries, bad }
+
+  end(): readonly RecordedQuery[] {
+    return this.#splitter.end().flatMap((entry) => this.#take(entry))
+  }
+
+  /** All queries of a stream, in batches. */
+  async *stream(pieces: AsyncIterable<string> | Iterable<string>): AsyncGenerator<readonly RecordedQuery[]> {
+    for await (const piece of pieces) yield this.read(piece)
+    yield this.end()
+  }
+
+  #take({ line, text }: LogEntry): RecordedQuery[] {
+    const words = text.trim()
+    const read = /^(#|[,;\s]*$)/.test(words) ? undefined : this.#reader.read(words, line)
+    if (typeof read !== 'string') return read === undefined ? [] : [read]
+    if (this.bad.length < BAD_LINES_MAX) this.bad.push({ line, reason: read })
+    else this.badLeftOut++
+    return []
+  }
 }
+
+const BAD_LINES_MAX = 100
 
 /** The fields of a line as text. */
 interface LineFields {
@@ -56,6 +86,8 @@ interface LineFields {
   readonly resolver?: unknown
   readonly time?: unknown
   readonly count?: unknown
+  /** Where a condensed log had the query. */
+  readonly line?: unknown
 }
 
 /** Caches names, types and resolvers, because most of them repeat. */
@@ -63,10 +95,13 @@ class LineReader {
   readonly #names: Map<string, Name | string> = new Map()
   readonly #resolvers: Map<string, Address | undefined> = new Map()
 
-  /** Returns a string with the reason if the line is invalid. */
-  read(text: string, line: number): RecordedQuery | string {
-    const fields = text.startsWith('{') ? readJson(text) : readWords(text)
-    if (typeof fields === 'string') return fields
+  #columns: readonly (keyof LineFields | undefined)[] | undefined
+
+  /** Returns a string with the reason if the line is invalid, and undefined for a header. */
+  read(text: string, line: number): RecordedQuery | string | undefined {
+    if (text.length > ENTRY_MAX) return `longer than ${ENTRY_MAX} characters`
+    const fields = text.startsWith('{') ? readJson(text) : this.#readCells(text)
+    if (typeof fields !== 'object') return fields
     const { name, type = 'A', client, resolver = LOOPBACK, time, count = 1 } = fields
     if (typeof name !== 'string') return 'name missing'
     const qname = this.#name(name)
@@ -79,12 +114,12 @@ class LineReader {
     if (client !== undefined && client !== null && subnet === undefined) {
       return `invalid client "${cut(client)}": expected an address or a prefix such as 198.51.100.0/24`
     }
-    const timeMs = readTime(time)
-    if (Number.isNaN(timeMs)) return `invalid time "${cut(time)}": expected 2026-03-01T12:00:00Z or seconds since 1970`
+    const timeMs = timeOf(time)
+    if (typeof timeMs === 'object') return timeMs.problem
     if (typeof count !== 'number' || !(count > 0) || !Number.isFinite(count))
       return `invalid count "${cut(count)}": expected a number above 0`
     return {
-      line,
+      line: Number.isSafeInteger(fields.line) ? (fields.line as number) : line,
       qname,
       qtype,
       ...(subnet === undefined ? {} : { client: subnet }),
@@ -94,10 +129,29 @@ class LineReader {
     }
   }
 
+  #readCells(text: string): LineFields | string | undefined {
+    const separator = [';', ',', '|', ...(this.#columns ? ['\t'] : [])].find((one) => text.includes(one))
+    const cells = separator === undefined ? text.split(/\s+/) : cellsOf(text, separator)
+    const headings = cells.map((cell) => HEADINGS.get(cell.toLowerCase().replace(/[^a-z]/g, '')))
+    if (
+      headings.includes('name') &&
+      (cells.length > 1 ? headings.filter(Boolean).length > 1 : text.toLowerCase() === 'name')
+    ) {
+      this.#columns = headings
+      return undefined
+    }
+    const given = cells.findLastIndex((cell) => cell !== '') + 1
+    if (this.#columns === undefined && given > 4) return `${given} words: expected NAME TYPE CLIENT RESOLVER`
+    const named = (this.#columns ?? USUAL_COLUMNS).flatMap((key, i) => (key && cells[i] ? [[key, cells[i]]] : []))
+    const { count, ...fields } = Object.fromEntries(named) as Record<string, string>
+    return { ...fields, count: count !== undefined && /^\d+$/.test(count) ? Number(count) : count }
+  }
+
   #name(text: string): Name | string {
+    if (this.#names.size > CACHED_MAX) this.#names.clear()
     const known = this.#names.get(text)
     if (known !== undefined) return known
-    const read = readName(text, ROOT)
+    const read = /:\/\/|[,;"\s]/.test(text) ? NO_NAME : readName(text, ROOT)
     const name = 'problem' in read ? read.problem : read
     this.#names.set(text, name)
     return name
@@ -105,12 +159,35 @@ class LineReader {
 
   #resolver(text: unknown): Address | undefined {
     if (typeof text !== 'string') return undefined
+    if (this.#resolvers.size > CACHED_MAX) this.#resolvers.clear()
     if (!this.#resolvers.has(text)) this.#resolvers.set(text, readPrefix(text)?.prefix.address)
     return this.#resolvers.get(text)
   }
 }
 
 const LOOPBACK = '127.0.0.1'
+const CACHED_MAX = 50_000
+const NO_NAME = { problem: 'expected one such as www.example.com' }
+const USUAL_COLUMNS = ['name', 'type', 'client', 'resolver'] as const
+
+/** The columns of a CSV file, by the letters of their headings. */
+const HEADINGS = new Map(
+  Object.entries({
+    name: 'name qname queryname domain',
+    type: 'type qtype querytype',
+    client: 'client clientsubnet subnet ecs',
+    resolver: 'resolver resolverip',
+    time: 'time timestamp',
+    count: 'count queries',
+  }).flatMap(([key, words]) => words.split(' ').map((word) => [word, key as keyof LineFields] as const)),
+)
+
+function cellsOf(text: string, separator: string): string[] {
+  const cells = text.matchAll(
+    new RegExp(` *"([^"]*)" *(?:[${separator}]|$)|([^${separator}]*)(?:[${separator}]|$)`, 'g'),
+  )
+  return [...cells].map(([, quoted, plain]) => (quoted ?? plain!).trim())
+}
 
 function readJson(text: string): LineFields | string {
   try {
@@ -120,18 +197,12 @@ function readJson(text: string): LineFields | string {
   }
 }
 
-function readWords(text: string): LineFields | string {
-  const words = text.split(/\s+/)
-  if (words.length > 4) return `${words.length} words: expected NAME TYPE CLIENT RESOLVER`
-  const [name, type, client, resolver] = words
-  return { name, type, client, resolver }
-}
-
-/** Reads an ISO 8601 time or seconds since 1970 as epoch milliseconds. NaN for any other value. */
-function readTime(time: unknown): number | undefined {
+/** A time without a zone is taken as UTC: only the time between the first query and the last one counts. */
+function timeOf(time: unknown): number | undefined | { readonly problem: string } {
   if (time === undefined || time === null) return undefined
-  if (typeof time === 'number') return Number.isFinite(time) ? time * 1000 : Number.NaN
-  return typeof time === 'string' ? Date.parse(time) : Number.NaN
+  // Seconds since 1970 will not reach this, and milliseconds have long passed it.
+  if (typeof time === 'number' && Number.isFinite(time)) return time < 1e11 ? time * 1000 : time
+  return readTime(cut(time), { zone: 'utc' })
 }
 
 function cut(value: unknown): string {

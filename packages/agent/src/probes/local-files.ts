@@ -1,5 +1,6 @@
-import { readFileSync, realpathSync, statSync } from 'node:fs'
+import { realpathSync, statSync } from 'node:fs'
 import { join, sep } from 'node:path'
+import { readSecret as readSecretFile } from '@windrose/system'
 
 /**
  * Returns the path of a file that a check names: a secret, a certificate or a command on this machine. Throws an error with a
@@ -32,7 +33,7 @@ export function openLocalFiles(directory: string | undefined): LocalFiles {
  */
 export function readSecret(localFiles: LocalFiles, name: string): string {
   const path = localFiles(name)
-  const secret = orExplain(name, () => readFileSync(path, 'utf8')).replace(/\r?\n$/, '')
+  const secret = orExplain(name, () => readSecretFile(path))
   if (secret !== '' && secret.length <= SECRET_LIMIT) return secret
   throw new Error(`the secret in ${name} is ${secret === '' ? 'empty' : 'too long'}`)
 }
@@ -43,6 +44,6 @@ function orExplain<T>(name: string, read: () => T): T {
   try {
     return read()
   } catch (error) {
-    throw new Error(`cannot read ${name}: ${(error as NodeJS.ErrnoException).code}`)
+    throw new Error(`cannot read ${name}: ${(error as NodeJS.ErrnoException).code ?? (error as Error).message}`)
   }
 }

@@ -42,6 +42,7 @@ export const ReplayBody = z.object({
   lines: z.number(),
   queries: z.number().describe('a line may stand for several'),
   changed: z.number().describe('queries that get another answer'),
+  outside: z.number().describe('queries for names in no zone of either configuration'),
   aspects: z
     .record(ChangedAspect, z.number())
     .describe('queries by what changes; an answer may change in several ways'),

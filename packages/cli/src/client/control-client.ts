@@ -1,9 +1,9 @@
-import { readFileSync } from 'node:fs'
 import http, { type IncomingMessage } from 'node:http'
 import https from 'node:https'
 import type { PeerCertificate } from 'node:tls'
 import type { ErrorBody } from '@windrose/api'
 import { findExposure } from '@windrose/config'
+import { readText } from '@windrose/system'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { say, withForeignTexts } from '../output.ts'
 import { readServerToken } from './read-server-token.ts'
@@ -52,9 +52,9 @@ export class ControlClient {
     const file = tokenFile ?? (await this.get<{ tokenFile: string }>('/api/v1/status?endpoints=off')).tokenFile
     let token: string | undefined
     try {
-      token = tokenFile === undefined ? readServerToken(file) : readFileSync(file, 'utf8')
+      token = tokenFile === undefined ? readServerToken(file) : readText(file)
     } catch (error) {
-      const why = (error as NodeJS.ErrnoException).code ?? String(error)
+      const why = (error as NodeJS.ErrnoException).code ?? (error as Error).message
       const advice =
         why === 'ENOENT'
           ? 'check the path; a server whose disk was full writes its token when there is room'
@@ -83,7 +83,7 @@ export class ControlClient {
     let text: string
     try {
       response = await this.#send(url, method, headers, body, timeoutMs)
-      text = await readText(response)
+      text = await readBody(response)
     } catch (error) {
       if (error instanceof CommandFailure) throw error
       throw new CommandFailure(explainFailure(error as Error, url, timeoutMs), ExitCode.unreachable)
@@ -125,15 +125,15 @@ export class ControlClient {
   }
 }
 
-function readAuthorities(file: string): Buffer {
+function readAuthorities(file: string): string {
   try {
-    return readFileSync(file)
+    return readText(file)
   } catch (error) {
     throw new CommandFailure(`cannot read the authorities in ${file}: ${(error as Error).message}`)
   }
 }
 
-async function readText(response: IncomingMessage): Promise<string> {
+async function readBody(response: IncomingMessage): Promise<string> {
   const chunks: Buffer[] = []
   for await (const chunk of response) chunks.push(chunk as Buffer)
   return Buffer.concat(chunks).toString()

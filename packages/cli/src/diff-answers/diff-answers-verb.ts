@@ -1,10 +1,10 @@
-import { readFileSync } from 'node:fs'
 import { readSocketAddress } from '@windrose/config'
 import { type Name, readName, rtypeOf } from '@windrose/dns'
 import type { ServerAddress } from '@windrose/dns-client'
 import { readQueryLog } from '@windrose/what-if'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, printJson } from '../output.ts'
+import { readQueries, saySampled } from '../what-if/read-queries.ts'
 import { type AskedQuery, Asker } from './asker.ts'
 import { compareServers } from './compare-servers.ts'
 import { diffText } from './diff-text.ts'
@@ -31,7 +31,7 @@ interface DiffWish {
 
 /** Compares the answers of two servers. Returns the exit code: 0 equal, 1 different, 3 a server cannot be reached. */
 export async function diffAnswers(wish: DiffWish): Promise<ExitCode> {
-  const queries = queriesOf(wish)
+  const queries = await queriesOf(wish)
   const manner = { timeoutMs: wish.timeoutMs, tries: TRIES }
   const server = new Asker(serverOf(wish.server), manner)
   const against = new Asker(serverOf(wish.against), manner)
@@ -60,26 +60,23 @@ function serverOf(text: string): ServerAddress {
 }
 
 /** The questions in the file, or every combination of the names, types and clients. */
-function queriesOf({ queries, names, types, clients, seed }: DiffWish): AskedQuery[] {
+async function queriesOf({ queries, names, types, clients, seed }: DiffWish): Promise<AskedQuery[]> {
   if ((queries === undefined) === (names === undefined)) {
     throw new CommandFailure(
       'no queries given: use --queries FILE, or --names NAME... with --clients N',
       ExitCode.usage,
     )
   }
-  const found = queries === undefined ? combine(names ?? [], types, { clients, seed }) : fromFile(queries)
+  const found = queries === undefined ? combine(names ?? [], types, { clients, seed }) : await fromFile(queries)
   if (found.length === 0) throw new CommandFailure('no queries given', ExitCode.usage)
   return found
 }
 
-function fromFile(file: string): AskedQuery[] {
-  let text: string
-  try {
-    text = readFileSync(file, 'utf8')
-  } catch (error) {
-    throw new CommandFailure(`cannot read ${file}: ${error instanceof Error ? error.message : String(error)}`)
-  }
-  const { queries, bad } = readQueryLog(text)
+async function fromFile(file: string): Promise<AskedQuery[]> {
+  const log = await readQueries(file, ExitCode.refused)
+  saySampled(file, log)
+  const { bad } = log
+  const { queries } = readQueryLog(log.text)
   const [first] = bad
   if (first !== undefined) throw new CommandFailure(`${file}:${first.line}: ${first.reason}`)
   return queries.map(({ qname, qtype, client }) => ({ qname, qtype, client }))

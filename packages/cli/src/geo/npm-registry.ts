@@ -1,7 +1,7 @@
-import { readFileSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { type Proxies, proxiesOf } from '@windrose/config'
+import { readText } from '@windrose/system'
 
 /** The npm registry that is configured on this machine. */
 export interface Registry {
@@ -79,7 +79,7 @@ function unquote(value: string): string {
 
 function readIfThere(file: string): string {
   try {
-    return readFileSync(file, 'utf8')
+    return readText(file)
   } catch {
     return ''
   }

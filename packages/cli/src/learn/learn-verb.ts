@@ -12,11 +12,10 @@ import {
   VOTES_MIN,
 } from '@windrose/geo'
 import { isSpecialPurpose } from '@windrose/ip'
-import { replaceFileSync } from '@windrose/system'
+import { replaceFileSync, streamLines } from '@windrose/system'
 import { sayProblems } from '../check/say-problems.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, printJson, say } from '../output.ts'
-import { readLines } from './read-lines.ts'
 import { SampleReader } from './read-sample.ts'
 
 export interface LearnWish {
@@ -106,7 +105,7 @@ async function readSamples(
     const reader = new SampleReader()
     let number = 0
     try {
-      for await (const lines of readLines(file)) {
+      for await (const lines of streamLines(file)) {
         for (const line of lines) {
           number++
           const read = reader.read(line)

@@ -1,4 +1,5 @@
 import { type Address, readAddress } from '@windrose/ip'
+import { readTime } from '@windrose/system'
 
 /** One measured round trip. */
 export interface Sample {
@@ -20,7 +21,7 @@ export class SampleReader {
   #isLog = false
 
   read(text: string): ReadLine {
-    const line = text.replace(/^\ufeff/, '').trim()
+    const line = text.trim()
     if (line === '' || line.startsWith('#')) return []
     this.#isLog ||= this.#csv === undefined && LOGGED.test(line)
     if (this.#isLog) return readReport(line)
@@ -51,16 +52,13 @@ function cellsOf(line: string, separator: string): readonly string[] {
 function readRow(line: string, separator: string, positions: readonly number[]): ReadLine {
   const cells = cellsOf(line, separator)
   const [time = '', client = '', site = '', ms = ''] = positions.map((position) => cells[position])
-  return samplesOf(readTime(time), client.replace(/\/(24|48)$/, ''), [[site, ms.replace(/^(\d+),(\d{1,2})$/, '$1.$2')]])
+  return samplesOf(timeOf(time), client.replace(/\/(24|48)$/, ''), [[site, ms.replace(/^(\d+),(\d{1,2})$/, '$1.$2')]])
 }
 
 /** A time without a zone is taken as UTC: only the last week counts, so some hours make no difference. */
-function readTime(text: string): number {
-  if (/^\d{10}(\.\d+)?$/.test(text)) return Number(text) * 1000
-  if (/^\d{13}$/.test(text)) return Number(text)
-  const [, day, clock, zone = 'Z'] =
-    /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d(?::\d\d(?:\.\d+)?)?) ?(Z|[+-]\d\d:?\d\d)?$/i.exec(text) ?? []
-  return Date.parse(`${day}T${clock}${zone}`)
+function timeOf(text: string): number {
+  const time = readTime(text, { zone: 'utc' })
+  return typeof time === 'number' ? time : Number.NaN
 }
 
 /** `[25/Dec/2026:19:43:53 +0000]` of nginx, `[25/Dec/2026:19:43:53.123]` of HAProxy. */
@@ -80,7 +78,7 @@ function readReport(line: string): ReadLine {
   const client = dash > 0 && readAddress(words[dash - 1]!) ? words[dash - 1]! : words.at(-1)!.replace(/:\d+$/, '')
   const times = report.replace(/%3A/gi, ':').split(/,|%2C/i).slice(0, SITES_MAX)
   return samplesOf(
-    Date.parse(`${day} ${month} ${year} ${clock} ${zone}`),
+    timeOf(`${day} ${month} ${year} ${clock} ${zone}`),
     client,
     times.map((one) => one.split(':')),
   )

@@ -1,19 +1,13 @@
+import { readTime } from '@windrose/system'
 import { CommandFailure } from '../exit-code.ts'
 
 /**
- * Reads a time that a user typed, and returns it as ISO 8601 in UTC. `22:30` is the next (or last) such time in the local time
- * zone; other inputs have a date, such as `2026-03-01T22:30`.
+ * Reads a time that a user typed, and returns it as ISO 8601 in UTC. Without a zone it is local time, and without a day the next
+ * (or last) such time.
  */
 export function readMoment(text: string, now: Date, direction: 'future' | 'past' = 'future'): string {
-  const [, hours, minutes] = /^([01]?\d|2[0-3]):([0-5]\d)$/.exec(text) ?? []
-  const time = hours === undefined ? new Date(text) : new Date(now)
-  if (Number.isNaN(time.getTime())) {
-    throw new CommandFailure(`invalid time "${text}": expected one such as 22:30 or 2026-03-01T22:30`)
-  }
-  if (hours !== undefined) {
-    time.setHours(Number(hours), Number(minutes), 0, 0)
-    if (direction === 'future' && time <= now) time.setDate(time.getDate() + 1)
-    if (direction === 'past' && time > now) time.setDate(time.getDate() - 1)
-  }
-  return time.toISOString()
+  const time = readTime(text, { zone: 'local', [direction === 'future' ? 'after' : 'before']: now.getTime() })
+  if (typeof time !== 'number')
+    throw new CommandFailure(time.problem.replace(/such as .*Z$/, 'such as 22:30 or 2026-03-01T22:30'))
+  return new Date(time).toISOString()
 }

@@ -1,5 +1,6 @@
 import { readConfiguration } from '@windrose/config'
 import { ConfigurationRefused } from '@windrose/snapshot'
+import { decodeText } from '@windrose/system'
 import { sayProblems } from '../check/say-problems.ts'
 import { type ControlClient, Forbidden } from '../client/control-client.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
@@ -12,6 +13,7 @@ export async function fromConfiguration<Body>(compute: () => Promise<Body>): Pro
   try {
     return withForeignTexts(await compute())
   } catch (error) {
+    if (error instanceof CommandFailure) throw error
     if (error instanceof ConfigurationRefused) sayProblems(error.problems)
     throw new CommandFailure(error instanceof Error ? error.message : String(error), ExitCode.refused)
   }
@@ -43,7 +45,7 @@ export async function fromServer<Body>(
 async function readTexts(file: string): Promise<Readonly<Record<string, string>>> {
   const { contents, problems } = await readConfiguration(file)
   if (!contents.has(file)) throw new CommandFailure(problems[0]!.message)
-  return Object.fromEntries([...contents].map(([path, octets]) => [path, Buffer.from(octets).toString()]))
+  return Object.fromEntries([...contents].map(([path, octets]) => [path, decodeText(octets)]))
 }
 
 /** A little longer than the limit of the server. */

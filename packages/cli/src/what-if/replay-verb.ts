@@ -1,11 +1,12 @@
 import { resolve } from 'node:path'
 import type { ReplayBody, ReplayRequest } from '@windrose/api'
-import { replayFromFile } from '@windrose/what-if'
+import { DIFFERENT_QUERIES_MAX, replayFromFile } from '@windrose/what-if'
 import type { ControlClient } from '../client/control-client.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, printJson, say } from '../output.ts'
+import { streamTextFile } from '../read-text-file.ts'
 import { fromConfiguration, fromServer } from './from-configuration.ts'
-import { readTextFile } from './read-text-file.ts'
+import { badLinesOf, readQueries } from './read-queries.ts'
 import { replayText } from './replay-text.ts'
 
 /** Options of `windrose replay`. */
@@ -23,20 +24,32 @@ export async function replay(
   file: string,
   { config, against, json = false }: ReplayWish,
 ): Promise<ExitCode> {
-  const request: ReplayRequest = { config: resolve(config), queries: readTextFile(file) }
+  const candidate = resolve(config)
   const body =
     against === 'running'
-      ? await fromServer<ReplayBody>(
-          client,
-          '/api/v1/replay',
-          request,
-          'or say with --against FILE which configuration to compare with',
+      ? await replayAtServer(client, file, candidate)
+      : await fromConfiguration(() =>
+          replayFromFile(against, { config: candidate, queries: streamTextFile(file, ExitCode.unreachable) }),
         )
-      : await fromConfiguration(() => replayFromFile(against, request))
   for (const { line, reason } of body.badLines) say(`${file}:${line}: ${reason}`)
   if (body.badLinesLeftOut > 0) say(`and ${body.badLinesLeftOut} more lines that could not be read`)
   if (body.queries === 0) throw new CommandFailure(`${file} has no usable query: nothing was compared`)
+  if (body.outside === body.queries) {
+    throw new CommandFailure(`no query of ${file} is for a name in your zones: nothing was compared`)
+  }
   if (json) printJson(body)
   else print(replayText(body, file))
   return body.changed > 0 ? ExitCode.refused : ExitCode.done
+}
+
+/** A sample could miss a change, so a log that does not fit into a request is refused. */
+async function replayAtServer(client: ControlClient, file: string, config: string): Promise<ReplayBody> {
+  const log = await readQueries(file)
+  if (log.oneIn > 1) {
+    const limit = `more than ${DIFFERENT_QUERIES_MAX} different queries, which is the limit of a server`
+    throw new CommandFailure(`${file} has ${limit}: compare with --against FILE, which takes logs of any size`)
+  }
+  const request: ReplayRequest = { config, queries: log.text }
+  const without = 'or say with --against FILE which configuration to compare with'
+  return { ...(await fromServer<ReplayBody>(client, '/api/v1/replay', request, without)), ...badLinesOf(log) }
 }

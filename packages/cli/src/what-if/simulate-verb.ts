@@ -6,7 +6,7 @@ import type { ControlClient } from '../client/control-client.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, printJson, say, visible } from '../output.ts'
 import { fromConfiguration, fromServer } from './from-configuration.ts'
-import { readTextFile } from './read-text-file.ts'
+import { badLinesOf, readQueries, saySampled } from './read-queries.ts'
 import { simulationText } from './simulation-text.ts'
 
 /** Options of `windrose simulate`. */
@@ -30,9 +30,11 @@ export interface SimulationWish {
 
 /** `windrose simulate`. */
 export async function simulate(client: ControlClient, wish: SimulationWish): Promise<void> {
-  const request = requestOf(wish)
+  const log = wish.queries === undefined ? undefined : await readQueries(wish.queries)
+  if (log !== undefined) saySampled(wish.queries!, log)
+  const request = { ...requestOf(wish), queries: log?.text }
   const { from } = wish
-  const body =
+  const simulated =
     from === undefined
       ? withWeights(
           await fromServer<SimulationBody>(
@@ -43,6 +45,8 @@ export async function simulate(client: ControlClient, wish: SimulationWish): Pro
           ),
         )
       : await fromConfiguration(() => simulateFromFile(from, request))
+  const { demand } = simulated
+  const body = demand && log ? { ...simulated, demand: { ...demand, ...badLinesOf(log) } } : simulated
   for (const { line, reason } of body.demand?.badLines ?? []) say(`${wish.queries}:${line}: ${reason}`)
   if (wish.svg !== undefined || wish.html !== undefined) await writePictures(body, wish)
   if (wish.json === true) printJson(body)
@@ -64,7 +68,7 @@ function withWeights(body: SimulationBody): SimulationBody {
   return { ...body, services }
 }
 
-function requestOf({ service, name, type, kill, drain, set, config, queries }: SimulationWish): SimulationRequest {
+function requestOf({ service, name, type, kill, drain, set, config }: SimulationWish): SimulationRequest {
   return {
     type,
     kill,
@@ -73,7 +77,6 @@ function requestOf({ service, name, type, kill, drain, set, config, queries }: S
     service,
     name,
     config: config && resolve(config),
-    queries: queries && readTextFile(queries),
   }
 }
 

@@ -1,16 +1,15 @@
-import { isUtf8 } from 'node:buffer'
 import { createHash } from 'node:crypto'
 import { readdirSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import { matchGlob } from '@windrose/health'
-import { digestOf, type FileContent, hashText, stampOf, textOf } from './file-content.ts'
-import { readRegularFile, reasonOf, shared } from './read-regular-file.ts'
+import { binaryProblem, readRegularFile, reasonOf, shared } from '@windrose/system'
+import { digestOf, type FileContent, hashText, masterTextOf, stampOf, textOf } from './file-content.ts'
 
 /** Reads text files and records their names: the revision covers all of them, and the watcher watches them. */
 export interface FileReader {
   readonly sandbox: Sandbox | undefined
   readonly read: (path: string) => { readonly file: string; readonly text: string } | { readonly problem: string }
-  /** A master file does not have to be UTF-8, and its text is made only if it is needed. */
+  /** The text of a master file is made only if it is needed. */
   readonly readMaster: (path: string) => MasterFile | { readonly problem: string }
   /** The files that match the pattern, sorted; a * stands for any characters. A problem if the folder cannot be read. */
   readonly list: (pattern: string) => readonly string[] | { readonly problem: string }
@@ -99,20 +98,23 @@ export function createFileReader(
   function read(path: string): { file: string; text: string } | { problem: string } {
     const content = contentOf(path)
     if ('problem' in content) return content
-    return isUtf8(content.octets)
+    const problem = binaryProblem(content.octets)
+    return problem === undefined
       ? { file: path, text: textOf(content.octets) }
-      : { problem: `${path} is not UTF-8 text` }
+      : { problem: `cannot read ${path}: ${problem}` }
   }
 
   function readMaster(path: string): MasterFile | { problem: string } {
     const content = contentOf(path)
     if ('problem' in content) return content
     const { octets } = content
+    const problem = binaryProblem(octets)
+    if (problem !== undefined) return { problem: `cannot read ${path}: ${problem}` }
     return {
       file: path,
       size: octets.length,
       digest: digestOf(content),
-      text: (end) => textOf(octets.subarray(0, end)),
+      text: (end) => masterTextOf(octets.subarray(0, end)),
     }
   }
 

@@ -1,10 +1,10 @@
 import { resolve } from 'node:path'
+import { reasonOf } from '@windrose/system'
 import { type Compilation, report } from '../compilation.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { sourceOf } from '../yaml/source-document.ts'
 import { findExposure } from './exposed-secret.ts'
 import { createFileReader } from './file-reader.ts'
-import { reasonOf } from './read-regular-file.ts'
 import { relativeFile } from './relative-file.ts'
 
 /** A file that belongs to one server and not to the shared configuration, such as a secret. */

@@ -27,12 +27,17 @@ export function hideForeignText(problems: readonly Problem[], configFile: string
   })
 }
 
-/** Removes quoted text and every word that has more than letters: names, numbers, secrets. */
+/** Removes quoted text, and every word that has more than letters: names, numbers, secrets. What was expected is our own text. */
 function withoutText(message: string): string {
-  return message
-    .replace(/["'].*["']/s, '"..."')
-    .replace(/[^\s"]*[^\sa-zA-Z"(),.:;-][^\s"]*|[^\s".]+\.[^\s".]+\S*/g, '...')
+  const [found, ...expected] = message.replace(/["'].*["']/s, '"..."').split(/(?=: expected )/)
+  const hidden = found!.replace(
+    /RFC \d+(?: section [\d.]+)?|[^\s"]*[^\sa-zA-Z"(),.:;-][^\s"]*|[^\s".]+\.[^\s".]+\S*/g,
+    (word) => (OWN_WORD.test(word) ? word : '...'),
+  )
+  return hidden + expected.join('')
 }
+
+const OWN_WORD = /^(?:IPv[46]|RFC .*|\$(?:TTL|ORIGIN|INCLUDE|GENERATE):?)$/
 
 /** The path with links resolved; unchanged if the file does not exist. */
 function realPath(path: string): string {

@@ -1,6 +1,7 @@
 import { createHash, timingSafeEqual } from 'node:crypto'
 import { parse, stringify } from 'yaml'
 import * as z from 'zod'
+import { timeSchema } from '../schema/time.ts'
 
 /**
  * What a token allows: `read` changes nothing, `push` only reports results of one check, `acme` only sets the records that get
@@ -33,7 +34,7 @@ const schema = z.record(
       role: z.enum(ROLES),
       check: z.string().exactOptional(),
       sha256: z.string().regex(/^[0-9a-f]{64}$/),
-      expires: z.iso.datetime({ offset: true }).exactOptional(),
+      expires: timeSchema.transform((time) => new Date(time).toISOString().replace('.000Z', 'Z')).exactOptional(),
     })
     .refine(({ role, check }) => (role === 'push') === (check !== undefined)),
 )
@@ -42,7 +43,7 @@ const schema = z.record(
 export function readTokens(text: string): readonly KeptToken[] | { readonly problem: string } {
   let document: unknown
   try {
-    document = parse(text.replace(/\r\n?/g, '\n')) ?? {}
+    document = parse(text) ?? {}
   } catch (error) {
     return { problem: (error as Error).message.split('\n')[0]! }
   }

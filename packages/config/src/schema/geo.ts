@@ -1,18 +1,12 @@
 import * as z from 'zod'
 import { integerBetween, nameSchema, textSchema } from './name.ts'
-
-const MOMENT =
-  'expected a day or a time with its zone\nfor example 2026-12-24, 2026-12-24T18:00Z or 2026-12-24T18:00+01:00'
+import { timeSchema } from './time.ts'
 
 const networkSchema = z.strictObject({
   prefix: textSchema.describe('The clients: an IPv4 or IPv6 prefix, or one address. The longest prefix wins.'),
   sites: z.array(nameSchema).min(1).describe('Their sites in order, most preferred first.'),
   vantage: nameSchema.optional().describe('The vantage whose view of the endpoints applies to them.'),
-  until: z
-    .string()
-    .regex(/^\d{4}-\d\d-\d\d(T\d\d:\d\d(:\d\d)?(Z|[+-]\d\d:\d\d))?$/, { error: MOMENT })
-    .transform((text) => Date.parse(text))
-    .refine((time) => !Number.isNaN(time), { error: MOMENT })
+  until: timeSchema
     .optional()
     .describe(
       'When the entry expires; after that the databases place these clients again. A day, which begins at 00:00 UTC, or a time.',

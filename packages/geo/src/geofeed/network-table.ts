@@ -1,4 +1,5 @@
 import { readAddress, readPrefix } from '@windrose/ip'
+import { decodeText, encodingOf, plainSpaces } from '@windrose/system'
 import { parse } from 'csv-parse/sync'
 import { plainName } from './gazetteer.ts'
 
@@ -40,13 +41,13 @@ export function readNetworkTable(
   octets: Uint8Array,
   isSite: (cell: string) => boolean = () => false,
 ): NetworkRow[] | TableProblem | undefined {
-  const start = findStart(decode(octets.subarray(0, HEAD_OCTETS), true), isSite)
+  const start = findStart(headOf(octets), isSite)
   if (start === undefined) return undefined
   if (octets.length > TABLE_OCTETS_MAX) {
     return { line: 1, problem: `the file is larger than ${TABLE_OCTETS_MAX >> 20} MiB; convert it to an MMDB file` }
   }
   const { delimiter, columns, skipped, hasHeader } = start
-  const lines = decode(octets, false).split('\n').slice(skipped)
+  const lines = plainSpaces(decodeText(octets)).split('\n').slice(skipped)
   // Only in a geofeed may a comment follow the data (RFC 8805 section 2.1).
   const hasInfixComments = !hasHeader && columns.sites === undefined
   const records = split(lines.join('\n'), { delimiter, hasInfixComments }, (cells, line) =>
@@ -61,7 +62,7 @@ export function readNetworkTable(
 
 /** Whether a table has a column of sites and none of places. Reads only its beginning. */
 export function hasOnlySites(octets: Uint8Array, isSite: (cell: string) => boolean): boolean {
-  const { columns = {} } = findStart(decode(octets.subarray(0, HEAD_OCTETS), true), isSite) ?? {}
+  const { columns = {} } = findStart(headOf(octets), isSite) ?? {}
   return columns.sites !== undefined && columns.country === undefined && columns.latitude === undefined
 }
 
@@ -166,15 +167,8 @@ function withLength(prefix: string, maskCell: string): string {
   return `${address!.trim()}/${/^(?=.)1*0*$/.test(bits) ? bits.lastIndexOf('1') + 1 : mask.trim()}`
 }
 
-/** With `isPart`, the octets may end inside a character. */
-function decode(octets: Uint8Array, isPart: boolean): string {
-  const read = (encoding: string, fatal = false): string =>
-    new TextDecoder(encoding, { fatal }).decode(octets, { stream: isPart }).replace(/\r\n?/g, '\n')
-  if (octets[0] === 0xff && octets[1] === 0xfe) return read('utf-16le')
-  if (octets[0] === 0xfe && octets[1] === 0xff) return read('utf-16be')
-  try {
-    return read('utf-8', true)
-  } catch {
-    return read('windows-1252')
-  }
+/** Whole lines, so that the octets do not end inside a character. */
+function headOf(octets: Uint8Array): string {
+  const end = octets.length > HEAD_OCTETS && encodingOf(octets) === 'utf-8' ? octets.lastIndexOf(0x0a, HEAD_OCTETS) : 0
+  return plainSpaces(decodeText(octets.subarray(0, end > 0 ? end : HEAD_OCTETS)))
 }

@@ -1,10 +1,10 @@
-import { readFileSync, writeFileSync } from 'node:fs'
+import { writeFileSync } from 'node:fs'
 import type { Server } from 'node:https'
 import { join } from 'node:path'
 import { descriptorOf, type HeldSockets } from '@windrose/answering'
 import type { Configuration } from '@windrose/config'
 import { StartRefused } from '@windrose/snapshot'
-import { watchFiles } from '@windrose/system'
+import { readText, watchFiles } from '@windrose/system'
 import type { FastifyInstance } from 'fastify'
 import { listenHttp } from '../http/listen-http.ts'
 import type { Logger } from '../log/log.ts'
@@ -99,7 +99,7 @@ type Files = NonNullable<Wanted['tls']>
 
 function readPair({ certFile, keyFile }: Files): { readonly cert: Buffer; readonly key: Buffer } {
   try {
-    return { cert: readFileSync(certFile), key: readFileSync(keyFile) }
+    return { cert: Buffer.from(readText(certFile)), key: Buffer.from(readText(keyFile)) }
   } catch (error) {
     throw new StartRefused(`cannot read the certificate of the control API: ${(error as Error).message}`, {
       cause: error,

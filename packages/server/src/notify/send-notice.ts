@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process'
-import { readFileSync } from 'node:fs'
 import { fetchByProxy, type NotifyTarget, proxiesOf, splitLogin } from '@windrose/config'
+import { readText } from '@windrose/system'
 
 /**
  * Sends the body of a notice as JSON. Resolves to the receiver's time in epoch milliseconds, if its reply has one. Rejects with the
@@ -9,7 +9,7 @@ import { fetchByProxy, type NotifyTarget, proxiesOf, splitLogin } from '@windros
 export async function sendNotice(target: NotifyTarget, notice: object): Promise<number | undefined> {
   const body = JSON.stringify(notice)
   if (target.kind === 'command') return runCommand(target.command, body).then(() => undefined)
-  const { url, headers: login } = splitLogin(new URL(target.url ?? readFileSync(target.urlFile!, 'utf8').trim()))
+  const { url, headers: login } = splitLogin(new URL(target.url ?? readText(target.urlFile!).trim()))
   const headers = { ...login, 'content-type': 'application/json' }
   const signal = AbortSignal.timeout(PATIENCE_MS)
   const { except, ...named } = proxiesOf()

@@ -2,50 +2,57 @@ import type { ChangedAspect, ReplayBody, ReplayedAnswerBody, ReplayedChangeBody,
 import { nameKey, printName, printRtype } from '@windrose/dns'
 import { printAddress, printPrefix } from '@windrose/ip'
 import { type ComposedQuestion, composeQuestion, DryRun, type Snapshot } from '@windrose/nameserver'
-import type { RecordedQueries, RecordedQuery } from '../read-query-log.ts'
+import { QueryLogReader, type RecordedQuery } from '../read-query-log.ts'
 import { type AnswerSets, answerSets } from './answer-sets.ts'
 
 /** The part of a replay that is computed from both states. */
 type ReplayedQueries = Pick<
   ReplayBody,
-  'lines' | 'queries' | 'changed' | 'aspects' | 'names' | 'badLines' | 'badLinesLeftOut'
+  'lines' | 'queries' | 'changed' | 'outside' | 'aspects' | 'names' | 'badLines' | 'badLinesLeftOut'
 >
 
 /**
  * Asks two snapshots the same queries, and reports which answers differ, and how. The name server itself composes all possible
  * answers. An answer is computed once for each client class, and reused for its other clients.
  */
-export function replay(log: RecordedQueries, one: Snapshot, other: Snapshot): ReplayedQueries {
+export async function replay(
+  pieces: AsyncIterable<string> | Iterable<string>,
+  one: Snapshot,
+  other: Snapshot,
+): Promise<ReplayedQueries> {
+  const log = new QueryLogReader()
+  const total = { lines: 0, queries: 0, changed: 0, outside: 0 }
   const [before, after] = [new ReplayedSide(one), new ReplayedSide(other)]
   const names = new Map<string, NameTally>()
   const aspects: Record<ChangedAspect, number> = { records: 0, ttl: 0, scope: 0, rcode: 0 }
-  for (const query of log.queries) {
+  const add = (query: RecordedQuery): void => {
     const key = questionKey(query)
     const question = composeQuestion(query)
     const from = before.answer(question, key)
     const to = after.answer(question, key)
     const changed = ASPECTS.filter((aspect) => differs(aspect, from, to))
-    const tally = names.get(key) ?? new NameTally(query)
-    names.set(key, tally)
-    tally.add(query, changed, from, to)
+    total.lines++
+    total.queries += query.count
+    if (changed.length > 0) total.changed += query.count
+    if (from.sets.rcode === 'REFUSED' && to.sets.rcode === 'REFUSED') total.outside += query.count
     for (const aspect of changed) aspects[aspect] += query.count
+    // The log of a flood has no end of names. Those whose answer changes have room of their own.
+    if (!names.has(key) && names.size < (changed.length > 0 ? 2 : 1) * NAMES_MAX) names.set(key, new NameTally(query))
+    names.get(key)?.add(query, changed, from, to)
   }
+  for await (const queries of log.stream(pieces)) for (const query of queries) add(query)
   const printed = [...names.values()].map((tally) => tally.print())
-  const sum = (pick: (name: ReplayedNameBody) => number): number =>
-    printed.reduce((total, name) => total + pick(name), 0)
   return {
-    lines: log.queries.length,
-    queries: sum(({ queries }) => queries),
-    changed: sum(({ changed }) => changed),
+    ...total,
     aspects,
     names: printed.sort((a, b) => b.changed - a.changed || b.queries - a.queries || (a.name < b.name ? -1 : 1)),
-    badLines: log.bad.slice(0, BAD_LINES_MAX),
-    badLinesLeftOut: Math.max(0, log.bad.length - BAD_LINES_MAX),
+    badLines: log.bad,
+    badLinesLeftOut: log.badLeftOut,
   }
 }
 
 const ASPECTS: readonly ChangedAspect[] = ['rcode', 'records', 'ttl', 'scope']
-const BAD_LINES_MAX = 100
+const NAMES_MAX = 50_000
 
 interface ReplayedAnswer {
   readonly sets: AnswerSets
@@ -66,6 +73,7 @@ class ReplayedSide {
     const { key, scope = null } = this.#dryRun.source(question)
     const known = this.#known.get(`${name} ${key}`)
     const sets = known ?? answerSets(this.#dryRun.likelyAnswers(question))
+    if (this.#known.size > NAMES_MAX) this.#known.clear()
     if (known === undefined) this.#known.set(`${name} ${key}`, sets)
     return { sets, scope }
   }

@@ -3,8 +3,12 @@ import { type ConfigurationFiles, Geographies } from '@windrose/snapshot'
 import type { Clock } from '../clock.ts'
 import { compareStates, type PresentState, presentFromFile, type WhatIfRefusal } from '../compare-states.ts'
 import { describeSides } from '../describe-sides.ts'
-import { readQueryLog } from '../read-query-log.ts'
 import { replay } from './replay.ts'
+
+/** A request whose queries may come in pieces. */
+export interface StreamedReplay extends Omit<ReplayRequest, 'queries'> {
+  readonly queries: string | AsyncIterable<string>
+}
 
 /**
  * Replays recorded queries on a candidate, and compares it with the present state of a server, or with another configuration file
@@ -12,7 +16,7 @@ import { replay } from './replay.ts'
  */
 export async function runReplay(
   from: PresentState | string,
-  { config, queries }: ReplayRequest,
+  { config, queries }: StreamedReplay,
   clock: Clock,
   candidate: ConfigurationFiles = { file: config },
 ): Promise<ReplayBody | WhatIfRefusal> {
@@ -24,7 +28,7 @@ export async function runReplay(
   if (!('before' in states)) return states
   return {
     ...describeSides(states, present.health === undefined),
-    ...replay(readQueryLog(queries), states.before.snapshot, states.after.snapshot),
+    ...(await replay(typeof queries === 'string' ? [queries] : queries, states.before.snapshot, states.after.snapshot)),
     notes: states.notes,
     seconds: clock.seconds() - startedAt,
   }

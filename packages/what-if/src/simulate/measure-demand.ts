@@ -92,7 +92,7 @@ function outcomeFor(steering: Steering | undefined, { siteOf }: ComparedSides['b
 }
 
 function printDemand(
-  { queries, bad }: RecordedQueries,
+  { queries, bad, badLeftOut }: RecordedQueries,
   all: MoveSums,
   others: number,
   { sides, sites }: { readonly sides: ComparedSides; readonly sites: SiteNumbers },
@@ -104,8 +104,8 @@ function printDemand(
   return {
     queries: queries.reduce((sum, { count }) => sum + count, 0),
     others,
-    badLines: bad.slice(0, BAD_LINES_MAX),
-    badLinesLeftOut: Math.max(0, bad.length - BAD_LINES_MAX),
+    badLines: bad,
+    badLinesLeftOut: badLeftOut,
     seconds,
     sites: sites.names.map((site, number) => {
       const capacity = capacities.get(number) ?? null
@@ -122,8 +122,6 @@ function printDemand(
     }),
   }
 }
-
-const BAD_LINES_MAX = 100
 
 /** Seconds from the first query to the last; null if this gives no rate. */
 function spanOf(queries: readonly RecordedQuery[]): number | null {

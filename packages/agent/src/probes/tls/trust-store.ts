@@ -1,7 +1,8 @@
 import type { X509Certificate } from 'node:crypto'
-import { readFileSync, statSync } from 'node:fs'
+import { statSync } from 'node:fs'
 import { createSecureContext, rootCertificates, type SecureContext, type SecureContextOptions } from 'node:tls'
 import type { TlsOptions } from '@windrose/health'
+import { readText } from '@windrose/system'
 import type { LocalFiles } from '../local-files.ts'
 import { parseCertificates } from './certificate-chain.ts'
 
@@ -43,7 +44,7 @@ export function createTrustStore(localFiles: LocalFiles): TrustStore {
       // Use one file at a time, so that the error names the right one.
       for (const { part, name } of files) {
         reading = name
-        const text = readFileSync(localFiles(name), 'utf8')
+        const text = readText(localFiles(name))
         // A file without a certificate would give a context that trusts nobody, and every target would be down.
         if (part !== 'key' && !text.includes('-----BEGIN CERTIFICATE-----'))
           throw new Error('it has no PEM certificate')

@@ -1,4 +1,5 @@
-import { type KeptToken, readRegularFile, readTokens } from '@windrose/config'
+import { type KeptToken, readTokens } from '@windrose/config'
+import { decodeText, plainSpaces, readRegularFile } from '@windrose/system'
 
 /** What the file of `control.tokens` allows now. */
 export interface TokenFile {
@@ -22,7 +23,7 @@ export function readTokenFile(file: string, last: TokenFile): TokenFile {
     const why = 'problem' in octets ? octets.problem : 'it is empty'
     return { ...NO_TOKENS, problem: `cannot use the tokens in ${file}: ${why}; this server refuses all of them` }
   }
-  const text = Buffer.from(octets).toString()
+  const text = plainSpaces(decodeText(octets))
   if (text === last.text) return last
   const tokens = readTokens(text)
   if (!('problem' in tokens)) return { tokens, text }

@@ -11,10 +11,7 @@ export function readRegularFile(path: string, octetsMax: number): Uint8Array | {
     // The file may have been replaced since the check: open it without blocking, and check again.
     const descriptor = openSync(path, constants.O_RDONLY | (constants.O_NONBLOCK ?? 0))
     try {
-      const found = fstatSync(descriptor)
-      if (!found.isFile()) return { problem: kindOf(path) }
-      if (found.size > octetsMax) return { problem: tooLarge(octetsMax) }
-      return readUpTo(descriptor, found.size, octetsMax)
+      return fstatSync(descriptor).isFile() ? readOpenFile(descriptor, octetsMax) : { problem: kindOf(path) }
     } finally {
       closeSync(descriptor)
     }
@@ -23,7 +20,10 @@ export function readRegularFile(path: string, octetsMax: number): Uint8Array | {
   }
 }
 
-function readUpTo(descriptor: number, size: number, octetsMax: number): Uint8Array | { readonly problem: string } {
+/** Reads to the end, unless that is more than `octetsMax`. */
+export function readOpenFile(descriptor: number, octetsMax: number): Uint8Array | { readonly problem: string } {
+  const { size } = fstatSync(descriptor)
+  if (size > octetsMax) return { problem: tooLarge(octetsMax) }
   let octets = new Uint8Array(size < SHARED_OCTETS_MIN ? new ArrayBuffer(size + 1) : new SharedArrayBuffer(size + 1))
   let length = 0
   for (;;) {
@@ -68,6 +68,7 @@ export function reasonOf(error: unknown): string {
 
 const REASONS: Readonly<Record<string, string>> = {
   ENOENT: 'no such file',
+  EISDIR: 'it is a folder',
   EACCES: 'permission denied',
   ENOTDIR: 'a part of the path is not a folder',
   ELOOP: 'links that lead in a circle',

@@ -1,0 +1,20 @@
+import { readText, reasonOf, streamText } from '@windrose/system'
+import { CommandFailure, type ExitCode } from './exit-code.ts'
+
+/** Reads a file that the user named. */
+export function readTextFile(file: string): string {
+  try {
+    return readText(file)
+  } catch (error) {
+    throw new CommandFailure(`cannot read ${file}: ${reasonOf(error)}`)
+  }
+}
+
+/** The same in pieces, for a file of any size. `code` is the exit code if it cannot be read. */
+export async function* streamTextFile(file: string, code: ExitCode): AsyncGenerator<string> {
+  try {
+    yield* streamText(file)
+  } catch (error) {
+    throw new CommandFailure(`cannot read ${file} (${(error as NodeJS.ErrnoException).code ?? reasonOf(error)})`, code)
+  }
+}

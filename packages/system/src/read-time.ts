@@ -1,0 +1,127 @@
+/** What a time means that is not written in full. */
+export interface TimeRules {
+  /** The zone of a time without one. With `required`, only a day may lack it, and begins at 00:00 UTC. */
+  readonly zone: 'local' | 'utc' | 'required'
+  /** Allows a time of day alone: the first such time after this one, in epoch milliseconds. */
+  readonly after?: number
+  /** The same for the last such time up to this one. */
+  readonly before?: number
+}
+
+/**
+ * Reads a time as people and programs write it, as epoch milliseconds: ISO 8601, `04.03.2027 22:30`, dates with the name of the
+ * month, and seconds since 1970. Whatever has two meanings, or none, is refused.
+ */
+export function readTime(text: string, rules: TimeRules): number | { readonly problem: string } {
+  const time = text.length > TEXT_MAX ? FORMS : read(text.trim().toLowerCase(), rules)
+  return typeof time === 'number' ? time : { problem: `invalid time "${text.slice(0, TEXT_MAX)}": ${time}` }
+}
+
+const TEXT_MAX = 100
+const FORMS = 'expected one such as 2026-03-01T22:30Z'
+const MINUTE_MS = 60_000
+
+type Day = readonly [year: number, month: number, day: number]
+type Clock = readonly [hour: number, minute: number, second: number, ms: number]
+
+const CLOCK =
+  /(?:^|[t\s,:])(\d\d?):(\d\d)(?::(\d\d)(?:[.,](\d+))?)?\s*([ap]m)?\s*([a-z]+)?\s*(?:([+-])(\d\d?)(?::?(\d\d))?)?(?:\s*\([^)]*\))?(\s\d{4})?$/
+
+function read(written: string, rules: TimeRules): number | string {
+  if (/^\d{10}(\.\d+)?$/.test(written)) return Math.round(Number(written) * 1000)
+  if (/^\d{13}$/.test(written)) return Number(written)
+  // Without separators, as in BIND's key files.
+  const text = written.replace(/^(\d{4})(\d\d)(\d\d)t?(\d\d)(\d\d)(\d\d)?(?=z?$)/, (_, y, m, d, h, min, s = '00') => {
+    return `${y}-${m}-${d} ${h}:${min}:${s}`
+  })
+  const found = CLOCK.exec(text)
+  if (found === null) {
+    const day = readDay(text)
+    return typeof day === 'string' ? day : toTime(day, [0, 0, 0, 0], rules.zone === 'local' ? undefined : 0)
+  }
+  const [, hours, minutes, seconds = '0', fraction = '0', half, name, sign, zoneHours, zoneMinutes = '0', year = ''] =
+    found
+  const hour = half === undefined ? Number(hours) : (Number(hours) % 12) + (half === 'pm' ? 12 : 0)
+  const clock: Clock = [hour, Number(minutes), Number(seconds), Number(fraction.padEnd(3, '0').slice(0, 3))]
+  if (Number(hours) > (half === undefined ? 23 : 12) || clock[1] > 59 || clock[2] > 59) return 'a day has no such time'
+  const named = name === undefined ? undefined : ZONES.get(name)
+  if (name !== undefined && named === undefined) return 'write the time zone as Z, or as an offset such as +01:00'
+  if (Number(zoneHours) > 14 || Number(zoneMinutes) > 59) return 'there is no such time zone'
+  const given = sign === undefined ? named : Number(`${sign}1`) * (Number(zoneHours) * 60 + Number(zoneMinutes))
+  if (given === undefined && rules.zone === 'required') return 'add the time zone, such as Z or +01:00'
+  const offset = given ?? (rules.zone === 'utc' ? 0 : undefined)
+  const date = `${text.slice(0, found.index)}${year}`
+  const day = date === '' ? nearestDay(clock, offset, rules) : readDay(date)
+  return typeof day === 'string' ? day : toTime(day, clock, offset)
+}
+
+/** Minutes east of UTC, by the names of RFC 5322 section 4.3. */
+const ZONES = new Map(
+  Object.entries({
+    z: 0,
+    ut: 0,
+    utc: 0,
+    gmt: 0,
+    est: -5,
+    edt: -4,
+    cst: -6,
+    cdt: -5,
+    mst: -7,
+    mdt: -6,
+    pst: -8,
+    pdt: -7,
+  }).map(([name, hours]) => [name, hours * 60]),
+)
+
+function readDay(text: string): Day | string {
+  const words = text
+    .replace(/^(mon|tue|wed|thu|fri|sat|sun)[a-z]*,?\s*/, '')
+    .split(/[\s,./-]+/)
+    .filter((word) => word !== '')
+  if (words.length !== 3) return FORMS
+  const named = words.findIndex((word) => monthOf(word) > 0)
+  const numbers = words.map((word, i) => (i === named ? monthOf(word) : /^\d+$/.test(word) ? Number(word) : Number.NaN))
+  const [a, b, c] = numbers as [number, number, number]
+  if (numbers.some(Number.isNaN) || named === 2) return FORMS
+  if (/^\d{4}$/.test(words[0]!)) return [a, b, c]
+  if (!/^\d{4}$/.test(words[2]!)) return 'write the year with four digits'
+  if (named >= 0) return named === 0 ? [c, a, b] : [c, b, a]
+  // Whoever writes dots puts the day first.
+  if (text.includes('.') || a > 12 || a === b) return [c, b, a]
+  return b > 12
+    ? [c, a, b]
+    : `day and month may be either way round: write ${printDay([c, b, a])} or ${printDay([c, a, b])}`
+}
+
+const MONTHS = 'january february march april may june july august september october november december'.split(' ')
+
+function monthOf(word: string): number {
+  return word.length < 3 ? 0 : MONTHS.findIndex((month) => month.startsWith(word)) + 1
+}
+
+function printDay(day: Day): string {
+  return day.map((number) => String(number).padStart(2, '0')).join('-')
+}
+
+/** The day of a time that has none. `offset` is in minutes; undefined for the local zone. */
+function nearestDay(clock: Clock, offset: number | undefined, { after, before }: TimeRules): Day | string {
+  const now = after ?? before
+  if (now === undefined) return 'add the day, such as 2026-03-01T22:30Z'
+  const wall = now + (offset ?? -new Date(now).getTimezoneOffset()) * MINUTE_MS
+  const isPassed = new Date(wall).setUTCHours(...clock) <= wall
+  const day = new Date(wall + (after === undefined ? Number(isPassed) - 1 : Number(isPassed)) * 1440 * MINUTE_MS)
+  return [day.getUTCFullYear(), day.getUTCMonth() + 1, day.getUTCDate()]
+}
+
+function toTime([year, month, day]: Day, clock: Clock, offset: number | undefined): number | string {
+  const wall = new Date(Date.UTC(year, month - 1, day, ...clock))
+  if (wall.getUTCMonth() !== month - 1 || wall.getUTCFullYear() !== year) return 'there is no such day'
+  if (offset !== undefined) return wall.getTime() - offset * MINUTE_MS
+  // The offsets of the day before and after differ if clocks are changed.
+  const offsets = [-1, 1].map((days) => new Date(wall.getTime() + days * 1440 * MINUTE_MS).getTimezoneOffset())
+  const times = [...new Set(offsets)]
+    .map((west) => wall.getTime() + west * MINUTE_MS)
+    .filter((time) => time - new Date(time).getTimezoneOffset() * MINUTE_MS === wall.getTime())
+  if (times.length === 1) return times[0]!
+  return `clocks are changed then, so this time ${times.length === 0 ? 'is skipped' : 'comes twice'}: add an offset such as +01:00`
+}
