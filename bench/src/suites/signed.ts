@@ -118,7 +118,7 @@ function signaturesASecond(): number {
   const rrset = [{ owner: signer, rtype: Rtype.A, rclass: Rclass.IN, ttl: 30, rdata: Uint8Array.of(192, 0, 2, 1) }]
   const fields = { algorithm: 13, originalTtl: 30, expiration: 2, inception: 1, keyTag: 1, signer }
   const make = (): void => {
-    for (let i = 0; i < SIGNATURES; i++) signWithKey(privateKey, signedOctets(signatureHead(rrset, fields), rrset))
+    for (let i = 0; i < SIGNATURES; i++) signWithKey(privateKey, signedOctets(signatureHead(rrset, fields), rrset), 13)
   }
   // The first call is for warming up.
   make()

@@ -3,8 +3,15 @@ import { canonicalRdata } from './rdata/parse-rdata.ts'
 import type { Rr } from './rr.ts'
 import { Rtype } from './rtype.ts'
 
-/** DNSSEC algorithms that windrose signs with, by their numbers (RFC 6605, RFC 8080). */
-export const Algorithm = { ECDSAP256SHA256: 13, ED25519: 15 } as const
+/** DNSSEC algorithms that windrose signs with, by their numbers (RFC 5702, RFC 6605, RFC 8080). */
+export const Algorithm = {
+  RSASHA256: 8,
+  RSASHA512: 10,
+  ECDSAP256SHA256: 13,
+  ECDSAP384SHA384: 14,
+  ED25519: 15,
+  ED448: 16,
+} as const
 
 /** The key tag of a DNSKEY record's rdata (RFC 4034 appendix B). */
 export function keyTag(dnskey: Uint8Array): number {

@@ -30,6 +30,7 @@ export const Counter = {
   /** Zones sent to secondaries, and refused to clients. */
   zonesSent: 37,
   zonesRefused: 38,
+  badcookie: 39,
   /** TYPE_CELLS cells, indexed by the type of the question. Higher types count as type 0. */
   types: 40,
 } as const

@@ -7,9 +7,11 @@
 
 export type { Answer } from './answer.ts'
 export { COUNTER_CELLS, Counter, TYPE_CELLS } from './counters.ts'
-export { createSignatures, validity } from './dnssec/signature-table.ts'
+export { createSignatures, piecesOf, validity } from './dnssec/signature-table.ts'
 export { keysFor } from './dnssec/signer.ts'
 export type { Sign, Signing, SigningKey, ZoneSigner } from './dnssec/signing.ts'
+export { SIGNATURE_OCTETS_MAX, VALID_SECONDS } from './dnssec/signing.ts'
+export { signaturesLength } from './dnssec/write-proof.ts'
 export { Exchange, viewOf } from './exchange.ts'
 export {
   type AnswerSource,

@@ -13,6 +13,7 @@ import { addExtendedError, InfoCode } from './wire/extended-error.ts'
 import { DROP, parseQuery } from './wire/parse-query.ts'
 import { measureOpt } from './wire/write-opt.ts'
 import { AA, clearAuthority, writeEmpty } from './wire/write-response.ts'
+import { mayTransfer } from './zone-copy.ts'
 
 /** Returned by `respond` if no response is sent. */
 export const SILENCE = 0 as const
@@ -76,7 +77,8 @@ function answerParsed(exchange: Exchange, runtime: Runtime, rcode: number): numb
   if (rcode !== Rcode.NOERROR) {
     // If the cookie was read, the only error is the missing question: the client wants just a cookie (RFC 7873 5.4).
     const isForCookie = rcode === Rcode.FORMERR && query.cookieLength > 0
-    return writeEmpty(exchange, runtime, isForCookie ? Rcode.NOERROR : rcode, 0)
+    const ofCookie = query.hasServerCookie && !query.isProven ? Rcode.BADCOOKIE : Rcode.NOERROR
+    return writeEmpty(exchange, runtime, isForCookie ? ofCookie : rcode, 0)
   }
   countType(exchange, runtime)
   if (query.edns) runtime.counters[Counter.edns]!++
@@ -114,6 +116,9 @@ function limit(exchange: Exchange, settings: ResponseSettings): void {
 
 function answerClass(exchange: Exchange, runtime: Runtime): number {
   const { query } = exchange
+  // The SOA record sends a secondary on to TCP (RFC 1995 section 2).
+  if (query.qtype === Rtype.IXFR && !exchange.tcp && mayTransfer(exchange, runtime.snapshot.copies))
+    query.qtype = Rtype.SOA
   // Permitted zone transfers do not get here: TCP connections handle them.
   if (query.qtype === Rtype.AXFR || query.qtype === Rtype.IXFR) {
     addExtendedError(exchange, InfoCode.PROHIBITED)

@@ -13,7 +13,8 @@ import {
 import type { Answer } from './answer.ts'
 import { countService, countZone } from './count-question.ts'
 import { Counter } from './counters.ts'
-import { dnssecRecordsFor, mergeProofs, signatureAnswer } from './dnssec/dnssec-records.ts'
+import { dnssecRecordsFor, mergeProofs, signatureAnswer, signedAdditionals } from './dnssec/dnssec-records.ts'
+import { shortenSigned } from './dnssec/shorten-signed.ts'
 import { measureProof } from './dnssec/write-proof.ts'
 import type { Exchange } from './exchange.ts'
 import { isServed } from './is-served.ts'
@@ -32,7 +33,15 @@ import { steer } from './steered/steer.ts'
 import { variantRecords } from './steered/variant-records.ts'
 import { addExtendedError, InfoCode } from './wire/extended-error.ts'
 import { HEADER_LENGTH } from './wire/parse-query.ts'
-import { AA, writeAnswer, writeBody, writeEmpty, writeTruncated, writeVariant } from './wire/write-response.ts'
+import {
+  AA,
+  hasAdditionals,
+  writeAnswer,
+  writeBody,
+  writeEmpty,
+  writeTruncated,
+  writeVariant,
+} from './wire/write-response.ts'
 
 /**
  * Answers a question: looks up its name and follows the chain of CNAMEs from there (RFC 1034 4.3.2).
@@ -78,7 +87,9 @@ function isAwaited(exchange: Exchange, { awaited }: Snapshot): boolean {
 /** Adds the DNSSEC records to the answer. */
 function prove(exchange: Exchange, runtime: Runtime): void {
   const { found, part } = runtime
-  if (part.answer === undefined && found.kind !== Found.referral) {
+  // Signatures come before the additional records, so a body that has some cannot be copied.
+  const isCopied = found.kind !== Found.referral && !(part.body >= 0 && hasAdditionals(exchange, runtime, part.body))
+  if (part.answer === undefined && isCopied) {
     if (part.variant > 0 || part.body >= 0) measureProof(exchange, runtime)
     return
   }
@@ -90,7 +101,7 @@ function prove(exchange: Exchange, runtime: Runtime): void {
     ...here,
     answers: [...here.answers, ...answers],
     authorities: [...here.authorities, ...authorities],
-    additionals: [],
+    additionals: signedAdditionals(runtime, here.additionals),
   }
 }
 
@@ -283,7 +294,9 @@ function followChain(exchange: Exchange, runtime: Runtime, qname: Name): Answer 
     if (!part.leadsOn) {
       const whole = { ...here, authoritative: true, answers: [...chain, ...signatures] }
       if (!isSigned) return whole
-      return { ...whole, spareAnswers: 0, authorities: [...here.authorities, ...proofs], additionals: [] }
+      const additionals = signedAdditionals(runtime, here.additionals)
+      const signed = { ...whole, spareAnswers: 0, authorities: [...here.authorities, ...proofs], additionals }
+      return shortenSigned(exchange, runtime, signed, owner, here)
     }
     seen.add(nameKey(owner))
     if (found.kind === Found.dname) dnames.set(dnameKey(found), owner.length)

@@ -1,6 +1,7 @@
 import { printName } from '@windrose/dns'
 import type { Table } from '@windrose/fleet'
-import { createSignatures, type Signing, type Snapshot } from '@windrose/nameserver'
+import { createSignatures, piecesOf, type Signing, type Snapshot } from '@windrose/nameserver'
+import { maxOf } from '@windrose/system'
 import { openZones, rrsetCount } from '@windrose/zone'
 import { aliasesByPool } from './alias/alias-names.ts'
 import type { Compiled } from './compile/compiled.ts'
@@ -52,7 +53,10 @@ export function continueSigning(
   const { signers } = keys
   const steered = configuration.zones.reduce((sum, zone) => sum + zone.steered, 0)
   const rrsets = [...openZones(zones)].reduce((sum, image) => sum + rrsetCount(image), 0)
-  const table = createSignatures(rrsets + steered * SETS_PER_NAME, before?.table)
+  const pieces = signers.map(
+    (signer) => signer?.zoneKeys.reduce((sum, key) => sum + piecesOf(key.signatureOctets), 0) ?? 0,
+  )
+  const table = createSignatures((rrsets + steered * SETS_PER_NAME) * maxOf(pieces), before?.table)
   return signers === before?.signers && table === before.table ? before : { signers, table }
 }
 

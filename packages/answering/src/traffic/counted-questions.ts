@@ -21,6 +21,7 @@ export function nameQuestions(snapshot: Asked, questions: Float64Array, counters
   const apexes = apexesOf(zones)
   const rcodes = sumBy(counters.subarray(Counter.rcodes, Counter.rcodes + 16), printRcode)
   if (counters[Counter.badvers]! > 0) rcodes.set('BADVERS', counters[Counter.badvers]!)
+  if (counters[Counter.badcookie]! > 0) rcodes.set('BADCOOKIE', counters[Counter.badcookie]!)
   return {
     services: sumBy(questions.subarray(0, services.length), (cell) => services[cell]!.name),
     zones: sumBy(questions.subarray(services.length), (cell) => apexes[cell]!),

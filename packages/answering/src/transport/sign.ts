@@ -3,4 +3,4 @@ import { signWithKey } from '@windrose/config'
 import type { Sign } from '@windrose/nameserver'
 
 /** Signs on the answering thread itself: waiting for another thread would take longer than signing. */
-export const sign: Sign = (handle, data) => signWithKey(handle as KeyObject, data)
+export const sign: Sign = (handle, data, algorithm) => signWithKey(handle as KeyObject, data, algorithm)

@@ -1,5 +1,8 @@
 import { type Command, Option } from 'commander'
 
+const ALGORITHMS = ['ecdsa', 'ed25519', 'ecdsa384', 'rsa'] as const
+type AlgorithmName = (typeof ALGORITHMS)[number]
+
 /** The commands for the keys of signed zones. */
 export function addZoneKeys(keys: Command): void {
   const dnssec = keys.command('dnssec').description('make, import and replace the keys that sign zones')
@@ -9,8 +12,8 @@ export function addZoneKeys(keys: Command): void {
     .description('make the first key of a zone, and print its DS record')
     .argument('<zone>')
     .option(...folder)
-    .addOption(new Option('--algorithm <name>', 'signature algorithm').choices(['ecdsa', 'ed25519']).default('ecdsa'))
-    .action(async (zone: string, { dir, algorithm }: { dir: string; algorithm: 'ecdsa' | 'ed25519' }) => {
+    .addOption(new Option('--algorithm <name>', 'signature algorithm').choices(ALGORITHMS).default('ecdsa'))
+    .action(async (zone: string, { dir, algorithm }: { dir: string; algorithm: AlgorithmName }) => {
       const { generateKey } = await import('./dnssec-verbs.ts')
       generateKey(zone, dir, algorithm)
     })
@@ -43,13 +46,20 @@ export function addZoneKeys(keys: Command): void {
     })
   dnssec
     .command('rollover')
-    .description('replace the key of a zone: makes a new one, and says what to do when')
+    .description('replace the keys of a zone: makes a new one, and says what to do when')
     .argument('<zone>')
     .option(...folder)
+    .addOption(
+      new Option('--algorithm <name>', 'algorithm of the new key (default: that of the old one)')
+        .choices(ALGORITHMS)
+        .conflicts('finish'),
+    )
     .option('--finish', 'the parent zone has the new DS record: withdraw the old key', false)
-    .action(async (zone: string, { dir, finish }: { dir: string; finish: boolean }) => {
-      const { finishRollover, startRollover } = await import('./dnssec-verbs.ts')
-      if (finish) finishRollover(zone, dir)
-      else startRollover(zone, dir)
-    })
+    .action(
+      async (zone: string, { dir, finish, algorithm }: { dir: string; finish: boolean; algorithm?: AlgorithmName }) => {
+        const { finishRollover, startRollover } = await import('./dnssec-verbs.ts')
+        if (finish) finishRollover(zone, dir)
+        else startRollover(zone, dir, algorithm)
+      },
+    )
 }

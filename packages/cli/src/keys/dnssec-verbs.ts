@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readFileSync, statSync } from 'node:fs'
+import { existsSync, mkdirSync, statSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import {
   ALGORITHMS,
@@ -16,6 +16,7 @@ import { type Name, printName, printRdata, Rtype, readName } from '@windrose/dns
 import { replaceFileSync } from '@windrose/system'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, say, table } from '../output.ts'
+import { readTextFile } from '../read-text-file.ts'
 
 const DAY_SECONDS = 86_400
 
@@ -38,9 +39,9 @@ export function generateKey(zone: string, dir: string, algorithm: keyof typeof A
 /** Copies a key with its dates from files of BIND. */
 export function importKey(file: string, dir: string): void {
   const path = file.replace(/\.(key|private)$/, '')
-  const key = readZoneKey(basename(path), readText(`${path}.key`), readText(`${path}.private`))
+  const texts = { publicText: readTextFile(`${path}.key`), privateText: readTextFile(`${path}.private`) }
+  const key = readZoneKey(basename(path), texts.publicText, texts.privateText)
   if ('problem' in key) throw new CommandFailure(`${path}: ${key.problem}`)
-  const texts = { publicText: readText(`${path}.key`), privateText: readText(`${path}.private`) }
   writeKey(key, dir, { texts })
 }
 
@@ -64,23 +65,22 @@ export function printDs(zone: string, dir: string): void {
 }
 
 /**
- * Publishes a new key at once. It replaces the old one for signing after a day, when every resolver can know it. Both keys stay
- * in the zone until finishRollover, so the DS record can be changed at any time in between.
+ * Publishes a new key at once. It replaces the old ones for signing after a day, when every resolver can know it; with another
+ * algorithm, both sign all the time. All keys stay in the zone until finishRollover, so the DS record can be changed at any time
+ * in between.
  */
-export function startRollover(zone: string, dir: string): void {
+export function startRollover(zone: string, dir: string, algorithm?: keyof typeof ALGORITHMS): void {
   const apex = apexOf(zone)
   const now = nowSeconds()
   const keys = inUse(keysOf(apex, dir))
   const active = keys.filter(({ times }) => keyState(times, now) === 'active')
-  const [old] = active
+  const old = active.find(({ isEntry }) => isEntry) ?? active[0]
   if (old === undefined) throw new CommandFailure(`${dir} holds no active key of ${zone}: make one with "generate"`)
-  if (keys.length > 1) {
+  const other = keys.find((key) => !active.includes(key))
+  if (other !== undefined) {
     const { next, retired, leaving } = rolloverOf(keys, now)
-    const other = keys.find((key) => key !== old)!
-    let why = `${zone} also has the key ${other.name}: replace both with the tool that made them`
-    if (active.some(({ isEntry }) => !isEntry)) {
-      why = `${zone} has keys of two kinds: replace them with the tool that made them`
-    } else if (next !== undefined || retired.length > 0) {
+    let why = `${zone} also has the key ${other.name}, which does not sign: remove its files first`
+    if (next !== undefined || retired.length > 0) {
       why = `a rollover of ${zone} is under way: end it with --finish when the parent zone has the new DS record`
     } else if (leaving !== undefined) {
       why = `the old key of ${zone} leaves the zone on ${printDate(leaving.times.Delete)}: begin the next rollover then`
@@ -88,9 +88,14 @@ export function startRollover(zone: string, dir: string): void {
     throw new CommandFailure(why)
   }
   const change = now + DAY_SECONDS
-  const key = makeZoneKey(apex, old.algorithm, { Created: now, Publish: now, Activate: change })
+  const times = { Created: now, Publish: now, Activate: change }
+  const key = makeZoneKey(apex, algorithm === undefined ? old.algorithm : ALGORITHMS[algorithm], times)
   writeKey(key, dir, { like: old })
-  writeKey({ ...old, times: { ...old.times, Inactive: change } }, dir)
+  for (const one of active) {
+    // A date that another signer has planned for the removal must not come before the parent has the new DS record.
+    const { Delete: _, ...kept } = one.times
+    writeKey({ ...one, times: { ...kept, Inactive: change } }, dir)
+  }
   // Resolvers must have seen the new key when it begins to sign (RFC 6781, 4.1.1.1). The second TTL is for slow reloads.
   say(`1. before ${printDate(change - 2 * DNSKEY_TTL)}: copy ${dir} to every server and reload`)
   say(`2. after ${printDate(change)}: replace the DS record in the parent zone by the one below`)
@@ -138,14 +143,6 @@ function apexOf(zone: string): Name {
   const apex = readName(zone.endsWith('.') ? zone : `${zone}.`)
   if ('problem' in apex) throw new CommandFailure(`invalid zone "${zone}": ${apex.problem}`, ExitCode.usage)
   return apex
-}
-
-function readText(file: string): string {
-  try {
-    return readFileSync(file, 'utf8')
-  } catch (error) {
-    throw new CommandFailure(`cannot read ${file}: ${(error as Error).message}`)
-  }
 }
 
 /**

@@ -1,8 +1,8 @@
 import { generateKeyPairSync, type KeyObject } from 'node:crypto'
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { printFleetKeys, readFleetKeys, readWriterKey } from '@windrose/store'
-import { replaceFileSync } from '@windrose/system'
+import { readText, replaceFileSync } from '@windrose/system'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { say } from '../output.ts'
 
@@ -53,7 +53,7 @@ export function makeFleetKeys({ servers, agents, dir, isRotation }: FleetKeysWis
 
 function readKnown(file: string): ReadonlyMap<string, readonly KeyObject[]> {
   if (!existsSync(file)) return new Map()
-  const known = readFleetKeys(readFileSync(file, 'utf8'))
+  const known = readFleetKeys(readText(file))
   if ('problem' in known) throw new CommandFailure(`${file}: ${known.problem}`)
   return known
 }

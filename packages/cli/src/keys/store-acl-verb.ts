@@ -1,6 +1,7 @@
 import { createHash, randomBytes } from 'node:crypto'
-import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, writeFileSync } from 'node:fs'
 import { agentAcl, isName, nameProblem, readWriterKey, STORE_LIMITS, serverAcl } from '@windrose/store'
+import { readSecret } from '@windrose/system'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, say } from '../output.ts'
 
@@ -64,7 +65,7 @@ function obtainPassword(file: string): string {
   try {
     if (!existsSync(file))
       writeFileSync(file, `${randomBytes(32).toString('base64url')}\n`, { mode: 0o600, flag: 'wx' })
-    password = readFileSync(file, 'utf8').replace(/\r?\n$/, '')
+    password = readSecret(file)
   } catch (error) {
     throw new CommandFailure(`cannot use ${file}: ${(error as Error).message}; name another with --password-file`)
   }

@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto'
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import type { Role } from '@windrose/config'
 import { hasExpired, hashToken, type KeptToken, printTokens, readTokens } from '@windrose/config'
-import { replaceFileSync } from '@windrose/system'
+import { readText, replaceFileSync } from '@windrose/system'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { readDurationOption } from '../options/duration-option.ts'
 import { print, say, table } from '../output.ts'
@@ -67,7 +67,7 @@ export function revokeToken(name: string, file: string): void {
 
 function readKept(file: string): readonly KeptToken[] {
   if (!existsSync(file)) return []
-  const kept = readTokens(readFileSync(file, 'utf8'))
+  const kept = readTokens(readText(file))
   if ('problem' in kept) throw new CommandFailure(`${file}: ${kept.problem}`)
   return kept
 }

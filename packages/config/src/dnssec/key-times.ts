@@ -1,3 +1,5 @@
+import { readTime } from '@windrose/system'
+
 /**
  * When a key is published, signs and is removed, in the format of BIND's key files (dnssec-settime): epoch seconds. These dates
  * are the only state, so servers with the same files and correct clocks agree without communication.
@@ -29,14 +31,16 @@ export function keyState({ Publish, Activate, Inactive, Delete }: KeyTimes, now:
 }
 
 /** Reads lines such as `Publish: 20261217120000` of a `.private` file; other lines are ignored. */
-export function readTimes(lines: ReadonlyMap<string, string>): KeyTimes {
-  const times = NAMES.flatMap((name) => {
-    const digits = /^(\d{4})(\d\d)(\d\d)(\d\d)(\d\d)(\d\d)$/.exec(lines.get(name) ?? '')
-    if (digits === null) return []
-    const [, year, month, day, hour, minute, second] = digits.map(Number)
-    return [[name, Date.UTC(year!, month! - 1, day, hour, minute, second) / 1000]]
-  })
-  return Object.fromEntries(times)
+export function readTimes(lines: ReadonlyMap<string, string>): KeyTimes | { readonly problem: string } {
+  const times: Partial<Record<KeyTime, number>> = {}
+  for (const name of NAMES) {
+    const text = lines.get(name)
+    if (text === undefined) continue
+    const time = readTime(text, { zone: 'utc' })
+    if (typeof time !== 'number') return { problem: `${name}: ${time.problem}` }
+    times[name] = time / 1000
+  }
+  return times
 }
 
 export function printTimes(times: KeyTimes): string {

@@ -1,22 +1,18 @@
 import { type KeyObject, sign, verify } from 'node:crypto'
+import { KEY_FORMS } from './key-forms.ts'
 
-/** The 64 octets of a DNSSEC signature: r and s for P-256 (RFC 6605 section 4), or an Ed25519 signature (RFC 8080 section 4). */
-export function signWithKey(key: KeyObject, data: Uint8Array): Uint8Array {
-  return key.asymmetricKeyType === 'ec'
-    ? sign('sha256', data, { key, dsaEncoding: 'ieee-p1363' })
-    : sign(null, data, key)
+/** A signature as an RRSIG record has it; for ECDSA that is r and s (RFC 6605 section 4). */
+export function signWithKey(key: KeyObject, data: Uint8Array, algorithm: number): Uint8Array {
+  return sign(KEY_FORMS[algorithm]!.digest, data, { key, dsaEncoding: 'ieee-p1363' })
 }
 
-/** Whether the two keys belong together, tested with a signature: Node accepts halves of different keys. */
-export function isPair(privateKey: KeyObject, publicKey: KeyObject): boolean {
+/**
+ * Signs once, and returns the octets of a signature. Undefined if the two keys do not belong together: Node accepts halves of
+ * different keys.
+ */
+export function tryPair(privateKey: KeyObject, publicKey: KeyObject, algorithm: number): number | undefined {
   const data = new Uint8Array(32)
-  try {
-    const signature = signWithKey(privateKey, data)
-    const key = { key: publicKey, dsaEncoding: 'ieee-p1363' } as const
-    return (
-      signature.length === 64 && verify(publicKey.asymmetricKeyType === 'ec' ? 'sha256' : null, data, key, signature)
-    )
-  } catch {
-    return false
-  }
+  const signature = signWithKey(privateKey, data, algorithm)
+  const key = { key: publicKey, dsaEncoding: 'ieee-p1363' } as const
+  return verify(KEY_FORMS[algorithm]!.digest, data, key, signature) ? signature.length : undefined
 }

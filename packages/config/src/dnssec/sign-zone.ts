@@ -42,12 +42,8 @@ export function signZone(
   const zone = printName(apex)
   const generate = `windrose keys dnssec generate ${zone} --dir ${folder}`
   const signing = signingOf(apex, keys, Date.now() / 1000)
-  if (signing !== undefined && signing.algorithms.length === 1) return signing
-  if (signing !== undefined) {
-    const message = `the keys of ${zone} are of different algorithms: resolvers would expect signatures of each`
-    reportError(compilation, path, message, 'keep those of one algorithm')
-  } else if (keys.length === 0)
-    reportError(compilation, path, `${folder} holds no key of ${zone}`, `make one: ${generate}`)
+  if (signing !== undefined) return signing
+  if (keys.length === 0) reportError(compilation, path, `${folder} holds no key of ${zone}`, `make one: ${generate}`)
   else
     reportError(compilation, path, `no key of ${zone} is active now`, 'look at their dates: windrose keys dnssec list')
   return undefined

@@ -9,8 +9,6 @@ export interface ZoneSigning {
   readonly signer: ZoneSigner
   /** DNSKEY, CDS and CDNSKEY. */
   readonly records: readonly Rr[]
-  /** The algorithms of the published keys, each once. */
-  readonly algorithms: readonly number[]
   /** Epoch seconds at which the result changes; Infinity if no date is ahead. */
   readonly changesAt: number
   /** Epoch seconds from which no key signs any more, if that is less than 30 days ahead. */
@@ -23,16 +21,27 @@ export function signingOf(apex: Name, keys: readonly ZoneKey[], now: number): Zo
     keys.filter(({ times }) => states.includes(keyState(times, now)))
   const active = inState('active').sort((a, b) => (b.times.Activate ?? 0) - (a.times.Activate ?? 0) || a.tag - b.tag)
   const published = inState('published', 'active', 'retired')
-  const zoneKey = active.find(({ isEntry }) => !isEntry) ?? active[0]
-  if (zoneKey === undefined) return undefined
-  // So validation works with any of these keys in the parent's DS record: before, during and after a rollover.
-  const entries = published.filter(({ isEntry }) => isEntry)
+  if (active.length === 0) return undefined
+  // Every published algorithm signs everything (RFC 4035 section 2.2), also before its key is active and after it has retired.
+  // That is all that a change of algorithm needs (RFC 6781 section 4.1.4).
+  const algorithms = [...new Set(published.map(({ algorithm }) => algorithm))].sort((a, b) => a - b)
+  const signers = algorithms.map((algorithm) => {
+    const own = published.filter((key) => key.algorithm === algorithm)
+    const [ownActive, entries] = [active.filter((key) => own.includes(key)), own.filter(({ isEntry }) => isEntry)]
+    const able = ownActive.length > 0 ? ownActive : own
+    const zoneKey = able.find(({ isEntry }) => !isEntry) ?? able[0]!
+    // So validation works with any of these keys in the parent's DS record: before, during and after a rollover.
+    return { zoneKey, entries: entries.length > 0 ? entries : [zoneKey] }
+  })
   const endsAt = keys
     .map(({ times }) => Math.min(times.Inactive ?? FOREVER, times.Delete ?? FOREVER))
     .reduce((max, time) => Math.max(max, time), Number.NEGATIVE_INFINITY)
   const record = { owner: apex, rclass: Rclass.IN, ttl: DNSKEY_TTL }
   return {
-    signer: { zoneKeys: [signingKey(zoneKey)], entryKeys: (entries.length > 0 ? entries : [zoneKey]).map(signingKey) },
+    signer: {
+      zoneKeys: signers.map(({ zoneKey }) => signingKey(zoneKey)),
+      entryKeys: signers.flatMap(({ entries }) => entries.map(signingKey)),
+    },
     records: [
       ...published.map(({ dnskey }) => ({ ...record, rtype: Rtype.DNSKEY, rdata: dnskey })),
       // The DS records that the parent should have (RFC 7344).
@@ -43,7 +52,6 @@ export function signingOf(apex: Name, keys: readonly ZoneKey[], now: number): Zo
           { ...record, rtype: Rtype.CDNSKEY, rdata: key.dnskey },
         ]),
     ],
-    algorithms: [...new Set(published.map(({ algorithm }) => algorithm))],
     changesAt: [...keys.flatMap(({ times }) => Object.values(times)), endsAt - WARNED_SECONDS]
       .filter((time) => time > now)
       .reduce((min, time) => Math.min(min, time), FOREVER),
@@ -66,8 +74,15 @@ export function dsRdata(
   return Uint8Array.from([tag >> 8, tag & 255, algorithm, 2, ...digest])
 }
 
-function signingKey({ algorithm, tag, dnskey, privateKey, times }: ZoneKey): SigningKey {
+function signingKey({ algorithm, tag, dnskey, privateKey, signatureOctets, times }: ZoneKey): SigningKey {
   const hash = createHash('sha256').update(dnskey).digest()
-  const key = { algorithm, tag, hashA: hash.readInt32LE(0), hashB: hash.readInt32LE(4), handle: privateKey }
+  const key = {
+    algorithm,
+    tag,
+    signatureOctets,
+    hashA: hash.readInt32LE(0),
+    hashB: hash.readInt32LE(4),
+    handle: privateKey,
+  }
   return times.Delete === undefined ? key : { ...key, withdrawnAt: times.Delete }
 }

@@ -1,3 +1,4 @@
+import { signaturesLength } from '@windrose/nameserver'
 import { allSteps, type Family, type Service, type Step } from '@windrose/steering'
 import { type Compilation, reportAtKey } from '../compilation.ts'
 import type { ConfiguredZone } from '../dnssec/sign-zone.ts'
@@ -16,7 +17,7 @@ export function warnOfLargeAnswers(
   const payload = compilation.settings.server.edns_payload
   const longest = new Map<number, number>()
   for (const { apex, steered, signing } of zones) {
-    const signature = signing === undefined ? 0 : SIGNATURE_OCTETS + apex.length
+    const signature = signing === undefined ? 0 : signaturesLength(signing.signer.zoneKeys, apex.length)
     for (const { owner, service } of steered) {
       longest.set(service, Math.max(longest.get(service) ?? 0, owner.length + signature))
     }
@@ -98,9 +99,6 @@ type Tier = readonly number[]
 
 /** Header, type and class of the question, OPT with a client subnet and a cookie (RFC 7871, RFC 7873). */
 const FIXED_OCTETS: number = 12 + 4 + 11 + 24 + 28
-
-/** An RRSIG record without the name of its signer: RFC 4034 section 3.1. */
-const SIGNATURE_OCTETS = 12 + 18 + 64
 
 /** A pointer to the question, type, class, TTL, length, and the address. */
 const RECORD_OCTETS: Readonly<Record<Family, number>> = { ipv4: 16, ipv6: 28 }

@@ -1,4 +1,5 @@
 import { Reader } from '../reader.ts'
+import { Rtype } from '../rtype.ts'
 import { Writer } from '../writer.ts'
 import type { NameCase } from './field.ts'
 import { layoutOf } from './layouts.ts'
@@ -37,7 +38,7 @@ export function isRdata(rtype: number, rdata: Uint8Array): boolean {
  * their canonical rdata are equal.
  */
 export function canonicalRdata(rtype: number, rdata: Uint8Array): Uint8Array {
-  if (layoutOf(rtype)?.includes(name) !== true) return rdata
+  if (layoutOf(rtype)?.includes(name) !== true && rtype !== Rtype.A6) return rdata
   return copyRdata(rtype, rdata, 'folded') ?? rdata
 }
 

@@ -1,6 +1,7 @@
 import { equalNames, type Name, Rclass, type Rr, Rtype } from '@windrose/dns'
 import {
   Found,
+  lookup,
   negativeTtl,
   nodeName,
   nodeRrset,
@@ -58,6 +59,28 @@ export function dnssecRecordsFor(runtime: Runtime, owner: Name, qtype: number, h
 }
 
 /**
+ * The additional records of an answer, with the signatures of those that are in signed zones (RFC 4035 section 3.1.1). Glue has
+ * none.
+ */
+export function signedAdditionals(runtime: Runtime, additionals: readonly Rr[]): readonly Rr[] {
+  if (additionals.length === 0) return additionals
+  const { found, covered } = runtime
+  const before = { ...found }
+  const name = new QnameScan()
+  const rrsigs = additionals.flatMap(({ owner, rtype, ttl }, i) => {
+    const last = additionals[i - 1]
+    if (last?.rtype === rtype && equalNames(last.owner, owner)) return []
+    scanName(owner, name)
+    lookup(runtime.zones, name, rtype, found)
+    if (found.kind !== Found.rrset || runtime.zoneSigner === undefined) return []
+    covered.takeRrset(runtime, found.rrset, 0)
+    return signatures(runtime, owner, ttl)
+  })
+  Object.assign(found, before)
+  return [...additionals, ...rrsigs]
+}
+
+/**
  * Merges the proofs of two links of a chain. A name's NSEC is kept once. If both have it, the later one is kept: the type that
  * the answer denies may be removed from its list.
  */
@@ -101,7 +124,7 @@ function signedRrset(runtime: Runtime, rrset: number, ttl: number, denied: numbe
 /** The RRSIG records of the RRset in `covered`. */
 function signatures(runtime: Runtime, owner: Name, ttl: number): Rr[] {
   return keysFor(runtime.zoneSigner!, runtime.covered.rtype).map((key) => {
-    const rdata = new Uint8Array(signatureLength(runtime))
+    const rdata = new Uint8Array(signatureLength(runtime, key))
     writeSignatureData(runtime, key, viewOf(rdata), 0)
     return { owner, rtype: Rtype.RRSIG, rclass: Rclass.IN, ttl, rdata }
   })

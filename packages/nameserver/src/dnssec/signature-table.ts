@@ -1,4 +1,4 @@
-import { BACKDATED_SECONDS, VALID_SECONDS } from './signing.ts'
+import { BACKDATED_SECONDS, SIGNATURE_OCTETS_MAX, VALID_SECONDS } from './signing.ts'
 
 /**
  * DNSSEC signatures by the hash of what they sign. The memory is shared by all threads and survives new snapshots, so neither a
@@ -7,10 +7,13 @@ import { BACKDATED_SECONDS, VALID_SECONDS } from './signing.ts'
  * There are no locks. Each slot has a checksum of its words. A slot that two threads wrote at the same time, or that is read
  * during a write, has a wrong checksum and counts as missing: the thread then signs again. A signature can be in one of a few
  * slots. When all are taken, the oldest signature is replaced.
+ *
+ * A slot has 64 octets. A longer signature is cut into pieces, and each piece is found by the octets of the one before it: so
+ * pieces of two signatures of one RRset are never put together.
  */
 export class SignatureTable {
   /** The signature that was found or made last. */
-  readonly signature: Int32Array = new Int32Array(SIGNATURE_WORDS)
+  readonly signature: Int32Array = new Int32Array(SIGNATURE_OCTETS_MAX / 4)
   inception = 0
   expiration = 0
   readonly #words: Int32Array
@@ -22,7 +25,24 @@ export class SignatureTable {
   }
 
   /** Whether there is a signature that need not be renewed yet. It is then in the fields above. `now` is in epoch seconds. */
-  find(a: number, b: number, now: number): boolean {
+  find(a: number, b: number, now: number, pieces = 1): boolean {
+    const { signature } = this
+    let isFound = this.#findPiece(a, b, now, 0)
+    for (let at = SIGNATURE_WORDS; isFound && at < pieces * SIGNATURE_WORDS; at += SIGNATURE_WORDS) {
+      isFound = this.#findPiece(a ^ signature[at - 1]!, b ^ signature[at - 2]!, now, at)
+    }
+    return isFound
+  }
+
+  /** Stores a signature of whole pieces. */
+  keep(a: number, b: number, signature: Int32Array, inception: number, expiration: number): void {
+    this.#keepPiece(a, b, signature, inception, expiration)
+    for (let at = SIGNATURE_WORDS; at < signature.length; at += SIGNATURE_WORDS) {
+      this.#keepPiece(a ^ signature[at - 1]!, b ^ signature[at - 2]!, signature.subarray(at), inception, expiration)
+    }
+  }
+
+  #findPiece(a: number, b: number, now: number, at: number): boolean {
     const words = this.#words
     for (let i = 0; i < CHOICES; i++) {
       const slot = this.#slot(a, i)
@@ -33,7 +53,7 @@ export class SignatureTable {
       let sum = beginSum(a, b, inception, expiration)
       for (let word = 0; word < SIGNATURE_WORDS; word++) {
         const value = words[slot + Slot.signature + word]!
-        this.signature[word] = value
+        this.signature[at + word] = value
         sum = addToSum(sum, value)
       }
       this.inception = inception
@@ -43,8 +63,7 @@ export class SignatureTable {
     return false
   }
 
-  /** Stores a signature of 64 octets. */
-  keep(a: number, b: number, signature: Int32Array, inception: number, expiration: number): void {
+  #keepPiece(a: number, b: number, signature: Int32Array, inception: number, expiration: number): void {
     const words = this.#words
     let chosen = this.#slot(a, 0)
     for (let i = 0; i < CHOICES; i++) {
@@ -71,7 +90,7 @@ export class SignatureTable {
 }
 
 /**
- * Memory for this many signatures, with those of a smaller table copied. One in four slots stays empty, so that few signatures
+ * Memory for this many pieces of signatures, with those of a smaller table copied. One in four slots stays empty, so that few signatures
  * are evicted.
  */
 export function createSignatures(count: number, before?: Int32Array): Int32Array {
@@ -98,6 +117,11 @@ export function createSignatures(count: number, before?: Int32Array): Int32Array
  */
 function renewal(expiration: number, b: number): number {
   return expiration - VALID_SECONDS / 2 - (b & 0xffff)
+}
+
+/** The slots that a signature of so many octets takes. */
+export function piecesOf(octets: number): number {
+  return (octets + 63) >> 6
 }
 
 /** Inception and expiration of a signature made now, in epoch seconds. */

@@ -1,10 +1,9 @@
 import { type Name, type Rr, Rtype, signatureHead, signedOctets } from '@windrose/dns'
 import type { RrsetHash } from '@windrose/zone'
 import { Counter } from '../counters.ts'
-import { viewOf } from '../exchange.ts'
 import type { Protection } from '../protection/protection.ts'
 import { KnownDenials } from './known-denials.ts'
-import { SignatureTable, validity } from './signature-table.ts'
+import { piecesOf, SignatureTable, validity } from './signature-table.ts'
 import type { Sign, SigningKey, ZoneSigner } from './signing.ts'
 
 /** Gives a thread its signatures: from the shared table, or new ones. */
@@ -41,7 +40,7 @@ export class Signer {
 
   /** Whether the signature with this hash is known. The table then holds it. */
   recall(key: SigningKey, { a, b }: RrsetHash): boolean {
-    return this.table.find(a ^ key.hashA, b ^ key.hashB, this.#now)
+    return this.table.find(a ^ key.hashA, b ^ key.hashB, this.#now, piecesOf(key.signatureOctets))
   }
 
   /**
@@ -53,13 +52,13 @@ export class Signer {
     const { algorithm, tag, handle } = key
     const { inception, expiration } = validity(this.#now)
     const head = signatureHead(rrset, { algorithm, keyTag: tag, signer, originalTtl, inception, expiration })
-    const octets = this.#sign(handle, signedOctets(head, rrset))
+    const octets = this.#sign(handle, signedOctets(head, rrset), algorithm)
     this.#counters[Counter.signatures]!++
-    const view = viewOf(octets)
-    for (let i = 0; i < SIGNATURE_OCTETS; i += 4) table.signature[i >> 2] = view.getInt32(i, true)
+    const signature = table.signature.subarray(0, 16 * piecesOf(octets.length)).fill(0)
+    for (const [i, octet] of octets.entries()) signature[i >> 2]! |= octet << (8 * (i & 3))
     table.inception = inception
     table.expiration = expiration
-    if (hash !== undefined) table.keep(hash.a ^ key.hashA, hash.b ^ key.hashB, table.signature, inception, expiration)
+    if (hash !== undefined) table.keep(hash.a ^ key.hashA, hash.b ^ key.hashB, signature, inception, expiration)
   }
 
   /**
@@ -79,8 +78,6 @@ export class Signer {
 
 /** Takes about half a percent of a core. */
 const SIGNED_FOR_ONE_MAX = 100
-
-export const SIGNATURE_OCTETS = 64
 
 /** The keys that sign RRsets of a type. */
 export function keysFor({ zoneKeys, entryKeys }: ZoneSigner, rtype: number): readonly SigningKey[] {

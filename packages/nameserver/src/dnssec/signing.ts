@@ -1,7 +1,9 @@
 /** A key that signs, as the answer path sees it. */
 export interface SigningKey {
-  /** DNSSEC algorithm number: 13 or 15, whose signatures have 64 octets. */
+  /** DNSSEC algorithm number. */
   readonly algorithm: number
+  /** At most SIGNATURE_OCTETS_MAX. */
+  readonly signatureOctets: number
   readonly tag: number
   /** 64 bits unique to this key: the signatures of all keys are in one table. */
   readonly hashA: number
@@ -14,7 +16,7 @@ export interface SigningKey {
 
 /** The signing keys of a zone. */
 export interface ZoneSigner {
-  /** The key for all RRsets that `entryKeys` does not sign; a list of one. */
+  /** The keys for all RRsets that `entryKeys` does not sign: one for each algorithm. */
   readonly zoneKeys: readonly SigningKey[]
   /** The keys that a DS record may refer to. They sign DNSKEY, CDS and CDNSKEY (RFC 4035 section 2.2, RFC 7344 section 4.1). */
   readonly entryKeys: readonly SigningKey[]
@@ -28,11 +30,11 @@ export interface Signing {
   readonly table: Int32Array
 }
 
-/**
- * Signs with a key's handle. It is passed in because the answer path has no cryptography. Returns 64 octets: r and s for P-256
- * (RFC 6605 section 4), or an Ed25519 signature (RFC 8080 section 4).
- */
-export type Sign = (handle: unknown, data: Uint8Array) => Uint8Array
+/** Signs with a key's handle. It is passed in because the answer path has no cryptography. */
+export type Sign = (handle: unknown, data: Uint8Array, algorithm: number) => Uint8Array
+
+/** Of an RSA key with 4096 bits (RFC 5702 section 2). */
+export const SIGNATURE_OCTETS_MAX = 512
 
 /** Lifetime of a signature. The other constant allows for resolvers whose clocks are behind ours. */
 export const VALID_SECONDS: number = 14 * 86400

@@ -19,7 +19,7 @@ import { Entry, Variant } from '../steered/answer-cache.ts'
 import { HEADER_LENGTH } from '../wire/parse-query.ts'
 import { copyOctets } from '../wire/slice.ts'
 import { clearType } from './proof.ts'
-import { keysFor, SIGNATURE_OCTETS } from './signer.ts'
+import { keysFor } from './signer.ts'
 import type { SigningKey } from './signing.ts'
 
 /**
@@ -41,11 +41,13 @@ export function measureProof(exchange: Exchange, runtime: Runtime): void {
   } else proof.find(runtime, qname, qtype, isDenial)
   const apex = apexLength(image)
   const rtype = part.body < 0 || isDenial ? 0 : rrsetType(image, part.body)
-  let length = keysFor(runtime.zoneSigner!, rtype).length * (POINTER + SIGNATURE_REST + apex)
+  let length = signaturesLength(keysFor(runtime.zoneSigner!, rtype), apex)
+  const { zoneKeys } = runtime.zoneSigner!
   for (let i = 0; i < proof.count; i++) {
     const nsec = proof.nsecs[i]!
-    const owner = nodeLength(image, rrsetNode(image, nsec)) - apex + POINTER
-    length += owner + RECORD_REST + rdataLength(image, nsec, 0) + owner + SIGNATURE_REST + apex
+    const labels = nodeLength(image, rrsetNode(image, nsec)) - apex
+    length += labels + POINTER + RECORD_REST + rdataLength(image, nsec, 0)
+    length += labels * zoneKeys.length + signaturesLength(zoneKeys, apex)
   }
   part.proofLength = length
 }
@@ -83,13 +85,14 @@ export function writeProof(exchange: Exchange, runtime: Runtime, end: number): n
     const keys = keysFor(zoneSigner!, covered.rtype)
     if (i < 0) signatures = keys.length
     for (let k = 0; k < keys.length; k++) {
-      at = writeHead(exchange, runtime, at, owner, Rtype.RRSIG, ttl, signatureLength(runtime))
+      at = writeHead(exchange, runtime, at, owner, Rtype.RRSIG, ttl, signatureLength(runtime, keys[k]!))
       at = writeSignatureData(runtime, keys[k]!, out, at)
     }
   }
-  if (found.kind === Found.nxdomain) denials.keep(out, end, at, signatures + 2 * proof.count)
+  const proofs = proof.count * (1 + zoneSigner!.zoneKeys.length)
+  if (found.kind === Found.nxdomain) denials.keep(out, end, at, signatures + proofs)
   countRecords(out, isDenial ? AUTHORITIES : ANSWERS, signatures)
-  countRecords(out, AUTHORITIES, 2 * proof.count)
+  countRecords(out, AUTHORITIES, proofs)
   return at
 }
 
@@ -106,8 +109,13 @@ const POINTER = 2
 const RECORD_REST = 10
 /** Octets of an RRSIG's rdata before the signer's name. */
 const SIGNATURE_HEAD = 18
-/** Octets of an RRSIG record without its owner and the signer's name. */
-const SIGNATURE_REST = RECORD_REST + SIGNATURE_HEAD + SIGNATURE_OCTETS
+
+/** Octets of the RRSIG records of these keys, with a pointer as their owner. `apex` is the length of the zone's name. */
+export function signaturesLength(keys: readonly SigningKey[], apex: number): number {
+  let length = keys.length * (POINTER + RECORD_REST + SIGNATURE_HEAD + apex)
+  for (let i = 0; i < keys.length; i++) length += keys[i]!.signatureOctets
+  return length
+}
 
 /** Writes the rdata of the RRSIG for the RRset in `covered`: `signatureLength` octets. Returns the end. */
 export function writeSignatureData(runtime: Runtime, key: SigningKey, out: DataView, start: number): number {
@@ -124,13 +132,15 @@ export function writeSignatureData(runtime: Runtime, key: SigningKey, out: DataV
   out.setUint16(start + 16, key.tag)
   let at = start + SIGNATURE_HEAD
   at = copyOctets(image.view, nodeFolded(image, APEX), nodeLength(image, APEX), out, at)
-  for (let i = 0; i < signature.length; i++) out.setInt32(at + i * 4, signature[i]!, true)
-  return at + SIGNATURE_OCTETS
+  const length = key.signatureOctets
+  for (let i = 0; i < length >> 2; i++) out.setInt32(at + i * 4, signature[i]!, true)
+  for (let i = length & ~3; i < length; i++) out.setUint8(at + i, signature[i >> 2]! >> (8 * (i & 3)))
+  return at + length
 }
 
 /** Octets of the rdata of an RRSIG in the zone that was found. */
-export function signatureLength({ found }: Runtime): number {
-  return SIGNATURE_HEAD + apexLength(found.image) + SIGNATURE_OCTETS
+export function signatureLength({ found }: Runtime, key: SigningKey): number {
+  return SIGNATURE_HEAD + apexLength(found.image) + key.signatureOctets
 }
 
 /** Writes the NSEC record in `covered`, without the type that the answer denies. */

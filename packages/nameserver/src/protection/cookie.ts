@@ -27,6 +27,7 @@ export function checkCookie(exchange: Exchange, protection: Protection, settings
   const { cookie } = query
   const secrets = protection.cookieSecrets(settings)
   const isWhole = query.cookieLength === COOKIE && cookie.getUint8(CLIENT_COOKIE) === 1
+  query.hasServerCookie = query.cookieLength > CLIENT_COOKIE
   query.cookieLength = COOKIE
   if (isWhole) {
     const version = cookie.getInt32(CLIENT_COOKIE)

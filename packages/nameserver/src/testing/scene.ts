@@ -349,7 +349,7 @@ export function makeKey(kind: 'ecdsa' | 'ed25519' = 'ecdsa'): KeyPair {
   const algorithm = kind === 'ecdsa' ? Algorithm.ECDSAP256SHA256 : Algorithm.ED25519
   const halves = [x!, y].map((half) => Buffer.from(half, 'base64url'))
   const dnskey = Uint8Array.from([1, 1, 3, algorithm, ...halves[0]!, ...halves[1]!])
-  const key = { algorithm, tag: keyTag(dnskey), hashA: 1, hashB: 2, handle: privateKey }
+  const key = { algorithm, tag: keyTag(dnskey), signatureOctets: 64, hashA: 1, hashB: 2, handle: privateKey }
   return { signer: { zoneKeys: [key], entryKeys: [key] }, publicKey, dnskey }
 }
 

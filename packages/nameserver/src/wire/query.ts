@@ -21,6 +21,8 @@ export class Query {
   readonly cookie: DataView = new DataView(new ArrayBuffer(32))
   /** The cookie shows that the source address is the client's own. */
   isProven = false
+  /** Whether the client sent more than its own part of a cookie. */
+  hasServerCookie = false
   /** Octets of the client subnet's data (RFC 7871 6); 0 when none was sent. */
   subnetLength = 0
   /** The subnet's address family as the option numbers it: 1 is IPv4, 2 is IPv6, 0 is no address at all. */

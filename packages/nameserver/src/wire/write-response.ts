@@ -1,4 +1,4 @@
-import { Rcode, Rtype, TTL_MAX } from '@windrose/dns'
+import { MESSAGE_OCTETS_MAX, Rcode, Rtype, TTL_MAX, Writer } from '@windrose/dns'
 import type { Answer } from '../answer.ts'
 import { Counter } from '../counters.ts'
 import { writeProof } from '../dnssec/write-proof.ts'
@@ -40,9 +40,7 @@ export function writeBody(exchange: Exchange, runtime: Runtime, part: AnswerPart
   if (required > room) return writeTruncated(exchange, runtime, rcode, flags)
 
   const whole = bodyWord(bodies, body, Body.length)
-  // The optional records would need signatures as well, so a signed answer leaves them out.
-  const isWhole =
-    whole <= room && proofLength === 0 && hasAddresses(exchange, bodyHalf(bodies, body, BodyHalf.authorities))
+  const isWhole = whole <= room && hasAddresses(exchange, bodyHalf(bodies, body, BodyHalf.authorities))
   const start = writeStart(exchange, runtime, rcode, flags)
   const out = exchange.outView
   out.setUint16(6, bodyHalf(bodies, body, BodyHalf.answers))
@@ -96,7 +94,8 @@ export function writeAnswer(exchange: Exchange, runtime: Runtime, answer: Answer
   writer.position = HEADER_LENGTH
   writer.name(exchange.packet, true, HEADER_LENGTH)
   writer.position = start
-  const isWhole = hasAddresses(exchange, answer.authorities.length)
+  // The proofs of a wildcard are authorities, too, but make no referral.
+  const isWhole = hasAddresses(exchange, countNs(answer))
   const composed = composeAnswer(isWhole ? answer : { ...answer, additionals: [] }, writer)
   if (writer.full) return writeTruncated(exchange, runtime, answer.rcode, flags)
   writeStart(exchange, runtime, answer.rcode, flags)
@@ -105,6 +104,30 @@ export function writeAnswer(exchange: Exchange, runtime: Runtime, answer: Answer
   out.setUint16(8, answer.authorities.length)
   out.setUint16(10, composed.additionals)
   return writeOpt(exchange, runtime, writer.position)
+}
+
+function countNs({ authorities }: Answer): number {
+  return authorities.filter(({ rtype }) => rtype === Rtype.NS).length
+}
+
+/** By how many octets the required records of an answer are too long; 0 or less if they fit. */
+export function excessOctets(exchange: Exchange, runtime: Runtime, answer: Answer): number {
+  const start = HEADER_LENGTH + exchange.query.questionLength
+  MEASURE.reset(MEASURE.octets, 0, MESSAGE_OCTETS_MAX)
+  MEASURE.position = HEADER_LENGTH
+  MEASURE.name(exchange.packet, true, HEADER_LENGTH)
+  MEASURE.position = start
+  return composeAnswer(answer, MEASURE).required - start - roomForRecords(exchange, runtime)
+}
+
+const MEASURE = new Writer(new Uint8Array(MESSAGE_OCTETS_MAX))
+
+/** Whether the response with this body would have optional records, if they fit. */
+export function hasAdditionals(exchange: Exchange, { bodies }: Runtime, body: number): boolean {
+  return (
+    bodyWord(bodies, body, Body.length) > bodyWord(bodies, body, Body.required) &&
+    hasAddresses(exchange, bodyHalf(bodies, body, BodyHalf.authorities))
+  )
 }
 
 /** Writes a truncated response: the client asks again over TCP. The scope is 0, because nothing in it depends on the client. */
@@ -146,7 +169,9 @@ function writeStart(exchange: Exchange, runtime: Runtime, rcode: number, flags: 
   out.setInt32(4, query.questionLength > 0 ? 0x10000 : 0)
   out.setInt32(8, 0)
   exchange.reply.extendedRcode = rcode >> 4
-  runtime.counters[rcode > 0xf ? Counter.badvers : Counter.rcodes + rcode]!++
+  runtime.counters[
+    rcode <= 0xf ? Counter.rcodes + rcode : rcode === Rcode.BADVERS ? Counter.badvers : Counter.badcookie
+  ]!++
   const end = HEADER_LENGTH + query.questionLength
   if (out === packet) return end
   out.setUint16(0, packet.getUint16(0))

@@ -1,0 +1,22 @@
+import { type Name, Rtype } from '@windrose/dns'
+import type { Answer } from '../answer.ts'
+import type { Exchange } from '../exchange.ts'
+import type { Runtime } from '../runtime.ts'
+import { RECORD_FIXED } from '../steered/compose-variant.ts'
+import { excessOctets } from '../wire/write-response.ts'
+import { dnssecRecordsFor } from './dnssec-records.ts'
+
+/**
+ * Leaves out the addresses at the end of a chain that do not fit, and signs the others. `last` is what the name that was just
+ * visited adds to `whole`, whose signatures follow all other answers.
+ */
+export function shortenSigned(exchange: Exchange, runtime: Runtime, whole: Answer, owner: Name, last: Answer): Answer {
+  const excess = last.spareAnswers === 0 ? 0 : excessOctets(exchange, runtime, whole)
+  if (excess <= 0) return whole
+  const dropped = Math.min(last.spareAnswers, Math.ceil(excess / (RECORD_FIXED + last.answers[0]!.rdata.length)))
+  const kept = { ...last, answers: last.answers.slice(0, -dropped) }
+  const renewed = dnssecRecordsFor(runtime, owner, exchange.query.qtype, kept).answers
+  const records = whole.answers.filter(({ rtype }) => rtype !== Rtype.RRSIG)
+  const earlier = whole.answers.slice(records.length, whole.answers.length - renewed.length)
+  return { ...whole, answers: [...records.slice(0, -dropped), ...earlier, ...renewed] }
+}
