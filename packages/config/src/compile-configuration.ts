@@ -23,9 +23,12 @@ import { compileServices } from './services/compile-services.ts'
 import { compileSites } from './services/compile-sites.ts'
 import { withServedBy } from './services/nest-services.ts'
 import { reportCircles } from './services/report-circles.ts'
+import { warnOfGroupedDigits } from './warnings/grouped-digits.ts'
 import { warnOfLargeAnswers } from './warnings/large-answers.ts'
 import { warnOfLowRates } from './warnings/low-rates.ts'
+import { warnOfMisplacedSites } from './warnings/misplaced-sites.ts'
 import { warnOfMissingFamilies } from './warnings/missing-families.ts'
+import { warnOfNestedKeys } from './warnings/nested-keys.ts'
 import { warnOfOverruledAreas } from './warnings/overruled-areas.ts'
 import { warnOfUnknownAreas } from './warnings/unknown-areas.ts'
 import { warnOfUnused } from './warnings/unused.ts'
@@ -71,6 +74,9 @@ export function compileConfiguration(
   const sitesWithLoad = findLoadTargets(compilation, inventory)
   warnOfLowRates(compilation, checks, probeTargets)
   warnOfUnused(compilation)
+  warnOfMisplacedSites(compilation)
+  warnOfGroupedDigits(compilation)
+  warnOfNestedKeys(compilation, services)
   warnOfUnknownAreas(compilation, opened, namedAreas)
   warnOfOverruledAreas(compilation, rules, namedAreas)
   const configuration: Configuration = {

@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto'
 import { resolve } from 'node:path'
 import { asnOf, type Database, groupRows, LEARNT_LIFE_MS, readLearnt } from '@windrose/geo'
+import { reasonOf } from '@windrose/system'
 import { type Compilation, report, reportError } from '../compilation.ts'
 import type { Learnt, Site } from '../configuration.ts'
-import { reasonOf } from '../files/read-regular-file.ts'
 import { relativeFile } from '../files/relative-file.ts'
 
 /** A missing file is only a warning: `windrose learn` needs the configuration to make the first one. */

@@ -72,9 +72,17 @@ function noCountry(code: string): AreaKey {
   return {
     kind: 'wrong',
     message: `there is no country "${code}"`,
-    hint: 'two letters as in ISO 3166-1: DE, US, SG',
+    hint: countryHint(code),
   }
 }
+
+export function countryHint(code: string): string {
+  const meant = USUAL_CODES[code.toUpperCase()]
+  return meant === undefined ? 'two letters as in ISO 3166-1: DE, US, SG' : `did you mean ${meant}?`
+}
+
+/** Codes that are in use, but not in ISO 3166-1. */
+const USUAL_CODES: Readonly<Record<string, string>> = { UK: 'GB', EL: 'GR', EU: 'continent:EU', USA: 'US' }
 
 function noArea(text: string): AreaKey {
   const message = `"${text}" is not an area`

@@ -8,7 +8,7 @@ import {
   printMatcher,
 } from '@windrose/geo'
 import type { GeoArea, Step } from '@windrose/steering'
-import { type Compilation, reportAtKey } from '../compilation.ts'
+import { type Compilation, report, reportAtKey } from '../compilation.ts'
 import { embeddingProblem } from '../geo/embedding-prefix.ts'
 import { membersOfArea } from '../geo/named-areas.ts'
 import { readAreaKey } from '../geo/read-area-key.ts'
@@ -60,6 +60,12 @@ export function compileGeoStep(compilation: Compilation, source: GeoStepSource):
   const entries = entriesInOrder(compilation.document, path, source.settings.areas).flatMap(([key, area]) => {
     const position = [...path, key]
     const gets = compileArea(compilation, area, { source, path: position })
+    if (area.isRefused) {
+      const message =
+        'resolvers may keep "nodata" for all their clients (RFC 7871 section 7.4), so others lose the address too'
+      const hint = 'send these clients to a pool of their own, such as [blocked], and set "fence: on" beside "areas"'
+      report(compilation, { severity: 'warning', path: position, message, hint })
+    }
     const members = membersOfArea(compilation.settings, key)
     if (members === undefined) {
       const of = readMatcher(compilation, key, { source, path: position })

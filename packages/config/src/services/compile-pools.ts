@@ -8,6 +8,8 @@ import type { ConfiguredEndpoint, Site, SiteCapacity } from '../configuration.ts
 import { didYouMean } from '../problems/did-you-mean.ts'
 import type { CheckRuleSettings } from '../schema/check-rule.ts'
 import type { EndpointSettings, NestedSettings, ServiceSettings } from '../schema/service.ts'
+import { asciiName } from '../values/ascii-host.ts'
+import { warnOfHostSlip } from '../warnings/names.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { entriesInOrder } from '../yaml/entries-in-order.ts'
 import { groupSites } from './group-sites.ts'
@@ -164,7 +166,8 @@ function compileEndpoint(
   const named = settings.cname ?? settings.alias
   if (named !== undefined) {
     const isAlias = settings.alias !== undefined
-    const name = readName(named.endsWith('.') ? named : `${named}.`)
+    const name = readName(asciiName(named.endsWith('.') ? named : `${named}.`))
+    warnOfHostSlip(compilation, [...path, isAlias ? 'alias' : 'cname'], named)
     if (!('problem' in name)) return { kind: 'name', target: name, text: printName(name), isAlias }
     reportError(compilation, [...path, isAlias ? 'alias' : 'cname'], `"${named}" is not a name: ${name.problem}`)
     return undefined

@@ -1,6 +1,7 @@
 import { countryCoordinates } from '@windrose/geo'
 import { type Compilation, reportError } from '../compilation.ts'
 import type { Site } from '../configuration.ts'
+import { countryHint } from '../geo/read-area-key.ts'
 import { readPrefixAt } from '../geo/read-prefixes.ts'
 import { entriesInOrder } from '../yaml/entries-in-order.ts'
 import { compileCapacity } from './compile-capacity.ts'
@@ -11,7 +12,12 @@ export function compileSites(compilation: Compilation): Site[] {
   return entriesInOrder(document, ['sites'], settings.sites).map(([name, site]) => {
     const ofCountry = site.country === undefined ? undefined : countryCoordinates(site.country)
     if (site.country !== undefined && ofCountry === undefined) {
-      reportError(compilation, ['sites', name, 'country'], `"${site.country}" is not a country`)
+      reportError(
+        compilation,
+        ['sites', name, 'country'],
+        `"${site.country}" is not a country`,
+        countryHint(site.country),
+      )
     }
     const { client_subnet: subnet } = site
     const clientSubnet =

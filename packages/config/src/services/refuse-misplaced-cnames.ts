@@ -26,7 +26,7 @@ export function refuseMisplacedCnames(
   { apex, cnames, services }: CnameZone,
   { recordsAt }: BuiltZone,
 ): readonly Problem[] {
-  return cnames.flatMap(({ owner, service, path }) => {
+  return cnames.flatMap(({ owner, service, path, position }) => {
     const isApex = equalNames(owner, apex)
     const other = recordsAt(owner).findLast(({ rtype }) => !STANDS_BESIDE_CNAME.has(rtype))
     if (!isApex && other === undefined) return []
@@ -37,7 +37,15 @@ export function refuseMisplacedCnames(
     const hint = isApex
       ? 'write alias: in place of cname:, or steer a name below the apex'
       : 'remove the record, or give the service addresses'
-    return problemAt(document, { severity: 'error', path, message, hint, at: { path, part: 'key' } })
+    const { sourceLine = '', ...problem } = problemAt(document, {
+      severity: 'error',
+      path,
+      message,
+      hint,
+      at: { path, part: 'key' },
+    })
+    // A name of a `steer_file` has its position there.
+    return { ...problem, position, ...(problem.position.file === position.file && { sourceLine }) }
   })
 }
 

@@ -10,3 +10,10 @@ export function asciiHost(compilation: Compilation, path: DocumentPath, host: st
   if (name === '') reportError(compilation, path, `invalid host name "${host}"`, 'for example www.example.com')
   return `${name}${port}`
 }
+
+/** The xn-- form of a name in Unicode, relative or absolute. The names of services (RFC 6763) are UTF-8, and stay. */
+export function asciiName(name: string): string {
+  if (!/[^\0-\x7f]/.test(name) || /\\|\._(tcp|udp)(\.|$)/i.test(name)) return name
+  const convert = (label: string): string => (/[^\0-\x7f]/.test(label) && domainToASCII(label)) || label
+  return name.split('.').map(convert).join('.')
+}

@@ -1,5 +1,7 @@
 import { lacksFinalDot, type Name, printName } from '@windrose/dns'
+import { readAddress } from '@windrose/ip'
 import { type Compilation, report } from '../compilation.ts'
+import type { DocumentPath } from '../yaml/document-path.ts'
 import type { DocumentFinding } from '../yaml/source-document.ts'
 
 /** `text` was read as `name` below `apex`. */
@@ -9,18 +11,37 @@ interface WrittenName {
   readonly apex: Name
 }
 
-/** Warns, as in zone files, of a name that repeats its zone. */
-export function warnOfMissingDot(
+/** Warns of a name that repeats its zone, is several names, or is a URL. */
+export function warnOfNameSlip(
   compilation: Compilation,
   at: Pick<DocumentFinding, 'path' | 'at'>,
   name: WrittenName,
 ): void {
-  const warning = missingDot(name)
+  const warning = findNameSlip(name)
   if (warning !== undefined) report(compilation, { severity: 'warning', ...at, ...warning })
 }
 
-export function missingDot({ text, name, apex }: WrittenName): { message: string; hint: string } | undefined {
+export function findNameSlip({ text, name, apex }: WrittenName): { message: string; hint: string } | undefined {
+  if (/[,; ]/.test(text) && !text.includes('\\')) {
+    return { message: `"${text}" is one name, ${printName(name)}`, hint: 'give each name an entry of its own' }
+  }
+  if (text.includes('://'))
+    return { message: `"${text}" is a URL, not a name`, hint: 'write the name relative to the zone' }
   if (!lacksFinalDot(text, apex)) return undefined
   const relative = text.slice(0, -printName(apex).length) || '@'
   return { message: `"${text}" is relative and becomes ${printName(name)}`, hint: `write "${relative}" or "${text}."` }
+}
+
+/** Warns of a `cname` or `alias` that is a legal name, but no host has it. */
+export function warnOfHostSlip(compilation: Compilation, path: DocumentPath, text: string): void {
+  const warn = (message: string, hint: string): void =>
+    report(compilation, { severity: 'warning', path, message, hint })
+  const host = /^(?:\w+:\/\/)?([^/:,; ]*)/.exec(text)![1]!
+  if (readAddress(text.replace(/\.$/, '')) !== undefined)
+    warn(`"${text}" is an address, but is read as a name`, `write { address: ${text} }`)
+  else if (host !== text)
+    warn(
+      `"${text}" is more than a host name`,
+      `write ${host}: DNS has no scheme, port or path, and each name is an endpoint of its own`,
+    )
 }

@@ -102,7 +102,9 @@ export class EntryReader {
     const start = this.#position
     if (!quoted) this.#skipWord()
     const text = quoted ? this.#readQuoted() : this.#text.slice(start, this.#position)
-    if (text !== undefined) this.#words.push({ text, quoted, line, column })
+    if (text === undefined) return
+    const touchesComment = !quoted && this.#text[this.#position] === ';'
+    this.#words.push(touchesComment ? { text, quoted, line, column, touchesComment } : { text, quoted, line, column })
   }
 
   #skipWord(): void {

@@ -4,8 +4,7 @@ import { isWithin, LABEL_OCTETS_MAX, NAME_OCTETS_MAX, type Name } from '../name.
 export class PlainName {
   /** The offset after the name that was read last. */
   end = 0
-  /** Whether it was relative and had several labels. */
-  isDotted = false
+  hasDots = false
   readonly #octets = new Uint8Array(NAME_OCTETS_MAX + 1)
   /** The first octets, by their number. */
   readonly #views: Name[] = []
@@ -33,8 +32,8 @@ export class PlainName {
     if (at === start || size > LABEL_OCTETS_MAX || whole > NAME_OCTETS_MAX) return undefined
     octets[label] = size
     this.end = at
-    this.isDotted = size > 0 && label > 0
-    if (this.isDotted) {
+    this.hasDots = label > 0
+    if (this.hasDots && size > 0) {
       octets[length] = 0
       if (isWithin(this.#first(length + 1), origin)) return undefined
     }

@@ -14,7 +14,10 @@ function scan(text) {
 const of = fc.constantFrom
 const long = (octets) => `${'a'.repeat(63)}.`.repeat(3) + 'b'.repeat(octets)
 const name = fc.oneof(
-  { weight: 4, arbitrary: of('www', 'a.b', 'Mail.Example.org.', '*._x', 'h-1', '1.2', 'IN', 'A') },
+  {
+    weight: 4,
+    arbitrary: of('www', 'a.b', 'Mail.Example.org.', '*._x', 'h-1', '1.2', '192.0.2.1', '192.0.2.1.', 'IN', 'A'),
+  },
   of('@', '.', 'a..b', '.a', 'www.example.org', 'example.org', 'a\\.b', 'ü', '"q"', 'a'.repeat(63), 'a'.repeat(64)),
   of(long(48), long(49), `${long(61)}.`, `${long(62)}.`, `${long(63)}.${long(63)}`, `${'a'.repeat(64)}.b`),
 )

@@ -65,8 +65,9 @@ export class PlainRecords {
     if (rtype === Rtype.AAAA) return this.#readIpv6()
     const name = this.#target.read(this.#text, this.#at, this.#open.origin)
     this.#at = this.#target.end
-    // A relative target with dots may be meant as an absolute one, which is worth a warning.
-    return this.#target.isDotted ? undefined : name
+    // It may be an address, which is worth a warning.
+    const last = this.#code(this.#at - (this.#code(this.#at - 1) === DOT ? 2 : 1))
+    return this.#target.hasDots && last >= ZERO && last <= NINE ? undefined : name
   }
 
   #readIpv4(): Uint8Array | undefined {

@@ -1,10 +1,12 @@
 import type { Name } from '../name.ts'
 import type { Problem } from '../problem.ts'
 import { RDATA_OCTETS_MAX } from '../rdata/parse-rdata.ts'
+import type { ToAscii } from '../rdata/words.ts'
 import type { FileRr } from '../rr.ts'
 import { Writer } from '../writer.ts'
 import { readDate, readDefaultTtl, readInclude, readOrigin, refuseDirective } from './directives.ts'
 import { type Entry, EntryReader } from './entries.ts'
+import { warnOfExport } from './exports.ts'
 import { readGenerate } from './generate.ts'
 import { PlainRecords } from './plain-records.ts'
 import { addError, type Include, type OpenFile, type Reading } from './reading.ts'
@@ -24,6 +26,7 @@ export function scanMasterFile(source: MasterFileSource, take: (record: FileRr) 
     take,
     problems: [],
     include: source.include,
+    toAscii: source.toAscii,
     defaultTtl: undefined,
     lastTtl: undefined,
     isGuessReported: false,
@@ -54,6 +57,8 @@ export interface MasterFileSource {
   /** The origin of names without a final dot, until $ORIGIN changes it: the zone's apex. */
   readonly origin: Name
   readonly include?: Include
+  /** Without it, names outside ASCII have the octets of the file. */
+  readonly toAscii?: ToAscii
 }
 
 /** Files may include files to this depth. */
@@ -66,6 +71,7 @@ function openFile({ file, text }: Pick<OpenFile, 'file' | 'text'>, origin: Name,
 }
 
 function readFile(reading: Reading, open: OpenFile): void {
+  warnOfExport(reading, open)
   const entries = new EntryReader(open.text, new PlainRecords(reading, open))
   for (let entry = entries.next(); entry !== undefined; entry = entries.next()) {
     if (entry.fault !== undefined) addError(reading, open, entry.fault, entry.fault)

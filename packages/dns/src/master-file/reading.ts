@@ -1,5 +1,6 @@
 import type { Name } from '../name.ts'
 import type { Problem } from '../problem.ts'
+import type { ToAscii } from '../rdata/words.ts'
 import type { FileRr } from '../rr.ts'
 import type { Writer } from '../writer.ts'
 
@@ -11,6 +12,7 @@ export interface Reading {
   readonly take: (record: FileRr) => void
   readonly problems: Problem[]
   readonly include: Include | undefined
+  readonly toAscii: ToAscii | undefined
   /** $TTL, in seconds, or the minimum of an SOA without a TTL. As in BIND, it stays in force after the file that set it. */
   defaultTtl: number | undefined
   /** The TTL of the last record that had one. */

@@ -1,8 +1,8 @@
-import { lacksFinalDot, MISSING_DOT_HINT } from '../missing-dot.ts'
 import type { Name } from '../name.ts'
-import { NOT_ASCII, NOT_ASCII_HINT, printName, readFileName } from '../name-text.ts'
+import { readFileName } from '../name-text.ts'
 import { readPeriod } from '../period.ts'
 import { Rclass, rclassOf } from '../rclass.ts'
+import { findNameSlips } from '../rdata/name-slips.ts'
 import { readRdata } from '../rdata/read-rdata.ts'
 import { type Word, Words } from '../rdata/words.ts'
 import { isMetaRtype, RTYPE_MNEMONICS, Rtype, rtypeOf } from '../rtype.ts'
@@ -14,10 +14,12 @@ import { addError, addWarning, type OpenFile, type Reading } from './reading.ts'
 /** Reads one record: [owner] [TTL] [class] type rdata, with TTL and class in either order. It is kept if it has no errors. */
 export function readRecord(reading: Reading, open: OpenFile, entry: Entry): void {
   const { words } = entry
+  // dig prints the signature of a transfer among its records.
+  if (words[2]?.text === 'ANY' && words[3]?.text === 'TSIG') return
   const owner = entry.isIndented ? lastOwner(reading, open, entry) : readOwner(reading, open, words[0]!)
   const head = readHead(reading, open, entry)
   if (head === undefined) return
-  const rest = new Words(words, head.rdataAt, open.origin)
+  const rest = new Words(words, head.rdataAt, open.origin, reading.toAscii)
   const rdata = readRdata(rest, head.rtype, reading.scratch)
   if (rest.problem !== undefined) {
     addError(reading, open, rest.problem.word, rest.problem)
@@ -54,20 +56,15 @@ interface Head {
 }
 
 function readOwner(reading: Reading, open: OpenFile, word: Word): Name | undefined {
-  const read = readFileName(word.text, open.origin)
+  const text = reading.toAscii?.(word.text) ?? word.text
+  const read = readFileName(text, open.origin)
   open.isOwnerLost = 'problem' in read
   open.owner = undefined
   if ('problem' in read) {
     addError(reading, open, word, { message: `invalid name "${word.text}": ${read.problem}` })
     return undefined
   }
-  if (lacksFinalDot(word.text, open.origin)) {
-    const message = `"${word.text}" is relative and becomes ${printName(read)}`
-    addWarning(reading, open, word, { message, hint: MISSING_DOT_HINT })
-  }
-  if (NOT_ASCII.test(word.text)) {
-    addWarning(reading, open, word, { message: `"${word.text}" is not ASCII`, hint: NOT_ASCII_HINT })
-  }
+  for (const slip of findNameSlips(text, read, open.origin)) addWarning(reading, open, word, slip)
   open.owner = read
   return read
 }
@@ -90,6 +87,8 @@ function readHead(reading: Reading, open: OpenFile, entry: Entry): Head | undefi
   let at = entry.isIndented ? 0 : 1
   for (; at < words.length; at++) {
     const { text, quoted } = words[at]!
+    // Windows DNS notes when a client last registered the record.
+    if (!quoted && /^\[AGE:\d+\]$/i.test(text)) continue
     const seconds = quoted || ttl !== undefined ? undefined : readPeriod(text)
     if (seconds !== undefined) ttl = boundTtl(reading, open, words[at]!, seconds)
     else if (!quoted && rclass === undefined && text === 'IN') rclass = Rclass.IN

@@ -1,9 +1,9 @@
-import { lacksFinalDot, MISSING_DOT_HINT } from '../missing-dot.ts'
 import { foldName, type Name } from '../name.ts'
-import { NOT_ASCII, NOT_ASCII_HINT, printName, readFileName } from '../name-text.ts'
+import { printName, readFileName } from '../name-text.ts'
 import type { Reader } from '../reader.ts'
 import type { Writer } from '../writer.ts'
 import type { Field, NameCase } from './field.ts'
+import { findNameSlips } from './name-slips.ts'
 import type { Words } from './words.ts'
 
 /**
@@ -33,14 +33,20 @@ function writeName(reader: Reader, writer: Writer, parsed: Name): void {
 function readField(words: Words, writer: Writer): void {
   const word = words.next('a name')
   if (word === undefined) return
-  const read = word.quoted ? { problem: 'a name is not written in quotes' } : readFileName(word.text, words.origin)
+  const text = words.toAscii?.(word.text) ?? word.text
+  const read = word.quoted ? { problem: 'a name is not written in quotes' } : readFileName(text, words.origin)
   if ('problem' in read) {
     words.refuse(word, `invalid name "${word.text}": ${read.problem}`)
     return
   }
   writer.bytes(read)
-  if (NOT_ASCII.test(word.text)) words.warn(word, `"${word.text}" is not ASCII`, NOT_ASCII_HINT)
-  if (lacksFinalDot(word.text, words.origin)) {
-    words.warn(word, `"${word.text}" is relative and becomes ${printName(read)}`, MISSING_DOT_HINT)
+  for (const { message, hint } of findNameSlips(text, read, words.origin)) words.warn(word, message, hint)
+  // In reverse zones, such names are usual.
+  if (/^(\d{1,3}\.){3}\d{1,3}\.?$/.test(text) && !/\.arpa\.$/i.test(printName(read))) {
+    words.warn(
+      word,
+      `"${text}" is an address, but is read as a name`,
+      'give the address an A record, and write its name here',
+    )
   }
 }

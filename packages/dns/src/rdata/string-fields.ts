@@ -2,7 +2,7 @@ import type { Reader } from '../reader.ts'
 import type { Writer } from '../writer.ts'
 import { printQuoted, readOctets } from './character-string.ts'
 import type { Field } from './field.ts'
-import type { Words } from './words.ts'
+import type { Word, Words } from './words.ts'
 
 /** One character-string: a length octet and that many octets (RFC 1035 section 3.3). */
 export const string: Field = {
@@ -18,8 +18,12 @@ export const strings: Field = {
     while (reader.remaining > 0)
   },
   read: (words, writer) => {
-    do readString(words, writer)
-    while (!words.atEnd)
+    const written: Word[] = []
+    do {
+      if (!words.atEnd) written.push(words.peek()!)
+      readString(words, writer)
+    } while (!words.atEnd)
+    warnOfMissingQuotes(words, written)
   },
   print: (reader) => {
     const texts: string[] = []
@@ -57,6 +61,20 @@ export function longString(what: string): Field {
     },
     print: (reader) => printQuoted(reader.take(reader.remaining)),
   }
+}
+
+/** Without quotes, blanks are lost and a semicolon ends the text: an SPF or DMARC record then says something else. */
+function warnOfMissingQuotes(words: Words, written: readonly Word[]): void {
+  const bare = written.filter(({ quoted }) => !quoted)
+  const [first] = bare
+  if (first === undefined) return
+  const hint = 'put the whole text between two " characters'
+  if (/^[\u201c\u201d\u201e\u2018']/.test(first.text))
+    words.warn(first, `the text begins with ${first.text[0]}, which is no quote here`, hint)
+  else if (bare.at(-1)!.touchesComment)
+    words.warn(first, 'the text ends at the semicolon, which begins a comment', hint)
+  else if (bare.length > 1)
+    words.warn(first, `the text has no quotes: it is ${written.length} strings without blanks between them`, hint)
 }
 
 const TAG = /^[0-9A-Za-z]{1,255}$/

@@ -7,6 +7,8 @@ export interface Word {
   /** From 1. */
   readonly line: number
   readonly column: number
+  /** A semicolon follows without a blank. */
+  readonly touchesComment?: true
 }
 
 /** What is wrong with a word. */
@@ -16,17 +18,22 @@ export interface WordProblem {
   readonly hint?: string
 }
 
+/** Gives the xn-- form of a name in Unicode, or the same text if it has none. */
+export type ToAscii = (name: string) => string
+
 /** A cursor over the words of one record. It keeps the first problem: after it, every `next` returns undefined. */
 export class Words {
   /** The origin of names without a final dot. */
   readonly origin: Name
+  readonly toAscii: ToAscii | undefined
   problem: WordProblem | undefined
   /** Likely mistakes in words that are valid. */
   readonly warnings: WordProblem[] = []
   readonly #words: readonly Word[]
   #position: number
 
-  constructor(words: readonly Word[], position: number, origin: Name) {
+  constructor(words: readonly Word[], position: number, origin: Name, toAscii?: ToAscii) {
+    this.toAscii = toAscii
     this.#words = words
     this.#position = position
     this.origin = origin

@@ -36,4 +36,4 @@ function hasSibling({ names }: ZoneTree, node: number): boolean {
   return false
 }
 
-const REPLACED: ReadonlySet<number> = new Set([Rtype.TXT, Rtype.CNAME, Rtype.DNAME])
+const REPLACED: ReadonlySet<number> = new Set([Rtype.TXT, Rtype.CNAME])

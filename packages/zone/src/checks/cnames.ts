@@ -40,5 +40,5 @@ function checkDname(tree: ZoneTree, node: number): Problem[] {
   const [, second] = tree.recordsOfType(node, Rtype.DNAME)
   if (second === undefined) return []
   const message = `${printName(tree.owner(node))} has more than one DNAME record`
-  return [refuse(second.position, { message, hint: 'the names below a name can lead to one position only' })]
+  return [refuse(second.position, { message, hint: 'the names below a name can lead to one name only' })]
 }

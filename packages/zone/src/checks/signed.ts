@@ -18,7 +18,7 @@ export function checkSigned({ table }: ZoneTree, isSigned: boolean): Problem[] {
     return [
       refuse(table.position(first), {
         message: `the file is signed already (${signatures.length} RRSIG records): presigned zones are not supported`,
-        hint: 'use the file as it was before signing, and have windrose sign with the same keys: windrose keys dnssec import',
+        hint: 'have windrose sign with the same keys: "windrose keys dnssec import", and "dnssec.keys" in the zone',
       }),
     ]
   }

@@ -75,4 +75,4 @@ function printSteered(name: SteeredName): string {
   return `the ${isChallenge(name) ? 'ACME' : 'steered'} name ${printName(name.owner)}`
 }
 
-const NOT_BESIDE_STEERED: ReadonlySet<number> = new Set([Rtype.A, Rtype.AAAA, Rtype.CNAME, Rtype.DNAME])
+const NOT_BESIDE_STEERED: ReadonlySet<number> = new Set([Rtype.A, Rtype.AAAA, Rtype.CNAME])

@@ -1,4 +1,13 @@
-import { type FileRr, isWithin, nameInRdata, type Problem, printName, printRtype, Rtype } from '@windrose/dns'
+import {
+  type FileRr,
+  isWithin,
+  nameInRdata,
+  type Problem,
+  parentName,
+  printName,
+  printRtype,
+  Rtype,
+} from '@windrose/dns'
 import { APEX } from '../build/name-table.ts'
 import type { ZoneTree } from '../build/zone-tree.ts'
 import type { CheckedZone } from './occlusion.ts'
@@ -6,22 +15,46 @@ import { resolveTarget } from './resolve-target.ts'
 import { warn } from './zone-problem.ts'
 
 /**
- * Warns of name servers without addresses, and of NS, MX and SRV records that point to a CNAME (RFC 2181 section 10.3, RFC 2782).
+ * Warns of targets that lack their final dot, of name servers without addresses, and of NS, MX and SRV records that point to a
+ * CNAME (RFC 2181 section 10.3, RFC 2782).
  */
 export function checkTargets(zone: CheckedZone): Problem[] {
   const { tree, hiddenBy } = zone
   const problems: Problem[] = []
-  for (const rtype of [Rtype.NS, Rtype.MX, Rtype.SRV]) {
+  for (const rtype of [Rtype.NS, Rtype.MX, Rtype.SRV, Rtype.CNAME, Rtype.DNAME, Rtype.HTTPS, Rtype.SVCB]) {
     for (const node of tree.nodesWith(rtype)) {
       if (hiddenBy[node]! >= 0) continue
       for (const record of tree.recordsOfType(node, rtype)) {
-        if (rtype === Rtype.NS) problems.push(...checkNameServer(zone, node, record))
-        problems.push(...checkCname(zone, record))
+        const relative = checkRelative(zone, record)
+        if (relative !== undefined) problems.push(relative)
+        else if (rtype === Rtype.NS) problems.push(...checkNameServer(zone, node, record))
+        if (HOSTS.has(rtype)) problems.push(...checkCname(zone, record))
       }
     }
   }
   return problems
 }
+
+const HOSTS: ReadonlySet<number> = new Set([Rtype.NS, Rtype.MX, Rtype.SRV])
+
+/** `cdn.example.net` without its final dot is a name of this zone, below a `net` that the zone does not have. */
+function checkRelative({ tree }: CheckedZone, { rtype, rdata, position }: FileRr): Problem | undefined {
+  const target = nameInRdata(rtype, rdata)
+  const below = (target?.length ?? 0) - tree.names.length(APEX)
+  if (target === undefined || below <= 1 + target[0]! || !isWithin(target, tree.owner(APEX))) return undefined
+  let top = target
+  while (top.length - (1 + top[0]!) > tree.names.length(APEX)) top = parentName(top)
+  if (tree.names.find(top) >= 0 || !TOP_LEVEL.test(printName(top))) return undefined
+  const meant = printName(Uint8Array.of(...target.subarray(0, below), 0))
+  // The reader has warned of a name that repeats the zone.
+  if (`.${meant}`.toLowerCase().endsWith(`.${printName(tree.owner(APEX)).toLowerCase()}`)) return undefined
+  return warn(position, {
+    message: `the ${printRtype(rtype)} record points at ${printName(target)}, which this zone does not have`,
+    hint: `a final dot is missing? Write ${meant}`,
+  })
+}
+
+const TOP_LEVEL = /^(?:[a-z]{2}|com|net|org|edu|gov|info|biz|app|dev|cloud|goog|aws)\./i
 
 /** A name server in this zone must have an address; one inside a delegated zone must have glue. */
 function checkNameServer(zone: CheckedZone, node: number, ns: FileRr): Problem[] {
