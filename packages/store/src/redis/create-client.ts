@@ -12,6 +12,8 @@ export function createClient(login: RedisLogin, name: string): RedisClient {
   const options = {
     protocol: 2,
     disableClientInfo: true,
+    // The check needs INFO, which hosted stores rename or forbid. A store that is still loading refuses commands anyway.
+    enableReadyCheck: false,
     connectionName: `windrose ${name}`.replaceAll(/[^\x21-\x7e]/g, '-'),
     connectTimeout: CONNECT_MS,
     commandTimeout: COMMAND_MS,

@@ -31,7 +31,9 @@ export function readRedisUrl(text: string): RedisUrl | { readonly problem: strin
     return { problem: `invalid URL "${withoutPassword(text)}": expected redis://HOST:PORT or rediss://` }
   const [, scheme, kind = 'single', userInfo = '', places = '', rest = ''] = match
   const [, username = '', password = ''] = (/^([^:]*):?(.*)$/s.exec(userInfo) ?? []).map(decode)
-  const hosts = places.split(',').map(readHostPort)
+  const hosts = places
+    .split(',')
+    .map((place) => readHostPort(place, kind === 'sentinel' ? SENTINEL_PORT : DEFAULT_PORT))
   const bad = hosts.indexOf(undefined)
   if (bad >= 0) return { problem: `invalid address "${places.split(',')[bad]}": expected HOST:PORT` }
   if (kind === 'sentinel' && rest === '')
@@ -60,10 +62,11 @@ export function withoutPassword(url: string): string {
 }
 
 const DEFAULT_PORT = 6379
+const SENTINEL_PORT = 26_379
 
-function readHostPort(text: string): HostPort | undefined {
+function readHostPort(text: string, usual: number): HostPort | undefined {
   const match = /^(?:\[([0-9a-fA-F:.]+)\]|([^\s:[\]@]+))(?::(\d{1,5}))?$/.exec(text)
-  const port = Number(match?.[3] ?? DEFAULT_PORT)
+  const port = Number(match?.[3] ?? usual)
   if (match === null || port < 1 || port > 65_535) return undefined
   return { host: (match[1] ?? match[2])!, port }
 }

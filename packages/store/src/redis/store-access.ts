@@ -1,4 +1,6 @@
-import { readFileSync, statSync } from 'node:fs'
+import { statSync } from 'node:fs'
+import { isIP } from 'node:net'
+import { readSecret } from '@windrose/system'
 import { type RedisUrl, readRedisUrl } from './read-redis-url.ts'
 
 /**
@@ -40,23 +42,25 @@ export function readLogin(access: StoreAccess): RedisLogin {
     if (file === undefined) return undefined
     // Reading a pipe would block the process for ever.
     if (!statSync(file).isFile()) throw new Error(`${file} is not a regular file`)
-    return readFileSync(file, 'utf8')
+    return readSecret(file)
   }
-  const readLine = (file: string | undefined) => read(file)?.replace(/\r?\n$/, '')
+  const isTls = at.isTls || [access.caFile, access.certFile, access.keyFile, access.serverName].some(Boolean)
+  const { host } = at.hosts[0]!
   const tls = {
     ca: read(access.caFile),
     cert: read(access.certFile),
     key: read(access.keyFile),
-    servername: access.serverName,
+    // Node sends no name by itself, and a front that routes by name drops such clients (RFC 6066 section 3).
+    servername: access.serverName ?? (isTls && at.kind === 'single' && isIP(host) === 0 ? host : undefined),
   }
   const given = Object.fromEntries(Object.entries(tls).filter(([, value]) => value !== undefined))
   return {
     ...at,
     username: access.username ?? at.username,
-    password: readLine(access.passwordFile) ?? at.password,
+    password: read(access.passwordFile) ?? at.password,
     sentinelUsername: access.sentinelUsername,
-    sentinelPassword: readLine(access.sentinelPasswordFile),
-    tls: at.isTls || Object.keys(given).length > 0 ? given : undefined,
+    sentinelPassword: read(access.sentinelPasswordFile),
+    tls: isTls ? given : undefined,
   }
 }
 
