@@ -31,5 +31,6 @@ export const NEEDED_ROLES: Readonly<Record<keyof Routes, Role | undefined>> = {
   'POST /api/v1/acme': 'acme',
   'DELETE /api/v1/acme/{name}': 'acme',
   'PUT /api/v1/push/{check}/{endpoint}': 'push',
+  'POST /api/v1/zones/{zone}/retransfer': 'administer',
   'POST /api/v1/reload': 'administer',
 }

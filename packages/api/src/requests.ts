@@ -1,5 +1,5 @@
 import { isAbsolute } from 'node:path'
-import { readAreaKey, readDuration } from '@windrose/config'
+import { readAreaKey, readDuration, timeSchema } from '@windrose/config'
 import { ROOT, readName, rtypeOf } from '@windrose/dns'
 import { PUSH_STATUSES, printableText } from '@windrose/health'
 import { readAddress, readClientCode } from '@windrose/ip'
@@ -52,11 +52,7 @@ const target = z
   .max(1000)
   .refine((text) => !/[\p{Cc}\p{Bidi_Control}]/u.test(text))
   .describe('a site, a service, service/site or service/site/endpoint; * stands for any characters')
-const moment = z.iso
-  .datetime({ offset: true })
-  .transform(Date.parse)
-  .optional()
-  .describe('a time such as 2026-03-01T12:00:00Z')
+const moment = timeSchema.optional().describe('a time such as 2026-03-01T12:00:00Z')
 const limit = wholeNumber(1, 1000).default(100).describe('a number from 1 to 1000')
 const RECORDED = 'recorded queries, one a line'
 const configuration = z
@@ -246,6 +242,7 @@ export const ReplayRequest = z
  * body of POST and PUT. The last parameter of a path may contain slashes.
  */
 export const REQUESTS = {
+  'POST /api/v1/zones/{zone}/retransfer': z.strictObject({ zone: z.string().max(1000).describe('the apex of a zone') }),
   'GET /metrics': MetricsRequest,
   'GET /api/v1/status': StatusRequest,
   'GET /api/v1/clients': ClientsRequest,

@@ -12,6 +12,7 @@ import { SimulationBody } from './bodies/simulation.ts'
 import { ReadyBody, ReloadBody, StatusBody } from './bodies/status.ts'
 import { TrafficBody } from './bodies/traffic.ts'
 import { TransitionsBody } from './bodies/transitions.ts'
+import { RetransferBody } from './bodies/zones.ts'
 
 /** What a request does, and its response. */
 export interface Route {
@@ -101,6 +102,11 @@ export const ROUTES = {
     answer: z.void(),
     statuses: [204],
     errors: [404],
+  },
+  'POST /api/v1/zones/{zone}/retransfer': {
+    summary: 'Transfer a zone from its primaries to this server, whatever its serial',
+    answer: RetransferBody,
+    errors: [404, 422, 503],
   },
   'POST /api/v1/reload': { summary: 'Read the configuration again', answer: ReloadBody, errors: [422] },
 } as const satisfies Readonly<Record<string, Route>>

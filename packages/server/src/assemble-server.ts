@@ -16,6 +16,7 @@ import type { RunningServer } from './running-server.ts'
 import type { AssemblyOptions } from './start-options.ts'
 import { makeStateDir } from './state/state-dir.ts'
 import { lockStateDir } from './state/state-lock.ts'
+import { waitForZones } from './zones/wait-for-zones.ts'
 
 /** Assembles a server in the order of the dependencies of its parts. If a step fails, the steps before it are undone. */
 export async function assembleServer(options: AssemblyOptions): Promise<RunningServer> {
@@ -41,6 +42,7 @@ export async function assembleServer(options: AssemblyOptions): Promise<RunningS
     closers.add(surviveErrors(log, fleet.problems))
     // After a takeover the verdicts of the previous server are used, so there is no wait.
     if (predecessor === undefined) readiness.waitFor('health', () => sayHealth(fleet))
+    waitForZones(parts)
     readiness.waitFor('answering', () => 'DNS: not answering queries yet')
     const grants = followGrants(ownToken, parts)
     closers.add(() => grants.stop())

@@ -120,6 +120,8 @@ export function openParts(
     readiness: new Readiness(),
     served,
     reloader,
+    followedZones: followed,
+    draftCompiler,
     loadStatus,
     aliases,
     fleet,

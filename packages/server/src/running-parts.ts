@@ -1,6 +1,6 @@
 import type { Answering } from '@windrose/answering'
 import type { BeatLog, Fleet } from '@windrose/fleet'
-import type { AliasResolver, LoadStatus, Reloader, Served } from '@windrose/snapshot'
+import type { AliasResolver, DraftCompiler, LoadStatus, Reloader, Served } from '@windrose/snapshot'
 import type { Store } from '@windrose/store'
 import type { WhatIfRunner } from '@windrose/what-if'
 import type { History } from './history/history.ts'
@@ -14,6 +14,7 @@ import type { AnswerRates } from './traffic/answer-rates.ts'
 import type { ClientShares } from './traffic/client-shares.ts'
 import type { QueryRateMeter } from './traffic/query-rates.ts'
 import type { Traffic } from './traffic/traffic.ts'
+import type { FollowedZones } from './zones/follow-primaries.ts'
 
 /** The parts of a running server that the control API and the metrics use. A route picks those that it needs. */
 export interface RunningParts {
@@ -26,6 +27,8 @@ export interface RunningParts {
   /** The configuration with all other sources, and the snapshot that queries are answered from. */
   readonly served: Served
   readonly reloader: Reloader
+  readonly followedZones: FollowedZones
+  readonly draftCompiler: DraftCompiler
   readonly loadStatus: LoadStatus
   readonly aliases: AliasResolver
   /** Health and overrides, from this server and the others. */

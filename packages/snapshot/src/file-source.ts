@@ -9,6 +9,7 @@ import type {
   ConfigurationFiles,
   Geography,
 } from './compile/compiled.ts'
+import type { RunTimeRecords } from './copy/run-time-records.ts'
 
 /** The files of one configuration. */
 export interface Revision {
@@ -42,9 +43,11 @@ export interface FileSourceOptions {
  */
 export class FileSource extends Value<Compiled> {
   readonly #options: FileSourceOptions
+  readonly #runTime: () => RunTimeRecords
 
-  constructor(options: FileSourceOptions, first: Compiled) {
+  constructor(options: FileSourceOptions, first: Compiled, runTime: () => RunTimeRecords = () => new Map()) {
     super(first)
+    this.#runTime = runTime
     this.#options = options
   }
 
@@ -87,7 +90,7 @@ export class FileSource extends Value<Compiled> {
 
   #request({ file, contents }: Revision): ConfigurationFiles {
     const { kept, geography } = this.current
-    return { file, listen: this.#options.listen, contents, before: { ...kept, geography } }
+    return { file, listen: this.#options.listen, contents, runTime: this.#runTime(), before: { ...kept, geography } }
   }
 
   /** The served copies of the transferred zones that `compiled` lacks. */

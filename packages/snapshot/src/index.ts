@@ -20,6 +20,7 @@ export type {
 } from './compile/compiled.ts'
 export { type CompiledCopy, warnOfLostNames } from './copy/copy-zones.ts'
 export { exportZone } from './copy/export-zone.ts'
+export { challengeKey, isOutdated } from './copy/run-time-records.ts'
 export { readContents, readSerials, serialFor, serialsFile, type ZoneSerials } from './copy/zone-serials.ts'
 export type { AddedEndpoint } from './merge-endpoints.ts'
 export { openServed } from './open-served.ts'

@@ -3,6 +3,7 @@ import type { Fleet } from '@windrose/fleet'
 import type { Log, Source } from '@windrose/system'
 import { aliasNames } from './alias/alias-names.ts'
 import { AliasResolver, type SavedAliases } from './alias/alias-resolver.ts'
+import { isOutdated } from './copy/run-time-records.ts'
 import { FileSource, type FileSourceOptions } from './file-source.ts'
 import type { AddedEndpoint } from './merge-endpoints.ts'
 import { CompileQueue } from './reload/compile-queue.ts'
@@ -57,9 +58,9 @@ export function openServed(options: ServedOptions, first: FirstGeneration): Open
     },
     follow: (onChange: () => void) => fleet.challenges.follow(onChange),
   }
-  const files = new FileSource(options, first.configured)
+  const files: FileSource = new FileSource(options, first.configured, () => served.runTimeRecords)
   const aliases = new AliasResolver({ servers: resolvers, saved: options.savedAliases, now, log })
-  const served = new Served({ files, aliases, endpoints, challenges, expired }, first, fleet, log)
+  const served: Served = new Served({ files, aliases, endpoints, challenges, expired }, first, fleet, log)
   const followNames = (): void => aliases.setNames(aliasNames(files.current.configuration, files.current.zones))
   files.follow(followNames)
   followNames()
@@ -68,6 +69,11 @@ export function openServed(options: ServedOptions, first: FirstGeneration): Open
   const context = { files, queue: new CompileQueue(options.yieldCpu), status: loadStatus, log, now }
   const draftCompiler = new DraftCompiler(context, drafts)
   const zoneRenewer = new ZoneRenewer(context)
+  const renewCopies = (): void => {
+    if (files.current.copies.some((copy) => isOutdated(copy, served.runTimeRecords))) void zoneRenewer.renewZones()
+  }
+  served.follow(renewCopies)
+  renewCopies()
   const geoUpdater = new GeoUpdater(context)
   return {
     served,

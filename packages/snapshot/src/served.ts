@@ -7,6 +7,7 @@ import { type Log, type Source, Value } from '@windrose/system'
 import { AliasEndpoints, type VerdictOf } from './alias/alias-endpoints.ts'
 import { buildSnapshot, continueSigning } from './build-snapshot.ts'
 import type { Compiled } from './compile/compiled.ts'
+import { type RunTimeRecords, runTimeRecordsOf } from './copy/run-time-records.ts'
 import { type AddedEndpoint, type MergedEndpoints, mergeEndpoints } from './merge-endpoints.ts'
 
 /** The served state, until a source changes. */
@@ -70,6 +71,7 @@ export class Served extends Value<Generation> {
   #aliasEndpoints: AliasEndpoints
   #waiting: NodeJS.Timeout | undefined
   #merged: MergedEndpoints
+  #runTime: { readonly snapshot: Snapshot; readonly records: RunTimeRecords } | undefined
 
   constructor(sources: Sources, first: FirstGeneration, fleet: Pick<Fleet, 'adopt' | 'watched'>, log: Log) {
     super({ compiled: first.compiled, table: first.table, snapshot: first.snapshot })
@@ -83,6 +85,13 @@ export class Served extends Value<Generation> {
     if (endpoints.current.length > 0) this.#makeNext()
     for (const source of [challenges, expired]) source.follow(() => this.#makeNews())
     if (challenges.current.length > 0) this.#makeNews()
+  }
+
+  /** What is answered to everybody, but is in no file. */
+  get runTimeRecords(): RunTimeRecords {
+    const { snapshot } = this.current
+    if (this.#runTime?.snapshot !== snapshot) this.#runTime = { snapshot, records: runTimeRecordsOf(snapshot) }
+    return this.#runTime.records
   }
 
   /** Like `follow`, but only for changes that come from files: the configuration, zones, keys and client maps. */

@@ -46,7 +46,7 @@ function signatureOf(rrset: readonly Rr[], { key, sign, signer, now }: Signature
   const { owner, ttl } = rrset[0]!
   const { algorithm, tag: keyTag, handle } = key
   const head = signatureHead(rrset, { algorithm, keyTag, signer, originalTtl: ttl, ...validity(now) })
-  const signature = sign(handle, signedOctets(head, rrset))
+  const signature = sign(handle, signedOctets(head, rrset), algorithm)
   const rdata = new Uint8Array(head.length + signature.length)
   rdata.set(head)
   rdata.set(signature, head.length)

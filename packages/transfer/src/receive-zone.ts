@@ -29,6 +29,8 @@ export interface ZoneRequest {
   readonly serial: number | undefined
   /** The serial of a newer copy that was refused, and is not transferred again. */
   readonly refused?: number | undefined
+  /** The own address to connect from; by default the system chooses. */
+  readonly from?: string | undefined
   /** Milliseconds since 1970. */
   readonly now: () => number
 }
@@ -49,7 +51,11 @@ const OCTETS_MAX = 128 << 20
  * connection. Never rejects.
  */
 export async function receiveZone(primary: Primary, request: ZoneRequest): Promise<ReceivedZone> {
-  const socket = connect({ host: primary.address, port: primary.port })
+  const socket = connect({
+    host: primary.address,
+    port: primary.port,
+    ...(request.from && { localAddress: request.from }),
+  })
   const late = setTimeout(() => socket.destroy(new Error('the transfer took too long')), WHOLE_MAX_MS)
   socket.setTimeout(QUIET_MAX_MS, () => socket.destroy(new Error('no answer')))
   try {
@@ -58,7 +64,9 @@ export async function receiveZone(primary: Primary, request: ZoneRequest): Promi
     if (times.serial === request.serial || times.serial === request.refused) return { kind: 'current', ...times }
     if (request.serial !== undefined && !isNewer(times.serial, request.serial)) {
       // Another primary may have a newer copy.
-      throw new Error(`its serial ${times.serial} is older than ${request.serial} here: raise it there`)
+      throw new Error(
+        `its serial ${times.serial} is older than ${request.serial} here: raise it there, or run "windrose zone retransfer"`,
+      )
     }
     const { soa, text } = await ask(socket, messages, Rtype.AXFR, request)
     return { kind: 'new', text, ...readSoa(soa) }

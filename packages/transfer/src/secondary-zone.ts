@@ -1,10 +1,12 @@
 import type { TsigKey } from '@windrose/nameserver'
-import { type Primary, receiveZone, type ZoneRequest } from './receive-zone.ts'
-import type { SoaTimes } from './soa-times.ts'
+import { type Primary, type ReceivedZone, receiveZone, type ZoneRequest } from './receive-zone.ts'
+import { isNewer, type SoaTimes } from './soa-times.ts'
 
-export interface SecondaryOptions extends Omit<ZoneRequest, 'serial' | 'refused' | 'key'> {
+export interface SecondaryOptions extends Omit<ZoneRequest, 'serial' | 'refused' | 'key' | 'from'> {
   /** All are asked, in this order: any of them may have the newest copy. */
   readonly primaries: readonly Primary[]
+  /** The listen address from which a primary can be reached, if there is one. */
+  readonly sourceFor?: (primary: Primary) => string | undefined
   /** Called for each request, so that a new key needs no restart. May throw. */
   readonly readKey: () => TsigKey | undefined
   /** The SOA numbers of the served copy; undefined if there is none. */
@@ -35,7 +37,12 @@ export class SecondaryZone {
   /** The serial of the newest transferred copy, which may not be served yet. */
   #received: number | undefined
   #answeredAt: number
-  #failure: string | undefined
+  /** Why primaries were not usable when they were last asked. */
+  readonly #failures = new Map<Primary, string>()
+  /** Failing primaries that are being asked in the background. */
+  readonly #retried = new Set<Primary>()
+  /** Primaries that last accepted the address that the system chose, but not the listen address. */
+  readonly #bySystem = new Set<Primary>()
   #isAsking = false
   #isAskedAgain = false
   #isStopped = false
@@ -54,7 +61,15 @@ export class SecondaryZone {
 
   /** Why no primary was usable the last time; undefined if one was. */
   get failure(): string | undefined {
-    return this.#failure
+    return this.#failures.size === this.#options.primaries.length ? this.failures.join('; ') : undefined
+  }
+
+  /** The primaries that were not usable, each with the reason. */
+  get failures(): readonly string[] {
+    return this.#options.primaries.flatMap((primary) => {
+      const reason = this.#failures.get(primary)
+      return reason === undefined ? [] : [`${primary.address} port ${primary.port}: ${reason}`]
+    })
   }
 
   /** Whether no primary has answered for longer than the SOA's expire time (RFC 1035 3.3.13). */
@@ -90,44 +105,80 @@ export class SecondaryZone {
     clearTimeout(this.#timer)
   }
 
-  /** Returns the seconds until the next request. */
-  async #ask(): Promise<number> {
-    const { primaries, served, onZone, onConfirmed, now } = this.#options
-    const failures: string[] = []
-    let waitS: number | undefined
-    for (const from of primaries) {
-      const received = await this.#askOne(from)
-      if (this.#isStopped) return 0
-      if (received.kind === 'failed') {
-        failures.push(`${from.address} port ${from.port}: ${received.reason}`)
-        continue
-      }
-      this.#answeredAt = now()
-      this.#failure = undefined
-      if (received.kind === 'new') {
-        this.#received = received.serial
-        onZone({ from, serial: received.serial, text: received.text })
-      } else onConfirmed()
-      waitS = bounded(received.refresh, REFRESH_MAX_S)
+  /** Takes the copy of the first primary that sends one, whatever its serial. Undefined if none does: see `failure`. */
+  async retransfer(): Promise<Omit<ZoneNews, 'text'> | undefined> {
+    for (const from of this.#options.primaries) {
+      const times = await this.#take(from, true)
+      if (times !== undefined) return { from, serial: times.serial }
     }
-    if (waitS !== undefined) return waitS
-    this.#failure = failures.join('; ')
-    // Retry sooner if there is no copy yet.
-    const { retry = FIRST_RETRY_S } = served() ?? {}
-    return bounded(retry, RETRY_MAX_S)
+    return undefined
   }
 
-  async #askOne(from: Primary): ReturnType<typeof receiveZone> {
-    const { readKey, isRefused } = this.#options
+  /** Returns the seconds until the next request. */
+  async #ask(): Promise<number> {
+    const { primaries, served } = this.#options
+    const failing = primaries.filter((primary) => this.#failures.has(primary))
+    let times: SoaTimes | undefined
+    for (const from of primaries) if (!failing.includes(from)) times = (await this.#take(from)) ?? times
+    for (const from of failing) {
+      // A silent primary must not hold up the changes of one that works.
+      if (times === undefined) times = await this.#take(from)
+      else if (!this.#retried.has(from)) {
+        this.#retried.add(from)
+        void this.#take(from).then(() => this.#retried.delete(from))
+      }
+    }
+    // Retry sooner if there is no copy yet.
+    if (times === undefined) return bounded(served()?.retry ?? FIRST_RETRY_S, RETRY_MAX_S)
+    return bounded(times.refresh, REFRESH_MAX_S)
+  }
+
+  /** Asks one primary and hands on its copy. Undefined if it is not usable. */
+  async #take(from: Primary, isForced = false): Promise<SoaTimes | undefined> {
+    if (this.#isStopped) return undefined
+    const { onZone, onConfirmed, now } = this.#options
+    const before = this.#received
+    const received = await this.#askOne(from, isForced)
+    if (this.#isStopped) return undefined
+    if (received.kind === 'failed') {
+      this.#failures.set(from, received.reason)
+      return undefined
+    }
+    this.#failures.delete(from)
+    this.#answeredAt = now()
+    // Another primary may have sent a newer copy meanwhile.
+    const isOvertaken = !isForced && this.#received !== before && !isNewer(received.serial, this.#received!)
+    if (received.kind === 'new' && !isOvertaken) {
+      this.#received = received.serial
+      onZone({ from, serial: received.serial, text: received.text })
+    } else onConfirmed()
+    return received
+  }
+
+  /** A primary mostly allows the address to which it sends NOTIFY. If that fails, the system chooses one. */
+  async #askOne(primary: Primary, isForced: boolean): Promise<ReceivedZone> {
+    const { readKey, isRefused, sourceFor } = this.#options
     // The correction of a refused copy may have a lower serial.
     const serials = isRefused()
       ? { serial: this.serial, refused: this.#received }
       : { serial: this.#received ?? this.serial }
+    const sources = [...new Set([sourceFor?.(primary), undefined])]
+    const reasons = new Set<string>()
     try {
-      return await receiveZone(from, { ...this.#options, key: readKey(), ...serials })
+      const request = { ...this.#options, key: readKey(), ...(isForced ? { serial: undefined } : serials) }
+      for (const from of this.#bySystem.has(primary) ? sources.reverse() : sources) {
+        const received = await receiveZone(primary, { ...request, from })
+        if (received.kind === 'failed') reasons.add(received.reason)
+        else {
+          if (from === undefined) this.#bySystem.add(primary)
+          else this.#bySystem.delete(primary)
+          return received
+        }
+      }
     } catch (error) {
-      return { kind: 'failed', reason: (error as Error).message }
+      reasons.add((error as Error).message)
     }
+    return { kind: 'failed', reason: [...reasons].join(', ') }
   }
 }
 

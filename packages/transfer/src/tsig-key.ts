@@ -1,8 +1,14 @@
 import { isName, readName } from '@windrose/dns'
 import type { TsigKey } from '@windrose/nameserver'
 
-/** The algorithms that RFC 8945 6 recommends. MD5 and SHA-1 are obsolete. */
-const ALGORITHMS: ReadonlySet<string> = new Set(['hmac-sha224', 'hmac-sha256', 'hmac-sha384', 'hmac-sha512'])
+/** The algorithms of RFC 8945 6, but MD5, which must not be used. SHA-1 must be implemented. */
+const ALGORITHMS: ReadonlySet<string> = new Set([
+  'hmac-sha1',
+  'hmac-sha224',
+  'hmac-sha256',
+  'hmac-sha384',
+  'hmac-sha512',
+])
 
 /** With padding, and at least one octet. */
 const SECRET = /\bsecret\s+"?((?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{4}|[A-Za-z0-9+/]{3}=|[A-Za-z0-9+/]{2}==))"?\s*;/

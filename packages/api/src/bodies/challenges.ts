@@ -15,7 +15,11 @@ export type ChallengesBody = BodyOf<typeof ChallengesBody>
 export const ChallengesBody = z.object({ challenges: z.array(ChallengeBody).describe('oldest first') })
 
 export type ChallengeSetBody = BodyOf<typeof ChallengeSetBody>
-export const ChallengeSetBody = z.object({ challenge: ChallengeBody, servers: ReachedServers })
+export const ChallengeSetBody = z.object({
+  challenge: ChallengeBody,
+  servers: ReachedServers,
+  secondaries: ReachedServers.optional().describe('those that get a NOTIFY, if the zone has secondaries'),
+})
 
 export type ChallengesClearedBody = BodyOf<typeof ChallengesClearedBody>
 export const ChallengesClearedBody = z.object({ cleared: z.array(ChallengeBody), servers: ReachedServers })

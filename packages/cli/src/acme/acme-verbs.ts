@@ -8,12 +8,14 @@ import { print, printJson, say, table } from '../output.ts'
 export async function presentChallenge(client: ControlClient, wish: Omit<ChallengeRequest, 'author'>): Promise<void> {
   if (wish.for !== undefined) readDurationOption('--for', wish.for)
   const body = { ...wish, author: userName() }
-  const { challenge, servers } = await client.send<ChallengeSetBody>('POST', '/api/v1/acme', body)
+  const { challenge, servers, secondaries } = await client.send<ChallengeSetBody>('POST', '/api/v1/acme', body)
   print(`set until ${challenge.expiresAt}: ${challenge.name} TXT ${challenge.value}`)
-  print(`answered at ${servers.have.join(', ')}`)
-  if (servers.missing.length > 0) {
-    say(`warning: not yet at ${servers.missing.join(', ')}: validation fails if the authority asks there`)
-  }
+  const named = (addresses: readonly string[] = []): string[] => addresses.map((address) => `secondary ${address}`)
+  print(`answered at ${[...servers.have, ...named(secondaries?.have)].join(', ')}`)
+  const missing = [...servers.missing, ...named(secondaries?.missing)]
+  if (secondaries?.have.length === 0 && secondaries.missing.length === 0)
+    missing.push('secondaries, which get no NOTIFY')
+  if (missing.length > 0) say(`warning: not yet at ${missing.join(', ')}: validation fails if the authority asks there`)
 }
 
 /**

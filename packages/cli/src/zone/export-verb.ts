@@ -9,7 +9,12 @@ import { fromConfiguration } from '../what-if/from-configuration.ts'
 /** `windrose zone export ZONE`: writes as fast as the output is read. */
 export async function printZone(file: string, zone: string): Promise<void> {
   await fromConfiguration(async () => {
-    const lines = exportZone(file, zone, (handle, data) => signWithKey(handle as KeyObject, data), sayProblems)
+    const lines = exportZone(
+      file,
+      zone,
+      (handle, data, algorithm) => signWithKey(handle as KeyObject, data, algorithm),
+      sayProblems,
+    )
     await pipeline(Readable.from(lines), process.stdout, { end: false }).catch((error: NodeJS.ErrnoException) => {
       // The reader has closed the pipe, as `head` does.
       if (error.code !== 'EPIPE') throw error

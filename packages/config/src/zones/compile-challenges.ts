@@ -3,7 +3,8 @@ import { ACME_SERVICE } from '@windrose/nameserver'
 import type { SteeredName } from '@windrose/zone'
 import { type Compilation, reportError } from '../compilation.ts'
 import type { ZoneSettings } from '../schema/zone.ts'
-import { warnOfMissingDot } from '../warnings/missing-dot.ts'
+import { asciiName } from '../values/ascii-host.ts'
+import { warnOfNameSlip } from '../warnings/names.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { positionOf } from '../yaml/source-document.ts'
 
@@ -18,7 +19,7 @@ export function compileChallenges(
     const owner = readChallengeName(text, apex)
     if ('problem' in owner) reportError(compilation, at, `not a name: ${owner.problem}`)
     else {
-      warnOfMissingDot(compilation, { path: at }, { text, name: owner, apex })
+      warnOfNameSlip(compilation, { path: at }, { text, name: owner, apex })
       const position = positionOf(compilation.document, at, 'value')
       names.set(nameKey(owner), { owner, service: ACME_SERVICE, answers: [Rtype.TXT], position })
     }
@@ -31,6 +32,8 @@ export function compileChallenges(
  * `www.example.com`. A wildcard shares it with the name above, and that name itself may be given.
  */
 export function readChallengeName(text: string, origin: Name): Name | { readonly problem: string } {
-  const name = text.replace(/^_acme-challenge(\.|$)/i, '').replace(/^\*(\.|$)/, '')
+  const name = asciiName(text)
+    .replace(/^_acme-challenge(\.|$)/i, '')
+    .replace(/^\*(\.|$)/, '')
   return readName(name === '' || name === '@' ? '_acme-challenge' : `_acme-challenge.${name}`, origin)
 }

@@ -5,7 +5,8 @@ import { type Compilation, reportError } from '../compilation.ts'
 import type { FileReader } from '../files/file-reader.ts'
 import { relativeFile } from '../files/relative-file.ts'
 import type { ZoneSettings } from '../schema/zone.ts'
-import { missingDot } from '../warnings/missing-dot.ts'
+import { asciiName } from '../values/ascii-host.ts'
+import { findNameSlip } from '../warnings/names.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { sourceOf } from '../yaml/source-document.ts'
 import { steeringBy } from './compile-steered.ts'
@@ -44,7 +45,7 @@ export function compileSteerFile(
       continue
     }
     const position: Position = { file, line: entry.line, column: entry.nameColumn }
-    const owner = readName(entry.name, apex)
+    const owner = readName(asciiName(entry.name), apex)
     if ('problem' in owner) {
       report({ severity: 'error', position, message: `not a name: ${owner.problem}` })
       continue
@@ -52,8 +53,8 @@ export function compileSteerFile(
     const { problem, ...steering } = steeringBy(compilation, byName, entry.service)
     if (problem !== undefined)
       report({ severity: 'error', position: { ...position, column: entry.serviceColumn }, ...problem })
-    const doubled = missingDot({ text: entry.name, name: owner, apex })
-    if (doubled !== undefined) report({ severity: 'warning', position, ...doubled })
+    const slip = findNameSlip({ text: entry.name, name: owner, apex })
+    if (slip !== undefined) report({ severity: 'warning', position, ...slip })
     steered.push({ owner, ...steering, position, path })
   }
   return steered

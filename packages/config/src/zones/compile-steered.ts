@@ -5,7 +5,8 @@ import type { SteeredName } from '@windrose/zone'
 import { type Compilation, isLeftOut, reportAtKey, reportError } from '../compilation.ts'
 import type { ZoneSettings } from '../schema/zone.ts'
 import { noService } from '../services/draft-service.ts'
-import { warnOfMissingDot } from '../warnings/missing-dot.ts'
+import { asciiName } from '../values/ascii-host.ts'
+import { warnOfNameSlip } from '../warnings/names.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { entriesInOrder } from '../yaml/entries-in-order.ts'
 import { positionOf } from '../yaml/source-document.ts'
@@ -26,13 +27,13 @@ export function compileSteeredNames(
     const namePath = [...steerPath, text]
     const { problem, ...steering } = steeringBy(compilation, byName, serviceName)
     if (problem !== undefined) reportError(compilation, namePath, problem.message, problem.hint)
-    const owner = readName(text, apex)
+    const owner = readName(asciiName(text), apex)
     if ('problem' in owner) {
       reportAtKey(compilation, { severity: 'error', path: namePath, message: `not a name: ${owner.problem}` })
       return []
     }
     const at = { path: namePath, at: { path: namePath, part: 'key' } } as const
-    warnOfMissingDot(compilation, at, { text, name: owner, apex })
+    warnOfNameSlip(compilation, at, { text, name: owner, apex })
     return [{ owner, ...steering, position: positionOf(compilation.document, namePath, 'key'), path: namePath }]
   })
 }

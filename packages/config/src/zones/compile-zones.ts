@@ -8,6 +8,7 @@ import type { MasterFile } from '../files/file-reader.ts'
 import { relativeFile } from '../files/relative-file.ts'
 import type { ZoneSettings } from '../schema/zone.ts'
 import { mayBeCname, refuseMisplacedCnames } from '../services/refuse-misplaced-cnames.ts'
+import { asciiName } from '../values/ascii-host.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { entriesInOrder } from '../yaml/entries-in-order.ts'
 import { positionOf, sourceOf } from '../yaml/source-document.ts'
@@ -67,7 +68,7 @@ function listZones(compilation: Compilation): readonly ListedZone[] {
   const zones = new Map<string, ListedZone>()
   for (const [text, settings] of entriesInOrder(compilation.document, ['zones'], compilation.settings.zones)) {
     const path = ['zones', text]
-    const apex = readName(text.endsWith('.') ? text : `${text}.`)
+    const apex = readName(asciiName(text.endsWith('.') ? text : `${text}.`))
     if ('problem' in apex) reportAtKey(compilation, { severity: 'error', path, message: `not a name: ${apex.problem}` })
     else if (zones.has(nameKey(apex))) {
       const message = `the zone ${printName(apex)} is listed twice`
@@ -102,7 +103,11 @@ function compileZone(compilation: Compilation, source: ZoneToCompile, steering: 
     position: positionOf(document, path, 'key'),
     check: {
       inputs: cnames.map(({ service }) => service),
-      run: (built) => refuseMisplacedCnames(document, { apex, cnames, services: steering.services }, built),
+      run: (built, kept) => {
+        const names = new Set(kept)
+        const own = cnames.filter((name) => names.has(name))
+        return refuseMisplacedCnames(document, { apex, cnames: own, services: steering.services }, built)
+      },
     },
   })
   if (syntaxError !== undefined && transfer !== undefined && reader.dropSaved(file.file)) {

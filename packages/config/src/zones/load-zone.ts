@@ -1,4 +1,13 @@
-import { copyRecord, type FileRr, nameKey, type Problem, printName, printRr, scanMasterFile } from '@windrose/dns'
+import {
+  copyRecord,
+  type FileRr,
+  nameKey,
+  type Position,
+  type Problem,
+  printName,
+  printRr,
+  scanMasterFile,
+} from '@windrose/dns'
 import { type BuiltZone, type CompiledZone, type Zone, ZoneBuilder, type ZoneSource } from '@windrose/zone'
 import type { Compilation } from '../compilation.ts'
 import { isKeyRecord, signerRecords, withKeyTtl } from '../dnssec/sign-zone.ts'
@@ -7,7 +16,9 @@ import { boundedInclude } from '../files/bounded-include.ts'
 import { buildKey } from '../files/build-key.ts'
 import type { MasterFile } from '../files/file-reader.ts'
 import { relativeFile } from '../files/relative-file.ts'
+import { asciiName } from '../values/ascii-host.ts'
 import { replacedBy } from './compile-transfer.ts'
+import { LeftOutRecords } from './left-out-records.ts'
 
 /** Everything that a zone is made from. */
 export interface ZoneInputs extends Required<Omit<ZoneSource, 'key'>> {
@@ -16,7 +27,10 @@ export interface ZoneInputs extends Required<Omit<ZoneSource, 'key'>> {
   readonly isTransferred: boolean
   readonly signing: ZoneSigning | undefined
   /** Errors that only the configuration can find in the zone, and all else that they depend on. */
-  readonly check: { readonly inputs: unknown; readonly run: (built: BuiltZone) => readonly Problem[] }
+  readonly check: {
+    readonly inputs: unknown
+    readonly run: (built: BuiltZone, steered: ZoneSource['steered']) => readonly Problem[]
+  }
 }
 
 export interface LoadedZone {
@@ -32,6 +46,8 @@ interface KeptZone extends CompiledZone {
   /** The files of $INCLUDE in the order of reading, each with its digest. */
   readonly included: readonly (readonly [file: string, digest: string])[]
   readonly warnings: readonly Problem[]
+  /** The positions in `steered` of names that the primary's records do not allow. */
+  readonly givenUp: readonly number[]
 }
 
 /** The zone of the compilation before, if its inputs are the same. Otherwise the master file is read into a new one. */
@@ -43,10 +59,12 @@ export function loadZone(compilation: Pick<Compilation, 'reader' | 'cache'>, inp
     const found = reader.readMaster(file)
     return !('problem' in found) && found.digest === digest
   })
-  const built = isUnchanged === true ? known! : buildZone(compilation, inputs)
+  const built = isUnchanged === true ? known! : buildAround(compilation, inputs)
   if (!('image' in built)) return built
-  const { included, warnings, ...compiled } = built.warnings.length > WARNINGS_MAX ? built : cache.keep(key, built)
-  const { apex, steered, isSigned, children } = inputs
+  const { included, warnings, givenUp, ...compiled } =
+    built.warnings.length > WARNINGS_MAX ? built : cache.keep(key, built)
+  const { apex, isSigned, children } = inputs
+  const steered = givenUp.length === 0 ? inputs.steered : inputs.steered.filter((_, i) => !givenUp.includes(i))
   const zone = { apex, steered, isSigned, children, key: buildKey([key, included]), ...compiled }
   return { zone, problems: warnings }
 }
@@ -54,7 +72,7 @@ export function loadZone(compilation: Pick<Compilation, 'reader' | 'cache'>, inp
 /** A zone with more warnings is not kept: they would be copied between threads at each compilation. */
 const WARNINGS_MAX = 10_000
 
-/** Positions in the configuration are left out: only errors name them. */
+/** Positions in the configuration are left out of zones with a file: only errors name them. */
 function keyOf({ apex, steered, isSigned, children, file, isTransferred, signing, check }: ZoneInputs): string {
   return buildKey([
     [printName(apex), file.file, file.digest, isTransferred, isSigned],
@@ -62,7 +80,37 @@ function keyOf({ apex, steered, isSigned, children, file, isTransferred, signing
     children.map(nameKey),
     signing?.records.map(printRr),
     check.inputs,
+    isTransferred && steered.map(({ position }) => position),
   ])
+}
+
+/**
+ * Other people edit the zone of a primary, and do not know our names. If their records do not allow one of them, it is given up:
+ * refusing the copy would freeze the whole zone.
+ */
+function buildAround(compilation: Pick<Compilation, 'reader'>, inputs: ZoneInputs): KeptZone | LoadedZone {
+  const built = buildZone(compilation, inputs)
+  if ('image' in built || !inputs.isTransferred) return built
+  const ours = new Map(inputs.steered.map(({ position }, i) => [printPosition(position), i]))
+  const clashes = built.problems.filter(
+    ({ severity, position }) => severity === 'error' && ours.has(printPosition(position)),
+  )
+  if (clashes.length === 0) return built
+  const givenUp = clashes.map(({ position }) => ours.get(printPosition(position))!)
+  const again = buildZone(compilation, { ...inputs, steered: inputs.steered.filter((_, i) => !givenUp.includes(i)) })
+  if (!('image' in again)) return again
+  const warnings = clashes.map(
+    (clash): Problem => ({
+      ...clash,
+      severity: 'warning',
+      message: `${clash.message}; it is answered as the primary has it`,
+    }),
+  )
+  return { ...again, givenUp, warnings: [...warnings, ...again.warnings] }
+}
+
+function printPosition({ file, line, column }: Position): string {
+  return `${file}:${line}:${column}`
 }
 
 function buildZone({ reader }: Pick<Compilation, 'reader'>, inputs: ZoneInputs): KeptZone | LoadedZone {
@@ -77,21 +125,25 @@ function buildZone({ reader }: Pick<Compilation, 'reader'>, inputs: ZoneInputs):
   })
   const isReplaced = replacedBy(isTransferred ? steered : [])
   const keyRecords: FileRr[] = []
-  const ofFile = scanMasterFile({ file: file.file, text: file.text(), origin: apex, include }, (record) => {
-    if (signing !== undefined && isKeyRecord(record)) keyRecords.push(withKeyTtl(copyRecord(record)))
-    else if (!isReplaced(record)) builder.add(record)
-  })
+  const leftOut = new LeftOutRecords(inputs)
+  const ofFile = scanMasterFile(
+    { file: file.file, text: file.text(), origin: apex, include, toAscii: asciiName },
+    (record) => {
+      if (signing !== undefined && isKeyRecord(record)) keyRecords.push(withKeyTtl(copyRecord(record)))
+      else if (!isReplaced(record) && !leftOut.takes(record)) builder.add(record)
+    },
+  )
   // After an error the records are incomplete, and checks would report the missing ones as well.
   const syntaxError = ofFile.find(({ severity }) => severity === 'error')
   if (syntaxError !== undefined) return { problems: [...ofFile, ...builder.abandon()], syntaxError }
   for (const record of keyRecords) builder.add(record)
   for (const record of signing === undefined ? [] : signerRecords(signing, keyRecords, position)) builder.add(record)
   const built = builder.build()
-  const refused = check.run(built)
-  const problems = [...ofFile, ...refused, ...built.problems]
+  const refused = check.run(built, steered)
+  const problems = [...(isTransferred ? [] : ofFile), ...leftOut.warnings, ...refused, ...built.problems]
   if (built.zone === undefined || refused.length > 0) return { problems }
   const { image, records, soaPosition, hinted } = built.zone
-  return { image, records, soaPosition, hinted, included, warnings: problems }
+  return { image, records, soaPosition, hinted, included, warnings: problems, givenUp: [] }
 }
 
 /** A short line of a master file. */

@@ -1,6 +1,6 @@
 import type { TsigKey } from '@windrose/nameserver'
 import { readTsigKey } from '@windrose/transfer'
-import { type Compilation, reportError } from '../compilation.ts'
+import { type Compilation, report, reportError } from '../compilation.ts'
 import { readSecretFile } from '../files/own-file.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 
@@ -17,6 +17,10 @@ export function readTsig(
   if ('problem' in key) {
     reportError(compilation, path, `${file} ${key.problem}`)
     return { file }
+  }
+  if (key.algorithm === 'hmac-sha1') {
+    const message = `${file} has the algorithm hmac-sha1, which RFC 8945 advises against`
+    report(compilation, { severity: 'warning', path, message, hint: 'make a new key: tsig-keygen -a hmac-sha256 NAME' })
   }
   return { file, key }
 }

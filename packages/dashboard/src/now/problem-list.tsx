@@ -26,6 +26,7 @@ const ADVICE: Readonly<Record<string, string>> = {
   migration_failed: 'Make the missing overrides again, as the message says, then restart this server.',
   nothing_to_probe: 'Compare --namespace and --store of the agent with those of the servers.',
   key_ends: 'Make the next key: windrose keys dnssec rollover',
+  primary_failing: 'Repair this primary, or remove it from the zone. The others keep the copy current.',
   zone_not_refreshed: 'Look at the primary, and the network to it. The last copy is served meanwhile.',
 }
 

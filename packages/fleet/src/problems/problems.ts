@@ -31,6 +31,7 @@ export const PROBLEM_KINDS = [
   'migration_failed',
   'key_ends',
   'zone_not_refreshed',
+  'primary_failing',
   'delegation',
   /** A bug in windrose. The problem is listed until the next restart. */
   'unexpected_error',

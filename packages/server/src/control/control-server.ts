@@ -33,6 +33,7 @@ import { addStatusRoute } from './routes/status.ts'
 import { addTrafficRoute } from './routes/traffic.ts'
 import { addWatchRoutes } from './routes/watch.ts'
 import { addWhatIfRoutes } from './routes/what-if.ts'
+import { addZoneRoutes } from './routes/zones.ts'
 
 /** Creates the control API (docs/control-api.md). It does not listen yet. */
 export function createControlServer(
@@ -113,6 +114,7 @@ export function createControlServer(
   addPushRoute(server, parts)
   addChallengeRoutes(server, parts)
   addReloadRoute(server, parts)
+  addZoneRoutes(server, parts)
   addWhatIfRoutes(server, parts)
   return server
 }

@@ -112,8 +112,11 @@ function responses(parts: RunningParts): readonly MetricSample[] {
     labels: { rcode: printRcode(rcode) },
     value: sum(parts, ({ counters }) => counters[Counter.rcodes + rcode]!),
   }))
-  const badvers = { labels: { rcode: 'BADVERS' }, value: sum(parts, ({ counters }) => counters[Counter.badvers]!) }
-  return [...byRcode, badvers].filter(({ labels, value }) => value > 0 || ALWAYS.has(labels.rcode))
+  const extended = Object.entries({ BADVERS: Counter.badvers, BADCOOKIE: Counter.badcookie }).map(([rcode, cell]) => ({
+    labels: { rcode },
+    value: sum(parts, ({ counters }) => counters[cell]!),
+  }))
+  return [...byRcode, ...extended].filter(({ labels, value }) => value > 0 || ALWAYS.has(labels.rcode))
 }
 
 function count(

@@ -11,8 +11,9 @@ interface KernelUdpErrors {
 
 /** Empty if the system has no such counters. */
 export function readKernelUdpErrors(): readonly KernelUdpErrors[] {
-  const ipv4 = read('/proc/net/snmp')
-  const ipv6 = read('/proc/net/snmp6')
+  // With ProcSubset=pid, as in the shipped unit, there is no /proc/net.
+  const ipv4 = read('/proc/self/net/snmp')
+  const ipv6 = read('/proc/self/net/snmp6')
   return [...(ipv4 === undefined ? [] : parseSnmp(ipv4)), ...(ipv6 === undefined ? [] : parseSnmp6(ipv6))]
 }
 

@@ -42,6 +42,7 @@ function countQueries(threads: readonly ThreadStatus[]): Totals {
   let lost = 0
   for (const { counters, kernelDrops, sendFailures } of threads) {
     for (let rcode = Counter.rcodes; rcode <= Counter.badvers; rcode++) answered += counters[rcode]!
+    answered += counters[Counter.badcookie]!
     answered -= sendFailures
     lost += kernelDrops + sendFailures
   }

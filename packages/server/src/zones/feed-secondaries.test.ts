@@ -2,7 +2,8 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { Value } from '@windrose/system'
 import { SharedMemory } from '../../../store/src/testing/memory-store.ts'
 import { CONFIG, openFixture, type ServerFixture } from '../testing/server.ts'
-import { feedSecondaries, notifySource } from './feed-secondaries.ts'
+import { feedSecondaries } from './feed-secondaries.ts'
+import { sourceAddress } from './source-address.ts'
 
 const ZONE_WITH_COPY = `${CONFIG}    secondaries: { allow: [192.0.2.0/24] }\n`
 const CHANGED = ZONE_WITH_COPY.replace('192.0.2.4', '192.0.2.5')
@@ -33,7 +34,7 @@ test('servers with a common store use the same serial for the same content, howe
 test('NOTIFY leaves from the first address that reaches the secondary: a loopback address reaches only its own machine', () => {
   const at = (address: string) => ({ address, family: 4, port: 53 }) as const
   const listen = [at('0.0.0.0'), at('127.0.0.1')]
-  expect(notifySource([...listen, at('192.0.2.53')], at('198.51.100.7'))).toBe('192.0.2.53')
-  expect(notifySource(listen, at('198.51.100.7'))).toBeUndefined()
-  expect(notifySource(listen, at('127.0.0.2'))).toBe('127.0.0.1')
+  expect(sourceAddress([...listen, at('192.0.2.53')], at('198.51.100.7'))).toBe('192.0.2.53')
+  expect(sourceAddress(listen, at('198.51.100.7'))).toBeUndefined()
+  expect(sourceAddress(listen, at('127.0.0.2'))).toBe('127.0.0.1')
 })

@@ -2,12 +2,11 @@ import { mkdirSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import type { Answering } from '@windrose/answering'
-import type { SocketAddress } from '@windrose/config'
 import { type Name, readName } from '@windrose/dns'
 import { type Fleet, partOf } from '@windrose/fleet'
-import { isWildcard } from '@windrose/ip'
 import {
   type CompiledCopy,
+  isOutdated,
   readContents,
   readSerials,
   type Served,
@@ -19,8 +18,8 @@ import {
 import type { Source } from '@windrose/system'
 import { replaceFileSync } from '@windrose/system'
 import { sendNotify } from '@windrose/transfer'
-import { isLoopback } from '../control/access/guard.ts'
 import type { Logger } from '../log/log.ts'
+import { sourceAddress } from './source-address.ts'
 
 interface Surroundings {
   readonly served: Served
@@ -76,14 +75,15 @@ export function feedSecondaries({ served, zoneRenewer, fleet, answering, log, no
   function notify(): void {
     if (answering.current === undefined) return
     for (const copy of served.current.compiled.copies) {
-      if (told.get(copy.apex) === copy.serial) continue
+      // A copy that is being made again is not worth a transfer.
+      if (told.get(copy.apex) === copy.serial || isOutdated(copy, served.runTimeRecords)) continue
       told.set(copy.apex, copy.serial)
       for (const address of copy.notify) void tell(copy, address)
     }
   }
 
   async function tell({ apex, serial, key }: CompiledCopy, to: CompiledCopy['notify'][number]): Promise<void> {
-    const from = notifySource(served.current.compiled.configuration.listen, to)
+    const from = sourceAddress(served.current.compiled.configuration.listen, to)
     const failure = await sendNotify(to, { apex: readName(apex) as Name, key, from, now })
     const zone = { zone: apex, secondary: to.address, serial }
     const subject = `secondary ${to.address} port ${to.port}`
@@ -104,13 +104,6 @@ export function feedSecondaries({ served, zoneRenewer, fleet, answering, log, no
   answering.follow(notify)
   keepSerials()
   return () => clearInterval(look)
-}
-
-/** The first own address from which `to` can be reached; undefined leaves the choice to the system. */
-export function notifySource(listen: readonly SocketAddress[], to: SocketAddress): string | undefined {
-  const isUsable = (address: string): boolean =>
-    !isWildcard(address) && (!isLoopback(address) || isLoopback(to.address))
-  return listen.find(({ address, family }) => family === to.family && isUsable(address))?.address
 }
 
 const POLL_MS = 500

@@ -1,13 +1,14 @@
-import { readFileSync, statSync, utimes } from 'node:fs'
+import { statSync, utimes } from 'node:fs'
 import type { Answering } from '@windrose/answering'
 import type { FileContents } from '@windrose/config'
 import { printName } from '@windrose/dns'
 import type { FoundProblem, Problems } from '@windrose/fleet'
 import { Counter, type TsigKey } from '@windrose/nameserver'
 import type { Compiled, DraftCompiler, Served } from '@windrose/snapshot'
-import { type Source, Value } from '@windrose/system'
+import { readText, type Source, Value } from '@windrose/system'
 import { readSoaTimes, readTsigKey, SecondaryZone, type SoaTimes, type ZoneNews } from '@windrose/transfer'
 import type { Logger } from '../log/log.ts'
+import { sourceAddress } from './source-address.ts'
 
 type Transfer = Compiled['configuration']['transfers'][number]
 
@@ -44,10 +45,16 @@ export class FollowedZones extends Value<FileContents> {
         heard = count
       }
       problems.set('zone_not_refreshed', this.#findProblems())
+      problems.set('primary_failing', this.#findFailingPrimaries())
       this.#findExpired()
     }, POLL_MS)
     look.unref()
     this.#stopHearing = () => clearInterval(look)
+  }
+
+  /** The transferred zone with this apex, in lower case with a final dot. */
+  find(apex: string): SecondaryZone | undefined {
+    return [...this.#zones.values()].find(({ transfer }) => printName(transfer.apex).toLowerCase() === apex)?.secondary
   }
 
   stop(): void {
@@ -73,6 +80,7 @@ export class FollowedZones extends Value<FileContents> {
       const secondary = new SecondaryZone({
         apex,
         primaries,
+        sourceFor: (primary) => sourceAddress(configuration.listen, primary),
         readKey: () => (keyFile === undefined ? undefined : readKey(keyFile)),
         now: this.#now,
         served: () => this.#served.get(file),
@@ -101,6 +109,16 @@ export class FollowedZones extends Value<FileContents> {
       .filter(({ secondary }) => secondary.isExpired)
       .map(({ transfer }) => printName(transfer.apex))
     if (expired.join() !== this.expired.current.join()) this.expired.set(expired)
+  }
+
+  #findFailingPrimaries(): readonly FoundProblem[] {
+    return [...this.#zones.values()].flatMap(({ secondary: { failure, failures }, transfer }): FoundProblem[] => {
+      if (failure !== undefined || failures.length === 0) return []
+      const zone = printName(transfer.apex)
+      const message = `some primaries of ${zone} fail: ${failures.join('; ')}`
+      // A primary that copies from another one lags for a moment after each change.
+      return [{ level: 'warn', subject: zone, message, afterMs: 10_000 }]
+    })
   }
 
   #findProblems(): readonly FoundProblem[] {
@@ -132,7 +150,7 @@ function touch(file: string, now: number): void {
 }
 
 function readKey(file: string): TsigKey {
-  const key = readTsigKey(readFileSync(file, 'utf8'))
+  const key = readTsigKey(readText(file))
   if ('problem' in key) throw new Error(`${file} ${key.problem}`)
   return key
 }

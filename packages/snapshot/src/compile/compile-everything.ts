@@ -20,7 +20,7 @@ import { proveSnapshot } from './prove-snapshot.ts'
  * already compiled.
  */
 export async function compileEverything(
-  { file, listen, contents: given, sandbox, before }: ConfigurationFiles,
+  { file, listen, contents: given, sandbox, runTime, before }: ConfigurationFiles,
   geographies: Pick<Geographies, 'compile'> = new Geographies(),
 ): Promise<Compiled | CompileRefusal> {
   const cache = new BuildCache(before?.builds)
@@ -31,7 +31,7 @@ export async function compileEverything(
   }
   const geography = geographies.compile(configuration.geo, before?.geography)
   if ('refusal' in geography) return geography
-  const { zones: served, copies } = copyZones(loaded, configuration, Math.floor(Date.now() / 1000), cache)
+  const { zones: served, copies } = copyZones(loaded, configuration, Math.floor(Date.now() / 1000), cache, runTime)
   const zones = linkZones(served)
   const apexes = buildKey(served.map(({ apex }) => nameKey(apex)).sort())
   const bodies = composeBodies(zones, { cache, keys: served.map(({ key }) => `${key} among ${apexes}`) })

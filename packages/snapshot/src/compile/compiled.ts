@@ -4,6 +4,7 @@ import type { Signing } from '@windrose/nameserver'
 import type { ClientMap } from '@windrose/steering'
 import type { BlockList, KeptBuilds, ZoneSet } from '@windrose/zone'
 import type { CompiledCopy } from '../copy/copy-zones.ts'
+import type { RunTimeRecords } from '../copy/run-time-records.ts'
 
 /** The compiled configuration, ready to be served, as the compile thread returns it. Large parts are in shared memory. */
 export interface Compiled {
@@ -82,6 +83,8 @@ export interface ConfigurationFiles {
   /** Contents to use instead of files on disk. */
   readonly contents?: FileContents
   readonly sandbox?: Sandbox
+  /** For the copies that secondaries get. */
+  readonly runTime?: RunTimeRecords
   /** From the last compilation. */
   readonly before?: Kept & { readonly geography?: Geography }
 }

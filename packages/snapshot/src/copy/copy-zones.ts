@@ -3,11 +3,13 @@ import { nameKey, type Problem, printName, printRr } from '@windrose/dns'
 import type { ZoneCopy } from '@windrose/nameserver'
 import { BuildCache, withSerial, type ZoneImage, zoneRecords } from '@windrose/zone'
 import { freezeZone, frozenRecords } from './freeze-zone.ts'
+import { type RunTimeRecords, textOf, type UsedRecords, usualEndpoints } from './run-time-records.ts'
 import { hashCopy, type NumberedContent, nextDay, readSerials, serialFor, type ZoneSerials } from './zone-serials.ts'
 
 /** A zone as its secondaries get it, with the secondaries, the hash of its content and its serial. */
 export interface CompiledCopy extends ZoneCopy, Secondaries, NumberedContent {
   readonly apex: string
+  readonly used: UsedRecords
 }
 
 interface CopiedZones {
@@ -24,13 +26,14 @@ export function copyZones(
   { services, stateDir }: Pick<Configuration, 'services' | 'stateDir'>,
   now: number,
   cache: BuildCache,
+  runTime?: RunTimeRecords,
 ): CopiedZones {
   if (zones.every(({ secondaries }) => secondaries === undefined)) return { zones, copies: [] }
   const known = readSerials(stateDir, now)
   const copies: CompiledCopy[] = []
   const numbered = zones.map((zone) => {
     if (zone.secondaries === undefined) return zone
-    const copy = copyZone(zone, services, known, now, cache)
+    const copy = copyZone(zone, services, known, now, cache, runTime)
     copies.push({ ...copy, ...zone.secondaries })
     const key = `${zone.key} with serial ${copy.serial}`
     return { ...zone, key, ...cache.take(key, () => ({ image: withSerial(zone.image, copy.serial) })) }
@@ -43,7 +46,14 @@ export function warnOfLostNames(
   zones: readonly ConfiguredZone[],
   services: Configuration['services'],
 ): readonly Problem[] {
-  return zones.flatMap((zone) => (zone.secondaries === undefined ? [] : findLostNames(zone, services)))
+  // A running server adds the addresses of aliases.
+  const hasAlias = (index: number): boolean =>
+    services[index] !== undefined && usualEndpoints(services[index]).some(({ isAlias }) => isAlias)
+  return zones.flatMap((zone) =>
+    zone.secondaries === undefined
+      ? []
+      : findLostNames({ ...zone, steered: zone.steered.filter(({ service }) => !hasAlias(service)) }, services),
+  )
 }
 
 /** Steered names that are missing in the copy of a zone. */
@@ -72,9 +82,14 @@ export function copyZone(
   known: ZoneSerials,
   now: number,
   cache: BuildCache = new BuildCache(),
+  runTime: RunTimeRecords = new Map(),
 ): Omit<CompiledCopy, keyof Secondaries> {
   const apex = printName(zone.apex).toLowerCase()
-  const added = frozenRecords(zone, services)
+  const used = new Map<string, string>()
+  const added = frozenRecords(zone, services, (key) => {
+    used.set(key, textOf(runTime.get(key)))
+    return runTime.get(key) ?? []
+  })
   const key = `copy ${buildKey([zone.key, added.map(printRr), zone.isSigned && nextDay(now)])}`
   const freeze = (): KeptCopy => {
     const frozen = freezeZone(zone, added)
@@ -83,5 +98,10 @@ export function copyZone(
   const { hash, ...before } = cache.find<KeptCopy>(key) ?? freeze()
   const serial = serialFor(hash, known[apex], now)
   const image = serial === before.serial ? before.image : withSerial(before.image, serial)
-  return { apex, ...cache.keep(key, { image, hash, serial }), ...(zone.signing && { signer: zone.signing.signer }) }
+  return {
+    apex,
+    used,
+    ...cache.keep(key, { image, hash, serial }),
+    ...(zone.signing && { signer: zone.signing.signer }),
+  }
 }

@@ -15,7 +15,7 @@ export class ZoneRenewer {
     this.#schedule()
   }
 
-  /** Renews them now. Call it when another server has a higher serial. */
+  /** Renews them now. Call it when another server has a higher serial, or the copy for secondaries lacks a record. */
   async renewZones(): Promise<void> {
     const { files, queue, status, log, now } = this.#context
     await queue.inTurn('keys', async () => {

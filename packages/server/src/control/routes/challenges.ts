@@ -6,6 +6,7 @@ import type { Challenge } from '@windrose/health'
 import { hasChallenges } from '@windrose/nameserver'
 import type { FastifyInstance } from 'fastify'
 import type { RunningParts } from '../../running-parts.ts'
+import { awaitSecondaries } from '../../zones/await-secondaries.ts'
 import { authorOf } from '../access/caller.ts'
 import { addRoute } from '../add-route.ts'
 import { ApiError } from '../api-error.ts'
@@ -45,9 +46,13 @@ export function addChallengeRoutes(server: FastifyInstance, parts: Parts): void 
       const challenge = { id, name, value, author, createdAt, expiresAt: createdAt + durationMs }
       const isKept = fleet.change(challenges, { made: [challenge] })
       log.info({ event: 'acme_challenge_set', name, author }, `${name} set by ${author}`)
-      const [servers] = await Promise.all([awaitServers(parts, challenges, ({ made }) => made.has(id), MAX_MS), isKept])
+      const [servers, secondaries] = await Promise.all([
+        awaitServers(parts, challenges, ({ made }) => made.has(id), MAX_MS),
+        awaitSecondaries(served, { owner, value }, SECONDARIES_MS),
+        isKept,
+      ])
       reply.code(201)
-      return { challenge: printChallenge(challenge), servers }
+      return { challenge: printChallenge(challenge), servers, ...(secondaries && { secondaries }) }
     },
   )
 
@@ -69,6 +74,8 @@ export function addChallengeRoutes(server: FastifyInstance, parts: Parts): void 
 
 /** The authority may ask any server, so wait until all live servers have the record. */
 const MAX_MS = 5000
+/** The command waits ten seconds for the response. */
+const SECONDARIES_MS = 8000
 
 /** Servers exchange a record until a day after its end, so removed ones count too. */
 function refuseTooMany(known: readonly Challenge[], author: string): void {

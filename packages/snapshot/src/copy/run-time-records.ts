@@ -1,0 +1,48 @@
+import type { Snapshot } from '@windrose/nameserver'
+import type { Endpoint, Service } from '@windrose/steering'
+
+/** Rdata that is answered to everybody but is in no file, by `challengeKey` or `addressesKey`. */
+export type RunTimeRecords = ReadonlyMap<string, readonly Uint8Array[]>
+
+/** What a copy has taken from the RunTimeRecords, as a text for each key that it asked for. */
+export type UsedRecords = ReadonlyMap<string, string>
+
+/** `name` is the key of an `_acme-challenge` name. */
+export function challengeKey(name: string): string {
+  return `challenge ${name}`
+}
+
+export function addressesKey({ name }: Service): string {
+  return `addresses ${name}`
+}
+
+export function runTimeRecordsOf({ services, challenges }: Pick<Snapshot, 'services' | 'challenges'>): RunTimeRecords {
+  const records = new Map([...(challenges ?? [])].map(([name, values]) => [challengeKey(name), values]))
+  for (const service of services) {
+    const addresses = usualEndpoints(service).filter(({ addressOf }) => addressOf !== undefined)
+    if (addresses.length > 0)
+      records.set(
+        addressesKey(service),
+        addresses.map(({ target }) => target),
+      )
+  }
+  return records
+}
+
+/** All endpoints of a service, except those that are used only when nothing else is up. */
+export function usualEndpoints({ pools }: Service): readonly Endpoint[] {
+  return pools.flatMap(({ endpoints, nested, isLastResort }) => {
+    if (isLastResort) return []
+    if (nested !== undefined) return nested.weight === 0 ? [] : usualEndpoints(nested.service)
+    return endpoints.filter(({ weight, standby }) => weight > 0 && standby !== true)
+  })
+}
+
+/** Whether a copy would be different with these records. */
+export function isOutdated({ used }: { readonly used: UsedRecords }, records: RunTimeRecords): boolean {
+  return [...used].some(([key, text]) => textOf(records.get(key)) !== text)
+}
+
+export function textOf(rdatas: readonly Uint8Array[] = []): string {
+  return rdatas.map(String).sort().join(' ')
+}
