@@ -45,3 +45,10 @@ export function binaryProblem(octets: Uint8Array): string | undefined {
   const hasZero = encodingOf(octets) === 'utf-8' && octets.subarray(0, 4096).includes(0)
   return hasZero ? 'it is not text: save it as UTF-8' : undefined
 }
+
+/** Counts lines without making them, so that a file past its limit is refused at once. */
+export function hasMoreLines(text: string, max: number): boolean {
+  let start = 0
+  for (let line = 0; line < max && start < text.length; line++) start = text.indexOf('\n', start) + 1 || text.length
+  return start < text.length
+}

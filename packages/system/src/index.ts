@@ -4,7 +4,7 @@
  * Read `source.ts` first: everything that changes answers without a restart is a source.
  */
 
-export { binaryProblem, decodeText, encodingOf, plainSpaces } from './decode-text.ts'
+export { binaryProblem, decodeText, encodingOf, hasMoreLines, plainSpaces } from './decode-text.ts'
 export { maxOf, minOf } from './extremes.ts'
 export { followFile } from './follow-file.ts'
 export { keepProgram, keptFile } from './kept-program.ts'

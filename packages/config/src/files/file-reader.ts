@@ -80,7 +80,10 @@ export function createFileReader(
     const stamp = sandbox ? undefined : stampOf(absolute)
     if (stamp !== undefined && stamp === known?.stamp) return known
     const octets = sandbox ? NOT_SENT : readRegularFile(absolute, octetsLeft)
-    if ('problem' in octets) return { problem: `cannot read ${absolute}: ${octets.problem}` }
+    if ('problem' in octets) {
+      const whole = octets.problem.endsWith('left for it') ? `, of ${octetsMax >> 20} MiB for all files` : ''
+      return { problem: `cannot read ${absolute}: ${octets.problem}${octetsMax === OCTETS_MAX ? whole : ''}` }
+    }
     return known !== undefined && Buffer.compare(octets, known.octets) === 0 ? { ...known, stamp } : { octets, stamp }
   }
 

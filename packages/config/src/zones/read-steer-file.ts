@@ -1,4 +1,5 @@
 import type { Problem } from '@windrose/dns'
+import { hasMoreLines } from '@windrose/system'
 import { serviceReferenceSchema } from '../schema/name.ts'
 
 /** A line of a `steer_file`. Lines and columns count from 1. */
@@ -14,13 +15,19 @@ export const STEER_LINES_MAX = 1_000_000
 
 /**
  * Reads lines of `NAME SERVICE`, with spaces or tabs between them. A word that starts with `#` begins a comment. Yields an error
- * for every other line that is not empty, and ends with one after `linesMax` lines.
+ * for every other line that is not empty, and only one for a file of more than `linesMax` lines.
  */
 export function* readSteerFile(
   file: string,
   text: string,
   linesMax: number = STEER_LINES_MAX,
 ): Generator<SteerLine | Problem> {
+  if (hasMoreLines(text, linesMax)) {
+    const position = { file, line: linesMax + 1, column: 1 }
+    const hint = 'steer a wildcard such as *.app, or split the zone'
+    yield { severity: 'error', position, message: `more than ${linesMax} lines`, hint }
+    return
+  }
   const valid = new Set<string>()
   for (let start = 0, line = 1; start < text.length; line++) {
     const error = (index: number, message: string, hint: string): Problem => ({
@@ -29,10 +36,6 @@ export function* readSteerFile(
       message,
       hint,
     })
-    if (line > linesMax) {
-      yield error(0, `more than ${linesMax} lines`, 'steer a wildcard such as *.app, or split the zone')
-      return
-    }
     const end = text.indexOf('\n', start) + 1 || text.length
     const [name, service, extra] = firstWords(text.slice(start, end))
     start = end

@@ -48,16 +48,15 @@ export function readNetworkTable(
   }
   const { delimiter, columns, skipped, hasHeader } = start
   const lines = plainSpaces(decodeText(octets)).split('\n').slice(skipped)
+  if (lines.filter((line) => /^[^#]*\w/.test(line)).length > ROWS_MAX) {
+    return { line: 1, problem: `the file has more than ${ROWS_MAX} networks; convert it to an MMDB file` }
+  }
   // Only in a geofeed may a comment follow the data (RFC 8805 section 2.1).
   const hasInfixComments = !hasHeader && columns.sites === undefined
   const records = split(lines.join('\n'), { delimiter, hasInfixComments }, (cells, line) =>
     rowOf(cells, columns, line + skipped),
   )
-  if (!Array.isArray(records)) return { ...records, line: records.line + skipped }
-  if (records.length > ROWS_MAX) {
-    return { line: 1, problem: `the file has more than ${ROWS_MAX} networks; convert it to an MMDB file` }
-  }
-  return records
+  return Array.isArray(records) ? records : { ...records, line: records.line + skipped }
 }
 
 /** Whether a table has a column of sites and none of places. Reads only its beginning. */
@@ -132,7 +131,6 @@ function split<Row>(
       relax_quotes: true,
       relax_column_count: true,
       skip_records_with_empty_values: true,
-      to: ROWS_MAX + 1,
     })
     return rows
   } catch (error) {
