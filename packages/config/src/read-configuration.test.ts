@@ -139,7 +139,7 @@ services: { a: { policy: failover, checks: [page], pools: { fra: [{ cname: cdn.e
     const folder = await readConfiguration(__dirname)
     expect(folder.problems.map(({ message }) => message)).toEqual([`cannot read ${__dirname}: it is a folder`])
     const octets = await readConfiguration(join(__dirname, '../../../geo-data/test.mmdb'))
-    expect(octets.problems[0]?.message).toMatch(/is not UTF-8 text$/)
+    expect(octets.problems[0]?.message).toMatch(/it is not text: save it as UTF-8$/)
   })
 })
 

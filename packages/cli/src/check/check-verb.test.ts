@@ -11,7 +11,7 @@ test('check warns of names that secondaries cannot answer, as the server does', 
   writeFileSync(
     file,
     `sites: { fra: { at: [50, 8] } }
-services: { cdn: { policy: failover, pools: { fra: [{ alias: a.example.net }] } } }
+services: { cdn: { policy: failover, pools: { fra: [{ alias: a.example.org }] } } }
 zones:
   example.org: { records: zone, steer: { "@": cdn }, secondaries: { allow: [192.0.2.0/24] } }
 `,

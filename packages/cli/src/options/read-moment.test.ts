@@ -17,6 +17,6 @@ test('for the past, a time of day is the last one', () => {
   expect(readMoment('9:00', NOW, 'past')).toBe(new Date(2026, 2, 1, 9).toISOString())
 })
 
-test.each(['25:00', 'tonight', ''])('"%s" is refused with an example', (text) => {
+test.each(['2230', 'tonight', ''])('"%s" is refused with an example', (text) => {
   expect(() => readMoment(text, NOW)).toThrow(`invalid time "${text}": expected one such as 22:30`)
 })

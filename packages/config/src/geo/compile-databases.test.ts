@@ -86,7 +86,11 @@ test.each([
 
 test.each([
   ['networks', 'prefix,site\n10.1.0.0/16,sjc\n10.2.0.0/16,lax', 'a.csv:3 there is no site "lax"'],
-  ['networks', 'prefix,site,until\n10.1.0.0/16,sjc,01/02/2030', 'a.csv:2 until: expected a day'],
+  [
+    'networks',
+    'prefix,site,until\n10.1.0.0/16,sjc,01/02/2030',
+    'a.csv:2 until: invalid time "01/02/2030": day and month may be either way round',
+  ],
   ['networks', 'prefix,site\n10.1.0.0/16,"sjc', 'a.csv:2 invalid CSV'],
   ['networks', 'prefix,vlan\n10.1.0.0/16,7', 'a.csv:1 no line has a usable network'],
   ['networks', 'Office,10.1.0.0/16', 'a.csv:1 not a table of networks'],

@@ -281,5 +281,5 @@ test('warns of an expired entry, and refuses a time without a zone', async () =>
   const written = (until: string) =>
     `geo: { networks: [{ prefix: 10.0.0.0/8, sites: [fra], until: ${until} }] }\nsites: { fra: { country: DE } }\n`
   expect(await listProblems(written('2020-01-01'))).toContain('expired: the network is not placed by hand any more')
-  expect(await listProblems(written('"2099-01-01T10:00"'))).toContain('expected a day or a time with its zone')
+  expect(await listProblems(written('"2099-01-01T10:00"'))).toContain('add the time zone')
 })

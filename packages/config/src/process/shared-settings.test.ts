@@ -35,7 +35,7 @@ zones: { example.org: { records: zone, steer: { www: web, api: api } } }
 
 test('services can share settings, and named areas work wherever an area can be written', async () => {
   const { configuration, problems } = await readWritten(written())
-  expect(problems).toEqual([])
+  expect(problems.map(({ message }) => message)).toEqual([expect.stringContaining('resolvers may keep "nodata"')])
   const [web, api] = configuration!.services
   expect([web!.ttl.max, api!.ttl.max]).toEqual([20, 10])
   expect(api!.pools.map(({ siteName }) => siteName)).toEqual(['fra', 'iad'])

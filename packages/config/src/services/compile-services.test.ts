@@ -258,7 +258,8 @@ services:
     at: [LATITUDE, LONGITUDE], or country: CODE for the middle of a country
 windrose.yaml:4:19: sites.zzz.country: "ZZ" is not a country
     zzz: { country: ZZ }
-                    ^^`,
+                    ^^
+    two letters as in ISO 3166-1: DE, US, SG`,
   ],
   [
     'a least TTL above the greatest',

@@ -48,7 +48,7 @@ test.each([
 
 test('refuses a steer_file with too many lines', () => {
   expect([...readSteerFile('f', 'a web\nb web\n', 2)]).toHaveLength(2)
-  expect([...readSteerFile('f', 'a web\nb web\nc web\nd web\n', 2)].slice(2)).toMatchObject([
+  expect([...readSteerFile('f', 'a web\nb web\nc web\nd web\n', 2)]).toMatchObject([
     { message: 'more than 2 lines', position: { line: 3 } },
   ])
 })

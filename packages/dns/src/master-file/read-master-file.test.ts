@@ -47,7 +47,7 @@ a.b     CNAME   @
 $ORIGIN .
 c       in a    192.0.2.5
 `)
-    expect(problems).toEqual([])
+    expect(problems).toEqual([expect.stringContaining('the text has no quotes')])
     expect(records).toEqual([
       'example.org. 3600 IN SOA ns1.example.org. hostmaster.example.org. 2024010101 7200 900 604800 300',
       'example.org. 3600 IN NS ns1.example.org.',
@@ -323,7 +323,7 @@ describe('$GENERATE', () => {
     // BIND reads the data as one word, so people put it in quotes.
     ['1-1 h$ 1 MX "10 mail$"', ['h1 1 IN MX 10 mail1']],
     ['1-1 h$ 1 TXT "\\"a $\\" b"', ['h1 1 IN TXT "a 1" "b"']],
-    [`8-8 a\${-3}b$$\\$ 1 TXT "$ \${0,2,o} \${20,0,X}"`, ['a5b\\$\\$ 1 IN TXT "8" "10" "1C"']],
+    [`8-8 a\${-3}b$$\\$ 1 TXT "$-\${0,2,o}-\${20,0,X}"`, ['a5b\\$\\$ 1 IN TXT "8-10-1C"']],
   ])('%s', (text, expected) => {
     const { records, problems } = read(`$GENERATE ${text}`)
     expect(problems).toEqual([])

@@ -17,7 +17,7 @@ import {
   signedOctets,
 } from '@windrose/dns'
 import fc from 'fast-check'
-import { type KeyPair, makeKey } from '../testing/scene.ts'
+import { type KeyPair, makeKey, Scene } from '../testing/scene.ts'
 import { anyQuestion, signedScenes } from '../testing/worlds.ts'
 
 const key = makeKey()
@@ -50,6 +50,61 @@ test('every record is signed, and no proof denies records that the same client g
     }),
     { numRuns: 25 },
   )
+})
+
+/** A response as text, without the records that DO adds. */
+function plainOf({ rcode, aa, tc, answers, authorities, additionals }: Message): unknown {
+  const isAsked = (record: Rr): boolean => record.rtype !== Rtype.RRSIG
+  const isPlain = (record: Rr): boolean => isAsked(record) && !isNsec(record) && record.rtype !== Rtype.DS
+  const sections = [answers.filter(isAsked), authorities.filter(isPlain), additionals.filter(isAsked)]
+  return { rcode, aa, tc, sections: sections.map((records) => records.map(printRr)) }
+}
+
+test('a response with DO equals the one without, but for the records of DNSSEC', () => {
+  fc.assert(
+    fc.property(signedScenes(key), fc.array(anyQuestion, { minLength: 20, maxLength: 40 }), (scene, questions) => {
+      for (const question of questions) {
+        const [plain, signed] = [false, true].map((dnssecOk) => scene.ask(question, { dnssecOk, tcp: true }))
+        expect([question, plainOf(signed)]).toEqual([question, plainOf(plain)])
+      }
+    }),
+    { numRuns: 40 },
+  )
+})
+
+describe('a signed zone with hosts and a large pool', () => {
+  const pool = Array.from({ length: 45 }, (_, i) => `2001:db8::${i + 1}`)
+  const text =
+    'a NS ns.b\nb NS ns.a\nns.a A 192.0.2.21\nns.b A 192.0.2.22\n@ MX 1 mail\nmail A 192.0.2.25\nshop CNAME www\nOld A6 64 ::1 Net'
+  const scene = new Scene({
+    zones: { 'example.org.': text, 'example.com.': text },
+    steer: { 'www.example.org.': 'web', 'www.example.com.': 'web' },
+    services: { web: { pools: { fra: pool } } },
+    signed: { 'example.org.': key },
+  })
+  const typesOf = (records) => records.map(({ rtype }) => rtype)
+
+  test('a referral keeps the glue of a sibling zone, which has no signature', () => {
+    expect(typesOf(scene.ask('www.a.example.org. A', { dnssecOk: true }).additionals)).toEqual([Rtype.A])
+  })
+
+  test('the addresses of a host come with their signature', () => {
+    const response = scene.ask('example.org. MX', { dnssecOk: true, tcp: true })
+    expect(typesOf(response.additionals)).toEqual([Rtype.A, Rtype.RRSIG])
+    expectSignatures({ ...response, answers: response.additionals }, key)
+  })
+
+  test.each(['example.org.', 'example.com.'])('a pool behind a CNAME in %s is shortened, not truncated', (zone) => {
+    const response = scene.ask(`shop.${zone} AAAA`, { dnssecOk: true, payload: 1232 })
+    expect(response.tc).toBe(false)
+    expect(response.answers.filter(({ rtype }) => rtype === Rtype.AAAA).length).toBeGreaterThan(30)
+    if (zone === 'example.org.') expectSignatures(response, key)
+  })
+
+  test('the name in an A6 record is signed in lower case', () => {
+    const [record] = scene.ask('old.example.org. A6').answers
+    expect(Buffer.from(signedOctets(new Uint8Array(18), [record])).includes('\x03net')).toBe(true)
+  })
 })
 
 function isNsec({ rtype }: Rr): boolean {

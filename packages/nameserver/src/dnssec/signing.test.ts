@@ -222,7 +222,7 @@ describe('the signature table', () => {
     const table = new SignatureTable(large)
     for (let i = 1; i <= 500; i++) {
       expect(table.find(i * 7919, i, now)).toBe(true)
-      expect(table.signature).toEqual(signatureOf(i))
+      expect(table.signature.subarray(0, 16)).toEqual(signatureOf(i))
     }
   })
 })

@@ -114,4 +114,6 @@ test('a query without a question is answered if it has a cookie, and otherwise g
   const { rcode, questions, edns } = ask('2464c4abcf10c957')
   expect([rcode, questions, edns?.options[0]?.data.length]).toEqual([Rcode.NOERROR, [], 24])
   expect(ask('').rcode).toBe(Rcode.FORMERR)
+  expect(ask(Buffer.from(edns.options[0].data).toString('hex')).rcode).toBe(Rcode.NOERROR)
+  expect(ask(`2464c4abcf10c957${'01'.repeat(16)}`).rcode).toBe(Rcode.BADCOOKIE)
 })

@@ -100,9 +100,15 @@ test('many messages that wait together cause one turn, not one each', async () =
         parentPort.postMessage({ kind: 'observations', isCut: false, updates: [[id, { state: 2 - (i & 1) }]] })
       }
       Atomics.store(sent, 0, 1)
+      parentPort.once('message', () => parentPort.close())
     })`
   const onTurn = jest.fn()
-  const prober = startProberThread({ name: 'here', onTurn, log: {}, entry: new URL(`data:text/javascript,${encodeURIComponent(lines)}`) })
+  const prober = startProberThread({
+    name: 'here',
+    onTurn,
+    log: { error: jest.fn() },
+    entry: new URL(`data:text/javascript,${encodeURIComponent(lines)}`),
+  })
   probers.add(prober)
   const sent = new Int32Array(new SharedArrayBuffer(4))
   prober.setTargets([{ ...targetOf(1), sent }], [])

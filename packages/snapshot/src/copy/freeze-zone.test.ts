@@ -3,7 +3,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { readConfiguration } from '@windrose/config'
 import { printRr } from '@windrose/dns'
-import { warnOfLostNames } from './copy-zones.ts'
+import { zoneRecords } from '@windrose/zone'
+import { findLostNames, warnOfLostNames } from './copy-zones.ts'
 import { freezeZone, frozenRecords } from './freeze-zone.ts'
 
 test('a steered name gets all addresses of its service, or its CNAME where that is allowed', async () => {
@@ -29,7 +30,7 @@ zones:
     secondaries: { allow: [192.0.2.0/24] }
 `,
   )
-  writeFileSync(join(folder, 'zone'), '$TTL 60\n@ SOA ns1 h 1 2 3 4 5\n@ NS ns1\nns1 A 192.0.2.53\nwww TXT text\n')
+  writeFileSync(join(folder, 'zone'), '$TTL 60\n@ SOA ns1 h 1 2 3 6w 5\n@ NS ns1\nns1 A 192.0.2.53\nwww TXT text\n')
   try {
     const { configuration, zones, problems } = await readConfiguration(join(folder, 'windrose.yaml'))
     expect(problems.filter(({ severity }) => severity === 'error')).toEqual([])
@@ -47,7 +48,17 @@ zones:
       'cdn.example.org. 30 IN CNAME b.example.net.',
       'flat.example.org. 30 IN CNAME c.example.net.',
     ])
-    const warnings = warnOfLostNames(zones, services).map(({ position, message }) => [position.line, message])
+    const withAddresses = frozenRecords(zones[0]!, services, (key) =>
+      key === 'addresses apex' ? [Uint8Array.of(192, 0, 2, 7)] : [],
+    )
+    expect(withAddresses.map(printRr)).toEqual(['example.org. 30 IN A 192.0.2.7', ...added.map(printRr)])
+    const expireOf = (isSigned) =>
+      printRr([...zoneRecords(freezeZone({ ...zones[0], isSigned }, []))].find(({ rtype }) => rtype === 6))
+        .split(' ')
+        .at(-2)
+    expect([false, true].map(expireOf)).toEqual(['3628800', '1036800'])
+    expect(warnOfLostNames(zones, services)).toEqual([])
+    const warnings = findLostNames(zones[0]!, services).map(({ position, message }) => [position.line, message])
     expect(warnings).toEqual([[16, expect.stringMatching(/no address for example\.org\.:/)]])
   } finally {
     rmSync(folder, { recursive: true })

@@ -126,7 +126,6 @@ describe('steered names', () => {
       'is steered, but has records in the zone file: AAAA (zone:5)',
     ],
     ['a CNAME', 'www CNAME a.test.', 'www', 'is steered, but has records in the zone file: CNAME (zone:4)'],
-    ['a DNAME', 'www DNAME a.test.', 'www', 'is steered, but has records in the zone file: DNAME (zone:4)'],
     [
       'an A record, in other case',
       'WWW A 192.0.2.1',

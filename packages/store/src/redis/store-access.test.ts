@@ -1,0 +1,17 @@
+import { readLogin } from './store-access.ts'
+
+test.each([
+  [{ url: 'rediss://redis.example.com' }, { servername: 'redis.example.com' }],
+  [{ url: 'rediss://redis.example.com', serverName: 'other' }, { servername: 'other' }],
+  [{ url: 'rediss://192.0.2.1' }, {}],
+  [{ url: 'redis://redis.example.com' }, undefined],
+])('TLS for %j names the host, unless that is an address', (access, tls) => {
+  expect(readLogin(access).tls).toEqual(tls)
+})
+
+test('Sentinels have the port 26379 by default, and stores 6379', () => {
+  const ports = ['redis+sentinel://a/main', 'redis://a', 'redis+cluster://a'].map(
+    (url) => readLogin({ url }).hosts[0].port,
+  )
+  expect(ports).toEqual([26_379, 6379, 6379])
+})

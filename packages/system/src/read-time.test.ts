@@ -1,0 +1,107 @@
+import { execFileSync } from 'node:child_process'
+import { join } from 'node:path'
+import { buildSync } from 'esbuild'
+import fc from 'fast-check'
+import { readTime } from './read-time.ts'
+
+const show = (time) => (typeof time === 'number' ? new Date(time).toISOString() : time.problem)
+
+test.each([
+  '2027-03-04T22:30Z',
+  '2027-03-04 22:30:00.000',
+  '2027-03-04t23:30+01:00',
+  '2027-03-04 17:30 -0500',
+  '2027/3/4 22:30 UTC',
+  '04.03.2027 22:30',
+  '4.3.2027, 22:30',
+  '4 Mar 2027 22:30',
+  'March 4, 2027 10:30 PM',
+  'Thu, 04 Mar 2027 17:30:00 EST',
+  'Thu Mar  4 22:30:00 UTC 2027',
+  'Thu Mar 04 2027 23:30:00 GMT+0100 (Central European Standard Time)',
+  '04/Mar/2027:22:30:00 +0000',
+  '20270304223000',
+  '20270304T2230Z',
+  '1804199400',
+  '1804199400000',
+])('%s is read as what it means', (text) => {
+  expect(show(readTime(text, { zone: 'utc' }))).toBe('2027-03-04T22:30:00.000Z')
+})
+
+test.each([
+  ['04/03/2027 22:30', 'either way round: write 2027-03-04 or 2027-04-03'],
+  ['2027-02-30T22:30', 'there is no such day'],
+  ['2027-13-01', 'there is no such day'],
+  ['2230', 'expected one such as'],
+  ['tomorrow', 'expected one such as'],
+  ['4.3.27', 'four digits'],
+  ['2027-03-04 24:30', 'a day has no such time'],
+  ['2027-03-04 13:30 pm', 'a day has no such time'],
+  ['2027-03-04 22:30 IST', 'as an offset'],
+  ['2027-03-04 22:30+15:00', 'no such time zone'],
+  ['22:30', 'add the day'],
+  ['1'.repeat(101), 'expected one such as'],
+])('%s is refused', (text, why) => {
+  expect(show(readTime(text, { zone: 'utc' }))).toContain(why)
+})
+
+test('a date with slashes is read if only one order is possible', () => {
+  const days = ['25/03/2027', '03/25/2027'].map((text) => show(readTime(text, { zone: 'utc' })))
+  expect(days).toEqual(['2027-03-25T00:00:00.000Z', '2027-03-25T00:00:00.000Z'])
+})
+
+test('in a file that servers share, a time needs its zone and a day begins in UTC', () => {
+  expect(show(readTime('2027-03-04 22:30', { zone: 'required' }))).toContain('add the time zone')
+  expect(show(readTime('2027-03-04', { zone: 'required' }))).toBe('2027-03-04T00:00:00.000Z')
+})
+
+test('a time of day is the next or the last one', () => {
+  const now = Date.parse('2027-03-04T12:00Z')
+  const read = (text, side) => show(readTime(text, { zone: 'utc', [side]: now })).slice(8, 16)
+  expect([read('11:00', 'after'), read('13:00', 'after'), read('11:00', 'before'), read('13:00', 'before')]).toEqual([
+    '05T11:00',
+    '04T13:00',
+    '04T11:00',
+    '03T13:00',
+  ])
+})
+
+test('a local day begins at local midnight, and times that a change of clocks skips or repeats are refused', () => {
+  const texts = ['2027-03-04', '2027-07-04 12:00', '2027-03-28 02:30', '2027-10-31 02:30']
+  const contents = `import { readTime } from './read-time.ts'
+    console.log(JSON.stringify(${JSON.stringify(texts)}.map((text) => readTime(text, { zone: 'local' }))))`
+  const [{ text }] = buildSync({
+    stdin: { contents, resolveDir: join(__dirname) },
+    bundle: true,
+    write: false,
+  }).outputFiles
+  const output = execFileSync(process.execPath, ['-e', text], { env: { TZ: 'Europe/Berlin' }, encoding: 'utf8' })
+  expect(JSON.parse(output).map(show)).toEqual([
+    '2027-03-03T23:00:00.000Z',
+    '2027-07-04T10:00:00.000Z',
+    expect.stringContaining('is skipped'),
+    expect.stringContaining('comes twice'),
+  ])
+})
+
+test('every time is read back from the forms in which JavaScript prints it', () => {
+  fc.assert(
+    fc.property(fc.integer({ min: 1e9, max: 4e9 }), (seconds) => {
+      const date = new Date(seconds * 1000)
+      for (const text of [date.toISOString(), date.toUTCString(), date.toString()]) {
+        expect(readTime(text, { zone: 'required' })).toBe(seconds * 1000)
+      }
+    }),
+  )
+})
+
+test('any text gives a time or a problem', () => {
+  const piece = fc.constantFrom(...'2027 03 4 31 22:30 - . / T Z +01 pm mar : ,'.split(' '), ' ')
+  fc.assert(
+    fc.property(fc.array(piece, { maxLength: 10 }), (pieces) => {
+      const time = readTime(pieces.join(''), { zone: 'local', after: 0 })
+      expect(Number.isFinite(time) || typeof time.problem === 'string').toBe(true)
+    }),
+    { numRuns: 2000 },
+  )
+})
