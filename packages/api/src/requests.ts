@@ -52,7 +52,12 @@ const target = z
   .max(1000)
   .refine((text) => !/[\p{Cc}\p{Bidi_Control}]/u.test(text))
   .describe('a site, a service, service/site or service/site/endpoint; * stands for any characters')
-const moment = timeSchema.optional().describe('a time such as 2026-03-01T12:00:00Z')
+const moment = z
+  .string()
+  .transform((text) => timeSchema.safeParse(text).data)
+  .pipe(z.number())
+  .optional()
+  .describe('a time such as 2026-03-01T12:00:00Z')
 const limit = wholeNumber(1, 1000).default(100).describe('a number from 1 to 1000')
 const RECORDED = 'recorded queries, one a line'
 const configuration = z

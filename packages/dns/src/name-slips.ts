@@ -1,6 +1,6 @@
-import { lacksFinalDot, MISSING_DOT_HINT } from '../missing-dot.ts'
-import type { Name } from '../name.ts'
-import { NOT_ASCII, NOT_ASCII_HINT, printName } from '../name-text.ts'
+import { lacksFinalDot, MISSING_DOT_HINT } from './missing-dot.ts'
+import type { Name } from './name.ts'
+import { NOT_ASCII, NOT_ASCII_HINT, printName } from './name-text.ts'
 
 /** What is legal in a name, and surely not meant. `text` was read as `name`. */
 export function findNameSlips(text: string, name: Name, origin: Name): { message: string; hint: string }[] {

@@ -8,6 +8,8 @@ import { CommandFailure } from '../exit-code.ts'
 export function readMoment(text: string, now: Date, direction: 'future' | 'past' = 'future'): string {
   const time = readTime(text, { zone: 'local', [direction === 'future' ? 'after' : 'before']: now.getTime() })
   if (typeof time !== 'number')
-    throw new CommandFailure(time.problem.replace(/such as .*Z$/, 'such as 22:30 or 2026-03-01T22:30'))
+    throw new CommandFailure(
+      `${time.problem.replace(/: expected one.*/, '')}: expected one such as 22:30 or 2026-03-01T22:30`,
+    )
   return new Date(time).toISOString()
 }

@@ -1,9 +1,9 @@
 import { foldName, type Name } from '../name.ts'
+import { findNameSlips } from '../name-slips.ts'
 import { printName, readFileName } from '../name-text.ts'
 import type { Reader } from '../reader.ts'
 import type { Writer } from '../writer.ts'
 import type { Field, NameCase } from './field.ts'
-import { findNameSlips } from './name-slips.ts'
 import type { Words } from './words.ts'
 
 /**

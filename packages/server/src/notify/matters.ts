@@ -27,7 +27,7 @@ export interface Matter {
 }
 
 /** What a server knows at one moment. */
-export interface NoticeContext {
+export interface ServerKnowledge {
   /** The latest of each topic. */
   readonly matters: readonly Matter[]
   /** Number of servers that try to send before this one. */
@@ -67,7 +67,7 @@ export class MatterWatch {
   }
 
   /** `incidents` are newest first; `openTopics` are those that some receiver takes for open. */
-  look(incidents: readonly Incident[], openTopics: readonly string[]): NoticeContext {
+  look(incidents: readonly Incident[], openTopics: readonly string[]): ServerKnowledge {
     const fleet = this.#fleet
     const { peers, prober, replicator, clock } = fleet
     const { hasStarted, wasCut, hasJoined } = this.#repairs.look()

@@ -3,7 +3,7 @@ import type { NotifyTarget } from '@windrose/config'
 import type { Incident, Told } from '@windrose/fleet'
 import type { Logger } from '../log/log.ts'
 import { composeNotice, type Notice, printForSlack } from './compose-notice.ts'
-import { type Matter, type NoticeContext, topicOf } from './matters.ts'
+import { type Matter, type ServerKnowledge, topicOf } from './matters.ts'
 import { printAlert } from './print-alert.ts'
 import { statusOf, Topic } from './topic.ts'
 
@@ -15,7 +15,7 @@ interface Sources {
     readonly link: string
   }
   /** `openTopics` are those that some receiver takes for open. */
-  readonly outlook: (incidents: readonly Incident[], openTopics: readonly string[]) => NoticeContext
+  readonly outlook: (incidents: readonly Incident[], openTopics: readonly string[]) => ServerKnowledge
   /** The present answer of the dashboard to whether users are hurt. */
   readonly heading: () => string
   /** Saves the sent notices for the next start, and sends the list to the other servers. */

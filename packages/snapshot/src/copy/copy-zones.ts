@@ -1,5 +1,5 @@
 import { buildKey, type Configuration, type ConfiguredZone, type Secondaries } from '@windrose/config'
-import { nameKey, type Problem, printName, printRr } from '@windrose/dns'
+import { isWithin, type Name, nameKey, type Problem, printName, printRr } from '@windrose/dns'
 import type { ZoneCopy } from '@windrose/nameserver'
 import { BuildCache, withSerial, type ZoneImage, zoneRecords } from '@windrose/zone'
 import { freezeZone, frozenRecords } from './freeze-zone.ts'
@@ -46,9 +46,11 @@ export function warnOfLostNames(
   zones: readonly ConfiguredZone[],
   services: Configuration['services'],
 ): readonly Problem[] {
-  // A running server adds the addresses of aliases.
+  // A running server adds the addresses of aliases, but a name in our zones may have none of its own.
+  const isOutside = (name: Name): boolean => !zones.some(({ apex }) => isWithin(name, apex))
   const hasAlias = (index: number): boolean =>
-    services[index] !== undefined && usualEndpoints(services[index]).some(({ isAlias }) => isAlias)
+    services[index] !== undefined &&
+    usualEndpoints(services[index]).some(({ isAlias, target }) => isAlias && isOutside(target))
   return zones.flatMap((zone) =>
     zone.secondaries === undefined
       ? []

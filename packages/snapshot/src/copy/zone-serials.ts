@@ -24,7 +24,7 @@ export type ZoneSerials = Readonly<
 export function serialFor(hash: string, known: ZoneSerials[string] | undefined, now: number): number {
   const all = known === undefined ? [] : [known.own, ...known.others]
   const greatest = (contents: readonly NumberedContent[]): number =>
-    Math.max(0, ...contents.map(({ serial }) => serial))
+    contents.reduce((max, { serial }) => Math.max(max, serial), 0)
   const newest = greatest(all)
   const present = greatest(all.filter((content) => content.hash === hash))
   // Keep the serial if our content is unchanged, even if other servers already have newer content. Going back to older content is

@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { FileContents } from '@windrose/config'
 import type { DraftFiles } from './draft-files.ts'
 import type { LoadContext } from './load-context.ts'
+import { logProblems } from './reload-outcome.ts'
 
 /** Serves drafts, which are new contents for zone files from other sources, and tries refused ones again. */
 export class DraftCompiler {
@@ -54,6 +55,11 @@ export class DraftCompiler {
     const prepared = await files.prepareZones(news)
     if (!('refusal' in prepared)) {
       this.#maxAtOnce = Number.POSITIVE_INFINITY
+      const known = new Set(files.current.warnings.map(({ message }) => message))
+      logProblems(
+        log,
+        prepared.warnings.filter(({ message }) => !known.has(message)),
+      )
       files.serveZones(prepared)
       this.#drafts.accept(news)
       log.info({ component: 'config', event: 'zones_updated', files: [...news.keys()] }, 'zones updated')
