@@ -4,6 +4,9 @@ image:
   tag: ""
   pullPolicy: IfNotPresent
 
+# The login for the registry, such as [{ name: registry-login }].
+imagePullSecrets: []
+
 # Run the chart at two sites or more: one cluster may be lost.
 replicas: 2
 
@@ -41,9 +44,29 @@ metrics: "0.0.0.0:9153"
 # A secret whose files are in /etc/windrose-secrets: passwords of stores, keys, certificates.
 secret: ""
 
+# A secret with the DNSSEC keys of all zones. Sign a zone with "dnssec: { keys: /etc/windrose-dnssec }".
+dnssecSecret: ""
+
+# More variables for both containers, as in a pod: WINDROSE_VANTAGE, HTTPS_PROXY, MAXMIND_LICENSE_KEY.
+env: []
+envFrom: []
+
 service:
   type: LoadBalancer
+  # The AWS Load Balancer Controller needs
+  # service.beta.kubernetes.io/aws-load-balancer-enable-tcp-udp-listener: "true"
   annotations: {}
+  # A second Service for TCP, if the load balancer refuses mixed protocols. Both get all other values of "service",
+  # and must get the same address.
+  separateTCP: false
+  # A fixed address, for the glue records of the parent zone.
+  loadBalancerIP: ""
+  loadBalancerClass: ""
+  # The networks that may ask. All, if empty.
+  loadBalancerSourceRanges: []
+  # For IPv4 and IPv6: PreferDualStack or RequireDualStack.
+  ipFamilyPolicy: ""
+  ipFamilies: []
 
 # Drains, verdicts and keys of each pod.
 storage:
@@ -54,5 +77,16 @@ storage:
 geoUpdate:
   enabled: true
   options: []
+  # With too low a memory limit Kubernetes kills this container, and its pod leaves the Service until it runs again.
+  resources: {}
 
+# Of the name server's container.
 resources: {}
+
+# As in a pod.
+nodeSelector: {}
+tolerations: []
+affinity: {}
+priorityClassName: ""
+podAnnotations: {}
+podLabels: {}

@@ -1,23 +1,39 @@
 {{- $image := printf "%s:%s" .Values.image.repository (.Values.image.tag | default .Chart.AppVersion) }}
+{{- $checksum := dict "checksum/configuration" (list .Values.configuration .Values.zones | toJson | sha256sum) }}
+{{- $labels := include "windrose.labels" . | fromJson }}
+{{- range $name, $_ := .Values.podLabels }}
+{{- if hasKey $labels $name }}
+{{- fail (printf "podLabels: the chart selects its pods by %s: remove this label" $name) }}
+{{- end }}
+{{- end }}
+{{- range .Values.env }}
+{{- if has .name (list "WINDROSE_LISTEN" "WINDROSE_METRICS" "WINDROSE_STATE_DIR" "WINDROSE_TOKEN_FILE") }}
+{{- fail (printf "env: the chart sets %s itself: remove it; the values listen and metrics set the addresses" .name) }}
+{{- end }}
+{{- end }}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: {{ .Release.Name }}-windrose
-  labels: { app.kubernetes.io/name: windrose, app.kubernetes.io/instance: {{ .Release.Name }} }
+  labels: {{ include "windrose.labels" . }}
 spec:
   replicas: {{ .Values.replicas }}
   serviceName: {{ .Release.Name }}-windrose
   podManagementPolicy: Parallel
   selector:
-    matchLabels: { app.kubernetes.io/name: windrose, app.kubernetes.io/instance: {{ .Release.Name }} }
+    matchLabels: {{ include "windrose.labels" . }}
   template:
     metadata:
-      labels: { app.kubernetes.io/name: windrose, app.kubernetes.io/instance: {{ .Release.Name }} }
-      annotations:
-        checksum/configuration: {{ list .Values.configuration .Values.zones | toJson | sha256sum }}
+      labels: {{- merge $labels (.Values.podLabels | default dict) | toYaml | nindent 8 }}
+      annotations: {{- merge $checksum (.Values.podAnnotations | default dict) | toYaml | nindent 8 }}
     spec:
       automountServiceAccountToken: false
       terminationGracePeriodSeconds: 30
+      {{- range $key, $value := pick .Values "imagePullSecrets" "nodeSelector" "tolerations" "affinity" "priorityClassName" }}
+      {{- if $value }}
+      {{ $key }}: {{ toJson $value }}
+      {{- end }}
+      {{- end }}
       securityContext:
         runAsNonRoot: true
         runAsUser: 65532
@@ -31,7 +47,7 @@ spec:
           topologyKey: kubernetes.io/hostname
           whenUnsatisfiable: ScheduleAnyway
           labelSelector:
-            matchLabels: { app.kubernetes.io/name: windrose, app.kubernetes.io/instance: {{ .Release.Name }} }
+            matchLabels: {{ include "windrose.labels" . }}
       containers:
         - name: windrose
           image: {{ $image }}
@@ -42,6 +58,12 @@ spec:
             - { name: WINDROSE_STATE_DIR, value: /var/lib/windrose/state }
             - { name: WINDROSE_TOKEN_FILE, value: /var/lib/windrose/state/token }
             - { name: WINDROSE_METRICS, value: {{ .Values.metrics | quote }} }
+            {{- range .Values.env }}
+            - {{ toJson . }}
+            {{- end }}
+          {{- with .Values.envFrom }}
+          envFrom: {{ toJson . }}
+          {{- end }}
           ports:
             - { name: dns, containerPort: 53, protocol: UDP }
             - { name: dns-tcp, containerPort: 53, protocol: TCP }
@@ -53,6 +75,7 @@ spec:
           securityContext: &restricted
             readOnlyRootFilesystem: true
             allowPrivilegeEscalation: false
+            # Also geo-update needs it: Node.js in the image has this capability, and Linux does not start it without.
             capabilities: { drop: [ALL], add: [NET_BIND_SERVICE] }
           resources: {{ toYaml .Values.resources | nindent 12 }}
           volumeMounts: &files
@@ -61,13 +84,22 @@ spec:
             {{- if .Values.secret }}
             - { name: secret, mountPath: /etc/windrose-secrets }
             {{- end }}
+            {{- if .Values.dnssecSecret }}
+            - { name: dnssec, mountPath: /etc/windrose-dnssec }
+            {{- end }}
         {{- if .Values.geoUpdate.enabled }}
         - name: geo-update
           image: {{ $image }}
           imagePullPolicy: {{ .Values.image.pullPolicy }}
           args: {{ concat (list "geo" "update" "--config" "/etc/windrose/windrose.yaml" "--every" "7d") .Values.geoUpdate.options | toJson }}
           env: *environment
+          {{- with .Values.envFrom }}
+          envFrom: {{ toJson . }}
+          {{- end }}
           securityContext: *restricted
+          {{- with .Values.geoUpdate.resources }}
+          resources: {{- toYaml . | nindent 12 }}
+          {{- end }}
           volumeMounts: *files
         {{- end }}
       volumes:
@@ -75,13 +107,18 @@ spec:
           configMap: { name: {{ .Release.Name }}-windrose }
         {{- if .Values.secret }}
         - name: secret
-          secret: { secretName: {{ .Values.secret }}, defaultMode: 0440 }
+          secret: { secretName: {{ quote .Values.secret }}, defaultMode: 0440 }
+        {{- end }}
+        {{- if .Values.dnssecSecret }}
+        - name: dnssec
+          # windrose refuses private keys that everybody can read. It reads these through fsGroup.
+          secret: { secretName: {{ quote .Values.dnssecSecret }}, defaultMode: 0440 }
         {{- end }}
   volumeClaimTemplates:
     - metadata: { name: state }
       spec:
         accessModes: [ReadWriteOnce]
         {{- with .Values.storage.className }}
-        storageClassName: {{ . }}
+        storageClassName: {{ quote . }}
         {{- end }}
         resources: { requests: { storage: {{ .Values.storage.size }} } }

@@ -1,27 +1,36 @@
+{{- $service := .Values.service }}
+{{- range list "loadBalancerIP" "loadBalancerClass" "loadBalancerSourceRanges" }}
+{{- if and (get $service .) (ne $service.type "LoadBalancer") }}
+{{- fail (printf "service.%s has no effect with the type %s: remove it, or set service.type to LoadBalancer" . $service.type) }}
+{{- end }}
+{{- end }}
+{{- $udp := dict "name" "dns" "port" 53 "protocol" "UDP" "targetPort" "dns" }}
+{{- $tcp := dict "name" "dns-tcp" "port" 53 "protocol" "TCP" "targetPort" "dns-tcp" }}
+{{- $portsByName := dict "windrose" (list $udp $tcp) }}
+{{- if $service.separateTCP }}
+{{- $portsByName = dict "windrose" (list $udp) "windrose-tcp" (list $tcp) }}
+{{- end }}
+{{- range $name, $ports := $portsByName }}
+---
 apiVersion: v1
 kind: Service
 metadata:
-  name: {{ .Release.Name }}-windrose
-  labels: { app.kubernetes.io/name: windrose, app.kubernetes.io/instance: {{ .Release.Name }} }
-  {{- with .Values.service.annotations }}
-  annotations: {{ toYaml . | nindent 4 }}
+  name: {{ $.Release.Name }}-{{ $name }}
+  labels: {{ include "windrose.labels" $ }}
+  {{- with $service.annotations }}
+  annotations: {{- toYaml . | nindent 4 }}
   {{- end }}
 spec:
-  type: {{ .Values.service.type }}
-  {{- if ne .Values.service.type "ClusterIP" }}
+  type: {{ $service.type }}
+  {{- if ne $service.type "ClusterIP" }}
   # Keeps the addresses of resolvers, which say where clients are.
   externalTrafficPolicy: Local
   {{- end }}
-  selector: { app.kubernetes.io/name: windrose, app.kubernetes.io/instance: {{ .Release.Name }} }
-  ports:
-    - { name: dns, port: 53, protocol: UDP, targetPort: dns }
-    - { name: dns-tcp, port: 53, protocol: TCP, targetPort: dns-tcp }
----
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata:
-  name: {{ .Release.Name }}-windrose
-spec:
-  maxUnavailable: 1
-  selector:
-    matchLabels: { app.kubernetes.io/name: windrose, app.kubernetes.io/instance: {{ .Release.Name }} }
+  {{- range $key, $value := pick $service "loadBalancerIP" "loadBalancerClass" "loadBalancerSourceRanges" "ipFamilyPolicy" "ipFamilies" }}
+  {{- if $value }}
+  {{ $key }}: {{ toJson $value }}
+  {{- end }}
+  {{- end }}
+  selector: {{ include "windrose.labels" $ }}
+  ports: {{- toYaml $ports | nindent 4 }}
+{{- end }}

@@ -1,0 +1,4 @@
+{{/* The labels of all objects. They select the pods too, and Kubernetes refuses to change the selector of a StatefulSet. */}}
+{{- define "windrose.labels" -}}
+{{ dict "app.kubernetes.io/name" "windrose" "app.kubernetes.io/instance" .Release.Name | toJson }}
+{{- end }}
