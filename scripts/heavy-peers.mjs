@@ -13,3 +13,15 @@ export const HEAVY_PEERS = {
   pgbouncer: 'pgbouncer',
   'prometheus-alertmanager': 'prometheus-alertmanager',
 }
+
+/**
+ * The programs that come from conda-forge: program -> its package. Unless all are on the PATH, micromamba installs them
+ * into node_modules/.cache.
+ * @type {Readonly<Record<string, string>>}
+ */
+export const CONDA_PEERS = {
+  etcd: 'etcd',
+  helm: 'kubernetes-helm',
+  'kube-apiserver': 'kubernetes-server',
+  kubectl: 'kubernetes-client',
+}

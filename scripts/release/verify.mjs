@@ -27,7 +27,7 @@ try {
   verifyImage(join(out, `windrose-${version}-image-amd64.tar`), join(room, 'amd64'))
   await verifyArm64(join(out, `windrose-${version}-image-arm64.tar`), join(room, 'arm64'), version)
   verifyCompose(join(ROOT, 'deploy/container/compose.yaml'), join(out, '.work'))
-  await verifyChart(join(out, `chart/windrose-${version}.tgz`), { windrose, room, work: join(out, '.work') })
+  verifyChart(join(out, `chart/windrose-${version}.tgz`), { windrose, room, work: join(out, '.work') })
 } finally {
   rmSync(room, { recursive: true, force: true })
 }

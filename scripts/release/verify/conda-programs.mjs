@@ -1,6 +1,6 @@
 /** Programs that Debian does not have. */
 import { spawnSync } from 'node:child_process'
-import { existsSync } from 'node:fs'
+import { existsSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 
 /**
@@ -13,7 +13,10 @@ export function findPrograms(programs, packages, work) {
   const prefix = join(work, `conda-${packages.join('-')}`)
   const inPrefix = programs.map((name) => join(prefix, 'bin', name))
   if (!inPrefix.every(existsSync)) {
-    spawnSync('micromamba', ['create', '-y', '-q', '-p', prefix, '-c', 'conda-forge', ...packages])
+    // micromamba refuses the folder that an interrupted installation leaves.
+    rmSync(prefix, { recursive: true, force: true })
+    const create = ['create', '-y', '-q', '-p', prefix, '--override-channels', '-c', 'conda-forge', ...packages]
+    spawnSync('micromamba', create, { stdio: ['ignore', 'ignore', 'inherit'] })
   }
   return inPrefix.every(existsSync) ? inPrefix : undefined
 }

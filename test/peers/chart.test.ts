@@ -1,0 +1,201 @@
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { parse } from 'yaml'
+import { ROOT } from '../source-files.ts'
+import { writeVolume } from '../support/kubelet-volume.ts'
+import { startCluster, type TestCluster } from '../support/kubernetes.ts'
+import { windrose } from '../support/processes.ts'
+
+jest.setTimeout(1_800_000)
+
+const CHART = join(ROOT, 'deploy/helm/windrose')
+const DEFAULTS = parse(readFileSync(join(CHART, 'values.yaml'), 'utf8'))
+const ALL = parse(readFileSync(join(__dirname, 'chart-values.yaml'), 'utf8'))
+const LABELS = { 'app.kubernetes.io/name': 'windrose', 'app.kubernetes.io/instance': 'gslb' }
+
+let cluster: TestCluster
+
+beforeAll(async () => {
+  cluster = await startCluster()
+  await cluster.run('kubectl', ['label', 'namespace', 'default', 'pod-security.kubernetes.io/enforce=restricted'])
+  await cluster.run('kubectl', ['create', 'serviceaccount', 'default'])
+})
+afterAll(() => cluster?.stop())
+
+const template = (values: object, ...more: string[]) =>
+  cluster.run(
+    'helm',
+    ['template', 'gslb', CHART, '--kube-version=1.30.0', '--values=-', ...more],
+    JSON.stringify(values),
+  )
+
+async function dryRun(manifests: string) {
+  const strictly = ['--dry-run=server', '--validate=strict', '--warnings-as-errors']
+  return JSON.parse(await cluster.run('kubectl', ['apply', ...strictly, '--output=json', '--filename=-'], manifests))
+}
+
+/** The objects of the chart, as the API server would store them. */
+async function apply(values: object, ...more: string[]) {
+  const { items } = await dryRun(await template(values, ...more))
+  const all = (wanted: string) => items.filter(({ kind }) => kind === wanted)
+  const [servers] = all('StatefulSet')
+  // The API server checks a pod more closely than the template of one.
+  const { metadata, spec } = servers.spec.template
+  const volumes = [...spec.volumes, { name: 'state', persistentVolumeClaim: { claimName: 'state-gslb-windrose-0' } }]
+  const pod = { metadata: { ...metadata, name: 'gslb-windrose-0' }, spec: { ...spec, volumes } }
+  await dryRun(JSON.stringify({ apiVersion: 'v1', kind: 'Pod', ...pod }))
+  return { servers, pod, services: all('Service'), files: all('ConfigMap')[0].data }
+}
+
+const portsOf = (services) =>
+  Object.fromEntries(services.map(({ metadata, spec }) => [metadata.name, spec.ports.map(({ protocol }) => protocol)]))
+
+test('Kubernetes accepts the default values, with one Service and restricted pods', async () => {
+  const { servers, pod, services, files } = await apply({})
+  expect(portsOf(services)).toEqual({ 'gslb-windrose': ['UDP', 'TCP'] })
+  expect(services[0].spec).toMatchObject({ type: 'LoadBalancer', externalTrafficPolicy: 'Local', selector: LABELS })
+  expect(servers.spec.selector).toEqual({ matchLabels: LABELS })
+  expect(files).toEqual({ 'windrose.yaml': DEFAULTS.configuration, ...DEFAULTS.zones })
+  // Linux does not start the image's Node.js without it.
+  expect(pod.spec.containers.map(({ name, securityContext }) => [name, securityContext.capabilities.add])).toEqual([
+    ['windrose', ['NET_BIND_SERVICE']],
+    ['geo-update', ['NET_BIND_SERVICE']],
+  ])
+})
+
+test('the schema, the default values and the values of this test have the same keys', () => {
+  const { global: _, ...schema } = JSON.parse(readFileSync(join(CHART, 'values.schema.json'), 'utf8')).properties
+  const keysOf = (values: object) => Object.keys(values).sort()
+  for (const values of [DEFAULTS, ALL]) {
+    expect(keysOf(values)).toEqual(keysOf(schema))
+    for (const part of ['image', 'service', 'storage', 'geoUpdate'])
+      expect(keysOf(values[part])).toEqual(keysOf(schema[part].properties))
+  }
+})
+
+test('Kubernetes accepts all values at once, and each one reaches its object', async () => {
+  const { servers, pod, services, files } = await apply(ALL)
+  const { annotations, separateTCP: _, ...spec } = ALL.service
+  const service = { metadata: { annotations }, spec: { ...spec, selector: LABELS } }
+  expect(services).toMatchObject([service, service])
+  expect(portsOf(services)).toEqual({ 'gslb-windrose': ['UDP'], 'gslb-windrose-tcp': ['TCP'] })
+
+  expect(files).toMatchObject({ 'windrose.yaml': ALL.configuration, ...ALL.zones })
+  expect(servers.spec).toMatchObject({
+    replicas: 3,
+    volumeClaimTemplates: [{ spec: { storageClassName: 'fast', resources: { requests: { storage: '2Gi' } } } }],
+  })
+  expect(servers.spec.selector).toEqual({ matchLabels: LABELS })
+  expect(pod.metadata).toMatchObject({
+    labels: { ...LABELS, ...ALL.podLabels },
+    annotations: { 'checksum/configuration': expect.any(String), ...ALL.podAnnotations },
+  })
+  const { imagePullSecrets, nodeSelector, tolerations, affinity, priorityClassName } = ALL
+  expect(pod.spec).toMatchObject({ imagePullSecrets, nodeSelector, tolerations, affinity, priorityClassName })
+  expect(pod.spec.volumes.flatMap(({ secret }) => secret?.secretName ?? [])).toEqual([ALL.secret, ALL.dnssecSecret])
+  const both = {
+    image: 'registry.example.com/windrose:1.10',
+    imagePullPolicy: 'Always',
+    env: expect.arrayContaining([
+      { name: 'WINDROSE_LISTEN', value: ALL.listen },
+      { name: 'WINDROSE_METRICS', value: ALL.metrics },
+      ...ALL.env,
+    ]),
+    envFrom: ALL.envFrom,
+  }
+  expect(pod.spec.containers).toMatchObject([
+    { ...both, resources: ALL.resources },
+    { ...both, resources: ALL.geoUpdate.resources, args: expect.arrayContaining(ALL.geoUpdate.options) },
+  ])
+})
+
+test.each(['ClusterIP', 'NodePort'])('Kubernetes accepts a Service of the type %s, and no geo update', async (type) => {
+  const { services, pod } = await apply({ service: { type }, geoUpdate: { enabled: false } })
+  expect(services).toMatchObject([{ spec: { type } }])
+  expect(pod.spec.containers).toMatchObject([{ name: 'windrose' }])
+})
+
+test('the chart needs no value that version 0.2.0 lacks, as after helm upgrade --reuse-values', async () => {
+  const without = (values: object, kept: string) =>
+    Object.fromEntries(Object.keys(values).flatMap((key) => (kept.split(' ').includes(key) ? [] : [[key, null]])))
+  const earlier = {
+    ...without(DEFAULTS, 'image replicas configuration zones listen metrics secret storage resources'),
+    service: without(DEFAULTS.service, 'type annotations'),
+    geoUpdate: without(DEFAULTS.geoUpdate, 'enabled options'),
+  }
+  expect(await template(earlier)).toBe(await template({}))
+})
+
+test('the ConfigMap keeps the lines of a file, however it is indented and saved', async () => {
+  const zone = '$TTL 1h\n@ SOA ns1 hostmaster 1 1h 15m 1w 30s\n\tNS ns1\n\nns1 TXT "# {{ ü }}: \\065"\n'
+  const kept = {
+    indented: `    ; a comment\n${zone}`,
+    tab: `\t; a comment\n${zone}`,
+    blank: `\n      \n  ; a comment\n${zone}`,
+    marker: `---\n${zone}`,
+    '2.10': zone,
+    empty: '',
+  }
+  const saved = { windows: `\ufeff${zone.replaceAll('\n', '\r\n')}`, cr: zone.replaceAll('\n', '\r'), cut: zone.trim() }
+  const options = Object.entries(saved).map(([name, text]) => {
+    writeFileSync(join(cluster.folder, name), text)
+    return `--set-file=zones.${name}=${name}`
+  })
+  const configuration = '  # A comment.\nzones: {}\n'
+  const { files } = await apply({ configuration, zones: kept }, ...options)
+  expect(files).toMatchObject({ 'windrose.yaml': configuration, ...kept, windows: zone, cr: zone, cut: zone })
+})
+
+test.each([
+  [{ nodeSelectors: {} }, /nodeSelectors/],
+  [{ service: { loadBalancerIp: '192.0.2.53' } }, /loadBalancerIp/],
+  [{ service: { ipFamilyPolicy: 'DualStack' } }, /ipFamilyPolicy.*RequireDualStack/],
+  [{ imagePullSecrets: ['registry-login'] }, /imagePullSecrets.*object/],
+  [{ tolerations: [{ keys: 'edge' }] }, /tolerations.*keys/],
+  [{ podAnnotations: { port: 9153 } }, /podAnnotations.*string/],
+  [{ env: [{ name: 'PORT', value: 53 }] }, /env.*string/],
+  [{ zones: { 'zones/a.zone': '' } }, /zones\/a\.zone/],
+  [{ zones: { 'windrose.yaml': '' } }, /the name windrose\.yaml is taken/],
+  [{ env: [{ name: 'WINDROSE_LISTEN', value: '[::]:53' }] }, /the chart sets WINDROSE_LISTEN itself/],
+  [{ podLabels: { 'app.kubernetes.io/name': 'dns' } }, /selects its pods by app\.kubernetes\.io\/name/],
+  [
+    { service: { type: 'NodePort', loadBalancerIP: '192.0.2.53' } },
+    /loadBalancerIP has no effect with the type NodePort/,
+  ],
+])('the chart refuses %j', async (values, message) => {
+  await expect(template(values)).rejects.toThrow(message)
+})
+
+test('Kubernetes refuses files of more than 1 MiB, as docs/how-to/install.md says', async () => {
+  const manifests = await template({ zones: { large: `${'; '.padEnd(1023, 'x')}\n`.repeat(1024) } })
+  const created = cluster.run('kubectl', ['create', '--dry-run=server', '--filename=-'], manifests)
+  await expect(created).rejects.toThrow('1048576 bytes')
+})
+
+test('a pod has the keys of a signed zone from the Secret that docs/how-to/install.md makes', async () => {
+  const page = readFileSync(join(ROOT, 'docs/how-to/install.md'), 'utf8').split('### Sign zones')[1]!
+  const [commands, values] = [...page.matchAll(/^```\w+\n(.*?)^```$/gms)].map(([, text]) => text!)
+  await cluster.run('sh', ['-ec', commands!.replace(/^\$ /gm, '')])
+
+  // This folder stands for the root of the container.
+  const root = join(cluster.folder, 'pod')
+  const { pod, files } = await apply(parse(values!.replaceAll('/etc/', `${root}/etc/`)))
+  for (const { name, mountPath } of pod.spec.containers[0].volumeMounts) {
+    const { configMap, secret } = pod.spec.volumes.find((volume) => volume.name === name)
+    if (configMap) writeVolume(join(root, mountPath), files, configMap.defaultMode)
+    if (secret) {
+      const { data } = JSON.parse(await cluster.run('kubectl', ['get', 'secret', secret.secretName, '--output=json']))
+      const decoded = Object.keys(data).map((file) => [file, Buffer.from(data[file], 'base64')])
+      writeVolume(join(root, mountPath), Object.fromEntries(decoded), secret.defaultMode)
+      // The kubelet gives the files to root and to fsGroup.
+      expect([secret.defaultMode & 0o040, pod.spec.securityContext.fsGroup]).toEqual([0o040, 65532])
+    }
+  }
+
+  const checked = await windrose('check', join(root, 'etc/windrose/windrose.yaml'))
+  expect(checked).toMatchObject({ code: 0, output: expect.stringContaining('valid') })
+  const dsIn = (folder: string) => windrose('keys', 'dnssec', 'ds', 'gslb.example', '--dir', folder)
+  const made = await dsIn(join(cluster.folder, 'keys'))
+  expect(made.output).toMatch(/^gslb\.example\. IN DS /)
+  expect(await dsIn(join(root, 'etc/windrose-dnssec'))).toEqual(made)
+})
