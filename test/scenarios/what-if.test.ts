@@ -80,6 +80,12 @@ describe('what-if commands with a running server', () => {
     expect([code, output]).toEqual([1, expect.stringContaining('unusable has no usable query: nothing was compared')])
   })
 
+  test('a replay whose names are in no zone fails, too', async () => {
+    writeFileSync(path('foreign'), 'name,type\r\nwww.elsewhere.test,A\r\n')
+    const { code, output } = await server.verb('replay', path('foreign'), '-c', path('candidate.yaml'))
+    expect([code, output]).toEqual([1, expect.stringContaining('is for a name in your zones: nothing was compared')])
+  })
+
   test('clients get answers during a simulation', async () => {
     let isMade = false
     const made = server.verb('simulate', '--kill', 'fra').then(({ code }) => {

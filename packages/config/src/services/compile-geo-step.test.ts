@@ -322,7 +322,7 @@ describe('a geo step is refused', () => {
       `windrose.yaml:10:25: services.web.policy[0].geo.areas["country:UK"]: there is no country "UK"
     - geo: { areas: { country:UK: [fra], default: [iad] } }
                       ^^^^^^^^^^
-    ${COUNTRY}`,
+    did you mean GB?`,
     )
   })
 })
