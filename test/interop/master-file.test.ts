@@ -80,7 +80,8 @@ function readOurselves(apex: string, text: string): Rr[] {
   const origin = readName(`${apex}.`) as Name
   const include = (path: string) => ({ file: path, text: readFileSync(join(ZONES, path), 'utf8') })
   const { records, problems } = readMasterFile({ file: apex, text, origin, include })
-  expect(problems).toEqual([])
+  // The files have texts without quotes on purpose.
+  expect(problems.filter(({ hint }) => !hint?.includes('between two " characters'))).toEqual([])
   return records
 }
 

@@ -30,7 +30,7 @@ async function makePackages(): Promise<void> {
   for (const name of readdirSync(program).filter((one) => one.endsWith('.js'))) {
     const text = readFileSync(join(program, name), 'utf8')
     const later = text
-      .replace(/(say(?:Part)?\((?:\w+,)?(\w+)(?:,\w+=!1)?\)\{[^;}]*?=JSON\.stringify\()\2\)/g, `$1$2,${ADD_FIELD})`)
+      .replace(/(publish(?:Part)?\((?:\w+,)?(\w+)(?:,\w+=!1)?\)\{[^;}]*?=JSON\.stringify\()\2\)/g, `$1$2,${ADD_FIELD})`)
       .replace(`"${VERSION}"`, `"${NEXT}"`)
     if (later === text) continue
     fields += later.split(ADD_FIELD).length - 1
