@@ -21,9 +21,12 @@ export interface Asked {
 
 /** The answers of an imported configuration, computed in this process. */
 export class ImportedAnswers {
+  /** What `windrose check` says. */
+  readonly warnings: readonly string[]
   readonly #snapshot: Snapshot
 
-  private constructor(snapshot: Snapshot) {
+  private constructor(snapshot: Snapshot, warnings: readonly string[]) {
+    this.warnings = warnings
     this.#snapshot = snapshot
   }
 
@@ -46,7 +49,10 @@ export class ImportedAnswers {
         const verdict = targets.length > 0 && isDown(targetOf(endpoint.id)) ? Verdict.down : Verdict.up
         table.health.cells[endpoint.index] = healthCell(verdict, 0, STABILITY_MAX)
       }
-      return new ImportedAnswers(buildSnapshot(compiled, table))
+      return new ImportedAnswers(
+        buildSnapshot(compiled, table),
+        compiled.warnings.map(({ message }) => message),
+      )
     } finally {
       rmSync(folder, { recursive: true })
     }

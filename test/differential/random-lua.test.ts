@@ -47,6 +47,7 @@ test.each(SEEDS)(
         })
       })
       expect(wrong).toEqual([])
+      expect(ours.warnings).toEqual([])
       expect(explained.size).toBeLessThan(40)
     } finally {
       rmSync(folder, { recursive: true })

@@ -48,7 +48,10 @@ export function randomLua(random: () => number): Code<Shares> {
     const simple: readonly Code<boolean>[] = [
       { lua: `country('${country}')`, of: (client) => client.country === country },
       { lua: `country({'${country}', 'GB'})`, of: (client) => [country, 'GB'].includes(client.country) },
-      { lua: `countryCode() == '${country}'`, of: (client) => client.country === country },
+      { lua: `countryCode() == '${country.toLowerCase()}'`, of: (client) => client.country === country },
+      // PowerDNS has codes in lower case.
+      { lua: `continentCode() == '${continent}'`, of: () => false },
+      { lua: `({${continent.toLowerCase()} = 1})[continentCode()]`, of: (client) => client.continent === continent },
       { lua: `continent('${continent}')`, of: (client) => client.continent === continent },
       { lua: "netmask({'10.0.0.0/8'})", of: (client) => client.address.startsWith('10.') },
     ]
@@ -64,8 +67,12 @@ export function randomLua(random: () => number): Code<Shares> {
     const last = answer()
     if (depth === 0) return { lua: `return ${last.lua}`, of: last.of }
     const [one, other, choice, more] = [condition(2), condition(1), block(depth - 1), answer()]
+    const rest = oneOf([
+      `return ${more.lua} end return ${last.lua}`,
+      `pool = ${more.lua} else pool = ${last.lua} end return pool`,
+    ])
     return {
-      lua: `if ${one.lua} then ${choice.lua} elseif ${other.lua} then return ${more.lua} end return ${last.lua}`,
+      lua: `local pool if ${one.lua} then ${choice.lua} elseif ${other.lua} then ${rest}`,
       of: (client) => (one.of(client) ? choice.of(client) : other.of(client) ? more.of(client) : last.of(client)),
     }
   }

@@ -54,6 +54,7 @@ test('answers as octoDNS promises for 100 random dynamic records', async () => {
       }),
     )
     expect(wrong).toEqual([])
+    expect(ours.warnings).toEqual([])
   } finally {
     rmSync(folder, { recursive: true })
   }

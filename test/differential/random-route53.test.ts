@@ -43,6 +43,7 @@ test.each(SEEDS)(
         return [`${Name} ${Type} ${client}: ${print(given)}, not ${print(expected)}`]
       })
       expect(wrong).toEqual([])
+      expect(ours.warnings).toEqual([])
       expect(explained.size).toBeLessThan(30)
     } finally {
       rmSync(folder, { recursive: true })

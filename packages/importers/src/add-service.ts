@@ -60,7 +60,12 @@ function writeService(draft: Draft, plan: Plan, request: ServiceRequest, isNeste
 function styleOf({ by, sites }: SiteSelection): Draw {
   const draws = [...sites.values()].flatMap(({ plan }) => ('draw' in plan ? [plan] : []))
   const style = draws.find(({ endpoints }) => !isSingle(endpoints)) ?? draws[0]
-  return by === 'weight' || by === 'each' || style === undefined ? DRAWN : style
+  if (by === 'weight' || by === 'each' || style === undefined) return DRAWN
+  // `answers` does not reach into a pool that is a service. If there is one, the sites that need the key become services too.
+  const targets = draws.flatMap(({ endpoints }) => endpoints.map(({ target }) => target))
+  const isAlike = (draw: Draw): boolean => isSingle(draw.endpoints) || styleKey(draw) === styleKey(style)
+  const isFlat = draws.length === sites.size && draws.every(isAlike) && new Set(targets).size === targets.length
+  return isFlat ? style : { ...style, answers: undefined }
 }
 
 const DRAWN: Draw = { draw: 'weighted', endpoints: [], panic: 0 }

@@ -1,4 +1,5 @@
-import type { Name } from '@windrose/dns'
+import { type Name, printName } from '@windrose/dns'
+import { minOf } from '@windrose/system'
 import { addService, ttlValue } from './add-service.ts'
 import { type Draft, Noted, type Origin, type Section } from './draft.ts'
 import { serviceName, steeredName } from './names.ts'
@@ -19,27 +20,37 @@ export interface SteeredZone {
 export interface Answered {
   readonly owner: Name
   readonly plan: Plan | undefined
-  /** Seconds. */
-  readonly ttl: number
+  /** The types of the records that the plan stands for, with their TTLs in seconds. A service has the shortest. */
+  readonly ttls: readonly { readonly type: string; readonly ttl: number }[]
   readonly origin: Origin
 }
 
 /** Steers a name by a service for its plan. If all clients always get the same records, they go into the master file instead. */
-export function answerWith({ draft, apex, steer, lines }: SteeredZone, { owner, plan, ttl, origin }: Answered): void {
+export function answerWith({ draft, apex, steer, lines }: SteeredZone, { owner, plan, ttls, origin }: Answered): void {
+  const shortest = minOf(ttls.map(({ ttl }) => ttl))
   const simple = plan && simplifyPlan(plan)
   const position = origin.position!
   if (simple !== undefined && 'draw' in simple && isStatic(simple)) {
     const commentsOf = createComments(origin)
     for (const endpoint of simple.endpoints) {
       const comments = commentsOf({ beside: endpoint.comment })
-      lines.push({ ...comments, owner, ttl, type: TYPES[familyOf(endpoint)]!, rdata: endpoint.target, position })
+      const type = TYPES[familyOf(endpoint)]!
+      const ttl = ttls.find((one) => one.type === type)?.ttl ?? shortest
+      lines.push({ ...comments, owner, ttl, type, rdata: endpoint.target, position })
     }
     return
   }
   const name = serviceName(owner, apex)
-  const service = simple && addService(draft, simple, { name, ttl: ttlValue(ttl), origin })
+  const service = simple && addService(draft, simple, { name, ttl: ttlValue(shortest), origin })
   if (service === undefined) draft.leaveOut(position, `${name} has nothing to answer with`, 'steer the name by hand')
   else steer.set(steeredName(owner, apex), new Noted(service, { position }))
+}
+
+/** Steers a name that answers with the address of the client. */
+export function showClient({ draft, apex, steer }: SteeredZone, owner: Name, origin: Origin): void {
+  steer.set(steeredName(owner, apex), new Noted('whoami', origin))
+  const what = 'the service "whoami" answers A and AAAA with the address of the resolver, and TXT with all it knows'
+  draft.change(origin.position!, `${printName(owner).slice(0, -1)}: ${what}`)
 }
 
 const TYPES: Readonly<Record<string, string>> = { ipv4: 'A', ipv6: 'AAAA', cname: 'CNAME' }

@@ -1,6 +1,7 @@
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { decodeText } from '@windrose/system'
 import fc from 'fast-check'
 import { type ImportSource, importFrom } from './import.ts'
 import type { ImportOptions } from './import-options.ts'
@@ -12,7 +13,7 @@ const FIXTURES = join(__dirname, '../fixtures')
 const SOURCES: Readonly<Record<ImportSource, (folder: string) => readonly [input: string, options?: ImportOptions]>> = {
   gdnsd: (folder) => [folder],
   octodns: (folder) => [folder],
-  powerdns: (folder) => [join(folder, 'example.com.zone')],
+  powerdns: (folder) => [folder],
   route53: (folder) => [
     join(folder, 'record-sets.json'),
     { healthChecks: join(folder, 'health-checks.json'), cidrBlocks: join(folder, 'cidr-blocks.json') },
@@ -75,7 +76,7 @@ test.each(Object.keys(SOURCES) as ImportSource[])(
           const { findings, files } = await importFrom(source, input, { databases: [CITY], ...options })
           expect(files.length + findings.length).toBeGreaterThan(0)
           for (const { position } of findings) {
-            const lines = readFileSync(position.file, 'utf8').split('\n')
+            const lines = decodeText(readFileSync(position.file)).split('\n')
             expect(position.line).toBeLessThanOrEqual(lines.length)
             expect(position.column).toBeLessThanOrEqual(lines[position.line - 1]!.length + 1)
           }

@@ -1,4 +1,5 @@
 import type { Position } from '@windrose/dns'
+import { groupBy } from './group-by.ts'
 
 /**
  * A part of the source that the result does not contain, or not exactly:
@@ -19,4 +20,21 @@ export interface Finding {
 /** Whether windrose answers differently than the source, or may do so. */
 export function isLoss({ kind }: Finding): boolean {
   return kind !== 'to do'
+}
+
+/**
+ * Groups the findings that have the same cause, in the order of the first one. A message names its subject first and its cause
+ * last, with colons between them; names, addresses, numbers and quoted values do not count.
+ */
+export function groupFindings(findings: readonly Finding[]): Finding[][] {
+  const keyOf = ({ kind, message, hint = '' }: Finding): string =>
+    `${kind}\n${message.split(': ').at(-1)}\n${hint}`.replace(PARTICULARS, '_').replace(/_(, _)+/g, '_')
+  return [...groupBy(findings, keyOf).values()]
+}
+
+const PARTICULARS = /"[^"\n]*"|(?<![^\s])(?:[^\s,]*[\d/][^\s,]*|[^\s,]+\.(?=[\s,]|$)|[a-z]+:[A-Z]{2}\b)/g
+
+/** What a finding is about, such as `www.example.com A`. */
+export function subjectOf({ message }: Finding): string {
+  return message.split(': ')[0]!
 }

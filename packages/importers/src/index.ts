@@ -4,8 +4,8 @@
  * Read `import.ts` first. Each program has a folder, whose reader fills a `Draft` (`draft.ts`).
  */
 
-export { type Finding, isLoss } from './finding.ts'
+export { type Finding, groupFindings, isLoss, subjectOf } from './finding.ts'
 export type { ImportResult } from './finish-draft.ts'
 export { type ImportSource, importFrom } from './import.ts'
 export type { ImportOptions } from './import-options.ts'
-export { readText } from './read-text.ts'
+export { readInput } from './input-files.ts'

@@ -1,8 +1,10 @@
 import { dirname, isAbsolute, join } from 'node:path'
 import { EntryReader, type Name, type Position, printName, readName, type Word } from '@windrose/dns'
+import { decodeText } from '@windrose/system'
+import { printOctet } from './character-strings.ts'
 import type { Draft } from './draft.ts'
+import { IncludedFiles } from './input-files.ts'
 import type { MasterRecord, Piece } from './piece.ts'
-import { IncludedFiles } from './read-text.ts'
 
 /** The differences between programs that read master files. */
 export interface Dialect {
@@ -10,6 +12,10 @@ export interface Dialect {
   readonly restoresTtl: boolean
   /** Whether each file begins with the origin as owner. Otherwise an included file continues the last owner. */
   readonly beginsAtOrigin: boolean
+  /** Without $TTL a record has the TTL of the one before it, and the first record this one. */
+  readonly firstTtl?: string
+  /** Whether the words of a TXT record without quotes are one string. Otherwise each is a string of its own. */
+  readonly joinsWords?: boolean
   /**
    * Converts a word of a record or directive to standard syntax. Position 0 is the first word of the rdata. The type is empty for
    * names before it, and $TTL for the argument of that directive.
@@ -23,7 +29,9 @@ interface Reading {
   readonly dialect: Dialect
   readonly pieces: Piece[]
   readonly files: IncludedFiles
+  /** That of $TTL. */
   ttl: string | undefined
+  lastTtl: string | undefined
 }
 
 /**
@@ -31,7 +39,8 @@ interface Reading {
  * are. Errors are reported.
  */
 export function readPieces(draft: Draft, path: string, apex: Name, dialect: Dialect): Piece[] {
-  const reading: Reading = { draft, apex, dialect, pieces: [], files: new IncludedFiles(), ttl: undefined }
+  const files = new IncludedFiles()
+  const reading: Reading = { draft, apex, dialect, pieces: [], files, ttl: undefined, lastTtl: dialect.firstTtl }
   readFile(reading, { path, origin: apex, from: { file: path, line: 1, column: 1 } })
   return reading.pieces
 }
@@ -46,17 +55,21 @@ interface FileToRead {
 
 function readFile(reading: Reading, { path, origin: fileOrigin, from, last }: FileToRead): void {
   const { draft, apex, dialect, pieces, files } = reading
-  const text = files.open(path)
-  if (typeof text !== 'string') {
-    draft.leaveOut(from, `cannot read ${path}: ${text.problem}`)
+  const input = files.open(path)
+  if ('problem' in input) {
+    draft.leaveOut(from, `cannot read ${path}: ${input.problem}`)
     return
   }
+  const { text, isLegacy } = input
   const reader = new EntryReader(text)
   let origin = fileOrigin
   let owner = dialect.beginsAtOrigin ? fileOrigin : last
   let copied = 0
   const nameOf = (word: Word): Name | undefined => {
-    const name = readName(dialect.respell(word, { type: '', position: -1, apex, fileOrigin }), origin)
+    const name = readName(
+      dialect.respell(isLegacy ? withOctets(word) : word, { type: '', position: -1, apex, fileOrigin }),
+      origin,
+    )
     if (!('problem' in name)) return name
     return draft.leaveOut({ file: path, ...word }, `${word.text}: not a name: ${name.problem}`)
   }
@@ -76,11 +89,9 @@ function readFile(reading: Reading, { path, origin: fileOrigin, from, last }: Fi
     else if (isRecord) {
       if (!entry.isIndented) owner = nameOf(first!)
       if (owner === undefined) continue
-      pieces.push({
-        position,
-        above,
-        ...readRecord(reading, { words: entry.words, isIndented: entry.isIndented, own, owner, origin, fileOrigin }),
-      })
+      const { words, isIndented } = entry
+      const written = { words, isIndented, isLegacy, own, owner, origin, fileOrigin }
+      pieces.push({ position, above, ...readRecord(reading, written) })
     } else if (/^\$ORIGIN$/i.test(first!.text)) {
       origin = (argument && nameOf(argument)) ?? origin
       keep(`$ORIGIN ${printName(origin)}\n`, line)
@@ -113,31 +124,62 @@ export function commentsAbove(pieces: readonly Piece[]): readonly string[] {
 interface WrittenRecord extends Pick<MasterRecord, 'owner' | 'isIndented' | 'origin'> {
   readonly words: readonly Word[]
   readonly own: string
+  readonly isLegacy: boolean
   readonly fileOrigin: Name
 }
 
 /**
  * Reads TTL and class in any order, the type, and the rdata. If a word has to be converted, the record is printed on one line.
  */
-function readRecord({ apex, dialect, ttl: lastTtl }: Reading, written: WrittenRecord): Omit<Piece, 'position'> {
-  const { words, isIndented, own, fileOrigin, ...names } = written
-  let typeAt = isIndented ? 0 : 1
-  let ttl = lastTtl
+function readRecord(reading: Reading, written: WrittenRecord): Omit<Piece, 'position'> {
+  const { apex, dialect } = reading
+  const { words, isIndented, isLegacy, own, fileOrigin, ...names } = written
+  const headAt = isIndented ? 0 : 1
+  let typeAt = headAt
+  let ownTtl: string | undefined
   for (; typeAt < words.length - 1 && /^(\d.*|IN|CH|HS)$/i.test(words[typeAt]!.text); typeAt++) {
-    if (/^\d/.test(words[typeAt]!.text)) ttl = words[typeAt]!.text
+    if (/^\d/.test(words[typeAt]!.text)) ownTtl = words[typeAt]!.text
   }
   const type = words[typeAt]?.text.toUpperCase() ?? ''
+  const rdata = words.slice(typeAt + 1)
+  const isBare = dialect.joinsWords === true && /^(TXT|SPF)$/.test(type) && !rdata.some(({ quoted }) => quoted)
   const print = (word: Word, i: number): string => {
-    const isOwner = i === 0 && !isIndented
-    const text = dialect.respell(word, { type: isOwner ? '' : type, position: i - typeAt - 1, apex, fileOrigin })
+    const context = { type: i < headAt ? '' : type, position: i - typeAt - 1, apex, fileOrigin }
+    const text = dialect.respell(isLegacy ? withOctets(word) : word, context)
     return word.quoted && !text.startsWith('"') ? `"${text}"` : text
   }
-  const respelt = words.map(print)
-  const isAsWritten = respelt.every((text, i) => text === (words[i]!.quoted ? `"${words[i]!.text}"` : words[i]!.text))
+  const respelt = (isBare && rdata.length > 1 ? [...words.slice(0, typeAt + 1), joinWords(rdata)] : words).map(print)
+  // The record before this one may become a service, so its TTL is written out.
+  const inherited = (ownTtl ?? reading.ttl) === undefined ? reading.lastTtl : undefined
+  if (inherited !== undefined) respelt.splice(headAt, 0, inherited)
+  if (dialect.firstTtl !== undefined) reading.lastTtl = ownTtl ?? reading.lastTtl
+  const isAsWritten = respelt.join(' ') === words.map(({ text, quoted }) => (quoted ? `"${text}"` : text)).join(' ')
   const comment = /;[ \t]*([^;"]*[^;"\s])\s*$/.exec(own)?.[1]
-  const record = { ...names, isIndented, type, ttl, rdata: words.slice(typeAt + 1), comment }
-  return { text: isAsWritten ? own : `${isIndented ? ' ' : ''}${respelt.join(' ')}\n`, record }
+  const record = { ...names, isIndented, type, ttl: ownTtl ?? reading.ttl ?? inherited, rdata, comment }
+  const line = `${isIndented ? ' ' : ''}${respelt.join(' ')}${comment === undefined ? '' : ` ; ${comment}`}\n`
+  return { text: isAsWritten ? own : line, record }
 }
+
+/** One quoted string, with the blanks that were between the words. */
+function joinWords(words: readonly Word[]): Word {
+  const spaced = words.map(({ text, line, column }, i) => {
+    const next = words[i + 1]
+    if (next === undefined) return text
+    return next.line === line ? text.padEnd(next.column - column) : `${text} `
+  })
+  return { ...words[0]!, text: spaced.join(''), quoted: true }
+}
+
+/** A server answers with the octets of its file, whatever characters they stand for. The new file is UTF-8, so they are escaped. */
+function withOctets(word: Word): Word {
+  const text = word.text.replace(/\\[\0-\x7f]|\\?([^\0-\x7f])/g, (found, legacy: string | undefined) =>
+    legacy === undefined ? found : printOctet(0x80 + UPPER_HALF.indexOf(legacy)),
+  )
+  return { ...word, text }
+}
+
+/** The characters for the octets 128 to 255. */
+const UPPER_HALF = decodeText(Uint8Array.from({ length: 0x80 }, (_, i) => 0x80 + i))
 
 /** Shortens a record for findings. */
 export function quote(text: string): string {

@@ -1,3 +1,4 @@
+import { domainToASCII } from 'node:url'
 import { equalNames, isWithin, labelCount, type Name, printName, readName } from '@windrose/dns'
 import { printAddress, readAddress } from '@windrose/ip'
 
@@ -37,6 +38,11 @@ export function serviceName(owner: Name, apex: Name): string {
 export function readTarget(text: string): { readonly target: string; readonly as?: 'cname' } | undefined {
   const address = readAddress(text)
   if (address !== undefined) return { target: printAddress(address) }
-  const name = text === '.' || !text.endsWith('.') ? { problem: '' } : readName(text)
+  const name = text === '.' || !text.endsWith('.') ? { problem: '' } : readName(asciiName(text))
   return 'problem' in name ? undefined : { target: printName(name), as: 'cname' }
+}
+
+/** The xn-- form of a name in Unicode. */
+export function asciiName(name: string): string {
+  return name.replace(/[^.]+/g, (label) => (/[^\0-\x7f]/.test(label) && domainToASCII(label)) || label)
 }

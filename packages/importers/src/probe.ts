@@ -17,10 +17,10 @@ export interface Probe {
   readonly body?: string | undefined
   /** Maximum number of octets to read from the body. */
   readonly bodyLimit?: number | undefined
-  readonly interval?: number
+  readonly interval?: number | undefined
   readonly timeout?: number
-  readonly rise?: number
-  readonly fall?: number
+  readonly rise?: number | undefined
+  readonly fall?: number | undefined
   readonly tolerant?: number
   readonly source?: string | undefined
 }

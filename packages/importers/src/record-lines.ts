@@ -1,6 +1,6 @@
 import { type Name, type Position, TTL_MAX } from '@windrose/dns'
 import type { Origin } from './draft.ts'
-import { steeredName } from './names.ts'
+import { asciiName, steeredName } from './names.ts'
 import type { Piece } from './piece.ts'
 
 /** A record from a source that is not a master file, with its comments there. */
@@ -53,7 +53,10 @@ export function recordPiece(line: RecordLine, origin: Name, usualTtl: number): P
 /** The positions of names in the rdata. */
 const NAMES: Readonly<Record<string, readonly number[]>> = {
   CNAME: [0],
+  AFSDB: [1],
   DNAME: [0],
+  KX: [1],
+  RP: [0, 1],
   NS: [0],
   PTR: [0],
   SOA: [0, 1],
@@ -68,8 +71,7 @@ function withFinalDots(type: string, rdata: string): string {
   const words = rdata.replace(/[\r\n]+/g, ' ').trim()
   const names = NAMES[type]
   if (names === undefined) return words
-  return words
-    .split(/[ \t]+/)
-    .map((word, i) => (names.includes(i) && !word.endsWith('.') ? `${word}.` : word))
+  return (words.match(/(?:"(?:[^"\\]|\\.)*"|\S)+/g) ?? [])
+    .map((word, i) => (names.includes(i) ? asciiName(word.endsWith('.') ? word : `${word}.`) : word))
     .join(' ')
 }

@@ -1,3 +1,4 @@
+import { dirname, isAbsolute, join } from 'node:path'
 import {
   type DocumentPath,
   entriesInOrder,
@@ -7,29 +8,45 @@ import {
   tagAt,
 } from '@windrose/config'
 import type { Position } from '@windrose/dns'
+import { visit } from 'yaml'
 import type { Draft, Origin } from './draft.ts'
-import { readText } from './read-text.ts'
+import { readInput } from './input-files.ts'
+
+/** How a program reads YAML, where that is not as in YAML 1.2. */
+export interface YamlDialect {
+  /** The text that a scalar without quotes stands for, if it begins like a number. */
+  readonly numeral?: (written: string) => string
+  /** Whether `!include PATH` stands for the value of that file. */
+  readonly includes?: boolean
+}
+
+interface SourceFile {
+  readonly document: SourceDocument
+  readonly lines: readonly string[]
+  /** Reads an included file; missing if the file includes none. */
+  readonly include?: ((path: SourceValue) => SourceValue | undefined) | undefined
+}
 
 /** A value in a YAML or JSON file, with its position. A missing value, or one of another type, is undefined or empty. */
 export class SourceValue {
-  readonly #source: { readonly document: SourceDocument; readonly lines: readonly string[] }
+  readonly #source: SourceFile
   readonly #path: DocumentPath
   readonly value: unknown
 
-  constructor(source: { document: SourceDocument; lines: readonly string[] }, path: DocumentPath, value: unknown) {
+  constructor(source: SourceFile, path: DocumentPath, value: unknown) {
     this.#source = source
     this.#path = path
     this.value = value
   }
 
   get position(): Position {
-    return positionOf(this.#source.document, this.#path, 'value')
+    return withinLine(positionOf(this.#source.document, this.#path, 'value'), this.#source.lines)
   }
 
   /** The position with the YAML comments: those on the lines above the key, and the one at the end of its line. */
   get origin(): Origin {
     const { document, lines } = this.#source
-    const position = positionOf(document, this.#path, 'key')
+    const position = withinLine(positionOf(document, this.#path, 'key'), lines)
     const beside = /^(?:[^"'#]|"[^"]*"|'[^']*'|\S#)*\s#+\s*(\S.*)/.exec(lines[position.line - 1] ?? '')?.[1]
     return { position, above: commentsAbove(lines, position.line), beside }
   }
@@ -75,23 +92,70 @@ export class SourceValue {
     return text === undefined || text === '' || !Number.isFinite(Number(text)) ? undefined : Number(text)
   }
 
+  /** A switch, also one in quotes or in the words of YAML 1.1, which octoDNS and CloudFormation read. */
+  flagAt(...keys: readonly string[]): boolean | undefined {
+    const word = String(this.at(...keys)?.value)
+    return /^(true|yes|on)$/i.test(word) ? true : /^(false|no|off)$/i.test(word) ? false : undefined
+  }
+
   #child(key: string | number, value: unknown): SourceValue {
-    return new SourceValue(this.#source, [...this.#path, key], value)
+    const { include } = this.#source
+    const child = new SourceValue(this.#source, [...this.#path, key], value)
+    if (include === undefined || child.tag !== '!include') return child
+    return include(child) ?? new SourceValue(this.#source, child.#path, null)
   }
 }
 
 /** Reads a YAML or JSON file. If it cannot be read, reports that and returns undefined. */
-export function readSource(draft: Draft, path: string): SourceValue | undefined {
-  const text = readText(path)
-  const start = { file: path, line: 1, column: 1 }
-  if (typeof text !== 'string') return draft.leaveOut(start, `cannot read ${path}: ${text.problem}`)
-  const { document, problems } = readDocument(path, text)
-  const root = document && new SourceValue({ document, lines: text.split('\n') }, [], document.value)
+export function readSource(draft: Draft, path: string, dialect: YamlDialect = {}): SourceValue | undefined {
+  const input = readInput(path)
+  if ('problem' in input) return draft.leaveOut(startOf(path), `cannot read ${path}: ${input.problem}`)
+  const text = input.text.replace(/^%YAML 1\.1\b/m, '%YAML 1.2')
+  const lines = text.split('\n')
+  const first = readDocument(path, text)
+  const quoted = first.document && dialect.numeral ? quoteNumerals(first.document, text, dialect.numeral) : text
+  const { document, problems } = quoted === text ? first : readDocument(path, quoted)
+  const include = dialect.includes === true && text.includes('!include') ? includer(draft, path, dialect) : undefined
+  const root = document && new SourceValue({ document, lines, include }, [], document.value)
   for (const { position, message, hint } of problems) {
     // The importer of CloudFormation templates reads their tags.
-    if (root?.at('Resources') === undefined || !message.startsWith('the tag ')) draft.leaveOut(position, message, hint)
+    const isRead = root?.at('Resources') !== undefined || (include !== undefined && message.includes('!include'))
+    if (!isRead || !message.startsWith('the tag ')) draft.leaveOut(withinLine(position, lines), message, hint)
   }
   return root
+}
+
+export function startOf(file: string): Position {
+  return { file, line: 1, column: 1 }
+}
+
+/** Returns a function that reads each file that `file` includes once. */
+function includer(draft: Draft, file: string, dialect: YamlDialect): SourceFile['include'] {
+  const known = new Map<string, SourceValue | undefined>()
+  return ({ text = '' }) => {
+    const path = isAbsolute(text) ? text : join(dirname(file), text)
+    if (!known.has(path)) known.set(path, readSource(draft, path, dialect))
+    return known.get(path)
+  }
+}
+
+/** Puts quotes around the scalars that the program reads in another way. They keep their lines, but move what is behind them. */
+function quoteNumerals({ yaml }: SourceDocument, text: string, numeral: (written: string) => string): string {
+  const parts: string[] = []
+  let copied = 0
+  visit(yaml, {
+    Scalar: (_, { type, source = '', value, range, tag }) => {
+      const isNumeral = type === 'PLAIN' && tag === undefined && /^[-+.\d][^\s]*$/.test(source)
+      if (!isNumeral || !range || numeral(source) === String(value)) return
+      parts.push(text.slice(copied, range[0]), JSON.stringify(numeral(source)))
+      copied = range[1]
+    },
+  })
+  return parts.join('') + text.slice(copied)
+}
+
+function withinLine(position: Position, lines: readonly string[]): Position {
+  return { ...position, column: Math.min(position.column, (lines[position.line - 1]?.length ?? 0) + 1) }
 }
 
 /** The comments that begin with # directly above a line. */

@@ -37,3 +37,25 @@ test('the import lists all findings if one of the files cannot be read', async (
   expect(said.join('')).toContain(`left out: cannot read ${healthChecks}: it is a folder`)
   expect(said.join('')).toContain('to do: example.com. has no NS records')
 })
+
+test('findings with one cause are printed once, with their number and the first few places', async () => {
+  const record = (_: unknown, i: number) =>
+    `r${i}: { type: A, value: 192.0.2.1, octodns: { cloudflare: { proxied: true } } }\n`
+  const input = join(folder, 'example.com.yaml')
+  writeFileSync(input, Array.from({ length: 9 }, record).join(''))
+  expect(await importFrom({ source: 'octodns', input, out: join(folder, 'new'), json: false })).toBe(1)
+  expect(said.join('').match(/changed: .*/g)).toEqual([
+    expect.stringMatching(
+      /^changed: r0.* \[9 times, also r1\.example\.com A \(line 2\), .*\(line 5\); --json lists all\]$/,
+    ),
+  ])
+  expect(said.join('')).toContain('9 changed')
+})
+
+test('one page of a zone gives exit code 1, the cure, and no files', async () => {
+  const input = join(folder, 'sets.json')
+  writeFileSync(input, JSON.stringify({ ...SETS, NextToken: 'x' }))
+  expect(await importFrom({ source: 'route53', input, out: join(folder, 'new'), json: false })).toBe(1)
+  expect(said.join('')).toContain('without --max-items and --no-paginate')
+  expect(readdirSync(folder)).not.toContain('new')
+})

@@ -3,10 +3,12 @@ import { dirname, join, resolve } from 'node:path'
 import { printProblems, readConfiguration } from '@windrose/config'
 import {
   type Finding,
+  groupFindings,
   type ImportResult,
   importFrom as importConfiguration,
   isLoss,
-  readText,
+  readInput,
+  subjectOf,
 } from '@windrose/importers'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { ownStyles, print, printJson, say } from '../output.ts'
@@ -63,27 +65,43 @@ function writeFiles({ files }: ImportResult, out: string): void {
   }
 }
 
-/** Prints findings like `windrose check` prints problems, with the lines of the source. */
+/** Prints findings like `windrose check` prints problems, with the lines of the source. Each cause is printed once. */
 function printFindings(findings: readonly Finding[]): string {
   const files = new Map<string, readonly string[]>()
   const linesOf = (file: string): readonly string[] => {
     const known = files.get(file)
     if (known !== undefined) return known
     // A finding may be about a file that cannot be read.
-    const text = readText(file)
-    const lines = typeof text === 'string' ? text.split(/\r?\n/) : []
+    const input = readInput(file)
+    const lines = 'problem' in input ? [] : input.text.split('\n')
     files.set(file, lines)
     return lines
   }
-  const problems = findings.map(({ kind, position, message, hint }) => ({
-    severity: kind === 'left out' ? ('error' as const) : ('warning' as const),
-    position,
-    message: `${kind}: ${message}`,
-    ...(hint === undefined ? {} : { hint }),
-    sourceLine: linesOf(position.file)[position.line - 1] ?? '',
-  }))
+  const problems = groupFindings(findings).map((group) => {
+    const { kind, position, message, hint } = group[0]!
+    return {
+      severity: kind === 'left out' ? ('error' as const) : ('warning' as const),
+      position,
+      message: `${kind}: ${message}${printRepeats(group)}`,
+      ...(hint === undefined ? {} : { hint }),
+      sourceLine: linesOf(position.file)[position.line - 1] ?? '',
+    }
+  })
   return ownStyles(printProblems(problems, { color: process.stderr.isTTY }))
 }
+
+/** How often a cause was found, and the first few other places. */
+function printRepeats(group: readonly Finding[]): string {
+  if (group.length === 1) return ''
+  const others = group.slice(1, 1 + NAMED_MAX).map((one) => {
+    const { file, line } = one.position
+    return `${subjectOf(one)} (${file === group[0]!.position.file ? 'line ' : `${file}:`}${line})`
+  })
+  const rest = group.length > 1 + NAMED_MAX ? '; --json lists all' : ''
+  return ` [${group.length} times, also ${others.join(', ')}${rest}]`
+}
+
+const NAMED_MAX = 4
 
 function summaryOf({ counts, findings, files }: ImportResult, where: string): string {
   if (files.length === 0) return 'nothing was imported'

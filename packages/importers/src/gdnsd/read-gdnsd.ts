@@ -3,10 +3,11 @@ import { readSocketAddress } from '@windrose/config'
 import { isWithin, type Name, printName, readName, readPeriod } from '@windrose/dns'
 import { readAddress } from '@windrose/ip'
 import { addService, ttlValue } from '../add-service.ts'
+import { splitString } from '../character-strings.ts'
 import { type Draft, Noted, type Section, section } from '../draft.ts'
+import { listFolder } from '../input-files.ts'
 import { commentsAbove, type Dialect, quote, readPieces } from '../master-file.ts'
 import { steeredName } from '../names.ts'
-import { listFolder } from '../read-text.ts'
 import { readGeoMaps } from './geo-maps.ts'
 import { Resources } from './resources.ts'
 import { readServiceTypes } from './service-types.ts'
@@ -138,14 +139,4 @@ function dialectOf(ttls: Ttls): Dialect {
       return `${label}${printName(/z/i.test(letter) ? apex : fileOrigin)}`.replace(/(.)\.\.$/, '$1.')
     },
   }
-}
-
-/** Splits a string of more than 255 octets. */
-function splitString(text: string): string {
-  const octets = text.match(/\\\d{3}|\\[\s\S]|[\s\S]/gu) ?? []
-  if (octets.length <= 255) return text
-  const parts = Array.from({ length: Math.ceil(octets.length / 255) }, (_, i) =>
-    octets.slice(i * 255, (i + 1) * 255).join(''),
-  )
-  return parts.map((part) => `"${part}"`).join(' ')
 }

@@ -1,7 +1,7 @@
 import { basename, dirname, isAbsolute, join } from 'node:path'
 import type { Position } from '@windrose/dns'
 import type { Draft, Origin } from '../draft.ts'
-import { IncludedFiles, listFolder } from '../read-text.ts'
+import { IncludedFiles, listFolder } from '../input-files.ts'
 import { commentsAbove } from '../source-value.ts'
 
 /** A value of gdnsd's configuration language: a text, a list or a hash. */
@@ -24,9 +24,9 @@ export function readVscf(
   from: Position = { file: path, line: 1, column: 1 },
   files: IncludedFiles = new IncludedFiles(),
 ): Vscf | undefined {
-  const text = files.open(path)
-  if (typeof text !== 'string') return draft.leaveOut(from, `cannot read ${path}: ${text.problem}`)
-  const value = new VscfReader(draft, path, text, files).readFile()
+  const input = files.open(path)
+  if ('problem' in input) return draft.leaveOut(from, `cannot read ${path}: ${input.problem}`)
+  const value = new VscfReader(draft, path, input.text, files).readFile()
   files.close()
   return value
 }

@@ -5,6 +5,7 @@ import { type Draft, type Origin, section, type YamlValue } from '../draft.ts'
 import { freeName, readTarget } from '../names.ts'
 import type { Area, Draw, Plan, PlannedEndpoint, PlanPart } from '../plan.ts'
 import { addProbe } from '../probe.ts'
+import type { ServedAs } from '../route53/aliases.ts'
 import type { SourceValue } from '../source-value.ts'
 
 /** One record of octoDNS: an RRset, perhaps a dynamic one. */
@@ -13,10 +14,13 @@ export interface OctodnsRecord {
   readonly type: string
   /** Seconds. */
   readonly ttl: number
+  /** Whether the record has no TTL, and the default of its provider is not known. */
+  readonly isTtlAssumed: boolean
   readonly view: SourceValue
   readonly origin: Origin
-  /** Whether a CNAME is allowed: not at the apex, nor beside other types. */
-  readonly canBeCname: boolean
+  /** A value of `Route53Provider/ALIAS` or of `PowerDnsProvider/LUA`. The record then has the type of this value. */
+  readonly alias?: SourceValue
+  readonly lua?: SourceValue
 }
 
 /** `values`, or `value` alone. */
@@ -28,7 +32,8 @@ export function valuesOf(view: SourceValue): readonly SourceValue[] {
  * Converts a record. From a pool one value is selected by weight; then come the pools of its fallbacks, and finally the values of
  * the record itself, which have no checks.
  */
-export function planOf(draft: Draft, record: OctodnsRecord): Plan {
+export function planOf(draft: Draft, written: OctodnsRecord, as: ServedAs): Plan {
+  const record = { ...written, as }
   const { view } = record
   const dynamic = view.at('dynamic')
   const older = view.at('geo')?.entries ?? []
@@ -88,7 +93,7 @@ function areasOf(
     }
     const codes = (rule.at('geos')?.items ?? []).map((geo) => areaOfCode(draft, geo.text ?? '', geo.position))
     const subnets = (rule.at('subnets')?.items ?? []).map((subnet) => prefixOf(draft, subnet))
-    const isLast = rule.at('geos') === undefined && rule.at('subnets') === undefined
+    const isLast = codes.length + subnets.length === 0
     for (const area of isLast ? ['default'] : [...codes, ...subnets]) {
       if (area !== undefined && !areas.has(area)) areas.set(area, { sites })
     }
@@ -115,11 +120,11 @@ function prefixOf(draft: Draft, subnet: SourceValue): string | undefined {
 
 function endpointsOf(
   draft: Draft,
-  record: OctodnsRecord,
+  record: OctodnsRecord & { readonly as: ServedAs },
   values: readonly SourceValue[],
   checks: readonly YamlValue[],
 ): PlannedEndpoint[] {
-  const { type, canBeCname } = record
+  const { type } = record
   return values.flatMap((value): PlannedEndpoint[] => {
     const text = value.textAt('value') ?? value.text ?? ''
     const isName = type === 'CNAME' || type === 'ALIAS'
@@ -133,7 +138,7 @@ function endpointsOf(
         ) ?? []
       )
     }
-    const as = isName ? { as: type === 'CNAME' && canBeCname ? ('cname' as const) : ('alias' as const) } : {}
+    const as = isName ? { as: type === 'CNAME' ? record.as : ('alias' as const) } : {}
     const status = value.textAt('status')
     const weight = status === 'down' ? 0 : value.numberAt('weight')
     const comment = status === 'down' ? 'status: down' : value.origin.beside
@@ -151,13 +156,19 @@ function checkOf(draft: Draft, record: OctodnsRecord): YamlValue | undefined {
   }
   const isTls = protocol === 'HTTPS'
   const port = check?.numberAt('port') ?? 443
-  const host = check?.textAt('host') ?? printName(record.owner).slice(0, -1).replace(/^\*\./, '')
+  // `host: null` stands for the address that is probed.
+  const named = check?.at('host')
+  const host = named === undefined ? printName(record.owner).slice(0, -1).replace(/^\*\./, '') : named.text
   const path = check?.textAt('path') ?? '/_dns'
   // octoDNS providers do not verify the certificate.
   const tls = isTls ? section({ verify: 'off' }) : undefined
+  const route53 = record.view.at('octodns', 'route53', 'healthcheck')
+  const [interval, threshold] = ['request_interval', 'failure_threshold'].map((key) => route53?.numberAt(key))
+  const times = { interval, rise: threshold, fall: threshold }
+  const type = protocol.toLowerCase()
   return addProbe(
     draft,
-    { type: protocol.toLowerCase(), port: protocol === 'ICMP' ? undefined : port, host, path, tls, status: [200] },
+    { type, port: type === 'icmp' ? undefined : port, host, path, tls, status: [200], ...times },
     { position },
   )
 }

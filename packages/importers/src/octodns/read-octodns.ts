@@ -1,113 +1,99 @@
-import { basename, join } from 'node:path'
-import { equalNames, isWithin, nameKey, printName, readName } from '@windrose/dns'
+import { equalNames, type Name, nameKey, printName, readName } from '@windrose/dns'
 import { answerWith, type SteeredZone } from '../answer-with.ts'
-import type { Draft, Origin } from '../draft.ts'
+import type { Draft } from '../draft.ts'
 import { groupBy } from '../group-by.ts'
-import { joinFamilies } from '../join-families.ts'
-import { listFolder } from '../read-text.ts'
+import type { ImportOptions } from '../import-options.ts'
+import { steeredName } from '../names.ts'
+import { createSiteOf, type SiteOf } from '../powerdns/locate-sites.ts'
 import { createComments, recordPieces } from '../record-lines.ts'
-import { readSource, type SourceValue } from '../source-value.ts'
-import { type OctodnsRecord, planOf, title, valuesOf } from './plans.ts'
+import { startOf } from '../source-value.ts'
+import { findZones } from './find-zones.ts'
+import { type OctodnsRecord, title, valuesOf } from './plans.ts'
+import { planOfName, resolveAlias, STEERED, ttlOf, type ZoneNames } from './provider-records.ts'
+import { DEFAULT_TTL, type OctodnsZone } from './providers.ts'
 import { rdataOf } from './record-rdata.ts'
+import { YamlFiles } from './yaml-files.ts'
+import { ZoneRecords } from './zone-records.ts'
 
 /**
- * Reads zones in octoDNS's YAML format. `input` is a file with the name of its zone (`example.com.yaml`), or a folder of such
- * files. A folder with the name of a zone contains its records in several files.
+ * Reads zones in octoDNS's YAML format. `input` is its configuration, a file with the name of its zone (`example.com.yaml`), a
+ * folder with the name of a zone that has its records in several files, or a folder of all these.
  */
-export function readOctodns(draft: Draft, input: string): void {
-  const names = listFolder(draft, input)
-  const isSplit = names !== undefined && basename(input).includes('.') && names.some((name) => /^[$_]/.test(name))
-  const paths = names === undefined || isSplit ? [input] : names.map((name) => join(input, name))
-  // A zone can have both a file and a folder.
-  for (const [zone, sources] of groupBy(paths, (path) => basename(path).replace(/\.(ya?ml)?$/, ''))) {
-    const files = sources.flatMap((path) => listFolder(draft, path)?.map((name) => join(path, name)) ?? [path])
-    const roots = files.filter((file) => /\.ya?ml$/.test(file)).flatMap((file) => readSource(draft, file) ?? [])
-    const records = roots.filter((root) => root.at('providers') === undefined || root.at('zones') === undefined)
-    if (records.length > 0) readZone(draft, zone, records)
+export function readOctodns(draft: Draft, input: string, options: ImportOptions): void {
+  const files = new YamlFiles(draft)
+  const siteOf = createSiteOf(draft, options)
+  for (const zone of findZones(draft, files, input)) {
+    reportSources(draft, zone)
+    if (zone.files.length > 0) readZone(draft, zone, { files, siteOf })
   }
   if (draft.zones.size > 0 || draft.findings.length > 0) return
   const hint = 'give a file that is named like its zone, such as example.com.yaml, or a folder of such files'
-  draft.leaveOut({ file: input, line: 1, column: 1 }, `${input}: there is no YAML file`, hint)
+  draft.leaveOut(startOf(input), `${input}: there is no YAML file`, hint)
 }
 
-const STEERED: readonly string[] = ['A', 'AAAA', 'CNAME', 'ALIAS']
+/** Reports what the configuration adds to the files of a zone, or does to their records. */
+function reportSources(draft: Draft, { name, entry, files, unread = [], processors = [] }: OctodnsZone): void {
+  const hint = 'write the zone as it is served to YAML with octodns-dump, and import that'
+  for (const { text, position } of unread) {
+    draft.leaveOut(position, `${name}: the source "${text}" has no YAML files for this zone`, hint)
+  }
+  if (entry !== undefined && files.length + unread.length === 0)
+    draft.leaveOut(entry.position, `${name}: no sources`, hint)
+  const filter = entry?.at('glob') ?? entry?.at('regex')
+  if (filter !== undefined) {
+    draft.change(filter.position, `${name}: imported as if it matched this pattern`, 'remove the zone if it does not')
+  }
+  for (const { text, position } of processors) {
+    draft.change(position, `${name}: the records are imported without the processor "${text}"`, hint)
+  }
+}
 
-function readZone(draft: Draft, name: string, roots: readonly SourceValue[]): void {
-  const apex = readName(`${name}.`)
+function readZone(draft: Draft, source: OctodnsZone, { files, siteOf }: { files: YamlFiles; siteOf: SiteOf }): void {
+  const apex = readName(`${source.name}.`)
   if ('problem' in apex) {
-    draft.leaveOut(roots[0]!.position, `${name}: not a zone`, 'name the file like its zone')
+    draft.leaveOut(startOf(source.files[0]!.path), `${source.name}: not a zone`, 'name the file like its zone')
     return
   }
+  const records = new ZoneRecords(draft, apex, source)
+  for (const file of source.files) files.use(file.path, (root) => records.addFile(root, file))
+  const read = source.files.filter(({ path }) => files.peek(path) !== undefined)
+  if (read.length === 0) return
   const zone: SteeredZone = { draft, apex, steer: new Map(), lines: [] }
-  const records = roots
-    .flatMap((root) => root.entries)
-    .flatMap(([relative, entry]): OctodnsRecord[] => {
-      const owner = readName(relative === '' ? '@' : relative, apex)
-      if ('problem' in owner) return draft.leaveOut(entry.position, `${relative}: not a name: ${owner.problem}`) ?? []
-      const types = entry.items.map((view) => view.textAt('type')?.toUpperCase() ?? '')
-      const canBeCname = !equalNames(owner, apex) && types.every((type) => STEERED.includes(type))
-      const all = entry.items.map((view, i) => ({
-        owner,
-        type: types[i]!,
-        ttl: view.numberAt('ttl') ?? 3600,
-        view,
-        origin: i === 0 && view !== entry ? joinComments(entry.origin, view.origin) : view.origin,
-        canBeCname,
-      }))
-      return all.filter((record) => isKept(draft, record, isWithin(owner, apex)))
-    })
-  const owners = groupBy(records, ({ owner }) => nameKey(owner))
-  for (const group of owners.values()) {
-    const steered = group.filter(({ type }) => STEERED.includes(type))
-    for (const record of group) if (!steered.includes(record)) addRecords(zone, record)
-    if (steered.length === 0) continue
-    const { owner, origin } = steered[0]!
-    const plan = steered.map((record) => planOf(draft, record)).reduce(joinFamilies)
-    answerWith(zone, { owner, plan, ttl: Math.min(...steered.map(({ ttl }) => ttl)), origin })
-  }
+  const names: ZoneNames = { draft, apex, siteOf, owners: groupBy(records.all, ({ owner }) => nameKey(owner)) }
+  for (const group of names.owners.values()) addName(zone, names, group)
+  // Values may come from included files, which have been read only now.
+  for (const { path } of read) files.use(path, () => undefined)
   draft.zone(printName(apex), { ...recordPieces(zone.lines, apex), steer: zone.steer })
 }
 
-/** The first of several records gets the comments above their name. */
-function joinComments(name: Origin, { above = [], ...own }: Origin): Origin {
-  return { ...own, above: [name.above ?? [], name.beside ?? [], above].flat() }
+function addName(zone: SteeredZone, names: ZoneNames, group: readonly OctodnsRecord[]): void {
+  const steered = group.filter(({ type, lua }) => STEERED.includes(type) || lua !== undefined)
+  for (const record of group)
+    if (!steered.includes(record)) addRecords(zone, record.owner, resolveAlias(names, record) ?? record)
+  // A script of the type LUA exists only to be included by others.
+  const first = steered.find(({ type }) => type !== 'LUA')
+  if (first === undefined) return
+  const { owner, origin } = first
+  const canBeCname = !equalNames(owner, zone.apex) && steered.length === group.length
+  const ttls = steered.map((record) => ({ type: record.type, ttl: ttlOf(names, record) }))
+  const plan = planOfName(names, steered, canBeCname)
+  if (plan !== undefined) answerWith(zone, { owner, plan, ttls, origin })
+  const assumed = steered.find(({ isTtlAssumed, alias }) => isTtlAssumed && alias === undefined)
+  if (assumed === undefined || !zone.steer.has(steeredName(owner, zone.apex))) return
+  const what = `records without "ttl" get ${DEFAULT_TTL} s, because no configuration with a default_ttl was found`
+  zone.draft.toDo(assumed.view.position, `${title(assumed)}: ${what}`, 'give the configuration of octoDNS as the input')
 }
 
-/** Whether the record is imported. Reports records that octoDNS ignores, and settings for a single provider. */
-function isKept(draft: Draft, record: OctodnsRecord, isInZone: boolean): boolean {
-  const { view } = record
-  const options = view.at('octodns')?.entries ?? []
-  const isIgnored = options.some(([key, { value }]) => key === 'ignored' && value === true)
-  if (!isInZone)
-    draft.leaveOut(view.position, `${title(record)}: the name is outside the zone`, 'correct it in the source')
-  else if (isIgnored)
-    draft.leaveOut(view.position, `${title(record)}: octoDNS ignores it`, 'add it by hand if windrose should serve it')
-  for (const [key, value] of isIgnored ? [] : options) {
-    if (['healthcheck', 'ignored', 'lenient'].includes(key)) continue
-    draft.leaveOut(
-      value.position,
-      `${title(record)}: octodns.${key} is a setting for another provider`,
-      'check whether windrose needs something like it',
-    )
-  }
-  return isInZone && !isIgnored
-}
-
-function addRecords({ draft, lines }: SteeredZone, record: OctodnsRecord): void {
-  const { owner, type, ttl, view, origin } = record
+function addRecords({ draft, lines }: SteeredZone, owner: Name, record: OctodnsRecord): void {
+  const { type, ttl, view, origin, alias } = record
   const commentsOf = createComments(origin)
-  const values = valuesOf(view)
-  if (values.length === 0) draft.leaveOut(view.position, `${title(record)}: no values`, 'correct it in the source')
+  const values = alias === undefined ? valuesOf(view) : []
+  const what = alias === undefined ? 'no values' : 'the alias leads to nothing in this zone'
+  if (values.length === 0) draft.leaveOut(view.position, `${title(record)}: ${what}`, 'correct it in the source')
   for (const value of values) {
+    const { position } = value
     const rdata = rdataOf(type, value)
-    if (rdata !== undefined) {
-      const line = { owner, type: type === 'SPF' ? 'TXT' : type, ttl, rdata, position: value.position }
-      lines.push({ ...commentsOf(value.origin), ...line })
-    } else
-      draft.leaveOut(
-        value.position,
-        `${title(record)}: windrose has no records of this type`,
-        'write it to the master file by hand',
-      )
+    if (typeof rdata === 'string') lines.push({ ...commentsOf(value.origin), owner, type, ttl, rdata, position })
+    else draft.leaveOut(position, `${title(record)}: ${rdata.problem}`, 'write it to the master file by hand')
   }
 }

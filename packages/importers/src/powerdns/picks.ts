@@ -1,22 +1,17 @@
-import type { Position } from '@windrose/dns'
-import { readAddress } from '@windrose/ip'
-import { type Draft, section } from '../draft.ts'
 import { readTarget } from '../names.ts'
 import type { Draw, Plan, PlannedEndpoint, PlanPart } from '../plan.ts'
-import { addProbe, addScript, type Probe } from '../probe.ts'
-import { itemsOf, LuaFault, type LuaValue, tableOf, textOf } from './lua.ts'
+import type { FindingSubject } from '../plan-by-area.ts'
+import { addProbe, type Probe } from '../probe.ts'
+import type { SiteOf } from './locate-sites.ts'
+import { itemsOf, LuaFault, LuaTable, type LuaValue, tableOf, textOf } from './lua/values.ts'
+import { CheckOptions, externalProbe, portProbe, timesOf, urlProbe } from './probes.ts'
 
 /** The record for which answers are selected. */
-export interface Picking {
-  readonly draft: Draft
-  readonly position: Position
-  /** The name and type of the record: `www.example.com A`. */
-  readonly name: string
+export interface Picking extends FindingSubject {
   readonly type: string
   /** How names in an answer are served. */
   readonly as: 'cname' | 'alias'
-  /** The site at the location of an address; undefined if no database has it. */
-  readonly siteOf: (address: string) => string | undefined
+  readonly siteOf: SiteOf
 }
 
 /** Converts a value to a plan: the value itself, or what a function selected. Undefined for no answer. */
@@ -27,7 +22,8 @@ export function planOfValue(picking: Picking, value: LuaValue): Plan | undefined
 }
 
 function endpointsOf({ type, as }: Picking, value: LuaValue): PlannedEndpoint[] {
-  return itemsOf(value).map((item) => {
+  // An empty text is no answer.
+  return itemsOf(value === '' ? undefined : value).map((item) => {
     const text = textOf(item)
     const isName = type === 'CNAME'
     const target = readTarget(isName && !text.endsWith('.') ? `${text}.` : text)
@@ -69,35 +65,18 @@ export function pick(picking: Picking, name: string, values: readonly LuaValue[]
     case 'pickclosest':
       return closest(picking, endpointsOf(picking, first))
     case 'ifportup':
-      return pickUp(picking, itemsOf(second), { options: third, probe: () => ({ type: 'tcp', port: Number(first) }) })
+      return pickUp(picking, itemsOf(second), third, (options) => portProbe(first, options))
     case 'ifurlup':
-      return pickUp(picking, itemsOf(second), { options: third, probe: (options) => httpProbe(first, options) })
+      return pickUp(picking, itemsOf(second), third, (options) => urlProbe(picking, first, options))
     case 'ifurlextup': {
-      // Each address has its own URL on another server, so a command checks it.
       const urls = new Map(itemsOf(first).flatMap((group) => [...tableOf(group).fields]))
-      const sets = itemsOf(first).map((group) => ({ list: [...tableOf(group).fields.keys()], fields: new Map() }))
-      const script = addScript(picking.draft, 'url-is-up', URL_IS_UP, picking.position)
-      const probe = ({ stringmatch, httpcode = '200' }: Options, address: string): Probe => {
-        const command = [
-          script,
-          textOf(urls.get(address)),
-          httpcode,
-          ...(stringmatch === undefined ? [] : [stringmatch]),
-        ]
-        return { type: 'command', command }
-      }
-      return pickUp(picking, sets, { options: second, probe })
+      const sets = itemsOf(first).map((group) => new LuaTable([...tableOf(group).fields.keys()]))
+      return pickUp(picking, sets, second, (options, address) => externalProbe(picking, urls.get(address), options))
     }
     default:
       throw new LuaFault(REASONS.get(name) ?? `${name}() has no counterpart in windrose`)
   }
 }
-
-/**
- * Arguments: the URL, the status, and a text that the body must contain. curl writes the status behind the body. Like PowerDNS, it
- * follows redirects and does not verify certificates.
- */
-const URL_IS_UP = `case $(curl -ksSL -w '%{http_code}' -- "$1") in *"$3"*"$2") ;; *) false ;; esac`
 
 const FROM_NAME = 'the answer depends on the queried name'
 const REASONS: ReadonlyMap<string, string> = new Map([
@@ -112,79 +91,40 @@ const REASONS: ReadonlyMap<string, string> = new Map([
   ['latlonloc', 'steer a name to "whoami" to see where a client is'],
 ])
 
-type Options = Readonly<Record<string, string | undefined>>
-
-interface Checked {
-  readonly options: LuaValue
-  readonly probe: (options: Options, address: string) => Probe
-}
-
-/** In seconds. A larger timeout was meant in milliseconds. */
-const TIMEOUT_MAX = 10
-
 /** Selects among healthy endpoints, from the first set that has any. */
-function pickUp(picking: Picking, values: readonly LuaValue[], checked: Checked): Plan {
+function pickUp(
+  picking: Picking,
+  values: readonly LuaValue[],
+  table: LuaValue,
+  probeOf: (options: CheckOptions, address: string) => Probe,
+): Plan {
   const { draft, position } = picking
-  const fields = checked.options === undefined ? [] : [...tableOf(checked.options).fields]
-  const options: Options = Object.fromEntries(fields.map(([key, value]) => [key, String(value)]))
-  const number = (key: string, usual: number): number => Number(options[key]) || usual
-  const [timeout, source] = [Math.min(number('timeout', 2), TIMEOUT_MAX), options['source']]
-  if (number('timeout', 2) > TIMEOUT_MAX) {
-    draft.change(
-      position,
-      `${picking.name}: checks wait ${TIMEOUT_MAX} s, not ${options['timeout']} s`,
-      'set "timeout"',
-    )
-  }
-  const backup = options['backupSelector']
-  if (backup !== undefined && backup !== (options['selector'] ?? 'random')) {
+  const options = new CheckOptions(table)
+  const times = timesOf(picking, options)
+  const selector = options.text('selector') ?? 'random'
+  const backup = options.text('backupSelector') ?? selector
+  if (backup !== selector) {
     const hint = backup === 'empty' ? 'set "on_all_down: nodata" in the service' : undefined
     const what = `backupSelector='${backup}': when all are down, windrose chooses as if all were up`
     draft.change(position, `${picking.name}: ${what}`, hint)
   }
-  const times = {
-    interval: Math.max(number('interval', 5), timeout + 1),
-    timeout,
-    rise: 1,
-    fall: number('minimumFailures', 1),
-    source: source === undefined || readAddress(source) === undefined ? undefined : source,
-  }
-  const sets = values.every((value) => typeof value === 'string') ? [{ list: values, fields: new Map() }] : values
+  const sets = values.every((value) => typeof value === 'string') ? [new LuaTable(values)] : values
   if (sets.length > 1) {
     draft.change(position, `${picking.name}: when all sets are down, windrose answers from the first one, not from all`)
   }
   const plans = sets.map((set): Plan => {
     const endpoints = endpointsOf(picking, set).map((endpoint) => {
-      const probe = checked.probe(options, endpoint.target)
+      const probe = probeOf(options, endpoint.target)
       return { ...endpoint, checks: [addProbe(draft, { ...times, ...probe }, { position })] }
     })
-    if (options['selector'] === 'pickclosest') return closest(picking, endpoints)
-    const draw = DRAWS.get(options['selector'] ?? 'random')
-    if (draw === undefined) throw new LuaFault(`the selector ${options['selector']} has no counterpart in windrose`)
+    if (selector === 'pickclosest') return closest(picking, endpoints)
+    const draw = DRAWS.get(selector)
+    if (draw === undefined) throw new LuaFault(`the selector ${selector} has no counterpart in windrose`)
     return { draw, endpoints, panic: 0 }
   })
+  options.reportUnread(picking)
   const names = ['main', 'backup']
   return { by: 'order', sites: new Map(plans.map((plan, i) => [names[i] ?? `backup-${i}`, { plan }])) }
-}
-
-function httpProbe(value: LuaValue, options: Options): Probe {
-  const text = textOf(value)
-  const url = URL.canParse(text) ? new URL(text) : undefined
-  if (url === undefined || !/^https?:$/.test(url.protocol)) throw new LuaFault(`${text} is not an http or https URL`)
-  const { useragent, stringmatch, byteslimit, httpcode = 200 } = options
-  return {
-    type: url.protocol.slice(0, -1),
-    port: url.port === '' ? undefined : Number(url.port),
-    path: `${url.pathname}${url.search}`,
-    host: url.hostname.replace(/^\[|\]$/g, ''),
-    // PowerDNS does not verify the certificate, and follows redirects.
-    tls: url.protocol === 'https:' ? section({ verify: 'off' }) : undefined,
-    redirects: 10,
-    headers: useragent === undefined ? undefined : section({ 'User-Agent': useragent }),
-    status: [Number(httpcode)],
-    body: stringmatch,
-    bodyLimit: Number(byteslimit) || undefined,
-  }
 }
 
 /** PowerDNS looks up the location of each address; here each location becomes a site with coordinates. */

@@ -1,157 +1,146 @@
-import { containsAddress, printPrefix, readPrefix } from '@windrose/ip'
-import { areaOf, areasAround } from '../areas.ts'
+import type { Word } from '@windrose/dns'
 import { valueKey } from '../draft.ts'
-import { freeName } from '../names.ts'
-import type { Area, Plan, PlanPart } from '../plan.ts'
-import { compileLua, itemsOf, LuaFault, type LuaScope, type LuaValue, textOf } from './lua.ts'
-import { type Picking, pick, planOfValue } from './picks.ts'
-
-/** The result of a function that returns a property of the client, such as `countryCode()`, until it is compared with a value. */
-interface Asked {
-  readonly asked: string
-}
+import type { Plan } from '../plan.ts'
+import { type FindingSubject, planByArea } from '../plan-by-area.ts'
+import { compileLua } from './lua/compile-lua.ts'
+import { LuaFault, type LuaValue } from './lua/values.ts'
+import { type AreaLevel, type ClientAreas, levelOf, SampleClient } from './lua-client.ts'
+import { ClientProperty, PowerdnsHost, type RecordRuns } from './lua-functions.ts'
+import { type Picking, planOfValue } from './picks.ts'
 
 export interface CodeToRun extends Picking {
   readonly code: string
-  /** Returns the code of a LUA record that others include, by name. */
-  readonly included: (name: string) => string | undefined
+  /** Returns the code of the LUA records that others include, by name. */
+  readonly included: (name: string) => readonly string[]
 }
+
+/** The record answers with the address of the client. */
+export class ShownClient extends LuaFault {}
 
 /**
  * Finds the plan of a record by running its code for one client of each area that it tests, and for one outside all of them.
  * Throws a LuaFault for unsupported code.
  */
 export function planOfCode(source: CodeToRun): Plan | undefined {
-  const run = compileLua(source.code)
-  const areas = new Map<string, Area>()
-  const sites = new Map<string, PlanPart>()
-  const names = new Map<string, string>()
-  const wanted = new Set(['default'])
-  for (const area of wanted) {
-    const client = new Client(area, wanted)
-    const answer = (): Plan | undefined => planOfValue(source, run(scopeFor(source, client))?.returned)
-    const plan = answer()
-    if (client.isUnsure) {
-      client.assumed = true
-      if (valueKey(answer()) !== valueKey(plan)) {
-        const what = `clients in ${area} always get the answer for it, even where the code tests their country first`
-        source.draft.change(source.position, `${source.name}: ${what}`)
+  const { draft, position, name, type } = source
+  if (!['A', 'AAAA', 'CNAME'].includes(type)) {
+    if (type === 'TXT' && showsClient(source)) throw new ShownClient(SHOWN)
+    throw new LuaFault(`only A, AAAA and CNAME records are steered, not ${type}`)
+  }
+  if (showsClient(source)) throw new ShownClient(SHOWN)
+  const runs = new Runs(source)
+  const answers = new Map<string, Plan | undefined>()
+  for (const area of runs.wanted) {
+    const areas = { ...NOWHERE, [levelOf(area)]: area }
+    const { plan, asked } = runs.answer(areas)
+    const ofIpv6 = asked.has('family') ? runs.answer({ ...areas, isIpv6: true }).plan : undefined
+    if (plan !== undefined && ofIpv6 !== undefined && valueKey(plan) !== valueKey(ofIpv6)) {
+      const what = 'clients with IPv6 addresses get the answers of those with IPv4'
+      draft.change(position, `${name}: ${what}`, 'add their networks to the areas of the service')
+    }
+    if (runs.differsWithin(areas, plan, asked)) {
+      const what = `clients in ${area} always get the answer for it, even where the code tests their country first`
+      draft.change(position, `${name}: ${what}`)
+    }
+    answers.set(area, plan ?? ofIpv6)
+  }
+  return planByArea(source, answers)
+}
+
+const SHOWN = 'the answer is the address of the client, which only the service "whoami" gives'
+const NOWHERE: ClientAreas = { network: 'default', asn: 'default', place: 'default', isIpv6: false }
+
+/** Whether the code answers with the client's address, and does not steer by area. */
+function showsClient(source: CodeToRun): boolean {
+  const runs = new Runs(source)
+  try {
+    const values = [false, true].map((isIpv6) => runs.run({ ...NOWHERE, isIpv6 }).value)
+    const isShown = values.some((value) => value instanceof ClientProperty && value.showsAddress)
+    return isShown && (source.type === 'TXT' || runs.wanted.size === 1)
+  } catch (error) {
+    if (error instanceof LuaFault) return false
+    throw error
+  }
+}
+
+/** Runs the code of a record for one client after the other. */
+class Runs {
+  /** The areas that the code has tested so far. */
+  readonly wanted = new Set(['default'])
+  readonly #record: RecordRuns
+  readonly #code: ReturnType<typeof compileLua>
+  #steps = 0
+  #comparisons = 0
+
+  constructor(source: CodeToRun) {
+    const compiled = new Map<string, ReturnType<typeof compileLua>[]>()
+    const include: RecordRuns['include'] = (name, host) => {
+      const codes = compiled.get(name) ?? source.included(name).map((code) => compileLua(code, true))
+      if (codes.length === 0) throw new LuaFault(`there is no LUA record "${name}" to include`)
+      compiled.set(name, codes)
+      for (const code of codes) code(host)
+    }
+    const spend = (steps: number): void => {
+      this.#steps += steps
+      if (this.#steps > STEPS_MAX) throw new LuaFault(`the code takes more than ${STEPS_MAX} steps for all areas`)
+    }
+    this.#record = { ...source, include, spend }
+    this.#code = compileLua(source.code)
+  }
+
+  run(areas: ClientAreas): { readonly value: LuaValue; readonly asked: SampleClient['asked'] } {
+    const client = new SampleClient(areas, this.wanted)
+    return { value: this.#code(new PowerdnsHost(this.#record, client)), asked: client.asked }
+  }
+
+  answer(areas: ClientAreas): { readonly plan: Plan | undefined; readonly asked: SampleClient['asked'] } {
+    const { value, asked } = this.run(areas)
+    return { plan: planOfValue(this.#record, value), asked }
+  }
+
+  /** Whether clients of a network or AS may get another answer because of what windrose tests later: their AS or their place. */
+  differsWithin(areas: ClientAreas, plan: Plan | undefined, asked: SampleClient['asked']): boolean {
+    const hasNetwork = areas.network !== 'default'
+    if (!(hasNetwork && asked.has('asn')) && !((hasNetwork || areas.asn !== 'default') && asked.has('place')))
+      return false
+    for (const asn of hasNetwork ? this.#areasOf('asn') : [areas.asn]) {
+      for (const place of this.#areasOf('place')) {
+        if (this.#comparisons++ > COMPARISONS_MAX) return true
+        if (valueKey(this.answer({ ...areas, asn, place }).plan) !== valueKey(plan)) return true
       }
     }
-    if (plan === undefined) {
-      source.draft.noAnswer(source.position, source.name, area)
-      continue
-    }
-    const site = names.get(valueKey(plan)) ?? siteFor(area, sites)
-    names.set(valueKey(plan), site)
-    sites.set(site, { plan })
-    areas.set(area, { sites: [site] })
-  }
-  const last = areas.get('default') ?? { sites: [...sites.keys()] }
-  areas.delete('default')
-  return sites.size === 0 ? undefined : { by: areas.set('default', last), sites }
-}
-
-/** Returns `de` for country:DE; a network gets a general name. */
-function siteFor(area: string, sites: ReadonlyMap<string, unknown>): string {
-  const code = /^(?:continent|country|subdivision):(.*)/.exec(area)?.[1]
-  const wanted = area === 'default' ? 'main' : (code?.toLowerCase() ?? 'network')
-  return freeName(wanted, (name) => sites.has(name))
-}
-
-/** The PowerDNS functions that test the client, and those that select answers. */
-function scopeFor(source: CodeToRun, client: Client): LuaScope {
-  const isIn = (value: LuaValue, area: (text: string) => string | undefined): boolean =>
-    itemsOf(value)
-      .map((item) => {
-        const found = area(textOf(item))
-        if (found === undefined) throw new LuaFault(`${textOf(item)} is not an area`)
-        return client.isIn(found)
-      })
-      .includes(true)
-  const country = /^[a-z]+:([A-Z]{2})\b/.exec(client.area.replace(/^continent.*/, ''))?.[1]
-  const scope: LuaScope = {
-    values: new Map(),
-    equals: (one, other) => {
-      const [asked, text] = isAsked(one) ? [one, other] : [other, one]
-      if (!isAsked(asked)) return one === other
-      return isIn(text, (code) => areaOf({ [asked.asked]: code }))
-    },
-    call: (name, values) => {
-      const [value] = values
-      switch (name) {
-        case 'continent':
-        case 'country':
-          return isIn(value, (code) => areaOf({ [name]: code }))
-        case 'continentCode':
-        case 'countryCode':
-          return { asked: name.slice(0, -4) }
-        case 'region':
-          if (country !== undefined) return isIn(value, (code) => areaOf({ country, subdivision: code }))
-          if (rankOf(client.area) > 0) return client.guess()
-          throw new LuaFault('region() needs a country() before it')
-        case 'asnum':
-          return isIn(value, (number) => (/^\d+$/.test(number) ? `asn:${number}` : undefined))
-        case 'netmask':
-          return isIn(value, prefixOf)
-        case 'view': {
-          const pairs = itemsOf(value).map(itemsOf)
-          const found = pairs.find(([masks]) => isIn(masks, prefixOf))?.[1]
-          return itemsOf(found).length > 1 ? pick(source, 'pickrandom', [found]) : found
-        }
-        case 'include': {
-          const code = source.included(textOf(value))
-          if (code === undefined) throw new LuaFault(`there is no LUA record "${textOf(value)}" to include`)
-          return compileLua(code, true)(scope)?.returned
-        }
-        default:
-          return pick(source, name, values)
-      }
-    },
-  }
-  return scope
-}
-
-function isAsked(value: LuaValue): value is Asked {
-  return typeof value === 'object' && 'asked' in value
-}
-
-function prefixOf(text: string): string | undefined {
-  const prefix = readPrefix(text)?.prefix
-  // A prefix of length 0 contains all clients.
-  return prefix === undefined ? undefined : prefix.length === 0 ? 'default' : printPrefix(prefix)
-}
-
-/** A client in an area, but in none of the smaller areas that the code tests. */
-class Client {
-  readonly area: string
-  readonly #wanted: Set<string>
-  /** Whether a result depended on a property that the area does not determine. */
-  isUnsure = false
-  assumed = false
-
-  constructor(area: string, wanted: Set<string>) {
-    this.area = area
-    this.#wanted = wanted
+    return false
   }
 
-  isIn(area: string): boolean {
-    this.#wanted.add(area)
-    if (area === 'default' || area === this.area || areasAround(this.area).includes(area)) return true
-    const [outer, inner] = [readPrefix(area)?.prefix, readPrefix(this.area)?.prefix]
-    if (outer !== undefined && inner !== undefined)
-      return outer.length <= inner.length && containsAddress(outer, inner.address)
-    return rankOf(area) < rankOf(this.area) && this.guess()
-  }
-
-  /** The assumed result of a test that the area does not determine. */
-  guess(): boolean {
-    this.isUnsure = true
-    return this.assumed
+  /** Includes the areas that are found meanwhile. */
+  *#areasOf(level: AreaLevel): Generator<string> {
+    for (const area of this.wanted) if (area === 'default' || levelOf(area) === level) yield area
   }
 }
 
-/** The order in which windrose tests areas: the highest rank first. */
-function rankOf(area: string): number {
-  return area.startsWith('asn:') ? 1 : readPrefix(area) === undefined ? 0 : 2
+/** PowerDNS stops a record after 1,000 instructions by default; here it runs once for each area. */
+const STEPS_MAX = 1_000_000
+/** Beyond this, the answers count as different. */
+const COMPARISONS_MAX = 5000
+
+/** Returns what `convert` does; if the code has no equivalent, reports that. */
+export function unlessFault<T>({ draft, position, name }: FindingSubject, convert: () => T): T | undefined {
+  try {
+    return convert()
+  } catch (error) {
+    if (!(error instanceof LuaFault || error instanceof RangeError)) throw error
+    const why = error instanceof LuaFault ? error.message : 'the code is nested too deeply, or calls itself without end'
+    return draft.leaveOut(position, `${name}: ${why}`, 'steer the name by hand')
+  }
+}
+
+/** Joins the strings of a record. A string of full length continues in the next one; between others there may be a blank. */
+export function codeOf(rdata: readonly Word[]): string {
+  return rdata.slice(1).reduce((code, { text }, i) => {
+    const isSplit = i > 0 && rdata[i]!.text.length >= 255
+    const own = text.replace(/\\(\d{3}|[\s\S])/g, (_, one: string) =>
+      /\d/.test(one) ? String.fromCharCode(Number(one)) : one,
+    )
+    return `${code}${isSplit || code === '' ? '' : ' '}${own}`
+  }, '')
 }

@@ -87,7 +87,7 @@ test.each<[string, object]>([
     { policy: [{ geo: { areas: { 'country:DE': ['de'], 'country:AT': ['de'], default: ['main'] } } }] },
   ],
   [
-    ";if countryCode() ~= 'DE' then return '192.0.2.2' else return '192.0.2.1' end",
+    ";if countryCode() ~= 'de' then return '192.0.2.2' else return '192.0.2.1' end",
     { policy: [{ geo: { areas: { 'country:DE': ['de'], default: ['main'] } } }] },
   ],
   [
@@ -166,14 +166,9 @@ test.each<[string, string, string]>([
     'left out: x LUA TXT "latlon()": only A, AAAA and CNAME records are steered, not TXT',
   ],
   [
-    'a loop',
-    `LUA A ";for _, v in ipairs(t) do return v end"`,
-    'left out: x LUA A ";for _, v in ipairs(t) do return v end": "for" is not supported',
-  ],
-  [
     'a property of the client as the answer',
     'LUA A "countryCode()"',
-    'left out: x LUA A "countryCode()": expected a text',
+    'left out: x LUA A "countryCode()": "--" is not of the type A',
   ],
   [
     'a word that is not an operator',

@@ -1,54 +1,42 @@
 import { basename, join } from 'node:path'
-import { equalNames, isWithin, nameKey, type Position, printName, ROOT, readName, readPeriod } from '@windrose/dns'
-import { defaultDatabase, locate, openDatabase } from '@windrose/geo'
-import { readAddress } from '@windrose/ip'
-import { answerWith, type SteeredZone } from '../answer-with.ts'
+import { equalNames, isWithin, nameKey, printName, ROOT, readName, readPeriod } from '@windrose/dns'
+import { answerWith, type SteeredZone, showClient } from '../answer-with.ts'
+import { splitString } from '../character-strings.ts'
 import type { Draft } from '../draft.ts'
 import { groupBy } from '../group-by.ts'
 import type { ImportOptions } from '../import-options.ts'
-import { joinFamilies } from '../join-families.ts'
+import { listFolder } from '../input-files.ts'
 import { commentsAbove, type Dialect, quote, readPieces } from '../master-file.ts'
 import { readTarget } from '../names.ts'
 import type { MasterRecord, Piece } from '../piece.ts'
 import type { Plan } from '../plan.ts'
-import { listFolder } from '../read-text.ts'
 import { recordPiece } from '../record-lines.ts'
-import { LuaFault } from './lua.ts'
-import { planOfCode } from './plan-of-code.ts'
+import { isGeoipFile, readGeoipFile } from './geoip/read-geoip.ts'
+import { joinRecords, type TypedPlan } from './join-records.ts'
+import { createSiteOf, type SiteOf } from './locate-sites.ts'
+import { LuaFault } from './lua/values.ts'
+import { codeOf, planOfCode, ShownClient, unlessFault } from './plan-of-code.ts'
 
-const DIALECT: Dialect = { restoresTtl: false, beginsAtOrigin: false, respell: ({ text }) => text }
+const DIALECT: Dialect = {
+  restoresTtl: false,
+  beginsAtOrigin: false,
+  firstTtl: '3600',
+  joinsWords: true,
+  respell: ({ text }, { type, position }) => (/^(TXT|SPF)$/.test(type) && position >= 0 ? splitString(text) : text),
+}
 
-/** Reads PowerDNS zones with LUA records, as a master file or a folder of them. */
-export function readPowerdns(draft: Draft, input: string, { databases = [] }: ImportOptions): void {
-  const siteOf = createSiteOf(draft, databases[0] ?? defaultDatabase())
+/** Reads PowerDNS zones: a master file with LUA records, the YAML file of the geoip backend, or a folder of such files. */
+export function readPowerdns(draft: Draft, input: string, options: ImportOptions): void {
+  const siteOf = createSiteOf(draft, options)
   const paths = listFolder(draft, input)?.map((name) => join(input, name)) ?? [input]
   const files = paths.filter((path) => listFolder(draft, path) === undefined)
   const read = new Map<string, string>()
-  for (const path of files) readZone(draft, path, { siteOf, read })
+  for (const path of files) (isGeoipFile(path) ? readGeoipFile : readZone)(draft, path, { siteOf, read })
   if (files.length > 0 || draft.findings.length > 0) return
   draft.leaveOut({ file: input, line: 1, column: 1 }, `${input}: there are no files`, HINT)
 }
 
-const HINT = 'give a master file, or a folder of such'
-
-type SiteOf = (address: string) => string | undefined
-
-/** Returns a function that finds the site at the location of an address. The database is opened at the first call. */
-function createSiteOf(draft: Draft, file: string): SiteOf {
-  let database: ReturnType<typeof openDatabase> | undefined
-  return (address) => {
-    database ??= openDatabase(file)
-    const place = 'problem' in database ? undefined : locate([database], readAddress(address)!)[0]?.place
-    if (place?.country === undefined) return undefined
-    const { coordinates, from, country } = place
-    const isExact = coordinates !== undefined && from === 'record'
-    return draft.site(
-      country.toLowerCase(),
-      isExact ? [coordinates.latitude, coordinates.longitude] : undefined,
-      country,
-    )
-  }
-}
+const HINT = 'give a master file, the YAML file of the geoip backend, or a folder of such files'
 
 interface Reading {
   readonly siteOf: SiteOf
@@ -96,60 +84,39 @@ function steerOwner(zone: Zone, group: readonly SteeredPiece[]): (readonly [Piec
   if (first === undefined) return []
   const { owner } = first.record
   const isAlone = !equalNames(owner, apex) && group.every((piece) => isDynamic(piece) || isPlain(piece))
-  const leave = ({ position, text }: Piece, why: string): undefined =>
-    draft.leaveOut(position, `${quote(text)}: ${why}`, 'steer the name by hand')
-  const plans = group.filter(isDynamic).flatMap((piece) => {
-    try {
-      const plan = planOf(zone, piece, isAlone ? 'cname' : 'alias')
-      return plan === undefined ? [] : [{ type: typeOf(piece.record), plan }]
-    } catch (error) {
-      if (error instanceof LuaFault || error instanceof RangeError) return leave(piece, error.message) ?? []
-      throw error
-    }
+  const shown: SteeredPiece[] = []
+  const plans = group.filter(isDynamic).flatMap((piece): TypedPlan[] => {
+    const plan = unlessFault({ draft, position: piece.position, name: quote(piece.text) }, () => {
+      try {
+        return planOf(zone, piece, isAlone ? 'cname' : 'alias')
+      } catch (error) {
+        if (!(error instanceof ShownClient) || !group.every(isDynamic)) throw error
+        shown.push(piece)
+        return undefined
+      }
+    })
+    return plan === undefined ? [] : [{ type: typeOf(piece.record), plan }]
   })
   const plain = group.filter(isPlain)
   const gone = [...group.filter(isDynamic), ...(plans.length > 0 ? plain : [])]
   const before = zone.lines.length
-  if (plans.length > 0 && !isWithin(owner, apex)) leave(first, 'the name is not in the zone')
+  const { position } = first
+  const origin = { position, above: commentsAbove(gone), beside: first.record.comment }
+  const leave = (piece: Piece, why: string): undefined =>
+    draft.leaveOut(piece.position, `${quote(piece.text)}: ${why}`, 'steer the name by hand')
+  if (!isWithin(owner, apex)) leave(first, 'the name is not in the zone')
   else if (plans.length > 0) {
+    for (const piece of shown) leave(piece, 'a name cannot both be steered and answer with the address of the client')
     const fixed = plain.map(({ record }) => {
       const plan: Plan = { draw: 'all', endpoints: [readTarget(record.rdata[0]?.text ?? '') ?? []].flat(), panic: 0 }
       return { type: record.type, plan }
     })
-    const host = printName(owner).slice(0, -1)
-    const byType = [...groupBy([...plans, ...fixed], ({ type }) => type)].sort(([a], [b]) => a.localeCompare(b))
-    const joined = byType.map(([type, same]) => {
-      const ofType = same.map(({ plan }) => plan)
-      return joinRecords(draft, ofType, { name: `${host} ${type}`, position: first.position })
-    })
-    const ttls = group.map(({ record }) => readPeriod(record.ttl ?? '') ?? 3600)
-    const plan = joined.reduce(joinFamilies)
-    answerWith(zone, {
-      owner,
-      plan,
-      ttl: Math.min(...ttls),
-      origin: { position: first.position, above: commentsAbove(gone), beside: first.record.comment },
-    })
-  }
+    const plan = joinRecords({ draft, position, name: printName(owner).slice(0, -1) }, [...plans, ...fixed])
+    const ttls = gone.map(({ record }) => ({ type: typeOf(record), ttl: readPeriod(record.ttl ?? '') ?? 3600 }))
+    answerWith(zone, { owner, plan, ttls, origin })
+  } else if (shown.length > 0) showClient(zone, owner, origin)
   const lines = zone.lines.slice(before).map((line) => recordPiece(line, first.record.origin, Number.NaN))
   return gone.map((piece) => [piece, piece === first ? lines : []])
-}
-
-/** Joins the plans of records of one type. PowerDNS answers with the results of all of them. */
-function joinRecords(
-  draft: Draft,
-  plans: readonly Plan[],
-  { name, position }: { name: string; position: Position },
-): Plan {
-  const joined = plans.reduce(joinFamilies)
-  const isWhole = 'draw' in joined && joined.draw === 'all'
-  const isSame = isWhole && joined.endpoints.every(({ checks = [] }) => checks.length === 0)
-  if (plans.length > 1 && !isSame) {
-    const what = isWhole ? 'leaves out addresses that are down' : 'chooses among the answers of these records'
-    const hint = isWhole ? undefined : 'use policy: all to answer with all addresses'
-    draft.change(position, `${name}: windrose ${what}; PowerDNS gave one of each`, hint)
-  }
-  return joined
 }
 
 /** The type of the answers of a record. */
@@ -168,27 +135,11 @@ function planOf(zone: Zone, { record, position }: SteeredPiece, as: 'cname' | 'a
   }
   const type = typeOf(record)
   if (type === 'LUA') return undefined
-  if (!['A', 'AAAA', 'CNAME'].includes(type))
-    throw new LuaFault(`only A, AAAA and CNAME records are steered, not ${type}`)
-  const included = (name: string): string | undefined => {
+  const included = (name: string): string[] => {
     const owner = readName(name, apex)
-    const found =
-      'problem' in owner
-        ? undefined
-        : owners.get(nameKey(owner))?.find((one) => /^lua$/i.test(one.record.rdata[0]?.text ?? ''))
-    return found && codeOf(found.record)
+    const found = 'problem' in owner ? [] : (owners.get(nameKey(owner)) ?? [])
+    return found.flatMap((one) => (typeOf(one.record) === 'LUA' ? codeOf(one.record.rdata) : []))
   }
   const name = `${printName(record.owner).slice(0, -1)} ${type}`
-  return planOfCode({ draft, position, name, type, as, siteOf, code: codeOf(record), included })
-}
-
-/** Joins the strings of a record. A string of full length continues in the next one; between others there may be a blank. */
-function codeOf({ rdata }: MasterRecord): string {
-  return rdata.slice(1).reduce((code, { text }, i) => {
-    const isSplit = i > 0 && rdata[i]!.text.length >= 255
-    const own = text.replace(/\\(\d{3}|[\s\S])/g, (_, one: string) =>
-      /\d/.test(one) ? String.fromCharCode(Number(one)) : one,
-    )
-    return `${code}${isSplit || code === '' ? '' : ' '}${own}`
-  }, '')
+  return planOfCode({ draft, position, name, type, as, siteOf, code: codeOf(record.rdata), included })
 }

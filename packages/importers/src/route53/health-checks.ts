@@ -54,7 +54,7 @@ function probedBy(checks: HealthChecks, id: string, open: readonly string[]): re
 }
 
 function isTrue(config: SourceValue, key: string): boolean {
-  return config.at(key)?.value === true
+  return config.flagAt(key) === true
 }
 
 function childrenOf(config: SourceValue): readonly string[] {
@@ -95,18 +95,22 @@ function ruleOf(source: Source, id: string, open: readonly string[]): readonly Y
     return [name]
   }
   const isTls = type.startsWith('HTTPS')
+  const usualPort = isTls ? 443 : 80
+  const port = config.numberAt('Port') ?? usualPort
+  const host = config.textAt('FullyQualifiedDomainName')?.replace(/\.$/, '')
   const probe = {
     type: type.replace(/_.*/, '').toLowerCase(),
-    port: config.numberAt('Port') ?? (isTls ? 443 : 80),
+    port,
     path: config.textAt('ResourcePath'),
-    host: config.textAt('FullyQualifiedDomainName')?.replace(/\.$/, ''),
+    host: host && type !== 'TCP' && port !== usualPort ? `${host}:${port}` : host,
     // Route 53 does not verify the certificate, and reads only the first 5,120 octets of the body.
     tls: isTls ? section({ verify: 'off' }) : undefined,
     status: '200-399',
     body: config.textAt('SearchString'),
     bodyLimit: 5120,
     interval: config.numberAt('RequestInterval') ?? 30,
-    timeout: 6,
+    // Route 53 waits 10 s for a TCP check; for HTTP 4 s for the connection, 2 s for the status, and 2 s for the body.
+    timeout: type === 'TCP' ? 10 : type.endsWith('_STR_MATCH') ? 8 : 6,
     rise: config.numberAt('FailureThreshold') ?? 3,
     fall: config.numberAt('FailureThreshold') ?? 3,
   }

@@ -1,9 +1,9 @@
 import { equalNames, type Name, nameKey, printName } from '@windrose/dns'
 import { areaOf, areasAround } from '../areas.ts'
-import { type Draft, valueKey, type YamlValue } from '../draft.ts'
-import { joinAlike, joinFamilies } from '../join-families.ts'
+import type { Draft, YamlValue } from '../draft.ts'
 import { entryName, freeName, readTarget } from '../names.ts'
 import type { Area, Plan, PlannedEndpoint, PlanPart } from '../plan.ts'
+import { endpointsOf, outsideAlias, planWithAliases, type ServedAs } from './aliases.ts'
 import { rulesOf } from './health-checks.ts'
 import { type HealthChecks, type Owners, type RecordSet, readRoute53Name } from './record-sets.ts'
 import { REGIONS } from './regions.ts'
@@ -24,38 +24,19 @@ export const STEERED: readonly string[] = ['A', 'AAAA', 'CNAME']
 /** The plan of a name; undefined if it has no answer. */
 export function planOf(zone: HostedZone, owner: Name): Plan | undefined {
   const sets = zone.owners.get(nameKey(owner)) ?? []
-  // No other records are allowed beside a CNAME.
-  const isAlone = !equalNames(owner, zone.apex) && sets.every(({ type }) => STEERED.includes(type))
-  const read = (as: Question['as']): Plan[] =>
-    STEERED.flatMap((type) => planOfType({ zone, type, as, open: [] }, owner) ?? [])
-  const named = isAlone ? read('cname') : []
-  const isMixed = new Set(named.flatMap(endpointsOf).map((endpoint) => endpoint.as)).size > 1
-  const plans = isAlone && !isMixed ? named : read('alias')
-  const [first, second] = plans
-  if (first === undefined || second === undefined) return first
-  if (plans.flatMap(endpointsOf).every((endpoint) => endpoint.as === undefined)) return plans.reduce(joinFamilies)
-  // A name outside the zone has addresses of both families: IPv4 and IPv6 clients must get it in the same way.
-  const joined = namesKey(first) === namesKey(second) ? joinAlike(first, second) : undefined
-  if (joined !== undefined) return joined
-  const { position } = sets.find(({ type }) => type === 'AAAA') ?? sets.at(-1)!
-  const what = 'windrose uses an alias for IPv4 and IPv6 alike, but A is routed differently'
-  zone.draft.leaveOut(position, `${printName(owner).slice(0, -1)} AAAA: ${what}`, 'steer the name by hand')
-  return first
-}
-
-/** A key that is equal for plans that differ only in their addresses. */
-function namesKey(plan: Plan): string {
-  const names = (endpoints: readonly PlannedEndpoint[]) => endpoints.filter(({ as }) => as !== undefined)
-  if ('draw' in plan) return valueKey({ ...plan, endpoints: names(plan.endpoints) })
-  const sites = [...plan.sites].map(([site, { weight, bias, plan: inner }]) => [site, weight, bias, namesKey(inner)])
-  return valueKey([plan.by, sites])
+  return planWithAliases({
+    draft: zone.draft,
+    position: (sets.find(({ type }) => type === 'AAAA') ?? sets.at(-1)!).position,
+    name: printName(owner).slice(0, -1),
+    canBeCname: !equalNames(owner, zone.apex) && sets.every(({ type }) => STEERED.includes(type)),
+    plansOf: (as) => STEERED.flatMap((type) => planOfType({ zone, type, as, open: [] }, owner) ?? []),
+  })
 }
 
 interface Question {
   readonly zone: HostedZone
   readonly type: string
-  /** How names outside the zone are served. */
-  readonly as: 'cname' | 'alias'
+  readonly as: ServedAs
   /** The chain of aliases that leads to this name, to detect loops. */
   readonly open: readonly string[]
 }
@@ -209,35 +190,23 @@ function planOfSet(question: Question, set: RecordSet): Plan | undefined {
   const target = readRoute53Name(alias.textAt('DNSName') ?? '')
   if ('problem' in target) return draft.leaveOut(alias.position, `${title(set)}: the alias has no valid target`)
   if (!zone.owners.has(nameKey(target))) {
-    if (as === 'alias')
-      draft.change(
-        position,
-        `${title(set)}: all clients get the IPv4 and IPv6 addresses that this server resolves for ${printName(target)}`,
-        'set "server.resolvers"',
-      )
-    const isJudged = alias.at('EvaluateTargetHealth')?.value === true && view.at('SetIdentifier') !== undefined
+    const outside = outsideAlias({ draft, position, name: title(set) }, target, as)
+    const isJudged = alias.flagAt('EvaluateTargetHealth') === true && view.at('SetIdentifier') !== undefined
     if (isJudged && id === undefined) {
       const what = `Route 53 knows whether ${printName(target)} is healthy, and windrose does not`
       draft.change(position, `${title(set)}: ${what}`, 'add a check to the endpoint, or it always serves')
     }
-    return checked({ draw: 'all', endpoints: [{ target: printName(target), as }], panic: 0 })
+    return checked(outside)
   }
   const plan = planOfType(question, target)
   if (plan === undefined) {
     return draft.leaveOut(position, `${title(set)}: alias of ${printName(target)}, which has no ${type} records`)
   }
-  if (
-    view.at('AliasTarget', 'EvaluateTargetHealth')?.value === false &&
-    endpointsOf(plan).some((one) => one.checks?.length)
-  ) {
+  if (alias.flagAt('EvaluateTargetHealth') === false && endpointsOf(plan).some((one) => one.checks?.length)) {
     const hint = 'remove the checks of the target to answer with it in any case'
     draft.change(position, `${title(set)}: windrose skips the alias while its target is down; Route 53 did not`, hint)
   }
   return checked(plan)
-}
-
-function endpointsOf(plan: Plan): readonly PlannedEndpoint[] {
-  return 'draw' in plan ? plan.endpoints : [...plan.sites.values()].flatMap((part) => endpointsOf(part.plan))
 }
 
 /** Adds checks to the endpoints of a plan. */

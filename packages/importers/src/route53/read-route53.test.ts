@@ -227,7 +227,7 @@ describe('health checks', () => {
     host: www.example.com
     expect: { status: 200-399, body: fine, body_limit: 5120 }
     tls: { verify: off }
-    timeout: 6s
+    timeout: 8s
     rise: 3
 `)
     expect(services).toMatchObject({ h: { checks: ['https'] } })

@@ -6,15 +6,23 @@ import { groupBy } from '../group-by.ts'
 import type { ImportOptions } from '../import-options.ts'
 import { type RecordLine, recordPieces } from '../record-lines.ts'
 import { readSource, type SourceValue } from '../source-value.ts'
+import { ALIAS_TTL } from './aliases.ts'
 import { type HostedZone, planOf, STEERED, title } from './plans.ts'
 import { apexOf, collectSets, fromOctal, type RecordSet, readRoute53Name } from './record-sets.ts'
 
 /** Reads a hosted zone of Amazon Route 53. Names with a routing policy become services; the others go into a master file. */
 export function readRoute53(draft: Draft, input: string, { healthChecks, cidrBlocks }: ImportOptions): void {
-  const root = readSource(draft, input)
+  const [root, others, cidr] = [input, healthChecks, cidrBlocks].map((path) =>
+    path === undefined ? undefined : readSource(draft, path),
+  )
+  const partial = [
+    isPartial(draft, root, 'list-resource-record-sets --hosted-zone-id ID'),
+    isPartial(draft, others, 'list-health-checks'),
+    isPartial(draft, cidr, 'list-cidr-blocks --collection-id ID'),
+  ]
+  if (partial.includes(true)) return
   const checks = new Map<string, SourceValue>()
   const sets = root === undefined ? [] : collectSets(draft, root, checks)
-  const others = healthChecks === undefined ? undefined : readSource(draft, healthChecks)
   if (others !== undefined) collectSets(draft, others, checks)
   const apex = apexOf(sets)
   if (apex === undefined) {
@@ -22,8 +30,12 @@ export function readRoute53(draft: Draft, input: string, { healthChecks, cidrBlo
     if (root !== undefined) draft.leaveOut(root.position, `${input}: no record sets of one zone`, hint)
     return
   }
+  if (root?.at('ResourceRecordSets') !== undefined && !sets.some(({ type }) => type === 'SOA')) {
+    const hint = 'make sure that no filter or page has cut the list'
+    draft.toDo(root.position, `${input}: the list has no SOA record, so it may be only a part of the zone`, hint)
+  }
   const owners = groupBy(sets, ({ owner }) => nameKey(owner))
-  const blocks = readBlocks(draft, cidrBlocks)
+  const blocks = readBlocks(draft, cidr)
   const zone: HostedZone = { draft, apex, owners, checks, blocks }
   const target: SteeredZone = { draft, apex, steer: new Map(), lines: [] }
   for (const group of owners.values()) {
@@ -38,10 +50,13 @@ export function readRoute53(draft: Draft, input: string, { healthChecks, cidrBlo
         )
     }
     const steered = group.filter(({ type }) => STEERED.includes(type))
-    // An alias has the TTL of its target. For a name outside the zone, Amazon sets the TTL.
-    const ttl = Math.min(...steered.map((set) => resolveAlias(owners, set)?.view.numberAt('TTL') ?? 60))
+    // An alias has the TTL of its target.
+    const ttls = steered.map((set) => ({
+      type: set.type,
+      ttl: resolveAlias(owners, set)?.view.numberAt('TTL') ?? ALIAS_TTL,
+    }))
     if (steered.length > 0)
-      answerWith(target, { owner, plan: planOf(zone, owner), ttl, origin: { ...view.origin, position } })
+      answerWith(target, { owner, plan: planOf(zone, owner), ttls, origin: { ...view.origin, position } })
   }
   draft.zone(printName(apex), { ...recordPieces(target.lines, apex), steer: target.steer })
   const server = target.lines.find(({ type, rdata }) => type === 'NS' && /\.awsdns-/.test(rdata))
@@ -51,10 +66,24 @@ export function readRoute53(draft: Draft, input: string, { healthChecks, cidrBlo
   }
 }
 
+/** Whether a file is one page of a longer list, or a list of pages without the last one. That is reported. */
+function isPartial(draft: Draft, root: SourceValue | undefined, command: string): boolean {
+  const page = root?.items.at(-1)
+  if (page === undefined) return false
+  const key = page.flagAt('IsTruncated') === true ? 'IsTruncated' : NEXT_PAGE.find((one) => page.textAt(one))
+  if (key === undefined) return false
+  const hint = `save all pages: "aws route53 ${command}", without --max-items and --no-paginate`
+  draft.leaveOut(page.at(key)!.origin.position!, `${key}: this file is only one page of a longer list`, hint)
+  return true
+}
+
+/** The keys by which the API and the CLI point to the next page. */
+const NEXT_PAGE: readonly string[] = ['NextToken', 'NextRecordName', 'NextMarker']
+
 /** Prefixes by location, from the output of `list-cidr-blocks`. */
-function readBlocks(draft: Draft, path: string | undefined): Map<string, string[]> {
+function readBlocks(draft: Draft, root: SourceValue | undefined): Map<string, string[]> {
   const blocks = new Map<string, string[]>()
-  for (const view of (path && readSource(draft, path)?.at('CidrBlocks')?.items) || []) {
+  for (const view of root?.at('CidrBlocks')?.items ?? []) {
     const [text = '', location = ''] = [view.textAt('CidrBlock'), view.textAt('LocationName')]
     const prefix = readPrefix(text)?.prefix
     if (prefix === undefined)
@@ -88,7 +117,7 @@ function recordsOf({ draft, owners }: HostedZone, [first, ...others]: readonly R
   }
   const set = resolveAlias(owners, first)
   if (set === undefined) draft.leaveOut(first.position, `${title(first)}: the alias leads to nothing in this zone`)
-  const type = first.type === 'SPF' ? 'TXT' : first.type
+  const { type } = first
   return (set?.view.at('ResourceRecords')?.items ?? []).map((value) => {
     const rdata = fromOctal(value.text ?? value.textAt('Value') ?? '')
     return { owner: first.owner, ttl: set?.view.numberAt('TTL') ?? 300, type, rdata, position: value.position }

@@ -81,7 +81,8 @@ const NAMES: ReadonlySet<string> = new Set([
 
 /** Route 53 writes special characters as octal escapes, `\\052` for an asterisk; master files use decimal ones. */
 export function fromOctal(text: string): string {
-  return text.replace(/\\([0-3][0-7]{2})/g, (_, digits: string) => {
+  return text.replace(/\\(?:([0-3][0-7]{2})|[\s\S])/g, (found, digits: string | undefined) => {
+    if (digits === undefined) return found
     const octet = Number.parseInt(digits, 8)
     return octet === 0x2a ? '*' : `\\${String(octet).padStart(3, '0')}`
   })

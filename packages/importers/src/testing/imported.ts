@@ -1,6 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
+import { readConfiguration } from '@windrose/config'
 import { parse } from 'yaml'
 import { type ImportSource, importFrom } from '../import.ts'
 import type { ImportOptions } from '../import-options.ts'
@@ -21,20 +22,19 @@ export interface Imported {
   readonly files: Readonly<Record<string, string>>
   /** `FILE:LINE KIND: MESSAGE`. */
   readonly findings: readonly string[]
+  /** What `windrose check` says of the result. */
+  readonly warnings: () => Promise<string[]>
 }
 
 /** Writes the files to a folder and imports them. `input` is the path of one of them, or of their folder. */
 export async function imported(
   source: ImportSource,
-  texts: Readonly<Record<string, string>>,
+  texts: Readonly<Record<string, string | Uint8Array>>,
   { input = '.', ...options }: ImportOptions & { readonly input?: string } = {},
 ): Promise<Imported> {
   const folder = mkdtempSync(join(tmpdir(), 'windrose-source-'))
   try {
-    for (const [path, text] of Object.entries(texts)) {
-      mkdirSync(dirname(join(folder, path)), { recursive: true })
-      writeFileSync(join(folder, path), text)
-    }
+    writeAll(folder, texts)
     const inFolder = (path: string | undefined): string | undefined => path && join(folder, path)
     const result = await importFrom(source, join(folder, input), {
       databases: [CITY],
@@ -56,10 +56,28 @@ export async function imported(
       steer: Object.assign({}, ...Object.values(zones).map((zone) => (zone as { steer?: object }).steer ?? {})),
       yaml: yaml.replace(/^# Made by.*\n\n?/, '').replace(/^geo:\n( {2}.*\n)*\n?/m, ''),
       files: others,
+      warnings: () => warningsOf(files),
       findings: result.findings.map(({ kind, position, message }) =>
         local(`${position.file}:${position.line} ${kind}: ${message}`),
       ),
     }
+  } finally {
+    rmSync(folder, { recursive: true })
+  }
+}
+
+function writeAll(folder: string, texts: Readonly<Record<string, string | Uint8Array>>): void {
+  for (const [path, text] of Object.entries(texts)) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true })
+    writeFileSync(join(folder, path), text)
+  }
+}
+
+async function warningsOf(files: Readonly<Record<string, string>>): Promise<string[]> {
+  const folder = mkdtempSync(join(tmpdir(), 'windrose-result-'))
+  try {
+    writeAll(folder, files)
+    return (await readConfiguration(join(folder, 'windrose.yaml'))).problems.map(({ message }) => message)
   } finally {
     rmSync(folder, { recursive: true })
   }

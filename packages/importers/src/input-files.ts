@@ -1,21 +1,28 @@
-import { readdirSync, readFileSync, realpathSync, statSync } from 'node:fs'
+import { isUtf8 } from 'node:buffer'
+import { readdirSync, realpathSync, statSync } from 'node:fs'
 import type { Position } from '@windrose/dns'
+import { binaryProblem, decodeText, encodingOf, plainSpaces, readRegularFile, reasonOf } from '@windrose/system'
 import type { Draft } from './draft.ts'
 
-/** Reads a UTF-8 text, or returns the reason why it cannot. */
-export function readText(path: string): string | { readonly problem: string } {
-  try {
-    const found = statSync(path)
-    // Reading a pipe might never end.
-    if (!found.isFile() && !found.isDirectory()) return { problem: 'it is not a regular file' }
-    return UTF_8.decode(readFileSync(path))
-  } catch (error) {
-    return { problem: reasonOf(error) }
-  }
+export interface InputText {
+  readonly text: string
+  /** Whether the file is not Unicode, so that each character of the text stands for one octet of it. */
+  readonly isLegacy: boolean
 }
 
+/** Reads a file of the source, however it was saved, or returns the reason why it cannot. A pipe might never end, and is refused. */
+export function readInput(path: string): InputText | { readonly problem: string } {
+  const octets = readRegularFile(path, INPUT_OCTETS_MAX)
+  if ('problem' in octets) return octets
+  const problem = binaryProblem(octets)
+  if (problem !== undefined) return { problem }
+  return { text: plainSpaces(decodeText(octets)), isLegacy: encodingOf(octets) === 'utf-8' && !isUtf8(octets) }
+}
+
+const INPUT_OCTETS_MAX = 64 << 20
+
 /**
- * The sorted names in a folder, without hidden files; undefined if it is not a folder. A folder that cannot be read is reported,
+ * The sorted names in a folder, without hidden files but `.yaml`, where octoDNS may keep an apex; undefined if it is not a folder. A folder that cannot be read is reported,
  * and counts as empty.
  */
 export function listFolder(
@@ -26,7 +33,7 @@ export function listFolder(
   try {
     if (statSync(path, { throwIfNoEntry: false })?.isDirectory() !== true) return undefined
     return readdirSync(path)
-      .filter((name) => !name.startsWith('.'))
+      .filter((name) => !name.startsWith('.') || name === '.yaml')
       .sort()
   } catch (error) {
     draft.leaveOut(from, `cannot read ${path}: ${reasonOf(error)}`)
@@ -40,17 +47,17 @@ export class IncludedFiles {
   #count = 0
 
   /** Returns the text of a file, or the reason why it cannot be read. After a text, and all that it includes, call `close`. */
-  open(path: string): string | { readonly problem: string } {
+  open(path: string): InputText | { readonly problem: string } {
     if (this.#open.length > DEPTH_MAX) return { problem: `files include files to a depth of more than ${DEPTH_MAX}` }
     if (this.#count === FILES_MAX) return { problem: `more than ${FILES_MAX} files are included` }
-    const text = readText(path)
-    if (typeof text !== 'string') return text
+    const input = readInput(path)
+    if ('problem' in input) return input
     // Symbolic links give a file several paths.
     const file = realpathSync(path)
     if (this.#open.includes(file)) return { problem: 'it includes itself' }
     this.#open.push(file)
     this.#count++
-    return text
+    return input
   }
 
   close(): void {
@@ -62,19 +69,3 @@ export class IncludedFiles {
 const DEPTH_MAX = 16
 
 const FILES_MAX = 10_000
-
-const UTF_8 = new TextDecoder('utf-8', { fatal: true })
-
-function reasonOf(error: unknown): string {
-  const { code = '', message } = error as NodeJS.ErrnoException
-  return REASONS[code] ?? message
-}
-
-const REASONS: Readonly<Record<string, string>> = {
-  ENOENT: 'no such file',
-  EACCES: 'permission denied',
-  EISDIR: 'it is a folder',
-  ELOOP: 'its symbolic links form a circle',
-  ENOTDIR: 'a part of the path is not a folder',
-  ERR_ENCODING_INVALID_ENCODED_DATA: 'it is not UTF-8 text',
-}

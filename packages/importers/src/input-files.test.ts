@@ -1,8 +1,9 @@
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, truncateSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { importFrom } from './import.ts'
-import { CITY } from './testing/imported.ts'
+import { set } from './testing/hosted-zone.ts'
+import { CITY, imported } from './testing/imported.ts'
 
 const ZONE = '@ SOA ns1 hostmaster 1 7200 1800 86400 60\n@ NS ns1\nns1 A 192.0.2.53\n'
 
@@ -36,8 +37,8 @@ test('files that include themselves through a symbolic link are reported', async
 test('a symbolic link to itself is reported, for a file and for a folder', async () => {
   for (const name of ['zones', 'loop']) symlinkSync(name, join(folder, name))
   expect(await findingsOf({ config: '$include{loop}' })).toEqual([
-    'config:1 cannot read loop: its symbolic links form a circle',
-    'zones:1 cannot read zones: its symbolic links form a circle',
+    'config:1 cannot read loop: links that lead in a circle',
+    'zones:1 cannot read zones: links that lead in a circle',
   ])
 })
 
@@ -54,4 +55,22 @@ test('files that include files without end are reported', async () => {
   expect(await findingsOf({ config: '$include{inc/0}', ...texts })).toEqual([
     'inc/15:1 cannot read inc/16: files include files to a depth of more than 16',
   ])
+})
+
+test('a file of more than 64 MiB and a packed file are refused', async () => {
+  writeFileSync(join(folder, 'large'), '')
+  truncateSync(join(folder, 'large'), (64 << 20) + 1)
+  writeFileSync(join(folder, 'packed'), Buffer.of(0x1f, 0x8b))
+  expect(await findingsOf({ config: '$include{large}\n$include{packed}' })).toEqual([
+    expect.stringMatching(/^config:1 cannot read large: it has more than the 64 MiB/),
+    'config:2 cannot read packed: it is packed with gzip: unpack it',
+  ])
+})
+
+test('the output of PowerShell, in UTF-16 with CRLF, gives the same result as UTF-8', async () => {
+  const text = JSON.stringify({ ResourceRecordSets: [set('www.', 'TXT', '"Köln"')] }, null, 2)
+  const saved = [text, Buffer.from(`\ufeff${text.replaceAll('\n', '\r\n')}`, 'utf16le')]
+  const [plain, windows] = await Promise.all(saved.map((sets) => imported('route53', { sets }, { input: 'sets' })))
+  expect(windows!.files['zones/example.com.zone']).toContain('TXT "Köln"')
+  expect([windows!.files, windows!.findings]).toEqual([plain!.files, plain!.findings])
 })

@@ -1,0 +1,134 @@
+import { existsSync } from 'node:fs'
+import { dirname, isAbsolute, join } from 'node:path'
+import { domainToUnicode } from 'node:url'
+import type { Draft } from '../draft.ts'
+import { listFolder } from '../input-files.ts'
+import { asciiName } from '../names.ts'
+import type { SourceValue } from '../source-value.ts'
+
+/** A zone, and the files that have its records. */
+export interface OctodnsZone {
+  /** In ASCII and lower case, without the final dot. */
+  readonly name: string
+  readonly files: readonly RecordFile[]
+  /** Its entry in the configuration of octoDNS, if one was found. */
+  readonly entry?: SourceValue
+  /** The sources of that entry that gave no files. */
+  readonly unread?: readonly SourceValue[]
+  /** The names of the code that octoDNS runs over the records. */
+  readonly processors?: readonly SourceValue[]
+}
+
+export interface RecordFile {
+  readonly path: string
+  /** The `default_ttl` of its provider in seconds; undefined if the provider is not known. */
+  readonly ttl?: number | undefined
+  /** Whether its records replace those of earlier files. */
+  readonly replaces?: boolean
+}
+
+/** In seconds. */
+export const DEFAULT_TTL = 3600
+
+/** Whether a file is a configuration of octoDNS, and not a zone. */
+export function isConfiguration(root: SourceValue | undefined): root is SourceValue {
+  return root?.at('providers') !== undefined && root.at('zones') !== undefined && !root.at('zones')!.items.some(hasType)
+}
+
+export function hasType(record: SourceValue): boolean {
+  return record.textAt('type') !== undefined
+}
+
+export function zoneName(text: string): string {
+  return asciiName(text.replace(/\.$/, '')).toLowerCase()
+}
+
+/** A provider that reads YAML files. */
+interface YamlProvider {
+  readonly view: SourceValue
+  readonly folder: string
+  /** What follows the zone in the name of a folder with its records; undefined if zones are not split. */
+  readonly extension: string | undefined
+  readonly hasZoneFiles: boolean
+}
+
+/** The zones of a configuration with their files, as octoDNS finds them. */
+export function configuredZones(draft: Draft, configuration: SourceValue): OctodnsZone[] {
+  const providerOf = ({ text = '' }: SourceValue): YamlProvider | undefined =>
+    readProvider(configuration.at('providers', text))
+  const entries = configuration.at('zones')!.entries
+  const listed = new Map(
+    entries.flatMap(([key, entry]) => (key.startsWith('*') ? [] : [[zoneName(key), entry] as const])),
+  )
+  // A key that begins with * stands for all zones of its sources.
+  for (const [key, entry] of entries.filter(([one]) => one.startsWith('*'))) {
+    const providers = (entry.at('sources')?.items ?? []).flatMap((source) => providerOf(source) ?? [])
+    const names = providers.flatMap((one) => zonesOf(draft, one)).filter((name) => !listed.has(name))
+    for (const name of names) listed.set(name, entry)
+    if (providers.length === 0) listed.set(key, entry)
+  }
+  return [...listed].map(([name, own]) => {
+    const alias = own.textAt('alias')
+    const from = alias === undefined ? name : zoneName(alias)
+    const entry = listed.get(from) ?? own
+    const sources = entry.at('sources')?.items ?? []
+    const files = sources.map((source) => {
+      const provider = providerOf(source)
+      return provider === undefined ? [] : filesOf(draft, provider, from)
+    })
+    const lists = [
+      configuration.at('manager', 'processors'),
+      entry.at('processors'),
+      configuration.at('manager', 'post_processors'),
+    ]
+    const processors = lists.flatMap((list) => list?.items ?? [])
+    return { name, entry, processors, files: files.flat(), unread: sources.filter((_, i) => files[i]!.length === 0) }
+  })
+}
+
+function readProvider(view: SourceValue | undefined): YamlProvider | undefined {
+  const [kind = '', directory] = [view?.textAt('class'), view?.textAt('directory')]
+  if (view === undefined || directory === undefined || !/\.(Split)?YamlProvider$/.test(kind)) return undefined
+  // The path is relative to where octoDNS is run: the folder of the configuration, or one above it.
+  const folders = ['.', '..', '../..'].map((up) => join(dirname(view.position.file), up, directory))
+  const folder = isAbsolute(directory) ? directory : (folders.find((one) => existsSync(one)) ?? folders[0]!)
+  if (kind.endsWith('SplitYamlProvider'))
+    return { view, folder, extension: view.textAt('extension') ?? '.', hasZoneFiles: false }
+  return {
+    view,
+    folder,
+    extension: view.textAt('split_extension'),
+    hasZoneFiles: view.flagAt('disable_zonefile') !== true,
+  }
+}
+
+function zonesOf(draft: Draft, { folder, extension, hasZoneFiles }: YamlProvider): string[] {
+  return (listFolder(draft, folder) ?? []).flatMap((name) => {
+    if (hasZoneFiles && /\..+\.yaml$/.test(name)) return zoneName(name.slice(0, -'yaml'.length))
+    const isSplit = extension !== undefined && name.endsWith(extension) && listFolder(draft, join(folder, name))
+    return isSplit ? zoneName(name.slice(0, name.length - extension.length)) : []
+  })
+}
+
+function filesOf(draft: Draft, { view, folder, extension, hasZoneFiles }: YamlProvider, zone: string): RecordFile[] {
+  const find = (suffix: string): string | undefined =>
+    [domainToUnicode(zone) || zone, zone]
+      .map((name) => join(folder, `${name}${suffix}`))
+      .find((path) => existsSync(path))
+  const split = extension === undefined ? undefined : find(extension)
+  const shared = view.textAt('shared_filename')
+  const paths = [
+    split === undefined ? [] : yamlFilesIn(draft, split),
+    (hasZoneFiles && find('.yaml')) || [],
+    shared === undefined ? [] : join(folder, shared),
+  ]
+  const [ttl, replaces] = [view.numberAt('default_ttl') ?? DEFAULT_TTL, view.flagAt('populate_should_replace') === true]
+  return paths
+    .flat()
+    .sort()
+    .map((path) => ({ path, ttl, replaces }))
+}
+
+export function yamlFilesIn(draft: Draft, folder: string): string[] {
+  return (listFolder(draft, folder) ?? []).filter((name) => /\.ya?ml$/.test(name)).map((name) => join(folder, name))
+}

@@ -1,0 +1,113 @@
+import { isWithin, type Name, nameKey, readName } from '@windrose/dns'
+import type { Draft, Origin } from '../draft.ts'
+import { asciiName } from '../names.ts'
+import type { SourceValue } from '../source-value.ts'
+import { type OctodnsRecord, title, valuesOf } from './plans.ts'
+import { DEFAULT_TTL, type OctodnsZone, type RecordFile } from './providers.ts'
+
+/** Reads the records of a zone's files, one after the other, and reports those that octoDNS would not send to its targets. */
+export class ZoneRecords {
+  readonly #draft: Draft
+  readonly #apex: Name
+  readonly #targets: readonly string[] | undefined
+  /** By owner and type as written. */
+  readonly #records = new Map<string, readonly OctodnsRecord[]>()
+
+  constructor(draft: Draft, apex: Name, { entry }: OctodnsZone) {
+    this.#draft = draft
+    this.#apex = apex
+    this.#targets = entry?.at('targets')?.items.map(({ text = '' }) => text)
+  }
+
+  get all(): OctodnsRecord[] {
+    return [...this.#records.values()].flat()
+  }
+
+  addFile(root: SourceValue, file: RecordFile): void {
+    const draft = this.#draft
+    if (root.entries.length === 0 && root.items.length > 0 && JSON.stringify(root.value) !== '{}') {
+      draft.leaveOut(root.position, `${file.path}: expected records by name`, CORRECT)
+    }
+    for (const [relative, entry] of root.entries) {
+      const owner = readName(relative === '' ? '@' : asciiName(relative), this.#apex)
+      if ('problem' in owner) draft.leaveOut(entry.position, `${relative}: not a name: ${owner.problem}`)
+      else
+        for (const [i, view] of entry.items.entries()) {
+          const origin = i === 0 && view !== entry ? joinComments(entry.origin, view.origin) : view.origin
+          const [type, ttl] = [view.textAt('type')?.toUpperCase() ?? '', view.numberAt('ttl') ?? file.ttl]
+          this.#add({ owner, type, ttl: ttl ?? DEFAULT_TTL, isTtlAssumed: ttl === undefined, view, origin }, file)
+        }
+    }
+  }
+
+  #add(record: OctodnsRecord, { replaces }: RecordFile): void {
+    const { owner, type, view } = record
+    const leave = (why: string, hint: string): undefined =>
+      this.#draft.leaveOut(view.position, `${title(record)}: ${why}`, hint)
+    const key = `${nameKey(owner)} ${type}`
+    const byHand = 'add it by hand if windrose should serve it'
+    if (!isWithin(owner, this.#apex)) leave('the name is outside the zone', CORRECT)
+    else if (view.flagAt('octodns', 'ignored') === true) leave('octoDNS ignores it', byHand)
+    else if (!this.#isSent(view)) leave('octoDNS sends it to no target of the zone', byHand)
+    else if (this.#records.has(key) && replaces !== true && !PROVIDER_TYPES.has(type)) {
+      leave('the zone has this name and type already', 'join the two records')
+    } else {
+      if (view.at('ttl') !== undefined && view.numberAt('ttl') === undefined) {
+        this.#draft.change(
+          view.at('ttl')!.position,
+          `${title(record)}: the TTL is not a number; it is ${record.ttl} here`,
+        )
+      }
+      reportOptions(this.#draft, record)
+      this.#records.set(key, [...((replaces !== true && this.#records.get(key)) || []), ...byValueType(record)])
+    }
+  }
+
+  #isSent(view: SourceValue): boolean {
+    const [included = [], excluded = []] = ['included', 'excluded'].map((key) =>
+      view.at('octodns', key)?.items.map(({ text }) => text),
+    )
+    const isSent = (target: string): boolean =>
+      (included.length === 0 || included.includes(target)) && !excluded.includes(target)
+    return this.#targets === undefined || this.#targets.length === 0 || this.#targets.some(isSent)
+  }
+}
+
+const CORRECT = 'correct it in the source'
+
+/** The types of single providers in which each value has a type of its own. */
+const PROVIDER_TYPES: ReadonlyMap<string, 'alias' | 'lua'> = new Map([
+  ['ROUTE53PROVIDER/ALIAS', 'alias'],
+  ['POWERDNSPROVIDER/LUA', 'lua'],
+])
+
+function byValueType(record: OctodnsRecord): OctodnsRecord[] {
+  const kind = PROVIDER_TYPES.get(record.type)
+  const values = valuesOf(record.view)
+  if (kind === undefined || values.length === 0) return [record]
+  return values.map((value) => ({ ...record, type: value.textAt('type')?.toUpperCase() ?? '', [kind]: value }))
+}
+
+/** The first of several records gets the comments above their name. */
+function joinComments(name: Origin, { above = [], ...own }: Origin): Origin {
+  return { ...own, above: [name.above ?? [], name.beside ?? [], above].flat() }
+}
+
+/** Reports the settings of a record that have an effect and are not imported. */
+function reportOptions(draft: Draft, record: OctodnsRecord): void {
+  for (const [key, option] of record.view.at('octodns')?.entries ?? []) {
+    if (['healthcheck', 'ignored', 'lenient'].includes(key) || !hasEffect(key, option)) continue
+    const what = /^(in|ex)cluded$/.test(key) ? 'which keeps it from some providers' : 'a setting for another provider'
+    const hint = 'check whether windrose needs something like it'
+    draft.change(option.position, `${title(record)}: imported without octodns.${key}, ${what}`, hint)
+  }
+}
+
+/** A switch that is off has none. Checks take over the interval and threshold of Route 53; its latency graphs change no answer. */
+function hasEffect(path: string, option: SourceValue): boolean {
+  if (/^route53\.healthcheck\.(request_interval|failure_threshold|measure_latency)$/.test(path)) return false
+  // A file may include itself, so the depth is limited.
+  if (option.entries.length === 0 || path.split('.').length > 4)
+    return option.flagAt() !== false && option.items.length > 0
+  return option.entries.some(([key, inner]) => hasEffect(`${path}.${key}`, inner))
+}

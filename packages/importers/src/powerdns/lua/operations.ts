@@ -1,0 +1,83 @@
+import type { LuaHost } from './scope.ts'
+import { isForeign, LuaFault, LuaTable, type LuaValue, numberOf, tableOf, textOf } from './values.ts'
+
+type Operation = (a: LuaValue, b: LuaValue, host: LuaHost) => LuaValue
+
+/** Operators with their precedence (Lua 5.3 manual, section 3.4.8). `and` and `or` may skip an operand, and have no function. */
+export const OPERATORS: ReadonlyMap<string, readonly [strength: number, apply?: Operation]> = new Map<
+  string,
+  readonly [number, Operation?]
+>([
+  ['or', [1]],
+  ['and', [2]],
+  ['==', [3, equals]],
+  ['~=', [3, (a, b, host) => !equals(a, b, host)]],
+  ['<', [3, (a, b) => numberOf(a) < numberOf(b)]],
+  ['>', [3, (a, b) => numberOf(a) > numberOf(b)]],
+  ['<=', [3, (a, b) => numberOf(a) <= numberOf(b)]],
+  ['>=', [3, (a, b) => numberOf(a) >= numberOf(b)]],
+  ['..', [4, concatenate]],
+  ['+', [5, (a, b) => numberOf(a) + numberOf(b)]],
+  ['-', [5, (a, b) => numberOf(a) - numberOf(b)]],
+  ['*', [6, (a, b) => numberOf(a) * numberOf(b)]],
+  ['/', [6, (a, b) => numberOf(a) / numberOf(b)]],
+  ['%', [6, (a, b) => numberOf(a) - Math.floor(numberOf(a) / numberOf(b)) * numberOf(b)]],
+])
+
+function equals(a: LuaValue, b: LuaValue, host: LuaHost): boolean {
+  if (a === undefined || b === undefined) return a === b
+  if (isForeign(a)) return host.operate(a, '==', [b]) === true
+  if (isForeign(b)) return host.operate(b, '==', [a]) === true
+  if (typeof a === 'string' && typeof b === 'string' && a !== b && a.toLowerCase() === b.toLowerCase()) host.missCase(a)
+  return a === b
+}
+
+function concatenate(a: LuaValue, b: LuaValue, host: LuaHost): LuaValue {
+  const foreign = [a, b].find(isForeign)
+  if (foreign !== undefined) return host.operate(foreign, '..', [])
+  const text = `${textOf(a)}${textOf(b)}`
+  host.spend(text.length >> 6)
+  return text
+}
+
+export function lookUp(table: LuaValue, key: LuaValue, host: LuaHost): LuaValue {
+  if (isForeign(key)) throw new LuaFault('expected a text')
+  const { entries } = tableOf(table)
+  if (typeof key === 'string' && !entries.has(key) && entries.has(key.toUpperCase())) host.missCase(key)
+  return entries.get(key)
+}
+
+export function lengthOf(value: LuaValue, host: LuaHost): number {
+  return typeof value === 'string' ? value.length : listOf(value, host).length
+}
+
+export function listOf(value: LuaValue, host: LuaHost): LuaValue[] {
+  const { list } = tableOf(value)
+  host.spend(list.length >> 4)
+  return list
+}
+
+/** Calls a function of Lua's library, as far as records use it, or else one of the host. */
+export function callByName(name: string, values: readonly LuaValue[], host: LuaHost): LuaValue {
+  const [first, second] = values
+  switch (name) {
+    case 'string.lower':
+      return textOf(first).toLowerCase()
+    case 'string.upper':
+      return textOf(first).toUpperCase()
+    case 'tostring':
+      return isForeign(first) ? host.operate(first, 'toString', []) : textOf(first)
+    case 'table.insert': {
+      if (values.length !== 2) throw new LuaFault('table.insert() with a position is not supported')
+      return void tableOf(first).set(lengthOf(first, host) + 1, second)
+    }
+    default:
+      return host.call(name, values)
+  }
+}
+
+export function callMethod(own: LuaValue, name: string, values: readonly LuaValue[], host: LuaHost): LuaValue {
+  if (own instanceof LuaTable) throw new LuaFault('methods of tables are not supported')
+  if (isForeign(own)) return host.operate(own, name, values)
+  return callByName(`string.${name}`, [own, ...values], host)
+}

@@ -1,0 +1,56 @@
+import { type Name, printName } from '@windrose/dns'
+import { valueKey } from '../draft.ts'
+import { joinAlike, joinFamilies } from '../join-families.ts'
+import type { Plan, PlannedEndpoint } from '../plan.ts'
+import type { FindingSubject } from '../plan-by-area.ts'
+
+/** How a name outside the zone is served: as a CNAME, or with its addresses. */
+export type ServedAs = 'cname' | 'alias'
+
+/** An alias of a name outside the zone has a TTL that Amazon sets. In seconds. */
+export const ALIAS_TTL = 60
+
+/** A name whose records may be aliases of Route 53. Its position is that of its AAAA record. */
+interface AliasedName extends FindingSubject {
+  /** Not at the apex, nor beside other types. */
+  readonly canBeCname: boolean
+  /** Returns a plan for each type that the name has, A before AAAA. */
+  readonly plansOf: (as: ServedAs) => readonly Plan[]
+}
+
+/** Joins the types of a name. Names outside the zone become CNAMEs if nothing stands beside them. */
+export function planWithAliases({ draft, position, name, canBeCname, plansOf }: AliasedName): Plan | undefined {
+  const named = canBeCname ? plansOf('cname') : []
+  const isMixed = new Set(named.flatMap(endpointsOf).map((endpoint) => endpoint.as)).size > 1
+  const plans = canBeCname && !isMixed ? named : plansOf('alias')
+  const [first, second] = plans
+  if (first === undefined || second === undefined) return first
+  if (plans.flatMap(endpointsOf).every((endpoint) => endpoint.as === undefined)) return plans.reduce(joinFamilies)
+  // A name outside the zone has addresses of both families: IPv4 and IPv6 clients must get it in the same way.
+  const joined = namesKey(first) === namesKey(second) ? joinAlike(first, second) : undefined
+  if (joined !== undefined) return joined
+  const what = 'windrose uses an alias for IPv4 and IPv6 alike, but A is routed differently'
+  draft.leaveOut(position, `${name} AAAA: ${what}`, 'steer the name by hand')
+  return first
+}
+
+/** The plan of an alias whose target is outside the zone. */
+export function outsideAlias({ draft, position, name }: FindingSubject, target: Name, as: ServedAs): Plan {
+  if (as === 'alias') {
+    const what = `all clients get the IPv4 and IPv6 addresses that this server resolves for ${printName(target)}`
+    draft.change(position, `${name}: ${what}`, 'set "server.resolvers"')
+  }
+  return { draw: 'all', endpoints: [{ target: printName(target), as }], panic: 0 }
+}
+
+/** A key that is equal for plans that differ only in their addresses. */
+function namesKey(plan: Plan): string {
+  const names = (endpoints: readonly PlannedEndpoint[]) => endpoints.filter(({ as }) => as !== undefined)
+  if ('draw' in plan) return valueKey({ ...plan, endpoints: names(plan.endpoints) })
+  const sites = [...plan.sites].map(([site, { weight, bias, plan: inner }]) => [site, weight, bias, namesKey(inner)])
+  return valueKey([plan.by, sites])
+}
+
+export function endpointsOf(plan: Plan): readonly PlannedEndpoint[] {
+  return 'draw' in plan ? plan.endpoints : [...plan.sites.values()].flatMap((part) => endpointsOf(part.plan))
+}
