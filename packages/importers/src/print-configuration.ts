@@ -31,7 +31,9 @@ export function printConfiguration(root: Section, title: string): string {
     }
     const map = new YAMLMap()
     for (const [name, inner] of value) map.add(pairOf(name, inner, { depth, isFirst: map.items.length === 0 }))
-    map.flow = depth > 1 && !BLOCKS.has(key) && isShort(value)
+    // Names come and go one by one, so each has its line.
+    const isBlock = BLOCKS.has(key) || (key === 'steer' && value.size > 1)
+    map.flow = depth > 1 && !isBlock && isShort(value)
     if (text !== '') known.set(text, map)
     return map
   }

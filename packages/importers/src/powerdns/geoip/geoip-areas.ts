@@ -62,8 +62,11 @@ function smallAreas(
   const areas = new Map<string, GeoipClient[]>()
   const change = (what: string): undefined =>
     draft.change(position, `${name}: ${what}`, 'correct the areas of the service')
+  const regions = new Set(found.map(({ re }) => re))
   for (const match of found) {
     const { cn, co, cc, re, ci, as } = match
+    // The name of a region also fits a format for cities.
+    if (ci !== undefined && regions.has(ci)) continue
     if (as !== undefined) {
       const isPlaced = (cn ?? co ?? cc ?? re ?? ci) !== undefined
       if (isPlaced || findOpen(formats[0]!.replace('%mp', domain.mapping.formats[0] ?? '')) !== '%as') {

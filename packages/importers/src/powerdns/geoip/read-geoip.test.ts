@@ -34,7 +34,7 @@ test('services become areas, weights and checks, and the other records go into t
     'default',
     'subdivision:US/VA',
   ])
-  expect(files['zones/geo.example.com.zone']).toContain(
+  expect(files['zones/geo.example.org.zone']).toContain(
     '@               600 NS ns1.example.com.\n@               TXT "v=spf1 mx -all"\n',
   )
   expect([findings, await warnings()]).toEqual([[], []])
@@ -54,6 +54,11 @@ test.each<[string, string, string, string]>([
   )
   expect(answersOf(services['x'])).toEqual({ [area]: ['192.0.2.1'], default: ['192.0.2.2'] })
   expect(findings).toEqual([])
+})
+
+test('a name that fits the formats for cities and for regions is a region', async () => {
+  const { services } = await geoip('va-us.@: [a: 192.0.2.1]', 'x.@: ["%ci-%cc.@", "%re-%cc.@", example.net]')
+  expect(Object.keys(answersOf(services['x']))).toEqual(['subdivision:US/VA', 'default'])
 })
 
 test('a name outside the zone becomes a CNAME for each area', async () => {
