@@ -1,4 +1,4 @@
-import { domainToASCII } from 'node:url'
+import { asciiName } from '@windrose/config'
 import { equalNames, isWithin, labelCount, type Name, printName, readName } from '@windrose/dns'
 import { printAddress, readAddress } from '@windrose/ip'
 
@@ -40,9 +40,4 @@ export function readTarget(text: string): { readonly target: string; readonly as
   if (address !== undefined) return { target: printAddress(address) }
   const name = text === '.' || !text.endsWith('.') ? { problem: '' } : readName(asciiName(text))
   return 'problem' in name ? undefined : { target: printName(name), as: 'cname' }
-}
-
-/** The xn-- form of a name in Unicode. */
-export function asciiName(name: string): string {
-  return name.replace(/[^.]+/g, (label) => (/[^\0-\x7f]/.test(label) && domainToASCII(label)) || label)
 }

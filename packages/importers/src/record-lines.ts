@@ -1,6 +1,7 @@
+import { asciiName } from '@windrose/config'
 import { type Name, type Position, TTL_MAX } from '@windrose/dns'
 import type { Origin } from './draft.ts'
-import { asciiName, steeredName } from './names.ts'
+import { steeredName } from './names.ts'
 import type { Piece } from './piece.ts'
 
 /** A record from a source that is not a master file, with its comments there. */

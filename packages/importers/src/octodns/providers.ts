@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs'
 import { dirname, isAbsolute, join } from 'node:path'
 import { domainToUnicode } from 'node:url'
+import { asciiName } from '@windrose/config'
 import type { Draft } from '../draft.ts'
 import { listFolder } from '../input-files.ts'
-import { asciiName } from '../names.ts'
 import type { SourceValue } from '../source-value.ts'
 
 /** A zone, and the files that have its records. */

@@ -1,6 +1,6 @@
+import { asciiName } from '@windrose/config'
 import { isWithin, type Name, nameKey, readName } from '@windrose/dns'
 import type { Draft, Origin } from '../draft.ts'
-import { asciiName } from '../names.ts'
 import type { SourceValue } from '../source-value.ts'
 import { type OctodnsRecord, title, valuesOf } from './plans.ts'
 import { DEFAULT_TTL, type OctodnsZone, type RecordFile } from './providers.ts'
