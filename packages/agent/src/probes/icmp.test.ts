@@ -41,7 +41,7 @@ beforeAll(() => {
     format: 'cjs',
     external: ['koffi'],
     alias: Object.fromEntries(
-      ['ip', 'dns', 'dns-client', 'steering', 'health'].map((name) => [`@windrose/${name}`, sourceOf(name)]),
+      ['system', 'ip', 'dns', 'dns-client', 'steering', 'health'].map((name) => [`@windrose/${name}`, sourceOf(name)]),
     ),
   })
 })

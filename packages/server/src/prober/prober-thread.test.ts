@@ -24,7 +24,10 @@ beforeAll(() => {
     format: 'esm',
     external: ['koffi'],
     alias: Object.fromEntries(
-      ['ip', 'dns', 'dns-client', 'steering', 'health', 'agent'].map((name) => [`@windrose/${name}`, sourceOf(name)]),
+      ['system', 'ip', 'dns', 'dns-client', 'steering', 'health', 'agent'].map((name) => [
+        `@windrose/${name}`,
+        sourceOf(name),
+      ]),
     ),
   })
 })
