@@ -56,6 +56,11 @@ async function passes(access: StoreAccess): Promise<void> {
   })
 }
 
+test('a store without the command INFO is used', async () => {
+  const { port } = await start('--rename-command', 'INFO', 'HIDDEN')
+  await passes({ url: `redis://127.0.0.1:${port}` })
+})
+
 test('after a failover, the client uses the new primary that the Sentinels name', async () => {
   const primary = await start(...PRIMARY_ARGS)
   await start('--replicaof', `127.0.0.1 ${primary.port}`)

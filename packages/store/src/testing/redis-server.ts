@@ -64,6 +64,8 @@ export class RedisServer {
     const client = new Redis({
       port: this.port,
       lazyConnect: true,
+      // The check asks INFO, which a test may have hidden.
+      enableReadyCheck: !this.#args.includes('--rename-command'),
       retryStrategy: () => 20,
       maxRetriesPerRequest: null,
     })
