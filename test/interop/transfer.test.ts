@@ -124,7 +124,10 @@ beforeAll(async () => {
     return `  ${zoneOf(name)}: { records: ${records}, steer: { www: web } }\n`
   })
   const sites = THREE_SITES.slice(0, THREE_SITES.indexOf('zones:'))
-  server = await startServer({ 'windrose.yaml': `${sites}zones:\n${zones.join('')}`, 'fleet.key': KEY }, { host: HOST, early: true })
+  server = await startServer(
+    { 'windrose.yaml': `${sites}zones:\n${zones.join('')}`, 'fleet.key': KEY },
+    { host: HOST, early: true },
+  )
   client = new UdpClient(HOST, server.port)
 })
 afterAll(async () => {

@@ -1,14 +1,14 @@
 import type { Prober } from '@windrose/agent'
-import {
-  type Challenge,
-  type Clearing,
-  type DetailLookup,
-  type Instruction,
-  type Override,
-  type ProbeTarget,
-  type Push,
-  type Revocation,
-  type Votes,
+import type {
+  Challenge,
+  Clearing,
+  DetailLookup,
+  Instruction,
+  Override,
+  ProbeTarget,
+  Push,
+  Revocation,
+  Votes,
 } from '@windrose/health'
 import { Replicator, Throttle } from '@windrose/store'
 import { type CountedAnswers, LoadSharing } from './capacity/load-sharing.ts'
