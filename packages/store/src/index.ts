@@ -1,5 +1,5 @@
 /**
- * Lets servers and agents exchange entries through several Redis servers, of which any one is enough.
+ * Lets servers and agents exchange entries through several Redis servers. It works as long as one of them is reachable.
  *
  * Read `replicator.ts` first. `entry.ts` is the format of an entry, and `redis/` the only folder that knows Redis.
  */

@@ -15,7 +15,7 @@ const resolve = (schema) =>
     : schema
 const formsOf = (schema) => (resolve(schema).anyOf ?? resolve(schema).oneOf)?.flatMap(formsOf) ?? [resolve(schema)]
 
-/** Texts of which one fits most keys. */
+/** Sample values: most keys accept at least one of them. */
 const TEXTS = [
   '7s',
   'other',
