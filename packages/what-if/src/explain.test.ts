@@ -50,7 +50,15 @@ afterAll(() => rmSync(folder, { recursive: true }))
 
 test.each([
   ['a country without an answer', 'www', '17.2.1.0/24', {}, [], 'the area country:KP gets no answer'],
-  ['a network by hand', 'www', '17.0.5.0/24', {}, ['192.0.2.2'], 'rule 0; sites: par'],
+  ['a network by hand', 'www', '17.0.5.0/24', {}, ['192.0.2.2'], 'listed in geo.networks; sites: par'],
+  [
+    'its comment',
+    'www',
+    '17.0.5.0/24',
+    {},
+    ['192.0.2.2'],
+    'in network 17.0.5.0/24 until 2199-01-01T00:00Z (office move)',
+  ],
   ['one site of a service', 'ham-www', '17.0.1.0/24', {}, ['192.0.2.1'], 'ham: the service web'],
   ['its fence', 'ham-www', '17.1.1.0/24', {}, [], 'web tier: the area country:FR gets no answer'],
   ['a last resort', 'www', '17.0.1.0/24', {}, ['192.0.2.1'], 'sorry: the service sorry, when all else is down'],

@@ -160,23 +160,34 @@ function explainedDecision(
   known: ExplainedWith,
 ): ExplainedDecisionBody {
   const { service, clientClass, classOf, scope, decision, variant, picked } = decided
+  const explained =
+    clientClass === undefined || classOf === undefined
+      ? undefined
+      : { number: clientClass, ...explainClass({ classOf, service }, question, known) }
+  const network = explained?.rule ? [traceNetwork(explained.rule)] : []
   return {
     service: service.name,
-    ...(clientClass === undefined || classOf === undefined
-      ? {}
-      : { clientClass: { number: clientClass, ...explainClass({ classOf, service }, question, known) } }),
+    ...(explained && { clientClass: explained }),
     ...(scope === undefined ? {} : { scope }),
-    decision: printDecision(decision),
+    decision: { ...printDecision(decision), trace: [...network, ...decision.trace] },
     ...(variant === undefined ? {} : { variant }),
     ...(picked === undefined ? {} : { picked: printPick(picked, decision) }),
   }
 }
 
+/** Steering knows only that some entry of `geo.networks` applies. This line names it. */
+function traceNetwork({ prefix, comment, until }: NonNullable<ExplainedClass['rule']>): Decision['trace'][number] {
+  const end = until === undefined ? '' : ` until ${until.slice(0, 16)}Z`
+  return { stage: 'client', text: `in network ${prefix}${end}${comment === '' ? '' : ` (${comment})`}` }
+}
+
+type ExplainedClass = NonNullable<ExplainedNameBody['clientClass']>
+
 function explainClass(
   { classOf, service }: { readonly classOf: ClientClass; readonly service: Service },
   { client, resolver }: ClientQuestion,
   { sites, geo, databases, nowMs }: ExplainedWith,
-): Omit<NonNullable<ExplainedNameBody['clientClass']>, 'number'> {
+): Omit<ExplainedClass, 'number'> {
   const tables = geo.mapSpecs[service.clientMap]?.areas ?? []
   const isBySubnet = client !== undefined && client.length > 0 && service.byResolver !== true
   const subnet = isBySubnet ? unwrapAddress(client.address) : undefined

@@ -20,3 +20,8 @@ test('the service that loses most queries speaks for incidents, not the one that
   ]
   expect(largestMove(incidentAt(), incidentAt('sin', { services }))).toMatchObject({ by: 'queries', share: 0.6 })
 })
+
+test('an incident calls every site by its title if it is given titles', () => {
+  const titleOf = (site) => ({ fra: 'Frankfurt', iad: 'Ashburn' })[site] ?? site
+  expect(incidentText(incidentAt(), titleOf)).toMatch(/^site Frankfurt is down for web: .* go to Ashburn, sin$/)
+})

@@ -2,8 +2,13 @@ import type { IncidentBody } from '../bodies/incidents.ts'
 import { WEIGHT_WORDS } from './weights.ts'
 import { duration } from './words.ts'
 
-/** `site fra is down for web, api: timeout; 25 % of the recent queries of web go to iad, sin`, or how that ended. */
-export function incidentText({ site, services, reason, firstFailureAt, upAt, isRemoved }: IncidentBody): string {
+/**
+ * `site fra is down for web, api: timeout; 25 % of the recent queries of web go to iad, sin`, or how that ended. Sites have their
+ * names unless `titleOf` gives them others.
+ */
+export function incidentText(incident: IncidentBody, titleOf: (site: string) => string = (site) => site): string {
+  const { services, reason, firstFailureAt, upAt, isRemoved } = incident
+  const site = titleOf(incident.site)
   const more = services.length > NAMED ? ` and ${services.length - NAMED} more` : ''
   const listed = services.slice(0, NAMED).map(({ service }) => service)
   const names = `${listed.join(', ')}${more}`
@@ -14,8 +19,8 @@ export function incidentText({ site, services, reason, firstFailureAt, upAt, isR
   const moves = services.flatMap((one) => {
     const move = moveOf(one)
     if (move === undefined || move.moved.length === 0) return []
-    const sites = move.moved.flatMap(({ to }) => to ?? [])
-    const go = sites.length > 0 ? `go to ${sites.join(', ')}` : 'get nothing'
+    const sites = move.moved.flatMap(({ to }) => to ?? []).map(titleOf)
+    const go = sites.length > 0 ? `go to ${sites.join(', ')}` : 'get no answer'
     return [`${Math.round(move.share * 100)} % of the ${WEIGHT_WORDS[move.by]} of ${one.service} ${go}`]
   })
   return `site ${site} is down for ${names}: ${[reason, ...moves].join('; ')}`

@@ -21,14 +21,16 @@ export interface Notice {
 export interface NoticeContext extends Pick<Notice, 'seenFrom' | 'link'> {
   /** The present answer of the dashboard to whether users are hurt. */
   readonly heading: (() => string) | undefined
+  readonly titleOf: (site: string) => string
 }
 
 /** The heading ends the notice of an incident. It speaks of all users, so a minority of the places leaves it out. */
-export function composeNotice(matter: Omit<Matter, 'vouch'>, { seenFrom, link, heading }: NoticeContext): Notice {
+export function composeNotice(matter: Omit<Matter, 'vouch'>, context: NoticeContext): Notice {
+  const { seenFrom, link, heading, titleOf } = context
   const { kind, subject } = matter
   const incident = printIncident(matter.incident)
   const status = incident.upAt === null ? 'down' : 'up'
-  const what = TEXTS[kind][status](incident, subject)
+  const what = TEXTS[kind][status]({ incident, subject, titleOf })
   const text =
     seenFrom.length > 0
       ? `seen from ${seenFrom.join(', ')} only: ${what}.`
@@ -36,17 +38,19 @@ export function composeNotice(matter: Omit<Matter, 'vouch'>, { seenFrom, link, h
   return { status, kind, subject, seenFrom, text, link, incident }
 }
 
-type Text = (incident: IncidentBody, subject: string) => string
+type Text = (about: Pick<Notice, 'incident' | 'subject'> & Pick<NoticeContext, 'titleOf'>) => string
+
+const siteText: Text = ({ incident, titleOf }) => incidentText(incident, titleOf)
 
 const TEXTS: Readonly<Record<MatterKind, Readonly<Record<Notice['status'], Text>>>> = {
-  site_down: { down: incidentText, up: incidentText },
+  site_down: { down: siteText, up: siteText },
   endpoints_unconfirmed: {
-    down: ({ reason }) => reason,
-    up: (_, site) => `site ${site} has no unconfirmed endpoints any more`,
+    down: ({ incident, subject, titleOf }) => `site ${titleOf(subject)} lacks health data: ${incident.reason}`,
+    up: ({ subject, titleOf }) => `site ${titleOf(subject)} has health data again`,
   },
   cut_off: {
-    down: (_, server) => `server ${server} is cut off: no control server answers it, so it cannot judge any site`,
-    up: (_, server) => `server ${server} is no longer cut off`,
+    down: ({ subject }) => `server ${subject} is cut off: no control server answers, so its health checks do not count`,
+    up: ({ subject }) => `server ${subject} is no longer cut off`,
   },
 }
 

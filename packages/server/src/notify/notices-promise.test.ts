@@ -30,7 +30,7 @@ function startProcess(fleet: Fleet, site: number, disk: Disk, send: (notice: Not
   const name = `site${site}/ns${site}`
   const [scenes, matters] = [new SceneWatch(fleet, name), new MatterWatch(fleet, name)]
   const notifier = new Notifier({
-    settings: () => ({ targets: [{ kind: 'command', command: 'page' }], namespace: 'test', link: '' }),
+    settings: () => ({ targets: [{ kind: 'command', command: 'page' }], namespace: 'test', link: '', titleOf: String }),
     outlook: (incidents, topics) => matters.look(incidents, topics),
     heading: () => '',
     publish: (told) => {

@@ -32,7 +32,7 @@ class World {
   start(name: string): Notifier {
     const line = (_: object, message: string) => void this.lines.push(message)
     return new Notifier({
-      settings: () => ({ targets: [this.target], namespace: 'prod', link: '' }),
+      settings: () => ({ targets: [this.target], namespace: 'prod', link: '', titleOf: String }),
       outlook: (incidents) => ({
         matters: incidents.map((incident) => ({
           kind: 'site_down',

@@ -13,6 +13,7 @@ interface Sources {
     readonly namespace: string
     /** The link to the dashboard. */
     readonly link: string
+    readonly titleOf: (site: string) => string
   }
   /** `openTopics` are those that some receiver takes for open. */
   readonly outlook: (incidents: readonly Incident[], openTopics: readonly string[]) => ServerKnowledge
@@ -122,7 +123,8 @@ export class Notifier {
       isAlertmanager(target) &&
       matter.kind === 'site_down' &&
       (first === undefined ? hasOldServer : first.id === undefined)
-    const context = { seenFrom, link: settings().link, heading: isAlertmanager(target) ? undefined : heading }
+    const { link, titleOf } = settings()
+    const context = { seenFrom, link, titleOf, heading: isAlertmanager(target) ? undefined : heading }
     const notice = composeNotice({ ...matter, incident }, context)
     const { status, text } = notice
     const fields = { target: printTarget(target), incident: incident.id, status }

@@ -14,7 +14,8 @@ beforeAll(async () => {
   receiver = createServer().listen(0, '127.0.0.1')
   await once(receiver, 'listening')
   const url = `http://127.0.0.1:${(receiver.address() as AddressInfo).port}`
-  server = await openFixture(`${CONFIG}notify: [{ url: "${url}" }]\ncontrol: { url: "https://ns1.example.com" }\n`)
+  const config = CONFIG.replace('country: DE', 'country: DE, title: Frankfurt')
+  server = await openFixture(`${config}notify: [{ url: "${url}" }]\ncontrol: { url: "https://ns1.example.com" }\n`)
 })
 afterAll(async () => {
   await server.close()
@@ -28,19 +29,19 @@ async function nextNotice(): Promise<Notice> {
   return notice
 }
 
-test('a message says which site is down and why, then what the dashboard says, and links to it', async () => {
+test('a message calls the site that is down by its title and says why, then what the dashboard says, and links to it', async () => {
   for (const address of ['192.0.2.1', '192.0.2.2']) await server.report(address, Verdict.up)
   const down = nextNotice()
   await server.report('192.0.2.1', Verdict.down)
   const { text, link } = await down
   const { heading } = statusHeadline(buildSummary(server, ''))
-  expect(heading).toMatch(/^fra fails for web: users may get errors until/)
-  expect(text).toMatch(/^site fra is down for web: as told/)
+  expect(heading).toContain('Frankfurt')
+  expect(text).toMatch(/^site Frankfurt is down for web: as told/)
   expect(text.endsWith(`. ${heading}`)).toBe(true)
   expect(link).toBe('https://ns1.example.com/#now')
   const up = nextNotice()
   await server.report('192.0.2.1', Verdict.up)
-  expect((await up).text).toMatch(/^site fra is up again for web, after .+\. All users reach a healthy site\.$/)
+  expect((await up).text).toMatch(/^site Frankfurt is up again for web, after .+\. All users reach a healthy site\.$/)
 })
 
 test('the status knows the number of probe targets before the prober has reported any numbers', () => {

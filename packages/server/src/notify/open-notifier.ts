@@ -26,8 +26,9 @@ export function openNotifier({ served, fleet, server, history, summary, log, now
   const matters = new MatterWatch(fleet, server)
   const notifier = new Notifier({
     settings: () => {
-      const { notify, health, control } = served.current.compiled.configuration
-      return { targets: notify, namespace: health.namespace, link: `${dashboardUrl(control)}/#now` }
+      const { notify, health, control, sites } = served.current.compiled.configuration
+      const titleOf = (site: string): string => sites.find(({ name }) => name === site)?.title ?? site
+      return { targets: notify, namespace: health.namespace, link: `${dashboardUrl(control)}/#now`, titleOf }
     },
     outlook: (incidents, openTopics) => matters.look(incidents, openTopics),
     heading: () => statusHeadline(summary()).heading,

@@ -27,7 +27,7 @@ const WELL = 'All users reach a healthy site.'
 const compose = (incident: Incident, heading: string, seenFrom: string[] = []) =>
   composeNotice(
     { kind: 'site_down', subject: 'fra', incident },
-    { seenFrom, link: 'https://ns1.example.com:8053/#now', heading: () => heading },
+    { seenFrom, link: 'https://ns1.example.com:8053/#now', heading: () => heading, titleOf: String },
   )
 const DOWN = compose(INCIDENT, 'Users of api may get errors.')
 const UP = compose(ENDED, WELL)
@@ -65,6 +65,15 @@ test('a notice names the site that is down or up again, whatever else the dashbo
     'site fra is down for web: status 500 <b>; 25 % of the client networks of web go to iad. Users of api may get errors.',
   )
   expect(UP.text).toBe('site fra is up again for web, after 7 min. All users reach a healthy site.')
+})
+
+test('a notice of missing health data calls the site by its title, and has its name as the subject', () => {
+  const context = { seenFrom: [], link: '', heading: undefined, titleOf: () => 'Frankfurt' }
+  const [began, ended] = [INCIDENT, ENDED].map((incident) =>
+    composeNotice({ kind: 'endpoints_unconfirmed', subject: 'fra', incident }, context),
+  )
+  expect(began).toMatchObject({ subject: 'fra', text: 'site Frankfurt lacks health data: status 500 <b>.' })
+  expect(ended).toMatchObject({ subject: 'fra', text: 'site Frankfurt has health data again.' })
 })
 
 test('a notice of a dead site that was removed from the configuration does not say that it is up again', () => {

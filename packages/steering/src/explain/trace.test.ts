@@ -17,7 +17,7 @@ test('the trace explains a failed site at every stage, from the client to the TT
   const { trace } = decide(service, 'ipv4', { rule: 2, view: 0, sites: [0, 1], areas: [] }, health)
   expect(trace.map((line) => `${line.stage}: ${line.text}`)).toEqual([
     'client: the global view applies',
-    "client: rule 2; sites: fra, iad, then the configuration's order",
+    "client: listed in geo.networks; sites: fra, iad, then the configuration's order",
     'candidates: fra: fra1, fra2, fra3',
     'candidates: iad: iad1, iad2',
     'candidates: sin: no IPv4 endpoint',
@@ -92,7 +92,7 @@ describe('the trace says', () => {
   })
 
   test.each([
-    ['a rule', { rule: 3, view: 0, sites: [], areas: [] }, "rule 3; sites: the configuration's order"],
+    ['a rule', { rule: 3, view: 0, sites: [], areas: [] }, "listed in geo.networks; sites: the configuration's order"],
     ['the database', placedAt(1, 8), "placed by the database; sites: iad, site 8, then the configuration's order"],
     ['nothing', UNPLACED, "not placed: area default; sites: the configuration's order"],
   ])('the trace says that the client was placed by %s', (_, client, text) => {

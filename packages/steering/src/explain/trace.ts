@@ -83,7 +83,7 @@ function traceClient({ service, client, health }: SteeringQuestion, { plan }: Fi
   const sites = client.sites.map((site) => service.pools.find((pool) => pool.site === site)?.siteName ?? `site ${site}`)
   const order = sites.length === 0 ? "the configuration's order" : `${listTexts(sites)}, then the configuration's order`
   const unordered = plan.areas.length > 0 ? 'no order of its own' : 'not placed: area default'
-  const area = client.rule >= 0 ? `rule ${client.rule}` : sites.length > 0 ? 'placed by the database' : unordered
+  const area = client.rule >= 0 ? 'listed in geo.networks' : sites.length > 0 ? 'placed by the database' : unordered
   const areas = plan.areas.map(
     (each) => `in the area ${each.label}${each.fence && !getsNothing(each) ? ', behind a fence' : ''}`,
   )
