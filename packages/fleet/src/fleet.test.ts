@@ -282,7 +282,9 @@ describe('servers that share a store', () => {
       { site: 'ord', missing: [] },
     ])
     await one.pass(12)
-    expect(one.lines).toContain('warn: server ord/ord lost: it has written nothing for 8 s')
+    expect(one.lines).toContain('warn: server ord/ord lost: last heartbeat 8 s ago')
+    await one.pass(60)
+    expect(one.fleet.problems.all).toMatchObject([{ message: expect.stringMatching(/last heartbeat 7\d s ago$/) }])
     expect(foreseeLosses(one.fleet, { vantage: 'ams', name: 'ams' })[0]!.missing).toEqual([
       'no other site has a name server',
     ])

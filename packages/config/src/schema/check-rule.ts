@@ -31,7 +31,9 @@ const optionsSchema: z.ZodType<CheckRuleOptions> = z
     critical: switchSchema
       .optional()
       .describe('When this check is down, the endpoint is down, whatever the result of the others.'),
-    observe: switchSchema.optional().describe('The result is shown, but does not affect health.'),
+    observe: switchSchema
+      .optional()
+      .describe('The check does not affect health. While it fails, the status of the endpoint says so.'),
     all: listSchema.optional().describe('All of these must be up.'),
     any: listSchema.optional().describe('One of these must be up.'),
     at_least: integerBetween(1, 255).optional().describe('How many of those in "of" must be up.'),

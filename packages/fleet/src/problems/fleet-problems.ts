@@ -13,6 +13,7 @@ import {
 import type { Store } from '@windrose/store'
 import type { SiteUse } from '../capacity/load-sharing.ts'
 import type { ServerBody } from '../entries/server-body.ts'
+import { printSpan } from '../print-span.ts'
 import type { Peer } from '../verdicts/peers.ts'
 import type { Watched } from '../verdicts/watched.ts'
 import type { FoundProblem, ProblemKind } from './problems.ts'
@@ -164,7 +165,8 @@ function lostPeers({ peers }: FleetSituation): readonly FoundProblem[] {
     const subject = `${vantage}/${name}`
     // It may have been lost before this process started.
     if (!isAlive && (Number.isFinite(ageMs) || knownMs >= SILENCE_MS + BEAT_MS)) {
-      return [{ level: 'warn', subject, message: `${kind} ${subject} lost: it has written nothing for 8 s` }]
+      const last = Number.isFinite(ageMs) ? printSpan(ageMs) : `over ${printSpan(knownMs)}`
+      return [{ level: 'warn', subject, message: `${kind} ${subject} lost: last heartbeat ${last} ago` }]
     }
     if (isAlive && body.cut) {
       return [

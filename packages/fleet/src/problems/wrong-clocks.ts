@@ -1,3 +1,4 @@
+import { printSpan } from '../print-span.ts'
 import type { Peer } from '../verdicts/peers.ts'
 import type { FoundProblem } from './problems.ts'
 
@@ -27,14 +28,7 @@ export function findWrongClocks(peers: readonly Peer[], timeMs: number, notBefor
 }
 
 function printLead(ms: number): string {
-  const minutes = Math.round(Math.abs(ms) / 60_000)
-  const span =
-    minutes < 120
-      ? `${minutes} min`
-      : minutes < 2880
-        ? `${Math.round(minutes / 60)} h`
-        : `${Math.round(minutes / 1440)} d`
-  return `${span} ${ms > 0 ? 'ahead of' : 'behind'}`
+  return `${printSpan(Math.abs(ms))} ${ms > 0 ? 'ahead of' : 'behind'}`
 }
 
 const TOLERANCE_MS = 60_000

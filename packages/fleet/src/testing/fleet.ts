@@ -32,6 +32,8 @@ export interface FixtureSettings {
   /** Names of sites. Each has one endpoint, `web/SITE/192.0.2.N`. */
   readonly sites?: readonly string[]
   readonly check?: Check
+  /** The check is only observed. */
+  readonly observe?: true
   readonly rampMs?: number
   readonly manualFailback?: true
   readonly revision?: string
@@ -46,6 +48,7 @@ export interface FixtureSettings {
 export function configurationFor({
   sites = ['fra', 'iad'],
   check = TCP,
+  observe,
   rampMs = 0,
   manualFailback,
   revision = 'r1',
@@ -83,7 +86,8 @@ export function configurationFor({
   }
   const endpoints = pools.map(({ site, endpoints: [endpoint] }) => {
     const { id } = targets[site]!
-    const rule = allOf([{ check: check.name, target: id }])
+    const leaf = { kind: 'check', check: check.name, target: id, critical: false, observe: true } as const
+    const rule = observe ? leaf : allOf([leaf])
     return {
       endpoint: endpoint!,
       service: 0,

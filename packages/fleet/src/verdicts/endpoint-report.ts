@@ -1,7 +1,6 @@
 import {
   evaluateRule,
   explainPush,
-  isStale,
   isUpState,
   leavesOf,
   type Override,
@@ -9,8 +8,9 @@ import {
   type TargetDetail,
   TargetState,
 } from '@windrose/health'
-import { cellVerdict, DRAINED, type Verdict } from '@windrose/steering'
+import { cellVerdict, DRAINED, Verdict } from '@windrose/steering'
 import type { Fleet } from '../fleet.ts'
+import { printSpan } from '../print-span.ts'
 import { verdictOfState } from './endpoint-cell.ts'
 import { stateOn, type WatchedEndpoint } from './watched.ts'
 
@@ -77,7 +77,7 @@ export function createReporter(fleet: Fleet): (endpoint: WatchedEndpoint) => End
       ({ target }) => evaluateRule(endpoint.rule, () => row[endpoint.positions.get(target)!] as TargetState) === state,
     )
     const leaf = deciding ?? leaves[0]!
-    const reason = detailOf(endpoint.positions.get(leaf.target)!) ?? 'no report yet'
+    const reason = detailOf(endpoint.positions.get(leaf.target)!) ?? NO_RESULT
     return leaves.length === 1 ? reason : `${leaf.check}: ${reason}`
   }
 
@@ -129,6 +129,11 @@ export function createReporter(fleet: Fleet): (endpoint: WatchedEndpoint) => End
     }
     const said = verdictOfState(stateOn(endpoint, states))
     const reason = explain(endpoint, (position) => detailAt(position)?.reason, states)
+    const observed = leavesOf(endpoint.rule).flatMap(({ check, target, observe }) => {
+      const position = endpoint.positions.get(target)!
+      if (!observe || verdictOfState(states[position] as TargetState) !== Verdict.down) return []
+      return `; observed check ${check} fails: ${detailAt(position)?.reason ?? NO_RESULT}`
+    })
     const isKept = said !== verdictOfState(memory.verdict) && endpoint.counting.length > 0
     return {
       id: endpoint.id,
@@ -137,9 +142,7 @@ export function createReporter(fleet: Fleet): (endpoint: WatchedEndpoint) => End
       since: Number.isFinite(memory.turnedAt) ? clock.timeMs() - (now - memory.turnedAt) : undefined,
       reason: isForced
         ? `forced ${override.action} by ${override.author}: ${override.reason}`
-        : isKept
-          ? `${isStale(memory, now) ? 'not confirmed lately' : 'last known verdict'} (now: ${reason})`
-          : reason,
+        : `${isKept ? explainKept(reason, verdicts.noDataSince(endpoint.id), now) : reason}${observed.join('')}`,
       isDrained: (cell & DRAINED) !== 0,
       override,
       cell,
@@ -156,6 +159,14 @@ export function createReporter(fleet: Fleet): (endpoint: WatchedEndpoint) => End
       seen: () => seeAll(endpoint),
     }
   }
+}
+
+const NO_RESULT = 'no result yet'
+
+/** The reason of a verdict that the checks do not back at the moment. `reason` is what they say. */
+function explainKept(reason: string, noDataSince: number | undefined, now: number): string {
+  if (noDataSince === undefined) return `keeping the last verdict (latest check: ${reason})`
+  return `stale: no data for ${printSpan(now - noDataSince)}${reason.endsWith(NO_RESULT) ? '' : ` (${reason})`}`
 }
 
 /** The latency of the first target that has one. */

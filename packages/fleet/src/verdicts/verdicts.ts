@@ -44,6 +44,8 @@ export class Verdicts {
   #timed: ReadonlySet<WatchedEndpoint> = new Set()
   /** The ids of endpoints on which nobody has voted for too long, by index. */
   readonly #stale = new Map<number, string>()
+  /** By id: since when nobody votes on an endpoint that has a verdict. Unlike `#stale`, this also counts while cut off. */
+  readonly #noDataSince = new Map<string, number>()
   /** When the endpoints that have lost their votes lately become stale. */
   #nextStaleAt = Number.NEGATIVE_INFINITY
 
@@ -71,10 +73,7 @@ export class Verdicts {
       const memories = this.#learn(endpoint, watched, situation)
       const overrides = { override: overrideOf(endpoint.id), planned: plannedOf(endpoint.id) }
       const written = writeEndpoint(watched, endpoint, situation, { memories, failures: this.failures, ...overrides })
-      const hasNoVote =
-        isStale(memories[0]!, situation.now) && stateOn(endpoint, situation.states[0]!) === TargetState.none
-      if (hasNoVote) this.#stale.set(endpoint.index, endpoint.id)
-      else this.#stale.delete(endpoint.index)
+      this.#noteVotes(endpoint, memories[0]!, situation)
       if (written.isNew)
         for (const service of watched.configuration.endpoints[endpoint.index]!.servedBy) moved.add(service)
       if (written.changesWithTime) timed.add(endpoint)
@@ -85,6 +84,20 @@ export class Verdicts {
     this.#before = situation
     this.#timed = timed
     return isFirst ? [] : turns
+  }
+
+  #noteVotes(endpoint: WatchedEndpoint, memory: EndpointMemory, { states, now }: Situation): void {
+    const { index, id } = endpoint
+    const hasVote = stateOn(endpoint, states[0]!) !== TargetState.none
+    if (!hasVote && isStale(memory, now)) this.#stale.set(index, id)
+    else this.#stale.delete(index)
+    if (hasVote || memory.verdict === TargetState.none) this.#noDataSince.delete(id)
+    else if (!this.#noDataSince.has(id)) this.#noDataSince.set(id, now)
+  }
+
+  /** Since when nobody votes on an endpoint, in milliseconds of LivedClock; undefined while somebody does. */
+  noDataSince(id: string): number | undefined {
+    return this.#noDataSince.get(id)
   }
 
   /**
@@ -100,7 +113,7 @@ export class Verdicts {
   }
 
   #forgetGone(endpoints: readonly WatchedEndpoint[]): void {
-    for (const memories of this.#memories.values()) {
+    for (const memories of [...this.#memories.values(), this.#noDataSince]) {
       if (memories.size <= 2 * endpoints.length + GONE_MAX) continue
       const ids = new Set(endpoints.map(({ id }) => id))
       for (const id of memories.keys()) if (!ids.has(id)) memories.delete(id)
