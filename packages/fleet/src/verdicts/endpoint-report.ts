@@ -124,7 +124,7 @@ export function createReporter(fleet: Fleet): (endpoint: WatchedEndpoint) => End
         const detail = detailOf(position)
         if (detail !== undefined) return detail
       }
-      const [first] = agreeing
+      const [first] = states[position] === TargetState.none ? [] : agreeing
       return first && { isUp, reason: `seen by ${first.vantage}/${first.name}` }
     }
     const said = verdictOfState(stateOn(endpoint, states))
