@@ -27,6 +27,7 @@ export type {
   OverrideMadeBody,
   OverridesBody,
   OverridesClearedBody,
+  PreviewBody,
 } from './bodies/overrides.ts'
 export type {
   ChangedAspect,
@@ -63,7 +64,7 @@ export type {
 } from './bodies/status.ts'
 export type { TrafficBody } from './bodies/traffic.ts'
 export type { TransitionBody, TransitionsBody } from './bodies/transitions.ts'
-export type { RetransferBody } from './bodies/zones.ts'
+export type { RetransferBody, ZoneBody, ZonesBody } from './bodies/zones.ts'
 export { type Build, printBuild } from './build.ts'
 export { foreseeLoads } from './foresee-loads.ts'
 export { NEEDED_ROLES } from './needed-roles.ts'

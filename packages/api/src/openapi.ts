@@ -14,6 +14,7 @@ import * as simulation from './bodies/simulation.ts'
 import * as status from './bodies/status.ts'
 import * as traffic from './bodies/traffic.ts'
 import * as transitions from './bodies/transitions.ts'
+import { ZoneBody, ZonesBody } from './bodies/zones.ts'
 import { NEEDED_ROLES } from './needed-roles.ts'
 import { REQUESTS } from './requests.ts'
 import { ROUTES, type Route } from './routes.ts'
@@ -37,6 +38,8 @@ export function composeOpenApi(version: string): Json {
     ...history,
     ...traffic,
     ...replay,
+    ZoneBody,
+    ZonesBody,
   }
   const named = z.registry<{ id: string }>()
   for (const [id, schema] of Object.entries(modules)) if (schema instanceof z.ZodType) named.add(schema, { id })

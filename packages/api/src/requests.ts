@@ -99,7 +99,8 @@ export type ClientsRequest = Read<typeof ClientsRequest> & { readonly service: s
 export const ClientsRequest = z.strictObject({
   service: z.string().exactOptional().describe('the name of a service (default: the one with most endpoints)'),
   type: z.enum(['A', 'AAAA']).default('A').describe('A or AAAA'),
-  drain: z.string().exactOptional().describe('the name of a site: what if it were drained'),
+  drain: z.string().exactOptional().describe('the name of a site, to preview a drain of it'),
+  only: z.enum(['service']).exactOptional().describe('service, to preview draining only this service at the site'),
 })
 
 const ServiceRequest = z.strictObject({
@@ -128,11 +129,13 @@ const TransitionsRequest = z.strictObject({
   ...range,
 })
 
+const action = z.enum(['drain', 'down', 'up']).describe('drain, down or up')
+
 export type OverrideRequest = Sent<typeof OverrideRequest>
 export const OverrideRequest = z
   .strictObject({
     target,
-    action: z.enum(['drain', 'down', 'up']).describe('drain, down or up'),
+    action,
     reason: line.pipe(z.string().min(1)).describe('a text of 1 to 500 characters for colleagues'),
     author: line
       .default('')
@@ -261,6 +264,7 @@ export const REQUESTS = {
   'GET /api/v1/audit': AuditRequest,
   'GET /api/v1/history': LoadHistoryRequest,
   'GET /api/v1/traffic': TrafficRequest,
+  'GET /api/v1/overrides/preview': z.strictObject({ target, action }),
   'POST /api/v1/overrides': OverrideRequest,
   'DELETE /api/v1/overrides/{target}': ClearRequest,
   'POST /api/v1/acme': ChallengeRequest,

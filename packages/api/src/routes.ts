@@ -4,7 +4,7 @@ import { ClientsBody } from './bodies/clients.ts'
 import { AreaExplanationBody, ExplanationBody } from './bodies/explanation.ts'
 import { AuditBody, LoadHistoryBody } from './bodies/history.ts'
 import { IncidentsBody } from './bodies/incidents.ts'
-import { OverrideMadeBody, OverridesBody, OverridesClearedBody } from './bodies/overrides.ts'
+import { OverrideMadeBody, OverridesBody, OverridesClearedBody, PreviewBody } from './bodies/overrides.ts'
 import { ReplayBody } from './bodies/replay.ts'
 import { FoundBody, ServiceBody, ServicesBody } from './bodies/services.ts'
 import { SessionBody } from './bodies/session.ts'
@@ -12,7 +12,7 @@ import { SimulationBody } from './bodies/simulation.ts'
 import { ReadyBody, ReloadBody, StatusBody } from './bodies/status.ts'
 import { TrafficBody } from './bodies/traffic.ts'
 import { TransitionsBody } from './bodies/transitions.ts'
-import { RetransferBody } from './bodies/zones.ts'
+import { RetransferBody, ZonesBody } from './bodies/zones.ts'
 
 /** What a request does, and its response. */
 export interface Route {
@@ -76,6 +76,7 @@ export const ROUTES = {
   'GET /api/v1/history': { summary: 'Load of each site in the last week', answer: LoadHistoryBody },
   'GET /api/v1/traffic': { summary: 'Queries of all servers: over time, and the most frequent', answer: TrafficBody },
   'GET /api/v1/overrides': { summary: 'Overrides in force', answer: OverridesBody },
+  'GET /api/v1/overrides/preview': { summary: 'Preview the effect of an override', answer: PreviewBody },
   'POST /api/v1/overrides': {
     summary: 'Make an override; status 200 when dryRun is true',
     answer: OverrideMadeBody,
@@ -103,6 +104,7 @@ export const ROUTES = {
     statuses: [204],
     errors: [404],
   },
+  'GET /api/v1/zones': { summary: 'List zones with their serials, transfers and DNSSEC keys', answer: ZonesBody },
   'POST /api/v1/zones/{zone}/retransfer': {
     summary: 'Transfer a zone from its primaries to this server, whatever its serial',
     answer: RetransferBody,

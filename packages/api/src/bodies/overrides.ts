@@ -28,6 +28,11 @@ export const EffectBody = z.object({
   servers: ReachedServers,
 })
 
+export type PreviewBody = BodyOf<typeof PreviewBody>
+export const PreviewBody = EffectBody.omit({ servers: true }).extend({
+  stranded: z.array(z.string()).describe('services that would have no other healthy endpoint for some clients'),
+})
+
 export type OverrideMadeBody = BodyOf<typeof OverrideMadeBody>
 export const OverrideMadeBody = EffectBody.extend({ override: OverrideBody })
 

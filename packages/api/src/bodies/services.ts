@@ -42,7 +42,7 @@ export const ServicesBody = z.object({
           .describe('of this server in the last full minute; null in the first minute'),
       }),
     )
-    .describe('at most 100, those with something down first'),
+    .describe('at most 100: services without a healthy endpoint first, then by the share of endpoints that are not up'),
   servicesLeftOut: count,
 })
 

@@ -1,9 +1,48 @@
 import * as z from 'zod'
-import type { BodyOf } from './fields.ts'
+import { type BodyOf, count, time } from './fields.ts'
 
 export type RetransferBody = BodyOf<typeof RetransferBody>
 export const RetransferBody = z.object({
   zone: z.string(),
   primary: z.string().describe('the address of the primary that sent the copy'),
   serial: z.number(),
+})
+
+const primary = z.object({
+  address: z.string(),
+  port: z.number(),
+  error: z.string().nullable().describe('why the last refresh from it failed; null if it did not fail'),
+})
+
+const key = z.object({
+  tag: z.number(),
+  algorithm: z.string().describe('such as ECDSAP256SHA256'),
+  role: z.enum(['KSK', 'ZSK', 'CSK']).describe('key-signing, zone-signing or combined key'),
+  isSigning: z.boolean().describe('false if the key is only published, as during a rollover'),
+  removedAt: time.nullable().describe('when a signing key leaves the zone; null if no date is set'),
+})
+
+export type ZoneBody = BodyOf<typeof ZoneBody>
+export const ZoneBody = z.object({
+  zone: z.string().describe('the apex, with a final dot'),
+  serial: z.number().nullable().describe('the SOA serial that this server answers; null if the zone is not served'),
+  records: count,
+  steered: count.describe('number of steered names'),
+  primaries: z.array(primary).describe('the servers that the zone is transferred from; empty for a zone file'),
+  refreshedAt: time.nullable().describe('when a primary last confirmed the serial; null without a transferred copy'),
+  secondaries: z
+    .object({
+      notify: z.array(z.object({ address: z.string(), port: z.number() })).describe('servers that get a NOTIFY'),
+      needsTsig: z.boolean().describe('whether outgoing transfers require a TSIG key'),
+    })
+    .nullable()
+    .describe('null if outgoing transfers are off'),
+  keys: z.array(key).describe('the published DNSSEC keys; empty for an unsigned zone'),
+  problems: z.array(z.object({ level: z.enum(['error', 'warn']), message: z.string() })),
+})
+
+export type ZonesBody = BodyOf<typeof ZonesBody>
+export const ZonesBody = z.object({
+  zones: z.array(ZoneBody).describe('at most 1000, zones with problems first'),
+  zonesLeftOut: count,
 })

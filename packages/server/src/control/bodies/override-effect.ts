@@ -1,11 +1,8 @@
-import type { EffectBody } from '@windrose/api'
+import type { PreviewBody } from '@windrose/api'
 import type { Configuration } from '@windrose/config'
 import { matchesOverride, type Override } from '@windrose/health'
 import { cellVerdict, DRAINED, type Endpoint, listFences, type Service, Verdict } from '@windrose/steering'
 import { maxOf } from '@windrose/system'
-
-/** The effect of overrides on users. Warnings are about users who may get no working site. */
-export type OverrideEffect = Omit<EffectBody, 'servers'>
 
 type Served = Pick<Configuration, 'services' | 'sites' | 'endpoints'>
 
@@ -19,7 +16,7 @@ export function foreseeOverride(
   overrides: readonly Pick<Override, 'target' | 'action'>[],
   { services, sites, endpoints }: Served,
   cells: Uint32Array,
-): OverrideEffect {
+): PreviewBody {
   const matched = new Set<string>()
   const touched = new Set<number>()
   /** By service. */
@@ -33,15 +30,20 @@ export function foreseeOverride(
     if (isServing(endpoint, cells[endpoint.index]!)) serving[service]!.push({ endpoint, site, leaves })
   }
   const affected = services.filter(({ index }) => touched.has(index))
-  const warnings = affected.flatMap((service) => {
+  const isRemoving = overrides.some(({ action }) => action !== 'up')
+  const risks = (isRemoving ? affected : []).map((service) => {
     const own = serving[service.index]!
     const lost = warnOfEmptyFamilies(service, own)
-    return lost.length > 0 ? lost : [...warnOfFences(service, own), ...warnOfCapacity(service, own, sites)]
+    if (lost.length > 0) return { name: service.name, isStranded: true, warnings: lost }
+    const fenced = warnOfFences(service, own)
+    const warnings = [...fenced, ...warnOfCapacity(service, own, sites)]
+    return { name: service.name, isStranded: fenced.length > 0, warnings }
   })
   return {
     affected: { endpoints: [...matched], services: affected.map(({ name }) => name) },
     ttlSeconds: Math.max(0, maxOf(affected.map(({ ttl }) => ttl.max))),
-    warnings: overrides.every(({ action }) => action === 'up') ? [] : warnings,
+    warnings: risks.flatMap(({ warnings }) => warnings),
+    stranded: risks.flatMap(({ name, isStranded }) => (isStranded ? name : [])),
   }
 }
 

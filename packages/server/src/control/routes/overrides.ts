@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto'
-import type { OverridesBody } from '@windrose/api'
+import type { OverridesBody, PreviewBody } from '@windrose/api'
 import {
   type GrowingSet,
   matchesOverride,
@@ -14,7 +14,7 @@ import { authorOf } from '../access/caller.ts'
 import { addRoute } from '../add-route.ts'
 import { ApiError } from '../api-error.ts'
 import { awaitServers } from '../await-servers.ts'
-import { foreseeOverride, type OverrideEffect } from '../bodies/override-effect.ts'
+import { foreseeOverride } from '../bodies/override-effect.ts'
 import { printOverride } from '../bodies/print-values.ts'
 
 type Parts = Pick<RunningParts, 'fleet' | 'self' | 'served' | 'log' | 'now'>
@@ -28,12 +28,14 @@ export function addOverrideRoutes(server: FastifyInstance, parts: Parts): void {
     return { overrides: inForce.map(printOverride), planned: planned.map(printOverride) }
   })
 
+  addRoute(server, 'GET /api/v1/overrides/preview', async ({ target, action }) => preview(parts, target, action).effect)
+
   addRoute(server, 'POST /api/v1/overrides', async (asked, reply, caller) => {
     const { action, reason, from, for: durationMs, dryRun } = asked
     const author = authorOf(caller, asked.author)
     const createdAt = parts.now()
-    const read = readOverrideTarget(asked.target, knownNames(served.current.compiled.configuration))
-    if ('problem' in read) throw new ApiError(400, read.problem)
+    // Compute the effect before the override is in force, to compare with the present state.
+    const { target, effect } = preview(parts, asked.target, action)
     if (from !== undefined && from <= createdAt)
       throw new ApiError(400, 'from is in the past: leave it out to begin now')
     const startsAt = from ?? createdAt
@@ -43,11 +45,9 @@ export function addOverrideRoutes(server: FastifyInstance, parts: Parts): void {
     }
     const id = randomBytes(5).toString('hex')
     const times = { ...(from === undefined ? {} : { startsAt }), ...(expiresAt === undefined ? {} : { expiresAt }) }
-    const override: Override = { id, target: read.target, action, reason, author, createdAt, ...times }
-    // Compute the effect before the override is in force, to compare with the present state.
-    const effect = effectOf(parts, [override])
-    const warnings = [...(read.warning === undefined ? [] : [read.warning]), ...effect.warnings]
-    const body = { override: printOverride(override), ...effect, warnings }
+    const override: Override = { id, target, action, reason, author, createdAt, ...times }
+    const { affected, ttlSeconds, warnings } = effect
+    const body = { override: printOverride(override), affected, ttlSeconds, warnings }
     if (dryRun) return { ...body, servers: { have: [], missing: [] } }
     const isKept = fleet.override(override)
     log.info({ event: 'override_made', ...fieldsOf(override) }, `override made by ${author}: ${say(override)}`)
@@ -89,7 +89,20 @@ function isMeant({ id, target }: Override, which: string): boolean {
   return id === which || text === which || text === `site:${which}` || text === `service:${which}`
 }
 
-function effectOf({ fleet, served }: Parts, overrides: readonly Override[]): OverrideEffect {
+/** Resolves a target, and computes the effect of an action on it. Throws an ApiError for an unknown target. */
+function preview(
+  parts: Parts,
+  text: string,
+  action: Override['action'],
+): Pick<Override, 'target'> & { effect: PreviewBody } {
+  const read = readOverrideTarget(text, knownNames(parts.served.current.compiled.configuration))
+  if ('problem' in read) throw new ApiError(400, read.problem)
+  const effect = effectOf(parts, [{ target: read.target, action }])
+  const warnings = [...(read.warning === undefined ? [] : [read.warning]), ...effect.warnings]
+  return { target: read.target, effect: { ...effect, warnings } }
+}
+
+function effectOf({ fleet, served }: Parts, overrides: readonly Pick<Override, 'target' | 'action'>[]): PreviewBody {
   const { configuration } = served.current.compiled
   return foreseeOverride(overrides, configuration, fleet.watched.table.health.cells)
 }

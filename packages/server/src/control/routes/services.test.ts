@@ -1,6 +1,6 @@
 import { Verdict } from '@windrose/steering'
 import { openApi, type TestApi } from '../../testing/control-api.ts'
-import { openFixture, type ServerFixture } from '../../testing/server.ts'
+import { CONFIG, openFixture, type ServerFixture } from '../../testing/server.ts'
 
 let server: ServerFixture
 let api: TestApi
@@ -70,4 +70,20 @@ test.each([
   ['192.0.2.2', { endpoints: [{ id: 'web/iad/192.0.2.2', verdict: 'down' }] }],
 ])('finds what contains "%s"', async (text, found) => {
   expect((await api.get(`/api/v1/find?text=${text}`)).json()).toMatchObject(found)
+})
+
+test('the search skips whoami and ACME names, which belong to no service', async () => {
+  server.writeConfig(`${CONFIG.replace('www: web', 'www: web, whoami: whoami')}    acme: [www]\n`)
+  expect((await api.post('/api/v1/reload')).statusCode).toBe(200)
+  const { names } = (await api.get('/api/v1/find?text=w')).json()
+  expect(names).toEqual([{ name: 'www.gslb.example.com.', service: 'web' }])
+})
+
+test('a service without a healthy endpoint is listed before one that has lost more endpoints', async () => {
+  const admin = 'services:\n  admin: { policy: failover, checks: [tcp], pools: { iad: [192.0.2.2] } }'
+  server.writeConfig(CONFIG.replace('services:', admin).replace('iad: [192.0.2.2]\n', 'iad: [192.0.2.2, 192.0.2.9]\n'))
+  expect((await api.post('/api/v1/reload')).statusCode).toBe(200)
+  for (const address of ['192.0.2.2', '192.0.2.9']) await server.report(address, Verdict.down)
+  const { services } = (await api.get('/api/v1/services')).json()
+  expect(services.map(({ service }) => service)).toEqual(['admin', 'web', 'plain'])
 })

@@ -29,7 +29,7 @@ function listServices(parts: Parts): ServicesBody {
   const { configuration, zones } = served.current.compiled
   const names = namesByService(zones, configuration.services.length, NAMES_SHOWN)
   const sites = sitesByService(parts)
-  const lost = sites.map((pools) => pools.reduce((sum, { endpoints, up }) => sum + endpoints - up, 0))
+  const lost = sites.map(severity)
   const order = configuration.services.map(({ index }) => index).sort((a, b) => lost[b]! - lost[a]! || a - b)
   return {
     services: order.slice(0, SERVICES_SHOWN).map((index) => ({
@@ -42,6 +42,13 @@ function listServices(parts: Parts): ServicesBody {
     })),
     servicesLeftOut: Math.max(0, order.length - SERVICES_SHOWN),
   }
+}
+
+/** The share of a service's endpoints that are not up; 2 if none is up and some are down. */
+function severity(pools: ServicesBody['services'][number]['sites']): number {
+  const sum = (key: 'endpoints' | 'up' | 'down'): number => pools.reduce((all, pool) => all + pool[key], 0)
+  if (sum('up') === 0 && sum('down') > 0) return 2
+  return (sum('endpoints') - sum('up')) / Math.max(1, sum('endpoints'))
 }
 
 /** The rates of the last minute together; null before the first minute is over. */
@@ -121,7 +128,8 @@ async function find({ served, fleet }: Parts, text: string): Promise<FoundBody> 
   const { sites, services, endpoints } = configuration
   const { cells } = fleet.watched.table.health
   const fits = ({ name }: { readonly name: string }): boolean => name.toLowerCase().includes(text)
-  const names = await take(steeredNames(zones), fits)
+  // Built-in names, such as whoami and ACME challenges, belong to no configured service.
+  const names = await take(steeredNames(zones), (one) => one.service < services.length && fits(one))
   return {
     sites: (await take(sites, ({ name, title = '' }) => fits({ name: `${name} ${title}` }))).map(({ name }) => name),
     services: (await take(services, fits)).map(({ name }) => name),

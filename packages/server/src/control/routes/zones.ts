@@ -3,10 +3,12 @@ import type { RunningParts } from '../../running-parts.ts'
 import { authorOf } from '../access/caller.ts'
 import { addRoute } from '../add-route.ts'
 import { ApiError } from '../api-error.ts'
+import { listZones } from '../bodies/zones.ts'
 
-type Parts = Pick<RunningParts, 'followedZones' | 'draftCompiler' | 'log'>
+type Parts = Pick<RunningParts, 'followedZones' | 'draftCompiler' | 'log' | 'served' | 'fleet'>
 
 export function addZoneRoutes(server: FastifyInstance, parts: Parts): void {
+  server.get('/api/v1/zones', async () => listZones(parts))
   addRoute(server, 'POST /api/v1/zones/{zone}/retransfer', async ({ zone: text }, _reply, caller) => {
     const zone = text.toLowerCase().replace(/\.?$/, '.')
     const secondary = parts.followedZones.find(zone)
