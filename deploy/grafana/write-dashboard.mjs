@@ -9,7 +9,7 @@ const HELP = new Map(METRICS.map(({ name, help }) => [name, help]))
 
 /** Rows of panels: title, unit, what to show, and the legend. `sum(rate(...))` is over the interval of the graph. */
 const ROWS = {
-  'Is anything wrong?': [
+  Overview: [
     ['Problems', 'short', 'sum by (kind) (windrose_problems) > 0', '{{kind}}'],
     ['Ready servers', 'short', 'sum(windrose_ready)', 'ready'],
     [
@@ -24,7 +24,7 @@ const ROWS = {
     ['Queries', 'reqps', 'sum by (instance) (rate(windrose_dns_queries_total[$__rate_interval]))', '{{instance}}'],
     ['Responses', 'reqps', 'sum by (rcode) (rate(windrose_dns_responses_total[$__rate_interval]))', '{{rcode}}'],
     [
-      'Where clients are sent',
+      'Answers by site',
       'reqps',
       'sum by (service, site) (rate(windrose_steered_answers_total[$__rate_interval]))',
       '{{service}} {{site}}',
@@ -51,7 +51,7 @@ const ROWS = {
     ],
     ['Queries by type', 'reqps', 'sum by (type) (rate(windrose_dns_type_queries_total[$__rate_interval]))', '{{type}}'],
     [
-      'Time to answer, 99th percentile',
+      'Response time, p99',
       's',
       'histogram_quantile(0.99, sum by (instance, le) (rate(windrose_dns_answer_duration_seconds_bucket[$__rate_interval])))',
       '{{instance}}',
@@ -59,7 +59,7 @@ const ROWS = {
   ],
   'Health and capacity': [
     [
-      'Changes of verdicts',
+      'Health state changes',
       'short',
       'sum by (instance) (increase(windrose_transitions_total[$__rate_interval]))',
       '{{instance}}',
@@ -72,7 +72,7 @@ const ROWS = {
       '{{check}}',
     ],
     [
-      'Load of sites',
+      'Site load',
       'percentunit',
       'max by (site, unit) (windrose_site_load / windrose_site_capacity)',
       '{{site}} {{unit}}',
@@ -81,8 +81,8 @@ const ROWS = {
   Servers: [
     ['CPU', 'percentunit', 'rate(process_cpu_seconds_total{job=~".*windrose.*"}[$__rate_interval])', '{{instance}}'],
     ['Memory', 'bytes', 'process_resident_memory_bytes{job=~".*windrose.*"}', '{{instance}}'],
-    ['Delay of the event loop', 's', 'windrose_event_loop_lag_seconds', '{{instance}} {{thread}}'],
-    ['Age of geo data', 's', 'time() - windrose_geo_database_build_timestamp_seconds', '{{instance}} {{type}}'],
+    ['Event loop lag', 's', 'windrose_event_loop_lag_seconds', '{{instance}} {{thread}}'],
+    ['Geo database age', 's', 'time() - windrose_geo_database_build_timestamp_seconds', '{{instance}} {{type}}'],
   ],
 }
 

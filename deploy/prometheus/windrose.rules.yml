@@ -1,5 +1,5 @@
-# Alerts for servers and agents whose jobs have "windrose" in their names. severity: page is for now, ticket for this week,
-# info is good to know. "windrose status" on the server says more.
+# Alerts for servers and agents whose jobs have "windrose" in their names. Severities: page needs action now, ticket this
+# week, info none. "windrose status" on the server has the details.
 groups:
   - name: windrose
     rules:
@@ -8,27 +8,27 @@ groups:
         for: 1m
         labels: { severity: page }
         annotations:
-          summary: "{{ $labels.instance }} does not answer Prometheus: is the process running? Its log says why not"
+          summary: "{{ $labels.instance }} cannot be scraped: check that the process is running, and its log"
       - alert: WindroseNotReady
         expr: windrose_ready == 0
         for: 5m
         labels: { severity: page }
-        annotations: { summary: "{{ $labels.instance }} answers no queries yet: see windrose status" }
+        annotations: { summary: "{{ $labels.instance }} is not ready: see windrose status" }
       - alert: WindroseUsersAffected
         expr: windrose_problems{kind=~"service_unhealthy|service_unresolved|site_full"} > 0
         for: 1m
         labels: { severity: page }
-        annotations: { summary: "{{ $labels.kind }}: see windrose status" }
+        annotations: { summary: "Users are affected ({{ $labels.kind }} on {{ $labels.instance }}): see windrose status" }
       - alert: WindroseCannotCheck
         expr: windrose_problems{kind="endpoints_unconfirmed"} > 0
         for: 1m
         labels: { severity: page }
-        annotations: { summary: "Nobody can check some endpoints, so a failure would go unseen: see windrose status" }
+        annotations: { summary: "Some endpoints have no health data, so a failure would go unnoticed: see windrose status" }
       - alert: WindroseProblem
         expr: windrose_problems{kind!~"service_unhealthy|service_unresolved|site_full|endpoints_unconfirmed"} > 0
         for: 10m
         labels: { severity: ticket }
-        annotations: { summary: "{{ $labels.kind }}: see windrose status" }
+        annotations: { summary: "{{ $labels.instance }} reports {{ $labels.kind }}: see windrose status" }
       - alert: WindroseSiteDown
         expr: >-
           sum by (instance, site) (windrose_site_endpoints{verdict=~"down|flapping"}) > 0
@@ -44,18 +44,18 @@ groups:
       - alert: WindroseEndpointFlapping
         expr: windrose_service_endpoints{verdict="flapping"} > 0
         labels: { severity: info }
-        annotations: { summary: "{{ $value }} endpoints of {{ $labels.service }} go down again and again" }
+        annotations: { summary: "{{ $value }} endpoints of {{ $labels.service }} are flapping" }
       - alert: WindroseStoreDown
         expr: windrose_store_up == 0
         for: 1m
         labels: { severity: ticket }
         annotations:
-          { summary: "{{ $labels.instance }} cannot reach {{ $labels.store }}: repair it before the next one fails" }
+          { summary: "{{ $labels.instance }} cannot reach {{ $labels.store }}: restore it before another store fails" }
       - alert: WindroseAgentCutOff
         expr: windrose_agent_cut_off == 1
         for: 1m
         labels: { severity: ticket }
-        annotations: { summary: "{{ $labels.instance }} is cut off and does not vote: repair its network" }
+        annotations: { summary: "{{ $labels.instance }} is cut off and does not vote: check its network" }
       - alert: WindroseAgentIdle
         expr: windrose_agent_info unless on (instance) windrose_agent_targets > 0
         for: 10m
@@ -68,15 +68,15 @@ groups:
       - alert: WindroseReloadRefused
         expr: windrose_config_last_reload_successful == 0
         labels: { severity: ticket }
-        annotations: { summary: "{{ $labels.instance }} keeps an older configuration: windrose status has the errors" }
+        annotations: { summary: "{{ $labels.instance }} failed to reload its configuration: see windrose status" }
       - alert: WindroseGeoDatabaseRefused
         expr: windrose_geo_last_reload_successful == 0
         labels: { severity: ticket }
-        annotations: { summary: "{{ $labels.instance }} keeps older geo data: replace the file" }
+        annotations: { summary: "{{ $labels.instance }} failed to reload a geo database: replace the file" }
       - alert: WindroseNotificationFailed
         expr: increase(windrose_notifications_total{result="failed"}[15m]) > 2
         labels: { severity: ticket }
-        annotations: { summary: "{{ $labels.instance }} could not tell somebody of an incident: see its log" }
+        annotations: { summary: "{{ $labels.instance }} failed to send notifications: see its log" }
       - alert: WindroseThreadsCrash
         expr: rate(windrose_thread_restarts_total[15m]) > 0
         labels: { severity: ticket }
@@ -85,7 +85,7 @@ groups:
       - alert: WindroseQueriesDropped
         expr: rate(windrose_udp_kernel_drops_total[5m]) > 0
         labels: { severity: ticket }
-        annotations: { summary: "{{ $labels.instance }} gets more queries than it can answer" }
+        annotations: { summary: "{{ $labels.instance }} is dropping queries: its receive buffers are full" }
       - alert: WindroseProbesSkipped
         expr: rate(windrose_agent_probes_skipped_total[5m]) > 0
         for: 10m
@@ -95,13 +95,13 @@ groups:
         expr: windrose_witnesses_disagreeing > 0
         for: 10m
         labels: { severity: ticket }
-        annotations: { summary: "Checks of one place contradict the others: see windrose status" }
+        annotations: { summary: "Health checks from one vantage disagree with the majority: see windrose status" }
       - alert: WindroseEntryRefused
         expr: increase(windrose_store_entries_refused_total[10m]) > 0
         labels: { severity: ticket }
-        annotations: { summary: "{{ $labels.instance }} ignores an entry in the stores: look at the key in its log" }
+        annotations: { summary: "{{ $labels.instance }} rejected a store entry: its log names the key" }
       - alert: WindroseClockWrong
         expr: abs(windrose_time_seconds - timestamp(windrose_time_seconds)) > 30
         for: 5m
         labels: { severity: ticket }
-        annotations: { summary: "The clock of {{ $labels.instance }} is wrong by {{ $value }} s" }
+        annotations: { summary: "The clock of {{ $labels.instance }} is off by {{ $value }} s" }

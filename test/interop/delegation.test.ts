@@ -224,7 +224,7 @@ test.each([
 
 test('name servers that only the parent or only the zone has are reported', async () => {
   expect(await check('other')).toEqual([
-    'warn: the parent does not name ns2.other.example., a name server of other.example. | add there: other.example. IN NS ns2.other.example.',
+    'warn: the parent has no NS record for ns2.other.example., a name server of other.example. | add there: other.example. IN NS ns2.other.example.',
     'warn: the parent has an NS record for ns.example., which the zone file of other.example. lacks | remove the NS record there, or add it to the zone file',
     `error: ns.example. (${ROOT}) does not answer for other.example.: is not authoritative | serve the zone there and open port 53, or remove the name server from the parent and the zone file`,
   ])

@@ -193,5 +193,6 @@ test('followed zones are served from their copies when the primaries are gone, a
   await server.halt()
   await server.start()
   for (const name of NAMES) expect([name, await changed(name)]).toEqual([name, '192.0.2.2'])
-  for (const name of NAMES) await hasProblem(`${zoneOf(name)}. from a primary, serial 2 is served on beyond its expire`)
+  for (const name of NAMES)
+    await hasProblem(`${zoneOf(name)}. from a primary, still serving serial 2 past its SOA expire time`)
 })

@@ -68,7 +68,7 @@ windrose.yaml:14:7: services.web.pools.iab: there is no site "iab"
 windrose.yaml:22:14: www.gslb.example. is steered, but has records in the zone file: A (gslb.example.zone:5)
     steer: { www: api }
              ^^^
-    remove them, or do not steer the name; MX, TXT and the like may stand beside
+    remove them, or do not steer the name; other types, such as MX and TXT, are allowed
 other.example.zone:5:17: invalid preference "ten": expected a number from 0 to 65535
     mail    IN MX   ten mx1
                     ^^^

@@ -91,7 +91,7 @@ test.each<[string, readonly Rr[], typeof damage, RegExp]>([
     (all) => [all[0]!, ...Array(200).fill(unsigned(all[1]!))],
     /signatures are missing/,
   ],
-  ['has lost its NS records', zoneOf(8, '192.0.2.3', ''), (all) => all, /zone refused, the old one is served/],
+  ['has lost its NS records', zoneOf(8, '192.0.2.3', ''), (all) => all, /zone refused, still serving the old one/],
 ])('a zone that %s does not replace the old one, and the log gives the reason', async (_, records, fault, reason) => {
   zone = records
   damage = fault
@@ -106,7 +106,9 @@ test.each<[string, readonly Rr[], typeof damage, RegExp]>([
 })
 
 test('the status says that the newest transfer was refused, and why', async () => {
-  expect((await server.verb('status')).output).toMatch(/gslb\.example\.zone refused, the old one is served(.|\n)*NS/)
+  expect((await server.verb('status')).output).toMatch(
+    /gslb\.example\.zone refused, still serving the old one(.|\n)*NS/,
+  )
 })
 
 test('the correction of a refused zone is served although its serial is lower than that of the refused one', async () => {

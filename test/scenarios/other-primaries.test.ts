@@ -62,9 +62,7 @@ test('a zone follows its primary through a wildcard, a silent primary and a seri
   const bind = startBind(port, zones, { zone: zoneOf(5, '* A 192.0.2.8\nsub NS ns.example.net.') })
   await answers(HOST, server.port, 'www.gslb.example', '192.0.2.10')
   await answers(HOST, server.port, 'shop.gslb.example', '192.0.2.8')
-  expect(server.running.output).toMatch(
-    /would take shop.gslb.example. from the wildcard .*answered as the primary has it/,
-  )
+  expect(server.running.output).toMatch(/would take shop.gslb.example. from the wildcard .*served as transferred/)
   const status = await eventually(
     () => statusOf(server),
     ({ problems }) => problems.some(({ kind }) => kind === 'primary_failing'),

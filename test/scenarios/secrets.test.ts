@@ -88,9 +88,7 @@ health: { stores: [{ url: "redis://127.0.0.1", password_file: password }], keys:
   const secrets = ['cookie', 'hook', 'keys/server-ams-ns1.pem', 'password', 'tls.key', 'tokens.yaml']
   const exposed = (mode: number) => {
     for (const name of secrets) chmodSync(file(name), mode)
-    return [...run('check').stderr.matchAll(/(\S+) can be (?:read|changed) by everybody/g)]
-      .map(([, path]) => path)
-      .sort()
+    return [...run('check').stderr.matchAll(/(\S+) is world-(?:readable|writable)/g)].map(([, path]) => path).sort()
   }
   expect(exposed(0o666)).toEqual(secrets.map(file))
   expect(exposed(0o640)).toEqual([])
@@ -126,7 +124,7 @@ test('with the token of a reader, replay sends the texts of a candidate that the
       file('ci.token'),
     )
     expect([code, output]).toEqual([1, expect.stringContaining('192.0.2.2')])
-    expect(output).toContain('ci.token can be read by everybody')
+    expect(output).toContain('ci.token is world-readable')
   } finally {
     await server.stop()
   }

@@ -77,7 +77,7 @@ describe('a takeover', () => {
     server.write('windrose.yaml', 'sites: 7')
     expect(await server.verb('upgrade')).toMatchObject({
       code: 3,
-      output: expect.stringContaining('the running server goes on'),
+      output: expect.stringContaining('the old server keeps running'),
     })
     expect(await pidNow()).toBe(first)
     server.write('windrose.yaml', good)

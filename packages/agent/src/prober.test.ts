@@ -123,7 +123,7 @@ describe('a prober', () => {
     const wakesUpAt = performance.now() + 300
     while (performance.now() < wakesUpAt);
     await until(() => results.length === 1)
-    expect(results).toEqual(['inconclusive: the prober was paused or had no processor time'])
+    expect(results).toEqual(['inconclusive: the prober was paused or starved of CPU'])
   })
 
   test('keeps the state of known targets over a reload, and forgets removed ones', async () => {

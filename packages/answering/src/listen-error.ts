@@ -24,9 +24,9 @@ function explain(code: string, { address, port }: ListenAddress): string {
   const other = isWildcard(address) ? "list this machine's own addresses in" : 'choose another port with'
   switch (code) {
     case 'EADDRINUSE':
-      return `another program has this port (EADDRINUSE); stop it, or ${other} "listen". "ss -lunpt sport = :${port}" names it`
+      return `address already in use (EADDRINUSE); stop it, or ${other} "listen". "ss -lunpt sport = :${port}" names it`
     case 'EACCES':
-      return `no right to use a port below 1024 (EACCES); grant CAP_NET_BIND_SERVICE, or choose a port from 1024 up`
+      return `permission denied for a port below 1024 (EACCES); grant CAP_NET_BIND_SERVICE, or choose a port from 1024 up`
     case 'EADDRNOTAVAIL':
       return 'this machine does not have that address (EADDRNOTAVAIL); "ip address" lists those it has'
     case 'EAFNOSUPPORT':

@@ -104,12 +104,12 @@ describe('parseMessage', () => {
 
   test.each<[string, number[], string]>([
     ['eleven octets', new Array<number>(11).fill(0), 'the header is shorter than 12 octets'],
-    ['a question cut short', good.slice(0, 32), 'question 1 is cut short or malformed'],
-    ['a record that is not there', withCounts(good, 1, 0, 0, 2), 'additional record 2 is cut short or malformed'],
+    ['a question cut short', good.slice(0, 32), 'question 1 is truncated or malformed'],
+    ['a record that is not there', withCounts(good, 1, 0, 0, 2), 'additional record 2 is truncated or malformed'],
     [
       'an answer that is not there',
       withCounts(good.slice(0, 33), 1, 1, 0, 0),
-      'answer record 1 is cut short or malformed',
+      'answer record 1 is truncated or malformed',
     ],
     ['octets after the end', [...good, 0], '1 octets follow the last record'],
     ['two OPT records', withCounts([...good, ...OPT], 1, 0, 0, 2), 'there are two OPT records'],
@@ -122,12 +122,12 @@ describe('parseMessage', () => {
     [
       'an option cut short',
       withCounts([...good.slice(0, 33), ...OPT.slice(0, 10), 5, 0, 3, 0, 2, 9], 1, 0, 0, 1),
-      'EDNS option 1 is cut short',
+      'EDNS option 1 is truncated',
     ],
     [
       'rdata that is too short for its type',
       withCounts([...good.slice(0, 33), 0, 0, 1, 0, 1, 0, 0, 0, 0, 0, 3, 1, 2, 3], 1, 1, 0, 0),
-      'answer record 1 is cut short or malformed',
+      'answer record 1 is truncated or malformed',
     ],
   ])('%s is malformed', (_, octets, malformed) => expect(parseMessage(Uint8Array.from(octets))).toEqual({ malformed }))
 

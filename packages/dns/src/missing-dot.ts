@@ -1,7 +1,7 @@
 import { isWithin, labelCount, type Name, ROOT } from './name.ts'
 import { readName } from './name-text.ts'
 
-export const MISSING_DOT_HINT = 'names are relative to $ORIGIN; a final dot is missing?'
+export const MISSING_DOT_HINT = 'names are relative to $ORIGIN; is a final dot missing?'
 
 /**
  * True when a relative name already ends in the origin, as `www.example.org` does below `example.org.`. This is the most common

@@ -21,12 +21,12 @@ export function parseMessage(octets: Uint8Array): Message | { readonly malformed
   const questions: Question[] = []
   for (let i = 0; i < counts[0]!; i++) {
     questions.push({ qname: reader.name(), qtype: reader.u16(), qclass: reader.u16() })
-    if (reader.short) return { malformed: `question ${i + 1} is cut short or malformed` }
+    if (reader.short) return { malformed: `question ${i + 1} is truncated or malformed` }
   }
   const sections: Rr[][] = []
   for (const [i, section] of SECTIONS.entries()) {
     const records = parseSection(reader, counts[i + 1]!)
-    if (typeof records === 'number') return { malformed: `${section} record ${records} is cut short or malformed` }
+    if (typeof records === 'number') return { malformed: `${section} record ${records} is truncated or malformed` }
     sections.push(records)
   }
   if (reader.remaining > 0) return { malformed: `${reader.remaining} octets follow the last record` }
@@ -98,7 +98,7 @@ function parseEdns(opt: Rr): Edns | string {
   const options: EdnsOptionValue[] = []
   while (reader.remaining > 0) {
     options.push({ code: reader.u16(), data: reader.take(reader.u16()) })
-    if (reader.short) return `EDNS option ${options.length} is cut short`
+    if (reader.short) return `EDNS option ${options.length} is truncated`
   }
   const flags = opt.ttl % 0x10000
   const rest = flags & ~DNSSEC_OK

@@ -108,7 +108,9 @@ export class Draft {
 
   /** Returns a check that never passes, for endpoints that the source declares down. */
   downCheck(): string {
-    return this.check('down', section({ type: 'push', ttl: '1s' }), { above: ['Nobody pushes to it: always down.'] })
+    return this.check('down', section({ type: 'push', ttl: '1s' }), {
+      above: ['Receives no pushes, so it is always down.'],
+    })
   }
 
   /** Adds a service and returns its name. Equal services are merged, unless they have different names in the source. */

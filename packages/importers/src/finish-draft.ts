@@ -52,7 +52,7 @@ export async function finishDraft(draft: Draft, from: string): Promise<ImportRes
         positions.add(valueKey(problem.position))
       }
     }
-    throw new Error('the configuration is refused again and again')
+    throw new Error('could not produce a valid configuration')
   } finally {
     rmSync(folder, { recursive: true })
   }

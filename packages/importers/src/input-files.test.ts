@@ -37,8 +37,8 @@ test('files that include themselves through a symbolic link are reported', async
 test('a symbolic link to itself is reported, for a file and for a folder', async () => {
   for (const name of ['zones', 'loop']) symlinkSync(name, join(folder, name))
   expect(await findingsOf({ config: '$include{loop}' })).toEqual([
-    'config:1 cannot read loop: links that lead in a circle',
-    'zones:1 cannot read zones: links that lead in a circle',
+    'config:1 cannot read loop: too many levels of symbolic links',
+    'zones:1 cannot read zones: too many levels of symbolic links',
   ])
 })
 
@@ -53,7 +53,7 @@ test('files that each include the next one twice are read 10,000 times in all', 
 test('files that include files without end are reported', async () => {
   const texts = Object.fromEntries(Array.from({ length: 20 }, (_, i) => [`inc/${i}`, `$include{${i + 1}}`]))
   expect(await findingsOf({ config: '$include{inc/0}', ...texts })).toEqual([
-    'inc/15:1 cannot read inc/16: files include files to a depth of more than 16',
+    'inc/15:1 cannot read inc/16: includes are nested deeper than 16',
   ])
 })
 
@@ -63,7 +63,7 @@ test('a file of more than 64 MiB and a packed file are refused', async () => {
   writeFileSync(join(folder, 'packed'), Buffer.of(0x1f, 0x8b))
   expect(await findingsOf({ config: '$include{large}\n$include{packed}' })).toEqual([
     expect.stringMatching(/^config:1 cannot read large: it has more than the 64 MiB/),
-    'config:2 cannot read packed: it is packed with gzip: unpack it',
+    'config:2 cannot read packed: it is compressed with gzip: decompress it',
   ])
 })
 

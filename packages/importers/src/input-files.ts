@@ -48,7 +48,7 @@ export class IncludedFiles {
 
   /** Returns the text of a file, or the reason why it cannot be read. After a text, and all that it includes, call `close`. */
   open(path: string): InputText | { readonly problem: string } {
-    if (this.#open.length > DEPTH_MAX) return { problem: `files include files to a depth of more than ${DEPTH_MAX}` }
+    if (this.#open.length > DEPTH_MAX) return { problem: `includes are nested deeper than ${DEPTH_MAX}` }
     if (this.#count === FILES_MAX) return { problem: `more than ${FILES_MAX} files are included` }
     const input = readInput(path)
     if ('problem' in input) return input

@@ -210,13 +210,13 @@ describe('a server does not start, logs one line with the reason and leaves noth
     await new Promise<void>((resolve) => loopback.listen(0, '127.0.0.1', resolve))
     const [tcpPort, udpPort, controlPort] = [tcp, udp, loopback].map((one) => (one.address() as AddressInfo).port)
     await expect(start(config({ listen: `${HOST}:${tcpPort}` }))).rejects.toThrow(
-      `cannot listen on tcp ${HOST}:${tcpPort}: another program has this port`,
+      `cannot listen on tcp ${HOST}:${tcpPort}: address already in use`,
     )
     await expect(start(config({ listen: `${HOST}:${udpPort}` }))).rejects.toThrow(
-      `cannot listen on udp ${HOST}:${udpPort}: another program has this port`,
+      `cannot listen on udp ${HOST}:${udpPort}: address already in use`,
     )
     await expect(start(config({ control: `127.0.0.1:${controlPort}` }))).rejects.toThrow(
-      `cannot open the control API on 127.0.0.1:${controlPort}: another program has this port`,
+      `cannot open the control API on 127.0.0.1:${controlPort}: address already in use`,
     )
     expect(readdirSync(file('state'))).not.toContain('lock')
     for (const other of [tcp, udp, loopback]) other.close()
@@ -259,7 +259,7 @@ test('an unhandled error is logged, and the server keeps running', async () => {
   expect(lines).toContainEqual(
     expect.objectContaining({
       event: 'unexpected_error',
-      msg: 'a bug in windrose, still answering: Error: damaged entry; details are in the log',
+      msg: 'internal error (a bug in windrose), still answering: Error: damaged entry; details are in the log',
     }),
   )
   await server.stop()

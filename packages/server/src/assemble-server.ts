@@ -80,7 +80,7 @@ export async function assembleServer(options: AssemblyOptions): Promise<RunningS
 function surviveErrors(log: Logger, problems: Problems): () => void {
   const report = (err: unknown): void => {
     log.error({ component: 'server', event: 'unhandled_rejection', err }, `unhandled rejection: ${err}`)
-    const message = `a bug in windrose, still answering: ${err}; details are in the log`
+    const message = `internal error (a bug in windrose), still answering: ${err}; details are in the log`
     problems.set('unexpected_error', [{ level: 'error', subject: '', message }])
   }
   process.on('unhandledRejection', report)

@@ -35,6 +35,6 @@ export function followServed({ served, answering, fleet, log }: Parts): void {
 
 function keyProblem({ zone, at }: NonNullable<Compiled['keys']>['ending'][number]): FoundProblem {
   const date = new Date(at).toISOString().slice(0, 10)
-  const message = `the DNSSEC key of ${zone} ends on ${date} and there is no next one: windrose keys dnssec rollover`
+  const message = `the DNSSEC key of ${zone} ends on ${date} and has no successor: run windrose keys dnssec rollover`
   return { level: 'warn', subject: zone, message }
 }

@@ -30,7 +30,7 @@ export function readFleetKeys(text: string): FleetKeys | { readonly problem: str
       if (readWriterKey(writer) === undefined) return { problem: `invalid member "${member}": expected VANTAGE/NAME` }
       const read = (Array.isArray(texts) ? texts : []).map((one) => readPublicKey(String(one)))
       if (read.length === 0 || read.includes(undefined)) {
-        return { problem: `invalid keys of ${member}: expected a list of public keys, 32 octets in base64 each` }
+        return { problem: `invalid keys of ${member}: expected a list of public keys, 32 bytes in base64 each` }
       }
       keys.set(writer, read as KeyObject[])
     }

@@ -131,7 +131,7 @@ export class Replicator {
     this.#report({
       event: 'part_too_large',
       key,
-      message: `others ignore ${key}: ${octets} octets, the limit is ${max}`,
+      message: `others ignore ${key}: ${octets} bytes, the limit is ${max}`,
     })
   }
 

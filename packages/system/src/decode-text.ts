@@ -40,7 +40,7 @@ export function plainSpaces(text: string): string {
 export function binaryProblem(octets: Uint8Array): string | undefined {
   const head = Buffer.from(octets.subarray(0, 4)).toString('hex')
   if (head === 'fffe0000' || head === '0000feff') return 'it is UTF-32: save it as UTF-8'
-  if (head.startsWith('1f8b')) return 'it is packed with gzip: unpack it'
+  if (head.startsWith('1f8b')) return 'it is compressed with gzip: decompress it'
   if (head === '504b0304') return 'it is a ZIP archive or an Office document: save it as plain text'
   const hasZero = encodingOf(octets) === 'utf-8' && octets.subarray(0, 4096).includes(0)
   return hasZero ? 'it is not text: save it as UTF-8' : undefined

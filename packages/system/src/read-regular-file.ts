@@ -71,5 +71,5 @@ const REASONS: Readonly<Record<string, string>> = {
   EISDIR: 'it is a folder',
   EACCES: 'permission denied',
   ENOTDIR: 'a part of the path is not a folder',
-  ELOOP: 'links that lead in a circle',
+  ELOOP: 'too many levels of symbolic links',
 }

@@ -48,7 +48,7 @@ test('a secret loses its mark and its line break, and nothing else', () => {
 
 test.each([
   [Buffer.from('fffe000061000000', 'hex'), 'it is UTF-32'],
-  [gzipSync('text'), 'packed with gzip'],
+  [gzipSync('text'), 'compressed with gzip'],
   [Buffer.from('504b030414', 'hex'), 'an Office document'],
   [Buffer.from('abc\0def'), 'it is not text'],
 ])('a file that is no text is refused with the cause', (octets, why) => {
@@ -61,5 +61,5 @@ test('a file without an end is refused at the limit', () => {
 
 test('a log may be packed if its name says so', async () => {
   expect(await linesOf(written(gzipSync('a\nb'), 'log.gz'))).toEqual(['a', 'b'])
-  await expect(linesOf(written(gzipSync('a')))).rejects.toThrow('packed with gzip')
+  await expect(linesOf(written(gzipSync('a')))).rejects.toThrow('compressed with gzip')
 })

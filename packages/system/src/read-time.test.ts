@@ -29,14 +29,14 @@ test.each([
 })
 
 test.each([
-  ['04/03/2027 22:30', 'either way round: write 2027-03-04 or 2027-04-03'],
+  ['04/03/2027 22:30', 'ambiguous: write 2027-03-04 or 2027-04-03'],
   ['2027-02-30T22:30', 'there is no such day'],
   ['2027-13-01', 'there is no such day'],
   ['2230', 'expected one such as'],
   ['tomorrow', 'expected one such as'],
   ['4.3.27', 'four digits'],
-  ['2027-03-04 24:30', 'a day has no such time'],
-  ['2027-03-04 13:30 pm', 'a day has no such time'],
+  ['2027-03-04 24:30', 'there is no such time of day'],
+  ['2027-03-04 13:30 pm', 'there is no such time of day'],
   ['2027-03-04 22:30 IST', 'as an offset'],
   ['2027-03-04 22:30+15:00', 'no such time zone'],
   ['22:30', 'add the day'],
@@ -80,7 +80,7 @@ test('a local day begins at local midnight, and times that a change of clocks sk
     '2027-03-03T23:00:00.000Z',
     '2027-07-04T10:00:00.000Z',
     expect.stringContaining('is skipped'),
-    expect.stringContaining('comes twice'),
+    expect.stringContaining('occurs twice'),
   ])
 })
 

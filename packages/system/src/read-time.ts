@@ -43,7 +43,8 @@ function read(written: string, rules: TimeRules): number | string {
     found
   const hour = half === undefined ? Number(hours) : (Number(hours) % 12) + (half === 'pm' ? 12 : 0)
   const clock: Clock = [hour, Number(minutes), Number(seconds), Number(fraction.padEnd(3, '0').slice(0, 3))]
-  if (Number(hours) > (half === undefined ? 23 : 12) || clock[1] > 59 || clock[2] > 59) return 'a day has no such time'
+  if (Number(hours) > (half === undefined ? 23 : 12) || clock[1] > 59 || clock[2] > 59)
+    return 'there is no such time of day'
   const named = name === undefined ? undefined : ZONES.get(name)
   if (name !== undefined && named === undefined) return 'write the time zone as Z, or as an offset such as +01:00'
   if (Number(zoneHours) > 14 || Number(zoneMinutes) > 59) return 'there is no such time zone'
@@ -88,9 +89,7 @@ function readDay(text: string): Day | string {
   if (named >= 0) return named === 0 ? [c, a, b] : [c, b, a]
   // Whoever writes dots puts the day first.
   if (text.includes('.') || a > 12 || a === b) return [c, b, a]
-  return b > 12
-    ? [c, a, b]
-    : `day and month may be either way round: write ${printDay([c, b, a])} or ${printDay([c, a, b])}`
+  return b > 12 ? [c, a, b] : `day and month are ambiguous: write ${printDay([c, b, a])} or ${printDay([c, a, b])}`
 }
 
 const MONTHS = 'january february march april may june july august september october november december'.split(' ')
@@ -123,5 +122,5 @@ function toTime([year, month, day]: Day, clock: Clock, offset: number | undefine
     .map((west) => wall.getTime() + west * MINUTE_MS)
     .filter((time) => time - new Date(time).getTimezoneOffset() * MINUTE_MS === wall.getTime())
   if (times.length === 1) return times[0]!
-  return `clocks are changed then, so this time ${times.length === 0 ? 'is skipped' : 'comes twice'}: add an offset such as +01:00`
+  return `because of daylight saving, this time ${times.length === 0 ? 'is skipped' : 'occurs twice'}: add an offset such as +01:00`
 }

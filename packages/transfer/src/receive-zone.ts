@@ -99,7 +99,7 @@ async function ask(
     if (message === undefined) throw new Error('the connection ended too early')
     const parsed = parseMessage(message)
     if ('malformed' in parsed) throw new Error(`malformed answer: ${parsed.malformed}`)
-    if (parsed.id !== id || !parsed.qr) throw new Error('the answer belongs to another query')
+    if (parsed.id !== id || !parsed.qr) throw new Error('the response does not match the query')
     const flaw = session?.check(message)
     if (parsed.rcode !== 0) throw new Error(flaw ?? `the primary answered ${printRcode(parsed.rcode)}`)
     if (flaw !== undefined) throw new Error(flaw)

@@ -71,7 +71,7 @@ async function compileThen(
     const [file = ''] = files.keys()
     const compiled: Compiled | CompileRefusal = await compileEverything({ file, contents: files }, geographies)
     if (!('refusal' in compiled)) return { compiled: withAliases(compiled, aliases), problems }
-    problems.push(`the configuration of that time can no longer be used: ${compiled.refusal}; this is the present one`)
+    problems.push(`the configuration of that time can no longer be used: ${compiled.refusal}; using the current one`)
   }
   const geography = geographies.compile(present.configuration.geo)
   return 'refusal' in geography ? geography : { compiled: { ...present, geography }, problems }

@@ -29,11 +29,9 @@ export function notKept(
   return [
     ...services
       .filter(readsRoundTrips)
-      .map(({ name }) => `the round trips for the service ${name} are the present ones`),
-    ...[...new Set(aliases)].map((name) => `the addresses of the alias ${name} are the present ones`),
-    ...replaced.map(
-      ({ file }) => `the geo database ${basename(file)} has been replaced since: this is the present one`,
-    ),
+      .map(({ name }) => `the round trips for the service ${name} are the current ones`),
+    ...[...new Set(aliases)].map((name) => `the addresses of the alias ${name} are the current ones`),
+    ...replaced.map(({ file }) => `the geo database ${basename(file)} has been replaced since: using the current one`),
   ]
 }
 

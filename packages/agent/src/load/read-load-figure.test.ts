@@ -48,7 +48,7 @@ describe('a load in a JSON body', () => {
 
   test('a load in a JSON body that is cut off is reported as such', () => {
     expect(read({ in: 'json', pointer: '/load' }, '{"a":', {}, true)).toEqual({
-      problem: 'the load is not completely in the first 5 octets of the body: raise expect.body_limit',
+      problem: 'the load is not completely in the first 5 bytes of the body: raise expect.body_limit',
     })
   })
 })
@@ -86,7 +86,7 @@ describe('a load in a metric', () => {
   test('a load in a metric is not read from an incomplete body, unless another metric follows', () => {
     const field = { in: 'metric', name: 'load', labels: {} } as const
     const problem = (octets: number) =>
-      `the load is not completely in the first ${octets} octets of the body: raise expect.body_limit`
+      `the load is not completely in the first ${octets} bytes of the body: raise expect.body_limit`
     const cut = (text: string) =>
       readLoadFigure(field, { header: () => undefined, body: Buffer.from(text), isCut: true })
     const open = 'load{a="1"} 1\nload{a="2"} 2\nload{a="3'

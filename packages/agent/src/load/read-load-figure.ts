@@ -58,7 +58,7 @@ function readMetric({ name, labels }: LoadField & { readonly in: 'metric' }, { b
 }
 
 function cutAt({ length }: Buffer): string {
-  return `the load is not completely in the first ${length} octets of the body: raise expect.body_limit`
+  return `the load is not completely in the first ${length} bytes of the body: raise expect.body_limit`
 }
 
 function toFigure(what: string, value: unknown): LoadFigure {

@@ -31,7 +31,7 @@ export class Attempt {
       this.#settle = resolve
     })
     this.#deadline = this.#expireIn(timeoutMs)
-    const abort = () => this.giveUp('the prober stops')
+    const abort = () => this.giveUp('the prober is stopping')
     signal.addEventListener('abort', abort, { once: true })
     this.onEnd(() => signal.removeEventListener('abort', abort))
     if (signal.aborted) abort()

@@ -60,7 +60,7 @@ describe('a command check', () => {
   )
 
   test('a command check that is ended by a signal is inconclusive', async () => {
-    expect(await run('kill -SEGV $$')).toMatchObject({ outcome: 'inconclusive', reason: 'ended by SIGSEGV' })
+    expect(await run('kill -SEGV $$')).toMatchObject({ outcome: 'inconclusive', reason: 'killed by SIGSEGV' })
   })
 
   test('passes address, endpoint and port to the program, and only the allowed environment variables', async () => {
@@ -106,7 +106,7 @@ describe('a command check', () => {
     const pids = join(directory, 'pids')
     expect(await runOutOfTime(`sleep 1000 & echo $$ $! > ${pids}; wait`, pids)).toMatchObject({
       outcome: 'failure',
-      reason: expect.stringMatching(/^the command did not end within \d+ ms$/),
+      reason: expect.stringMatching(/^the command did not exit within \d+ ms$/),
     })
     const [shell, sleep] = readFileSync(pids, 'utf8').split(' ').map(Number)
     await until(() => !isAlive(shell!) && !isAlive(sleep!))
@@ -138,14 +138,14 @@ describe('a command check', () => {
     const running = run(`echo $$ > ${pid}; exec sleep 1000`, {}, '127.0.0.1', abort.signal)
     await until(() => existsSync(pid) && readFileSync(pid, 'utf8') !== '')
     abort.abort()
-    expect(await running).toMatchObject({ outcome: 'inconclusive', reason: 'the prober stops' })
+    expect(await running).toMatchObject({ outcome: 'inconclusive', reason: 'the prober is stopping' })
     await until(() => !isAlive(Number(readFileSync(pid, 'utf8'))))
   })
 
   test.each([
     ['/nowhere/check_it', '/nowhere/check_it cannot be started: no such program'],
     ['/etc/passwd', '/etc/passwd cannot be started: permission denied'],
-    ['a\0b', expect.stringMatching(/^the probe cannot be made: /)],
+    ['a\0b', expect.stringMatching(/^cannot run the probe: /)],
   ])('a command check is inconclusive if its program %j cannot be started', async (program, reason) => {
     expect(await runProbe({ type: 'command', argv: [program], env: [] })).toMatchObject({
       outcome: 'inconclusive',

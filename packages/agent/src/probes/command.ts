@@ -7,7 +7,7 @@ import { type EndedProgram, runProgram } from './run-program.ts'
  */
 export function probeCommand({ attempt, address, name, surroundings }: Probing, check: CommandCheck): void {
   const [program, ...args] = check.argv
-  attempt.waitingFor = 'the command did not end'
+  attempt.waitingFor = 'the command did not exit'
   runProgram(attempt, [surroundings.localFiles(program), ...args], environmentOf(check, address, name), (end) => {
     if ('problem' in end) {
       attempt.giveUp(end.problem)
@@ -43,5 +43,5 @@ function reasonOf({ code, signal, stdout }: EndedProgram): string {
   const [line = ''] = stdout.trimStart().split(/\r?\n/)
   const text = printableText(line.split('|')[0]!)
   if (text !== '') return text
-  return signal === null ? `exit code ${code}` : `ended by ${signal}`
+  return signal === null ? `exit code ${code}` : `killed by ${signal}`
 }

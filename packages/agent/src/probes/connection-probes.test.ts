@@ -41,7 +41,7 @@ describe('a tls check', () => {
     })
     expect(await runProbe({ type: 'tls', port, verify: true })).toMatchObject({
       outcome: 'failure',
-      reason: expect.stringMatching(/^certificate is from an authority that is not trusted/),
+      reason: expect.stringMatching(/^certificate is signed by an unknown authority/),
     })
     expect(await runProbe({ type: 'tls', port, verify: false })).toMatchObject(good)
     await untilNoSockets()
@@ -164,7 +164,7 @@ describe('a tcp check', () => {
       [[], true, 'connection closed before an answer'],
       [['no'], false, 'the expected text did not arrive in time'],
       [[], false, 'no answer in time'],
-      [['x'.repeat(70_000)], false, 'the expected text is not in the first 65536 octets'],
+      [['x'.repeat(70_000)], false, 'the expected text is not in the first 65536 bytes'],
     ])('fails if the received text does not match: %#', async (pieces, end, reason) => {
       await expectFailure({ type: 'tcp', port: await sayInPieces(pieces, end), expectMatches: 'yes' }, reason)
       await untilNoSockets()
@@ -182,7 +182,7 @@ describe('a tcp check', () => {
       const port = await sayInPieces([`${'a'.repeat(40)}!`])
       expect(await runProbe({ type: 'tcp', port, expectMatches: '^(a+)+$' })).toMatchObject({
         outcome: 'inconclusive',
-        reason: 'the pattern for the answer takes too long to try',
+        reason: 'the pattern for the answer takes too long to match',
       })
     })
   })
@@ -279,7 +279,7 @@ describe('a tcp check', () => {
       setTimeout(() => abort.abort(), 20)
       expect(await runProbe(check, '127.0.0.1', abort.signal)).toMatchObject({
         outcome: 'inconclusive',
-        reason: 'the prober stops',
+        reason: 'the prober is stopping',
       })
       await untilNoSockets()
     }

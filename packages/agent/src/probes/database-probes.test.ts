@@ -105,7 +105,7 @@ describe('a postgres check', () => {
     ])
     expect(await runProbe({ ...check, tls: { verify: true } })).toMatchObject({
       outcome: 'failure',
-      reason: expect.stringMatching(/^certificate is from an authority that is not trusted/),
+      reason: expect.stringMatching(/^certificate is signed by an unknown authority/),
     })
     expect(await runProbe({ ...check, tls: { ...tls, minDaysLeft: 100 } })).toMatchObject({
       degraded: true,

@@ -36,8 +36,8 @@ export function checkResponse(octets: Buffer, check: DnsCheck, id: number): DnsR
   if (!response.qr) return { kind: 'bad', reason: 'not a DNS response' }
   const rcode = printRcode(response.rcode)
   if (!check.expectRcodes.includes(rcode))
-    return { kind: 'bad', reason: `${rcode}, wanted ${check.expectRcodes.join(' or ')}` }
-  if (!asksFor(response, check)) return { kind: 'bad', reason: 'the response is to another question' }
+    return { kind: 'bad', reason: `${rcode}, expected ${check.expectRcodes.join(' or ')}` }
+  if (!asksFor(response, check)) return { kind: 'bad', reason: 'the response does not match the query' }
   const missing = missingAnswer(response, check)
   if (missing === undefined) return { kind: 'good', rcode }
   const note = response.tc ? ' (truncated)' : ''

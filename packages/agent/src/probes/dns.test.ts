@@ -153,8 +153,8 @@ describe('a dns check', () => {
   })
 
   test.each([
-    [{ qname: 'nx.example.org' }, 'NXDOMAIN, wanted NOERROR'],
-    [{ expectRcodes: ['REFUSED', 'SERVFAIL'] }, 'NOERROR, wanted REFUSED or SERVFAIL'],
+    [{ qname: 'nx.example.org' }, 'NXDOMAIN, expected NOERROR'],
+    [{ expectRcodes: ['REFUSED', 'SERVFAIL'] }, 'NOERROR, expected REFUSED or SERVFAIL'],
     [{ expectAnswers: ['192.0.2.1', '192.0.2.9'] }, 'NOERROR, but the answer lacks 192.0.2.9'],
   ])('the answer %j is a failure: %s', async (change, reason) => {
     const port = await serveUdp((query) => [answer(query)])
@@ -242,7 +242,7 @@ describe('DNS responses', () => {
 
   test('a response to another question is refused', () => {
     const other = answer(composeQuestion({ ...check, qname: 'example.org', qtype: 'TXT' }, 5))
-    expect(checkResponse(other, check, 5)).toEqual({ kind: 'bad', reason: 'the response is to another question' })
+    expect(checkResponse(other, check, 5)).toEqual({ kind: 'bad', reason: 'the response does not match the query' })
   })
 
   test('a response of any octets is parsed without throwing', () => {

@@ -131,7 +131,7 @@ inNamespace('an icmp check', () => {
       { outcome: 'failure', reason: 'no echo reply within 200 ms' },
     ])
     expect(ping({ sockets: 'forbidden', program, abortAfterMs: 50 }, '127.0.0.1')).toMatchObject([
-      { outcome: 'inconclusive', reason: 'the prober stops' },
+      { outcome: 'inconclusive', reason: 'the prober is stopping' },
     ])
   })
 })

@@ -16,7 +16,7 @@ export function matchPattern(attempt: Attempt, pattern: string, text: string, wh
     if ((error as NodeJS.ErrnoException).code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') return false
     slowUntil.set(pattern, performance.now() + REST_MS)
   }
-  attempt.giveUp(`the pattern for ${where} takes too long to try`)
+  attempt.giveUp(`the pattern for ${where} takes too long to match`)
   return false
 }
 

@@ -79,9 +79,9 @@ describe('an http check', () => {
   })
 
   test.each([
-    [503, [[200, 299]], 'status 503, wanted 200-299'],
-    [301, [[200, 299]], 'status 301, wanted 200-299 (redirects are not followed)'],
-    [200, [[204, 204], [300, 399]], 'status 200, wanted 204, 300-399'], // biome-ignore format: one row, one case
+    [503, [[200, 299]], 'status 503, expected 200-299'],
+    [301, [[200, 299]], 'status 301, expected 200-299 (redirects are not followed)'],
+    [200, [[204, 204], [300, 399]], 'status 200, expected 204, 300-399'], // biome-ignore format: one row, one case
   ] as const)('an answer with status %i fails where %j is wanted', async (status, expectStatus, reason) => {
     let requests = 0
     const port = await serveHttp((_, response) => {
@@ -118,7 +118,7 @@ describe('an http check', () => {
     expect(await probeHttp(port, { expectBody })).toMatchObject({ outcome: 'success' })
     expect(await probeHttp(port, { expectBody, bodyLimit: 10 })).toMatchObject({
       outcome: 'failure',
-      reason: 'status 200, but the expected text is not in the first 10 octets of the body',
+      reason: 'status 200, but the expected text is not in the first 10 bytes of the body',
     })
     expect(await probeHttp(port, { expectBody, bodyLimit: 12 })).toMatchObject({ outcome: 'success' })
   })
@@ -166,7 +166,7 @@ describe('an http check', () => {
     [
       'that switches protocols unasked',
       () => serveOctets('HTTP/1.1 101 Switching\r\nconnection: upgrade\r\nupgrade: x\r\n\r\n'),
-      'status 101, wanted 200-299',
+      'status 101, expected 200-299',
     ],
   ])('fails for a server %s', async (_, start, reason) => {
     await expectFailure({ type: 'http', port: await start() }, reason)
@@ -218,7 +218,7 @@ describe('an http check', () => {
     const port = await serveHttp((_, response) => response.end())
     expect(await probeHttp(port, { path: '/a b' })).toMatchObject({
       outcome: 'inconclusive',
-      reason: expect.stringMatching(/^the request cannot be made: /),
+      reason: expect.stringMatching(/^cannot send the request: /),
     })
   })
 
@@ -227,7 +227,7 @@ describe('an http check', () => {
     const abort = new AbortController()
     const running = runProbe({ type: 'http', port }, '127.0.0.1', abort.signal)
     setTimeout(() => abort.abort(), 20)
-    expect(await running).toMatchObject({ outcome: 'inconclusive', reason: 'the prober stops' })
+    expect(await running).toMatchObject({ outcome: 'inconclusive', reason: 'the prober is stopping' })
     await untilNoSockets()
     expect(await runProbe({ type: 'http', port }, '127.0.0.1', abort.signal)).toMatchObject({ outcome: 'inconclusive' })
   })
@@ -284,7 +284,7 @@ describe('a tcp check', () => {
     [
       'says far too much',
       () => serveTcp((s) => s.write('x'.repeat(1_000_000))),
-      'the expected text is not in the first 65536 octets',
+      'the expected text is not in the first 65536 bytes',
     ],
   ])('fails if the server %s', async (_, start, reason) => {
     await expectFailure({ type: 'tcp', port: await start(), expect: 'PONG' }, reason)

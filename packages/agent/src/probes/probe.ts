@@ -26,7 +26,7 @@ export async function probe(
   if (check.type === 'push') return NOT_PROBED
   const attempt = new Attempt(check.timeoutMs, signal, surroundings.lostMs)
   begin(attempt, target, check, surroundings).catch((error: Error) =>
-    attempt.giveUp(`the probe cannot be made: ${error.message}`),
+    attempt.giveUp(`cannot run the probe: ${error.message}`),
   )
   return checkDuration(await attempt.result, check)
 }

@@ -106,7 +106,7 @@ describe('a redis check', () => {
     })
     expect(await runProbe({ type: 'redis', port, passwordFile: '/nowhere/secret' })).toMatchObject({
       outcome: 'inconclusive',
-      reason: 'the probe cannot be made: cannot read /nowhere/secret: ENOENT',
+      reason: 'cannot run the probe: cannot read /nowhere/secret: ENOENT',
     })
   })
 

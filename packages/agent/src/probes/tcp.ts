@@ -33,7 +33,7 @@ function awaitAnswer({ attempt }: Probing, connection: Connection, isExpected: (
     attempt.waitingFor = 'the expected text did not arrive'
     answer = Buffer.concat([answer, octets])
     if (isExpected(answer)) succeedWith(attempt, 'answered as expected', connection)
-    else if (answer.length > ANSWER_LIMIT) attempt.fail(`the expected text is not in the first ${ANSWER_LIMIT} octets`)
+    else if (answer.length > ANSWER_LIMIT) attempt.fail(`the expected text is not in the first ${ANSWER_LIMIT} bytes`)
   })
   socket.once('close', () =>
     attempt.fail(`connection closed before ${answer.length === 0 ? 'an answer' : 'the expected text'}`),
@@ -46,7 +46,7 @@ function succeedAfterSending({ attempt }: Probing, connection: Connection, { sen
     finish()
     return
   }
-  attempt.waitingFor = 'not everything could be sent'
+  attempt.waitingFor = 'could not send all data'
   // The FIN follows the last octet. Destroying the socket at once could lose both.
   if (send === undefined) connection.socket.end(finish)
   else connection.socket.end(octetsOf(send), finish)

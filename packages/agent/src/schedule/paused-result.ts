@@ -16,5 +16,5 @@ export function discountPause(
   if (result.outcome !== 'failure' || lostMs <= timeoutMs / 4) return result
   const isTimeout = result.durationMs >= timeoutMs
   if (isTimeout && previous !== undefined && previous.outcome !== 'success') return result
-  return { ...result, outcome: 'inconclusive', reason: 'the prober was paused or had no processor time' }
+  return { ...result, outcome: 'inconclusive', reason: 'the prober was paused or starved of CPU' }
 }

@@ -103,8 +103,8 @@ function superviseBatched(supervisor: ThreadSupervisor, libc: Libc, options: Udp
 function warnOfWildcards(addresses: readonly ListenAddress[], onEvent: UdpOptions['onEvent']): void {
   for (const listen of addresses.filter(({ address }) => isWildcard(address))) {
     const message =
-      `listening on ${printListenAddress(listen)} with node:dgram: answers may leave from another address than the query ` +
-      'came to, and clients drop them. List the addresses of this machine in "listen"'
+      `listening on ${printListenAddress(listen)} with node:dgram: answers may come from a different address than the query ` +
+      'was sent to, and clients drop them. List the addresses of this machine in "listen"'
     onEvent({ kind: 'wildcard_listen', thread: 'udp', message })
   }
 }

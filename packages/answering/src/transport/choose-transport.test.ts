@@ -7,7 +7,7 @@ test('batched UDP is chosen when a test datagram gets through it, and the reason
 })
 
 test('node:dgram is chosen when it is requested', async () => {
-  expect(await chooseTransport('dgram')).toMatchObject({ name: 'dgram', reason: 'asked for by --transport' })
+  expect(await chooseTransport('dgram')).toMatchObject({ name: 'dgram', reason: 'set by --transport' })
 })
 
 describe('UDP sockets of libc', () => {

@@ -17,11 +17,11 @@ export type TransportWish = 'auto' | 'mmsg' | 'dgram'
  * explicitly and does not work.
  */
 export async function chooseTransport(wish: TransportWish): Promise<Transport> {
-  if (wish === 'dgram') return { name: 'dgram', reason: 'asked for by --transport' }
+  if (wish === 'dgram') return { name: 'dgram', reason: 'set by --transport' }
   const libc = await loadLibc()
   const problem = 'problem' in libc ? libc.problem : selfTest(libc)
   if (problem === undefined && !('problem' in libc)) {
-    const reason = wish === 'mmsg' ? 'asked for by --transport' : 'self-test passed'
+    const reason = wish === 'mmsg' ? 'set by --transport' : 'self-test passed'
     return { name: 'mmsg', reason, libc }
   }
   if (wish === 'mmsg') throw new Error(`batched UDP (--transport mmsg) does not work here: ${problem}`)

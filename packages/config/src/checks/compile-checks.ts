@@ -112,7 +112,7 @@ function compileCheck(compilation: Compilation, timing: CheckCommon, check: Chec
       return { type: 'icmp', ...timing }
     case 'redis': {
       if (check.user !== undefined && check.password === undefined) {
-        const message = '"user" needs "password" beside it'
+        const message = '"user" needs "password" as well'
         reportAtKey(compilation, { severity: 'error', path: ['checks', name, 'user'], message })
       }
       const passwordFile = localFile(compilation, ['checks', name, 'password'], check.password)

@@ -65,7 +65,7 @@ function refuseBadRule(compilation: Compilation, path: DocumentPath, rule: Check
     })
     const counting = of.filter((each) => typeof each === 'string' || each.observe !== true).length
     if (word === 'at_least' && (rule.at_least ?? 1) > counting) {
-      const message = `there are only ${counting} that count: it would never be up`
+      const message = `there are only ${counting} that count, so the endpoint could never be up`
       reportError(compilation, [...path, 'at_least'], message)
     }
   }

@@ -21,7 +21,7 @@ export function compileTls(compilation: Compilation, name: string, check: CheckS
     ['key', 'cert'],
   ] as const) {
     if (settings[key] === undefined || settings[other] !== undefined) continue
-    const message = `"${key}" needs "${other}" beside it`
+    const message = `"${key}" needs "${other}" as well`
     reportAtKey(compilation, { severity: 'error', path: [...path, key], message })
   }
   return withoutUndefined({

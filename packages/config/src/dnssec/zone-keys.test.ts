@@ -81,7 +81,7 @@ describe('a folder is refused', () => {
 
   test('a folder is refused when everybody can read a private key', () => {
     chmodSync(join(folder, `${one.name}.private`), 0o604)
-    expect(readKeyFolder(folder, apex)).toMatchObject({ problem: expect.stringMatching(/can be read by everybody/) })
+    expect(readKeyFolder(folder, apex)).toMatchObject({ problem: expect.stringMatching(/is world-readable/) })
   })
 
   test('a folder is refused when a private key is missing', () => {
@@ -152,7 +152,7 @@ test('resolvers cache the keys of two providers for an hour at most, as a rollov
 
 test.each([
   ['fits into a UDP response', '', []],
-  ['does not fit with its signature', ', dnssec: { keys: FOLDER }', [expect.stringMatching(/40 IPv6 .* 1323 octets/)]],
+  ['does not fit with its signature', ', dnssec: { keys: FOLDER }', [expect.stringMatching(/40 IPv6 .* 1323 bytes/)]],
 ])('an answer with 40 addresses %s', async (_, dnssec, warnings) => {
   write(makeZoneKey(apex, Algorithm.ED25519, {}))
   const addresses = Array.from({ length: 40 }, (_, i) => `"2001:db8::${i}"`)

@@ -3,7 +3,7 @@ import { statSync } from 'node:fs'
 /** Why a file with a secret is not safe, if its mode lets everybody on the machine use it. Otherwise undefined. */
 export function findExposure(file: string): { readonly problem: string; readonly hint: string } | undefined {
   if ((modeOf(file) & 0o007) === 0) return undefined
-  return { problem: `${file} can be read by everybody on this machine`, hint: `run: chmod 600 ${file}` }
+  return { problem: `${file} is world-readable`, hint: `run: chmod 600 ${file}` }
 }
 
 /** 0 for what is not a file, such as a pipe of the shell. The reader of the file reports why it cannot be read. */

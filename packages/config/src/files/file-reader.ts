@@ -198,7 +198,7 @@ function namesIn(files: FileContents, folder: string): string[] {
     .map((path) => basename(path))
 }
 
-const NOT_SENT = { problem: 'it was not sent, and the configuration in force does not have it' }
+const NOT_SENT = { problem: 'it was not sent, and the running configuration does not have it' }
 
 /** Enough for several million records. */
 const OCTETS_MAX = 512 << 20

@@ -89,7 +89,7 @@ test.each([
   [
     'networks',
     'prefix,site,until\n10.1.0.0/16,sjc,01/02/2030',
-    'a.csv:2 until: invalid time "01/02/2030": day and month may be either way round',
+    'a.csv:2 until: invalid time "01/02/2030": day and month are ambiguous',
   ],
   ['networks', 'prefix,site\n10.1.0.0/16,"sjc', 'a.csv:2 invalid CSV'],
   ['networks', 'prefix,vlan\n10.1.0.0/16,7', 'a.csv:1 no line has a usable network'],

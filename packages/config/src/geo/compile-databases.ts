@@ -116,8 +116,8 @@ function allowedDatabase({ reader: { sandbox } }: Compilation, file: string): st
 function warnOfMissingFamilies(compilation: Compilation, databases: readonly Database[]): void {
   const missing = missingFamilies(databases)
   if (missing.length === 2) {
-    const hint = 'an ASN database does not say where clients are: add a country or City database'
-    reportError(compilation, DATABASES, 'none of them can place a client', hint)
+    const hint = 'an ASN database has no locations: add a country or City database'
+    reportError(compilation, DATABASES, 'none of them can locate a client', hint)
     return
   }
   for (const family of missing) {

@@ -191,7 +191,7 @@ zones:
 `,
       'org.zone': ZONE_FILE,
     },
-    `windrose.yaml:1:20: geo.databases[0]: geo database org.zone: not an MMDB file, or cut off before its end; download it again in the .mmdb format
+    `windrose.yaml:1:20: geo.databases[0]: geo database org.zone: not an MMDB file, or truncated; download it again in the .mmdb format
     geo: { databases: [org.zone, none.mmdb] }
                        ^^^^^^^^
 windrose.yaml:1:30: geo.databases[1]: geo database none.mmdb: no such file; check the path under geo.databases
@@ -280,6 +280,6 @@ test('a list of more than 16 MiB is valid, and its last entry gets a warning at 
 test('warns of an expired entry, and refuses a time without a zone', async () => {
   const written = (until: string) =>
     `geo: { networks: [{ prefix: 10.0.0.0/8, sites: [fra], until: ${until} }] }\nsites: { fra: { country: DE } }\n`
-  expect(await listProblems(written('2020-01-01'))).toContain('expired: the network is not placed by hand any more')
+  expect(await listProblems(written('2020-01-01'))).toContain('expired: the entry no longer applies')
   expect(await listProblems(written('"2099-01-01T10:00"'))).toContain('add the time zone')
 })

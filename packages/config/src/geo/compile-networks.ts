@@ -158,7 +158,7 @@ function addRule(compilation: Compilation, known: Known, found: FoundNetwork): v
     note('error', ['vantage'], `there is no vantage "${entry.vantage}"`, hint)
   }
   if (entry.until !== undefined && entry.until <= Date.now()) {
-    note('warning', ['until'], 'expired: the network is not placed by hand any more', 'remove the entry')
+    note('warning', ['until'], 'expired: the entry no longer applies', 'remove the entry')
   }
   const read = readPrefix(entry.prefix)
   if (read === undefined) {

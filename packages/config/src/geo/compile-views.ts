@@ -59,7 +59,7 @@ export function compileViews(
   const views = compilation.settings.health.views ?? (isMeant ? 'areas' : 'off')
   if (views === 'nearest' && !vantages.some(({ latitude }) => latitude !== undefined)) {
     const hint = 'give vantages an "at": [LATITUDE, LONGITUDE]'
-    reportError(compilation, ['health', 'views'], 'no vantage says where it is', hint)
+    reportError(compilation, ['health', 'views'], 'no vantage has a location', hint)
   }
   return { vantages, views }
 }

@@ -17,14 +17,14 @@ export function refuseBadAreas(compilation: Compilation): void {
   for (const [name, members] of Object.entries(compilation.settings.geo.areas)) {
     const path = ['geo', 'areas', name]
     if (TAKEN.has(name)) {
-      const message = `"${name}" has a meaning already`
+      const message = `"${name}" is a reserved name`
       reportAtKey(compilation, { severity: 'error', path, message, hint: 'give the area another name' })
     }
     members.forEach((text, i) => {
       const read = readAreaKey(text)
       if (read.kind === 'wrong') reportError(compilation, [...path, i], read.message, read.hint)
       if (read.kind === 'default') {
-        reportError(compilation, [...path, i], '"default" is whatever is left', 'use it in a policy')
+        reportError(compilation, [...path, i], '"default" stands for all other clients', 'use it in a policy')
       }
     })
   }

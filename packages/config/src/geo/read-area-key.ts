@@ -55,7 +55,7 @@ function readNamed(kind: 'city' | 'subdivision', value: string): AreaKey {
   if (code === '' || name.trim() === '') {
     const [, iso, part] = /^([A-Z]{2})-(.+)$/i.exec(value) ?? []
     const hint = iso === undefined ? `for example ${example}` : `write ${kind}:${iso}/${part}`
-    return { kind: 'wrong', message: `"${kind}:${value}" does not say country and name`, hint }
+    return { kind: 'wrong', message: `"${kind}:${value}" needs a country and a name`, hint }
   }
   return COUNTRIES.has(country) ? { kind: 'clients', of: { kind, country, name } } : noCountry(code)
 }

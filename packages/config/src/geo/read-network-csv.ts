@@ -79,7 +79,7 @@ export function* networksOfTable(
     if (place === undefined && goesByPlace(row)) continue
     const own = place === undefined ? sitesOf(row) : nearestFirst(place.point)
     if (own.length === 0) {
-      withoutSite.push({ line, problem: 'the network has no site and no place near one; the line is left out' })
+      withoutSite.push({ line, problem: 'the network has no site and no place near one; the line is skipped' })
       continue
     }
     const prefix = place === undefined ? row.prefix : printPrefix(place.prefix)

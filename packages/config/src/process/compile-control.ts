@@ -77,7 +77,7 @@ function compileTls(compilation: Compilation): ControlConfiguration['tls'] {
   if (cert === undefined && key === undefined) return undefined
   if (cert === undefined || key === undefined) {
     const [there, missing] = cert === undefined ? ['key_file', 'cert_file'] : ['cert_file', 'key_file']
-    const message = `"${there}" needs "${missing}" beside it`
+    const message = `"${there}" needs "${missing}" as well`
     reportAtKey(compilation, { severity: 'error', path: ['control', there], message })
     return undefined
   }
@@ -100,7 +100,7 @@ function checkTokens(compilation: Compilation, name: string): string {
   if ('problem' in tokens) reportError(compilation, path, `${file}: ${tokens.problem}`)
   // It holds only hashes, which everybody may read.
   if (text !== undefined && (modeOf(file) & 0o002) !== 0) {
-    const message = `${file} can be changed by everybody on this machine`
+    const message = `${file} is world-writable`
     report(compilation, { severity: 'warning', path, message, hint: `run: chmod o-w ${file}` })
   }
   return file

@@ -112,11 +112,11 @@ describe('health', () => {
     ],
     [
       '{ stores: [{ url: rediss://a, cert_file: c }] }',
-      '2:39 health.stores[0].cert_file: "cert_file" needs "key_file" beside it',
+      '2:39 health.stores[0].cert_file: "cert_file" needs "key_file" as well',
     ],
     [
       '{ stores: [{ url: rediss://a, key_file: k }] }',
-      '2:39 health.stores[0].key_file: "key_file" needs "cert_file" beside it',
+      '2:39 health.stores[0].key_file: "key_file" needs "cert_file" as well',
     ],
     [
       '{ stores: [{ url: redis://a, sentinel_password_file: f }] }',
@@ -124,7 +124,7 @@ describe('health', () => {
     ],
     [
       '{ stores: [{ url: "redis+sentinel://a/m", sentinel_username: u }] }',
-      '2:51 health.stores[0].sentinel_username: "sentinel_username" needs "sentinel_password_file" beside it',
+      '2:51 health.stores[0].sentinel_username: "sentinel_username" needs "sentinel_password_file" as well',
     ],
     [
       '{ stores: [{ url: "redis://:pw@a", password_file: f }] }',
@@ -138,7 +138,7 @@ describe('health', () => {
     ],
     [
       '{ vantages: { a: {} }, views: nearest }',
-      '2:39 health.views: no vantage says where it is (give vantages an "at": [LATITUDE, LONGITUDE])',
+      '2:39 health.views: no vantage has a location (give vantages an "at": [LATITUDE, LONGITUDE])',
     ],
     ['{ ramp: 5 }', '2:17 health.ramp: expected a duration (for example 5m, or off)'],
     [
@@ -148,7 +148,7 @@ describe('health', () => {
     ],
     [
       '{ keys: /dev/null }',
-      '2:11 health.keys: "keys" needs "signing_key" beside it: other servers would ignore this one (windrose keys fleet makes both)',
+      '2:11 health.keys: "keys" needs "signing_key" as well: other servers would ignore this one (windrose keys fleet makes both)',
       '2:17 health.keys: cannot read /dev/null: it is a device, expected a regular file (the server needs this file)',
     ],
     [
@@ -200,9 +200,9 @@ describe('what may be lost together with a site', () => {
 
   test.each([
     [`{ stores: [redis://a] }`, /a single store.*\n.*\n.*\n.*add a second one at another site/],
-    [`{ ${TWO} }`, /two places \(fra, iad\) cannot tell.*\n.*\n.*\n.*run "windrose agent" at any third place/],
-    [`{ ${TWO}, vantages: { eu: {}, us: {} } }`, /two places \(eu, us\)/],
-    [`{ ${TWO}, vantage: iad }`, /two places \(fra, iad\)/],
+    [`{ ${TWO} }`, /two vantages \(fra, iad\) cannot tell.*\n.*\n.*\n.*run "windrose agent" at any third location/],
+    [`{ ${TWO}, vantages: { eu: {}, us: {} } }`, /two vantages \(eu, us\)/],
+    [`{ ${TWO}, vantage: iad }`, /two vantages \(fra, iad\)/],
   ])('%s is a warning', async (health, warning) => {
     expect(await listProblems(withHealth(health))).toMatch(warning)
     expect(await listProblems(`listen: 127.0.0.1:53\n${withHealth(health)}`)).not.toMatch(warning)
@@ -214,7 +214,7 @@ describe('what may be lost together with a site', () => {
     `{ ${TWO}, vantages: { fra: {}, iad: {}, sin: {} } }`,
     '{ stores: ["redis+sentinel://a,b,c/main"], vantage: sin }',
   ])('%s is fine', async (health) => {
-    expect(await listProblems(withHealth(health))).not.toMatch(/single store|two places/)
+    expect(await listProblems(withHealth(health))).not.toMatch(/single store|two vantages/)
   })
 })
 
@@ -292,7 +292,7 @@ describe('the checks of a service', () => {
     ['[{ check: pgae }]', '8:23 services.web.checks[0].check: there is no check "pgae" (did you mean "page"?)'],
     [
       '{ at_least: 2, of: [page, { check: port, observe: on }] }',
-      '8:25 services.web.checks.at_least: there are only 1 that count: it would never be up',
+      '8:25 services.web.checks.at_least: there are only 1 that count, so the endpoint could never be up',
     ],
     [
       '{ at_least: 2 }',

@@ -49,7 +49,7 @@ function compileKeys(compilation: Compilation): Pick<HealthConfiguration, 'keysF
     return file
   }
   if (keys !== undefined && signingKey === undefined) {
-    const message = '"keys" needs "signing_key" beside it: other servers would ignore this one'
+    const message = '"keys" needs "signing_key" as well: other servers would ignore this one'
     reportAtKey(compilation, {
       severity: 'error',
       path: ['health', 'keys'],

@@ -16,7 +16,7 @@ function compileStore(compilation: Compilation, store: StoreSettings, path: Docu
   checkUrl(compilation, store, path)
   for (const [key, needed] of NEEDS) {
     if (store[key] === undefined || store[needed] !== undefined) continue
-    const message = `"${key}" needs "${needed}" beside it`
+    const message = `"${key}" needs "${needed}" as well`
     reportAtKey(compilation, { severity: 'error', path: [...path, key], message })
   }
   const file = (key: FileKey, read = readSecretFile): string | undefined =>

@@ -66,8 +66,8 @@ test('reports a mistake in shared settings where they are written', async () => 
 
 test.each([
   ['benelux: [BE]', 'geo.areas.benelux[0]: "BE" is not an area'],
-  ['europe: [country:BE]', 'geo.areas.europe: "europe" has a meaning already'],
-  ['benelux: [country:BE, default]', 'geo.areas.benelux[1]: "default" is whatever is left'],
+  ['europe: [country:BE]', 'geo.areas.europe: "europe" is a reserved name'],
+  ['benelux: [country:BE, default]', 'geo.areas.benelux[1]: "default" stands for all other clients'],
   ['benelux: [city:BE/Gent]', 'there is no area "city:BE/Gent"'],
 ])('refused in geo.areas: %s', async (area, message) => {
   const files = written()

@@ -24,7 +24,7 @@ export const expectSchema = z
     body_matches: textSchema.optional().describe('http, https: a regular expression that the body must match.'),
     body_limit: integerBetween(1, 1_048_576)
       .optional()
-      .describe('http, https: how many octets of the body are read. By default 65536.'),
+      .describe('http, https: how many bytes of the body are read. By default 65536.'),
     headers: z
       .record(
         headerNameSchema,
@@ -33,7 +33,7 @@ export const expectSchema = z
             z.string(),
             z.strictObject({
               matches: textSchema.optional().describe('A regular expression that the header must match.'),
-              present: switchSchema.optional().describe('Whether the header must be there (on) or must not (off).'),
+              present: switchSchema.optional().describe('Whether the header must be present (on) or absent (off).'),
             }),
           ],
           { error: 'expected the text of the header, { matches: PATTERN } or { present: on }' },

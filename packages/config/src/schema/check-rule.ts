@@ -33,7 +33,7 @@ const optionsSchema: z.ZodType<CheckRuleOptions> = z
       .describe('When this check is down, the endpoint is down, whatever the result of the others.'),
     observe: switchSchema
       .optional()
-      .describe('The check does not affect health. While it fails, the status of the endpoint says so.'),
+      .describe('The check does not affect health. A failure is shown in the status of the endpoint.'),
     all: listSchema.optional().describe('All of these must be up.'),
     any: listSchema.optional().describe('One of these must be up.'),
     at_least: integerBetween(1, 255).optional().describe('How many of those in "of" must be up.'),

@@ -7,15 +7,13 @@ export const tlsSchema = z
     [
       switchSchema,
       z.strictObject({
-        verify: switchSchema
-          .optional()
-          .describe('Whether the certificate must be valid for the name. On unless it is turned off.'),
+        verify: switchSchema.optional().describe('Whether the certificate must be valid for the name. On by default.'),
         server_name: textSchema
           .optional()
           .describe('The name that is sent (SNI) and that the certificate must carry. By default `host`.'),
         ca: localFileSchema
           .optional()
-          .describe("Authorities to trust instead of the system's: a PEM file in `health.local_dir`."),
+          .describe("Certificate authorities to trust instead of the system's: a PEM file in `health.local_dir`."),
         cert: localFileSchema
           .optional()
           .describe('The client certificate with its intermediates: a PEM file in `health.local_dir`.'),

@@ -94,7 +94,7 @@ const checkSchema = z.strictObject({
   command: z
     .tuple([localFileSchema], textSchema)
     .optional()
-    .describe('command: a program in `health.local_dir` and its arguments, as a list. No shell reads them.'),
+    .describe('command: a program in `health.local_dir` and its arguments, as a list. It runs without a shell.'),
   env: z
     .array(z.string().regex(/^[A-Za-z_][A-Za-z0-9_]*$/, { error: 'not the name of an environment variable' }))
     .optional()
@@ -118,44 +118,42 @@ const checkSchema = z.strictObject({
     .describe(`Random delay of each probe, as a share of the interval: 0 to 1. By default ${CHECK_DEFAULTS.jitter}.`),
   rise: integerBetween(1, 100)
     .optional()
-    .describe(`How many good probes in a row bring an endpoint up. By default ${CHECK_DEFAULTS.rise}.`),
+    .describe(`Consecutive successful probes that mark an endpoint up. By default ${CHECK_DEFAULTS.rise}.`),
   fall: integerBetween(1, 100)
     .optional()
-    .describe(`How many bad probes in a row bring an endpoint down. By default ${CHECK_DEFAULTS.fall}.`),
+    .describe(`Consecutive failed probes that mark an endpoint down. By default ${CHECK_DEFAULTS.fall}.`),
   tolerant: integerBetween(1, 100)
     .optional()
-    .describe('How many good probes in a row reset the count of bad ones. By default one.'),
+    .describe('Consecutive successful probes that reset the count of failures. By default one.'),
   without_data: z
     .enum(['unknown', 'keep'])
     .optional()
-    .describe('How an endpoint that was up ranks while nobody can check it: as unknown (the default), or as before.'),
+    .describe(
+      'How an endpoint that was up ranks while no server or agent can check it: as unknown (the default), or as before.',
+    ),
   initial_delay: durationBetween(0, 3_600_000).optional().describe('Delay of the first probe. By default none.'),
   fast_interval: durationBetween(100, 86_400_000)
     .optional()
     .describe('The interval while a verdict is about to change; must be below `interval`. By default the same.'),
   max_concurrent: integerBetween(1, 100_000)
     .optional()
-    .describe(
-      "Most probes of this check at the same time in one agent. By default only the agent's own limit applies.",
-    ),
+    .describe("Maximum concurrent probes of this check in one agent. By default only the agent's own limit applies."),
   max_rate: z
     .number()
     .min(0.01)
     .max(100_000)
     .optional()
-    .describe('Most probes of this check per second in one agent. By default no limit.'),
-  source_address: textSchema
-    .optional()
-    .describe("The agent's own address that probes come from. By default the system chooses."),
+    .describe('Maximum probes of this check per second in one agent. By default no limit.'),
+  source_address: textSchema.optional().describe('The source address of probes. By default the system chooses.'),
   degraded_when: z
     .strictObject({
       slower_than: durationBetween(1, 3_600_000)
         .optional()
-        .describe('A good probe that takes longer counts as degraded.'),
-      status: statusesSchema.optional().describe('http, https: good statuses that count as degraded.'),
+        .describe('A successful probe that takes longer than this counts as degraded.'),
+      status: statusesSchema.optional().describe('http, https: accepted statuses that count as degraded.'),
     })
     .optional()
-    .describe('When a good probe counts as degraded: the endpoint works, but somebody should look at it.'),
+    .describe('When a successful probe counts as degraded: the endpoint still serves, but needs attention.'),
 })
 
 export type CheckSettings = z.infer<typeof checkSchema>

@@ -26,7 +26,7 @@ windrose.yaml:4:5: services.web: unknown key "polcy"
     `windrose.yaml:1:36: control: unknown key "colour"
     control: { listen: 127.0.0.1:8053, colour: red }
                                        ^^^^^^
-    known here: listen, cert_file, key_file, metrics, url, tokens, readers, proxy`,
+    valid keys: listen, cert_file, key_file, metrics, url, tokens, readers, proxy`,
   ],
   [
     'an unknown section',

@@ -104,7 +104,7 @@ function issueFindings(issue: z.core.$ZodIssue, above: DocumentPath, context: Co
 function unknownKey(key: string, path: DocumentPath, context: Context): SchemaFinding {
   const known = allowedKeys(context.schema, path)
   const meant = suggestName(key, known)
-  const list = known.length === 0 ? undefined : `known here: ${known.join(', ')}`
+  const list = known.length === 0 ? undefined : `valid keys: ${known.join(', ')}`
   const hint = meant === undefined ? list : `did you mean "${meant}"?`
   return {
     severity: 'error',
@@ -181,7 +181,7 @@ function count(entries: unknown): string {
 }
 
 const EXPECTED: Readonly<Record<string, string>> = {
-  string: 'a text',
+  string: 'a string',
   number: 'a number',
   int: 'a whole number',
   boolean: 'true or false',

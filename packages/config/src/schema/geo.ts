@@ -9,7 +9,7 @@ const networkSchema = z.strictObject({
   until: timeSchema
     .optional()
     .describe(
-      'When the entry expires; after that the databases place these clients again. A day, which begins at 00:00 UTC, or a time.',
+      'When the entry expires; after that the databases locate these clients again. A date (00:00 UTC) or a time.',
     ),
   comment: z.string().optional().describe('The reason. `windrose explain` shows it.'),
 })
@@ -42,7 +42,7 @@ export const geoSchema = z
       )
       .prefault([])
       .describe(
-        'Networks whose sites are set here; they take precedence over the databases. A text is the path of a YAML list of networks, a CSV file or a geofeed.',
+        'Networks whose sites are set here; they take precedence over the databases. A string is the path of a YAML list of networks, a CSV file or a geofeed.',
       ),
     areas: z
       .record(nameSchema, z.array(textSchema).min(1))

@@ -22,7 +22,7 @@ export const healthSchema = z
       .array(storeSchema)
       .prefault([])
       .describe(
-        'Redis or Valkey servers through which servers and agents share health and overrides: best one at each of two or three sites. Each is independent of the others; any one is enough.',
+        'Redis or Valkey servers through which servers and agents share health and overrides: ideally one at each of two or three sites. Each is independent of the others; any one is enough.',
       ),
     namespace: nameSchema
       .prefault('default')
@@ -30,7 +30,7 @@ export const healthSchema = z
     vantage: nameSchema
       .optional()
       .describe(
-        'The place of this server. Servers and agents at the same place use the same name: together they have one vote. By default `name`.',
+        'The location that this server checks from. Servers and agents at the same location use the same name: together they have one vote. By default `name`.',
       ),
     name: nameSchema
       .optional()
@@ -60,7 +60,7 @@ export const healthSchema = z
       })
       .prefault('off')
       .transform((ramp) => (typeof ramp === 'number' ? ramp : 0))
-      .describe('How long an endpoint that comes back takes to get all its clients again: a duration, or off.'),
+      .describe('Slow start: how long a recovered endpoint takes to get all its clients back: a duration, or off.'),
     vantages: z.record(nameSchema, vantageSchema).prefault({}).describe('The vantages for `views`, by name.'),
     views: z
       .enum(['off', 'areas', 'nearest'])

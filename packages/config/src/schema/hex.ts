@@ -4,6 +4,6 @@ import * as z from 'zod'
 export const hexSchema: z.ZodType<string> = z
   .string()
   .regex(/^\s*([0-9A-Fa-f]{2}\s*)+$/, {
-    error: 'expected octets as pairs of hexadecimal digits\nfor example "0d0a" or "0d 0a"',
+    error: 'expected bytes as pairs of hexadecimal digits\nfor example "0d0a" or "0d 0a"',
   })
   .transform((text) => text.replace(/\s+/g, '').toLowerCase())

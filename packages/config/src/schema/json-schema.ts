@@ -13,7 +13,7 @@ export function configurationJsonSchema(): Readonly<Record<string, unknown>> {
     description: 'The configuration of the windrose name server.',
     ...shape,
     patternProperties: {
-      '^x-': { description: 'Not read: a place for what other entries take over with "<<: *NAME".' },
+      '^x-': { description: 'Ignored: holds YAML anchors that other entries merge with "<<: *NAME".' },
     },
   }
 }

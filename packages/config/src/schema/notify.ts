@@ -6,13 +6,17 @@ export const notifySchema = z
     z.strictObject({
       url: textSchema
         .optional()
-        .describe('Where messages are posted to, such as http://alertmanager.example.com:9093.'),
-      url_file: textSchema.optional().describe('A file with the URL, if it is a secret. It is read for each message.'),
-      command: textSchema.optional().describe('A program that is run for each message, which it reads as JSON.'),
+        .describe('The URL that notifications are posted to, such as http://alertmanager.example.com:9093.'),
+      url_file: textSchema
+        .optional()
+        .describe('A file with the URL, if it is a secret. It is read for each notification.'),
+      command: textSchema
+        .optional()
+        .describe('A program that is run for each notification, and gets it as JSON on standard input.'),
       format: z
         .enum(['json', 'slack', 'alertmanager'])
         .optional()
-        .describe('What the URL takes: `json` (default), `slack` (also Mattermost) or `alertmanager`.'),
+        .describe('The payload format: `json` (default), `slack` (also Mattermost) or `alertmanager`.'),
       labels: z
         .record(z.string(), textSchema)
         .optional()
@@ -20,4 +24,4 @@ export const notifySchema = z
     }),
   )
   .prefault([])
-  .describe('Where a message is sent when a site goes down or cannot be checked, and when that is over.')
+  .describe('Where to send notifications when a site goes down or cannot be checked, and when it recovers.')

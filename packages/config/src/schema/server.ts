@@ -15,10 +15,10 @@ export const serverSchema = z
   .strictObject({
     udp_threads: integerBetween(1, 256)
       .optional()
-      .describe('Threads that answer UDP queries. By default one less than there are processor cores.'),
+      .describe('Threads that answer UDP queries. By default the number of CPU cores minus one.'),
     tcp: z
       .strictObject({
-        max_connections: integerBetween(1, 1_000_000).prefault(1000).describe('Connections open at once.'),
+        max_connections: integerBetween(1, 1_000_000).prefault(1000).describe('Maximum number of open connections.'),
         idle_timeout: durationBetween(100, 3_600_000)
           .prefault('10s')
           .describe('How long a connection may stay open without a query.'),
@@ -30,9 +30,7 @@ export const serverSchema = z
       .describe('How long the server still answers queries after SIGTERM, while /readyz reports that it is stopping.'),
     edns_payload: integerBetween(512, 4096)
       .prefault(1232)
-      .describe(
-        'Maximum size of a UDP response in octets, even if the client accepts more. 1232 avoids fragmentation.',
-      ),
+      .describe('Maximum size of a UDP response in bytes, even if the client accepts more. 1232 avoids fragmentation.'),
     chaos: z
       .strictObject({
         version: characterStringSchema.optional().describe('Answers version.bind and version.server.'),
@@ -51,7 +49,7 @@ export const serverSchema = z
           .describe('`report` limits nothing, and counts the queries that `on` would have limited.'),
         octets: integerBetween(1000, 100_000_000)
           .prefault(1_000_000)
-          .describe('How many octets per second one address may receive beyond what it sends.'),
+          .describe('How many bytes per second one address may receive beyond what it sends.'),
         exempt: z.array(textSchema).prefault([]).describe('Prefixes of clients without a limit.'),
       })
       .prefault({})

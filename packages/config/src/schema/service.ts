@@ -85,7 +85,7 @@ const serviceSchema = z.strictObject({
     .enum(['next_site', 'same_site'])
     .prefault('same_site')
     .describe(
-      'Whether a client is led to one site for IPv4 and IPv6 (same_site), or each family to the nearest site that has it (next_site).',
+      'Whether a client is sent to one site for IPv4 and IPv6 (same_site), or each family to the nearest site that has it (next_site).',
     ),
   ttl: z
     .union(
@@ -117,7 +117,7 @@ const serviceSchema = z.strictObject({
     .max(1)
     .prefault(0.5)
     .describe(
-      'A pool is passed over while less than this share of its weight is up and another pool has enough. 0 turns that off.',
+      'The panic threshold: a pool is skipped while less than this share of its weight is up and another pool has enough. 0 turns that off.',
     ),
   on_all_down: z
     .union([z.enum(['serve_all', 'nodata', 'servfail']), serviceReferenceSchema], {

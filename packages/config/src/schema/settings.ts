@@ -39,7 +39,7 @@ export const configurationSchema = z.strictObject({
         .prefault('127.0.0.1:8053')
         .transform((listen) => (typeof listen === 'string' ? [listen] : listen))
         .describe(
-          'Where the control API listens: ADDRESS:PORT, or a list of them. On other addresses than loopback it needs TLS and tokens.',
+          'Where the control API listens: ADDRESS:PORT, or a list of them. Addresses other than loopback need TLS and tokens.',
         ),
       cert_file: textSchema
         .optional()
@@ -47,13 +47,11 @@ export const configurationSchema = z.strictObject({
       key_file: textSchema.optional().describe('A PEM file with the key of `cert_file`.'),
       metrics: textSchema
         .optional()
-        .describe(
-          'An extra address for /metrics, /livez and /readyz, without TLS and open to everybody: ADDRESS:PORT.',
-        ),
+        .describe('An extra address for /metrics, /livez and /readyz, without TLS or authentication: ADDRESS:PORT.'),
       url: textSchema
         .optional()
         .describe(
-          'The URL at which people open the dashboard, such as https://ns1.example.com:8053. Messages of `notify` link to it.',
+          'The URL at which people open the dashboard, such as https://ns1.example.com:8053. Notifications link to it.',
         ),
       tokens: textSchema
         .optional()
@@ -75,13 +73,13 @@ export const configurationSchema = z.strictObject({
         .describe('A proxy in front that signs users in and names them in a header.'),
     })
     .prefault({})
-    .describe('The control API. The token in `state_dir` may do everything.'),
+    .describe('The control API. The token in `state_dir` has full access.'),
   notify: notifySchema,
   server: serverSchema,
   state_dir: textSchema
     .optional()
     .describe(
-      'Where state is kept over restarts. By default /var/lib/windrose for root, else windrose below $XDG_STATE_HOME.',
+      'Where state is kept across restarts. By default /var/lib/windrose for root, else windrose below $XDG_STATE_HOME.',
     ),
   log: z
     .strictObject({

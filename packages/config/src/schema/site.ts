@@ -76,7 +76,7 @@ const capacitySchema = z
           ),
       }),
     ],
-    { error: 'expected a capacity\na number of answers a second, or { value: 4000, max_utilization: 0.8 }' },
+    { error: 'expected a capacity\na number of answers per second, or { value: 4000, max_utilization: 0.8 }' },
   )
   .transform((capacity) =>
     typeof capacity === 'number'

@@ -55,7 +55,7 @@ const zoneSchema = z.strictObject({
       ),
     })
     .optional()
-    .describe('Signs the zone. Left out, it is not signed.'),
+    .describe('Signs the zone with DNSSEC. By default it is not signed.'),
   secondaries: secondariesSchema
     .optional()
     .describe(

@@ -48,7 +48,7 @@ test.each([
     '{ value: 1, source: { check: ping, header: X } }',
     /"ping" is a icmp check: only http and https checks read a load/,
   ],
-  ['{ value: 1, source: { check: head, json: /a } }', /asks with HEAD, so there is no body/],
+  ['{ value: 1, source: { check: head, json: /a } }', /uses HEAD, so there is no body/],
   ['{ value: 1, source: { check: app } }', /where in the response the load is/],
   ['{ value: 1, source: { check: app, header: X, json: /a } }', /one source, and "header" is given/],
   ['{ value: 1, source: { check: app, header: X, labels: { a: b } } }', /"labels" are those of "metric"/],

@@ -16,7 +16,7 @@ export function compileCapacity(
   const path = ['sites', site, 'capacity']
   if (source === 'queries') {
     if (unit !== undefined && unit !== COUNTED_UNIT) {
-      const hint = 'name the check that says the load: source: { check: NAME, header: X-Load }'
+      const hint = 'name the check that reports the load: source: { check: NAME, header: X-Load }'
       reportError(compilation, [...path, 'unit'], `queries are counted, not ${unit}`, hint)
     }
     return { value, maxUtilization, unit: COUNTED_UNIT }
@@ -62,10 +62,10 @@ function refuseBadCheck(compilation: Compilation, path: string[], name: string, 
   }
   const { type, method } = checks[name]!
   if (!HTTP_TYPES.includes(type)) {
-    const hint = 'add a check that asks for the load: { type: http, path: /load }'
+    const hint = 'add a check that fetches the load: { type: http, path: /load }'
     reportError(compilation, path, `"${name}" is a ${type} check: only http and https checks read a load`, hint)
   } else if (method === 'HEAD' && field.in !== 'header') {
-    reportError(compilation, path, `"${name}" asks with HEAD, so there is no body to read`, 'use "header", or GET')
+    reportError(compilation, path, `"${name}" uses HEAD, so there is no body to read`, 'use "header", or GET')
   }
 }
 
@@ -82,7 +82,7 @@ export function findLoadTargets(compilation: Compilation, inventory: Inventory):
     const isBlamed = !compilation.problems.some(({ severity }) => severity === 'error')
     if (found.length === 0 && isBlamed) {
       const message = `no endpoint at ${site.name} is checked by "${reported.check}"`
-      const hint = `add it to the checks of a service there; { check: ${reported.check}, observe: on } reads the load and has no say in health`
+      const hint = `add it to the checks of a service there; { check: ${reported.check}, observe: on } reads the load without affecting health`
       reportError(compilation, ['sites', site.name, 'capacity', 'source', 'check'], message, hint)
     }
     const intervalMs = found[0]?.check.intervalMs ?? 0

@@ -181,9 +181,9 @@ describe('an area', () => {
     ['asn:AS64500', '"AS64500" is not an AS number', 'write asn:64500'],
     ['asn:0', '"0" is not an AS number', 'a number from 1 to 4294967295: asn:64500'],
     ['asn:4294967296', '"4294967296" is not an AS number', 'a number from 1 to 4294967295: asn:64500'],
-    ['city:Berlin', '"city:Berlin" does not say country and name', 'for example city:DE/Berlin'],
+    ['city:Berlin', '"city:Berlin" needs a country and a name', 'for example city:DE/Berlin'],
     ['city:XX/Berlin', 'there is no country "XX"', COUNTRY],
-    ['subdivision:US-CA', '"subdivision:US-CA" does not say country and name', 'write subdivision:US/CA'],
+    ['subdivision:US-CA', '"subdivision:US-CA" needs a country and a name', 'write subdivision:US/CA'],
   ])('the area %s is refused: %s', async (key, message, hint) => {
     expect(await problemsOf(written(`"${key}": [fra], default: [iad]`))).toEqual([
       `.areas${keyPath(key)}: ${message} (${hint})`,
@@ -215,10 +215,10 @@ describe('an area', () => {
   test.each([
     [
       'city:DE/Tesburg',
-      'no geo database has a city "Tesburg" in DE: nobody is in this area (did you mean "Testburg"?)',
+      'no geo database has a city "Tesburg" in DE: this area matches no client (did you mean "Testburg"?)',
     ],
-    ['city:FR/Testburg', 'no geo database has a city "Testburg" in FR: nobody is in this area'],
-    ['subdivision:US/Virginia', 'no geo database has a subdivision "Virginia" in US: nobody is in this area'],
+    ['city:FR/Testburg', 'no geo database has a city "Testburg" in FR: this area matches no client'],
+    ['subdivision:US/Virginia', 'no geo database has a subdivision "Virginia" in US: this area matches no client'],
     ['asn:64500', 'no geo database has a network of AS64500'],
   ])('warns of an area without clients: %s', async (key, warning) => {
     const asn = composeMmdb({

@@ -70,8 +70,8 @@ export function compileServices(
       const isWord = whenDown === 'serve_all' || whenDown === 'nodata' || whenDown === 'servfail'
       if (isWord && whenDown !== 'serve_all') {
         const answer = whenDown === 'nodata' ? 'an empty answer' : 'SERVFAIL'
-        const message = `when every endpoint is down, or only seems so, clients get ${answer}`
-        const hint = 'serve_all lets them try'
+        const message = `when every endpoint is down, or appears to be, clients get ${answer}`
+        const hint = 'serve_all fails open instead'
         report(compilation, { severity: 'warning', path: [...path, 'on_all_down'], message, hint })
       }
       const answers = countAnswers(compilation, name, service, policy)

@@ -33,7 +33,7 @@ export function refuseMisplacedCnames(
     const reason = isApex
       ? 'the apex has an SOA record'
       : `${printName(owner)} has a record of type ${printRtype(other?.rtype ?? 0)} (${other?.position.file}:${other?.position.line})`
-    const message = `"${services[service]?.name}" has a CNAME endpoint, and ${reason}: a CNAME is alone at its name`
+    const message = `"${services[service]?.name}" has a CNAME endpoint, and ${reason}: a CNAME cannot coexist with other records`
     const hint = isApex
       ? 'write alias: in place of cname:, or steer a name below the apex'
       : 'remove the record, or give the service addresses'

@@ -32,7 +32,7 @@ export function refuseUnanswerable(
       const written = namedAreas(service.index).findLast(({ label }) => label === labels.at(-1)!.split(', ')[0])
       const within = labels.length === 1 ? '' : `, in it ${labels.slice(1).join(', in it ')}`
       const message = `clients of the area ${labels[0]}${within} could never be answered: nothing inside the fence is ever served`
-      const hint = 'list another site, give its endpoints a weight, or leave the fence out'
+      const hint = 'list another site, give its endpoints a weight, or remove the fence'
       reportAtKey(compilation, { severity: 'error', path: written?.path ?? [...path, 'policy'], message, hint })
     }
   }

@@ -39,7 +39,7 @@ export function warnOfLargeAnswers(
       if (octets <= payload) continue
       const path = ['services', service.name]
       const kind = family === 'ipv4' ? 'IPv4' : 'IPv6'
-      const message = `an answer with ${count} ${kind} addresses has ${octets} octets, more than the ${payload} of a UDP response`
+      const message = `an answer with ${count} ${kind} addresses has ${octets} bytes, more than the ${payload} of a UDP response`
       const most = Math.floor((payload - FIXED_OCTETS - ownOctets) / RECORD_OCTETS[family])
       const hint = hintFor(service, largest, Math.min(most, ANSWERS_MAX))
       reportAtKey(compilation, { severity: 'warning', path, message, hint })

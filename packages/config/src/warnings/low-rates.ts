@@ -13,7 +13,7 @@ export function warnOfLowRates(
     const targets = probeTargets.filter(({ check }) => check.name === name).length
     const due = (targets / intervalMs) * 1000
     if (due <= maxRate) continue
-    const message = `${targets} endpoints, each every ${printDuration(intervalMs)}, are ${round(due)} probes a second: some are left out`
+    const message = `${targets} endpoints, each every ${printDuration(intervalMs)}, are ${round(due)} probes per second: some will be skipped`
     const hint = `at least ${Math.ceil(due)}, or an interval of ${printDuration(Math.ceil((targets / maxRate) * 1000))}`
     report(compilation, { severity: 'warning', path: ['checks', name, 'max_rate'], message, hint })
   }

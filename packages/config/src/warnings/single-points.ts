@@ -16,7 +16,7 @@ export function warnOfSinglePoints(compilation: Compilation): void {
   const places = new Set(named.length > 0 ? named : Object.keys(sites))
   if (health.vantage !== undefined) places.add(health.vantage)
   if (places.size === 2) {
-    const message = `two places (${[...places].join(', ')}) cannot tell a wrong report from a broken site: where they disagree, the site in doubt gets no clients`
-    warn(message, 'run "windrose agent" at any third place, and list all three in health.vantages')
+    const message = `two vantages (${[...places].join(', ')}) cannot tell a wrong report from a broken site: where they disagree, the site in doubt gets no clients`
+    warn(message, 'run "windrose agent" at any third location, and list all three in health.vantages')
   }
 }

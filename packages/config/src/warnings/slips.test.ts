@@ -65,7 +65,7 @@ test.each([
   ['_sip._tls.@ SRV 100 1 443 sip.example.net.', 'exports of GoDaddy'],
   ['_dmarc TXT v=DMARC1; p=reject', 'ends at the semicolon'],
   ['@ TXT v=spf1 mx -all', '3 strings without blanks'],
-  ['@ TXT “v=spf1 -all”', 'which is no quote here'],
+  ['@ TXT “v=spf1 -all”', 'which is not a valid quote character'],
   ['c CNAME cdn.example.net', 'Write cdn.example.net.'],
   ['c MX 10 mx.example.co.uk\n* A 192.0.2.1', 'Write mx.example.co.uk.'],
   ['c CNAME 192.0.2.1.', 'is an address'],

@@ -33,6 +33,6 @@ function unknownArea({ of }: NamedArea, known: KnownNames): { message: string; h
   if (of.kind !== 'city' && of.kind !== 'subdivision') return undefined
   const names = (of.kind === 'city' ? known.cities : known.subdivisions).get(of.country)
   if (names?.has(foldName(of.name))) return undefined
-  const message = `no geo database has a ${of.kind} "${of.name}" in ${of.country}: nobody is in this area`
+  const message = `no geo database has a ${of.kind} "${of.name}" in ${of.country}: this area matches no client`
   return { message, hint: didYouMean(of.name, [...(names?.values() ?? [])]) }
 }

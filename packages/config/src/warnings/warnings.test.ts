@@ -21,14 +21,14 @@ zones:
 `,
       'org.zone': ZONE_FILE,
     },
-    `windrose.yaml:7:18: warning: services.web.on_all_down: when every endpoint is down, or only seems so, clients get an empty answer
+    `windrose.yaml:7:18: warning: services.web.on_all_down: when every endpoint is down, or appears to be, clients get an empty answer
     on_all_down: nodata
                  ^^^^^^
-    serve_all lets them try
-windrose.yaml:9:41: warning: services.api.on_all_down: when every endpoint is down, or only seems so, clients get SERVFAIL
+    serve_all fails open instead
+windrose.yaml:9:41: warning: services.api.on_all_down: when every endpoint is down, or appears to be, clients get SERVFAIL
     api: { policy: failover, on_all_down: servfail, pools: { fra: [192.0.2.1], iad: [192.0.2.2] } }
                                           ^^^^^^^^
-    serve_all lets them try`,
+    serve_all fails open instead`,
   ],
   [
     'sites that differ in their address families, unless each family is decided alone',
@@ -116,7 +116,7 @@ zones:
 `,
       'org.zone': ZONE_FILE,
     },
-    `windrose.yaml:3:50: warning: checks.page.max_rate: 3 endpoints, each every 100ms, are 30 probes a second: some are left out
+    `windrose.yaml:3:50: warning: checks.page.max_rate: 3 endpoints, each every 100ms, are 30 probes per second: some will be skipped
     page: { type: http, interval: 100ms, max_rate: 25 }
                                                    ^^
     at least 30, or an interval of 120ms`,
@@ -137,7 +137,7 @@ zones:
 `,
       'org.zone': ZONE_FILE,
     },
-    `windrose.yaml:3:3: warning: services.web: an answer with 45 IPv6 addresses has 1356 octets, more than the 1232 of a UDP response
+    `windrose.yaml:3:3: warning: services.web: an answer with 45 IPv6 addresses has 1356 bytes, more than the 1232 of a UDP response
     web:
     ^^^
     round_robin instead of all, and answers: 40`,

@@ -9,11 +9,11 @@ export function yamlFault(error: YAMLParseError | YAMLWarning, text: string): No
     case 'TAB_AS_INDENT':
       return { offset, message: 'a tab in the indentation', hint: 'indent with spaces' }
     case 'BAD_SCALAR_START':
-      return { offset, message: `a plain text cannot start with "${words[0]}"`, hint: 'put the text in quotes' }
+      return { offset, message: `an unquoted string cannot start with "${words[0]}"`, hint: 'put the text in quotes' }
     case 'BAD_ALIAS':
       return aliasFault(text, offset)
     case 'BLOCK_AS_IMPLICIT_KEY':
-      return { offset, message: 'a mapping inside a line', hint: 'put a text that holds ": " in quotes' }
+      return { offset, message: 'a mapping inside a line', hint: 'put a string that contains ": " in quotes' }
     case 'MULTILINE_IMPLICIT_KEY':
       return { offset, message: 'a line without a key', hint: 'a key is followed by ": ", with a space' }
     case 'MULTIPLE_DOCS':
@@ -21,7 +21,7 @@ export function yamlFault(error: YAMLParseError | YAMLWarning, text: string): No
     case 'TAG_RESOLVE_FAILED':
       return { offset, message: `the tag "${words}" is not known` }
     case 'NON_STRING_KEY':
-      return { offset, message: 'a key must be a text', hint: 'put it in quotes' }
+      return { offset, message: 'a key must be a string', hint: 'put it in quotes' }
     default:
       return { offset, message: `not valid YAML: ${firstLower(error.message)}` }
   }

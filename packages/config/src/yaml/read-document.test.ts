@@ -55,7 +55,7 @@ control: {}
     steer:
       @: web
 `,
-    `windrose.yaml:4:7: a plain text cannot start with "@"
+    `windrose.yaml:4:7: an unquoted string cannot start with "@"
     @: web
     ^
     put the text in quotes`,
@@ -67,7 +67,7 @@ control: {}
     `windrose.yaml:1:12: a mapping inside a line
     state_dir: a: b
                ^
-    put a text that holds ": " in quotes`,
+    put a string that contains ": " in quotes`,
   ],
   [
     'a key without its colon',
@@ -83,16 +83,16 @@ control: {}
     'an alias to nothing',
     `state_dir: *here
 `,
-    `windrose.yaml:1:12: nothing is named by the anchor "here"
+    `windrose.yaml:1:12: unknown anchor "here"
     state_dir: *here
                ^^^^^
-    "&here" must come before it; a text that starts with "*" needs quotes`,
+    "&here" must come before it; a string that starts with "*" needs quotes`,
   ],
   [
     'an anchor inside itself',
     `listen: &all [*all]
 `,
-    `windrose.yaml:1:15: the anchor "all" holds itself
+    `windrose.yaml:1:15: the anchor "all" contains itself
     listen: &all [*all]
                   ^^^^`,
   ],
@@ -121,7 +121,7 @@ server: {}
 ---
 control: {}
 `,
-    `windrose.yaml:1:1: YAML 1.1 is not read
+    `windrose.yaml:1:1: YAML 1.1 is not supported
     %YAML 1.1
     ^^^^^
     remove the line`,
@@ -138,7 +138,7 @@ control: {}
     'a key that is a list',
     `[a, b]: c
 `,
-    `windrose.yaml:1:1: a key must be a text
+    `windrose.yaml:1:1: a key must be a string
     [a, b]: c
     ^
     put it in quotes`,
@@ -227,8 +227,8 @@ describe('a document', () => {
   })
 
   test.each([
-    ['a: &a { <<: *a }', 13, 'the anchor "a" holds itself'],
-    ['a: { <<: *b }', 10, 'nothing is named by the anchor "b"'],
+    ['a: &a { <<: *a }', 13, 'the anchor "a" contains itself'],
+    ['a: { <<: *b }', 10, 'unknown anchor "b"'],
     ['a: &a [1]\nb: { <<: *a }', 10, '"<<" needs an alias of a mapping'],
     ['b: { <<: { x: 1 } }', 10, '"<<" needs an alias of a mapping'],
   ])('refuses %j, at its position', (text, column, message) => {
@@ -251,7 +251,7 @@ describe('a document', () => {
     expect(readDocument('f', texts)).toMatchObject({ problems: [], document: {} })
     const { problems } = readDocument('f', `${texts}b: ${'['.repeat(300)}`)
     expect(problems.map(({ position, message }) => [position.line, position.column, message])).toEqual([
-      [201, 104, 'more than 100 brackets inside each other'],
+      [201, 104, 'more than 100 nested brackets'],
     ])
   })
 

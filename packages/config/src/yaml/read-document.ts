@@ -65,7 +65,7 @@ function documentOf(source: SourceText, yaml: Document, aliases: Aliases): ReadD
   if (yaml.directives?.yaml.version === '1.1') {
     faults.push({
       offset: Math.max(0, text.indexOf('%YAML')),
-      message: 'YAML 1.1 is not read',
+      message: 'YAML 1.1 is not supported',
       hint: 'remove the line',
     })
   }
@@ -100,10 +100,10 @@ function tooDeep(source: SourceText): NodeFault | undefined {
     // Brackets in texts were counted, too. The exact count takes a quarter of the time of parsing, so few files need it.
     const offset = deepBracket(source.text)
     if (offset === undefined) break
-    return { offset, message: `more than ${DEPTH_MAX} brackets inside each other` }
+    return { offset, message: `more than ${DEPTH_MAX} nested brackets` }
   }
   const nest = /^[ \t]*(?:[-?:][ \t]+){32}/m.exec(source.text)
-  return nest === null ? undefined : { offset: nest.index, message: 'more than 32 lists inside each other' }
+  return nest === null ? undefined : { offset: nest.index, message: 'more than 32 nested lists' }
 }
 
 /** The offset of the first bracket that is inside too many others. Brackets in texts do not count. */

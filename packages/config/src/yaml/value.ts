@@ -81,9 +81,9 @@ export function yamlValue(yaml: Document, targets: AliasTargets, known: KnownPai
     const offset = offsetOf(alias)
     const target = targets.get(alias)
     if (target === undefined) {
-      const hint = `"&${alias.source}" must come before it; a text that starts with "*" needs quotes`
-      fault({ offset, message: `nothing is named by the anchor "${alias.source}"`, hint })
-    } else if (open.has(target)) fault({ offset, message: `the anchor "${alias.source}" holds itself` })
+      const hint = `"&${alias.source}" must come before it; a string that starts with "*" needs quotes`
+      fault({ offset, message: `unknown anchor "${alias.source}"`, hint })
+    } else if (open.has(target)) fault({ offset, message: `the anchor "${alias.source}" contains itself` })
     return target !== undefined && !open.has(target)
   }
 

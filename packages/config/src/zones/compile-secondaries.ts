@@ -27,7 +27,7 @@ export function compileSecondaries(
   const { allow, tsig, notify } = secondaries
   const at = [...path, 'secondaries']
   if (allow.length === 0 && tsig === undefined) {
-    reportError(compilation, at, 'nobody may transfer the zone', 'name a key with "tsig", or networks with "allow"')
+    reportError(compilation, at, 'no client may transfer the zone', 'name a key with "tsig", or networks with "allow"')
   }
   const list = listAny(readPrefixes(compilation, [...at, 'allow'], allow))
   const key = tsig === undefined ? undefined : readTsig(compilation, [...at, 'tsig'], tsig, 'error').key

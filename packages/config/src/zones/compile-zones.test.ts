@@ -122,11 +122,11 @@ zones:
 mail MX 10 mx.example.net.
 `,
     },
-    `windrose.yaml:11:14: zones["example.org"].steer["@"]: "web" has a CNAME endpoint, and the apex has an SOA record: a CNAME is alone at its name
+    `windrose.yaml:11:14: zones["example.org"].steer["@"]: "web" has a CNAME endpoint, and the apex has an SOA record: a CNAME cannot coexist with other records
     steer: { "@": web, www: web, mail: web }
              ^^^
     write alias: in place of cname:, or steer a name below the apex
-windrose.yaml:11:34: zones["example.org"].steer.mail: "web" has a CNAME endpoint, and mail.example.org. has a record of type MX (org.zone:4): a CNAME is alone at its name
+windrose.yaml:11:34: zones["example.org"].steer.mail: "web" has a CNAME endpoint, and mail.example.org. has a record of type MX (org.zone:4): a CNAME cannot coexist with other records
     steer: { "@": web, www: web, mail: web }
                                  ^^^^
     remove the record, or give the service addresses`,
@@ -197,7 +197,7 @@ describe('a zone', () => {
   })
 
   test.each([
-    ['{ notify: [192.0.2.1] }', /nobody may transfer the zone\n[\s\S]*"tsig"/],
+    ['{ notify: [192.0.2.1] }', /no client may transfer the zone\n[\s\S]*"tsig"/],
     ['{ allow: [192.0.2.0/33] }', /"192.0.2.0\/33" is not a prefix/],
     ['{ allow: [192.0.2.0/24], notify: [ns1] }', /"ns1" is not the address of a name server/],
     ['{ tsig: none.key }', /cannot read .*none\.key/],

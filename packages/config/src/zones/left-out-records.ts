@@ -15,7 +15,7 @@ export class LeftOutRecords {
     const { rtype, owner } = record
     if (rtype === Rtype.NS && this.#isTransferred && isWildcard(owner)) {
       const message = `the NS records of ${printName(owner)} are left out: a wildcard cannot delegate (RFC 4592 section 4.2)`
-      return this.#warn(record, message, 'delegate each name by itself')
+      return this.#warn(record, message, 'delegate each name separately')
     }
     // A file that is signed, in a zone without keys, is refused by the checks: its owner can choose.
     if (!isMadeBySigner(rtype) || !(this.#isSigned || this.#isTransferred)) return false

@@ -103,7 +103,7 @@ function buildAround(compilation: Pick<Compilation, 'reader'>, inputs: ZoneInput
     (clash): Problem => ({
       ...clash,
       severity: 'warning',
-      message: `${clash.message}; it is answered as the primary has it`,
+      message: `${clash.message}; it is served as transferred`,
     }),
   )
   return { ...again, givenUp, warnings: [...warnings, ...again.warnings] }

@@ -21,7 +21,11 @@ zones: { example.org: { records: { primaries: [127.0.0.1]${keys} }, steer: { a.s
 
 test.each([
   ['sub 60 NS ns.example.net.', 'is below the', ['shop.example.org.']],
-  ['shop 60 MX 1 mail.example.net.\nshop 60 A 192.0.2.9', 'a CNAME is alone at its name', ['a.sub.example.org.']],
+  [
+    'shop 60 MX 1 mail.example.net.\nshop 60 A 192.0.2.9',
+    'a CNAME cannot coexist with other records',
+    ['a.sub.example.org.'],
+  ],
 ])('a name that the record %j of a primary does not allow is given up, with a warning', async (lines, why, steered) => {
   const { zones, problems } = await readCopy(lines)
   expect(problems).toMatchObject([{ severity: 'warning', message: expect.stringContaining(why) }])

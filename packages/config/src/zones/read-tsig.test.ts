@@ -6,7 +6,7 @@ import { ZONE_FILE } from '../testing/written-configuration.ts'
 
 test.each([
   [0o640, []],
-  [0o604, [expect.stringMatching(/^fleet\.key can be read by everybody on this machine$/)]],
+  [0o604, [expect.stringMatching(/^fleet\.key is world-readable$/)]],
 ])('a TSIG key file with the mode %o is warned of only if everybody can read it', async (mode, warnings) => {
   const folder = mkdtempSync(join(tmpdir(), 'windrose-tsig-'))
   const write = (name: string, text: string): void => writeFileSync(join(folder, name), text)

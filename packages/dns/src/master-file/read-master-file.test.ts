@@ -196,8 +196,8 @@ describe('RRsets', () => {
 describe('a final dot that seems to be missing', () => {
   test('warns of a missing final dot in owners and in rdata', () => {
     expect(read('www.example.org 1 CNAME a.example.org').problems).toEqual([
-      'zone:1:1 warning: "www.example.org" is relative and becomes www.example.org.example.org. (names are relative to $ORIGIN; a final dot is missing?)',
-      'zone:1:25 warning: "a.example.org" is relative and becomes a.example.org.example.org. (names are relative to $ORIGIN; a final dot is missing?)',
+      'zone:1:1 warning: "www.example.org" is relative and becomes www.example.org.example.org. (names are relative to $ORIGIN; is a final dot missing?)',
+      'zone:1:25 warning: "a.example.org" is relative and becomes a.example.org.example.org. (names are relative to $ORIGIN; is a final dot missing?)',
     ])
   })
 
@@ -286,7 +286,7 @@ describe('$INCLUDE', () => {
     const include: Include = (path) => ({ file: path, text: `a${path} 1 A 192.0.2.1\n$INCLUDE ${Number(path) + 1}` })
     const { records, problems } = read('$INCLUDE 1', include)
     expect(records).toHaveLength(16)
-    expect(problems).toEqual(['16:2:10 error: files include files to a depth of more than 16'])
+    expect(problems).toEqual(['16:2:10 error: includes are nested deeper than 16'])
   })
 
   test('allows including a file twice, and reports an error of the callback', () => {

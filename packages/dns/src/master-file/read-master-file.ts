@@ -103,7 +103,7 @@ function includeFile(reading: Reading, open: OpenFile, entry: Entry): void {
     addError(reading, open, request.path, { message: `the file includes itself: ${circle}` })
   } else if (open.chain.length > INCLUDE_DEPTH_MAX) {
     addError(reading, open, request.path, {
-      message: `files include files to a depth of more than ${INCLUDE_DEPTH_MAX}`,
+      message: `includes are nested deeper than ${INCLUDE_DEPTH_MAX}`,
     })
   } else readFile(reading, openFile(found, request.origin, open))
 }

@@ -151,7 +151,7 @@ describe('rdata that is wrong is refused, with a word on why', () => {
     ['SOA ns host 1 1 1 1', 'the record ends after "1": expected minimum'],
     [
       `TXT "${'x'.repeat(256)}"`,
-      'a string of 256 octets is too long: 255 is the most (split it: "one part" "the next part")',
+      'a string of 256 octets is too long: the limit is 255 (split it: "one part" "the next part")',
     ],
     ['TXT', 'the record ends after "TXT": expected a string'],
     ['TXT a\\999', 'invalid string "a\\999": \\999 is not an octet: expected three digits, at most 255'],

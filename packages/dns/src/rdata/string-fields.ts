@@ -70,7 +70,7 @@ function warnOfMissingQuotes(words: Words, written: readonly Word[]): void {
   if (first === undefined) return
   const hint = 'put the whole text between two " characters'
   if (/^[\u201c\u201d\u201e\u2018']/.test(first.text))
-    words.warn(first, `the text begins with ${first.text[0]}, which is no quote here`, hint)
+    words.warn(first, `the text begins with ${first.text[0]}, which is not a valid quote character`, hint)
   else if (bare.at(-1)!.touchesComment)
     words.warn(first, 'the text ends at the semicolon, which begins a comment', hint)
   else if (bare.length > 1)
@@ -94,7 +94,7 @@ function readString(words: Words, writer: Writer): void {
   else {
     words.refuse(
       word,
-      `a string of ${octets.length} octets is too long: 255 is the most`,
+      `a string of ${octets.length} octets is too long: the limit is 255`,
       'split it: "one part" "the next part"',
     )
   }

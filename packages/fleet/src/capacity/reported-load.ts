@@ -24,7 +24,7 @@ export const NOTHING_REPORTED: ReportedLoad = {
   sent: 0,
   sentLong: 0,
   countedMs: 0,
-  problem: 'no figure yet',
+  problem: 'no load reported yet',
 }
 
 /**

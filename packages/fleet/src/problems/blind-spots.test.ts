@@ -27,7 +27,7 @@ describe('an endpoint on which nobody votes', () => {
     await server.pass(2)
     expect(answered(server)).toEqual(['iad'])
     expect(server.lines).toContainEqual(
-      expect.stringMatching(/^error: nobody can check web\/fra\/192.0.2.1, preferring confirmed/),
+      expect.stringMatching(/^error: no server or agent can check web\/fra\/192.0.2.1, preferring confirmed/),
     )
     await server.fleet.save()
     const again = new TestServer('ns1', [], { saved: server.saved })
@@ -156,13 +156,13 @@ describe('the loss of a site is not called survivable', () => {
     const [fra, iad] = await meet()
     iad.see('up', 'none')
     await passTogether(2, fra, iad)
-    expect(missing(iad)).toEqual([['no other place confirms the remaining endpoints of web'], []])
+    expect(missing(iad)).toEqual([['no other vantage confirms the remaining endpoints of web'], []])
   })
 
   test('if nobody would notice, and the last verdict is kept', async () => {
     const [fra, iad] = await meet({ check: { ...TCP, withoutData: 'keep' } })
     iad.see('none', 'up')
     await passTogether(2, fra, iad)
-    expect(missing(iad)).toEqual([['no other place would notice the loss of web/fra/192.0.2.1'], []])
+    expect(missing(iad)).toEqual([['no other vantage would notice the loss of web/fra/192.0.2.1'], []])
   })
 })

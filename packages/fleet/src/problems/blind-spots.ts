@@ -36,11 +36,11 @@ export function findUnconfirmed({ configuration, targets }: Watched, found: Unco
     const here =
       detail === undefined
         ? `check ${check.name} has no result here`
-        : `check ${check.name} ${detail.isBlind ? 'cannot run' : 'does not get through from'} here: ${detail.reason}`
+        : `check ${check.name} ${detail.isBlind ? 'cannot run' : 'cannot get through from'} here: ${detail.reason}`
     const others = absent.length === 0 ? '' : `; ${absent.slice(0, 3).join(', ')} not voting`
     const which = count === 1 ? id : `${id} and ${count - 1} more at site ${subject}`
     const effect = check.withoutData === 'keep' ? 'keeping the last verdict' : 'preferring confirmed endpoints'
-    return { level: 'error', subject, message: `nobody can check ${which}, ${effect}: ${here}${others}` }
+    return { level: 'error', subject, message: `no server or agent can check ${which}, ${effect}: ${here}${others}` }
   })
 }
 

@@ -62,7 +62,7 @@ export function findServiceProblems(
   const tell = (level: FoundProblem['level'], has: string, services: readonly Service[]): readonly FoundProblem[] =>
     services.map((service) => {
       const sites = sitesAnswered(service, health)
-      const answering = sites === '' ? 'answering nothing' : `answering ${sites} anyway`
+      const answering = sites === '' ? 'returning no addresses' : `answering ${sites} anyway`
       const message = `service ${service.name} has ${has}, ${answering}`
       return { level, subject: service.name, message, afterMs: waits.get(service.index) ?? 0 }
     })
@@ -123,7 +123,8 @@ export interface FleetSituation {
 /** Finds problems of stores, servers and agents. */
 export function findFleetProblems(situation: FleetSituation): ReadonlyMap<ProblemKind, readonly FoundProblem[]> {
   const { isCut, isDisplaced } = situation
-  const cut = 'this server is cut off: no control server answers; not voting, using what others see'
+  const cut =
+    'this server is cut off: no control server answers; not voting, using the results of other servers and agents'
   const displaced = 'another server with this name started earlier, so others ignore this one: set health.name'
   return new Map<ProblemKind, readonly FoundProblem[]>([
     ['stores_lost', lostStores(situation)],
@@ -170,7 +171,7 @@ function lostPeers({ peers }: FleetSituation): readonly FoundProblem[] {
     }
     if (isAlive && body.cut) {
       return [
-        { level: 'warn', subject, message: `${kind} ${subject} is cut off: no control server answers it; not voting` },
+        { level: 'warn', subject, message: `${kind} ${subject} is cut off: it reaches no control server; not voting` },
       ]
     }
     return []
@@ -183,7 +184,7 @@ function lostPeers({ peers }: FleetSituation): readonly FoundProblem[] {
 export function findFullSites(sites: readonly SiteUse[]): readonly FoundProblem[] {
   return sites.flatMap(({ site, load = 0, limit, unit, excess }): FoundProblem[] => {
     if (excess <= limit * TOLERANCE) return []
-    const message = `site ${site} is too full: ${Math.round(load)} of ${Math.round(limit)} ${unit}`
+    const message = `site ${site} is over capacity: ${Math.round(load)} of ${Math.round(limit)} ${unit}`
     return [{ level: 'error', subject: site, message, afterMs: SPREAD_MS }]
   })
 }

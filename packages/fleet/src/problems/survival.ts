@@ -69,9 +69,9 @@ function prepareLosses(fleet: Fleet): (site: number) => readonly string[] {
         'no other site has healthy endpoints for',
         hurt.filter((one) => !isElsewhere(one)),
       ),
-      ...say('no other place confirms the remaining endpoints of', hurt.filter(isElsewhere)),
+      ...say('no other vantage confirms the remaining endpoints of', hurt.filter(isElsewhere)),
       ...say(
-        'no other place would notice the loss of',
+        'no other vantage would notice the loss of',
         stuck.filter(isInService).map((one) => ({ name: endpoints[one]!.id })),
       ),
     ]

@@ -11,7 +11,7 @@ export function findWrongClocks(peers: readonly Peer[], timeMs: number, notBefor
     return { level: 'warn', subject, message: `${text}: check NTP`, afterMs: subject === '' ? 0 : SETTLE_MS }
   }
   if (timeMs < notBefore) {
-    return [warn('', `the clock of this server says ${new Date(timeMs).toISOString()}, before this release was made`)]
+    return [warn('', `the clock of this server reads ${new Date(timeMs).toISOString()}, before this release was built`)]
   }
   const clocks = peers.flatMap(({ kind, vantage, name, isAlive, ageMs, body: { time } }) =>
     isAlive && time !== undefined ? [{ kind, name: `${vantage}/${name}`, aheadMs: time + ageMs - timeMs }] : [],

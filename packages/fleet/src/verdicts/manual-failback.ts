@@ -81,7 +81,7 @@ export class ManualFailback {
       if (objector === undefined) (hearsAll ? shared : tentative).push(drain)
       else if (this.#failed?.has(pool) === true) tentative.push(drain)
       else {
-        const message = `pool ${pool} is back in service: ${objector.vantage}/${objector.name} saw it up all the time`
+        const message = `pool ${pool} is back in service: ${objector.vantage}/${objector.name} saw it up throughout`
         this.#log.info({ event: 'failback_withdrawn', pool }, message)
       }
     }

@@ -21,12 +21,12 @@ export function placeRows(rows: readonly NetworkRow[], lookUp: (address: Address
     const one = placeRow(row, lookUp)
     if (one === undefined) continue
     if ('problem' in one) {
-      problems.push({ line, problem: `${one.problem}; the line is left out` })
+      problems.push({ line, problem: `${one.problem}; the line is skipped` })
       continue
     }
     const text = printPrefix(one.prefix)
     if (lines.has(text)) {
-      problems.push({ line, problem: `${text} is already in line ${lines.get(text)}; the line is left out` })
+      problems.push({ line, problem: `${text} is already in line ${lines.get(text)}; the line is skipped` })
       continue
     }
     lines.set(text, line)

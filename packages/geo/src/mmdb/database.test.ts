@@ -37,12 +37,12 @@ describe('a file', () => {
     [
       'is something else',
       Buffer.from('country,latitude\n'.repeat(100)),
-      'geo database FILE: not an MMDB file, or cut off before its end; download it again in the .mmdb format',
+      'geo database FILE: not an MMDB file, or truncated; download it again in the .mmdb format',
     ],
     [
       'lost its end',
       GOOD.subarray(0, GOOD.length / 2),
-      'geo database FILE: not an MMDB file, or cut off before its end; download it again in the .mmdb format',
+      'geo database FILE: not an MMDB file, or truncated; download it again in the .mmdb format',
     ],
     [
       'lost its beginning',

@@ -105,7 +105,7 @@ export function openDatabaseOctets(
   if (octets.length === 0) return refuse('the file is empty; download it again')
   if (octets[0] === 0x1f && octets[1] === 0x8b) return refuse('the file is compressed; unpack it with gunzip first')
   if (octets.lastIndexOf(METADATA_MARKER) < 0) {
-    return refuse('not an MMDB file, or cut off before its end; download it again in the .mmdb format')
+    return refuse('not an MMDB file, or truncated; download it again in the .mmdb format')
   }
   let reader: MmdbReader
   try {
@@ -152,7 +152,7 @@ function readProblem(error: unknown): string {
     case 'EISDIR':
       return 'this is a directory; name the .mmdb file in it'
     case 'EACCES':
-      return 'not readable; give the user that windrose runs as the right to read it'
+      return 'not readable; give read permission to the user that windrose runs as'
     default:
       return oneLine(error)
   }

@@ -144,9 +144,9 @@ describe('the target of an override', () => {
 
   test.each([
     ['fre', 'no site or service is named "fre"; did you mean "fra"?'],
-    ['afr', 'no site or service is named "afr"; known are fra, iad, web2, web, web2, api'],
-    ['web2', '"web2" fits a site and a service; write site:web2 or service:web2'],
-    ['w*', '"w*" fits a site and a service; write site:w* or service:w*'],
+    ['afr', 'no site or service is named "afr"; expected one of fra, iad, web2, web, web2, api'],
+    ['web2', '"web2" matches both a site and a service; write site:web2 or service:web2'],
+    ['w*', '"w*" matches both a site and a service; write site:w* or service:w*'],
     ['x*', '"x*" matches no site and no service; write site:x* or service:x*'],
     ['site:ida', 'no site is named "ida"; did you mean "iad"?'],
     ['service:wbe', 'no service is named "wbe"; did you mean "web"?'],

@@ -49,7 +49,7 @@ function readSiteOrService(text: string, known: OverridableNames): OverrideTarge
   const isSite = known.sites.some((name) => matchGlob(text, name))
   const isService = known.services.some((name) => matchGlob(text, name))
   if (isSite && isService)
-    return { problem: `"${text}" fits a site and a service; write site:${text} or service:${text}` }
+    return { problem: `"${text}" matches both a site and a service; write site:${text} or service:${text}` }
   if (isSite) return { target: { kind: 'site', site: text } }
   if (isService) return refuseOuter(text, known) ?? { target: { kind: 'service', service: text } }
   if (isGlob(text))
@@ -130,7 +130,7 @@ function requireName(kind: 'site' | 'service', name: string, names: readonly str
 function didYouMean(name: string, names: readonly string[]): string {
   const suggestion = suggestName(name, names)
   if (suggestion !== undefined) return `; did you mean "${suggestion}"?`
-  return names.length > 0 && names.length <= 12 ? `; known are ${names.join(', ')}` : ''
+  return names.length > 0 && names.length <= 12 ? `; expected one of ${names.join(', ')}` : ''
 }
 
 const FORMS = 'write a site, a service, service/site or service/site/endpoint'

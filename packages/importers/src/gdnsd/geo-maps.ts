@@ -26,7 +26,7 @@ export function readGeoMaps(draft: Draft, maps: Hash, folder: string): GeoMaps {
     const file = database && inFolder(textsOf(database.value)[0] ?? '')
     if (file !== undefined && !isGiven && existsSync(file)) databases.push(resolve(file))
     else if (database !== undefined && !isGiven) {
-      const what = 'is not here: clients are placed by the database of windrose, which knows only countries'
+      const what = 'is not here: clients are located by the database of windrose, which knows only countries'
       if (!missing.has(file)) draft.change(database.position, `${file} ${what}`, 'import with --database FILE')
       missing.add(file)
     }
@@ -96,7 +96,7 @@ function readAreas(draft: Draft, settings: GdnsdSettings, networks: Vscf | undef
   return areas.set('default', last)
 }
 
-const ENCLOSING = 'correct it in the source, or its clients get what those around them get'
+const ENCLOSING = 'correct it in the source, or its clients get the answer of the enclosing area'
 
 /** Whether databases place the country on another continent. They disagree on a few. */
 function isOutside(area: string, outer: string): boolean {

@@ -377,5 +377,5 @@ plugins => { geoip => { maps => { ${map('one')}, ${map('two')} }
   resources => { shop => { map => one, dcmap => { fra => 192.0.2.1 } } } } }`
   const files = { config, 'zones/example.com': `${SOA}www 60 DYNA geoip!shop\n` }
   const { findings } = await imported('gdnsd', files, { databases: [] })
-  expect(findings).toEqual([expect.stringContaining('/nowhere/Country.mmdb is not here: clients are placed by')])
+  expect(findings).toEqual([expect.stringContaining('/nowhere/Country.mmdb is not here: clients are located by')])
 })

@@ -97,7 +97,7 @@ export class Resources {
         return this.#draft.leaveOut(position, `${entry.key}: there is no map "${map}"`, 'correct it in the source')
       }
       default:
-        return this.#draft.leaveOut(position, `${plugin}!${entry.key}: windrose has nothing like this plugin`)
+        return this.#draft.leaveOut(position, `${plugin}!${entry.key}: windrose has no equivalent of this plugin`)
     }
   }
 

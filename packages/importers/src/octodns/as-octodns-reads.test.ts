@@ -73,7 +73,7 @@ test.each([
   ],
   ['{ type: A, ttl: 5m, value: 192.0.2.1 }', 'changed: x.example.com A: the TTL is not a number'],
   ['{ type: SRV, value: { priority: 1 } }', 'left out: x.example.com SRV: the value has no weight'],
-  ['{ type: TXT, value: [{ a: b }] }', 'left out: x.example.com TXT: expected a text'],
+  ['{ type: TXT, value: [{ a: b }] }', 'left out: x.example.com TXT: expected a string'],
   [`{ ${DYNAMIC} }`, 'to do: x.example.com A: records without "ttl" get 3600 s'],
   [aliases(alias('x')), 'left out: x.example.com A: the alias leads to nothing in this zone'],
   [aliases(alias('gone', 'MX')), 'left out: x.example.com MX: the alias leads to nothing in this zone'],

@@ -55,7 +55,7 @@ test.each([
   ["newNetmask('10.0.0.0/8'):match(who) and ONE or TWO", 'the code tests the resolver'],
   ['bestwho:isIPv6() and ONE or TWO', 'clients with IPv6 addresses get the answers of those with IPv4'],
   [';while true do end', 'the code takes more than 1000000 steps for all areas'],
-  [';function f() return f() end return f()', 'calls itself without end'],
+  [';function f() return f() end return f()', 'recurses endlessly'],
   ["ifportup(443, {ONE}, {source='here'})", 'source here is not an address'],
   ["ifportup(443, {ONE}, {stringmatch='up'})", 'the check is imported without its option stringmatch'],
   ["ifurlup('https://example.com/', {ONE}, {method='HEAD'})", 'the check is imported without its option method'],

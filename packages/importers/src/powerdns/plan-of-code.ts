@@ -129,7 +129,7 @@ export function unlessFault<T>({ draft, position, name }: FindingSubject, conver
     return convert()
   } catch (error) {
     if (!(error instanceof LuaFault || error instanceof RangeError)) throw error
-    const why = error instanceof LuaFault ? error.message : 'the code is nested too deeply, or calls itself without end'
+    const why = error instanceof LuaFault ? error.message : 'the code is nested too deeply, or recurses endlessly'
     return draft.leaveOut(position, `${name}: ${why}`, 'steer the name by hand')
   }
 }

@@ -58,7 +58,7 @@ export function openAgentState(wanted: string | undefined, name: string | undefi
 }
 
 function warn(log: Logger, why: string): void {
-  log.warn({ event: 'state_not_saved' }, `state not saved, what this agent has seen will not survive a restart: ${why}`)
+  log.warn({ event: 'state_not_saved' }, `state not saved, so a restart would lose this agent's check results: ${why}`)
 }
 
 const FORMAT = 1

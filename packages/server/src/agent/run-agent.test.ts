@@ -137,7 +137,7 @@ test('two agents cannot share a state directory', async () => {
 test('an agent runs without a writable state directory, and logs what would be lost', async () => {
   await start({ stateDir: '/proc/nowhere' })
   expect(lines.filter(({ level }) => level === 'warn').map(({ msg }) => msg)).toEqual([
-    expect.stringMatching(/^state not saved, what this agent has seen will not survive a restart: /),
+    expect.stringMatching(/^state not saved, so a restart would lose this agent's check results: /),
   ])
 })
 

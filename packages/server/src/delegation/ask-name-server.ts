@@ -33,7 +33,7 @@ export async function askNameServer(
     try {
       const response = await askServer({ ...server, qname, qtype, tcp, timeoutMs: ANSWER_MS })
       if (response.rcode !== Rcode.NOERROR && response.rcode !== Rcode.NXDOMAIN)
-        return `says ${printRcode(response.rcode)}`
+        return `returned ${printRcode(response.rcode)}`
       return response.aa ? response : 'is not authoritative'
     } catch (error) {
       return (error as NoResponse).reason

@@ -69,7 +69,7 @@ function compareNames({ hosts }: Delegation, own: readonly Rr[], apex: Name): re
   const foreign = hosts.filter((host) => !own.some((record) => equalNames(host, hostOf(record))))
   return [
     ...missing.map((record): DelegationFinding => {
-      const message = `the parent does not name ${printName(hostOf(record))}, a name server of ${zone}`
+      const message = `the parent has no NS record for ${printName(hostOf(record))}, a name server of ${zone}`
       return { level: 'warn', message, hint: `add there: ${printNs(record)}` }
     }),
     ...foreign.map((host): DelegationFinding => {

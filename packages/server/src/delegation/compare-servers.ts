@@ -19,7 +19,7 @@ export function compareServers(
     ...answering
       .filter(({ dnskeys }) => dnskeys !== undefined && dnskeys.join() !== keys.join())
       .map((state): DelegationFinding => {
-        const message = `${nameOf(state)} has other DNSKEY records than this configuration`
+        const message = `${nameOf(state)} serves DNSKEY records that differ from this configuration`
         return { level: 'error', message, hint: 'copy the folder with the keys to every server, and reload' }
       }),
     ...compare(
@@ -33,7 +33,7 @@ export function compareServers(
       answering.filter(({ samples }) => samples.length > 0 && new Set(samples.map(String)).size === 1),
       ({ samples }) => samples[0]!.join('+') || 'no address',
       'steered answers differ',
-      'see "windrose status" on each server: its problems, and whether it hears the others',
+      'see "windrose status" on each server: its problems, and whether it is in sync with the others',
     ),
   ]
 }

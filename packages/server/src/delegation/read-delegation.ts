@@ -34,7 +34,7 @@ export async function readDelegation(apex: Name, parents: readonly ServerAddress
 async function askParent(parent: ServerAddress, qname: Name, qtype: number): Promise<Message> {
   const response = await askServer({ ...parent, qname, qtype, tcp: false, timeoutMs: PARENT_MS })
   if (response.rcode === Rcode.NOERROR || response.rcode === Rcode.NXDOMAIN) return response
-  throw new NoResponse(parent, `says ${printRcode(response.rcode)}`)
+  throw new NoResponse(parent, `returned ${printRcode(response.rcode)}`)
 }
 
 function isDsOf({ rtype, owner }: Rr, apex: Name): boolean {

@@ -42,6 +42,6 @@ test('a wrong delegation stays a problem while the parent cannot be asked, which
   stop()
   parent.close()
   const wrong = expect.stringMatching(/^example\.org\. is not delegated/)
-  const failed = expect.stringMatching(/^cannot check the delegation of example\.org\.: .* says SERVFAIL$/)
+  const failed = expect.stringMatching(/^cannot check the delegation of example\.org\.: .* returned SERVFAIL$/)
   expect(reports).toEqual([[wrong], [wrong, failed], [wrong, failed]])
 })

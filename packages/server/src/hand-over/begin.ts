@@ -64,7 +64,7 @@ export async function refuseSecond(stateDir: string): Promise<void> {
     socket.destroy()
     closeSync(Number(path.split('/')[4]))
   }
-  throw new StartRefused(`another windrose uses state_dir ${stateDir}; stop it, or name another state_dir`)
+  throw new StartRefused(`another windrose uses state_dir ${stateDir}; stop it, or set a different state_dir`)
 }
 
 const CLOSING_MS = 5000

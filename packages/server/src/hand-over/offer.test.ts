@@ -25,12 +25,11 @@ test('an upgrade whose new process hangs or does not exist is given up, another 
   })
   for (let i = 0; i < 2; i++) {
     expect(await requestUpgrade(stateDir, ['sleep'], process.pid)).toEqual({
-      problem: 'the new version did not answer within 0.1 s; the running server goes on, and its log says more',
+      problem: 'the new version did not answer within 0.1 s; the old server keeps running; see its log',
     })
   }
   expect(await requestUpgrade(stateDir, ['no-such-program'], process.pid)).toEqual({
-    problem:
-      'the new version does not start: no such file or directory; the running server goes on, and its log says more',
+    problem: 'the new version does not start: no such file or directory; the old server keeps running; see its log',
   })
   expect(await requestUpgrade(stateDir, ['sleep'], 1)).toEqual({
     problem: 'that server runs elsewhere: run "windrose upgrade" on its own machine',

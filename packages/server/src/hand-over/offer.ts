@@ -43,7 +43,7 @@ export async function offerHandOver(offer: Offer): Promise<() => void> {
     if (request.ask === 'upgrade') startUpgrade(socket, request.command, request.of)
     else if (request.ask === 'end') end(socket)
     else if (request.ask === 'refuse') upgrade?.fail(request.problem)
-    else if (next !== undefined) refuse(socket, `process ${next.pid} is taking over already`)
+    else if (next !== undefined) refuse(socket, `process ${next.pid} is already taking over`)
     else {
       const { pid, version, commit } = request
       next = { pid, version, commit, socket }
@@ -63,7 +63,7 @@ export async function offerHandOver(offer: Offer): Promise<() => void> {
     upgrade?.reply({ pid, before: VERSION, commitBefore: COMMIT, version, commit })
     log.info(
       { event: 'taken_over', pid, version, commit },
-      `windrose ${printBuild(next)} (pid ${pid}) answers now; this process ends`,
+      `windrose ${printBuild(next)} (pid ${pid}) has taken over; this process exits`,
     )
   }
 
@@ -76,13 +76,13 @@ export async function offerHandOver(offer: Offer): Promise<() => void> {
       return
     }
     if (offer.args === undefined || upgrade !== undefined) {
-      reply({ problem: upgrade ? 'an upgrade is under way' : 'it was not started by "windrose serve"' })
+      reply({ problem: upgrade ? 'an upgrade is in progress' : 'it was not started by "windrose serve"' })
       return
     }
     const fail = (why: string): void => {
       if (isReplaced || upgrade !== own) return
       upgrade = undefined
-      reply({ problem: `${why}; the running server goes on, and its log says more` })
+      reply({ problem: `${why}; the old server keeps running; see its log` })
     }
     const own = { reply, fail }
     upgrade = own
@@ -99,7 +99,7 @@ export async function offerHandOver(offer: Offer): Promise<() => void> {
       const end = program.end()
       if (end !== undefined) {
         clearInterval(watch)
-        fail(`the new version ended with ${end}`)
+        fail(`the new version exited with ${end}`)
       } else if (performance.now() > latest && !isReplaced) {
         fail(`the new version did not answer within ${offer.upgradeMs / 1000} s`)
         process.kill(program.pid, 'SIGKILL')
@@ -112,13 +112,16 @@ export async function offerHandOver(offer: Offer): Promise<() => void> {
       if (next?.socket !== socket || isReplaced) return
       const { pid } = next
       next = undefined
-      log.warn({ event: 'takeover_failed', pid }, `process ${pid} ended before it answered; this one goes on`)
+      log.warn(
+        { event: 'takeover_failed', pid },
+        `process ${pid} exited before it answered; this process keeps running`,
+      )
     })
     readLines(socket, (line) => {
       try {
         answer(socket, JSON.parse(line))
       } catch (error) {
-        log.error({ event: 'takeover_failed', err: error }, 'takeover failed; this process goes on')
+        log.error({ event: 'takeover_failed', err: error }, 'takeover failed; this process keeps running')
         socket.destroy()
       }
     })

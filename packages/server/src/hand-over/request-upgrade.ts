@@ -27,7 +27,7 @@ export async function requestUpgrade(
       socket.write(`${JSON.stringify({ ask: 'upgrade', command, of } satisfies HandOverRequest)}\n`)
     })
     socket.destroy()
-    return line === undefined ? { problem: 'the server ended; its log may say why' } : JSON.parse(line)
+    return line === undefined ? { problem: 'the server exited; see its log' } : JSON.parse(line)
   } catch (error) {
     return { problem: `cannot reach the server in ${stateDir}: ${(error as Error).message}` }
   } finally {

@@ -80,7 +80,7 @@ export class HistoryFiles {
       this.#isFailing = false
     } catch (error) {
       if (!this.#isFailing) {
-        const message = `history not written: ${(error as Error).message}; changes from now on are missing in it`
+        const message = `history not written: ${(error as Error).message}; new changes are not recorded`
         this.#log.warn({ event: 'history_not_written', folder: this.#folder }, message)
       }
       this.#isFailing = true

@@ -92,11 +92,11 @@ test('an explanation of the past names the round trips, alias and geo database t
   time += 60_000
   const notesOn = async (name: string): Promise<readonly string[]> =>
     (await api.get(`/api/v1/explain?name=${name}.gslb.example.com&client=81.2.69.0/24&at=${at}`)).json().past.notes
-  const roundTrips = 'the round trips for the service web are the present ones'
-  const alias = 'the addresses of the alias lb.example.net are the present ones'
+  const roundTrips = 'the round trips for the service web are the current ones'
+  const alias = 'the addresses of the alias lb.example.net are the current ones'
   expect([await notesOn('www'), await notesOn('plain'), await notesOn('static')]).toEqual([[roundTrips], [alias], []])
   replaceDatabase(time)
-  const replaced = 'the geo database places.mmdb has been replaced since: this is the present one'
+  const replaced = 'the geo database places.mmdb has been replaced since: using the current one'
   expect([await notesOn('www'), await notesOn('plain')]).toEqual([[roundTrips, replaced], [alias]])
 })
 
@@ -120,7 +120,9 @@ test('an explanation of the past names what is unknown', async () => {
     expect.stringMatching(/^the configuration was \w+ at that time, and its files were not kept/),
   ])
   const earlier = new Date(time - 3_600_000).toISOString()
-  expect((await answeredAt(`at=${earlier}`)).past!.notes).toEqual([expect.stringMatching(/^nothing is known/)])
+  expect((await answeredAt(`at=${earlier}`)).past!.notes).toEqual([
+    expect.stringMatching(/^this server has no history/),
+  ])
   expect(await answeredAt('at=2020-01-01T00:00:00Z')).toMatchObject({ status: 400 })
   expect(await answeredAt('code=K7QM')).toMatchObject({
     status: 400,

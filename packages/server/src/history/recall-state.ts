@@ -48,9 +48,9 @@ async function recallFiles(
 ): Promise<Pick<PastState, 'files' | 'notes'>> {
   const then = await history.revisionAt(at)
   if (then === undefined)
-    return { files: undefined, notes: ['nothing is known of this server at that time: this is a guess'] }
+    return { files: undefined, notes: ['this server has no history for that time: this is an estimate'] }
   if (then === present) return { files: undefined, notes: [] }
   const files = await history.configurationFiles(then)
-  const note = `the configuration was ${then} at that time, and its files were not kept: this is the present one, ${present}`
+  const note = `the configuration was ${then} at that time, and its files were not kept: using the current one, ${present}`
   return { files, notes: files === undefined ? [note] : [] }
 }

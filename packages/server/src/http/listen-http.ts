@@ -34,9 +34,9 @@ export async function listenHttp(
 function explain({ code, message }: NodeJS.ErrnoException, setting: string): string {
   switch (code) {
     case 'EADDRINUSE':
-      return `another program has this port (EADDRINUSE), maybe another windrose; choose another port with ${setting}`
+      return `address already in use (EADDRINUSE), perhaps by another windrose; choose another port with ${setting}`
     case 'EACCES':
-      return `no right to use a port below 1024 (EACCES); choose a port from 1024 up with ${setting}`
+      return `permission denied for a port below 1024 (EACCES); choose a port from 1024 up with ${setting}`
     case 'EADDRNOTAVAIL':
       return `this machine does not have that address (EADDRNOTAVAIL); choose another with ${setting}`
     default:

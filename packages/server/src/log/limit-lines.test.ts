@@ -13,7 +13,7 @@ test('of thousands of lines of one event, the first are written, and then how ma
   log.error({ event: 'cut_off' }, 'cut off')
   expect(lines.splice(0)).toEqual(['endpoint down: 1', 'endpoint down: 2', 'endpoint down: 3', 'cut off'])
   jest.advanceTimersByTime(1000)
-  expect(lines.splice(0)).toEqual(['4997 more lines of the event endpoint_down left out'])
+  expect(lines.splice(0)).toEqual(['4997 more lines of event endpoint_down left out'])
   child.info({ event: 'endpoint_down' }, 'endpoint down: 1')
   expect(lines).toEqual(['endpoint down: 1'])
   jest.useRealTimers()

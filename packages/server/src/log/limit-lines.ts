@@ -17,7 +17,7 @@ export function limitLines(max = 100): LogMethod {
     setTimeout(() => {
       const leftOut = counts.get(event)! - max
       counts.delete(event)
-      if (leftOut > 0) method.apply(this, [{ event, leftOut }, `${leftOut} more lines of the event ${event} left out`])
+      if (leftOut > 0) method.apply(this, [{ event, leftOut }, `${leftOut} more lines of event ${event} left out`])
     }, 1000).unref()
   }
 }

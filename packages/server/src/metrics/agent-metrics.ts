@@ -28,7 +28,7 @@ export const AGENT_METRICS: readonly Metric<ProberStats>[] = [
   {
     name: 'windrose_agent_probes_skipped_total',
     type: 'counter',
-    help: 'Probes skipped although they were due, by check and reason.',
+    help: 'Scheduled probes that were skipped, by check and reason.',
     collect: ({ checks }) =>
       checks.flatMap(({ name, skipped }) =>
         Object.entries(skipped).map(([reason, value]) => ({ labels: { check: name, reason }, value })),

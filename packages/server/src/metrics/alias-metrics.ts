@@ -22,7 +22,7 @@ export const ALIAS_METRICS: readonly Metric[] = [
   {
     name: 'windrose_alias_failing',
     type: 'gauge',
-    help: '1 while an alias cannot be resolved: its last addresses are answered, or without any, the other endpoints of the service.',
+    help: '1 while an alias cannot be resolved. Answers use its last addresses or, if it has none, the other endpoints of the service.',
     collect: ({ aliases }) =>
       aliases.states.map(({ name, failure }) => ({ labels: { name }, value: failure === '' ? 0 : 1 })),
   },

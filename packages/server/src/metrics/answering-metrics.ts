@@ -22,7 +22,7 @@ export const ANSWERING_METRICS: readonly Metric[] = [
   },
   count(
     'windrose_dns_dropped_total',
-    'Packets without an answer: too short, or responses instead of queries.',
+    'Packets dropped without a response because they were too short or not queries.',
     'dropped',
   ),
   count('windrose_dns_edns_queries_total', 'Queries with EDNS.', 'edns'),
@@ -34,19 +34,23 @@ export const ANSWERING_METRICS: readonly Metric[] = [
   ),
   count(
     'windrose_dns_limited_total',
-    'Queries above the rate limit: truncated, unless server.rate_limit only reports.',
+    'Queries over the rate limit. Their responses are truncated unless server.rate_limit is in report mode.',
     'limited',
   ),
-  count('windrose_dns_cookie_queries_total', 'Queries with a cookie of this server: they are not limited.', 'proven'),
+  count(
+    'windrose_dns_cookie_queries_total',
+    'Queries with a valid DNS server cookie, which exempts them from the rate limit.',
+    'proven',
+  ),
   count(
     'windrose_dnssec_signatures_total',
-    'DNSSEC signatures made. Answers whose records did not change need no new ones.',
+    'DNSSEC signatures computed. Unchanged records reuse their signatures.',
     'signatures',
   ),
   {
     name: 'windrose_zone_transfers_total',
     type: 'counter',
-    help: 'Zone transfers to secondaries: sent, or refused to the client.',
+    help: 'Outgoing zone transfers, by result: sent or refused.',
     collect: (parts) => [
       { labels: { result: 'sent' }, value: sum(parts, ({ counters }) => counters[Counter.zonesSent]!) },
       { labels: { result: 'refused' }, value: sum(parts, ({ counters }) => counters[Counter.zonesRefused]!) },
@@ -56,7 +60,7 @@ export const ANSWERING_METRICS: readonly Metric[] = [
   {
     name: 'windrose_steered_answers_total',
     type: 'counter',
-    help: 'Steered answers by service and site; an answer with several sites counts for each by its part of the records.',
+    help: 'Steered answers by service and site; an answer with several sites is split by their share of the records.',
     collect: (parts) =>
       (parts.answering()?.load().pools ?? []).map(({ service, site, answers }) => ({
         labels: { service, site },
@@ -69,7 +73,7 @@ export const ANSWERING_METRICS: readonly Metric[] = [
   {
     name: 'windrose_udp_transport_info',
     type: 'gauge',
-    help: '1, with the UDP transport and the reason for it.',
+    help: 'Always 1; labelled with the UDP transport in use and why it was chosen.',
     collect: (parts) => {
       const transport = parts.answering()?.transport
       return transport === undefined
@@ -89,10 +93,10 @@ export const ANSWERING_METRICS: readonly Metric[] = [
   ),
   perThread(
     'windrose_query_log_lost_total',
-    'Queries missing in the query log: it could not be written, or there were too many.',
+    'Queries dropped from the query log because it could not be written or could not keep up.',
     ({ unlogged }) => unlogged,
   ),
-  perThread('windrose_send_failures_total', 'Responses that failed to be sent.', ({ sendFailures }) => sendFailures),
+  perThread('windrose_send_failures_total', 'Responses that could not be sent.', ({ sendFailures }) => sendFailures),
 ]
 
 const QUERIES = [

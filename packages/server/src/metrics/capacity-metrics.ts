@@ -8,7 +8,7 @@ export const CAPACITY_METRICS: readonly Metric[] = [
   perSite('windrose_site_excess', 'Load of a site above its limit.', ({ excess }) => excess),
   perSite(
     'windrose_site_kept_ratio',
-    'Part of its own clients that a site keeps: below 1 while it is too full for all.',
+    'Fraction of its own clients that a site keeps; below 1 while it sheds load.',
     ({ keeps }) => keeps,
   ),
 ]

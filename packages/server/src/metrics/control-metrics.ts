@@ -13,7 +13,7 @@ export const CONTROL_METRICS: readonly Metric[] = [
   {
     name: 'windrose_config_info',
     type: 'gauge',
-    help: '1, with the configuration revision in use.',
+    help: 'Always 1; labelled with the configuration revision in use.',
     collect: ({ served }) => [{ labels: { revision: served.current.compiled.configuration.revision }, value: 1 }],
   },
   {
@@ -67,7 +67,7 @@ export const CONTROL_METRICS: readonly Metric[] = [
   {
     name: 'windrose_notifications_total',
     type: 'counter',
-    help: 'Messages about incidents, by result of each attempt.',
+    help: 'Attempts to send a notification, by result.',
     collect: ({ notifier }) =>
       Object.entries(notifier.counts).map(([result, value]) => ({ labels: { result }, value })),
   },

@@ -11,7 +11,7 @@ import { printLabels } from './print-metrics.ts'
 export const ENDPOINT_METRICS: readonly Metric[] = [
   perEndpoint(
     'windrose_endpoint_up',
-    '1 while steering takes an endpoint as up, overrides included; 0 while it is flapping or down.',
+    '1 while steering treats an endpoint as up, overrides included; 0 while it is flapping or down.',
     (labels, cell) =>
       cellVerdict(cell) === Verdict.unknown
         ? ''

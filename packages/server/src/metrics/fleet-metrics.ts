@@ -10,7 +10,7 @@ export const FLEET_METRICS: readonly Metric[] = [
   {
     name: 'windrose_problems',
     type: 'gauge',
-    help: 'Present problems by kind, as in "windrose status" and in the log.',
+    help: 'Active problems by kind, as in "windrose status" and in the log.',
     collect: ({ fleet }) =>
       PROBLEM_KINDS.map((kind) => ({
         labels: { kind },
@@ -39,7 +39,7 @@ export const FLEET_METRICS: readonly Metric[] = [
   {
     name: 'windrose_servers_differing',
     type: 'gauge',
-    help: 'Other servers with another configuration or other verdicts than this one.',
+    help: 'Servers whose configuration or verdicts differ from those of this server.',
     collect: (parts) => [{ value: serverBodies(parts).filter(({ answersAlike }) => answersAlike === false).length }],
   },
   {
@@ -53,13 +53,13 @@ export const FLEET_METRICS: readonly Metric[] = [
   {
     name: 'windrose_store_entries_refused_total',
     type: 'counter',
-    help: 'Damaged or wrongly signed entries of others in the stores; the same one counts once a minute.',
+    help: 'Store entries rejected as malformed or wrongly signed; each counts at most once a minute.',
     collect: ({ fleet }) => [{ value: fleet.refusedEntries }],
   },
   {
     name: 'windrose_verdict_basis',
     type: 'gauge',
-    help: '1 for the source of verdicts: all witnesses, the checks of this server alone, or nobody (the last verdicts stay).',
+    help: '1 for the source of verdicts: witnesses (all servers and agents), own (only this server) or nobody (the last verdicts are kept).',
     collect: ({ fleet }) =>
       (['witnesses', 'own', 'nobody'] as const).map((basis) => ({
         labels: { basis },
@@ -69,7 +69,7 @@ export const FLEET_METRICS: readonly Metric[] = [
   {
     name: 'windrose_beats_total',
     type: 'counter',
-    help: 'Exchanges of health with the stores: one every two seconds.',
+    help: 'Heartbeats: exchanges of health data with the stores, one every two seconds.',
     collect: ({ fleet }) => [{ value: fleet.beats }],
   },
 ]

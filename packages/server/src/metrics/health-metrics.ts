@@ -24,13 +24,13 @@ export const HEALTH_METRICS: readonly Metric[] = [
   {
     name: 'windrose_transitions_total',
     type: 'counter',
-    help: 'Changes of verdicts, all endpoints together.',
+    help: 'Health state changes across all endpoints.',
     collect: ({ transitions }) => [{ value: transitions.count }],
   },
   {
     name: 'windrose_overrides',
     type: 'gauge',
-    help: 'Overrides in force, by action.',
+    help: 'Active overrides, by action.',
     collect: ({ fleet }) =>
       (['drain', 'down', 'up'] as const).map((action) => ({
         labels: { action },

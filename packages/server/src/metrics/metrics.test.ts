@@ -89,7 +89,7 @@ describe('every metric', () => {
     for (const { name, type, help } of all) {
       expect(name).toMatch(/^(windrose|process)_[a-z_]+$/)
       expect([name, name.endsWith('_total')]).toEqual([name, type === 'counter'])
-      expect(help).toMatch(/^\S.*\.$|^1, with/)
+      expect(help).toMatch(/^\S.*\.$/)
     }
     for (const metrics of [METRICS, STANDALONE_AGENT_METRICS])
       expect(new Set(metrics.map(({ name }) => name)).size).toBe(metrics.length)

@@ -13,7 +13,7 @@ export interface ProcessParts {
 export const BUILD_INFO: Metric<unknown> = {
   name: 'windrose_build_info',
   type: 'gauge',
-  help: '1, with the version and commit of windrose and the version of Node.',
+  help: 'Always 1; labelled with the version and commit of windrose and the version of Node.',
   collect: () => [{ labels: { version: VERSION, commit: COMMIT, node: process.versions.node }, value: 1 }],
 }
 
@@ -22,19 +22,19 @@ export const PROCESS_METRICS: readonly Metric<ProcessParts>[] = [
   {
     name: 'windrose_event_loop_lag_seconds',
     type: 'gauge',
-    help: 'Longest delay of the event loop in the last 10 to 20 seconds.',
+    help: 'Maximum event loop lag in seconds over the last 10 to 20 seconds.',
     collect: ({ loopLag }) => [{ labels: { thread: 'main' }, value: loopLag.maxSeconds() }],
   },
   {
     name: 'windrose_time_seconds',
     type: 'gauge',
-    help: 'Unix time by the clock of the machine.',
+    help: 'System time in seconds since the Unix epoch.',
     collect: () => [{ value: Date.now() / 1000 }],
   },
   {
     name: 'process_cpu_seconds_total',
     type: 'counter',
-    help: 'CPU time of the process, all threads together.',
+    help: 'Total user and system CPU time spent in seconds.',
     collect: () => {
       const { user, system } = process.cpuUsage()
       return [{ value: (user + system) / 1e6 }]
@@ -43,7 +43,7 @@ export const PROCESS_METRICS: readonly Metric<ProcessParts>[] = [
   {
     name: 'process_resident_memory_bytes',
     type: 'gauge',
-    help: 'Resident memory.',
+    help: 'Resident memory size in bytes.',
     collect: () => [{ value: process.memoryUsage.rss() }],
   },
   {
@@ -61,7 +61,7 @@ export const PROCESS_METRICS: readonly Metric<ProcessParts>[] = [
   {
     name: 'process_max_fds',
     type: 'gauge',
-    help: 'Most file descriptors that the process may open.',
+    help: 'Maximum number of open file descriptors.',
     collect: () => ifAny(maxDescriptors()),
   },
 ]

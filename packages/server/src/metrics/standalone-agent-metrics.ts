@@ -18,7 +18,7 @@ export const STANDALONE_AGENT_METRICS: readonly Metric<StandaloneAgent>[] = [
   {
     name: 'windrose_agent_info',
     type: 'gauge',
-    help: '1, with the name and the vantage of the agent.',
+    help: 'Always 1; labelled with the name and the vantage of the agent.',
     collect: ({ name, vantage }) => [{ labels: { agent: name, vantage }, value: 1 }],
   },
   ...AGENT_METRICS.map(ofStandaloneAgent),

@@ -154,8 +154,8 @@ test('a message that cannot be delivered is tried seven times in five minutes, a
   world.down()
   await world.pass(600)
   expect(world.notifiers.get('ns1')!.counts).toEqual({ sent: 0, failed: 7 })
-  expect(world.lines[0]).toBe('notification to hooks.example.com failed, next try in 5 s: no route')
-  expect(world.lines.at(-1)).toBe('notification to hooks.example.com failed, given up: no route')
+  expect(world.lines[0]).toBe('notification to hooks.example.com failed, retrying in 5 s: no route')
+  expect(world.lines.at(-1)).toBe('notification to hooks.example.com failed, giving up: no route')
 })
 
 test('no message is sent for a site that is back before the first message', async () => {

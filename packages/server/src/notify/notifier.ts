@@ -148,7 +148,7 @@ export class Notifier {
       topic.nextAt = clock.now() + delayMs
       this.counts.failed++
       const isLast = delayMs === Number.POSITIVE_INFINITY
-      const next = isLast ? 'given up' : `next try in ${delayMs / 1000} s`
+      const next = isLast ? 'giving up' : `retrying in ${delayMs / 1000} s`
       const message = `notification to ${fields.target} failed, ${next}: ${(error as Error).message}`
       log[isLast ? 'error' : 'warn']({ event: 'notification_failed', ...fields }, message)
     } finally {

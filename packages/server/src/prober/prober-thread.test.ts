@@ -140,7 +140,7 @@ test('a thread that hangs is replaced, and its last results are dropped', async 
   expect(prober.states(list)[0]).toBe(0)
   await until(() => logged.length === 1)
   jest.useRealTimers()
-  expect(logged).toEqual(['prober thread failed, restarting it: it ended or hung without an error'])
+  expect(logged).toEqual(['prober thread failed, restarting it: it exited or hung without an error'])
 })
 
 test('a thread that cannot be started again at once is started later', async () => {

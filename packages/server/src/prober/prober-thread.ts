@@ -114,7 +114,7 @@ class ProberThread implements Prober {
       workerData: { name, resolvers, localDir, maxRunning, memory } satisfies ProberThreadData,
       name: 'prober',
     })
-    let reason = 'it ended or hung without an error'
+    let reason = 'it exited or hung without an error'
     worker.on('message', (news: ProberNews) => this.#take(news))
     worker.on('error', (error) => {
       reason = error.stack ?? error.message

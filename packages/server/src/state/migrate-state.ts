@@ -45,7 +45,7 @@ export class Migration {
     const found = readEarlierOverrides(this.#parts.stateDir, this.#health.stores.length > 0)
     if (found === undefined || this.#done.has(found.id)) return
     const { file, id, overrides, problems } = found
-    for (const problem of problems) this.#fail(file, problem, 'repair it, or make its overrides again and remove it')
+    for (const problem of problems) this.#fail(file, problem, 'repair it, or recreate its overrides and remove it')
     if ((await this.#take(file, overrides, [])) && problems.length === 0) await this.#noteDone(id)
   }
 
@@ -72,11 +72,11 @@ export class Migration {
     const { overrides, standing, problems, audit, markTaken } = await readEarlierStore(visit, this.#health.namespace)
     // The store may have refused an earlier attempt.
     this.#setFailures(this.#failures.filter(({ source }) => source !== label))
-    for (const problem of problems) this.#fail(label, problem, 'make them again, and delete them there')
+    for (const problem of problems) this.#fail(label, problem, 'recreate them, and delete them there')
     if (this.#health.keysFile !== undefined) {
       // The old keys are not signed, and with `health.keys` a writer of a store must not be able to change anything.
       for (const one of this.#unknown(overrides).slice(0, REPORTED_MAX))
-        this.#fail(label, `${describe(one)} is not signed`, 'make it again if it is right')
+        this.#fail(label, `${describe(one)} is not signed`, 'recreate it if it is legitimate')
     } else {
       this.#addToHistory(audit)
       // The copy in the state directory is older if overrides were removed or replaced while this server was stopped.
@@ -104,7 +104,7 @@ export class Migration {
       log.warn({ event: 'override_migrated', ...fields }, `migrated from ${source}: ${describe(one)}`)
     }
     await fleet.change(fleet.overrides, { made, cleared })
-    for (const one of this.#unknown(made)) this.#fail(source, `${describe(one)} is not valid any more`, 'make it again')
+    for (const one of this.#unknown(made)) this.#fail(source, `${describe(one)} is no longer valid`, 'recreate it')
     // Overrides that were known already may have come from another server a moment ago.
     if (overrides.length > made.length) await fleet.save()
     return !fleet.problems.all.some(({ kind }) => kind === 'state_not_saved')

@@ -57,6 +57,6 @@ const REASONS: Readonly<Record<string, string>> = {
   EACCES: 'no permission',
   EPERM: 'it belongs to another user',
   EROFS: 'the file system is read-only',
-  ENOENT: 'it cannot be made there',
+  ENOENT: 'it cannot be created there',
   ENOTDIR: 'a part of the path is a file',
 }

@@ -26,12 +26,12 @@ export function lockStateDir(stateDir: string): () => void {
     if (isRunning(held)) {
       const pid = Number.parseInt(held, 10)
       throw new StartRefused(
-        `another windrose (pid ${pid}) uses state_dir ${stateDir}; stop it, or name another state_dir`,
+        `another windrose (pid ${pid}) uses state_dir ${stateDir}; stop it, or set a different state_dir`,
       )
     }
     removeStale(file, held)
   }
-  throw new StartRefused(`cannot lock state_dir ${stateDir}: several processes try at once; try again`)
+  throw new StartRefused(`cannot lock state_dir ${stateDir}: several processes are starting at once; try again`)
 }
 
 /** Passes this process's lock to another process, which can then take it. If that is not possible, the lock is removed. */

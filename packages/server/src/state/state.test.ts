@@ -51,7 +51,9 @@ describe('the state directory', () => {
 })
 
 test('a state directory in an impossible place is refused, without endless attempts', () => {
-  expect(() => makeStateDir('/proc/nope/state')).toThrow(/cannot use state_dir \/proc\/nope\/state: it cannot be made/)
+  expect(() => makeStateDir('/proc/nope/state')).toThrow(
+    /cannot use state_dir \/proc\/nope\/state: it cannot be created/,
+  )
 })
 
 describe('the token', () => {

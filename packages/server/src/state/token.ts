@@ -32,18 +32,18 @@ export function obtainToken(stateDir: string): ObtainedToken {
     found = obtainPrivateFile(file, () => `${made}\n`)
   } catch (error) {
     if (isNotKept(error)) {
-      const warning = `no room for the token file ${file}: the control API changes nothing until it can be written`
+      const warning = `no disk space for the token file ${file}: the control API is read-only until it can be written`
       return { token: made, warning, isKept: false }
     }
     throw new StartRefused(`cannot use the token file ${file}: ${(error as Error).message}`, { cause: error })
   }
   const read = readToken(found.content)
-  if ('problem' in read) throw new StartRefused(`${file}: ${read.problem}; remove it, and a new one is made`)
+  if ('problem' in read) throw new StartRefused(`${file}: ${read.problem}; remove it to get a new one`)
   const { token } = read
   if (found.openedWith === undefined) return { token, isKept: true }
   return {
     token,
-    warning: `${file} was open to other users (mode ${found.openedWith}) and is closed now; remove it for a new token`,
+    warning: `${file} was accessible to other users (mode ${found.openedWith}) and is now private; remove it to get a new token`,
     isKept: true,
   }
 }

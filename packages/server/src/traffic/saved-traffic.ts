@@ -35,7 +35,7 @@ export class TrafficFile {
     const read = readCheckedFile(file, FORMAT)
     if (read === undefined) return undefined
     if ('problem' in read) {
-      const message = `state file ${file} ignored: ${read.problem}; traffic statistics start again`
+      const message = `state file ${file} ignored: ${read.problem}; traffic statistics start from zero`
       if (!this.#isFailing) this.#log.warn({ event: 'traffic_unreadable', file }, message)
       this.#isFailing = true
       return undefined

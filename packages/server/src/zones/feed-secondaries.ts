@@ -90,7 +90,7 @@ export function feedSecondaries({ served, zoneRenewer, fleet, answering, log, no
     if (failure === undefined)
       log.info({ event: 'secondary_notified', ...zone }, `${subject} notified: ${apex} has serial ${serial}`)
     else {
-      const message = `${subject} not notified of ${apex}: ${failure}; it asks again when the SOA's refresh is over`
+      const message = `${subject} not notified of ${apex}: ${failure}; it will poll after the SOA refresh interval`
       log.warn({ event: 'secondary_not_notified', ...zone }, message)
     }
   }

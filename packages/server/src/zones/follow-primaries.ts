@@ -129,7 +129,7 @@ export class FollowedZones extends Value<FileContents> {
       const state =
         serial === undefined
           ? 'it is not served'
-          : `serial ${serial} is served on${isExpired ? ' beyond its expire' : ''}`
+          : `still serving serial ${serial}${isExpired ? ' past its SOA expire time' : ''}`
       const level = serial === undefined || isExpired ? 'error' : 'warn'
       return [{ level, subject: zone, message: `cannot transfer ${zone} from a primary, ${state}: ${failure}` }]
     })

@@ -88,7 +88,7 @@ export class DraftFiles {
     for (const hasOld of [true, false]) {
       const files = refused.filter((file) => served.has(file) === hasOld)
       if (files.length === 0) continue
-      const instead = hasOld ? 'the old one is served' : 'and there is no old one to serve'
+      const instead = hasOld ? 'still serving the old one' : 'and there is no old one to serve'
       const message = `new text for ${files.join(', ')} refused, ${instead}: ${refusal}`
       for (const file of files) this.#refused.set(file, { text: drafts.get(file)!, failure: { at, message, problems } })
       this.#log.error({ component: 'config', event: 'drafts_refused', files }, message)

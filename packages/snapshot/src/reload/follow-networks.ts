@@ -31,7 +31,7 @@ export function followNetworks(
     if (!(await compileDatabases())) timer = setTimeout(() => void turn(next), RETRY_MS)
     const { file, map } = configuration.geo.learnt ?? {}
     if (map !== undefined && map.until > geography.madeAt && map.until <= files.current.geography.madeAt) {
-      log.warn({ event: 'learnt_map_expired' }, `${file} is older than two weeks: distance alone decides again`)
+      log.warn({ event: 'learnt_map_expired' }, `${file} is older than two weeks: steering by distance only`)
     }
     for (const { prefix, until = 0, comment } of configuration.geo.rules) {
       if (until <= geography.madeAt || until > files.current.geography.madeAt) continue

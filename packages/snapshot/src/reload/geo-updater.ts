@@ -27,7 +27,7 @@ export class GeoUpdater {
       const prepared = await files.prepareGeography()
       if ('refusal' in prepared) {
         status.noteGeo({ at: now(), message: prepared.refusal, problems: [] })
-        const message = `${prepared.refusal}; the client maps stay as they are`
+        const message = `${prepared.refusal}; keeping the current client maps`
         log.error({ component: 'geo', event: 'client_maps_not_rebuilt' }, message)
         return false
       }

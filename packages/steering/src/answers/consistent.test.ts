@@ -60,7 +60,7 @@ describe('consistent', () => {
     expect(told('order')).toEqual([
       expect.stringMatching(/^by hash: p\d, p\d; by the client's bucket of 4,096, filled by weight$/),
     ])
-    expect(told('ttl')[1]).toBe('another client could get another answer')
+    expect(told('ttl')[1]).toBe('other clients may get a different answer')
   })
 
   test('explains that all clients get the same answer if there is only one', () => {

@@ -81,7 +81,7 @@ describe('what is left out', () => {
   test('lists pools of later tiers, and pools with too little up', () => {
     const pools = scene({ a: ['U', 'D', 'D'], b: ['U'], c: ['U', 'D'] }, { steps: NEAREST })
     expect(told(pools, placedAt(0, 1, 2))).toEqual([
-      'a1 panic: too little of its pool is up (up)',
+      'a1 panic: its pool is below the panic threshold (up)',
       'a2 eligible: down',
       'a3 eligible: down',
       'c1 tier: it is in tier 3; tier 2 (b) serves',
@@ -110,7 +110,9 @@ describe('what is left out', () => {
   test('lists a member of a group if a heavier one has its whole share', () => {
     const grouped = scene({ a: ['U w100000 g1', 'U w1 g1'] }, { answers: 1 })
     expect(told(grouped)).toEqual([
-      expect.stringMatching(/^a2 answers: one of its group \(distinct_by\) is in every answer: web\/a\/a1$/),
+      expect.stringMatching(
+        /^a2 answers: every answer already has an endpoint of its group \(distinct_by\): web\/a\/a1$/,
+      ),
     ])
   })
 })

@@ -91,7 +91,7 @@ class Reasons {
 
   /** Why an endpoint of a nested service is left out. */
   ofNested(state: PoolState | undefined, name: string, endpoint: Endpoint): Reason {
-    const reason = `${name} has nothing better than the ground "${state?.nested?.decision.basis ?? 'none'}"`
+    const reason = `${name} has only endpoints in the state "${state?.nested?.decision.basis ?? 'none'}"`
     if (state?.nested === undefined) return { stage: 'eligible', reason }
     return this.#ofPlace(state, state.nested.service, endpoint) ?? { stage: 'eligible', reason }
   }
@@ -102,7 +102,7 @@ class Reasons {
     if (tier === undefined) return { stage: 'tier', reason: this.#outside() }
     if (!this.#eligible[tier]!.has(member)) return undefined
     const { choice, plan, backup, spill, outcome, failing, lead, standIn } = this.#findings
-    if (standIn !== undefined) return { stage: 'tier', reason: `down: ${standIn.name} answers in its place` }
+    if (standIn !== undefined) return { stage: 'tier', reason: `down: ${standIn.name} answers instead` }
     if (lead === undefined && failing.has(state.position)) {
       return { stage: 'tier', reason: `the IPv6 of ${state.pool.siteName} fails, and another site has both families` }
     }
@@ -132,7 +132,10 @@ class Reasons {
     const { group } = endpoint
     const companion = group === undefined ? undefined : answered.find((other) => other.group === group)
     if (companion !== undefined) {
-      return { stage: 'answers', reason: `one of its group (distinct_by) is in every answer: ${companion.id}` }
+      return {
+        stage: 'answers',
+        reason: `every answer already has an endpoint of its group (distinct_by): ${companion.id}`,
+      }
     }
     const { taken } = this.#findings.spill
     if (taken.size > 0)
@@ -144,7 +147,7 @@ class Reasons {
     const health = this.#health(endpoint)
     const isConsidered = state.considered.includes(endpoint)
     if (isConsidered && state.inService.up.includes(endpoint)) {
-      return { stage: 'panic', reason: `too little of its pool is up (${health})` }
+      return { stage: 'panic', reason: `its pool is below the panic threshold (${health})` }
     }
     const isStandby = endpoint.standby === true && !isConsidered && !health.startsWith('drained')
     return { stage: 'eligible', reason: isStandby ? `on standby, ${health}` : health }

@@ -40,7 +40,7 @@ export function traceEligible(pools: readonly PoolState[], view: number, health:
   if (pools.length === 0) return [{ stage: 'eligible', text: 'no endpoint' }]
   return pools.flatMap((state): TraceLine[] => {
     if (state.nested !== undefined) {
-      const text = `${state.pool.siteName}: ${state.nested.service.name} decides on the ground "${state.nested.decision.basis}"`
+      const text = `${state.pool.siteName}: ${state.nested.service.name} answers from endpoints in the state "${state.nested.decision.basis}"`
       return [{ stage: 'eligible', text }]
     }
     const onStandby = allOf(state.standby)
@@ -92,10 +92,10 @@ export function describeCell(cell: number): string {
 }
 
 const QUALIFIERS: Readonly<Record<Verdict, string>> = {
-  [Verdict.unknown]: 'was up, not confirmed lately',
+  [Verdict.unknown]: 'stale: was up, no recent data',
   [Verdict.up]: '',
-  [Verdict.down]: 'some place sees it up',
-  [Verdict.flapping]: 'down for long lately',
+  [Verdict.down]: 'up from some vantage',
+  [Verdict.flapping]: 'after a long outage',
 }
 
 const WORDS: Readonly<Record<Verdict, string>> = {
@@ -121,16 +121,16 @@ function explainCondition({ condition, inService }: PoolState, panic: number): s
   const known = allOf(inService).filter((endpoint) => !unknown.includes(endpoint))
   switch (condition) {
     case 'ok':
-      return 'has enough up'
+      return 'has enough endpoints up'
     case 'panic': {
       const weights = `weight ${sumWeights(up)} of ${sumWeights(known)} < ${panic}`
-      return `has ${up.length} of ${known.length} up (${weights}): it is passed over while another pool has enough`
+      return `has ${up.length} of ${known.length} up (${weights}): it is skipped while another pool has enough`
     }
     case 'unsure':
-      return 'has nothing up and not all down: it comes after every pool that has something up'
+      return 'has no endpoint up, but not all are down: it ranks below every pool with an endpoint up'
     case 'down':
-      return 'has nothing up: it counts as failed'
+      return 'has no endpoint up: it counts as failed'
     case 'aside':
-      return 'has nothing in service: all of it is drained, forced down or on standby'
+      return 'has no endpoint in service: all are drained, forced down or on standby'
   }
 }

@@ -24,17 +24,17 @@ test('the trace explains a failed site at every stage, from the client to the TT
     'eligible: fra: 1 of 3 up',
     'eligible: fra: fra1, fra3 dropped: down',
     'eligible: iad: 2 of 2 up',
-    'panic: fra has 1 of 3 up (weight 1 of 3 < 0.5): it is passed over while another pool has enough',
+    'panic: fra has 1 of 3 up (weight 1 of 3 < 0.5): it is skipped while another pool has enough',
     'tier: nearest: 1. fra; 2. iad',
-    'tier: tier 1 is passed over: fra too little up',
-    'tier: tier 2 (iad) serves: it is the first with enough up',
+    'tier: tier 1 is skipped: fra below the panic threshold',
+    'tier: tier 2 (iad) serves: it is the first with enough endpoints up',
     'spill: no load is moved to another site',
     expect.stringMatching(
-      /^order: by hash: iad(1 \(weight 3\), iad2 \(weight 1\)|2 \(weight 1\), iad1 \(weight 3\)); drawn by weight$/,
+      /^order: by hash: iad(1 \(weight 3\), iad2 \(weight 1\)|2 \(weight 1\), iad1 \(weight 3\)); picked at random by weight$/,
     ),
     expect.stringMatching(/^answers: 1 of 2 \(answers: 1\): (75 % iad1, 25 % iad2|25 % iad2, 75 % iad1)$/),
     'ttl: 15 s: fra1 could change in 12 s, bounds 15..30',
-    'ttl: another client could get another answer',
+    'ttl: other clients may get a different answer',
   ])
 })
 
@@ -46,7 +46,7 @@ describe('the trace says', () => {
     ['~D', 'dropped: drained, down'],
     ['?', 'dropped: unknown'],
     ['F', 'dropped: flapping'],
-    ['L', 'dropped: flapping (down for long lately)'],
+    ['L', 'dropped: flapping (after a long outage)'],
     ['U w0', 'dropped: weight 0'],
   ])('the trace of the endpoint %s says: %s', (text, remark) => {
     expect(told(scene({ fra: [text, 'U'] }), 'eligible')).toContain(`fra: fra1 ${remark}`)
@@ -54,32 +54,32 @@ describe('the trace says', () => {
 
   test.each([
     ['all is well', { fra: ['U'] }, 'no pool has less than 0.5 of its weight up'],
-    ['nothing is up', { fra: ['D'] }, 'fra has nothing up: it counts as failed'],
+    ['nothing is up', { fra: ['D'] }, 'fra has no endpoint up: it counts as failed'],
     [
       'nothing is known',
       { fra: ['?'] },
-      'fra has nothing up and not all down: it comes after every pool that has something up',
+      'fra has no endpoint up, but not all are down: it ranks below every pool with an endpoint up',
     ],
-    ['all is drained', { fra: ['~U'] }, 'fra has nothing in service: all of it is drained, forced down or on standby'],
+    ['all is drained', { fra: ['~U'] }, 'fra has no endpoint in service: all are drained, forced down or on standby'],
   ] as [string, Record<string, string[]>, string][])('the trace says that %s', (_, pools, text) => {
     expect(told(scene(pools), 'panic')).toEqual([text])
   })
 
   test.each([
-    ['panic', ['U', 'D', 'D'], 'tier 1 (fra) serves: no tier has enough up, and it is the first with anything up'],
-    ['unknown', ['?'], 'tier 1 (fra) serves: nothing is up, and it is the first with endpoints whose state is unknown'],
     [
-      'drained',
-      ['~U'],
-      'tier 1 (fra) serves: nothing else is well, and it is the first with drained endpoints that are',
+      'panic',
+      ['U', 'D', 'D'],
+      'tier 1 (fra) serves: all tiers are below the panic threshold; it is the first with an endpoint up',
     ],
-    ['flapping', ['F'], 'tier 1 (fra) serves: nothing is up, and it is the first with endpoints that flap'],
+    ['unknown', ['?'], 'tier 1 (fra) serves: nothing is up; it is the first with endpoints in an unknown state'],
+    ['drained', ['~U'], 'tier 1 (fra) serves: nothing else is healthy; it is the first with healthy drained endpoints'],
+    ['flapping', ['F'], 'tier 1 (fra) serves: nothing is up; it is the first with flapping endpoints'],
     [
       'lapsed',
       ['L'],
-      'tier 1 (fra) serves: nothing is well, and it is the first with endpoints that flap after a long time down',
+      'tier 1 (fra) serves: nothing is healthy; it is the first with endpoints that flap after a long outage',
     ],
-    ['all-down', ['D'], 'tier 1 (fra) serves: everything is down, and it is the first'],
+    ['all-down', ['D'], 'tier 1 (fra) serves: everything is down; failing open to the first tier'],
     ['none', ['!D'], 'no tier may serve: every candidate is forced down'],
   ])('the trace says why a tier serves on the basis %s', (_, fra, text) => {
     expect(told(scene({ fra }), 'tier')[1]).toBe(text)
@@ -93,8 +93,8 @@ describe('the trace says', () => {
 
   test.each([
     ['a rule', { rule: 3, view: 0, sites: [], areas: [] }, "listed in geo.networks; sites: the configuration's order"],
-    ['the database', placedAt(1, 8), "placed by the database; sites: iad, site 8, then the configuration's order"],
-    ['nothing', UNPLACED, "not placed: area default; sites: the configuration's order"],
+    ['the database', placedAt(1, 8), "located by the geo database; sites: iad, site 8, then the configuration's order"],
+    ['nothing', UNPLACED, "location unknown: area default; sites: the configuration's order"],
   ])('the trace says that the client was placed by %s', (_, client, text) => {
     expect(told(scene({ fra: ['U'], iad: ['U'] }), 'client', client)[1]).toBe(text)
   })
@@ -109,7 +109,7 @@ describe('the trace says', () => {
       '1 of 1 (answers: all): 100 % fra1',
     ])
     expect(told(scene({ fra: ['U cname'] }, { answers: 2 }), 'answers')).toEqual([
-      '1 of 1 (a name stands alone): 100 % fra1',
+      '1 of 1 (a CNAME is answered alone): 100 % fra1',
     ])
   })
 

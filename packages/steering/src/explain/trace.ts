@@ -82,14 +82,15 @@ export function writeTrace(
 function traceClient({ service, client, health }: SteeringQuestion, { plan }: Findings): TraceLine[] {
   const sites = client.sites.map((site) => service.pools.find((pool) => pool.site === site)?.siteName ?? `site ${site}`)
   const order = sites.length === 0 ? "the configuration's order" : `${listTexts(sites)}, then the configuration's order`
-  const unordered = plan.areas.length > 0 ? 'no order of its own' : 'not placed: area default'
-  const area = client.rule >= 0 ? 'listed in geo.networks' : sites.length > 0 ? 'placed by the database' : unordered
+  const unordered = plan.areas.length > 0 ? 'no order of its own' : 'location unknown: area default'
+  const area =
+    client.rule >= 0 ? 'listed in geo.networks' : sites.length > 0 ? 'located by the geo database' : unordered
   const areas = plan.areas.map(
     (each) => `in the area ${each.label}${each.fence && !getsNothing(each) ? ', behind a fence' : ''}`,
   )
   const byResolver: TraceLine = {
     stage: 'client',
-    text: 'ecs is off: placed by the resolver, not by the client subnet',
+    text: 'ecs is off: located by the resolver, not by the client subnet',
   }
   return [
     ...(service.byResolver ? [byResolver] : []),
@@ -121,14 +122,14 @@ function traceTiers(service: Service, findings: Findings): TraceLine[] {
   if (serving === undefined) lines.push('no tier may serve: every candidate is forced down')
   else {
     const passed = choice.basis === 'up' ? tiers.slice(0, choice.tier) : []
-    lines.push(...passed.map((tier, i) => `tier ${i + 1} is passed over: ${listConditions(tier)}`))
+    lines.push(...passed.map((tier, i) => `tier ${i + 1} is skipped: ${listConditions(tier)}`))
     lines.push(`tier ${choice.tier + 1} (${listSites(serving)}) serves: ${BASES[choice.basis]}`)
     if (choice.basis === 'all-down' && service.onAllDown !== 'serve_all') {
       lines.push(`on_all_down is ${service.onAllDown}: nothing is answered`)
     }
     if (lead !== undefined) lines.push(explainFollowing(lead, findings))
   }
-  if (standIn !== undefined) lines.push(`on_all_down: ${standIn.name} answers in its place`)
+  if (standIn !== undefined) lines.push(`on_all_down: ${standIn.name} answers instead`)
   return lines.map((text) => ({ stage: 'tier', text }))
 }
 
@@ -136,19 +137,19 @@ function explainFollowing({ plan, choice }: Findings, { pools }: Findings): stri
   const known = new Set(pools.map(({ position }) => position))
   const lacking = plan.tiers[choice.tier]!.filter(({ position }) => !known.has(position))
   const has = lacking.length === 0 ? '' : `; no IPv6 address at ${listSites(lacking)}`
-  return `that is where IPv4 leads, and IPv6 follows (missing_family: same_site)${has}`
+  return `IPv6 follows IPv4 to the same site (missing_family: same_site)${has}`
 }
 
 const BASES: Readonly<Record<Choice['basis'], string>> = {
-  up: 'it is the first with enough up',
-  panic: 'no tier has enough up, and it is the first with anything up',
-  standby: 'nothing else is up, and it is the first with endpoints on standby that are',
-  flapping: 'nothing is up, and it is the first with endpoints that flap',
-  unknown: 'nothing is up, and it is the first with endpoints whose state is unknown',
-  drained: 'nothing else is well, and it is the first with drained endpoints that are',
-  lapsed: 'nothing is well, and it is the first with endpoints that flap after a long time down',
-  disputed: 'everything is down, and it is the first with endpoints that some place sees up',
-  'all-down': 'everything is down, and it is the first',
+  up: 'it is the first with enough endpoints up',
+  panic: 'all tiers are below the panic threshold; it is the first with an endpoint up',
+  standby: 'nothing else is up; it is the first with healthy standby endpoints',
+  flapping: 'nothing is up; it is the first with flapping endpoints',
+  unknown: 'nothing is up; it is the first with endpoints in an unknown state',
+  drained: 'nothing else is healthy; it is the first with healthy drained endpoints',
+  lapsed: 'nothing is healthy; it is the first with endpoints that flap after a long outage',
+  disputed: 'everything is down; it is the first with endpoints that are up from some vantage',
+  'all-down': 'everything is down; failing open to the first tier',
   'forced-down': 'nothing may be served',
   none: 'nothing may be served',
 }
@@ -156,10 +157,10 @@ const BASES: Readonly<Record<Choice['basis'], string>> = {
 function listConditions(tier: Tier): string {
   const words = {
     ok: 'without IPv6, which another site has up',
-    panic: 'too little up',
-    unsure: 'nothing up',
+    panic: 'below the panic threshold',
+    unsure: 'no endpoint up',
     down: 'all down',
-    aside: 'set aside',
+    aside: 'out of service',
   }
   return listTexts(tier.map((state) => `${state.pool.siteName} ${words[state.condition]}`))
 }
@@ -172,9 +173,7 @@ function traceSpill({ plan, backup, choice, spill }: Findings): TraceLine[] {
   }
   if (plan.trickle > 0 && choice.basis === 'up') {
     const tier = backup < 0 ? '' : `tier ${backup + 1} (${listSites(plan.tiers[backup]!)})`
-    lines.push(
-      backup < 0 ? 'no tier is up that could take the trickle' : `${printShare(plan.trickle)} trickles to ${tier}`,
-    )
+    lines.push(backup < 0 ? 'no healthy tier can take the trickle' : `${printShare(plan.trickle)} trickles to ${tier}`)
   }
   if (lines.length === 0) lines.push('no load is moved to another site')
   return lines.map((text) => ({ stage: 'spill', text }))
@@ -191,13 +190,13 @@ function traceOrder({ name }: Service, { choice, plan, outcome, ramping }: Findi
   const how =
     outcome.pick === 'random'
       ? plan.draw === 'round_robin'
-        ? 'drawn, all alike'
-        : 'drawn by weight'
+        ? 'picked at random'
+        : 'picked at random by weight'
       : `by the client's bucket of ${printCount(BUCKETS)}, filled by weight`
   const back = ramping.map(({ endpoint, percent }) => `${endpoint.label} for ${percent} % of the clients`)
   return [
     { stage: 'order', text: `by hash: ${names}; ${how}` },
-    ...(back.length === 0 ? [] : [{ stage: 'order' as const, text: `coming back: ${listTexts(back)}` }]),
+    ...(back.length === 0 ? [] : [{ stage: 'order' as const, text: `ramping up: ${listTexts(back)}` }]),
   ]
 }
 
@@ -209,12 +208,12 @@ function traceAnswers(service: Service, { choice, outcome, filled }: Findings): 
   const size = Math.max(...variants.map(({ endpoints }) => endpoints.length))
   const name = choice.endpoints.some((endpoint) => endpoint.kind === 'name')
   const max = Number.isFinite(service.answers) ? service.answers : 'all'
-  const why = name ? ' (a name stands alone)' : service.answers < size ? '' : ` (answers: ${max})`
+  const why = name ? ' (a CNAME is answered alone)' : service.answers < size ? '' : ` (answers: ${max})`
   const shares = variants.map(
     ({ share, endpoints }) => `${printShare(share)} ${endpoints.map(({ label }) => label).join(' ') || 'no address'}`,
   )
   const of = choice.nested.length === 0 ? ` of ${choice.endpoints.length + filled.added.length}` : ''
-  const added = filled.added.length === 0 ? '' : `; filled up with ${listLabels(filled.added)}`
+  const added = filled.added.length === 0 ? '' : `; topped up with ${listLabels(filled.added)}`
   return [{ stage: 'answers', text: `${size}${of}${why}: ${listTexts(shares)}${added}` }]
 }
 
@@ -222,11 +221,11 @@ function traceTtl({ service, client }: SteeringQuestion, { lifetime, outcome }: 
   const { min, max } = service.ttl
   const { first, stability } = lifetime
   const byChecks = first === undefined ? 'no check could change this' : `${first.label} could change in ${stability} s`
-  const change = client.endsSoon ? 'the entry in geo.networks ends soon' : byChecks
+  const change = client.endsSoon ? 'the entry in geo.networks expires soon' : byChecks
   const text = `${outcome.ttl} s: ${change}, bounds ${min}..${max}`
   const scope =
     outcome.dependsOnClient || outcome.buckets !== undefined
-      ? 'another client could get another answer'
+      ? 'other clients may get a different answer'
       : 'every client gets the same answer'
   return [
     { stage: 'ttl', text },

@@ -97,7 +97,7 @@ test('A depends on the client if a nested service decides IPv6 by client', () =>
 test('the explanation says that IPv6 follows, and why a site was passed over', () => {
   const [, ipv6] = ask({ a: ['U'], b: ['U', 'U v6'] })
   expect(ipv6!.trace.map(({ text }) => text)).toContain(
-    'that is where IPv4 leads, and IPv6 follows (missing_family: same_site); no IPv6 address at a',
+    'IPv6 follows IPv4 to the same site (missing_family: same_site); no IPv6 address at a',
   )
   expect(ipv6!.leftOut.map(({ reason }) => reason)).toEqual(['it is in tier 2; tier 1 (a) serves'])
   const [ipv4] = ask({ a: ['U', 'D v6'], b: ['U', 'U v6'] })

@@ -62,10 +62,10 @@ test('clients behind a fence stay there when all its endpoints are down', () => 
 
 test('the explanation names the service that answers instead', () => {
   const decision = ask(['D', 'D', 'U'])
-  expect(decision.trace.map(({ text }) => text)).toContain('on_all_down: sorry answers in its place')
+  expect(decision.trace.map(({ text }) => text)).toContain('on_all_down: sorry answers instead')
   expect(decision.leftOut.map(({ reason }) => reason)).toEqual([
-    'down: sorry answers in its place',
-    'down: sorry answers in its place',
+    'down: sorry answers instead',
+    'down: sorry answers instead',
   ])
   expect(ask(['U', 'D', 'U']).leftOut.map(({ reason }) => reason)).toContain('used only when all else is down')
 })

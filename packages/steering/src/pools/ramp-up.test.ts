@@ -80,5 +80,5 @@ test('an answer whose TTL depends on the client says so, also while clients wait
 
 test('the trace says for which share of the clients an endpoint is back', () => {
   const { trace } = ask({ a: ['U r2'], b: ['U'] }, POLICIES['nearest']!)
-  expect(trace.map(({ text }) => text)).toContain('coming back: a1 for 25 % of the clients')
+  expect(trace.map(({ text }) => text)).toContain('ramping up: a1 for 25 % of the clients')
 })

@@ -64,7 +64,7 @@ describe('a store in Redis', () => {
     await admin.lpush('windrose:{test}:list', 'x')
     await store.write([[AMS, Buffer.from('one')]])
     const [large, list, one] = await store.read(['large', 'list', AMS], 1000)
-    expect(large).toEqual({ problem: 'more than 1000 octets' })
+    expect(large).toEqual({ problem: 'more than 1000 bytes' })
     expect(list).toEqual({ problem: expect.stringMatching(/WRONGTYPE/) })
     expect(text(one)).toBe('one')
     await admin.del('windrose:{test}:large', 'windrose:{test}:list')

@@ -60,7 +60,7 @@ class RedisStore implements Store {
       return replies.map(([error, octets]) => {
         if (error !== null) return problemOfKey(error)
         const value = octets as Buffer
-        if (value.length > max) return { problem: `more than ${max} octets` }
+        if (value.length > max) return { problem: `more than ${max} bytes` }
         return value.length === 0 ? undefined : value
       })
     })
@@ -105,7 +105,7 @@ class RedisStore implements Store {
     })
     this.#hints = hints
     this.#pings = setInterval(() => {
-      this.#note('hints', count > HINTS_MAX ? 'flooded with hints: changes may arrive 2 s late' : undefined)
+      this.#note('hints', count > HINTS_MAX ? 'flooded with pub/sub messages: changes may arrive 2 s late' : undefined)
       count = 0
       hints.client?.ping().catch((error: Error) => hints.leave(error.message))
     }, PING_MS)

@@ -113,7 +113,7 @@ export class RedisConnection {
       const isSubscribed = mode === 'subscriber' || commands.peekFront()?.command.name === 'subscribe'
       const isFlood = this.#received > REPLY_OCTETS
       const problem = isFlood
-        ? 'it sends more than it was asked for'
+        ? 'it sent more data than requested'
         : guard.problemOf(octets, commands.length, isSubscribed)
       if (problem === undefined) return
       // ioredis reads the same octets next, and refuses zeros.

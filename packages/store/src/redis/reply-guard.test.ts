@@ -9,5 +9,5 @@ test('replies of Redis are accepted in any pieces, as long as there is a command
       expect(guard.problemOf(REPLIES.subarray(at, at + length), 5, false)).toBeUndefined()
     }
   }
-  expect(new ReplyGuard().problemOf(REPLIES, 4, false)).toBe('it sends what nobody asked for')
+  expect(new ReplyGuard().problemOf(REPLIES, 4, false)).toBe('it sent an unsolicited reply')
 })

@@ -43,10 +43,9 @@ export class ReplyGuard {
         replies++
         this.#elements = 0
         const isMessage = isSubscribed && type === '*' && length >= 2
-        if (!isMessage && (replies > commands || (isSubscribed && type !== '-')))
-          return 'it sends what nobody asked for'
+        if (!isMessage && (replies > commands || (isSubscribed && type !== '-'))) return 'it sent an unsolicited reply'
       } else if (this.#open.length === 1 && this.#elements++ < 2 && isSubscribed && (type !== '$' || !(length >= 0))) {
-        return 'it sends an invalid message'
+        return 'it sent an invalid message'
       }
       if (!this.#begin(type, length)) return 'it does not answer like Redis'
     }

@@ -54,7 +54,7 @@ export class MemoryStore implements Store {
     const { seen } = this.#memory
     return keys.map((key) => {
       const octets = seen.get(key)
-      return octets !== undefined && octets.length > max ? { problem: `more than ${max} octets` } : octets
+      return octets !== undefined && octets.length > max ? { problem: `more than ${max} bytes` } : octets
     })
   }
 

@@ -26,7 +26,7 @@ export function compareServices(
   if (service !== undefined && !names.includes(service)) {
     const suggestion = suggestName(service, names)
     const hint =
-      suggestion === undefined ? `known are ${[...new Set(names)].join(', ')}` : `did you mean "${suggestion}"?`
+      suggestion === undefined ? `expected one of ${[...new Set(names)].join(', ')}` : `did you mean "${suggestion}"?`
     return { problem: `no service is named "${service}"; ${hint}` }
   }
   // Nested services such as `web/fra` are shown only on request: while fra is up, their clients go the same way as those of

@@ -285,7 +285,7 @@ describe('a candidate', () => {
 
 test.each([
   [{ kill: ['frq'] }, 'no site is named "frq"; did you mean "fra"?'],
-  [{ set: [{ target: 'web/gru', state: 'down' }] }, 'no site is named "gru"; known are fra, iad'],
+  [{ set: [{ target: 'web/gru', state: 'down' }] }, 'no site is named "gru"; expected one of fra, iad'],
   [{ service: 'wep' }, 'no service is named "wep"; did you mean "web"?'],
   [{ name: 'ns1.example.org' }, 'no service steers "ns1.example.org"'],
   [{ name: 'a..b' }, 'no service steers "a..b"'],

@@ -177,7 +177,7 @@ describe('warned of', () => {
     [
       'a DNAME at a zone cut, where BIND answers with the delegation, too',
       'd NS ns.test.\nd DNAME a.test.',
-      ['zone:5: warning: d.example.org. is delegated (zone:4); these of its records are never answered: DNAME'],
+      ['zone:5: warning: d.example.org. is delegated (zone:4); these records are never served: DNAME'],
     ],
     [
       'a DS record at the apex',
@@ -192,7 +192,7 @@ describe('warned of', () => {
       [
         'zone:4: warning: sub.example.org. is delegated to ns.sub.example.org., a name below the zone cut, and there is no address (glue) for it',
         'zone:5: warning: sub.example.org. is delegated to sub.example.org., a name below the zone cut, and there is no address (glue) for it',
-        'zone:6: warning: ns.sub.example.org. is below the zone cut at sub.example.org. (zone:4); these of its records are never answered: TXT',
+        'zone:6: warning: ns.sub.example.org. is below the zone cut at sub.example.org. (zone:4); these records are never served: TXT',
       ],
     ],
     [
@@ -217,17 +217,17 @@ describe('warned of', () => {
       'data below a zone cut, and at it',
       'sub NS ns.test.\nwww.sub A 192.0.2.1\nwww.sub TXT "x"\nsub MX 0 a.test.\nsub A 192.0.2.1\n*.sub NS ns.test.',
       [
-        'zone:5: warning: www.sub.example.org. is below the zone cut at sub.example.org. (zone:4); these of its records are never answered: A, TXT',
-        'zone:7: warning: sub.example.org. is delegated (zone:4); these of its records are never answered: MX, A',
-        'zone:9: warning: *.sub.example.org. is below the zone cut at sub.example.org. (zone:4); these of its records are never answered: NS',
+        'zone:5: warning: www.sub.example.org. is below the zone cut at sub.example.org. (zone:4); these records are never served: A, TXT',
+        'zone:7: warning: sub.example.org. is delegated (zone:4); these records are never served: MX, A',
+        'zone:9: warning: *.sub.example.org. is below the zone cut at sub.example.org. (zone:4); these records are never served: NS',
       ],
     ],
     [
       'data below a DNAME',
       'd DNAME a.test.\nwww.d A 192.0.2.1\nsub.d NS ns.test.',
       [
-        'zone:5: warning: www.d.example.org. is below the DNAME at d.example.org. (zone:4); these of its records are never answered: A',
-        'zone:6: warning: sub.d.example.org. is below the DNAME at d.example.org. (zone:4); these of its records are never answered: NS',
+        'zone:5: warning: www.d.example.org. is below the DNAME at d.example.org. (zone:4); these records are never served: A',
+        'zone:6: warning: sub.d.example.org. is below the DNAME at d.example.org. (zone:4); these records are never served: NS',
       ],
     ],
     [

@@ -14,7 +14,7 @@ export function checkChallenge(tree: ZoneTree, node: number, { owner, position }
   const beside = tree.recordsAt(node, (rtype) => REPLACED.has(rtype))
   if (beside.length > 0) {
     const message = `${printName(owner)} is set at run time, but has records in the zone file: ${printTypes(beside)} (${printPosition(beside[0]!.position)})`
-    return [refuse(position, { message, hint: 'remove them, or take the name from "acme"' })]
+    return [refuse(position, { message, hint: 'remove them, or remove the name from "acme"' })]
   }
   for (let below = node; names.parent(below) > APEX; below = names.parent(below)) {
     const above = names.parent(below)

@@ -29,7 +29,7 @@ function checkCname(tree: ZoneTree, node: number): Problem[] {
     problems.push(
       refuse(cname!.position, {
         message: `${owner} has a CNAME record and others: ${printTypes(beside)}`,
-        hint: 'a CNAME record is alone at its name: keep it or the others',
+        hint: 'a CNAME cannot coexist with other records: keep either it or the others',
       }),
     )
   }

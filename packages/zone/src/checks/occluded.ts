@@ -46,11 +46,11 @@ function checkHidden(zone: CheckedZone, node: number, occluder: number, seen: Re
   const where = node === occluder ? 'is delegated' : `is below the ${printOccluder(kind)} at ${printName(owner)}`
   return [
     warn(hidden[0]!.position, {
-      message: `${printName(tree.owner(node))} ${where} (${printPosition(position)}); these of its records are never answered: ${printTypes(hidden)}`,
+      message: `${printName(tree.owner(node))} ${where} (${printPosition(position)}); these records are never served: ${printTypes(hidden)}`,
       hint:
         kind === 'cut'
           ? 'they belong in the zone that the name is delegated to'
-          : 'remove them, or give the name above something else than a DNAME',
+          : 'remove them, or remove the DNAME above them',
     }),
   ]
 }

@@ -6,7 +6,7 @@ export function findMisfit(apex: Name, record: FileRr): Problem | undefined {
   if (!isWithin(record.owner, apex)) {
     return warn(record.position, {
       message: `${printName(record.owner)} is not in the zone ${printName(apex)}; the record is left out`,
-      hint: 'check the $ORIGIN and whether a final dot is missing or too much',
+      hint: 'check the $ORIGIN and the final dot of the name',
     })
   }
   if (record.rtype === Rtype.DS && equalNames(record.owner, apex)) {

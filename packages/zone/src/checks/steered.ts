@@ -49,7 +49,7 @@ function checkBeside(tree: ZoneTree, node: number, { owner, position }: SteeredN
   return [
     refuse(position, {
       message: `${printName(owner)} is steered, but has records in the zone file: ${printTypes(beside)} (${printPosition(beside[0]!.position)})`,
-      hint: 'remove them, or do not steer the name; MX, TXT and the like may stand beside',
+      hint: 'remove them, or do not steer the name; other types, such as MX and TXT, are allowed',
     }),
   ]
 }

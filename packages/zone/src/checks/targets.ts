@@ -50,7 +50,7 @@ function checkRelative({ tree }: CheckedZone, { rtype, rdata, position }: FileRr
   if (`.${meant}`.toLowerCase().endsWith(`.${printName(tree.owner(APEX)).toLowerCase()}`)) return undefined
   return warn(position, {
     message: `the ${printRtype(rtype)} record points at ${printName(target)}, which this zone does not have`,
-    hint: `a final dot is missing? Write ${meant}`,
+    hint: `is a final dot missing? Write ${meant}`,
   })
 }
 

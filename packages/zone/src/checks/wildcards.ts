@@ -13,7 +13,7 @@ export function checkWildcards({ tree, hiddenBy }: CheckedZone): Problem[] {
       problems.push(
         refuse(ns.position, {
           message: `${owner} has NS records, but a wildcard cannot delegate`,
-          hint: 'delegate each name by itself',
+          hint: 'delegate each name separately',
         }),
       )
     }

@@ -21,7 +21,7 @@ export function missedExpectation(
     if (matches !== undefined && !matchPattern(attempt, matches, value, header)) return `${header} does not match`
   }
   const encoding = headerText('content-encoding') ?? ''
-  const part = body.length < bodyLimit ? 'the body' : `the first ${bodyLimit} octets of the body`
+  const part = body.length < bodyLimit ? 'the body' : `the first ${bodyLimit} bytes of the body`
   const where = encoding === '' ? part : `${part}, which is encoded as ${encoding}`
   if (expectBody !== undefined && !body.includes(expectBody)) return `the expected text is not in ${where}`
   if (expectBodyMatches === undefined) return undefined

@@ -122,7 +122,7 @@ describe('a grpc check', () => {
     [
       'that is a web server',
       (stream) => stream.respond({ ':status': 404 }, { endStream: true }),
-      'status 404, wanted 200',
+      'status 404, expected 200',
     ],
     ['that says no gRPC status', (stream) => stream.respond({}, { endStream: true }), 'not a gRPC answer'],
     [

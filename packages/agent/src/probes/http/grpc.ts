@@ -59,7 +59,7 @@ function metadataOf({ headers = {} }: GrpcCheck): Record<string, string> {
 /** In a response without a message, `trailers` are the same as `head`. */
 function objectTo(head: IncomingHttpHeaders, trailers: IncomingHttpHeaders, body: Buffer): string | undefined {
   const status = head[':status' as keyof IncomingHttpHeaders]
-  if (Number(status) !== 200) return `status ${status}, wanted 200`
+  if (Number(status) !== 200) return `status ${status}, expected 200`
   const code = trailers['grpc-status']
   if (code === undefined) return 'not a gRPC answer'
   if (code !== '0') return `gRPC status ${GRPC_STATUSES[Number(code)] ?? printableText(String(code))}`

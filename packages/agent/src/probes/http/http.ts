@@ -59,7 +59,7 @@ function followOrFail(probing: Probing, check: HttpCheck | HttpsCheck, answer: U
     return
   }
   const wanted = wantedStatuses(check).map(printRange).join(', ')
-  probing.attempt.fail(`status ${status}, wanted ${wanted}${redirectNote(check, status, redirect)}`)
+  probing.attempt.fail(`status ${status}, expected ${wanted}${redirectNote(check, status, redirect)}`)
 }
 
 function redirectNote(

@@ -5,7 +5,7 @@ import { Http1Response } from './http1-response.ts'
 export const exchangeHttp1: HttpExchange = (attempt, socket, request, listener) => {
   const octets = printRequest(request)
   if ('problem' in octets) {
-    attempt.giveUp(`the request cannot be made: ${octets.problem}`)
+    attempt.giveUp(`cannot send the request: ${octets.problem}`)
     return
   }
   attempt.waitingFor = 'no answer'

@@ -57,7 +57,7 @@ export function openHttp2Stream(attempt: Attempt, socket: Socket, request: HttpR
     }
     return { stream, isCutOff, hangUp }
   } catch (error) {
-    attempt.giveUp(`the request cannot be made: ${(error as Error).message}`)
+    attempt.giveUp(`cannot send the request: ${(error as Error).message}`)
     return undefined
   }
 }

@@ -116,7 +116,7 @@ describe('an https check', () => {
     const strange = await run(port, { ...foreign, caFile: authority.selfSigned('DNS:www.example.org').certFile })
     expect(strange).toMatchObject({
       outcome: 'failure',
-      reason: expect.stringMatching(/authority that is not trusted/),
+      reason: expect.stringMatching(/unknown authority/),
     })
     const own = await serve(authority.selfSigned('DNS:www.example.org'))
     expect(await run(own, foreign)).toMatchObject({ outcome: 'failure', reason: 'certificate is self-signed' })

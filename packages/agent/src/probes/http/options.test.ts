@@ -127,7 +127,7 @@ describe('an http check', () => {
     const port = await listen(createHttp2Server((_, response) => response.end()))
     expect(await runProbe({ type: 'http', version: '2', port, headers: { Connection: 'upgrade' } })).toMatchObject({
       outcome: 'inconclusive',
-      reason: expect.stringMatching(/^the request cannot be made: /),
+      reason: expect.stringMatching(/^cannot send the request: /),
     })
     await untilNoSockets()
   })
@@ -145,7 +145,7 @@ describe('expectations of an http check', () => {
     [{ expectBodyMatches: '^ready' }, 'status 200, but the pattern does not match in the body'],
     [
       { expectBodyMatches: 'state', bodyLimit: 3 },
-      'status 200, but the pattern does not match in the first 3 octets of the body',
+      'status 200, but the pattern does not match in the first 3 bytes of the body',
     ],
     [{ expectHeaders: [{ name: 'x-MODE', equals: 'live' }] }, undefined],
     [{ expectHeaders: [{ name: 'X-Mode', equals: 'liv' }] }, 'status 200, but the header X-Mode is not as expected'],
@@ -170,14 +170,14 @@ describe('expectations of an http check', () => {
     })
     const check = { type: 'http', port, expectBody: 'READY' } as const
     const missing = 'status 200, but the expected text is not in the'
-    await expectFailure(check, `${missing} first 65536 octets of the body`)
+    await expectFailure(check, `${missing} first 65536 bytes of the body`)
     await expectFailure({ ...check, path: '/gzip' }, `${missing} body, which is encoded as gzip`)
   })
 
   test('a pattern that takes too long makes the probe inconclusive, and is not tried again', async () => {
     const port = await serveHttp((_, response) => response.end('a'.repeat(50)))
     const check = { type: 'http', port, expectBodyMatches: '^(a+)+$b' } as const
-    const tooLong = { outcome: 'inconclusive', reason: 'the pattern for the body takes too long to try' }
+    const tooLong = { outcome: 'inconclusive', reason: 'the pattern for the body takes too long to match' }
     const test = jest.spyOn(Script.prototype, 'runInContext')
     for (let i = 0; i < 3; i++) expect(await runProbe(check)).toMatchObject(tooLong)
     expect(test).toHaveBeenCalledTimes(1)
@@ -193,7 +193,7 @@ describe('expectations of an http check', () => {
       runProbe({ type: 'http', port, path, degradedStatus: [[429, 429]], ...more })
     expect(await ask('/200')).toMatchObject({ ...good, reason: 'status 200' })
     expect(await ask('/429')).toMatchObject({ outcome: 'success', degraded: true, reason: 'status 429' })
-    expect(await ask('/430')).toMatchObject({ outcome: 'failure', reason: 'status 430, wanted 200-299, 429' })
+    expect(await ask('/430')).toMatchObject({ outcome: 'failure', reason: 'status 430, expected 200-299, 429' })
     expect(await ask('/200', { slowerThanMs: 30 })).toMatchObject({
       outcome: 'success',
       degraded: true,
@@ -224,7 +224,7 @@ describe('redirects', () => {
       expect(connections).toBe(4)
       expect(await runProbe({ ...check, redirects: 2 })).toMatchObject({
         outcome: 'failure',
-        reason: 'status 302, wanted 200-299 (more than 2 redirects)',
+        reason: 'status 302, expected 200-299 (more than 2 redirects)',
       })
       await untilNoSockets()
     }
@@ -270,7 +270,7 @@ describe('redirects', () => {
     const port = await serveHttp((_, response) => response.writeHead(301, { location }).end())
     expect(await runProbe({ type: 'http', port, redirects: 1 })).toMatchObject({
       outcome: 'failure',
-      reason: `status 301, wanted 200-299 (${why})`,
+      reason: `status 301, expected 200-299 (${why})`,
     })
   })
 
@@ -318,13 +318,13 @@ describe('credentials', () => {
     const ask = (tokenFile: string) => runProbe({ type: 'http', port, auth: { scheme: 'bearer', tokenFile } })
     expect(await ask('/nowhere/token')).toMatchObject({
       outcome: 'inconclusive',
-      reason: 'the probe cannot be made: cannot read /nowhere/token: ENOENT',
+      reason: 'cannot run the probe: cannot read /nowhere/token: ENOENT',
     })
     const empty = join(authority.directory, 'empty')
     writeFileSync(empty, '\n')
     expect(await ask(empty)).toMatchObject({
       outcome: 'inconclusive',
-      reason: `the probe cannot be made: the secret in ${empty} is empty`,
+      reason: `cannot run the probe: the secret in ${empty} is empty`,
     })
   })
 })

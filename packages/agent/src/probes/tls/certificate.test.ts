@@ -11,10 +11,10 @@ const JUNE = Date.UTC(2026, 5, 1)
 describe('certificates', () => {
   test.each([
     ['CERT_HAS_EXPIRED', Date.UTC(2026, 7, 1), 'certificate expired on 2026-07-30'],
-    ['CERT_HAS_EXPIRED', JUNE, 'an authority\u2019s certificate in the chain has expired'],
+    ['CERT_HAS_EXPIRED', JUNE, 'a CA certificate in the chain has expired'],
     ['CERT_NOT_YET_VALID', Date.UTC(2026, 3, 1), 'certificate is not valid before 2026-05-01'],
     ['ERR_TLS_CERT_ALTNAME_INVALID', JUNE, 'certificate is for a.test, 2001:DB8:0:0:0:0:0:1, not www.test'],
-    ['SELF_SIGNED_CERT_IN_CHAIN', JUNE, 'certificate is from an authority that is not trusted'],
+    ['SELF_SIGNED_CERT_IN_CHAIN', JUNE, 'certificate is signed by an unknown authority'],
     ['CERT_REVOKED', JUNE, 'certificate refused: cert revoked'],
   ])('a certificate with the error %s gets a readable reason', (error, timeMs, problem) => {
     expect(checkCertificate(certificate, { error, name: 'www.test', minDaysLeft: 14 }, timeMs)).toEqual({

@@ -44,7 +44,7 @@ function explain(
       const expiresAt = Date.parse(certificate.valid_to)
       return expiresAt <= timeMs
         ? `certificate expired on ${printDay(expiresAt)}`
-        : 'an authority\u2019s certificate in the chain has expired'
+        : 'a CA certificate in the chain has expired'
     }
     case 'CERT_NOT_YET_VALID':
       return `certificate is not valid before ${printDay(Date.parse(certificate.valid_from))}`
@@ -54,9 +54,9 @@ function explain(
       return 'certificate is self-signed'
     case 'SELF_SIGNED_CERT_IN_CHAIN':
     case 'UNABLE_TO_GET_ISSUER_CERT_LOCALLY':
-      return 'certificate is from an authority that is not trusted'
+      return 'certificate is signed by an unknown authority'
     case 'UNABLE_TO_VERIFY_LEAF_SIGNATURE':
-      return 'certificate is from an authority that is not trusted, or the server leaves an intermediate certificate out'
+      return 'certificate is signed by an unknown authority, or the server omits an intermediate certificate'
     default:
       return `certificate refused: ${error.toLowerCase().replaceAll('_', ' ')}`
   }

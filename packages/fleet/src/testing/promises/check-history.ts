@@ -10,7 +10,7 @@ export const PROMISES = {
   keeps: 'a server that hears two other places keeps all healthy sites when one of three lies, starves or is cut off',
   agree: 'servers that reach the same stores give the same answers',
   still: 'answers do not change while nothing happens',
-  confirmed: 'an endpoint that nobody can check ranks behind confirmed ones, and is a problem',
+  confirmed: 'an endpoint that no server or agent can check ranks behind confirmed ones, and is a problem',
   last: 'disagreement never takes away the last endpoint',
   repair: 'a repair takes no healthy site out of an answer',
   uplink: 'nobody moves while only the uplink of a server is away',

@@ -42,7 +42,7 @@ test.each([
   [';local t = {} t:f()', 'methods of tables are not supported'],
   [';local f = 1 f()', 'expected a function'],
   ["'a' < 1", 'expected a number'],
-  ['qname', 'nothing is known of "qname"'],
+  ['qname', 'unknown name "qname"'],
   [';while true do end', 'refused by the host'],
 ])('%s is refused', (code, message) => {
   expect(() => run(code)).toThrow(message)

@@ -133,7 +133,7 @@ export function evaluateAll(expressions: readonly LuaExpression[], scope: LuaSco
 export function variable(name: string): LuaExpression {
   const read = (scope: LuaScope): LuaValue => {
     const holder = scope.holderOf(name)
-    if (!holder.has(name)) throw new LuaFault(`nothing is known of "${name}"`)
+    if (!holder.has(name)) throw new LuaFault(`unknown name "${name}"`)
     return holder.get(name)
   }
   const assign = (scope: LuaScope, value: LuaValue): void => void scope.holderOf(name).set(name, value)

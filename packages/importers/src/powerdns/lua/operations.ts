@@ -41,7 +41,7 @@ function concatenate(a: LuaValue, b: LuaValue, host: LuaHost): LuaValue {
 }
 
 export function lookUp(table: LuaValue, key: LuaValue, host: LuaHost): LuaValue {
-  if (isForeign(key)) throw new LuaFault('expected a text')
+  if (isForeign(key)) throw new LuaFault('expected a string')
   const { entries } = tableOf(table)
   if (typeof key === 'string' && !entries.has(key) && entries.has(key.toUpperCase())) host.missCase(key)
   return entries.get(key)

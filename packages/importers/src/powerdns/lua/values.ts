@@ -33,7 +33,7 @@ export class LuaTable {
 
 export function textOf(value: LuaValue): string {
   if (typeof value === 'string' || typeof value === 'number') return String(value)
-  throw new LuaFault('expected a text')
+  throw new LuaFault('expected a string')
 }
 
 export function numberOf(value: LuaValue): number {
