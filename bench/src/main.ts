@@ -8,8 +8,8 @@ import { GeneratorProcess } from './load/generator-process.ts'
 import { gdnsd } from './peers/gdnsd.ts'
 import { knot } from './peers/knot.ts'
 import { powerdns } from './peers/powerdns.ts'
-import { describeMachine } from './report/describe-machine.ts'
-import { printGoals, printSection } from './report/print-section.ts'
+import { printReport } from './report/print-report.ts'
+import { printGoals } from './report/print-section.ts'
 import type { Section } from './report/section.ts'
 import type { Bench, Suite } from './suites/bench.ts'
 import { changes as changesUnderLoad } from './suites/changes.ts'
@@ -68,7 +68,7 @@ Measures windrose beside gdnsd, Knot and PowerDNS, on this machine, over loopbac
   --slice MS         length of one load (500)
   --soak SECONDS     length of the soak test (600)
   --changes N        reloads, and changes of health, under load (100)
-  --write            put the report into bench/RESULTS.md; with --only, into one named after the suites
+  --write            put the report into bench/RESULTS.md and LOADING.md; with --only, into a file named after the suites
 `
 
 async function main(): Promise<number> {
@@ -102,7 +102,7 @@ async function main(): Promise<number> {
   const [rounds, sliceMs, soakSeconds, changes] = numbers as [number, number, number, number]
   const database = join(folder, 'country.mmdb')
   const say = (line: string): void => console.error(`  ${line}`)
-  const sections: Section[] = []
+  const measured = new Map<string, Section>()
   const failed: string[] = []
   try {
     const ipv6Blocks = writeCountryDatabase(database, IPV6_BLOCKS)
@@ -120,7 +120,7 @@ async function main(): Promise<number> {
     }
     for (const name of names) {
       try {
-        sections.push(await SUITES[name]!(bench))
+        measured.set(name, await SUITES[name]!(bench))
       } catch (error) {
         // The results of half an hour are not lost with it.
         console.error(error)
@@ -131,15 +131,14 @@ async function main(): Promise<number> {
     generator.stop()
     rmSync(folder, { recursive: true, force: true })
   }
-  const report = printReport(
-    sections,
-    process.argv.slice(2).filter((argument) => argument !== '--write'),
-  )
-  console.log(report)
-  if (values.write) {
-    const name = values.only === undefined ? 'RESULTS' : names.join('-').toUpperCase()
-    writeFileSync(fileURLToPath(new URL(`../${name}.md`, import.meta.url)), report)
+  const args = process.argv.slice(2).filter((argument) => argument !== '--write')
+  const command = ['npm run bench', ...(args.length > 0 ? ['--', ...args] : [])].join(' ')
+  for (const { file, title, sections } of pagesOf(measured, values.only !== undefined)) {
+    const report = printReport(title, command, sections)
+    console.log(report)
+    if (values.write) writeFileSync(fileURLToPath(new URL(`../${file}.md`, import.meta.url)), report)
   }
+  console.log(printGoals([...measured.values()].flatMap(({ goals }) => goals)))
   if (failed.length > 0) console.error(`\nfailed, and not in the report: ${failed.join(', ')}`)
   return failed.length > 0 ? 1 : 0
 }
@@ -149,15 +148,22 @@ const GENERATOR_CORE = '1'
 /** IPv6 blocks of the clients. */
 const IPV6_BLOCKS = 8192
 
-function printReport(sections: readonly Section[], args: readonly string[]): string {
-  const goals = sections.flatMap((section) => section.goals)
+/** Divides the sections into pages. Loading has a page of its own, so that no figure stands in two. */
+function pagesOf(measured: ReadonlyMap<string, Section>, isPart: boolean): Page[] {
+  const others = [...measured].filter(([name]) => name !== 'loading')
+  const file = isPart ? others.map(([name]) => name.toUpperCase()).join('-') : 'RESULTS'
+  const ofLoading = measured.get('loading')
   return [
-    '# Results\n',
-    `Measured with \`npm run bench${args.length > 0 ? ` -- ${args.join(' ')}` : ''}\` in one run. How it measures: [README.md](README.md).\n`,
-    describeMachine(),
-    `## Figures and their limits\n\n${printGoals(goals)}`,
-    ...sections.map(printSection),
-  ].join('\n')
+    ...(others.length === 0 ? [] : [{ file, title: 'Results', sections: others.map(([, section]) => section) }]),
+    ...(ofLoading === undefined ? [] : [{ file: 'LOADING', title: 'Loading', sections: [ofLoading] }]),
+  ]
+}
+
+interface Page {
+  /** Without `.md`. */
+  readonly file: string
+  readonly title: string
+  readonly sections: readonly Section[]
 }
 
 /** Reports missing Debian packages; installs nothing. */

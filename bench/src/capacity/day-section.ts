@@ -26,15 +26,18 @@ export function daySection(say: (line: string) => void): Section {
     title: 'A day',
     text: `
 ${COUNTRIES} countries at their places, ${world.sites.length} sites, ${STEPS_A_DAY} steps of ${INTERVAL_S} s. Demand follows local time, with 3 % of
-noise; it doubles in Europe for 45 minutes, and the largest site dies at the peak of its evening, for 90. Demand is drawn, not
-measured. Users follow an answer for a TTL of 30 s. "Peak use" is of the capacity; sites are to be filled to 80 %. "Over target" counts
-site-minutes more than 5 % above that while others had room. "Moved" is how many times over the whole demand changed its site in the
-day; without capacity it is what health moves. "Turns" is how often a country's share of a site turned round by over 1 % in its worst
-hour.
+noise; it doubles in Europe for 45 minutes, and the largest site fails for 90 minutes at its evening peak. Demand is simulated, not
+measured. Users keep an answer for a TTL of 30 s, and \`max_utilization\` is 80 %.
 
-Loads are counted answers, or what sites report in units of their own, where a query costs a tenth more at one time of the day than at
-another. DNS moves new sessions only: those that last ten minutes leave a full site as slowly as they end.`,
-    columns: ['load', 'peak use', 'min. over target', 'moved', 'largest step', 'turns', 'km', 'km more'],
+* \`load\` is how the load is known: from counted answers, or from what the sites report in units of their own, where a query costs a
+  tenth more at one time of the day than at another. With \`off\`, only health moves clients.
+* \`peak use\` is the highest load of a site, as a share of its capacity.
+* \`min. over limit\` counts the minutes that sites spent more than 5 % above their limit while others had room.
+* \`moved\` is the demand that changed its site during the day, as a multiple of the whole demand.
+* \`turns\` is how often a country's share of a site changed direction by over 1 %, in its worst hour.
+
+DNS moves only new sessions, so sessions that last ten minutes leave a full site as slowly as they end.`,
+    columns: ['load', 'peak use', 'min. over limit', 'moved', 'largest step', 'turns', 'km', 'km more'],
     rows: reports.map(({ name, report }) => [name, ...cells(report, nearest)]),
     goals: reports
       .filter(({ name }) => name !== 'off')

@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
-import { describeMachine } from '../report/describe-machine.ts'
-import { printGoals, printSection } from '../report/print-section.ts'
+import { printReport } from '../report/print-report.ts'
+import { printGoals } from '../report/print-section.ts'
 import { daySection } from './day-section.ts'
 
 const USAGE = `Usage: npm run bench:capacity [-- OPTIONS]
@@ -21,12 +21,6 @@ if (values.help) {
 }
 const say = (line: string): void => console.error(`  ${line}`)
 const sections = [daySection(say)]
-const report = [
-  '# Capacity: results\n',
-  'Measured with `npm run bench:capacity` in one run.\n',
-  describeMachine(),
-  `## What was set out to be reached\n\n${printGoals(sections.flatMap(({ goals }) => goals))}`,
-  ...sections.map(printSection),
-].join('\n')
-console.log(report)
+const report = printReport('Capacity', 'npm run bench:capacity', sections)
+console.log(`${report}\n${printGoals(sections.flatMap(({ goals }) => goals))}`)
 if (values.write) writeFileSync(fileURLToPath(new URL('../../CAPACITY.md', import.meta.url)), report)

@@ -74,8 +74,8 @@ export async function fleetSize(say: (line: string) => void): Promise<Section> {
     ]
     return {
       title: 'A large fleet',
-      text: `${TARGETS.toLocaleString('en')} endpoints with a check each, ${AGENTS} agents at ${VANTAGES} vantages, ${STORES} stores. A first reading is from a new
-connection to each store until everything is there that anybody says, with all reasons and latencies.`,
+      text: `${TARGETS.toLocaleString('en')} endpoints with a check each, ${AGENTS} agents at ${VANTAGES} vantages, ${STORES} stores. The first reading lasts from a new
+connection to each store until all entries have been read, with all reasons and latencies.`,
       columns: ['figure', 'value'],
       rows: goals.map(({ what, value, unit }) => [what, `${value.toFixed(2)}${unit}`]),
       goals,

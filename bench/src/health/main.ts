@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
-import { describeMachine } from '../report/describe-machine.ts'
-import { printGoals, printSection } from '../report/print-section.ts'
+import { printReport } from '../report/print-report.ts'
+import { printGoals } from '../report/print-section.ts'
 import type { Section } from '../report/section.ts'
 import { agentCapacity } from './agent-capacity.ts'
 import { fleetSize } from './fleet-size.ts'
@@ -34,13 +34,7 @@ if (values.help || names.some((name) => SUITES[name] === undefined)) {
 }
 const sections: Section[] = []
 for (const name of names) sections.push(await SUITES[name]!((line) => console.error(`  ${line}`)))
-const report = [
-  '# Health: results\n',
-  'Measured with `npm run bench:health` in one run.\n',
-  describeMachine(),
-  `## What was set out to be reached\n\n${printGoals(sections.flatMap(({ goals }) => goals))}`,
-  ...sections.map(printSection),
-].join('\n')
-console.log(report)
+const report = printReport('Health', 'npm run bench:health', sections)
+console.log(`${report}\n${printGoals(sections.flatMap(({ goals }) => goals))}`)
 if (values.write) writeFileSync(fileURLToPath(new URL('../../HEALTH.md', import.meta.url)), report)
 process.exit(0)

@@ -40,9 +40,9 @@ export const costPerQuery: Suite = (bench) => {
       title: 'CPU per query',
       text: `${WORLD.names.toLocaleString('en')} names of each kind (Knot ${knot.names}), ${WORLD.sites} sites, one worker, both default
 listeners. \`answering\` is the CPU time of the threads that answer over UDP, in microseconds a query, \`rest\` that of all
-other threads of the process. For Knot and PowerDNS \`answering\` is the whole process. Ratios are windrose's \`answering\` by
-the other's in the same round: the median, and the interval that holds it with 95 % confidence. \`echo\` is the floor:
-windrose's transport, with nothing behind it.`,
+other threads of the process. For Knot and PowerDNS \`answering\` is the whole process. A ratio is windrose's \`answering\` divided by
+the other server's in the same round; the table has the median and its 95 % confidence interval. \`echo\` is the lower bound:
+windrose's transport, which only sends each packet back.`,
       columns: [
         'work',
         'server',

@@ -59,7 +59,7 @@ export const decisions: Suite = async (bench) => {
   }
   return {
     title: 'Decisions',
-    text: 'The nearest of some sites for both families, all of them up, decided in this process: without its explanation, as for an answer, and with it.',
+    text: 'The time of one decision of the policy nearest, with all endpoints up: without its explanation, as for an answer, and with it.',
     columns: ['sites', 'endpoints', 'family', 'decided µs', 'explained µs', 'ratio'],
     rows,
     goals,

@@ -76,7 +76,7 @@ export const growth: Suite = async (bench) => {
   }
   return {
     title: 'Growth',
-    text: `CPU of the answering thread a query, in microseconds, as one thing grows, and its ratio to the first row of the same
+    text: `CPU time of the answering thread per query, in microseconds, as the configuration grows, and its ratio to the first row of the same
 server in the same round.`,
     columns: ['what grows', 'server', 'to', 'answering us', 'to the first', '95 %', 'peak MB'],
     rows,

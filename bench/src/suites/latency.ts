@@ -60,8 +60,8 @@ export const latency: Suite = (bench) => {
     })
     return {
       title: 'Latency at half the peak',
-      text: `${STEERED.name}, ${queriesPerSecond.toLocaleString('en')} queries a second, sent at even spaces whatever comes back. A query's time
-counts from when it was to be sent. Of ${bench.rounds} rounds ${rounds.length} count: those in which the generator itself was never more than
+      text: `${STEERED.name}, ${queriesPerSecond.toLocaleString('en')} queries a second, sent at even intervals without waiting for answers. A query's time
+counts from when it was due. Of ${bench.rounds} rounds ${rounds.length} count: those in which the generator itself was never more than
 ${BEHIND_MAX_NS / 1e6} ms behind.`,
       columns: [
         'server',

@@ -43,6 +43,7 @@ export const loading: Suite = async (bench) => {
     const full = await measure('1,000,000 records', peer, MILLION)
     zones.push({ empty, full, added: beyond(full, empty) })
   }
+  // Ratios between servers count only what each uses beyond an empty zone.
   const [ours, ofGdnsd, ofKnot] = [zones[0]!, zones[1]!.added, zones[2]!.added]
   const faster = Math.min(ofGdnsd.seconds, ofKnot.seconds)
   goal('a million records: CPU, windrose / the faster peer', ours.added.seconds / faster, 2)
@@ -73,10 +74,10 @@ export const loading: Suite = async (bench) => {
   }
   await measure('65,000 endpoints with two checks', windroseWith({ endpoints: 65_000 }), 2, 1)
   return {
-    title: 'Loading',
+    title: 'Starts and reloads',
     text: `Processor time and peak memory of the whole process until its first right answer, on one core. Zones have two A records
-for each name; their figures are the median of ${STARTS} starts, those of reloads of ${RELOADS}. Ratios between servers count
-what is used beyond an empty zone.`,
+for each name; their figures are the median of ${STARTS} starts, those of reloads of ${RELOADS}. To compare servers,
+subtract each one's figures for an empty zone.`,
     columns: ['what is loaded', 'server', 'CPU s', 'peak MB'],
     rows,
     goals,

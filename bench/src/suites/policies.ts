@@ -49,8 +49,8 @@ export const policies: Suite = (bench) => {
     return {
       title: 'Policies',
       text: `${WORLD.names.toLocaleString('en')} names under each policy, A with a random IPv4 subnet, ${WORLD.sites} sites, one worker.
-\`us\` is the CPU time of the threads that answer over UDP, in microseconds a query. Beside every policy of windrose is what gdnsd
-spends on names that it steers by distance, two records each, in the same rounds: it has nothing like most of the others.
+\`us\` is the CPU time of the threads that answer over UDP, in microseconds a query. gdnsd lacks most of these policies, so
+its column always shows names that it steers by distance, with two records each, measured in the same rounds.
 More records make a longer answer, and the kernel copies it.`,
       columns: ['policy', 'records', 'windrose us', 'gdnsd us', 'windrose / it', '95 %', 'p99.9 us'],
       rows,

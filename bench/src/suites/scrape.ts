@@ -71,7 +71,7 @@ export const scrape: Suite = (bench) =>
     return {
       title: 'Metrics and status of many endpoints',
       text: `${ENDPOINTS.toLocaleString('en')} endpoints in ${SERVICES.toLocaleString('en')} services, ${CALLS} calls each: CPU time of the main thread for a call, and the longest
-that a request for \`/livez\` waited during another call.`,
+that a request for \`/livez\` waited during another call. All endpoints are up, so each has a series in /metrics.`,
       columns: ['path', 'MB', 'CPU ms', 'most CPU ms', 'wait ms', 'longest wait ms'],
       rows,
       goals,
