@@ -5,6 +5,7 @@
  * @type {Readonly<Record<string, string>>}
  */
 export const HEAVY_PEERS = {
+  fish: 'fish',
   git: 'git',
   mariadb: 'mariadb-client-core',
   mariadbd: 'mariadb-server-core',
@@ -12,6 +13,7 @@ export const HEAVY_PEERS = {
   pg_createcluster: 'postgresql',
   pgbouncer: 'pgbouncer',
   'prometheus-alertmanager': 'prometheus-alertmanager',
+  zsh: 'zsh',
 }
 
 /**

@@ -132,10 +132,24 @@ describe('the command', () => {
     expect(mentioned.filter((option) => option !== '--help' && !options.has(option))).toEqual([])
   })
 
+  test('docs/cli.md has a row for every option, in the section of its verb', () => {
+    const [start = '', ...sections] = readFileSync(join(ROOT, 'docs/cli.md'), 'utf8').split(/^#{2,3} (?=windrose )/m)
+    const rowsOf = (text = ''): string[] => [...text.matchAll(/^\| `(-[^`]+)` \| ./gm)].map(([, flags]) => flags!)
+    const nameOf = (command: Command): string => (command.parent ? `${nameOf(command.parent)} ` : '') + command.name()
+    for (const command of allCommands(program).slice(1)) {
+      const verb = nameOf(command)
+      const flags = command.options.map((option) => option.flags.replaceAll('|', '\\|'))
+      // The options that reach a server are listed once, at the start.
+      const common = flags.includes('--api <url>') ? rowsOf(start) : []
+      const rows = [...common, ...rowsOf(sections.find((section) => section.startsWith(`${verb}\n`)))]
+      expect({ verb, options: rows.sort() }).toEqual({ verb, options: flags.sort() })
+    }
+  })
+
   test('the command has every verb that the documents mention', () => {
     const typed = DOCUMENTS.flatMap((document) => {
       const text = readFileSync(join(ROOT, document), 'utf8')
-      return [...text.matchAll(/(?:npx windrose|`windrose) ([a-z-]+)/g)].map(([, verb]) => verb!)
+      return [...text.matchAll(/(?:npx windrose|`windrose) ([a-z][a-z-]*)/g)].map(([, verb]) => verb!)
     })
     const known = new Set(['help', ...program.commands.map((command) => command.name())])
     expect([...new Set(typed)].filter((verb) => !known.has(verb) && !LATER.has(verb))).toEqual([])

@@ -1,9 +1,8 @@
-import { execFileSync, spawnSync } from 'node:child_process'
+import { spawnSync } from 'node:child_process'
 import { Resolver } from 'node:dns/promises'
 import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { createProgram } from '../packages/cli/src/program.ts'
 import { ROOT } from './source-files.ts'
 import { Running } from './support/processes.ts'
 import { startServer } from './support/server.ts'
@@ -34,21 +33,6 @@ test('the npm package needs no other package, and serves its example outside the
   } finally {
     await server.stop()
   }
-})
-
-test('the man page of windrose has every option with its explanation, though docs/cli.md leaves them to --help', () => {
-  const print = `import { readFileSync } from 'node:fs'
-    import { withOptions } from '${join(ROOT, 'scripts/release/man-page.mjs')}'
-    import { createProgram } from '${join(ROOT, 'packages/cli/dist/bundle/program.js')}'
-    console.log(withOptions(readFileSync('${join(ROOT, 'docs/cli.md')}', 'utf8'), createProgram(() => undefined)))`
-  const page = execFileSync(process.execPath, ['--input-type=module', '--eval', print], { encoding: 'utf8' })
-  const rowsOf = (command: ReturnType<typeof createProgram>): string[] => [
-    ...command.options.map(({ flags, description }) => `| \`${flags}\` | ${description.replaceAll('|', '\\|')} |`),
-    ...command.commands.flatMap(rowsOf),
-  ]
-  const rows = createProgram(() => undefined).commands.flatMap(rowsOf)
-  expect(rows.length).toBeGreaterThan(50)
-  expect(rows.filter((row) => !page.includes(row))).toEqual([])
 })
 
 test.each([

@@ -17,6 +17,7 @@ import { readCommit } from './read-commit.mjs'
 const ENTRIES = {
   main: 'cli/src/main.ts',
   program: 'cli/src/program.ts',
+  'progress-thread': 'cli/src/progress/progress-thread.ts',
   origin: 'cli/src/demo/origin.ts',
   'mmsg-thread': 'answering/src/threads/mmsg-thread.ts',
   'dgram-thread': 'answering/src/threads/dgram-thread.ts',

@@ -4,8 +4,7 @@ import { cp, mkdir, readFile, rm, symlink, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { ROOT, run } from '../run.mjs'
-import { bashCompletion } from './completion.mjs'
-import { manPage, withOptions } from './man-page.mjs'
+import { manPage } from './man-page.mjs'
 
 const DEPLOY = join(ROOT, 'deploy')
 
@@ -53,11 +52,11 @@ export async function writeDebianPackage(folder, out, { version, date, processor
   for (const name of ['windrose-agent', 'windrose-geo'])
     await place(`etc/default/${name}`, await file(`${name}.default`))
 
-  const { createProgram } = await import(join(ROOT, 'packages/cli/dist/bundle/program.js'))
-  const command = createProgram(() => undefined)
-  await place('usr/share/bash-completion/completions/windrose', bashCompletion(command))
+  for (const [shell, path] of Object.entries(COMPLETIONS)) {
+    await place(path, execFileSync(process.execPath, [join(program, 'bin/windrose.js'), 'completion', shell]))
+  }
   for (const { document, ...page } of PAGES) {
-    const markdown = withOptions(await readFile(join(ROOT, document), 'utf8'), command)
+    const markdown = await readFile(join(ROOT, document), 'utf8')
     const text = manPage(markdown, { ...page, version, date })
     await place(`usr/share/man/man${page.section}/${page.name}.${page.section}.gz`, gzipSync(text, { level: 9 }))
   }
@@ -90,6 +89,13 @@ async function writeControl(folder, { version, architecture, place, file }) {
   await place('DEBIAN/control', control)
   await place('DEBIAN/conffiles', await file('conffiles'))
   for (const script of ['postinst', 'prerm', 'postrm']) await place(`DEBIAN/${script}`, await file(script), 0o755)
+}
+
+/** Where Debian's shells look. */
+const COMPLETIONS = {
+  bash: 'usr/share/bash-completion/completions/windrose',
+  zsh: 'usr/share/zsh/vendor-completions/_windrose',
+  fish: 'usr/share/fish/vendor_completions.d/windrose.fish',
 }
 
 const PAGES = [

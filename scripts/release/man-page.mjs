@@ -14,22 +14,6 @@ export function manPage(markdown, { name, section, summary, version, date }) {
   ].join('\n')
 }
 
-/** docs/cli.md with the options of each verb at the end of its section: the document leaves them to `--help`. */
-export function withOptions(markdown, program) {
-  const [start, ...sections] = markdown.split(/^(?=## windrose )/m)
-  const verbs = sections.map((section) => /^## windrose (.+)/.exec(section)[1])
-  const tables = verbs.map((verb) => {
-    const command = verb.split(' ').reduce((outer, name) => outer.commands.find((one) => one.name() === name), program)
-    // "keys dnssec" has verbs that share its section.
-    const inner = verbs.some((other) => other.startsWith(`${verb} `)) ? [] : command.commands
-    const rows = [command, ...inner].flatMap(({ options }) =>
-      options.map(({ flags, description }) => `| \`${flags}\` | ${description.replaceAll('|', '\\|')} |`),
-    )
-    return rows.length === 0 ? '' : `| option | |\n|---|---|\n${[...new Set(rows)].join('\n')}\n\n`
-  })
-  return [start, ...sections.map((section, i) => `${section.trimEnd()}\n\n${tables[i]}`)].join('')
-}
-
 function blocks(lines) {
   const out = []
   for (let i = 0; i < lines.length; i++) {

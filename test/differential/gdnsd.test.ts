@@ -93,16 +93,16 @@ describe('a configuration of gdnsd, imported,', () => {
       expect(JSON.parse(output)).toMatchObject({ queries: 1000, byKind: { lost: 0, rcode: 0, answers: 0, ttl: 2 } })
       expect(code).toBe(1)
       const without = await diff('--names', 'geo-0.example.com', '--clients', '500', '--ignore', 'ttl', 'scope')
-      expect(without.output).toMatch(/^1000 questions, 1000 answered alike, 0 not/)
+      expect(without.output).toMatch(/^1000 queries: 1000 identical, 0 different/)
       expect(without.code).toBe(0)
     })
 
     test('gives the same answers for random choices of addresses and names, and for static names', async () => {
       const types = ['A', 'AAAA', 'MX']
       const drawn = await diff('--names', ...OTHER_NAMES, '--types', ...types, '--clients', '100', '--ignore', 'scope')
-      expect(drawn).toMatchObject({ code: 0, output: expect.stringMatching(/ questions, (\d+) answered alike, 0 not/) })
+      expect(drawn).toMatchObject({ code: 0, output: expect.stringMatching(/ queries: (\d+) identical, 0 different/) })
       const fixed = await diff('--names', ...STATIC_NAMES, '--types', 'A', 'TXT', 'MX', 'ANY', 'SOA', '--clients', '0')
-      expect(fixed).toMatchObject({ code: 0, output: expect.stringMatching(/ questions, (\d+) answered alike, 0 not/) })
+      expect(fixed).toMatchObject({ code: 0, output: expect.stringMatching(/ queries: (\d+) identical, 0 different/) })
     })
   })
 

@@ -50,7 +50,9 @@ function addVerb(facts: Facts, words: readonly string[], help: Help): void {
     const traits = [/[<[]/.test(flags) ? 'value' : 'switch', ...choices.map((choice) => `=${choice}`)]
     for (const flag of flags.split(/,? /)) if (/^-(?!h$|-help$)/.test(flag)) facts.add(subject, flag, ...traits)
   }
-  for (const row of rowsOf('Commands')) {
+  // Verbs stand under "Commands", or under the headings of their groups.
+  const headings = text.match(/(?<=\n\n)(?!Arguments|Options|Example)[A-Z].*(?=:\n)/g) ?? []
+  for (const row of headings.flatMap(rowsOf)) {
     const [verb = ''] = row.split(/[ |]/)
     if (verb !== 'help') addVerb(facts, [...words, verb], help)
   }

@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { translateArguments } from '@windrose/compat'
 import { parse } from 'yaml'
 import { ROOT } from '../source-files.ts'
 import { type Facts, typeOf, valuesIn } from './facts.ts'
@@ -16,6 +17,10 @@ export function addUnlisted(today: Facts, offered: Facts, { files, scenes }: Tou
     const uses = commands.filter((command) => command.startsWith(`${subject} `))
     for (const [item, traits] of offered.itemsOf(subject)) {
       if (uses.some((use) => use.includes(` ${item} `))) today.add(subject, item, ...traits)
+      // A renamed flag has the traits of the flag that it becomes.
+      const translated = translateArguments([...subject.split(' ').slice(1), item, 'value'])
+      const renamed = 'args' in translated ? today.itemsOf(subject).get(translated.args.at(-2)!) : undefined
+      if (item.startsWith('-') && renamed !== undefined) today.add(subject, item, ...renamed)
     }
     for (const use of uses) {
       const [operands = ''] = use.slice(subject.length).split(' -')

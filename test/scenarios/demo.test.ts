@@ -85,7 +85,7 @@ describe('the demo, as a user sees it', () => {
     const explained = await windrose('explain', 'www.gslb.example', 'A', '--client', '81.2.69.142')
     expect(explained.code).toBe(0)
     for (const word of ['GB', 'candidates', 'eligible', 'ttl', '127.0.1.10']) expect(explained.output).toContain(word)
-    const status = await windrose('status')
+    const status = await windrose('status', '--all')
     expect(status.code).toBe(0)
     for (const id of ['web/fra/127.0.1.10', 'web/sin/127.0.3.11']) expect(status.output).toContain(id)
     const json = JSON.parse((await windrose('status', '--json')).output) as { endpoints: { verdict: string }[] }

@@ -58,7 +58,7 @@ test('a map that is worse than distance for the networks kept back is refused', 
   for (let i = 0; i < 16 && !codes.includes(1); i++) {
     const { code, output } = await learn((network) => (network === i ? [10, 200] : [100, 90]), 0, '--dry-run')
     codes.push(code)
-    if (code === 1) expect(output).toContain('worse than distance')
+    if (code === 1) expect(output).toContain('slower than routing by distance')
   }
   expect(codes).toContain(1)
 })

@@ -98,7 +98,7 @@ describe('a running server', () => {
     )
     expect(await askStatic()).toBe(before)
     const status = await server.verb('status')
-    expect(status.output).toMatch(/reload refused \d+ s ago: the configuration has 1 error/)
+    expect(status.output).toMatch(/reload failed \d+ s ago: the configuration has 1 error/)
     expect(status.output).toMatch(/gslb\.example\.zone:6:10: /)
     expect((await statusOf(server)).config.lastError?.problems).toMatchObject([{ line: 6, column: 10 }])
     const asked = await server.verb('reload')
@@ -162,7 +162,10 @@ describe('a running server', () => {
   test('commands find the server of their state directory at any port', async () => {
     const env = { STATE_DIRECTORY: `${server.folder}/state` }
     const reload = new Running(process.execPath, [WINDROSE, 'reload'], { env })
-    expect([await reload.closed, reload.output]).toEqual([0, expect.stringMatching(/^revision \w+, as before/)])
+    expect([await reload.closed, reload.output]).toEqual([
+      0,
+      expect.stringMatching(/^no change: still serving revision \w+/),
+    ])
   })
 
   test('a user without a home or an entry in /etc/passwd can drain, and is named by number', async () => {

@@ -67,7 +67,7 @@ describe('what-if commands with a running server', () => {
     expect(changed.output).toMatch(/records {2}192\.0\.2\.10 -> 192\.0\.2\.11/)
     expect(changed.output).toMatch(/^\S+\/queries:3: invalid name "www\.\.x"/m)
     const same = await server.verb('replay', path('queries'), '--config', path('windrose.yaml'))
-    expect([same.code, same.output]).toEqual([0, expect.stringContaining('none of 2 queries gets a different answer')])
+    expect([same.code, same.output]).toEqual([0, expect.stringContaining('0 of 2 queries get a different answer')])
     const args = ['-c', path('candidate.yaml'), '--against', path('windrose.yaml'), '--json']
     const files = await server.verb('replay', path('queries'), ...args)
     expect(files.code).toBe(1)
@@ -116,7 +116,7 @@ describe('what-if commands with a running server', () => {
 test('without a server the error explains how to work without one', async () => {
   const nobody = ['--api', 'http://127.0.0.1:9']
   const simulated = await windrose('simulate', ...nobody)
-  expect([simulated.code, simulated.output]).toEqual([3, expect.stringContaining('-c FILE')])
+  expect([simulated.code, simulated.output]).toEqual([3, expect.stringContaining('--current FILE')])
   const replayed = await windrose('replay', __filename, ...nobody)
-  expect([replayed.code, replayed.output]).toEqual([3, expect.stringContaining('--against FILE')])
+  expect([replayed.code, replayed.output]).toEqual([3, expect.stringContaining('--current FILE')])
 })

@@ -5,7 +5,7 @@ import { type ApiOptions, clientOf, withApi } from './client/api-options.ts'
 import { CommandFailure, ExitCode } from './exit-code.ts'
 import { printJson, say } from './output.ts'
 
-/** Replaces verbs and flags of release 8ff3baa by today's, with a warning. Throws a CommandFailure if there are none. */
+/** Replaces verbs and flags of earlier releases by today's, some with a warning. Throws a CommandFailure if there are none. */
 export function withTodaysWords(args: readonly string[]): readonly string[] {
   const translated = translateArguments(args)
   if ('refusal' in translated) throw new CommandFailure(translated.refusal, ExitCode.usage)

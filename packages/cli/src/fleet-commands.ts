@@ -9,7 +9,7 @@ import type { AgentWish } from './serve/agent-verb.ts'
 export function addFleet(program: Command): void {
   program
     .command('agent')
-    .description('probe endpoints for the servers that share a store')
+    .description('run health checks from one more location')
     .requiredOption('--vantage <name>', 'location of this agent; all agents and servers of a vantage share one vote')
     .option('--name <name>', 'agent name, unique in its vantage (default: the host name)')
     .addOption(
@@ -20,50 +20,54 @@ export function addFleet(program: Command): void {
     )
     .option('--namespace <name>', 'health.namespace of the servers', DEFAULT_NAMESPACE)
     .option('--username <name>', 'user name for the stores')
-    .option('--password-file <file>', 'password for the stores')
+    .option('--password-file <file>', 'file with the password for the stores')
     .option('--sentinel-username <name>', 'user name for Sentinels')
-    .option('--sentinel-password-file <file>', 'password for Sentinels')
-    .option('--ca-file <file>', 'PEM: authorities that may sign certificates of the stores')
-    .option('--cert-file <file>', 'PEM: client certificate')
-    .option('--key-file <file>', 'PEM: key of the client certificate')
+    .option('--sentinel-password-file <file>', 'file with the password for Sentinels')
+    .option('--ca-file <file>', 'CA certificates (PEM) to verify the stores')
+    .option('--cert-file <file>', 'client certificate (PEM)')
+    .option('--key-file <file>', 'private key (PEM) of the client certificate')
     .option('--server-name <name>', 'name in the certificates of the stores (default: the host in the URL)')
     .option('--keys <file>', 'fleet.yaml with the keys of trusted servers')
-    .option('--signing-key <file>', 'key of this agent, made by "windrose keys fleet"')
+    .option('--signing-key <file>', 'private key of this agent, from "windrose keys fleet"')
     .option('--local-dir <dir>', 'directory with the secrets and commands that checks use')
     .option('--state-dir <dir>', 'directory for state that survives restarts')
     .option(
       '--control <address:port>',
-      'external DNS server that shows whether this agent is cut off; repeat for several',
+      'external DNS server to probe, to detect that this agent is isolated; repeat for several',
       addWords,
     )
-    .option('--no-control', 'never treat this agent as cut off')
+    .option('--no-control', 'turn off the detection of isolation')
     .option(
       '--resolver <address>',
-      'resolver for host names, ADDRESS or ADDRESS:PORT; repeat for several (default: those of the machine)',
+      'resolver for host names, ADDRESS or ADDRESS:PORT; repeat for several (default: the system resolvers)',
       addWords,
     )
     .option('--max-running <count>', 'maximum number of concurrent probes', numberAboveZero)
-    .option('--metrics <address:port>', 'serve /metrics, /livez and /readyz here (default: nowhere)')
+    .option('--metrics <address:port>', 'serve /metrics, /livez and /readyz here (default: off)')
     .action(async (options: AgentWish) => {
       const { agent } = await import('./serve/agent-verb.ts')
       await agent(options)
     })
   program
     .command('store')
-    .description('set up the Redis or Valkey servers that servers and agents share')
+    .description('set up Redis or Valkey as the shared store')
     .command('acl')
-    .description('print Redis ACL rules with least privilege for servers and agents')
-    .option('--agent <vantage/name>', 'only for this agent')
-    .option('--password-file <file>', 'password of the user; made if it is missing (default: USER.password)')
+    .description('print least-privilege Redis ACL rules for servers or an agent')
+    .option('--agent <vantage/name>', 'print the rules for this agent instead of those for servers')
+    .option(
+      '--password-file <file>',
+      'file with the password of the user; created if it is missing (default: USER.password)',
+    )
     .option('--namespace <name>', 'health.namespace of the servers', DEFAULT_NAMESPACE)
     .action(async (options: AclWish) => {
       const { showAcl } = await import('./keys/store-acl-verb.ts')
       showAcl(options)
     })
-  const keys = program.command('keys').description('make keys for servers and agents, and tokens for the control API')
+  const keys = program.command('keys').description('manage API tokens, DNSSEC keys and fleet keys')
   keys
     .command('fleet')
-    .description('make a key for each server and agent, and fleet.yaml with their public keys')
+    .summary('generate signing keys for servers and agents')
+    .description('generate a signing key for each server and agent, and fleet.yaml with their public keys')
     .argument('[server...]', 'VANTAGE/NAME of each server')
     .option('--agent <vantage/name>', 'VANTAGE/NAME of an agent; repeat for several', addWords, [])
     .requiredOption('--dir <dir>', 'directory for the files; existing keys are kept')
@@ -77,13 +81,13 @@ export function addFleet(program: Command): void {
 }
 
 function addTokens(keys: Command): void {
-  const file = ['--file <file>', 'file that "control.tokens" of the servers names', 'tokens.yaml'] as const
+  const file = ['--file <file>', 'token file, as in "control.tokens" of the servers', 'tokens.yaml'] as const
   keys
     .command('token')
-    .description('make a token for the control API; the file keeps only its hash')
-    .argument('<name>', 'who uses it, for the log')
-    .addOption(new Option('--role <role>', 'what it may do').choices(ROLES).makeOptionMandatory())
-    .option('--check <name>', 'with the role push: the only check that it reports to')
+    .description('create an API token; only its hash is stored')
+    .argument('<name>', 'name of its user, shown in the log')
+    .addOption(new Option('--role <role>', 'permissions of the token').choices(ROLES).makeOptionMandatory())
+    .option('--check <name>', 'with --role push: the only check that it may report to')
     .option('--for <duration>', 'let the token expire after this time, such as 90d (default: never)')
     .option(...file)
     .action(async (name: string, options: { role: Role; check?: string; for?: string; file: string }) => {
@@ -92,7 +96,7 @@ function addTokens(keys: Command): void {
     })
   keys
     .command('tokens')
-    .description('list the tokens in a file')
+    .description('list the API tokens')
     .option(...file)
     .action(async (options: { file: string }) => {
       const { listTokens } = await import('./keys/token-verbs.ts')
@@ -100,8 +104,8 @@ function addTokens(keys: Command): void {
     })
   keys
     .command('revoke')
-    .description('remove a token from a file')
-    .argument('<name>')
+    .description('revoke an API token')
+    .argument('<name>', 'name of the token')
     .option(...file)
     .action(async (name: string, options: { file: string }) => {
       const { revokeToken } = await import('./keys/token-verbs.ts')

@@ -1,44 +1,57 @@
 import { Argument, type Command } from 'commander'
 import { type ApiOptions, clientOf, withApi } from './client/api-options.ts'
+import { CommandFailure, ExitCode } from './exit-code.ts'
 import type { OverrideManner } from './overrides/override-verbs.ts'
 
 /** The commands that change the state of a running server. */
 export function addOperating(program: Command): void {
   withWish(withApi(program.command('drain')))
+    .summary('stop sending new users to a site, service or endpoint')
     .description('stop sending new users to a site, service, pool or endpoint, unless nothing else is up')
     .option('--wait', 'wait until cached answers have expired')
     .action((target: string, options: WishOptions) => set(target, 'drain', options))
-  const override = program.command('override').description('force targets up or down, or drain them')
+  withApi(program.command('undrain'))
+    .summary('end a drain')
+    .description('end the drains of a site, service, pool or endpoint; other overrides and planned drains stay')
+    .argument('<target>', 'the target that was drained, such as fra or web/fra')
+    .option('--json', 'print JSON')
+    .action(async (target: string, options: JsonOptions) => {
+      const { undrain } = await import('./overrides/undrain-verb.ts')
+      await undrain(clientOf(options), target, options.json ?? false)
+    })
+  const override = program.command('override').description('force endpoints up or down, and list or clear overrides')
   withWish(withApi(override.command('set')))
     .description('force a target up or down, or drain it')
-    .addArgument(new Argument('<action>').choices(['up', 'down', 'drain']))
+    .addArgument(new Argument('<action>', 'state to force').choices(['up', 'down', 'drain']))
     .action((target: string, action: Action, options: WishOptions) => set(target, action, options))
   withApi(override.command('list'))
-    .description('list the overrides in force')
-    .option('--json', 'as JSON')
+    .description('list active and planned overrides')
+    .option('--json', 'print JSON')
     .action(async (options: JsonOptions) => {
       const { listOverrides } = await import('./overrides/override-verbs.ts')
       await listOverrides(clientOf(options), options.json ?? false)
     })
   withApi(override.command('clear'))
     .description('end an override by its id, or all overrides of a target')
-    .argument('<id|target>')
-    .option('--json', 'as JSON')
+    .argument('<id|target>', 'as shown by "windrose override list"')
+    .option('--json', 'print JSON')
     .action(clear())
   withApi(program.command('failback'))
     .description('return traffic to a pool with manual failback')
-    .argument('<service/site>')
-    .option('--json', 'as JSON')
+    .argument('<service/site>', 'pool that waits for its failback')
+    .option('--json', 'print JSON')
     .action(clear('windrose'))
   addAcme(program.command('acme').description('answer DNS-01 challenges, to get certificates'))
   withApi(program.command('reload'))
+    .summary('reload the configuration')
     .description('reload the configuration; if it has errors, the current one stays')
-    .option('--json', 'as JSON')
+    .option('--json', 'print JSON')
     .action(async (options: JsonOptions) => {
       const { reload } = await import('./serve/reload-verb.ts')
       await reload(clientOf(options), options.json ?? false)
     })
   withApi(program.command('upgrade'))
+    .summary('switch the running server to this version')
     .description('replace the running server with this version of windrose; no query is lost')
     .action(async (options: ApiOptions) => {
       const { upgrade } = await import('./serve/upgrade-verb.ts')
@@ -49,6 +62,7 @@ export function addOperating(program: Command): void {
 /** The names are those that ACME clients use, so their hooks can pass on their arguments. */
 function addAcme(acme: Command): void {
   withApi(acme.command('present'))
+    .summary('publish an _acme-challenge record on all servers')
     .description('set the _acme-challenge record of a name on all servers; a name may have several')
     .argument('<name>', 'name that gets the certificate, listed in "acme" of its zone')
     .argument('<value>', 'value of the TXT record, from the ACME client')
@@ -59,7 +73,7 @@ function addAcme(acme: Command): void {
     })
   withApi(acme.command('cleanup'))
     .description('remove the _acme-challenge records of a name')
-    .argument('<name>')
+    .argument('<name>', 'name that gets the certificate')
     .argument('[value]', 'only the record with this value')
     .action(async (name: string, value: string | undefined, options: ApiOptions) => {
       const { cleanUpChallenge } = await import('./acme/acme-verbs.ts')
@@ -67,7 +81,7 @@ function addAcme(acme: Command): void {
     })
   withApi(acme.command('list'))
     .description('list the _acme-challenge records that are set')
-    .option('--json', 'as JSON')
+    .option('--json', 'print JSON')
     .action(async (options: JsonOptions) => {
       const { listChallenges } = await import('./acme/acme-verbs.ts')
       await listChallenges(clientOf(options), options.json ?? false)
@@ -81,7 +95,7 @@ interface JsonOptions extends ApiOptions {
 }
 
 interface WishOptions extends ApiOptions, Partial<OverrideManner> {
-  readonly reason: string
+  readonly reason?: string
   readonly author?: string
   readonly from?: string
   readonly for?: string
@@ -89,18 +103,22 @@ interface WishOptions extends ApiOptions, Partial<OverrideManner> {
 
 function withWish(command: Command): Command {
   return command
-    .argument('<target>', 'fra, web, web/fra, web/fra/192.0.2.10; * stands for any characters')
-    .requiredOption('--reason <text>', 'why, shown to colleagues')
-    .option('--author <name>', 'who (default: the current user)')
-    .option('--from <time>', 'start time, such as 22:30 or 2026-03-01T22:30, local time (default: now)')
-    .option('--for <duration>', 'expires after this time, such as 2h, counted from its start (default: never)')
+    .argument('<target>', 'site (fra), service (web), pool (web/fra) or endpoint (web/fra/192.0.2.10); * is a wildcard')
+    .option('--reason <text>', 'reason, shown in status and history (required, except with --dry-run)')
+    .option('--author <name>', 'name to record (default: the current user)')
+    .option('--from <time>', 'start time: 22:30 or 2026-03-01T22:30 in local time, 22:30Z in UTC (default: now)')
+    .option('--for <duration>', 'duration from the start, such as 2h (default: until cleared)')
     .option('--dry-run', 'show the effect without changing anything')
-    .option('--json', 'as JSON')
+    .option('--json', 'print JSON')
 }
 
 async function set(target: string, action: Action, options: WishOptions): Promise<void> {
+  const { author, from, for: span, wait = false, dryRun = false, json = false } = options
+  const reason = options.reason ?? (dryRun ? 'dry run' : undefined)
+  if (reason === undefined) {
+    throw new CommandFailure('--reason is required: add --reason "TEXT", or preview with --dry-run', ExitCode.usage)
+  }
   const { setOverride } = await import('./overrides/override-verbs.ts')
-  const { reason, author, from, for: span, wait = false, dryRun = false, json = false } = options
   const { readMoment } = await import('./options/read-moment.ts')
   const times = { ...(from && { from: readMoment(from, new Date()) }), ...(span && { for: span }) }
   const wish = { target, action, reason, ...(author && { author }), ...times }

@@ -1,4 +1,5 @@
 import { styleText } from 'node:util'
+import { aboveProgress, endProgress } from './progress/progress.ts'
 
 /*
  * All output of the command leaves through this file, which shows control characters as text: names, reasons and lines of files
@@ -7,6 +8,8 @@ import { styleText } from 'node:util'
 
 /** Prints data to standard output; everything else goes to standard error. */
 export function print(text: string): void {
+  // The result may reach the terminal later, through a pager or a filter.
+  endProgress()
   process.stdout.write(`${visible(text)}\n`)
 }
 
@@ -16,7 +19,7 @@ export function printJson(value: unknown): void {
 }
 
 export function say(text: string): void {
-  process.stderr.write(`${visible(text)}\n`)
+  aboveProgress(() => process.stderr.write(`${visible(text)}\n`))
 }
 
 /** Marks the line breaks in all texts of a JSON value, so that they are shown as `\n` in whatever line they become a part of. */

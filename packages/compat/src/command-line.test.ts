@@ -17,6 +17,33 @@ test.each([
 })
 
 test.each([
+  ['explain www -c a.yaml', 'explain www --current a.yaml'],
+  ['explain --config=a.yaml www', 'explain --current=a.yaml www'],
+  ['simulate -c a --config b', 'simulate --current a --candidate b'],
+  ['simulate --json --from a --html --config', 'simulate --json --current a --html --config'],
+  ['replay q -cb.yaml --against a', 'replay q --candidate=b.yaml --current a'],
+  ['replay q --against running --config b', 'replay q --candidate b'],
+  ['replay --against=running -- -c', 'replay -- -c'],
+  ['diff-answers --names a b --server x --against y', 'diff-answers --names a b --candidate x --current y'],
+])('"%s" runs as "%s", without a warning', (earlier, today) => {
+  expect(translateArguments(earlier.split(' '))).toEqual({ args: today.split(' '), warnings: [] })
+})
+
+test("renaming options keeps the number of words, and changes nothing in today's spelling", () => {
+  const word = fc.oneof(fc.string(), fc.constantFrom('-c', '--config', '--from=x', '--json', '--', '--kill'))
+  fc.assert(
+    fc.property(fc.array(word), (words) => {
+      const once = translateArguments(['simulate', ...words])
+      expect(once.args).toHaveLength(words.length + 1)
+      expect(translateArguments(once.args)).toEqual(once)
+    }),
+  )
+})
+
+test.each([
+  'serve -c a.yaml',
+  'drain fra --from 22:30',
+  'query www --server 127.0.0.1:53',
   'failback web/fra --timeout 5s',
   'failback web/fra iad',
   'agent --prefix',

@@ -8,12 +8,13 @@ export type TranslatedArguments =
   | { readonly args: readonly string[]; readonly warnings: readonly string[] }
   | { readonly refusal: string }
 
-/** Turns the verbs and flags of release 8ff3baa into today's. `args` are the words after `windrose`. */
+/** Turns the verbs and flags of releases 8ff3baa and b7b9a8c8 into today's. `args` are the words after `windrose`. */
 export function translateArguments(args: readonly string[]): TranslatedArguments {
   const verb = args.slice(0, 2).join(' ')
   if (verb === 'keys agent' || verb === 'keys server')
     return { refusal: `"${verb}" was replaced by "keys fleet": ${SIGNING_STEPS}` }
-  const words = [...args]
+  const words = renameOptions(args)
+  if (args[0] === 'replay') dropRunning(words)
   const warnings = [
     args[0] === 'failback' && joinPool(words),
     args[0] === 'agent' && dropAllowCommands(words),
@@ -37,6 +38,35 @@ export function earlierAuditRows<Row extends { readonly kind: string; readonly a
 /** A problem of `check --json`, with its position under the former name too. */
 export function withPlace<Problem extends { readonly position: unknown }>(problem: Problem): Problem {
   return { ...problem, place: problem.position }
+}
+
+/** Each verb of the releases had its own names for the present and the proposed state. They work without a warning. */
+const RENAMED_OPTIONS: ReadonlyMap<string, Readonly<Record<string, string>>> = new Map<string, Record<string, string>>([
+  ['explain', { '-c': '--current', '--config': '--current' }],
+  ['simulate', { '-c': '--current', '--from': '--current', '--config': '--candidate' }],
+  ['replay', { '--against': '--current', '-c': '--candidate', '--config': '--candidate' }],
+  ['diff-answers', { '--against': '--current', '--server': '--candidate' }],
+])
+
+function renameOptions(args: readonly string[]): string[] {
+  const names = RENAMED_OPTIONS.get(args[0] ?? '')
+  const words = [...args]
+  for (let i = 1; names !== undefined && i < words.length && words[i] !== '--'; i++) {
+    const [, long, longValue, short, shortValue] = /^(?:(--[^=]+)(?:=(.*))?|(-[^-])(.+)?)$/s.exec(words[i]!) ?? []
+    const [flag, value] = [long ?? short, longValue ?? shortValue]
+    if (flag === undefined) continue
+    const today = names[flag]
+    if (today !== undefined) words[i] = value === undefined ? today : `${today}=${value}`
+    // The next word is a value, whatever it looks like: all other options of these verbs have one.
+    if (value === undefined && !['--json', '--help', '-h'].includes(flag)) i++
+  }
+  return words
+}
+
+/** `replay --against running` named the default. */
+function dropRunning(words: string[]): void {
+  const rest = [...words]
+  if (takeOption(rest, '--current') === 'running') takeOption(words, '--current')
 }
 
 function joinPool(words: string[]): string | false {

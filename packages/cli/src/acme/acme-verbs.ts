@@ -3,6 +3,7 @@ import type { ControlClient } from '../client/control-client.ts'
 import { userName } from '../client/user-name.ts'
 import { readDurationOption } from '../options/duration-option.ts'
 import { print, printJson, say, table } from '../output.ts'
+import { printTime } from '../print-time.ts'
 
 /** `windrose acme present`: returns when all reachable servers have the record. */
 export async function presentChallenge(client: ControlClient, wish: Omit<ChallengeRequest, 'author'>): Promise<void> {
@@ -15,7 +16,8 @@ export async function presentChallenge(client: ControlClient, wish: Omit<Challen
   const missing = [...servers.missing, ...named(secondaries?.missing)]
   if (secondaries?.have.length === 0 && secondaries.missing.length === 0)
     missing.push('secondaries, which get no NOTIFY')
-  if (missing.length > 0) say(`warning: not yet at ${missing.join(', ')}: validation fails if the authority asks there`)
+  if (missing.length > 0)
+    say(`warning: not yet at ${missing.join(', ')}: validation fails if the CA queries one of them`)
 }
 
 /**
@@ -38,7 +40,7 @@ export async function cleanUpChallenge(client: ControlClient, name: string, valu
 /** `windrose acme list`. */
 export async function listChallenges(client: ControlClient, json: boolean): Promise<void> {
   const { challenges } = await client.get<ChallengesBody>('/api/v1/acme')
-  const rows = challenges.map(({ name, value, expiresAt, author }) => [name, value, expiresAt, author])
+  const rows = challenges.map(({ name, value, expiresAt, author }) => [name, value, printTime(expiresAt), author])
   if (json) printJson(challenges)
-  else print(rows.length === 0 ? 'no records' : table(['NAME', 'VALUE', 'UNTIL', 'BY'], rows))
+  else print(rows.length === 0 ? 'no records' : table(['NAME', 'VALUE', 'EXPIRES', 'AUTHOR'], rows))
 }

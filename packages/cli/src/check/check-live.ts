@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs'
 import {
   type Configuration,
   type ConfiguredZone,
@@ -5,7 +6,7 @@ import {
   readServerAddress,
   SERVER_EXAMPLE,
 } from '@windrose/config'
-import { equalNames, isWildcard, Rtype, readName } from '@windrose/dns'
+import { equalNames, isWildcard, type Name, printName, Rtype, readName } from '@windrose/dns'
 import { resolverAddresses } from '@windrose/dns-client'
 import { printAddress } from '@windrose/ip'
 import { checkDelegation, type DelegatedZone } from '@windrose/server'
@@ -13,6 +14,8 @@ import { linkZones } from '@windrose/zone'
 import { count } from '../count.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, printJson, say } from '../output.ts'
+import { progress } from '../progress/progress.ts'
+import { readServedZone } from './served-zone.ts'
 
 interface LiveOptions {
   readonly resolver?: string
@@ -20,26 +23,29 @@ interface LiveOptions {
   readonly json: boolean
 }
 
-/** `windrose check --live ZONE`: compares the zone's delegation on the Internet with the configuration. Returns the exit code. */
-export async function checkLive(file: string, text: string, options: LiveOptions): Promise<ExitCode> {
-  const { configuration, zones } = await readConfiguration(file)
-  if (configuration === undefined) throw new CommandFailure(`${file} has errors: see "windrose check ${file}"`)
+type Surroundings = Parameters<typeof checkDelegation>[1]
+type Report = Awaited<ReturnType<typeof checkDelegation>>
+
+/**
+ * `windrose check --live ZONE`: compares the zone's delegation on the Internet with the configuration. If no file is named and there
+ * is no `windrose.yaml`, it compares it with what the zone's name servers say. Returns the exit code.
+ */
+export async function checkLive(named: string | undefined, text: string, options: LiveOptions): Promise<ExitCode> {
   const apex = readName(text.endsWith('.') ? text : `${text}.`)
-  const zone = 'problem' in apex ? -1 : zones.findIndex((one) => equalNames(one.apex, apex))
-  if (zone < 0) {
-    const known = configuration.zones.map((one) => one.apex).join(', ')
-    throw new CommandFailure(`no zone "${text}" in ${file}; it has ${known || 'none'}`)
-  }
+  if ('problem' in apex) throw new CommandFailure(`invalid zone "${text}": ${apex.problem}`)
+  const file = named ?? (existsSync('windrose.yaml') ? 'windrose.yaml' : undefined)
+  const configured = file === undefined ? undefined : await readConfigured(file, apex, text)
   const { resolver, parent, json } = options
   const surroundings = {
-    resolvers: resolver === undefined ? resolverAddresses(configuration.server.resolvers) : [readServer(resolver)],
+    resolvers: resolver === undefined ? resolverAddresses(configured?.resolvers ?? []) : [readServer(resolver)],
     parent: parent === undefined ? undefined : readServer(parent),
   }
-  const { findings, servers } = await checkDelegation(describeZone(configuration, zones, zone), surroundings).catch(
-    (error) => {
-      throw new CommandFailure(`cannot ask the parent of ${text}: ${(error as Error).message}`, ExitCode.unreachable)
-    },
-  )
+  if (file === undefined) say('note: no windrose.yaml here: comparing the parent with what the name servers answer')
+  progress('asking the parent and the name servers')
+  const checked = configured ? checkDelegation(configured.zone, surroundings) : checkServed(apex, surroundings)
+  const { findings, servers } = await checked.catch((error: Error) => {
+    throw new CommandFailure(`cannot ask the parent of ${text}: ${error.message}`, ExitCode.unreachable)
+  })
   const errors = findings.filter(({ level }) => level === 'error').length
   if (json) printJson({ ok: errors === 0, servers, findings })
   else {
@@ -47,11 +53,54 @@ export async function checkLive(file: string, text: string, options: LiveOptions
       say(`${level === 'warn' ? 'warning' : level}: ${message}\n    ${hint}`)
     for (const server of servers) print(`asked ${server}`)
     const warnings = findings.length - errors
-    print(
-      `${text}: ${findings.length === 0 ? 'delegated as configured' : `${count(errors, 'error')}, ${count(warnings, 'warning')}`}`,
-    )
+    const fine = file === undefined ? 'the parent and the name servers agree' : 'delegated as configured'
+    print(`${text}: ${findings.length === 0 ? fine : `${count(errors, 'error')}, ${count(warnings, 'warning')}`}`)
   }
   return errors === 0 ? ExitCode.done : ExitCode.refused
+}
+
+async function readConfigured(
+  file: string,
+  apex: Name,
+  text: string,
+): Promise<{ readonly zone: DelegatedZone; readonly resolvers: Configuration['server']['resolvers'] }> {
+  const { configuration, zones, problems } = await readConfiguration(file)
+  if (configuration === undefined) {
+    throw new CommandFailure(
+      existsSync(file) ? `${file} has errors: see "windrose check ${file}"` : problems[0]!.message,
+    )
+  }
+  const zone = zones.findIndex((one) => equalNames(one.apex, apex))
+  if (zone < 0) {
+    const known = configuration.zones.map((one) => one.apex).join(', ')
+    throw new CommandFailure(`no zone "${text}" in ${file}; it has ${known || 'none'}`)
+  }
+  return { zone: describeZone(configuration, zones, zone), resolvers: configuration.server.resolvers }
+}
+
+/** Compares the delegation with the zone of the first name server that answers. Rejects if the parent does not answer. */
+export async function checkServed(apex: Name, surroundings: Surroundings): Promise<Report> {
+  // With an empty zone the findings mean nothing, but the servers are those that the parent names.
+  const { servers } = await checkDelegation({ apex, zones: linkZones([]), signer: undefined }, surroundings)
+  const failures: string[] = []
+  for (const server of servers) {
+    const address = { address: server.split(' ').at(-1)!, port: surroundings.port ?? 53 }
+    const zone = await readServedZone(apex, address).catch(
+      (error: Error) => void failures.push(`${server}: ${error.message}`),
+    )
+    if (zone !== undefined) return checkDelegation(zone, surroundings)
+  }
+  const [message, hint] =
+    servers.length === 0
+      ? [
+          `the parent has no name server with an address for ${printName(apex)}`,
+          'add NS and glue records there; with a configuration file, this command prints them',
+        ]
+      : [
+          `no name server answers for ${printName(apex)}: ${failures.join('; ')}`,
+          'serve the zone there, and open port 53',
+        ]
+  return { servers, findings: [{ level: 'error', message, hint }] }
 }
 
 function readServer(text: string): { readonly address: string; readonly port: number } {

@@ -14,20 +14,14 @@ export interface ApiOptions {
 export function withApi(command: Command): Command {
   return command
     .addOption(
-      new Option('--api <url>', 'control API of the server (default: that of the server on this machine)').env(
-        'WINDROSE_API',
-      ),
+      new Option('--api <url>', 'control API of the server (default: the server on this machine)').env('WINDROSE_API'),
     )
     .addOption(
       new Option('--token-file <file>', 'API token file (default: the path that the server reports)').env(
         'WINDROSE_TOKEN_FILE',
       ),
     )
-    .addOption(
-      new Option('--ca-file <file>', 'PEM: authorities that may sign the certificate of the server').env(
-        'WINDROSE_CA_FILE',
-      ),
-    )
+    .addOption(new Option('--ca-file <file>', 'CA certificates (PEM) to verify the server').env('WINDROSE_CA_FILE'))
 }
 
 export function clientOf({ api = localApi(), tokenFile, caFile }: ApiOptions): ControlClient {

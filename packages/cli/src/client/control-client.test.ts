@@ -52,7 +52,7 @@ test('from another machine a token and a trusted certificate are needed, for rea
   expect(await status(clientOf('reader'))).toMatchObject({ ready: true })
   await expect(status(clientOf())).rejects.toThrow(`${host} needs a token: name its file with --token-file`)
   await expect(status(clientOf('reader', file('control.crt')))).rejects.toThrow('is not trusted')
-  await expect(status(clientOf('reader', file('none')))).rejects.toThrow('cannot read the authorities')
+  await expect(status(clientOf('reader', file('none')))).rejects.toThrow('cannot read the CA certificates')
   await expect(clientOf('reader').send('POST', '/api/v1/reload')).rejects.toThrow(
     'has the role read; this needs administer',
   )
@@ -129,7 +129,7 @@ test('a server that hangs is not called absent', async () => {
   const host = await listen(hanging)
   const client = new ControlClient({ api: `http://${host}` })
   const answer = client.get('/api/v1/status', 50)
-  await expect(answer).rejects.toThrow(`the server at ${host} did not answer within 0.05 s: it is busy or hangs`)
+  await expect(answer).rejects.toThrow(`the server at ${host} did not answer within 0.05 s: it is busy or stuck`)
   hanging.closeAllConnections()
   hanging.close()
 })

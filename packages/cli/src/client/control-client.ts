@@ -129,7 +129,7 @@ function readAuthorities(file: string): string {
   try {
     return readText(file)
   } catch (error) {
-    throw new CommandFailure(`cannot read the authorities in ${file}: ${(error as Error).message}`)
+    throw new CommandFailure(`cannot read the CA certificates in ${file}: ${(error as Error).message}`)
   }
 }
 
@@ -152,7 +152,7 @@ const TIMEOUT_MS = 10_000
 
 function explainFailure(error: Error, { protocol, host }: URL, timeoutMs: number): string {
   if (error.name === 'AbortError') {
-    return `the server at ${host} did not answer within ${timeoutMs / 1000} s: it is busy or hangs; its log may say why`
+    return `the server at ${host} did not answer within ${timeoutMs / 1000} s: it is busy or stuck; check its log`
   }
   const reason = (error as NodeJS.ErrnoException).code ?? error.message
   if (reason === 'ERR_TLS_CERT_ALTNAME_INVALID') {
@@ -160,7 +160,7 @@ function explainFailure(error: Error, { protocol, host }: URL, timeoutMs: number
     return `the certificate of ${host} is for ${names ?? 'another name'}: use a name of the certificate in --api`
   }
   if (/CERT|SELF_SIGNED|ISSUER|ALTNAME|VERIFY/.test(reason)) {
-    return `the certificate of ${host} is not trusted (${reason}): name its authority with --ca-file`
+    return `the certificate of ${host} is not trusted (${reason}): pass its CA certificate with --ca-file`
   }
   if (protocol === 'http:' && reason === 'ECONNRESET') {
     return `${host} closed the connection (${reason}): if it uses HTTPS, name it with --api https://${host}`

@@ -40,7 +40,7 @@ const FOLLOW_MS = 200
 const WELCOME = `
 windrose answers for gslb.example on 127.0.0.1:5300 and [::1]:5300 (UDP and TCP).
 Dashboard: http://127.0.0.1:8053
-The demo asks itself 200 queries a second, for made-up clients all over the world.
+The demo sends itself 200 queries a second, from simulated clients all over the world.
 
 In another terminal:
 

@@ -1,5 +1,6 @@
 import { printName, printRtype } from '@windrose/dns'
 import { printPrefix } from '@windrose/ip'
+import { progress } from '../progress/progress.ts'
 import { summarise } from './answer-summary.ts'
 import type { AskedQuery, Asker } from './asker.ts'
 import { Pacer } from './pacer.ts'
@@ -87,8 +88,12 @@ export async function compareServers(
   }
 
   let next = 0
+  let done = 0
   const work = async (): Promise<void> => {
-    for (let query = queries[next++]; query !== undefined; query = queries[next++]) await compareOne(query)
+    for (let query = queries[next++]; query !== undefined; query = queries[next++]) {
+      await compareOne(query)
+      if (++done % 100 === 0) progress(`compared ${done} of ${queries.length} queries`)
+    }
   }
   await Promise.all(Array.from({ length: Math.min(manner.concurrency, queries.length) }, work))
   const apart = [...ttls.values()].filter(({ ours, theirs }) => areApart(ours, theirs))

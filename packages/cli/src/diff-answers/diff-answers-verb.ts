@@ -13,8 +13,8 @@ import type { DifferenceKind } from './seen-answers.ts'
 
 /** Options of `windrose diff-answers`. */
 interface DiffWish {
-  readonly server: string
-  readonly against: string
+  readonly current: string
+  readonly candidate: string
   readonly queries?: string | undefined
   readonly names?: readonly string[] | undefined
   readonly types: readonly string[]
@@ -33,10 +33,11 @@ interface DiffWish {
 export async function diffAnswers(wish: DiffWish): Promise<ExitCode> {
   const queries = await queriesOf(wish)
   const manner = { timeoutMs: wish.timeoutMs, tries: TRIES }
-  const server = new Asker(serverOf(wish.server), manner)
-  const against = new Asker(serverOf(wish.against), manner)
-  await refuseSilent(server, wish.server, queries[0]!)
-  await refuseSilent(against, wish.against, queries[0]!)
+  // The JSON of the report calls the candidate "server", and the current one "against".
+  const server = new Asker(serverOf(wish.candidate), manner)
+  const against = new Asker(serverOf(wish.current), manner)
+  await refuseSilent(server, wish.candidate, queries[0]!)
+  await refuseSilent(against, wish.current, queries[0]!)
   const ignored = new Set(wish.ignored)
   const report = await compareServers(queries, { server, against }, { ...wish, ignored })
   if (wish.json) printJson(report)

@@ -3,17 +3,17 @@ import type { AnswerDifference, DiffReport, SideReport } from './compare-servers
 import type { DifferenceKind } from './seen-answers.ts'
 
 const MEANINGS: Readonly<Record<DifferenceKind, string>> = {
-  lost: 'questions that only one server answered',
-  rcode: 'questions with different response codes',
-  answers: 'questions with different answers',
-  scope: 'questions with different ECS scopes',
+  lost: 'queries that only one server answered',
+  rcode: 'queries with different response codes',
+  answers: 'queries with different answers',
+  scope: 'queries with different ECS scopes',
   ttl: 'names with different TTL ranges',
 }
 
 /** Prints a report for people. */
 export function diffText(report: DiffReport, ignored: ReadonlySet<DifferenceKind>): string {
   const { queries, equal, different, asked, byKind, examples } = report
-  const lines = [`${queries} questions, ${equal} answered alike, ${different} not (${asked} packets)`]
+  const lines = [`${queries} queries: ${equal} identical, ${different} different (${asked} packets)`]
   for (const [kind, meaning] of Object.entries(MEANINGS) as [DifferenceKind, string][]) {
     if (byKind[kind] === 0) continue
     lines.push('', `${byKind[kind]} ${meaning}${ignored.has(kind) ? ' (ignored)' : ''}`)
@@ -22,10 +22,10 @@ export function diffText(report: DiffReport, ignored: ReadonlySet<DifferenceKind
       example.name,
       example.type,
       example.client ?? '-',
-      side(example, example.server),
       side(example, example.against),
+      side(example, example.server),
     ])
-    if (rows.length > 0) lines.push(table(['NAME', 'TYPE', 'CLIENT', 'SERVER', 'AGAINST'], rows))
+    if (rows.length > 0) lines.push(table(['NAME', 'TYPE', 'CLIENT', 'CURRENT', 'CANDIDATE'], rows))
   }
   return lines.join('\n')
 }

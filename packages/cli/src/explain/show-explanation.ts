@@ -11,6 +11,7 @@ import type {
 import { learntText, routeText } from '@windrose/api'
 import type { ControlClient } from '../client/control-client.ts'
 import { paint, print, printJson } from '../output.ts'
+import { printTime } from '../print-time.ts'
 import { WHAT_IF_TIMEOUT_MS } from '../what-if/from-configuration.ts'
 
 /** `windrose explain` with the running server. */
@@ -29,7 +30,7 @@ export function explanationText(explanation: ExplanationBody | AreaExplanationBo
 
 function areaExplanationText({ question, units, classes, classesLeftOut }: AreaExplanationBody): string {
   const count = classes.length + classesLeftOut
-  if (count === 0) return `${question.client}: no network of it is in the databases`
+  if (count === 0) return `${question.client}: the geo databases have no network in this area`
   const number = count === 1 ? 'all in one client class' : `in ${count} client classes`
   const parts = [`${paint('bold', question.client ?? '')}: ${countUnits(units)}, ${number}`]
   for (const [i, { units: part, shares, explanation }] of classes.entries()) {
@@ -59,8 +60,8 @@ function clientText(explanation: ExplanationBody): string {
   const who = question.client ?? `resolver ${question.resolver}`
   const lines = [`${paint('bold', `${question.name} ${question.type}`)} for ${who}`]
   if (past !== undefined)
-    lines.push(`time     ${past.at}`, ...past.notes.map((note) => paint('yellow', `note     ${note}`)))
-  lines.push(`place    ${place === null ? 'the databases do not know this address' : placeText(place)}`)
+    lines.push(`time     ${printTime(past.at)}`, ...past.notes.map((note) => paint('yellow', `note     ${note}`)))
+  lines.push(`place    ${place === null ? 'not in any geo database' : placeText(place)}`)
   for (const name of names) {
     const where = [name.kind, name.zone && `in zone ${name.zone}`, name.service && `by service ${name.service}`]
     lines.push('', `${paint('bold', name.owner)} is ${where.filter(Boolean).join(' ')}`)
@@ -115,5 +116,5 @@ function placeText(place: NonNullable<ExplanationBody['place']>): string {
   const names = [place.city, place.subdivision, place.country, place.continent]
   const known = names.filter((part) => part !== undefined).join(', ')
   const at = place.latitude === undefined ? '' : ` at ${place.latitude}, ${place.longitude}`
-  return `${known || 'unplaced'}${at} (${place.prefix} in ${basename(place.database)})`
+  return `${known || 'unknown location'}${at} (${place.prefix} in ${basename(place.database)})`
 }

@@ -87,7 +87,7 @@ test.each([
   ['a login page', '<html>Sign in</html>', { reduce: true }, 'not an MMDB file'],
   ['an archive that is cut off', CITY.subarray(0, 60), {}, 'cannot unpack the download'],
   ['countries to be reduced', compose(2040, COUNTRY), { reduce: true }, 'it has no coordinates'],
-  ['a geofeed in place of the whole database', '5.0.0.0/24,DE\n2a00::/32,DE', {}, 'cannot place all clients'],
+  ['a geofeed in place of the whole database', '5.0.0.0/24,DE\n2a00::/32,DE', {}, 'cannot locate all clients'],
   ['a login page of the registry', '<html>', { url: undefined, package: 'p' }, 'has no latest version of p'],
 ])('%s is refused and leaves no file', async (_, body, wish, message) => {
   bodies = [body]

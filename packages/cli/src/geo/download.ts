@@ -135,7 +135,7 @@ function unpack(octets: Buffer): Buffer {
   try {
     return gunzipSync(octets, { maxOutputLength: OCTETS_MAX })
   } catch (error) {
-    throw new CommandFailure(`cannot unpack the download, keeping the present database: ${(error as Error).message}`)
+    throw new CommandFailure(`cannot unpack the download, keeping the current database: ${(error as Error).message}`)
   }
 }
 

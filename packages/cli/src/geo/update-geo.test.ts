@@ -120,7 +120,7 @@ test('an unusable download and an older database change nothing', async () => {
   pack(Buffer.from('<html>'))
   await expect(update()).rejects.toThrow(/not usable, keeping .*regions.mmdb/)
   pack(compose(2041, { autonomous_system_number: 64_500 }))
-  await expect(update()).rejects.toThrow(/cannot place all clients, keeping the present one/)
+  await expect(update()).rejects.toThrow(/cannot locate all clients, keeping the current one/)
   pack(newer(2039))
   await update()
   expect(printed.at(-1)).toMatch(/^@free\/countries has nothing newer than the database in use, built 2040-01-01/)

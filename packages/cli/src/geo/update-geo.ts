@@ -47,7 +47,7 @@ export async function updateGeo(client: ControlClient, wish: GeoUpdateWish): Pro
   if (missingFamilies([next]).length > 0 || next.feedProblems !== undefined) {
     rmSync(next.path)
     throw new CommandFailure(
-      'the downloaded database cannot place all clients, keeping the present one: take a country or city database',
+      'the downloaded database cannot locate all clients, keeping the current one: use a country or city database',
     )
   }
   const hasRegions = next.schema.precision === 'city'

@@ -11,14 +11,15 @@ export function addMigration(program: Command, exit: (code: number) => void): vo
 function addImport(program: Command, exit: (code: number) => void): void {
   program
     .command('import')
+    .summary('convert from gdnsd, Route 53, octoDNS or PowerDNS')
     .description('convert the configuration of another DNS server to windrose.yaml and zone files')
     .addArgument(new Argument('<source>', 'format of the input').choices(IMPORT_SOURCES))
-    .argument('<input>', 'file or folder')
+    .argument('<path>', 'file or directory to convert')
     .option('--out <dir>', 'directory for the files (default: print windrose.yaml)')
     .option('--health-checks <file>', 'route53: the output of "aws route53 list-health-checks"')
     .option('--cidr-blocks <file>', 'route53: the output of "aws route53 list-cidr-blocks"')
     .option('--database <file>', 'geo database (.mmdb) to use instead of the one included')
-    .option('--json', 'as JSON')
+    .option('--json', 'print JSON')
     .action(async (source: ImportedProgram, input: string, { json = false, ...options }: ImportOptions) => {
       const { importFrom } = await import('./import-verb.ts')
       exit(await importFrom({ source, input, json, ...options }))
@@ -36,9 +37,10 @@ interface ImportOptions {
 function addDiffAnswers(program: Command, exit: (code: number) => void): void {
   program
     .command('diff-answers')
+    .summary('compare the answers of two name servers')
     .description('send the same queries to two servers over UDP and show different answers')
-    .requiredOption('--server <address:port>', 'first server')
-    .requiredOption('--against <address:port>', 'second server')
+    .requiredOption('--current <address:port>', 'name server that is in use')
+    .requiredOption('--candidate <address:port>', 'name server that is to replace it')
     .option('--queries <file>', 'queries to send: one NAME TYPE CLIENT per line, or JSON lines')
     .option('--names <name...>', 'query these names instead, for each client')
     .option('--types <type...>', 'types to query, with --names', ['A', 'AAAA'])
@@ -46,7 +48,7 @@ function addDiffAnswers(program: Command, exit: (code: number) => void): void {
     .option('--seed <number>', 'seed for the random clients', wholeNumber, 1)
     .option(
       '--asks <count>',
-      'maximum number of repeats where answers differ, since they may be random',
+      'maximum tries of a query whose answers differ, since answers may be random',
       wholeNumber,
       40,
     )
@@ -55,7 +57,7 @@ function addDiffAnswers(program: Command, exit: (code: number) => void): void {
     .option('--timeout <ms>', 'how long to wait for an answer, in milliseconds', wholeNumber, 1000)
     .option('--examples <count>', 'maximum number of examples per kind of difference', wholeNumber, 10)
     .addOption(new Option('--ignore <what...>', 'differences to ignore').choices(['scope', 'ttl']).default([]))
-    .option('--json', 'as JSON')
+    .option('--json', 'print JSON')
     .action(async ({ timeout, ignore, json = false, ...options }: DiffOptions) => {
       const { diffAnswers } = await import('../diff-answers/diff-answers-verb.ts')
       exit(await diffAnswers({ ...options, timeoutMs: timeout, ignored: ignore, json }))
@@ -63,8 +65,8 @@ function addDiffAnswers(program: Command, exit: (code: number) => void): void {
 }
 
 interface DiffOptions {
-  readonly server: string
-  readonly against: string
+  readonly current: string
+  readonly candidate: string
   readonly queries?: string
   readonly names?: string[]
   readonly types: string[]

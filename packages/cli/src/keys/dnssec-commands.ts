@@ -5,12 +5,12 @@ type AlgorithmName = (typeof ALGORITHMS)[number]
 
 /** The commands for the keys of signed zones. */
 export function addZoneKeys(keys: Command): void {
-  const dnssec = keys.command('dnssec').description('make, import and replace the keys that sign zones')
-  const folder = ['--dir <dir>', 'folder with the keys, as "dnssec.keys" of the zone names it', 'keys'] as const
+  const dnssec = keys.command('dnssec').description('generate, import and roll over DNSSEC keys')
+  const folder = ['--dir <dir>', 'key directory, as in "dnssec.keys" of the zone', 'keys'] as const
   dnssec
     .command('generate')
-    .description('make the first key of a zone, and print its DS record')
-    .argument('<zone>')
+    .description('generate the first key of a zone, and print its DS record')
+    .argument('<zone>', 'name of the zone')
     .option(...folder)
     .addOption(new Option('--algorithm <name>', 'signature algorithm').choices(ALGORITHMS).default('ecdsa'))
     .action(async (zone: string, { dir, algorithm }: { dir: string; algorithm: AlgorithmName }) => {
@@ -19,8 +19,8 @@ export function addZoneKeys(keys: Command): void {
     })
   dnssec
     .command('import')
-    .description('copy a key of BIND, such as Kexample.org.+013+12345, with its dates')
-    .argument('<file>', 'its .key or .private file; the other one must be beside it')
+    .description('import a BIND key pair with its timing metadata')
+    .argument('<file>', 'the .key or .private file; both must be in one directory')
     .option(...folder)
     .action(async (file: string, { dir }: { dir: string }) => {
       const { importKey } = await import('./dnssec-verbs.ts')
@@ -28,8 +28,8 @@ export function addZoneKeys(keys: Command): void {
     })
   dnssec
     .command('list')
-    .description('show what each key of a zone does, and until when')
-    .argument('<zone>')
+    .description('list the keys of a zone with their states and dates')
+    .argument('<zone>', 'name of the zone')
     .option(...folder)
     .action(async (zone: string, { dir }: { dir: string }) => {
       const { listKeys } = await import('./dnssec-verbs.ts')
@@ -38,7 +38,7 @@ export function addZoneKeys(keys: Command): void {
   dnssec
     .command('ds')
     .description('print the DS records that belong in the parent zone')
-    .argument('<zone>')
+    .argument('<zone>', 'name of the zone')
     .option(...folder)
     .action(async (zone: string, { dir }: { dir: string }) => {
       const { printDs } = await import('./dnssec-verbs.ts')
@@ -46,15 +46,15 @@ export function addZoneKeys(keys: Command): void {
     })
   dnssec
     .command('rollover')
-    .description('replace the keys of a zone: makes a new one, and says what to do when')
-    .argument('<zone>')
+    .description('start a key rollover, and print its steps and dates')
+    .argument('<zone>', 'name of the zone')
     .option(...folder)
     .addOption(
-      new Option('--algorithm <name>', 'algorithm of the new key (default: that of the old one)')
+      new Option('--algorithm <name>', 'algorithm of the new key (default: same as the old key)')
         .choices(ALGORITHMS)
         .conflicts('finish'),
     )
-    .option('--finish', 'the parent zone has the new DS record: withdraw the old key', false)
+    .option('--finish', 'retire the old key, once the parent zone has the new DS record', false)
     .action(
       async (zone: string, { dir, finish, algorithm }: { dir: string; finish: boolean; algorithm?: AlgorithmName }) => {
         const { finishRollover, startRollover } = await import('./dnssec-verbs.ts')

@@ -36,7 +36,7 @@ test('a key can be made, replaced step by step, and copied to another folder', (
   const secret = readdirSync(keys).find((file) => file.endsWith('.private'))!
   expect(statSync(join(keys, secret)).mode & 0o777).toBe(0o600)
   expect(() => generateKey('example.org', keys, 'ecdsa')).toThrow(/has a key/)
-  expect(() => finishRollover('example.org', keys)).toThrow(/no rollover is under way/)
+  expect(() => finishRollover('example.org', keys)).toThrow(/no rollover is in progress/)
 
   const second = outputOf(() => startRollover('example.org', keys))
   expect(second).not.toBe(first)
@@ -88,7 +88,7 @@ test('a rollover names the standby key that it cannot replace', () => {
   writeFileSync(join(folder, `${standby.name}.private`), privateText, { mode: 0o600 })
   writeFileSync(join(folder, `${standby.name}.key`), publicText)
   expect(() => startRollover('example.org', folder)).toThrow(`also has the key ${standby.name}`)
-  expect(() => finishRollover('example.org', folder)).toThrow(/no rollover is under way/)
+  expect(() => finishRollover('example.org', folder)).toThrow(/no rollover is in progress/)
 })
 
 test('a rollover asks for the copies two hours before the new key signs, so that no resolver misses it', () => {

@@ -60,7 +60,7 @@ export function listKeys(zone: string, dir: string): void {
 export function printDs(zone: string, dir: string): void {
   const now = nowSeconds()
   const keys = keysOf(apexOf(zone), dir).filter(({ isEntry, times }) => isEntry && keyState(times, now) === 'active')
-  if (keys.length === 0) throw new CommandFailure(`${dir} holds no active key of ${zone}`)
+  if (keys.length === 0) throw new CommandFailure(`${dir} has no active key for ${zone}`)
   for (const key of keys) print(dsLine(key))
 }
 
@@ -75,13 +75,14 @@ export function startRollover(zone: string, dir: string, algorithm?: keyof typeo
   const keys = inUse(keysOf(apex, dir))
   const active = keys.filter(({ times }) => keyState(times, now) === 'active')
   const old = active.find(({ isEntry }) => isEntry) ?? active[0]
-  if (old === undefined) throw new CommandFailure(`${dir} holds no active key of ${zone}: make one with "generate"`)
+  if (old === undefined)
+    throw new CommandFailure(`${dir} has no active key for ${zone}: create one with "windrose keys dnssec generate"`)
   const other = keys.find((key) => !active.includes(key))
   if (other !== undefined) {
     const { next, retired, leaving } = rolloverOf(keys, now)
     let why = `${zone} also has the key ${other.name}, which does not sign: remove its files first`
     if (next !== undefined || retired.length > 0) {
-      why = `a rollover of ${zone} is under way: end it with --finish when the parent zone has the new DS record`
+      why = `a rollover of ${zone} is in progress: end it with --finish when the parent zone has the new DS record`
     } else if (leaving !== undefined) {
       why = `the old key of ${zone} leaves the zone on ${printDate(leaving.times.Delete)}: begin the next rollover then`
     }
@@ -109,7 +110,7 @@ export function finishRollover(zone: string, dir: string): void {
   const keys = inUse(keysOf(apexOf(zone), dir))
   const { next, retired, leaving } = rolloverOf(keys, now)
   if (retired.length === 0) {
-    let why = 'no rollover is under way'
+    let why = 'no rollover is in progress'
     if (next !== undefined) why = `the new key signs from ${printDate(next.times.Activate)}`
     else if (leaving !== undefined) why = `the old key leaves the zone on ${printDate(leaving.times.Delete)}`
     throw new CommandFailure(`nothing to finish for ${zone}: ${why}`)

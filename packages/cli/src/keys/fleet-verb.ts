@@ -48,7 +48,7 @@ export function makeFleetKeys({ servers, agents, dir, isRotation }: FleetKeysWis
   say('move each private key to its own machine (health.signing_key, --signing-key)')
   say('and give it to the user that runs the server or agent there, such as: chown windrose FILE')
   if (isRotation)
-    say('sign with a new key only when all have the new fleet.yaml, then remove the old public key from it')
+    say('sign with a new key only when every machine has the new fleet.yaml, then remove the old public key from it')
 }
 
 function readKnown(file: string): ReadonlyMap<string, readonly KeyObject[]> {

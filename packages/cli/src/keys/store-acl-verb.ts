@@ -69,6 +69,6 @@ function obtainPassword(file: string): string {
   } catch (error) {
     throw new CommandFailure(`cannot use ${file}: ${(error as Error).message}; name another with --password-file`)
   }
-  if (password === '') throw new CommandFailure(`${file} is empty: remove it, and a password is made`)
+  if (password === '') throw new CommandFailure(`${file} is empty: remove it to generate a new password`)
   return password
 }

@@ -6,17 +6,19 @@ import type { LearnWish } from './learn-verb.ts'
 export function addLearn(program: Command, exit: (code: number) => void): void {
   program
     .command('learn')
-    .description('learn from round trips of real users where the nearest site is not the fastest')
+    .summary('build a latency map from measurements of real users')
+    .description(
+      'build a latency map from the round-trip times of real users, for clients whose nearest site is not the fastest',
+    )
     .argument(
       '[file...]',
       'access logs of nginx or HAProxy, or CSV with time,client,site,ms; also .gz, or - for standard input',
     )
     .option('-c, --config <file>', 'configuration file', 'windrose.yaml')
     .option('--out <file>', 'where to write the map (default: geo.learnt of the configuration)')
-    .option('--dry-run', 'show the gain, and write nothing')
+    .option('--dry-run', 'show the latency gain without writing the map')
     .option('--script', 'print the script for web pages that measures the round trips')
-    .option('--json', 'as JSON')
-    .addHelpText('after', '\nExample:\n  windrose learn -c /etc/windrose/windrose.yaml /var/log/nginx/access.log*')
+    .option('--json', 'print JSON')
     .action(async (files: string[], options: LearnWish & { readonly script?: boolean }) => {
       if (options.script === true) return print((await import('./page-script.ts')).PAGE_SCRIPT)
       if (files.length === 0)

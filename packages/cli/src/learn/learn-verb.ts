@@ -56,9 +56,10 @@ export async function learn(
     for (const [reason, count] of Object.entries(skipped)) say(`skipped ${count}: ${reason}`)
     print(`${samples} samples from ${networks} networks give ${groups} groups`)
     print(
-      `of ${trial.networks} networks kept back, ${trial.moved} move; the mean gain of all is ${trial.gainMs.toFixed(1)} ms`,
+      `validation on ${trial.networks} held-out networks: ${trial.moved} move, mean gain ${trial.gainMs.toFixed(1)} ms`,
     )
-    if (written !== null) print(`wrote ${written}: copy it to every server, by renaming; it is used for two weeks`)
+    if (written !== null)
+      print(`wrote ${written}: copy it to every server and rename it into place; it expires in two weeks`)
   }
   if (refusal === undefined) return ExitCode.done
   say(`no map written: ${refusal}`)
@@ -68,7 +69,7 @@ export async function learn(
 function findRefusal({ rows, trial }: Lesson): string | undefined {
   if (rows.length === 0) return `no group has ${VOTES_MIN} networks that measured two sites; collect more samples`
   if (rows.length > LEARNT_ROWS_MAX) return `it would have more than ${LEARNT_ROWS_MAX} rows; use fewer samples`
-  return trial.gainMs < 0 ? 'it is worse than distance for the networks that were kept back' : undefined
+  return trial.gainMs < 0 ? 'it is slower than routing by distance for the held-out networks' : undefined
 }
 
 function createLearner({ sites, geo }: Configuration): Learner {
@@ -128,7 +129,7 @@ const REASONS = {
   old: 'samples older than a week',
   future: 'samples from the future',
   'unknown site': 'samples of sites that the configuration does not have, or that have no location',
-  unplaced: 'samples of clients that no database places; behind a proxy, log the address of the client',
+  unplaced: 'samples of clients that are in no geo database; behind a proxy, log the address of the client',
   'too many networks': `samples beyond the first ${NETWORKS_MAX} networks`,
 } as const
 

@@ -14,6 +14,8 @@ import { userName } from '../client/user-name.ts'
 import { count } from '../count.ts'
 import { readDurationOption } from '../options/duration-option.ts'
 import { print, printJson, say } from '../output.ts'
+import { printTime, printTimeHere } from '../print-time.ts'
+import { progress } from '../progress/progress.ts'
 import { overrideTable } from '../status/status-tables.ts'
 
 /** Options for making an override. */
@@ -39,9 +41,11 @@ export async function setOverride(
   if (dryRun && !json) await printMoves(client, effect)
   if (!wait || dryRun) return
   const startMs = Date.parse(override.startsAt) - Date.parse(override.createdAt)
-  if (startMs > 0) say(`waiting until ${override.startsAt}, when it begins`)
+  if (startMs > 0) say(`waiting until the drain starts at ${printTime(override.startsAt)}`)
+  progress('waiting for the drain to start')
   await sleep(startMs)
   say(`waiting ${ttlSeconds} s until cached answers with ${override.target} have expired`)
+  progress('waiting for cached answers to expire')
   await sleep(ttlSeconds * 1000)
   if (!json) print('cached answers have expired')
 }
@@ -50,6 +54,7 @@ export async function setOverride(
 async function printMoves(client: ControlClient, { override, affected }: OverrideMadeBody): Promise<void> {
   if (override.action !== 'drain' || override.kind !== 'site') return
   for (const service of affected.services.slice(0, SERVICES_PREVIEWED)) {
+    progress('computing which clients would move')
     const query = new URLSearchParams({ service, drain: override.target.slice('site:'.length) })
     // A server of release b7b9a8c8 has no weights, and a busy one may refuse: the dry run is complete without them.
     const { weighted } = await client
@@ -74,14 +79,14 @@ const PREVIEW_TIMEOUT_MS = 120_000
 function printEffect({ override, affected, ttlSeconds, servers }: OverrideMadeBody, dryRun: boolean): void {
   const { startsAt, createdAt, expiresAt } = override
   const isPlanned = startsAt !== createdAt
-  const from = isPlanned ? ` from ${startsAt}` : ''
-  const until = expiresAt === null ? 'until it is cleared' : `until ${expiresAt}`
+  const from = isPlanned ? ` from ${printTimeHere(startsAt)}` : ''
+  const until = expiresAt === null ? 'until it is cleared' : `until ${printTimeHere(expiresAt)}`
   print(`${dryRun ? 'would set' : 'set'}: ${override.action} ${override.target}${from} ${until}`)
   const [endpoints, services] = [affected.endpoints.length, affected.services.length]
   print(`${count(endpoints, 'endpoint')} of ${count(services, 'service')}: ${affected.endpoints.join(', ')}`)
   if (dryRun) return
   printServers(isPlanned ? 'planned' : 'in force', servers)
-  print(`cached answers expire within ${ttlSeconds} s${isPlanned ? ' after it begins' : ''}`)
+  print(`cached answers expire within ${ttlSeconds} s${isPlanned ? ' after it starts' : ''}`)
   print(`undo with: windrose override clear ${override.id}`)
 }
 
@@ -104,10 +109,13 @@ export async function clearOverrides(
     printJson({ ...effect, ...(left && { pool: which, held: heldPools(left.overrides) }) })
     return
   }
-  for (const { action, target, author, reason } of effect.cleared) {
-    print(`cleared: ${action} ${target} (${author}: ${reason})`)
-  }
-  printServers('cleared', effect.servers)
+  printCleared(effect)
+}
+
+/** Prints the overrides that were ended, and which servers know. */
+export function printCleared({ cleared, servers }: OverridesClearedBody): void {
+  for (const { action, target, author, reason } of cleared) print(`cleared: ${action} ${target} (${author}: ${reason})`)
+  printServers('cleared', servers)
 }
 
 /** `windrose override list`: lists overrides in force, then planned ones. */
@@ -120,5 +128,5 @@ export async function listOverrides(client: ControlClient, json: boolean): Promi
 
 function printServers(what: string, { have, missing }: EffectBody['servers']): void {
   print(`${what} at ${have.join(', ')}`)
-  if (missing.length > 0) print(`not yet at ${missing.join(', ')}: they follow when they can be reached`)
+  if (missing.length > 0) print(`not yet at ${missing.join(', ')}: they apply it when they are reachable again`)
 }

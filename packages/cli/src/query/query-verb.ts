@@ -1,45 +1,43 @@
 import { EdnsOption, type Message, parseClientSubnet, printRcode, printRr, readName, rtypeOf } from '@windrose/dns'
-import { printAddress, readAddress, readPrefix } from '@windrose/ip'
+import { askServer } from '@windrose/dns-client'
+import { printAddress, readPrefix } from '@windrose/ip'
+import type { ApiOptions } from '../client/api-options.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, printJson } from '../output.ts'
-import { ask } from './ask.ts'
+import { findNameServer, readServer } from './find-name-server.ts'
 
 /** Options of `windrose query`. */
-interface QueryWish {
-  readonly name: string
-  readonly type: string
-  /** `127.0.0.1:5300`, `[::1]:53`. */
-  readonly server: string
-  readonly client?: string | undefined
-  readonly tcp: boolean
-  readonly json: boolean
+export interface QueryWish extends ApiOptions {
+  /** `127.0.0.1:5300`, `[::1]:53`. Default: the server that the control API belongs to. */
+  readonly server?: string
+  readonly client?: string
+  readonly tcp?: boolean
+  readonly json?: boolean
 }
 
 /** `windrose query`: a small dig. Asks one question and prints the answer, with the scope of the client subnet. */
-export async function query(wish: QueryWish): Promise<void> {
-  const qname = readName(wish.name.endsWith('.') ? wish.name : `${wish.name}.`)
-  if ('problem' in qname) throw new CommandFailure(`invalid name "${wish.name}": ${qname.problem}`, ExitCode.usage)
-  const qtype = rtypeOf(wish.type)
-  if (qtype === undefined) throw new CommandFailure(`unknown record type "${wish.type}"`, ExitCode.usage)
+export async function query(name: string, type: string, wish: QueryWish): Promise<void> {
+  const qname = readName(name.endsWith('.') ? name : `${name}.`)
+  if ('problem' in qname) throw new CommandFailure(`invalid name "${name}": ${qname.problem}`, ExitCode.usage)
+  const qtype = rtypeOf(type)
+  if (qtype === undefined) throw new CommandFailure(`unknown record type "${type}"`, ExitCode.usage)
   const client = wish.client === undefined ? undefined : readPrefix(wish.client)?.prefix
   if (wish.client !== undefined && client === undefined) {
-    throw new CommandFailure(`invalid client "${wish.client}": expected an address or a prefix`, ExitCode.usage)
-  }
-  const message = await ask({ ...serverOf(wish.server), qname, qtype, tcp: wish.tcp, client, timeoutMs: 5000 })
-  if (wish.json) printJson(jsonOf(message))
-  else print(textOf(message))
-}
-
-function serverOf(text: string): { address: string; port: number } {
-  const match = /^\[?([^\]]*?)\]?:(\d+)$/.exec(text)
-  const address = match?.[1] ?? ''
-  if (readAddress(address) === undefined) {
+    const advice = /^[a-z]{2}$|^[a-z]{3,}:/i.test(wish.client)
+      ? '; for a country or an area, use "windrose explain"'
+      : ''
     throw new CommandFailure(
-      `invalid server "${text}": expected ADDRESS:PORT, such as 127.0.0.1:5300 or [::1]:53`,
+      `invalid client "${wish.client}": expected an address or a prefix${advice}`,
       ExitCode.usage,
     )
   }
-  return { address, port: Number(match?.[2]) }
+  const { doubt, ...server } = wish.server === undefined ? await findNameServer(wish) : readServer(wish.server)
+  const question = { ...server, qname, qtype, tcp: wish.tcp ?? false, client, timeoutMs: 5000 }
+  const message = await askServer(question).catch((error: Error) => {
+    throw new CommandFailure([error.message, ...(doubt === undefined ? [] : [doubt])].join('; '), ExitCode.unreachable)
+  })
+  if (wish.json) printJson(jsonOf(message))
+  else print(textOf(message))
 }
 
 function jsonOf(message: Message): object {

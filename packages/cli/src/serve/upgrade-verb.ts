@@ -5,11 +5,13 @@ import { requestUpgrade } from '@windrose/server'
 import type { ControlClient } from '../client/control-client.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print } from '../output.ts'
+import { progress } from '../progress/progress.ts'
 
 /** `windrose upgrade`: replaces the running server by this installation of windrose. */
 export async function upgrade(client: ControlClient): Promise<void> {
   const { stateDir, pid: running } = await client.get<StatusBody>('/api/v1/status?endpoints=off')
   const command = [process.execPath, ...process.execArgv, resolve(process.argv[1]!)]
+  progress('waiting for the new server to take over')
   const outcome = await requestUpgrade(stateDir, command, running)
   if ('problem' in outcome) throw new CommandFailure(`not upgraded: ${outcome.problem}`, ExitCode.unreachable)
   const { pid } = outcome

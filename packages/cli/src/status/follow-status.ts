@@ -3,6 +3,7 @@ import type { StatusBody } from '@windrose/api'
 import { statusHeadline } from '@windrose/api'
 import type { ControlClient } from '../client/control-client.ts'
 import { paint, print } from '../output.ts'
+import { printTime } from '../print-time.ts'
 
 /**
  * `windrose status --follow`: prints a line when the heading of the dashboard changes, until it is stopped. If the server does not
@@ -13,13 +14,14 @@ export async function followStatus(client: ControlClient): Promise<never> {
     const { isHurt, heading, lead } = await client
       .get<StatusBody>('/api/v1/status?endpoints=off')
       .then(statusHeadline, unknown)
-    if (heading !== last) print(`${new Date().toISOString()}  ${paint(isHurt ? 'red' : 'green', heading)} ${lead}`)
+    if (heading !== last)
+      print(`${printTime(new Date().toISOString())}  ${paint(isHurt ? 'red' : 'green', heading)} ${lead}`)
     last = heading
   }
 }
 
 function unknown({ message }: Error): ReturnType<typeof statusHeadline> {
-  return { isHurt: true, heading: 'Not known.', lead: message }
+  return { isHurt: true, heading: 'Status unknown.', lead: message }
 }
 
 const POLL_MS = 1000

@@ -1,13 +1,28 @@
 import type { IncidentBody } from '@windrose/api'
-import { incidentText } from '@windrose/api'
+import { incidentText, largestMove, WEIGHT_WORDS } from '@windrose/api'
 import { paint } from '../output.ts'
+
+/** `site fra is down for web, api: timeout; up to 25 % of the recent queries go to iad, sin`: one move for all services. */
+export function incidentLine(incident: IncidentBody): string {
+  const moves = incident.services
+    .flatMap((service) => largestMove({ services: [service] }) ?? [])
+    .filter(({ moved }) => moved.length > 0)
+  if (incident.upAt !== null || moves.length < 2) return incidentText(incident)
+  const services = incident.services.map(({ service }) => ({ service, moved: null }))
+  const { by } = largestMove(incident)!
+  const shares = moves.filter((move) => move.by === by).map(({ share }) => Math.round(share * 100))
+  const share = `${new Set(shares).size > 1 ? 'up to ' : ''}${shares.reduce((a, b) => Math.max(a, b))} %`
+  const sites = [...new Set(moves.flatMap(({ moved }) => moved.flatMap(({ to }) => to ?? [])))]
+  const go = sites.length > 0 ? `go to ${sites.join(', ')}` : 'get no answer'
+  return `${incidentText({ ...incident, services })}; ${share} of the ${WEIGHT_WORDS[by]} ${go}`
+}
 
 /** The events of an incident, each with its time. The last cached answers may expire in the future. */
 export function incidentRows(incident: IncidentBody): readonly (readonly [at: string, text: string])[] {
   const { site, servers, downAt, cachesExpireAt, full, upAt } = incident
   const isOver = upAt !== null
   return [
-    [downAt, paint('red', incidentText({ ...incident, upAt: null }))],
+    [downAt, paint('red', incidentLine({ ...incident, upAt: null }))],
     ...servers.flatMap(({ server, answersChangedAt }): [string, string][] => {
       if (answersChangedAt !== null) return [[answersChangedAt, `server ${server} stopped answering with site ${site}`]]
       return isOver ? [] : [[downAt, paint('yellow', `server ${server} has not changed its answers yet`)]]
@@ -16,7 +31,7 @@ export function incidentRows(incident: IncidentBody): readonly (readonly [at: st
       ? []
       : [[cachesExpireAt, `last cached answers with site ${site} expire`] as const]),
     ...periods(full).flatMap(({ site: name, since, until }): [string, string][] => [
-      [since, paint('yellow', `site ${name} is too full`)],
+      [since, paint('yellow', `site ${name} is over its limit`)],
       ...(until === null ? [] : [[until, `site ${name} is below its limit again`] as [string, string]]),
     ]),
     ...(isOver ? [[upAt, incidentText(incident)] as const] : []),

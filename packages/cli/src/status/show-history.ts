@@ -2,6 +2,7 @@ import type { ActionBody, AuditBody, IncidentsBody, LoadHistoryBody, Transitions
 import type { ControlClient } from '../client/control-client.ts'
 import { readDurationOption } from '../options/duration-option.ts'
 import { paint, print, printJson, table } from '../output.ts'
+import { printTime } from '../print-time.ts'
 import { numberTable } from '../what-if/number-table.ts'
 import { incidentRows } from './incident-rows.ts'
 
@@ -41,7 +42,14 @@ export async function showHistory(client: ControlClient, { since, verdicts, load
     ...actions.map((action) => [action.at, actionText(action)]),
     ...transitions.map(({ at, endpoint, to, reason }) => [at, `endpoint ${endpoint} is ${to}: ${reason}`]),
   ].sort(([a = ''], [b = '']) => (a < b ? 1 : -1))
-  print(rows.length === 0 ? `nothing happened in the last ${since}` : table(['WHEN', 'WHAT'], rows))
+  print(
+    rows.length === 0
+      ? `nothing happened in the last ${since}`
+      : table(
+          ['TIME', 'EVENT'],
+          rows.map(([at = '', text = '']) => [printTime(at), text]),
+        ),
+  )
 }
 
 /** The mean load of each site by hour, newest first; for a site without a capacity its answers a second. */
@@ -49,7 +57,7 @@ function loadTable({ from, stepSeconds, sites }: LoadHistoryBody): string {
   const hours = new Map<string, (readonly number[])[]>()
   const steps = sites[0]?.answers.length ?? 0
   for (let step = 0; step < steps; step++) {
-    const hour = `${new Date(Date.parse(from) + step * stepSeconds * 1000).toISOString().slice(0, 13)}:00Z`
+    const hour = `${new Date(Date.parse(from) + step * stepSeconds * 1000).toISOString().slice(0, 13).replace('T', ' ')}:00 UTC`
     const known = hours.get(hour) ?? sites.map(() => [])
     hours.set(
       hour,
@@ -76,6 +84,6 @@ function actionText(action: ActionBody): string {
   }
   const { server, by, revision, changes, error } = action
   const who = by === '' ? '' : ` (${by})`
-  if (error !== null) return paint('yellow', `server ${server} refused a configuration${who}: ${error}`)
+  if (error !== null) return paint('yellow', `server ${server} rejected a configuration${who}: ${error}`)
   return `server ${server} loaded configuration ${revision}${who}${changes.length === 0 ? '' : `: ${changes.join('; ')}`}`
 }

@@ -1,6 +1,7 @@
 import type { EndpointBody, StatusBody } from '@windrose/api'
 import { ControlClient } from '../client/control-client.ts'
-import { showStatus, statusText } from './show-status.ts'
+import { showStatus } from './show-status.ts'
+import { shortStatusText, statusText } from './status-text.ts'
 
 const NOW = '2026-03-01T10:00:00.000Z'
 const ENDPOINT: EndpointBody = {
@@ -96,7 +97,7 @@ test('status does not say that the loss of a site is survived while that is not 
   const losses = [{ of: 'fra', missing: [], unknown }, { of: 'iad', missing: [], unknown }, HEALTHY.losses[1]!]
   expect(firstLines({ ...HEALTHY, losses }).slice(1)).toEqual([
     'survives the loss of all stores',
-    'cannot tell if the loss of fra or iad is survived: set health.vantage',
+    'may not survive the loss of fra or iad: set health.vantage',
   ])
 })
 
@@ -151,7 +152,7 @@ test('status begins with problems and their duration, and what one more failure 
     'not ready: stopping',
     'error for 12 min: service api has no ...',
     'warn for 3 min: site fra is down for web, api: timeout; 21 % of the client networks of web go to iad',
-    'reload refused 0 s ago: the configuration has 1 error',
+    'reload failed 0 s ago: the configuration has 1 error',
     'restart needed to apply listen, health.stores',
     '1 of 2 endpoints are not up',
     'would not survive the loss of fra: no other site has a name server',
@@ -164,7 +165,7 @@ test('an endpoint shows at most three disagreeing agents after its reason', () =
   )
   const text = statusText({ ...HEALTHY, endpoints: [{ ...ENDPOINT, disagreeing }] })
   expect(text.split('\n').at(-1)).toBe(
-    'web/fra/192.0.2.10  up       60 min  12 ms    status 200; down at eu/a: connection refused; ' +
+    'web/fra/192.0.2.10  up      60 min  12 ms    status 200; down at eu/a: connection refused; ' +
       'down at eu/b: connection refused; down at eu/c: connection refused; and at 1 more',
   )
 })
@@ -182,15 +183,107 @@ test('with a service or --down only such endpoints are asked for and shown', asy
   const client = new ControlClient({ api: 'http://127.0.0.1:1' })
   jest.spyOn(client, 'get').mockImplementation(async (path) => {
     if (path === '/api/v1/services/web') return { endpoints: [{ ...ENDPOINT, seen: SEEN }], sites: SITES }
+    if (path.endsWith('endpoints=off')) return { ...HEALTHY, services: [{ name: 'web' }] }
     asked.push(path)
     return { ...HEALTHY, endpoints: path.includes('down') ? [] : [ENDPOINT] }
   })
-  await showStatus(client, { service: 'web' })
-  await showStatus(client, { service: 'web', down: true })
+  await showStatus(client, { name: 'web' })
+  await showStatus(client, { name: 'web', down: true })
   const text = written.mock.calls.join('')
   written.mockRestore()
-  expect(text.match(/.*fra\/ns1 .*/g)).toEqual(Array(2).fill(`web/fra/192.0.2.10  fra/ns1  ${'.'.repeat(37)}+--`))
+  expect(text.match(/.*fra\/ns1 .*/g)).toEqual(Array(2).fill(`web/fra/192.0.2.10  fra/ns1       ${'.'.repeat(37)}+--`))
   expect(text.match(/^fra .*/gm)).toEqual(['fra   1 of 2  12.5'])
   expect(asked).toEqual(['/api/v1/status?service=web', '/api/v1/status?service=web&verdict=down'])
-  expect(text).toMatch(/^ENDPOINT +VERDICT.*\nweb\/fra\/192.0.2.10 +up .*\n(?:.*\n)+no endpoints down\n/)
+  expect(text).toMatch(/^ENDPOINT +STATUS.*\nweb\/fra\/192.0.2.10 +up .*\n(?:.*\n)+no endpoints down\n/)
+})
+
+const counts = (total, up, drained = 0) => ({ total, up, down: total - up, flapping: 0, unknown: 0, drained })
+const site = (name, endpoints) => ({ name, endpoints, load: null, capacity: null })
+const down = (i) => ({ ...ENDPOINT, id: `web/iad/198.51.100.${i}`, site: 'iad', verdict: 'down' })
+const OUTAGE = {
+  ...HEALTHY,
+  sites: [
+    site('fra', counts(1, 1, 1)),
+    site('web', counts(0, 0)),
+    site('sin', counts(2, 1)),
+    site('iad', counts(12, 0)),
+  ],
+  services: [{ name: 'web', endpoints: counts(13, 1) }],
+  endpoints: [ENDPOINT, ...Array.from({ length: 12 }, (_, i) => down(i))],
+}
+
+test('the short status has the worst site first, no healthy endpoint, and at most ten others', () => {
+  const text = shortStatusText(OUTAGE)
+  expect(text).toMatch(/\niad +down +0 of 12\nsin +degraded +1 of 2\nfra +up, drained +1 of 1\n\n/)
+  expect(text).not.toContain(ENDPOINT.id)
+  expect(text.match(/^web\/iad/gm)).toHaveLength(10)
+  expect(text).toMatch(/\nand 2 more\n.*status --all$/s)
+})
+
+test('the short status lists servers and stores only if one of them needs attention', () => {
+  const server = {
+    vantage: 'fra',
+    name: 'ns1',
+    state: 'voting',
+    answersAlike: true,
+    heardSecondsAgo: 1,
+    version: '1',
+    revision: 'a',
+  }
+  const fleet = {
+    ...HEALTHY,
+    servers: [server, server],
+    stores: [{ store: 'redis://a', up: true, since: NOW, reason: '' }],
+  }
+  expect(shortStatusText(fleet)).toMatch(/^all healthy\n.*\n\n2 servers, 1 store, revision abc\n.*$/)
+  expect(statusText(fleet)).toMatch(/^SERVER.*^STORE/ms)
+  const lost = shortStatusText({ ...fleet, servers: [server, { ...server, name: 'ns2', state: 'silent' }] })
+  expect(lost).toMatch(/^fra\/ns2 +unreachable/m)
+  expect(lost).not.toContain('STORE')
+})
+
+async function run(status, wish) {
+  const written = jest.spyOn(process.stdout, 'write').mockReturnValue(true)
+  const client = new ControlClient({ api: 'http://127.0.0.1:1' })
+  jest.spyOn(client, 'get').mockResolvedValue(status)
+  try {
+    return { code: await showStatus(client, wish), text: written.mock.calls.join('') }
+  } finally {
+    written.mockRestore()
+  }
+}
+
+test.each([
+  [0, {}, OUTAGE],
+  [0, { check: true }, HEALTHY],
+  [1, { check: true }, OUTAGE],
+  [1, { check: true, json: true }, OUTAGE],
+  [1, { check: true }, { ...HEALTHY, ready: false }],
+  [0, { check: true, name: 'fra' }, OUTAGE],
+  [1, { check: true, name: 'iad' }, OUTAGE],
+])('status exits with %i for %j', async (code, wish, status) => {
+  expect((await run(status, wish)).code).toBe(code)
+})
+
+test('status of a site shows only that site, and "site:" tells it from a service of the same name', async () => {
+  expect((await run(OUTAGE, { name: 'fra' })).text).not.toContain('iad')
+  expect(JSON.parse((await run(OUTAGE, { name: 'iad', json: true })).text).endpoints).toHaveLength(12)
+  expect((await run(OUTAGE, { name: 'site:web' })).text).toBe('no endpoints\n')
+})
+
+test('status of an unknown name lists the services and sites', async () => {
+  await expect(run(OUTAGE, { name: 'ams' })).rejects.toThrow(
+    'no service or site "ams"; services: web; sites: fra, web, sin, iad',
+  )
+})
+
+test('the line on a lost site says once where the clients of all its services go', () => {
+  const services = ['a', 'b', 'c'].map((service, i) => ({
+    service,
+    moved: [{ to: i ? 'ord' : 'sin', share: 0.23 + i / 100 }],
+  }))
+  const incident = { id: '1', site: 'ams', services, reason: 'timeout', downAt: NOW, upAt: null }
+  expect(firstLines({ ...HEALTHY, incidents: [incident] })[0]).toBe(
+    'warn for 0 s: site ams is down for a, b, c: timeout; up to 25 % of the client networks go to sin, ord',
+  )
 })

@@ -1,9 +1,10 @@
 import type { OverridesBody, SiteBody, StatusBody } from '@windrose/api'
 import { printBuild } from '@windrose/api'
 import { age, paint, table } from '../output.ts'
+import { printTime } from '../print-time.ts'
 
-/** Tables of the servers, agents and stores; empty if this server has no store. */
-export function fleetTables({ servers, agents, stores, now }: StatusBody): readonly string[] {
+/** Tables of the servers, agents and stores; empty if this server has no store. `unwell` leaves out the tables without a fault. */
+export function fleetTables({ servers, agents, stores, now }: StatusBody, which: 'all' | 'unwell'): readonly string[] {
   if (stores.length === 0) return []
   const serverRows = servers.map(({ revision, answersAlike, queriesPerSecond, ...server }, index) => [
     `${server.vantage}/${server.name}`,
@@ -26,17 +27,21 @@ export function fleetTables({ servers, agents, stores, now }: StatusBody): reado
   ])
   const storeRows = stores.map(({ store, up, since, reason }) => [
     store,
-    up ? paint('green', 'up') : paint('red', 'lost'),
+    up ? paint('green', 'up') : paint('red', 'down'),
     age(since, now),
     reason,
   ])
+  const isAll = which === 'all'
+  const showsServers =
+    isAll || servers.some((one) => one.state !== 'voting' || one.answersAlike === false || one.queriesPerSecond?.lost)
+  const showsAgents = agents.some(({ state }) => isAll || state !== 'voting')
+  const showsStores = isAll || stores.some(({ up, reason }) => !up || reason !== '')
   return [
-    table(['SERVER', 'STATE', 'HEARD', 'ALIKE', 'ANSWERED/S', 'LOST/S', 'REVISION', 'VERSION'], serverRows),
-    ...(agents.length === 0
-      ? []
-      : [table(['AGENT', 'STATE', 'HEARD', 'TARGETS', 'SKIPPED', 'DISAGREES', 'VERSION'], agentRows)]),
-    table(['STORE', 'STATE', 'SINCE', ''], storeRows),
-  ]
+    showsServers &&
+      table(['SERVER', 'STATE', 'LAST SEEN', 'IN SYNC', 'QPS', 'DROPPED/S', 'REVISION', 'VERSION'], serverRows),
+    showsAgents && table(['AGENT', 'STATE', 'LAST SEEN', 'TARGETS', 'SKIPPED', 'DISAGREEMENTS', 'VERSION'], agentRows),
+    showsStores && table(['STORE', 'STATE', 'SINCE', ''], storeRows),
+  ].filter((text) => text !== false)
 }
 
 function rateText(rate: number | null | undefined): string {
@@ -44,20 +49,40 @@ function rateText(rate: number | null | undefined): string {
 }
 
 function stateText(state: StatusBody['agents'][number]['state']): string {
-  return paint(state === 'voting' ? 'green' : state === 'silent' ? 'red' : 'yellow', state)
+  return paint(state === 'voting' ? 'green' : state === 'silent' ? 'red' : 'yellow', STATES[state])
 }
+
+const STATES = { voting: 'voting', 'cut off': 'isolated', silent: 'unreachable' } as const
 
 function heardText(secondsAgo: number | null): string {
   return secondsAgo === null ? '-' : `${secondsAgo.toFixed(1)} s ago`
 }
 
-/** A table of the sites with a capacity; empty if there are none. */
+/** The health of each site that has endpoints, the worst first; empty if there are none. */
 export function siteTable(sites: readonly SiteBody[]): readonly string[] {
+  const rows = sites
+    .filter(({ endpoints }) => endpoints.total > 0)
+    .sort((a, b) => a.endpoints.up / a.endpoints.total - b.endpoints.up / b.endpoints.total)
+    .map(({ name, endpoints }) => [name, siteState(endpoints), `${endpoints.up} of ${endpoints.total}`])
+  return rows.length === 0 ? [] : [table(['SITE', 'STATUS', 'ENDPOINTS UP'], rows)]
+}
+
+function siteState({ total, up, down, unknown, drained }: SiteBody['endpoints']): string {
+  const drain = drained === 0 ? '' : paint('yellow', drained === total ? ', drained' : ', partly drained')
+  if (up === total) return paint('green', 'up') + drain
+  if (down === total) return paint('red', 'down') + drain
+  return paint('yellow', unknown === total ? 'unknown' : 'degraded') + drain
+}
+
+/** A table of the sites with a capacity; empty if there are none. */
+export function loadTable(sites: readonly SiteBody[]): readonly string[] {
   const rows = sites.flatMap(({ name, capacity, load }) => {
     if (load === null || capacity === null) return []
     const { value, unit, source, limit, ageSeconds, problem, excess, keeps } = load
     const notes = [
-      ...(excess > 0 ? [paint('red', `${number(excess)} too much`)] : []),
+      ...(excess > 0
+        ? [paint('red', limit > 0 ? `${Math.ceil((excess / limit) * 100)} % over the limit` : 'over the limit')]
+        : []),
       ...(keeps < 1 ? [paint('yellow', `keeps ${Math.round(keeps * 100)} % of its clients`)] : []),
       ...(problem === null ? [] : [paint('yellow', problem)]),
     ]
@@ -83,14 +108,14 @@ function number(value: number): string {
 
 /** A table of overrides for `status` and `override list`; `heading` is the title of the first column. */
 export function overrideTable(heading: string, overrides: OverridesBody['overrides']): string {
-  const rows = overrides.map(({ id, target, action, author, createdAt, startsAt, expiresAt, reason }) => [
+  const rows = overrides.map(({ id, target, action, author, startsAt, expiresAt, reason }) => [
     id,
     target,
     action,
     author,
-    startsAt === createdAt ? 'when made' : startsAt,
-    expiresAt ?? 'until cleared',
+    printTime(startsAt),
+    expiresAt === null ? 'until cleared' : printTime(expiresAt),
     reason,
   ])
-  return table([heading, 'TARGET', 'ACTION', 'AUTHOR', 'BEGINS', 'ENDS', 'REASON'], rows)
+  return table([heading, 'TARGET', 'ACTION', 'AUTHOR', 'START', 'END', 'REASON'], rows)
 }

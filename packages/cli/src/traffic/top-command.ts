@@ -4,11 +4,11 @@ import type { TopWish } from './show-top.ts'
 
 export function addTop(program: Command): void {
   withApi(program.command('top'))
+    .summary('show query rates, top names and top resolvers')
     .description('show the queries of all servers: by site, and the most frequent names, resolvers and countries')
     .addOption(new Option('--span <span>', 'how far to look back').choices(['hour', 'day', 'week']).default('hour'))
-    .option('--limit <count>', `rows of each list, at most ${LIMIT_MAX}`, readLimit, 10)
-    .option('--json', 'as JSON')
-    .addHelpText('after', '\nExample:\n  windrose top --span day --limit 20')
+    .option('--limit <count>', `rows per list, at most ${LIMIT_MAX}`, readLimit, 10)
+    .option('--json', 'print JSON')
     .action(async (options: ApiOptions & TopWish) => {
       const { showTop } = await import('./show-top.ts')
       await showTop(clientOf(options), options)

@@ -21,13 +21,13 @@ export function capacityText(
       one.over === true ? 'more clients than capacity' : '',
     ]
   })
-  const full = isChange ? ['FULL AT NOW', 'THEN'] : ['FULL AT']
+  const full = isChange ? ['FULL AT BEFORE', 'AFTER'] : ['FULL AT']
   const text = numberTable(
-    ['SITE', 'CAPACITY', 'SHARE OF IT', WEIGHT_HEADINGS[by].toUpperCase(), ...full, ''],
+    ['SITE', 'CAPACITY', 'CAPACITY SHARE', WEIGHT_HEADINGS[by].toUpperCase(), ...full, ''],
     rows,
     isChange ? 5 : 4,
   )
-  return `${text}\nA site is full when the whole service is asked so much. With --queries demand is measured.`
+  return `${text}\nFULL AT is the query rate of the service at which this site is full. Add --queries to compare it with real traffic.`
 }
 
 /** Prints the measured load of the sites, and what the change would make of it. */
@@ -37,10 +37,10 @@ export function loadsText(loads: SimulationBody['loads']): string {
     before === null ? '?' : printCount(before),
     after === null ? '?' : printCount(after),
     printCount(limit),
-    unit === 'queries' ? 'answers a second' : unit,
-    after !== null && after > limit ? 'TOO FULL' : '',
+    unit === 'queries' ? 'QPS' : unit,
+    after !== null && after > limit ? 'OVER LIMIT' : '',
   ])
-  return numberTable(['SITE', 'LOAD NOW', 'THEN', 'LIMIT', '', ''], rows, 3)
+  return numberTable(['SITE', 'LOAD BEFORE', 'AFTER', 'LIMIT', '', ''], rows, 3)
 }
 
 /** Prints the effect of recorded queries on the sites. */
@@ -49,8 +49,8 @@ export function demandText(demand: DemandBody): string {
   const serving = sites.filter(({ queriesBefore, queriesAfter }) => queriesBefore > 0 || queriesAfter > 0)
   const bad = badLines.length + badLinesLeftOut
   const lines = [`Recorded queries: ${printCount(queries)}${seconds === null ? '' : ` in ${printCount(seconds)} s`}`]
-  if (others > 0) lines.push(`${printCount(others)} for no service`)
-  if (bad > 0) lines.push(`${printCount(bad)} lines not read`)
+  if (others > 0) lines.push(`${printCount(others)} for names that are not steered`)
+  if (bad > 0) lines.push(`${printCount(bad)} unreadable lines`)
   if (serving.length === 0) return lines.join(', ')
   const rate = (count: number, perSecond: number | null): string =>
     perSecond === null ? printCount(count) : printRate(perSecond)
@@ -61,8 +61,8 @@ export function demandText(demand: DemandBody): string {
     site.capacity === null ? '' : printCount(site.capacity),
     site.exceeded === true ? 'EXCEEDED' : '',
   ])
-  const text = numberTable(['SITE', 'QUERIES NOW', 'THEN', 'CAPACITY', ''], rows, 3)
+  const text = numberTable(['SITE', 'QUERIES BEFORE', 'AFTER', 'CAPACITY', ''], rows, 3)
   const noTimes =
-    seconds === null ? '\nNot every line has a time, so there is no rate to hold against the capacity.' : ''
+    seconds === null ? '\nSome lines have no time, so the query rate cannot be compared with the capacity.' : ''
   return `${lines.join(', ')}\n${text}${noTimes}`
 }

@@ -1,10 +1,12 @@
 import { type CondensedLog, condenseQueryLog } from '@windrose/what-if'
 import { ExitCode } from '../exit-code.ts'
 import { say } from '../output.ts'
+import { progress } from '../progress/progress.ts'
 import { streamTextFile } from '../read-text-file.ts'
 
 /** Reads a query log of any size for a request. */
 export function readQueries(file: string, code: ExitCode = ExitCode.unreachable): Promise<CondensedLog> {
+  progress('reading the queries')
   return condenseQueryLog(streamTextFile(file, code))
 }
 
@@ -17,5 +19,5 @@ export function badLinesOf({ bad, badLeftOut }: CondensedLog): {
 }
 
 export function saySampled(file: string, { oneIn }: CondensedLog): void {
-  if (oneIn > 1) say(`note: ${file} has very many different queries: one in ${oneIn} stands for the others`)
+  if (oneIn > 1) say(`note: ${file} has too many different queries: using a sample of 1 in ${oneIn}`)
 }

@@ -12,9 +12,7 @@ export function replayText(body: ReplayBody, file: string): string {
   const head = `${printCount(changed)} of ${printCount(queries)} queries get a different answer`
   return [
     `${before.file}, revision ${before.revision} -> ${after.file}, revision ${after.revision}`,
-    `${paint('bold', changed === 0 ? `none of ${printCount(queries)} queries gets a different answer` : head)}${
-      what.length === 0 ? '' : `: ${what.join(', ')}`
-    }`,
+    `${paint('bold', head)}${what.length === 0 ? '' : `: ${what.join(', ')}`}`,
     ...changing.slice(0, NAMES_SHOWN).map((name) => `\n${nameText(name, file)}`),
     ...(changing.length > NAMES_SHOWN ? [`\nand ${changing.length - NAMES_SHOWN} more names`] : []),
     ...notes.map((note) => `note: ${note}`),
@@ -38,7 +36,7 @@ function nameText({ name, type, queries, changed, changes, changesLeftOut }: Rep
 function changeText({ aspects, queries, from, to, examples }: ReplayedChangeBody, file: string): string {
   const shown = examples.map(({ line, client, resolver }) => `${client ?? `resolver ${resolver}`} (${file}:${line})`)
   return [
-    `  ${printCount(queries)} queries, such as of ${shown.join(', ')}`,
+    `  ${printCount(queries)} queries, for example from ${shown.join(', ')}`,
     ...aspects.map((aspect) => `    ${aspect.padEnd(8)} ${printAspect(aspect, from)} -> ${printAspect(aspect, to)}`),
   ].join('\n')
 }

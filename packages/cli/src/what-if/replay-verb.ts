@@ -4,6 +4,7 @@ import { DIFFERENT_QUERIES_MAX, replayFromFile } from '@windrose/what-if'
 import type { ControlClient } from '../client/control-client.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, printJson, say } from '../output.ts'
+import { progress } from '../progress/progress.ts'
 import { streamTextFile } from '../read-text-file.ts'
 import { fromConfiguration, fromServer } from './from-configuration.ts'
 import { badLinesOf, readQueries } from './read-queries.ts'
@@ -11,10 +12,10 @@ import { replayText } from './replay-text.ts'
 
 /** Options of `windrose replay`. */
 export interface ReplayWish {
-  /** The new configuration. */
-  readonly config: string
-  /** What to compare it with: `running`, or the path of a configuration. */
-  readonly against: string
+  /** The proposed configuration. */
+  readonly candidate: string
+  /** The configuration to compare it with, instead of the running server. */
+  readonly current?: string
   readonly json?: boolean
 }
 
@@ -22,20 +23,21 @@ export interface ReplayWish {
 export async function replay(
   client: ControlClient,
   file: string,
-  { config, against, json = false }: ReplayWish,
+  { candidate: path, current, json = false }: ReplayWish,
 ): Promise<ExitCode> {
-  const candidate = resolve(config)
+  progress('replaying the queries')
+  const candidate = resolve(path)
   const body =
-    against === 'running'
+    current === undefined
       ? await replayAtServer(client, file, candidate)
       : await fromConfiguration(() =>
-          replayFromFile(against, { config: candidate, queries: streamTextFile(file, ExitCode.unreachable) }),
+          replayFromFile(current, { config: candidate, queries: streamTextFile(file, ExitCode.unreachable) }),
         )
   for (const { line, reason } of body.badLines) say(`${file}:${line}: ${reason}`)
   if (body.badLinesLeftOut > 0) say(`and ${body.badLinesLeftOut} more lines that could not be read`)
   if (body.queries === 0) throw new CommandFailure(`${file} has no usable query: nothing was compared`)
   if (body.outside === body.queries) {
-    throw new CommandFailure(`no query of ${file} is for a name in your zones: nothing was compared`)
+    throw new CommandFailure(`no query in ${file} is for a name in your zones: nothing was compared`)
   }
   if (json) printJson(body)
   else print(replayText(body, file))
@@ -47,9 +49,9 @@ async function replayAtServer(client: ControlClient, file: string, config: strin
   const log = await readQueries(file)
   if (log.oneIn > 1) {
     const limit = `more than ${DIFFERENT_QUERIES_MAX} different queries, which is the limit of a server`
-    throw new CommandFailure(`${file} has ${limit}: compare with --against FILE, which takes logs of any size`)
+    throw new CommandFailure(`${file} has ${limit}: compare with --current FILE, which takes logs of any size`)
   }
   const request: ReplayRequest = { config, queries: log.text }
-  const without = 'or say with --against FILE which configuration to compare with'
+  const without = 'or compare two files with --current FILE'
   return { ...(await fromServer<ReplayBody>(client, '/api/v1/replay', request, without)), ...badLinesOf(log) }
 }

@@ -5,6 +5,7 @@ import { simulateFromFile } from '@windrose/what-if'
 import type { ControlClient } from '../client/control-client.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, printJson, say, visible } from '../output.ts'
+import { progress } from '../progress/progress.ts'
 import { fromConfiguration, fromServer } from './from-configuration.ts'
 import { badLinesOf, readQueries, saySampled } from './read-queries.ts'
 import { simulationText } from './simulation-text.ts'
@@ -18,10 +19,10 @@ export interface SimulationWish {
   readonly drain: readonly string[]
   /** `PATTERN=STATE`. */
   readonly set: readonly string[]
-  /** The new configuration. */
-  readonly config?: string
+  /** The proposed configuration. */
+  readonly candidate?: string
   /** The configuration to start from, instead of the running server. */
-  readonly from?: string
+  readonly current?: string
   readonly queries?: string
   readonly json?: boolean
   readonly html?: string
@@ -33,18 +34,19 @@ export async function simulate(client: ControlClient, wish: SimulationWish): Pro
   const log = wish.queries === undefined ? undefined : await readQueries(wish.queries)
   if (log !== undefined) saySampled(wish.queries!, log)
   const request = { ...requestOf(wish), queries: log?.text }
-  const { from } = wish
+  const { current } = wish
+  progress('simulating all client networks')
   const simulated =
-    from === undefined
+    current === undefined
       ? withWeights(
           await fromServer<SimulationBody>(
             client,
             '/api/v1/simulate',
             request,
-            'or say with -c FILE which configuration to start from',
+            'or simulate a file with --current FILE',
           ),
         )
-      : await fromConfiguration(() => simulateFromFile(from, request))
+      : await fromConfiguration(() => simulateFromFile(current, request))
   const { demand } = simulated
   const body = demand && log ? { ...simulated, demand: { ...demand, ...badLinesOf(log) } } : simulated
   for (const { line, reason } of body.demand?.badLines ?? []) say(`${wish.queries}:${line}: ${reason}`)
@@ -68,7 +70,7 @@ function withWeights(body: SimulationBody): SimulationBody {
   return { ...body, services }
 }
 
-function requestOf({ service, name, type, kill, drain, set, config }: SimulationWish): SimulationRequest {
+function requestOf({ service, name, type, kill, drain, set, candidate }: SimulationWish): SimulationRequest {
   return {
     type,
     kill,
@@ -76,7 +78,7 @@ function requestOf({ service, name, type, kill, drain, set, config }: Simulation
     set: set.map(readChange),
     service,
     name,
-    config: config && resolve(config),
+    config: candidate && resolve(candidate),
   }
 }
 

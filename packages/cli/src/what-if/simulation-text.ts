@@ -15,14 +15,14 @@ export function simulationText(body: SimulationBody): string {
 }
 
 function headText({ before, changes }: SimulationBody): string {
-  const verdicts = before.verdicts === 'present' ? 'present verdicts and overrides' : 'every endpoint up'
-  const what = changes.length === 0 ? 'as it is' : changes.join(', ')
+  const verdicts = before.verdicts === 'present' ? 'current health and overrides' : 'every endpoint up'
+  const what = changes.length === 0 ? 'current state' : changes.join(', ')
   return `${paint('bold', what)}\n${before.file}, revision ${before.revision}, ${verdicts}`
 }
 
 function footText({ databases, seconds }: SimulationBody): string {
-  const names = databases.map(({ type, precision, built }) => `${type} (${precision}, ${built.slice(0, 10)})`)
-  return `Clients as placed by ${names.join(', ')}. Nothing is sampled. ${seconds.toFixed(2)} s`
+  const names = databases.map(({ type, precision, built }) => `${type} of ${built.slice(0, 10)} (by ${precision})`)
+  return `Geo database: ${names.join(', ')}. All networks were counted, in ${seconds.toFixed(2)} s.`
 }
 
 function serviceText(service: SimulatedServiceBody, { type, changes }: SimulationBody): string {
@@ -68,23 +68,23 @@ function sitesTable(populations: readonly NamedPopulation[], isChange: boolean):
     populations.flatMap(({ population: { before, after } }) => [...before, ...after].map(({ site }) => site)),
   )
   const when = isChange ? (['before', 'after'] as const) : (['before'] as const)
-  const headings = populations.flatMap(({ name }) => (isChange ? [`${name} NOW`, 'THEN'] : [name]))
+  const headings = populations.flatMap(({ name }) => (isChange ? [`${name} BEFORE`, 'AFTER'] : [name]))
   const rows = [...sites].map((site) => [
     printSite(site),
     ...populations.flatMap(({ population }) => when.map((moment) => shareAt(population[moment], site))),
   ])
   const totals = populations.flatMap(({ population }) => [printCount(population.units), ...(isChange ? [''] : [])])
-  return numberTable(['SITE', ...headings], [...rows, ['all', ...totals]])
+  return numberTable(['SITE', ...headings], [...rows, ['total', ...totals]])
 }
 
 function movesTable(populations: readonly NamedPopulation[]): string {
   const keys = new Map<string, MoveBody>()
   for (const { population } of populations) for (const move of population.moves) keys.set(printMove(move), move)
-  if (keys.size === 0) return 'Nobody moves.'
+  if (keys.size === 0) return 'No clients move.'
   const share = ({ moves }: PopulationBody, key: string): string =>
     printShare(moves.find((move) => printMove(move) === key)?.share ?? 0)
   const rows = [...keys.keys()].map((key) => [key, ...populations.map(({ population }) => share(population, key))])
-  const all = ['all that move', ...populations.map(({ population }) => printShare(population.moved))]
+  const all = ['total', ...populations.map(({ population }) => printShare(population.moved))]
   return numberTable(['MOVES', ...populations.map(({ name }) => name)], [...rows, all])
 }
 
@@ -119,7 +119,7 @@ function areaTable<Area extends FamiliesBody>(
     return [nameOf(area), ...moved, move === undefined ? '' : printMove(move)]
   })
   const more = moving.length + leftOut - rows.length
-  const text = numberTable([heading, '/24s MOVE', 'SHARE', '/48s MOVE', 'SHARE', 'MOST OF THEM'], rows, 4)
+  const text = numberTable([heading, '/24s MOVED', 'SHARE', '/48s MOVED', 'SHARE', 'LARGEST MOVE'], rows, 4)
   return more > 0 ? `${text}\nand ${printCount(more)} more` : text
 }
 
@@ -140,9 +140,9 @@ function namedText({ ipv4, ipv6 }: FamiliesBody): string {
   ].flatMap(({ unit, population: { units, moved, moves } }) => {
     if (units === 0) return []
     const what = moves.map((move) => `${printShare(move.share)} ${printMove(move)}`).join(', ')
-    return [`${printCount(units)} ${unit}: ${moved === 0 ? 'nobody moves' : what}`]
+    return [`${printCount(units)} ${unit}: ${moved === 0 ? 'no clients move' : what}`]
   })
   return lines.length === 0
     ? ''
-    : ['Networks that the configuration names and no database places, such as private ones:', ...lines].join('\n  ')
+    : ['Configured networks that are in no geo database, such as private ones:', ...lines].join('\n  ')
 }

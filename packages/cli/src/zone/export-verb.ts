@@ -1,9 +1,11 @@
 import type { KeyObject } from 'node:crypto'
+import { fstatSync } from 'node:fs'
 import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import { signWithKey } from '@windrose/config'
 import { exportZone } from '@windrose/snapshot'
 import { sayProblems } from '../check/say-problems.ts'
+import { endProgress } from '../progress/progress.ts'
 import { fromConfiguration } from '../what-if/from-configuration.ts'
 
 /** `windrose zone export ZONE`: writes as fast as the output is read. */
@@ -15,6 +17,8 @@ export async function printZone(file: string, zone: string): Promise<void> {
       (handle, data, algorithm) => signWithKey(handle as KeyObject, data, algorithm),
       sayProblems,
     )
+    // The zone itself may go to the terminal.
+    if (!fstatSync(1).isFile()) endProgress()
     await pipeline(Readable.from(lines), process.stdout, { end: false }).catch((error: NodeJS.ErrnoException) => {
       // The reader has closed the pipe, as `head` does.
       if (error.code !== 'EPIPE') throw error

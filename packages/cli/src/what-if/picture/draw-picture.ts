@@ -54,7 +54,7 @@ function wrapLines(text: string): string[] {
 
 export const WHEN: Readonly<Record<Moment, string>> = {
   before: 'Now',
-  after: 'Then (faded: where nothing changes)',
+  after: 'After (faded: no change)',
   only: '',
 }
 

@@ -34,12 +34,12 @@ export function capacityTable({ weighted: { by, capacity } }: SimulatedServiceBo
   const headings = [
     '',
     'capacity',
-    'share of it',
+    'share of capacity',
     `share of ${WEIGHT_HEADINGS[by].toLowerCase()}`,
-    'full at, now',
-    'full at, then',
+    'full at, before',
+    'full at, after',
   ]
-  return section('Capacity: at which demand for the whole service a site is full', htmlTable(headings, rows))
+  return section('Capacity: the query rate of the service at which each site is full', htmlTable(headings, rows))
 }
 
 /** The countries and networks with most moved clients. */
@@ -69,7 +69,7 @@ function areaTable<Area extends FamiliesBody>(
       const units = [ipv4, ipv6].flatMap(({ units, moved }) => [printCount(units * moved), printShare(moved)])
       return [nameOf(area), ...units, move === undefined ? '' : printMove(move)]
     })
-  const headings = ['', '/24s that move', 'of its', '/48s that move', 'of its', 'most of them']
+  const headings = ['', '/24s moved', 'share', '/48s moved', 'share', 'largest move']
   const shown = htmlTable(headings, rows.slice(0, AREAS_SHOWN))
   const rest = rows.slice(AREAS_SHOWN)
   const more =
@@ -95,7 +95,7 @@ export function demandSection({ demand }: SimulationBody): string {
       ]
     })
   const span = seconds === null ? '' : ` in ${printCount(seconds)} s`
-  const rest = others === 0 ? '' : `, ${printCount(others)} of them for no service`
+  const rest = others === 0 ? '' : `, ${printCount(others)} of them for names that are not steered`
   return `<h2>Recorded queries</h2><p>${printCount(queries)}${span}${rest}</p>${htmlTable(['', 'queries now', 'then', 'capacity'], rows)}`
 }
 

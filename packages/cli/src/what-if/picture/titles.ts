@@ -5,7 +5,7 @@ import { escapeXml } from './escape-xml.ts'
 /** `web A: kill fra`, `web A, every endpoint up`. */
 export function titleOf({ type, changes, before }: SimulationBody, { service }: SimulatedServiceBody): string {
   if (changes.length > 0) return `${service} ${type}: ${changes.map(shorten).join(', ')}`
-  return `${service} ${type}, ${before.verdicts === 'present' ? 'as it is now' : 'every endpoint up'}`
+  return `${service} ${type}, ${before.verdicts === 'present' ? 'current state' : 'every endpoint up'}`
 }
 
 /** For a path of a configuration, the file name is enough. */

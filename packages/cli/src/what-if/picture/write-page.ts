@@ -15,7 +15,7 @@ import { databaseLine, titleOf, withLinks } from './titles.ts'
 /** Writes a simulation as one self-contained HTML page, with maps, legend and tables of each service. */
 export function writePage(body: SimulationBody): string {
   const { before, changes, notes, seconds } = body
-  const verdicts = before.verdicts === 'present' ? 'present verdicts and overrides' : 'every endpoint up'
+  const verdicts = before.verdicts === 'present' ? 'current health and overrides' : 'every endpoint up'
   const what = changes.length === 0 ? 'Where clients are sent' : `What if: ${changes.join(', ')}`
   const parts = [
     `<h1>${escapeXml(what)}</h1>`,
@@ -62,7 +62,7 @@ function serviceSection(body: SimulationBody, service: SimulatedServiceBody, ind
     `<section><h2>${escapeXml(titleOf(body, service))}</h2>${moved}`,
     hiddenDefinitions(fills.definitions()),
     `<div class="maps">${maps.join('')}</div>`,
-    `<p class="faint">${escapeXml(EXPLANATION)} Hold the pointer over a country for its numbers. ${WEIGHT_NOTES[service.weighted.by]}</p>`,
+    `<p class="faint">${escapeXml(EXPLANATION)} Hover over a country for its numbers. ${WEIGHT_NOTES[service.weighted.by]}</p>`,
     `<div class="legend">${svg(legend.svg, legend.height + 4)}</div>`,
     `<div class="tables">${[movesTable(service), capacityTable(service), ...areaTables(service)].join('')}</div>`,
     '</section>',

@@ -1,0 +1,60 @@
+import { lookup } from 'node:dns/promises'
+import type { StatusBody } from '@windrose/api'
+import { readServerAddress } from '@windrose/config'
+import type { ServerAddress } from '@windrose/dns-client'
+import { type ApiOptions, clientOf, localApi } from '../client/api-options.ts'
+import { CommandFailure, ExitCode } from '../exit-code.ts'
+
+/** Where to send a query. */
+export interface FoundNameServer extends ServerAddress {
+  /** Why the address is a guess: to be shown if nothing answers there. */
+  readonly doubt?: string
+}
+
+/** Asks the control API where its server listens. Without an answer it is the port of the demo. */
+export async function findNameServer(options: ApiOptions): Promise<FoundNameServer> {
+  const api = options.api ?? localApi()
+  try {
+    const { listen } = await clientOf({ ...options, api }).get<StatusBody>('/api/v1/status?endpoints=off')
+    const { address } = await lookup(new URL(api).hostname.replace(/^\[|\]$/g, ''))
+    const server = chooseListener(listen.map(readServer), address)
+    if (server !== undefined) return server
+  } catch (error) {
+    if (error instanceof CommandFailure && error.code === ExitCode.usage) throw error
+    return {
+      ...DEMO,
+      doubt: `name a server with --server ADDRESS:PORT. The control API failed too: ${(error as Error).message}`,
+    }
+  }
+  throw new CommandFailure(
+    `the server at ${new URL(api).host} listens on no address that this machine can reach: name one with --server ADDRESS:PORT`,
+    ExitCode.unreachable,
+  )
+}
+
+const DEMO: ServerAddress = { address: '127.0.0.1', port: 5300 }
+
+/** The first of the server's addresses that can be reached from here. `host` is the address of its control API. */
+export function chooseListener(listeners: readonly ServerAddress[], host: string): ServerAddress | undefined {
+  const isLocal = isLoopback(host)
+  const [first] = listeners.flatMap(({ address, port }) => {
+    if (address !== '0.0.0.0' && address !== '::') return isLocal || !isLoopback(address) ? [{ address, port }] : []
+    if (host.includes(':') === (address === '::')) return [{ address: host, port }]
+    return isLocal ? [{ address: address === '::' ? '::1' : '127.0.0.1', port }] : []
+  })
+  return first
+}
+
+function isLoopback(address: string): boolean {
+  return address === '::1' || address.startsWith('127.')
+}
+
+/** Reads `ADDRESS:PORT`, or an address for port 53. Throws a CommandFailure if it is neither. */
+export function readServer(text: string): FoundNameServer {
+  const read = readServerAddress(text)
+  if (read !== undefined) return { address: read.address, port: read.port }
+  throw new CommandFailure(
+    `invalid server "${text}": expected ADDRESS or ADDRESS:PORT, such as 127.0.0.1:5300 or [::1]:53`,
+    ExitCode.usage,
+  )
+}

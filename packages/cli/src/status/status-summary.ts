@@ -1,0 +1,55 @@
+import type { CauseBody, StatusBody } from '@windrose/api'
+import { listLosses } from '@windrose/api'
+import { age, paint } from '../output.ts'
+import { incidentLine } from './incident-rows.ts'
+
+/** The lines that somebody on call must see; none if all is healthy. */
+export function wrongLines(status: StatusBody): readonly string[] {
+  const { ready, waitingFor, config, geo, services, now } = status
+  const refused = [config.lastError, geo.lastError].flatMap((failure) => failure ?? [])
+  const lines = [
+    ...(ready ? [] : [paint('yellow', `not ready: ${waitingFor.join('; ')}`)]),
+    ...problemLines(status),
+    ...refused.map(({ at, message }) => paint('yellow', `reload failed ${age(at, now)} ago: ${message}`)),
+    ...(config.lastError?.problems ?? []).map(
+      ({ file, line, column, message }) => `  ${file}:${line}:${column}: ${message}`,
+    ),
+  ]
+  if (config.restartNeeded.length > 0) {
+    lines.push(paint('yellow', `restart needed to apply ${config.restartNeeded.join(', ')}`))
+  }
+  const total = services.reduce((sum, { endpoints }) => sum + endpoints.total, 0)
+  const unwell = services.reduce((sum, { endpoints }) => sum - endpoints.up, total)
+  if (unwell > 0) lines.push(paint('yellow', `${unwell} of ${total} endpoints are not up`))
+  return lines
+}
+
+/** Each cause with its consequences below it, then the other problems. Servers of release b7b9a8c8 send no causes. */
+function problemLines({ causes = [], problems, incidents, now }: StatusBody): readonly string[] {
+  const line = ({ level, message, since }: Omit<StatusBody['problems'][number], 'kind' | 'subject'>): string =>
+    paint(level === 'error' ? 'red' : 'yellow', `${level} for ${age(since, now)}: ${message}`)
+  const linesUnder = (cause: CauseBody | undefined): readonly string[] => [
+    ...problems.filter((_, i) => causes.find((one) => one.problems.includes(i)) === cause).map(line),
+    ...incidents
+      .filter(({ id }) => causes.find((one) => one.incident === id) === cause)
+      .map((incident) => line({ level: 'warn', since: incident.downAt, message: incidentLine(incident) })),
+  ]
+  return [
+    ...causes.flatMap((cause) => [line(cause), ...linesUnder(cause).map((text) => `  ${text}`)]),
+    ...linesUnder(undefined),
+  ]
+}
+
+/** Which single failures users would notice. */
+export function lossLines({ losses }: StatusBody): readonly string[] {
+  const survived = losses.filter(({ missing, unknown }) => missing.length === 0 && !unknown).map(({ of }) => of)
+  const [doubt] = losses.flatMap(({ unknown }) => unknown ?? [])
+  const inDoubt = losses.filter(({ unknown }) => unknown).map(({ of }) => of)
+  return [
+    ...(survived.length === 0 ? [] : [`survives the loss of ${listLosses(survived)}`]),
+    ...losses.flatMap(({ of, missing }) =>
+      missing.length === 0 ? [] : [paint('yellow', `would not survive the loss of ${of}: ${missing.join('; ')}`)],
+    ),
+    ...(doubt === undefined ? [] : [`may not survive the loss of ${listLosses(inDoubt)}: ${doubt}`]),
+  ]
+}

@@ -1,0 +1,97 @@
+import type { EndpointBody, StatusBody } from '@windrose/api'
+import { printBuild } from '@windrose/api'
+import { count } from '../count.ts'
+import { age, paint } from '../output.ts'
+import { printTime } from '../print-time.ts'
+import { endpointTable } from './endpoint-tables.ts'
+import { lossLines, wrongLines } from './status-summary.ts'
+import { fleetTables, loadTable, overrideTable, siteTable } from './status-tables.ts'
+
+/** `windrose status`: the problems and the sites. Of servers, agents, stores and endpoints only those that need attention. */
+export function shortStatusText(status: StatusBody): string {
+  const endpoints = status.endpoints.filter(needsAttention).sort((a, b) => urgencyOf(b) - urgencyOf(a))
+  const more = endpoints.length - ENDPOINTS_SHOWN
+  const shown = endpointTable({ ...status, endpoints: endpoints.slice(0, ENDPOINTS_SHOWN), endpointsLeftOut: 0 })
+  const rest = status.endpointsLeftOut > 0 && endpoints.length === status.endpoints.length ? 'over ' : ''
+  return [
+    summaryText(status),
+    ...siteTable(status.sites),
+    ...loadTable(status.sites),
+    ...fleetTables(status, 'unwell'),
+    ...overrideTables(status),
+    ...(endpoints.length === 0 ? [] : [more > 0 ? `${shown}\nand ${rest}${more} more` : shown]),
+    `${totalsText(status)}\nmore: windrose status SITE, windrose status SERVICE, windrose status --all`,
+  ].join('\n\n')
+}
+
+/** `windrose status --all`. */
+export function statusText(status: StatusBody): string {
+  return [
+    summaryText(status),
+    serverLines(status).join('\n'),
+    ...fleetTables(status, 'all'),
+    ...siteTable(status.sites),
+    ...loadTable(status.sites),
+    ...overrideTables(status),
+    endpointTable(status),
+  ].join('\n\n')
+}
+
+const ENDPOINTS_SHOWN = 10
+
+/** A drain is on purpose, and has its row among the overrides. */
+function needsAttention({ verdict, flags, disagreeing }: EndpointBody): boolean {
+  return verdict !== 'up' || flags.includes('degraded') || disagreeing.length > 0
+}
+
+function urgencyOf({ verdict }: EndpointBody): number {
+  return verdict === 'down' ? 2 : verdict === 'up' ? 0 : 1
+}
+
+function summaryText(status: StatusBody): string {
+  const wrong = wrongLines(status)
+  return [...(wrong.length > 0 ? wrong : [paint('green', 'all healthy')]), ...lossLines(status)].join('\n')
+}
+
+function overrideTables({ overrides, planned }: StatusBody): readonly string[] {
+  const all = [...overrides, ...planned]
+  return all.length === 0 ? [] : [overrideTable('OVERRIDE', all)]
+}
+
+/** `12 services, 2 servers, 1 agent, 2 stores, revision b6e84e04b76a` */
+function totalsText({ services, servers, agents, stores, config }: StatusBody): string {
+  const counts = Object.entries({ service: services, server: servers, agent: agents, store: stores })
+    .filter(([, list]) => list.length > 0)
+    .map(([word, list]) => count(list.length, word))
+  return [...counts, `revision ${config.revision}`].join(', ')
+}
+
+function serverLines(status: StatusBody): readonly string[] {
+  const { config, now, transport } = status
+  const queries = status.threads.reduce((sum, thread) => sum + thread.queries, 0)
+  const leftOut = leftOutText(status)
+  return [
+    `windrose ${printBuild(status)}, pid ${status.pid}, up ${age(status.startedAt, now)}`,
+    `config   ${config.file}, revision ${config.revision}, loaded ${age(config.loadedAt, now)} ago`,
+    `listen   ${status.listen.join(' ')}, control ${status.control}`,
+    `udp      ${transport.name} (${transport.reason}), ${queries} queries so far`,
+    ...(leftOut === '' ? [] : [paint('yellow', `probes   skipped so far: ${leftOut}`)]),
+    ...status.geo.databases.flatMap(({ file, precision, built, ageDays, attribution }) => [
+      `geo      ${file}: ${precision} database, built ${built.slice(0, 10)}, ${Math.floor(ageDays)} days old`,
+      ...(attribution === undefined ? [] : [`         ${attribution}`]),
+    ]),
+    ...status.geo.networks.map(
+      ({ prefix, sites, until, comment }) =>
+        `network  ${prefix} goes to ${sites.join(', ')} until ${printTime(until)}${comment === '' ? '' : ` (${comment})`}`,
+    ),
+  ]
+}
+
+/** Such as `12 of https (max_rate)`; empty if no probe was skipped. */
+function leftOutText({ prober }: StatusBody): string {
+  return prober.checks
+    .flatMap(({ name, skipped }) =>
+      Object.entries(skipped).flatMap(([reason, count]) => (count > 0 ? [`${count} of ${name} (${reason})`] : [])),
+    )
+    .join(', ')
+}
