@@ -19,6 +19,17 @@ beforeAll(async () => {
 })
 afterAll(() => server.close())
 
+test.each([
+  [{}, ['hall', 'web', 'plain']],
+  [{ only: 'service' }, ['web']],
+] as const)('the preview of a drain with %j moves the clients of %j', async (scope, services) => {
+  const { served, fleet, whatIf } = server
+  const present = presentState(served.current, fleet, 1_800_000_000_000)
+  const asked = { service: 'web', type: 'A', drain: 'fra', ...scope } as const
+  const { moved } = (await whatIf.run({ kind: 'clients', present, asked })) as CountedClients
+  expect(moved.filter(({ weighted }) => weighted.moved > 0).map(({ service }) => service)).toEqual(services)
+})
+
 test('the clients of each service are computed from its own part of the state, with the same result as from all of it', async () => {
   const { served, fleet, whatIf } = server
   for (const address of ['192.0.2.2', '192.0.2.12']) await server.report(address, Verdict.up)

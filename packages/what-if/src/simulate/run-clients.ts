@@ -26,15 +26,18 @@ export interface CountedClients {
 
 /**
  * Compares the present sites of a service's clients with those if everything were up and no override in force. With `drain`,
- * compares the sites during that drain with the present ones. Without `known` clients it reads the databases and counts them.
+ * compares the sites during that drain with the present ones; with `only`, the drain covers this service alone. Without `known`
+ * clients it reads the databases and counts them.
  */
 export async function runClients(
   present: PresentState,
-  { service: name, type, drain }: ClientsRequest,
+  { service: name, type, drain, only }: ClientsRequest,
   known?: readonly CountedCountry[],
 ): Promise<CountedClients | WhatIfRefusal> {
   const geographies = new Geographies()
-  const wished = { kill: [], drain: drain === undefined ? [] : [drain], set: [] }
+  const sites = drain === undefined ? [] : [drain]
+  const pools = sites.map((site) => ({ target: `${name}/${site}`, state: 'drained' as const }))
+  const wished = only === undefined ? { kill: [], drain: sites, set: [] } : { kill: [], drain: [], set: pools }
   const now = await compareStates(present, undefined, wished, geographies)
   if (!('before' in now)) return now
   const { compiled, aliases, nowMs } = present
