@@ -58,7 +58,8 @@ export async function bundleProgram(out, { minify = false } = {}) {
   })
   const page = await bundleDashboard(join(out, 'dashboard'))
   await writeFile(join(out, 'included.mmdb'), gunzipSync(await readFile(join(ROOT, 'geo-data/included.mmdb.gz'))))
-  await copyFile(join(ROOT, 'geo-data/gazetteer.json.gz'), join(out, 'gazetteer.json.gz'))
+  for (const name of ['gazetteer.json.gz', 'airports.csv'])
+    await copyFile(join(ROOT, 'geo-data', name), join(out, name))
   const koffi = koffiOf(process.arch)
   if (koffi !== undefined) await copyKoffi(koffi, process.arch, out)
   // The page's libraries have licences, too.

@@ -100,7 +100,8 @@ function namesOf(country: string): NameIndex {
 
 let included: Gazetteer | undefined
 
-function gazetteer(): Gazetteer {
+/** The included gazetteer. It is read at the first call. */
+export function gazetteer(): Gazetteer {
   included ??= JSON.parse(gunzipSync(readFileSync(includedFile('gazetteer.json.gz'))).toString()) as Gazetteer
   return included
 }

@@ -1,0 +1,63 @@
+import { readFileSync } from 'node:fs'
+import type { Coordinates } from '../distance/great-circle.ts'
+import { gazetteer, plainName } from '../geofeed/gazetteer.ts'
+import { includedFile } from '../mmdb/default-database.ts'
+import { POPULATIONS } from '../population/populations.ts'
+
+/** An airport or a city. */
+export interface NamedPlace {
+  /** The IATA code, if the text was that of an airport or its city. */
+  readonly airport?: string
+  readonly city: string
+  readonly country: string
+  readonly at: Coordinates
+}
+
+/**
+ * Finds the place that people name by an IATA code (`fra`, `lon`) or by a city's English name (`Sao Paulo`, `Portland, US`).
+ * Of several cities with one name it takes that in `likelyCountry`, otherwise the largest.
+ */
+export function findPlace(text: string, likelyCountry?: string): NamedPlace | undefined {
+  const [, name = text, country] = /^(.+),\s*([a-z]{2})$/i.exec(text) ?? []
+  if (country !== undefined) return citiesCalled(name).find((city) => city.country === country.toUpperCase())
+  const airport = /^[a-z]{3}$/i.test(name) ? findAirport(name.toUpperCase()) : undefined
+  if (airport !== undefined) return airport
+  const cities = citiesCalled(name)
+  return cities.find((city) => city.country === likelyCountry) ?? cities[0]
+}
+
+function findAirport(code: string): NamedPlace | undefined {
+  const start = `${CITY_CODES[code] ?? code},`
+  const line = readFileSync(includedFile('airports.csv'), 'utf8')
+    .split('\n')
+    .find((one) => one.startsWith(start))
+  if (line === undefined) return undefined
+  const [airport = '', country = '', latitude, longitude, city = ''] = line.split(',')
+  return { airport, city: city || airport, country, at: { latitude: Number(latitude), longitude: Number(longitude) } }
+}
+
+/** IATA's codes for cities with several airports, which data centres are often named after, and one airport of each. */
+const CITY_CODES: Readonly<Record<string, string>> = Object.fromEntries(
+  (
+    'BJS:PEK BUE:EZE BUH:OTP CHI:ORD JKT:CGK LON:LHR MIL:MXP MOW:SVO NYC:JFK OSA:KIX PAR:CDG REK:KEF RIO:GIG ROM:FCO ' +
+    'SAO:GRU SEL:ICN STO:ARN TOR:YYZ TYO:HND WAS:DCA YMQ:YUL YTO:YYZ'
+  )
+    .split(' ')
+    .map((pair) => pair.split(':')),
+)
+
+/** The largest first. The gazetteer only ranks cities within a country, so sizes are estimated by Zipf's law. */
+function citiesCalled(name: string): NamedPlace[] {
+  const wanted = plainName(name)
+  const found = Object.entries(gazetteer()).flatMap(([country, { cities }]) =>
+    cities.flatMap(([city, latitude, longitude], rank) => {
+      if (plainName(city) !== wanted && plainName(city.replace(ADDITION, '')) !== wanted) return []
+      const size = (POPULATIONS[country] ?? 0) / (rank + 1)
+      return [{ place: { city, country, at: { latitude, longitude } }, size }]
+    }),
+  )
+  return found.sort((a, b) => b.size - a.size).map(({ place }) => place)
+}
+
+/** What people leave out: Frankfurt am Main, Newcastle upon Tyne, Quebec City. */
+const ADDITION = / (?:am |an der |upon |\(|City$).*/
