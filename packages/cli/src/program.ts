@@ -6,6 +6,7 @@ import { addCompletion } from './completion/completion-command.ts'
 import { addFleet } from './fleet-commands.ts'
 import { arrangeHelp } from './help/arrange-help.ts'
 import { addMigration } from './import/migration-commands.ts'
+import { addInit } from './init/init-command.ts'
 import { addLearn } from './learn/learn-command.ts'
 import { addOperating } from './operating-commands.ts'
 import { currentOption } from './options/compared-options.ts'
@@ -28,6 +29,7 @@ export function createProgram(exit: (code: number) => void): Command {
   const program = new Command('windrose')
     .description('An authoritative DNS server that answers every client with the nearest healthy site.')
     .version(printBuild(BUILD), '-V, --version', 'show the version and the commit')
+  addInit(program)
   addServing(program, exit)
   addFleet(program)
   addAsking(program, exit)

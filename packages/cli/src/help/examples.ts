@@ -6,6 +6,11 @@ export const EXAMPLES: Readonly<Record<string, readonly string[]>> = {
   demo: [''],
   'demo kill': ['fra'],
   'demo heal': ['fra'],
+  init: [
+    '',
+    '--zone gslb.example.com --site fra=192.0.2.10 --site iad=198.51.100.10',
+    '--zone gslb.example.com --site fra=192.0.2.10 --servers fra=192.0.2.53',
+  ],
   check: ['/etc/windrose/windrose.yaml', '--live gslb.example.com'],
   completion: [
     'bash > ~/.local/share/bash-completion/completions/windrose',

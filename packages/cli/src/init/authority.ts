@@ -1,0 +1,75 @@
+// The certificate library needs it before it is loaded.
+import 'reflect-metadata'
+import { KeyObject, webcrypto } from 'node:crypto'
+import * as x509 from '@peculiar/x509'
+
+/** A certificate and its private key, as PEM. */
+export interface Certified {
+  readonly cert: string
+  readonly key: string
+}
+
+/** A private certificate authority for one installation. */
+export interface PrivateAuthority extends Certified {
+  /** Makes the certificate of a TLS server with this host name and these addresses. */
+  issue(host: string, addresses: readonly string[]): Promise<Certified>
+}
+
+/** Nothing renews these certificates, and expired ones would cut every server off from all stores on the same day. */
+export const CERTIFICATE_YEARS = 10
+
+const DAY_MS = 86_400_000
+const P256 = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' }
+
+export async function createPrivateAuthority(now: Date): Promise<PrivateAuthority> {
+  const keys = await makeKeys()
+  const common = {
+    // The clock of another machine may be behind.
+    notBefore: new Date(now.getTime() - DAY_MS),
+    notAfter: new Date(now.getTime() + CERTIFICATE_YEARS * 365.25 * DAY_MS),
+    signingAlgorithm: P256,
+  }
+  const own = await x509.X509CertificateGenerator.createSelfSigned({
+    ...common,
+    name: 'CN=windrose authority',
+    keys,
+    extensions: [
+      new x509.BasicConstraintsExtension(true, 0, true),
+      new x509.KeyUsagesExtension(x509.KeyUsageFlags.keyCertSign, true),
+      await x509.SubjectKeyIdentifierExtension.create(keys.publicKey),
+    ],
+  })
+  const issue = async (host: string, addresses: readonly string[]): Promise<Certified> => {
+    const { publicKey, privateKey } = await makeKeys()
+    const cert = await x509.X509CertificateGenerator.create({
+      ...common,
+      subject: `CN=${host.split('.')[0]}`,
+      issuer: own.subject,
+      publicKey,
+      signingKey: keys.privateKey,
+      extensions: [
+        new x509.BasicConstraintsExtension(false, undefined, true),
+        new x509.KeyUsagesExtension(x509.KeyUsageFlags.digitalSignature, true),
+        new x509.ExtendedKeyUsageExtension([x509.ExtendedKeyUsage.serverAuth]),
+        await x509.AuthorityKeyIdentifierExtension.create(keys.publicKey),
+        new x509.SubjectAlternativeNameExtension([
+          { type: 'dns', value: host },
+          ...addresses.map((value) => ({ type: 'ip' as const, value })),
+        ]),
+      ],
+    })
+    return toPem(cert, privateKey)
+  }
+  return { ...toPem(own, keys.privateKey), issue }
+}
+
+function makeKeys(): Promise<webcrypto.CryptoKeyPair> {
+  return webcrypto.subtle.generateKey(P256, true, ['sign', 'verify'])
+}
+
+function toPem(cert: x509.X509Certificate, key: webcrypto.CryptoKey): Certified {
+  return {
+    cert: `${cert.toString('pem')}\n`,
+    key: KeyObject.from(key).export({ format: 'pem', type: 'pkcs8' }).toString(),
+  }
+}

@@ -1,0 +1,79 @@
+import { join, resolve } from 'node:path'
+import { createInterface } from 'node:readline'
+import { readConfiguration } from '@windrose/config'
+import { sayProblems } from '../check/say-problems.ts'
+import { CommandFailure, ExitCode } from '../exit-code.ts'
+import { print, printJson, say } from '../output.ts'
+import { askQuestions } from './ask-questions.ts'
+import { CERTIFICATE_YEARS, createPrivateAuthority } from './authority.ts'
+import { design, type InitAnswers } from './design.ts'
+import { configurationFiles, machineFiles } from './machine-files.ts'
+import { nextSteps } from './next-steps.ts'
+import { parentRecords } from './print-configuration.ts'
+import { writeNewFiles } from './write-new-files.ts'
+
+export interface InitWish extends Partial<InitAnswers> {
+  readonly dir: string
+  readonly json?: boolean
+}
+
+/** `windrose init`: writes a new installation, and proves it with the code of `windrose check`. */
+export async function init({ dir, json = false, ...flags }: InitWish): Promise<void> {
+  const designed = design(await answersOf(flags))
+  const { servers, isTrial } = designed
+  const steps = nextSteps(designed)
+  const files = [
+    ...(servers.length === 0
+      ? configurationFiles(designed, '.')
+      : await machineFiles(designed, resolve(dir), await createPrivateAuthority(new Date()))),
+    { path: 'NEXT-STEPS.txt', text: `${steps}\n` },
+  ]
+  const undo = writeNewFiles(dir, files)
+  const first = files.find(({ path }) => path.endsWith('windrose.yaml'))!
+  const { configuration, problems } = await readConfiguration(join(dir, first.path))
+  if (configuration === undefined) {
+    undo()
+    sayProblems(problems)
+    throw new CommandFailure('nothing written: these answers do not make a valid configuration')
+  }
+  const assumptions = [...designed.assumptions, ...(servers.length === 0 || isTrial ? [] : OF_MACHINES)]
+  const warnings = problems.map(({ message, hint }) => (hint === undefined ? message : `${message}; ${hint}`))
+  if (json) {
+    const paths = files.map(({ path }) => join(dir, path))
+    return printJson({ files: paths, assumptions, warnings, parentRecords: parentRecords(designed) })
+  }
+  const written = new Set(files.map(({ path }) => path.replace(/\/.*/, '/')))
+  print(`Wrote ${[...written].sort().join(', ')} in ${resolve(dir)}`)
+  print(`\nAssumed:\n${assumptions.map((text) => `  ${text}`).join('\n')}`)
+  if (warnings.length > 0) print(`\nWarnings of "windrose check":\n${warnings.map((text) => `  ${text}`).join('\n')}`)
+  print(`\nNext steps${resolve(dir) === process.cwd() ? '' : ', in that folder'}:\n\n${steps}`)
+}
+
+const OF_MACHINES = [
+  'each server has its address on an interface; behind NAT, put its private one into both "listen" keys and into "bind" of Redis',
+  `you have no certificate authority, so operator/ has a new one; all certificates are valid for ${CERTIFICATE_YEARS} years`,
+]
+
+async function answersOf(flags: Partial<InitAnswers>): Promise<InitAnswers> {
+  const { zone, site } = flags
+  if (zone !== undefined && site !== undefined) return { ...flags, zone, site }
+  if (!process.stdin.isTTY) {
+    const example = 'windrose init --zone gslb.example.com --site fra=192.0.2.10 --site iad=198.51.100.10'
+    throw new CommandFailure(`without a terminal, init needs --zone and --site: ${example}`, ExitCode.usage)
+  }
+  const terminal = createInterface({ input: process.stdin, output: process.stderr })
+  // Unlike `question`, the iterator keeps lines that are pasted ahead, and ends at Ctrl-C and Ctrl-D.
+  const lines = terminal[Symbol.asyncIterator]()
+  const ask = async (question: string): Promise<string> => {
+    terminal.setPrompt(question)
+    terminal.prompt()
+    const { done, value } = await lines.next()
+    if (done) throw new CommandFailure('cancelled, nothing written')
+    return value
+  }
+  try {
+    return await askQuestions(flags, { ask, tell: say })
+  } finally {
+    terminal.close()
+  }
+}

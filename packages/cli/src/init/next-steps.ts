@@ -1,0 +1,95 @@
+import type { Design } from './design.ts'
+import { agentFolder, agentOptions } from './machine-files.ts'
+import { API_PORT, apiOf, parentRecords, STORE_PORT } from './print-configuration.ts'
+import { withPort } from './read-answers.ts'
+
+/** What to do with the files, as numbered steps. Paths are relative to the folder that has them. */
+export function nextSteps(design: Design): string {
+  const steps = design.servers.length === 0 ? alone(design) : design.isTrial ? trial(design) : production(design)
+  return steps
+    .map(([text, ...lines], i) => [`${i + 1}. ${text}`, ...lines.map((line) => `     ${line}`)].join('\n'))
+    .join('\n\n')
+}
+
+/** A sentence, and the lines to type or paste. */
+type Step = readonly [string, ...string[]]
+
+function alone(design: Design): Step[] {
+  const { zone, sites } = design
+  return [
+    [
+      'Start the server, and ask it from another terminal:',
+      'windrose serve',
+      `windrose query www.${zone}`,
+      'windrose status',
+    ],
+    [
+      'For production, run init again in another folder, with two name servers at different sites:',
+      `windrose init ... --servers ${sites[0]!.name}=192.0.2.53,${sites[1]?.name ?? 'ns2@elsewhere'}=198.51.100.53`,
+    ],
+    [
+      `Then add these records to the parent of ${zone}, with the addresses of your name servers:`,
+      ...parentRecords(design),
+    ],
+  ]
+}
+
+function trial(design: Design): Step[] {
+  const { zone, servers, stores, agents } = design
+  const { address, port } = servers[0]!.addresses[0]!
+  const agentLine = (vantage: string): string => {
+    const folder = `${agentFolder(vantage)}/windrose`
+    return `windrose agent ${agentOptions(design, vantage, folder)} --state-dir ${folder}/state --no-control`
+  }
+  return [
+    [
+      'All servers have loopback addresses. Start each of these in a terminal of its own:',
+      ...stores.map(({ name }) => `redis-server ${name}/redis/redis-windrose.conf`),
+      ...servers.map(({ name }) => `windrose serve -c ${name}/windrose/windrose.yaml`),
+      ...agents.map(agentLine),
+    ],
+    [
+      'Ask the first server:',
+      `windrose query www.${zone} --server ${withPort(address, port)}`,
+      `windrose status --api http://${apiOf(servers[0]!)}`,
+    ],
+    [`With real addresses, you would add these records to the parent of ${zone}:`, ...parentRecords(design)],
+  ]
+}
+
+function production(design: Design): Step[] {
+  const { zone, servers, stores, agents } = design
+  const names = (some: Design['servers']): string => some.map(({ name }) => name).join(', ')
+  const ports = [...new Set(servers.flatMap(({ addresses }) => addresses.map(({ port }) => port)))].join(', ')
+  const install = 'install -o windrose -g windrose -m 600 windrose/* /etc/windrose/'
+  const onAgents: Step = [
+    `On each agent (${agents.map(agentFolder).join(', ')}):`,
+    install,
+    'install -m 644 windrose-agent /etc/default/',
+    'systemctl disable --now windrose',
+    'systemctl enable --now windrose-agent',
+  ]
+  return [
+    [
+      'Copy each folder to its own machine, and to no other. Keep operator/ for yourself.\n' +
+        "   The commands below run there as root, in that folder, and are for windrose's Debian package.",
+    ],
+    [
+      `Open port ${ports} (UDP and TCP) to everybody, ${STORE_PORT} to your servers and agents, and ${API_PORT} to operators.`,
+    ],
+    [
+      `On each machine with a store (${names(stores)}):`,
+      'apt install redis-server',
+      'install -o redis -g redis -m 600 redis/* /etc/redis/',
+      'systemctl enable --now redis-server@windrose',
+    ],
+    [`On each name server (${names(servers)}):`, install, 'systemctl restart windrose'],
+    ...(agents.length > 0 ? [onAgents] : []),
+    [
+      'From here, see that every server and store is listed:',
+      `windrose status --all --api https://${apiOf(servers[0]!)} --ca-file operator/ca.crt --token-file operator/admin.token`,
+    ],
+    [`Add these records to the parent of ${zone}:`, ...parentRecords(design)],
+    ['Check the delegation:', `windrose check --live ${zone}`],
+  ]
+}

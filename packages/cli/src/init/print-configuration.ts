@@ -1,0 +1,132 @@
+import type { Design, DesignedServer, DesignedSite } from './design.ts'
+import { printPoint } from './place-site.ts'
+import { withPort } from './read-answers.ts'
+
+export const STORE_PORT = 6380
+export const API_PORT = 8053
+
+/** Documentation addresses, for a zone whose servers are not known yet. */
+const EXAMPLE_SERVERS = [
+  { name: 'ns1', addresses: [{ address: '192.0.2.53', family: 4 }] },
+  { name: 'ns2', addresses: [{ address: '198.51.100.53', family: 4 }] },
+] as const
+
+/** windrose.yaml for one server, or without one for a first try on this machine. */
+export function printConfiguration(design: Design, server?: DesignedServer): string {
+  const { zone, sites, check } = design
+  const keys = Object.entries(check ?? {}).map(([key, value]) => `${key}: ${scalar(value)}`)
+  return [
+    '# Made by "windrose init". After a change: windrose check, then windrose reload.',
+    server === undefined ? ALONE : printMachine(design, server),
+    `sites:\n${sites.map(printSite).join('\n')}`,
+    ...(check === undefined
+      ? []
+      : [
+          `checks:
+  # Three failures in a row take an endpoint down. After the first one, it is probed every second.
+  web: { ${keys.join(', ')}, interval: 5s, fast_interval: 1s }`,
+        ]),
+    `services:
+  web:
+    policy: nearest${check === undefined ? '' : '\n    checks: [web]'}
+    pools:
+${sites.map(({ name, addresses }) => `      ${scalar(name)}: ${list(addresses)}`).join('\n')}`,
+    `zones:
+  ${zone}:
+    records: ${zone}.zone
+    steer: { www: web }\n`,
+  ].join('\n\n')
+}
+
+const ALONE = `# For a first try on this machine. In production: the server's own addresses with port 53, and /var/lib/windrose.
+listen: [127.0.0.1:5300]
+state_dir: state`
+
+function printMachine({ stores, servers, agents, isTrial }: Design, server: DesignedServer): string {
+  const api = apiOf(server)
+  const tls = isTrial ? '' : `\n  cert_file: ${server.name}.crt\n  key_file: ${server.name}.key`
+  const vantages = new Set([...servers.map(({ vantage }) => vantage), ...agents])
+  const login = `username: ${userOf(server.name)}, password_file: redis.password, ca_file: ca.crt`
+  return `# "listen", "control" and "health" differ from server to server.
+listen: ${list(server.addresses.map(({ address, port }) => withPort(address, port)))}
+state_dir: ${isTrial ? 'state' : '/var/lib/windrose'}
+
+control:
+  listen: ${list(isTrial ? [api] : [`127.0.0.1:${API_PORT}`, api])}${tls}
+  tokens: tokens.yaml
+
+health:
+  name: ${scalar(server.name)}
+  vantage: ${scalar(server.vantage)}
+  # Each place with a server or an agent has one vote on what is healthy.
+  vantages: { ${[...vantages].map((name) => `${scalar(name)}: {}`).join(', ')} }
+  keys: fleet.yaml
+  signing_key: fleet.key
+  stores:
+${stores.map((store) => `    - { url: "${storeUrl(store)}", ${login} }`).join('\n')}
+
+# Keep all that follows the same on every server.`
+}
+
+function printSite({ name, title, at, country }: DesignedSite): string {
+  const titled = title === undefined ? '' : `title: ${scalar(title)}, `
+  return `  ${scalar(name)}: { ${titled}at: ${printPoint(at)}, country: ${scalar(country)} }`
+}
+
+export function printZoneFile(design: Design): string {
+  const servers = nameServers(design)
+  const note = design.servers.length > 0 ? '' : '; Examples: put in the addresses of your name servers.\n'
+  return `; The static records of ${design.zone}. The steered names are in windrose.yaml.
+$TTL 1h
+@ IN SOA ${servers[0]!.name} hostmaster ( 1 1h 15m 1w 30s )
+${servers.map(({ name }) => `@ IN NS ${name}`).join('\n')}
+${note}${addressRecords(design, (name) => name).join('\n')}\n`
+}
+
+/** The NS and glue records for the parent zone. The TTL is short, because resolvers keep a mistake that long. */
+export function parentRecords(design: Design): string[] {
+  const { zone } = design
+  return [
+    ...nameServers(design).map(({ name }) => `${zone}. 300 IN NS ${name}.${zone}.`),
+    ...addressRecords(design, (name) => `${name}.${zone}. 300`),
+  ]
+}
+
+function addressRecords(design: Design, owner: (name: string) => string): string[] {
+  return nameServers(design).flatMap(({ name, addresses }) =>
+    addresses.map(({ address, family }) => `${owner(name)} IN ${family === 4 ? 'A' : 'AAAA'} ${address}`),
+  )
+}
+
+function nameServers({ servers }: Design): readonly (DesignedServer | (typeof EXAMPLE_SERVERS)[number])[] {
+  return servers.length > 0 ? servers : EXAMPLE_SERVERS
+}
+
+/** The address at which other machines reach a server's store and control API. */
+export function addressOf(server: DesignedServer): string {
+  return server.addresses[0]!.address
+}
+
+export function apiOf(server: DesignedServer): string {
+  return withPort(addressOf(server), API_PORT)
+}
+
+export function storeUrl(server: DesignedServer): string {
+  return `rediss://${withPort(addressOf(server), STORE_PORT)}`
+}
+
+/** The Redis user of a machine. */
+export function userOf(machine: string): string {
+  return `windrose-${machine}`
+}
+
+function list(values: readonly string[]): string {
+  return `[${values.map(scalar).join(', ')}]`
+}
+
+/** Quotes what YAML would not read as this text: `::1`, `null`, and Norway's `NO` for readers of YAML 1.1. */
+function scalar(value: string | number): string {
+  if (typeof value === 'number') return String(value)
+  const isPlain = /^(?:[a-z/][\w ./-]*\w|\/|\d+(?:\.\d+){3}(?::\d+)?)$/i.test(value)
+  return isPlain && !/^(?:null|true|false|yes|no|on|off)$/i.test(value) ? value : JSON.stringify(value)
+}

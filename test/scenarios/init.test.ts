@@ -1,0 +1,142 @@
+import { X509Certificate } from 'node:crypto'
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs'
+import { createServer } from 'node:net'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { findToken, readConfiguration, readTokens } from '@windrose/config'
+import { eventually, Running, WINDROSE, windrose } from '../support/processes.ts'
+
+const SITES = ['--zone', 'gslb.example.com', '--site', 'fra=192.0.2.10', '--site', 'iad=198.51.100.10']
+let dir: string
+const started: Running[] = []
+const read = (path: string) => readFileSync(join(dir, path), 'utf8')
+const init = (...args: string[]) => windrose('init', '--dir', dir, ...args)
+
+beforeEach(() => {
+  dir = mkdtempSync(join(tmpdir(), 'windrose-init-'))
+})
+
+afterEach(async () => {
+  await Promise.all(started.splice(0).map((running) => running.stop()))
+  rmSync(dir, { recursive: true })
+})
+
+test('init writes a configuration that check accepts, says what it assumed, and never overwrites', async () => {
+  const { code, output } = await init(...SITES)
+  expect(code).toBe(0)
+  expect(output).toContain('fra is in Frankfurt am Main, DE, from the airport code FRA')
+  expect(output).toContain('gslb.example.com. 300 IN NS ns1.gslb.example.com.')
+  expect(output).toContain('ns1.gslb.example.com. 300 IN A 192.0.2.53')
+  expect(await readConfiguration(join(dir, 'windrose.yaml'))).toMatchObject({ problems: [] })
+
+  writeFileSync(join(dir, 'windrose.yaml'), 'mine')
+  rmSync(join(dir, 'NEXT-STEPS.txt'))
+  expect(await init(...SITES)).toMatchObject({ code: 1, output: expect.stringContaining('never overwrites') })
+  expect(read('windrose.yaml')).toBe('mine')
+  expect(existsSync(join(dir, 'NEXT-STEPS.txt'))).toBe(false)
+})
+
+test('init writes nothing through a link, into a folder of an earlier run, or for answers that check refuses', async () => {
+  symlinkSync('elsewhere', join(dir, 'windrose.yaml'))
+  expect((await init(...SITES)).code).toBe(1)
+  mkdirSync(join(dir, 'ns2'))
+  expect((await init(...SITES, '--servers', '192.0.2.53,198.51.100.53')).output).toContain('never overwrites')
+  expect((await init(...SITES, '--servers', '192.0.2.53:8053')).output).toContain('is taken by "listen"')
+  expect(readdirSync(dir).sort()).toEqual(['ns2', 'windrose.yaml'])
+})
+
+test('init asks on a terminal, and without one says which flags it needs', async () => {
+  expect(await init()).toMatchObject({ code: 2, output: expect.stringContaining('needs --zone and --site') })
+  const answers = 'no.example\\nnull@Oslo=::1\\n\\nhttp://no.example/a b?c=\\"\\n\\n'
+  const typed = new Running('sh', ['-c', `printf "${answers}" | script -qec "${WINDROSE} init" /dev/null`], {
+    cwd: dir,
+  })
+  expect(await typed.closed).toBe(0)
+  const { configuration } = await readConfiguration(join(dir, 'windrose.yaml'))
+  expect(configuration.sites).toMatchObject([{ name: 'null', country: 'NO', title: 'Oslo' }])
+  expect(configuration.checks).toMatchObject([{ type: 'http', path: '/a%20b?c=%22' }])
+})
+
+test('each machine gets a valid folder, and no secret is in two of them', async () => {
+  const { output } = await init(...SITES, '--servers', 'fra=192.0.2.53,iad=2001:db8::53', '--agent', 'sin', '--json')
+  const { files, warnings } = JSON.parse(output)
+  expect(warnings).toEqual([])
+  const secrets = files.filter((file) => /\.(key|password|token)$/.test(file))
+  expect(secrets).toHaveLength(12)
+  for (const file of secrets) {
+    expect(statSync(file).mode & 0o777).toBe(0o600)
+    const secret = readFileSync(file, 'utf8').trim()
+    expect(files.filter((other) => readFileSync(other, 'utf8').includes(secret))).toEqual([file])
+  }
+  const authority = new X509Certificate(read('operator/ca.crt'))
+  for (const [name, own, other] of [
+    ['ns1', '192.0.2.53', '2001:db8::53'],
+    ['ns2', '2001:db8::53', '192.0.2.53'],
+  ]) {
+    expect(await readConfiguration(join(dir, name, 'windrose/windrose.yaml'))).toMatchObject({ problems: [] })
+    const tokens = readTokens(read(`${name}/windrose/tokens.yaml`))
+    expect(findToken(tokens, read('operator/admin.token').trim())).toMatchObject({ role: 'administer' })
+    for (const file of [`${name}/windrose/${name}.crt`, `${name}/redis/windrose.crt`]) {
+      const cert = new X509Certificate(read(file))
+      expect([cert.verify(authority.publicKey), cert.checkIP(own), cert.checkIP(other)]).toEqual([true, own, undefined])
+    }
+  }
+})
+
+test('the next steps of a trial start two servers and an agent that share both stores', async () => {
+  const origin = createServer((socket) => socket.destroy())
+  await new Promise((resolve) => origin.listen(0, '127.31.0.10', resolve))
+  try {
+    const check = `tcp:${origin.address().port}`
+    const servers = 'fra=127.31.0.53:5331,iad=127.32.0.53:5331'
+    await init(
+      '--zone',
+      'gslb.example',
+      '--site',
+      'fra=127.31.0.10',
+      'iad=127.32.0.10',
+      '--check',
+      check,
+      '--servers',
+      servers,
+      '--agent',
+      'sin',
+    )
+    for (const [, program, words] of read('NEXT-STEPS.txt').matchAll(
+      /^ +(redis-server|windrose(?= serve| agent)) (.*)/gm,
+    )) {
+      started.push(new Running(program === 'windrose' ? WINDROSE : program, words.split(' '), { cwd: dir }))
+    }
+    expect(started).toHaveLength(5)
+    const look = async () => (await fetch('http://127.32.0.53:8053/api/v1/status').catch(() => undefined))?.json()
+    const status = await eventually(
+      look,
+      (one) => one?.servers.length === 2 && one.agents[0]?.targets > 0 && one.stores.every(({ up }) => up),
+    )
+    expect(status.stores).toHaveLength(2)
+    const anonymous = new Running('redis-cli', [
+      '-h',
+      '127.31.0.53',
+      '-p',
+      '6380',
+      '--tls',
+      '--cacert',
+      join(dir, 'operator/ca.crt'),
+      'ping',
+    ])
+    await anonymous.closed
+    expect(anonymous.output).toContain('NOAUTH')
+  } finally {
+    origin.close()
+  }
+})
