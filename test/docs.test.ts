@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { dirname, join, resolve } from 'node:path'
+import { basename, dirname, join, resolve } from 'node:path'
 import { printProblems, readConfiguration } from '@windrose/config'
 import { createProgram } from '../packages/cli/src/program.ts'
 import { ROOT } from './source-files.ts'
@@ -10,6 +10,10 @@ type Command = ReturnType<typeof createProgram>
 const DOCUMENTS = [
   ...readdirSync(ROOT).filter((name) => name.endsWith('.md')),
   'geo-data/README.md',
+  'examples/README.md',
+  ...readdirSync(join(ROOT, 'bench'))
+    .filter((name) => name.endsWith('.md'))
+    .map((name) => join('bench', name)),
   ...readdirSync(join(ROOT, 'docs'), { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.md'))
     .map((name) => join('docs', name)),
@@ -84,7 +88,7 @@ describe('configurations in the documents', () => {
 })
 
 describe('links between the documents', () => {
-  const links = DOCUMENTS.flatMap((document) => linksOf(document).map((target) => ({ document, target })))
+  const links = DOCUMENTS.flatMap((document) => linksOf(document).map((link) => ({ document, ...link })))
 
   test('there are links between the documents', () => {
     expect(links.length).toBeGreaterThan(10)
@@ -92,6 +96,14 @@ describe('links between the documents', () => {
 
   test('links between the documents lead to files that exist', () => {
     const broken = links.filter(({ document, target }) => !existsSync(resolve(ROOT, dirname(document), target)))
+    expect(broken).toEqual([])
+  })
+
+  test('links to a section lead to a heading that exists', () => {
+    const broken = links.filter(
+      ({ document, target, anchor }) =>
+        anchor !== undefined && !anchorsOf(join(dirname(document), target)).includes(anchor),
+    )
     expect(broken).toEqual([])
   })
 })
@@ -188,12 +200,26 @@ function zoneFilesOf(document: string): { file: string; text: string }[] {
   })
 }
 
-/** Relative links outside code blocks, without their anchors. */
-function linksOf(document: string): string[] {
-  const text = readFileSync(join(ROOT, document), 'utf8').replace(/^( *)```[\s\S]*?^\1```$/gm, '')
-  return [...text.matchAll(/\]\(([^)\s]+)\)/g)]
-    .map(([, target]) => target!.replace(/#.*$/, ''))
-    .filter((target) => target !== '' && !/^[a-z]+:/.test(target))
+function proseOf(document: string): string {
+  return readFileSync(join(ROOT, document), 'utf8').replace(/^( *)```[\s\S]*?^\1```$/gm, '')
+}
+
+/** Relative links outside code blocks. */
+function linksOf(document: string): { target: string; anchor: string | undefined }[] {
+  return [...proseOf(document).matchAll(/\]\((?![a-z]+:)([^)\s#]*)(?:#([^)\s]+))?\)/g)].map(([, file, anchor]) => ({
+    target: file || basename(document),
+    anchor,
+  }))
+}
+
+/** The anchors that GitHub gives to the headings. */
+function anchorsOf(document: string): string[] {
+  return [...proseOf(document).matchAll(/^#+ (.+)$/gm)].map(([, heading]) =>
+    heading!
+      .toLowerCase()
+      .replace(/[^\w -]/g, '')
+      .replaceAll(' ', '-'),
+  )
 }
 
 /** All keys of objects in a JSON Schema, except those that users choose. */

@@ -11,11 +11,34 @@ sites:
 geo:
   areas:
     # The member states. "continent:EU" would be all of Europe.
-    european-union: [
-      country:AT, country:BE, country:BG, country:CY, country:CZ, country:DE, country:DK, country:EE, country:ES,
-      country:FI, country:FR, country:GR, country:HR, country:HU, country:IE, country:IT, country:LT, country:LU,
-      country:LV, country:MT, country:NL, country:PL, country:PT, country:RO, country:SE, country:SI, country:SK,
-    ]
+    european-union:
+      - country:AT
+      - country:BE
+      - country:BG
+      - country:CY
+      - country:CZ
+      - country:DE
+      - country:DK
+      - country:EE
+      - country:ES
+      - country:FI
+      - country:FR
+      - country:GR
+      - country:HR
+      - country:HU
+      - country:IE
+      - country:IT
+      - country:LT
+      - country:LU
+      - country:LV
+      - country:MT
+      - country:NL
+      - country:PL
+      - country:PT
+      - country:RO
+      - country:SE
+      - country:SI
+      - country:SK
 
 checks:
   portal: { type: https, host: portal.example.com, path: /healthz }

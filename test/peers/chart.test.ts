@@ -195,7 +195,7 @@ test('a pod has the keys of a signed zone from the Secret that docs/how-to/insta
   const checked = await windrose('check', join(root, 'etc/windrose/windrose.yaml'))
   expect(checked).toMatchObject({ code: 0, output: expect.stringContaining('valid') })
   const dsIn = (folder: string) => windrose('keys', 'dnssec', 'ds', 'gslb.example', '--dir', folder)
-  const made = await dsIn(join(cluster.folder, 'keys'))
+  const made = await dsIn(join(cluster.folder, 'dnssec-keys'))
   expect(made.output).toMatch(/^gslb\.example\. IN DS /)
   expect(await dsIn(join(root, 'etc/windrose-dnssec'))).toEqual(made)
 })

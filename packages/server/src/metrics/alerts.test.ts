@@ -38,7 +38,7 @@ const FAULTS: Readonly<Record<string, readonly [alert: string, metrics: Series]>
     { [`windrose_service_endpoints{${WEB},verdict="down"}`]: ALWAYS(5000) },
   ],
   'all endpoints of a service': ['WindroseUsersAffected', problem('service_unhealthy')],
-  'an endpoint again and again': [
+  'an endpoint, repeatedly': [
     'WindroseEndpointFlapping',
     { [`windrose_service_endpoints{${WEB},verdict="flapping"}`]: ALWAYS(1) },
   ],
@@ -46,7 +46,10 @@ const FAULTS: Readonly<Record<string, readonly [alert: string, metrics: Series]>
     'WindroseWitnessesDisagree',
     { windrose_witnesses_disagreeing: ALWAYS(1) },
   ],
-  'one of two places': ['WindroseEndpointDown', { [`windrose_service_endpoints{${WEB},verdict="down"}`]: ALWAYS(1) }],
+  'one of two places reports wrong results': [
+    'WindroseEndpointDown',
+    { [`windrose_service_endpoints{${WEB},verdict="down"}`]: ALWAYS(1) },
+  ],
   'the network of a server or agent': ['WindroseAgentCutOff', { windrose_agent_cut_off: ALWAYS(1) }],
   'a server or agent has too little processor time for its checks': [
     'WindroseProbesSkipped',
@@ -60,12 +63,12 @@ const FAULTS: Readonly<Record<string, readonly [alert: string, metrics: Series]>
     'WindroseEntryRefused',
     { windrose_store_entries_refused_total: RISING },
   ],
-  'nobody can check an endpoint: a file of the check is gone, or the only place that reached it is lost': [
+  'no server or agent can check an endpoint: a file of the check is gone, or the only place that reached it is lost': [
     'WindroseCannotCheck',
     problem('endpoints_unconfirmed'),
   ],
   'the link between two places, and it returns': ['WindroseProblem', problem('witness_lost')],
-  'the uplink of a server that hears nobody else': ['WindroseProblem', problem('cut_off')],
+  'the uplink of a server, so that it reaches no other server or agent': ['WindroseProblem', problem('cut_off')],
   'one place is isolated, with `failback: manual`': ['WindroseProblem', problem('witness_lost')],
   'several servers see one incident, and one of them is cut off or restarts': ['WindroseProblem', problem('cut_off')],
   'a site, while `status` said that it could be lost': ['WindroseSiteDown', FRA_DOWN],
