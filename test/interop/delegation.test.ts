@@ -3,6 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { type Name, readName } from '@windrose/dns'
+import { checkServed } from '../../packages/cli/src/check/check-live.ts'
 import { checkDelegation } from '../../packages/server/src/delegation/check-delegation.ts'
 import { watchDelegations } from '../../packages/server/src/delegation/watch-delegations.ts'
 import { compileEverything } from '../../packages/snapshot/src/compile/compile-everything.ts'
@@ -161,6 +162,33 @@ async function check(label: string): Promise<string[]> {
 test('a correctly delegated zone has no findings, and all its servers were asked', async () => {
   const { findings, servers } = await checkDelegation(zoneOf('right'), surroundings)
   expect([findings, servers]).toEqual([[], [`ns1.right.example. ${NS1}`, `ns2.right.example. ${NS2}`]])
+})
+
+test.each(['right', 'wrongglue', 'other', 'wrongds', 'nods', 'lame', 'notcp'])(
+  'without a configuration, the delegation of %s.example has the same findings as with one',
+  async (label) => {
+    expect(await checkServed(zoneOf(label).apex, surroundings)).toEqual(
+      await checkDelegation(zoneOf(label), surroundings),
+    )
+  },
+)
+
+test('check --live without a configuration asks the parent, and a named file must exist', async () => {
+  const live = ['--live', 'nowhere.example', '--resolver', `${RESOLVER}:${port}`, '--parent', `${ROOT}:${port}`]
+  expect(await windrose('check', ...live)).toEqual({
+    code: 1,
+    output: expect.stringMatching(/no windrose.yaml here.*error: the parent has no name server/s),
+  })
+  expect(await windrose('check', 'none.yaml', ...live)).toEqual({
+    code: 1,
+    output: expect.stringMatching(/cannot read.*none.yaml/),
+  })
+})
+
+test('without a configuration, a zone whose name servers all fail is an error', async () => {
+  const elsewhere = { resolvers: surroundings.resolvers, parent: { address: ROOT, port }, port: 9 }
+  const { findings } = await checkServed(zoneOf('right').apex, elsewhere)
+  expect(findings).toMatchObject([{ level: 'error', message: expect.stringContaining('no name server answers') }])
 })
 
 test('check --live prints what is wrong and how to correct it, and its exit code says so', async () => {
