@@ -33,10 +33,10 @@ export function addFleet(program: Command): void {
     .option('--state-dir <dir>', 'directory for state that survives restarts')
     .option(
       '--control <address:port>',
-      'external DNS server to probe, to detect that this agent is isolated; repeat for several',
+      'external DNS server to probe, to detect that this agent is cut off; repeat for several',
       addWords,
     )
-    .option('--no-control', 'turn off the detection of isolation')
+    .option('--no-control', 'never treat this agent as cut off')
     .option(
       '--resolver <address>',
       'resolver for host names, ADDRESS or ADDRESS:PORT; repeat for several (default: the system resolvers)',

@@ -9,7 +9,7 @@ test.each([
   ['help dr', 'words drain'],
   ['keys dnssec r', 'words rollover'],
   ['nothing ', 'words'],
-  ['simulate --c', 'words --ca-file --current --candidate'],
+  ['simulate --c', 'words --current --candidate --ca-file'],
   ['simulate --type ', 'words A AAAA'],
   ['simulate --type=AA', 'words --type=AAAA'],
   ['simulate --type = AA', 'words AAAA'],

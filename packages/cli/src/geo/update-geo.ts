@@ -7,6 +7,7 @@ import { sayProblems } from '../check/say-problems.ts'
 import type { ControlClient } from '../client/control-client.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, say } from '../output.ts'
+import { progress } from '../progress/progress.ts'
 import { reload } from '../serve/reload-verb.ts'
 import { downloadDatabase, type GeoSource, isDefaultSource } from './download.ts'
 
@@ -23,6 +24,7 @@ interface GeoUpdateWish extends GeoSource {
  * loads it. If anything fails, the old file stays.
  */
 export async function updateGeo(client: ControlClient, wish: GeoUpdateWish): Promise<void> {
+  progress('downloading and verifying the database')
   if (wish.to !== undefined) {
     install(await fetchNext(wish, wish.to), wish.to)
     return
@@ -60,6 +62,7 @@ export async function updateGeo(client: ControlClient, wish: GeoUpdateWish): Pro
     rmSync(next.path)
     return sayCurrent(present)
   }
+  progress('computing which clients move')
   const moves = await simulateDatabase(
     wish.config,
     databases.map((file) => (file === inUse ? next.path : file)),

@@ -1,4 +1,4 @@
-import type { Command } from 'commander'
+import type { Command, Option } from 'commander'
 import { EXAMPLES } from './examples.ts'
 import { GROUPS } from './groups.ts'
 
@@ -14,6 +14,9 @@ export function arrangeHelp(program: Command): void {
   program.helpCommand(false).addHelpText('after', `${examplesText(FIRST_EXAMPLES)}\n\n${FOOTER}`)
   for (const command of allCommands(program)) {
     command.configureHelp({ subcommandTerm: (verb) => verb.name() })
+    // A verb's own options come before those that many verbs share.
+    const options = command.options as Option[]
+    options.sort((a, b) => SHARED_OPTIONS.indexOf(a.name()) - SHARED_OPTIONS.indexOf(b.name()))
     command.helpOption('-h, --help', 'show this help')
     command.showHelpAfterError(`Run "${['windrose', ...pathOf(command)].join(' ')} --help" for usage and examples.`)
     if (command === program) continue
@@ -21,6 +24,8 @@ export function arrangeHelp(program: Command): void {
     command.addHelpText('after', examplesText(examplesOf(command)))
   }
 }
+
+const SHARED_OPTIONS = ['json', 'api', 'token-file', 'ca-file']
 
 const FIRST_EXAMPLES = ['windrose demo', 'windrose status', 'windrose drain fra --dry-run']
 

@@ -23,7 +23,7 @@ export async function findNameServer(options: ApiOptions): Promise<FoundNameServ
     if (error instanceof CommandFailure && error.code === ExitCode.usage) throw error
     return {
       ...DEMO,
-      doubt: `name a server with --server ADDRESS:PORT. The control API failed too: ${(error as Error).message}`,
+      doubt: `name a server with --server ADDRESS:PORT\nthat port is the demo's, tried because the control API failed: ${(error as Error).message}`,
     }
   }
   throw new CommandFailure(

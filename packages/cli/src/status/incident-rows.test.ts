@@ -15,8 +15,8 @@ test('an incident has a row for each server that changed its answers, for the ca
     [second(15), 'server iad/ns1 stopped answering with site fra'],
     [second(14), 'server sin/ns1 has not changed its answers yet'],
     [second(44), 'last cached answers with site fra expire'],
-    [second(20), 'site iad is over its limit'],
-    [second(35), 'site iad is below its limit again'],
+    [second(20), 'site iad is over capacity'],
+    [second(35), 'site iad is within capacity again'],
   ])
   // The site was back before the caches expired.
   expect(incidentRows({ ...lasting, servers: [], full: [], upAt: second(40) }).map(([at]) => at)).toEqual([

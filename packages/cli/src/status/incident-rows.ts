@@ -2,7 +2,7 @@ import type { IncidentBody } from '@windrose/api'
 import { incidentText, largestMove, WEIGHT_WORDS } from '@windrose/api'
 import { paint } from '../output.ts'
 
-/** `site fra is down for web, api: timeout; up to 25 % of the recent queries go to iad, sin`: one move for all services. */
+/** `site fra is down for web, api: timeout; up to 25 % of a service's recent queries go to iad, sin`: one move for all services. */
 export function incidentLine(incident: IncidentBody): string {
   const moves = incident.services
     .flatMap((service) => largestMove({ services: [service] }) ?? [])
@@ -14,7 +14,7 @@ export function incidentLine(incident: IncidentBody): string {
   const share = `${new Set(shares).size > 1 ? 'up to ' : ''}${shares.reduce((a, b) => Math.max(a, b))} %`
   const sites = [...new Set(moves.flatMap(({ moved }) => moved.flatMap(({ to }) => to ?? [])))]
   const go = sites.length > 0 ? `go to ${sites.join(', ')}` : 'get no answer'
-  return `${incidentText({ ...incident, services })}; ${share} of the ${WEIGHT_WORDS[by]} ${go}`
+  return `${incidentText({ ...incident, services })}; ${share} of a service's ${WEIGHT_WORDS[by]} ${go}`
 }
 
 /** The events of an incident, each with its time. The last cached answers may expire in the future. */
@@ -31,8 +31,8 @@ export function incidentRows(incident: IncidentBody): readonly (readonly [at: st
       ? []
       : [[cachesExpireAt, `last cached answers with site ${site} expire`] as const]),
     ...periods(full).flatMap(({ site: name, since, until }): [string, string][] => [
-      [since, paint('yellow', `site ${name} is over its limit`)],
-      ...(until === null ? [] : [[until, `site ${name} is below its limit again`] as [string, string]]),
+      [since, paint('yellow', `site ${name} is over capacity`)],
+      ...(until === null ? [] : [[until, `site ${name} is within capacity again`] as [string, string]]),
     ]),
     ...(isOver ? [[upAt, incidentText(incident)] as const] : []),
   ]

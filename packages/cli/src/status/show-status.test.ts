@@ -284,6 +284,6 @@ test('the line on a lost site says once where the clients of all its services go
   }))
   const incident = { id: '1', site: 'ams', services, reason: 'timeout', downAt: NOW, upAt: null }
   expect(firstLines({ ...HEALTHY, incidents: [incident] })[0]).toBe(
-    'warn for 0 s: site ams is down for a, b, c: timeout; up to 25 % of the client networks go to sin, ord',
+    "warn for 0 s: site ams is down for a, b, c: timeout; up to 25 % of a service's client networks go to sin, ord",
   )
 })

@@ -49,10 +49,11 @@ function rateText(rate: number | null | undefined): string {
 }
 
 function stateText(state: StatusBody['agents'][number]['state']): string {
-  return paint(state === 'voting' ? 'green' : state === 'silent' ? 'red' : 'yellow', STATES[state])
+  return paint(
+    state === 'voting' ? 'green' : state === 'silent' ? 'red' : 'yellow',
+    state === 'silent' ? 'unreachable' : state,
+  )
 }
-
-const STATES = { voting: 'voting', 'cut off': 'isolated', silent: 'unreachable' } as const
 
 function heardText(secondsAgo: number | null): string {
   return secondsAgo === null ? '-' : `${secondsAgo.toFixed(1)} s ago`

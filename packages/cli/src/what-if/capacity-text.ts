@@ -38,7 +38,7 @@ export function loadsText(loads: SimulationBody['loads']): string {
     after === null ? '?' : printCount(after),
     printCount(limit),
     unit === 'queries' ? 'QPS' : unit,
-    after !== null && after > limit ? 'OVER LIMIT' : '',
+    after !== null && after > limit ? 'OVER CAPACITY' : '',
   ])
   return numberTable(['SITE', 'LOAD BEFORE', 'AFTER', 'LIMIT', '', ''], rows, 3)
 }
@@ -59,7 +59,7 @@ export function demandText(demand: DemandBody): string {
     rate(site.queriesBefore, site.rateBefore),
     rate(site.queriesAfter, site.rateAfter),
     site.capacity === null ? '' : printCount(site.capacity),
-    site.exceeded === true ? 'EXCEEDED' : '',
+    site.exceeded === true ? 'OVER CAPACITY' : '',
   ])
   const text = numberTable(['SITE', 'QUERIES BEFORE', 'AFTER', 'CAPACITY', ''], rows, 3)
   const noTimes =
