@@ -61,7 +61,16 @@ export async function writeDebianPackage(folder, out, { version, date, processor
     await place(`usr/share/man/man${page.section}/${page.name}.${page.section}.gz`, gzipSync(text, { level: 9 }))
   }
   const documents = 'usr/share/doc/windrose'
-  for (const part of ['docs', 'deploy', 'README.md', 'SECURITY.md', 'NOTICE', 'geo-data', 'windrose.schema.json']) {
+  for (const part of [
+    'docs',
+    'examples',
+    'deploy',
+    'README.md',
+    'SECURITY.md',
+    'NOTICE',
+    'geo-data',
+    'windrose.schema.json',
+  ]) {
     await cp(join(program, part), join(folder, documents, part), { recursive: true })
   }
   await place(`${documents}/changelog.gz`, gzipSync(await readFile(join(program, 'CHANGELOG.md')), { level: 9 }))

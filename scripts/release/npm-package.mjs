@@ -8,7 +8,17 @@ import { bundledPackages, licenceTexts } from './bundled-packages.mjs'
 import { fetchPackage, lockedIntegrity } from './fetch-package.mjs'
 
 /** What is copied as it is. */
-const FILES = ['LICENSE', 'NOTICE', 'README.md', 'CHANGELOG.md', 'SECURITY.md', 'docs', 'deploy', 'geo-data/README.md']
+const FILES = [
+  'LICENSE',
+  'NOTICE',
+  'README.md',
+  'CHANGELOG.md',
+  'SECURITY.md',
+  'docs',
+  'examples',
+  'deploy',
+  'geo-data/README.md',
+]
 
 /**
  * Fills `folder` with the files of the package, for these processors. Returns the npm packages whose code went into it.

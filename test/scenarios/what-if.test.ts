@@ -43,6 +43,7 @@ describe('what-if commands with a running server', () => {
     const pictures = ['--html', path('a.html'), '--svg', path('a.svg')]
     const { code, output } = await server.verb('simulate', '--kill', 'fra', '--queries', path('queries'), ...pictures)
     expect(code).toBe(0)
+    expect(output).not.toContain('Add --queries')
     for (const line of [/^kill fra$/m, /^fra -> iad +[\d.]+ % +2\d\.\d %/m, /^GB .* fra -> iad$/m, /^fra +1 +0$/m]) {
       expect(output).toMatch(line)
     }

@@ -27,7 +27,7 @@ export function capacityText(
     rows,
     isChange ? 5 : 4,
   )
-  return `${text}\nFULL AT is the query rate of the service at which this site is full. Add --queries to compare it with real traffic.`
+  return `${text}\nFULL AT is the query rate of the service at which this site is full.`
 }
 
 /** Prints the measured load of the sites, and what the change would make of it. */

@@ -10,6 +10,8 @@ export function simulationText(body: SimulationBody): string {
   const parts = [headText(body), ...body.services.map((service) => serviceText(service, body))]
   if (body.loads.length > 0 && body.changes.length > 0) parts.push(loadsText(body.loads))
   if (body.demand !== null) parts.push(demandText(body.demand))
+  else if (body.services.some(({ weighted }) => weighted.capacity.length > 0))
+    parts.push('Add --queries FILE to compare the capacities with recorded traffic.')
   parts.push([...body.notes.map((note) => `note: ${note}`), footText(body)].join('\n'))
   return parts.join('\n\n')
 }
