@@ -1,74 +1,219 @@
-import type { Browser } from 'playwright-core'
+import type { OverridesBody } from '@windrose/api'
+import type { Browser, Page } from 'playwright-core'
 import { openBrowser } from '../../bench/src/measure/open-browser.ts'
+import { freePort } from '../../packages/store/src/testing/free-port.ts'
 import { RedisServer } from '../../packages/store/src/testing/redis-server.ts'
-import { findBarriers, keepPicture } from '../support/browser.ts'
+import { findBarriers, keepPicture, listRows, openView, textOf, untilHeading } from '../support/browser.ts'
 import { dig } from '../support/dig.ts'
-import { Running, WINDROSE } from '../support/processes.ts'
+import { Origin } from '../support/origins.ts'
+import { eventually, Running, WINDROSE } from '../support/processes.ts'
 import { startServer, type TestServer } from '../support/server.ts'
-import { ZONE } from '../support/zone.ts'
+import { COUNTRIES, ZONE } from '../support/zone.ts'
 
-describe('the dashboard of a server in a fleet', () => {
-  const servers: TestServer[] = []
-  let redis: RedisServer
+const EVERYWHERE = ['web', 'api', 'auth', 'mail', 'media', 'search', 'shop', 'static', 'vpn', 'ws']
+const [AMS, ORD, SIN] = ['127.0.8.10', '127.0.8.20', '127.0.8.30']
+
+describe('the dashboard of three sites with twelve services, of which admin runs only in Amsterdam', () => {
+  let ams: TestServer
+  let ord: TestServer
+  let sin: TestServer
+  /** The first one is in Amsterdam. */
+  let stores: RedisServer[]
+  let origins: Origin[]
   let agent: Running
   let browser: Browser
+  let page: Page
 
-  const configurationOf = (vantage: string, ttl: string): string => `
-sites: { ams: { country: NL }, ord: { country: US } }
-checks: { redis: { type: tcp, port: ${redis.port}, interval: 1s } }
-services: { web: { policy: failover, ttl: ${ttl}, checks: [redis], pools: { ams: [127.0.0.1], ord: [127.0.0.2] } } }
-zones: { gslb.example: { records: zone, steer: { www: web } } }
-health: { stores: ["${redis.url}"], vantage: ${vantage}, name: ns1 }
+  const configurationOf = (vantage: string, ttl = '2s'): string => `${COUNTRIES}
+sites:
+  ams: { title: Amsterdam, at: [52.31, 4.76], country: NL }
+  ord: { title: Chicago, at: [41.98, -87.9], country: US }
+  sin: { title: Singapore, at: [1.35, 103.99], country: SG }
+checks: { app: { type: tcp, port: ${origins[0]!.port}, interval: 2s, fast_interval: 200ms, timeout: 1900ms } }
+services:
+${EVERYWHERE.map((name) => `  ${name}: { policy: nearest, ttl: ${ttl}, checks: [app], pools: { ams: [${AMS}], ord: [${ORD}], sin: [${SIN}] } }`).join('\n')}
+  billing: { policy: [{ failover: { tiers: [ams, ord], failback: manual } }], ttl: 2s, checks: [app], pools: { ams: [${AMS}], ord: [${ORD}] } }
+  admin: { policy: failover, ttl: 2s, checks: [app], pools: { ams: [${AMS}] } }
+zones: { gslb.example: { records: zone, steer: { www: web, api: api, admin: admin, billing: billing, whoami: whoami } } }
+health: { stores: ${JSON.stringify(stores.map(({ url }) => url))}, vantage: ${vantage}, name: ns1, control: [] }
 `
 
   beforeAll(async () => {
-    redis = await RedisServer.start()
+    stores = [await RedisServer.start(), await RedisServer.start()]
+    const port = await freePort(AMS)
+    origins = [AMS, ORD, SIN].map((address) => Origin.http(address, port))
+    for (const origin of origins) await origin.open()
     const start = async (vantage: string): Promise<TestServer> => {
       const control = (own: string): string => `listen: ${own}, url: "http://${own}"`
-      return startServer({ 'windrose.yaml': configurationOf(vantage, '30s'), zone: ZONE }, { control })
+      return startServer({ 'windrose.yaml': configurationOf(vantage), zone: ZONE }, { control })
     }
-    servers.push(...(await Promise.all(['ams', 'ord', 'sin'].map(start))))
-    const name = ['--vantage', 'eu', '--name', 'probe-1', '--state-dir', `${servers[0]!.folder}/agent`]
-    agent = new Running(process.execPath, [WINDROSE, 'agent', ...name, '--store', redis.url])
+    ;[ams, ord, sin] = await Promise.all([start('ams'), start('ord'), start('sin')])
+    const name = ['--vantage', 'eu', '--name', 'probe-1', '--state-dir', `${ord.folder}/agent`]
+    agent = new Running(process.execPath, [WINDROSE, 'agent', ...name, '--store', stores[1]!.url])
     browser = await openBrowser()
+    page = await browser.newPage({ viewport: { width: 1440, height: 900 } })
+    page.setDefaultTimeout(120_000)
+    await page.clock.install()
   })
 
   afterAll(async () => {
     await browser.close()
     await agent.stop()
-    for (const server of servers) await server.stop()
-    await redis.stop()
+    for (const server of [ams, ord, sin]) await server.stop()
+    for (const store of stores) await store.stop()
+    for (const origin of origins) await origin.close()
   })
 
-  test('names the server that differs and the one that is silent, and leads to another one when its own is lost', async () => {
-    const [ams, ord, sin] = servers as [TestServer, TestServer, TestServer]
-    const page = await browser.newPage()
-    page.setDefaultTimeout(120_000)
-    await page.clock.install()
-    await page.goto(`${ams.api}/#fleet`)
-    const heading = (text: string) => page.locator('h1', { hasText: text }).first().waitFor()
-    await heading('All 3 servers give the same answers.')
-    await page.locator('tr', { hasText: 'probe-1' }).filter({ hasText: 'voting' }).waitFor()
-    for (let i = 0; i < 20; i++) await dig('127.0.0.1', ord.port, 'www.gslb.example')
-    const queries = page.locator('tr', { hasText: 'ord' }).locator('[data-label="Queries"]')
-    await queries.filter({ hasText: /[1-9].*\/s/ }).waitFor()
+  const heading = (text: string) => untilHeading(page, text)
+  const button = (name: string) => page.getByRole('button', { name, exact: true })
+  const overridden = async (): Promise<readonly string[]> => {
+    const { overrides } = (await (await fetch(`${ord.api}/api/v1/overrides`)).json()) as OverridesBody
+    return overrides.map(({ target }) => target)
+  }
 
-    sin.write('windrose.yaml', configurationOf('sin', '60s'))
-    expect(await sin.verb('reload')).toMatchObject({ code: 0 })
-    await heading('sin/ns1 has another configuration than this server.')
-    await ord.halt('SIGKILL')
-    await page.locator('.lead', { hasText: 'ord/ns1 is silent.' }).waitFor()
+  test('is green while everything is healthy, and offers the sign-in at the top', async () => {
+    await openView(page, `${ord.api}/#now`)
+    await page.locator('.answer.healthy', { hasText: 'All 33 endpoints at 3 sites are up.' }).waitFor()
+    expect(await page.locator('header').getByRole('button', { name: 'Sign in' }).isVisible()).toBe(true)
     expect(await findBarriers(page)).toEqual([])
-    await keepPicture(page, 'fleet')
-    await page.setViewportSize({ width: 390, height: 844 })
-    await keepPicture(page, 'fleet-phone')
+    await keepPicture(page, 'night-before')
+  })
 
-    await ams.halt('SIGKILL')
+  test('warns before the sign-in that a drain of the site leaves admin without another site', async () => {
+    await openView(page, `${ord.api}/#drain?site=ams`)
+    await heading('Do not shut Amsterdam down: admin has no other healthy site.')
+    expect((await listRows(page, '12 affected services'))[0]).toBe('admin')
+    await keepPicture(page, 'night-preview')
+    await button('Drain all 12 services at Amsterdam …').click()
+    await page.locator('dialog', { hasText: 'Warning: admin: nothing else is up' }).waitFor()
+    expect(await page.getByLabel('Token').count()).toBe(0)
+    await keepPicture(page, 'night-dialog')
+    await button('Cancel').click()
+  })
+
+  test('drains only the service that is selected, and names it on the button', async () => {
+    await page.locator('select[name=service]').selectOption('api')
+    await heading('Draining api at Amsterdam sends')
+    expect(await listRows(page, '1 affected service')).toEqual(['api'])
+    await button('Drain api at Amsterdam …').click()
+    await page.getByText('Affects 1 endpoint of 1 service: api.').waitFor()
+    await page.getByLabel('Reason').fill('new release')
+    await button('Drain api at Amsterdam').click()
+    await page.getByLabel('Token').fill(ord.read('state/token').trim())
+    await page.getByLabel('Token').press('Enter')
+    await heading('api at Amsterdam is drained.')
+    expect(await overridden()).toEqual(['api/ams'])
+    await button('Undrain api/ams').click()
+    await heading('Draining api at Amsterdam sends')
+    expect(await overridden()).toEqual([])
+  })
+
+  test('names a server that is out of sync, and lists it first', async () => {
+    await page.goto(`${ord.api}/#fleet`)
+    await heading('All 3 servers are in sync.')
+    await page.locator('tr', { hasText: 'probe-1' }).filter({ hasText: 'voting' }).waitFor()
+    for (let i = 0; i < 20; i++) await dig('127.0.0.1', sin.port, 'www.gslb.example')
+    const queries = page.locator('tr', { hasText: /ns1\s*sin/ }).locator('[data-label="Queries"]')
+    await queries.filter({ hasText: /[1-9].*\/s/ }).waitFor()
+    sin.write('windrose.yaml', configurationOf('sin', '3s'))
+    expect(await sin.reload()).toBe(200)
+    await heading('sin/ns1 is out of sync: the configuration differs.')
+    expect(await textOf(page.locator('tbody tr').first())).toMatch(/^ns1\s+sin/)
+    sin.write('windrose.yaml', configurationOf('sin'))
+    expect(await sin.reload()).toBe(200)
+    await heading('All 3 servers are in sync.')
+  })
+
+  test('greys the shares out while those after a change are loading', async () => {
+    await openView(page, `${ord.api}/#now`)
+    let release = (): void => {}
+    const held = new Promise<void>((resolve) => {
+      release = resolve
+    })
+    await page.route('**/api/v1/clients', (route) => held.then(() => route.continue()))
+    expect(await ord.verb('drain', 'web/sin', '--reason', 'test')).toMatchObject({ code: 0 })
+    const sites = page.locator('section', { has: page.locator('h2', { hasText: /^Sites/ }) })
+    await eventually(
+      () => sites.evaluate((section) => getComputedStyle(section).filter),
+      (filter) => filter.startsWith('grayscale(1)'),
+    )
+    release()
+    await sites
+      .and(page.locator('[aria-busy=false]'))
+      .locator('tr', { hasText: 'Singapore' })
+      .getByText('was')
+      .waitFor()
+    await button('Undrain web/sin').click()
+    await eventually(overridden, (targets) => targets.length === 0)
+  })
+
+  test('when Amsterdam is lost with its server and its store, names that cause first, and then admin', async () => {
+    await Promise.all([origins[0]!.close(), ams.halt('SIGKILL'), stores[0]!.stop()])
+    await heading('Amsterdam is down: users of admin reach no healthy site.')
+    const cause = `ite ams is lost, with server ams/ns1 and store ${stores[0]!.url}`
+    await page.locator('.lead', { hasText: new RegExp(`^S${cause}`) }).waitFor()
+    const problems = page.locator('section', { has: page.locator('h2', { hasText: 'Problems' }) })
+    expect(await textOf(problems.locator('li').first())).toMatch(new RegExp(`^Critical s${cause}`))
+    // Cached answers have expired, but the users of admin still get errors.
+    await page.locator('.felt li', { hasText: 'caches expired' }).waitFor()
+    expect(await textOf(page.locator('.felt li').first())).toMatch(/^Errors\s+Ongoing for .+ Users of admin$/)
+    expect(await textOf(page.locator('.answer'))).not.toMatch(/\b(?:over|lasted|ended)\b/i)
+    await page.locator('tr', { hasText: 'no healthy endpoint' }).waitFor()
+    expect((await listRows(page, 'Services'))[0]).toBe('admin')
+    expect((await listRows(page, 'Sites'))[0]).toBe('ams')
+    expect(await findBarriers(page)).toEqual([])
+  })
+
+  test('counts all twelve services in the timeline, and draws no healthy line before the server started', async () => {
+    await page.goto(`${ord.api}/#timeline`)
+    await page.locator('.events li', { hasText: /ams is down for \w+, \w+, \w+ and 9 more/ }).waitFor()
+    const [lane, line] = await Promise.all(
+      ['.lane', '.lane .well'].map((one) => page.locator(one).first().boundingBox()),
+    )
+    expect(line!.width).toBeLessThan(lane!.width / 2)
+  })
+
+  test('lists the lost server and the lost store first', async () => {
+    await page.goto(`${ord.api}/#fleet`)
+    await heading('ams/ns1 is unreachable.')
+    expect(await textOf(page.locator('tbody tr').first())).toMatch(/^ns1\s+ams/)
+    expect(await textOf(page.locator('.problems li').first())).toMatch(/^down/)
+    expect(await findBarriers(page)).toEqual([])
+  })
+
+  test.each([1440, 390])('shows every view of the outage on a screen that is %i px wide', async (width) => {
+    await page.setViewportSize({ width, height: 844 })
+    const views = [
+      'now',
+      'explain?client=NL',
+      'drain?site=ord',
+      'traffic',
+      'zones',
+      'fleet',
+      'timeline',
+      'service?name=admin',
+    ]
+    for (const view of views) {
+      expect([view, await openView(page, `${ord.api}/#${view}`)]).toEqual([view, width])
+      await keepPicture(page, `night-${width}-${view.split('?')[0]}`)
+    }
+  })
+
+  test('searches on a phone, in a zone with whoami', async () => {
+    await page.getByRole('searchbox').fill('w')
+    await page.getByRole('link', { name: 'www.gslb.example' }).click()
+    await heading('This client gets')
+  })
+
+  test('leads to another server when its own is lost', async () => {
+    await page.goto(`${ord.api}/#fleet`)
+    await heading('ams/ns1 is unreachable.')
+    await ord.halt('SIGKILL')
     await page.clock.fastForward(11_000)
-    await heading('Not known: no connection to this server since')
-    expect(await page.locator('.actions a').allInnerTexts()).toEqual(['Ask sin/ns1 instead'])
-    await page.getByRole('link', { name: 'Ask sin/ns1 instead' }).click()
+    await heading('Status unknown: no connection to this server since')
+    expect(await page.locator('.actions a').allInnerTexts()).toEqual(['Switch to sin/ns1'])
+    await page.getByRole('link', { name: 'Switch to sin/ns1' }).click()
     await page.waitForURL(`${sin.api}/#fleet`)
-    await page.getByText('From sin/ns1').waitFor()
+    await page.getByText('Served by sin/ns1').waitFor()
   })
 })

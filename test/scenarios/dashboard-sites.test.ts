@@ -2,7 +2,7 @@ import type { IncidentsBody, SimulationBody } from '@windrose/api'
 import type { Browser, Page } from 'playwright-core'
 import { openBrowser } from '../../bench/src/measure/open-browser.ts'
 import { freePort } from '../../packages/store/src/testing/free-port.ts'
-import { findBarriers, keepPicture } from '../support/browser.ts'
+import { findBarriers, keepPicture, listRows, openView, textOf } from '../support/browser.ts'
 import { Origin } from '../support/origins.ts'
 import { eventually } from '../support/processes.ts'
 import { startServer, type TestServer } from '../support/server.ts'
@@ -42,6 +42,7 @@ describe('the dashboard of a service at 30 sites', () => {
     const capacity = 'capacity: { value: 1000, unit: sessions, source: { check: app, header: X-Load, combine: max } }'
     const files = {
       'windrose.yaml': `
+health: { control: [] }
 sites:
 ${SITES.map((site) => `  ${site}: { title: ${titleOf(site)}, country: ${site.toUpperCase()}, ${capacity} }`).join('\n')}
 checks:
@@ -72,7 +73,7 @@ zones:
       'EventSource = class extends EventSource { constructor(url) { super(url); window.events = this } }',
     )
     await page.goto(`${server.api}/#timeline`)
-    await heading('No site went down in the last hour.')
+    await heading('No site went down since this server started')
     await page.route('**/api/v1/events', (route) => route.abort())
     await page.evaluate(`events.dispatchEvent(new Event('error'))`)
     const lasts = async (): Promise<readonly boolean[]> => {
@@ -87,30 +88,43 @@ zones:
     await heading('se went down at')
   })
 
-  test('shows the same load after a drain as simulate: that of all services, not only of the chosen one', async () => {
-    await page.goto(`${server.api}/#drain?site=de&service=web`)
-    await heading('Not now: without de, jp would be 25 % over its limit.')
-    await page.getByText('Not the clients of web, but those of other services go there.').waitFor()
+  test('shows the same load after a drain as simulate: that of all services, not only of the one on the map', async () => {
+    await page.goto(`${server.api}/#drain?site=de`)
+    await heading('Draining de would put jp 25 % over its limit.')
+    await page.getByText('The extra load comes from services other than web.').waitFor()
     const { output } = await server.verb('simulate', '--drain', 'de', '--json')
     const { loads } = JSON.parse(output) as SimulationBody
-    const table = page.locator('section', { hasText: 'Do the others have room?' }).locator('tbody')
+    await page.getByRole('button', { name: 'Show all 30 sites' }).click()
+    const order = await listRows(page, 'Sites after the drain')
+    expect(order.slice(0, 2)).toEqual(['jp', 'de'])
+    const table = page.locator('section', { hasText: 'Sites after the drain' }).locator('tbody')
     const shown = await table.locator('td:last-child small').allInnerTexts()
     expect(shown.map((text) => text.split(' ')[0])).toEqual(
-      loads.map(({ after }) => Math.round(after!).toLocaleString('en')),
+      order.map((name) => Math.round(loads.find(({ site }) => site === name)!.after!).toLocaleString('en')),
     )
     expect(loads.find(({ site }) => site === 'jp')).toMatchObject({ before: 700, after: 1000 })
   })
 
-  test.each([390, 1920])('fits on a screen that is %i px wide', async (width) => {
+  test('counts only the load of the selected service in the preview of its drain', async () => {
+    await page.goto(`${server.api}/#drain?site=de&service=web`)
+    await heading('Draining web at de')
+    const loadOf = (site: string) =>
+      page.locator('tr', { has: page.getByText(site, { exact: true }) }).locator('td:last-child small')
+    await page.getByRole('button', { name: 'Show all 30 sites' }).click()
+    expect(await textOf(loadOf('jp').last())).toMatch(/^700 of/)
+  })
+
+  test.each([390, 1440])('fits on a screen that is %i px wide', async (width) => {
     await page.setViewportSize({ width, height: 1080 })
     failing.add(addressOf('za'))
-    for (const view of ['now', 'drain?site=de', 'timeline', 'service?name=web']) {
-      await page.goto(`${server.api}/#${view}`)
-      await page.locator('.wide table, .wide .events').first().waitFor()
+    for (const view of ['now', 'drain?site=de', 'explain?client=5.1.1.0/24', 'timeline', 'service?name=web']) {
+      await openView(page, `${server.api}/#${view}`)
       if (view === 'now') {
         await page.locator('.dense tr', { hasText: 'Data centre of ZA' }).getByText('down').waitFor()
         await page.getByText('Shares are weighted').waitFor()
+        expect((await listRows(page, 'Sites'))[0]).toBe('za')
       }
+      if (view.startsWith('service')) expect((await listRows(page, 'Health checks'))[0]).toBe('za')
       expect([view, await page.evaluate('document.documentElement.scrollWidth')]).toEqual([view, width])
       expect(await findBarriers(page)).toEqual([])
       await keepPicture(page, `sites-${width}-${view.split('?')[0]}`)
@@ -120,14 +134,14 @@ zones:
   test('plans a drain, forces an endpoint up, and keeps a failed site out', async () => {
     await page.goto(`${server.api}/#drain?site=us`)
     await page.getByRole('button', { name: 'Drain us …' }).click()
+    await page.getByLabel('Reason').fill('new router')
+    const later = new Date(Date.now() + 7_200_000).toISOString().slice(11, 16)
+    await page.getByLabel('Start').fill(later)
+    await page.getByRole('button', { name: 'Drain us', exact: true }).click()
     await page.getByLabel('Token').fill(server.read('state/token').trim())
     await page.getByRole('button', { name: 'Sign in' }).last().click()
-    await page.getByLabel('Why').fill('new router')
-    const later = new Date(Date.now() + 7_200_000).toISOString().slice(11, 16)
-    await page.getByLabel('Begins').fill(later)
-    await page.getByRole('button', { name: 'Drain us', exact: true }).click()
     await page.getByText(/^us will be drained by .+: new router$/).waitFor()
-    await page.getByRole('button', { name: 'End the drain' }).click()
+    await page.getByRole('button', { name: 'Cancel the drain of us' }).click()
     await page.getByRole('button', { name: 'Drain us …' }).waitFor()
 
     // Another site than in the first test: that one flaps, so it stays up for longer.
@@ -135,19 +149,19 @@ zones:
     await page.goto(`${server.api}/#service?name=web`)
     const row = page.locator('tr', { hasText: addressOf('no') })
     await row.getByRole('button', { name: 'Force up …' }).click()
-    await page.getByLabel('Why').fill('the check is wrong')
+    await page.getByLabel('Reason').fill('the check is wrong')
     await page.getByRole('button', { name: 'Force up web/no/' }).click()
     await row.getByText('up, forced').waitFor()
-    await page.getByRole('button', { name: 'End it' }).click()
+    await page.getByRole('button', { name: 'Clear the override of web/no/' }).click()
     await row.getByText('down').first().waitFor()
 
     await page.getByRole('link', { name: 'Now' }).click()
-    await page.getByRole('button', { name: 'Keep Data centre of ZA out …' }).waitFor()
-    await page.getByRole('button', { name: 'Keep no out …' }).click()
-    await page.getByLabel('Why').fill('it fails again and again')
-    await page.getByRole('button', { name: 'Drain no', exact: true }).click()
+    await page.getByRole('button', { name: 'Drain all services at Data centre of ZA …' }).waitFor()
+    await page.getByRole('button', { name: 'Drain all services at no …' }).click()
+    await page.getByLabel('Reason').fill('it fails again and again')
+    await page.getByRole('button', { name: 'Drain all services at no', exact: true }).click()
     await page.getByText(/^no is drained by .+: it fails again and again$/).waitFor()
-    expect(await page.getByRole('button', { name: 'Keep no out …' }).count()).toBe(0)
+    expect(await page.getByRole('button', { name: 'Drain all services at no …' }).count()).toBe(0)
   })
 })
 
@@ -159,7 +173,7 @@ test('a new dashboard makes no statement before the server answers, and then say
     // The page connects when its clock runs.
     await page.clock.pauseAt(Date.now() + 60_000)
     await page.goto(server.api)
-    await page.locator('h1', { hasText: 'Are users hurt?' }).waitFor()
+    await page.locator('h1', { hasText: 'Connecting' }).waitFor()
     await keepPicture(page, 'loading')
     await page.clock.resume()
     await page.locator('h1', { hasText: 'There are no sites yet.' }).waitFor()

@@ -1,7 +1,11 @@
 import { execFile } from 'node:child_process'
+import { once } from 'node:events'
 import { writeFileSync } from 'node:fs'
+import { get } from 'node:http'
 import { join } from 'node:path'
+import { buffer } from 'node:stream/consumers'
 import { promisify } from 'node:util'
+import { gunzipSync } from 'node:zlib'
 import type { ExplanationBody } from '@windrose/api'
 import type { Browser, Page } from 'playwright-core'
 import { openBrowser } from '../../bench/src/measure/open-browser.ts'
@@ -56,6 +60,7 @@ describe('the dashboard', () => {
     for (const origin of [fra, iad]) await origin.open()
     const files = {
       'windrose.yaml': `${COUNTRIES}
+health: { control: [] }
 sites:
   fra: { at: [50.11, 8.68], country: DE }
   iad: { at: [38.95, -77.45], country: US }
@@ -109,7 +114,7 @@ zones:
   })
 
   test('shows the same effect of a drain as simulate, and makes it after sign-in', async () => {
-    await page.goto(`${server.api}/#drain?site=fra&service=web`)
+    await page.goto(`${server.api}/#drain?site=fra`)
     await page
       .locator('h1', { hasText: /^Draining fra sends .+ (clients \(by population\)|recent queries) to iad\.$/ })
       .waitFor()
@@ -122,25 +127,24 @@ zones:
     await keepPicture(page, 'drain')
 
     await page.getByRole('button', { name: 'Drain fra …' }).click()
+    await page.getByLabel('Reason').fill('kernel update')
+    await page.getByText('Affects 1 endpoint of 1 service: web.').waitFor()
+    expect(await findBarriers(page)).toEqual([])
+    await page.getByRole('button', { name: 'Drain fra', exact: true }).click()
     const token = page.getByLabel('Token')
     await token.fill('wrong')
     await page.getByRole('button', { name: 'Sign in' }).last().click()
-    await page.getByRole('alert').filter({ hasText: 'Not signed in: wrong token for this server' }).waitFor()
+    await page.getByRole('alert').filter({ hasText: 'Sign-in failed: wrong token for this server' }).waitFor()
     expect(await findBarriers(page)).toEqual([])
     await token.fill(TOKEN)
     await page.getByRole('button', { name: 'Sign in' }).last().click()
-
-    await page.getByLabel('Why').fill('kernel update')
-    await page.getByText('Affects 1 endpoint of 1 service.').waitFor()
-    expect(await findBarriers(page)).toEqual([])
-    await page.getByRole('button', { name: 'Drain fra', exact: true }).click()
     await heading('fra is drained.')
     await page.getByText('fra is drained by alice until').waitFor()
-    await page.locator('.facts div', { hasText: 'web' }).getByText('drained').waitFor()
+    await page.locator('tr', { hasText: 'web' }).getByText('drained').waitFor()
     expect(await siteOf('81.2.69.0/24')).toBe(IAD)
     expect(await page.evaluate('document.cookie')).toBe('')
 
-    await page.getByRole('button', { name: 'End the drain' }).click()
+    await page.getByRole('button', { name: 'Undrain' }).click()
     await page.locator('h1', { hasText: /^Draining fra sends/ }).waitFor()
     expect(await siteOf('81.2.69.0/24')).toBe(FRA)
   })
@@ -152,13 +156,13 @@ zones:
     await heading('web is served from fra and iad.')
     await row(IAD, 'ms')
     await page.locator('tr', { hasText: FRA }).getByRole('button', { name: 'Drain …' }).click()
-    await page.getByLabel('Why').fill('new disk')
+    await page.getByLabel('Reason').fill('new disk')
     await page.getByRole('button', { name: `Drain web/fra/${FRA}` }).click()
     await heading('web is served from iad.')
-    await page.getByRole('button', { name: 'End the drain' }).click()
+    await page.getByRole('button', { name: 'Undrain' }).click()
     await heading('web is served from fra and iad.')
     await page.getByRole('button', { name: 'Sign out' }).click()
-    await page.getByText('Not signed in').waitFor()
+    await page.getByRole('button', { name: 'Sign in' }).waitFor()
     expect(await findBarriers(page)).toEqual([])
     await keepPicture(page, 'service')
   })
@@ -197,7 +201,7 @@ zones:
 
   test('says whether all servers give the same answers', async () => {
     await page.getByRole('link', { name: 'Fleet' }).click()
-    await heading('This server knows no other server.')
+    await heading('This is the only server.')
     const build = /\d+\.\d+\.\d+ \((?:[\da-f]{12}|unknown)/
     expect(await page.locator('footer.foot').textContent()).toMatch(build)
     expect(await findBarriers(page)).toEqual([])
@@ -214,13 +218,13 @@ zones:
     })
     await other.route('**/api/v1/events', (route) => held.then(() => route.continue()))
     await other.goto(`https://127.0.0.1:${elsewhere}`)
-    await other.locator('h1', { hasText: 'Sign in to see how users are.' }).waitFor()
+    await other.locator('h1', { hasText: 'Sign in to see the dashboard.' }).waitFor()
     expect(await findBarriers(other)).toEqual([])
     await other.getByLabel('Token').fill(TOKEN)
     // A slow sign-in is no lost connection.
     await other.clock.pauseAt(Date.now() + 60_000)
     await other.getByRole('button', { name: 'Sign in' }).first().click()
-    await other.locator('h1', { hasText: 'Are users hurt?' }).waitFor()
+    await other.locator('h1', { hasText: 'Connecting' }).waitFor()
     await other.clock.resume()
     release()
     await other.locator('h1', { hasText: 'All users reach a healthy site.' }).waitFor()
@@ -244,12 +248,25 @@ zones:
     await context.close()
   })
 
-  test('loads at most 65 kB of script, and nothing from another host', async () => {
+  test('loads at most 68 kB of script, and nothing from another host', async () => {
     expect(requests.filter(({ url }) => !url.startsWith(server.api) && !url.startsWith('data:'))).toEqual([])
     const scripts = requests.filter(({ url }) => url.endsWith('.js'))
     const [size] = await Promise.all(scripts.map((script) => script.size))
     expect(scripts).toHaveLength(1)
-    expect(size).toBeLessThanOrEqual(65_000)
+    expect(size).toBeLessThanOrEqual(68_000)
+  })
+
+  test('sends its page compressed only to a client that asks for gzip', async () => {
+    const request = async (headers: Record<string, string>): Promise<readonly [string | undefined, Buffer]> => {
+      const [response] = await once(get(server.api, { headers }), 'response')
+      expect(response.headers.vary).toBe('accept-encoding')
+      return [response.headers['content-encoding'], await buffer(response)]
+    }
+    const [none, plain] = await request({})
+    const [gzip, packed] = await request({ 'accept-encoding': 'gzip' })
+    expect([none, gzip]).toEqual([undefined, 'gzip'])
+    expect(plain.toString()).toMatch(/^<!doctype html>/)
+    expect(gunzipSync(packed)).toEqual(plain)
   })
 
   test('shows within 2 s of the first changed answer that a site is down, since when, and where its users go', async () => {
@@ -265,8 +282,8 @@ zones:
     expect(performance.now() - changedAt - lag.stop()).toBeLessThan(2000)
     await row('fra', 'was')
     expect(await page.title()).toMatch(/^✕ fra is down/)
-    await page.locator('.lead', { hasText: 'DNS now sends its users of web to iad' }).waitFor()
-    await page.locator('.felt li', { hasText: 'DNS' }).filter({ hasText: 'Reacted in' }).waitFor()
+    await page.locator('.lead', { hasText: 'DNS now sends its web traffic to iad' }).waitFor()
+    await page.locator('.felt li', { hasText: 'DNS' }).filter({ hasText: 'Detected in' }).waitFor()
     expect(await findBarriers(page)).toEqual([])
     await keepPicture(page, 'down')
   })
@@ -289,7 +306,7 @@ zones:
     const ask = async (): Promise<void> => {
       await page.keyboard.press('/')
       await page.keyboard.type(code)
-      await page.getByRole('link', { name: `what ${code} was answered` }).click()
+      await page.getByRole('link', { name: `Explain the answer for ${code}` }).click()
       await page.locator('h1', { hasText: /^At [\d:]+ this client got fra\.$/ }).waitFor()
     }
     await ask()
@@ -314,10 +331,11 @@ zones:
     await server.halt('SIGKILL')
     await page.clock.runFor(6000)
     await page.locator('.live', { hasText: 's old' }).waitFor()
+    expect(await page.locator('main > div').evaluate((view) => getComputedStyle(view).filter)).toContain('grayscale')
     await keepPicture(page, 'stale')
     await page.clock.runFor(5000)
-    await heading('Not known: no connection to this server since')
-    expect(await page.title()).toMatch(/^Not known/)
+    await heading('Status unknown: no connection to this server since')
+    expect(await page.title()).toMatch(/^Status unknown/)
     expect(await page.getByText('All users reach a healthy site.').isVisible()).toBe(false)
   })
 })

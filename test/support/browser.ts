@@ -1,11 +1,41 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Page } from 'playwright-core'
+import type { Locator, Page } from 'playwright-core'
 import { ROOT } from '../source-files.ts'
 
-/** Saves a screenshot of the whole page in test/output for people to look at. */
+/** Saves a screenshot of the whole page in test/output for people to look at. With PICTURES=all, it saves both themes. */
 export async function keepPicture(page: Page, name: string): Promise<void> {
-  await page.screenshot({ path: join(ROOT, 'test/output', `${name}.png`), fullPage: true })
+  const save = (file: string) => page.screenshot({ path: join(ROOT, 'test/output', `${file}.png`), fullPage: true })
+  await save(name)
+  if (process.env['PICTURES'] !== 'all') return
+  await page.evaluate(`document.documentElement.dataset.theme = 'dark'`)
+  await save(`${name}-dark`)
+  await page.evaluate('delete document.documentElement.dataset.theme')
+}
+
+/** Waits until the page has a heading with this text. */
+export function untilHeading(page: Page, text: string | RegExp): Promise<void> {
+  return page.locator('h1', { hasText: text }).first().waitFor()
+}
+
+/** The visible text of an element, with its line breaks. */
+export async function textOf(element: Locator): Promise<string> {
+  await element.waitFor()
+  return (await element.allInnerTexts()).join()
+}
+
+/** The first word of each row in the table of a section. */
+export async function listRows(page: Page, section: string): Promise<readonly string[]> {
+  const cells = page.locator('section', { has: page.locator('h2', { hasText: section }) }).locator('td:first-child')
+  return (await cells.allInnerTexts()).map((text) => text.trim().split(/\s/)[0]!)
+}
+
+/** Opens a view, waits for its data, and returns the width that the page needs. */
+export async function openView(page: Page, url: string): Promise<number> {
+  await page.goto(url)
+  await page.locator('main :is(table, .events, .traffic, .map)').first().waitFor()
+  await page.locator('main', { hasNotText: /(?:Loading|Calculating)[a-z ]* …/ }).waitFor()
+  return page.evaluate('document.documentElement.scrollWidth')
 }
 
 const AXE = readFileSync(require.resolve('axe-core/axe.min.js'), 'utf8')

@@ -83,7 +83,7 @@ export {
   type WhatIf,
 } from './requests.ts'
 export type { Routes } from './routes.ts'
-export { type Headline, isDown, statusHeadline } from './texts/headline.ts'
+export { type Headline, isDown, statusHeadline, strandedBy } from './texts/headline.ts'
 export { incidentText, largestMove } from './texts/incident-text.ts'
 export { learntText, routeText } from './texts/route-text.ts'
 export { titlesOf } from './texts/site-titles.ts'

@@ -67,7 +67,7 @@ export function composeOpenApi(version: string): Json {
   const token = {
     type: 'http',
     scheme: 'bearer',
-    description: 'the one in state_dir, or one made by "windrose keys token"',
+    description: 'the token in state_dir, or one created with "windrose keys token"',
   }
   const info = { title: 'windrose control API', version }
   return { openapi: '3.1.0', info, paths, components: { schemas, securitySchemes: { token } } }
@@ -127,7 +127,7 @@ function describeAnswers(
   schema: Json,
   needsRole: boolean,
 ): Json {
-  const done = { description: 'Done', ...(answer instanceof z.ZodVoid ? {} : { content: { [type]: { schema } } }) }
+  const done = { description: 'Success', ...(answer instanceof z.ZodVoid ? {} : { content: { [type]: { schema } } }) }
   const possible = [400, ...(needsRole ? [401] : []), 403, ...errors, ...(hasBody(method) ? [413, 415] : []), 500]
   const problem = { 'application/problem+json': { schema: { $ref: schemaUri('ErrorBody') } } }
   const responses = [
@@ -141,13 +141,14 @@ function describeAnswers(
 
 /** Descriptions of the error statuses. */
 const ERRORS: Readonly<Record<number, string>> = {
-  400: 'The request is wrong',
-  401: 'The token is missing or wrong',
-  403: 'The Host or Origin header is wrong, or the role of the token is not enough',
-  404: 'There is no such thing',
+  400: 'Invalid request',
+  401: 'Missing or invalid token',
+  403: 'Invalid Host or Origin header, or the token lacks the required role',
+  404: 'Not found',
   413: 'The body is too large',
   415: 'The body is not JSON',
-  422: 'The configuration has errors; the one in force stays',
-  500: 'The server failed; its log says why',
-  503: 'Not possible now',
+  422: 'The configuration has errors; the previous one stays active',
+  429: 'A limit is reached',
+  500: 'Internal error; see the log of the server',
+  503: 'Temporarily unavailable',
 }

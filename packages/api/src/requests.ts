@@ -59,7 +59,7 @@ const moment = z
   .optional()
   .describe('a time such as 2026-03-01T12:00:00Z')
 const limit = wholeNumber(1, 1000).default(100).describe('a number from 1 to 1000')
-const RECORDED = 'recorded queries, one a line'
+const RECORDED = 'recorded queries, one per line'
 const configuration = z
   .string()
   .max(4096)
@@ -68,7 +68,7 @@ const files = z
   .record(z.string().max(4096), z.string())
   .optional()
   .describe(
-    'the texts of a configuration and of the files that it names, by path; others are taken from the one in force',
+    'the texts of a configuration and of the files that it names, by path; missing files are taken from the active configuration',
   )
 
 /** A relative path would depend on where the server was started. */
@@ -87,11 +87,11 @@ const StatusRequest = z.strictObject({
   verdict: z
     .enum(['up', 'flapping', 'unknown', 'down'])
     .exactOptional()
-    .describe('up, flapping, unknown or down: only such endpoints are listed'),
+    .describe('up, flapping, unknown or down: only endpoints with this health are listed'),
   endpoints: z
     .enum(['some', 'all', 'off'])
     .default('some')
-    .describe('some, all or off; some lists at most 1000 endpoints, first those that are not up'),
+    .describe('some, all or off; some lists at most 1000 endpoints, unhealthy ones first'),
 })
 
 /** The request after the default service was filled in. */
@@ -105,7 +105,7 @@ export const ClientsRequest = z.strictObject({
 
 const ServiceRequest = z.strictObject({
   service: z.string().describe('the name of a service'),
-  endpoint: z.string().optional().describe('the id of an endpoint that is listed in any case'),
+  endpoint: z.string().optional().describe('the id of an endpoint that must be included in the list'),
 })
 
 const FindRequest = z.strictObject({ text: z.string().min(1).max(253).describe('a text of 1 to 253 characters') })
@@ -125,7 +125,7 @@ const AuditRequest = z.strictObject({ limit, ...range })
 
 const TransitionsRequest = z.strictObject({
   limit,
-  after: wholeNumber(0, 1e15).optional().describe('a sequence number: later ones come, oldest first'),
+  after: wholeNumber(0, 1e15).optional().describe('a sequence number: lists the later changes, oldest first'),
   ...range,
 })
 
@@ -148,7 +148,7 @@ export const OverrideRequest = z
       .optional()
       .describe('a duration such as 30m, 2h or 1d'),
     expires: moment,
-    dryRun: z.boolean().default(false).describe('true to see the effect and change nothing, or false'),
+    dryRun: z.boolean().default(false).describe('true or false; true previews the effect and changes nothing'),
   })
   .refine((sent) => sent.for === undefined || sent.expires === undefined, 'send either "for" or "expires", not both')
 
@@ -203,7 +203,9 @@ export const ExplainRequest = z
       .optional()
       .describe('how many client classes of an area to explain, 1 to 1000 (default 10)'),
     at: moment,
-    code: textFor(readClientCode).optional().describe('a code that whoami gave: it stands for the client and the time'),
+    code: textFor(readClientCode)
+      .optional()
+      .describe('a code from the whoami record, which identifies the client and the time'),
   })
   .refine(
     ({ at, code, client }) => (at ?? code) === undefined || client === undefined || client.kind === 'prefix',

@@ -16,6 +16,7 @@ import { SignInDialog, SignInView, WhoIsIt } from './sign-in.tsx'
 import { ThemeButton } from './theme.tsx'
 import { TimelineView } from './timeline/timeline-view.tsx'
 import { TrafficView } from './traffic/traffic-view.tsx'
+import { ZonesView } from './zones/zones-view.tsx'
 
 interface View {
   /** The title in the menu; empty for views that are reached only by links and the search. */
@@ -29,6 +30,7 @@ const VIEWS: Readonly<Record<string, View>> = {
   explain: { title: 'Explain', View: ExplainView },
   drain: { title: 'Drain', View: DrainView },
   traffic: { title: 'Traffic', View: TrafficView },
+  zones: { title: 'Zones', View: ZonesView },
   fleet: { title: 'Fleet', View: FleetView },
   timeline: { title: 'Timeline', View: TimelineView },
   service: { title: '', View: ServiceView },
@@ -44,7 +46,7 @@ export function App(): JSX.Element {
   return (
     <SessionContext value={session}>
       <button type="button" class="skip" onClick={() => document.querySelector('main')?.focus()}>
-        Skip to the answer
+        Skip to content
       </button>
       <header class="top">
         <div class="wide">
@@ -61,15 +63,21 @@ export function App(): JSX.Element {
           </nav>
           {status !== undefined && <Search />}
           <LiveMark {...live} />
+          {!isStranger && <WhoIsIt />}
         </div>
       </header>
       <main id="main" tabIndex={-1}>
         {isStranger && <SignInView />}
         {!isStranger && live.link === 'lost' && <Lost {...live} />}
         {isStranger ? undefined : status === undefined ? (
-          live.link === 'loading' && <Answer isHurt={false} heading="Are users hurt?" lead="Asking the server." />
+          live.link === 'loading' && (
+            <Answer isHurt={false} heading="Connecting …" lead="Waiting for the status of this server." />
+          )
         ) : (
-          <div class={live.link === 'lost' ? 'old' : ''} inert={live.link === 'lost'}>
+          <div
+            class={{ loading: '', live: '', stale: 'aged', lost: 'aged old' }[live.link]}
+            inert={live.link === 'lost'}
+          >
             <GapsContext value={live.gaps}>
               <View status={status} asked={asked} />
             </GapsContext>
@@ -79,11 +87,10 @@ export function App(): JSX.Element {
       {status !== undefined && (
         <footer class="wide foot">
           <span>
-            From {status.servers[0]?.vantage}/{status.servers[0]?.name}, windrose {printBuild(status)}, revision{' '}
+            Served by {status.servers[0]?.vantage}/{status.servers[0]?.name}, windrose {printBuild(status)}, revision{' '}
             {status.config.revision}
           </span>
           <span>All times are UTC</span>
-          <WhoIsIt />
           <ThemeButton />
         </footer>
       )}
@@ -97,20 +104,20 @@ function Lost({ ageMs, status }: Live): JSX.Element {
   const since = status === undefined ? '' : ` since ${clock(status.now)} UTC`
   const others =
     status?.servers.slice(1).filter(({ dashboard, state }) => dashboard !== null && state !== 'silent') ?? []
-  const below = status === undefined ? '' : ' What is below is as it was then.'
+  const below = status === undefined ? '' : ' The data below is out of date.'
   return (
     <Answer
       isHurt={false}
-      heading={`Not known: no connection to this server${since}.`}
-      lead={`Nothing was heard for ${duration(ageMs)}. DNS may well go on without this page.${below}`}
+      heading={`Status unknown: no connection to this server${since}.`}
+      lead={`No update for ${duration(ageMs)}. DNS may still be working.${below}`}
     >
       <div class="actions">
         {others.map(({ vantage, name, dashboard }) => (
           <a key={`${vantage}/${name}`} href={`${dashboard}/${location.hash}`}>
-            Ask {vantage}/{name} instead
+            Switch to {vantage}/{name}
           </a>
         ))}
-        <span class="faint">This page tries again by itself.</span>
+        <span class="faint">Reconnecting automatically.</span>
       </div>
     </Answer>
   )

@@ -17,8 +17,11 @@ interface Hit {
  */
 export function Search(): JSX.Element {
   const input = useRef<HTMLInputElement>(null)
-  const [text, setText] = useState('')
-  const { body } = useAnswer<FoundBody>(text === '' ? undefined : `/api/v1/find?text=${encodeURIComponent(text)}`)
+  const [typed, setText] = useState('')
+  const text = typed.trim()
+  const { body, error } = useAnswer<FoundBody>(
+    text === '' ? undefined : `/api/v1/find?text=${encodeURIComponent(text)}`,
+  )
   useEffect(() => {
     const focus = (event: KeyboardEvent): void => {
       if (event.key !== '/' || event.ctrlKey || event.metaKey || isTyping(event.target)) return
@@ -46,14 +49,15 @@ export function Search(): JSX.Element {
         <input
           ref={input}
           type="search"
-          placeholder="Site, service, address"
+          placeholder="Search"
           aria-label="Find a site, a service, a name or an address"
           aria-keyshortcuts="/"
-          value={text}
-          onInput={(event) => setText(event.currentTarget.value.trim())}
+          maxLength={253}
+          value={typed}
+          onInput={(event) => setText(event.currentTarget.value)}
         />
         {text !== '' && (
-          <ul aria-label="Found">
+          <ul aria-label="Results">
             {hits.map(({ kind, text: shown, link }) => (
               <li key={link}>
                 <a href={link} onClick={() => go(link)}>
@@ -63,7 +67,13 @@ export function Search(): JSX.Element {
               </li>
             ))}
             {hits.length === 0 && (
-              <li class="faint">{body === undefined ? 'Looking.' : 'Nothing has this in its name.'}</li>
+              <li class="faint">
+                {error === undefined
+                  ? body === undefined
+                    ? 'Searching …'
+                    : 'No matches.'
+                  : `Search failed: ${error}.`}
+              </li>
             )}
           </ul>
         )}
@@ -84,7 +94,7 @@ function listHits(text: string, found: FoundBody | undefined): readonly Hit[] {
       ? [
           {
             kind: isCode ? 'code' : 'client',
-            text: isCode ? `what ${text.toUpperCase()} was answered` : `what ${text} gets`,
+            text: `Explain the answer for ${isCode ? text.toUpperCase() : text}`,
             link: linkTo('explain', { client: text }),
           },
         ]

@@ -10,8 +10,8 @@ export function SignInView(): JSX.Element {
     <>
       <Answer
         isHurt={false}
-        heading="Sign in to see how users are."
-        lead="Ask the people who run this server for a token."
+        heading="Sign in to see the dashboard."
+        lead="Ask an administrator of this server for a token."
       />
       <div class="wide">
         <SignInForm />
@@ -23,9 +23,9 @@ export function SignInView(): JSX.Element {
 /** Asks for a sign-in before an action that the present user may not run. */
 export function SignInDialog({ tokenFile }: TokenFileProps): JSX.Element {
   const { known, cancel } = useSession()
-  const who = known?.user ? `${known.user} may only read.` : 'Without signing in, this page only reads.'
+  const who = known?.user ? `${known.user} has read-only access.` : 'You have read-only access.'
   return (
-    <Dialog title="Sign in to change something" onClose={cancel}>
+    <Dialog title="Sign in to make changes" onClose={cancel}>
       <p>{who} Changes need a token with the role operate.</p>
       <SignInForm onCancel={cancel} tokenFile={tokenFile} />
     </Dialog>
@@ -53,14 +53,14 @@ function SignInForm({ onCancel, tokenFile }: TokenFileProps & { readonly onCance
       </label>
       {error !== undefined && (
         <p class="harm" role="alert">
-          Not signed in: {error}.
+          Sign-in failed: {error}.
         </p>
       )}
       <p class="note">
-        To make a token: <span class="mono">windrose keys token NAME --role operate</span>
+        To create a token: <span class="mono">windrose keys token NAME --role operate</span>
         {tokenFile !== undefined && (
           <>
-            . This server's own is in <span class="mono">{tokenFile}</span>
+            . This server's own token is in <span class="mono">{tokenFile}</span>
           </>
         )}
       </p>
@@ -78,22 +78,19 @@ function SignInForm({ onCancel, tokenFile }: TokenFileProps & { readonly onCance
   )
 }
 
-/** Shows the present user at the bottom of the page. */
+/** Shows the present user in the bar on top. */
 export function WhoIsIt(): JSX.Element {
   const { known, operate, signOut } = useSession()
   if (known?.user == null) {
     return (
-      <span>
-        Not signed in{' '}
-        <button type="button" class="link" onClick={() => operate(() => {})}>
-          Sign in
-        </button>
-      </span>
+      <button type="button" class="who" onClick={() => operate(() => {})}>
+        Sign in
+      </button>
     )
   }
   return (
-    <span>
-      Signed in as {known.user}, role {known.role}{' '}
+    <span class="who">
+      <b title={`Role: ${known.role}`}>{known.user}</b>{' '}
       {known.by === 'session' && (
         <button type="button" class="link" onClick={signOut}>
           Sign out

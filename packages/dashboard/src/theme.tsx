@@ -16,7 +16,7 @@ export function ThemeButton(): JSX.Element {
   }
   return (
     <button type="button" class="link" onClick={change}>
-      Light or dark
+      Switch theme
     </button>
   )
 }

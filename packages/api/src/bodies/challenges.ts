@@ -4,7 +4,7 @@ import { ReachedServers } from './overrides.ts'
 
 export type ChallengeBody = BodyOf<typeof ChallengeBody>
 export const ChallengeBody = z.object({
-  name: z.string().describe('the owner of the TXT record'),
+  name: z.string().describe('the owner name of the TXT record'),
   value: z.string(),
   author: z.string(),
   createdAt: time,
@@ -18,7 +18,7 @@ export type ChallengeSetBody = BodyOf<typeof ChallengeSetBody>
 export const ChallengeSetBody = z.object({
   challenge: ChallengeBody,
   servers: ReachedServers,
-  secondaries: ReachedServers.optional().describe('those that get a NOTIFY, if the zone has secondaries'),
+  secondaries: ReachedServers.optional().describe('the secondaries that get a NOTIFY, if the zone has any'),
 })
 
 export type ChallengesClearedBody = BodyOf<typeof ChallengesClearedBody>

@@ -6,14 +6,16 @@ export type ClientsBody = BodyOf<typeof ClientsBody>
 export const ClientsBody = z.object({
   service: z.string(),
   type: z.enum(['A', 'AAAA']),
-  units: z.number().describe('/24s with a known country; for AAAA /48s'),
-  before: z.array(SiteShareBody).describe('when all is well; for a drain: now. Largest first'),
-  after: z.array(SiteShareBody).describe('now; for a drain: while it is in force'),
+  units: z.number().describe('number of /24 networks with a known country; /48 networks for AAAA'),
+  before: z
+    .array(SiteShareBody)
+    .describe('shares with everything healthy, largest first; in a drain preview, the current shares'),
+  after: z.array(SiteShareBody).describe('current shares; in a drain preview, the shares during the drain'),
   moved: share,
   moves: z.array(MoveBody).describe('largest first'),
   weighted: WeightedBody,
   loads: SimulationBody.shape.loads.describe(
-    'for a drain: the load of each site with a capacity, now and while it is in force, from all services; otherwise empty',
+    'in a drain preview, the load of each site with a capacity, before and during the drain; otherwise empty',
   ),
   countries: z
     .record(

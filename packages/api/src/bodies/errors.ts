@@ -20,7 +20,7 @@ export const ErrorBody = z
     type: z.literal('about:blank'),
     title: z.string(),
     status: z.number(),
-    detail: z.string().describe('a sentence for people'),
-    problems: z.array(ProblemBody).exactOptional().describe('what is wrong in a configuration'),
+    detail: z.string().describe('a human-readable message'),
+    problems: z.array(ProblemBody).exactOptional().describe('the errors in a rejected configuration'),
   })
-  .describe('Every error (RFC 9457).')
+  .describe('The body of every error response (RFC 9457).')

@@ -14,12 +14,12 @@ const question = z.object({
 export type PlaceBody = BodyOf<typeof PlaceBody>
 export const PlaceBody = z.object({
   address: z.string(),
-  prefix: z.string().describe('the network in the database that contains it'),
+  prefix: z.string().describe('the database network that contains the address'),
   database: z.string(),
   from: z
     .enum(['record', 'country'])
     .exactOptional()
-    .describe('whether the coordinates are its own or those of its country'),
+    .describe('whether the coordinates come from the database record or from the centre of the country'),
   country: z.string().exactOptional(),
   continent: z.string().exactOptional(),
   subdivision: z.string().exactOptional(),
@@ -34,12 +34,12 @@ export type ExplainedAreaBody = BodyOf<typeof ExplainedAreaBody>
 export const ExplainedAreaBody = z.object({
   service: z.string().describe('the service with the geo step'),
   area: z.string().describe('as the configuration writes it, such as country:DE'),
-  by: z.string().nullable().describe('the database that says so; null for a prefix and for "default"'),
+  by: z.string().nullable().describe('the database that matched; null for a prefix and for "default"'),
 })
 
 export type PickBody = BodyOf<typeof PickBody>
 export const PickBody = z.object({
-  client: z.string().describe('the network that stands for the client'),
+  client: z.string().describe('the network that identifies the client'),
   bucket: z.number(),
   buckets: z.number(),
   variant: z.number(),
@@ -53,11 +53,11 @@ export const DecisionBody = z.object({
   ground: z.string(),
   ttl: z.number(),
   dependsOnClient: z.boolean(),
-  validUntil: time.nullable().describe('when it changes without any event; null if it does not'),
+  validUntil: time.nullable().describe('when the decision changes on its own; null if never'),
   trace: z.array(z.object({ stage: z.string(), text: z.string() })),
   leftOut: z
     .array(z.object({ endpoint: z.string(), stage: z.string(), reason: z.string() }))
-    .describe('endpoints of the family that are in no variant'),
+    .describe('endpoints of this address family that are not in any answer'),
 })
 
 export type ExplainedDecisionBody = BodyOf<typeof ExplainedDecisionBody>
@@ -70,16 +70,22 @@ export const ExplainedDecisionBody = z.object({
         .object({ prefix: z.string(), comment: z.string(), until: time.exactOptional() })
         .nullable()
         .describe('the entry of geo.networks that placed the client'),
-      areas: z.array(ExplainedAreaBody).describe('one for each geo step of the service and of those nested in it'),
+      areas: z.array(ExplainedAreaBody).describe('one for each geo step of the service and its nested services'),
       sites: z.array(z.string()),
       routes: z
-        .array(z.object({ site: z.string(), km: z.number(), via: z.array(z.string()).describe('hubs on the way') }))
+        .array(
+          z.object({
+            site: z.string(),
+            km: z.number(),
+            via: z.array(z.string()).describe('network hubs on the route'),
+          }),
+        )
         .exactOptional()
-        .describe('the way to each of these sites, if distance has ordered them'),
+        .describe('the route to each site, if the sites are ordered by distance'),
       learnt: z
         .object({ group: z.string(), site: z.string(), nearest: z.string(), fasterMs: z.number(), votes: z.number() })
         .exactOptional()
-        .describe('round trips of real users have put this site before the nearest'),
+        .describe('present if latency measured by real users ranks this site ahead of the nearest one'),
     })
     .exactOptional(),
   scope: z.number().exactOptional().describe('length of the prefix for which the decision is valid'),
@@ -96,7 +102,7 @@ export const ExplainedNameBody = ExplainedDecisionBody.exactPartial().extend({
   hints: z
     .array(ExplainedDecisionBody.extend({ target: z.string(), family: z.string().describe('ipv4 or ipv6') }))
     .exactOptional()
-    .describe('decisions for the steered names that HTTPS and SVCB records lead to'),
+    .describe('decisions for the steered target names of HTTPS and SVCB records'),
 })
 
 export type ExplanationBody = BodyOf<typeof ExplanationBody>
@@ -109,13 +115,16 @@ export const ExplanationBody = z.object({
     answers: z.array(z.string()).describe('records as in a zone file'),
     authorities: z.array(z.string()),
     additionals: z.array(z.string()),
-    scope: z.number().nullable().describe('of the client subnet (ECS); null without one'),
+    scope: z.number().nullable().describe('ECS scope prefix length; null without a client subnet'),
   }),
   names: z.array(ExplainedNameBody).describe('the CNAME chain in order'),
   past: z
-    .object({ at: time, notes: z.array(z.string()).describe('what is not as it was then') })
+    .object({
+      at: time,
+      notes: z.array(z.string()).describe('what has changed since then and could not be reconstructed'),
+    })
     .exactOptional()
-    .describe('there when the question was about an earlier time'),
+    .describe('present if the request was about an earlier time'),
 })
 
 export type AreaExplanationBody = BodyOf<typeof AreaExplanationBody>
@@ -126,8 +135,8 @@ export const AreaExplanationBody = z.object({
     .array(
       z.object({
         units: UnitsBody,
-        shares: UnitsBody.describe('of the clients of the area, 0 to 1'),
-        explanation: ExplanationBody.describe('for one network of the class'),
+        shares: UnitsBody.describe('share of the clients in the area, 0 to 1'),
+        explanation: ExplanationBody.describe('the explanation for one network of the class'),
       }),
     )
     .describe('clients that get the same decisions, largest class first'),

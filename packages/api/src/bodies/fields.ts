@@ -16,4 +16,6 @@ export const share = z.number().meta({ minimum: 0, maximum: 1 })
 export type Weight = BodyOf<typeof Weight>
 export const Weight = z
   .enum(['queries', 'population', 'networks'])
-  .describe("the service's recent queries; without enough of them population; networks if no country is known")
+  .describe(
+    'what shares are weighted by: recent queries; population if there are too few; networks if no country is known',
+  )

@@ -5,8 +5,8 @@ import { OverrideBody } from './overrides.ts'
 const override = z.object({
   kind: z.literal('override'),
   at: time,
-  action: z.enum(['made', 'began', 'cleared', 'expired']).describe('began: one that was planned'),
-  by: z.string().describe('empty where nobody did it: it began or expired'),
+  action: z.enum(['made', 'began', 'cleared', 'expired']).describe('began: a scheduled override started'),
+  by: z.string().describe('the user; empty if the override began or expired on schedule'),
   override: OverrideBody,
 })
 
@@ -15,9 +15,9 @@ const load = z.object({
   at: time,
   server: z.string(),
   by: z.string().describe('start, SIGHUP, or the name of a token; empty for another server'),
-  revision: z.string().describe('the one that is served from then on'),
-  changes: z.array(z.string()).describe('in words; empty for another server'),
-  error: z.string().nullable().describe('why the new configuration was refused'),
+  revision: z.string().describe('the revision that is active after this event'),
+  changes: z.array(z.string()).describe('a summary of the changes; empty for another server'),
+  error: z.string().nullable().describe('why the new configuration was rejected'),
 })
 
 const problem = z.object({
@@ -32,22 +32,22 @@ const problem = z.object({
 export type ActionBody = BodyOf<typeof ActionBody>
 export const ActionBody = z
   .discriminatedUnion('kind', [override, load, problem])
-  .describe('An override or a problem that began or ended, or a configuration that was loaded or refused.')
+  .describe('An override or a problem that began or ended, or a configuration that was loaded or rejected.')
 
 export type AuditBody = BodyOf<typeof AuditBody>
 export const AuditBody = z.object({ actions: z.array(ActionBody).describe('newest first') })
 
-const series = z.array(z.number().nullable()).describe('one for each step; null where it is not known')
+const series = z.array(z.number().nullable()).describe('one value per step; null if there is no data')
 
 export type LoadHistoryBody = BodyOf<typeof LoadHistoryBody>
 export const LoadHistoryBody = z.object({
-  from: time.describe('when the first step begins'),
+  from: time.describe('start of the first step'),
   stepSeconds: z.number(),
   sites: z.array(
     z.object({
       site: z.string(),
-      answers: series.describe('answers a second of this server that led to the site'),
-      load: series.describe('of all servers, in the unit of the capacity; null for a site without one'),
+      answers: series.describe('answers per second from this server that point to the site'),
+      load: series.describe('load across all servers, in the unit of the capacity; null for a site without a capacity'),
     }),
   ),
 })

@@ -13,14 +13,14 @@ export const IncidentBody = z
         service: z.string(),
         moved: moved
           .nullable()
-          .describe("clients that go elsewhere, as shares of all the service's IPv4 clients; null until it is known"),
+          .describe("rerouted clients, as shares of the service's IPv4 networks; null until computed"),
         weighted: z
           .object({ by: Weight, units: z.number().describe('queries, people or networks of the service'), moved })
           .optional()
-          .describe('the same as shares of the weighted clients; absent until it is known'),
+          .describe('rerouted clients, as weighted shares; absent until computed'),
       }),
     ),
-    reason: z.string().describe('of the endpoint that failed first'),
+    reason: z.string().describe('the error of the endpoint that failed first'),
     firstFailureAt: time,
     downAt: time.describe('when this server stopped answering with the site'),
     servers: z.array(
@@ -29,14 +29,14 @@ export const IncidentBody = z
         answersChangedAt: time.nullable().describe('null while it answers differently from this server'),
       }),
     ),
-    cachesExpireAt: time.describe('when the last cached answer that leads to the site expires'),
+    cachesExpireAt: time.describe('when the last cached answer that points to the site expires'),
     full: z
       .array(z.object({ site: z.string(), since: time, until: time.nullable() }))
-      .describe('sites that were too full meanwhile'),
-    upAt: time.nullable().describe('null while it lasts'),
-    isRemoved: z.boolean().describe('it ended because its services no longer have the site in the configuration'),
+      .describe('sites that were over capacity during the incident'),
+    upAt: time.nullable().describe('when the site recovered; null while the incident is ongoing'),
+    isRemoved: z.boolean().describe('true if the incident ended because the site was removed from its services'),
   })
-  .describe('A site whose clients were sent elsewhere because too few of its endpoints were up.')
+  .describe('A site outage: clients were rerouted because too few endpoints were up.')
 
 export type IncidentsBody = BodyOf<typeof IncidentsBody>
 export const IncidentsBody = z.object({ incidents: z.array(IncidentBody).describe('newest first') })

@@ -6,7 +6,7 @@ const action = z.enum(['drain', 'down', 'up'])
 export type OverrideBody = BodyOf<typeof OverrideBody>
 export const OverrideBody = z.object({
   id: z.string(),
-  target: z.string().describe('as it can be sent again, such as site:fra'),
+  target: z.string().describe('the target in the form that requests accept, such as site:fra'),
   kind: z.enum(['site', 'service', 'pool', 'endpoint']),
   action,
   reason: z.string(),
@@ -18,7 +18,9 @@ export const OverrideBody = z.object({
 
 export const ReachedServers = z
   .object({ have: z.array(z.string()), missing: z.array(z.string()) })
-  .describe('servers that have the change, this one first, and those that get it when they can be reached')
+  .describe(
+    'have: servers that applied the change, this one first; missing: servers that get it once they are reachable',
+  )
 
 export type EffectBody = BodyOf<typeof EffectBody>
 export const EffectBody = z.object({
@@ -41,6 +43,6 @@ export const OverridesClearedBody = EffectBody.extend({ cleared: z.array(Overrid
 
 export type OverridesBody = BodyOf<typeof OverridesBody>
 export const OverridesBody = z.object({
-  overrides: z.array(OverrideBody).describe('those in force, oldest first'),
-  planned: z.array(OverrideBody).describe('those that begin later'),
+  overrides: z.array(OverrideBody).describe('active overrides, oldest first'),
+  planned: z.array(OverrideBody).describe('scheduled overrides'),
 })

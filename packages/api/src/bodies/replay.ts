@@ -40,9 +40,9 @@ export const ReplayBody = z.object({
   ...compared,
   ...badLines,
   lines: z.number(),
-  queries: z.number().describe('a line may stand for several'),
-  changed: z.number().describe('queries that get another answer'),
-  outside: z.number().describe('queries for names in no zone of either configuration'),
+  queries: z.number().describe('number of queries; one line may count as several'),
+  changed: z.number().describe('queries that get a different answer'),
+  outside: z.number().describe('queries for names outside the zones of both configurations'),
   aspects: z
     .record(ChangedAspect, z.number())
     .describe('queries by what changes; an answer may change in several ways'),

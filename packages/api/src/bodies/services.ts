@@ -7,8 +7,8 @@ const check = z.object({
   name: z.string(),
   type: z.string(),
   intervalSeconds: z.number(),
-  fall: z.number().describe('failures in a row that take an endpoint down'),
-  rise: z.number().describe('good probes in a row that bring it back'),
+  fall: z.number().describe('consecutive failures before an endpoint is down'),
+  rise: z.number().describe('consecutive successes before an endpoint is up again'),
 })
 
 const sight = z.object({
@@ -17,7 +17,7 @@ const sight = z.object({
   verdict: VerdictBody,
   reason: z.string(),
   latencyMs: z.number().nullable(),
-  beats: z.string().describe('the last ten minutes in steps of 15 s, oldest first: + good, - failed, . not known'),
+  beats: z.string().describe('the last ten minutes in steps of 15 s, oldest first: + success, - failure, . no data'),
 })
 
 const names = {
@@ -25,8 +25,13 @@ const names = {
   namesLeftOut: count,
 }
 
-const site = z.object({ site: z.string(), endpoints: count, up: count.describe('and not drained'), down: count })
-const sites = z.array(site).describe('where it has endpoints')
+const site = z.object({
+  site: z.string(),
+  endpoints: count,
+  up: count.describe('endpoints that are up and not drained'),
+  down: count,
+})
+const sites = z.array(site).describe('the sites where the service has endpoints')
 
 export type ServicesBody = BodyOf<typeof ServicesBody>
 export const ServicesBody = z.object({
@@ -39,7 +44,7 @@ export const ServicesBody = z.object({
         answersPerSecond: z
           .number()
           .nullable()
-          .describe('of this server in the last full minute; null in the first minute'),
+          .describe('answers per second from this server in the last full minute; null in the first minute'),
       }),
     )
     .describe('at most 100: services without a healthy endpoint first, then by the share of endpoints that are not up'),
@@ -55,15 +60,17 @@ export const ServiceBody = z.object({
       site.extend({
         answersPerSecond: z
           .array(z.number())
-          .describe('of this server that led to the site, by minute for the last hour, oldest first'),
+          .describe(
+            'answers per second from this server that point to the site, per minute of the last hour, oldest first',
+          ),
       }),
     )
-    .describe('where it has endpoints'),
+    .describe('the sites where the service has endpoints'),
   answers: z.number().nullable().describe('maximum number of endpoints in an answer; null for all'),
   checks: z.array(check),
   endpoints: z
-    .array(EndpointBody.extend({ seen: z.array(sight).describe('by each server and agent that votes') }))
-    .describe('at most 100, those that are not up first'),
+    .array(EndpointBody.extend({ seen: z.array(sight).describe('the result from each server and agent that votes') }))
+    .describe('at most 100, unhealthy endpoints first'),
   endpointsLeftOut: count,
 })
 
@@ -75,4 +82,4 @@ export const FoundBody = z
     names: z.array(z.object({ name: z.string(), service: z.string() })).describe('steered names'),
     endpoints: z.array(z.object({ id: z.string(), verdict: VerdictBody })),
   })
-  .describe('What contains the text, at most 10 of each kind.')
+  .describe('Search results, at most 10 of each kind.')

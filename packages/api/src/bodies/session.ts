@@ -3,10 +3,10 @@ import type { BodyOf } from './fields.ts'
 
 export type SessionBody = BodyOf<typeof SessionBody>
 export const SessionBody = z.object({
-  user: z.string().nullable().describe('who is signed in; null for nobody'),
+  user: z.string().nullable().describe('the signed-in user; null if not signed in'),
   role: z
     .enum(['read', 'push', 'acme', 'operate', 'administer'])
     .nullable()
-    .describe('what this caller may do; null: nothing before signing in'),
+    .describe('the role of the caller; null if the caller must sign in first'),
   by: z.enum(['token', 'session', 'proxy']).nullable().describe('how the caller was authenticated'),
 })

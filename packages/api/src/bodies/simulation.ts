@@ -6,7 +6,9 @@ export type SimulatedSideBody = BodyOf<typeof SimulatedSideBody>
 export const SimulatedSideBody = z.object({
   file: z.string(),
   revision: z.string(),
-  verdicts: z.enum(['present', 'all up']).describe('those of a running server, or every endpoint taken to be up'),
+  verdicts: z
+    .enum(['present', 'all up'])
+    .describe('present: the health from a running server; all up: every endpoint is assumed to be up'),
 })
 
 export type SimulatedDatabaseBody = BodyOf<typeof SimulatedDatabaseBody>
@@ -32,7 +34,7 @@ export const PopulationBody = z
     moved: share,
     moves: z.array(MoveBody).describe('largest first'),
   })
-  .describe('Some clients: the sites that they get before and after the change.')
+  .describe('A group of clients, with the sites that they get before and after the change.')
 
 export type WeightedBody = BodyOf<typeof WeightedBody>
 export const WeightedBody = PopulationBody.extend({
@@ -48,7 +50,7 @@ export const RegionBody = z
 /** Fields of a country. */
 export const countryParts = {
   movedWeight: share.describe(
-    'its clients that move, of all weighted clients; queries are assigned to countries by population',
+    'its rerouted clients, as a share of all weighted clients; queries are assigned to countries by population',
   ),
   regions: z.array(RegionBody).describe('empty if all regions get the same site'),
 }
@@ -59,11 +61,11 @@ export const FamiliesBody = z.object({ ipv4: PopulationBody, ipv6: PopulationBod
 export type CapacityBody = BodyOf<typeof CapacityBody>
 export const CapacityBody = z.object({
   site: z.string(),
-  capacity: z.number().describe('answers a second'),
-  capacityShare: share.nullable().describe('of all sites that get clients after the change'),
-  before: share.describe('of the /24s; in `weighted` of the weighted clients'),
-  after: share.describe('of the same clients'),
-  holdsBefore: z.number().nullable().describe('demand for the whole service at which the site is full'),
+  capacity: z.number().describe('answers per second'),
+  capacityShare: share.nullable().describe('share of the capacity of all sites that get clients after the change'),
+  before: share.describe('share of the /24 networks before the change; in `weighted`, of the weighted clients'),
+  after: share.describe('the same share after the change'),
+  holdsBefore: z.number().nullable().describe('the query rate of the service that fills this site'),
   holdsAfter: z.number().nullable(),
   over: z.boolean().nullable().describe('whether its share of clients is above its share of capacity'),
 })
@@ -75,7 +77,9 @@ export const SimulatedServiceBody = FamiliesBody.extend({
   sites: z.array(z.string()),
   weighted: WeightedBody.extend({ capacity: z.array(CapacityBody) }),
   queries: PopulationBody.nullable().describe('recorded queries; null without a log'),
-  named: FamiliesBody.describe('networks that only the configuration knows, such as private ones; in no other sum'),
+  named: FamiliesBody.describe(
+    'networks that appear only in the configuration, such as private ones; not counted in other totals',
+  ),
   countries: z
     .array(FamiliesBody.extend({ country: z.string(), ...countryParts }))
     .describe('?? for clients whose country is unknown; most /24s first'),
@@ -83,7 +87,7 @@ export const SimulatedServiceBody = FamiliesBody.extend({
     .array(FamiliesBody.extend({ asn: z.number(), organisation: z.string() }))
     .describe('most moved first, then the largest'),
   networksLeftOut: z.number(),
-  capacity: z.array(CapacityBody).describe('of sites with a capacity'),
+  capacity: z.array(CapacityBody).describe('one entry for each site with a capacity'),
 })
 
 /** Lines of a log that could not be read. */
@@ -96,7 +100,7 @@ const siteDemand = z.object({
   site: z.string(),
   queriesBefore: z.number(),
   queriesAfter: z.number(),
-  rateBefore: z.number().nullable().describe('queries a second; null when the log has no times'),
+  rateBefore: z.number().nullable().describe('queries per second; null if the log has no timestamps'),
   rateAfter: z.number().nullable(),
   capacity: z.number().nullable(),
   exceeded: z.boolean().nullable().describe('whether the rate after the change is above the capacity'),
@@ -107,7 +111,7 @@ export const DemandBody = z.object({
   queries: z.number(),
   others: z.number().describe('queries that no service answers'),
   ...badLines,
-  seconds: z.number().nullable().describe('from the first to the last query'),
+  seconds: z.number().nullable().describe('time from the first to the last query'),
   sites: z.array(siteDemand),
 })
 
@@ -115,16 +119,16 @@ export const DemandBody = z.object({
 export const compared = {
   before: SimulatedSideBody,
   after: SimulatedSideBody,
-  notes: z.array(z.string()).describe('what the numbers do not show'),
-  seconds: z.number().describe('time that it took'),
+  notes: z.array(z.string()).describe('caveats about the results'),
+  seconds: z.number().describe('computation time'),
 }
 
 const siteLoad = z.object({
   site: z.string(),
   unit: z.string(),
   before: z.number().nullable().describe('measured now; null when unknown'),
-  after: z.number().nullable().describe('after the change; null when it cannot be foreseen'),
-  limit: z.number().describe('above it clients go elsewhere'),
+  after: z.number().nullable().describe('after the change; null if it cannot be predicted'),
+  limit: z.number().describe('the load above which clients spill over to other sites'),
 })
 
 export type SimulationBody = BodyOf<typeof SimulationBody>

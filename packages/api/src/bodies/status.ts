@@ -8,74 +8,85 @@ import { VerdictBody } from './transitions.ts'
 export type ReadyBody = BodyOf<typeof ReadyBody>
 export const ReadyBody = z.object({
   ready: z.boolean(),
-  waitingFor: z.array(z.string()).describe('what is missing; empty when ready'),
+  waitingFor: z.array(z.string()).describe('what the server is waiting for; empty when ready'),
 })
 
 const problem = z
   .object({
-    level: z.enum(['error', 'warn']).describe('error: users are affected or about to be; warn: look at it today'),
+    level: z.enum(['error', 'warn']).describe('error: users are affected or about to be; warn: needs attention soon'),
     kind: z.string().describe('as in the log and in the metric windrose_problems, such as service_unhealthy'),
     subject: z.string().describe('the service, store, server or agent; empty for this server'),
     message: z.string(),
     since: time,
   })
-  .describe('A problem that lasts.')
+  .describe('An ongoing problem.')
 
 export type CauseBody = BodyOf<typeof CauseBody>
 export const CauseBody = problem
   .extend({
-    kind: z.string().describe('site_lost: no endpoint of the site is up, and its servers and agents are silent'),
+    kind: z.string().describe('site_lost: no endpoint of the site is up, and its servers and agents are unreachable'),
     subject: z.string().describe('the site'),
-    problems: z.array(count).describe('its consequences, as positions in "problems" of the status'),
-    incident: z.string().nullable().describe('the id of its incident; null if nobody can check the site'),
+    problems: z.array(count).describe('its consequences, as indexes into "problems" of the status'),
+    incident: z.string().nullable().describe('the id of its incident; null if the site cannot be checked'),
   })
   .describe('One cause of several problems.')
 
 const loss = z.object({
   of: z.string().describe('a site, "all stores" or "this server"'),
-  missing: z.array(z.string()).describe('what users would miss; empty when they would not notice'),
-  unknown: z.string().optional().describe('why it cannot be told whether they would notice, and what to configure'),
+  missing: z.array(z.string()).describe('the impact on users; empty if there is none'),
+  unknown: z.string().optional().describe('why the impact is unknown, and what to configure'),
 })
 
 /** A server or agent that takes part in health checks. */
 const witness = z.object({
   vantage: z.string(),
   name: z.string(),
-  state: z.enum(['voting', 'cut off', 'silent']).describe('cut off: no control server answers it, so it does not vote'),
+  state: z
+    .enum(['voting', 'cut off', 'silent'])
+    .describe('"cut off": isolated from all control servers, so not voting; "silent": no heartbeat'),
   version: z.string(),
   commit: z.string().optional().describe('version 0.1.0 does not report it'),
-  heardSecondsAgo: z.number().nullable().describe('null for this server, and when it was not heard since the start'),
-  disagreesOn: z.array(z.string()).describe('endpoints that it sees differently from the majority, at most 5'),
-  disagreesOnMore: count.describe('how many more there are'),
+  heardSecondsAgo: z
+    .number()
+    .nullable()
+    .describe('age of its last heartbeat; null for this server, or if none has arrived since startup'),
+  disagreesOn: z.array(z.string()).describe('endpoints on which it disagrees with the majority, at most 5'),
+  disagreesOnMore: count.describe('number of further disagreements'),
 })
 
 export type KnownServerBody = BodyOf<typeof KnownServerBody>
 export const KnownServerBody = witness.extend({
   revision: z.string(),
-  answersAlike: z.boolean().nullable().describe('same configuration and verdicts as this server; null while silent'),
+  answersAlike: z
+    .boolean()
+    .nullable()
+    .describe('in sync: same configuration and endpoint health as this server; null while unreachable'),
   queriesPerSecond: z
     .object({
       answered: z.number(),
-      lost: z.number().nullable().describe('buffers were full, or the answer could not be sent; null if not known'),
+      lost: z
+        .number()
+        .nullable()
+        .describe('queries dropped because a buffer was full or sending failed; null if unknown'),
     })
     .nullable()
-    .describe('mean of the last minute; null while the server is silent, or if its release does not send it'),
+    .describe('one-minute average; null while the server is unreachable, or if its version does not report it'),
   dashboard: z.string().nullable().describe('its URL; null if other machines cannot open it'),
 })
 
 export type KnownAgentBody = BodyOf<typeof KnownAgentBody>
 export const KnownAgentBody = witness.extend({
-  targets: z.number().describe('targets of this server that it has a verdict on'),
+  targets: z.number().describe('number of targets of this server that the agent has a result for'),
   skipped: count
     .nullable()
-    .describe('due probes that it skipped in the last hour; null if its release does not send them'),
+    .describe('due probes that it skipped in the last hour; null if its version does not report them'),
 })
 
 const store = z.object({
   store: z.string().describe('its URL without the password'),
   up: z.boolean(),
   since: time,
-  reason: z.string().describe('what is wrong with it; empty when nothing is'),
+  reason: z.string().describe('the last error; empty if the store is healthy'),
 })
 
 const failure = z.object({ at: time, message: z.string() })
@@ -87,14 +98,14 @@ const config = z.object({
   lastError: failure
     .extend({ problems: z.array(ProblemBody) })
     .exactOptional()
-    .describe('there while the last reload failed: an older revision is served'),
+    .describe('present if the last reload failed: the previous revision is still active'),
   restartNeeded: z.array(z.string()).describe('keys whose new values need a restart'),
 })
 
 export type ReloadBody = BodyOf<typeof ReloadBody>
 export const ReloadBody = z.object({
   revision: z.string(),
-  changed: z.boolean().describe('whether it is another revision than before'),
+  changed: z.boolean().describe('whether the revision changed'),
   loadedAt: time,
   restartNeeded: z.array(z.string()),
   warnings: z.array(ProblemBody),
@@ -108,29 +119,29 @@ export const DatabaseBody = z.object({
   precision: z.enum(['city', 'country', 'asn']),
   built: time,
   ageDays: z.number(),
-  attribution: z.string().exactOptional().describe('the line that its licence asks to show'),
+  attribution: z.string().exactOptional().describe('the attribution that its licence requires'),
 })
 
 const load = z.object({
   value: z.number().nullable().describe('null when unknown'),
   unit: z.string(),
   source: z.enum(['counted', 'reported', 'last', 'unknown']).describe('where the value comes from'),
-  limit: z.number().describe('above it clients go elsewhere: capacity times max_utilization'),
-  ageSeconds: z.number().nullable().describe('since endpoints reported it; null when they did not'),
+  limit: z.number().describe('the load above which clients spill over to other sites: capacity times max_utilization'),
+  ageSeconds: z.number().nullable().describe('time since endpoints reported the load; null if they have not'),
   problem: z.string().nullable().describe('why no endpoint reports it'),
-  excess: z.number().describe('load above the limit'),
-  keeps: z.number().describe('part of its own clients that the site keeps, 0 to 1'),
-  takes: z.number().describe('part of the clients of full sites that it takes of those it could get, 0 to 1'),
+  excess: z.number().describe('the amount of load above the limit'),
+  keeps: z.number().describe('share of its own clients that the site keeps, 0 to 1'),
+  takes: z.number().describe('share of the available spillover from other sites that it accepts, 0 to 1'),
 })
 
 const endpointCounts = z
   .object({ total: count, up: count, flapping: count, unknown: count, down: count, drained: count })
-  .describe('by verdict; drained ones are also counted by their verdict')
+  .describe('endpoints by health; a drained endpoint also counts under its health')
 
 export type SiteBody = BodyOf<typeof SiteBody>
 export const SiteBody = z.object({
   name: z.string(),
-  title: z.string().describe('for people, such as Frankfurt; the name if the configuration has no title'),
+  title: z.string().describe('the display name, such as Frankfurt; the name if the configuration has no title'),
   country: z.string().nullable(),
   latitude: z.number().nullable(),
   longitude: z.number().nullable(),
@@ -142,7 +153,7 @@ export const SiteBody = z.object({
 const service = z.object({
   name: z.string(),
   ttl: z.object({ max: z.number(), min: z.number() }).describe('seconds'),
-  policy: z.array(z.string()).describe('the kinds of its steps'),
+  policy: z.array(z.string()).describe('the kinds of steps in its policy'),
   endpoints: endpointCounts,
 })
 
@@ -154,12 +165,12 @@ export const EndpointBody = z.object({
   target: z.string(),
   checkAddress: z.string().optional().describe('the check_address of the endpoint, if it has one'),
   weight: z.number(),
-  verdict: VerdictBody.describe('what steering uses'),
-  checks: VerdictBody.describe('what checks say'),
+  verdict: VerdictBody.describe('the health that steering uses, including overrides'),
+  checks: VerdictBody.describe('the health according to the checks alone'),
   flags: z.array(z.enum(['drained', 'forced', 'degraded'])),
   since: time.nullable(),
   reason: z.string(),
-  latencyMs: z.number().nullable().describe('of successful probes'),
+  latencyMs: z.number().nullable().describe('latency of successful probes'),
   disagreeing: z
     .array(z.object({ vantage: z.string(), name: z.string(), verdict: VerdictBody, reason: z.string() }))
     .describe('servers and agents that disagree'),
@@ -167,7 +178,7 @@ export const EndpointBody = z.object({
     .number()
     .nullable()
     .describe('minimum time before checks can change the verdict; null if they cannot'),
-  override: z.string().nullable().describe('id of the override in force'),
+  override: z.string().nullable().describe('id of the active override'),
 })
 
 const probeCounts = {
@@ -188,14 +199,16 @@ export type StatusBody = BodyOf<typeof StatusBody>
 export const StatusBody = ReadyBody.extend({
   causes: z.array(CauseBody),
   problems: z.array(problem).describe('the worst first'),
-  incidents: z.array(IncidentBody).describe('those that last, newest first'),
-  losses: z.array(loss).describe('what users would miss without each site, and without all stores'),
-  servers: z.array(KnownServerBody).describe('this one first'),
+  incidents: z.array(IncidentBody).describe('ongoing incidents, newest first'),
+  losses: z.array(loss).describe('the impact of losing each site, and of losing all stores'),
+  servers: z.array(KnownServerBody).describe('all known servers, this one first'),
   agents: z.array(KnownAgentBody),
   stores: z.array(store),
   basis: z
     .enum(['witnesses', 'own', 'nobody'])
-    .describe('the source of verdicts: all servers and agents, this server alone, or none (the last verdicts stay)'),
+    .describe(
+      'the source of endpoint health: all servers and agents, this server alone, or none (the last known health applies)',
+    ),
   version: z.string(),
   commit: z.string().describe('git commit of the build: 12 hex digits, perhaps with "-dirty"; or "unknown"'),
   pid: z.number(),
@@ -203,7 +216,7 @@ export const StatusBody = ReadyBody.extend({
   now: time,
   config,
   stateDir: z.string(),
-  tokenFile: z.string().describe('the file with the token'),
+  tokenFile: z.string().describe("path of the server's own token"),
   listen: z.array(z.string()),
   control: z.string(),
   transport: z.object({ name: z.enum(['mmsg', 'dgram', 'none']), reason: z.string() }),
@@ -212,7 +225,7 @@ export const StatusBody = ReadyBody.extend({
     databases: z.array(DatabaseBody),
     networks: z
       .array(z.object({ prefix: z.string(), sites: z.array(z.string()), until: time, comment: z.string() }))
-      .describe('entries of geo.networks that end, the next 20'),
+      .describe('the next 20 entries of geo.networks to expire'),
     lastError: failure.exactOptional(),
   }),
   sites: z.array(SiteBody),
@@ -220,7 +233,7 @@ export const StatusBody = ReadyBody.extend({
   services: z.array(service),
   endpoints: z.array(EndpointBody),
   endpointsLeftOut: count.describe('matching endpoints that are not listed: endpoints=all lists them'),
-  overrides: z.array(OverrideBody).describe('those in force'),
-  planned: z.array(OverrideBody).describe('overrides that begin later'),
-  prober: prober.describe("this server's own"),
+  overrides: z.array(OverrideBody).describe('active overrides'),
+  planned: z.array(OverrideBody).describe('scheduled overrides'),
+  prober: prober.describe('probe statistics of this server'),
 })

@@ -1,7 +1,7 @@
 import * as z from 'zod'
 import { type BodyOf, count, time } from './fields.ts'
 
-const rates = z.array(z.number().nullable()).describe('a second, one for each step; null before anything was counted')
+const rates = z.array(z.number().nullable()).describe('rate per second, one value per step; null before counting began')
 
 function top(description: string) {
   return z.array(z.object({ key: z.string(), queries: count })).describe(`${description}; most queries first`)
@@ -12,16 +12,16 @@ export const TrafficBody = z
   .object({
     span: z.enum(['hour', 'day', 'week']),
     servers: z.array(z.string()).describe('the servers whose queries are included, as vantage/name'),
-    queries: count.describe('answered queries that the lists are made of'),
+    queries: count.describe('number of answered queries behind the lists'),
     series: z.object({
-      from: time.describe('when the first step begins'),
+      from: time.describe('start of the first step'),
       stepSeconds: z.number(),
       queries: rates,
-      sites: z.array(z.object({ site: z.string(), answers: rates })).describe('steered answers that led to the site'),
+      sites: z.array(z.object({ site: z.string(), answers: rates })).describe('steered answers that point to the site'),
     }),
     services: top('by the first service that steered'),
     zones: top('by the zone of the name'),
-    types: top('by the type that was asked for; other for types without a name'),
+    types: top('by query type; "other" for types without a name'),
     rcodes: top('by response code'),
     names: top('estimated; in lower case, escaped as in a master file'),
     countries: top('estimated; the ISO 3166-1 code of the client subnet or else of the resolver, empty if unknown'),

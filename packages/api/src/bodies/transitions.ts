@@ -14,7 +14,7 @@ export const TransitionBody = z
     to: VerdictBody,
     reason: z.string(),
   })
-  .describe('A change of an endpoint’s verdict.')
+  .describe('A change in the health of an endpoint.')
 
 export type TransitionsBody = BodyOf<typeof TransitionsBody>
 export const TransitionsBody = z.object({ transitions: z.array(TransitionBody) })

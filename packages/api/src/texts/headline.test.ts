@@ -9,7 +9,15 @@ function site(name: string, down = 0, title: string = name): SiteBody {
 }
 
 function answer(status: Partial<StatusBody>): Headline {
-  const calm = { ready: true, waitingFor: [], problems: [], overrides: [], incidents: [], basis: 'witnesses' }
+  const calm = {
+    ready: true,
+    waitingFor: [],
+    problems: [],
+    overrides: [],
+    incidents: [],
+    causes: [],
+    basis: 'witnesses',
+  }
   const config = { file: '/etc/windrose/windrose.yaml' }
   const services = [{ name: 'web', endpoints: { total: 4, up: 4 } }]
   return statusHeadline({
@@ -25,6 +33,7 @@ function answer(status: Partial<StatusBody>): Headline {
 const sites = [site('fra'), site('iad')]
 const lost = [site('fra', 2), site('iad')]
 const incidents = [incidentAt()]
+const causes = [{ subject: 'fra', message: 'site fra is lost, with server fra/ns1 and store redis://fra' }]
 const neverUp = [{ name: 'api', endpoints: { total: 2, up: 0, unknown: 2 } }] as unknown as StatusBody['services']
 const drain = { target: 'site:fra', action: 'drain', author: 'alice', reason: 'new kernel', expiresAt: null }
 
@@ -45,7 +54,7 @@ test.each<[string, Headline, boolean, string, string]>([
     'nobody can check a site',
     answer({ sites, problems: problem('endpoints_unconfirmed', 'fra') }),
     true,
-    'Not known: nobody can check endpoints at fra.',
+    'Status unknown: endpoints at fra cannot be checked.',
     'Fra is ill.',
   ],
   [
@@ -66,8 +75,8 @@ test.each<[string, Headline, boolean, string, string]>([
     'this server is cut off and hears nobody',
     answer({ sites: lost, basis: 'own', problems: problem('cut_off', '') }),
     true,
-    'Not known: this server is cut off.',
-    'Ask another server',
+    'Status unknown: this server is isolated.',
+    'Use another server',
   ],
   [
     'a site is drained',
@@ -92,8 +101,8 @@ test.each<[string, Headline, boolean, string, string]>([
       problems: problem('site_full', 'iad'),
     }),
     true,
-    'Frankfurt is down: a quarter of client networks go to other sites, and Ashburn is too full.',
-    'DNS now sends its users of web to Ashburn and sin. Nobody is sent to Frankfurt any more',
+    'Frankfurt is down: a quarter of client networks go to other sites, and Ashburn is over capacity.',
+    'DNS now sends its web traffic to Ashburn and sin. Cached answers have expired.',
   ],
   [
     'two sites are down, with the time and the reason of the one that failed last',
@@ -110,21 +119,21 @@ test.each<[string, Headline, boolean, string, string]>([
     answer({ sites: lost, incidents, now: second(90) }),
     true,
     'fra is down: a quarter of client networks go to other sites.',
-    'DNS now sends its users of web to iad and sin.',
+    'DNS now sends its web traffic to iad and sin.',
   ],
   [
     'the site that took the clients is too full',
     answer({ sites: lost, incidents, now: second(90), problems: problem('site_full', 'iad') }),
     true,
-    'fra is down: a quarter of client networks go to other sites, and iad is too full.',
+    'fra is down: a quarter of client networks go to other sites, and iad is over capacity.',
     'web',
   ],
   [
     'a site fails for one service only',
     answer({ sites: [site('fra', 1), site('iad')], incidents, now: second(90) }),
     true,
-    'fra fails for web: a quarter of client networks go to other sites.',
-    'no answer in 2 s. DNS now sends its users of web to iad and sin. Cached answers have expired.',
+    'fra is down for web: a quarter of client networks go to other sites.',
+    'no answer in 2 s. DNS now sends its web traffic to iad and sin. Cached answers have expired.',
   ],
   [
     'a site fails in part, and keeps its clients',
@@ -134,21 +143,56 @@ test.each<[string, Headline, boolean, string, string]>([
       now: second(90),
     }),
     true,
-    'fra fails for web: no client networks go to other sites.',
+    'fra is down for web: no client networks go to other sites.',
     'no answer in 2 s. Cached answers have expired.',
   ],
   [
     'the clients behind a fence have nothing healthy',
     answer({ sites: lost, incidents, problems: problem('service_unhealthy', 'web in continent:EU') }),
     true,
-    'Users of web in continent:EU reach no healthy site.',
+    'fra is down: users of web in continent:EU reach no healthy site.',
     'Web in continent:EU is ill.',
   ],
   [
     'a service has nothing healthy, whatever else there is',
     answer({ sites: lost, incidents, problems: problem('service_unhealthy', 'web') }),
     true,
-    'Users reach no healthy site.',
+    'fra is down: users reach no healthy site.',
+    'Web is ill.',
+  ],
+  [
+    'a site is lost with its server and its store, before it says who is affected',
+    answer({ sites: lost, incidents, causes, now: second(90), problems: problem('service_unhealthy', 'web') }),
+    true,
+    'fra is down: users reach no healthy site.',
+    'Site fra is lost, with server fra/ns1 and store redis://fra. fra went down at 11:12:14: no answer in 2 s. Web is ill.',
+  ],
+  [
+    'a site is down, without blaming it for a service that is not there',
+    answer({ sites: lost, incidents, problems: problem('service_unhealthy', 'api') }),
+    true,
+    'fra is down, and users of api reach no healthy site.',
+    'Api is ill.',
+  ],
+  [
+    'a site is lost although nobody can confirm it',
+    answer({ sites, causes, problems: problem('endpoints_unconfirmed', 'fra') }),
+    true,
+    'fra is unreachable: endpoints at fra cannot be checked.',
+    'with server fra/ns1',
+  ],
+  [
+    'a zone has expired',
+    answer({ sites, problems: problem('zone_not_refreshed', 'example.org.') }),
+    true,
+    'Zone example.org. is missing or has expired.',
+    'is ill',
+  ],
+  [
+    'a drained site is still answered',
+    answer({ sites, problems: problem('service_drained', 'web') }),
+    false,
+    'Users reach a healthy site, but a drained site still gets traffic.',
     'Web is ill.',
   ],
   [
@@ -162,29 +206,35 @@ test.each<[string, Headline, boolean, string, string]>([
     'two sites are full',
     answer({ sites, problems: [...problem('site_full', 'iad'), ...problem('site_full', 'fra')] }),
     true,
-    'iad and fra are too full.',
+    'iad and fra are over capacity.',
     'Iad is ill. Fra is ill.',
   ],
   [
     'a service was never up',
     answer({ sites, services: neverUp, problems: problem('service_unhealthy', 'api') }),
     true,
-    'Users of api may get errors: no endpoint was ever up.',
-    'Look at the reasons',
+    'Users of api may get errors: no endpoint has ever been up.',
+    'health checks are right',
   ],
   [
     'a new server has a broken network',
     answer({ sites, services: neverUp, problems: problem('service_unhealthy', 'api'), basis: 'nobody' }),
     true,
-    'Not known: nobody sees an endpoint.',
-    'Look at the network of this server',
+    'Status unknown: no health check reaches any endpoint.',
+    'Check the network of this server',
   ],
-  ['nobody checks', answer({ sites, basis: 'nobody' }), true, 'Not known: nobody sees an endpoint.', 'last verdicts'],
+  [
+    'nobody checks',
+    answer({ sites, basis: 'nobody' }),
+    true,
+    'Status unknown: no health check reaches any endpoint.',
+    'last known health',
+  ],
   [
     'there are no checks',
     answer({ sites, basis: 'nobody', prober: { targets: 0 } as StatusBody['prober'] }),
     false,
-    'Not known: no checks are configured.',
+    'Status unknown: no health checks are configured.',
     'whether it works or not',
   ],
   [
@@ -192,10 +242,17 @@ test.each<[string, Headline, boolean, string, string]>([
     answer({ sites, ready: false, waitingFor: ['the first verdicts'] }),
     false,
     'This server is starting.',
-    'It waits for the first verdicts.',
+    'It is waiting for the first verdicts.',
   ],
   ['nothing is configured', answer({ sites: [] }), false, 'There are no sites yet.', '/etc/windrose/windrose.yaml'],
 ])('the heading says that %s', (_, { isHurt, heading, lead }, hurt, sentence, part) => {
   expect([isHurt, heading]).toEqual([hurt, sentence])
   expect(lead).toContain(part)
+})
+
+test('the status is healthy only without any problem and with every endpoint up', () => {
+  const storeLost = answer({ sites, problems: problem('stores_lost', 'redis://fra') })
+  const oneDown = answer({ sites: [site('fra', 1)] })
+  expect([answer({ sites }), storeLost, oneDown].map(({ isHealthy }) => isHealthy)).toEqual([true, false, false])
+  expect(storeLost.lead).toContain('1 problem needs attention.')
 })

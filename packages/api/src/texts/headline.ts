@@ -6,33 +6,36 @@ import { titlesOf } from './site-titles.ts'
 import { WEIGHT_WORDS } from './weights.ts'
 import { clock, countWords, listWords, partWords } from './words.ts'
 
-/** The answer to "are users hurt?". */
+/** The answer to "are users affected?". */
 export interface Headline {
   /** Whether users are affected now, or are about to be. */
   readonly isHurt: boolean
+  /** True if no endpoint is down and there is no problem at all. */
+  readonly isHealthy?: boolean
   /** One sentence. */
   readonly heading: string
   /** What happened, and its effect. */
   readonly lead: string
 }
 
+type Summary = Omit<StatusBody, 'endpoints' | 'endpointsLeftOut'>
+
 /**
- * Returns the worst condition: nothing healthy, errors, moved clients, full sites, drained sites, all healthy. The dashboard begins
- * with it, and the messages of `notify` end with it.
+ * Names the cause first, then the worst effect: nothing healthy, errors, moved clients, full sites, drained sites, all healthy. The
+ * dashboard begins with it, and the messages of `notify` end with it.
  */
-export function statusHeadline(status: Omit<StatusBody, 'endpoints' | 'endpointsLeftOut'>): Headline {
-  const { problems, sites, overrides, incidents } = status
-  const now = Date.parse(status.now)
+export function statusHeadline(status: Summary): Headline {
+  const { problems, sites, incidents, causes } = status
   const titleOf = titlesOf(sites)
   if (sites.length === 0) {
-    return calm('There are no sites yet.', `Add them to ${status.config.file}, then: windrose reload`)
+    return calm('There are no sites yet.', `Add them to ${status.config.file}, then run: windrose reload`)
   }
-  if (!status.ready) return calm('This server is starting.', `It waits for ${listWords(status.waitingFor)}.`)
+  if (!status.ready) return calm('This server is starting.', `It is waiting for ${listWords(status.waitingFor)}.`)
   const ofKind = (kind: string): StatusBody['problems'] => problems.filter((problem) => problem.kind === kind)
   if (ofKind('cut_off').length > 0 && status.basis !== 'witnesses') {
     return hurt(
-      'Not known: this server is cut off.',
-      'It hears nobody else. Ask another server, and repair this network.',
+      'Status unknown: this server is isolated.',
+      'It cannot reach any other server or agent. Use another server, and check the network of this one.',
     )
   }
   /** Perhaps only the checks are wrong, or the network of this server. */
@@ -44,43 +47,64 @@ export function statusHeadline(status: Omit<StatusBody, 'endpoints' | 'endpoints
   if (unhealthy.length > 0) {
     const subjects = new Set(unhealthy.map(({ subject }) => subject))
     const isAll = status.services.every(({ name }) => subjects.has(name))
-    return hurt(
-      isAll ? 'Users reach no healthy site.' : `Users of ${listWords([...subjects])} reach no healthy site.`,
-      describeProblem(unhealthy[0]!),
-    )
+    const effect = `users${isAll ? '' : ` of ${listWords([...subjects])}`} reach no healthy site`
+    const isCaused = incidents.some((incident) => strandedBy(incident, status).length > 0)
+    return afterOutage(status, effect, describeProblem(unhealthy[0]!), isCaused)
   }
   const total = sumEndpoints(sites)
   if (status.prober.targets === 0 && total.up === total.total) {
-    return calm('Not known: no checks are configured.', 'DNS answers with every endpoint, whether it works or not.')
+    return calm(
+      'Status unknown: no health checks are configured.',
+      'DNS answers with every endpoint, whether it works or not.',
+    )
   }
   const unconfirmed = ofKind('endpoints_unconfirmed')
-  const unseen = `nobody can check endpoints at ${listWords(unconfirmed.map(({ subject }) => titleOf(subject)))}`
   if (unconfirmed.length > 0 && (incidents.length === 0 || total.up === 0)) {
-    return hurt(`Not known: ${unseen}.`, describeProblem(unconfirmed[0]!))
+    const [cause] = causes
+    const places = listWords(unconfirmed.map(({ subject }) => titleOf(subject)))
+    const heading =
+      cause === undefined
+        ? `Status unknown: endpoints at ${places} cannot be checked.`
+        : `${titleOf(cause.subject)} is unreachable: endpoints at ${places} cannot be checked.`
+    return hurt(heading, [...causes, unconfirmed[0]!].map(describeProblem).join(' '))
   }
   if (status.basis === 'nobody' || total.up === 0) {
     return hurt(
-      'Not known: nobody sees an endpoint.',
-      'DNS keeps answering by the last verdicts. Look at the network of this server, and at what should report to it.',
+      'Status unknown: no health check reaches any endpoint.',
+      'DNS answers from the last known health. Check the network of this server, and the agents that report to it.',
     )
   }
   if (neverUp.length > 0) {
-    return hurt(
-      `Users of ${listWords(neverUp.map(({ name }) => name))} may get errors: no endpoint was ever up.`,
-      'DNS answers with all of them. Look at the reasons, and whether the checks are right.',
-    )
+    const effect = `users of ${listWords(neverUp.map(({ name }) => name))} may get errors: no endpoint has ever been up`
+    return afterOutage(status, effect, 'DNS answers with all of them. Make sure that the health checks are right.')
+  }
+  const [lostZone] = ofKind('zone_not_refreshed').filter(({ level }) => level === 'error')
+  if (lostZone !== undefined) {
+    return afterOutage(status, `zone ${lostZone.subject} is missing or has expired`, describeProblem(lostZone))
   }
   const full = ofKind('site_full')
-  const tooFull = `${listWords(full.map(({ subject }) => titleOf(subject)))} ${full.length === 1 ? 'is' : 'are'} too full`
+  const overloaded = `${listWords(full.map(({ subject }) => titleOf(subject)))} ${full.length === 1 ? 'is' : 'are'} over capacity`
   if (incidents.length > 0) {
-    const { heading, lead } = incidentHeadline(status, full.length === 0 ? '' : `, and ${tooFull}`)
+    const { heading, lead } = incidentHeadline(status, full.length === 0 ? '' : `, and ${overloaded}`)
     return hurt(heading, unconfirmed.length === 0 ? lead : `${lead} ${describeProblem(unconfirmed[0]!)}`)
   }
-  if (full.length > 0) return hurt(`${tooFull}.`, full.map(describeProblem).join(' '))
+  if (full.length > 0) return hurt(`${overloaded}.`, full.map(describeProblem).join(' '))
+  return calmHeadline(status)
+}
+
+/** The services of an incident, or their fenced areas, that have no healthy endpoint now. */
+export function strandedBy({ services }: IncidentBody, { problems }: Pick<StatusBody, 'problems'>): readonly string[] {
+  return problems.flatMap(({ kind, subject }) =>
+    kind === 'service_unhealthy' && services.some(({ service }) => service === subject.split(' ')[0]) ? subject : [],
+  )
+}
+
+function calmHeadline({ sites, problems, overrides, config, now }: Summary): Headline {
+  const total = sumEndpoints(sites)
   const others = [
     ['down', total.down],
     ['flapping', total.flapping],
-    ['not known yet', total.unknown],
+    ['not checked yet', total.unknown],
   ] as const
   const state =
     total.up === total.total
@@ -88,56 +112,77 @@ export function statusHeadline(status: Omit<StatusBody, 'endpoints' | 'endpoints
       : `${total.up.toLocaleString('en')} of ${countWords(total.total, 'endpoint')} are up, ${listWords(
           others.flatMap(([word, count]) => (count === 0 ? [] : `${count.toLocaleString('en')} ${word}`)),
         )}.`
-  const drained = overrides.filter(({ action }) => action === 'drain').map((one) => describeDrain(one, titleOf, now))
-  const lead = [state, ...drained.slice(0, 2)].join(' ')
+  const drains = overrides.filter(({ action }) => action === 'drain').slice(0, 2)
+  const lead = [state, ...drains.map((one) => describeDrain(one, titlesOf(sites), Date.parse(now)))].join(' ')
   const doubt = problems.find(({ kind }) => kind in DOUBTS)
-  if (doubt === undefined) return calm('All users reach a healthy site.', lead)
-  return calm(`Users reach a healthy site, but ${DOUBTS[doubt.kind]}.`, `${describeProblem(doubt)} ${lead}`)
+  if (doubt !== undefined) {
+    return calm(`Users reach a healthy site, but ${DOUBTS[doubt.kind]}.`, `${describeProblem(doubt)} ${lead}`)
+  }
+  const open = problems.length + (config.lastError === undefined ? 0 : 1)
+  const attention = open === 0 ? '' : ` ${countWords(open, 'problem')} ${open === 1 ? 'needs' : 'need'} attention.`
+  return {
+    ...calm('All users reach a healthy site.', `${lead}${attention}`),
+    isHealthy: open === 0 && total.up === total.total,
+  }
 }
 
-/** Problems that hurt nobody yet, but make the verdicts less certain. */
+/** Problems that affect no user yet, but belong in the heading. */
 const DOUBTS: Readonly<Record<string, string>> = {
   checks_not_running: 'some checks cannot run',
   clock_wrong: 'a clock is wrong',
+  service_drained: 'a drained site still gets traffic',
 }
 
-/**
- * Describes sites that clients were moved away from. Other sites are healthy, otherwise the service would have no healthy
- * endpoint.
- */
-function incidentHeadline(
-  { incidents, sites, services: known, now: time }: Parameters<typeof statusHeadline>[0],
-  andFull: string,
-): Headline {
-  const now = Date.parse(time)
-  const titleOf = titlesOf(sites)
-  const names = [...new Set(incidents.map(({ site }) => site))]
-  const lost = listWords(names.map(titleOf))
-  const areDown = names.every((name) => sites.some((site) => site.name === name && isDown(site)))
-  const services = [...new Set(incidents.flatMap((one) => one.services.map(({ service }) => service)))]
-  const verb = names.length === 1 ? (areDown ? 'is' : 'fails') : areDown ? 'are' : 'fail'
-  const what = `${lost} ${verb} ${areDown ? 'down' : `for ${listWords(services)}`}`
-  const { site, downAt, reason } = incidents[0]!
-  const began = `${titleOf(site)} went down at ${clock(downAt, now)}: ${reason}. `
-  const go = describeMoves(
-    incidents[0]!,
-    titleOf,
-    known.map(({ name }) => name),
-  )
+/** Puts the sites that are down, if any, before an effect on users. `isCaused`: the effect is known to follow from them. */
+function afterOutage(status: Summary, effect: string, detail: string, isCaused = false): Headline {
+  if (status.incidents.length === 0) return hurt(`${capitalize(effect)}.`, detail)
+  const { what, began, moves } = describeOutage(status)
+  return hurt(`${what}${isCaused ? ':' : ', and'} ${effect}.`, `${began}${detail} ${moves}`.trim())
+}
+
+/** Describes sites that clients were moved away from, while every service still has a healthy endpoint. */
+function incidentHeadline(status: Summary, andFull: string): Headline {
+  const { incidents } = status
+  const now = Date.parse(status.now)
+  const { what, began, moves } = describeOutage(status)
   const expireAt = Math.max(...incidents.map(({ cachesExpireAt }) => Date.parse(cachesExpireAt)))
   if (now < expireAt) {
     return hurt(
       `${what}: users may get errors until ${clock(expireAt, now)} UTC.`,
-      `${began}${go}Resolvers may answer with the old addresses until then.`,
+      `${began}${moves}Resolvers may cache the old addresses until then.`,
     )
   }
   const move = largestMove(...incidents)
   const part =
     move === undefined ? 'some clients' : `${move.share > 0 ? partWords(move.share) : 'no'} ${WEIGHT_WORDS[move.by]}`
-  return hurt(
-    `${what}: ${part} go to other sites${andFull}.`,
-    `${began}${go}${areDown ? `Nobody is sent to ${lost} any more: cached` : 'Cached'} answers have expired.`,
-  )
+  return hurt(`${what}: ${part} go to other sites${andFull}.`, `${began}${moves}Cached answers have expired.`)
+}
+
+/** The sites that are down; when the last one failed, with its servers and stores; and where its clients go. */
+function describeOutage({
+  incidents,
+  causes,
+  sites,
+  services: known,
+  now,
+}: Summary): Record<'what' | 'began' | 'moves', string> {
+  const titleOf = titlesOf(sites)
+  const names = [...new Set(incidents.map(({ site }) => site))]
+  const isLost = (name: string): boolean =>
+    causes.some(({ subject }) => subject === name) || sites.some((site) => site.name === name && isDown(site))
+  const services = [...new Set(incidents.flatMap((one) => one.services.map(({ service }) => service)))]
+  const extent = names.every(isLost) ? '' : ` for ${listWords(services)}`
+  const { site, downAt, reason } = incidents[0]!
+  const lost = causes.slice(0, 2).map((cause) => `${describeProblem(cause)} `)
+  return {
+    what: `${listWords(names.map(titleOf))} ${names.length === 1 ? 'is' : 'are'} down${extent}`,
+    began: `${lost.join('')}${titleOf(site)} went down at ${clock(downAt, Date.parse(now))}: ${reason}. `,
+    moves: describeMoves(
+      incidents[0]!,
+      titleOf,
+      known.map(({ name }) => name),
+    ),
+  }
 }
 
 /** Describes the first service in the configuration that lost clients, which is usually the main one. */
@@ -149,7 +194,7 @@ function describeMoves(
   const losers = services.filter(({ moved }) => moved !== null && moved.length > 0)
   const { service, moved } = losers.sort((a, b) => order.indexOf(a.service) - order.indexOf(b.service))[0] ?? {}
   const targets = moved?.flatMap(({ to }) => (to === null ? [] : titleOf(to))) ?? []
-  return targets.length === 0 ? '' : `DNS now sends its users of ${service} to ${listWords(targets)}. `
+  return targets.length === 0 ? '' : `DNS now sends its ${service} traffic to ${listWords(targets)}. `
 }
 
 /** Whether a site has endpoints, and all are down. */
@@ -167,7 +212,11 @@ function describeDrain(
 }
 
 function describeProblem({ message }: StatusBody['problems'][number]): string {
-  return `${message[0]!.toUpperCase()}${message.slice(1)}.`
+  return `${capitalize(message)}.`
+}
+
+function capitalize(text: string): string {
+  return `${text[0]!.toUpperCase()}${text.slice(1)}`
 }
 
 function sumEndpoints(sites: readonly SiteBody[]): Omit<SiteBody['endpoints'], 'drained'> {

@@ -3,12 +3,14 @@ import type { ComponentChildren, JSX } from 'preact'
 import { useLayoutEffect, useRef } from 'preact/hooks'
 
 interface AnswerProps extends Headline {
+  /** Whether the text comes from data that is being replaced. */
+  readonly isOld?: boolean
   /** The actions that are offered. */
   readonly children?: ComponentChildren
 }
 
 /** The main message of a view, which is also the title of the tab. */
-export function Answer({ isHurt, heading, lead, children }: AnswerProps): JSX.Element {
+export function Answer({ isHurt, isHealthy, heading, lead, isOld = false, children }: AnswerProps): JSX.Element {
   const element = useRef<HTMLElement>(null)
   // No dependency list: when a lost connection is back, this restores the title of the view.
   useLayoutEffect(() => {
@@ -16,12 +18,25 @@ export function Answer({ isHurt, heading, lead, children }: AnswerProps): JSX.El
     document.title = `${isHurt ? '✕ ' : ''}${heading.replace(/\.$/, '')} · windrose`
   })
   return (
-    <section ref={element} class={isHurt ? 'answer hurt' : 'answer'}>
+    <section ref={element} class={`answer${isHurt ? ' hurt' : isHealthy ? ' healthy' : ''}`} aria-busy={isOld}>
       <div class="wide">
-        <h1 aria-live="polite">{heading}</h1>
-        <p class="lead">{lead}</p>
+        <h1 aria-live="polite">{keepUnits(heading)}</h1>
+        <p class="lead">{keepUnits(lead)}</p>
         {children}
       </div>
     </section>
+  )
+}
+
+/** A line must not break between a number and its unit. */
+function keepUnits(text: string): ComponentChildren {
+  return text.split(/(\d+ (?:%|s\b|min\b))/).map((part, i) =>
+    i % 2 === 0 ? (
+      part
+    ) : (
+      <span key={i} class="whole">
+        {part}
+      </span>
+    ),
   )
 }

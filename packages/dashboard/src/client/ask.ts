@@ -25,10 +25,10 @@ export async function ask<Body>(path: string, { method, body, token }: Sent = {}
   }
   const sent = { headers, ...(method && { method }), ...(body && { body: JSON.stringify(body) }) }
   const response = await fetch(path, sent).catch(() => {
-    throw new Refused(0, 'the server does not answer')
+    throw new Refused(0, 'the server is not responding')
   })
   if (response.status === 204) return undefined as Body
   const answer = (await response.json().catch(() => ({}))) as Body & Partial<ErrorBody>
-  if (!response.ok) throw new Refused(response.status, answer.detail ?? `the server answered ${response.status}`)
+  if (!response.ok) throw new Refused(response.status, answer.detail ?? `the server returned status ${response.status}`)
   return answer
 }

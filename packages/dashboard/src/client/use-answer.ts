@@ -7,6 +7,8 @@ import { askInTurn, type Poller } from './ask-in-turn.ts'
 export interface Fetched<Body> {
   readonly body: Body | undefined
   readonly error: string | undefined
+  /** The body is from before the last change: its replacement is loading, or has failed. */
+  readonly isOld: boolean
 }
 
 /** The number of gaps in the events: see `Live`. */
@@ -20,11 +22,13 @@ export function useAnswer<Body>(path: string | undefined, mark = ''): Fetched<Bo
   const [answer, setAnswer] = useState<Kept<Body>>(NONE)
   const gaps = useContext(GapsContext)
   const asker = useRef<Poller | undefined>(undefined)
+  const wanted = useRef('')
+  wanted.current = `${gaps} ${mark}`
   useEffect(() => {
     if (path === undefined) return undefined
     asker.current = askInTurn(
-      () => ask<Body>(path),
-      (body) => setAnswer({ path, body, error: undefined }),
+      async () => ({ askedFor: wanted.current, body: await ask<Body>(path) }),
+      (answered) => setAnswer({ path, ...answered, error: undefined }),
       (error) => {
         setAnswer((old) => ({ path, body: old.path === path ? old.body : undefined, error: error.message }))
         // Retry only if the server is busy or unreachable; other errors are permanent.
@@ -34,12 +38,15 @@ export function useAnswer<Body>(path: string | undefined, mark = ''): Fetched<Bo
     return asker.current.stop
   }, [path])
   useEffect(() => asker.current?.ask(), [path, mark, gaps])
-  return answer.path === path ? answer : NONE
+  const { body, error, askedFor } = answer.path === path ? answer : NONE
+  return { body, error, isOld: body !== undefined && askedFor !== wanted.current }
 }
 
 /** The answer with its path. */
-interface Kept<Body> extends Fetched<Body> {
+interface Kept<Body> extends Omit<Fetched<Body>, 'isOld'> {
+  /** The mark at the time of the request; absent after an error. */
+  readonly askedFor?: string
   readonly path?: string | undefined
 }
 
-const NONE = { body: undefined, error: undefined } as const
+const NONE: Kept<never> = { body: undefined, error: undefined }

@@ -1,5 +1,5 @@
 import type { ComponentChildren, JSX } from 'preact'
-import { useEffect, useRef } from 'preact/hooks'
+import { useEffect, useId, useRef } from 'preact/hooks'
 
 interface DialogProps {
   readonly title: string
@@ -10,10 +10,11 @@ interface DialogProps {
 /** A modal dialog; Escape closes it. */
 export function Dialog({ title, onClose, children }: DialogProps): JSX.Element {
   const element = useRef<HTMLDialogElement>(null)
+  const id = useId()
   useEffect(() => element.current?.showModal(), [])
   return (
-    <dialog ref={element} onClose={onClose} aria-labelledby="dialog-title">
-      <h2 id="dialog-title">{title}</h2>
+    <dialog ref={element} onClose={onClose} aria-labelledby={id}>
+      <h2 id={id}>{title}</h2>
       {children}
     </dialog>
   )

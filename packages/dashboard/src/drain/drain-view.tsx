@@ -1,101 +1,175 @@
-import type { ClientsBody, LoadHistoryBody, SiteBody, StatusBody } from '@windrose/api'
-import { percent, titlesOf, WEIGHT_HEADINGS } from '@windrose/api'
+import type { ClientsBody, LoadHistoryBody, StatusBody } from '@windrose/api'
+import { titlesOf } from '@windrose/api'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { Answer } from '../client/answer.tsx'
 import { useAnswer } from '../client/use-answer.ts'
 import { FAMILIES, type ShownFamily, Switch } from '../common/switch.tsx'
 import { MapNote } from '../map/map-note.tsx'
+import { MapTitle } from '../map/map-title.tsx'
 import { colourSites } from '../map/site-colours.ts'
 import { WorldMap } from '../map/world-map.tsx'
 import { markOf } from '../now/now-view.tsx'
-import { SiteFacts } from '../now/site-facts.tsx'
-import { Chip, LoadBar } from '../now/site-table.tsx'
 import { linkTo } from '../route.ts'
 import { CountryTable } from '../service/country-table.tsx'
 import { fittingHours, nextFit } from '../service/fitting-hours.ts'
 import { HoursChart } from '../service/hours-chart.tsx'
+import { AffectedServices } from './affected-services.tsx'
 import { DrainActions } from './drain-actions.tsx'
-import { drainHeadline, overfilled } from './headline.ts'
+import { drainHeadline, overfilled, strandedHeadline } from './headline.ts'
+import { usePreview } from './override-dialog.tsx'
 import { OverrideList } from './override-list.tsx'
+import { RoomTable } from './room-table.tsx'
 
 interface DrainViewProps {
   readonly status: StatusBody
   readonly asked: URLSearchParams
 }
 
-/** Shows the effect of draining a site, with the button to do it. */
+/** Shows the effect of draining a site, or one service at a site, with the button that does exactly that. */
 export function DrainView({ status, asked }: DrainViewProps): JSX.Element {
   const { sites, services } = status
   const site = asked.get('site') ?? sites[0]?.name ?? ''
+  /** Empty for all services. */
+  const service = asked.get('service') ?? ''
+  const go = (change: Readonly<Record<string, string>>): void => {
+    location.hash = linkTo('drain', { site, service, ...change })
+  }
+  if (sites.length === 0) return <Answer isHurt={false} heading="There are no sites to drain." lead="" />
+  return (
+    <>
+      <div class="wide fields">
+        <Choice label="Site" value={site} among={sites} onChoice={(name) => go({ site: name })} />
+        <Choice
+          label="Service"
+          value={service}
+          among={[{ name: '', title: 'All services' }, ...services]}
+          onChoice={(name) => go({ service: name })}
+        />
+      </div>
+      <DrainPreview key={`${site} ${service}`} status={status} site={site} service={service} />
+    </>
+  )
+}
+
+interface DrainPreviewProps {
+  readonly status: StatusBody
+  readonly site: string
+  readonly service: string
+}
+
+function DrainPreview({ status, site, service }: DrainPreviewProps): JSX.Element {
+  const { sites, services, overrides, planned, problems } = status
+  const isOneService = service !== ''
+  const target = isOneService ? `${service}/${site}` : `site:${site}`
   const title = titlesOf(sites)(site)
-  const service = asked.get('service') ?? services[0]?.name ?? ''
-  const own = [...status.overrides, ...status.planned].filter(({ target }) => target === `site:${site}`)
-  const isDrained = status.overrides.some(({ target, action }) => target === `site:${site}` && action === 'drain')
-  // If the site is already drained, the map shows the effect of that drain.
+  const what = isOneService ? `${service} at ${title}` : title
+  const covers = (one: { readonly target: string }): boolean => [target, `site:${site}`].includes(one.target)
+  const own = [...overrides, ...planned].filter(
+    (one) => covers(one) || (!isOneService && one.target.split('/')[1] === site),
+  )
+  const isDrained = overrides.some((one) => covers(one) && one.action === 'drain')
+  const { body: preview, error: refusal, isOld: isPreviewOld } = usePreview(target, 'drain', markOf(status))
+  const affected = preview?.affected.services ?? []
+  const stranded = isDrained
+    ? problems.flatMap(({ kind, subject }) => (kind === 'service_drained' && affected.includes(subject) ? subject : []))
+    : (preview?.stranded ?? [])
+  // The map has one service at a time: at first the largest one that the drain affects.
+  const [chosen, choose] = useState<string>()
+  const mapped = services.filter(({ name }) => (isOneService ? name === service : affected.includes(name)))
+  const shown = chosen ?? [...mapped].sort((a, b) => b.endpoints.total - a.endpoints.total)[0]?.name
   const [type, setType] = useState<ShownFamily>('A')
-  const query = new URLSearchParams({ service, type, ...(!isDrained && { drain: site }) })
+  // If the drain is in force, the map shows its effect.
+  const drain = isDrained ? {} : { drain: site, ...(isOneService && { only: 'service' }) }
   // The load changes all the time: it is asked for every minute, and when it becomes known after a start.
   const known = sites.filter(({ load }) => typeof load?.value === 'number').length
-  const mark = `${markOf(status)} ${status.now.slice(0, 16)} ${known}`
-  const { body: clients, error } = useAnswer<ClientsBody>(`/api/v1/clients?${query}`, mark)
+  const {
+    body: clients,
+    error,
+    isOld,
+  } = useAnswer<ClientsBody>(
+    preview && shown && `/api/v1/clients?${new URLSearchParams({ service: shown, type, ...drain })}`,
+    `${markOf(status)} ${status.now.slice(0, 16)} ${known}`,
+  )
   const colours = colourSites(sites)
   const loads = clients?.loads ?? []
   const { body: history } = useAnswer<LoadHistoryBody>(loads.length > 0 ? '/api/v1/history' : undefined)
   const hours = history ? fittingHours(history, loads, site) : []
   const now = Date.parse(status.now)
-  const headline = isDrained
-    ? { heading: `${title} is drained.`, lead: 'New users go elsewhere. The map shows who was moved.' }
-    : clients === undefined
-      ? { heading: `What if ${title} is drained?`, lead: error ?? 'Counting the clients.' }
-      : drainHeadline({ site, sites, clients })
-  const go = (change: Readonly<Record<string, string>>): void => {
-    location.hash = linkTo('drain', { site, service, ...change })
+  if (preview === undefined || affected.length === 0) {
+    const lead = refusal ?? (preview ? 'It has no endpoints.' : 'Loading …')
+    return (
+      <Answer
+        isHurt={false}
+        heading={`${refusal || preview ? 'Cannot drain' : 'Preview: drain'} ${what}.`}
+        lead={lead}
+      />
+    )
   }
+  const effect = isDrained
+    ? { heading: `${what} is drained.`, lead: 'New traffic goes to other sites.' }
+    : clients === undefined
+      ? { heading: `Preview: drain ${what}.`, lead: error ?? 'Calculating which clients move …' }
+      : drainHeadline({ site, sites, clients, isOneService, preview })
+  const warning = stranded.length === 0 ? undefined : strandedHeadline(title, stranded)
+  const also = isDrained || (clients && effect.heading.startsWith('Draining')) ? ` ${effect.heading}` : ''
   return (
     <>
-      <div class="wide fields">
-        <Choice label="Site" value={site} among={sites} onChoice={(name) => go({ site: name })} />
-        <Choice label="Service" value={service} among={services} onChoice={(name) => go({ service: name })} />
-      </div>
-      <Answer isHurt={false} {...headline}>
+      <Answer
+        isHurt={false}
+        isOld={isPreviewOld}
+        {...(warning ? { heading: warning.heading, lead: `${warning.lead}${also}` } : effect)}
+      >
+        {!isDrained &&
+          preview.warnings.slice(0, 5).map((text) => (
+            <p key={text} class="lead harm">
+              Warning: {text}
+            </p>
+          ))}
         {own.length > 0 && <OverrideList status={status} overrides={own} />}
-        {own.length === 0 && (
-          <DrainActions site={site} title={title} fitsAt={overfilled(loads) ? nextFit(hours, now) : undefined} />
+        {!own.some(covers) && (
+          <DrainActions
+            target={target}
+            title={`Drain ${affected.length > 1 && !isOneService ? `all ${affected.length} services at ` : ''}${what}`}
+            fitsAt={overfilled(loads) ? nextFit(hours, now) : undefined}
+          />
         )}
       </Answer>
       <div class="wide cols">
         <div class="stack">
-          <section>
+          <section aria-busy={isOld}>
             <div class="head">
-              <h2>
-                Who {isDrained ? 'was moved' : 'would move'}, service {service}
-              </h2>
+              <MapTitle services={mapped} value={shown} onChoice={choose}>
+                Rerouted clients of
+              </MapTitle>
               <Switch legend="Clients" choices={FAMILIES} value={type} onChoice={setType} />
             </div>
-            <WorldMap sites={sites} colours={colours} clients={clients} moment="after" />
+            <WorldMap sites={sites} colours={colours} clients={clients} moment="after" showsMoves />
             <MapNote status={status} clients={clients}>
-              Strong colours: clients that {isDrained ? 'were moved' : 'move'}, in the colour of the site that they go
-              to. Pale: nothing changes for them.
+              {clients
+                ? 'Strong colours: rerouted clients, in the colour of their new site. Pale: unchanged.'
+                : (error ?? 'Loading the map …')}
             </MapNote>
           </section>
           {hours.some((full) => full !== undefined) && (
             <section class="last">
               <div class="head">
-                <h2>When would it fit?</h2>
-                <span class="note">The fullest other site without {title}, by hour (UTC), from the last week</span>
+                <h2>Best time to drain</h2>
+                <span class="note">
+                  Load of the busiest other site after the drain, by hour (UTC), from the last week
+                </span>
               </div>
               <HoursChart hours={hours} now={now} />
             </section>
           )}
         </div>
         <div class="stack">
-          <section>
-            <h2>Do the others have room?</h2>
+          <AffectedServices {...{ site, affected, stranded, isDrained }} mark={markOf(status)} />
+          <section aria-busy={isOld}>
+            <h2>Sites after the drain</h2>
             <RoomTable sites={sites} colours={colours} clients={clients} isDrained={isDrained} />
           </section>
           <CountryTable clients={clients} colours={colours} />
-          <SiteFacts site={site} isDrained={isDrained} mark={markOf(status)} />
         </div>
       </div>
     </>
@@ -113,66 +187,13 @@ function Choice({ label, value, among, onChoice }: ChoiceProps): JSX.Element {
   return (
     <label>
       {label}
-      <select value={value} onChange={(event) => onChoice(event.currentTarget.value)}>
+      <select name={label.toLowerCase()} value={value} onChange={(event) => onChoice(event.currentTarget.value)}>
         {among.map(({ name, title = name }) => (
           <option key={name} value={name}>
-            {name === title ? name : `${name}, ${title}`}
+            {name === title || name === '' ? title : `${name}, ${title}`}
           </option>
         ))}
       </select>
     </label>
-  )
-}
-
-interface RoomTableProps {
-  readonly sites: readonly SiteBody[]
-  readonly colours: ReadonlyMap<string, string>
-  readonly clients: ClientsBody | undefined
-  readonly isDrained: boolean
-}
-
-/** The share of clients of each site, before and after, and its load if it is known. */
-function RoomTable({ sites, colours, clients, isDrained }: RoomTableProps): JSX.Element {
-  const loads = new Map(clients?.loads.map(({ site, after }) => [site, after]))
-  const hasLoad = sites.some(({ load }) => load !== null)
-  const shareOf = (shares: ClientsBody['before'] | undefined, name: string): string =>
-    shares === undefined ? '…' : percent(shares.find(({ site }) => site === name)?.share ?? 0)
-  return (
-    <table>
-      <thead>
-        <tr>
-          <th>Site</th>
-          <th class="n">{clients === undefined ? 'Clients' : WEIGHT_HEADINGS[clients.weighted.by]}</th>
-          {hasLoad && <th>{loads.size > 0 ? 'Load now (pale) and then' : 'Load, and its limit'}</th>}
-        </tr>
-      </thead>
-      <tbody>
-        {sites.map(({ name, load }) => (
-          <tr key={name}>
-            <td>
-              <Chip colour={colours.get(name)} />
-              <b>{name}</b>
-            </td>
-            <td class="n">
-              {shareOf(clients?.weighted.after, name)}
-              <small>
-                {isDrained ? 'was' : 'now'} {shareOf(clients?.weighted.before, name)}
-              </small>
-            </td>
-            {hasLoad && (
-              <td>
-                {load && (
-                  <LoadBar
-                    load={{ ...load, ...(loads.has(name) && { value: loads.get(name)! }) }}
-                    colour={colours.get(name)}
-                    {...(loads.has(name) && { before: load.value })}
-                  />
-                )}
-              </td>
-            )}
-          </tr>
-        ))}
-      </tbody>
-    </table>
   )
 }

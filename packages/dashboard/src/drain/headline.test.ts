@@ -14,7 +14,7 @@ const moved: Partial<ClientsBody> = {
   ],
 }
 
-function judged(loads: ClientsBody['loads'], some: Partial<ClientsBody>): ReturnType<typeof drainHeadline> {
+function judged(loads: ClientsBody['loads'], some: Partial<ClientsBody>, more = {}): ReturnType<typeof drainHeadline> {
   const clients = {
     service: 'web',
     before: [],
@@ -24,7 +24,13 @@ function judged(loads: ClientsBody['loads'], some: Partial<ClientsBody>): Return
     loads,
     ...some,
   } as unknown as ClientsBody
-  return drainHeadline({ site: 'fra', sites: [], clients: { weighted: { ...clients, by: 'queries' }, ...clients } })
+  return drainHeadline({
+    site: 'fra',
+    sites: [],
+    clients: { weighted: { ...clients, by: 'queries' }, ...clients },
+    preview: { affected: { services: ['web'] } },
+    ...more,
+  })
 }
 
 test.each<[string, ClientsBody['loads'], Partial<ClientsBody>, string]>([
@@ -38,13 +44,13 @@ test.each<[string, ClientsBody['loads'], Partial<ClientsBody>, string]>([
     'that another site would be too full',
     [load('fra', 400, 0), load('iad', 820, 1120), load('sin', 899, 999)],
     moved,
-    'Not now: without fra, iad would be 12 % over its limit.',
+    'Draining fra would put iad 12 % over its limit.',
   ],
   [
     'that another site would be too full of the clients of other services',
     [load('fra', 400, 0), load('iad', 820, 1120)],
     { after: [{ site: 'iad', share: 1 }] },
-    'Not now: without fra, iad would be 12 % over its limit.',
+    'Draining fra would put iad 12 % over its limit.',
   ],
   [
     'the same without loads',
@@ -56,7 +62,7 @@ test.each<[string, ClientsBody['loads'], Partial<ClientsBody>, string]>([
     'that there is no other site',
     [],
     { after: [{ site: 'fra', share: 1 }] },
-    'Draining fra moves nobody: its clients of web have no other healthy site.',
+    'Do not shut fra down: web has no other healthy site.',
   ],
   [
     'how many networks move if the site has no recent queries',
@@ -73,14 +79,27 @@ test.each<[string, ClientsBody['loads'], Partial<ClientsBody>, string]>([
     },
     'Draining fra sends 10 % of clients (by population) to sin.',
   ],
-  ['that nobody is there', [], { after: [{ site: 'iad', share: 1 }] }, 'Draining fra moves nobody.'],
+  ['that nobody is there', [], { after: [{ site: 'iad', share: 1 }] }, 'Draining fra moves no traffic.'],
 ])('the preview of a drain says %s', (_, sites, clients, heading) => {
   expect(judged(sites, clients).heading).toBe(heading)
 })
 
 test('the preview of a drain warns of clients that stay at the site', () => {
   const after = [{ site: 'fra', share: 0.21 }]
-  const warning = 'Do not switch fra off: a fifth of recent queries stay there, without another healthy site.'
+  const warning = 'Do not shut fra down: a fifth of recent queries have no other healthy site and stay there.'
   expect(judged([], { ...moved, after }).lead).toBe(warning)
   expect(judged([load('iad', 820, 1120)], { ...moved, after }).lead).toContain(warning)
+})
+
+test('the preview names the service that is drained, and does not let one service speak for a whole site', () => {
+  const preview = { affected: { services: ['web', 'api'] } }
+  expect(
+    [judged([], moved, { isOneService: true }), judged([], moved, { preview }), judged([], {}, { preview })].map(
+      ({ heading }) => heading,
+    ),
+  ).toEqual([
+    'Draining web at fra sends 40 % of recent queries to iad and sin.',
+    'Draining fra sends 40 % of recent queries of web to iad and sin.',
+    'Draining fra moves no web traffic.',
+  ])
 })

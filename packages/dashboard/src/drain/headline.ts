@@ -1,10 +1,14 @@
-import type { ClientsBody, SiteBody } from '@windrose/api'
+import type { ClientsBody, PreviewBody, SiteBody } from '@windrose/api'
 import { listWords, partWords, titlesOf, WEIGHT_WORDS } from '@windrose/api'
 
 interface Foreseen {
   readonly site: string
   readonly sites: readonly SiteBody[]
   readonly clients: ClientsBody
+  /** Whether only the service of `clients` is drained at the site. */
+  readonly isOneService?: boolean
+  /** What the drain affects, in all services. */
+  readonly preview: Pick<PreviewBody, 'affected'>
 }
 
 /** The site that a drain would fill above its limit, and by what part of it; undefined if all others have room. */
@@ -17,7 +21,10 @@ export function overfilled(loads: ClientsBody['loads']): { readonly site: string
 }
 
 /** Describes the effect of a drain on users, the worst first. */
-export function drainHeadline({ site, sites, clients }: Foreseen): { heading: string; lead: string } {
+export function drainHeadline({ site, sites, clients, isOneService, preview }: Foreseen): {
+  heading: string
+  lead: string
+} {
   const { service, weighted } = clients
   // A site without recent queries may still be the only one for some networks, so their numbers decide what is said.
   const { moves, moved, after } = clients
@@ -27,31 +34,40 @@ export function drainHeadline({ site, sites, clients }: Foreseen): { heading: st
       : `${partWords(ofNetworks)} ${WEIGHT_WORDS.networks}`
   const titleOf = titlesOf(sites)
   const title = titleOf(site)
+  const drained = isOneService ? `${service} at ${title}` : title
+  // The numbers are those of one service, but a drain of the site affects all.
+  const isOneOfMany = preview.affected.services.length > 1
   const staying = (shares: ClientsBody['after']): number => shares.find((one) => one.site === site)?.share ?? 0
   const left = Math.max(staying(after), staying(weighted.after))
   const isStill = moved === 0 && weighted.moved === 0
-  if (left > 0 && isStill) {
-    return {
-      heading: `Draining ${title} moves nobody: its clients of ${service} have no other healthy site.`,
-      lead: 'A drained site is still answered while nothing else is up. Do not switch it off.',
-    }
-  }
+  if (left > 0 && isStill) return strandedHeadline(title, [service])
   const shown = weighted.moved > 0 ? weighted.moves : moves
   const targets = listWords([...new Set(shown.map(({ to }) => (to === null ? 'nowhere' : titleOf(to))))])
-  const what = `${part(weighted.moved, moved)} to ${targets}`
-  const stay = `Do not switch ${title} off: ${part(staying(weighted.after), staying(after))} stay there, without another healthy site.`
+  const what = `${part(weighted.moved, moved)}${isOneOfMany ? ` of ${service}` : ''} to ${targets}`
+  const stay = `Do not shut ${title} down: ${part(staying(weighted.after), staying(after))} have no other healthy site and stay there.`
   const full = overfilled(clients.loads)
   if (full !== undefined) {
     return {
-      heading: `Not now: without ${title}, ${titleOf(full.site)} would be ${Math.round(full.over * 100)} % over its limit.`,
+      heading: `Draining ${drained} would put ${titleOf(full.site)} ${Math.round(full.over * 100)} % over its limit.`,
       lead: shown.some(({ to }) => to === full.site)
         ? `A drain would send ${what}.${left > 0 ? ` ${stay}` : ''}`
-        : `Not the clients of ${service}, but those of other services go there.`,
+        : `The extra load comes from services other than ${service}.`,
     }
   }
-  if (isStill) return { heading: `Draining ${title} moves nobody.`, lead: `No clients of ${service} go there now.` }
+  if (isStill) {
+    const lead = `No clients of ${service} go there now.${isOneOfMany ? ' Other services may still move.' : ''}`
+    return { heading: `Draining ${drained} moves no ${isOneOfMany ? `${service} ` : ''}traffic.`, lead }
+  }
   return {
-    heading: `Draining ${title} sends ${what}.`,
-    lead: left > 0 ? stay : 'Nobody gets errors if the site works until cached answers have expired.',
+    heading: `Draining ${drained} sends ${what}.`,
+    lead: left > 0 ? stay : 'Users get no errors if the site keeps running until cached answers expire.',
+  }
+}
+
+/** Warns that a drained site keeps the traffic of some services. */
+export function strandedHeadline(title: string, services: readonly string[]): { heading: string; lead: string } {
+  return {
+    heading: `Do not shut ${title} down: ${listWords(services)} ${services.length === 1 ? 'has' : 'have'} no other healthy site.`,
+    lead: 'A drained site keeps getting the traffic that has nowhere else to go.',
   }
 }

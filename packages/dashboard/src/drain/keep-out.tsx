@@ -1,8 +1,6 @@
 import type { JSX } from 'preact'
-import { useState } from 'preact/hooks'
-import { useSession } from '../client/session.ts'
 import { linkTo } from '../route.ts'
-import { OverrideDialog } from './override-dialog.tsx'
+import { OverrideButton } from './override-button.tsx'
 
 interface KeepOutProps {
   readonly site: string
@@ -13,16 +11,11 @@ interface KeepOutProps {
 
 /** Offers to drain a site that is down, because it may come back by itself and fail again. */
 export function KeepOut({ site, title, service }: KeepOutProps): JSX.Element {
-  const { operate } = useSession()
-  const [isAsking, setAsking] = useState(false)
   return (
     <div class="actions">
-      <button type="button" class="main" onClick={() => operate(() => setAsking(true))}>
-        Keep {title} out …
-      </button>
-      <span class="faint">Otherwise it returns when its checks are good.</span>
-      {service !== undefined && <a href={linkTo('service', { name: service })}>Why it is down</a>}
-      {isAsking && <OverrideDialog target={`site:${site}`} action="drain" onClose={() => setAsking(false)} />}
+      <OverrideButton target={`site:${site}`} action="drain" title={`Drain all services at ${title}`} />
+      {service !== undefined && <a href={linkTo('service', { name: service })}>Show health checks</a>}
+      <span class="faint">Without a drain, it gets traffic again when its checks pass.</span>
     </div>
   )
 }

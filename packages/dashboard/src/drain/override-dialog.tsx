@@ -1,69 +1,79 @@
-import type { OverrideBody, OverrideMadeBody } from '@windrose/api'
-import { countWords, duration, hourMinute } from '@windrose/api'
+import type { OverrideBody, PreviewBody } from '@windrose/api'
+import { countWords, duration, hourMinute, listWords } from '@windrose/api'
 import type { JSX, TargetedSubmitEvent } from 'preact'
-import { useEffect, useState } from 'preact/hooks'
+import { useState } from 'preact/hooks'
 import { ask } from '../client/ask.ts'
+import { useSession } from '../client/session.ts'
+import { type Fetched, useAnswer } from '../client/use-answer.ts'
 import { Dialog } from '../common/dialog.tsx'
 
-interface OverrideDialogProps {
+/** An override that a button offers. */
+export interface OverrideWish {
   /** The target in the format of the API, such as `site:fra`. */
   readonly target: string
   readonly action: OverrideBody['action']
+  /** The action with its target, for people: `Drain api at Frankfurt`. */
+  readonly title: string
   /** The suggested start in epoch milliseconds; default: now. */
   readonly from?: number | undefined
-  readonly onClose: () => void
 }
 
-const VERBS: Readonly<Record<OverrideBody['action'], string>> = { drain: 'Drain', down: 'Force down', up: 'Force up' }
+/** What an override would affect. It is requested again when `mark` changes. */
+export function usePreview(target: string, action: OverrideBody['action'], mark?: string): Fetched<PreviewBody> {
+  return useAnswer<PreviewBody>(`/api/v1/overrides/preview?${new URLSearchParams({ target, action })}`, mark)
+}
 
 const MEANINGS: Readonly<Record<OverrideBody['action'], string>> = {
-  drain: 'New users go elsewhere, unless nothing else is up.',
-  down: 'Nobody is sent to it, whatever the checks say.',
-  up: 'Users are sent to it, whatever the checks say.',
+  drain: 'New traffic goes elsewhere, unless nothing else is up.',
+  down: 'It gets no traffic, regardless of health checks.',
+  up: 'It gets traffic, regardless of health checks.',
 }
 
 /** Suggested durations, because an override without an end is easily forgotten. */
 const SPANS = { '30m': 'after 30 minutes', '2h': 'after 2 hours', '8h': 'after 8 hours', '1d': 'after a day' } as const
 
 /** Shows the effect of an override, asks for the reason, and makes the override. */
-export function OverrideDialog({ target, action, from, onClose }: OverrideDialogProps): JSX.Element {
-  const [effect, setEffect] = useState<OverrideMadeBody>()
+export function OverrideDialog({
+  target,
+  action,
+  title,
+  from,
+  onClose,
+}: OverrideWish & { readonly onClose: () => void }): JSX.Element {
+  const { operate } = useSession()
+  const { body: effect, error: previewError } = usePreview(target, action)
   const [error, setError] = useState<string>()
-  const make = (more: object): Promise<OverrideMadeBody> =>
-    ask<OverrideMadeBody>('/api/v1/overrides', {
-      method: 'POST',
-      body: { target, action, ...more },
-    })
-  const fail = ({ message }: Error): void => setError(message)
-  useEffect(() => void make({ reason: 'foresee', dryRun: true }).then(setEffect, fail), [target, action])
   const send = (event: TargetedSubmitEvent<HTMLFormElement>): void => {
     event.preventDefault()
     const { reason, start, span } = Object.fromEntries(new FormData(event.currentTarget))
     const begins = start === '' ? {} : { from: nextTime(String(start)) }
-    make({ reason, ...begins, ...(span === '' ? {} : { for: span }) }).then(onClose, fail)
+    const body = { target, action, reason, ...begins, ...(span === '' ? {} : { for: span }) }
+    operate(() => {
+      ask('/api/v1/overrides', { method: 'POST', body }).then(onClose, ({ message }: Error) => setError(message))
+    })
   }
-  const title = `${VERBS[action]} ${target.replace(/^\w+:/, '')}`
   return (
     <Dialog title={title} onClose={onClose}>
       <p>
-        {MEANINGS[action]} {effect && describeEffect(effect)}
+        {MEANINGS[action]}{' '}
+        {effect ? describeEffect(effect) : previewError ? `No preview: ${previewError}.` : 'Loading the preview …'}
       </p>
       {effect?.warnings.map((warning) => (
         <p key={warning} class="harm">
-          {warning}
+          Warning: {warning}
         </p>
       ))}
       <form class="form" onSubmit={send}>
         <label>
-          Why
+          Reason
           <input name="reason" required maxLength={500} autoComplete="off" />
         </label>
         <label>
-          Begins (UTC; empty: now)
+          Start (UTC; leave empty to start now)
           <input name="start" type="time" defaultValue={from === undefined ? '' : hourMinute(from, 60_000)} />
         </label>
         <label>
-          Ends by itself
+          Expires
           <select name="span">
             {Object.entries(SPANS).map(([span, words]) => (
               <option key={span} value={span} selected={span === '2h'}>
@@ -99,8 +109,8 @@ function nextTime(text: string): string {
 
 const DAY_MS = 86_400_000
 
-function describeEffect({ affected, ttlSeconds }: OverrideMadeBody): string {
+function describeEffect({ affected, ttlSeconds }: PreviewBody): string {
   const endpoints = countWords(affected.endpoints.length, 'endpoint')
-  const services = countWords(affected.services.length, 'service')
+  const services = `${countWords(affected.services.length, 'service')}: ${listWords(affected.services, 20)}`
   return `Affects ${endpoints} of ${services}. Cached answers expire within ${duration(ttlSeconds * 1000)}; some browsers keep addresses for minutes.`
 }

@@ -36,6 +36,7 @@ function Override({ status, override }: { status: StatusBody; override: Override
   const end = (): void => {
     ask(`/api/v1/overrides/${id}`, { method: 'DELETE' }).catch(({ message }: Error) => setError(message))
   }
+  const name = target.replace(/^\w+:/, '')
   const now = Date.parse(status.now)
   const cachedMs = 1000 * status.services.reduce((max, { ttl }) => Math.max(max, ttl.max), 0)
   const start = Date.parse(startsAt)
@@ -44,22 +45,22 @@ function Override({ status, override }: { status: StatusBody; override: Override
   return (
     <>
       <p>
-        <b>{target.replace(/^\w+:/, '')}</b> {isPlanned ? 'will be' : 'is'} {STATES[action]} by {author}
+        <b>{name}</b> {isPlanned ? 'will be' : 'is'} {STATES[action]} by {author}
         {isPlanned && ` from ${clock(start, now)}`}
         {expiresAt !== null && ` until ${clock(expiresAt, now)}`}: {reason}
       </p>
       {leftMs > 0 && action !== 'up' && (
         <>
-          <small>Users are leaving: cached answers expire within {duration(leftMs)}.</small>
+          <small>Traffic is draining: cached answers expire within {duration(leftMs)}.</small>
           <progress max={cachedMs} value={cachedMs - leftMs} aria-label="Cached answers that have expired" />
         </>
       )}
       <button type="button" class="link" onClick={() => operate(end)}>
-        {action === 'drain' ? 'End the drain' : 'End it'}
+        {action === 'drain' ? (isPlanned ? 'Cancel the drain of' : 'Undrain') : 'Clear the override of'} {name}
       </button>
       {error !== undefined && (
         <small class="harm" role="alert">
-          Still in force: {error}.
+          Still active: {error}.
         </small>
       )}
     </>

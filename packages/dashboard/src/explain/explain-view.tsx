@@ -3,6 +3,7 @@ import { countWords, learntText, percent, routeText, titlesOf } from '@windrose/
 import type { JSX, TargetedSubmitEvent } from 'preact'
 import { Answer } from '../client/answer.tsx'
 import { useAnswer } from '../client/use-answer.ts'
+import { worstFirst } from '../common/first-rows.tsx'
 import { areaHeadline } from '../map/area-headline.ts'
 import { AreaParts } from '../map/area-parts.tsx'
 import { ClientMap } from '../map/client-map.tsx'
@@ -23,21 +24,21 @@ interface ExplainViewProps {
 /** Explains why a client gets its answer, or why it got one earlier. */
 export function ExplainView({ status, asked }: ExplainViewProps): JSX.Element {
   const path = asked.size > 0 ? `/api/v1/explain?${questionOf(asked)}` : undefined
-  const { body, error } = useAnswer<ExplanationBody | AreaExplanationBody>(path, markOf(status))
+  const { body, error, isOld } = useAnswer<ExplanationBody | AreaExplanationBody>(path, markOf(status))
   const { body: known } = useAnswer<ServicesBody>(path === undefined ? '/api/v1/services' : undefined)
   const name = asked.get('name') ?? body?.question.name ?? known?.services.flatMap(({ names }) => names)[0] ?? ''
   const area = body && 'classes' in body ? body : undefined
   const explanation = body && 'classes' in body ? body.classes[0]?.explanation : body
   const titleOf = titlesOf(status.sites)
   const headline = area ? areaHeadline(area, titleOf) : explanation && explanationHeadline(explanation, titleOf)
-  const waiting =
-    path === undefined ? 'Enter a name, and a client: its address, network or country.' : 'Asking the server.'
+  const waiting = path === undefined ? 'Enter a name, and the address, network or country of a client.' : 'Loading …'
   return (
     <>
       <QuestionForm key={`${name} ${asked}`} name={name.replace(/\.$/, '')} asked={asked} />
       <Answer
         isHurt={false}
-        heading={headline?.heading ?? 'Why does a client get its answer?'}
+        isOld={isOld}
+        heading={headline?.heading ?? 'Explain the answer that a client gets.'}
         lead={headline?.lead ?? error ?? waiting}
       >
         {area !== undefined && <AreaParts area={area} colours={colourSites(status.sites)} />}
@@ -123,9 +124,9 @@ function Explanation({ body, status }: ExplanationProps): JSX.Element {
               colours={colourSites(sites)}
             />
             <MapNote status={status}>
-              The square is where the database has the client:{' '}
+              The square marks the client's location:{' '}
               {place.from === 'country'
-                ? `the middle of ${nameCountry(place.country ?? '')}`
+                ? `the centre of ${nameCountry(place.country ?? '')}`
                 : (place.city ?? place.prefix)}
               .
             </MapNote>
@@ -135,19 +136,19 @@ function Explanation({ body, status }: ExplanationProps): JSX.Element {
       <div class="stack">
         <section>
           <div class="head">
-            <h2>The answer</h2>
+            <h2>DNS response</h2>
             {past === undefined && <CopyAsDig question={body.question} listen={listen} />}
           </div>
           <pre>{answers.length === 0 ? `${rcode}, no records` : answers.join('\n')}</pre>
           {past?.notes.map((note) => (
             <p key={note} class="note">
-              Not as it was then: {note}.
+              Changed since then: {note}.
             </p>
           ))}
         </section>
         {steered.map(({ decision }, i) => (
           <section key={i}>
-            <h2>Every step</h2>
+            <h2>Decision steps</h2>
             <dl class="facts">
               {decision.trace.map(({ stage, text }) => (
                 <div key={text}>
@@ -178,14 +179,18 @@ function EndpointTable({ decision, clientClass, sites }: EndpointTableProps): JS
   const colours = colourSites(sites)
   const rows = [
     ...[...sharesOf(decision)].map(([id, share]) => ({ id, share, reason: '' })),
-    ...decision.leftOut.map(({ endpoint, reason }) => ({ id: endpoint, share: 0, reason })),
+    ...worstFirst(decision.leftOut, ({ reason }) => /\bdown\b/.test(reason)).map(({ endpoint, reason }) => ({
+      id: endpoint,
+      share: 0,
+      reason,
+    })),
   ]
   const routes = new Map(clientClass?.routes?.map((route) => [route.site, routeText(route)]))
   return (
     <section>
-      <h2>Which endpoints, and why</h2>
-      {clientClass?.learnt !== undefined && <p>Learnt from users: {learntText(clientClass.learnt)}.</p>}
-      <table>
+      <h2>Endpoints</h2>
+      {clientClass?.learnt !== undefined && <p>Measured by real users: {learntText(clientClass.learnt)}.</p>}
+      <table class="cards">
         <thead>
           <tr>
             <th>Endpoint</th>
@@ -202,8 +207,8 @@ function EndpointTable({ decision, clientClass, sites }: EndpointTableProps): JS
                   <Chip colour={reason === 'down' ? undefined : colours.get(site)} />
                   <b>{site}</b> <span class="mono">{target.join('/')}</span>
                 </td>
-                <td>{routes.get(site)}</td>
-                <td>
+                <td data-label="Distance">{routes.get(site)}</td>
+                <td data-label="Outcome" class={reason === 'down' ? 'harm' : ''}>
                   {share > 0 && <b>answered</b>}
                   {share > 0 && share < 0.9995 && ` in ${percent(share)} of the answers`}
                   {reason}

@@ -20,15 +20,15 @@ export function explanationHeadline(
   const [state] = /^(?:down|drained)\b/.exec(reason) ?? []
   const why =
     reason === '' ? '' : state ? `, because ${titleOf(first)} is ${state}` : `. Nearest is ${titleOf(first)}: ${reason}`
-  const where = place?.country === undefined ? '' : ` The databases place the client in ${nameCountry(place.country)}.`
+  const where = place?.country === undefined ? '' : ` The client is located in ${nameCountry(place.country)}.`
   const what = `${listWords(sites.map(titleOf)) || 'no address'}${why}.`
   if (past !== undefined) {
-    const lead = `Service ${service} decided. Resolvers kept the answer for ${decision.ttl} s.${where}`
+    const lead = `Service ${service}, TTL ${decision.ttl} s.${where}`
     return { heading: `At ${clock(past.at)} this client got ${what}`, lead }
   }
   return {
     heading: `${whoGets} ${what}`,
-    lead: `Service ${service} decides. Resolvers keep the answer for ${decision.ttl} s.${where}`,
+    lead: `Service ${service}, TTL ${decision.ttl} s.${where}`,
   }
 }
 

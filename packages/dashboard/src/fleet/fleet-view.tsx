@@ -2,6 +2,7 @@ import type { StatusBody } from '@windrose/api'
 import { countWords, duration, printBuild } from '@windrose/api'
 import type { JSX } from 'preact'
 import { Answer } from '../client/answer.tsx'
+import { worstFirst } from '../common/first-rows.tsx'
 import { describeRate } from '../service/answers-chart.tsx'
 import { fleetHeadline } from './headline.ts'
 
@@ -9,6 +10,7 @@ import { fleetHeadline } from './headline.ts'
 export function FleetView({ status }: { readonly status: StatusBody }): JSX.Element {
   const { servers, agents, stores, config, now } = status
   const own = servers[0]?.revision
+  const isOwn = (vantage: string, name: string): boolean => vantage === servers[0]?.vantage && name === servers[0].name
   return (
     <>
       <Answer isHurt={false} {...fleetHeadline(status)} />
@@ -16,46 +18,49 @@ export function FleetView({ status }: { readonly status: StatusBody }): JSX.Elem
         <section>
           <div class="head">
             <h2>Servers</h2>
-            <span class="note">Lost: a buffer was full, or the answer could not be sent. Mean of the last minute</span>
+            <span class="note">Rates are one-minute averages. Dropped: a buffer was full, or sending failed.</span>
           </div>
           <table class="cards">
             <thead>
               <tr>
                 <th>Server</th>
-                <th>Answers</th>
+                <th>In sync</th>
                 <th class="n">Queries</th>
-                <th class="n">Lost</th>
+                <th class="n">Dropped</th>
                 <th>Configuration</th>
-                <th>Checks</th>
-                <th>Sees otherwise than max</th>
+                <th>Health checks</th>
+                <th>Disagreements</th>
                 <th>Version</th>
               </tr>
             </thead>
             <tbody>
-              {servers.map(({ vantage, name, answersAlike, revision, dashboard, ...server }, index) => (
+              {worstFirst(
+                servers,
+                (one) => severity(one) + Number(one.answersAlike !== true) + Number(!!one.queriesPerSecond?.lost),
+              ).map(({ vantage, name, answersAlike, revision, dashboard, ...server }) => (
                 <tr key={`${vantage}/${name}`}>
                   <td>
-                    {index > 0 && dashboard !== null ? (
+                    {!isOwn(vantage, name) && dashboard !== null && server.state !== 'silent' ? (
                       <a class="row" href={`${dashboard}/#fleet`}>
                         {name}
                       </a>
                     ) : (
                       <b>{name}</b>
                     )}
-                    <small>{index === 0 ? `${vantage}, this one` : vantage}</small>
+                    <small>{isOwn(vantage, name) ? `${vantage}, this server` : vantage}</small>
                   </td>
-                  <td data-label="Answers" class={answersAlike === false ? 'harm' : ''}>
+                  <td data-label="In sync" class={answersAlike === false ? 'harm' : ''}>
                     {ALIKE[String(answersAlike)]}
                   </td>
                   <td class="n" data-label="Queries">
                     {describeQueries(server.queriesPerSecond?.answered)}
                   </td>
-                  <td class={server.queriesPerSecond?.lost ? 'n harm' : 'n'} data-label="Lost">
+                  <td class={server.queriesPerSecond?.lost ? 'n harm' : 'n'} data-label="Dropped">
                     {describeQueries(server.queriesPerSecond?.lost)}
                   </td>
                   <td data-label="Configuration">
                     <span class="mono">{revision}</span>
-                    {revision !== own && <small>another one</small>}
+                    {revision !== own && <small class="harm">differs</small>}
                   </td>
                   <WitnessCells {...server} />
                   <td data-label="Version">{printBuild(server)}</td>
@@ -65,7 +70,7 @@ export function FleetView({ status }: { readonly status: StatusBody }): JSX.Elem
           </table>
           {config.lastError !== undefined && (
             <>
-              <p class="note">Why this server refused the newest configuration:</p>
+              <p class="note">This server rejected the latest configuration:</p>
               <pre>{describeRefusal(config.lastError)}</pre>
             </>
           )}
@@ -74,7 +79,7 @@ export function FleetView({ status }: { readonly status: StatusBody }): JSX.Elem
           <section>
             <div class="head">
               <h2>Agents</h2>
-              <span class="note">Skipped: probes that were due and not made, last hour</span>
+              <span class="note">Skipped: probes that were due but did not run in the last hour.</span>
             </div>
             <table class="cards">
               <thead>
@@ -82,13 +87,13 @@ export function FleetView({ status }: { readonly status: StatusBody }): JSX.Elem
                   <th>Agent</th>
                   <th class="n">Targets</th>
                   <th class="n">Skipped</th>
-                  <th>Checks</th>
-                  <th>Sees otherwise than max</th>
+                  <th>Health checks</th>
+                  <th>Disagreements</th>
                   <th>Version</th>
                 </tr>
               </thead>
               <tbody>
-                {agents.map(({ vantage, name, targets, skipped, ...agent }) => (
+                {worstFirst(agents, severity).map(({ vantage, name, targets, skipped, ...agent }) => (
                   <tr key={`${vantage}/${name}`}>
                     <td>
                       <b>{name}</b>
@@ -98,7 +103,7 @@ export function FleetView({ status }: { readonly status: StatusBody }): JSX.Elem
                       {targets.toLocaleString('en')}
                     </td>
                     <td class="n" data-label="Skipped">
-                      {skipped?.toLocaleString('en') ?? 'not known'}
+                      {skipped?.toLocaleString('en') ?? 'unknown'}
                     </td>
                     <WitnessCells {...agent} />
                     <td data-label="Version">{printBuild(agent)}</td>
@@ -111,9 +116,9 @@ export function FleetView({ status }: { readonly status: StatusBody }): JSX.Elem
         <div class="halves">
           <section>
             <h2>Stores</h2>
-            {stores.length === 0 && <p class="faint">None: this server shares nothing with others.</p>}
+            {stores.length === 0 && <p class="faint">No store is configured.</p>}
             <ul class="problems">
-              {stores.map(({ store, up, since, reason }) => (
+              {worstFirst(stores, ({ up, reason }) => (up ? reason !== '' : 2)).map(({ store, up, since, reason }) => (
                 <li key={store}>
                   <b class={up ? '' : 'harm'}>{up ? 'up' : 'down'}</b> <span class="mono">{store}</span>{' '}
                   <span class="faint">for {duration(Date.parse(now) - Date.parse(since))}</span>
@@ -130,23 +135,27 @@ export function FleetView({ status }: { readonly status: StatusBody }): JSX.Elem
 }
 
 /** The text for each value of `answersAlike`. */
-const ALIKE: Readonly<Record<string, string>> = { true: 'as this one', false: 'differently', null: 'not known' }
+const ALIKE: Readonly<Record<string, string>> = { true: 'yes', false: 'no', null: 'unknown' }
 
 function describeQueries(rate: number | null | undefined): string {
-  return rate == null ? 'not known' : `${describeRate(rate)}/s`
+  return rate == null ? 'unknown' : `${describeRate(rate)}/s`
 }
 
 type Witness = Pick<StatusBody['agents'][number], 'state' | 'heardSecondsAgo' | 'disagreesOn' | 'disagreesOnMore'>
+
+function severity({ state, disagreesOn }: Witness): number {
+  return state === 'voting' ? Number(disagreesOn.length > 0) : 4
+}
 
 /** Whether a process takes part in the checks, and where it disagrees. */
 function WitnessCells({ state, heardSecondsAgo, disagreesOn, disagreesOnMore }: Witness): JSX.Element {
   return (
     <>
-      <td data-label="Checks" class={state === 'voting' ? '' : 'harm'}>
+      <td data-label="Health checks" class={state === 'voting' ? '' : 'harm'}>
         {describeState(state, heardSecondsAgo)}
       </td>
-      <td data-label="Sees otherwise">
-        {disagreesOn.length === 0 && (state === 'voting' ? 'nothing' : 'not known')}
+      <td data-label="Disagreements">
+        {disagreesOn.length === 0 && (state === 'voting' ? 'none' : 'unknown')}
         {disagreesOn.map((endpoint) => (
           <div key={endpoint}>{endpoint}</div>
         ))}
@@ -158,8 +167,8 @@ function WitnessCells({ state, heardSecondsAgo, disagreesOn, disagreesOnMore }: 
 
 function describeState(state: Witness['state'], heardSecondsAgo: number | null): string {
   if (state === 'voting') return 'voting'
-  if (state === 'cut off') return 'cut off from the network: it does not vote'
-  return heardSecondsAgo === null ? 'silent' : `silent for ${duration(heardSecondsAgo * 1000)}`
+  if (state === 'cut off') return 'isolated, not voting'
+  return heardSecondsAgo === null ? 'unreachable' : `last heartbeat ${duration(heardSecondsAgo * 1000)} ago`
 }
 
 function describeRefusal({ message, problems }: NonNullable<StatusBody['config']['lastError']>): string {
@@ -168,18 +177,18 @@ function describeRefusal({ message, problems }: NonNullable<StatusBody['config']
 }
 
 /** What a database knows of an address, by its precision. */
-const KNOWS = { city: 'regions or cities', country: 'only countries', asn: 'only networks' } as const
+const KNOWS = { city: 'City', country: 'Country', asn: 'ASN' } as const
 
 /** The data that clients are located by. */
 function Geography({ geo }: Pick<StatusBody, 'geo'>): JSX.Element {
   return (
     <section>
-      <h2>Geography</h2>
-      {geo.databases.length === 0 && <p class="faint">No database: no service needs to know where clients are.</p>}
+      <h2>Geo databases</h2>
+      {geo.databases.length === 0 && <p class="faint">None: no service steers by location.</p>}
       <ul class="problems">
         {geo.databases.map(({ file, precision, ageDays }) => (
           <li key={file}>
-            <b>{countWords(Math.floor(ageDays), 'day')} old</b>, knows {KNOWS[precision]}
+            <b>{KNOWS[precision]} database</b>, {countWords(Math.floor(ageDays), 'day')} old
             <small>{file}</small>
           </li>
         ))}

@@ -2,11 +2,12 @@ import type { StatusBody } from '@windrose/api'
 import { fleetHeadline } from './headline.ts'
 
 test.each<[(boolean | null | string)[], string]>([
-  [[true], 'This server knows no other server.'],
-  [[true, true, true], 'All 3 servers give the same answers.'],
-  [[true, null, true], 'Not known: b/ns1 is silent.'],
-  [[true, null, false], 'c/ns1 sees other endpoints up than this server.'],
-  [[true, 'new', false], 'b/ns1 and c/ns1 have another configuration than this server.'],
+  [[true], 'This is the only server.'],
+  [[true, true], 'Both servers are in sync.'],
+  [[true, true, true], 'All 3 servers are in sync.'],
+  [[true, null, true], 'b/ns1 is unreachable.'],
+  [[true, true, false], 'c/ns1 is out of sync: endpoint health differs.'],
+  [[true, 'new', false], 'b/ns1 and c/ns1 are out of sync: the configuration differs.'],
 ])('servers that answer alike (%j) are summed up as "%s"', (alike, heading) => {
   const servers = alike.map((one, index) => {
     const [answersAlike, revision] = typeof one === 'string' ? [false, one] : [one, 'old']
@@ -24,5 +25,7 @@ test('a server that is silent is named beside one that differs, and only working
   ]
   const agents = [{ state: 'voting' }, { state: 'silent' }]
   const status = { servers, agents, stores: [{ up: true }, { up: true }] } as unknown as StatusBody
-  expect(fleetHeadline(status).lead).toBe('b/ns1 is silent. They share 2 stores with 1 of 2 agents.')
+  expect(fleetHeadline(status).lead).toBe(
+    'c/ns1 is out of sync: endpoint health differs. 2 of 2 stores up, 1 of 2 agents reporting.',
+  )
 })

@@ -33,5 +33,5 @@ test('a country is explained by where most of its clients go, and by the reason 
     { share: 0.75, sites: ['fra'], example: '1.0.0.0/24' },
     { share: 0.25, sites: ['iad'], example: '2.0.0.0/24' },
   ])
-  expect(heading()).toBe('The databases have no networks in Germany.')
+  expect(heading()).toBe('The geo database has no networks in Germany.')
 })

@@ -36,8 +36,8 @@ export function areaHeadline(
   const [most, ...others] = partsOf(body)
   if (first === undefined || most === undefined) {
     return {
-      heading: `The databases have no networks in ${area}.`,
-      lead: 'Its clients get the answer for unknown places.',
+      heading: `The geo database has no networks in ${area}.`,
+      lead: 'Its clients get the answer for unknown locations.',
     }
   }
   const all = explanationHeadline({ ...first.explanation, place: null }, titleOf, `Clients in ${area} get`)

@@ -22,7 +22,7 @@ export function AreaParts({ area, colours }: AreaPartsProps): JSX.Element | null
           <tr>
             <th>Site</th>
             <th class="n">{type === 'AAAA' ? '/48' : '/24'} networks</th>
-            <th>Such as</th>
+            <th>Example</th>
           </tr>
         </thead>
         <tbody>
@@ -49,7 +49,7 @@ export function AreaParts({ area, colours }: AreaPartsProps): JSX.Element | null
       </table>
       <p class="note">
         {area.classesLeftOut > 0 && `${countWords(area.classesLeftOut, 'smaller group')} of clients not listed. `}
-        Below is the answer to {parts[0]?.example}.
+        The details below are for {parts[0]?.example}.
       </p>
     </>
   )

@@ -19,3 +19,9 @@ test('labels do not overlap anything, and an area without room for them is enlar
   }))
   expect(findCrowd([alone, ...crowd], 1, 80)).toEqual({ left: 470, right: 486, top: 90, bottom: 106 })
 })
+
+test('the name of a site that is down gets its room before the names around it', () => {
+  const around = [-1, 1].flatMap((dx) => [-14, 0, 14].map((dy) => ({ name: `s${dx}${dy}`, x: 12 * dx, y: dy })))
+  const sides = placeLabels([...around, { name: 'fra down', x: 0, y: 0, isUrgent: true }], 1)
+  expect([sides.get('fra down'), sides.get('s10')]).toEqual(['right', undefined])
+})

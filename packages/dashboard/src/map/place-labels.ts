@@ -3,6 +3,8 @@ export interface MapSpot {
   readonly name: string
   readonly x: number
   readonly y: number
+  /** The site is down or drained: its name is always shown. */
+  readonly isUrgent?: boolean
 }
 
 export type LabelSide = 'right' | 'left' | 'above' | 'below'
@@ -21,7 +23,7 @@ interface Box {
 export function placeLabels(spots: readonly MapSpot[], pixel: number): ReadonlyMap<string, LabelSide> {
   const taken: Box[] = spots.map(({ x, y }) => around(x, y, 6 * pixel, 6 * pixel))
   const sides = new Map<string, LabelSide>()
-  for (const spot of spots) {
+  for (const spot of [...spots.filter(({ isUrgent }) => isUrgent), ...spots.filter(({ isUrgent }) => !isUrgent)]) {
     const [width, height, gap] = [spot.name.length * 7.4 * pixel, 14 * pixel, 9 * pixel]
     const boxes: readonly (readonly [LabelSide, Box])[] = [
       ['right', around(spot.x + gap + width / 2, spot.y, width / 2, height / 2)],
@@ -29,7 +31,9 @@ export function placeLabels(spots: readonly MapSpot[], pixel: number): ReadonlyM
       ['above', around(spot.x, spot.y - gap - height / 2, width / 2, height / 2)],
       ['below', around(spot.x, spot.y + gap + height / 2, width / 2, height / 2)],
     ]
-    const free = boxes.find(([, box]) => !taken.some((other) => overlap(box, other)))
+    const avoiding = (others: readonly Box[]) => boxes.find(([, box]) => !others.some((other) => overlap(box, other)))
+    // An urgent name may cover dots, but no other name.
+    const free = avoiding(taken) ?? (spot.isUrgent ? avoiding(taken.slice(spots.length)) : undefined)
     if (free === undefined) continue
     sides.set(spot.name, free[0])
     taken.push(free[1])

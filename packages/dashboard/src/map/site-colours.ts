@@ -1,7 +1,10 @@
 import type { SiteBody } from '@windrose/api'
 
-/** The colours of Okabe and Ito without vermilion, which marks problems, and two more for many sites. */
-const COLOURS = ['#0072b2', '#e69f00', '#009e73', '#cc79a7', '#56b4e9', '#f0e442', '#8f5f14', '#6a5acd'] as const
+/** Mostly from the palettes of Okabe and Ito and of Paul Tol, without orange and red, which mark problems. */
+const COLOURS = [
+  ...['#0072b2', '#cc79a7', '#009e73', '#6a5acd', '#56b4e9', '#ddcc77'],
+  ...['#999933', '#aa4499', '#7fd1c0', '#8f5f14', '#b8a9f0', '#5b7f95'],
+]
 
 /**
  * The colour of each site. If there are more sites than colours, sites with the same colour are far apart, and their names

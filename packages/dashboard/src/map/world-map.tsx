@@ -2,6 +2,7 @@ import type { ClientsBody, RegionBody, SiteBody } from '@windrose/api'
 import { isDown, percent } from '@windrose/api'
 import { countryCoordinates, equalEarth, WORLD_SHAPES, WORLD_WIDTH } from '@windrose/geo'
 import type { JSX } from 'preact'
+import { worstFirst } from '../common/first-rows.tsx'
 import { movedCountries } from '../drain/moved-countries.ts'
 import { DividedCountry } from './divided-country.tsx'
 import { nameCountry } from './name-country.ts'
@@ -15,6 +16,8 @@ interface WorldMapProps {
   readonly moment: 'before' | 'after'
   /** The site whose clients are highlighted; by default those of all sites. */
   readonly only?: string | undefined
+  /** Clients that stay are pale even if none move. */
+  readonly showsMoves?: boolean
 }
 
 /** A part of the map, in units of the map. */
@@ -46,7 +49,7 @@ export function WorldMap(props: WorldMapProps): JSX.Element {
       <MapPicture {...props} frame={WORLD} spots={spots} />
       {crowd && (
         <>
-          <h3>Where sites are close together</h3>
+          <h3>Close-up</h3>
           <MapPicture {...props} frame={frameAround(crowd)} spots={spots} />
         </>
       )}
@@ -67,7 +70,7 @@ export function spotOf(site: SiteBody): MapSpot | readonly [] {
   const [x, y] = equalEarth(latitude, longitude, WIDTH)
   const { total, drained } = site.endpoints
   const state = isDown(site) ? ' down' : total > 0 && drained === total ? ' drained' : ''
-  return { name: `${name}${state}`, x, y }
+  return { name: `${name}${state}`, x, y, isUrgent: state !== '' }
 }
 
 interface MapPictureProps extends WorldMapProps {
@@ -75,8 +78,8 @@ interface MapPictureProps extends WorldMapProps {
   readonly spots: readonly MapSpot[]
 }
 
-function MapPicture({ sites, colours, clients, moment, only, frame, spots }: MapPictureProps): JSX.Element {
-  const hasMoved = movedCountries(clients).length > 0
+function MapPicture({ sites, colours, clients, moment, only, showsMoves, frame, spots }: MapPictureProps): JSX.Element {
+  const hasMoved = showsMoves || movedCountries(clients).length > 0
   const looksOf = (part: Pick<RegionBody, 'before' | 'after'>): { class: string; fill?: string } => {
     const site = part[moment]
     if (site === null) return { class: 'none' }
@@ -127,7 +130,8 @@ function MapPicture({ sites, colours, clients, moment, only, frame, spots }: Map
           </circle>
         )
       })}
-      {inside.map((spot) => {
+      {/* What is drawn last is on top. */}
+      {worstFirst(inside, ({ isUrgent }) => !isUrgent).map((spot) => {
         const site = sites.find(({ name }) => spot.name.split(' ')[0] === name)!
         return (
           <SiteSpot
@@ -191,13 +195,13 @@ function tell(code: string, clients: ClientsBody | undefined): string {
   const country = clients?.countries[code]
   if (country === undefined) return name
   const list = (shares: ClientsBody['before']): string =>
-    shares.map(({ site, share }) => `${site ?? 'nobody'}${share === 1 ? '' : ` ${percent(share)}`}`).join(', ')
+    shares.map(({ site, share }) => `${site ?? 'no address'}${share === 1 ? '' : ` ${percent(share)}`}`).join(', ')
   const [before, after] = [list(country.before), list(country.after)]
   const unit = country.before.length > 1 || country.after.length > 1 ? ' (of its networks)' : ''
   return `${name}: ${before === after ? after : `${before} → ${after}`}${unit}`
 }
 
 function describe(clients: ClientsBody | undefined, moment: 'before' | 'after'): string {
-  const shares = clients?.weighted[moment].map(({ site, share }) => `${percent(share)} to ${site ?? 'nobody'}`)
+  const shares = clients?.weighted[moment].map(({ site, share }) => `${percent(share)} to ${site ?? 'no address'}`)
   return `World map: where the clients of each country are sent${shares === undefined ? '' : `, ${shares.join(', ')}`}`
 }

@@ -4,7 +4,7 @@ import type { Change } from './changes.ts'
 
 /** What happened, newest first. */
 export function ChangeList({ changes }: { readonly changes: readonly Change[] }): JSX.Element {
-  if (changes.length === 0) return <p class="faint">Nothing has changed since this server started.</p>
+  if (changes.length === 0) return <p class="faint">No events.</p>
   return (
     <ol class="events">
       {changes.map(({ at, isHarm, subject, text, detail }) => (

@@ -27,11 +27,36 @@ test('endpoints of a site that change together are one line, and a later change 
 test('an outage of a site is listed once, from the first failed check until the site is back', () => {
   const transitions = [turn(1, 'web/fra/1', 'down', 14)]
   expect(tell({ transitions, actions: [], incidents: [incidentAt('fra', { upAt: second(90) })] })).toEqual([
-    'fra is back',
-    'Cached answers with fra have expired',
+    'fra recovered',
+    'Cached answers for fra have expired',
     'fra is down for web: no answer in 2 s',
-    'fra fails its first check',
+    'fra first failed a check',
   ])
   const removed = incidentAt('fra', { upAt: second(90), isRemoved: true })
   expect(tell({ transitions, actions: [], incidents: [removed] })[0]).toBe('fra was removed from the configuration')
+})
+
+const made = (target, by, startsAt = second(13)) => {
+  return {
+    kind: 'override',
+    action: 'made',
+    at: second(13),
+    by,
+    override: { target, action: 'drain', reason: 'why', startsAt },
+  }
+}
+
+test('a drain that begins later is listed as scheduled, not as done', () => {
+  const actions = [made('site:fra', 'alice', second(3600)), made('site:iad', 'bob')]
+  expect(tell({ transitions: [], actions, incidents: [] })).toEqual([
+    'fra drain scheduled for 12:12:00 by alice: why',
+    'iad drained by bob: why',
+  ])
+})
+
+test('an outage counts a service that manual failback drained when the site failed', () => {
+  const actions = [made('billing/fra', 'windrose'), made('api/fra', 'alice'), made('shop/iad', 'windrose')]
+  expect(tell({ transitions: [], actions, incidents: [incidentAt()] })).toContain(
+    'fra is down for web and billing: no answer in 2 s',
+  )
 })

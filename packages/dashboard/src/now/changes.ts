@@ -1,5 +1,5 @@
 import type { AuditBody, IncidentBody, TransitionBody } from '@windrose/api'
-import { countWords, largestMove, listWords, percent, WEIGHT_WORDS } from '@windrose/api'
+import { clock, countWords, largestMove, listWords, percent, WEIGHT_WORDS } from '@windrose/api'
 
 /** One line in the list of events. */
 export interface Change {
@@ -32,7 +32,11 @@ export function listChanges({ transitions, actions, incidents }: Happened): read
   const groups = groupTransitions(transitions).filter(
     ({ site, to, at }) => to !== 'down' || Math.abs(at - (falls.get(site) ?? 0)) > TOGETHER_MS,
   )
-  const changes = [...groups.map(describeGroup), ...actions.map(describeAction), ...incidents.flatMap(describeIncident)]
+  const changes = [
+    ...groups.map(describeGroup),
+    ...actions.map(describeAction),
+    ...incidents.flatMap((one) => describeIncident(one, actions)),
+  ]
   return changes.sort((a, b) => b.at - a.at)
 }
 
@@ -65,29 +69,36 @@ function describeGroup({ site, to, at, endpoints, reason }: Group): Change {
 }
 
 /** The events of one outage: its start, its effects and its end. */
-function describeIncident(incident: IncidentBody): readonly Change[] {
+function describeIncident(incident: IncidentBody, actions: Happened['actions']): readonly Change[] {
   const { site, services, reason, firstFailureAt, downAt, cachesExpireAt, full, upAt, isRemoved } = incident
   const tell = (at: string, subject: string, text: string, isHarm = false, detail?: string): Change => ({
     ...{ at: Date.parse(at), kind: 'health', isHarm, subject, text },
     ...(detail === undefined ? {} : { detail }),
   })
+  // A pool with manual failback may be drained before the incident sees it, but it went down with the others.
+  const drained = actions.flatMap((action) => {
+    if (action.kind !== 'override' || action.action !== 'made' || action.by !== 'windrose') return []
+    const [service = '', where] = action.override.target.split('/')
+    return where === site && Math.abs(Date.parse(action.at) - Date.parse(downAt)) < TOGETHER_MS ? service : []
+  })
+  const down = [...new Set([...services.map(({ service }) => service), ...drained])]
   const move = largestMove(incident)
   const moved = move?.moved[0]
   const detail =
     move === undefined || moved === undefined
       ? undefined
-      : `${percent(move.share)} of ${WEIGHT_WORDS[move.by]} moved, most to ${moved.to ?? 'nowhere'}`
+      : `${percent(move.share)} of ${WEIGHT_WORDS[move.by]} rerouted, mostly to ${moved.to ?? 'nowhere'}`
   return [
-    tell(firstFailureAt, site, 'fails its first check'),
-    tell(downAt, site, `is down for ${listWords(services.map(({ service }) => service))}: ${reason}`, true, detail),
+    tell(firstFailureAt, site, 'first failed a check'),
+    tell(downAt, site, `is down for ${listWords(down)}: ${reason}`, true, detail),
     ...(Date.parse(cachesExpireAt) < Date.now()
-      ? [tell(cachesExpireAt, 'Cached answers', `with ${site} have expired`)]
+      ? [tell(cachesExpireAt, 'Cached answers', `for ${site} have expired`)]
       : []),
     // A site at its limit may be full many times in a minute.
     ...full
       .filter(({ site: name }, i) => full.findIndex((one) => one.site === name) === i)
-      .map((one) => tell(one.since, one.site, 'is too full', true)),
-    ...(upAt === null ? [] : [tell(upAt, site, isRemoved ? 'was removed from the configuration' : 'is back')]),
+      .map((one) => tell(one.since, one.site, 'is over capacity', true)),
+    ...(upAt === null ? [] : [tell(upAt, site, isRemoved ? 'was removed from the configuration' : 'recovered')]),
   ]
 }
 
@@ -97,8 +108,8 @@ function describeAction(action: AuditBody['actions'][number]): Change {
     const { revision, server, by, changes, error } = action
     const text =
       error === null
-        ? `loaded by ${server}${by === 'start' ? ' at its start' : by === '' ? '' : ` (${by})`}`
-        : `refused by ${server}: ${error}`
+        ? `loaded by ${server}${by === 'start' ? ' at startup' : by === '' ? '' : ` (${by})`}`
+        : `rejected by ${server}: ${error}`
     const detail = changes.length === 0 ? {} : { detail: changes.slice(0, 3).join('; ') }
     return {
       at,
@@ -111,14 +122,24 @@ function describeAction(action: AuditBody['actions'][number]): Change {
   }
   if (action.kind === 'problem') {
     const isOver = action.action === 'ended'
-    const subject = isOver ? 'Resolved:' : action.level === 'error' ? 'Users affected:' : 'Problem:'
+    const subject = isOver ? 'Resolved:' : action.level === 'error' ? 'Critical:' : 'Warning:'
     return { at, kind: 'problem', isHarm: !isOver && action.level === 'error', subject, text: action.message }
   }
-  const { action: kind, reason, target } = action.override
+  const { action: kind, reason, target, startsAt } = action.override
   const what = kind === 'drain' ? 'drain' : `override "${kind}"`
+  const made = isScheduled(action)
+    ? `${what} scheduled for ${clock(startsAt, at)}`
+    : kind === 'drain'
+      ? 'drained'
+      : `forced ${kind}`
   const text =
     action.action === 'made'
-      ? `${kind === 'drain' ? 'drained' : `forced ${kind}`} by ${action.by}: ${reason}`
+      ? `${made} by ${action.by}: ${reason}`
       : `${what} ${action.action}${action.by === '' ? '' : ` by ${action.by}`}`
   return { at, kind: 'override', isHarm: false, subject: target.replace(/^\w+:/, ''), text }
+}
+
+/** Whether the action made an override that begins later. */
+export function isScheduled({ action, at, override }: AuditBody['actions'][number] & { kind: 'override' }): boolean {
+  return action === 'made' && override.startsAt > at
 }

@@ -1,5 +1,5 @@
 import type { AuditBody, ClientsBody, IncidentsBody, StatusBody, TransitionsBody } from '@windrose/api'
-import { statusHeadline, titlesOf } from '@windrose/api'
+import { statusHeadline, strandedBy, titlesOf } from '@windrose/api'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { Answer } from '../client/answer.tsx'
@@ -10,6 +10,7 @@ import { movedCountries } from '../drain/moved-countries.ts'
 import { OverrideList } from '../drain/override-list.tsx'
 import { fleetHeadline } from '../fleet/headline.ts'
 import { MapNote } from '../map/map-note.tsx'
+import { MapTitle } from '../map/map-title.tsx'
 import { colourSites } from '../map/site-colours.ts'
 import { WorldMap } from '../map/world-map.tsx'
 import { linkTo } from '../route.ts'
@@ -35,7 +36,11 @@ function Sites({ status }: { readonly status: StatusBody }): JSX.Element {
   // The first request must equal the one that index.html preloads.
   const query = new URLSearchParams({ ...(chosen && { service: chosen }), ...(type === 'A' ? {} : { type }) })
   // Recent queries change without an event, so the shares are asked for every ten seconds.
-  const { body: clients, error } = useAnswer<ClientsBody>(
+  const {
+    body: clients,
+    error,
+    isOld,
+  } = useAnswer<ClientsBody>(
     `/api/v1/clients${query.size === 0 ? '' : `?${query}`}`,
     `${mark} ${status.now.slice(0, 18)}`,
   )
@@ -61,32 +66,28 @@ function Sites({ status }: { readonly status: StatusBody }): JSX.Element {
   return (
     <>
       <Answer {...statusHeadline(status)}>
-        {incidents.map((incident) => (
+        {incidents.slice(0, CHARTS).map((incident) => (
           <section key={incident.id} class="incident">
             {incidents.length > 1 && <h2>{titleOf(incident.site)}</h2>}
-            <IncidentChart incident={incident} sites={sites} now={Date.parse(status.now)} />
+            <IncidentChart incident={incident} status={status} />
             {!overrides.some(({ target }) => target === `site:${incident.site}`) && (
-              <KeepOut site={incident.site} title={titleOf(incident.site)} service={incident.services[0]?.service} />
+              <KeepOut
+                site={incident.site}
+                title={titleOf(incident.site)}
+                service={strandedBy(incident, status)[0]?.split(' ')[0] ?? incident.services[0]?.service}
+              />
             )}
           </section>
         ))}
       </Answer>
       <div class="wide cols">
         <div class="stack">
-          <section>
+          <ServiceTable status={status} mark={mark} colours={colours} />
+          <section class="later" aria-busy={isOld}>
             <div class="head">
-              <h2>
-                Who goes where, service{' '}
-                {services.length < 2 ? (
-                  services[0]?.name
-                ) : (
-                  <select aria-label="Service" value={service} onChange={(e) => choose(e.currentTarget.value)}>
-                    {services.map(({ name }) => (
-                      <option key={name}>{name}</option>
-                    ))}
-                  </select>
-                )}
-              </h2>
+              <MapTitle services={services} value={service} onChoice={choose}>
+                Client map for
+              </MapTitle>
               <span class="switches">
                 {hasMoved && (
                   <Switch legend="What the map shows" choices={MOMENTS} value={moment} onChoice={setMoment} />
@@ -99,37 +100,33 @@ function Sites({ status }: { readonly status: StatusBody }): JSX.Element {
               {error ?? describeMap(clients, hasMoved)}
             </MapNote>
           </section>
-          <section class="last">
-            <h2>Services</h2>
-            <ServiceTable status={status} mark={mark} colours={colours} />
-          </section>
         </div>
         <div class="stack">
           {hasProblems && (
             <section class="first">
-              <h2>What to do</h2>
+              <h2>Problems</h2>
               <ProblemList status={status} />
             </section>
           )}
           {forced.length > 0 && (
             <section>
-              <h2>Drains and other overrides</h2>
+              <h2>Drains and overrides</h2>
               <OverrideList status={status} overrides={forced} />
             </section>
           )}
-          <section>
+          <section aria-busy={isOld}>
             <h2>Sites</h2>
             <SiteTable {...{ status, colours, clients, downSince }} onPoint={setOnly} />
           </section>
-          <section>
+          <section class="last">
             <div class="head">
-              <h2>What happened</h2>
+              <h2>Recent events</h2>
               <a href={linkTo('timeline')}>Timeline</a>
             </div>
             <ChangeList changes={changes.slice(0, 6)} />
           </section>
           {status.servers.length > 1 && (
-            <section>
+            <section class="last">
               <div class="head">
                 <h2>Fleet</h2>
                 <a href={linkTo('fleet')}>Details</a>
@@ -139,8 +136,8 @@ function Sites({ status }: { readonly status: StatusBody }): JSX.Element {
               </p>
             </section>
           )}
-          <section>
-            <h2>If one more site fails</h2>
+          <section class="last">
+            <h2>Redundancy</h2>
             <NextLoss losses={status.losses} />
           </section>
         </div>
@@ -157,11 +154,14 @@ export function markOf({ config, services, sites, overrides, planned, incidents,
   return JSON.stringify([config.revision, counts, shares, overrides, planned, incidents, since])
 }
 
-const MOMENTS = { before: 'All well', after: 'Now' } as const
+/** The heading names all sites that are down; more charts than this would push the tables off the screen. */
+const CHARTS = 3
+
+const MOMENTS = { before: 'Normal', after: 'Now' } as const
 
 function describeMap(clients: ClientsBody | undefined, hasMoved: boolean): string {
-  if (clients === undefined) return 'Counting the clients of all countries.'
+  if (clients === undefined) return 'Loading the map …'
   return hasMoved
-    ? 'Strong colours: clients that were moved. Pale: nothing changed for them.'
-    : 'Each country or region in the colour of the site that its clients are sent to.'
+    ? 'Strong colours: rerouted clients. Pale: unchanged.'
+    : 'Each country or region has the colour of the site that serves it.'
 }

@@ -1,33 +1,33 @@
 import type { StatusBody } from '@windrose/api'
-import { duration, listLosses } from '@windrose/api'
+import { clock, listLosses } from '@windrose/api'
 import type { JSX } from 'preact'
 
 /** What to do about each kind of problem. */
 const ADVICE: Readonly<Record<string, string>> = {
-  service_unhealthy: 'Repair one endpoint. If only the check is wrong: windrose override set SERVICE up --reason TEXT',
-  service_unresolved: 'Repair the resolver or the name of the alias, or add an endpoint to the service.',
-  service_drained: 'End a drain, or add endpoints, before the drained site is switched off.',
-  alias_failing: 'Repair the resolver, or correct the name of the alias.',
-  site_lost: 'Repair the site or the network to it. Drain it first if it must not get users as soon as it is back.',
-  endpoints_unconfirmed: 'Repair the check, or let a server or agent at another place reach the endpoints.',
-  checks_not_running: 'Repair what the message names, on that machine. It does not vote on these targets meanwhile.',
-  clock_wrong: 'Repair NTP on that machine. Timed drains begin and end by its clock.',
-  delegation: 'Correct the records at the parent zone, or repair the name server. Details: windrose check',
-  site_full: 'Add capacity, or drain services that matter less.',
-  cut_off: "Look at this server's own network. Other servers decide meanwhile.",
-  stores_lost: 'Answers go on. Start the store again, or repair the network to it.',
-  store_refuses: 'Check memory, disk and access rights of the store.',
-  witness_lost: 'Start it again. If it is gone for good, nothing is left to do: it is forgotten after a day.',
+  service_unhealthy: 'Restore an endpoint. If only the check is wrong: windrose override set SERVICE up --reason TEXT',
+  service_unresolved: 'Fix the resolver or the alias name, or add an endpoint to the service.',
+  service_drained: 'Undrain the site or add endpoints elsewhere before you shut it down.',
+  alias_failing: 'Fix the resolver or the alias name.',
+  site_lost: 'Restore the site or its network. Drain it first to prevent automatic failback.',
+  endpoints_unconfirmed: 'Fix the check, or let a server or agent in another location reach the endpoints.',
+  checks_not_running: 'Fix the cause on that machine. Until then it does not vote on these targets.',
+  clock_wrong: 'Fix NTP on that machine. Scheduled drains depend on its clock.',
+  delegation: 'Fix the records in the parent zone, or the name server. Details: windrose check',
+  site_full: 'Add capacity, or drain less important services.',
+  cut_off: "Check this server's network. The other servers decide until it is back.",
+  stores_lost: 'DNS keeps answering. Restart Redis, or restore the network to it.',
+  store_refuses: 'Check the memory, disk and ACL of Redis.',
+  witness_lost: 'Restart it. If it was decommissioned, it leaves this list after a day.',
   name_in_use: 'Give each server its own health.name, then restart it.',
   servers_differ: 'Load the same configuration on all servers: windrose reload',
-  state_not_saved: 'Make room on the disk, or correct the rights of the state directory.',
-  unexpected_error: 'Report the error in the log, and restart this server.',
-  tokens_unusable: 'Correct the token file. The token in the state directory still works.',
-  migration_failed: 'Make the missing overrides again, as the message says, then restart this server.',
-  nothing_to_probe: 'Compare --namespace and --store of the agent with those of the servers.',
-  key_ends: 'Make the next key: windrose keys dnssec rollover',
-  primary_failing: 'Repair this primary, or remove it from the zone. The others keep the copy current.',
-  zone_not_refreshed: 'Look at the primary, and the network to it. The last copy is served meanwhile.',
+  state_not_saved: 'Free disk space, or fix the permissions of the state directory.',
+  unexpected_error: 'Report the error from the log, and restart this server.',
+  tokens_unusable: 'Fix the token file. The token in the state directory still works.',
+  migration_failed: 'Recreate the missing overrides, then restart this server.',
+  nothing_to_probe: "Compare the agent's --namespace and --store with those of the servers.",
+  key_ends: 'Create the next key: windrose keys dnssec rollover',
+  primary_failing: 'Fix this primary, or remove it from the zone. The others keep the zone current.',
+  zone_not_refreshed: 'Check the primary and the network to it. The last copy is still served.',
 }
 
 /** Each cause with its consequences, then the other problems, worst first. All have advice. */
@@ -35,12 +35,11 @@ export function ProblemList({ status }: { readonly status: StatusBody }): JSX.El
   const { causes, problems, config, now } = status
   const item = (problem: StatusBody['problems'][number], below?: JSX.Element): JSX.Element => {
     const { level, kind, subject, message, since } = problem
-    const urgent = kind === 'endpoints_unconfirmed' ? 'Look now' : 'Users affected'
     return (
       <li key={`${kind} ${subject}`}>
         <p>
-          <b class={level === 'error' ? 'harm' : ''}>{level === 'error' ? urgent : 'Look today'}</b> {message}
-          <span class="faint"> for {duration(Date.parse(now) - Date.parse(since))}</span>
+          <b class={level === 'error' ? 'harm' : ''}>{level === 'error' ? 'Critical' : 'Warning'}</b> {message}{' '}
+          <span class="faint whole">since {clock(since, Date.parse(now))}</span>
         </p>
         <small>{ADVICE[kind]}</small>
         {below}
@@ -54,9 +53,9 @@ export function ProblemList({ status }: { readonly status: StatusBody }): JSX.El
       {config.lastError !== undefined && (
         <li>
           <p>
-            <b>Look today</b> the last reload failed: {config.lastError.message}
+            <b>Warning</b> the last reload failed: {config.lastError.message}
           </p>
-          <small>The revision before it is served. Correct the file, then: windrose reload</small>
+          <small>The previous revision is still active. Fix the file, then run: windrose reload</small>
         </li>
       )}
     </ul>
@@ -67,18 +66,18 @@ export function ProblemList({ status }: { readonly status: StatusBody }): JSX.El
 export function NextLoss({ losses }: Pick<StatusBody, 'losses'>): JSX.Element {
   const impact = new Map<string, string[]>()
   for (const { of, missing, unknown } of losses) {
-    const why = unknown ? `not known: ${unknown}` : missing.join('; ')
+    const why = unknown ? `unknown: ${unknown}` : missing.join('; ')
     if (why !== '') impact.set(why, [...(impact.get(why) ?? []), of])
   }
-  if (impact.size === 0) return <p>Any one site may fail now, and all services stay up.</p>
+  if (impact.size === 0) return <p>All services survive the loss of any one site.</p>
   return (
-    <dl class="facts">
+    <ul class="problems">
       {[...impact].map(([why, lost]) => (
-        <div key={why}>
-          <dt>{listLosses(lost)}</dt>
-          <dd>{why}</dd>
-        </div>
+        <li key={why}>
+          If you lose <b>{listLosses(lost)}</b>
+          <small>{why}</small>
+        </li>
       ))}
-    </dl>
+    </ul>
   )
 }

@@ -2,6 +2,7 @@ import type { ServicesBody, StatusBody } from '@windrose/api'
 import { countWords, listWords } from '@windrose/api'
 import type { JSX } from 'preact'
 import { useAnswer } from '../client/use-answer.ts'
+import { useFirstRows } from '../common/first-rows.tsx'
 import { linkTo } from '../route.ts'
 import { describeRate } from '../service/answers-chart.tsx'
 import { describeRest } from '../service/headline.ts'
@@ -14,30 +15,36 @@ interface ServiceTableProps {
   readonly colours: ReadonlyMap<string, string>
 }
 
-/** Services with something down come first. */
+const SHOWN = 5
+
+/** Services without a healthy endpoint come first and are never hidden; then come those with something down. */
 export function ServiceTable({ status, mark, colours }: ServiceTableProps): JSX.Element {
-  const { body, error } = useAnswer<ServicesBody>('/api/v1/services', `${mark} ${status.now.slice(0, 16)}`)
+  const { body, error, isOld } = useAnswer<ServicesBody>('/api/v1/services', `${mark} ${status.now.slice(0, 16)}`)
   const services = new Map(status.services.map((service) => [service.name, service]))
   const listed = new Set(body?.services.map(({ service }) => service))
   const ill = status.services.filter(({ name, endpoints }) => endpoints.up < endpoints.total && !listed.has(name))
+  const rows = body?.services ?? []
+  const broken = rows.filter(({ sites }) => sites.length > 0 && sites.every(({ up }) => up === 0)).length
+  const [shown, more] = useFirstRows(rows, Math.max(SHOWN, broken), 'services')
   return (
-    <>
-      <table class="cards" style={{ '--n': '3' }}>
+    <section aria-busy={isOld}>
+      <h2>Services</h2>
+      <table class="cards services">
         <thead>
           <tr>
             <th>Service</th>
-            <th>Goes to</th>
-            <th class="n">Answers here</th>
+            <th>Served from</th>
+            <th class="n">QPS on this server</th>
             <th class="n">Endpoints up</th>
           </tr>
         </thead>
         <tbody>
           {body === undefined && (
             <tr>
-              <td colSpan={4}>{error ?? 'Asking the server.'}</td>
+              <td colSpan={4}>{error ?? 'Loading …'}</td>
             </tr>
           )}
-          {body?.services.map(({ service, names, namesLeftOut, sites, answersPerSecond }) => {
+          {shown.map(({ service, names, namesLeftOut, sites, answersPerSecond }) => {
             const { endpoints, policy = [] } = services.get(service) ?? {}
             return (
               <tr key={service}>
@@ -47,15 +54,20 @@ export function ServiceTable({ status, mark, colours }: ServiceTableProps): JSX.
                   </a>
                   <small>{describeNames(names, namesLeftOut)}</small>
                 </td>
-                <td data-label="Goes to">
+                <td data-label="Served from">
                   {endpoints?.up === 0 && endpoints.unknown > 0 ? (
-                    <span class="harm">endpoints of unknown health</span>
+                    <span class="harm">health unknown</span>
                   ) : (
-                    <Serving sites={sites} colours={colours} isInOrder={policy.includes('failover')} />
+                    <Serving
+                      sites={sites}
+                      colours={colours}
+                      isInOrder={policy.includes('failover')}
+                      isDrained={(endpoints?.up ?? 0) > 0}
+                    />
                   )}
                 </td>
-                <td class="n" data-label="Answers here">
-                  {answersPerSecond === null ? '…' : `${describeRate(answersPerSecond)}/s`}
+                <td class="n" data-label="QPS here">
+                  {answersPerSecond === null ? '…' : describeRate(answersPerSecond)}
                 </td>
                 <td class={endpoints !== undefined && endpoints.down > 0 ? 'n harm' : 'n'} data-label="Endpoints up">
                   {endpoints?.up.toLocaleString('en')} of {endpoints?.total.toLocaleString('en')}
@@ -65,13 +77,14 @@ export function ServiceTable({ status, mark, colours }: ServiceTableProps): JSX.
           })}
         </tbody>
       </table>
+      {more}
       {body !== undefined && body.servicesLeftOut > 0 && (
         <p class="note">
           {describeRest(countWords(body.servicesLeftOut, 'more service'), ill.length, 'with endpoints that are not up')}{' '}
-          Find one with /.
+          Use the search to find one.
         </p>
       )}
-    </>
+    </section>
   )
 }
 
@@ -80,12 +93,14 @@ interface ServingProps {
   readonly colours: ReadonlyMap<string, string>
   /** Whether the first site gets all clients, and the next one only if the first fails. */
   readonly isInOrder: boolean
+  /** Whether endpoints pass their checks: if none of them serves, they are drained. */
+  readonly isDrained: boolean
 }
 
 /** With more sites than this, their number is shown instead of their names. */
 const MAX = 6
 
-function Serving({ sites, colours, isInOrder }: ServingProps): JSX.Element {
+function Serving({ sites, colours, isInOrder, isDrained }: ServingProps): JSX.Element {
   const serving = sites.filter(({ up }) => up > 0)
   const missing = sites.filter(({ up }) => up === 0).map(({ site }) => site)
   const [first, ...later] = isInOrder ? serving : []
@@ -100,10 +115,10 @@ function Serving({ sites, colours, isInOrder }: ServingProps): JSX.Element {
               {site}
             </span>
           ))}
-      {serving.length === 0 && <span class="harm">nowhere healthy</span>}
-      {later.length > 0 && <small>then {listWords(later.map(({ site }) => site))}</small>}
-      {missing.length > 0 && <small>not {listWords(missing)}</small>}
-      {first !== undefined && later.length === 0 && <small class="harm">nothing behind it</small>}
+      {serving.length === 0 && <span class="harm">{isDrained ? 'only drained endpoints' : 'no healthy endpoint'}</span>}
+      {later.length > 0 && <small>fallback: {listWords(later.map(({ site }) => site))}</small>}
+      {missing.length > 0 && <small>out of service: {listWords(missing)}</small>}
+      {first !== undefined && later.length === 0 && <small class="harm">no fallback</small>}
     </>
   )
 }

@@ -1,6 +1,7 @@
 import type { ClientsBody, SiteBody, StatusBody } from '@windrose/api'
 import { countWords, duration, isDown, percent, WEIGHT_HEADINGS } from '@windrose/api'
 import type { JSX } from 'preact'
+import { useFirstRows } from '../common/first-rows.tsx'
 import { MANY_SITES, orderSites } from '../map/order-sites.ts'
 import { linkTo } from '../route.ts'
 
@@ -17,44 +18,49 @@ export function SiteTable({ status, colours, clients, downSince, onPoint }: Site
   const sites = orderSites(status.sites, clients)
   const isDense = sites.length > MANY_SITES
   const hasLoad = sites.some(({ load }) => load !== null)
+  const troubled = sites.filter(({ endpoints }) => endpoints.down + endpoints.drained > 0).length
+  const [shown, more] = useFirstRows(sites, Math.max(MANY_SITES + 2, troubled), 'sites')
   return (
-    <table class={isDense ? 'dense' : ''} onPointerLeave={() => onPoint(undefined)}>
-      <thead>
-        <tr>
-          <th>Site</th>
-          <th class="n">{clients === undefined ? 'Clients' : WEIGHT_HEADINGS[clients.weighted.by]}</th>
-          {hasLoad && <th>Load, and its limit</th>}
-          {hasLoad && isDense && <th class="n">Used</th>}
-        </tr>
-      </thead>
-      <tbody>
-        {sites.map((site) => (
-          <tr key={site.name} onPointerEnter={() => onPoint(site.name)}>
-            <td>
-              <Chip colour={isDown(site) ? undefined : colours.get(site.name)} />
-              <a class="row" href={linkTo('drain', { site: site.name })}>
-                {site.name}
-              </a>
-              {site.title !== site.name && <span class="faint"> {site.title}</span>}
-              {!(isDense && site.endpoints.down + site.endpoints.drained === 0) && (
-                <SiteState site={site} status={status} since={downSince.get(site.name)} />
-              )}
-            </td>
-            <ShareCell clients={clients} site={site.name} />
-            {hasLoad && (
+    <>
+      <table class={isDense ? 'dense' : ''} onPointerLeave={() => onPoint(undefined)}>
+        <thead>
+          <tr>
+            <th>Site</th>
+            <th class="n">{clients === undefined ? 'Clients' : WEIGHT_HEADINGS[clients.weighted.by]}</th>
+            {hasLoad && <th>Load and limit</th>}
+            {hasLoad && isDense && <th class="n">Used</th>}
+          </tr>
+        </thead>
+        <tbody>
+          {shown.map((site) => (
+            <tr key={site.name} onPointerEnter={() => onPoint(site.name)}>
               <td>
-                {site.load === null ? (
-                  <span class="faint">no capacity set</span>
-                ) : (
-                  <LoadBar load={site.load} colour={colours.get(site.name)} isBare={isDense} />
+                <Chip colour={isDown(site) ? undefined : colours.get(site.name)} />
+                <a class="row" href={linkTo('drain', { site: site.name })}>
+                  {site.name}
+                </a>
+                {site.title !== site.name && <span class="faint"> {site.title}</span>}
+                {!(isDense && site.endpoints.down + site.endpoints.drained === 0) && (
+                  <SiteState site={site} status={status} since={downSince.get(site.name)} />
                 )}
               </td>
-            )}
-            {hasLoad && isDense && <td class="n">{describeUse(site)}</td>}
-          </tr>
-        ))}
-      </tbody>
-    </table>
+              <ShareCell clients={clients} site={site.name} />
+              {hasLoad && (
+                <td>
+                  {site.load === null ? (
+                    <span class="faint">no capacity set</span>
+                  ) : (
+                    <LoadBar load={site.load} colour={colours.get(site.name)} isBare={isDense} />
+                  )}
+                </td>
+              )}
+              {hasLoad && isDense && <td class="n">{describeUse(site)}</td>}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      {more}
+    </>
   )
 }
 
@@ -76,7 +82,11 @@ function describeUse({ load }: SiteBody): string {
 function SiteState({ site, status, since }: SiteStateProps): JSX.Element {
   const { total, up, down, drained } = site.endpoints
   if (isDown(site)) {
-    return <small class="harm">down{since === undefined ? '' : ` ${duration(Date.parse(status.now) - since)}`}</small>
+    return (
+      <small class="harm whole">
+        down{since === undefined ? '' : ` for ${duration(Date.parse(status.now) - since)}`}
+      </small>
+    )
   }
   if (total > 0 && drained === total) return <small>drained</small>
   if (up === total) return <small>{countWords(total, 'endpoint')} up</small>
@@ -115,7 +125,7 @@ export function LoadBar({
   before,
   isBare = false,
 }: LoadBarProps): JSX.Element {
-  if (value === null) return <span class="faint">not known</span>
+  if (value === null) return <span class="faint">unknown</span>
   const isOver = value > limit
   // In a preview, and when the load does not move.
   const isFull = isOver && (excess > 0 || before !== undefined)
@@ -127,7 +137,7 @@ export function LoadBar({
       <small class={isBare ? 'hidden' : isFull ? 'harm' : ''}>
         {Math.round(value).toLocaleString('en')} of {Math.round(limit).toLocaleString('en')}
         {unit === 'queries' ? '/s' : ` ${unit}`}
-        {isOver && (isFull ? ': too full' : ': others take the rest')}
+        {isOver && (isFull ? ': over capacity' : ': spilling over')}
       </small>
     </>
   )

@@ -1,31 +1,40 @@
 import { incidentAt, second } from '../../../api/src/testing/incident.ts'
 import { userImpact } from './user-impact.ts'
 
-const rows = (now: number, full = false): readonly string[] =>
-  userImpact(
-    incidentAt('fra', full ? { full: [{ site: 'iad', since: second(50), until: null }] } : {}),
-    [],
-    Date.parse(second(now)),
-  ).map(({ name, verdict, detail }) => `${name}: ${verdict} ${detail}`.trim())
+const rows = (now: number, incident = {}, status = {}): readonly string[] =>
+  userImpact(incidentAt('fra', incident), { sites: [], problems: [], servers: [], now: second(now), ...status }).map(
+    ({ name, verdict, detail }) => `${name}: ${verdict} ${detail}`.trim(),
+  )
 
 test('an incident is described by its effect on users, then by the reaction of DNS', () => {
   expect(rows(30)).toEqual([
-    'Errors: For 26 s now. Up to 25.3 % of client networks',
-    'Farther: For 16 s now. 25.3 % of client networks',
-    'DNS: Reacted in 10 s, caches expire in 14 s',
+    'Errors: Ongoing for 26 s. Up to 25.3 % of client networks',
+    'Rerouted: Ongoing for 16 s. 25.3 % of client networks',
+    'DNS: Detected in 10 s, caches expire in 14 s',
   ])
-  expect(rows(434, true)).toEqual([
-    'Errors: Over after 40 s. Up to 25.3 % of client networks',
-    'Farther: For 7 min now. 25.3 % of client networks',
-    'iad full: For 6 min now.',
-    'DNS: Reacted in 10 s, caches expired after 40 s',
+  expect(rows(434, { full: [{ site: 'iad', since: second(50), until: null }] })).toEqual([
+    'Errors: Lasted 40 s. Up to 25.3 % of client networks',
+    'Rerouted: Ongoing for 7 min. 25.3 % of client networks',
+    'iad over capacity: Ongoing for 6 min.',
+    'DNS: Detected in 10 s, caches expired after 40 s',
   ])
 })
 
-test('a site that was full several times has one row with a bar for each time', () => {
+test('errors go on after caches have expired while a service of the site has no healthy endpoint', () => {
+  const problems = [{ kind: 'service_unhealthy', subject: 'web' }]
+  expect(rows(64, {}, { problems })[0]).toBe('Errors: Ongoing for 60 s. Users of web')
+})
+
+test('errors go on while a server still answers with the site, unless that server is lost too', () => {
+  const incident = { servers: [{ server: 'fra/ns1', answersChangedAt: null }] }
+  const errors = (state) => rows(64, incident, { servers: [{ vantage: 'fra', name: 'ns1', state }] })[0]
+  expect(errors('voting')).toMatch(/^Errors: Ongoing/)
+  expect(errors('silent')).toMatch(/^Errors: Lasted/)
+})
+
+test('a site that was over capacity several times has one row with a bar for each time', () => {
   const full = [50, 60, 70].map((at) => ({ site: 'iad', since: second(at), until: second(at + 2) }))
-  const row = userImpact(incidentAt('fra', { full }), [], Date.parse(second(90))).find(
-    ({ name }) => name === 'iad full',
-  )
-  expect([row?.bars.length, row?.verdict]).toEqual([3, 'Over after 6 s.'])
+  const status = { sites: [], problems: [], servers: [], now: second(90) }
+  const row = userImpact(incidentAt('fra', { full }), status).find(({ name }) => name === 'iad over capacity')
+  expect([row?.bars.length, row?.verdict]).toEqual([3, 'Lasted 6 s.'])
 })

@@ -1,5 +1,14 @@
 import type { IncidentBody, StatusBody } from '@windrose/api'
-import { duration, largestMove, percent, queryCount, titlesOf, WEIGHT_WORDS } from '@windrose/api'
+import {
+  duration,
+  largestMove,
+  listWords,
+  percent,
+  queryCount,
+  strandedBy,
+  titlesOf,
+  WEIGHT_WORDS,
+} from '@windrose/api'
 
 /** A period of an incident, in epoch milliseconds. */
 interface Bar {
@@ -19,9 +28,15 @@ export interface UserImpact {
 
 /**
  * Lists the effects of an incident on users, worst first, and then the reaction of DNS. Errors may last from the first failed
- * check until the last cached answer has expired. That is an upper limit, so the text says "up to".
+ * check until the last cached answer has expired. That is an upper limit, so the text says "up to". They go on while a service has no
+ * other healthy site.
  */
-export function userImpact(incident: IncidentBody, sites: StatusBody['sites'], now: number): readonly UserImpact[] {
+export function userImpact(
+  incident: IncidentBody,
+  status: Pick<StatusBody, 'sites' | 'problems' | 'servers' | 'now'>,
+): readonly UserImpact[] {
+  const { sites, servers } = status
+  const now = Date.parse(status.now)
   const [failed, down, expire] = [incident.firstFailureAt, incident.downAt, incident.cachesExpireAt].map(
     Date.parse,
   ) as [number, number, number]
@@ -29,8 +44,7 @@ export function userImpact(incident: IncidentBody, sites: StatusBody['sites'], n
   const part = move === undefined ? 'Some clients' : `${percent(move.share)} of ${WEIGHT_WORDS[move.by]}`
   const isOver = expire <= now
   const titleOf = titlesOf(sites)
-  const lasted = (from: number, to: number): string =>
-    to <= now ? `Over after ${duration(to - from)}.` : `For ${duration(now - from)} now.`
+  const ongoing = (from: number): string => `Ongoing for ${duration(now - from)}.`
   const full = [...new Set(incident.full.map(({ site }) => site))].map((site): UserImpact => {
     const periods = incident.full.filter((one) => one.site === site)
     const bars = periods.map(({ since, until }) => {
@@ -40,26 +54,33 @@ export function userImpact(incident: IncidentBody, sites: StatusBody['sites'], n
     const totalMs = bars.reduce((sum, { from, to }) => sum + to - from, 0)
     const load = sites.find(({ name }) => name === site)?.load
     return {
-      name: `${titleOf(site)} full`,
+      name: `${titleOf(site)} over capacity`,
       bars,
-      verdict: present < 0 ? `Over after ${duration(totalMs)}.` : `For ${duration(now - bars[present]!.from)} now.`,
+      verdict: present < 0 ? `Lasted ${duration(totalMs)}.` : ongoing(bars[present]!.from),
       detail: load && load.value !== null ? `${queryCount(load.value)} of ${queryCount(load.limit)}` : '',
     }
   })
-  const waiting = incident.servers.filter(({ answersChangedAt }) => answersChangedAt === null).length
+  // A server that was lost with the site gives no answers, so nobody waits for it.
+  const alive = incident.servers.filter(
+    ({ server }) => !servers.some(({ vantage, name, state }) => state === 'silent' && server === `${vantage}/${name}`),
+  )
+  const waiting = alive.filter(({ answersChangedAt }) => answersChangedAt === null).length
+  const stranded = strandedBy(incident, status)
+  const haveEnded = isOver && waiting === 0 && stranded.length === 0
+  const rerouted: UserImpact = {
+    name: 'Rerouted',
+    bars: [{ from: down, to: now, kind: 'mild' }],
+    verdict: ongoing(down),
+    detail: part,
+  }
   return [
     {
       name: 'Errors',
-      bars: [{ from: failed, to: Math.min(expire, now), kind: 'bad' }],
-      verdict: lasted(failed, expire),
-      detail: `Up to ${part.toLowerCase()}`,
+      bars: [{ from: failed, to: haveEnded ? expire : now, kind: 'bad' }],
+      verdict: haveEnded ? `Lasted ${duration(expire - failed)}.` : ongoing(failed),
+      detail: stranded.length > 0 ? `Users of ${listWords(stranded, 3)}` : `Up to ${part.toLowerCase()}`,
     },
-    {
-      name: 'Farther',
-      bars: [{ from: down, to: now, kind: 'mild' }],
-      verdict: `For ${duration(now - down)} now.`,
-      detail: part,
-    },
+    ...(move?.share === 0 ? [] : [rerouted]),
     ...full,
     {
       name: 'DNS',
@@ -67,10 +88,10 @@ export function userImpact(incident: IncidentBody, sites: StatusBody['sites'], n
         { from: failed, to: down, kind: 'waits' },
         { from: down, to: Math.min(expire, now), kind: 'cached' },
       ],
-      verdict: `Reacted in ${duration(down - failed)},`,
+      verdict: `Detected in ${duration(down - failed)},`,
       detail:
         waiting > 0
-          ? `${waiting} of ${incident.servers.length} servers not yet`
+          ? `${waiting} of ${alive.length} servers pending`
           : isOver
             ? `caches expired after ${duration(expire - failed)}`
             : `caches expire in ${duration(expire - now)}`,

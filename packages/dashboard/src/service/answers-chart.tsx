@@ -32,12 +32,14 @@ export function AnswersChart({ sites, colours, now }: AnswersChartProps): JSX.El
   return (
     <section>
       <div class="head">
-        <h2>Answers a second, by site</h2>
-        <span class="note">The last hour of this server.</span>
+        <h2>Answers per second, by site</h2>
+        <span class="note">This server, last hour</span>
       </div>
       {lines.length === 0 ? (
         <p>
-          {sites[0]?.answersPerSecond.length === 0 ? 'Known after the first minute.' : 'No answers in the last hour.'}
+          {sites[0]?.answersPerSecond.length === 0
+            ? 'Data appears after the first minute.'
+            : 'No answers in the last hour.'}
         </p>
       ) : (
         <div class="rates">

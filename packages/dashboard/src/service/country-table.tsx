@@ -21,10 +21,10 @@ export function CountryTable({ clients, colours }: CountryTableProps): JSX.Eleme
   return (
     <section>
       <div class="head">
-        <h2>Who moves</h2>
+        <h2>Rerouted countries</h2>
         {movers.length > SHOWN && (
           <button type="button" class="link" onClick={() => open(!isOpen)}>
-            {isOpen ? 'The largest' : `All ${movers.length} countries`}
+            {isOpen ? 'Show fewer' : `Show all ${movers.length} countries`}
           </button>
         )}
       </div>
@@ -32,8 +32,8 @@ export function CountryTable({ clients, colours }: CountryTableProps): JSX.Eleme
         <thead>
           <tr>
             <th>Country</th>
-            <th class="n">{WEIGHT_HEADINGS[clients.weighted.by]}, estimated</th>
-            <th>Goes to</th>
+            <th class="n">{WEIGHT_HEADINGS[clients.weighted.by]} (est.)</th>
+            <th>New site</th>
           </tr>
         </thead>
         <tbody>

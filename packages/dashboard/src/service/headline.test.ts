@@ -3,7 +3,7 @@ import { titlesOf } from '@windrose/api'
 import { describeRest, serviceHeadline } from './headline.ts'
 
 const endpoint = (site: string, verdict: string, disagreeing: object[] = []) =>
-  ({ site, target: '192.0.2.1', verdict, disagreeing }) as unknown as ServiceBody['endpoints'][number]
+  ({ site, target: '192.0.2.1', verdict, disagreeing, flags: [] }) as unknown as ServiceBody['endpoints'][number]
 
 test('a service with thousands of endpoints is judged by all of them, though the list has only some', () => {
   const sites = [
@@ -23,11 +23,19 @@ test('an endpoint that one vantage cannot reach is named', () => {
   const titleOf = titlesOf([{ name: 'sin', title: 'Singapore' }])
   const endpoints = [endpoint('sin', 'up', [{ vantage: 'eu-west' }])]
   expect(serviceHeadline({ service: 'web', sites, endpoints }, titleOf).lead).toBe(
-    'No endpoint is down. Singapore 192.0.2.1 cannot be reached from eu-west, and still counts as up.',
+    'No endpoint is down. Singapore 192.0.2.1 cannot be reached from eu-west, but still counts as up.',
   )
 })
 
 test('a table does not call the rows that it leaves out up when some are not', () => {
   expect(describeRest('9,000 more endpoints', 1230, 'not up')).toBe('9,000 more endpoints, 1,230 of them not up.')
   expect(describeRest('900 more endpoints', 0, 'not up')).toBe('900 more endpoints, all up.')
+})
+
+test('a service whose only endpoint is drained is not called unhealthy', () => {
+  const sites = [{ site: 'fra', endpoints: 1, up: 0, down: 0 }]
+  const endpoints = [{ ...endpoint('fra', 'up'), flags: ['drained'] }]
+  expect(serviceHeadline({ service: 'admin', sites, endpoints }, String).heading).toBe(
+    'admin has only drained endpoints.',
+  )
 })

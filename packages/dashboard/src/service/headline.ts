@@ -14,18 +14,21 @@ export function serviceHeadline(
   const down = sites.reduce((sum, site) => sum + site.down, 0)
   const places = sites.flatMap((site) => (site.down > 0 ? titleOf(site.site) : []))
   const doubted = endpoints.filter(({ verdict, disagreeing }) => verdict === 'up' && disagreeing.length > 0)
+  const isDrained = endpoints.some(({ verdict, flags }) => verdict === 'up' && flags.includes('drained'))
   const sentences = [
     down === 0
       ? 'No endpoint is down.'
       : `${countWords(down, 'endpoint')} at ${listWords(places)} ${down === 1 ? 'is' : 'are'} down.`,
     ...doubted.slice(0, 2).map(({ site, target, disagreeing }) => {
       const vantages = listWords([...new Set(disagreeing.map(({ vantage }) => vantage))])
-      return `${titleOf(site)} ${target} cannot be reached from ${vantages}, and still counts as up.`
+      return `${titleOf(site)} ${target} cannot be reached from ${vantages}, but still counts as up.`
     }),
   ]
   return {
     heading:
-      serving.length === 0 ? `${service} has no healthy endpoint.` : `${service} is served from ${listWords(serving)}.`,
+      serving.length === 0
+        ? `${service} has ${isDrained ? 'only drained endpoints' : 'no healthy endpoint'}.`
+        : `${service} is served from ${listWords(serving)}.`,
     lead: sentences.join(' '),
   }
 }

@@ -14,7 +14,7 @@ export function HoursChart({ hours, now }: HoursChartProps): JSX.Element {
     <ol class="hours">
       {hours.map((full, hour) => {
         const name = `${String(hour).padStart(2, '0')}:00`
-        const text = full === undefined ? 'not known' : `${percent(full)} of its limit`
+        const text = full === undefined ? 'no data' : `${percent(full)} of its limit`
         return (
           <li
             key={name}

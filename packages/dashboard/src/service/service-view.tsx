@@ -1,11 +1,10 @@
 import type { ServiceBody, StatusBody } from '@windrose/api'
 import { clock, countWords, listWords, titlesOf } from '@windrose/api'
 import type { JSX } from 'preact'
-import { useState } from 'preact/hooks'
 import { Answer } from '../client/answer.tsx'
-import { useSession } from '../client/session.ts'
 import { useAnswer } from '../client/use-answer.ts'
-import { OverrideDialog } from '../drain/override-dialog.tsx'
+import { worstFirst } from '../common/first-rows.tsx'
+import { OverrideButton } from '../drain/override-button.tsx'
 import { OverrideList } from '../drain/override-list.tsx'
 import { Beats } from '../fleet/beats.tsx'
 import { colourSites } from '../map/site-colours.ts'
@@ -27,21 +26,25 @@ export function ServiceView({ status, asked }: ServiceViewProps): JSX.Element {
   const mark = `${markOf(status)} ${Math.floor(Date.parse(status.now) / 15_000)}`
   const endpoint = asked.get('endpoint')
   const query = endpoint === null ? '' : `?${new URLSearchParams({ endpoint })}`
-  const { body, error } = useAnswer<ServiceBody>(`/api/v1/services/${encodeURIComponent(name)}${query}`, mark)
+  const { body, error, isOld } = useAnswer<ServiceBody>(`/api/v1/services/${encodeURIComponent(name)}${query}`, mark)
   const headline =
     body === undefined
-      ? { heading: `From where is ${name} served?`, lead: error ?? 'Asking the server.' }
+      ? { heading: `Service ${name}`, lead: error ?? 'Loading …' }
       : serviceHeadline(body, titlesOf(status.sites))
   const counts = status.services.find((one) => one.name === name)?.endpoints
   const colours = colourSites(status.sites)
   const own = status.overrides.filter(({ target }) => target === `service:${name}` || target.startsWith(`${name}/`))
   return (
     <>
-      <Answer isHurt={false} {...headline}>
+      <Answer
+        isHurt={status.problems.some(({ kind, subject }) => kind === 'service_unhealthy' && subject === name)}
+        isOld={isOld}
+        {...headline}
+      >
         {own.length > 0 && <OverrideList status={status} overrides={own} />}
       </Answer>
       {body !== undefined && (
-        <div class="wide stack">
+        <div class="wide stack" aria-busy={isOld}>
           <Endpoints body={body} colours={colours} notUp={counts ? counts.total - counts.up : 0} />
           <div class="cols">
             <AnswersChart sites={body.sites} colours={colours} now={Date.parse(status.now)} />
@@ -67,14 +70,14 @@ function Endpoints({ body, colours, notUp }: EndpointsProps): JSX.Element {
   return (
     <section>
       <div class="head">
-        <h2>Endpoints, as each vantage sees them</h2>
+        <h2>Health checks by location</h2>
         <span class="note">The last 10 minutes, one bar per 15 s. Tall bars are failures.</span>
       </div>
       <table class="cards">
         <thead>
           <tr>
             <th>Endpoint</th>
-            <th>Verdict</th>
+            <th>Status</th>
             {vantages.map((vantage) => (
               <th key={vantage}>{vantage}</th>
             ))}
@@ -84,7 +87,9 @@ function Endpoints({ body, colours, notUp }: EndpointsProps): JSX.Element {
           </tr>
         </thead>
         <tbody>
-          {body.endpoints.map((endpoint) => (
+          {worstFirst(body.endpoints, ({ verdict, disagreeing }) =>
+            verdict === 'down' ? 3 : verdict === 'up' ? disagreeing.length > 0 : 2,
+          ).map((endpoint) => (
             <EndpointRow
               key={endpoint.id}
               endpoint={endpoint}
@@ -101,7 +106,7 @@ function Endpoints({ body, colours, notUp }: EndpointsProps): JSX.Element {
             notUp - body.endpoints.filter(({ verdict }) => verdict !== 'up').length,
             'not up',
           )}{' '}
-          Find one by its address with /.
+          Search for an address to find one.
         </p>
       )}
     </section>
@@ -116,9 +121,7 @@ interface EndpointRowProps {
 
 function EndpointRow({ endpoint, vantages, colour }: EndpointRowProps): JSX.Element {
   const { id, site, target, verdict, since, flags, override, seen } = endpoint
-  const { operate } = useSession()
-  const [isAsking, setAsking] = useState(false)
-  const isUp = verdict === 'up'
+  const [action, verb] = verdict === 'up' ? (['drain', 'Drain'] as const) : (['up', 'Force up'] as const)
   return (
     <tr>
       <td>
@@ -136,11 +139,8 @@ function EndpointRow({ endpoint, vantages, colour }: EndpointRowProps): JSX.Elem
       ))}
       <td class="n">
         {override === null && (
-          <button type="button" class="link" onClick={() => operate(() => setAsking(true))}>
-            {isUp ? 'Drain …' : 'Force up …'}
-          </button>
+          <OverrideButton isLink target={id} action={action} label={verb} title={`${verb} ${id}`} />
         )}
-        {isAsking && <OverrideDialog target={id} action={isUp ? 'drain' : 'up'} onClose={() => setAsking(false)} />}
       </td>
     </tr>
   )
@@ -150,7 +150,7 @@ function EndpointRow({ endpoint, vantages, colour }: EndpointRowProps): JSX.Elem
 function Sight({ seen }: Pick<Endpoint, 'seen'>): JSX.Element {
   const worst =
     seen.find(({ verdict }) => verdict === 'down') ?? seen.find(({ verdict }) => verdict === 'up') ?? seen[0]
-  if (worst === undefined) return <small>no report</small>
+  if (worst === undefined) return <small>no data</small>
   const { verdict, reason, latencyMs, beats } = worst
   return (
     <>
@@ -168,20 +168,20 @@ function Rules({ body, status }: { readonly body: ServiceBody; readonly status: 
   const shown = names.map((name) => name.replace(/\.$/, ''))
   return (
     <section>
-      <h2>How it decides</h2>
+      <h2>Configuration</h2>
       <dl class="facts">
         <div>
           <dt>Names</dt>
           <dd>
-            {shown.length === 0 ? 'none: other services lead here' : listWords(shown, 20)}
+            {shown.length === 0 ? 'none: other services use it as a pool' : listWords(shown, 20)}
             {namesLeftOut > 0 && `, and ${namesLeftOut.toLocaleString('en')} more`}
           </dd>
         </div>
         <div>
           <dt>Policy</dt>
           <dd>
-            {policy.join(', then ')}; {answers === null ? 'all' : answers === 1 ? 'one' : `at most ${answers}`} in an
-            answer
+            {policy.join(', then ')}; {answers === null ? 'all endpoints' : `up to ${countWords(answers, 'endpoint')}`}{' '}
+            per answer
           </dd>
         </div>
         {ttl && (
@@ -196,13 +196,14 @@ function Rules({ body, status }: { readonly body: ServiceBody; readonly status: 
           <div key={name}>
             <dt>Check</dt>
             <dd>
-              {name} ({type}) every {intervalSeconds} s; down after {countWords(fall, 'failure')}, up after {rise} good
+              {name} ({type}) every {intervalSeconds} s; down after {countWords(fall, 'failure')}, up after {rise}{' '}
+              {rise === 1 ? 'success' : 'successes'}
             </dd>
           </div>
         ))}
       </dl>
       <p class="note">
-        <a href={linkTo('explain', { name: shown[0] ?? '' })}>Explain it for one client</a>
+        <a href={linkTo('explain', { name: shown[0] ?? '' })}>Explain the answer for a client</a>
       </p>
     </section>
   )

@@ -1,5 +1,6 @@
 import type { AuditBody, IncidentBody } from '@windrose/api'
 import { clock, duration } from '@windrose/api'
+import { isScheduled } from '../now/changes.ts'
 
 interface Happened {
   readonly incidents: readonly IncidentBody[]
@@ -18,6 +19,8 @@ export function timelineHeadline(
   span: string,
   now: number,
   titleOf: (site: string) => string,
+  /** When the server started, if that is within the span. */
+  startedAt?: string,
 ): { readonly heading: string; readonly lead: string } {
   const changes = actions.filter((action) => action.kind !== 'problem')
   const [last] = [...incidents].sort((a, b) => b.downAt.localeCompare(a.downAt))
@@ -25,9 +28,11 @@ export function timelineHeadline(
     const [change] = changes
     const lead =
       change === undefined
-        ? 'Nobody changed anything, either.'
+        ? 'There were no changes.'
         : `The last change was ${describeAction(change)}, at ${clock(change.at, now)}.`
-    return { heading: `No site went down in the last ${span}.`, lead }
+    const when =
+      startedAt === undefined ? `in the last ${span}` : `since this server started at ${clock(startedAt, now)}`
+    return { heading: `No site went down ${when}.`, lead }
   }
   const down = Date.parse(last.downAt)
   const before = changes.find(({ at }) => at < last.firstFailureAt)
@@ -35,18 +40,19 @@ export function timelineHeadline(
   const end =
     last.upAt === null
       ? ''
-      : ` It ${last.isRemoved ? 'was removed' : 'came back'} after ${duration(Date.parse(last.upAt) - down)}.`
+      : ` It ${last.isRemoved ? 'was removed' : 'recovered'} after ${duration(Date.parse(last.upAt) - down)}.`
   return {
     heading: `${titleOf(last.site)} went down at ${clock(down, now)}${after}.`,
-    lead: `${before === undefined ? `No change is known in the ${span} before.` : `That change was ${describeAction(before)}.`}${end}`,
+    lead: `${before === undefined ? `No change was recorded in the ${span} before.` : `That change was ${describeAction(before)}.`}${end}`,
   }
 }
 
 function describeAction(action: Exclude<AuditBody['actions'][number], { kind: 'problem' }>): string {
   if (action.kind === 'configuration') {
-    return action.error === null ? `the configuration ${action.revision}` : 'a configuration that was refused'
+    return action.error === null ? `the configuration ${action.revision}` : 'a rejected configuration'
   }
   const { target, action: what } = action.override
   const thing = `${what === 'drain' ? 'drain' : `override "${what}"`} of ${target.replace(/^\w+:/, '')}`
-  return action.action === 'expired' ? `the end of the ${thing}` : `the ${thing}, ${action.action} by ${action.by}`
+  if (action.by === '') return `the ${action.action === 'expired' ? 'end' : 'start'} of the ${thing}`
+  return `the ${thing}, ${isScheduled(action) ? 'scheduled' : action.action === 'made' ? 'set' : action.action} by ${action.by}`
 }

@@ -6,17 +6,15 @@ import { userImpact } from '../now/user-impact.ts'
 
 interface IncidentChartProps {
   readonly incident: IncidentBody
-  readonly sites: StatusBody['sites']
-  /** The server's time, in epoch milliseconds. */
-  readonly now: number
+  readonly status: StatusBody
 }
 
 /** The effects on users and the reaction of DNS on a time scale. */
-export function IncidentChart({ incident, sites, now }: IncidentChartProps): JSX.Element {
-  const scale = scaleTime(Date.parse(incident.firstFailureAt) - 10_000, now)
+export function IncidentChart({ incident, status }: IncidentChartProps): JSX.Element {
+  const scale = scaleTime(Date.parse(incident.firstFailureAt) - 10_000, Date.parse(status.now))
   return (
     <ul class="felt" style={{ '--step': scale.at(scale.start + scale.stepMs) }}>
-      {userImpact(incident, sites, now).map(({ name, bars, verdict, detail }) => (
+      {userImpact(incident, status).map(({ name, bars, verdict, detail }) => (
         <li key={name}>
           <b>{name}</b>
           <span class="track">

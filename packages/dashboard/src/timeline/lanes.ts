@@ -37,7 +37,7 @@ export function layLanes(
   // An incident, a problem and its end may tell of the same period.
   const addFull = (site: string, from: number, to: number): void => {
     const isKnown = sites.get(site)?.some((one) => one.kind === 'full' && one.from <= to && one.to >= from)
-    if (!isKnown) add(site, { from, to, kind: 'full', text: 'full' })
+    if (!isKnown) add(site, { from, to, kind: 'full', text: 'over capacity' })
   }
   for (const { endpoint, from, to } of downtimes(transitions, start, end)) {
     add(endpoint.split('/')[1] ?? '', { from, to, kind: 'part' })
@@ -52,7 +52,7 @@ export function layLanes(
   for (const [i, action] of actions.entries()) {
     if (action.kind !== 'problem' || action.action !== 'ended') continue
     const { subject, message, at } = action
-    if (!message.startsWith(`site ${subject} is too full`)) continue
+    if (!/^site \S+ is (?:too full|over capacity)/.test(message)) continue
     const began = actions.slice(i + 1).find((one) => one.kind === 'problem' && one.subject === subject)
     addFull(subject, began === undefined ? start : Date.parse(began.at), Date.parse(at))
   }
@@ -89,6 +89,8 @@ function layOverrides(actions: AuditBody['actions'], now: number): readonly Mark
     const isOver = action.action === 'cleared' || action.action === 'expired'
     const to = isOver ? Date.parse(action.at) : now
     if (from <= to) marks.set(id, { from, to, kind: 'set', text: `${target.replace(/^\w+:/, '')}, ${author}` })
+    // It was cancelled before it began.
+    else marks.delete(id)
   }
   return [...marks.values()]
 }
@@ -101,7 +103,7 @@ function layLoads(actions: AuditBody['actions']): readonly Mark[] {
       from: at,
       to: at,
       kind: action.error === null ? 'loaded' : 'refused',
-      text: action.error === null ? action.revision : 'refused',
+      text: action.error === null ? action.revision : 'rejected',
     }
   })
 }

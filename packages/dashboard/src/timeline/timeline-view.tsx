@@ -1,9 +1,10 @@
 import type { AuditBody, IncidentsBody, StatusBody, TransitionsBody } from '@windrose/api'
-import { hourMinute, titlesOf } from '@windrose/api'
+import { clock, hourMinute, titlesOf } from '@windrose/api'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { Answer } from '../client/answer.tsx'
 import { useAnswer } from '../client/use-answer.ts'
+import { worstFirst } from '../common/first-rows.tsx'
 import { Switch } from '../common/switch.tsx'
 import { scaleTime, type TimeScale } from '../common/time-scale.ts'
 import { colourSites } from '../map/site-colours.ts'
@@ -21,14 +22,13 @@ interface TimelineViewProps {
 }
 
 const SPANS = { hour: 3_600_000, day: 86_400_000, week: 7 * 86_400_000 } as const
-type Span = keyof typeof SPANS
 const SPAN_WORDS = { hour: 'Hour', day: 'Day', week: 'Week' } as const
 
 const KINDS = { health: 'Health', override: 'Overrides', configuration: 'Configuration', problem: 'Problems' } as const
 
 /** Shows changes on a timeline. */
 export function TimelineView({ status, asked }: TimelineViewProps): JSX.Element {
-  const span = (asked.get('span') ?? 'hour') as Span
+  const span = (['day', 'week'] as const).find((one) => one === asked.get('span')) ?? 'hour'
   const [off, setOff] = useState<readonly Change['kind'][]>([])
   const now = Date.parse(status.now)
   // The request changes every minute; in between, it is repeated when the status changes.
@@ -38,7 +38,7 @@ export function TimelineView({ status, asked }: TimelineViewProps): JSX.Element 
   const { body: past } = useAnswer<IncidentsBody>('/api/v1/incidents?limit=100', mark)
   const incidents = (past?.incidents ?? []).filter(({ upAt }) => upAt === null || upAt > from)
   const auditFrom = beforeOutages(incidents, from, SPANS[span])
-  const { body: audit, error } = useAnswer<AuditBody>(`/api/v1/audit?limit=1000&from=${auditFrom}`, mark)
+  const { body: audit, error, isOld } = useAnswer<AuditBody>(`/api/v1/audit?limit=1000&from=${auditFrom}`, mark)
   const happened = {
     transitions: turns?.transitions ?? [],
     actions: (audit?.actions ?? []).filter(({ at }) => at >= from),
@@ -47,21 +47,28 @@ export function TimelineView({ status, asked }: TimelineViewProps): JSX.Element 
   }
   const changes = listChanges(happened).filter(({ kind }) => !off.includes(kind))
   const scale = scaleTime(Date.parse(from), now)
+  const isYoung = status.startedAt > from
   const heading =
     audit === undefined || past === undefined
-      ? { heading: 'What changed?', lead: error ?? 'Asking the server.' }
-      : timelineHeadline({ incidents, actions: audit.actions }, span, now, titlesOf(status.sites))
+      ? { heading: 'Timeline', lead: error ?? 'Loading …' }
+      : timelineHeadline(
+          { incidents, actions: audit.actions },
+          span,
+          now,
+          titlesOf(status.sites),
+          isYoung ? status.startedAt : undefined,
+        )
   return (
     <>
-      <Answer isHurt={false} {...heading} />
-      <div class="wide stack">
+      <Answer isHurt={false} isOld={isOld} {...heading} />
+      <div class="wide stack" aria-busy={isOld}>
         <section>
           <div class="head">
             <h2>
               {hourMinute(scale.start, scale.stepMs)} to {hourMinute(now, scale.stepMs)}
             </h2>
             <Switch
-              legend="How far back"
+              legend="Time range"
               choices={SPAN_WORDS}
               value={span}
               onChoice={(one) => {
@@ -69,7 +76,17 @@ export function TimelineView({ status, asked }: TimelineViewProps): JSX.Element 
               }}
             />
           </div>
-          <Lanes sites={status.sites} lanes={layLanes(happened, scale.start, now)} scale={scale} />
+          <Lanes
+            sites={status.sites}
+            lanes={layLanes(happened, scale.start, now)}
+            scale={scale}
+            startedAt={Date.parse(status.startedAt)}
+          />
+          {isYoung && (
+            <p class="note">
+              The lines of the sites begin at {clock(status.startedAt, now)}, when this server started.
+            </p>
+          )}
         </section>
         <section>
           <div class="head">
@@ -101,18 +118,21 @@ interface LanesProps {
   readonly sites: StatusBody['sites']
   readonly lanes: ReturnType<typeof layLanes>
   readonly scale: TimeScale
+  /** Epoch milliseconds. The server has not seen the sites healthy before that. */
+  readonly startedAt: number
 }
 
 /** With more sites than this, only those with events have a lane. */
 const LANES = 8
 
 /** The events of the list below on a time scale, so that related events are above each other. */
-function Lanes({ sites, lanes, scale }: LanesProps): JSX.Element {
+function Lanes({ sites, lanes, scale, startedAt }: LanesProps): JSX.Element {
   const colours = colourSites(sites)
-  const shown = sites.filter(({ name }) => sites.length <= LANES || lanes.sites.has(name))
+  const hasEvents = ({ name }: (typeof sites)[number]): boolean => lanes.sites.has(name)
+  const shown = sites.length <= LANES ? worstFirst(sites, hasEvents) : sites.filter(hasEvents)
   const left = sites.length - shown.length
   return (
-    <div class="lanes" style={{ '--step': scale.at(scale.start + scale.stepMs) }}>
+    <div class="lanes" style={{ '--step': scale.at(scale.start + scale.stepMs), '--started': scale.at(startedAt) }}>
       {shown.map(({ name }) => (
         <Lane key={name} marks={lanes.sites.get(name) ?? []} scale={scale} colour={colours.get(name)}>
           <Chip colour={colours.get(name)} />
@@ -121,7 +141,7 @@ function Lanes({ sites, lanes, scale }: LanesProps): JSX.Element {
       ))}
       {left > 0 && (
         <Lane marks={[]} scale={scale}>
-          {left} other sites
+          {left} {shown.length > 0 ? 'other sites' : 'sites'}
         </Lane>
       )}
       <Lane marks={lanes.overrides} scale={scale}>
@@ -156,12 +176,16 @@ function Lane({ marks, scale, colour, children }: LaneProps): JSX.Element {
       <div class="lane-name">{children}</div>
       <div class="lane">
         {colour !== undefined && <i class="well" style={{ '--c': colour }} />}
-        {marks.map(({ from, to, kind, text }) => {
+        {marks.map(({ from, to, kind, text }, i) => {
+          // Labels that would cover each other are left to the tooltip and the list.
+          const isCrowded = marks
+            .slice(0, i)
+            .some((one) => one.text !== undefined && Math.abs(one.from - from) < (scale.end - scale.start) / 4)
           const ends = { '--a': scale.at(from), '--b': scale.at(to) }
           return (
             <>
-              <i key={`${from} ${kind}`} class={kind} style={ends} />
-              {text !== undefined && (
+              <i key={`${from} ${kind}`} class={kind} style={ends} title={text} />
+              {text !== undefined && !isCrowded && (
                 <span class={from - scale.start > 0.75 * (scale.end - scale.start) ? 'before' : ''} style={ends}>
                   {text}
                 </span>

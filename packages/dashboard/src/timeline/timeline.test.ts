@@ -90,3 +90,8 @@ test('changes are asked for from one span before the first outage of the timelin
   expect(beforeOutages([], second(60), 30_000)).toBe(second(30))
   expect(beforeOutages([incidentAt()], second(60), 30_000)).toBe(second(-26))
 })
+
+test('the timeline makes no claim about the time before the server started', () => {
+  const { heading } = timelineHeadline({ incidents: [], actions: [] }, 'hour', end, String, second(0))
+  expect(heading).toBe('No site went down since this server started at 11:12:00.')
+})

@@ -13,7 +13,9 @@ export function trafficHeadline(
     .sort((a, b) => b.sum - a.sum)
   const failed = traffic.rcodes.find(({ key }) => key === 'SERVFAIL')?.queries ?? 0
   const sentences = [
-    sites[0] === undefined ? 'No answer led to a site.' : `${titleOf(sites[0].site)} got the most steered answers.`,
+    sites[0] === undefined
+      ? 'No answer was steered to a site.'
+      : `${titleOf(sites[0].site)} got the most steered answers.`,
     failed === 0
       ? 'No query failed with SERVFAIL.'
       : `${percent(failed / traffic.queries)} of queries failed with SERVFAIL.`,

@@ -16,7 +16,7 @@ interface TrafficChartProps {
 /** The newest marks get a line of their own above the chart; all are shaded in it. */
 const NAMED_MARKS = 5
 
-/** Queries a second over time, stacked by site. */
+/** Queries per second over time, stacked by site. */
 export function TrafficChart({ series, marks, colours, now }: TrafficChartProps): JSX.Element {
   const from = Date.parse(series.from)
   const stepMs = series.stepSeconds * 1000
@@ -66,7 +66,7 @@ export function TrafficChart({ series, marks, colours, now }: TrafficChartProps)
           viewBox={`0 0 ${(end - from) / stepMs} 100`}
           preserveAspectRatio="none"
           role="img"
-          aria-label={`Queries a second by site, at most ${queryRate(peak)}`}
+          aria-label={`Queries per second by site, at most ${queryRate(peak)}`}
         >
           {[...layers].reverse().map((layer) => (
             <path key={nameOf(layer)} d={outline(layer.tops, max)} style={{ fill: colourOf(layer) }} />

@@ -3,6 +3,7 @@ import { titlesOf } from '@windrose/api'
 import type { JSX } from 'preact'
 import { Answer } from '../client/answer.tsx'
 import { useAnswer } from '../client/use-answer.ts'
+import { worstFirst } from '../common/first-rows.tsx'
 import { Switch } from '../common/switch.tsx'
 import { nameCountry } from '../map/name-country.ts'
 import { colourSites } from '../map/site-colours.ts'
@@ -26,23 +27,23 @@ export function TrafficView({ status, asked }: TrafficViewProps): JSX.Element {
   const span = (['day', 'week'] as const).find((one) => one === asked.get('span')) ?? 'hour'
   const now = Date.parse(status.now)
   const tick = String(Math.floor(now / REFRESH_MS))
-  const { body: traffic, error } = useAnswer<TrafficBody>(`/api/v1/traffic?span=${span}&limit=50`, tick)
+  const { body: traffic, error, isOld } = useAnswer<TrafficBody>(`/api/v1/traffic?span=${span}&limit=50`, tick)
   const { body: past } = useAnswer<IncidentsBody>('/api/v1/incidents?limit=100', markOf(status))
   // The whole week: a drain may have begun before the span.
   const { body: audit } = useAnswer<AuditBody>('/api/v1/audit?limit=1000', markOf(status))
   const heading =
     traffic === undefined
-      ? { heading: 'Who asks?', lead: error ?? 'Asking the server.' }
+      ? { heading: 'Traffic', lead: error ?? 'Loading …' }
       : trafficHeadline(traffic, titlesOf(status.sites))
   return (
     <>
-      <Answer isHurt={false} {...heading} />
-      <div class="wide stack">
+      <Answer isHurt={false} isOld={isOld} {...heading} />
+      <div class="wide stack" aria-busy={isOld}>
         <section>
           <div class="head">
-            <h2>Queries a second, by the site that they led to</h2>
+            <h2>Queries per second, by site in the answer</h2>
             <Switch
-              legend="How far back"
+              legend="Time range"
               choices={SPAN_WORDS}
               value={span}
               onChoice={(one) => {
@@ -72,20 +73,15 @@ function Tops({ traffic }: { readonly traffic: TrafficBody }): JSX.Element {
     <div class="halves">
       <TopTable title="Countries" column="Country" rows={traffic.countries} nameOf={nameCountry} {...estimated} />
       <TopTable title="Names" column="Name" rows={traffic.names} {...estimated} />
+      <TopTable title="Resolvers with ECS" column="Address" rows={traffic.resolversWithSubnet} {...estimated} />
+      <TopTable title="Resolvers without ECS" column="Address" rows={traffic.resolversWithoutSubnet} {...estimated} />
       <TopTable
-        title="Resolvers with client subnets"
-        column="Address"
-        rows={traffic.resolversWithSubnet}
-        {...estimated}
+        title="Response codes"
+        column="Code"
+        rows={worstFirst(traffic.rcodes, ({ key }) => key === 'SERVFAIL')}
+        {...exact}
       />
-      <TopTable
-        title="Resolvers without client subnets"
-        column="Address"
-        rows={traffic.resolversWithoutSubnet}
-        {...estimated}
-      />
-      <TopTable title="Response codes" column="Code" rows={traffic.rcodes} {...exact} />
-      <TopTable title="Types" column="Type" rows={traffic.types} {...exact} />
+      <TopTable title="Query types" column="Type" rows={traffic.types} {...exact} />
       <TopTable title="Services" column="Service" rows={traffic.services} {...exact} />
       <TopTable title="Zones" column="Zone" rows={traffic.zones} {...exact} />
     </div>

@@ -1,0 +1,71 @@
+import type { IncidentsBody, PreviewBody, ServicesBody } from '@windrose/api'
+import { clock, countWords, duration, listWords } from '@windrose/api'
+import type { JSX } from 'preact'
+import { useAnswer } from '../client/use-answer.ts'
+import { useFirstRows, worstFirst } from '../common/first-rows.tsx'
+import { linkTo } from '../route.ts'
+
+interface AffectedServicesProps {
+  readonly site: string
+  /** The services that the drain covers. */
+  readonly affected: PreviewBody['affected']['services']
+  /** The services that have no other healthy site. */
+  readonly stranded: readonly string[]
+  readonly isDrained: boolean
+  /** Changes when endpoints change. */
+  readonly mark: string
+}
+
+/** Every service that a drain covers, with the sites that it has left, and when the site was last down. */
+export function AffectedServices({ site, affected, stranded, isDrained, mark }: AffectedServicesProps): JSX.Element {
+  const { body: all, isOld } = useAnswer<ServicesBody>('/api/v1/services', mark)
+  const { body: past } = useAnswer<IncidentsBody>('/api/v1/incidents?limit=100', mark)
+  const last = past?.incidents.find((incident) => incident.site === site)
+  const rows = affected.map((service) => {
+    const pools = all?.services.find((one) => one.service === service)?.sites
+    const others = pools?.flatMap((pool) => (pool.site !== site && pool.up > 0 ? pool.site : []))
+    return { service, own: pools?.find((pool) => pool.site === site), others, isStranded: stranded.includes(service) }
+  })
+  const sorted = worstFirst(rows, ({ isStranded, others, own }) =>
+    isStranded || others?.length === 0 ? 2 : Number(!!own?.down),
+  )
+  const [shown, more] = useFirstRows(sorted, Math.max(6, stranded.length), 'services')
+  return (
+    <section class="first" aria-busy={isOld}>
+      <h2>{countWords(affected.length, 'affected service')}</h2>
+      <table class="dense">
+        <thead>
+          <tr>
+            <th>Service</th>
+            <th>At {site}</th>
+            <th>Other healthy sites</th>
+          </tr>
+        </thead>
+        <tbody>
+          {shown.map(({ service, own, others, isStranded }) => (
+            <tr key={service}>
+              <td>
+                <a class="row" href={linkTo('service', { name: service })}>
+                  {service}
+                </a>
+              </td>
+              <td class={own?.down ? 'harm' : ''}>
+                {own && (isDrained && own.down < own.endpoints ? 'drained' : `${own.up} of ${own.endpoints} up`)}
+              </td>
+              <td class={isStranded || others?.length === 0 ? 'harm' : ''}>
+                {others?.length === 0 ? 'none' : isStranded ? 'none for some clients' : listWords(others ?? [], 3)}
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      {more}
+      {last && (
+        <p class="note">
+          {site} last went down at {clock(last.downAt)}
+          {last.upAt !== null && `, for ${duration(Date.parse(last.upAt) - Date.parse(last.downAt))}`}.
+        </p>
+      )}
+    </section>
+  )
+}

@@ -1,0 +1,74 @@
+import type { ClientsBody, SiteBody } from '@windrose/api'
+import { isDown, percent, WEIGHT_HEADINGS } from '@windrose/api'
+import type { JSX } from 'preact'
+import { useFirstRows, worstFirst } from '../common/first-rows.tsx'
+import { MANY_SITES } from '../map/order-sites.ts'
+import { Chip, LoadBar } from '../now/site-table.tsx'
+
+interface RoomTableProps {
+  readonly sites: readonly SiteBody[]
+  readonly colours: ReadonlyMap<string, string>
+  readonly clients: ClientsBody | undefined
+  readonly isDrained: boolean
+}
+
+/** The share and the load of each site, before and after a drain. Overloaded sites come first, then those down, then those that change most. */
+export function RoomTable({ sites, colours, clients, isDrained }: RoomTableProps): JSX.Element {
+  const loads = new Map(clients?.loads.map(({ site, after }) => [site, after]))
+  const hasLoad = sites.some(({ load }) => load !== null)
+  const shareOf = (moment: 'before' | 'after', name: string): number =>
+    clients?.weighted[moment].find(({ site }) => site === name)?.share ?? 0
+  const severity = (site: SiteBody): number => {
+    const { name, load } = site
+    const used = load === null ? 0 : (loads.get(name) ?? load.value ?? 0) / load.limit
+    return used > 1 ? 2 + used : isDown(site) ? 2 : Math.abs(shareOf('after', name) - shareOf('before', name))
+  }
+  const [shown, more] = useFirstRows(worstFirst(sites, severity), MANY_SITES, 'sites')
+  return (
+    <>
+      <table>
+        <thead>
+          <tr>
+            <th>Site</th>
+            <th class="n">{clients === undefined ? 'Clients' : WEIGHT_HEADINGS[clients.weighted.by]}</th>
+            {hasLoad && <th>{loads.size > 0 ? 'Load now (pale), after' : 'Load and limit'}</th>}
+          </tr>
+        </thead>
+        <tbody>
+          {shown.map((site) => {
+            const { name, load } = site
+            return (
+              <tr key={name}>
+                <td>
+                  <Chip colour={isDown(site) ? undefined : colours.get(name)} />
+                  <b>{name}</b>
+                  {isDown(site) && <small class="harm">down</small>}
+                </td>
+                <td class="n">
+                  {clients === undefined ? '…' : percent(shareOf('after', name))}
+                  {clients && (
+                    <small>
+                      {isDrained ? 'was' : 'now'} {percent(shareOf('before', name))}
+                    </small>
+                  )}
+                </td>
+                {hasLoad && (
+                  <td>
+                    {load && (
+                      <LoadBar
+                        load={{ ...load, ...(loads.has(name) && { value: loads.get(name)! }) }}
+                        colour={colours.get(name)}
+                        {...(loads.has(name) && { before: load.value })}
+                      />
+                    )}
+                  </td>
+                )}
+              </tr>
+            )
+          })}
+        </tbody>
+      </table>
+      {more}
+    </>
+  )
+}

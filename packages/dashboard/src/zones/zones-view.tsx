@@ -1,0 +1,96 @@
+import type { StatusBody, ZoneBody, ZonesBody } from '@windrose/api'
+import { countWords, duration } from '@windrose/api'
+import type { JSX } from 'preact'
+import { Answer } from '../client/answer.tsx'
+import { useAnswer } from '../client/use-answer.ts'
+import { markOf } from '../now/now-view.tsx'
+import { zonesHeadline } from './headline.ts'
+
+/** Shows each zone with its serial, its transfers and its DNSSEC keys. */
+export function ZonesView({ status }: { readonly status: StatusBody }): JSX.Element {
+  // A transfer changes the serial without an event, so the zones are requested every ten seconds.
+  const { body, error, isOld } = useAnswer<ZonesBody>('/api/v1/zones', `${markOf(status)} ${status.now.slice(0, 18)}`)
+  if (body === undefined) return <Answer isHurt={false} heading="Zones" lead={error ?? 'Loading …'} />
+  return (
+    <>
+      <Answer {...zonesHeadline(body, status)} isOld={isOld} />
+      {body.zones.length > 0 && (
+        <section class="wide" aria-busy={isOld}>
+          <table class="cards">
+            <thead>
+              <tr>
+                <th>Zone</th>
+                <th>Serial</th>
+                <th>Source</th>
+                <th>Outgoing transfers</th>
+                <th>DNSSEC keys</th>
+              </tr>
+            </thead>
+            <tbody>
+              {body.zones.map((zone) => (
+                <ZoneRow key={zone.zone} body={zone} now={Date.parse(status.now)} />
+              ))}
+            </tbody>
+          </table>
+          {body.zonesLeftOut > 0 && <p class="note">{countWords(body.zonesLeftOut, 'more zone')} not listed.</p>}
+        </section>
+      )}
+    </>
+  )
+}
+
+function ZoneRow({ body, now }: { readonly body: ZoneBody; readonly now: number }): JSX.Element {
+  const { zone, serial, records, steered, primaries, refreshedAt, secondaries, keys, problems } = body
+  return (
+    <tr>
+      <td>
+        <b>{zone.replace(/(.)\.$/, '$1')}</b>
+        <small>
+          {countWords(records, 'record')}, {countWords(steered, 'steered name')}
+        </small>
+        {/* The errors of primaries stand next to their addresses. */}
+        {!primaries.some(({ error }) => error) &&
+          problems.map(({ message }) => (
+            <small key={message} class="harm">
+              {message}
+            </small>
+          ))}
+      </td>
+      <td data-label="Serial" class={serial === null ? 'harm' : ''}>
+        {serial ?? 'not served'}
+        {refreshedAt !== null && <small>refreshed {duration(now - Date.parse(refreshedAt))} ago</small>}
+      </td>
+      <td data-label="Source">
+        {primaries.length === 0 && 'zone file'}
+        {primaries.map((primary) => (
+          <div key={printAddress(primary)}>
+            primary {printAddress(primary)}
+            <small class="harm">{primary.error}</small>
+          </div>
+        ))}
+      </td>
+      <td data-label="Outgoing transfers">
+        {secondaries === null ? 'off' : secondaries.needsTsig ? 'on, with TSIG' : 'on, without TSIG'}
+        {secondaries?.notify.map((to) => (
+          <small key={printAddress(to)}>notifies {printAddress(to)}</small>
+        ))}
+      </td>
+      <td data-label="DNSSEC keys">
+        {keys.length === 0 && 'unsigned'}
+        {keys.map(({ tag, role, algorithm, isSigning, removedAt }) => (
+          <div key={tag}>
+            {role} {tag}, {isSigning ? 'active' : 'published'}
+            <small>
+              {algorithm}
+              {removedAt !== null && `, until ${removedAt.slice(0, 10)}`}
+            </small>
+          </div>
+        ))}
+      </td>
+    </tr>
+  )
+}
+
+function printAddress({ address, port }: { readonly address: string; readonly port: number }): string {
+  return port === 53 ? address : `${address} port ${port}`
+}
