@@ -42,7 +42,7 @@ const refusals: Readonly<Partial<Record<Key, readonly (readonly [sent: object, p
     [{ drain: [1] }, 'invalid drain [1]: expected a list of sites'],
     [{ set: [{ target: 'fra', state: 'dead' }] }, 'expected a list of { target, state }'],
     [{ config: 'windrose.yaml' }, 'invalid config "windrose.yaml": expected the absolute path'],
-    [{ queries: ['www.example.org'] }, 'expected recorded queries, one a line'],
+    [{ queries: ['www.example.org'] }, 'expected recorded queries, one per line'],
   ],
   'POST /api/v1/replay': [
     [{ queries: '' }, 'config missing: expected the absolute path'],

@@ -108,7 +108,8 @@ function calmHeadline({ sites, problems, overrides, config, now }: Summary): Hea
   ] as const
   const state =
     total.up === total.total
-      ? `All ${countWords(total.total, 'endpoint')} at ${countWords(sites.length, 'site')} are up.`
+      ? (['There are no endpoints.', 'The only endpoint is up.', 'Both endpoints are up.'][total.total] ??
+        `All ${countWords(total.total, 'endpoint')} at ${countWords(sites.length, 'site')} are up.`)
       : `${total.up.toLocaleString('en')} of ${countWords(total.total, 'endpoint')} are up, ${listWords(
           others.flatMap(([word, count]) => (count === 0 ? [] : `${count.toLocaleString('en')} ${word}`)),
         )}.`

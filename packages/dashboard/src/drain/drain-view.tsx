@@ -112,6 +112,7 @@ function DrainPreview({ status, site, service }: DrainPreviewProps): JSX.Element
       ? { heading: `Preview: drain ${what}.`, lead: error ?? 'Calculating which clients move …' }
       : drainHeadline({ site, sites, clients, isOneService, preview })
   const warning = stranded.length === 0 ? undefined : strandedHeadline(title, stranded)
+  const all = affected.length === 2 ? 'both' : `all ${affected.length}`
   const also = isDrained || (clients && effect.heading.startsWith('Draining')) ? ` ${effect.heading}` : ''
   return (
     <>
@@ -130,7 +131,7 @@ function DrainPreview({ status, site, service }: DrainPreviewProps): JSX.Element
         {!own.some(covers) && (
           <DrainActions
             target={target}
-            title={`Drain ${affected.length > 1 && !isOneService ? `all ${affected.length} services at ` : ''}${what}`}
+            title={`Drain ${affected.length > 1 && !isOneService ? `${all} services at ` : ''}${what}`}
             fitsAt={overfilled(loads) ? nextFit(hours, now) : undefined}
           />
         )}

@@ -39,7 +39,7 @@ export function RoomTable({ sites, colours, clients, isDrained }: RoomTableProps
             const { name, load } = site
             return (
               <tr key={name}>
-                <td>
+                <td class="whole">
                   <Chip colour={isDown(site) ? undefined : colours.get(name)} />
                   <b>{name}</b>
                   {isDown(site) && <small class="harm">down</small>}

@@ -3,7 +3,7 @@ import { countWords, learntText, percent, routeText, titlesOf } from '@windrose/
 import type { JSX, TargetedSubmitEvent } from 'preact'
 import { Answer } from '../client/answer.tsx'
 import { useAnswer } from '../client/use-answer.ts'
-import { worstFirst } from '../common/first-rows.tsx'
+import { useFirstRows, worstFirst } from '../common/first-rows.tsx'
 import { areaHeadline } from '../map/area-headline.ts'
 import { AreaParts } from '../map/area-parts.tsx'
 import { ClientMap } from '../map/client-map.tsx'
@@ -147,17 +147,7 @@ function Explanation({ body, status }: ExplanationProps): JSX.Element {
           ))}
         </section>
         {steered.map(({ decision }, i) => (
-          <section key={i}>
-            <h2>Decision steps</h2>
-            <dl class="facts">
-              {decision.trace.map(({ stage, text }) => (
-                <div key={text}>
-                  <dt>{stage}</dt>
-                  <dd>{text}</dd>
-                </div>
-              ))}
-            </dl>
-          </section>
+          <Steps key={i} trace={decision.trace} />
         ))}
       </div>
     </div>
@@ -165,6 +155,24 @@ function Explanation({ body, status }: ExplanationProps): JSX.Element {
 }
 
 type Decision = NonNullable<ExplanationBody['names'][number]['decision']>
+
+function Steps({ trace }: Pick<Decision, 'trace'>): JSX.Element {
+  const [shown, more] = useFirstRows(trace, 20, 'steps')
+  return (
+    <section>
+      <h2>Decision steps</h2>
+      <dl class="facts">
+        {shown.map(({ stage, text }) => (
+          <div key={text}>
+            <dt>{stage}</dt>
+            <dd>{text}</dd>
+          </div>
+        ))}
+      </dl>
+      {more}
+    </section>
+  )
+}
 
 interface EndpointTableProps {
   readonly decision: Decision
@@ -185,6 +193,7 @@ function EndpointTable({ decision, clientClass, sites }: EndpointTableProps): JS
       reason,
     })),
   ]
+  const [shown, more] = useFirstRows(rows.slice(0, SHOWN), 6, 'endpoints')
   const routes = new Map(clientClass?.routes?.map((route) => [route.site, routeText(route)]))
   return (
     <section>
@@ -199,7 +208,7 @@ function EndpointTable({ decision, clientClass, sites }: EndpointTableProps): JS
           </tr>
         </thead>
         <tbody>
-          {rows.slice(0, SHOWN).map(({ id, share, reason }) => {
+          {shown.map(({ id, share, reason }) => {
             const [, site = '', ...target] = id.split('/')
             return (
               <tr key={id}>
@@ -218,9 +227,8 @@ function EndpointTable({ decision, clientClass, sites }: EndpointTableProps): JS
           })}
         </tbody>
       </table>
-      {rows.length > SHOWN && (
-        <p class="note">{countWords(rows.length - SHOWN, 'more endpoint')} are not in the answer.</p>
-      )}
+      {more}
+      {rows.length > SHOWN && <p class="note">{countWords(rows.length - SHOWN, 'more endpoint')} not listed.</p>}
     </section>
   )
 }

@@ -42,6 +42,7 @@ export function userImpact(
   ) as [number, number, number]
   const move = largestMove(incident)
   const part = move === undefined ? 'Some clients' : `${percent(move.share)} of ${WEIGHT_WORDS[move.by]}`
+  const extent = move?.share === 0 ? 'Few or no clients' : move ? `Up to ${part}` : part
   const isOver = expire <= now
   const titleOf = titlesOf(sites)
   const ongoing = (from: number): string => `Ongoing for ${duration(now - from)}.`
@@ -78,7 +79,7 @@ export function userImpact(
       name: 'Errors',
       bars: [{ from: failed, to: haveEnded ? expire : now, kind: 'bad' }],
       verdict: haveEnded ? `Lasted ${duration(expire - failed)}.` : ongoing(failed),
-      detail: stranded.length > 0 ? `Users of ${listWords(stranded, 3)}` : `Up to ${part.toLowerCase()}`,
+      detail: stranded.length > 0 ? `Users of ${listWords(stranded, 3)}` : extent,
     },
     ...(move?.share === 0 ? [] : [rerouted]),
     ...full,

@@ -129,7 +129,9 @@ const LANES = 8
 function Lanes({ sites, lanes, scale, startedAt }: LanesProps): JSX.Element {
   const colours = colourSites(sites)
   const hasEvents = ({ name }: (typeof sites)[number]): boolean => lanes.sites.has(name)
-  const shown = sites.length <= LANES ? worstFirst(sites, hasEvents) : sites.filter(hasEvents)
+  const shown = worstFirst(sites.length <= LANES ? sites : sites.filter(hasEvents), (site) =>
+    site.endpoints.down > 0 ? 2 : hasEvents(site),
+  )
   const left = sites.length - shown.length
   return (
     <div class="lanes" style={{ '--step': scale.at(scale.start + scale.stepMs), '--started': scale.at(startedAt) }}>
@@ -176,11 +178,11 @@ function Lane({ marks, scale, colour, children }: LaneProps): JSX.Element {
       <div class="lane-name">{children}</div>
       <div class="lane">
         {colour !== undefined && <i class="well" style={{ '--c': colour }} />}
-        {marks.map(({ from, to, kind, text }, i) => {
-          // Labels that would cover each other are left to the tooltip and the list.
-          const isCrowded = marks
-            .slice(0, i)
-            .some((one) => one.text !== undefined && Math.abs(one.from - from) < (scale.end - scale.start) / 4)
+        {marks.map(({ from, to, kind, text }) => {
+          // Of labels that would cover each other, the latest is shown. The others have a tooltip.
+          const isCrowded = marks.some(
+            (one) => one.text !== undefined && one.from > from && one.from - from < (scale.end - scale.start) / 4,
+          )
           const ends = { '--a': scale.at(from), '--b': scale.at(to) }
           return (
             <>

@@ -10,7 +10,7 @@ export function zonesHeadline({ zones, zonesLeftOut }: ZonesBody, status: Pick<S
     return {
       isHurt: troubled.some(({ problems }) => problems.some(({ level }) => level === 'error')),
       heading: `${names} ${troubled.length === 1 ? 'needs' : 'need'} attention.`,
-      lead: troubled[0]!.problems[0]?.message ?? 'Waiting for the first transfer.',
+      lead: `Cause: ${troubled[0]!.problems[0]?.message ?? 'waiting for the first transfer'}.`,
     }
   }
   if (delegation)

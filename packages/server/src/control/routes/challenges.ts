@@ -35,7 +35,7 @@ export function addChallengeRoutes(server: FastifyInstance, parts: Parts): void 
       const owner = readOwner(text)
       const name = printName(owner)
       if (!hasChallenges(served.current.snapshot.zones, owner)) {
-        throw new ApiError(404, `${name} is in no zone: list its name under "acme" of the zone, in the configuration`)
+        throw new ApiError(404, `${name} is not listed under "acme" of any zone: add it in the configuration`)
       }
       refuseTooMany(
         [...challenges.set.made.values()].filter(({ expiresAt }) => expiresAt > now() - DAY_MS),
