@@ -60,3 +60,9 @@ test('an outage counts a service that manual failback drained when the site fail
     'fra is down for web and billing: no answer in 2 s',
   )
 })
+
+test('a second outage of a site does not list its endpoints again', () => {
+  const incidents = [incidentAt('fra', { downAt: second(300) }), incidentAt('fra', { upAt: second(90) })]
+  const transitions = [turn(2, 'web/fra/1', 'down', 300), turn(1, 'web/fra/1', 'down', 14)]
+  expect(tell({ transitions, actions: [], incidents }).filter((line) => line.startsWith('web/fra/1'))).toEqual([])
+})

@@ -28,10 +28,9 @@ const TOGETHER_MS = 15_000
  * event.
  */
 export function listChanges({ transitions, actions, incidents }: Happened): readonly Change[] {
-  const falls = new Map(incidents.map((incident) => [incident.site, Date.parse(incident.downAt)]))
-  const groups = groupTransitions(transitions).filter(
-    ({ site, to, at }) => to !== 'down' || Math.abs(at - (falls.get(site) ?? 0)) > TOGETHER_MS,
-  )
+  const isOutage = ({ site, to, at }: Group): boolean =>
+    to === 'down' && incidents.some((one) => one.site === site && Math.abs(at - Date.parse(one.downAt)) <= TOGETHER_MS)
+  const groups = groupTransitions(transitions).filter((group) => !isOutage(group))
   const changes = [
     ...groups.map(describeGroup),
     ...actions.map(describeAction),

@@ -39,7 +39,7 @@ export function SiteTable({ status, colours, clients, downSince, onPoint }: Site
                 <a class="row" href={linkTo('drain', { site: site.name })}>
                   {site.name}
                 </a>
-                {site.title !== site.name && <span class="faint"> {site.title}</span>}
+                {site.title !== site.name && <span class="faint"> {site.title}</span>}{' '}
                 {!(isDense && site.endpoints.down + site.endpoints.drained === 0) && (
                   <SiteState site={site} status={status} since={downSince.get(site.name)} />
                 )}
