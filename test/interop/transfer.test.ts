@@ -157,7 +157,12 @@ const become = (address: string) =>
 
 test('a zone that no primary has sent yet is refused, and the status gives the reason', async () => {
   for (const name of NAMES) {
-    expect((await ask('changed', name))?.rcode).toBe(Rcode.REFUSED)
+    // The control API answers before the DNS threads do.
+    const answer = await eventually(
+      () => ask('changed', name),
+      (one) => one !== undefined,
+    )
+    expect(answer?.rcode).toBe(Rcode.REFUSED)
     await hasProblem(`cannot transfer ${zoneOf(name)}. from a primary, it is not served`)
   }
 })
