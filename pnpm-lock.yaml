@@ -332,6 +332,9 @@ importers:
       '@windrose/health':
         specifier: workspace:*
         version: link:../health
+      '@windrose/ip':
+        specifier: workspace:*
+        version: link:../ip
       '@windrose/steering':
         specifier: workspace:*
         version: link:../steering

@@ -1,11 +1,9 @@
 import { once } from 'node:events'
-import { writeFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { Worker } from 'node:worker_threads'
 import { createLog, startServer } from '@windrose/server'
-import type { AddedEndpoint } from '@windrose/snapshot'
-import { Value } from '@windrose/system'
 import { median } from '../measure/statistics.ts'
 import { type Suite, takePort } from './bench.ts'
 
@@ -16,14 +14,13 @@ const UDP_THREADS = 2
 const SOCKETS = 16
 const ADDED = 20
 
-/** Measures the time from a source's notice of a new endpoint until every answering thread has answered with it. */
+/** Measures the time from the call that adds an endpoint until every answering thread has answered with it. */
 export const newEndpoint: Suite = async ({ folder, say }) => {
   const port = takePort()
   writeFiles(folder, port)
-  const endpoints = new Value<readonly AddedEndpoint[]>([])
   say(`start with ${NAMES.toLocaleString('en')} names`)
   const configFile = join(folder, 'windrose.yaml')
-  const server = await startServer({ configFile, endpoints, log: createLog({ level: 'error', forPeople: false }) })
+  const server = await startServer({ configFile, log: createLog({ level: 'error', forPeople: false }) })
   await server.ready
   const watcher = new Worker(WATCHER, { workerData: { port, sockets: SOCKETS } })
   await once(watcher, 'message')
@@ -38,7 +35,14 @@ export const newEndpoint: Suite = async ({ folder, say }) => {
       // The queries begin before the notice.
       await pause(PAUSE_MS)
       const start = process.hrtime.bigint()
-      endpoints.set([...endpoints.current, { service: `s${service}`, site: 'fra', address: '198.51.100.1' }])
+      void fetch(`http://${server.control}/api/v1/services/s${service}/pools/fra/sources/bench`, {
+        method: 'PUT',
+        headers: {
+          authorization: `Bearer ${readFileSync(join(server.stateDir, 'token'), 'utf8').trim()}`,
+          'content-type': 'application/json',
+        },
+        body: JSON.stringify({ endpoints: ['198.51.100.1'] }),
+      })
       const [end] = (await once(watcher, 'message')) as [bigint]
       times.push(Number(end - start) / 1e6)
     }
@@ -50,7 +54,7 @@ export const newEndpoint: Suite = async ({ folder, say }) => {
   return {
     title: 'A new endpoint',
     text: `An endpoint without checks joins a service at run time, in a configuration of ${NAMES.toLocaleString('en')} names and
-${SERVICES.toLocaleString('en')} services: from the source's notice until all threads (${UDP_THREADS} UDP, 1 TCP) have answered with it; ${ADDED} times.`,
+${SERVICES.toLocaleString('en')} services: from the call of the API until all threads (${UDP_THREADS} UDP, 1 TCP) have answered with it; ${ADDED} times.`,
     columns: ['median ms', 'worst ms'],
     rows: [[median(times).toFixed(1), worst.toFixed(1)]],
     goals: [{ what: 'from news of an endpoint to answers of every thread, worst', value: worst, max: 50, unit: ' ms' }],

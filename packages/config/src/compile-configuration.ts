@@ -58,7 +58,7 @@ export function compileConfiguration(
   const checks = compileChecks(compilation)
   const inventory: Inventory = { sites, checks, endpoints: [], probeTargets: new Map() }
   const learnt = compileLearnt(compilation, sites, opened)
-  const { services, mapSpecs, namedAreas } = compileServices(compilation, {
+  const { services, joinRules, mapSpecs, namedAreas } = compileServices(compilation, {
     inventory,
     rules,
     views,
@@ -88,6 +88,8 @@ export function compileConfiguration(
     checks,
     services,
     endpoints: withServedBy(inventory.endpoints, services),
+    joinRules,
+    sources: { graceMs: settings.sources.grace },
     probeTargets,
     zones: zones.map(summariseZone),
     transfers,

@@ -24,6 +24,10 @@ export interface Configuration {
   readonly services: readonly Service[]
   /** Row i is row i of the health table. */
   readonly endpoints: readonly ConfiguredEndpoint[]
+  /** By service. */
+  readonly joinRules: readonly JoinRule[]
+  /** `graceMs`: how long healthy endpoints stay after their source has dropped most of its list. */
+  readonly sources: { readonly graceMs: number }
   /** Each target once, however many endpoints use it. */
   readonly probeTargets: readonly ProbeTarget[]
   readonly zones: readonly ZoneSummary[]
@@ -98,6 +102,13 @@ export interface ConfiguredEndpoint {
   readonly targets: readonly string[]
   /** What these checks must report for the endpoint to be up. */
   readonly rule: CheckRule
+}
+
+/** What an endpoint gets that a source adds to a service. The leaves of `rule` have no targets yet. */
+export interface JoinRule
+  extends Pick<ConfiguredEndpoint, 'service' | 'servedBy' | 'lastResortOf' | 'manualFailback' | 'rule'> {
+  /** By site: the endpoint's `group`. */
+  readonly groups: readonly (number | undefined)[]
 }
 
 export interface GeoConfiguration {

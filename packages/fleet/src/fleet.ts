@@ -24,6 +24,8 @@ import { findProblems } from './problems/find-problems.ts'
 import { findServiceProblems } from './problems/fleet-problems.ts'
 import { type ProblemClock, Problems } from './problems/problems.ts'
 import { countTargets } from './problems/unseen-targets.ts'
+import { SourceBook } from './sources/source-book.ts'
+import { SourceSharing } from './sources/source-sharing.ts'
 import { StateSaver } from './state/state-saver.ts'
 import { TableUpdater } from './table/table-updater.ts'
 import { Ballot, type Voter } from './verdicts/ballot.ts'
@@ -44,6 +46,7 @@ export class Fleet {
   readonly #announcer: Announcer
   readonly #instructions: Instructions
   readonly #pushSharing: PushSharing
+  readonly #sourceSharing: SourceSharing
   readonly #peers: Peers
   readonly #ballot: Ballot
   readonly #table: TableUpdater
@@ -52,6 +55,7 @@ export class Fleet {
   readonly overrides: FleetSet<Override>
   readonly challenges: FleetSet<Challenge>
   readonly revoked: FleetSet<Revocation>
+  readonly sources: SourceBook
   readonly pushes: Pushes = new Pushes()
   readonly verdicts: Verdicts
   readonly problems: Problems
@@ -87,7 +91,10 @@ export class Fleet {
       startedAt: options.startedAt,
       remembered: saved?.exchange,
       onReceived: stepSoon,
-      onOwnPart: (part, body) => this.#instructions.merge({ [part]: body }, timeMs()),
+      onOwnPart: (part, body) => {
+        this.#instructions.merge({ [part]: body }, timeMs())
+        this.#sourceSharing.recall(part, body, timeMs())
+      },
       onProblem: (problem) => {
         if (problem.event === 'entry_refused') this.#refused++
         onStoreProblem?.(problem)
@@ -104,6 +111,8 @@ export class Fleet {
     this.overrides = this.#instructions.overrides
     this.challenges = this.#instructions.challenges
     this.revoked = this.#instructions.revoked
+    this.sources = options.sources ?? new SourceBook()
+    this.#sourceSharing = new SourceSharing(this.sources, this.#replicator)
     this.pushes.merge(saved?.pushes, clock.now())
     this.#pushSharing = new PushSharing(this.pushes, this.#replicator, this.clock)
     this.#pushSharing.publish(watched, false)
@@ -134,6 +143,7 @@ export class Fleet {
     if (this.#beats % 5 === 0) this.#table.expectNews()
     this.step()
     this.#announcer.publishDetails(this.#watched, this.#options.clock.now())
+    this.#sourceSharing.publish()
     await this.#replicator.beat()
     this.#beats++
     this.#saver.beat(this.capacity.state)
@@ -146,6 +156,7 @@ export class Fleet {
     const { isCut } = this.#prober
     this.#receiveFromServers(timeMs)
     this.#instructions.passTime(timeMs, this.#options.log)
+    this.sources.passTime(timeMs)
     const situation = { ...this.#ballot.count(watched, this.pushes, this.verdicts, now), isCut, now, timeMs }
     const { turns, mustSave, isNews } = this.#table.update(this, situation)
     // Answers follow the new table from here on. The rest tells the disk, the operators and the other servers.
@@ -284,12 +295,13 @@ export class Fleet {
     await Promise.all([this.#replicator.stop(), this.#prober.stop()])
   }
 
-  /** Instructions and pushes count only from servers: agents only vote. */
+  /** Instructions, pushes and sources count only from servers: agents only vote. */
   #receiveFromServers(timeMs: number): void {
     for (const heard of this.#replicator.heard.values()) {
       if (heard.kind !== 'server') continue
       if (this.#instructions.receive(heard, timeMs)) this.#saver.noteNews()
       if (this.#pushSharing.receive(heard)) this.#saver.noteNews()
+      this.#sourceSharing.receive(heard, timeMs)
     }
   }
 }

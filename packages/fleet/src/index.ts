@@ -25,9 +25,21 @@ export { SceneWatch } from './incidents/look-at-scene.ts'
 export { findIsolatedPlaces, findSighting, RepairWatch } from './incidents/sighting.ts'
 export { type Scene, stepIncidents } from './incidents/step-incidents.ts'
 export type { FleetSet } from './instructions/fleet-set.ts'
+export { printSpan } from './print-span.ts'
 export { blindProblem } from './problems/blind-spots.ts'
 export { type FleetProblem, type FoundProblem, PROBLEM_KINDS, type ProblemKind, Problems } from './problems/problems.ts'
 export { foreseeLosses } from './problems/survival.ts'
+export { type ListChange, SourceBook } from './sources/source-book.ts'
+export {
+  type AddedEndpoint,
+  type ListedEndpoint,
+  listKey,
+  presentEndpoints,
+  SOURCE_LIMITS,
+  type SourceList,
+  WHOLE_SITE,
+} from './sources/source-list.ts'
+export { knowsSources } from './sources/source-sharing.ts'
 export { type RestoredFleet, readSavedFleet } from './state/read-saved-fleet.ts'
 export { createTable, type Table, viewsOf } from './table/table.ts'
 export { underOverride } from './verdicts/endpoint-cell.ts'

@@ -43,7 +43,7 @@ export function openFleet(
   saved: SavedFleet | undefined,
   watched: Watched,
   log: Logger,
-  counts: Pick<FleetOptions, 'counted' | 'queryRates'>,
+  counts: Pick<FleetOptions, 'counted' | 'queryRates' | 'sources'>,
   transitions: TransitionLog,
 ): OpenedFleet {
   const name = health.name ?? obtainServerName(stateDir)

@@ -1,7 +1,7 @@
 import type { Answering, CountedLoad } from '@windrose/answering'
-import { BEAT_LOG_MS, BeatLog, type SavedFleet, type Watched, watchEndpoints } from '@windrose/fleet'
+import { BEAT_LOG_MS, BeatLog, type SavedFleet, SourceBook, type Watched, watchEndpoints } from '@windrose/fleet'
 import { type Compiled, createGeneration, type Generation, openServed } from '@windrose/snapshot'
-import { type Source, Value } from '@windrose/system'
+import type { Source } from '@windrose/system'
 import { WhatIfThread } from '@windrose/what-if'
 import { buildSummary } from './control/bodies/status.ts'
 import { shareDashboardUrl } from './control/dashboard-url.ts'
@@ -17,6 +17,9 @@ import { type OpenedFleet, openFleet } from './open-fleet.ts'
 import type { Closers } from './process/closers.ts'
 import { Readiness } from './process/readiness.ts'
 import type { RunningParts } from './running-parts.ts'
+import { SourceDesk } from './sources/source-desk.ts'
+import { SourceJournal } from './sources/source-journal.ts'
+import { watchSources } from './sources/watch-sources.ts'
 import type { AssemblyOptions } from './start-options.ts'
 import { readSavedAliases, saveAliases } from './state/saved-aliases.ts'
 import { ANSWER_RATES_MS, AnswerRates } from './traffic/answer-rates.ts'
@@ -40,7 +43,11 @@ export function openParts(
   const now = Date.now
   const transitions = new TransitionLog()
   const savedAliases = readSavedAliases(configuration.stateDir, log)
-  const first = createGeneration(compiled, savedAliases)
+  const book = new SourceBook()
+  const journal = new SourceJournal(configuration.stateDir, book, log, now)
+  if (saved === undefined) journal.own()
+  closers.add(() => journal.leave())
+  const first = createGeneration(compiled, savedAliases, book.current)
   const counted = () => answering.current?.load() ?? NOTHING_COUNTED
   const queryRates = new QueryRateMeter(
     () => answering.current,
@@ -51,7 +58,7 @@ export function openParts(
     saved,
     watchedOf(first),
     log,
-    { counted, queryRates: () => queryRates.read() },
+    { counted, queryRates: () => queryRates.read(), sources: book },
     transitions,
   )
   const { fleet } = opened
@@ -64,14 +71,14 @@ export function openParts(
   closers.add(() => clearInterval(counting))
   const followed = new FollowedZones(log, now)
   closers.add(() => followed.stop())
-  const sources = openServed(
+  const serving = openServed(
     {
       compiler: options.compiler,
       file: options.configFile,
       listen: options.listen,
       resolvers: configuration.server.resolvers,
       savedAliases,
-      endpoints: options.endpoints ?? new Value([]),
+      endpoints: book,
       drafts: [followed],
       expired: followed.expired,
       fleet,
@@ -81,14 +88,16 @@ export function openParts(
     },
     first,
   )
-  closers.add(() => sources.stop())
-  const { served, aliases, reloader, draftCompiler, zoneRenewer, loadStatus } = sources
+  closers.add(() => serving.stop())
+  const { served, aliases, reloader, draftCompiler, zoneRenewer, loadStatus } = serving
   closers.add(saveAliases(aliases, configuration.stateDir, log))
   followed.open(served, draftCompiler, answering, fleet.problems)
   closers.add(feedSecondaries({ served, zoneRenewer, fleet, answering, log, now }))
   followServed({ served, answering, fleet, log })
   closers.add(watchDelegations(served, fleet.problems))
   closers.add(watchAliases({ aliases, served, fleet }))
+  const sources = new SourceDesk({ fleet, served, self: opened.self, now }, journal)
+  closers.add(watchSources({ fleet, sources, log, now }, journal))
   shareDashboardUrl(served, fleet)
   const loopLag = watchLoopLag()
   closers.add(() => loopLag.stop())
@@ -125,8 +134,15 @@ export function openParts(
     loadStatus,
     aliases,
     fleet,
-    own: opened.own,
-    leave: opened.leave,
+    sources,
+    own: () => {
+      opened.own()
+      journal.own()
+    },
+    leave: () => {
+      journal.leave()
+      return opened.leave()
+    },
     self: opened.self,
     stores: opened.stores,
     transitions,

@@ -66,7 +66,12 @@ describe('a reload', () => {
   test('followers of files see the new configuration, and do not hear of endpoints from other sources', async () => {
     const seen: string[] = []
     server.served.followFiles(() => seen.push(revision()))
-    server.endpoints.set([{ service: 'plain', site: 'fra', address: '192.0.2.30' }])
+    await server.sources.replace({
+      source: 'asg',
+      site: 'fra',
+      author: 'a',
+      lists: new Map([['plain', [{ address: '192.0.2.30' }]]]),
+    })
     server.writeConfig(CONFIG.replace('ttl: 60s', 'ttl: 90s'))
     await server.reloader.reload('api')
     expect(seen).toEqual([revision()])
@@ -222,91 +227,6 @@ describe('new databases', () => {
     expect(server.loadStatus.counts.geo).toEqual({ success: 0, failure: 1 })
     await server.geoUpdater.compileDatabases()
     expect(server.loadStatus.lastGeoFailure).toBeUndefined()
-  })
-})
-
-describe('an endpoint that is added at run time', () => {
-  const ADDED = { service: 'plain', site: 'fra', address: '192.0.2.30' }
-  const served = (): readonly string[] =>
-    server.published.at(-1)!.services[1]!.pools[0]!.endpoints.map(({ label }) => label)
-
-  test('an endpoint that is added at run time is up at once where nothing is checked, and touches no other service or verdict', async () => {
-    await server.report('192.0.2.1', Verdict.down)
-    const before = server.served.current.snapshot
-    server.endpoints.set([ADDED])
-    const after = server.published.at(-1)!
-    expect(served()).toEqual(['192.0.2.3', '192.0.2.30'])
-    expect([...after.health.cells].map(cellVerdict)).toEqual([2, 0, 0, 1, 1, 1])
-    expect(after.services[0]).toBe(before.services[0])
-    expect(after.zones).toBe(before.zones)
-  })
-
-  test('an endpoint that is added at run time is served without reading the endpoints of other services', () => {
-    const read: string[] = []
-    for (const one of server.served.current.compiled.configuration.endpoints) {
-      const { endpoint } = one
-      if (endpoint.id.startsWith('plain/')) continue
-      Object.defineProperty(one, 'endpoint', { get: () => read.push(endpoint.id) && endpoint })
-    }
-    server.endpoints.set([ADDED])
-    expect(served()).toEqual(['192.0.2.3', '192.0.2.30'])
-    expect(read).toEqual([])
-  })
-
-  test('an endpoint that is added at run time is probed like the other endpoints of its pool', async () => {
-    server.endpoints.set([{ service: 'web', site: 'iad', address: '192.0.2.31' }])
-    const { configuration } = server.served.current.compiled
-    expect(configuration.endpoints[5]!.targets).toEqual([configuration.probeTargets.at(-1)!.id])
-    expect(configuration.probeTargets.at(-1)).toMatchObject({ address: '192.0.2.31', check: { name: 'tcp' } })
-    await server.report('192.0.2.31', Verdict.up)
-    expect(cellVerdict(server.published.at(-1)!.health.cells[5]!)).toBe(Verdict.up)
-  })
-
-  test('an endpoint that is added at run time stays after a reload, and goes when its source removes it', async () => {
-    server.endpoints.set([ADDED])
-    await server.reloader.reload('api')
-    expect(served()).toEqual(['192.0.2.3', '192.0.2.30'])
-    server.endpoints.set([])
-    expect(served()).toEqual(['192.0.2.3'])
-  })
-
-  test('an endpoint that is added at run time can be removed without an effect on the verdicts, rows and epochs of others', async () => {
-    const added = (address: string) => ({ service: 'web', site: 'iad', address })
-    server.endpoints.set([added('192.0.2.31'), ADDED, added('192.0.2.32'), added('192.0.2.33')])
-    await server.report('192.0.2.31', Verdict.up)
-    await server.report('192.0.2.33', Verdict.down)
-    const before = server.served.current
-    const rows = (): Record<string, number> =>
-      Object.fromEntries(
-        server.served.current.compiled.configuration.endpoints.map(({ endpoint: { id, index } }) => {
-          return [id, cellVerdict(server.served.current.snapshot.health.cells[index]!)]
-        }),
-      )
-    const known = rows()
-    const turns = server.transitions.count
-    server.endpoints.set([added('192.0.2.31'), { ...ADDED, weight: 2 }, added('192.0.2.33')])
-    const { 'web/iad/192.0.2.32': _gone, ...left } = known
-    expect(rows()).toEqual(left)
-    expect(rows()['web/iad/192.0.2.33']).toBe(Verdict.down)
-    expect(server.transitions.count).toBe(turns)
-    const { snapshot, compiled } = server.served.current
-    expect(snapshot.epochs).toBe(before.snapshot.epochs)
-    expect(compiled.configuration.endpoints[6]).toMatchObject({ endpoint: { weight: 2, index: 6 } })
-    expect(compiled.configuration.endpoints[7]).toMatchObject({ endpoint: { label: '192.0.2.33', index: 7 } })
-    expect(snapshot.services[0]!.pools[1]!.endpoints.map(({ label }) => label)).toEqual([
-      '192.0.2.2',
-      '192.0.2.31',
-      '192.0.2.33',
-    ])
-  })
-
-  test.each([
-    [{ ...ADDED, site: 'iad' }, 'endpoint plain/iad/192.0.2.30 ignored: plain/iad is not a pool of addresses'],
-    [{ ...ADDED, address: 'here' }, 'endpoint plain/fra/here ignored: expected an IP address'],
-  ])('an endpoint that is added at run time is refused with a reason if it is invalid', (added, reason) => {
-    server.endpoints.set([added, ADDED])
-    expect(served()).toEqual(['192.0.2.3', '192.0.2.30'])
-    expect(server.lines).toContainEqual(expect.objectContaining({ event: 'endpoint_ignored', msg: reason }))
   })
 })
 

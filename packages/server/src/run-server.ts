@@ -62,6 +62,7 @@ export function runServer(parts: RunningParts, run: RunOptions): RunningServer {
       // Wait only briefly: a resolver that does not answer must not delay the start.
       Promise.race([aliases.settled(), sleep(FIRST_ALIASES_MS, undefined, { ref: false })]),
     ])
+    await served.joined()
     if (isStopping) return
     const started = await options.startAnswering({
       listen: configuration.listen,

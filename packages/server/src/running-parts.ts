@@ -10,6 +10,7 @@ import type { Logger } from './log/log.ts'
 import type { LoopLag } from './metrics/loop-lag.ts'
 import type { Notifier } from './notify/notifier.ts'
 import type { Readiness } from './process/readiness.ts'
+import type { SourceDesk } from './sources/source-desk.ts'
 import type { AnswerRates } from './traffic/answer-rates.ts'
 import type { ClientShares } from './traffic/client-shares.ts'
 import type { QueryRateMeter } from './traffic/query-rates.ts'
@@ -31,6 +32,8 @@ export interface RunningParts {
   readonly draftCompiler: DraftCompiler
   readonly loadStatus: LoadStatus
   readonly aliases: AliasResolver
+  /** Takes the lists of sources. `fleet.sources` has them. */
+  readonly sources: SourceDesk
   /** Health and overrides, from this server and the others. */
   readonly fleet: Fleet
   /** The name of this server in the fleet. */

@@ -1,6 +1,5 @@
 import type { Answering, AnsweringOptions, TransportWish } from '@windrose/answering'
-import type { AddedEndpoint, Compiler } from '@windrose/snapshot'
-import type { Source } from '@windrose/system'
+import type { Compiler } from '@windrose/snapshot'
 import type { Logger } from './log/log.ts'
 
 /** Options for the start of a server. */
@@ -17,8 +16,6 @@ export interface StartOptions {
   readonly args?: readonly string[]
   /** The folder of the installed program. The server copies it, so that another version can be installed while it runs. */
   readonly program?: URL
-  /** Endpoints that are added to those of the configuration at run time. */
-  readonly endpoints?: Source<readonly AddedEndpoint[]>
 }
 
 /** What else a server is assembled from: the parts that run in their own threads. */

@@ -1,18 +1,10 @@
 import type { Configuration } from '@windrose/config'
-import { makeProbeTarget, type ProbeTarget } from '@windrose/health'
-import { printAddress, readAddress } from '@windrose/ip'
+import type { AddedEndpoint } from '@windrose/fleet'
+import type { ProbeTarget } from '@windrose/health'
 import type { Service } from '@windrose/steering'
-import { type ExpandedAlias, mapLeaves, withRule } from './alias/expand-alias.ts'
+import type { ExpandedAlias } from './alias/expand-alias.ts'
 import type { CompiledEndpoint } from './compile/compiled.ts'
-
-/** An address that is added to a pool at run time. It is checked like the first endpoint of the pool. */
-export interface AddedEndpoint {
-  readonly service: string
-  readonly site: string
-  readonly address: string
-  /** Default 1. */
-  readonly weight?: number
-}
+import { placeAdded } from './place-added.ts'
 
 export interface MergedEndpoints {
   readonly configuration: Configuration
@@ -55,7 +47,9 @@ export function mergeEndpoints(
     byId = new Map([...configuration.probeTargets, ...ofAliases, ...before.probeTargets].map((one) => [one.id, one]))
     return byId
   }
-  const { placed, refused } = placeAdded(configuration, added, known, probes)
+  const { placed, refused } = placeAdded(configuration, added, known, (probe) =>
+    probes().set(probe.id, probes().get(probe.id) ?? probe),
+  )
   appendPlaced(endpoints, [...placed, ...placeAddresses(aliases, known)])
   for (let row = configured; row < Math.max(endpoints.length, before.endpoints.length); row++) {
     if (endpoints[row] !== before.endpoints[row]) changed.push(row)
@@ -111,60 +105,6 @@ function appendPlaced(endpoints: CompiledEndpoint[], placed: readonly CompiledEn
   }
 }
 
-/** Finds the pool of each added endpoint. New endpoints get their row later. */
-function placeAdded(
-  { services, endpoints }: Configuration,
-  added: readonly AddedEndpoint[],
-  known: ReadonlyMap<string, CompiledEndpoint>,
-  probes: () => Map<string, ProbeTarget>,
-): { readonly placed: readonly CompiledEndpoint[]; readonly refused: readonly string[] } {
-  const placed = new Map<string, CompiledEndpoint>()
-  const refused: string[] = []
-  for (const { service, site, address, weight = 1 } of added) {
-    const poolName = `${service}/${site}`
-    const pool = indexServices(services)
-      .get(service)
-      ?.pools.find(({ siteName }) => siteName === site)
-    const first = pool?.endpoints[0]
-    const target = readAddress(address)
-    if (first === undefined || target === undefined || (first.kind === 'name' && first.isAlias !== true)) {
-      const why = target === undefined ? 'expected an IP address' : `${poolName} is not a pool of addresses`
-      refused.push(`endpoint ${poolName}/${address} ignored: ${why}`)
-      continue
-    }
-    const label = printAddress(target)
-    const id = `${poolName}/${label}`
-    if (placed.has(id) || pool!.endpoints.some((other) => other.id === id)) continue
-    const same = known.get(id)
-    if (same?.endpoint.weight === weight) {
-      placed.set(id, same)
-      continue
-    }
-    const kind = target.length === 16 ? 'ipv6' : 'ipv4'
-    const group = first.group === undefined ? {} : { group: first.group }
-    const { checkAddress: _, ...like } = endpoints[first.index]!
-    const rule = mapLeaves(like.rule, (leaf) => {
-      const probe = makeProbeTarget(label, kind, probes().get(leaf.target)!.check)
-      if (!probes().has(probe.id)) probes().set(probe.id, probe)
-      return { ...leaf, target: probe.id }
-    })
-    const index = same?.endpoint.index ?? -1
-    placed.set(id, withRule({ ...like, endpoint: { index, id, kind, target, label, weight, ...group } }, rule))
-  }
-  return { placed: [...placed.values()], refused }
-}
-
-const indexes = new WeakMap<readonly Service[], ReadonlyMap<string, Service>>()
-
-/** Services by name. Built once per configuration, which may have a large number of them. */
-function indexServices(services: readonly Service[]): ReadonlyMap<string, Service> {
-  const known = indexes.get(services)
-  if (known !== undefined) return known
-  const index = new Map(services.map((service) => [service.name, service]))
-  indexes.set(services, index)
-  return index
-}
-
 /** Makes new objects only for services whose endpoints have changed. */
 function renewServices(
   configuration: Configuration,
@@ -176,12 +116,16 @@ function renewServices(
     changed.flatMap((row) => [...(endpoints[row]?.servedBy ?? []), ...(before.endpoints[row]?.servedBy ?? [])]),
   )
   if (touched.size === 0) return before.services
-  const poolOf = ({ service, site }: CompiledEndpoint): string => `${service}/${site}`
-  const joined = new Map<string, CompiledEndpoint['endpoint'][]>()
-  for (const one of endpoints.slice(configuration.endpoints.length)) {
-    if (!joined.has(poolOf(one))) joined.set(poolOf(one), [])
-    joined.get(poolOf(one))!.push(one.endpoint)
+  const poolOf = (service: number, site: number): number => service * configuration.sites.length + site
+  const joined = new Map<number, CompiledEndpoint['endpoint'][]>()
+  for (let row = configuration.endpoints.length; row < endpoints.length; row++) {
+    const { endpoint, service, site, servedBy } = endpoints[row]!
+    if (!servedBy.some((index) => touched.has(index))) continue
+    if (!joined.has(poolOf(service, site))) joined.set(poolOf(service, site), [])
+    joined.get(poolOf(service, site))!.push(endpoint)
   }
+  // Rows depend on the order in which endpoints came. All servers must have the same pools.
+  for (const pool of joined.values()) pool.sort(byId)
   /** The service with its present endpoints, including those of nested services. */
   const renew = (service: Service): Service => ({
     ...service,
@@ -190,12 +134,19 @@ function renewServices(
         return { ...pool, nested: { ...pool.nested, service: renew(pool.nested.service) } }
       }
       const present = pool.endpoints.map(({ index }) => endpoints[index]!.endpoint)
-      return { ...pool, endpoints: [...present, ...(joined.get(poolOf(endpoints[present[0]!.index]!)) ?? [])] }
+      return { ...pool, endpoints: [...present, ...(joined.get(poolOf(service.index, pool.site)) ?? [])] }
     }),
   })
   const services = [...before.services]
   for (const index of touched) services[index] = renew(configuration.services[index]!)
   return services
+}
+
+/** The addresses of aliases keep their order, before the endpoints of sources. */
+function byId(a: CompiledEndpoint['endpoint'], b: CompiledEndpoint['endpoint']): number {
+  if (a.source === undefined || b.source === undefined)
+    return Number(b.source === undefined) - Number(a.source === undefined)
+  return a.id < b.id ? -1 : 1
 }
 
 /** The targets that endpoints or load reports need. Returns the same list as before if nothing changed. */

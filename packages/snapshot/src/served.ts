@@ -1,14 +1,14 @@
 import { nameKey, readName } from '@windrose/dns'
-import { createTable, type Fleet, type Table, watchChanged, watchEndpoints } from '@windrose/fleet'
+import { type AddedEndpoint, createTable, type Fleet, type Table, watchChanged, watchEndpoints } from '@windrose/fleet'
 import type { Challenge } from '@windrose/health'
 import { type Snapshot, textRdata } from '@windrose/nameserver'
 import { cellVerdict, Verdict } from '@windrose/steering'
-import { type Log, type Source, Value } from '@windrose/system'
+import { type Log, type Source, TimeShare, Value } from '@windrose/system'
 import { AliasEndpoints, type VerdictOf } from './alias/alias-endpoints.ts'
 import { buildSnapshot, continueSigning } from './build-snapshot.ts'
 import type { Compiled } from './compile/compiled.ts'
 import { type RunTimeRecords, runTimeRecordsOf } from './copy/run-time-records.ts'
-import { type AddedEndpoint, type MergedEndpoints, mergeEndpoints } from './merge-endpoints.ts'
+import { type MergedEndpoints, mergeEndpoints } from './merge-endpoints.ts'
 
 /** The served state, until a source changes. */
 export interface Generation {
@@ -26,13 +26,17 @@ export interface FirstGeneration extends Generation {
 }
 
 /**
- * Creates the first state. The fleet fills its health table. `aliases` are the addresses from before a restart: they are endpoints
+ * Creates the first state. The fleet fills its health table. `aliases` and `added` are from before a restart: they are endpoints
  * from the start, so they get their saved verdicts back.
  */
-export function createGeneration(configured: Compiled, aliases: Snapshot['aliases'] = new Map()): FirstGeneration {
+export function createGeneration(
+  configured: Compiled,
+  aliases: Snapshot['aliases'] = new Map(),
+  added: readonly AddedEndpoint[] = [],
+): FirstGeneration {
   const aliasEndpoints = new AliasEndpoints(configured.configuration)
   const expanded = aliasEndpoints.expand(configured.zones, aliases)
-  const merged = mergeEndpoints(configured.configuration, [], expanded)
+  const merged = mergeEndpoints(configured.configuration, added, expanded)
   const compiled = { ...configured, configuration: merged.configuration }
   const table = createTable(compiled.configuration)
   const snapshot = buildSnapshot(compiled, table, aliases, continueSigning(compiled, undefined))
@@ -68,6 +72,8 @@ export class Served extends Value<Generation> {
   readonly #sources: Sources
   readonly #fleet: Pick<Fleet, 'adopt' | 'watched'>
   readonly #log: Log
+  /** Lists of sources may change many times a second, also in the middle of a step of the fleet. */
+  readonly #joining = new TimeShare(() => this.#makeNext(), JOINING_SHARE)
   #aliasEndpoints: AliasEndpoints
   #waiting: NodeJS.Timeout | undefined
   #merged: MergedEndpoints
@@ -81,8 +87,9 @@ export class Served extends Value<Generation> {
     this.#aliasEndpoints = first.aliasEndpoints
     this.#merged = first.merged
     const { files, aliases, endpoints, challenges, expired } = sources
-    for (const source of [files, aliases, endpoints]) source.follow(() => this.#makeNext())
-    if (endpoints.current.length > 0) this.#makeNext()
+    for (const source of [files, aliases]) source.follow(() => this.#makeNext())
+    endpoints.follow(() => this.#joining.ask())
+    for (const problem of first.merged.refused) log.warn({ event: 'endpoint_ignored' }, problem)
     for (const source of [challenges, expired]) source.follow(() => this.#makeNews())
     if (challenges.current.length > 0) this.#makeNews()
   }
@@ -100,7 +107,13 @@ export class Served extends Value<Generation> {
     this.#sources.files.follow(onChange)
   }
 
+  /** Resolves when the present lists of sources are served. */
+  joined(): Promise<void> {
+    return this.#joining.settled()
+  }
+
   stop(): void {
+    this.#joining.stop()
     clearTimeout(this.#waiting)
   }
 
@@ -120,8 +133,9 @@ export class Served extends Value<Generation> {
     const merged = mergeEndpoints(next, endpoints.current, expanded, isSame ? before : undefined)
     this.#merged = merged
     const { configuration, changed, refused } = merged
+    const logged = new Set(before.refused)
     for (const problem of refused) {
-      if (!before.refused.includes(problem)) this.#log.warn({ event: 'endpoint_ignored' }, problem)
+      if (!logged.has(problem)) this.#log.warn({ event: 'endpoint_ignored' }, problem)
     }
     if (isSame) this.#fleet.adopt(watchChanged(this.#fleet.watched, configuration, changed), changed)
     else this.#fleet.adopt(watchEndpoints(configuration, createTable(configuration)))
@@ -158,6 +172,9 @@ export class Served extends Value<Generation> {
     }
   }
 }
+
+/** The share of the main thread's time that new endpoints may take in the long run. */
+const JOINING_SHARE = 0.05
 
 /** How often to look whether the new addresses of an alias have a verdict. */
 const WAITING_POLL_MS = 1000

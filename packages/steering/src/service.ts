@@ -27,6 +27,8 @@ export interface Endpoint {
   readonly resolved?: Readonly<Record<Family, boolean>> & { readonly ttl: number }
   /** The alias that resolves to this address. */
   readonly addressOf?: Endpoint
+  /** The source that has added it at run time; left out if it is in the configuration. */
+  readonly source?: string
   /** Served only when nothing else is up (a record of weight 0 means that in Amazon Route 53). */
   readonly standby?: boolean
   /** At most one endpoint of a group is in an answer. A group is one site, or sites that share a risk. Left out: no limit. */
@@ -38,7 +40,7 @@ export interface Pool {
   /** Index into the configuration's sites; -1 for a nested service without a site. */
   readonly site: number
   readonly siteName: string
-  /** None where the pool is another service. */
+  /** None where the pool is another service, or waits for sources. */
   readonly endpoints: readonly Endpoint[]
   /** While one of its endpoints in service is up, the others of the same family count as up, too. */
   readonly allWhileAnyUp?: true

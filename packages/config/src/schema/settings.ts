@@ -1,5 +1,6 @@
 import * as z from 'zod'
 import { checksSchema } from './check.ts'
+import { durationBetween } from './duration.ts'
 import { geoSchema } from './geo.ts'
 import { healthSchema } from './health.ts'
 import { nameSchema, textSchema } from './name.ts'
@@ -30,6 +31,14 @@ export const configurationSchema = z.strictObject({
   sites: z.record(nameSchema, siteSchema).prefault({}).describe('The data centres, by name.'),
   checks: checksSchema,
   services: servicesSchema,
+  sources: z
+    .strictObject({
+      grace: durationBetween(0, 86_400_000)
+        .prefault('5m')
+        .describe('How long healthy endpoints stay after their source suddenly lists none, or less than half as many.'),
+    })
+    .prefault({})
+    .describe('Settings for all sources that add endpoints at run time.'),
   zones: zonesSchema,
   health: healthSchema,
   control: z

@@ -63,14 +63,6 @@ export function compilePools(compilation: Compilation, service: PoolSource, inve
         ) ?? `give it an entry in "sites"`
       reportAtKey(compilation, { severity: 'error', path: poolPath, message: `there is no site "${siteName}"`, hint })
     }
-    if (own.length === 0) {
-      reportAtKey(compilation, {
-        severity: 'error',
-        path: poolPath,
-        message: 'a pool without endpoints',
-        hint: 'remove it',
-      })
-    }
     const endpoints = own.flatMap((settings, i) => {
       const endpointPath = [...ownPath, i]
       const endpoint = compileEndpoint(compilation, settings, endpointPath)
@@ -206,7 +198,7 @@ function compileCheckAddress(
 }
 
 /** Adds the load field to a check, if the site's capacity reads its load from this check. */
-function withLoadField(check: Check, capacity: SiteCapacity | undefined): Check {
+export function withLoadField(check: Check, capacity: SiteCapacity | undefined): Check {
   const reported = capacity?.reported
   if (reported?.check !== check.name || (check.type !== 'http' && check.type !== 'https')) return check
   return { ...check, load: reported.field }

@@ -52,21 +52,6 @@ windrose.yaml:8:51: services.web.pools.fra[0].checks[0]: there is no check "noth
     pools: { SITE: [ADDRESS] }`,
   ],
   [
-    'a pool without endpoints',
-    `sites:
-  fra: { at: [50.11, 8.68] }
-  iad: { at: [38.95, -77.45] }
-services:
-  web:
-    policy: failover
-    pools: { fra: [192.0.2.1], iad: [] }
-`,
-    `windrose.yaml:7:32: services.web.pools.iad: a pool without endpoints
-    pools: { fra: [192.0.2.1], iad: [] }
-                               ^^^
-    remove it`,
-  ],
-  [
     'weights that are all zero in one family',
     `sites:
   fra: { at: [50.11, 8.68] }
@@ -371,10 +356,6 @@ windrose.yaml:9:50: services.web.pools.sin: there is no site "sin"
     pools: { fra: [192.0.2.1], iad: [192.0.2.2], sin: [] }
                                                  ^^^
     give it an entry in "sites"
-windrose.yaml:9:50: services.web.pools.sin: a pool without endpoints
-    pools: { fra: [192.0.2.1], iad: [192.0.2.2], sin: [] }
-                                                 ^^^
-    remove it
 windrose.yaml:10:33: services.api.ttl: expected a TTL
     api: { policy: failover, ttl: 30, pools: { fraa: [192.0.2.9] } }
                                   ^^

@@ -1,6 +1,7 @@
 import { type Database, type LearntMap, type MapRule, type MapSpec, mapSpecKey } from '@windrose/geo'
 import { allSteps, type Family, type Service } from '@windrose/steering'
 import { type Compilation, report, reportAtKey, reportError } from '../compilation.ts'
+import type { JoinRule } from '../configuration.ts'
 import { compileMapSpec } from '../geo/compile-map-spec.ts'
 import { type CompiledViews, compileViewSpec } from '../geo/compile-views.ts'
 import type { ServiceSettings } from '../schema/service.ts'
@@ -11,12 +12,14 @@ import type { NamedArea } from './compile-geo-step.ts'
 import { type CompiledPolicy, compilePolicy } from './compile-policy.ts'
 import { compilePools, type DraftPool, type Inventory } from './compile-pools.ts'
 import { type DraftService, findService } from './draft-service.ts'
+import { compileJoinRules } from './join-rules.ts'
 import { nestServices, servicesWithin, withClientMap } from './nest-services.ts'
 import { refuseUnanswerable } from './refuse-unanswerable.ts'
 
 /** The services with the client maps that they need. */
 interface CompiledServices {
   readonly services: readonly Service[]
+  readonly joinRules: readonly JoinRule[]
   readonly mapSpecs: readonly MapSpec[]
   /** The areas that all policies name. */
   readonly namedAreas: readonly NamedArea[]
@@ -103,6 +106,12 @@ export function compileServices(
   refuseUnanswerable(compilation, nested, (service) => policies[service]!.namedAreas)
   return {
     services: nested.map((service) => withClientMap(service, clientMapOf(service))),
+    joinRules: compileJoinRules(
+      compilation,
+      nested,
+      inventory,
+      policies.map(({ manualFailback }) => manualFailback),
+    ),
     mapSpecs,
     namedAreas: policies.flatMap(({ namedAreas }) => namedAreas),
   }

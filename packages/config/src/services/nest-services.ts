@@ -94,10 +94,10 @@ export function servicesWithin(service: Service, isWell = false): readonly Servi
 }
 
 /** Adds to each endpoint the services whose answers depend on it. */
-export function withServedBy(
-  endpoints: readonly ConfiguredEndpoint[],
+export function withServedBy<T extends Pick<ConfiguredEndpoint, 'service' | 'servedBy' | 'lastResortOf'>>(
+  endpoints: readonly T[],
   services: readonly Service[],
-): readonly ConfiguredEndpoint[] {
+): readonly T[] {
   const servedBy = services.map(({ index }) => new Set([index]))
   const needed = services.map(({ index }) => new Set([index]))
   for (const service of services) {

@@ -2,6 +2,7 @@ import type { PeerEntry } from '@windrose/store'
 import * as z from 'zod'
 import { type ForeignFields, fieldsOf } from './fields-of.ts'
 import { guardOf } from './foreign-data.ts'
+import { type LevelName, levelParts } from './levels.ts'
 import { AGENT_PARTS } from './published-checks.ts'
 
 const MIB = 1024 * 1024
@@ -24,6 +25,7 @@ export const PARTS: { readonly [Name in PartName]: PartKind<PartBodies[Name]> } 
   serials: { maxOctets: 4 * MIB, read: fieldsOf },
   traffic: { maxOctets: 8 * MIB, read: fieldsOf },
   revoked: { maxOctets: 4 * MIB, read: fieldsOf },
+  ...levelParts('lists', 32 * MIB),
 }
 
 interface PartKind<Body> {
@@ -31,7 +33,10 @@ interface PartKind<Body> {
   readonly read: (body: unknown) => Body
 }
 
-interface PartBodies {
+/** The lists of sources. */
+type ListLevels = Readonly<Record<LevelName<'lists'>, readonly unknown[]>>
+
+interface PartBodies extends ListLevels {
   /** The targets that the server wants to have probed. */
   readonly checks: ForeignFields
   /** Reasons, latencies and loads of targets. */

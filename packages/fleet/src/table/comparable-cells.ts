@@ -5,6 +5,7 @@ type Endpoints = Watched['configuration']['endpoints']
 /**
  * The cells that all servers of one revision have in common: those of the global view without the addresses of aliases. Resolvers
  * give each server other addresses, which is no disagreement. The verdict of the alias itself is among the cells.
+ * Endpoints of sources are left out too: their rows depend on the order in which they came.
  */
 export function comparableCells({ configuration: { endpoints }, table: { health } }: Watched): Uint32Array {
   const rows = ROWS.get(endpoints) ?? comparableRows(endpoints)
@@ -15,7 +16,10 @@ export function comparableCells({ configuration: { endpoints }, table: { health 
 }
 
 function comparableRows(endpoints: Endpoints): Uint32Array {
-  return Uint32Array.from(endpoints.keys()).filter((row) => endpoints[row]!.endpoint.addressOf === undefined)
+  return Uint32Array.from(endpoints.keys()).filter((row) => {
+    const { addressOf, source } = endpoints[row]!.endpoint
+    return addressOf === undefined && source === undefined
+  })
 }
 
 /** Kept, because there may be a hundred thousand endpoints. */

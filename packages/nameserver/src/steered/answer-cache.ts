@@ -5,7 +5,7 @@ import { isServed } from '../is-served.ts'
 import type { Snapshot } from '../snapshot.ts'
 import { BUCKET_WORDS, bucketVariant, equalBuckets, writeBuckets } from './bucket-words.ts'
 import { composeVariant, RECORD_FIXED, variantLength } from './compose-variant.ts'
-import { cellsByEndpoint, countPools } from './load-cells.ts'
+import { cellsByEndpoint } from './load-cells.ts'
 
 /**
  * The cache of steered answers: the variants of the decision for each (service, family, client class), composed once.
@@ -31,6 +31,8 @@ export class AnswerCache {
   readonly #seeds: Int32Array
   /** By service: whether it may answer with a CNAME. */
   readonly #cnames: Uint8Array
+  /** By service: the load cell of its first pool. */
+  readonly #firstCells: Int32Array
   /** By endpoint: the load cell of its pool. */
   #cells: Int32Array
   /** By endpoint: its site. */
@@ -50,8 +52,12 @@ export class AnswerCache {
     this.#slotBase = new Int32Array(snapshot.services.length)
     this.#seeds = new Int32Array(snapshot.services.length)
     this.#cnames = Uint8Array.from(snapshot.services, (service) => (hasCname(service) ? 1 : 0))
+    this.#firstCells = new Int32Array(snapshot.services.length)
     let slots = 0
+    let pools = 0
     for (const service of snapshot.services) {
+      this.#firstCells[service.index] = pools
+      pools += service.pools.length
       this.#seeds[service.index] = bucketSeed(service.name)
       this.#slotBase[service.index] = slots
       const classes = service.clientMap < 0 ? 1 : snapshot.maps[service.clientMap]!.classes.length
@@ -61,7 +67,7 @@ export class AnswerCache {
     const { cells, sites } = cellsByEndpoint(snapshot.services, snapshot.health.endpoints)
     this.#cells = cells
     this.#sites = sites
-    this.#pairs = { first: countPools(snapshot.services), sites: snapshot.shares.keeps.length }
+    this.#pairs = { first: pools, sites: snapshot.shares.keeps.length }
   }
 
   /**
@@ -81,10 +87,10 @@ export class AnswerCache {
       // A CNAME may lead into another zone now.
       if (service === services[i] && (snapshot.zones === zones || !this.mayBeCname(i))) continue
       this.#slots.fill(0, this.#slotBase[i], this.#slotBase[i + 1])
-      for (const { endpoints } of service.pools) {
+      for (const [position, { endpoints, site }] of service.pools.entries()) {
         for (const { index } of endpoints) {
-          this.#cells[index] = this.#cells[endpoints[0]!.index]!
-          this.#sites[index] = this.#sites[endpoints[0]!.index]!
+          this.#cells[index] = this.#firstCells[i]! + position
+          this.#sites[index] = site
         }
       }
     }

@@ -5,7 +5,7 @@ import type { FileContents } from '@windrose/config'
 import { BeatLog, Fleet, type FleetProber } from '@windrose/fleet'
 import { BEAT_MS, LivedClock, type ProbeTarget, SILENCE_MS, type TargetDetail, type TargetList } from '@windrose/health'
 import type { Snapshot } from '@windrose/nameserver'
-import type { AddedEndpoint, Compiler } from '@windrose/snapshot'
+import type { Compiler } from '@windrose/snapshot'
 import { createGeneration } from '@windrose/snapshot'
 import { compileEverything, compileZonesAgain } from '@windrose/snapshot/compile/compile-everything'
 import { compileGeography } from '@windrose/snapshot/compile/compile-geography'
@@ -25,6 +25,8 @@ import { logTurns } from '../open-fleet.ts'
 import { watchedOf } from '../open-parts.ts'
 import { Readiness } from '../process/readiness.ts'
 import type { RunningParts } from '../running-parts.ts'
+import { SourceDesk } from '../sources/source-desk.ts'
+import { SourceJournal } from '../sources/source-journal.ts'
 import { AnswerRates } from '../traffic/answer-rates.ts'
 import { ClientShares } from '../traffic/client-shares.ts'
 import { QueryRateMeter } from '../traffic/query-rates.ts'
@@ -35,8 +37,6 @@ export interface ServerFixture extends RunningParts, OpenedSources {
   readonly directory: string
   readonly configFile: string
   readonly published: Snapshot[]
-  /** Endpoints that are added at run time. */
-  readonly endpoints: Value<readonly AddedEndpoint[]>
   /** New contents of files, before they are saved. */
   readonly drafts: Value<FileContents>
   /** Each time the threads were told to leave CPU for a compilation (true), or that it is over (false). */
@@ -181,7 +181,6 @@ export async function openFixture(config: string = CONFIG, options: FixtureOptio
   )
   const published: Snapshot[] = []
   const yielded: boolean[] = []
-  const endpoints = new Value<readonly AddedEndpoint[]>([])
   const drafts = new Value<FileContents>(new Map())
   const sources = openServed(
     {
@@ -190,7 +189,7 @@ export async function openFixture(config: string = CONFIG, options: FixtureOptio
       listen: undefined,
       resolvers: ['127.0.0.1:1'],
       drafts: [drafts],
-      endpoints,
+      endpoints: fleet.sources,
       expired: new Value([]),
       fleet,
       yieldCpu: (isBusy) => yielded.push(isBusy),
@@ -235,13 +234,15 @@ export async function openFixture(config: string = CONFIG, options: FixtureOptio
   })
   sources.reloader.follow((reload) => history.addReload(reload))
   sources.served.follow(() => published.push(sources.served.current.snapshot))
+  const journal = new SourceJournal(directory, fleet.sources, log, now)
+  journal.own()
   const fixture: ServerFixture = {
     startedAt: 1_700_000_000_000,
     now: () => Date.now(),
     stateDir: directory,
     readiness: new Readiness(),
     ...sources,
-    endpoints,
+    sources: new SourceDesk({ fleet, served: sources.served, self, now: () => fixture.now() }, journal),
     drafts,
     fleet,
     self,
@@ -273,6 +274,7 @@ export async function openFixture(config: string = CONFIG, options: FixtureOptio
       fleet.step()
     },
     close: async () => {
+      journal.leave()
       incidents.stop()
       await history.stop()
       sources.stop()

@@ -1,0 +1,83 @@
+/**
+ * Publishes a large map in a few parts, so that one change writes few octets however large the map is.
+ *
+ * As in a log-structured merge tree, a change goes into the smallest level, and a level that is full moves into the next, which is
+ * eight times as large. So a key may stand in several levels, and a reader may get the levels at different times: every value
+ * needs a version by which the reader keeps the newest.
+ */
+export class Levels<T> {
+  readonly #publish: (level: number, values: readonly T[], isUrgent: boolean) => void
+  readonly #levels: Level<T>[] = LEVEL_OCTETS.map(() => ({ entries: new Map(), octets: 0, isChanged: true }))
+
+  constructor(publish: (level: number, values: readonly T[], isUrgent: boolean) => void) {
+    this.#publish = publish
+  }
+
+  set(key: string, value: T): void {
+    put(this.#levels[0]!, key, { value, octets: JSON.stringify(value).length + 1 })
+  }
+
+  /** Forgets a key without telling the readers. Its octets leave the stores when their level is next written. */
+  forget(key: string): void {
+    for (const level of this.#levels) {
+      level.octets -= level.entries.get(key)?.octets ?? 0
+      level.entries.delete(key)
+    }
+  }
+
+  /** Publishes the levels that have changed; the first call publishes all. */
+  flush(isUrgent: boolean): void {
+    for (const [i, level] of this.#levels.entries()) {
+      if (level.octets <= LEVEL_OCTETS[i]!) continue
+      for (const [key, entry] of level.entries) put(this.#levels[i + 1]!, key, entry)
+      level.entries.clear()
+      level.octets = 0
+    }
+    const changed = [...this.#levels.entries()].filter(([, { isChanged }]) => isChanged)
+    for (const [i, level] of changed) {
+      level.isChanged = false
+      const values = [...level.entries.values()].map(({ value }) => value)
+      // An urgent part is written at once. The others must be in that write.
+      this.#publish(i, values, isUrgent && i === changed.at(-1)![0])
+    }
+  }
+}
+
+interface Level<T> {
+  readonly entries: Map<string, Sized<T>>
+  octets: number
+  isChanged: boolean
+}
+
+interface Sized<T> {
+  readonly value: T
+  readonly octets: number
+}
+
+function put<T>(level: Level<T>, key: string, entry: Sized<T>): void {
+  level.octets += entry.octets - (level.entries.get(key)?.octets ?? 0)
+  level.entries.set(key, entry)
+  level.isChanged = true
+}
+
+/** The last level has no limit of its own: the owner of the map limits its size. */
+const LEVEL_OCTETS = [512, 4096, 32_768, 262_144, 2_097_152, Number.POSITIVE_INFINITY]
+
+const LETTERS = ['a', 'b', 'c', 'd', 'e', 'f'] as const
+
+/** The name of a level's part. Names of parts have only letters. */
+export type LevelName<Map extends string> = `${Map}${(typeof LETTERS)[number]}`
+
+/** The names of a map's parts, the smallest level first. */
+export function levelNames<Map extends string>(map: Map): readonly LevelName<Map>[] {
+  return LETTERS.map((letter) => `${map}${letter}` as const)
+}
+
+/** The rows of a map's levels in the table of parts. */
+export function levelParts<Map extends string>(
+  map: Map,
+  maxOctets: number,
+): Record<LevelName<Map>, { readonly maxOctets: number; readonly read: (body: unknown) => readonly unknown[] }> {
+  const row = { maxOctets, read: (body: unknown): readonly unknown[] => (Array.isArray(body) ? body : []) }
+  return Object.fromEntries(levelNames(map).map((name) => [name, row])) as Record<LevelName<Map>, typeof row>
+}

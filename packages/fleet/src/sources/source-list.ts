@@ -1,0 +1,99 @@
+import { printAddress, readAddress } from '@windrose/ip'
+import * as z from 'zod'
+import { guardOf, TIME, type TypeGuard } from '../entries/foreign-data.ts'
+
+/** The endpoints that one source has in one pool. A source replaces its list as a whole. Times are in epoch milliseconds. */
+export interface SourceList {
+  /** A service, a host name that a template allows, or WHOLE_SITE. */
+  readonly service: string
+  readonly site: string
+  /** A name that a caller of the API has chosen, or `KIND:NAME` for sources that windrose reads itself. */
+  readonly source: string
+  readonly endpoints: readonly ListedEndpoint[]
+  /** When it was made, but always later than the list that it replaces. Of two lists, the later one counts. */
+  readonly at: number
+  /** `VANTAGE/NAME` of the server that took it. */
+  readonly server: string
+  readonly author: string
+  /** From then on it counts as empty. */
+  readonly expiresAt?: number
+  /** If it is not replaced until then, its source counts as failing. The list still counts. */
+  readonly staleAt?: number
+}
+
+export interface ListedEndpoint {
+  /** An IP address in canonical form. */
+  readonly address: string
+  /** Default 1. */
+  readonly weight?: number
+  /** The source has dropped it together with most others. It stays until this time. */
+  readonly heldUntil?: number
+}
+
+/** An address that a source adds to a pool. */
+export interface AddedEndpoint {
+  readonly service: string
+  readonly site: string
+  readonly address: string
+  /** Default 1. */
+  readonly weight?: number
+  readonly source: string
+}
+
+/** The `service` of an empty list that only says when a source with lists in many pools of a site was last heard. */
+export const WHOLE_SITE = '*'
+
+export const SOURCE_LIMITS = {
+  /** Endpoints of one list. Held ones come on top. */
+  endpoints: 1000,
+  /** Of all lists together. */
+  allEndpoints: 50_000,
+  /** Lists, also those that have ended and are still remembered. */
+  lists: 50_000,
+} as const
+
+/** `web/fra/asg` */
+export function listKey({ service, site, source }: Pick<SourceList, 'service' | 'site' | 'source'>): string {
+  return `${service}/${site}/${source}`
+}
+
+export function isLaterList(one: SourceList, other: SourceList): boolean {
+  return one.at === other.at ? one.server > other.server : one.at > other.at
+}
+
+/** The endpoints of a list that count at this time. */
+export function presentEndpoints(list: SourceList | undefined, timeMs: number): readonly ListedEndpoint[] {
+  if (list === undefined || (list.expiresAt ?? Number.POSITIVE_INFINITY) <= timeMs) return []
+  return list.endpoints.filter(({ heldUntil = Number.POSITIVE_INFINITY }) => heldUntil > timeMs)
+}
+
+const NAME = z.string().regex(/^[\w*.:-]{1,255}$/)
+const TEXT = z.string().max(512)
+
+/** Whether another server, or the disk, has given a well-formed list. */
+export const isSourceList: TypeGuard<SourceList> = guardOf(
+  z.object({
+    service: NAME,
+    site: NAME,
+    source: NAME,
+    endpoints: z
+      .array(
+        z.object({
+          address: z.string().refine(isCanonical),
+          weight: z.int().min(0).max(65_535).optional(),
+          heldUntil: TIME.optional(),
+        }),
+      )
+      .max(2 * SOURCE_LIMITS.endpoints),
+    at: TIME,
+    server: TEXT,
+    author: TEXT,
+    expiresAt: TIME.optional(),
+    staleAt: TIME.optional(),
+  }),
+)
+
+function isCanonical(text: string): boolean {
+  const address = readAddress(text)
+  return address !== undefined && printAddress(address) === text
+}

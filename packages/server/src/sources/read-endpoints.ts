@@ -1,0 +1,44 @@
+import { type ListedEndpoint, SOURCE_LIMITS } from '@windrose/fleet'
+import { containsAddress, printAddress, readAddress, readPrefix } from '@windrose/ip'
+
+/** An endpoint as a source gives it. */
+export interface GivenEndpoint {
+  readonly address: string
+  readonly weight?: number | undefined
+}
+
+/** Checks the endpoints of one list, and puts them into canonical form and order. Of a repeated address, the last one counts. */
+export function readEndpoints(
+  given: readonly GivenEndpoint[],
+): readonly ListedEndpoint[] | { readonly problem: string } {
+  const { endpoints: max } = SOURCE_LIMITS
+  if (given.length > max) return { problem: `${given.length} endpoints: a source may have ${max} in one pool` }
+  const endpoints = new Map<string, ListedEndpoint>()
+  for (const { address: text, weight = 1 } of given) {
+    const octets = readAddress(text)
+    const shown = JSON.stringify(text.slice(0, 60))
+    if (octets === undefined) return { problem: `invalid endpoint ${shown}: expected an IP address without a port` }
+    if (NOT_SERVERS.some((prefix) => containsAddress(prefix, octets))) {
+      return {
+        problem: `invalid endpoint ${shown}: clients cannot connect to an unspecified, link-local, mapped or multicast address`,
+      }
+    }
+    if (!Number.isInteger(weight) || weight < 0 || weight > 65_535) {
+      return { problem: `invalid weight ${weight} of ${shown}: expected a whole number from 0 to 65535` }
+    }
+    const address = printAddress(octets)
+    endpoints.set(address, weight === 1 ? { address } : { address, weight })
+  }
+  return [...endpoints.values()].sort((a, b) => (a.address < b.address ? -1 : 1))
+}
+
+/** Link-local addresses also lead to the metadata services of clouds, and checks would send their secrets there. */
+const NOT_SERVERS = [
+  '0.0.0.0/8',
+  '169.254.0.0/16',
+  '224.0.0.0/3',
+  '::/128',
+  '::ffff:0:0/96',
+  'fe80::/10',
+  'ff00::/8',
+].map((text) => readPrefix(text)!.prefix)
