@@ -7,21 +7,30 @@
  */
 export class Levels<T> {
   readonly #publish: (level: number, values: readonly T[], isUrgent: boolean) => void
-  readonly #levels: Level<T>[] = LEVEL_OCTETS.map(() => ({ entries: new Map(), octets: 0, isChanged: true }))
+  readonly #levels: Level<T>[] = LEVEL_OCTETS.map(() => ({
+    entries: new Map(),
+    octets: 0,
+    isChanged: true,
+    hasOutdated: false,
+  }))
 
   constructor(publish: (level: number, values: readonly T[], isUrgent: boolean) => void) {
     this.#publish = publish
   }
 
   set(key: string, value: T): void {
+    for (const level of this.#levels) level.hasOutdated = remove(level, key) || level.hasOutdated
     put(this.#levels[0]!, key, { value, octets: JSON.stringify(value).length + 1 })
   }
 
-  /** Forgets a key without telling the readers. Its octets leave the stores when their level is next written. */
+  /**
+   * Forgets a key without telling the readers. Its last value leaves the stores when its level is next written, and an outdated
+   * one must not stay behind alone. So this may write large levels: forget many keys at a time, and seldom.
+   */
   forget(key: string): void {
     for (const level of this.#levels) {
-      level.octets -= level.entries.get(key)?.octets ?? 0
-      level.entries.delete(key)
+      remove(level, key)
+      level.isChanged ||= level.hasOutdated
     }
   }
 
@@ -36,6 +45,7 @@ export class Levels<T> {
     const changed = [...this.#levels.entries()].filter(([, { isChanged }]) => isChanged)
     for (const [i, level] of changed) {
       level.isChanged = false
+      level.hasOutdated = false
       const values = [...level.entries.values()].map(({ value }) => value)
       // An urgent part is written at once. The others must be in that write.
       this.#publish(i, values, isUrgent && i === changed.at(-1)![0])
@@ -47,11 +57,18 @@ interface Level<T> {
   readonly entries: Map<string, Sized<T>>
   octets: number
   isChanged: boolean
+  /** Its part in the stores has values that a smaller level has replaced. */
+  hasOutdated: boolean
 }
 
 interface Sized<T> {
   readonly value: T
   readonly octets: number
+}
+
+function remove<T>(level: Level<T>, key: string): boolean {
+  level.octets -= level.entries.get(key)?.octets ?? 0
+  return level.entries.delete(key)
 }
 
 function put<T>(level: Level<T>, key: string, entry: Sized<T>): void {

@@ -144,15 +144,17 @@ export class SourceBook implements Source<readonly AddedEndpoint[]> {
 }
 
 const NONE: readonly AddedEndpoint[] = []
+const DAY_MS = 86_400_000
 /** A server that was away for longer may bring back endpoints that were removed meanwhile. */
-const REMEMBERED_MS = 30 * 86_400_000
+const REMEMBERED_MS = 30 * DAY_MS
 
 function pageOf(list: SourceList, known: Page | undefined, timeMs: number): Page {
   const { service, site, source, at, expiresAt = Number.POSITIVE_INFINITY } = list
   const present = presentEndpoints(list, timeMs)
   if (present.length === 0) {
     const endedAt = Number.isFinite(expiresAt) ? expiresAt : at
-    return { list, endpoints: NONE, dueAt: endedAt + REMEMBERED_MS }
+    // Forgetting costs large writes, so it happens once a day.
+    return { list, endpoints: NONE, dueAt: Math.ceil((endedAt + REMEMBERED_MS) / DAY_MS) * DAY_MS }
   }
   const before = new Map(known?.endpoints.map((one) => [one.address, one]))
   const endpoints = present.map(({ address, weight = 1 }) => {
