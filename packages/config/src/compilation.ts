@@ -21,6 +21,8 @@ export interface Compilation {
 export interface ConfigurationOptions {
   /** Replaces `listen`. */
   readonly listen?: readonly string[]
+  /** The names that sources list endpoints for. Those that a template allows get a service. */
+  readonly hosts?: readonly string[] | undefined
   /** Settings that differ by machine; by default the environment variables of this process. */
   readonly env?: Readonly<Record<string, string | undefined>>
 }

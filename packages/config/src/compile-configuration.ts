@@ -23,6 +23,7 @@ import { compileServices } from './services/compile-services.ts'
 import { compileSites } from './services/compile-sites.ts'
 import { withServedBy } from './services/nest-services.ts'
 import { reportCircles } from './services/report-circles.ts'
+import { compileTemplates } from './templates/compile-templates.ts'
 import { warnOfGroupedDigits } from './warnings/grouped-digits.ts'
 import { warnOfLargeAnswers } from './warnings/large-answers.ts'
 import { warnOfLowRates } from './warnings/low-rates.ts'
@@ -67,6 +68,7 @@ export function compileConfiguration(
   })
   const databases = compileDatabases(compilation, opened, { sites, mapSpecs })
   const { zones, transfers } = compileZones(compilation, services)
+  const templates = compileTemplates(compilation, services)
   reportCircles(compilation, services, zones)
   warnOfLargeAnswers(compilation, services, zones)
   warnOfMissingFamilies(compilation, services)
@@ -90,6 +92,8 @@ export function compileConfiguration(
     endpoints: withServedBy(inventory.endpoints, services),
     joinRules,
     sources: { graceMs: settings.sources.grace },
+    templates,
+    hosts: [],
     probeTargets,
     zones: zones.map(summariseZone),
     transfers,

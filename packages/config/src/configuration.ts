@@ -6,6 +6,7 @@ import type { Endpoint, Service } from '@windrose/steering'
 import type { Role } from './process/control-tokens.ts'
 import type { HealthConfiguration } from './process/health-configuration.ts'
 import type { LogLevel } from './schema/settings.ts'
+import type { Template } from './templates/template.ts'
 import type { SocketAddress } from './values/socket-address.ts'
 import type { TransferredZone } from './zones/compile-transfer.ts'
 
@@ -28,6 +29,9 @@ export interface Configuration {
   readonly joinRules: readonly JoinRule[]
   /** `graceMs`: how long healthy endpoints stay after their source has dropped most of its list. */
   readonly sources: { readonly graceMs: number }
+  readonly templates: readonly Template[]
+  /** The host names that have a copy of a template's service. These services are the last ones, in this order. */
+  readonly hosts: readonly string[]
   /** Each target once, however many endpoints use it. */
   readonly probeTargets: readonly ProbeTarget[]
   readonly zones: readonly ZoneSummary[]
@@ -109,6 +113,8 @@ export interface JoinRule
   extends Pick<ConfiguredEndpoint, 'service' | 'servedBy' | 'lastResortOf' | 'manualFailback' | 'rule'> {
   /** By site: the endpoint's `group`. */
   readonly groups: readonly (number | undefined)[]
+  /** For the copy of a template: the host name that its HTTP checks ask for. */
+  readonly host?: string
 }
 
 export interface GeoConfiguration {
@@ -178,6 +184,13 @@ export interface ZoneSummary {
   readonly records: number
   /** Number of steered names. */
   readonly steered: number
+  readonly leftOut?: readonly LeftOutHost[]
+}
+
+/** A host name that a template allows and a source lists, but that is not steered. */
+export interface LeftOutHost {
+  readonly host: string
+  readonly problem: string
 }
 
 /** The file of `geo.learnt`, and its map if it has one yet. */

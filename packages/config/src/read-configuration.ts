@@ -16,6 +16,7 @@ import { hideForeignText } from './problems/hide-foreign-text.ts'
 import { withMachineSettings } from './process/machine-settings.ts'
 import { readSettings } from './read-settings.ts'
 import { withTodaysKeys } from './schema/with-todays-keys.ts'
+import { addHosts } from './templates/add-hosts.ts'
 import { includeParts } from './yaml/include-parts.ts'
 import { readDocument } from './yaml/read-document.ts'
 import { problemAt } from './yaml/source-document.ts'
@@ -52,12 +53,13 @@ export async function readConfiguration(
 ): Promise<ReadConfiguration> {
   const reader = createFileReader(undefined, options.contents, options.sandbox, options.knownFiles)
   const problems: Problem[] = []
-  const compiled = compileFile(file, options, { reader, problems, cache: options.cache ?? new BuildCache() })
+  const { cache = new BuildCache(), hosts = [] } = options
+  const compiled = compileFile(file, options, { reader, problems, cache })
   const quoted = withSourceLines(problems, reader)
   const sorted = sortProblems(reader.sandbox === undefined ? hideForeignText(quoted, file) : quoted, reader)
   const isRefused = compiled === undefined || problems.some(({ severity }) => severity === 'error')
   return {
-    ...(isRefused ? { zones: [] } : compiled),
+    ...(isRefused ? { zones: [] } : addHosts(compiled, hosts, cache)),
     knownFiles: reader.knownFiles(),
     contents: reader.contents(),
     problems: sorted,

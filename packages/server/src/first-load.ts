@@ -3,6 +3,7 @@ import { ConfigurationRefused, logProblems, StartRefused } from '@windrose/snaps
 import { followFile } from '@windrose/system'
 import type { Logger } from './log/log.ts'
 import type { Closers } from './process/closers.ts'
+import { readSavedEndpoints } from './sources/saved-endpoints.ts'
 import type { AssemblyOptions } from './start-options.ts'
 import { keepToken, obtainToken, readToken, tokenFile } from './state/token.ts'
 
@@ -16,7 +17,23 @@ export async function compileFirst({ compiler, configFile, listen, log }: Assemb
   }
   log.level = compiled.configuration.log.level
   logProblems(log, compiled.warnings)
-  return compiled
+  return withSavedEndpoints(compiled, { compiler, configFile, log, ...(listen && { listen }) })
+}
+
+/**
+ * Hosts of templates and copies for secondaries depend on the lists of sources, whose directory is known only now. If they cannot
+ * be compiled, the server starts without them, and tries again when it runs.
+ */
+async function withSavedEndpoints(
+  compiled: Compiled,
+  { compiler, configFile: file, listen, log }: Pick<AssemblyOptions, 'compiler' | 'configFile' | 'listen' | 'log'>,
+): Promise<Compiled> {
+  const { configuration, copies, contents, kept, geography } = compiled
+  if (configuration.templates.length + copies.length === 0) return compiled
+  const added = readSavedEndpoints(configuration.stateDir, log)
+  if (added.length === 0) return compiled
+  const again = await compiler.everything({ file, listen, contents, added, before: { ...kept, geography } })
+  return 'refusal' in again ? compiled : again
 }
 
 /**

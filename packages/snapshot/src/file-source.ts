@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
-import type { FileContents } from '@windrose/config'
+import { chooseHosts, type FileContents } from '@windrose/config'
 import { Value } from '@windrose/system'
 import type {
   Compiled,
@@ -44,21 +44,45 @@ export interface FileSourceOptions {
 export class FileSource extends Value<Compiled> {
   readonly #options: FileSourceOptions
   readonly #runTime: () => RunTimeRecords
+  readonly #listed: () => readonly string[]
 
-  constructor(options: FileSourceOptions, first: Compiled, runTime: () => RunTimeRecords = () => new Map()) {
+  /** `listed` gives the names that sources have endpoints for. */
+  constructor(
+    options: FileSourceOptions,
+    first: Compiled,
+    runTime: () => RunTimeRecords = () => new Map(),
+    listed: () => readonly string[] = () => [],
+  ) {
     super(first)
+    this.#listed = listed
     this.#runTime = runTime
     this.#options = options
   }
 
   async prepare(revision: Revision): Promise<Prepared | CompileRefusal> {
+    const listed = this.#listed()
+    const prepared = await this.#prepareWith(revision, listed)
+    if (!('refusal' in prepared) || prepared.problems.length > 0) return prepared
+    // No file is at fault, and new hosts must not make a reload fail.
+    const { configuration } = this.current
+    const served = new Set(configuration.hosts)
+    const hasNew = chooseHosts(configuration, listed).some((host) => !served.has(host))
+    return hasNew ? this.#prepareWith(revision, configuration.hosts) : prepared
+  }
+
+  /** Compiles the files as they were last loaded, with the hosts that sources list now. */
+  prepareHosts(): Promise<Prepared | CompileRefusal> {
+    return this.#prepareWith({ file: this.#options.file, contents: this.current.contents }, this.#listed())
+  }
+
+  async #prepareWith(revision: Revision, hosts: readonly string[]): Promise<Prepared | CompileRefusal> {
     const { compiler } = this.#options
-    const compiled = await compiler.everything(this.#request(revision))
+    const compiled = await compiler.everything(this.#request(revision, hosts))
     if ('refusal' in compiled) return compiled
     const restored = this.#findLostCopies(compiled)
     if (restored.size === 0) return { compiled, restored }
     const contents = new Map([...restored, ...revision.contents])
-    const whole = await compiler.everything(this.#request({ ...revision, contents }))
+    const whole = await compiler.everything(this.#request({ ...revision, contents }, hosts))
     return 'refusal' in whole ? whole : { compiled: whole, restored }
   }
 
@@ -70,8 +94,11 @@ export class FileSource extends Value<Compiled> {
   /** Compiles only the zones. Files other than `changed` are used as they were last loaded: an operator may be editing them. */
   prepareZones(changed: FileContents = new Map()): Promise<CompiledZones | CompileRefusal> {
     const { compiler, file } = this.#options
-    const { contents, geography } = this.current
-    return compiler.zones(this.#request({ file, contents: new Map([...contents, ...changed]) }), geography)
+    const { contents, geography, configuration } = this.current
+    return compiler.zones(
+      this.#request({ file, contents: new Map([...contents, ...changed]) }, configuration.hosts),
+      geography,
+    )
   }
 
   serveZones({ summaries, ...parts }: CompiledZones): void {
@@ -88,9 +115,16 @@ export class FileSource extends Value<Compiled> {
     this.set({ ...this.current, geography })
   }
 
-  #request({ file, contents }: Revision): ConfigurationFiles {
+  #request({ file, contents }: Revision, hosts: readonly string[]): ConfigurationFiles {
     const { kept, geography } = this.current
-    return { file, listen: this.#options.listen, contents, runTime: this.#runTime(), before: { ...kept, geography } }
+    return {
+      file,
+      listen: this.#options.listen,
+      contents,
+      hosts,
+      runTime: this.#runTime(),
+      before: { ...kept, geography },
+    }
   }
 
   /** The served copies of the transferred zones that `compiled` lacks. */

@@ -3,12 +3,13 @@ import type { AddedEndpoint, Fleet } from '@windrose/fleet'
 import type { Log, Source } from '@windrose/system'
 import { aliasNames } from './alias/alias-names.ts'
 import { AliasResolver, type SavedAliases } from './alias/alias-resolver.ts'
-import { isOutdated } from './copy/run-time-records.ts'
+import { followCopies } from './copy/follow-copies.ts'
 import { FileSource, type FileSourceOptions } from './file-source.ts'
 import { CompileQueue } from './reload/compile-queue.ts'
 import { DraftCompiler } from './reload/draft-compiler.ts'
 import { DraftFiles } from './reload/draft-files.ts'
 import { GeoUpdater } from './reload/geo-updater.ts'
+import { HostCompiler, namesOf } from './reload/host-compiler.ts'
 import { LoadStatus } from './reload/load-status.ts'
 import { Reloader } from './reload/reloader.ts'
 import { ZoneRenewer } from './reload/zone-renewer.ts'
@@ -44,6 +45,7 @@ export interface OpenedSources {
   readonly draftCompiler: DraftCompiler
   readonly zoneRenewer: ZoneRenewer
   readonly geoUpdater: GeoUpdater
+  readonly hostCompiler: HostCompiler
   readonly loadStatus: LoadStatus
   stop(): Promise<void>
 }
@@ -57,7 +59,12 @@ export function openServed(options: ServedOptions, first: FirstGeneration): Open
     },
     follow: (onChange: () => void) => fleet.challenges.follow(onChange),
   }
-  const files: FileSource = new FileSource(options, first.configured, () => served.runTimeRecords)
+  const files: FileSource = new FileSource(
+    options,
+    first.configured,
+    () => served.runTimeRecords,
+    () => namesOf(endpoints.current),
+  )
   const aliases = new AliasResolver({ servers: resolvers, saved: options.savedAliases, now, log })
   const served: Served = new Served({ files, aliases, endpoints, challenges, expired }, first, fleet, log)
   const followNames = (): void => aliases.setNames(aliasNames(files.current.configuration, files.current.zones))
@@ -68,11 +75,8 @@ export function openServed(options: ServedOptions, first: FirstGeneration): Open
   const context = { files, queue: new CompileQueue(options.yieldCpu), status: loadStatus, log, now }
   const draftCompiler = new DraftCompiler(context, drafts)
   const zoneRenewer = new ZoneRenewer(context)
-  const renewCopies = (): void => {
-    if (files.current.copies.some((copy) => isOutdated(copy, served.runTimeRecords))) void zoneRenewer.renewZones()
-  }
-  served.follow(renewCopies)
-  renewCopies()
+  const stopCopies = followCopies(served, [challenges, aliases], () => void zoneRenewer.renewZones())
+  const hostCompiler = new HostCompiler(context, endpoints)
   const geoUpdater = new GeoUpdater(context)
   return {
     served,
@@ -81,9 +85,12 @@ export function openServed(options: ServedOptions, first: FirstGeneration): Open
     draftCompiler,
     zoneRenewer,
     geoUpdater,
+    hostCompiler,
     loadStatus,
     stop: async () => {
       geoUpdater.stop()
+      hostCompiler.stop()
+      stopCopies()
       zoneRenewer.stop()
       aliases.stop()
       await draftCompiler.stop()

@@ -1,26 +1,11 @@
-import { type Configuration, withLoadField } from '@windrose/config'
+import { type Configuration, withHost, withLoadField } from '@windrose/config'
 import type { AddedEndpoint } from '@windrose/fleet'
 import { makeProbeTarget, type ProbeTarget } from '@windrose/health'
 import { readAddress } from '@windrose/ip'
-import type { Pool, Service } from '@windrose/steering'
+import type { Service } from '@windrose/steering'
 import { mapLeaves, withRule } from './alias/expand-alias.ts'
 import type { CompiledEndpoint } from './compile/compiled.ts'
-
-/** The pool that sources may add endpoints to, or why there is none. */
-export function findOpenPool(
-  { services }: Pick<Configuration, 'services'>,
-  name: string,
-  site: string,
-): { readonly service: Service; readonly pool: Pool } | { readonly problem: string } {
-  const service = indexServices(services).get(name)
-  if (service === undefined) return { problem: `there is no service "${name}"` }
-  const pool = service.pools.find(({ siteName, isLastResort }) => siteName === site && !isLastResort)
-  if (pool === undefined) return { problem: `${name} has no pool at "${site}": add "${site}: []" to its pools` }
-  const isOfNames = pool.endpoints.some(({ kind, isAlias }) => kind === 'name' && isAlias !== true)
-  return pool.nested !== undefined || isOfNames
-    ? { problem: `${name}/${site} is not a pool of addresses` }
-    : { service, pool }
-}
+import { findOpenPool, indexServices } from './open-pool.ts'
 
 /**
  * Makes endpoints of what sources list, with the checks of their services. Those that are `known` by id keep their rows; new ones
@@ -67,19 +52,19 @@ interface Placement {
   readonly id: string
   /** The service and the address. */
   readonly key: string
-  /** Why it is left out; empty if the configuration has the same endpoint. */
+  /** Why it is left out; empty if the configuration has the same endpoint, or its host is about to get a service. */
   readonly problem: string | undefined
 }
 
 /** Of ten thousand added endpoints, one has changed. */
 const placements = new WeakMap<AddedEndpoint, Placement>()
 
-function placementOf({ services }: Configuration, added: AddedEndpoint): Placement {
+function placementOf({ services, templates }: Configuration, added: AddedEndpoint): Placement {
   const known = placements.get(added)
   if (known?.services === services) return known
   const { service, site, address } = added
-  const found = findOpenPool({ services }, service, site)
-  const problem = 'problem' in found ? found.problem : clashOf(found.service, added)
+  const found = findOpenPool({ services, templates }, service, site)
+  const problem = 'problem' in found ? found.problem : found.isOfTemplate ? '' : clashOf(found.service, added)
   const placement = { added, services, id: `${service}/${site}/${address}`, key: `${service}/${address}`, problem }
   placements.set(added, placement)
   return placement
@@ -104,7 +89,7 @@ function compileAdded(
   const { joinRules, checks, sites, services } = configuration
   const service = indexServices(services).get(name)!
   const { site } = service.pools.find((pool) => pool.siteName === siteName)!
-  const { groups, rule, ...ofService } = joinRules[service.index]!
+  const { groups, rule, host, ...ofService } = joinRules[service.index]!
   const target = readAddress(address)!
   const kind = target.length === 16 ? 'ipv6' : 'ipv4'
   const group = groups[site]
@@ -120,17 +105,9 @@ function compileAdded(
   } as const
   const own = mapLeaves(rule, (leaf) => {
     const check = withLoadField(checks.find((one) => one.name === leaf.check)!, sites[site]?.capacity)
-    const probe = makeProbeTarget(address, kind, check)
+    const probe = makeProbeTarget(address, kind, withHost(check, host))
     addProbe(probe)
     return { ...leaf, target: probe.id }
   })
   return withRule({ ...ofService, endpoint, site, rule, targets: [] }, own)
-}
-
-const indexes = new WeakMap<readonly Service[], ReadonlyMap<string, Service>>()
-
-function indexServices(services: readonly Service[]): ReadonlyMap<string, Service> {
-  const index = indexes.get(services) ?? new Map(services.map((service) => [service.name, service]))
-  indexes.set(services, index)
-  return index
 }

@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { serviceReferenceSchema, textSchema } from './name.ts'
+import { nameSchema, serviceReferenceSchema, textSchema } from './name.ts'
 
 const primariesSchema = z.strictObject({
   primaries: z
@@ -42,6 +42,12 @@ const zoneSchema = z.strictObject({
   steer_file: textSchema
     .optional()
     .describe('A file with more steered names, for long lists: NAME SERVICE on each line. Relative to this file.'),
+  templates: z
+    .record(textSchema, nameSchema)
+    .optional()
+    .describe(
+      'Patterns of host names, such as "*.apps", each with a service. A host name that a source lists endpoints for gets a copy of that service.',
+    ),
   acme: z
     .array(textSchema)
     .prefault([])

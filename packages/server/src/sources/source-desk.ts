@@ -7,8 +7,9 @@ import {
   type SourceList,
   WHOLE_SITE,
 } from '@windrose/fleet'
-import { findOpenPool, type Served } from '@windrose/snapshot'
+import type { Served } from '@windrose/snapshot'
 import { cellVerdict, Verdict } from '@windrose/steering'
+import { admitLists } from './admit-hosts.ts'
 import { type GivenEndpoint, readEndpoints } from './read-endpoints.ts'
 import type { SourceJournal } from './source-journal.ts'
 
@@ -136,11 +137,12 @@ export class SourceDesk {
     }
     const lists = new Map<string, readonly ListedEndpoint[]>()
     const refused: ListingEffect['refused'][number][] = []
+    const admit = admitLists(served, fleet.sources)
     for (const [service, endpoints] of given) {
       // A list can be emptied after its pool has left the configuration.
       const isEmptied = endpoints.length === 0 && fleet.sources.get(listKey({ service, site, source })) !== undefined
-      const pool = isEmptied ? undefined : findOpenPool(configuration, service, site)
-      const read = pool !== undefined && 'problem' in pool ? pool : readEndpoints(endpoints)
+      const pool = isEmptied ? undefined : admit(service, site)
+      const read = pool ?? readEndpoints(endpoints)
       if (!('problem' in read)) lists.set(service, read)
       else if (isWhole) refused.push({ service, problem: read.problem })
       else return { kind: read === pool ? 'no_pool' : 'invalid', problem: read.problem }

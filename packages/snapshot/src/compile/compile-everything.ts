@@ -6,6 +6,7 @@ import { BuildCache, linkZones } from '@windrose/zone'
 import { aliasNames } from '../alias/alias-names.ts'
 import { buildSnapshot } from '../build-snapshot.ts'
 import { copyZones, warnOfLostNames } from '../copy/copy-zones.ts'
+import { runTimeRecordsWith } from '../copy/run-time-records.ts'
 import { nextDay } from '../copy/zone-serials.ts'
 import { countErrors } from '../start-refused.ts'
 import { Geographies } from './compile-geography.ts'
@@ -20,17 +21,19 @@ import { proveSnapshot } from './prove-snapshot.ts'
  * already compiled.
  */
 export async function compileEverything(
-  { file, listen, contents: given, sandbox, runTime, before }: ConfigurationFiles,
+  { file, listen, contents: given, sandbox, before, added, ...known }: ConfigurationFiles,
   geographies: Pick<Geographies, 'compile'> = new Geographies(),
 ): Promise<Compiled | CompileRefusal> {
   const cache = new BuildCache(before?.builds)
-  const options = { ...(listen && { listen }), contents: given, sandbox, cache, knownFiles: before?.files }
+  const hosts = added?.map(({ service }) => service) ?? known.hosts
+  const options = { ...(listen && { listen }), contents: given, sandbox, hosts, cache, knownFiles: before?.files }
   const { configuration, zones: loaded, knownFiles, contents, problems } = await readConfiguration(file, options)
   if (configuration === undefined || problems.some((problem) => problem.severity === 'error')) {
     return { refusal: countErrors(problems), problems: firstProblems(problems, file) }
   }
   const geography = geographies.compile(configuration.geo, before?.geography)
   if ('refusal' in geography) return geography
+  const runTime = added === undefined ? known.runTime : runTimeRecordsWith(configuration, added)
   const { zones: served, copies } = copyZones(loaded, configuration, Math.floor(Date.now() / 1000), cache, runTime)
   const zones = linkZones(served)
   const apexes = buildKey(served.map(({ apex }) => nameKey(apex)).sort())

@@ -1,5 +1,6 @@
 import type { Configuration, FileContents, KnownFiles, Sandbox, ZoneSummary } from '@windrose/config'
 import type { Problem } from '@windrose/dns'
+import type { AddedEndpoint } from '@windrose/fleet'
 import type { Signing } from '@windrose/nameserver'
 import type { ClientMap } from '@windrose/steering'
 import type { BlockList, KeptBuilds, ZoneSet } from '@windrose/zone'
@@ -83,6 +84,10 @@ export interface ConfigurationFiles {
   /** Contents to use instead of files on disk. */
   readonly contents?: FileContents
   readonly sandbox?: Sandbox
+  /** The names that sources have endpoints for. Those that a template allows get a service. */
+  readonly hosts?: readonly string[]
+  /** Where no server runs yet: the endpoints of sources, from which `hosts` and `runTime` are made. */
+  readonly added?: readonly AddedEndpoint[]
   /** For the copies that secondaries get. */
   readonly runTime?: RunTimeRecords
   /** From the last compilation. */

@@ -58,11 +58,12 @@ export function warnOfLostNames(
   )
 }
 
-/** Steered names that are missing in the copy of a zone. */
+/** Steered names that are missing in the copy of a zone. Those with empty pools come with the endpoints of sources. */
 export function findLostNames(zone: ConfiguredZone, services: Configuration['services']): readonly Problem[] {
   const known = new Set(frozenRecords(zone, services).map(({ owner }) => nameKey(owner)))
   const lost = zone.steered.filter(
-    ({ owner, service }) => services[service] !== undefined && !known.has(nameKey(owner)),
+    ({ owner, service }) =>
+      services[service] !== undefined && usualEndpoints(services[service]).length > 0 && !known.has(nameKey(owner)),
   )
   return lost.map(({ owner, position }) => ({
     severity: 'warning',

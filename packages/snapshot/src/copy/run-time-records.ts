@@ -1,5 +1,8 @@
+import type { Configuration } from '@windrose/config'
+import type { AddedEndpoint } from '@windrose/fleet'
 import type { Snapshot } from '@windrose/nameserver'
 import type { Endpoint, Service } from '@windrose/steering'
+import { mergeEndpoints } from '../merge-endpoints.ts'
 
 /** Rdata that is answered to everybody but is in no file, by `challengeKey` or `addressesKey`. */
 export type RunTimeRecords = ReadonlyMap<string, readonly Uint8Array[]>
@@ -19,7 +22,7 @@ export function addressesKey({ name }: Service): string {
 export function runTimeRecordsOf({ services, challenges }: Pick<Snapshot, 'services' | 'challenges'>): RunTimeRecords {
   const records = new Map([...(challenges ?? [])].map(([name, values]) => [challengeKey(name), values]))
   for (const service of services) {
-    const addresses = usualEndpoints(service).filter(({ addressOf }) => addressOf !== undefined)
+    const addresses = usualEndpoints(service).filter(({ addressOf, source }) => (addressOf ?? source) !== undefined)
     if (addresses.length > 0)
       records.set(
         addressesKey(service),
@@ -27,6 +30,11 @@ export function runTimeRecordsOf({ services, challenges }: Pick<Snapshot, 'servi
       )
   }
   return records
+}
+
+/** The records of a configuration with these endpoints of sources, without a running server. */
+export function runTimeRecordsWith(configuration: Configuration, added: readonly AddedEndpoint[]): RunTimeRecords {
+  return runTimeRecordsOf(mergeEndpoints(configuration, added, new Map()).configuration)
 }
 
 /** All endpoints of a service, except those that are used only when nothing else is up. */

@@ -1,4 +1,4 @@
-type CompileKind = 'config' | 'learnt' | 'geo' | 'drafts' | 'keys'
+type CompileKind = 'config' | 'learnt' | 'geo' | 'drafts' | 'keys' | 'hosts'
 
 /** Runs one compilation at a time. */
 export class CompileQueue {

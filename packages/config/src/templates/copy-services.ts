@@ -1,0 +1,72 @@
+import { type Check, type CheckRule, leavesOf, makeProbeTarget, type ProbeTarget } from '@windrose/health'
+import type { Endpoint } from '@windrose/steering'
+import type { Configuration, ConfiguredEndpoint } from '../configuration.ts'
+import { withServedBy } from '../services/nest-services.ts'
+import { HOSTS_MAX, templateOf } from './template.ts'
+
+/** Those of the names that get a service from a template, in the order in which all servers compile them. */
+export function chooseHosts(
+  { templates, services, hosts }: Pick<Configuration, 'templates' | 'services' | 'hosts'>,
+  names: Iterable<string>,
+): readonly string[] {
+  if (templates.length === 0) return []
+  const configured = new Set(services.slice(0, services.length - hosts.length).map(({ name }) => name))
+  const allowed = [...new Set(names)].filter((name) => !configured.has(name) && templateOf(templates, name))
+  return allowed.sort().slice(0, HOSTS_MAX)
+}
+
+/** Appends a copy of its template's service for each host, with its own rows for the endpoints that the template has. */
+export function copyServices(configuration: Configuration, hosts: readonly string[]): Configuration {
+  const services = [...configuration.services]
+  const endpoints = [...configuration.endpoints]
+  const joinRules = [...configuration.joinRules]
+  const probes = new Map(configuration.probeTargets.map((probe) => [probe.id, probe]))
+
+  function copyEndpoint({ index: row }: Endpoint, host: string, service: number): Endpoint {
+    const original = endpoints[row]!
+    const { id } = original.endpoint
+    const endpoint = { ...original.endpoint, index: endpoints.length, id: host + id.slice(id.indexOf('/')) }
+    const rule = probeForHost(original.rule, host, probes)
+    const targets = [...new Set(leavesOf(rule).map(({ target }) => target))]
+    endpoints.push({ ...withoutOuter(original), endpoint, service, rule, targets })
+    return endpoint
+  }
+
+  for (const host of hosts) {
+    const template = services[templateOf(configuration.templates, host)!.service]!
+    const index = services.length
+    const pools = template.pools.map((pool) => ({
+      ...pool,
+      endpoints: pool.endpoints.map((endpoint) => copyEndpoint(endpoint, host, index)),
+    }))
+    services.push({ ...template, name: host, index, pools })
+    joinRules.push({ ...withoutOuter(joinRules[template.index]!), service: index, host })
+  }
+  return {
+    ...configuration,
+    hosts,
+    services,
+    endpoints: withServedBy(endpoints, services),
+    joinRules: withServedBy(joinRules, services),
+    probeTargets: [...probes.values()],
+  }
+}
+
+/** The check for an endpoint of a template's host: HTTP requests that name no host ask for this one. */
+export function withHost(check: Check, host: string | undefined): Check {
+  const isHttp = check.type === 'http' || check.type === 'https'
+  return host !== undefined && isHttp && check.host === undefined ? { ...check, host } : check
+}
+
+/** Services that contain the template do not contain its copies. */
+function withoutOuter<T extends Pick<ConfiguredEndpoint, 'lastResortOf'>>({ lastResortOf: _, ...rest }: T) {
+  return rest
+}
+
+function probeForHost(rule: CheckRule, host: string, probes: Map<string, ProbeTarget>): CheckRule {
+  if (rule.kind === 'group') return { ...rule, of: rule.of.map((one) => probeForHost(one, host, probes)) }
+  const { address, family, check, connectTo } = probes.get(rule.target)!
+  const probe = makeProbeTarget(address, family, withHost(check, host), connectTo)
+  if (!probes.has(probe.id)) probes.set(probe.id, probe)
+  return { ...rule, target: probe.id }
+}

@@ -1,0 +1,54 @@
+import { type Name, Rtype, readName } from '@windrose/dns'
+import { Found, findName, lookupName, nodeRrsetCount, nodeService, type ZoneSet } from '@windrose/zone'
+
+/** Allows host names to get a copy of a service as soon as a source lists endpoints for them. */
+export interface Template {
+  /** What follows the `*` of the pattern, in lower case: `.apps.example.com`. */
+  readonly suffix: string
+  /** The apex of its zone in lower case: `example.com.` */
+  readonly zone: string
+  /** Index of the service that is copied. */
+  readonly service: number
+}
+
+/** The most hosts of all templates together. */
+export const HOSTS_MAX = 10_000
+
+/** The template with the longest pattern that allows a host name. The name is in lower case and has no final dot. */
+export function templateOf(templates: readonly Template[], host: string): Template | undefined {
+  let found: Template | undefined
+  for (const template of templates) {
+    const { suffix } = template
+    if (suffix.length <= (found?.suffix.length ?? 0) || !host.endsWith(suffix)) continue
+    if (host.length <= 253 && LABELS.test(host.slice(0, -suffix.length))) found = template
+  }
+  return found
+}
+
+/** Without `_` and `*`, so that a host is neither a wildcard nor a name such as `_acme-challenge`. */
+const LABELS = /^(?!-)[a-z0-9-]{1,63}(?<!-)(\.(?!-)[a-z0-9-]{1,63}(?<!-))*$/
+
+/** The name of a host that a template allows. */
+export function nameOfHost(host: string): Name {
+  return readName(`${host}.`) as Name
+}
+
+/** Why the zones leave no room for a host of this template. `apexes` are those of the zones, in their order. */
+export function findHostClash(
+  zones: ZoneSet,
+  apexes: readonly { readonly apex: string }[],
+  template: Template,
+  host: string,
+): string | undefined {
+  const name = nameOfHost(host)
+  const found = findName(zones, name)
+  if (found === undefined) return `the zone ${template.zone} has not been transferred yet`
+  const { zone, image, node } = found
+  const apex = apexes[zone]!.apex.toLowerCase()
+  if (apex !== template.zone) return `${host} is in the zone ${apex}, and its template is for ${template.zone}`
+  const { kind } = lookupName(zones, name, Rtype.A)
+  if (kind === Found.referral || kind === Found.dname) return `${host} is delegated, or below a DNAME record`
+  if (node < 0) return undefined
+  if (nodeService(image, node) >= 0) return `${host} is steered by the configuration`
+  return nodeRrsetCount(image, node) > 0 ? `${host} has records in the zone ${apex}` : undefined
+}

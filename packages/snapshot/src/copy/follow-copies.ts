@@ -1,0 +1,38 @@
+import type { Source } from '@windrose/system'
+import type { Served } from '../served.ts'
+import { isOutdated } from './run-time-records.ts'
+
+/**
+ * Calls `renew` when a copy for secondaries lacks run-time records. After a change of an `urgent` source it does so at once. The
+ * lists of sources may change many times a second, so other changes are taken together. Returns a function that stops it.
+ */
+export function followCopies(
+  served: Pick<Served, 'current' | 'follow' | 'runTimeRecords'>,
+  urgent: readonly Pick<Source<unknown>, 'follow'>[],
+  renew: () => void,
+): () => void {
+  let resting: NodeJS.Timeout | undefined
+  let hasChanged = false
+
+  function look(): void {
+    if (served.current.compiled.copies.some((copy) => isOutdated(copy, served.runTimeRecords))) renew()
+  }
+
+  function lookAndRest(): void {
+    hasChanged = resting !== undefined
+    if (hasChanged || served.current.compiled.copies.length === 0) return
+    resting = setTimeout(() => {
+      resting = undefined
+      if (hasChanged) lookAndRest()
+    }, COPIES_REST_MS).unref()
+    look()
+  }
+
+  served.follow(lookAndRest)
+  for (const source of urgent) source.follow(look)
+  look()
+  return () => clearTimeout(resting)
+}
+
+/** Each renewal is a compilation here and a zone transfer for every secondary. */
+export const COPIES_REST_MS = 5000

@@ -1,0 +1,97 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import { chooseHosts } from '@windrose/config'
+import type { AddedEndpoint } from '@windrose/fleet'
+import { type Source, TimeShare } from '@windrose/system'
+import type { LoadContext } from './load-context.ts'
+
+/** The services and host names that have endpoints from sources. */
+export function namesOf(added: readonly AddedEndpoint[]): readonly string[] {
+  const names = new Set<string>()
+  for (const { service } of added) names.add(service)
+  return [...names]
+}
+
+/**
+ * Compiles the configuration again when sources list other hosts of templates. It uses the files as they were last loaded, and is
+ * not a reload: neither the revision nor the history changes.
+ */
+export class HostCompiler {
+  readonly #context: LoadContext
+  readonly #endpoints: Source<readonly AddedEndpoint[]>
+  readonly #looking = new TimeShare(() => this.#look(), LOOKING_SHARE)
+  #compiling: Promise<void> | undefined
+  #isStopped = false
+  /** Why the hosts are not those that sources list. */
+  failure: string | undefined
+
+  constructor(context: LoadContext, endpoints: Source<readonly AddedEndpoint[]>) {
+    this.#context = context
+    this.#endpoints = endpoints
+    const ask = (): void => {
+      if (context.files.current.configuration.templates.length > 0) this.#looking.ask()
+    }
+    for (const source of [endpoints, context.files]) source.follow(ask)
+    ask()
+  }
+
+  /** Resolves when the hosts that are listed now are served, or have failed and been tried again. */
+  async settled(): Promise<void> {
+    await this.#looking.settled()
+    await this.#compiling
+  }
+
+  stop(): void {
+    this.#isStopped = true
+    this.#looking.stop()
+  }
+
+  #look(): void {
+    if (this.#compiling !== undefined || !this.#isOutdated()) return
+    this.#compiling = this.#catchUp().finally(() => {
+      this.#compiling = undefined
+    })
+  }
+
+  #isOutdated(): boolean {
+    const { configuration } = this.#context.files.current
+    const wanted = chooseHosts(configuration, namesOf(this.#endpoints.current))
+    const { hosts } = configuration
+    const isSame = wanted.length === hosts.length && wanted.every((host, i) => host === hosts[i])
+    if (isSame) this.failure = undefined
+    return !isSame && !this.#isStopped
+  }
+
+  /** While hosts keep coming, it rests as long as it has worked, and takes them together. */
+  async #catchUp(): Promise<void> {
+    do {
+      const start = performance.now()
+      await this.#context.queue.inTurn('hosts', () => this.#compile())
+      if (!this.#isOutdated()) return
+      const restMs = this.failure === undefined ? Math.min(REST_MAX_MS, performance.now() - start) : RETRY_MS
+      await sleep(restMs, undefined, { ref: false })
+    } while (this.#isOutdated())
+  }
+
+  async #compile(): Promise<void> {
+    const { files, log } = this.#context
+    // A reload has taken them meanwhile.
+    if (!this.#isOutdated()) return
+    const prepared = await files.prepareHosts()
+    if (this.#isStopped) return
+    if ('refusal' in prepared) {
+      const [first] = prepared.problems.filter(({ severity }) => severity === 'error')
+      this.failure = `hosts of templates not updated: ${first?.message ?? prepared.refusal}`
+      log.error({ component: 'config', event: 'hosts_not_updated' }, this.failure)
+      return
+    }
+    this.failure = undefined
+    files.serve(prepared)
+    const { length } = prepared.compiled.configuration.hosts
+    log.info({ component: 'config', event: 'hosts_updated', hosts: length }, `hosts of templates updated: ${length}`)
+  }
+}
+
+/** The share of the main thread's time for comparing the hosts with the lists. */
+const LOOKING_SHARE = 0.01
+const REST_MAX_MS = 5000
+const RETRY_MS = 30_000
