@@ -52,6 +52,7 @@ export type {
   SimulationBody,
   SiteShareBody,
 } from './bodies/simulation.ts'
+export type { ListingBody, SourceListBody, SourcesBody } from './bodies/sources.ts'
 export type {
   CauseBody,
   EndpointBody,

@@ -11,6 +11,7 @@ import * as replay from './bodies/replay.ts'
 import * as services from './bodies/services.ts'
 import * as session from './bodies/session.ts'
 import * as simulation from './bodies/simulation.ts'
+import * as sources from './bodies/sources.ts'
 import * as status from './bodies/status.ts'
 import * as traffic from './bodies/traffic.ts'
 import * as transitions from './bodies/transitions.ts'
@@ -33,6 +34,7 @@ export function composeOpenApi(version: string): Json {
     ...services,
     ...session,
     ...simulation,
+    ...sources,
     ...clients,
     ...incidents,
     ...history,

@@ -1,10 +1,12 @@
 import { isAbsolute } from 'node:path'
 import { readAreaKey, readDuration, timeSchema } from '@windrose/config'
 import { ROOT, readName, rtypeOf } from '@windrose/dns'
-import { PUSH_STATUSES, printableText } from '@windrose/health'
+import { PUSH_STATUSES } from '@windrose/health'
 import { readAddress, readClientCode } from '@windrose/ip'
 import * as z from 'zod'
 import type { BodyOf, Unchanged } from './bodies/fields.ts'
+import { line, type Problem, textFor } from './request-fields.ts'
+import { SOURCE_REQUESTS } from './source-requests.ts'
 
 /*
  * The requests of clients. The description of a field says what is expected. It is used in the OpenAPI document, and in the error
@@ -17,20 +19,6 @@ type Sent<Schema extends z.ZodType> = Unchanged<z.input<Schema>>
 /** The request as the server reads it. */
 export type Read<Schema extends z.ZodType> = z.output<Schema>
 
-/** A text that a function parses. For an invalid text, it returns undefined or a `problem`. */
-function textFor<T>(read: (text: string) => T | Problem | undefined) {
-  return z.string().transform((text, context) => {
-    const value = read(text) ?? { problem: undefined }
-    if (!(value instanceof Object && 'problem' in value)) return value
-    context.addIssue({ code: 'custom', message: (value as Problem).problem })
-    return z.NEVER
-  })
-}
-
-interface Problem {
-  readonly problem: string
-}
-
 function clientsOf(text: string) {
   const read = readAreaKey(text)
   const wrong: Problem | undefined = read.kind === 'wrong' ? { problem: `${read.message}; ${read.hint}` } : undefined
@@ -40,12 +28,6 @@ function clientsOf(text: string) {
 function wholeNumber(min: number, max: number) {
   return z.coerce.number<string>().int().min(min).max(max)
 }
-
-/** One line of text for tables and logs, where a line break could forge a line. */
-const line = z
-  .string()
-  .max(500)
-  .transform((text) => printableText(text, 500))
 
 const target = z
   .string()
@@ -272,6 +254,7 @@ export const REQUESTS = {
   'POST /api/v1/acme': ChallengeRequest,
   'DELETE /api/v1/acme/{name}': ClearChallengeRequest,
   'PUT /api/v1/push/{check}/{endpoint}': PushRequest,
+  ...SOURCE_REQUESTS,
 } as const
 
 /** Reads a request by its schema. If it is invalid, returns one sentence that says why. */
@@ -288,8 +271,14 @@ export function readRequest<Schema extends z.ZodObject>(
     const known = Object.keys(schema.shape).join(', ')
     return { problem: 'keys' in issue ? `unknown parameter "${issue.keys[0]}": expected ${known}` : issue.message }
   }
-  const value = JSON.stringify((sent as Readonly<Record<PropertyKey, unknown>>)[field])
+  const valueAt = (path: readonly PropertyKey[]): string | undefined =>
+    JSON.stringify(path.reduce<unknown>((outer, key) => Object(outer)[key], sent))
+  // The beginning of a long list would not show the mistake.
+  const path = (valueAt([field]) ?? '').length > SHOWN_MAX ? issue.path : [field]
+  const [name, value] = [z.core.toDotPath(path), valueAt(path)]
   const expected = issue.message || `expected ${(schema.shape as z.core.$ZodLooseShape)[String(field)].description}`
-  const wrong = value === undefined ? `${String(field)} missing` : `invalid ${String(field)} ${value.slice(0, 100)}`
+  const wrong = value === undefined ? `${name} missing` : `invalid ${name} ${value.slice(0, SHOWN_MAX)}`
   return { problem: `${wrong}: ${expected}` }
 }
+
+const SHOWN_MAX = 100

@@ -9,6 +9,7 @@ import { ReplayBody } from './bodies/replay.ts'
 import { FoundBody, ServiceBody, ServicesBody } from './bodies/services.ts'
 import { SessionBody } from './bodies/session.ts'
 import { SimulationBody } from './bodies/simulation.ts'
+import { ListingBody, SourcesBody } from './bodies/sources.ts'
 import { ReadyBody, ReloadBody, StatusBody } from './bodies/status.ts'
 import { TrafficBody } from './bodies/traffic.ts'
 import { TransitionsBody } from './bodies/transitions.ts'
@@ -110,6 +111,37 @@ export const ROUTES = {
     answer: z.void(),
     statuses: [204],
     errors: [404],
+  },
+  'GET /api/v1/sources': { summary: 'List the endpoints of all sources', answer: SourcesBody },
+  'PUT /api/v1/services/{service}/pools/{site}/sources/{source}': {
+    summary: 'Replace the endpoints that a source has in a pool',
+    answer: ListingBody,
+    errors: [404, 429],
+  },
+  'DELETE /api/v1/services/{service}/pools/{site}/sources/{source}': {
+    summary: 'Remove the endpoints that a source has in a pool, without a grace period',
+    answer: ListingBody,
+    errors: [404],
+  },
+  'PUT /api/v1/services/{service}/pools/{site}/endpoints/{address}': {
+    summary: 'Add or renew one endpoint, as a source of its own',
+    answer: ListingBody,
+    errors: [404, 429],
+  },
+  'DELETE /api/v1/services/{service}/pools/{site}/endpoints/{address}': {
+    summary: 'Remove an endpoint that was added on its own',
+    answer: ListingBody,
+    errors: [404],
+  },
+  'PUT /api/v1/sites/{site}/sources/{source}': {
+    summary: 'Replace all lists that a source has at a site',
+    answer: ListingBody,
+    errors: [404, 429, 503],
+  },
+  'DELETE /api/v1/sites/{site}/sources/{source}': {
+    summary: 'Retire a source: remove all its endpoints at a site, without a grace period',
+    answer: ListingBody,
+    errors: [404, 503],
   },
   'GET /api/v1/zones': { summary: 'List zones with their serials, transfers and DNSSEC keys', answer: ZonesBody },
   'POST /api/v1/zones/{zone}/retransfer': {

@@ -88,11 +88,21 @@ function addTokens(keys: Command): void {
     .argument('<name>', 'name of its user, shown in the log')
     .addOption(new Option('--role <role>', 'permissions of the token').choices(ROLES).makeOptionMandatory())
     .option('--check <name>', 'with --role push: the only check that it may report to')
+    .option('--site <name>', 'with --role register or alert: only this site; may be repeated', addValue)
+    .option('--service <name>', 'with --role register or alert: only this service; may be repeated', addValue)
+    .option('--source <name>', 'with --role register: only this source; may be repeated', addValue)
+    .option('--network <prefix>', 'with --role register: only addresses in this network; may be repeated', addValue)
     .option('--for <duration>', 'let the token expire after this time, such as 90d (default: never)')
     .option(...file)
-    .action(async (name: string, options: { role: Role; check?: string; for?: string; file: string }) => {
+    .action(async (name: string, { site, service, source, network, ...options }: TokenOptions) => {
       const { makeToken } = await import('./keys/token-verbs.ts')
-      makeToken({ name, check: undefined, ...options })
+      const limits = {
+        ...(site && { sites: site }),
+        ...(service && { services: service }),
+        ...(source && { sources: source }),
+        ...(network && { networks: network }),
+      }
+      makeToken({ name, check: undefined, limits, ...options })
     })
   keys
     .command('tokens')
@@ -113,8 +123,20 @@ function addTokens(keys: Command): void {
     })
 }
 
+interface TokenOptions extends Partial<Record<'site' | 'service' | 'source' | 'network', readonly string[]>> {
+  readonly role: Role
+  readonly check?: string
+  readonly for?: string
+  readonly file: string
+}
+
+/** Reads an option that may be repeated. An empty value stays, so that it is refused instead of lifting a limit. */
+function addValue(text: string, before: readonly string[] = []): readonly string[] {
+  return [...before, text]
+}
+
 /** A copy of the list in the configuration package, which takes a while to load. */
-const ROLES: readonly Role[] = ['read', 'push', 'acme', 'operate', 'administer']
+const ROLES: readonly Role[] = ['read', 'push', 'acme', 'register', 'alert', 'operate', 'administer']
 
 const DEFAULT_NAMESPACE = 'default'
 

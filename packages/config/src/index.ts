@@ -26,8 +26,18 @@ export type { FileContents, KnownFiles, Sandbox } from './files/file-reader.ts'
 export { includedAmong, updatedFiles } from './geo/compile-databases.ts'
 export { readAreaKey } from './geo/read-area-key.ts'
 export { printProblem, printProblems } from './problems/print-problem.ts'
-export type { Grant, Role } from './process/control-tokens.ts'
-export { findToken, hasExpired, hashToken, type KeptToken, printTokens, readTokens } from './process/control-tokens.ts'
+export {
+  findLimitProblem,
+  findToken,
+  type Grant,
+  hasExpired,
+  hashToken,
+  type KeptToken,
+  printTokens,
+  type Role,
+  readTokens,
+  type TokenLimits,
+} from './process/control-tokens.ts'
 export { fetchByProxy, type Proxies, proxiesOf } from './process/fetch-by-proxy.ts'
 export { ROOT_SERVERS } from './process/root-servers.ts'
 export { defaultStateDir } from './process/state-dir.ts'

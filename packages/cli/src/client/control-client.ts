@@ -43,7 +43,12 @@ export class ControlClient {
   }
 
   /** Sends a request that changes something or takes long, with the server's token. */
-  async send<T>(method: 'POST' | 'DELETE', path: string, body?: unknown, timeoutMs: number = TIMEOUT_MS): Promise<T> {
+  async send<T>(
+    method: 'POST' | 'PUT' | 'DELETE',
+    path: string,
+    body?: unknown,
+    timeoutMs: number = TIMEOUT_MS,
+  ): Promise<T> {
     return this.#request<T>(method, path, body, { token: await this.#token(), timeoutMs })
   }
 

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { existsSync } from 'node:fs'
-import type { Role } from '@windrose/config'
-import { hasExpired, hashToken, type KeptToken, printTokens, readTokens } from '@windrose/config'
+import type { Role, TokenLimits } from '@windrose/config'
+import { findLimitProblem, hasExpired, hashToken, type KeptToken, printTokens, readTokens } from '@windrose/config'
 import { readText, replaceFileSync } from '@windrose/system'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { readDurationOption } from '../options/duration-option.ts'
@@ -12,12 +12,13 @@ interface TokenWish {
   readonly role: Role
   readonly check: string | undefined
   readonly file: string
+  readonly limits?: TokenLimits
   /** How long the token works, such as `90d`. Default: until it is revoked. */
   readonly for?: string | undefined
 }
 
 /** `windrose keys token`: creates a token, shows it once, and stores its hash. */
-export function makeToken({ name, role, check, file, for: duration }: TokenWish): void {
+export function makeToken({ name, role, check, file, limits, for: duration }: TokenWish): void {
   if (!NAME.test(name)) {
     const message = `invalid name ${JSON.stringify(name)}: expected 1 to 200 visible characters, such as alice or grafana`
     throw new CommandFailure(message, ExitCode.usage)
@@ -27,12 +28,15 @@ export function makeToken({ name, role, check, file, for: duration }: TokenWish)
     const message = role === 'push' ? 'the role push needs --check NAME' : `--check is for the role push, not ${role}`
     throw new CommandFailure(message, ExitCode.usage)
   }
+  const problem = findLimitProblem({ role, ...limits })
+  if (problem !== undefined) throw new CommandFailure(problem, ExitCode.usage)
   const kept = readKept(file)
   if (kept.some((one) => one.name === name)) {
     throw new CommandFailure(`${file} has a token "${name}": choose another name, and revoke the old one later`)
   }
   const token = randomBytes(32).toString('base64url')
-  write(file, [...kept, { name, role, ...(check === undefined ? {} : { check }), sha256: hashToken(token), ...expiry }])
+  const grant = { name, role, ...(check === undefined ? {} : { check }), ...limits }
+  write(file, [...kept, { ...grant, sha256: hashToken(token), ...expiry }])
   say(`added to ${file}; servers with "control: { tokens: FILE }" accept it within a second. It is not shown again:`)
   print(token)
 }
@@ -51,9 +55,16 @@ function expiryAfter(duration: string): string {
 export function listTokens(file: string): void {
   const rows = readKept(file).map((token) => {
     const { name, role, check = '', expires = '' } = token
-    return [name, role, check, hasExpired(token, Date.now()) ? `${expires} (expired)` : expires]
+    return [name, role, check, hasExpired(token, Date.now()) ? `${expires} (expired)` : expires, printLimits(token)]
   })
-  print(table(['NAME', 'ROLE', 'CHECK', 'EXPIRES'], rows))
+  print(table(['NAME', 'ROLE', 'CHECK', 'EXPIRES', 'LIMITS'], rows))
+}
+
+/** `site fra, iad; network 192.0.2.0/24` */
+function printLimits({ sites: site, services: service, sources: source, networks: network }: TokenLimits): string {
+  return Object.entries({ site, service, source, network })
+    .flatMap(([kind, values]) => (values === undefined ? [] : `${kind} ${values.join(', ')}`))
+    .join('; ')
 }
 
 /** `windrose keys revoke` */

@@ -1,17 +1,28 @@
 import { createHash, timingSafeEqual } from 'node:crypto'
+import { readPrefix } from '@windrose/ip'
 import { parse, stringify } from 'yaml'
 import * as z from 'zod'
 import { timeSchema } from '../schema/time.ts'
 
 /**
  * What a token allows: `read` changes nothing, `push` only reports results of one check, `acme` only sets the records that get
- * certificates, `operate` does all of this and makes overrides, and `administer` may do everything.
+ * certificates, `register` only lists endpoints, `alert` only drains for Alertmanager, `operate` does all of this and makes
+ * overrides, and `administer` may do everything.
  */
-export const ROLES = ['read', 'push', 'acme', 'operate', 'administer'] as const
+export const ROLES = ['read', 'push', 'acme', 'register', 'alert', 'operate', 'administer'] as const
 export type Role = (typeof ROLES)[number]
 
+/** What a token may touch. Names may be patterns with `*`. A missing list allows everything. */
+export interface TokenLimits {
+  readonly sites?: readonly string[]
+  readonly services?: readonly string[]
+  readonly sources?: readonly string[]
+  /** Prefixes that the addresses of endpoints must lie in. */
+  readonly networks?: readonly string[]
+}
+
 /** The rights of a token in the control API. */
-export interface Grant {
+export interface Grant extends TokenLimits {
   /** For the log: the name of the token. */
   readonly name: string
   readonly role: Role
@@ -27,12 +38,43 @@ export interface KeptToken extends Grant {
   readonly expires?: string
 }
 
+/** The roles that each limit applies to. */
+const LIMITED_ROLES: Readonly<Record<keyof TokenLimits, readonly Role[]>> = {
+  sites: ['register', 'alert'],
+  services: ['register', 'alert'],
+  sources: ['register'],
+  networks: ['register'],
+}
+
+/** Why a token cannot have these limits; undefined if it can. */
+export function findLimitProblem(grant: Omit<Grant, 'name'>): string | undefined {
+  for (const [kind, roles] of Object.entries(LIMITED_ROLES)) {
+    const values = grant[kind as keyof TokenLimits]
+    if (values === undefined) continue
+    if (!roles.includes(grant.role))
+      return `a limit to ${kind} is for the role ${roles.join(' or ')}, not ${grant.role}`
+    const isNetwork = kind === 'networks'
+    const wrong = values.find((text) => (isNetwork ? readPrefix(text)?.hostBitsSet !== false : !PATTERN.test(text)))
+    if (wrong === undefined) continue
+    const expected = isNetwork ? 'a prefix without host bits, such as 192.0.2.0/24' : 'a name, or a pattern with *'
+    return `invalid ${kind.slice(0, -1)} ${JSON.stringify(wrong.slice(0, 100))}: expected ${expected}`
+  }
+  return undefined
+}
+
+const PATTERN = /^[\w*.:-]{1,255}$/
+const limit = z.array(z.string()).min(1).exactOptional()
+
 const schema = z.record(
   z.string(),
   z
     .strictObject({
       role: z.enum(ROLES),
       check: z.string().exactOptional(),
+      sites: limit,
+      services: limit,
+      sources: limit,
+      networks: limit,
       sha256: z.string().regex(/^[0-9a-f]{64}$/),
       expires: timeSchema.transform((time) => new Date(time).toISOString().replace('.000Z', 'Z')).exactOptional(),
     })
@@ -48,9 +90,16 @@ export function readTokens(text: string): readonly KeptToken[] | { readonly prob
     return { problem: (error as Error).message.split('\n')[0]! }
   }
   const read = schema.safeParse(document)
-  if (read.success) return Object.entries(read.data).map(([name, token]) => ({ name, ...token }))
+  if (read.success) {
+    const tokens = Object.entries(read.data).map(([name, token]) => ({ name, ...token }))
+    const wrong = tokens.find((token) => findLimitProblem(token) !== undefined)
+    return wrong === undefined ? tokens : { problem: `invalid token "${wrong.name}": ${findLimitProblem(wrong)}` }
+  }
   const [name, field] = read.error.issues[0]!.path
   if (name === undefined) return { problem: 'expected tokens by name' }
+  if (field !== undefined && Object.hasOwn(LIMITED_ROLES, field)) {
+    return { problem: `invalid "${String(field)}" of token "${String(name)}": expected a list with at least one entry` }
+  }
   if (field === 'expires') {
     return { problem: `invalid "expires" of token "${String(name)}": expected a time such as 2027-03-01T00:00:00Z` }
   }

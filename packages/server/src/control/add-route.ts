@@ -20,6 +20,7 @@ export function addRoute<Key extends keyof Requests>(
   server.route({ method, url: urlOf(path), handler })
 
   async function handler({ params, query, body, caller }: FastifyRequest, reply: FastifyReply): Promise<unknown> {
+    if (typeof body === 'string' || Array.isArray(body)) throw new ApiError(400, 'the body must be a JSON object')
     const { '*': rest, ...named } = params as Readonly<Record<string, string>>
     const sent = {
       ...(query as object),
@@ -35,7 +36,7 @@ export function addRoute<Key extends keyof Requests>(
 
 /** Converts a path to Fastify's syntax. Its last parameter may contain slashes. */
 export function urlOf(path: string): string {
-  return path.replace(LAST, '*').replace(/\{(\w+)\}/, ':$1')
+  return path.replace(LAST, '*').replace(/\{(\w+)\}/g, ':$1')
 }
 
 const LAST = /\{(\w+)\}$/

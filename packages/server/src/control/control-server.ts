@@ -13,10 +13,11 @@ import { collectMetrics } from '../metrics/collect-metrics.ts'
 import type { RunningParts } from '../running-parts.ts'
 import type { Caller } from './access/caller.ts'
 import { type GuardRules, guard } from './access/guard.ts'
-import { limitBodies, printBodyLimit, USUAL_KIB } from './access/limit-bodies.ts'
+import { limitBodies, USUAL_KIB } from './access/limit-bodies.ts'
 import { limitCallers } from './access/limit-callers.ts'
 import { urlOf } from './add-route.ts'
 import { ApiError, composeError } from './api-error.ts'
+import { explainError } from './explain-error.ts'
 import { HTTP_OPTIONS } from './http-options.ts'
 import { addChallengeRoutes } from './routes/challenges.ts'
 import { addClientsRoute } from './routes/clients.ts'
@@ -34,6 +35,7 @@ import { addTrafficRoute } from './routes/traffic.ts'
 import { addWatchRoutes } from './routes/watch.ts'
 import { addWhatIfRoutes } from './routes/what-if.ts'
 import { addZoneRoutes } from './routes/zones.ts'
+import { addSourceRoutes } from './sources/source-routes.ts'
 
 /** Creates the control API (docs/control-api.md). It does not listen yet. */
 export function createControlServer(
@@ -44,6 +46,8 @@ export function createControlServer(
   const options = {
     ...HTTP_OPTIONS,
     bodyLimit: USUAL_KIB * 1024,
+    // A service may be named after a host.
+    routerOptions: { maxParamLength: 255 },
     // Use our error body for undecodable paths too.
     frameworkErrors: (error: FastifyError, _request: unknown, reply: FastifyReply) => {
       reply.code(400).type(PROBLEM).send(composeError(400, error.message))
@@ -72,7 +76,7 @@ export function createControlServer(
     reply.header('x-content-type-options', 'nosniff')
   })
   server.setErrorHandler<FastifyError>((error, request, reply) => {
-    const { status, detail } = explain(error, request)
+    const { status, detail } = explainError(error, request)
     if (status >= 500 && !(error instanceof ApiError))
       parts.log.error(
         { event: 'request_failed', err: error, path: request.url },
@@ -112,6 +116,7 @@ export function createControlServer(
   addTrafficRoute(server, parts)
   addOverrideRoutes(server, parts)
   addPushRoute(server, parts)
+  addSourceRoutes(server, parts)
   addChallengeRoutes(server, parts)
   addReloadRoute(server, parts)
   addZoneRoutes(server, parts)
@@ -141,20 +146,3 @@ const NEEDS = new Map<string, Role | undefined>([
 ])
 
 const PROBLEM = 'application/problem+json; charset=utf-8'
-
-function explain(error: FastifyError | ApiError, { routeOptions }: FastifyRequest): { status: number; detail: string } {
-  if (error instanceof ApiError) return { status: error.status, detail: error.message }
-  if (error.code === 'FST_ERR_CTP_BODY_TOO_LARGE') {
-    return { status: 413, detail: `the body is larger than ${printBodyLimit(routeOptions.url ?? '')}` }
-  }
-  const detail = SENTENCES[error.code]
-  if (detail !== undefined) return { status: error.statusCode ?? 400, detail }
-  const status = error.statusCode ?? 500
-  return { status, detail: status < 500 ? error.message : 'internal error: see the server log' }
-}
-
-const SENTENCES: Readonly<Record<string, string>> = {
-  FST_ERR_CTP_INVALID_MEDIA_TYPE: 'the body must be JSON: send "Content-Type: application/json"',
-  FST_ERR_CTP_EMPTY_JSON_BODY: 'the body is empty',
-  FST_ERR_CTP_INVALID_JSON_BODY: 'the body is not JSON',
-}

@@ -84,7 +84,7 @@ const { paths } = composeOpenApi('') as { paths: Record<string, Record<string, {
 
 /** Checks that the reply matches the OpenAPI document. */
 function checkReply(asked: string, { statusCode, body, json }: Reply): void {
-  const pattern = (key: string): string => key.replace(/\{\w+\}$/, '.+').replace(/\{\w+\}/, '[^/]+')
+  const pattern = (key: string): string => key.replace(/\{\w+\}$/, '.+').replace(/\{\w+\}/g, '[^/]+')
   const found = Object.entries<Route>(ROUTES).find(([key]) => new RegExp(`^${pattern(key)}$`).test(asked))
   if (found === undefined) return
   const [key, { answer, type, statuses = [200] }] = found

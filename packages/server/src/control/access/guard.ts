@@ -74,11 +74,20 @@ export function isFreeToRead({ remote }: Pick<Shown, 'remote'>, { isLocal, reade
 /** Whether the role allows the request. `check` is the check that is pushed to. */
 function mayUse({ role, check: own }: Grant, needs: Role, check?: string): boolean {
   // Tokens of programs allow one kind of request.
-  if (role === 'push' || role === 'acme') return needs === role && check === own
+  if (RANKS[role] === PROGRAM) return needs === role && check === own
   return RANKS[role] >= RANKS[needs]
 }
 
-const RANKS: Readonly<Record<Role, number>> = { read: 1, push: 2, acme: 2, operate: 3, administer: 4 }
+const PROGRAM = 2
+const RANKS: Readonly<Record<Role, number>> = {
+  read: 1,
+  push: PROGRAM,
+  acme: PROGRAM,
+  register: PROGRAM,
+  alert: PROGRAM,
+  operate: 3,
+  administer: 4,
+}
 
 /** RFC 9110 section 9.2.1: these methods change nothing. */
 const SAFE_METHODS: ReadonlySet<string> = new Set(['GET', 'HEAD', 'OPTIONS'])

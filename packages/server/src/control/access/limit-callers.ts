@@ -1,6 +1,6 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { ApiError } from '../api-error.ts'
-import { isUpload } from './limit-bodies.ts'
+import { isSiteListing, isUpload } from './limit-bodies.ts'
 
 /**
  * Keeps one caller from using up the `connections` that all share. Event streams last for minutes, and uploads take much memory, so
@@ -24,6 +24,9 @@ export function limitCallers(server: FastifyInstance, connections: number): void
     if (isUpload(url)) {
       limits.push({ key: `uploads of ${who}`, max: UPLOADS_MAX / 2, what: 'simulations and replays of one caller' })
       limits.push({ key: 'uploads', max: UPLOADS_MAX, what: 'simulations and replays' })
+    }
+    if (isSiteListing(url)) {
+      limits.push({ key: `listings of ${who}`, max: UPLOADS_MAX, what: 'listings of whole sites of one caller' })
     }
     return limits
   }

@@ -1,0 +1,88 @@
+import type { ListingBody } from '@windrose/api'
+import type { Grant } from '@windrose/config'
+import { listKey, presentEndpoints, type SourceList } from '@windrose/fleet'
+import type { RunningParts } from '../../running-parts.ts'
+import type { GivenEndpoint } from '../../sources/read-endpoints.ts'
+import type { Listing } from '../../sources/source-desk.ts'
+import { authorOf } from '../access/caller.ts'
+import { refuseExcess } from '../access/token-limits.ts'
+import { ApiError } from '../api-error.ts'
+import { printTime } from '../bodies/print-values.ts'
+
+type Parts = Pick<RunningParts, 'sources' | 'fleet' | 'served' | 'now'>
+
+interface PoolListing extends Omit<Listing, 'lists'> {
+  readonly service: string
+  readonly endpoints: readonly GivenEndpoint[]
+}
+
+/** Replaces the list of a source in one pool. The caller wants the address `unwanted` gone, even if this source does not have it. */
+export async function replacePool(
+  parts: Parts,
+  caller: Grant | undefined,
+  { service, endpoints, ...listing }: PoolListing,
+  unwanted?: string,
+): Promise<ListingBody> {
+  const { site, source } = listing
+  const key = listKey({ service, site, source })
+  const before = addressesOf(parts.fleet.sources.get(key), parts.now())
+  // A token must not remove what it could not have added.
+  refuseExcess(caller, { service, site, source, addresses: [...endpoints.map(({ address }) => address), ...before] })
+  const body = await replaceLists(parts, caller, { ...listing, lists: new Map([[service, endpoints]]) })
+  const list = parts.fleet.sources.get(key)
+  const kept = addressesOf(list, parts.now())
+  const gone = unwanted === undefined ? before.filter((address) => !kept.includes(address)) : [unwanted]
+  return {
+    ...body,
+    ...(list?.expiresAt === undefined ? {} : { expiresAt: printTime(list.expiresAt) }),
+    warnings: [...body.warnings, ...warnOfOthers(parts, { service, site }, kept, gone)],
+  }
+}
+
+/** Passes a listing to the sources. Throws an ApiError if it is refused as a whole. */
+export async function replaceLists(parts: Parts, caller: Grant | undefined, listing: Listing): Promise<ListingBody> {
+  const effect = await parts.sources.replace({ ...listing, author: authorOf(caller, listing.author) })
+  if ('problem' in effect) throw new ApiError(STATUSES[effect.kind], effect.problem)
+  const { added, removed, held, refused } = effect
+  return {
+    added,
+    removed,
+    held: held.map(({ endpoint, until }) => ({ endpoint, until: printTime(until) })),
+    refused,
+    warnings: parts.fleet.problems.all.flatMap(({ kind, message }) => (kind === 'sources_not_saved' ? message : [])),
+  }
+}
+
+const STATUSES = { invalid: 400, no_pool: 404, limit: 429 } as const
+
+/** Endpoints of a request, where a plain address stands for weight 1. */
+export function givenEndpoints(sent: readonly (string | GivenEndpoint)[]): readonly GivenEndpoint[] {
+  return sent.map((one) => (typeof one === 'string' ? { address: one } : one))
+}
+
+/** The addresses of a list that count at this time. */
+export function addressesOf(list: SourceList | undefined, timeMs: number): readonly string[] {
+  return presentEndpoints(list, timeMs).map(({ address }) => address)
+}
+
+/** An address is in a service only once. So a listed one may be ignored, and a removed one may stay. */
+function warnOfOthers(
+  { served }: Parts,
+  { service: name, site }: Pick<SourceList, 'service' | 'site'>,
+  kept: readonly string[],
+  gone: readonly string[],
+): readonly string[] {
+  const service = served.current.compiled.configuration.services.find((one) => one.name === name)
+  const [listed, removed] = [new Set(kept), new Set(gone)]
+  const warnings: string[] = []
+  for (const { siteName, endpoints } of service?.pools ?? []) {
+    for (const { id, label, source } of endpoints) {
+      const owner = source === undefined ? 'the configuration' : `source ${source}`
+      if (siteName === site && removed.has(label)) warnings.push(`${id} stays: ${owner} has it`)
+      if (siteName !== site && listed.has(label)) {
+        warnings.push(`${name}/${site}/${label} is ignored: ${owner} has it at ${siteName}`)
+      }
+    }
+  }
+  return warnings
+}
