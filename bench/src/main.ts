@@ -28,6 +28,7 @@ import { protection } from './suites/protection.ts'
 import { scrape } from './suites/scrape.ts'
 import { signed } from './suites/signed.ts'
 import { soak } from './suites/soak.ts'
+import { sources } from './suites/sources.ts'
 import { startUp } from './suites/start-up.ts'
 import { twoWorkers } from './suites/two-workers.ts'
 import { whatIf } from './suites/what-if.ts'
@@ -50,6 +51,7 @@ const SUITES: Readonly<Record<string, Suite>> = {
   protection,
   changes: changesUnderLoad,
   endpoint: newEndpoint,
+  sources,
   hang,
   scrape,
   dashboard,
@@ -57,7 +59,7 @@ const SUITES: Readonly<Record<string, Suite>> = {
 }
 
 /** Suites that need no other servers. */
-const ALONE: ReadonlySet<Suite> = new Set([newEndpoint, hang, scrape, dashboard])
+const ALONE: ReadonlySet<Suite> = new Set([newEndpoint, sources, hang, scrape, dashboard])
 
 const USAGE = `Usage: npm run bench [-- OPTIONS]
 
@@ -68,7 +70,7 @@ Measures windrose beside gdnsd, Knot and PowerDNS, on this machine, over loopbac
   --slice MS         length of one load (500)
   --soak SECONDS     length of the soak test (600)
   --changes N        reloads, and changes of health, under load (100)
-  --write            put the report into bench/RESULTS.md and LOADING.md; with --only, into a file named after the suites
+  --write            put the report into bench/RESULTS.md, LOADING.md and SOURCES.md; with --only, into a file named after the suites
 `
 
 async function main(): Promise<number> {
@@ -148,14 +150,19 @@ const GENERATOR_CORE = '1'
 /** IPv6 blocks of the clients. */
 const IPV6_BLOCKS = 8192
 
-/** Divides the sections into pages. Loading has a page of its own, so that no figure stands in two. */
+/** The titles of the suites that have a page of their own, so that no figure stands in two. */
+const OWN_PAGES: Readonly<Record<string, string>> = { loading: 'Loading', sources: 'Sources' }
+
+/** Divides the sections into pages. */
 function pagesOf(measured: ReadonlyMap<string, Section>, isPart: boolean): Page[] {
-  const others = [...measured].filter(([name]) => name !== 'loading')
+  const others = [...measured].filter(([name]) => OWN_PAGES[name] === undefined)
   const file = isPart ? others.map(([name]) => name.toUpperCase()).join('-') : 'RESULTS'
-  const ofLoading = measured.get('loading')
   return [
     ...(others.length === 0 ? [] : [{ file, title: 'Results', sections: others.map(([, section]) => section) }]),
-    ...(ofLoading === undefined ? [] : [{ file: 'LOADING', title: 'Loading', sections: [ofLoading] }]),
+    ...[...measured].flatMap(([name, section]) => {
+      const title = OWN_PAGES[name]
+      return title === undefined ? [] : [{ file: name.toUpperCase(), title, sections: [section] }]
+    }),
   ]
 }
 

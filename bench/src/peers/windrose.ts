@@ -63,11 +63,15 @@ ${steer.map((line) => `      ${line}`).join('\n')}
 export function writeConfiguration(
   yaml: string,
   zone: string,
-  { world, place: { folder, port } }: { readonly world: World; readonly place: Pick<PeerPlace, 'folder' | 'port'> },
+  {
+    world,
+    place: { folder, port },
+    health = '{ control: [] }',
+  }: { readonly world: World; readonly place: Pick<PeerPlace, 'folder' | 'port'>; readonly health?: string },
 ): void {
   const settings = `
 listen: ${JSON.stringify(listenAddresses(world, port))}
-health: { control: [] }
+health: ${health}
 server: { udp_threads: ${world.udpThreads}, resolvers: ["127.0.0.1:${port + 1}"], rate_limit: { exempt: [127.0.0.0/8, "::1"] } }
 control: { listen: 127.0.0.1:${port + 1} }
 state_dir: state

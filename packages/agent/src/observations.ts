@@ -1,4 +1,4 @@
-import { type TargetDetail, type TargetList, TargetState } from '@windrose/health'
+import { StateRow, type TargetDetail, type TargetIds, TargetState } from '@windrose/health'
 
 /** The state of one target as this prober sees it. */
 export interface Observation {
@@ -12,7 +12,7 @@ export class Observations {
   readonly #byId = new Map<string, Observation>()
   #isCut = false
   #revision = 0
-  #states: { readonly list: TargetList; readonly revision: number; readonly states: Uint8Array } | undefined
+  readonly #row = new StateRow((id) => this.#byId.get(id)?.state ?? TargetState.none)
 
   get revision(): number {
     return this.#revision
@@ -31,6 +31,17 @@ export class Observations {
   retain(targets: ReadonlyMap<string, unknown>): void {
     for (const id of this.#byId.keys()) if (!targets.has(id)) this.#byId.delete(id)
     for (const id of targets.keys()) if (!this.#byId.has(id)) this.#byId.set(id, NO_OBSERVATION)
+    this.#row.touchAll()
+    this.#revision++
+  }
+
+  /** Removes some targets, and adds others. */
+  change(added: readonly { readonly id: string }[], gone: readonly string[]): void {
+    for (const id of gone) {
+      this.#byId.delete(id)
+      this.#row.touch(id)
+    }
+    for (const { id } of added) if (!this.#byId.has(id)) this.#byId.set(id, NO_OBSERVATION)
     this.#revision++
   }
 
@@ -41,6 +52,7 @@ export class Observations {
 
   set(id: string, observation: Observation): void {
     if (!this.#byId.has(id)) return
+    if (this.#byId.get(id)!.state !== observation.state) this.#row.touch(id)
     this.#byId.set(id, observation)
     this.#revision++
   }
@@ -48,19 +60,13 @@ export class Observations {
   /** Clears all results. */
   forget(): void {
     for (const id of this.#byId.keys()) this.#byId.set(id, NO_OBSERVATION)
+    this.#row.touchAll()
     this.#revision++
   }
 
   /** Returns the same array as long as nothing changes. */
-  states(list: TargetList): Uint8Array {
-    if (this.#states?.list !== list || this.#states.revision !== this.#revision) {
-      const { ids } = list
-      const states = new Uint8Array(ids.length)
-      // There may be 10,000 targets, and this loop takes a third of the time of Uint8Array.from.
-      for (let i = 0; i < ids.length; i++) states[i] = this.#byId.get(ids[i]!)?.state ?? TargetState.none
-      this.#states = { list, revision: this.#revision, states }
-    }
-    return this.#states.states
+  states(list: TargetIds): Uint8Array {
+    return this.#row.of(list)
   }
 }
 

@@ -4,7 +4,7 @@ import {
   type ProbeResult,
   type ProbeTarget,
   type TargetDetail,
-  type TargetList,
+  type TargetIds,
 } from '@windrose/health'
 import { askControl } from './ask-control.ts'
 import { CounterRates } from './load/counter-rates.ts'
@@ -30,12 +30,14 @@ export interface Prober {
    * network is assumed to work.
    */
   setTargets(targets: readonly ProbeTarget[], control: readonly string[]): void
+  /** Like `setTargets`, but at a cost that does not depend on the targets that stay. The new ones are probed at once. */
+  changeTargets(added: readonly ProbeTarget[], gone: readonly string[]): void
   /** Tells it whether the clocks of other processes contradict this machine's. Then dates of certificates prove nothing. */
   doubtClock(isDoubted: boolean): void
   /** Cut off: no control server answers, so this prober must not vote. */
   readonly isCut: boolean
   /** The `TargetState` for each position of the list, even while cut off. */
-  states(list: TargetList): Uint8Array
+  states(list: TargetIds): Uint8Array
   /** Why a target has its state; undefined before the first result. */
   detail(id: string): TargetDetail | undefined
   /** Grows when the result of `states`, `detail` or `isCut` changes. */
@@ -98,7 +100,7 @@ export function startProber(options: ProberOptions): Prober {
     trust: createTrustStore(localFiles),
     localFiles,
   }
-  let targets: ReadonlyMap<string, ProbeTarget> = new Map()
+  let targets = new Map<string, ProbeTarget>()
   let isClockDoubted = false
   let isAsking = false
   let isStopped = false
@@ -178,6 +180,20 @@ export function startProber(options: ProberOptions): Prober {
       showAll()
       scheduler.setTargets(probed)
       void askControls()
+    },
+    changeTargets: (all, gone) => {
+      const added = all.filter(({ check }) => check.type !== 'push').map(fromPublishedTarget)
+      for (const id of gone) {
+        targets.delete(id)
+        details.delete(id)
+        counters.forget(id)
+      }
+      for (const target of added) targets.set(target.id, target)
+      const { sweeps } = reporter
+      reporter.changeTargets(added, gone, performance.now())
+      observations.change(added, gone)
+      if (reporter.sweeps !== sweeps) showAll()
+      scheduler.changeTargets(added, gone)
     },
     doubtClock: (isDoubted) => {
       isClockDoubted = isDoubted

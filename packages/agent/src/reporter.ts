@@ -75,22 +75,37 @@ export class Reporter {
   setTargets(targets: readonly ProbeTarget[], control: readonly string[], now: number): void {
     this.#controls.set(control)
     const wanted = new Map(targets.map(({ id, address }) => [id, address]))
-    for (const id of this.#watched.keys()) {
-      if (wanted.has(id)) continue
-      this.#watched.delete(id)
-      this.#troubled.delete(id)
-      this.#undecided.delete(id)
-    }
+    for (const id of this.#watched.keys()) if (!wanted.has(id)) this.#remove(id)
     const remembered = this.#recall([...wanted.keys()])
-    for (const [id, address] of wanted) {
-      if (this.#watched.has(id)) continue
-      // An "up" from before the start is no evidence: the target may have died meanwhile.
-      const riseFall = remembered.get(id) === TargetState.down ? { ...UNSEEN, state: TargetState.down } : UNSEEN
-      this.#look(id, { address, riseFall, failedAt: now, isBorneOut: false, shown: TargetState.none })
-    }
+    for (const [id, address] of wanted) this.#add(id, address, remembered.has(id), now)
     if (control.length === 0 && this.#isCut) this.#clear(now)
-    if (this.#seenUp.size <= SEEN_UP_MAX) return
-    const addresses = new Set(wanted.values())
+    if (this.#seenUp.size > SEEN_UP_MAX) this.#forgetUnwatched()
+  }
+
+  /** Removes some targets, and adds others. */
+  changeTargets(added: readonly ProbeTarget[], gone: readonly string[], now: number): void {
+    const wasWaiting = this.#undecided.size > 0
+    for (const id of gone) this.#remove(id)
+    for (const { id, address } of added) this.#add(id, address, false, now)
+    if (wasWaiting && this.#undecided.size === 0) this.#lookAgain()
+    // All addresses are saved every few seconds, so those that come and go must not pile up.
+    if (this.#seenUp.size > 2 * this.#watched.size + GONE_MAX) this.#forgetUnwatched()
+  }
+
+  #add(id: string, address: string, wasDown: boolean, now: number): void {
+    if (this.#watched.has(id)) return
+    const riseFall = wasDown ? { ...UNSEEN, state: TargetState.down } : UNSEEN
+    this.#look(id, { address, riseFall, failedAt: now, isBorneOut: false, shown: TargetState.none })
+  }
+
+  #remove(id: string): void {
+    this.#watched.delete(id)
+    this.#troubled.delete(id)
+    this.#undecided.delete(id)
+  }
+
+  #forgetUnwatched(): void {
+    const addresses = new Set([...this.#watched.values()].map(({ address }) => address))
     for (const address of this.#seenUp) if (!addresses.has(address)) this.#seenUp.delete(address)
   }
 
@@ -157,8 +172,15 @@ export class Reporter {
     // While cut off, targets that seem down must be checked again after a restart.
     const stateOf = (state: TargetState): TargetState =>
       this.#isCut && state === TargetState.down ? TargetState.none : state
-    const words = packStates(Uint8Array.from(ids, (id) => stateOf(this.stateOf(id))))
-    return { seenUp: [...this.#seenUp], control: [...this.#controls.answered], list: hash, words }
+    const states = Uint8Array.from(ids, (id) => stateOf(this.stateOf(id)))
+    const down = ids.filter((_, position) => states[position] === TargetState.down)
+    const memory = {
+      seenUp: [...this.#seenUp],
+      control: [...this.#controls.answered],
+      list: hash,
+      words: packStates(states),
+    }
+    return down.length === 0 ? memory : { ...memory, down }
   }
 
   /** Called when the network is known to work. */
@@ -209,16 +231,18 @@ export class Reporter {
     return riseFall.state === TargetState.down && !isBorneOut && !this.#isCut && !this.#controls.isEmpty
   }
 
-  /** The states from before a restart. Used for the first list of targets, if it is the same list. */
-  #recall(ids: readonly string[]): ReadonlyMap<string, TargetState> {
+  /**
+   * The targets that were down before a restart, for the first list of targets. An "up" from then is no evidence: the target may
+   * have died meanwhile.
+   */
+  #recall(ids: readonly string[]): ReadonlySet<string> {
     const memory = this.#memory
     if (memory === undefined || ids.length === 0) return NOTHING
     this.#memory = undefined
+    if (memory.down !== undefined) return new Set(memory.down)
     const list = listTargets(ids)
     const states = list.hash === memory.list ? unpackStates(memory.words, list.ids.length) : undefined
-    return states === undefined
-      ? NOTHING
-      : new Map(list.ids.map((id, position) => [id, states[position] as TargetState]))
+    return new Set(list.ids.filter((_, position) => states?.[position] === TargetState.down))
   }
 }
 
@@ -231,6 +255,8 @@ export interface ReporterMemory {
   /** Hash of the list of targets, and their packed states. */
   readonly list: string
   readonly words: string
+  /** The targets that are down, by id: sources may change the list at any time. Release b7b9a8c8 has only `words`. */
+  readonly down?: readonly string[] | undefined
 }
 
 export type TakenResult = Pick<ProbeResult, 'outcome' | 'durationMs'>
@@ -250,4 +276,5 @@ interface Watched {
 const PROMPT_MS = 5000
 /** If there are more, addresses that are no longer probed are removed. */
 const SEEN_UP_MAX = 50_000
-const NOTHING: ReadonlyMap<string, TargetState> = new Map()
+const GONE_MAX = 1000
+const NOTHING: ReadonlySet<string> = new Set()

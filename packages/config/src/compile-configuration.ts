@@ -73,7 +73,7 @@ export function compileConfiguration(
   warnOfLargeAnswers(compilation, services, zones)
   warnOfMissingFamilies(compilation, services)
   const probeTargets = [...inventory.probeTargets.values()]
-  const sitesWithLoad = findLoadTargets(compilation, inventory)
+  const sitesWithLoad = findLoadTargets(compilation, inventory, { services, joinRules })
   warnOfLowRates(compilation, checks, probeTargets)
   warnOfUnused(compilation)
   warnOfMisplacedSites(compilation)

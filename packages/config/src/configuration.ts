@@ -104,6 +104,8 @@ export interface ConfiguredEndpoint {
   readonly checkAddress?: string
   /** Ids of the targets that are probed for it, each once; empty if it has no checks. */
   readonly targets: readonly string[]
+  /** Only of an endpoint of a source: these targets. They come and go with it, so they are not among `probeTargets`. */
+  readonly probes?: readonly ProbeTarget[]
   /** What these checks must report for the endpoint to be up. */
   readonly rule: CheckRule
 }

@@ -64,4 +64,4 @@ export type FleetProber = Pick<
   Prober,
   'setTargets' | 'states' | 'detail' | 'isCut' | 'revision' | 'memory' | 'stop' | 'stats'
 > &
-  Partial<Pick<Prober, 'doubtClock'>>
+  Partial<Pick<Prober, 'changeTargets' | 'doubtClock'>>

@@ -20,6 +20,7 @@ import type { FleetSet, SavedSet } from './instructions/fleet-set.ts'
 import { Instructions } from './instructions/instructions.ts'
 import { PushSharing } from './instructions/push-sharing.ts'
 import { Pushes } from './instructions/pushes.ts'
+import { WantsWriter } from './keyed/wanted-targets.ts'
 import { findProblems } from './problems/find-problems.ts'
 import { findServiceProblems } from './problems/fleet-problems.ts'
 import { type ProblemClock, Problems } from './problems/problems.ts'
@@ -31,7 +32,7 @@ import { TableUpdater } from './table/table-updater.ts'
 import { Ballot, type Voter } from './verdicts/ballot.ts'
 import { type Peer, Peers } from './verdicts/peers.ts'
 import { Verdicts } from './verdicts/verdicts.ts'
-import type { Watched } from './verdicts/watched.ts'
+import { targetsBetween, type Watched } from './verdicts/watched.ts'
 
 /**
  * The health of everything that this server answers with, from its own checks and those of others. There is no leader: all
@@ -47,6 +48,7 @@ export class Fleet {
   readonly #instructions: Instructions
   readonly #pushSharing: PushSharing
   readonly #sourceSharing: SourceSharing
+  readonly #wants: WantsWriter
   readonly #peers: Peers
   readonly #ballot: Ballot
   readonly #table: TableUpdater
@@ -105,6 +107,7 @@ export class Fleet {
     })
     this.#prober = options.startProber(saved?.prober, stepSoon)
     this.#announcer = new Announcer(this.#replicator, this.#prober, options)
+    this.#wants = new WantsWriter(this.#replicator)
     this.#peers = new Peers(() => this.#replicator.heard)
     this.#ballot = new Ballot(self, this.#prober, this.#peers, this.#replicator)
     this.#instructions = new Instructions(this.#replicator, saved, timeMs())
@@ -129,9 +132,19 @@ export class Fleet {
     else this.#table.replaceRows(watched, before, changed)
     if (changed !== undefined && watched.list === before.list) return
     this.pushes.forgetGone(before, watched)
-    this.#peers.setList(watched.list)
-    this.#prober.setTargets(watched.targets, watched.configuration.health.control ?? [])
-    this.#replicator.publishPart('checks', printPublished(watched.list, watched.targets), true)
+    this.#peers.setList(watched.list, watched.common)
+    const { common, targets, configuration } = watched
+    const control = configuration.health.control ?? []
+    if (changed !== undefined && common === before.common) {
+      const { added, gone } = targetsBetween(before, watched)
+      if (this.#prober.changeTargets === undefined) this.#prober.setTargets(targets, control)
+      else this.#prober.changeTargets(added, gone)
+      this.#wants.change(added, gone)
+    } else {
+      this.#prober.setTargets(targets, control)
+      this.#wants.set(targets.slice(common.ids.length))
+      this.#replicator.publishPart('checks', printPublished(common, targets.slice(0, common.ids.length)), true)
+    }
     this.step()
   }
 
@@ -141,6 +154,7 @@ export class Fleet {
     if (this.#pushSharing.hasUnsent) this.#pushSharing.publish(this.#watched, false)
     // Endpoints that have never worked change no verdict: from time to time, look at all services without news.
     if (this.#beats % 5 === 0) this.#table.expectNews()
+    this.#announcer.sourceDigest.update(this.#watched, this.#options.clock.now())
     this.step()
     this.#announcer.publishDetails(this.#watched, this.#options.clock.now())
     this.#sourceSharing.publish()
@@ -161,6 +175,7 @@ export class Fleet {
     const { turns, mustSave, isNews } = this.#table.update(this, situation)
     // Answers follow the new table from here on. The rest tells the disk, the operators and the other servers.
     if (mustSave) this.#saver.noteTurn()
+    else if (turns.length > 0) this.#saver.noteNews()
     if (turns.length > 0) this.#options.onTurns?.(turns)
     if (isNews) this.problems.setAll(findServiceProblems(watched, this.details(), isCut))
     const body = this.#announcer.publish(watched, { ...this.capacity.said, steady: this.#table.steadyMs }, situation)
@@ -257,6 +272,11 @@ export class Fleet {
   /** A digest of all verdicts that this server steers by. */
   get digest(): string {
     return digestOf(this.#watched)
+  }
+
+  /** A digest of the endpoints of sources, for `sourcesDiffer`. */
+  get sourceDigest(): string {
+    return this.#announcer.sourceDigest.text
   }
 
   /** The present state to save for the next start. */

@@ -76,6 +76,15 @@ export { isUpState, packStates, TargetState, unpackStates } from './target-state
 export type { ProbeResult } from './targets/probe-result.ts'
 export { makeProbeTarget, type ProbeTarget } from './targets/probe-target.ts'
 export { fromPublishedTarget, toPublishedTarget } from './targets/published-check.ts'
+export { StateRow } from './targets/state-row.ts'
 export { type DetailLookup, packDetails, readDetails, type TargetDetail } from './targets/target-detail.ts'
-export { listTargets, type TargetList } from './targets/target-list.ts'
+export {
+  changedPositions,
+  goneFrom,
+  listTargets,
+  positionsIn,
+  renewList,
+  type TargetIds,
+  type TargetList,
+} from './targets/target-list.ts'
 export { countVotes, seenUpAnywhere, type Vote, type Votes, vantageView } from './vote.ts'

@@ -4,7 +4,7 @@ import type { ProbeTarget } from '@windrose/health'
 import type { Service } from '@windrose/steering'
 import type { ExpandedAlias } from './alias/expand-alias.ts'
 import type { CompiledEndpoint } from './compile/compiled.ts'
-import { placeAdded } from './place-added.ts'
+import { AddedPlacer } from './place-added.ts'
 
 export interface MergedEndpoints {
   readonly configuration: Configuration
@@ -14,6 +14,14 @@ export interface MergedEndpoints {
   readonly changed: readonly number[]
   /** Why some of the added endpoints are ignored, one message each. */
   readonly refused: readonly string[]
+  /** Passes to the next merge, which changes it. */
+  readonly ledger: Ledger
+}
+
+interface Ledger {
+  readonly placer: AddedPlacer
+  /** The rows of added endpoints and of addresses of aliases, by id. */
+  readonly rows: Map<string, number>
 }
 
 /**
@@ -27,82 +35,74 @@ export function mergeEndpoints(
   configuration: Configuration,
   added: readonly AddedEndpoint[],
   aliases: MergedEndpoints['aliases'],
-  { configuration: before, aliases: aliasesBefore }: Pick<MergedEndpoints, 'configuration' | 'aliases'> = {
-    configuration,
-    aliases: new Map(),
-  },
+  last?: MergedEndpoints,
 ): MergedEndpoints {
-  const configured = configuration.endpoints.length
-  const endpoints = before.endpoints.slice(0, configured)
+  const before = last?.configuration ?? configuration
+  const aliasesBefore: MergedEndpoints['aliases'] = last?.aliases ?? new Map()
+  const ledger = last?.ledger ?? { placer: new AddedPlacer(configuration), rows: new Map() }
+  const endpoints = before.endpoints.slice()
   for (const row of aliasesBefore.keys()) endpoints[row] = configuration.endpoints[row]!
   for (const [row, { alias }] of aliases) endpoints[row] = alias
-  const changed = [...new Set([...aliases.keys(), ...aliasesBefore.keys()])].filter(
-    (row) => endpoints[row] !== before.endpoints[row],
-  )
-  const known = new Map(before.endpoints.slice(configured).map((one) => [one.endpoint.id, one]))
-  let byId: Map<string, ProbeTarget> | undefined
-  const probes = (): Map<string, ProbeTarget> => {
-    if (byId !== undefined) return byId
-    const ofAliases = [...aliases.values()].flatMap((alias) => alias.probes)
-    byId = new Map([...configuration.probeTargets, ...ofAliases, ...before.probeTargets].map((one) => [one.id, one]))
-    return byId
-  }
-  const { placed, refused } = placeAdded(configuration, added, known, (probe) =>
-    probes().set(probe.id, probes().get(probe.id) ?? probe),
-  )
-  appendPlaced(endpoints, [...placed, ...placeAddresses(aliases, known)])
-  for (let row = configured; row < Math.max(endpoints.length, before.endpoints.length); row++) {
-    if (endpoints[row] !== before.endpoints[row]) changed.push(row)
-  }
+  const changes = ledger.placer.place(added)
+  for (const [id, address] of changedAddresses(aliases, aliasesBefore)) changes.set(id, address)
+  const touched = new Set([
+    ...aliases.keys(),
+    ...aliasesBefore.keys(),
+    ...applyChanges(endpoints, changes, ledger.rows),
+  ])
+  const changed = [...touched].filter((row) => endpoints[row] !== before.endpoints[row]).sort((a, b) => a - b)
   const areProbed = changed.some((row) =>
-    [endpoints[row], before.endpoints[row]].some((one) => one?.targets[0] !== undefined),
+    [endpoints[row], before.endpoints[row]].some((one) => commonTargetsOf(one).length > 0),
   )
   return {
     configuration: {
       ...configuration,
       endpoints,
       services: renewServices(configuration, endpoints, before, changed),
-      probeTargets: areProbed ? targetsOf(configuration, endpoints, probes(), before) : before.probeTargets,
+      probeTargets: areProbed ? targetsOf(configuration, endpoints, aliases, before) : before.probeTargets,
     },
     aliases,
     changed,
-    refused,
+    refused: ledger.placer.refused,
+    ledger,
   }
 }
 
-/** The addresses of all aliases. Those that are known keep their rows. */
-function placeAddresses(
-  aliases: MergedEndpoints['aliases'],
-  known: ReadonlyMap<string, CompiledEndpoint>,
-): readonly CompiledEndpoint[] {
-  return [...aliases.values()]
-    .flatMap(({ addresses }) => addresses)
-    .map((one) => {
-      const same = known.get(one.endpoint.id)
-      if (same === undefined) return one
-      if (same.endpoint.addressOf === one.endpoint.addressOf) return same
-      return { ...one, endpoint: { ...one.endpoint, index: same.endpoint.index } }
-    })
+type Changes = ReadonlyMap<string, CompiledEndpoint | undefined>
+
+/** The addresses of aliases that are new or belong to another alias, by id; undefined for those that are gone. */
+function changedAddresses(aliases: MergedEndpoints['aliases'], before: MergedEndpoints['aliases']): Changes {
+  const byId = (some: MergedEndpoints['aliases']): ReadonlyMap<string, CompiledEndpoint> =>
+    new Map([...some.values()].flatMap(({ addresses }) => addresses).map((one) => [one.endpoint.id, one]))
+  const [present, known] = [byId(aliases), byId(before)]
+  return new Map([
+    ...[...known.keys()].filter((id) => !present.has(id)).map((id) => [id, undefined] as const),
+    ...[...present].filter(([id, { endpoint }]) => known.get(id)?.endpoint.addressOf !== endpoint.addressOf),
+  ])
 }
 
-/** Appends the added endpoints. Those that have a row keep it if there are enough others to fill the rows before it. */
-function appendPlaced(endpoints: CompiledEndpoint[], placed: readonly CompiledEndpoint[]): void {
-  const configured = endpoints.length
-  const moving: CompiledEndpoint[] = []
-  const free = new Set(placed.keys())
-  for (const one of placed) {
-    const { index } = one.endpoint
-    if (index < 0 || index >= configured + placed.length) moving.push(one)
-    else {
-      endpoints[index] = one
-      free.delete(index - configured)
-    }
-  }
-  for (const i of free) {
-    const one = moving.shift()!
-    const index = configured + i
+/** New endpoints take the rows of those that are gone, and the last ones fill the rest. Returns the rows that it has changed. */
+function applyChanges(endpoints: CompiledEndpoint[], changes: Changes, rows: Ledger['rows']): readonly number[] {
+  const touched: number[] = []
+  const put = (one: CompiledEndpoint, index: number): void => {
     endpoints[index] = { ...one, endpoint: { ...one.endpoint, index } }
+    rows.set(one.endpoint.id, index)
+    touched.push(index)
   }
+  const free: number[] = []
+  for (const [id, one] of changes) {
+    if (one !== undefined) continue
+    free.push(rows.get(id)!)
+    rows.delete(id)
+  }
+  free.sort((a, b) => b - a)
+  for (const [id, one] of changes) if (one !== undefined) put(one, rows.get(id) ?? free.pop() ?? endpoints.length)
+  for (const row of free) {
+    const last = endpoints.pop()!
+    touched.push(endpoints.length)
+    if (row < endpoints.length) put(last, row)
+  }
+  return touched
 }
 
 /** Makes new objects only for services whose endpoints have changed. */
@@ -118,14 +118,14 @@ function renewServices(
   if (touched.size === 0) return before.services
   const poolOf = (service: number, site: number): number => service * configuration.sites.length + site
   const joined = new Map<number, CompiledEndpoint['endpoint'][]>()
-  for (let row = configuration.endpoints.length; row < endpoints.length; row++) {
-    const { endpoint, service, site, servedBy } = endpoints[row]!
-    if (!servedBy.some((index) => touched.has(index))) continue
+  const configured = configuration.endpoints.length
+  for (const row of changed) {
+    if (row < configured || row >= endpoints.length) continue
+    const { endpoint, service, site } = endpoints[row]!
     if (!joined.has(poolOf(service, site))) joined.set(poolOf(service, site), [])
     joined.get(poolOf(service, site))!.push(endpoint)
   }
-  // Rows depend on the order in which endpoints came. All servers must have the same pools.
-  for (const pool of joined.values()) pool.sort(byId)
+  const rows = new Set(changed)
   /** The service with its present endpoints, including those of nested services. */
   const renew = (service: Service): Service => ({
     ...service,
@@ -133,31 +133,44 @@ function renewServices(
       if (pool.nested !== undefined) {
         return { ...pool, nested: { ...pool.nested, service: renew(pool.nested.service) } }
       }
-      const present = pool.endpoints.map(({ index }) => endpoints[index]!.endpoint)
-      return { ...pool, endpoints: [...present, ...(joined.get(poolOf(service.index, pool.site)) ?? [])] }
+      const present = pool.endpoints
+        .filter(({ index }) => index < configured)
+        .map(({ index }) => endpoints[index]!.endpoint)
+      const kept = pool.endpoints.filter(({ index }) => index >= configured && !rows.has(index))
+      // Rows depend on the order in which endpoints came. All servers must have the same pools.
+      const added = [...kept, ...(joined.get(poolOf(service.index, pool.site)) ?? [])].sort(byId)
+      return { ...pool, endpoints: [...present, ...added] }
     }),
   })
   const services = [...before.services]
-  for (const index of touched) services[index] = renew(configuration.services[index]!)
+  for (const index of touched) services[index] = renew(before.services[index]!)
   return services
 }
 
 /** The addresses of aliases keep their order, before the endpoints of sources. */
 function byId(a: CompiledEndpoint['endpoint'], b: CompiledEndpoint['endpoint']): number {
   if (a.source === undefined || b.source === undefined)
-    return Number(b.source === undefined) - Number(a.source === undefined)
+    return Number(b.source === undefined) - Number(a.source === undefined) || a.index - b.index
   return a.id < b.id ? -1 : 1
 }
 
-/** The targets that endpoints or load reports need. Returns the same list as before if nothing changed. */
+/** Endpoints of sources carry their targets themselves. */
+function commonTargetsOf(one: CompiledEndpoint | undefined): readonly string[] {
+  return one === undefined || one.probes !== undefined ? [] : one.targets
+}
+
+/** The targets that the configuration, its aliases and load reports need. Returns the same list as before if nothing changed. */
 function targetsOf(
-  { sites }: Configuration,
+  { sites, probeTargets }: Configuration,
   endpoints: readonly CompiledEndpoint[],
-  probes: ReadonlyMap<string, ProbeTarget>,
+  aliases: MergedEndpoints['aliases'],
   before: Configuration,
 ): readonly ProbeTarget[] {
   const reporting = sites.flatMap(({ capacity }) => capacity?.reported?.targets.map(({ id }) => id) ?? [])
-  const ids = new Set([...endpoints.flatMap(({ targets }) => targets), ...reporting])
+  const ids = new Set([...endpoints.flatMap(commonTargetsOf), ...reporting])
   const isSame = ids.size === before.probeTargets.length && before.probeTargets.every(({ id }) => ids.has(id))
-  return isSame ? before.probeTargets : [...ids].map((id) => probes.get(id)!)
+  if (isSame) return before.probeTargets
+  const ofAliases = [...aliases.values()].flatMap((alias) => alias.probes)
+  const probes = new Map([...probeTargets, ...ofAliases, ...before.probeTargets].map((one) => [one.id, one]))
+  return [...ids].map((id) => probes.get(id)!)
 }

@@ -8,66 +8,108 @@ import type { CompiledEndpoint } from './compile/compiled.ts'
 import { findOpenPool, indexServices } from './open-pool.ts'
 
 /**
- * Makes endpoints of what sources list, with the checks of their services. Those that are `known` by id keep their rows; new ones
- * get theirs later. `addProbe` gets their targets.
+ * Makes endpoints of what sources list, with the checks of their services, for one configuration. It remembers them, because of ten
+ * thousand endpoints one has changed.
  *
  * An address is in a service only once. The configuration comes first, then the site and the source that are first by name, so
  * that all servers agree.
  */
-export function placeAdded(
-  configuration: Configuration,
-  added: readonly AddedEndpoint[],
-  known: ReadonlyMap<string, CompiledEndpoint>,
-  addProbe: (probe: ProbeTarget) => void,
-): { readonly placed: readonly CompiledEndpoint[]; readonly refused: readonly string[] } {
-  const chosen = new Map<string, Placement>()
-  const refused: string[] = []
-  for (const one of added) {
-    const placement = placementOf(configuration, one)
-    const { key, id, problem } = placement
-    if (problem !== undefined) {
-      if (problem !== '') refused.push(`endpoint ${id} of source ${one.source} ignored: ${problem}`)
-      continue
-    }
-    const other = chosen.get(key) ?? placement
-    const [first, second] =
-      other !== placement && orderOf(other) < orderOf(placement) ? [other, placement] : [placement, other]
-    chosen.set(key, first)
-    if (first.id !== second.id)
-      refused.push(`endpoint ${second.id} of source ${second.added.source} ignored: it is ${first.id}`)
+export class AddedPlacer {
+  readonly #configuration: Configuration
+  readonly #placements = new Map<AddedEndpoint, Placement>()
+  /** By key, the chosen one first. */
+  readonly #claims = new Map<string, readonly Placement[]>()
+  readonly #refused = new Map<string, readonly string[]>()
+  #added: readonly AddedEndpoint[] = []
+
+  constructor(configuration: Configuration) {
+    this.#configuration = configuration
   }
-  const placed = [...chosen.values()].map(({ id, added: one }) => {
-    const same = known.get(id)
-    const { weight = 1, source } = one
-    if (same === undefined) return compileAdded(configuration, one, id, addProbe)
-    const isSame = same.endpoint.weight === weight && same.endpoint.source === source
-    return isSame ? same : { ...same, endpoint: { ...same.endpoint, weight, source } }
-  })
-  return { placed, refused }
+
+  /** Why some of the endpoints are ignored, one message each. */
+  get refused(): readonly string[] {
+    return [...this.#refused.values()].flat()
+  }
+
+  /** Returns the endpoints that differ from the last call, by id and without a row; undefined for those that are gone. */
+  place(added: readonly AddedEndpoint[]): Map<string, CompiledEndpoint | undefined> {
+    const { came, gone } = this.#compare(added)
+    this.#added = added
+    const claims = new Map<string, readonly Placement[]>()
+    const claimsOf = (key: string): readonly Placement[] => claims.get(key) ?? this.#claims.get(key) ?? []
+    for (const one of gone) {
+      const { key } = this.#placements.get(one)!
+      this.#placements.delete(one)
+      claims.set(
+        key,
+        claimsOf(key).filter((placement) => placement.added !== one),
+      )
+    }
+    for (const one of came) {
+      const placement = placementOf(this.#configuration, one)
+      this.#placements.set(one, placement)
+      claims.set(placement.key, [...claimsOf(placement.key), placement])
+    }
+    const changes = new Map<string, CompiledEndpoint | undefined>()
+    for (const [key, rivals] of claims) {
+      const before = chosenOf(this.#claims.get(key) ?? [])
+      const chosen = this.#choose(key, rivals)
+      if (chosen === before) continue
+      if (before !== undefined) changes.set(before.id, undefined)
+      if (chosen !== undefined) changes.set(chosen.id, compileAdded(this.#configuration, chosen.added, chosen.id))
+    }
+    return changes
+  }
+
+  #choose(key: string, rivals: readonly Placement[]): Placement | undefined {
+    const sorted = rivals.toSorted((a, b) => (orderOf(a) < orderOf(b) ? -1 : 1))
+    const chosen = chosenOf(sorted)
+    const refused = sorted.flatMap(({ id, added, problem = id === chosen!.id ? '' : `it is ${chosen!.id}` }) =>
+      problem === '' ? [] : [`endpoint ${id} of source ${added.source} ignored: ${problem}`],
+    )
+    if (sorted.length === 0) this.#claims.delete(key)
+    else this.#claims.set(key, sorted)
+    if (refused.length === 0) this.#refused.delete(key)
+    else this.#refused.set(key, refused)
+    return chosen
+  }
+
+  /** Endpoints that stay are the same objects, mostly in the same order: those need no look-up. */
+  #compare(added: readonly AddedEndpoint[]): Record<'came' | 'gone', Iterable<AddedEndpoint>> {
+    const before = this.#added
+    const [came, gone] = [new Set<AddedEndpoint>(), new Set<AddedEndpoint>()]
+    let i = 0
+    for (const one of added) {
+      if (before[i] === one) i++
+      else if (!this.#placements.has(one)) came.add(one)
+      else if (!gone.delete(one)) {
+        while (i < before.length && before[i] !== one) gone.add(before[i++]!)
+        i++
+      }
+    }
+    for (const one of before.slice(i)) gone.add(one)
+    return { came, gone }
+  }
 }
 
 interface Placement {
   readonly added: AddedEndpoint
-  readonly services: Configuration['services']
   readonly id: string
   /** The service and the address. */
   readonly key: string
-  /** Why it is left out; empty if the configuration has the same endpoint, or its host is about to get a service. */
+  /** Why it is left out; empty if the configuration has the same endpoint. */
   readonly problem: string | undefined
 }
 
-/** Of ten thousand added endpoints, one has changed. */
-const placements = new WeakMap<AddedEndpoint, Placement>()
+function chosenOf(sorted: readonly Placement[]): Placement | undefined {
+  return sorted.find(({ problem }) => problem === undefined)
+}
 
-function placementOf({ services, templates }: Configuration, added: AddedEndpoint): Placement {
-  const known = placements.get(added)
-  if (known?.services === services) return known
+function placementOf(configuration: Configuration, added: AddedEndpoint): Placement {
   const { service, site, address } = added
-  const found = findOpenPool({ services, templates }, service, site)
+  const found = findOpenPool(configuration, service, site)
   const problem = 'problem' in found ? found.problem : found.isOfTemplate ? '' : clashOf(found.service, added)
-  const placement = { added, services, id: `${service}/${site}/${address}`, key: `${service}/${address}`, problem }
-  placements.set(added, placement)
-  return placement
+  return { added, id: `${service}/${site}/${address}`, key: `${service}/${address}`, problem }
 }
 
 function clashOf({ pools }: Service, { site, address }: AddedEndpoint): string | undefined {
@@ -84,7 +126,6 @@ function compileAdded(
   configuration: Configuration,
   { service: name, site: siteName, address, weight = 1, source }: AddedEndpoint,
   id: string,
-  addProbe: (probe: ProbeTarget) => void,
 ): CompiledEndpoint {
   const { joinRules, checks, sites, services } = configuration
   const service = indexServices(services).get(name)!
@@ -103,11 +144,12 @@ function compileAdded(
     source,
     ...(group === undefined ? {} : { group }),
   } as const
+  const probes: ProbeTarget[] = []
   const own = mapLeaves(rule, (leaf) => {
     const check = withLoadField(checks.find((one) => one.name === leaf.check)!, sites[site]?.capacity)
     const probe = makeProbeTarget(address, kind, withHost(check, host))
-    addProbe(probe)
+    probes.push(probe)
     return { ...leaf, target: probe.id }
   })
-  return withRule({ ...ofService, endpoint, site, rule, targets: [] }, own)
+  return withRule({ ...ofService, endpoint, site, rule, targets: [], probes }, own)
 }

@@ -147,12 +147,9 @@ export class Served extends Value<Generation> {
   }
 
   #verdictsOfAddresses(): VerdictOf {
-    const { configuration, table } = this.#fleet.watched
-    const added = configuration.endpoints.slice(this.#aliasEndpoints.configuration.endpoints.length)
-    const verdicts = new Map(
-      added.map(({ endpoint }) => [endpoint.id, cellVerdict(table.health.cells[endpoint.index]!)]),
-    )
-    return (id) => verdicts.get(id) ?? Verdict.unknown
+    const { table } = this.#fleet.watched
+    const { rows } = this.#merged.ledger
+    return (id) => (rows.has(id) ? cellVerdict(table.health.cells[rows.get(id)!]!) : Verdict.unknown)
   }
 
   /** Updates only challenges and expired zones, and keeps everything that is expensive to make. */

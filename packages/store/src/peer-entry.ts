@@ -14,9 +14,12 @@ export interface PeerEntry extends EntryWriter {
   /** When its entry was first seen, in milliseconds of LivedClock. */
   readonly since: number
   readonly parts: ReadonlyMap<string, PeerPart>
+  /** The versions of the parts that its beat names. Those in `parts` may be older for a moment. */
+  readonly versions: ReadonlyMap<string, number>
 }
 
 export interface PeerPart {
+  readonly incarnation: number
   readonly part: number
   readonly body: unknown
 }

@@ -15,6 +15,10 @@ export class CounterRates {
     return { ...result, load: { figure: ((load.figure - before.total) * 1000) / (now - before.at) } }
   }
 
+  forget(id: string): void {
+    this.#readings.delete(id)
+  }
+
   /** Forgets all other targets. */
   retain(targets: ReadonlyMap<string, unknown>): void {
     for (const id of this.#readings.keys()) if (!targets.has(id)) this.#readings.delete(id)

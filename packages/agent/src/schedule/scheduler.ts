@@ -5,7 +5,8 @@ import { CheckLoad, type CheckStats, type ProbeCounts, type SkipReason, sumCount
 /**
  * Decides when each target is probed.
  *
- *   first     soon after the start, spread over at most a second, so that verdicts are there when the server needs them
+ *   first     soon after the start, spread over at most a second, so that verdicts are there when the server needs them. A
+ *             target that a source adds later is probed at once
  *   then      once per interval, at an offset that depends on the target's id and the agent's name. So the load stays even,
  *             agents that were started together do not probe together, and delays do not add up. Each start is delayed by a
  *             random part of the jitter
@@ -46,7 +47,18 @@ export class Scheduler {
     for (const load of this.#loads.values()) load.targets = 0
     for (const { check } of wanted.values()) this.#loadOf(check).targets++
     const spreadMs = Math.min(FIRST_SPREAD_MAX_MS, Math.max(FIRST_SPREAD_MIN_MS, added.length))
-    for (const target of added) this.#add(target, spreadMs)
+    for (const target of added) this.#add(target, spreadMs, this.#loadOf(target.check).targets)
+  }
+
+  /** Removes some targets, and adds others, whose first probes start at once, one each millisecond. */
+  changeTargets(added: readonly ProbeTarget[], gone: readonly string[]): void {
+    for (const entry of gone.flatMap((id) => this.#entries.get(id) ?? [])) {
+      this.#loadOf(entry.target.check).targets--
+      this.#remove(entry)
+    }
+    const unknown = added.filter(({ id }) => !this.#entries.has(id))
+    for (const { check } of unknown) this.#loadOf(check).targets++
+    for (const target of unknown) this.#add(target, Math.min(FIRST_SPREAD_MAX_MS, unknown.length), unknown.length)
   }
 
   /** Stops all timers and running probes. Their results are dropped. */
@@ -59,10 +71,11 @@ export class Scheduler {
     return { targets: this.#entries.size, ...sumCounts(checks), checks }
   }
 
-  #add(target: ProbeTarget, spreadMs: number): void {
+  /** `rivals` is the number of targets that share the rate of the check for their first probes. */
+  #add(target: ProbeTarget, spreadMs: number, rivals: number): void {
     const place = placeOf(target, this.#options.agent)
     const { intervalMs, initialDelayMs = 0, maxRate = Number.POSITIVE_INFINITY } = target.check
-    const allowedMs = (this.#loadOf(target.check).targets / maxRate) * 1000
+    const allowedMs = (rivals / maxRate) * 1000
     const startAt = performance.now() + initialDelayMs + place * Math.min(intervalMs, Math.max(spreadMs, allowedMs))
     const entry: Entry = {
       target,

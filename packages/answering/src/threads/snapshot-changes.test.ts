@@ -1,5 +1,5 @@
 import type { Snapshot } from '@windrose/nameserver'
-import { changesBetween, withChanges } from './snapshot-changes.ts'
+import { changesBetween, shortenChanges, withChanges } from './snapshot-changes.ts'
 
 const service = (index: number, name: string) => ({ index, name })
 const snapshot = (parts: object): Snapshot => parts as unknown as Snapshot
@@ -27,4 +27,18 @@ test.each([
 test('a thread drops the signing keys when no zone is signed any more', () => {
   const signed = snapshot({ ...before, signing: { signers: [] } })
   expect(withChanges(signed, changesBetween(signed, before)).signing).toBeUndefined()
+})
+
+test.each([
+  ['abd', 'abcd', 'c'],
+  ['abcd', 'ad', ''],
+  ['abcd', 'xbyd', 'xby'],
+  ['', 'a', 'a'],
+])('of a pool that changes from "%s" to "%s", only "%s" is copied', (from, to, copied) => {
+  const of = (endpoints: string, name = 'web') =>
+    snapshot({ services: [{ index: 0, name, pools: [{ endpoints: ['z'] }, { endpoints: [...endpoints] }] }] })
+  const changes = shortenChanges(of(from), changesBetween(of(from), of(to)))
+  expect(changes).toMatchObject({ services: [], splices: [{ pool: 1, endpoints: [...copied] }] })
+  expect(withChanges(of(from), changes)).toEqual(of(to))
+  expect(shortenChanges(of(from), changesBetween(of(from), of(to, 'other'))).services).toHaveLength(1)
 })

@@ -1,7 +1,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { Snapshot } from '@windrose/nameserver'
 import type { AnsweringThread } from './answering-thread.ts'
-import { changesBetween, type SnapshotChanges } from './snapshot-changes.ts'
+import { changesBetween, type SnapshotChanges, shortenChanges } from './snapshot-changes.ts'
 
 /** Sends snapshots to all answering threads, in order. */
 export class SnapshotPublisher {
@@ -27,10 +27,11 @@ export class SnapshotPublisher {
   }
 
   publish(snapshot: Snapshot): void {
-    const changes = changesBetween(this.#latest, snapshot)
+    const before = this.#latest
+    const changes = changesBetween(before, snapshot)
     this.#latest = snapshot
     if (this.#copying === undefined && changes.services.length <= SLICE) {
-      this.#send(snapshot, changes)
+      this.#send(snapshot, shortenChanges(before, changes))
       return
     }
     const copying = (this.#copying ?? Promise.resolve()).then(async () => {

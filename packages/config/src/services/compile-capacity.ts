@@ -1,6 +1,7 @@
-import type { Check, LoadField } from '@windrose/health'
+import { type Check, type LoadField, leavesOf } from '@windrose/health'
+import type { Service } from '@windrose/steering'
 import { type Compilation, isKnown, isLeftOut, reportAtKey, reportError } from '../compilation.ts'
-import type { LoadReporting, Site, SiteCapacity } from '../configuration.ts'
+import type { Configuration, LoadReporting, Site, SiteCapacity } from '../configuration.ts'
 import { didYouMean } from '../problems/did-you-mean.ts'
 import type { CapacitySettings, LoadSourceSettings } from '../schema/site.ts'
 import type { Inventory } from './compile-pools.ts'
@@ -70,7 +71,11 @@ function refuseBadCheck(compilation: Compilation, path: string[], name: string, 
 }
 
 /** The sites, with the probe targets that report their load. */
-export function findLoadTargets(compilation: Compilation, inventory: Inventory): readonly Site[] {
+export function findLoadTargets(
+  compilation: Compilation,
+  inventory: Inventory,
+  { services, joinRules }: Pick<Configuration, 'services' | 'joinRules'>,
+): readonly Site[] {
   return inventory.sites.map((site, index): Site => {
     const { capacity } = site
     if (capacity?.reported === undefined) return site
@@ -80,12 +85,16 @@ export function findLoadTargets(compilation: Compilation, inventory: Inventory):
       .map((id) => inventory.probeTargets.get(id)!)
       .filter(({ check }) => check.name === reported.check)
     const isBlamed = !compilation.problems.some(({ severity }) => severity === 'error')
-    if (found.length === 0 && isBlamed) {
+    const awaitsSources = ({ index: service, pools }: Service): boolean =>
+      pools.some((pool) => pool.site === index && pool.endpoints.length === 0 && pool.nested === undefined) &&
+      leavesOf(joinRules[service]!.rule).some(({ check }) => check === reported.check)
+    if (found.length === 0 && isBlamed && !services.some(awaitsSources)) {
       const message = `no endpoint at ${site.name} is checked by "${reported.check}"`
       const hint = `add it to the checks of a service there; { check: ${reported.check}, observe: on } reads the load without affecting health`
       reportError(compilation, ['sites', site.name, 'capacity', 'source', 'check'], message, hint)
     }
-    const intervalMs = found[0]?.check.intervalMs ?? 0
+    const intervalMs =
+      (found[0]?.check ?? inventory.checks.find(({ name }) => name === reported.check))?.intervalMs ?? 0
     const targets = found.map(({ id, family }) => ({ id, family }))
     return { ...site, capacity: { ...capacity, reported: { ...reported, intervalMs, targets } } }
   })

@@ -1,8 +1,9 @@
-import { type DetailLookup, TargetState, type Vote } from '@windrose/health'
+import { type DetailLookup, positionsIn, TargetState, type Vote } from '@windrose/health'
 import { cellVerdict, DRAINED, Verdict, WHOLE } from '@windrose/steering'
 import type { ServerBody } from '../entries/server-body.ts'
 import type { Peer } from '../verdicts/peers.ts'
 import type { Watched } from '../verdicts/watched.ts'
+import { loadTargetsOf } from './load-targets.ts'
 import { isCapacityState } from './read-shares.ts'
 import { FIGURE_STANDS_MS, NOTHING_REPORTED } from './reported-load.ts'
 import { figureOfSite, type LoadReport } from './site-figure.ts'
@@ -127,7 +128,7 @@ export class LoadSharing {
     this.#isLeading = now >= COUNTED_MS && (leader === undefined || isBefore(self, leader))
     const upSites = findUpSites(watched)
     const flows = [this.#own, ...servers.map(({ body }) => body.load)]
-    this.#measured = watched.configuration.sites.map(({ name, capacity }) => ({
+    this.#measured = watched.configuration.sites.map(({ name, capacity }, site) => ({
       name,
       flow: flows.reduce<SiteFlow>((sum, load) => addFlow(sum, load[name]), NO_FLOW),
       isUp: upSites.has(name),
@@ -135,7 +136,7 @@ export class LoadSharing {
       ...(capacity?.reported === undefined
         ? {}
         : {
-            reported: figureOfSite(capacity.reported.combine, capacity.reported.targets, (target) =>
+            reported: figureOfSite(capacity.reported.combine, loadTargetsOf(watched, site), (target) =>
               loadReports(target, peers),
             ),
           }),
@@ -249,7 +250,7 @@ const COUNTED_MS = 10_000
 
 /** The load of a target as reported by peers. */
 function loadReports(target: string, peers: LoadPeers): readonly LoadReport[] {
-  const position = peers.watched.list.ids.indexOf(target)
+  const position = positionsIn(peers.watched.list).get(target) ?? -1
   return peers.voters().flatMap(({ key, states }): LoadReport[] => {
     const state = states[position] ?? TargetState.none
     return state === TargetState.none

@@ -3,7 +3,9 @@ import type { Prober } from '@windrose/agent'
 import { packDetails } from '@windrose/health'
 import type { Replicator } from '@windrose/store'
 import type { FleetOptions } from '../fleet-options.ts'
-import { comparableCells } from '../table/comparable-cells.ts'
+import { VotesWriter } from '../keyed/keyed-votes.ts'
+import { SourceDigest } from '../keyed/source-digest.ts'
+import { ANSWER_BITS, comparableCells } from '../table/comparable-cells.ts'
 import { packedStates } from '../verdicts/peers.ts'
 import type { Watched } from '../verdicts/watched.ts'
 import { SelfReport } from './self-report.ts'
@@ -19,6 +21,8 @@ export class Announcer {
   readonly #prober: OwnStates
   readonly #about: About
   readonly #report: SelfReport
+  readonly #votes: VotesWriter
+  readonly sourceDigest: SourceDigest = new SourceDigest()
   #said = ''
   #digest = { text: '', at: 0 }
   #detailed = { revision: -1, hash: '', at: Number.NEGATIVE_INFINITY }
@@ -28,6 +32,7 @@ export class Announcer {
     this.#prober = prober
     this.#about = about
     this.#report = new SelfReport(prober)
+    this.#votes = new VotesWriter(replicator, prober)
   }
 
   /** Call it at every beat, and at once when a check result changes. Returns what was sent. */
@@ -36,9 +41,10 @@ export class Announcer {
     more: Pick<ServerBody, 'load' | 'shares' | 'steady'>,
     { now, timeMs }: { readonly now: number; readonly timeMs: number },
   ): ServerBody {
-    const { list, targets, configuration } = watched
+    const { list, common, targets, configuration } = watched
     const { isCut } = this.#prober
-    const states = isCut ? {} : packedStates(list, this.#prober.states(list))
+    this.#votes.publish(list, common.ids.length)
+    const states = isCut ? {} : packedStates(common, this.#prober.states(list).subarray(0, common.ids.length))
     const text = `${isCut} ${Object.values(states)}`
     const { version, commit, queryRates } = this.#about
     const queries = queryRates === undefined ? {} : { queries: queryRates() }
@@ -56,6 +62,7 @@ export class Announcer {
       revision,
       digest,
       digestAt: this.#digest.at,
+      sources: this.sourceDigest.text,
       lived,
       ...queries,
       ...more,
@@ -66,7 +73,8 @@ export class Announcer {
   }
 
   /** Sends reasons and latencies less often, because they are large and not urgent. `now` is in milliseconds of LivedClock. */
-  publishDetails({ list }: Watched, now: number): void {
+  publishDetails({ common: list }: Watched, now: number): void {
+    this.#votes.publishDetails(now)
     const { revision, hash, at } = this.#detailed
     const isKnown = this.#prober.revision === revision && list.hash === hash
     if (isKnown || (list.hash === hash && now - at < DETAIL_MS)) return
@@ -82,5 +90,3 @@ export function digestOf(watched: Watched): string {
 }
 
 const DETAIL_MS = 10_000
-/** The bits for verdict, drained, forced and lapsed. */
-const ANSWER_BITS = 0b101111

@@ -11,7 +11,7 @@ test('the beat log has the last forty results of each process, and starts again 
   const log = new BeatLog({
     voters: () => [{ vantage: 'fra', name: 'ns1', key: undefined, states }],
     get watched() {
-      return { list } as never
+      return { list, common: list } as never
     },
   })
   for (const state of [TargetState.none, TargetState.up, TargetState.failing, TargetState.down, TargetState.up]) {
@@ -25,4 +25,15 @@ test('the beat log has the last forty results of each process, and starts again 
   list = listTargets(['a', 'b'])
   log.take()
   expect(log.of('fra', 'ns1', endpoint)).toBe(`${'.'.repeat(39)}+`)
+})
+
+test('the beat log follows a target of a source that comes and moves', () => {
+  const now = { states: Uint8Array.of(TargetState.up), list: { ids: ['b'] }, common: listTargets([]) }
+  const log = new BeatLog({ voters: () => [{ vantage: 'fra', name: 'ns1', states: now.states }], watched: now })
+  log.take()
+  Object.assign(now, { states: Uint8Array.of(TargetState.up, TargetState.down), list: { ids: ['b', 'a'] } })
+  log.take()
+  Object.assign(now, { states: Uint8Array.of(TargetState.up), list: { ids: ['a'] } })
+  log.take()
+  expect(log.of('fra', 'ns1', endpoint)).toBe('.-+')
 })

@@ -9,7 +9,9 @@ const KEPT = 40
 
 /** One moment: what each process reported on the targets of a list, by `vantage/name`. */
 interface Beat {
+  /** The hash of the common list. */
   readonly list: string
+  readonly ids: readonly string[]
   readonly states: ReadonlyMap<string, Uint8Array>
 }
 
@@ -31,7 +33,8 @@ export class BeatLog {
       const before = last?.get(key)
       states.set(key, before !== undefined && Buffer.compare(before, said) === 0 ? before : said.slice())
     }
-    this.#beats.push({ list: this.#fleet.watched.list.hash, states })
+    const { common, list } = this.#fleet.watched
+    this.#beats.push({ list: common.hash, ids: list.ids, states })
     if (this.#beats.length > KEPT) this.#beats.shift()
   }
 
@@ -40,14 +43,22 @@ export class BeatLog {
    * when a reload changes the list of targets.
    */
   of(vantage: string, name: string, endpoint: WatchedEndpoint): string {
-    const { hash } = this.#fleet.watched.list
+    const { hash } = this.#fleet.watched.common
     return this.#beats
-      .map(({ list, states }) => {
+      .map(({ list, ids, states }) => {
         const said = list === hash ? states.get(`${vantage}/${name}`) : undefined
-        const state = said === undefined ? TargetState.none : stateOn(endpoint, said)
+        const placed = placedIn(ids, endpoint)
+        const isKnown = said !== undefined && ![...placed.positions.values()].includes(-1)
+        const state = isKnown ? stateOn(placed, said) : TargetState.none
         if (state === TargetState.none) return '.'
         return isUpState(state) && state !== TargetState.failing ? '+' : '-'
       })
       .join('')
   }
+}
+
+/** The targets of sources come, go and move. */
+function placedIn(ids: readonly string[], endpoint: WatchedEndpoint): WatchedEndpoint {
+  const positions = [...endpoint.positions].map(([id, now]) => [id, ids[now] === id ? now : ids.indexOf(id)] as const)
+  return { ...endpoint, positions: new Map(positions) }
 }

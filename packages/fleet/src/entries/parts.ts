@@ -26,6 +26,8 @@ export const PARTS: { readonly [Name in PartName]: PartKind<PartBodies[Name]> } 
   traffic: { maxOctets: 8 * MIB, read: fieldsOf },
   revoked: { maxOctets: 4 * MIB, read: fieldsOf },
   ...levelParts('lists', 32 * MIB),
+  ...levelParts('wants', AGENT_PARTS.wantsa.maxOctets),
+  ...levelParts('votes', 32 * MIB),
 }
 
 interface PartKind<Body> {
@@ -33,8 +35,8 @@ interface PartKind<Body> {
   readonly read: (body: unknown) => Body
 }
 
-/** The lists of sources. */
-type ListLevels = Readonly<Record<LevelName<'lists'>, readonly unknown[]>>
+/** The lists of sources, the targets that only their endpoints have, and the results of these. */
+type ListLevels = Readonly<Record<LevelName<'lists' | 'wants' | 'votes'>, readonly unknown[]>>
 
 interface PartBodies extends ListLevels {
   /** The targets that the server wants to have probed. */

@@ -1,9 +1,11 @@
 import { listTargets, type ProbeTarget, type TargetList, toPublishedTarget } from '@windrose/health'
 import { type ForeignFields, fieldsOf } from './fields-of.ts'
+import { type LevelName, levelParts } from './levels.ts'
 
 /** An agent reads only what to probe. It does so without zod, which it would load for this alone. */
-export const AGENT_PARTS: { readonly checks: { readonly maxOctets: number } } = {
+export const AGENT_PARTS: Readonly<Record<'checks' | LevelName<'wants'>, { readonly maxOctets: number }>> = {
   checks: { maxOctets: 16 * 1024 * 1024 },
+  ...levelParts('wants', 32 * 1024 * 1024),
 }
 
 /**

@@ -11,10 +11,10 @@ export class SelfReport {
   }
 
   /** `targets` are those of the prober. `now` is in milliseconds of LivedClock, `timeMs` in epoch milliseconds. */
-  make(targets: readonly { readonly id: string }[], now: number, timeMs: number): Pick<ServerBody, 'time' | 'blind'> {
+  make(targets: Iterable<{ readonly id: string }>, now: number, timeMs: number): Pick<ServerBody, 'time' | 'blind'> {
     const { revision } = this.#prober
     if (this.#counted === undefined || (this.#counted.revision !== revision && now - this.#counted.at >= COUNT_MS)) {
-      const blind = targets.map(({ id }) => this.#prober.detail(id)).filter((detail) => detail?.isBlind)
+      const blind = [...targets].map(({ id }) => this.#prober.detail(id)).filter((detail) => detail?.isBlind)
       this.#counted = { revision, at: now, blind: blind[0] && { count: blind.length, reason: blind[0].reason } }
     }
     const { blind } = this.#counted

@@ -42,6 +42,8 @@ export interface ServerBody {
   readonly digest: string
   /** When the digest last changed, in epoch milliseconds. Older releases do not send it. */
   readonly digestAt?: number | undefined
+  /** The `SourceDigest`. Release b7b9a8c8 does not send it. */
+  readonly sources?: string | undefined
   /** The time of its LivedClock, from which others compute the age of its pushes. */
   readonly lived: number
   /** Older releases do not send it. */
@@ -74,6 +76,7 @@ const SERVER_BODY = z.object({
   revision: TEXT,
   digest: TEXT,
   digestAt: ifValid(TIME.transform((time) => Math.max(0, time))),
+  sources: ifValid(z.string()),
   lived: FIGURE,
   queries: ifValid(z.object({ answered: AMOUNT, lost: AMOUNT.nullable().catch(null) })),
   load: goodFields(

@@ -1,4 +1,4 @@
-import { PUSH_STATUSES, type Push, type PushStatus, stateOfPush, TargetState } from '@windrose/health'
+import { goneFrom, PUSH_STATUSES, type Push, type PushStatus, stateOfPush, TargetState } from '@windrose/health'
 import * as z from 'zod'
 import { fieldsOf } from '../entries/fields-of.ts'
 import { AMOUNT } from '../entries/foreign-data.ts'
@@ -66,9 +66,7 @@ export class Pushes {
 
   /** Forgets the targets that are no longer watched. If one comes back, it has its whole ttl for the first push again. */
   forgetGone(before: Watched, watched: Watched): void {
-    const ids = new Set(watched.list.ids)
-    for (const id of before.list.ids) {
-      if (ids.has(id)) continue
+    for (const id of goneFrom(before.list, watched.list)) {
       this.#last.delete(id)
       this.#awaitedSince.delete(id)
     }

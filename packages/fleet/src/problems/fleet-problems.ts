@@ -13,6 +13,7 @@ import {
 import type { Store } from '@windrose/store'
 import type { SiteUse } from '../capacity/load-sharing.ts'
 import type { ServerBody } from '../entries/server-body.ts'
+import { sourcesDiffer } from '../keyed/source-digest.ts'
 import { printSpan } from '../print-span.ts'
 import type { Peer } from '../verdicts/peers.ts'
 import type { Watched } from '../verdicts/watched.ts'
@@ -58,7 +59,10 @@ export function findServiceProblems(
       if (!lastResortOf?.includes(service)) ((cell & DRAINED) === 0 ? healthy : drained).add(service)
     }
   }
-  const left = configuration.services.filter(({ index, pools }) => !healthy.has(index) && pools.length > 0)
+  const templates = new Set(configuration.templates?.map(({ service }) => service))
+  const left = configuration.services.filter(
+    ({ index, pools }) => !healthy.has(index) && pools.length > 0 && !templates.has(index),
+  )
   const tell = (level: FoundProblem['level'], has: string, services: readonly Service[]): readonly FoundProblem[] =>
     services.map((service) => {
       const sites = sitesAnswered(service, health)
@@ -195,7 +199,8 @@ const SPREAD_MS = 180_000
 /** Finds servers that answer differently from this one; `own` is this server's body. */
 export function findDifferences(own: ServerBody, peers: readonly Peer[]): readonly FoundProblem[] {
   return peers.flatMap(({ kind, vantage, name, isAlive, body }): FoundProblem[] => {
-    if (kind !== 'server' || !isAlive || (body.revision === own.revision && body.digest === own.digest)) return []
+    const isAlike = body.digest === own.digest && !sourcesDiffer(own.sources, body.sources)
+    if (kind !== 'server' || !isAlive || (body.revision === own.revision && isAlike)) return []
     const subject = `${vantage}/${name}`
     if (body.revision !== own.revision) {
       const message = `server ${subject} has configuration ${body.revision}, this one ${own.revision}: reload the older one`

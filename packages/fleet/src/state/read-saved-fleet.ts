@@ -31,7 +31,13 @@ const VIEW = z
 const SAVED_FLEET = z.object({
   verdicts: goodFields(VIEW),
   prober: z
-    .object({ seenUp: TEXTS, control: TEXTS, list: z.string().catch(''), words: z.string().catch('') })
+    .object({
+      seenUp: TEXTS,
+      control: TEXTS,
+      list: z.string().catch(''),
+      words: z.string().catch(''),
+      down: TEXTS.optional(),
+    })
     .optional()
     .catch(undefined),
   exchange: z

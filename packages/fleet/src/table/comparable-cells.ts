@@ -8,19 +8,20 @@ type Endpoints = Watched['configuration']['endpoints']
  * Endpoints of sources are left out too: their rows depend on the order in which they came.
  */
 export function comparableCells({ configuration: { endpoints }, table: { health } }: Watched): Uint32Array {
-  const rows = ROWS.get(endpoints) ?? comparableRows(endpoints)
-  ROWS.set(endpoints, rows)
-  return rows.length === health.endpoints
-    ? health.cells.subarray(0, rows.length)
-    : rows.map((row) => health.cells[row]!)
+  return health.cells.subarray(0, countConfigured(endpoints))
 }
 
-function comparableRows(endpoints: Endpoints): Uint32Array {
-  return Uint32Array.from(endpoints.keys()).filter((row) => {
-    const { addressOf, source } = endpoints[row]!.endpoint
-    return addressOf === undefined && source === undefined
-  })
-}
+/** The bits of a cell for verdict, drained, forced and lapsed. */
+export const ANSWER_BITS = 0b101111
 
-/** Kept, because there may be a hundred thousand endpoints. */
-const ROWS = new WeakMap<Endpoints, Uint32Array>()
+/** The endpoints of the configuration come first, and there may be a hundred thousand. */
+function countConfigured(endpoints: Endpoints): number {
+  let [low, high] = [0, endpoints.length]
+  while (low < high) {
+    const middle = (low + high) >> 1
+    const { addressOf, source } = endpoints[middle]!.endpoint
+    if (addressOf === undefined && source === undefined) low = middle + 1
+    else high = middle
+  }
+  return low
+}

@@ -1,4 +1,5 @@
 import type { Override } from '@windrose/health'
+import { Verdict } from '@windrose/steering'
 import type { Log } from '@windrose/system'
 import type { LoadPeers, LoadSharing } from '../capacity/load-sharing.ts'
 import type { FleetOptions } from '../fleet-options.ts'
@@ -83,7 +84,10 @@ export class TableUpdater {
     for (const service of capacity.step(fleet, self, servers, now)) this.#moved.add(service)
     this.#moveEpochs(watched)
     if (isNews || drainsChanged) this.#knownOverrides = overrides.inForce
-    return { turns, mustSave: turns.length > 0 || drainsChanged, isNews: isNews || drainsChanged }
+    // A hundred endpoints may join in a second. After a crash they are probed at once, so their first verdicts can wait.
+    const isFirst = ({ endpoint, from }: Turn): boolean =>
+      from === Verdict.unknown && watched.configuration.endpoints[endpoint.index]!.endpoint.source !== undefined
+    return { turns, mustSave: !turns.every(isFirst) || drainsChanged, isNews: isNews || drainsChanged }
   }
 
   /**

@@ -5,7 +5,7 @@ import {
   makeProbeTarget,
   type ProbeTarget,
   type TargetDetail,
-  type TargetList,
+  type TargetIds,
   TargetState,
 } from '@windrose/health'
 import { type Endpoint, type Service, WHOLE } from '@windrose/steering'
@@ -278,7 +278,7 @@ export class TestServer {
       get revision() {
         return revision()
       },
-      states: ({ ids }: TargetList) => Uint8Array.from(ids, (id) => stateOf(id) ?? TargetState.none),
+      states: ({ ids }: TargetIds) => Uint8Array.from(ids, (id) => stateOf(id) ?? TargetState.none),
       detail: detailOf,
       memory: () => ({ seenUp: [], control: [], list: '', words: '' }),
       stats: () => ({}) as ReturnType<FleetProber['stats']>,

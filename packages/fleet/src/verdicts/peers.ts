@@ -4,13 +4,17 @@ import {
   packStates,
   readDetails,
   SILENCE_MS,
+  StateRow,
+  type TargetIds,
   type TargetList,
+  TargetState,
   unpackStates,
 } from '@windrose/health'
 import { type PeerEntry, writerKey } from '@windrose/store'
 import { fieldsOf } from '../entries/fields-of.ts'
 import { readPublished } from '../entries/published-checks.ts'
 import { readServerBody, type ServerBody } from '../entries/server-body.ts'
+import { VotesReader } from '../keyed/keyed-votes.ts'
 
 /** A process that is known from the stores. */
 export interface Peer {
@@ -28,28 +32,53 @@ export interface Peer {
   readonly body: ServerBody
   /** Its check results, by position of the target. */
   readonly states: Uint8Array
+  /** Its votes on the targets of sources are older than its beat, and are left out of `states`. */
+  readonly isBehind?: boolean
+}
+
+/** The results in a beat. */
+interface Said {
+  /** By position in this server's common list. */
+  readonly states: Uint8Array
+  /** By id, if they were sent for other lists. */
+  readonly byId?: ReadonlyMap<string, number>
+}
+
+/** All results of one process. */
+interface Votes {
+  readonly start: number
+  readonly keyed: VotesReader
+  readonly row: StateRow
+  said: Said
+  isBehind: boolean
 }
 
 /**
  * Reads the check results of other processes for the targets of this server. A writer sends results by position in a target list,
- * and names the list by its hash: the list may be this server's or that of another server.
+ * and names the list by its hash: the list may be this server's or that of another server. Results of targets that only
+ * endpoints of sources have come by id.
  */
 export class Peers {
   readonly #heard: () => ReadonlyMap<string, PeerEntry>
   /** This server's target lists, the present one first. For a moment after a change, peers still use an old one. */
   #lists: readonly [TargetList, ...TargetList[]] = [listTargets([])]
+  /** The present list with the targets of sources. */
+  #all: TargetIds = { ids: [] }
+  readonly #votes = new Map<string, Votes>()
   /** Target lists of other servers, by the object that they were read from. */
   #published: ReadonlyMap<unknown, TargetList> = new Map()
   /** What was last read, by writer: most writers send the same at every beat. */
-  readonly #read = new Map<string, { readonly from: unknown; readonly body: ServerBody; readonly states: Uint8Array }>()
+  readonly #read = new Map<string, { readonly from: unknown; readonly body: ServerBody; readonly said: Said }>()
   readonly #details = new Map<string, { readonly from: unknown; readonly lookup: DetailLookup }>()
 
   constructor(heard: () => ReadonlyMap<string, PeerEntry>) {
     this.#heard = heard
   }
 
-  /** Sets the target list of a new configuration. */
-  setList(list: TargetList): void {
+  /** Sets this server's targets. `all` begins with those of `list`. */
+  setList(all: TargetIds, list: TargetList): void {
+    this.#all = all
+    if (list === this.#lists[0]) return
     this.#lists = [list, ...this.#lists.filter(({ hash }) => hash !== list.hash).slice(0, OLD_LISTS)]
     this.#readAgain()
   }
@@ -58,11 +87,13 @@ export class Peers {
   all(now: number): readonly Peer[] {
     const heard = this.#heard()
     this.#learnLists(heard)
+    for (const key of this.#votes.keys()) if (!heard.has(key)) this.#votes.delete(key)
     return [...heard.values()].flatMap((one) => {
       const key = writerKey(one)
       const ageMs = now - one.heardAt
-      const { body, states } = this.#readBody(key, one.body)
+      const { body, said } = this.#readBody(key, one.body)
       if (body.left) return []
+      const { row, isBehind } = this.#readVotes(one, said, ageMs < SILENCE_MS && !body.cut, now)
       return {
         key,
         kind: one.kind,
@@ -72,13 +103,32 @@ export class Peers {
         ageMs,
         knownMs: now - one.since,
         body,
-        states,
+        states: body.cut ? new Uint8Array(this.#all.ids.length) : row.of(this.#all),
+        isBehind,
       }
     })
   }
 
   /** Reasons, latencies and loads of a process, by position of the target. */
   details(key: string): DetailLookup {
+    const [common, keyed] = [this.#commonDetails(key), this.#votes.get(key)?.keyed]
+    const [{ ids }, { length }] = [this.#all, this.#lists[0].ids]
+    return (position) => (position < length ? common(position) : undefined) ?? keyed?.detail(ids[position]!)
+  }
+
+  #readVotes(writer: PeerEntry, said: Said, isVoting: boolean, now: number): Votes {
+    const known = this.#votes.get(writer.key)
+    const votes = known?.start === writer.start ? known : openVotes(writer.start, said)
+    this.#votes.set(writer.key, votes)
+    for (const id of votes.keyed.read(writer, isVoting, now)) votes.row.touch(id)
+    const isBehind = isVoting && !votes.keyed.isCurrent
+    if (said !== votes.said || isBehind !== votes.isBehind) votes.row.touchAll()
+    votes.said = said
+    votes.isBehind = isBehind
+    return votes
+  }
+
+  #commonDetails(key: string): DetailLookup {
     const body = this.#heard().get(key)?.parts.get('detail')?.body
     const known = this.#details.get(key)
     if (known !== undefined && known.from === body) return known.lookup
@@ -98,28 +148,26 @@ export class Peers {
     return (position) => (placed[position] === undefined ? undefined : lookup(placed[position]))
   }
 
-  #readBody(key: string, from: unknown): { readonly body: ServerBody; readonly states: Uint8Array } {
+  #readBody(key: string, from: unknown): { readonly body: ServerBody; readonly said: Said } {
     const known = this.#read.get(key)
     if (known !== undefined && known.from === from) return known
     const body = readServerBody(from)
     const isSame = known !== undefined && JSON.stringify(known.body.words) === JSON.stringify(body.words)
-    const read = { from, body, states: isSame ? known.states : this.#unpack(body) }
+    const read = { from, body, said: isSame ? known.said : this.#unpack(body) }
     this.#read.set(key, read)
     return read
   }
 
-  #unpack({ words: states }: ServerBody): Uint8Array {
+  #unpack({ words }: ServerBody): Said {
     const [{ hash: own, ids }] = this.#lists
-    const said = unpackStates(states[own] ?? '', ids.length) ?? new Uint8Array(ids.length)
-    if (states[own] !== undefined) return said
-    for (const [hash, packed] of Object.entries(states)) {
+    if (words[own] !== undefined) return { states: unpackStates(words[own], ids.length) ?? new Uint8Array(ids.length) }
+    const byId = new Map<string, number>()
+    for (const [hash, packed] of Object.entries(words)) {
       const list = this.#listOf(hash)
       const unpacked = list && unpackStates(packed, list.ids.length)
-      if (unpacked === undefined) continue
-      for (const [i, state] of this.#place(list!, (at) => unpacked[at]).entries())
-        if (state !== undefined) said[i] = state
+      for (const [i, state] of unpacked?.entries() ?? []) byId.set(list!.ids[i]!, state)
     }
-    return said
+    return { states: Uint8Array.from(ids, (id) => byId.get(id) ?? TargetState.none), byId }
   }
 
   /** Reorders values from another target list to the one of this server. */
@@ -153,6 +201,17 @@ export class Peers {
     this.#read.clear()
     this.#details.clear()
   }
+}
+
+/** While a new configuration is rolled out, a target may be in the common list of one process and not in that of another. */
+function openVotes(start: number, said: Said): Votes {
+  const keyed = new VotesReader()
+  const row = new StateRow((id, position) => {
+    const state = votes.said.states[position] ?? votes.said.byId?.get(id) ?? TargetState.none
+    return state !== TargetState.none || votes.isBehind ? (state as TargetState) : keyed.state(id)
+  })
+  const votes: Votes = { start, keyed, row, said, isBehind: false }
+  return votes
 }
 
 /** The check results of a peer in the form in which it sends them. */

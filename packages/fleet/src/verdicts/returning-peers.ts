@@ -8,6 +8,8 @@ interface Presence {
   readonly since: number | undefined
   /** The targets that it saw failing when it returned, by id, each with the time by which it must have seen them rise. */
   readonly outdated: Map<string, number>
+  /** Some of the votes that it brings along have not arrived yet. */
+  readonly isBehind?: boolean | undefined
 }
 
 /**
@@ -22,14 +24,14 @@ export class ReturningPeers {
     const presenceOf = (peer: Peer): Presence => {
       const known = this.#presences.get(peer.key)
       if (!isVoting(peer)) return { since: undefined, outdated: new Map() }
-      if (known?.since !== undefined) return known
+      if (known?.since !== undefined && !(known.isBehind && !peer.isBehind)) return known
       // Those that are heard at the start were never away.
       const failed = now < SILENCE_MS ? [] : targets.filter((_, i) => peer.states[i]! & TargetState.down)
       // One interval more: the probe that was under way at the repair may still fail.
       const rises = failed.map(
         ({ id, check }) => [id, now + (check.rise + 1) * check.intervalMs + check.timeoutMs] as const,
       )
-      return { since: now, outdated: new Map(rises) }
+      return { since: known?.since ?? now, outdated: new Map(rises), isBehind: peer.isBehind }
     }
     this.#presences = new Map(peers.map((peer) => [peer.key, presenceOf(peer)]))
   }

@@ -1,4 +1,5 @@
 import {
+  changedPositions,
   detectionMs,
   type EndpointMemory,
   isStale,
@@ -11,7 +12,7 @@ import {
   type SavedMemory,
   SILENCE_MS,
   saveMemory,
-  type TargetList,
+  type TargetIds,
   TargetState,
 } from '@windrose/health'
 import type { HealthTable, Verdict } from '@windrose/steering'
@@ -105,11 +106,27 @@ export class Verdicts {
    * remembered, but only a limited number of them: in some networks addresses change every minute. If an address only has another
    * service or site than `before`, because one of these was renamed, its verdicts stay.
    */
-  reset({ endpoints }: Watched, before: Watched): void {
+  reset(watched: Watched, before: Watched): void {
+    const { endpoints } = watched
     this.#before = undefined
     this.#stale.clear()
     this.#followRenamed(endpoints, before.endpoints)
     this.#forgetGone(endpoints)
+    this.#forgetUnlisted(watched, before, [...before.endpoints.keys()], [...endpoints.keys()])
+  }
+
+  /**
+   * An address that a source lists again is most often another machine, so it starts without a verdict. Endpoints are forgotten
+   * when they come, too: the state file may have some that went while this server did not run.
+   */
+  #forgetUnlisted(watched: Watched, before: Watched, rowsBefore: readonly number[], rows: readonly number[]): void {
+    const [were, are] = [endpointsAt(before, rowsBefore), endpointsAt(watched, rows)]
+    for (const [these, others] of [[were, are] as const, [are, were] as const]) {
+      for (const [id, source] of these) {
+        if (source === undefined || others.has(id)) continue
+        for (const memories of [...this.#memories.values(), this.#noDataSince]) memories.delete(id)
+      }
+    }
   }
 
   #forgetGone(endpoints: readonly WatchedEndpoint[]): void {
@@ -135,6 +152,7 @@ export class Verdicts {
 
   /** Switches to other endpoints of the same configuration in the `rows`. When this returns, new rows are filled. */
   follow(watched: Watched, before: Watched, rows: readonly number[], moved: Set<number>): void {
+    this.#forgetUnlisted(watched, before, rows, rows)
     if (this.#before === undefined) return
     const changed = rows.flatMap((row) => {
       const endpoint = watched.endpoints[row]
@@ -273,10 +291,20 @@ export class Verdicts {
 }
 
 /** Reorders results from one target list to another. */
-function placeStates(states: Uint8Array, { ids, hash }: TargetList, to: TargetList): Uint8Array {
-  if (hash === to.hash) return states
-  const byId = new Map(ids.map((id, i) => [id, states[i]!]))
-  return Uint8Array.from(to.ids, (id) => byId.get(id) ?? TargetState.none)
+function placeStates(states: Uint8Array, { ids }: TargetIds, to: TargetIds): Uint8Array {
+  const changed = changedPositions(ids, to.ids)
+  if (changed.length === 0) return states
+  const byId = new Map(changed.map((i) => [ids[i], states[i]]))
+  const placed = new Uint8Array(to.ids.length)
+  placed.set(states.subarray(0, placed.length))
+  for (const i of changed) if (i < placed.length) placed[i] = byId.get(to.ids[i]) ?? TargetState.none
+  return placed
+}
+
+/** The endpoints in some rows: their sources by their ids. */
+function endpointsAt({ configuration }: Watched, rows: readonly number[]): ReadonlyMap<string, string | undefined> {
+  const endpoints = rows.flatMap((row) => configuration.endpoints[row]?.endpoint ?? [])
+  return new Map(endpoints.map(({ id, source }) => [id, source]))
 }
 
 const GLOBAL = ''

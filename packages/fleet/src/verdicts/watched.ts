@@ -1,10 +1,15 @@
 import type { Configuration } from '@windrose/config'
 import {
   type CheckRule,
+  changedPositions,
   evaluateRule,
+  goneFrom,
   leavesOf,
   listTargets,
   type ProbeTarget,
+  positionsIn,
+  renewList,
+  type TargetIds,
   type TargetList,
   type TargetState,
 } from '@windrose/health'
@@ -13,13 +18,17 @@ import { renewRows, type Table } from '../table/table.ts'
 export type WatchedConfiguration = Pick<
   Configuration,
   'endpoints' | 'services' | 'sites' | 'probeTargets' | 'health' | 'revision'
->
+> &
+  Partial<Pick<Configuration, 'templates'>>
 
 /** The endpoints of one configuration, with the table that holds their verdicts. */
 export interface Watched {
   readonly configuration: WatchedConfiguration
   readonly table: Table
-  readonly list: TargetList
+  /** All targets: first those of `common`, then those that only endpoints of sources have, in no order. */
+  readonly list: TargetIds
+  /** The targets of the configuration and its aliases. Their results travel by position, those of the others by id. */
+  readonly common: TargetList
   /** The probed targets in the order of the list. */
   readonly targets: readonly ProbeTarget[]
   /** The targets that push their state, with their positions. */
@@ -28,6 +37,8 @@ export interface Watched {
   readonly endpoints: readonly WatchedEndpoint[]
   /** The endpoints whose verdict depends on a target, by the target's position. */
   readonly endpointsOf: readonly (readonly WatchedEndpoint[])[]
+  /** The same with those that only observe it. */
+  readonly usersOf: readonly (readonly WatchedEndpoint[])[]
 }
 
 export interface WatchedEndpoint {
@@ -52,29 +63,71 @@ export function watchChanged(
 ): Watched {
   const table = tableFor(before, configuration, changed)
   if (configuration.probeTargets !== before.configuration.probeTargets) return watchEndpoints(configuration, table)
-  // Only endpoints with checks need the positions, and there may be tens of thousands.
-  let positions: ReadonlyMap<string, number> | undefined
-  const positionOf = (target: string): number => {
-    positions ??= positionsIn(before.list)
-    return positions.get(target)!
-  }
+  const { list, targets } = renewTargets(before, configuration, changed)
+  const rows = new Set(changed)
+  const moved = changedPositions(before.list.ids, list.ids)
+  for (const position of moved) for (const { index } of before.usersOf[position] ?? []) rows.add(index)
   const endpoints = before.endpoints.slice(0, configuration.endpoints.length)
   /** By position of a target that gains or loses endpoints: the ones that it gains. */
   const joined = new Map<number, WatchedEndpoint[]>()
-  for (const row of changed) {
-    for (const position of before.endpoints[row]?.counting ?? []) joined.set(position, joined.get(position) ?? [])
+  for (const row of rows) {
+    for (const position of before.endpoints[row]?.positions.values() ?? [])
+      joined.set(position, joined.get(position) ?? [])
     const configured = configuration.endpoints[row]
     if (configured === undefined) continue
-    const endpoint = watchOne(configured, positionOf)
+    const endpoint = watchOne(configured, list)
     endpoints[row] = endpoint
-    for (const position of endpoint.counting) joined.set(position, [...(joined.get(position) ?? []), endpoint])
+    for (const position of endpoint.positions.values())
+      joined.set(position, [...(joined.get(position) ?? []), endpoint])
   }
-  const endpointsOf = [...before.endpointsOf]
+  if (joined.size === 0) return { ...before, configuration, table, endpoints }
+  const [usersOf, endpointsOf] = [before.usersOf.slice(0, targets.length), before.endpointsOf.slice(0, targets.length)]
   for (const [position, gained] of joined) {
-    const kept = endpointsOf[position]!.filter((one) => endpoints[one.index] === one)
-    endpointsOf[position] = [...kept, ...gained].sort((a, b) => a.index - b.index)
+    if (position >= targets.length) continue
+    const kept = (before.usersOf[position] ?? []).filter((one) => endpoints[one.index] === one)
+    usersOf[position] = [...kept, ...gained].sort((a, b) => a.index - b.index)
+    endpointsOf[position] = countingOn(position, usersOf[position])
   }
-  return { ...before, configuration, table, endpoints, endpointsOf }
+  const isPushed = moved.some((i) => [before.targets[i], targets[i]].some((one) => one?.check.type === 'push'))
+  const pushing = isPushed ? findPushing(targets) : before.pushing
+  return { ...before, configuration, table, list, targets, pushing, endpoints, usersOf, endpointsOf }
+}
+
+/** Adds the targets that the `changed` rows bring along, and removes those that only their former endpoints had. */
+function renewTargets(
+  before: Watched,
+  { endpoints }: WatchedConfiguration,
+  changed: readonly number[],
+): Pick<Watched, 'list' | 'targets'> {
+  const rows = new Set(changed)
+  const brought = new Map(changed.flatMap((row) => endpoints[row]?.probes ?? []).map((one) => [one.id, one]))
+  const left = new Map(changed.flatMap((row) => [...(before.endpoints[row]?.positions ?? [])]))
+  const gone = [...left]
+    .filter(([id, position]) => position >= before.common.ids.length && !brought.has(id))
+    .filter(([, position]) => before.usersOf[position]!.every(({ index }) => rows.has(index)))
+    .map(([id]) => id)
+  const added = [...brought.keys()].filter((id) => !positionsIn(before.list).has(id))
+  const list = renewList(before.list, added, gone)
+  if (list === before.list) return before
+  const positions = changedPositions(before.list.ids, list.ids)
+  const moved = new Map(positions.map((position) => [before.list.ids[position], before.targets[position]]))
+  const targets = before.targets.slice(0, list.ids.length)
+  for (const position of positions) {
+    const id = list.ids[position]
+    if (id !== undefined) targets[position] = moved.get(id) ?? brought.get(id)!
+  }
+  return { list, targets }
+}
+
+/** The targets that have come and gone. */
+export function targetsBetween(
+  before: Watched,
+  { list, targets }: Watched,
+): { readonly added: readonly ProbeTarget[]; readonly gone: readonly string[] } {
+  const positions = changedPositions(before.list.ids, list.ids)
+  const known = new Set(positions.map((position) => before.list.ids[position]))
+  const added = positions.flatMap((position) => targets[position] ?? []).filter(({ id }) => !known.has(id))
+  return { added, gone: goneFrom(before.list, list) }
 }
 
 function tableFor(
@@ -90,22 +143,37 @@ function tableFor(
 
 export function watchEndpoints(configuration: WatchedConfiguration, table: Table): Watched {
   const byId = new Map(configuration.probeTargets.map((target) => [target.id, target]))
-  const list = listTargets(byId.keys())
-  const positions = positionsIn(list)
-  const endpoints = configuration.endpoints.map((one) => watchOne(one, (target) => positions.get(target)!))
+  const common = listTargets(byId.keys())
+  for (const { probes = [] } of configuration.endpoints) {
+    for (const probe of probes) if (!byId.has(probe.id)) byId.set(probe.id, probe)
+  }
+  const list = { ids: [...common.ids, ...[...byId.keys()].slice(common.ids.length)] }
+  const endpoints = configuration.endpoints.map((one) => watchOne(one, list))
   const targets = list.ids.map((id) => byId.get(id)!)
-  const pushing = targets.flatMap(({ id, check }, position) =>
+  const usersOf: WatchedEndpoint[][] = targets.map(() => [])
+  for (const endpoint of endpoints)
+    for (const position of endpoint.positions.values()) usersOf[position]!.push(endpoint)
+  const endpointsOf = usersOf.map((users, position) => countingOn(position, users))
+  return { configuration, table, list, common, targets, pushing: findPushing(targets), endpoints, usersOf, endpointsOf }
+}
+
+function findPushing(targets: readonly ProbeTarget[]): Watched['pushing'] {
+  return targets.flatMap(({ id, check }, position) =>
     check.type === 'push' ? [{ position, id, ttlMs: check.ttlMs }] : [],
   )
-  return { configuration, table, list, targets, pushing, endpoints, endpointsOf: endpointsBy(list, endpoints) }
+}
+
+function countingOn(position: number, users: readonly WatchedEndpoint[]): readonly WatchedEndpoint[] {
+  const counts = ({ counting }: WatchedEndpoint): boolean => counting.includes(position)
+  return users.every(counts) ? users : users.filter(counts)
 }
 
 function watchOne(
   { endpoint: { index, id }, rule }: WatchedConfiguration['endpoints'][number],
-  positionOf: (target: string) => number,
+  list: TargetIds,
 ): WatchedEndpoint {
   const leaves = leavesOf(rule)
-  const positions = new Map(leaves.map(({ target }) => [target, positionOf(target)]))
+  const positions = new Map(leaves.map(({ target }) => [target, positionsIn(list).get(target)!]))
   const counting = [...new Set(leaves.filter(({ observe }) => !observe).map(({ target }) => positions.get(target)!))]
   return { index, id, rule, positions, counting }
 }
@@ -113,14 +181,4 @@ function watchOne(
 /** The state of an endpoint by one row of results. */
 export function stateOn({ rule, positions }: WatchedEndpoint, states: Uint8Array): TargetState {
   return evaluateRule(rule, ({ target }) => states[positions.get(target)!] as TargetState)
-}
-
-function positionsIn({ ids }: TargetList): ReadonlyMap<string, number> {
-  return new Map(ids.map((id, position) => [id, position]))
-}
-
-function endpointsBy({ ids }: TargetList, endpoints: readonly WatchedEndpoint[]): Watched['endpointsOf'] {
-  const endpointsOf: WatchedEndpoint[][] = ids.map(() => [])
-  for (const endpoint of endpoints) for (const position of endpoint.counting) endpointsOf[position]!.push(endpoint)
-  return endpointsOf
 }

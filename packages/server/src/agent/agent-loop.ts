@@ -1,13 +1,14 @@
 import type { Prober } from '@windrose/agent'
-import { SelfReport } from '@windrose/fleet'
-import { packDetails, packStates } from '@windrose/health'
+import { SelfReport, VotesWriter } from '@windrose/fleet'
+import { type ProbeTarget, packDetails, packStates } from '@windrose/health'
 import type { Replicator } from '@windrose/store'
 import { COMMIT } from '../process/version.ts'
 import { type CheckLists, joinCheckLists, serversWithChecks } from './check-lists.ts'
+import { SourceTargets } from './source-targets.ts'
 
 interface AgentLoopOptions {
   readonly replicator: Pick<Replicator, 'heard' | 'publish' | 'publishPart' | 'beat'>
-  readonly prober: Pick<Prober, 'setTargets' | 'states' | 'detail' | 'isCut' | 'revision' | 'stats'>
+  readonly prober: Pick<Prober, 'setTargets' | 'changeTargets' | 'states' | 'detail' | 'isCut' | 'revision' | 'stats'>
   /** External DNS servers that show whether this agent is cut off. */
   readonly control: readonly string[]
   /** Milliseconds of LivedClock. */
@@ -21,6 +22,10 @@ interface AgentLoopOptions {
 export class AgentLoop {
   readonly #options: AgentLoopOptions
   readonly #report: SelfReport
+  readonly #ofSources = new SourceTargets()
+  readonly #votes: VotesWriter
+  /** The ids of the targets in `#lists`. */
+  #listed: ReadonlySet<string> = new Set()
   #blind: ReturnType<SelfReport['make']>['blind']
   #lists: CheckLists | undefined
   /** Versions of the check lists that are probed. */
@@ -33,6 +38,7 @@ export class AgentLoop {
   constructor(options: AgentLoopOptions) {
     this.#options = options
     this.#report = new SelfReport(options.prober)
+    this.#votes = new VotesWriter(options.replicator, options.prober)
   }
 
   /** The checks that this agent cannot run. */
@@ -50,6 +56,7 @@ export class AgentLoop {
     this.receive()
     this.speak()
     this.#tellDetails()
+    this.#votes.publishDetails(this.#options.clock())
     await this.#options.replicator.beat()
   }
 
@@ -60,22 +67,38 @@ export class AgentLoop {
     const versions = servers
       .map(({ key, incarnation, parts }) => `${key} ${incarnation} ${parts.get('checks')!.part}`)
       .join()
-    if (servers.length === 0 || versions === this.#versions) return
-    this.#versions = versions
-    this.#lists = joinCheckLists(servers)
-    prober.setTargets(this.#lists.targets, control)
-    onLists(this.#lists)
+    if (servers.length === 0) return
+    const { added, gone, isRedefined } = this.#ofSources.read(servers)
+    if (versions !== this.#versions) {
+      this.#versions = versions
+      this.#lists = joinCheckLists(servers)
+      this.#listed = new Set(this.#lists.targets.map(({ id }) => id))
+      prober.setTargets([...this.#allTargets()], control)
+      onLists(this.#lists)
+    } else if (isRedefined) prober.setTargets([...this.#allTargets()], control)
+    else if (added.length + gone.length > 0) {
+      prober.changeTargets(
+        added.filter(({ id }) => !this.#listed.has(id)),
+        gone.filter((id) => !this.#listed.has(id)),
+      )
+    }
+  }
+
+  *#allTargets(): Generator<ProbeTarget> {
+    yield* this.#lists?.targets ?? []
+    for (const target of this.#ofSources.targets) if (!this.#listed.has(target.id)) yield target
   }
 
   /** Sends the results; at once if any result changed. */
   speak(): void {
     const { replicator, prober, version } = this.#options
+    this.#votes.publish(this.#ofSources.list, 0)
     const states = prober.isCut
       ? {}
       : Object.fromEntries((this.#lists?.lists ?? []).map((list) => [list.hash, packStates(prober.states(list))]))
     const body = { cut: prober.isCut, words: states, version, commit: COMMIT }
     const text = JSON.stringify(body)
-    const report = this.#report.make(this.#lists?.targets ?? [], this.#options.clock(), Date.now())
+    const report = this.#report.make(this.#allTargets(), this.#options.clock(), Date.now())
     this.#blind = report.blind
     replicator.publish({ ...body, ...report, skipped: this.#countSkipped() }, text !== this.#said)
     this.#said = text

@@ -34,7 +34,7 @@ export function joinCheckLists(servers: readonly PeerEntry[]): CheckLists {
 }
 
 /** Checks the fields that the scheduler needs. If the check itself makes no sense, its probes report that. */
-function isProbeTarget(value: unknown): value is ProbeTarget {
+export function isProbeTarget(value: unknown): value is ProbeTarget {
   const { id, address, check } = (value ?? {}) as Partial<ProbeTarget>
   if (typeof id !== 'string' || typeof address !== 'string' || typeof check !== 'object' || check === null) return false
   const { type, name, intervalMs, timeoutMs, rise, fall, jitter } = check

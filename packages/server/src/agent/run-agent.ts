@@ -124,7 +124,9 @@ export async function runAgent(options: AgentOptions): Promise<RunningAgent> {
   let saved = Promise.resolve()
   /** Starts the next write only after the last one. */
   const save = () => {
-    saved = saved.then(() => state.save({ prober: prober.memory(), exchange: replicator.memory(['checks']) }))
+    saved = saved.then(() =>
+      state.save({ prober: prober.memory(), exchange: replicator.memory(Object.keys(AGENT_PARTS)) }),
+    )
     return saved
   }
   const loopLag = watchLoopLag()

@@ -14,6 +14,7 @@ export interface ProberThreadData {
 /** Messages to the thread. */
 export type ProberOrder =
   | { readonly kind: 'probe'; readonly targets: readonly ProbeTarget[]; readonly control: readonly string[] }
+  | { readonly kind: 'change'; readonly added: readonly ProbeTarget[]; readonly gone: readonly string[] }
   | { readonly kind: 'clock'; readonly isDoubted: boolean }
   | { readonly kind: 'stop' }
 

@@ -1,6 +1,6 @@
 import { Worker } from 'node:worker_threads'
 import { Observations, type Prober, type ProberMemory, type ProberStats } from '@windrose/agent'
-import type { ProbeTarget, TargetDetail, TargetList } from '@windrose/health'
+import type { ProbeTarget, TargetDetail, TargetIds } from '@windrose/health'
 import { keptFile } from '@windrose/system'
 import type { Logger } from '../log/log.ts'
 import { type ProberNews, type ProberOrder, type ProberThreadData, STATE_MS } from './prober-messages.ts'
@@ -28,7 +28,8 @@ class ProberThread implements Prober {
   readonly #observations = new Observations()
   readonly #watchdog: NodeJS.Timeout
   #worker: Worker
-  #probe: ProberOrder | undefined
+  #targets = new Map<string, ProbeTarget>()
+  #control: readonly string[] | undefined
   #memory: string | undefined
   #stats: ProberStats = NOTHING_DONE
   /**
@@ -51,9 +52,23 @@ class ProberThread implements Prober {
 
   setTargets(targets: readonly ProbeTarget[], control: readonly string[]): void {
     const probed = targets.filter(({ check }) => check.type !== 'push')
-    this.#observations.retain(new Map(probed.map((target) => [target.id, target])))
-    this.#probe = { kind: 'probe', targets: probed, control }
-    this.#worker.postMessage(this.#probe)
+    this.#targets = new Map(probed.map((target) => [target.id, target]))
+    this.#control = control
+    this.#observations.retain(this.#targets)
+    this.#postTargets()
+  }
+
+  changeTargets(targets: readonly ProbeTarget[], gone: readonly string[]): void {
+    const added = targets.filter(({ check }) => check.type !== 'push')
+    for (const id of gone) this.#targets.delete(id)
+    for (const target of added) this.#targets.set(target.id, target)
+    this.#observations.change(added, gone)
+    this.#worker.postMessage({ kind: 'change', added, gone } satisfies ProberOrder)
+  }
+
+  #postTargets(): void {
+    const [targets, control] = [[...this.#targets.values()], this.#control]
+    if (control !== undefined) this.#worker.postMessage({ kind: 'probe', targets, control } satisfies ProberOrder)
   }
 
   doubtClock(isDoubted: boolean): void {
@@ -69,7 +84,7 @@ class ProberThread implements Prober {
     return this.#observations.revision
   }
 
-  states(list: TargetList): Uint8Array {
+  states(list: TargetIds): Uint8Array {
     return this.#observations.states(list)
   }
 
@@ -137,7 +152,7 @@ class ProberThread implements Prober {
         return
       }
       this.#isClockDoubted = false
-      if (this.#probe !== undefined) this.#worker.postMessage(this.#probe)
+      this.#postTargets()
     }, RESTART_MS)
   }
 

@@ -39,6 +39,11 @@ port.on('message', (order: ProberOrder) => {
     prober.setTargets(order.targets, order.control)
     return
   }
+  if (order.kind === 'change') {
+    for (const id of order.gone) updates.delete(id)
+    prober.changeTargets(order.added, order.gone)
+    return
+  }
   if (order.kind === 'clock') {
     prober.doubtClock(order.isDoubted)
     return

@@ -1,5 +1,5 @@
 import { Reporter, type ReporterMemory } from '@windrose/agent'
-import { BEAT_MS, LivedClock, makeProbeTarget, type ProbeTarget, type TargetList, TargetState } from '@windrose/health'
+import { BEAT_MS, LivedClock, makeProbeTarget, type ProbeTarget, type TargetIds, TargetState } from '@windrose/health'
 import { decide, type Service, UNPLACED } from '@windrose/steering'
 import { MemoryStore, SharedMemory } from '../../../../store/src/testing/memory-store.ts'
 import { Fleet } from '../../fleet.ts'
@@ -144,7 +144,7 @@ export class SimulatedServer {
       get revision() {
         return revision()
       },
-      states: ({ ids }: TargetList) => Uint8Array.from(ids, (id) => this.#tellLies(id, this.#reporter.stateOf(id))),
+      states: ({ ids }: TargetIds) => Uint8Array.from(ids, (id) => this.#tellLies(id, this.#reporter.stateOf(id))),
       detail: (id) => {
         const outcome = this.#outcomes.get(id)
         if (outcome === undefined || outcome === 'success' || this.#reporter.stateOf(id) !== TargetState.none)

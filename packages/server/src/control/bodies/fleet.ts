@@ -1,5 +1,5 @@
 import type { KnownAgentBody, KnownServerBody, StatusBody } from '@windrose/api'
-import { foreseeLosses, type Peer } from '@windrose/fleet'
+import { foreseeLosses, type Peer, sourcesDiffer } from '@windrose/fleet'
 import { isUpState, TargetState } from '@windrose/health'
 import { BUILD } from '../../process/version.ts'
 import type { RunningParts } from '../../running-parts.ts'
@@ -50,7 +50,7 @@ export function serverBodies({
   const answersAlike = ({ body }: Peer): boolean => {
     if (body.revision !== revision) return false
     digest ??= fleet.digest
-    return body.digest === digest
+    return body.digest === digest && !sourcesDiffer(fleet.sourceDigest, body.sources)
   }
   const own: KnownServerBody = {
     ...self,

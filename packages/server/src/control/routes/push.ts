@@ -4,15 +4,14 @@ import type { RunningParts } from '../../running-parts.ts'
 import { addRoute } from '../add-route.ts'
 import { ApiError } from '../api-error.ts'
 
-type Parts = Pick<RunningParts, 'fleet' | 'served'>
+type Parts = Pick<RunningParts, 'fleet'>
 
 /** The route to which endpoints push their state. */
-export function addPushRoute(server: FastifyInstance, { fleet, served }: Parts): void {
+export function addPushRoute(server: FastifyInstance, { fleet }: Parts): void {
   addRoute(server, 'PUT /api/v1/push/{check}/{endpoint}', async ({ check, endpoint, ...pushed }, reply) => {
-    const { probeTargets } = served.current.compiled.configuration
     const octets = readAddress(endpoint)
     const address = octets === undefined ? endpoint : printAddress(octets)
-    const target = probeTargets.find((one) => one.check.name === check && one.address === address)
+    const target = fleet.watched.targets.find((one) => one.check.name === check && one.address === address)
     if (target === undefined || target.check.type !== 'push') {
       throw new ApiError(404, `no push check "${check.slice(0, 100)}" with an endpoint "${endpoint.slice(0, 100)}"`)
     }

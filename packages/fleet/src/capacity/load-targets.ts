@@ -1,0 +1,23 @@
+import type { Watched, WatchedConfiguration } from '../verdicts/watched.ts'
+import type { LoadTarget } from './site-figure.ts'
+
+/** The targets that report the load of a site: those of the configuration, and those that sources have added. */
+export function loadTargetsOf({ configuration }: Watched, site: number): readonly LoadTarget[] {
+  const bySite = TARGETS.get(configuration) ?? findLoadTargets(configuration)
+  TARGETS.set(configuration, bySite)
+  return bySite[site]!
+}
+
+function findLoadTargets({ sites, endpoints }: WatchedConfiguration): readonly (readonly LoadTarget[])[] {
+  const found = sites.map(
+    ({ capacity }) => new Map<string, LoadTarget>(capacity?.reported?.targets.map((one) => [one.id, one])),
+  )
+  for (const { site, probes = [] } of endpoints) {
+    for (const probe of probes) {
+      if (probe.check.name === sites[site]?.capacity?.reported?.check) found[site]!.set(probe.id, probe)
+    }
+  }
+  return found.map((targets) => [...targets.values()])
+}
+
+const TARGETS = new WeakMap<WatchedConfiguration, readonly (readonly LoadTarget[])[]>()

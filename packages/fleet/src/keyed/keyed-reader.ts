@@ -1,0 +1,86 @@
+import type { PeerEntry } from '@windrose/store'
+import { levelNames } from '../entries/levels.ts'
+import { onceEach } from '../once-each.ts'
+
+/** What a reader needs of a writer's entry. */
+export type KeyedEntries = Pick<PeerEntry, 'start' | 'incarnation' | 'parts' | 'versions'>
+
+/** Reads the map of one `KeyedWriter`. In whatever order the levels arrive, a key never goes back to an older value. */
+export class KeyedReader {
+  readonly #names: readonly string[]
+  readonly #entries = new Map<string, { sequence: number; readonly value: unknown }>()
+  readonly #isUnread = onceEach()
+  #start: number | undefined
+  #floor = 0
+
+  constructor(map: string) {
+    this.#names = levelNames(map)
+  }
+
+  /** Not validated. */
+  get(key: string): unknown {
+    return this.#entries.get(key)?.value
+  }
+
+  /** With the keys of tombstones. */
+  keys(): Iterable<string> {
+    return this.#entries.keys()
+  }
+
+  /**
+   * Takes the levels that are new, and returns the keys that have changed. The values from before a restart of the writer stay
+   * until all levels of the new process are here.
+   */
+  read({ start, incarnation, parts, versions }: KeyedEntries): readonly string[] {
+    const changed: string[] = []
+    if (start !== this.#start) {
+      this.#start = start
+      this.#floor = EARLIER
+      for (const entry of this.#entries.values()) entry.sequence = EARLIER
+    }
+    const floors = this.#names.map((name) => {
+      if (!versions.has(name)) return 0
+      const part = parts.get(name)
+      if (part?.incarnation !== incarnation || !Array.isArray(part.body)) return EARLIER
+      if (this.#isUnread(part)) for (const entry of part.body) this.#take(entry, changed)
+      return isSequence(part.body[0]) ? part.body[0] : EARLIER
+    })
+    this.#raiseFloor(Math.min(...floors), changed)
+    return changed
+  }
+
+  /** Whether all levels are here in at least these versions. */
+  has(versions: KeyedEntries['versions'], { incarnation, parts }: KeyedEntries): boolean {
+    return this.#names.every((name) => {
+      const part = parts.get(name)
+      return !versions.has(name) || (part?.incarnation === incarnation && part.part >= versions.get(name)!)
+    })
+  }
+
+  #take(entry: unknown, changed: string[]): void {
+    if (!Array.isArray(entry)) return
+    const [sequence, key, value] = entry as unknown[]
+    if (!isSequence(sequence) || sequence < this.#floor || typeof key !== 'string') return
+    const known = this.#entries.get(key)
+    if (known === undefined ? this.#entries.size >= KEYS_MAX : known.sequence >= sequence) return
+    this.#entries.set(key, { sequence, value })
+    changed.push(key)
+  }
+
+  #raiseFloor(floor: number, changed: string[]): void {
+    if (floor <= this.#floor) return
+    this.#floor = floor
+    for (const [key, { sequence }] of this.#entries) {
+      if (sequence < floor && this.#entries.delete(key)) changed.push(key)
+    }
+  }
+}
+
+function isSequence(value: unknown): value is number {
+  return Number.isSafeInteger(value) && (value as number) >= 0
+}
+
+/** The sequence number of all that an earlier process wrote. */
+const EARLIER = -1
+/** Of one writer, with tombstones. Further keys are skipped. */
+const KEYS_MAX = 1_000_000

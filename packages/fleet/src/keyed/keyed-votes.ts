@@ -1,0 +1,124 @@
+import type { Prober } from '@windrose/agent'
+import {
+  goneFrom,
+  packDetails,
+  readDetails,
+  SILENCE_MS,
+  type TargetDetail,
+  type TargetIds,
+  TargetState,
+} from '@windrose/health'
+import type { Replicator } from '@windrose/store'
+import { type KeyedEntries, KeyedReader } from './keyed-reader.ts'
+import { KeyedWriter } from './keyed-writer.ts'
+
+type Results = Pick<Prober, 'states' | 'detail' | 'revision'>
+
+/**
+ * Publishes the results of targets that only endpoints of sources have. The id of a target has `[state]`, or
+ * `[state, reason, state of the reason, latency, load?]`.
+ */
+export class VotesWriter {
+  readonly #writer: KeyedWriter
+  readonly #prober: Results
+  /** The details that were sent, by target. */
+  readonly #details = new Map<string, TargetDetail | undefined>()
+  #said: { readonly list: TargetIds; readonly first: number; readonly states: Uint8Array }
+  #detailed = { revision: -1, at: Number.NEGATIVE_INFINITY }
+
+  constructor(replicator: Pick<Replicator, 'publishPart'>, prober: Results) {
+    this.#writer = new KeyedWriter('votes', replicator)
+    this.#prober = prober
+    this.#said = { list: { ids: [] }, first: 0, states: new Uint8Array() }
+  }
+
+  /** Sends the states that have changed, at once. The targets are those of the list from position `first` on. */
+  publish(list: TargetIds, first: number): void {
+    const { ids } = list
+    if (ids.length === first && this.#details.size === 0) return
+    const states = this.#prober.states(list)
+    const said = this.#said
+    if (said.list === list && said.states === states) return
+    this.#said = { list, first, states }
+    for (const id of goneFrom(said.list, list)) this.#withdraw(id)
+    const known = said.first === first ? said.list.ids : []
+    for (let i = 0; i < ids.length; i++) {
+      if (ids[i] === known[i] && (i < first || states[i] === said.states[i])) continue
+      if (i < first) this.#withdraw(ids[i]!)
+      else this.#say(ids[i]!, states[i]!)
+    }
+    this.#writer.flush(true)
+  }
+
+  /** Sends reasons, latencies and loads that have changed without the state. `now` is in milliseconds of LivedClock. */
+  publishDetails(now: number): void {
+    const { revision } = this.#prober
+    if (revision === this.#detailed.revision || now - this.#detailed.at < DETAIL_MS) return
+    this.#detailed = { revision, at: now }
+    const { list, first, states } = this.#said
+    for (let i = first; i < list.ids.length; i++) {
+      const id = list.ids[i]!
+      if (this.#prober.detail(id) !== this.#details.get(id)) this.#say(id, states[i]!)
+    }
+    this.#writer.flush(false)
+  }
+
+  #say(id: string, state: number): void {
+    const detail = this.#prober.detail(id)
+    if (detail === undefined && state === TargetState.none) {
+      this.#withdraw(id)
+      return
+    }
+    this.#details.set(id, detail)
+    const { reasons, latency, loads } = packDetails([detail])
+    const told = reasons.flatMap(([reason, upState]) => [reason, upState, latency[0]])
+    this.#writer.set(id, [state, ...told, ...loads.map(([, load]) => load)])
+  }
+
+  #withdraw(id: string): void {
+    this.#details.delete(id)
+    this.#writer.delete(id)
+  }
+}
+
+/** Reads what the `VotesWriter` of one process has published. A process that restarts needs a new reader. */
+export class VotesReader {
+  readonly #reader = new KeyedReader('votes')
+  /** The versions of the levels that a beat has named, and that have not arrived yet. */
+  #awaited: { readonly versions: KeyedEntries['versions']; readonly since: number } | undefined
+  #isCurrent = false
+
+  /**
+   * Whether the votes are as recent as the beats. Beats come first, and release b7b9a8c8 carries them to other stores without
+   * these parts. So it is false when a writer returns, until its levels are here, and when they are late by SILENCE_MS.
+   */
+  get isCurrent(): boolean {
+    return this.#isCurrent
+  }
+
+  /** Returns the targets whose votes have changed. `now` is in milliseconds of LivedClock. */
+  read(writer: KeyedEntries, isVoting: boolean, now: number): readonly string[] {
+    const { versions } = writer
+    const awaited = this.#awaited ?? { versions, since: now }
+    const hasArrived = this.#reader.has(awaited.versions, writer)
+    this.#isCurrent = isVoting && (hasArrived || (this.#isCurrent && now - awaited.since < SILENCE_MS))
+    if (!isVoting || this.#reader.has(versions, writer)) this.#awaited = undefined
+    else this.#awaited = hasArrived ? { versions, since: now } : awaited
+    return this.#reader.read(writer)
+  }
+
+  state(id: string): TargetState {
+    const vote = this.#reader.get(id)
+    return Array.isArray(vote) && STATES.includes(vote[0]) ? vote[0] : TargetState.none
+  }
+
+  detail(id: string): TargetDetail | undefined {
+    const vote = this.#reader.get(id)
+    if (!Array.isArray(vote)) return undefined
+    const [, reason, upState, latency, load] = vote
+    return readDetails({ reasons: [[reason, upState, [0]]], latency: [latency], loads: [[0, load]] }, 1)(0)
+  }
+}
+
+const STATES: readonly unknown[] = Object.values(TargetState)
+const DETAIL_MS = 5000

@@ -1,0 +1,65 @@
+import { WantsReader } from '@windrose/fleet'
+import { type ProbeTarget, renewList, type TargetIds } from '@windrose/health'
+import type { PeerEntry } from '@windrose/store'
+import { isProbeTarget } from './check-lists.ts'
+
+/** How the targets have changed. */
+export interface TargetChanges {
+  readonly added: readonly ProbeTarget[]
+  readonly gone: readonly string[]
+  /** Some target has another name or other limits of its check: its id does not cover them. */
+  readonly isRedefined: boolean
+}
+
+/** The targets that any server wants for endpoints of sources. */
+export class SourceTargets {
+  readonly #readers = new Map<string, WantsReader>()
+  readonly #targets = new Map<string, ProbeTarget>()
+  #list: TargetIds = { ids: [] }
+
+  get list(): TargetIds {
+    return this.#list
+  }
+
+  get targets(): Iterable<ProbeTarget> {
+    return this.#targets.values()
+  }
+
+  /** Reads what is new of these servers, and forgets all others. */
+  read(servers: readonly PeerEntry[]): TargetChanges {
+    const added: ProbeTarget[] = []
+    const gone: string[] = []
+    let isRedefined = false
+    for (const id of this.#readChanged(servers)) {
+      const known = this.#targets.get(id)
+      const target = [...this.#readers.values()].map((reader) => reader.get(id)).find(isProbeTarget)
+      if (target === undefined) {
+        if (this.#targets.delete(id)) gone.push(id)
+        continue
+      }
+      this.#targets.set(id, target)
+      if (known === undefined) added.push(target)
+      else isRedefined ||= known.check !== target.check && JSON.stringify(known.check) !== JSON.stringify(target.check)
+    }
+    this.#list = renewList(
+      this.#list,
+      added.map(({ id }) => id),
+      gone,
+    )
+    return { added, gone, isRedefined }
+  }
+
+  #readChanged(servers: readonly PeerEntry[]): ReadonlySet<string> {
+    const changed = new Set<string>()
+    for (const [key, reader] of this.#readers) {
+      if (servers.some((server) => server.key === key)) continue
+      this.#readers.delete(key)
+      for (const id of reader.ids) changed.add(id)
+    }
+    for (const server of servers) {
+      if (!this.#readers.has(server.key)) this.#readers.set(server.key, new WantsReader())
+      for (const id of this.#readers.get(server.key)!.read(server)) changed.add(id)
+    }
+    return changed
+  }
+}
