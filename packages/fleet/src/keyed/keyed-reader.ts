@@ -33,6 +33,7 @@ export class KeyedReader {
    */
   read({ start, incarnation, parts, versions }: KeyedEntries): readonly string[] {
     const changed: string[] = []
+    if (this.#entries.size === 0 && !versions.has(this.#names[0]!)) return changed
     if (start !== this.#start) {
       this.#start = start
       this.#floor = EARLIER
@@ -51,6 +52,7 @@ export class KeyedReader {
 
   /** Whether all levels are here in at least these versions. */
   has(versions: KeyedEntries['versions'], { incarnation, parts }: KeyedEntries): boolean {
+    if (!versions.has(this.#names[0]!)) return true
     return this.#names.every((name) => {
       const part = parts.get(name)
       return !versions.has(name) || (part?.incarnation === incarnation && part.part >= versions.get(name)!)
