@@ -57,10 +57,10 @@ test('a listed host gets a copy of the template until no source lists it, withou
 
 test('HTTP checks without a host ask for the host name, and the last resort serves the copy', async () => {
   await list([SHOP])
-  const { endpoints, probeTargets, services } = configuration()
+  const { endpoints, services } = configuration()
   for (const id of filled(SHOP)) {
-    const { targets } = endpoints.find(({ endpoint }) => endpoint.id === id)
-    const hosts = targets.map((target) => probeTargets.find((one) => one.id === target).check.host)
+    const { probes } = endpoints.find(({ endpoint }) => endpoint.id === id)
+    const hosts = probes.map(({ check }) => check.host)
     expect(hosts).toEqual([SHOP, 'fixed.example', undefined])
   }
   const lastResort = endpoints.find(({ endpoint }) => endpoint.id === 'plain/fra/192.0.2.3')
