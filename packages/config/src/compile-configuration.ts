@@ -21,6 +21,7 @@ import { findLoadTargets } from './services/compile-capacity.ts'
 import type { Inventory } from './services/compile-pools.ts'
 import { compileServices } from './services/compile-services.ts'
 import { compileSites } from './services/compile-sites.ts'
+import { compileSources } from './services/compile-sources.ts'
 import { withServedBy } from './services/nest-services.ts'
 import { reportCircles } from './services/report-circles.ts'
 import { compileTemplates } from './templates/compile-templates.ts'
@@ -92,6 +93,7 @@ export function compileConfiguration(
     endpoints: withServedBy(inventory.endpoints, services),
     joinRules,
     sources: { graceMs: settings.sources.grace },
+    declaredSources: compileSources(compilation),
     templates,
     hosts: [],
     probeTargets,

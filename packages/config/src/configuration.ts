@@ -6,6 +6,7 @@ import type { Endpoint, Service } from '@windrose/steering'
 import type { Role } from './process/control-tokens.ts'
 import type { HealthConfiguration } from './process/health-configuration.ts'
 import type { LogLevel } from './schema/settings.ts'
+import type { DeclaredSource } from './services/compile-sources.ts'
 import type { Template } from './templates/template.ts'
 import type { SocketAddress } from './values/socket-address.ts'
 import type { TransferredZone } from './zones/compile-transfer.ts'
@@ -29,6 +30,8 @@ export interface Configuration {
   readonly joinRules: readonly JoinRule[]
   /** `graceMs`: how long healthy endpoints stay after their source has dropped most of its list. */
   readonly sources: { readonly graceMs: number }
+  /** The files and SRV names of pools, by the keys of their lists. */
+  readonly declaredSources: ReadonlyMap<string, DeclaredSource>
   readonly templates: readonly Template[]
   /** The host names that have a copy of a template's service. These services are the last ones, in this order. */
   readonly hosts: readonly string[]

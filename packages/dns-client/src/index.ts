@@ -7,6 +7,7 @@
 export { type Ask, askServer } from './ask-server.ts'
 export { exchangeUdp } from './exchange-udp.ts'
 export { lookUpAddresses } from './look-up-addresses.ts'
+export { lookUpSrv } from './look-up-srv.ts'
 export { NoResponse } from './no-response.ts'
 export { ResolverFailure, Resolvers } from './resolvers.ts'
 export { resolverAddresses, type ServerAddress, splitServerAddress } from './server-address.ts'

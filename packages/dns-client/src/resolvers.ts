@@ -26,14 +26,14 @@ export class Resolvers {
   }
 
   /** NXDOMAIN is an answer. Rejects with the ResolverFailure of the resolver that got furthest. */
-  async ask(qname: Name, qtype: number, client?: Ask['client']): Promise<Message> {
+  async ask(qname: Name, qtype: number, client?: Ask['client'], tcp = false): Promise<Message> {
     let rejected: ResolverFailure | undefined
     let silent: ResolverFailure | undefined
     let unreachable = new ResolverFailure('this machine has no resolver: name one', 'unreachable')
     const queue = [...this.#servers]
     for (const [turn, server] of queue.entries()) {
       try {
-        const question = { ...server, ...this.#options, qname, qtype, client, isRecursive: true, tries: 1 }
+        const question = { ...server, ...this.#options, qname, qtype, client, tcp, isRecursive: true, tries: 1 }
         const response = await askResolver(question)
         if (isAnswer(response)) return response
         const code = printRcode(response.rcode === Rcode.NOERROR ? Rcode.REFUSED : response.rcode)

@@ -17,8 +17,10 @@ import { type OpenedFleet, openFleet } from './open-fleet.ts'
 import type { Closers } from './process/closers.ts'
 import { Readiness } from './process/readiness.ts'
 import type { RunningParts } from './running-parts.ts'
+import { DeclaredSources } from './sources/declared/declared-sources.ts'
 import { SourceDesk } from './sources/source-desk.ts'
 import { SourceJournal } from './sources/source-journal.ts'
+import { watchHosts } from './sources/watch-hosts.ts'
 import { watchSources } from './sources/watch-sources.ts'
 import type { AssemblyOptions } from './start-options.ts'
 import { readSavedAliases, saveAliases } from './state/saved-aliases.ts'
@@ -98,6 +100,10 @@ export function openParts(
   closers.add(watchAliases({ aliases, served, fleet }))
   const sources = new SourceDesk({ fleet, served, self: opened.self, now }, journal)
   closers.add(watchSources({ fleet, sources, log, now }, journal))
+  closers.add(watchHosts(served, serving.hostCompiler, fleet))
+  const declared = new DeclaredSources({ served, fleet, sources, self: opened.self, stores: opened.stores, log, now })
+  declared.start()
+  closers.add(() => declared.stop())
   shareDashboardUrl(served, fleet)
   const loopLag = watchLoopLag()
   closers.add(() => loopLag.stop())

@@ -3,6 +3,7 @@ import { fstatSync } from 'node:fs'
 import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import { signWithKey } from '@windrose/config'
+import { readSavedEndpoints } from '@windrose/server'
 import { exportZone } from '@windrose/snapshot'
 import { sayProblems } from '../check/say-problems.ts'
 import { endProgress } from '../progress/progress.ts'
@@ -16,6 +17,7 @@ export async function printZone(file: string, zone: string): Promise<void> {
       zone,
       (handle, data, algorithm) => signWithKey(handle as KeyObject, data, algorithm),
       sayProblems,
+      (stateDir) => readSavedEndpoints(stateDir, { info: warn, warn, error: warn }),
     )
     // The zone itself may go to the terminal.
     if (!fstatSync(1).isFile()) endProgress()
@@ -24,4 +26,8 @@ export async function printZone(file: string, zone: string): Promise<void> {
       if (error.code !== 'EPIPE') throw error
     })
   })
+}
+
+function warn(_fields: object, message: string): void {
+  process.stderr.write(`warning: ${message}\n`)
 }

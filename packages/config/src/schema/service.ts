@@ -3,6 +3,7 @@ import { checkRulesSchema } from './check-rule.ts'
 import { ttlSchema } from './duration.ts'
 import { integerBetween, nameSchema, serviceReferenceSchema, switchSchema, textSchema } from './name.ts'
 import { policySchema } from './policy.ts'
+import { poolSourcesSchema } from './source.ts'
 
 const endpointOptionsSchema = z
   .strictObject({
@@ -44,7 +45,8 @@ const nestedSchema = z.strictObject({
 export type NestedSettings = z.infer<typeof nestedSchema>
 
 const poolOptionsSchema = z.strictObject({
-  endpoints: z.array(endpointSchema).describe('The endpoints, as in a plain list.'),
+  endpoints: z.array(endpointSchema).prefault([]).describe('The endpoints, as in a plain list.'),
+  sources: poolSourcesSchema,
   all_while_any_up: switchSchema
     .optional()
     .describe('Whether all endpoints are answered as long as one is up. By default only the ones that are up.'),

@@ -1,5 +1,5 @@
 import { printName } from '@windrose/dns'
-import { type BuildCache, linkZones, rebuildZone, type SteeredName, zoneRecords } from '@windrose/zone'
+import { type BuildCache, dropHints, linkZones, rebuildZone, type SteeredName, zoneRecords } from '@windrose/zone'
 import type { Configuration, LeftOutHost } from '../configuration.ts'
 import type { ConfiguredZone } from '../dnssec/sign-zone.ts'
 import { buildKey } from '../files/build-key.ts'
@@ -44,7 +44,10 @@ export function addHosts(compiled: Compiled, names: readonly string[], cache: Bu
   })
   return {
     configuration: { ...copyServices(compiled.configuration, hosts), zones },
-    zones: filled.map(({ zone, steered }) => withSteered(zone, steered, cache)),
+    zones: dropHints(
+      filled.map(({ zone, steered }) => withSteered(zone, steered, cache)),
+      cache,
+    ).zones,
   }
 }
 

@@ -8,6 +8,7 @@ const ADVICE: Readonly<Record<string, string>> = {
   service_unresolved: 'Fix the resolver or the alias name, or add an endpoint to the service.',
   service_drained: 'Undrain the site or add endpoints elsewhere before you shut it down.',
   alias_failing: 'Fix the resolver or the alias name.',
+  host_left_out: 'Remove the name from the zone, or from the source that lists it.',
   source_failing: 'Fix the source. Its last list of endpoints is still in use.',
   server_lacks_endpoints: 'Upgrade that server.',
   sources_not_saved: 'Free disk space in the state directory.',

@@ -17,6 +17,7 @@ export const PROBLEM_KINDS = [
   'service_drained',
   'alias_failing',
   'source_failing',
+  'host_left_out',
   'server_lacks_endpoints',
   'endpoints_unconfirmed',
   'checks_not_running',

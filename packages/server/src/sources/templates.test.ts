@@ -7,6 +7,7 @@ import { linkZones, recordsAt } from '@windrose/zone'
 import { compileFirst } from '../first-load.ts'
 import { CONFIG, inlineCompiler, openFixture, type ServerFixture, ZONE } from '../testing/server.ts'
 import { serviceOfHost } from './service-of-host.ts'
+import { findHostProblems } from './watch-hosts.ts'
 
 const TEMPLATED = CONFIG.replace(
   'checks:\n',
@@ -74,10 +75,26 @@ test('hosts survive a reload and new zone contents, but give way to a name of th
   server.drafts.set(new Map([[join(server.directory, 'gslb.zone'), Buffer.from(`${ZONE}blog.apps CNAME static\n`)]]))
   await server.draftCompiler.compileDrafts()
   expect([endpointsOf(SHOP), endpointsOf(BLOG)]).toEqual([filled(SHOP), undefined])
-  expect(configuration().zones[0].leftOut).toEqual([
-    { host: BLOG, problem: `${BLOG} has records in the zone gslb.example.com.` },
+  expect(findHostProblems(server.served, server.hostCompiler)).toMatchObject([
+    { subject: BLOG, message: expect.stringContaining(`${BLOG} has records in the zone gslb.example.com.`) },
   ])
   expect(await server.reloader.reload('api')).toMatchObject({ reloaded: true })
+})
+
+test('hosts that cannot be compiled are a problem, and do not make a reload fail', async () => {
+  await list([SHOP])
+  const { everything } = inlineCompiler
+  const failing = jest.spyOn(inlineCompiler, 'everything')
+  failing.mockImplementation(async (files) =>
+    files.hosts.includes(BLOG) ? { refusal: 'out of memory', problems: [], thread: 'ended' } : everything(files),
+  )
+  const lists = new Map([[BLOG, [{ address: '192.0.2.30' }]]])
+  await server.sources.replace({ source: 'k', site: 'fra', lists, author: 'a' })
+  expect(await server.reloader.reload('api')).toMatchObject({ reloaded: true })
+  while (server.hostCompiler.failure === undefined) await new Promise((resolve) => setTimeout(resolve, 10))
+  failing.mockRestore()
+  expect([endpointsOf(SHOP), endpointsOf(BLOG)]).toEqual([filled(SHOP), undefined])
+  expect(findHostProblems(server.served, server.hostCompiler)[0].message).toContain('not updated: out of memory')
 })
 
 test('the first compilation of a start has the hosts of the saved lists, and copies have their addresses', async () => {

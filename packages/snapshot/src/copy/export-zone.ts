@@ -1,23 +1,30 @@
 import { readConfiguration } from '@windrose/config'
 import { type Problem, printName, printRr } from '@windrose/dns'
+import type { AddedEndpoint } from '@windrose/fleet'
 import type { Sign } from '@windrose/nameserver'
 import { copyRecords } from '@windrose/transfer'
 import { ConfigurationRefused } from '../start-refused.ts'
 import { copyZone, findLostNames } from './copy-zones.ts'
+import { runTimeRecordsWith } from './run-time-records.ts'
 import { readSerials } from './zone-serials.ts'
 
 /**
  * The lines of a master file with the zone as secondaries get it, with signatures if the zone is signed. Throws
  * ConfigurationRefused, or an error that lists the zones if there is none with this name. `warn` is called with steered names
- * that the copy lacks.
+ * that the copy lacks. `readAdded` gives the endpoints of sources that are saved in a state directory.
  */
 export async function* exportZone(
   file: string,
   name: string,
   sign: Sign,
   warn: (problems: readonly Problem[]) => void,
+  readAdded: (stateDir: string) => readonly AddedEndpoint[] = () => [],
 ): AsyncGenerator<string, undefined> {
-  const { configuration, zones, problems } = await readConfiguration(file)
+  const first = await readConfiguration(file)
+  const added = first.configuration === undefined ? [] : readAdded(first.configuration.stateDir)
+  const hasHosts = added.length > 0 && first.configuration!.templates.length > 0
+  const options = { contents: first.contents, hosts: added.map(({ service }) => service) }
+  const { configuration, zones, problems } = hasHosts ? await readConfiguration(file, options) : first
   if (configuration === undefined) throw new ConfigurationRefused(problems)
   const { services, stateDir } = configuration
   const wanted = name.toLowerCase().replace(/\.?$/, '.')
@@ -29,7 +36,9 @@ export async function* exportZone(
   const lost = findLostNames(zone, services)
   if (lost.length > 0) warn(lost)
   const now = Math.floor(Date.now() / 1000)
-  for (const rrset of copyRecords(copyZone(zone, services, readSerials(stateDir, now), now), sign, now)) {
+  const runTime = runTimeRecordsWith(configuration, added)
+  const copy = copyZone(zone, services, readSerials(stateDir, now), now, undefined, runTime)
+  for (const rrset of copyRecords(copy, sign, now)) {
     yield rrset.map((record) => `${printRr(record)}\n`).join('')
   }
   return undefined

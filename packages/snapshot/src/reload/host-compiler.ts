@@ -79,7 +79,7 @@ export class HostCompiler {
     const prepared = await files.prepareHosts()
     if (this.#isStopped) return
     if ('refusal' in prepared) {
-      const [first] = prepared.problems.filter(({ severity }) => severity === 'error')
+      const first = prepared.problems.find(({ severity }) => severity === 'error')
       this.failure = `hosts of templates not updated: ${first?.message ?? prepared.refusal}`
       log.error({ component: 'config', event: 'hosts_not_updated' }, this.failure)
       return
