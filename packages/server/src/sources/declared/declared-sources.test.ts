@@ -141,7 +141,8 @@ test('a source that leaves the configuration takes its endpoints with it when th
     own.declared = new DeclaredSources({
       ...own,
       fleet: {
-        sources: own.fleet.sources, replicator: own.fleet.replicator,
+        sources: own.fleet.sources,
+        replicator: own.fleet.replicator,
         get peers() {
           return peers()
         },
