@@ -24,7 +24,7 @@ export async function lookUpSrv(resolvers: Resolvers, name: Name, targetsMax: nu
   const records = all.filter(({ priority }) => priority === lowest)
   const hosts = new Map(records.map(({ target }) => [nameKey(target), target]))
   if (hosts.size > targetsMax) {
-    throw new ResolverFailure(`${printName(name)} has ${hosts.size} targets: the limit is ${targetsMax}`, 'SERVFAIL')
+    throw new ResolverFailure(`${printName(name)} has ${hosts.size} targets: the limit is ${targetsMax}`, 'limit')
   }
   let ttl = answers.reduce((min, record) => Math.min(min, record.ttl), Number.POSITIVE_INFINITY)
   const addresses = new Map<string, Uint8Array[]>()

@@ -5,7 +5,7 @@ import type { ServerAddress } from './server-address.ts'
 
 /** No resolver had an answer. */
 export class ResolverFailure extends Error {
-  /** `silent`: nothing arrived in time. `unreachable`: the system reported an error. Otherwise the resolver's rcode. */
+  /** `silent`: nothing arrived in time. `unreachable`: the system reported an error. `limit`: too many records. Otherwise an rcode. */
   readonly code: string
 
   constructor(message: string, code: string) {

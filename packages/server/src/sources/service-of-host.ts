@@ -1,15 +1,14 @@
 import { findHostClash, templateOf } from '@windrose/config'
 import { readName } from '@windrose/dns'
-import { indexServices } from '@windrose/snapshot'
+import { indexServices, type Served } from '@windrose/snapshot'
 import { findName, nodeService } from '@windrose/zone'
-import type { RunningParts } from '../running-parts.ts'
 
 /**
  * The service whose endpoints answer for a host name. For a name that a template allows, this is the name itself in lower case and
  * without a final dot, also before it has a service. A steered wildcard does not stand for the names that it matches.
  */
 export function serviceOfHost(
-  { served }: Pick<RunningParts, 'served'>,
+  { served }: { readonly served: Served },
   given: string,
 ): { service: string } | { problem: string } {
   const { configuration, zones } = served.current.compiled

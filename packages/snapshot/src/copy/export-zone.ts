@@ -5,7 +5,7 @@ import type { Sign } from '@windrose/nameserver'
 import { copyRecords } from '@windrose/transfer'
 import { ConfigurationRefused } from '../start-refused.ts'
 import { copyZone, findLostNames } from './copy-zones.ts'
-import { runTimeRecordsWith } from './run-time-records.ts'
+import { runTimeRecordsWith } from './saved-records.ts'
 import { readSerials } from './zone-serials.ts'
 
 /**

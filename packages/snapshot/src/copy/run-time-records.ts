@@ -1,8 +1,5 @@
-import type { Configuration } from '@windrose/config'
-import type { AddedEndpoint } from '@windrose/fleet'
 import type { Snapshot } from '@windrose/nameserver'
 import type { Endpoint, Service } from '@windrose/steering'
-import { mergeEndpoints } from '../merge-endpoints.ts'
 
 /** Rdata that is answered to everybody but is in no file, by `challengeKey` or `addressesKey`. */
 export type RunTimeRecords = ReadonlyMap<string, readonly Uint8Array[]>
@@ -30,11 +27,6 @@ export function runTimeRecordsOf({ services, challenges }: Pick<Snapshot, 'servi
       )
   }
   return records
-}
-
-/** The records of a configuration with these endpoints of sources, without a running server. */
-export function runTimeRecordsWith(configuration: Configuration, added: readonly AddedEndpoint[]): RunTimeRecords {
-  return runTimeRecordsOf(mergeEndpoints(configuration, added, new Map()).configuration)
 }
 
 /** All endpoints of a service, except those that are used only when nothing else is up. */

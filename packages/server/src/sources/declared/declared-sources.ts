@@ -3,7 +3,7 @@ import type { SourceList } from '@windrose/fleet'
 import type { RunningParts } from '../../running-parts.ts'
 import { fileReader } from './file-reader.ts'
 import { Publisher, type PublisherParts, REMOVED } from './publisher.ts'
-import type { Reader } from './reading.ts'
+import type { SourceReader } from './reading.ts'
 import { srvReader } from './srv-reader.ts'
 
 type Parts = PublisherParts & Pick<RunningParts, 'served' | 'stores' | 'now'>
@@ -11,7 +11,7 @@ type Parts = PublisherParts & Pick<RunningParts, 'served' | 'stores' | 'now'>
 interface Followed {
   /** The declaration as JSON. */
   readonly text: string
-  readonly read: Reader
+  readonly read: SourceReader
   readonly publisher: Publisher
   isBusy: boolean
 }

@@ -1,16 +1,16 @@
 import { stat } from 'node:fs/promises'
 import { binaryProblem, decodeText, plainSpaces, readRegularFile, reasonOf } from '@windrose/system'
 import { parseEndpointFile } from './parse-endpoint-file.ts'
-import type { Reader, Reading } from './reading.ts'
+import type { SourceReader, SourceReading } from './reading.ts'
 
 /**
  * Reads a file when it has changed and then stood still. It polls the path, because inotify misses the swapped links of Kubernetes
  * volumes.
  */
-export function fileReader(file: string, labels: Readonly<Record<string, string>>): Reader {
+export function fileReader(file: string, labels: Readonly<Record<string, string>>): SourceReader {
   let seen: { readonly stamp: string; readonly since: number; waitMs: number } | undefined
 
-  async function read(timeMs: number): Promise<Reading | undefined> {
+  async function read(timeMs: number): Promise<SourceReading | undefined> {
     const { stamp, mtimeMs, ctimeMs } = await stampOf(file)
     if (seen?.stamp !== stamp) {
       seen = { stamp, since: seen === undefined ? Math.min(timeMs, ctimeMs) : timeMs, waitMs: STILL_MS }

@@ -2,7 +2,7 @@ import type { DeclaredSource } from '@windrose/config'
 import { type ListedEndpoint, listKey, type SourceList } from '@windrose/fleet'
 import type { RunningParts } from '../../running-parts.ts'
 import { readEndpoints } from '../read-endpoints.ts'
-import type { Reading } from './reading.ts'
+import type { SourceReading } from './reading.ts'
 
 export type PublisherParts = Pick<RunningParts, 'fleet' | 'sources' | 'self' | 'log'>
 
@@ -37,7 +37,7 @@ export class Publisher {
     this.#origin = declared.origin.slice(-150)
   }
 
-  take(reading: Reading, timeMs: number): void {
+  take(reading: SourceReading, timeMs: number): void {
     const endpoints = 'problem' in reading ? reading : readEndpoints(reading.endpoints)
     if ('problem' in endpoints) {
       this.#fail(reading === endpoints ? endpoints.problem : `${this.#origin}: ${endpoints.problem}`)

@@ -2,10 +2,10 @@ import { type Name, readName } from '@windrose/dns'
 import { lookUpSrv, ResolverFailure, Resolvers, resolverAddresses } from '@windrose/dns-client'
 import { SOURCE_LIMITS } from '@windrose/fleet'
 import { printAddress } from '@windrose/ip'
-import type { Reader } from './reading.ts'
+import type { SourceReader } from './reading.ts'
 
 /** Looks up an SRV name whenever its TTL ends. `servers` are `ADDRESS:PORT`; if empty, the resolvers of the machine. */
-export function srvReader(name: string, servers: readonly string[]): Reader {
+export function srvReader(name: string, servers: readonly string[]): SourceReader {
   const qname = readName(name) as Name
   let [askedAt, waitMs] = [0, 0]
   return async (timeMs) => {
@@ -25,7 +25,8 @@ export function srvReader(name: string, servers: readonly string[]): Reader {
       return { endpoints: [...weights].map(([address, weight]) => ({ address, weight })) }
     } catch (error) {
       if (!(error instanceof ResolverFailure)) throw error
-      return { problem: `SRV ${name}: ${error.message} (${error.code})` }
+      const rcode = /^[A-Z]/.test(error.code) ? ` (${error.code})` : ''
+      return { problem: `SRV ${name}: ${error.message}${rcode}` }
     }
   }
 }
