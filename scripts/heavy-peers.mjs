@@ -5,11 +5,15 @@
  * @type {Readonly<Record<string, string>>}
  */
 export const HEAVY_PEERS = {
+  // The plugin brings certbot with it.
+  certbot: 'python3-certbot-dns-rfc2136',
   fish: 'fish',
   git: 'git',
+  lego: 'lego',
   mariadb: 'mariadb-client-core',
   mariadbd: 'mariadb-server-core',
   nginx: 'nginx-light',
+  pebble: 'pebble',
   pg_createcluster: 'postgresql',
   pgbouncer: 'pgbouncer',
   'prometheus-alertmanager': 'prometheus-alertmanager',

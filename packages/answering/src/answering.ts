@@ -3,6 +3,8 @@ import type { AnsweringEvent } from './answering-event.ts'
 import { connectionShares, descriptorLimit } from './descriptor-limit.ts'
 import { QueryLog, type QueryLogSettings } from './query-log/query-log.ts'
 import { QueryRing } from './query-log/query-ring.ts'
+import { routedSender } from './relay/datagram-route.ts'
+import { type AnswerUpdate, MainRelay } from './relay/main-relay.ts'
 import type { AnsweringThread } from './threads/answering-thread.ts'
 import type { SpareThreads } from './threads/spare-threads.ts'
 import { superviseTcp } from './threads/supervise-tcp.ts'
@@ -26,6 +28,8 @@ export interface AnsweringOptions {
   readonly transport: Transport
   readonly tcp: TcpLimits
   readonly onEvent: (event: AnsweringEvent) => void
+  /** Answers an UPDATE whose signature was valid. */
+  readonly onUpdate: AnswerUpdate
   /** Threads that are already loading their code. */
   readonly spare?: SpareThreads
   /** Sockets that are already open. */
@@ -65,6 +69,8 @@ export interface Answering {
   questions(): CountedQuestions
   /** A random sample of the queries since the last call. Call it every second: the calls set the rate. */
   takeSamples(): readonly QuerySample[]
+  /** The zones that primaries have sent a NOTIFY for since the last call, by the keys of their names; 'all' after a flood. */
+  takeNotified(): ReadonlySet<string> | 'all'
   /** Starts query logging with these settings, or stops it if undefined. */
   logQueries(settings: QueryLogSettings | undefined): void
   /** Descriptors of all sockets, to pass them to another process. Empty if the transport cannot. */
@@ -79,7 +85,11 @@ export interface Answering {
 export async function startAnswering(options: AnsweringOptions): Promise<Answering> {
   const { transport, udpThreads, onEvent, spare, held = new HeldSockets(), isSuccessor: warmUp = false } = options
   const tcp = withinDescriptors(options.tcp, onEvent)
-  const supervisor = new ThreadSupervisor(options.snapshot, onEvent)
+  const relay = new MainRelay(
+    options.onUpdate,
+    transport.name === 'mmsg' ? routedSender(transport.libc) : () => undefined,
+  )
+  const supervisor = new ThreadSupervisor(options.snapshot, onEvent, (message, from) => void relay.take(message, from))
   const { threads, snapshots } = supervisor
   const tcpSockets = new TcpSockets(transport.name === 'mmsg' ? transport.libc : undefined, options.listen, held)
   const startTcp = superviseTcp(supervisor, tcpSockets, { tcp, warmUp })
@@ -87,6 +97,7 @@ export async function startAnswering(options: AnsweringOptions): Promise<Answeri
   const stopThreads = async (): Promise<void> => {
     tcpSockets.close()
     await supervisor.stop()
+    relay.close()
     udp.close()
   }
   let addresses: readonly ListenAddress[]
@@ -126,6 +137,7 @@ export async function startAnswering(options: AnsweringOptions): Promise<Answeri
         sum(({ counters }) => counters),
       ),
     takeSamples: () => threads.flatMap((thread) => thread.takeSamples()),
+    takeNotified: () => relay.takeNotified(),
     sockets: () => (udp.fds().length === 0 ? [] : [...udp.fds(), ...tcpSockets.fds]),
     logQueries: (settings) => queryLog.follow(settings),
     stop: async () => {

@@ -68,7 +68,7 @@ export function compileConfiguration(
     databases: opened,
   })
   const databases = compileDatabases(compilation, opened, { sites, mapSpecs })
-  const { zones, transfers } = compileZones(compilation, services)
+  const { zones, transfers, updates } = compileZones(compilation, services)
   const templates = compileTemplates(compilation, services)
   reportCircles(compilation, services, zones)
   warnOfLargeAnswers(compilation, services, zones)
@@ -99,6 +99,7 @@ export function compileConfiguration(
     probeTargets,
     zones: zones.map(summariseZone),
     transfers,
+    updates,
     geo: {
       databases,
       rules,
@@ -113,6 +114,7 @@ export function compileConfiguration(
       compilation,
       transfers,
       zones.flatMap(({ secondaries }) => secondaries ?? []),
+      updates,
     ),
     stateDir,
     health: compileHealth(compilation, { ...views, listen }),

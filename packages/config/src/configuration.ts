@@ -10,6 +10,7 @@ import type { DeclaredSource } from './services/compile-sources.ts'
 import type { Template } from './templates/template.ts'
 import type { SocketAddress } from './values/socket-address.ts'
 import type { TransferredZone } from './zones/compile-transfer.ts'
+import type { UpdateRule } from './zones/compile-updates.ts'
 
 /** windrose.yaml and all files that it names, checked and compiled: what `serve` runs on. Immutable. */
 export interface Configuration {
@@ -40,6 +41,8 @@ export interface Configuration {
   readonly zones: readonly ZoneSummary[]
   /** Zones that are transferred from primaries. Zones without a copy yet are not in `zones`. */
   readonly transfers: readonly TransferredZone[]
+  /** The keys that may send DNS UPDATE, of all zones. */
+  readonly updates: readonly UpdateRule[]
   readonly geo: GeoConfiguration
   readonly control: ControlConfiguration
   readonly notify: readonly NotifyTarget[]

@@ -62,3 +62,4 @@ export {
 } from './yaml/document.ts'
 export { readChallengeName } from './zones/compile-challenges.ts'
 export type { Secondaries } from './zones/compile-secondaries.ts'
+export type { UpdateRule } from './zones/compile-updates.ts'

@@ -25,8 +25,8 @@ export const Counter = {
   limited: 34,
   /** Queries with a valid server cookie for their source address. */
   proven: 35,
-  /** NOTIFY messages from primaries. */
-  notifies: 36,
+  /** UPDATE messages that the thread has refused itself: without a valid signature, or while the main thread had no room. */
+  updatesRejected: 36,
   /** Zones sent to secondaries, and refused to clients. */
   zonesSent: 37,
   zonesRefused: 38,

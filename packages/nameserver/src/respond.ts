@@ -1,4 +1,4 @@
-import { Opcode, Rclass, Rcode, Rtype } from '@windrose/dns'
+import { HEADER_OCTETS, type Name, Opcode, Rclass, Rcode, Rtype } from '@windrose/dns'
 import { isListed } from '@windrose/ip'
 import { countType } from './count-question.ts'
 import { Counter } from './counters.ts'
@@ -17,9 +17,11 @@ import { mayTransfer } from './zone-copy.ts'
 
 /** Returned by `respond` if no response is sent. */
 export const SILENCE = 0 as const
+/** Returned for an UPDATE with a valid signature. The packet is unchanged: the transport passes it to the main thread. */
+export const RELAYED = -1 as const
 
 /**
- * Answers a query: octets in, octets out. Returns the length of the response, or SILENCE.
+ * Answers a query: octets in, octets out. Returns the length of the response, SILENCE or RELAYED.
  *
  * Never throws, never waits, and allocates nothing for static or cached answers.
  */
@@ -56,9 +58,14 @@ function answerSigned(exchange: Exchange, runtime: Runtime, rcode: number): numb
   )
   if (signed === undefined) return writeEmpty(exchange, runtime, Rcode.FORMERR, 0)
   exchange.reply.tsigLength = signed.octets
-  const length = signed.isAccepted
-    ? answerParsed(exchange, runtime, rcode)
-    : writeEmpty(exchange, runtime, Rcode.NOTAUTH, 0)
+  let length: number
+  if (!isUpdate(exchange, snapshot.settings, rcode)) {
+    length = signed.isAccepted
+      ? answerParsed(exchange, runtime, rcode)
+      : writeEmpty(exchange, runtime, Rcode.NOTAUTH, 0)
+  } else if (!signed.isAccepted) length = rejectUpdate(exchange, runtime, Rcode.NOTAUTH, InfoCode.PROHIBITED)
+  else if (runtime.relay?.hasRoom === true) return RELAYED
+  else length = rejectUpdate(exchange, runtime, Rcode.SERVFAIL, InfoCode.NOT_READY)
   // The key name in a query may be so long that the TSIG record does not fit.
   if (length + signed.octets > exchange.out.length) return length
   const answer = signed.sign(exchange.out.slice(0, length))
@@ -70,10 +77,7 @@ function answerParsed(exchange: Exchange, runtime: Runtime, rcode: number): numb
   const { query } = exchange
   const { protection } = runtime
   const { settings } = runtime.snapshot
-  if (rcode === Rcode.NOTIMP && isNotify(exchange, settings)) {
-    runtime.counters[Counter.notifies]!++
-    return writeEmpty(exchange, runtime, Rcode.NOERROR, AA)
-  }
+  if (rcode === Rcode.NOTIMP) return answerOtherOpcode(exchange, runtime)
   if (rcode !== Rcode.NOERROR) {
     // If the cookie was read, the only error is the missing question: the client wants just a cookie (RFC 7873 5.4).
     const isForCookie = rcode === Rcode.FORMERR && query.cookieLength > 0
@@ -86,6 +90,25 @@ function answerParsed(exchange: Exchange, runtime: Runtime, rcode: number): numb
   if (query.isProven) runtime.counters[Counter.proven]!++
   const isFree = protection === undefined || isAtItsAddress(exchange) || settings.rateLimit.mode === 'off'
   return isFree ? answerClass(exchange, runtime) : answerWithin(exchange, runtime, protection)
+}
+
+/** Answers a message that is not a query. An UPDATE gets here only without a signature. */
+function answerOtherOpcode(exchange: Exchange, runtime: Runtime): number {
+  const { settings } = runtime.snapshot
+  if (isNotify(exchange, settings)) {
+    runtime.relay?.notify(exchange.packet.subarray(HEADER_OCTETS, HEADER_OCTETS + exchange.query.qname.length) as Name)
+    return writeEmpty(exchange, runtime, Rcode.NOERROR, AA)
+  }
+  if (!isUpdate(exchange, settings, Rcode.NOTIMP)) return writeEmpty(exchange, runtime, Rcode.NOTIMP, 0)
+  // An update names exactly one zone (RFC 2136 3.1.1).
+  const rcode = exchange.packetView.getUint16(4) === 1 ? Rcode.REFUSED : Rcode.FORMERR
+  return rejectUpdate(exchange, runtime, rcode, InfoCode.PROHIBITED)
+}
+
+function rejectUpdate(exchange: Exchange, runtime: Runtime, rcode: number, reason: InfoCode): number {
+  runtime.counters[Counter.updatesRejected]!++
+  addExtendedError(exchange, reason)
+  return writeEmpty(exchange, runtime, rcode, 0)
 }
 
 /**
@@ -139,6 +162,11 @@ function isHeard({ source, family }: Exchange, { subnetResolvers }: ResponseSett
 /** Whether this is a NOTIFY from one of our primaries: a zone has changed (RFC 1996 3.10). */
 function isNotify({ query, family, source }: Exchange, { primaries }: ResponseSettings): boolean {
   return query.opcode === Opcode.NOTIFY && query.questionLength > 0 && isListed(primaries, source, family)
+}
+
+/** Whether this is a readable UPDATE, and some zone takes updates. `rcode` is the result of parsing. */
+function isUpdate({ query }: Exchange, { takesUpdates }: ResponseSettings, rcode: number): boolean {
+  return rcode === Rcode.NOTIMP && query.opcode === Opcode.UPDATE && takesUpdates === true
 }
 
 function countTransport(exchange: Exchange, runtime: Runtime): void {

@@ -10,6 +10,7 @@ import type { Journal } from './explain/journal.ts'
 import { PrefetchState } from './prefetch-state.ts'
 import { Protection, type ProtectionMemory } from './protection/protection.ts'
 import type { CheckTsig } from './protection/tsig.ts'
+import type { Relay } from './relay.ts'
 import type { Snapshot } from './snapshot.ts'
 import type { BodyImage } from './static/body-image.ts'
 import { AnswerCache } from './steered/answer-cache.ts'
@@ -32,6 +33,8 @@ export interface Ambient {
   readonly sign?: Sign
   /** If undefined, TSIG records are ignored. Needs the guard's clock. */
   readonly checkTsig?: CheckTsig
+  /** If undefined, NOTIFY has no effect and UPDATE fails. */
+  readonly relay?: Relay
 }
 
 /** The working memory of a thread: its Ambient, its scratch values and its answer cache. */
@@ -41,6 +44,7 @@ export class Runtime {
   readonly journal: Journal | undefined
   readonly protection: Protection | undefined
   readonly checkTsig: CheckTsig | undefined
+  readonly relay: Relay | undefined
   readonly found: Lookup = createLookup()
   readonly client: Client = new Client()
   readonly part: AnswerPart = new AnswerPart()
@@ -71,6 +75,7 @@ export class Runtime {
     this.journal = ambient.journal
     this.protection = ambient.protection && new Protection(ambient.protection)
     this.checkTsig = ambient.checkTsig
+    this.relay = ambient.relay
     this.#snapshot = snapshot
     this.#bodies = new Blocks(snapshot.bodies)
     this.#cache = new AnswerCache(snapshot)

@@ -23,6 +23,8 @@ export interface ResponseSettings {
   readonly primaries: PrefixList | undefined
   /** Keys for signed queries. If there are none, TSIG records are ignored. */
   readonly tsigKeys: readonly TsigKey[]
+  /** Whether any zone takes DNS UPDATE (RFC 2136). If not, the opcode is not implemented. */
+  readonly takesUpdates?: boolean
   /** The idle timeout sent to TCP clients in edns-tcp-keepalive (RFC 7828), in units of 100 ms; 0 omits the option. */
   readonly tcpKeepalive: number
 }

@@ -28,6 +28,7 @@ import { ANSWER_RATES_MS, AnswerRates } from './traffic/answer-rates.ts'
 import { ClientShares } from './traffic/client-shares.ts'
 import { QueryRateMeter } from './traffic/query-rates.ts'
 import { TRAFFIC_POLL_MS, Traffic } from './traffic/traffic.ts'
+import { UpdateDesk } from './updates/update-desk.ts'
 import { feedSecondaries } from './zones/feed-secondaries.ts'
 import { FollowedZones } from './zones/follow-primaries.ts'
 import { watchAliases } from './zones/watch-aliases.ts'
@@ -141,6 +142,7 @@ export function openParts(
     aliases,
     fleet,
     sources,
+    updates: new UpdateDesk({ fleet, served, sources, self: opened.self, log, now }),
     own: () => {
       opened.own()
       journal.own()

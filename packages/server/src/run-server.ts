@@ -71,6 +71,7 @@ export function runServer(parts: RunningParts, run: RunOptions): RunningServer {
       transport,
       tcp: configuration.server.tcp,
       onEvent: (event) => logEvent(log, event),
+      onUpdate: (update) => parts.updates.answer(update),
       held,
       isSuccessor: predecessor !== undefined,
     })

@@ -1,4 +1,4 @@
-import type { Answering } from '@windrose/answering'
+import type { Answering, AnswerUpdate } from '@windrose/answering'
 import type { BeatLog, Fleet } from '@windrose/fleet'
 import type { AliasResolver, DraftCompiler, LoadStatus, Reloader, Served } from '@windrose/snapshot'
 import type { Store } from '@windrose/store'
@@ -34,6 +34,8 @@ export interface RunningParts {
   readonly aliases: AliasResolver
   /** Takes the lists of sources. `fleet.sources` has them. */
   readonly sources: SourceDesk
+  /** Answers DNS UPDATE: see `UpdateDesk`. */
+  readonly updates: { readonly answer: AnswerUpdate; readonly counts: Readonly<Record<string, number>> }
   /** Health and overrides, from this server and the others. */
   readonly fleet: Fleet
   /** The name of this server in the fleet. */

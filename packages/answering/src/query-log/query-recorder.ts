@@ -32,7 +32,7 @@ export class QueryRecorder {
     const { length, steeredTo, isPersonal } = respondTraced(exchange, this.#runtime)
     const tookUs = (performance.now() - start) * 1000
     const { query, source, family, out } = exchange
-    if (length === SILENCE || query.questionLength === 0) return length
+    if (length <= SILENCE || query.questionLength === 0) return length
     const hasClient = query.subnetLength > 0 && query.subnetFamily > 0
     const octets = query.subnetFamily === 1 ? 4 : 16
     this.#ring.put({

@@ -3,6 +3,8 @@ import { COUNTER_CELLS, type ProtectionMemory, type Snapshot } from '@windrose/n
 import { keptFile } from '@windrose/system'
 import type { TransferEvent } from '@windrose/transfer'
 import { RING_OCTETS } from '../query-log/query-ring.ts'
+import type { RelayingThread } from '../relay/main-relay.ts'
+import type { Relayed } from '../relay/relayed.ts'
 import { QUESTION_LAYOUT } from '../traffic/counted-questions.ts'
 import { type QuerySample, ThreadSamples } from '../traffic/thread-samples.ts'
 import { WORKER_CELLS, WorkerCell } from '../transport/worker-cells.ts'
@@ -18,6 +20,8 @@ export interface ThreadEvents {
   readonly died: (message: string) => void
   /** The thread reports something for the log. */
   readonly told: (event: TransferEvent) => void
+  /** The thread passes on a NOTIFY or an UPDATE. */
+  readonly relayed: (message: Relayed, from: RelayingThread) => void
 }
 
 /** One answering thread, seen from the main thread. After a failure it can be started again, and its counters continue. */
@@ -82,9 +86,12 @@ export class AnsweringThread {
     const data: ThreadData = { ...this.#own, ...shared, name, snapshot, port: port2 }
     worker.postMessage(data, [port2])
     return new Promise((resolve, reject) => {
-      worker.once('message', (outcome: ListenOutcome) => {
-        worker.on('message', this.#events.told)
-        resolve(outcome)
+      // A thread answers on its first address before it has bound the last one, so the outcome may not be the first message.
+      worker.on('message', (message: ListenOutcome | Relayed | TransferEvent) => {
+        if (message.kind === 'listening' || message.kind === 'refused') resolve(message)
+        else if (message.kind === 'notify' || message.kind === 'update') {
+          this.#events.relayed(message, { cells, post: (response) => worker.postMessage(response) })
+        } else this.#events.told(message)
       })
       worker.once('exit', () => reject(new Error(`thread ${name} did not start: ${this.#lastWord}`)))
     })

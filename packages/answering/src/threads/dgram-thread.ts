@@ -3,6 +3,7 @@ import { Runtime } from '@windrose/nameserver'
 import { checkTsig } from '@windrose/transfer'
 import { QueryRecorder } from '../query-log/query-recorder.ts'
 import { QueryRing } from '../query-log/query-ring.ts'
+import { ThreadRelay } from '../relay/thread-relay.ts'
 import { QuerySampler } from '../traffic/sample-queries.ts'
 import { SampleRing } from '../traffic/sample-ring.ts'
 import { DgramListener } from '../transport/dgram-listener.ts'
@@ -18,8 +19,9 @@ import type { ListeningThreadData } from './thread-data.ts'
 /** Entry point of the UDP thread on node:dgram, for systems without recvmmsg. */
 const data = await receiveOrder<ListeningThreadData>()
 const { counters, protection } = data
+const relay = new ThreadRelay(parentPort!, data.cells)
 const runtime = new Runtime(
-  { random: createRandom(), counters, protection, sign, checkTsig },
+  { random: createRandom(), counters, protection, sign, checkTsig, relay },
   data.snapshot,
   data.load,
   data.questions,
@@ -29,7 +31,8 @@ const sampler = new QuerySampler(new SampleRing(data.samples), data.cells, runti
 const answer = sampler.around((exchange) => recorder.answer(exchange))
 const intake = new SnapshotIntake(runtime, data.port, data.cells)
 const takeNews = (): void => intake.keepUp()
-const listeners = data.listen.map((address) => new DgramListener(address, { answer, cells: data.cells, takeNews }))
+const parts = { answer, relay: relay.listen(), cells: data.cells, takeNews }
+const listeners = data.listen.map((address) => new DgramListener(address, parts))
 parentPort!.postMessage(await listenAll(listeners))
 Atomics.store(data.cells, WorkerCell.ready, 1)
 followOrders(data, intake, () => {

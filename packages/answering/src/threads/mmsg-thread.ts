@@ -14,6 +14,7 @@ import { loadLibc, nameThread, preferThread } from '@windrose/system'
 import { checkTsig } from '@windrose/transfer'
 import { QueryRecorder } from '../query-log/query-recorder.ts'
 import { QueryRing } from '../query-log/query-ring.ts'
+import { ThreadRelay } from '../relay/thread-relay.ts'
 import { QuerySampler } from '../traffic/sample-queries.ts'
 import { SampleRing } from '../traffic/sample-ring.ts'
 import { Arena } from '../transport/arena.ts'
@@ -37,7 +38,8 @@ if ('problem' in libc) throw new Error(libc.problem)
 nameThread(libc, data.name)
 const { counters, protection, snapshot } = data
 const ambient: Ambient = { random: createRandom(), counters, protection, sign, checkTsig }
-const runtime = new Runtime(ambient, snapshot, data.load, data.questions)
+const relay = new ThreadRelay(parentPort!, cells)
+const runtime = new Runtime({ ...ambient, relay }, snapshot, data.load, data.questions)
 const arena = new Arena(data.arena, data.room, libc.addressOf)
 const intake = new SnapshotIntake(runtime, port, cells)
 const takeNews = (): void => intake.keepUp()
@@ -58,9 +60,20 @@ const answer = (exchange: Exchange): number => {
 const recorder = new QueryRecorder(runtime, cells, new QueryRing(data.queries))
 const answerAndLog = sampler.around((exchange) => recorder.answer(exchange))
 const readAhead = (batch: PacketBatch): void => prefetch(batch, used)
-const loop = new MmsgLoop({ libc, arena, sockets, prefetch: readAhead, answer, answerAndLog, cells, takeNews, goesOn })
+const loop = new MmsgLoop({
+  libc,
+  arena,
+  sockets,
+  prefetch: readAhead,
+  answer,
+  answerAndLog,
+  relay,
+  cells,
+  takeNews,
+  goesOn,
+})
 if (data.warmUp) {
-  // Neither counted nor limited.
+  // Not counted, limited or relayed.
   const apart = { counters: new Float64Array(COUNTER_CELLS), protection: { ...protection, gains: createGains(0) } }
   used = new Runtime({ ...ambient, ...apart }, snapshot)
   loop.warmUp(() => used.protection!.setTime(Date.now()))

@@ -4,6 +4,7 @@ import { loadLibc, preferThread } from '@windrose/system'
 import { checkTsig, sendZone } from '@windrose/transfer'
 import { QueryRecorder } from '../query-log/query-recorder.ts'
 import { QueryRing } from '../query-log/query-ring.ts'
+import { ThreadRelay } from '../relay/thread-relay.ts'
 import { QuerySampler } from '../traffic/sample-queries.ts'
 import { SampleRing } from '../traffic/sample-ring.ts'
 import { createRandom } from '../transport/random.ts'
@@ -23,7 +24,8 @@ import type { ListeningThreadData } from './thread-data.ts'
 const data = await receiveOrder<ListeningThreadData>()
 const { counters, protection } = data
 const ambient = { random: createRandom(), counters, protection, sign, checkTsig }
-const runtime = new Runtime(ambient, data.snapshot, data.load, data.questions)
+const relay = new ThreadRelay(parentPort!, data.cells)
+const runtime = new Runtime({ ...ambient, relay }, data.snapshot, data.load, data.questions)
 const recorder = new QueryRecorder(runtime, data.cells, new QueryRing(data.queries))
 const intake = new SnapshotIntake(runtime, data.port, data.cells)
 const takeNews = (): void => intake.keepUp()
@@ -35,7 +37,7 @@ const transfer = (exchange: Exchange): Iterator<Uint8Array, undefined> | undefin
 }
 const sampler = new QuerySampler(new SampleRing(data.samples), data.cells, runtime.random())
 const answer = sampler.around((exchange) => recorder.answer(exchange))
-const connections = new TcpConnections(answer, data.tcp, takeNews, transfer)
+const connections = new TcpConnections(answer, data.tcp, takeNews, transfer, relay.listen())
 const listeners = data.listen.map((address) => new TcpListener(address, connections))
 if (data.warmUp) {
   // Not counted.

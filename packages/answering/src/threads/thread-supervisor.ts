@@ -11,11 +11,13 @@ export class ThreadSupervisor {
   readonly snapshots: SnapshotPublisher
   readonly #threads: AnsweringThread[] = []
   readonly #onEvent: (event: AnsweringEvent) => void
+  readonly #relayed: ThreadEvents['relayed']
   readonly #protection: ProtectionMemory = { gains: createGains(randomInt(2 ** 32)), cookieSecret: randomBytes(16) }
   #stopWatching: (() => void) | undefined
   #stopping = false
 
-  constructor(first: Snapshot, onEvent: (event: AnsweringEvent) => void) {
+  constructor(first: Snapshot, onEvent: (event: AnsweringEvent) => void, relayed: ThreadEvents['relayed']) {
+    this.#relayed = relayed
     this.snapshots = new SnapshotPublisher(this.#threads, first)
     this.#onEvent = onEvent
   }
@@ -57,7 +59,7 @@ export class ThreadSupervisor {
       delayMs = Math.min(RESTART_DELAY_MAX_MS, Math.max(100, delayMs * 2))
     }
     const told: ThreadEvents['told'] = (event) => this.#onEvent({ ...event, thread: name })
-    const events = { died, told }
+    const events = { died, told, relayed: this.#relayed }
     const thread = new AnsweringThread({ name, file: parts.file, own: parts.own, protection: this.#protection, events })
     this.#threads.push(thread)
     return thread

@@ -34,7 +34,7 @@ export class QuerySampler {
   /** Call it after a query that was drawn. `length` is that of the response. */
   end(exchange: Exchange, length: number, weight: number): void {
     const tookNs = Math.min(TOOK_NS_MAX, (performance.now() - this.#startedAt[0]!) * 1e6) | 0
-    if (length === SILENCE || exchange.query.questionLength === 0) return
+    if (length <= SILENCE || exchange.query.questionLength === 0) return
     this.#ring.put(exchange, weight, tookNs, this.#cells[WorkerCell.takenVersion]!)
   }
 

@@ -1,6 +1,7 @@
 import { createSocket, type RemoteInfo, type Socket } from 'node:dgram'
 import { readAddress } from '@windrose/ip'
-import { Exchange, SILENCE } from '@windrose/nameserver'
+import { Exchange, RELAYED, SILENCE } from '@windrose/nameserver'
+import type { RelayUpdate } from '../relay/thread-relay.ts'
 import type { ListenAddress } from '../threads/thread-data.ts'
 import { BUFFER_OCTETS } from './udp-socket.ts'
 import { WorkerCell } from './worker-cells.ts'
@@ -10,19 +11,22 @@ export class DgramListener {
   readonly wanted: ListenAddress
   readonly #socket: Socket
   readonly #answer: (exchange: Exchange) => number
+  readonly #relay: RelayUpdate
   readonly #cells: Int32Array
   readonly #takeNews: () => void
   readonly #exchange = new Exchange(new Uint8Array(0), new Uint8Array(RESPONSE_OCTETS))
+  #isClosed = false
 
   /**
    * `takeNews` is called before each answer, so that a new snapshot applies to every query that arrives after it was published.
    */
   constructor(
     wanted: ListenAddress,
-    parts: { answer: (exchange: Exchange) => number; cells: Int32Array; takeNews: () => void },
+    parts: { answer: (exchange: Exchange) => number; relay: RelayUpdate; cells: Int32Array; takeNews: () => void },
   ) {
     this.wanted = wanted
     this.#answer = parts.answer
+    this.#relay = parts.relay
     this.#cells = parts.cells
     this.#takeNews = parts.takeNews
     this.#exchange.family = wanted.family
@@ -44,6 +48,7 @@ export class DgramListener {
   }
 
   close(): void {
+    this.#isClosed = true
     try {
       this.#socket.close()
     } catch {
@@ -58,9 +63,14 @@ export class DgramListener {
     exchange.source.set(readAddress(from.address.split('%', 1)[0]!) ?? NO_ADDRESS)
     this.#takeNews()
     const length = this.#answer(exchange)
-    if (length === SILENCE) return
+    if (length === RELAYED) this.#relay(exchange, (response) => this.#send(response, from))
     // dgram sends later, so copy the response out of the buffer that the next one will use.
-    this.#socket.send(exchange.out.slice(0, length), from.port, from.address, (error) => {
+    else if (length !== SILENCE) this.#send(exchange.out.slice(0, length), from)
+  }
+
+  #send(response: Uint8Array | undefined, to: RemoteInfo): void {
+    if (response === undefined || this.#isClosed) return
+    this.#socket.send(response, to.port, to.address, (error) => {
       if (error) this.#cells[WorkerCell.sendFailures]!++
     })
   }

@@ -1,5 +1,7 @@
-import { Exchange, type PacketBatch, SILENCE, viewOf } from '@windrose/nameserver'
+import { Exchange, type PacketBatch, RELAYED, SILENCE, viewOf } from '@windrose/nameserver'
 import type { Libc } from '@windrose/system'
+import { readRoute } from '../relay/datagram-route.ts'
+import type { ThreadRelay } from '../relay/thread-relay.ts'
 import { type Arena, BATCH, IOV_LEN, MSG_CONTROLLEN, MSG_LEN } from './arena.ts'
 import { composeReplyInfo, findPacketInfo } from './control-data.ts'
 import * as linux from './linux.ts'
@@ -19,6 +21,7 @@ interface MmsgLoopParts {
   readonly prefetch: (batch: PacketBatch) => void
   readonly answer: (exchange: Exchange) => number
   readonly answerAndLog?: (exchange: Exchange) => number
+  readonly relay?: Pick<ThreadRelay, 'pass'>
   readonly cells: Int32Array
   readonly takeNews: () => void
   readonly goesOn: () => boolean
@@ -215,6 +218,14 @@ export class MmsgLoop {
       if (packetInfo >= 0) replyControl = composeReplyInfo(arena.octets, view, control, packetInfo, family)
     }
     view.setUint32(header + MSG_CONTROLLEN, replyControl, true)
+    if (length === RELAYED) this.#relay(slot, index)
+  }
+
+  /** Leaves the response to the main thread. */
+  #relay(slot: number, index: number): void {
+    const { arena, sockets, relay } = this.#parts
+    this.#lengths[slot] = SILENCE
+    relay?.pass(this.#exchange, readRoute(arena, slot, sockets[index]!.fd))
   }
 
   /** Sends the responses. Slots without a response split the batch into runs, one call each. */

@@ -1,7 +1,8 @@
 import type { Socket } from 'node:net'
 import { frameMessage } from '@windrose/dns-client'
 import { readAddress } from '@windrose/ip'
-import { Exchange, SILENCE } from '@windrose/nameserver'
+import { Exchange, RELAYED, SILENCE } from '@windrose/nameserver'
+import type { RelayUpdate } from '../relay/thread-relay.ts'
 
 /** Returns the messages of a zone transfer if the query requests one that is allowed; undefined for any other query. */
 export type BeginTransfer = (exchange: Exchange) => Iterator<Uint8Array, undefined> | undefined
@@ -32,6 +33,7 @@ export class TcpConnection {
   readonly #socket: Socket
   readonly #respond: (exchange: Exchange) => number
   readonly #beginTransfer: BeginTransfer | undefined
+  readonly #relay: RelayUpdate | undefined
   readonly #events: ConnectionEvents
   readonly #exchange: Exchange
   /** Data that is not answered yet, with the length prefixes. */
@@ -40,13 +42,17 @@ export class TcpConnection {
   #transfer: Iterator<Uint8Array, undefined> | undefined
   /** The client sends no more data, but still gets its answers. */
   #isHalfClosed = false
+  /** The main thread has an UPDATE of this client. Later messages wait for its response. */
+  #isRelaying = false
 
   constructor(
     socket: Socket,
     respond: (exchange: Exchange) => number,
     events: ConnectionEvents,
     beginTransfer?: BeginTransfer,
+    relay?: RelayUpdate,
   ) {
+    this.#relay = relay
     this.#beginTransfer = beginTransfer
     this.#socket = socket
     this.#respond = respond
@@ -65,10 +71,15 @@ export class TcpConnection {
     socket.on('drain', () => this.#goOn())
     socket.on('end', () => {
       this.#isHalfClosed = true
-      if (!this.#hasWork()) this.finish()
+      if (!this.#hasWork() && !this.#isRelaying) this.finish()
     })
     socket.on('error', () => socket.destroy())
     socket.on('close', () => events.closed(this))
+  }
+
+  /** Whether the client waits for the response to an UPDATE. */
+  get isRelaying(): boolean {
+    return this.#isRelaying
   }
 
   /**
@@ -120,7 +131,8 @@ export class TcpConnection {
     const socket = this.#socket
     if (!socket.writable) return
     const isUnread = socket.writableNeedDrain
-    if (this.#hasWork()) {
+    if (this.#isRelaying) socket.pause()
+    else if (this.#hasWork()) {
       socket.pause()
       if (!isUnread) this.#events.waiting(this)
     } else if (this.#isHalfClosed) this.finish()
@@ -129,7 +141,7 @@ export class TcpConnection {
   }
 
   #hasWork(): boolean {
-    return this.#transfer !== undefined || this.#hasQuery()
+    return !this.#isRelaying && (this.#transfer !== undefined || this.#hasQuery())
   }
 
   /** Whether there is a complete message, or a length that is too short for one. */
@@ -151,7 +163,21 @@ export class TcpConnection {
     const transfer = this.#beginTransfer?.(exchange)
     if (transfer !== undefined) return this.#sendNext(transfer)
     const length = this.#respond(exchange)
+    if (length === RELAYED) return this.#relayUpdate()
     return length === SILENCE ? undefined : frameMessage(exchange.out.subarray(0, length))
+  }
+
+  /** Leaves the response to the main thread. Returns what to send for now. */
+  #relayUpdate(): Uint8Array {
+    this.#isRelaying = true
+    this.#relay?.(this.#exchange, (response) => {
+      this.#isRelaying = false
+      if (!this.#socket.writable) return
+      if (response === undefined) this.destroy()
+      else this.#socket.write(frameMessage(response))
+      this.#goOn()
+    })
+    return NOTHING
   }
 
   /** The next message of a zone transfer; empty at the end. */

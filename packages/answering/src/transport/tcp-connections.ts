@@ -1,5 +1,6 @@
 import type { Socket } from 'node:net'
 import type { Exchange } from '@windrose/nameserver'
+import type { RelayUpdate } from '../relay/thread-relay.ts'
 import type { TcpLimits } from '../threads/thread-data.ts'
 import { ClientNetworks } from './client-networks.ts'
 import { type BeginTransfer, TcpConnection } from './tcp-connection.ts'
@@ -12,6 +13,7 @@ import { type BeginTransfer, TcpConnection } from './tcp-connection.ts'
 export class TcpConnections {
   readonly #respond: (exchange: Exchange) => number
   readonly #beginTransfer: BeginTransfer | undefined
+  readonly #relay: RelayUpdate | undefined
   readonly #limits: TcpLimits
   readonly #takeNews: () => void
   /** Ordered by time of the last complete query, because a Set keeps insertion order. */
@@ -31,7 +33,9 @@ export class TcpConnections {
     limits: TcpLimits,
     takeNews: () => void,
     beginTransfer?: BeginTransfer,
+    relay?: RelayUpdate,
   ) {
+    this.#relay = relay
     this.#beginTransfer = beginTransfer
     this.#takeNews = takeNews
     this.#respond = respond
@@ -54,6 +58,7 @@ export class TcpConnections {
         closed: (closed) => this.#forget(closed),
       },
       this.#beginTransfer,
+      this.#relay,
     )
     this.#open.add(connection)
     this.#networks.add(connection)
@@ -71,7 +76,7 @@ export class TcpConnections {
     const timer = setInterval(() => {
       const now = performance.now()
       for (const connection of this.#open) {
-        if (connection.activeAt < now - QUIET_MS || now > end) connection.finish()
+        if ((connection.activeAt < now - QUIET_MS && !connection.isRelaying) || now > end) connection.finish()
       }
       if (this.#open.size === 0 || now > end) clearInterval(timer)
     }, CLOSING_POLL_MS)
@@ -110,7 +115,7 @@ export class TcpConnections {
     const latest = performance.now() - this.#limits.idleTimeoutMs
     for (const connection of this.#open) {
       if (connection.activeAt > latest) return
-      connection.destroy()
+      if (!connection.isRelaying) connection.destroy()
     }
   }
 }

@@ -20,6 +20,12 @@ export const WorkerCell = {
   restUs: 8,
   /** Main: one query in this many is logged; 0 for none. */
   logOneIn: 9,
+  /** Worker: messages that it has passed to the main thread. */
+  updatesRelayed: 10,
+  notifiesRelayed: 11,
+  /** Main: how many of them it has finished. */
+  updatesDone: 12,
+  notifiesDone: 13,
 } as const
 
 export const WORKER_CELLS = 16

@@ -11,12 +11,14 @@ import type { ServerSettings } from '../schema/server.ts'
 import { printSocketAddress, readServerAddress, SERVER_EXAMPLE } from '../values/socket-address.ts'
 import type { Secondaries } from '../zones/compile-secondaries.ts'
 import type { TransferredZone } from '../zones/compile-transfer.ts'
+import type { UpdateRule } from '../zones/compile-updates.ts'
 
 /** How queries are received and answered. On machines with several cores, one core is left for everything except UDP. */
 export function compileServer(
   compilation: Compilation,
   transfers: readonly TransferredZone[],
   secondaries: readonly Secondaries[],
+  updates: readonly UpdateRule[],
 ): ServerConfiguration {
   const { server } = compilation.settings
   const idleTimeoutMs = server.tcp.idle_timeout
@@ -49,9 +51,10 @@ export function compileServer(
       primaries: listAny(
         transfers.flatMap(({ primaries }) => primaries.map(({ address }) => readPrefix(address)!.prefix)),
       ),
-      tsigKeys: [...transfers, ...secondaries].flatMap(({ key }): readonly TsigKey[] =>
+      tsigKeys: [...transfers, ...secondaries, ...updates].flatMap(({ key }): readonly TsigKey[] =>
         key === undefined ? [] : [key],
       ),
+      ...(updates.length > 0 && { takesUpdates: true }),
       tcpKeepalive: Math.min(65535, Math.floor(idleTimeoutMs / 100)),
     },
   }

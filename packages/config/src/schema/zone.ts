@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { nameSchema, serviceReferenceSchema, textSchema } from './name.ts'
+import { nameSchema, serviceReferenceSchema, switchSchema, textSchema } from './name.ts'
 
 const primariesSchema = z.strictObject({
   primaries: z
@@ -25,6 +25,26 @@ const secondariesSchema = z.strictObject({
     .array(textSchema)
     .prefault([])
     .describe('Name servers that get a NOTIFY when the zone has changed, as ADDRESS or ADDRESS:PORT.'),
+})
+
+const updateSchema = z.strictObject({
+  tsig: textSchema.describe(
+    'A file with the key that updates must be signed with (RFC 8945), as "tsig-keygen" prints it.',
+  ),
+  site: nameSchema
+    .optional()
+    .describe('The key may set A and AAAA records of steered names. They become endpoints at this site.'),
+  acme: switchSchema.optional().describe('The key may set the _acme-challenge records of the names under "acme".'),
+  names: z
+    .array(textSchema)
+    .min(1)
+    .optional()
+    .describe('The names that the key may change, as in "steer" or "acme". By default all of them.'),
+  networks: z
+    .array(textSchema)
+    .min(1)
+    .optional()
+    .describe('Networks that the addresses of its endpoints must lie in. By default any address is accepted.'),
 })
 
 const zoneSchema = z.strictObject({
@@ -54,6 +74,10 @@ const zoneSchema = z.strictObject({
     .describe(
       'Names that get certificates: "windrose acme present" can set their _acme-challenge records. Relative to the zone, as in "steer".',
     ),
+  updates: z
+    .array(updateSchema)
+    .optional()
+    .describe('Keys that may change endpoints or challenges with DNS UPDATE (RFC 2136). By default there are none.'),
   dnssec: z
     .strictObject({
       keys: textSchema.describe(

@@ -17,13 +17,18 @@ import { compileSecondaries } from './compile-secondaries.ts'
 import { compileSteerFile } from './compile-steer-file.ts'
 import { compileSteeredNames } from './compile-steered.ts'
 import { compileTransfer, reportMissingCopy, type TransferredZone } from './compile-transfer.ts'
+import { compileUpdates, type UpdateRule } from './compile-updates.ts'
 import { loadZone } from './load-zone.ts'
 
-/** The zones in file order, each compiled alone, and the zones that are transferred. */
+/** The zones in file order, each compiled alone, the zones that are transferred, and who may update them. */
 export function compileZones(
   compilation: Compilation,
   services: readonly Service[],
-): { readonly zones: readonly ConfiguredZone[]; readonly transfers: readonly TransferredZone[] } {
+): {
+  readonly zones: readonly ConfiguredZone[]
+  readonly transfers: readonly TransferredZone[]
+  readonly updates: readonly UpdateRule[]
+} {
   const { problems, cache } = compilation
   const listed = listZones(compilation)
   const children = childApexes(listed.map(({ apex }) => apex))
@@ -33,8 +38,10 @@ export function compileZones(
     withCnames: new Set(services.filter(mayBeCname).map(({ index }) => index)),
   }
   const transfers = listed.map((zone) => compileTransfer(compilation, zone))
+  const updates: UpdateRule[] = []
   const zones = listed.flatMap(
-    (zone, i) => compileZone(compilation, { ...zone, children: children[i]!, transfer: transfers[i] }, steering) ?? [],
+    (zone, i) =>
+      compileZone(compilation, { ...zone, children: children[i]!, transfer: transfers[i] }, steering, updates) ?? [],
   )
   // Checked only if all zones were built: a missing zone would cause false findings in the others.
   if (zones.length === listed.length) for (const problem of checkZones(zones)) problems.push(problem)
@@ -42,7 +49,7 @@ export function compileZones(
   // Those of a primary are left out without a warning, like its addresses: other servers may need them.
   const copies = new Set(transfers.map((transfer) => transfer?.file))
   for (const problem of unhinted.problems) if (!copies.has(problem.position.file)) problems.push(problem)
-  return { zones: unhinted.zones, transfers: transfers.filter((transfer) => transfer !== undefined) }
+  return { zones: unhinted.zones, transfers: transfers.filter((transfer) => transfer !== undefined), updates }
 }
 
 interface ListedZone {
@@ -78,7 +85,13 @@ function listZones(compilation: Compilation): readonly ListedZone[] {
   return [...zones.values()]
 }
 
-function compileZone(compilation: Compilation, source: ZoneToCompile, steering: Steering): ConfiguredZone | undefined {
+/** Adds the zone's rules to `updates`, also if its records are not there yet. */
+function compileZone(
+  compilation: Compilation,
+  source: ZoneToCompile,
+  steering: Steering,
+  updates: UpdateRule[],
+): ConfiguredZone | undefined {
   const { path, apex, settings, children, transfer } = source
   const { document, reader } = compilation
   const keys = settings.dnssec?.keys
@@ -89,6 +102,9 @@ function compileZone(compilation: Compilation, source: ZoneToCompile, steering: 
     ...compileSteeredNames(compilation, source, steering.byName),
     ...compileSteerFile(compilation, source, steering.byName),
   ]
+  const withChallenges = [...steered, ...compileChallenges(compilation, source)]
+  for (const rule of compileUpdates(compilation, { ...source, steered: withChallenges, services: steering.services }))
+    updates.push(rule)
   const file = readRecords(compilation, source)
   if (file === undefined) return undefined
   const cnames = steered.filter(({ service }) => steering.withCnames.has(service))
@@ -99,7 +115,7 @@ function compileZone(compilation: Compilation, source: ZoneToCompile, steering: 
     signing,
     file,
     isTransferred: transfer !== undefined,
-    steered: [...steered, ...compileChallenges(compilation, source)],
+    steered: withChallenges,
     position: positionOf(document, path, 'key'),
     check: {
       inputs: cnames.map(({ service }) => service),

@@ -1,7 +1,14 @@
 import type { Exchange } from '../exchange.ts'
 
 /** Info codes of extended DNS errors, which tell a person why a response looks as it does: RFC 8914 section 4. */
-export const InfoCode = { STALE_ANSWER: 3, NOT_READY: 14, PROHIBITED: 18, NOT_AUTHORITATIVE: 20 } as const
+export const InfoCode = {
+  OTHER: 0,
+  STALE_ANSWER: 3,
+  NOT_READY: 14,
+  PROHIBITED: 18,
+  NOT_AUTHORITATIVE: 20,
+  NOT_SUPPORTED: 21,
+} as const
 export type InfoCode = (typeof InfoCode)[keyof typeof InfoCode]
 
 /** Octets of the option: code, length, info code. */

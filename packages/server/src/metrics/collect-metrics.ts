@@ -1,4 +1,5 @@
 import type { RunningParts } from '../running-parts.ts'
+import { UPDATE_METRICS } from '../updates/update-metrics.ts'
 import { ALIAS_METRICS } from './alias-metrics.ts'
 import { ANSWERING_METRICS } from './answering-metrics.ts'
 import { CAPACITY_METRICS } from './capacity-metrics.ts'
@@ -14,6 +15,7 @@ import { TRAFFIC_METRICS } from './traffic-metrics.ts'
 /** All metrics of a server (docs/metrics.md). */
 export const METRICS: readonly Metric[] = [
   ...ANSWERING_METRICS,
+  ...UPDATE_METRICS,
   ...TRAFFIC_METRICS,
   ...FLEET_METRICS,
   ...HEALTH_METRICS,

@@ -31,6 +31,7 @@ import { AnswerRates } from '../traffic/answer-rates.ts'
 import { ClientShares } from '../traffic/client-shares.ts'
 import { QueryRateMeter } from '../traffic/query-rates.ts'
 import { Traffic } from '../traffic/traffic.ts'
+import { UpdateDesk } from '../updates/update-desk.ts'
 
 /** The parts of a server with real files, but without threads and sockets. Tests can read what was published and logged. */
 export interface ServerFixture extends RunningParts, OpenedSources {
@@ -236,13 +237,15 @@ export async function openFixture(config: string = CONFIG, options: FixtureOptio
   sources.served.follow(() => published.push(sources.served.current.snapshot))
   const journal = new SourceJournal(directory, fleet.sources, log, now)
   journal.own()
+  const desk = new SourceDesk({ fleet, served: sources.served, self, now: () => fixture.now() }, journal)
   const fixture: ServerFixture = {
     startedAt: 1_700_000_000_000,
     now: () => Date.now(),
     stateDir: directory,
     readiness: new Readiness(),
     ...sources,
-    sources: new SourceDesk({ fleet, served: sources.served, self, now: () => fixture.now() }, journal),
+    sources: desk,
+    updates: new UpdateDesk({ fleet, served: sources.served, sources: desk, self, log, now: () => fixture.now() }),
     drafts,
     fleet,
     self,

@@ -1,9 +1,9 @@
 import { statSync, utimes } from 'node:fs'
 import type { Answering } from '@windrose/answering'
 import type { FileContents } from '@windrose/config'
-import { printName } from '@windrose/dns'
+import { nameKey, printName } from '@windrose/dns'
 import type { FoundProblem, Problems } from '@windrose/fleet'
-import { Counter, type TsigKey } from '@windrose/nameserver'
+import type { TsigKey } from '@windrose/nameserver'
 import type { Compiled, DraftCompiler, Served } from '@windrose/snapshot'
 import { readText, type Source, Value } from '@windrose/system'
 import { readSoaTimes, readTsigKey, SecondaryZone, type SoaTimes, type ZoneNews } from '@windrose/transfer'
@@ -35,14 +35,14 @@ export class FollowedZones extends Value<FileContents> {
     served.followFiles(applyConfiguration)
     applyConfiguration()
     // The first look asks again: a NOTIFY may have gone to the process before this one.
-    let heard = -1
+    let isFirst = true
     const look = setInterval(() => {
-      // Most servers have no such zone, and reading the threads' counters takes system calls.
       if (this.#zones.size > 0 && answering.current !== undefined) {
-        const count = answering.current.threads().reduce((sum, { counters }) => sum + counters[Counter.notifies]!, 0)
-        // The counter does not tell which zone a NOTIFY was for, so check the serials of all: that is cheap.
-        if (count !== heard) for (const { secondary } of this.#zones.values()) secondary.refresh()
-        heard = count
+        const notified = answering.current.takeNotified()
+        for (const { secondary, transfer } of this.#zones.values()) {
+          if (isFirst || notified === 'all' || notified.has(nameKey(transfer.apex))) secondary.refresh()
+        }
+        isFirst = false
       }
       problems.set('zone_not_refreshed', this.#findProblems())
       problems.set('primary_failing', this.#findFailingPrimaries())

@@ -1,0 +1,123 @@
+import { equalNames, type Name, nameKey, printName, readName } from '@windrose/dns'
+import type { Prefix } from '@windrose/ip'
+import type { TsigKey } from '@windrose/nameserver'
+import type { Service } from '@windrose/steering'
+import { isChallenge, type SteeredName } from '@windrose/zone'
+import { type Compilation, isKnown, reportError } from '../compilation.ts'
+import { readPrefixes } from '../geo/read-prefixes.ts'
+import { didYouMean } from '../problems/did-you-mean.ts'
+import type { ZoneSettings } from '../schema/zone.ts'
+import { asciiName } from '../values/ascii-host.ts'
+import type { DocumentPath } from '../yaml/document-path.ts'
+import { readChallengeName } from './compile-challenges.ts'
+import { readTsig } from './read-tsig.ts'
+
+/** What one key may change in one zone with DNS UPDATE (RFC 2136). */
+export interface UpdateRule {
+  readonly apex: Name
+  readonly key: TsigKey
+  /** `update:KEYNAME`: the source of its endpoints, and the author of its challenges. */
+  readonly source: string
+  /** The site whose endpoints it sets. Left out: it sets `_acme-challenge` records. */
+  readonly site?: string
+  /** The owners that it may change, by the keys of their names. Left out: all of its kind. */
+  readonly names?: readonly string[]
+  /** Its addresses must lie in one of these. Empty: anywhere. */
+  readonly networks: readonly Prefix[]
+}
+
+interface UpdatedZone {
+  readonly path: DocumentPath
+  readonly apex: Name
+  readonly settings: ZoneSettings
+  /** With the `_acme-challenge` names. */
+  readonly steered: readonly SteeredName[]
+  readonly services: readonly Service[]
+}
+
+type Entry = NonNullable<ZoneSettings['updates']>[number]
+
+/** The entries under `updates` of a zone. */
+export function compileUpdates(compilation: Compilation, zone: UpdatedZone): readonly UpdateRule[] {
+  const rules: UpdateRule[] = []
+  for (const [i, entry] of (zone.settings.updates ?? []).entries()) {
+    const path = [...zone.path, 'updates', i]
+    const { site } = entry
+    const { key } = readTsig(compilation, [...path, 'tsig'], entry.tsig, 'error')
+    const networks = readPrefixes(compilation, [...path, 'networks'], entry.networks ?? [])
+    if (!checkKind(compilation, path, entry, zone)) continue
+    const names = entry.names?.flatMap((text, n) => readOwner(compilation, [...path, 'names', n], text, site, zone))
+    if (key === undefined) continue
+    const name = printName(key.name).slice(0, -1)
+    if (!/^[\w.-]{1,190}$/.test(name)) {
+      const message = `invalid key name "${name}": expected at most 190 letters, digits, "_", "-" and "."`
+      reportError(compilation, [...path, 'tsig'], message, 'make a new key: tsig-keygen NAME')
+    } else if (
+      rules.some((rule) => equalNames(rule.key.name, key.name) && Buffer.compare(rule.key.secret, key.secret) === 0)
+    ) {
+      const message = `the key "${name}" is listed twice in this zone`
+      reportError(compilation, [...path, 'tsig'], message, 'give each entry its own key: tsig-keygen NAME')
+    }
+    rules.push({
+      apex: zone.apex,
+      key,
+      source: `update:${name}`,
+      networks,
+      ...(site && { site }),
+      ...(names && { names }),
+    })
+  }
+  return rules
+}
+
+/** Whether the entry is either for a site or for challenges, and has something to change. Reports why not. */
+function checkKind(compilation: Compilation, path: DocumentPath, entry: Entry, zone: UpdatedZone): boolean {
+  const { site, acme = false, networks } = entry
+  const refuse = (at: DocumentPath, message: string, hint: string): false => {
+    reportError(compilation, [...path, ...at], message, hint)
+    return false
+  }
+  if (site === undefined) {
+    if (!acme)
+      return refuse([], 'the key may change nothing', 'add "site: NAME" for endpoints, or "acme: on" for challenges')
+    if (networks !== undefined) return refuse(['networks'], 'an "acme" key sets no addresses', 'remove "networks"')
+    return (
+      zone.settings.acme.length > 0 || refuse(['acme'], 'the zone has no names under "acme"', 'list them: acme: [www]')
+    )
+  }
+  if (acme)
+    return refuse(['acme'], 'a key is either for a site or for challenges', 'add a second entry with its own key')
+  if (isKnown(compilation, 'sites', site)) return true
+  const hint = didYouMean(site, Object.keys(compilation.settings.sites)) ?? 'give it an entry in "sites"'
+  return refuse(['site'], `there is no site "${site}"`, hint)
+}
+
+/** The key of an owner under `names`. Empty if the entry cannot change it; this was reported. */
+function readOwner(
+  compilation: Compilation,
+  path: DocumentPath,
+  text: string,
+  site: string | undefined,
+  { apex, settings, steered, services }: UpdatedZone,
+): readonly string[] {
+  const refuse = (message: string, hint?: string): readonly string[] => {
+    reportError(compilation, path, message, hint)
+    return []
+  }
+  const isAcme = site === undefined
+  const owner = isAcme ? readChallengeName(text, apex) : readName(asciiName(text), apex)
+  if ('problem' in owner) return refuse(`not a name: ${owner.problem}`)
+  const found = steered.find((one) => isChallenge(one) === isAcme && equalNames(one.owner, owner))
+  if (found === undefined) {
+    const [section, known] = isAcme ? ['acme', settings.acme] : ['steer', Object.keys(settings.steer)]
+    return refuse(`"${text}" is not listed under "${section}" of this zone`, didYouMean(text, known) ?? 'add it there')
+  }
+  const service = services[found.service]
+  if (service !== undefined && !service.pools.some(({ siteName }) => siteName === site)) {
+    return refuse(
+      `"${text}" is steered to ${service.name}, which has no pool at "${site}"`,
+      `add "${site}: []" to its pools`,
+    )
+  }
+  return [nameKey(owner)]
+}

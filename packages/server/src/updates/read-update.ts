@@ -1,0 +1,57 @@
+import { isMetaRtype, isWithin, type Message, type Name, printName, Rclass, Rcode, type Rr, Rtype } from '@windrose/dns'
+import { InfoCode } from '@windrose/nameserver'
+import { refusal, type UpdateRefusal } from './update-outcome.ts'
+
+/** An UPDATE message (RFC 2136 section 2). The type ANY stands for all RRsets of a name. */
+export interface Update {
+  readonly zone: Name
+  /** `equal`: the RRset consists of the records of this kind, and no others. */
+  readonly prerequisites: readonly (Rr & { readonly kind: 'present' | 'absent' | 'equal' })[]
+  readonly changes: readonly (Rr & { readonly kind: 'add' | 'delete' | 'delete_rrset' })[]
+}
+
+/** Prerequisites and changes of one message together: enough to replace a full list, address by address. */
+export const UPDATE_RECORDS_MAX = 2000
+
+/** Reads the sections of an UPDATE, with the checks of RFC 2136 3.1, 3.2 and 3.4.1 that need no zone data. */
+export function readUpdate({ questions, answers, authorities }: Message): Update | UpdateRefusal {
+  const [question] = questions
+  if (questions.length !== 1 || question?.qtype !== Rtype.SOA) {
+    return refusal(Rcode.FORMERR, 'the zone section must have one entry of type SOA')
+  }
+  if (question.qclass !== Rclass.IN)
+    return refusal(Rcode.NOTAUTH, 'only class IN is served', InfoCode.NOT_AUTHORITATIVE)
+  const zone = question.qname
+  const records = [...answers, ...authorities]
+  if (records.length > UPDATE_RECORDS_MAX) {
+    return refusal(Rcode.REFUSED, `${records.length} records: one message may have ${UPDATE_RECORDS_MAX}`)
+  }
+  const outside = records.find(({ owner }) => !isWithin(owner, zone))
+  if (outside !== undefined) return refusal(Rcode.NOTZONE, `${printName(outside.owner)} is not in ${printName(zone)}`)
+  const prerequisites = answers.flatMap((rr) => withKind(rr, prerequisiteKind(rr)))
+  const changes = authorities.flatMap((rr) => withKind(rr, changeKind(rr)))
+  if (prerequisites.length + changes.length === records.length) return { zone, prerequisites, changes }
+  const section = prerequisites.length < answers.length ? 'prerequisite' : 'update'
+  return refusal(Rcode.FORMERR, `a record of the ${section} section has an invalid class, type, TTL or data`)
+}
+
+function withKind<Kind>(rr: Rr, kind: Kind | undefined): (Rr & { readonly kind: Kind })[] {
+  return kind === undefined ? [] : [{ ...rr, kind }]
+}
+
+/** RFC 2136 2.4. */
+function prerequisiteKind({ rclass, ttl, rdata }: Rr): Update['prerequisites'][number]['kind'] | undefined {
+  if (ttl !== 0) return undefined
+  if (rclass === Rclass.IN) return 'equal'
+  if (rdata.length > 0) return undefined
+  return rclass === Rclass.ANY ? 'present' : rclass === Rclass.NONE ? 'absent' : undefined
+}
+
+/** RFC 2136 2.5. */
+function changeKind({ rclass, rtype, ttl, rdata }: Rr): Update['changes'][number]['kind'] | undefined {
+  if (isMetaRtype(rtype) && !(rtype === Rtype.ANY && rclass === Rclass.ANY)) return undefined
+  if (rclass === Rclass.IN) return 'add'
+  if (ttl !== 0) return undefined
+  if (rclass === Rclass.NONE) return 'delete'
+  return rclass === Rclass.ANY && rdata.length === 0 ? 'delete_rrset' : undefined
+}

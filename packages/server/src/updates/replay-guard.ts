@@ -1,0 +1,76 @@
+import { listKey, type SourceList } from '@windrose/fleet'
+import type { Challenge } from '@windrose/health'
+import { OUTDATED, type UpdateOutcome } from './update-outcome.ts'
+
+/**
+ * Keeps copies of a message from changing anything again.
+ *
+ * RFC 8945 5.2.3 suggests refusing every message that was signed before the key's last one. That would refuse machines that share
+ * a key and whose clocks differ a little. So this process remembers the messages that it has seen, and compares times only for
+ * what it cannot know: changes by other servers, changes before its start, and messages that it has forgotten.
+ */
+export class ReplayGuard {
+  readonly #max: number
+  /** By signature, oldest first. */
+  readonly #seen = new Map<string, Signature & { readonly outcome: Promise<UpdateOutcome> }>()
+  /** By key: when its latest forgotten message was signed. */
+  readonly #forgotten = new Map<string, number>()
+  /** By list: the times of its last version made here, and of the last one made elsewhere. */
+  readonly #lists = new Map<string, { own: number; other: number }>()
+  #challenges: ReadonlySet<string> = new Set()
+
+  constructor(max = 10_000) {
+    this.#max = max
+  }
+
+  /** Runs `apply` for the first copy of a message. Later copies get the same outcome. */
+  once(signature: Signature, apply: () => Promise<UpdateOutcome>): Promise<UpdateOutcome> {
+    const { keyName, mac, signedBy } = signature
+    const seen = this.#seen.get(mac)
+    if (seen !== undefined) return seen.outcome
+    if (signedBy <= (this.#forgotten.get(keyName) ?? 0)) return Promise.resolve(OUTDATED)
+    const outcome = apply()
+    this.#seen.set(mac, { ...signature, outcome })
+    if (this.#seen.size > this.#max) {
+      const oldest = this.#seen.values().next().value!
+      this.#seen.delete(oldest.mac)
+      this.#forgotten.set(oldest.keyName, Math.max(oldest.signedBy, this.#forgotten.get(oldest.keyName) ?? 0))
+    }
+    return outcome
+  }
+
+  /** When another process last changed this list, in epoch milliseconds; 0 if none did. */
+  changedElsewhereAt(list: SourceList | undefined): number {
+    if (list === undefined) return 0
+    const times = this.#timesOf(list)
+    if (list.at !== times.own) times.other = list.at
+    return times.other
+  }
+
+  /** Call it with a list that this process has just replaced. */
+  noteOwn(list: SourceList | undefined): void {
+    if (list !== undefined) this.#timesOf(list).own = list.at
+  }
+
+  isOwnChallenge(id: string): boolean {
+    return this.#challenges.has(id)
+  }
+
+  /** Notes challenges that this process makes, and forgets those that are no longer in force. */
+  noteOwnChallenges(made: readonly Challenge[], inForce: readonly Challenge[]): void {
+    this.#challenges = new Set([...inForce.filter(({ id }) => this.#challenges.has(id)), ...made].map(({ id }) => id))
+  }
+
+  #timesOf(list: SourceList): { own: number; other: number } {
+    const times = this.#lists.get(listKey(list)) ?? { own: 0, other: 0 }
+    this.#lists.set(listKey(list), times)
+    return times
+  }
+}
+
+/** See SignedUpdate. */
+interface Signature {
+  readonly keyName: string
+  readonly mac: string
+  readonly signedBy: number
+}

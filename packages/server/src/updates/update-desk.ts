@@ -1,0 +1,99 @@
+import type { RelayedUpdate } from '@windrose/answering'
+import { equalNames, type Message, parseMessage, printName, printRcode, Rcode } from '@windrose/dns'
+import { printAddress } from '@windrose/ip'
+import { InfoCode, type TsigKey } from '@windrose/nameserver'
+import { openQuery } from '@windrose/transfer'
+import { applyUpdate } from './apply-update.ts'
+import { ChallengeRecords } from './challenge-records.ts'
+import { composeResponse } from './compose-response.ts'
+import { EndpointRecords } from './endpoint-records.ts'
+import { readUpdate } from './read-update.ts'
+import { ReplayGuard } from './replay-guard.ts'
+import type { SignedUpdate, UpdateParts } from './signed-update.ts'
+import { prohibited, refusal, type UpdateOutcome } from './update-outcome.ts'
+
+/** Answers DNS UPDATE (RFC 2136). The answering threads pass on only messages with a valid signature. */
+export class UpdateDesk {
+  /** Messages since the start. Copies of a message do not count. */
+  readonly counts = { applied: 0, refused: 0 }
+  readonly #parts: UpdateParts
+  readonly #replays = new ReplayGuard()
+
+  constructor(parts: UpdateParts) {
+    this.#parts = parts
+  }
+
+  /** Resolves with the signed response when the change is answered. Undefined if a reload has just removed the key. */
+  async answer({ packet, source }: RelayedUpdate): Promise<Uint8Array | undefined> {
+    const { served, log, now } = this.#parts
+    // The thread has checked the time.
+    const { tsig, key, session } = openQuery(packet, served.current.snapshot.settings.tsigKeys, now) ?? {}
+    if (tsig === undefined || key === undefined || session === undefined) return undefined
+    const parsed = parseMessage(packet)
+    const request = 'malformed' in parsed ? undefined : parsed
+    const keyName = printName(key.name).slice(0, -1)
+    const signature = {
+      keyName,
+      mac: Buffer.from(tsig.mac).toString('hex'),
+      signedBy: (tsig.timers.readUIntBE(0, 6) + 1) * 1000,
+    }
+    const outcome = await this.#replays.once(signature, async () => {
+      const outcome = await this.#apply(parsed, key, signature).catch((err: unknown) => {
+        log.error({ event: 'update_failed', key: keyName, err }, `update by key ${keyName} failed: ${err}`)
+        return refusal(Rcode.SERVFAIL, 'internal error: see the log of the server')
+      })
+      this.#report(outcome, keyName, request, printAddress(source))
+      return outcome
+    })
+    const response = composeResponse((packet[0]! << 8) | packet[1]!, request, tsig, outcome)
+    return outcome?.isOutdated ? session.signLate(response, tsig) : session.sign(response)
+  }
+
+  async #apply(
+    message: ReturnType<typeof parseMessage>,
+    key: TsigKey,
+    signature: Pick<SignedUpdate, 'mac' | 'signedBy'>,
+  ): Promise<UpdateOutcome> {
+    const update = 'malformed' in message ? refusal(Rcode.FORMERR, message.malformed) : readUpdate(message)
+    if ('rcode' in update) return update
+    const { zones, updates } = this.#parts.served.current.compiled.configuration
+    const zone = printName(update.zone).toLowerCase()
+    const isServed = zones.some(({ apex }) => apex.toLowerCase() === zone)
+    const rule = updates.find((one) => equalNames(one.apex, update.zone) && isSameKey(one.key, key))
+    if (rule === undefined) {
+      if (isServed) return prohibited(`the key is not listed under "updates" of ${zone}`)
+      return refusal(Rcode.NOTAUTH, `${zone} is not a zone of this server`, InfoCode.NOT_AUTHORITATIVE)
+    }
+    if (!isServed) return refusal(Rcode.SERVFAIL, `${zone} has not been transferred yet`, InfoCode.NOT_READY)
+    const signed = { ...update, ...signature, rule }
+    const records =
+      rule.site === undefined
+        ? new ChallengeRecords(this.#parts, signed, this.#replays)
+        : new EndpointRecords(this.#parts, signed, rule.site, this.#replays)
+    return applyUpdate(update, records)
+  }
+
+  #report(outcome: UpdateOutcome, key: string, request: Message | undefined, client: string): void {
+    const { log } = this.#parts
+    const [question] = request?.questions ?? []
+    const zone = question === undefined ? '' : printName(question.qname)
+    const subject = `update ${zone && `of ${zone} `}by key ${key} from ${client}`
+    if (outcome === undefined) {
+      this.counts.applied++
+      log.info({ event: 'update_applied', zone, key, client }, `${subject} applied`)
+      return
+    }
+    this.counts.refused++
+    const rcode = printRcode(outcome.rcode)
+    log.warn({ event: 'update_refused', zone, key, client, rcode }, `${subject} refused (${rcode}): ${outcome.reason}`)
+  }
+}
+
+/** Keys of different zones may have the same name. */
+function isSameKey(one: TsigKey, other: TsigKey): boolean {
+  return (
+    equalNames(one.name, other.name) &&
+    one.algorithm === other.algorithm &&
+    Buffer.compare(one.secret, other.secret) === 0
+  )
+}
