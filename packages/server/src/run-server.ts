@@ -56,7 +56,7 @@ export function runServer(parts: RunningParts, run: RunOptions): RunningServer {
 
   async function answer(): Promise<void> {
     await Promise.all([
-      predecessor === undefined && firstVerdicts(fleet, firstVerdictsMs(configuration), () => isStopping),
+      predecessor === undefined && firstVerdicts(fleet, firstVerdictsMs(fleet.watched.targets), () => isStopping),
       // A drain in a store must hold from the first answer on.
       predecessor === undefined && Promise.race([migrate(), sleep(FIRST_READ_MS, undefined, { ref: false })]),
       // Wait only briefly: a resolver that does not answer must not delay the start.
@@ -206,7 +206,7 @@ const FIRST_SPREAD_MS = 1250
 /** How long the first answers wait at least for stores that do not answer. */
 const FIRST_READ_MS = 2000
 
-function firstVerdictsMs({ probeTargets }: Configuration): number {
+function firstVerdictsMs(probeTargets: Fleet['watched']['targets']): number {
   return Math.max(
     FIRST_READ_MS,
     probeTargets.reduce((max, { check }) => Math.max(max, check.timeoutMs + FIRST_SPREAD_MS), 0),
