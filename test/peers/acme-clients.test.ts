@@ -39,7 +39,13 @@ zones:
     .map(([key, value]) => `dns_rfc2136_${key} = ${value}\n`)
     .join(''),
   'pebble.json': JSON.stringify({
-    pebble: { listenAddress: '127.0.0.1:14000', certificate: 'ca.pem', privateKey: 'ca.key', httpPort: 5002, tlsPort: 5001 },
+    pebble: {
+      listenAddress: '127.0.0.1:14000',
+      certificate: 'ca.pem',
+      privateKey: 'ca.key',
+      httpPort: 5002,
+      tlsPort: 5001,
+    },
   }),
 }
 const env = {
@@ -67,14 +73,18 @@ async function outputOf(running) {
 }
 
 const started = async (running, line) => {
-  await eventually(() => running.output, (output) => output.includes(line) || running.process.exitCode !== null)
+  await eventually(
+    () => running.output,
+    (output) => output.includes(line) || running.process.exitCode !== null,
+  )
   expect(running.output).toContain(line)
 }
 const namesOf = (file) => new X509Certificate(readFileSync(join(folder, file))).subjectAltName.split(', ').sort()
 
 beforeAll(async () => {
   for (const [name, text] of Object.entries(FILES)) writeFileSync(join(folder, name), text, { mode: 0o600 })
-  const request = 'req -x509 -newkey rsa:2048 -nodes -keyout ca.key -out ca.pem -subj /CN=pebble -addext subjectAltName=IP:127.0.0.1'
+  const request =
+    'req -x509 -newkey rsa:2048 -nodes -keyout ca.key -out ca.pem -subj /CN=pebble -addext subjectAltName=IP:127.0.0.1'
   await outputOf(new Running('openssl', request.split(' '), { cwd: folder }))
   const generate = 'keys dnssec generate gslb.example.com --dir keys'
   await outputOf(new Running(process.execPath, [WINDROSE, ...generate.split(' ')], { cwd: folder }))
@@ -104,7 +114,10 @@ test('certbot gets a certificate for a name and its wildcard, and leaves no reco
     '-d app.gslb.example.com -d *.app.gslb.example.com',
   ]
   await outputOf(inside(command.join(' ')))
-  expect(namesOf('certbot/live/app.gslb.example.com/cert.pem')).toEqual(['DNS:*.app.gslb.example.com', 'DNS:app.gslb.example.com'])
+  expect(namesOf('certbot/live/app.gslb.example.com/cert.pem')).toEqual([
+    'DNS:*.app.gslb.example.com',
+    'DNS:app.gslb.example.com',
+  ])
   expect(await outputOf(inside('dig @127.0.0.1 +short _acme-challenge.app.gslb.example.com TXT'))).toBe('')
 })
 

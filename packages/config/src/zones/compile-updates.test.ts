@@ -46,7 +46,9 @@ test.each([
 ])('the entry %s is refused at its line', async (...[updates, message, hint, acme]) => {
   const listing = await listProblems(filesOf(updates, acme))
   expect(listing).toMatch(/^windrose\.yaml:9:\d+: zones/m)
-  expect((await readWritten(filesOf(updates, acme))).problems).toContainEqual(expect.objectContaining({ severity: 'error' }))
+  expect((await readWritten(filesOf(updates, acme))).problems).toContainEqual(
+    expect.objectContaining({ severity: 'error' }),
+  )
   expect(listing).toContain(message)
   expect(listing).toContain(hint)
 })
