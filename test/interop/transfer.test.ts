@@ -197,6 +197,11 @@ test('followed zones are served from their copies when the primaries are gone, a
   for (const primary of Object.values(running)) await primary.stop()
   await server.halt()
   await server.start()
+  // The control API answers before the DNS threads do.
+  await eventually(
+    () => changed(NAMES[0]),
+    (found) => found !== undefined,
+  )
   for (const name of NAMES) expect([name, await changed(name)]).toEqual([name, '192.0.2.2'])
   for (const name of NAMES)
     await hasProblem(`${zoneOf(name)}. from a primary, still serving serial 2 past its SOA expire time`)
