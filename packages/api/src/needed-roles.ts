@@ -32,6 +32,7 @@ export const NEEDED_ROLES: Readonly<Record<keyof Routes, Role | undefined>> = {
   'POST /api/v1/acme': 'acme',
   'DELETE /api/v1/acme/{name}': 'acme',
   'PUT /api/v1/push/{check}/{endpoint}': 'push',
+  'POST /api/v1/alerts': 'alert',
   'GET /api/v1/sources': 'read',
   'PUT /api/v1/services/{service}/pools/{site}/sources/{source}': 'register',
   'DELETE /api/v1/services/{service}/pools/{site}/sources/{source}': 'register',

@@ -1,5 +1,6 @@
 import { EARLIER_FIELDS, EARLIER_ROUTES, type EarlierRoute } from '@windrose/compat'
 import * as z from 'zod'
+import * as alerts from './bodies/alerts.ts'
 import * as challenges from './bodies/challenges.ts'
 import * as clients from './bodies/clients.ts'
 import * as errors from './bodies/errors.ts'
@@ -29,6 +30,7 @@ export function composeOpenApi(version: string): Json {
     ...status,
     ...transitions,
     ...overrides,
+    ...alerts,
     ...challenges,
     ...explanation,
     ...services,
@@ -113,7 +115,9 @@ function describeRequest(key: string): Json {
   if (request === undefined) return {}
   const { properties = {}, required = [] } = z.toJSONSchema(request, { io: 'input' })
   const isInPath = (name: string): boolean => key.includes(`{${name}}`)
-  const isInBody = (name: string): boolean => hasBody(key.split(' ')[0]!) && !isInPath(name)
+  // The body of a webhook is not the operator's to choose.
+  const isInQuery = (name: string): boolean => key === 'POST /api/v1/alerts' && name !== 'alerts'
+  const isInBody = (name: string): boolean => hasBody(key.split(' ')[0]!) && !isInPath(name) && !isInQuery(name)
   const parameters = Object.entries(properties).flatMap(([name, schema]) =>
     isInBody(name) ? [] : [{ name, in: isInPath(name) ? 'path' : 'query', required: required.includes(name), schema }],
   )

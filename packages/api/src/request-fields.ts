@@ -2,17 +2,17 @@ import { printableText } from '@windrose/health'
 import * as z from 'zod'
 
 /** A text that a function parses. For an invalid text, it returns undefined or a `problem`. */
-export function textFor<T>(read: (text: string) => T | Problem | undefined) {
+export function textFor<T>(read: (text: string) => T | InvalidText | undefined) {
   return z.string().transform((text, context) => {
     const value = read(text) ?? { problem: undefined }
     if (!(value instanceof Object && 'problem' in value)) return value
-    context.addIssue({ code: 'custom', message: (value as Problem).problem })
+    context.addIssue({ code: 'custom', message: (value as InvalidText).problem })
     return z.NEVER
   })
 }
 
 /** Why a text is invalid. */
-export interface Problem {
+export interface InvalidText {
   readonly problem: string
 }
 

@@ -4,8 +4,9 @@ import { ROOT, readName, rtypeOf } from '@windrose/dns'
 import { PUSH_STATUSES } from '@windrose/health'
 import { readAddress, readClientCode } from '@windrose/ip'
 import * as z from 'zod'
+import { AlertsRequest } from './alerts-request.ts'
 import type { BodyOf, Unchanged } from './bodies/fields.ts'
-import { line, type Problem, textFor } from './request-fields.ts'
+import { type InvalidText, line, textFor } from './request-fields.ts'
 import { SOURCE_REQUESTS } from './source-requests.ts'
 
 /*
@@ -21,7 +22,8 @@ export type Read<Schema extends z.ZodType> = z.output<Schema>
 
 function clientsOf(text: string) {
   const read = readAreaKey(text)
-  const wrong: Problem | undefined = read.kind === 'wrong' ? { problem: `${read.message}; ${read.hint}` } : undefined
+  const wrong: InvalidText | undefined =
+    read.kind === 'wrong' ? { problem: `${read.message}; ${read.hint}` } : undefined
   return read.kind === 'clients' ? read.of : wrong
 }
 
@@ -254,6 +256,7 @@ export const REQUESTS = {
   'POST /api/v1/acme': ChallengeRequest,
   'DELETE /api/v1/acme/{name}': ClearChallengeRequest,
   'PUT /api/v1/push/{check}/{endpoint}': PushRequest,
+  'POST /api/v1/alerts': AlertsRequest,
   ...SOURCE_REQUESTS,
 } as const
 

@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { AlertsBody } from './bodies/alerts.ts'
 import { ChallengeSetBody, ChallengesBody, ChallengesClearedBody } from './bodies/challenges.ts'
 import { ClientsBody } from './bodies/clients.ts'
 import { AreaExplanationBody, ExplanationBody } from './bodies/explanation.ts'
@@ -111,6 +112,11 @@ export const ROUTES = {
     answer: z.void(),
     statuses: [204],
     errors: [404],
+  },
+  'POST /api/v1/alerts': {
+    summary: 'Drain the targets of firing alerts, as a webhook of Alertmanager',
+    answer: AlertsBody,
+    errors: [429, 503],
   },
   'GET /api/v1/sources': { summary: 'List the endpoints of all sources', answer: SourcesBody },
   'PUT /api/v1/services/{service}/pools/{site}/sources/{source}': {

@@ -10,7 +10,7 @@ export { type ClientQuestion, DatabaseReaders, explainQuestion } from './explain
 export type { PastState } from './explain-past.ts'
 export { questionOf } from './explain-request.ts'
 export { explainFromFile, replayFromFile, simulateDatabase, simulateFromFile } from './from-file.ts'
-export { knownNames } from './known-names.ts'
+export { knownNames, readKnownTarget, type TargetNames } from './known-names.ts'
 export { presentState } from './present-state.ts'
 export { readQueryLog } from './read-query-log.ts'
 export { loadsAfter } from './simulate/measured-loads.ts'

@@ -1,13 +1,33 @@
 import type { Configuration } from '@windrose/config'
-import type { OverridableNames } from '@windrose/health'
+import { type OverridableNames, readOverrideTarget } from '@windrose/health'
 import type { Service } from '@windrose/steering'
 
+/** The names that targets can refer to. */
+export interface TargetNames extends OverridableNames {
+  /** Pools without endpoints at the moment, as `service/site`. */
+  readonly emptyPools: readonly string[]
+}
+
+/** Like `readOverrideTarget`, which knows pools only by their endpoints, but also for pools that sources have yet to fill. */
+export function readKnownTarget(text: string, known: TargetNames): ReturnType<typeof readOverrideTarget> {
+  const [service = '', site = '', ...rest] = text.split('/')
+  const endpoint = rest.join('/')
+  if (!known.emptyPools.includes(`${service}/${site}`) || endpoint.includes('*')) return readOverrideTarget(text, known)
+  if (rest.length > 0) return { problem: `pool "${service}/${site}" has no endpoints now` }
+  return { target: { kind: 'pool', service, site }, warning: `${text} matches no endpoint now` }
+}
+
 /** The names of a configuration that override targets can refer to. */
-export function knownNames({ sites, services, endpoints }: Configuration): OverridableNames {
+export function knownNames({ sites, services, endpoints }: Configuration): TargetNames {
   return {
     sites: sites.map(({ name }) => name),
     services: services.map(({ name }) => name),
     endpoints: endpoints.map(({ endpoint }) => endpoint.id),
+    emptyPools: services.flatMap(({ name, pools }) =>
+      pools.flatMap(({ siteName, endpoints: own, nested }) =>
+        own.length === 0 && nested === undefined ? `${name}/${siteName}` : [],
+      ),
+    ),
     nested: new Map(
       services.flatMap(({ name, pools }) =>
         pools.flatMap(({ siteName, nested }): [string, string][] =>

@@ -1,8 +1,8 @@
 import type { WhatIf } from '@windrose/api'
 import type { Configuration } from '@windrose/config'
-import { type Override, type OverrideTarget, readOverrideTarget } from '@windrose/health'
+import type { Override, OverrideTarget } from '@windrose/health'
 import { Verdict } from '@windrose/steering'
-import { knownNames } from './known-names.ts'
+import { knownNames, readKnownTarget } from './known-names.ts'
 import type { AssumedVerdict } from './verdict-tables.ts'
 
 /** The changes to simulate, as assumed verdicts of checks and assumed drains. */
@@ -36,7 +36,7 @@ export function readChanges(
     ...set.map(({ target, state }) => ({ target, state, change: `set ${target}=${state}` })),
   ]
   for (const { target: text, state, change } of wishes) {
-    const read = readOverrideTarget(text, known)
+    const read = readKnownTarget(text, known)
     if ('problem' in read) return read
     if (read.warning !== undefined) warnings.push(read.warning)
     changes.push(change)

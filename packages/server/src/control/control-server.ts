@@ -16,6 +16,7 @@ import { type GuardRules, guard } from './access/guard.ts'
 import { limitBodies, USUAL_KIB } from './access/limit-bodies.ts'
 import { limitCallers } from './access/limit-callers.ts'
 import { urlOf } from './add-route.ts'
+import { addAlertsRoute } from './alerts/alerts-route.ts'
 import { ApiError, composeError } from './api-error.ts'
 import { explainError } from './explain-error.ts'
 import { HTTP_OPTIONS } from './http-options.ts'
@@ -116,6 +117,7 @@ export function createControlServer(
   addTrafficRoute(server, parts)
   addOverrideRoutes(server, parts)
   addPushRoute(server, parts)
+  addAlertsRoute(server, parts)
   addSourceRoutes(server, parts)
   addChallengeRoutes(server, parts)
   addReloadRoute(server, parts)

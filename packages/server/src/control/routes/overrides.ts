@@ -1,13 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import type { OverridesBody, PreviewBody } from '@windrose/api'
-import {
-  type GrowingSet,
-  matchesOverride,
-  type Override,
-  printOverrideTarget,
-  readOverrideTarget,
-} from '@windrose/health'
-import { knownNames } from '@windrose/what-if'
+import { type GrowingSet, matchesOverride, type Override, printOverrideTarget } from '@windrose/health'
+import { knownNames, readKnownTarget } from '@windrose/what-if'
 import type { FastifyInstance } from 'fastify'
 import type { RunningParts } from '../../running-parts.ts'
 import { authorOf } from '../access/caller.ts'
@@ -50,7 +44,7 @@ export function addOverrideRoutes(server: FastifyInstance, parts: Parts): void {
     const body = { override: printOverride(override), affected, ttlSeconds, warnings }
     if (dryRun) return { ...body, servers: { have: [], missing: [] } }
     const isKept = fleet.override(override)
-    log.info({ event: 'override_made', ...fieldsOf(override) }, `override made by ${author}: ${say(override)}`)
+    logMade(log, override)
     reply.code(201)
     const [servers] = await Promise.all([awaitServers(parts, fleet.overrides, ({ made }) => made.has(id)), isKept])
     return { ...body, warnings: [...warnings, ...warnOfDisk(parts)], servers }
@@ -58,7 +52,7 @@ export function addOverrideRoutes(server: FastifyInstance, parts: Parts): void {
 
   addRoute(server, 'DELETE /api/v1/overrides/{target}', async ({ target, author, by: named }, _reply, caller) => {
     const by = authorOf(caller, named)
-    const read = readOverrideTarget(target, knownNames(served.current.compiled.configuration))
+    const read = readKnownTarget(target, knownNames(served.current.compiled.configuration))
     const resolved = 'problem' in read ? target : printOverrideTarget(read.target)
     const cleared = [...fleet.overrides.inForce, ...fleet.overrides.planned].filter(
       (override) =>
@@ -72,8 +66,7 @@ export function addOverrideRoutes(server: FastifyInstance, parts: Parts): void {
     const { affected, ttlSeconds } = effectOf(parts, cleared)
     const areKept = cleared.map((override) => {
       const isKept = fleet.clear({ id: override.id, by, at: parts.now() })
-      const fields = { event: 'override_cleared', ...fieldsOf(override), by }
-      log.info(fields, `override cleared by ${by}: ${say(override)}`)
+      logCleared(log, override, by)
       return isKept
     })
     const hasThem = (known: GrowingSet<Override>) => cleared.every(({ id }) => known.cleared.has(id))
@@ -95,7 +88,7 @@ function preview(
   text: string,
   action: Override['action'],
 ): Pick<Override, 'target'> & { effect: PreviewBody } {
-  const read = readOverrideTarget(text, knownNames(parts.served.current.compiled.configuration))
+  const read = readKnownTarget(text, knownNames(parts.served.current.compiled.configuration))
   if ('problem' in read) throw new ApiError(400, read.problem)
   const effect = effectOf(parts, [{ target: read.target, action }])
   const warnings = [...(read.warning === undefined ? [] : [read.warning]), ...effect.warnings]
@@ -118,6 +111,16 @@ function warnOfRemaining({ fleet }: Parts, endpoints: readonly string[]): readon
 /** Warns if the override could not be saved: it is in force, but would be lost in a restart. */
 function warnOfDisk({ fleet }: Parts): readonly string[] {
   return fleet.problems.all.flatMap(({ kind, message }) => (kind === 'state_not_saved' ? [message] : []))
+}
+
+/** Logs a new override. */
+export function logMade(log: Parts['log'], override: Override): void {
+  log.info({ event: 'override_made', ...fieldsOf(override) }, `override made by ${override.author}: ${say(override)}`)
+}
+
+/** Logs the end of an override before its time. */
+export function logCleared(log: Parts['log'], override: Override, by: string): void {
+  log.info({ event: 'override_cleared', ...fieldsOf(override), by }, `override cleared by ${by}: ${say(override)}`)
 }
 
 function fieldsOf({ id, target, action, author, reason }: Override): Readonly<Record<string, string>> {
