@@ -4,6 +4,7 @@
  * Read `routes.ts` first. The OpenAPI document and the types of all clients are made from it.
  */
 
+export type { AlertsBody } from './bodies/alerts.ts'
 export type { ChallengeBody, ChallengeSetBody, ChallengesBody, ChallengesClearedBody } from './bodies/challenges.ts'
 export type { ClientsBody } from './bodies/clients.ts'
 export type { ErrorBody, ProblemBody } from './bodies/errors.ts'
@@ -19,7 +20,7 @@ export type {
   UnitsBody,
 } from './bodies/explanation.ts'
 export type { BodyOf, Weight } from './bodies/fields.ts'
-export type { ActionBody, AuditBody, LoadHistoryBody } from './bodies/history.ts'
+export type { ActionBody, AuditBody, LoadHistoryBody, SourceChangeBody } from './bodies/history.ts'
 export type { IncidentBody, IncidentsBody } from './bodies/incidents.ts'
 export type {
   EffectBody,

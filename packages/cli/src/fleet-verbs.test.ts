@@ -75,7 +75,7 @@ describe('windrose keys token', () => {
     expect(holderOf(grafana)).toBeUndefined()
     expect(holderOf(batch)).toBeDefined()
     listTokens(file())
-    expect(printed.at(-1)).toBe('NAME   ROLE  CHECK      EXPIRES\nbatch  push  heartbeat\n')
+    expect(printed.at(-1)).toBe('NAME   ROLE  CHECK      EXPIRES  LIMITS\nbatch  push  heartbeat\n')
   })
 
   test('a new token file can be read by everybody, and a changed one keeps its owner, group and mode', () => {

@@ -2,6 +2,7 @@ import { Argument, type Command } from 'commander'
 import { type ApiOptions, clientOf, withApi } from './client/api-options.ts'
 import { CommandFailure, ExitCode } from './exit-code.ts'
 import type { OverrideManner } from './overrides/override-verbs.ts'
+import { addSourceCommands } from './sources/source-commands.ts'
 
 /** The commands that change the state of a running server. */
 export function addOperating(program: Command): void {
@@ -41,6 +42,7 @@ export function addOperating(program: Command): void {
     .argument('<service/site>', 'pool that waits for its failback')
     .option('--json', 'print JSON')
     .action(clear('windrose'))
+  addSourceCommands(program)
   addAcme(program.command('acme').description('answer DNS-01 challenges, to get certificates'))
   withApi(program.command('reload'))
     .summary('reload the configuration')

@@ -43,16 +43,17 @@ export function createGeneration(
   return { compiled, table, snapshot, configured, aliasEndpoints, merged }
 }
 
-/** The configuration with these addresses of its aliases as endpoints, as a server would serve it. */
+/** The configuration with these addresses of its aliases and these endpoints of sources, as a server would serve it. */
 export function withAliases<T extends Pick<Compiled, 'configuration' | 'zones'>>(
   compiled: T,
   aliases: Snapshot['aliases'] | undefined,
+  added: readonly AddedEndpoint[] = [],
 ): T {
   if (aliases === undefined) return compiled
   const expanded = new AliasEndpoints(compiled.configuration).expand(compiled.zones, aliases)
   // Nothing is known of names that only this configuration has.
   const known = new Map([...expanded].filter(([, { addresses }]) => addresses.length > 0))
-  return { ...compiled, configuration: mergeEndpoints(compiled.configuration, [], known).configuration }
+  return { ...compiled, configuration: mergeEndpoints(compiled.configuration, added, known).configuration }
 }
 
 export interface Sources {

@@ -1,3 +1,4 @@
+import type { AddedEndpoint } from '@windrose/fleet'
 import type { Override } from '@windrose/health'
 import type { Snapshot } from '@windrose/nameserver'
 import type { Compiled, CompileRefusal, ConfigurationFiles, Geographies } from '@windrose/snapshot'
@@ -27,6 +28,8 @@ export interface PresentState {
   readonly recent?: RecentByService
   /** The addresses that aliases were resolved to. */
   readonly aliases?: Snapshot['aliases']
+  /** The endpoints of sources, to add to another configuration. `compiled` has them already. */
+  readonly added?: readonly AddedEndpoint[]
   /** Epoch milliseconds. */
   readonly nowMs: number
 }
@@ -64,11 +67,12 @@ export async function compareStates(
   wished: WishedChanges | undefined,
   geographies: Geographies,
 ): Promise<ComparedStates | WhatIfRefusal> {
-  const { compiled, overrides, nowMs } = present
+  const { compiled, overrides, added, nowMs } = present
   geographies.know(compiled.configuration.geo, compiled.geography.maps)
-  const read = candidate === undefined ? compiled : await compileEverything(candidate, geographies)
+  const read =
+    candidate === undefined ? compiled : await compileEverything({ ...candidate, ...(added && { added }) }, geographies)
   if ('refusal' in read) return read
-  const other = candidate === undefined ? read : withAliases(read, present.aliases)
+  const other = candidate === undefined ? read : withAliases(read, present.aliases, added)
   const tried = wished === undefined ? NO_CHANGES : readChanges(wished, other.configuration)
   if ('problem' in tried) return tried
   const known = checkedOf(present)

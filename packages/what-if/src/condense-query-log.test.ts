@@ -73,7 +73,7 @@ test('of too many different queries a sample stands for all', async () => {
 
 test.each([
   ['https://www.example.com/', 'invalid name'],
-  [`{"name":"a","time":"04/03/2027 22:30"}`, 'either way round'],
+  [`{"name":"a","time":"04/03/2027 22:30"}`, 'day and month are ambiguous'],
   ['[{"name":"a"', 'invalid JSON'],
   ['a'.repeat(70_000), 'longer than 65536 characters'],
 ])('a line that is no query is reported', (text, reason) => {

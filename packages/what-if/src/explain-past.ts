@@ -16,13 +16,13 @@ import { allUp, carryOver, underOverrides, withVerdicts } from './verdict-tables
 
 /** What is known of a server at an earlier time. */
 export interface PastState {
-  /** The present state, with the time and the overrides of then. */
+  /** The present state, with the time, the overrides and the endpoints of sources of then. */
   readonly present: PresentState
   /** The verdicts of then that differ from the present ones, by endpoint id. */
   readonly verdicts: ReadonlyMap<string, Verdict>
   /** The shares of clients that full sites kept and took, 0 to 1. */
   readonly shares: readonly (readonly [site: string, keeps: number, takes: number])[]
-  /** The files of the configuration of then, the main one first; undefined: it is the present one. */
+  /** The files of the configuration of then, the main one first; undefined: it and its endpoints are the present ones. */
   readonly files: FileContents | undefined
   /** What is not as it was then. */
   readonly notes: readonly string[]
@@ -34,7 +34,7 @@ export async function explainPast(
   question: ClientQuestion,
 ): Promise<ExplanationBody | WhatIfRefusal> {
   const { nowMs, aliases, compiled: now, overrides } = present
-  const then = await compileThen(now, files, nowMs, aliases)
+  const then = await compileThen(present, files)
   if ('refusal' in then) return then
   const { compiled, problems } = then
   const { configuration } = compiled
@@ -59,18 +59,16 @@ interface Then {
 
 /** Compiles the configuration of then, with the entries of `geo.networks` that had not ended. */
 async function compileThen(
-  present: PresentState['compiled'],
+  { compiled: present, nowMs, aliases, added = [] }: PresentState,
   files: FileContents | undefined,
-  nowMs: number,
-  aliases: PresentState['aliases'],
 ): Promise<Then | CompileRefusal> {
   const geographies = new Geographies(nowMs)
   geographies.know(present.configuration.geo, present.geography.maps)
   const problems: string[] = []
   if (files !== undefined) {
     const [file = ''] = files.keys()
-    const compiled: Compiled | CompileRefusal = await compileEverything({ file, contents: files }, geographies)
-    if (!('refusal' in compiled)) return { compiled: withAliases(compiled, aliases), problems }
+    const compiled: Compiled | CompileRefusal = await compileEverything({ file, contents: files, added }, geographies)
+    if (!('refusal' in compiled)) return { compiled: withAliases(compiled, aliases, added), problems }
     problems.push(`the configuration of that time can no longer be used: ${compiled.refusal}; using the current one`)
   }
   const geography = geographies.compile(present.configuration.geo)

@@ -34,8 +34,27 @@ export const ActionBody = z
   .discriminatedUnion('kind', [override, load, problem])
   .describe('An override or a problem that began or ended, or a configuration that was loaded or rejected.')
 
+export type SourceChangeBody = BodyOf<typeof SourceChangeBody>
+export const SourceChangeBody = z
+  .object({
+    kind: z.literal('source'),
+    at: time,
+    service: z.string(),
+    site: z.string(),
+    source: z.string(),
+    by: z.string().describe('the author of the list; empty if endpoints expired'),
+    added: z.array(z.string()),
+    removed: z.array(z.string()),
+    reweighted: z.array(z.string()).describe('addresses that got another weight'),
+    message: z.string(),
+  })
+  .describe('A change of the endpoints that a source has in a pool.')
+
 export type AuditBody = BodyOf<typeof AuditBody>
-export const AuditBody = z.object({ actions: z.array(ActionBody).describe('newest first') })
+export const AuditBody = z.object({
+  actions: z.array(ActionBody).describe('newest first'),
+  sources: z.array(SourceChangeBody).describe('newest first; the limit applies to each list on its own'),
+})
 
 const series = z.array(z.number().nullable()).describe('one value per step; null if there is no data')
 

@@ -36,7 +36,7 @@ export const SourceListBody = z
     server: z.string().describe('the server that took the list'),
     listedAt: time.describe('when the source last sent the list'),
     expiresAt: time.exactOptional(),
-    staleAt: time.exactOptional().describe('from this time on, the source counts as silent'),
+    staleAt: time.exactOptional().describe('from this time on, the list counts as stale'),
     failure: z.string().exactOptional().describe('why this server refused the last list, or could not read it'),
   })
   .describe('The endpoints that one source has in one pool.')

@@ -164,6 +164,7 @@ export const EndpointBody = z.object({
   site: z.string(),
   target: z.string(),
   checkAddress: z.string().optional().describe('the check_address of the endpoint, if it has one'),
+  source: z.string().optional().describe('the source that lists the endpoint; absent if it is in the configuration'),
   weight: z.number(),
   verdict: VerdictBody.describe('the health that steering uses, including overrides'),
   checks: VerdictBody.describe('the health according to the checks alone'),

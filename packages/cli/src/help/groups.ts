@@ -4,6 +4,7 @@ export const GROUPS: Readonly<Record<string, readonly string[]>> = {
   'Run a server:': ['serve', 'agent', 'reload', 'upgrade'],
   'Inspect:': ['status', 'explain', 'query', 'top', 'history'],
   'Move traffic:': ['drain', 'undrain', 'failback', 'override'],
+  'Change endpoints:': ['endpoint', 'source'],
   'Preview a change:': ['simulate', 'replay', 'diff-answers'],
   'Manage zones and data:': ['zone', 'acme', 'import', 'geo', 'learn'],
   'Manage access:': ['keys', 'store'],

@@ -25,8 +25,10 @@ const BEATS = 40
 
 /** One row for each listed endpoint. */
 export function endpointTable({ endpoints, endpointsLeftOut, now }: StatusBody): string {
-  const rows = endpoints.map(({ id, verdict, flags, since, latencyMs, reason, disagreeing, checkAddress }) => [
+  const hasSources = endpoints.some(({ source }) => source !== undefined)
+  const rows = endpoints.map(({ id, source, verdict, flags, since, latencyMs, reason, disagreeing, checkAddress }) => [
     id,
+    ...(hasSources ? [source ?? 'configuration'] : []),
     paint(verdict === 'up' ? 'green' : verdict === 'down' ? 'red' : 'yellow', [verdict, ...flags].join(' ')),
     since === null ? '-' : age(since, now),
     latencyMs === null ? '-' : `${latencyMs < 10 ? latencyMs.toFixed(1) : latencyMs.toFixed(0)} ms`,
@@ -36,7 +38,7 @@ export function endpointTable({ endpoints, endpointsLeftOut, now }: StatusBody):
       ...disagreementTexts(disagreeing),
     ].join('; '),
   ])
-  const text = table(['ENDPOINT', 'STATUS', 'SINCE', 'LATENCY', 'REASON'], rows)
+  const text = table(['ENDPOINT', ...(hasSources ? ['SOURCE'] : []), 'STATUS', 'SINCE', 'LATENCY', 'REASON'], rows)
   return endpointsLeftOut === 0
     ? text
     : `${text}\n\n${endpointsLeftOut} more endpoints: name a site or service, or use --json to see all`

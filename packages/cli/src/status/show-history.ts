@@ -27,19 +27,20 @@ export async function showHistory(client: ControlClient, { since, verdicts, load
     return
   }
   const query = `from=${start}&limit=1000`
-  const [{ incidents }, { actions }, { transitions }] = await Promise.all([
+  const [{ incidents }, { actions, sources = [] }, { transitions }] = await Promise.all([
     client.get<IncidentsBody>('/api/v1/incidents?limit=1000'),
     client.get<AuditBody>(`/api/v1/audit?${query}`),
     verdicts ? client.get<TransitionsBody>(`/api/v1/transitions?${query}`) : { transitions: [] },
   ])
   const recent = incidents.filter(({ upAt }) => upAt === null || upAt >= start)
   if (json) {
-    printJson({ incidents: recent, actions, ...(verdicts ? { transitions } : {}) })
+    printJson({ incidents: recent, actions, sources, ...(verdicts ? { transitions } : {}) })
     return
   }
   const rows = [
     ...recent.flatMap(incidentRows),
     ...actions.map((action) => [action.at, actionText(action)]),
+    ...sources.map(({ at, message }) => [at, message]),
     ...transitions.map(({ at, endpoint, to, reason }) => [at, `endpoint ${endpoint} is ${to}: ${reason}`]),
   ].sort(([a = ''], [b = '']) => (a < b ? 1 : -1))
   print(

@@ -5,7 +5,7 @@ import { clock, countWords, largestMove, listWords, percent, WEIGHT_WORDS } from
 export interface Change {
   /** Epoch milliseconds. */
   readonly at: number
-  readonly kind: 'health' | 'override' | 'configuration' | 'problem'
+  readonly kind: 'health' | 'override' | 'configuration' | 'source' | 'problem'
   readonly isHarm: boolean
   /** The site, endpoint or target of the event. */
   readonly subject: string
@@ -17,6 +17,7 @@ export interface Change {
 export interface Happened {
   readonly transitions: readonly TransitionBody[]
   readonly actions: AuditBody['actions']
+  readonly sources?: AuditBody['sources']
   readonly incidents: readonly IncidentBody[]
 }
 
@@ -27,13 +28,14 @@ const TOGETHER_MS = 15_000
  * Lists events newest first. Endpoints of a site that change together are one line. The first verdict of an endpoint is not an
  * event.
  */
-export function listChanges({ transitions, actions, incidents }: Happened): readonly Change[] {
+export function listChanges({ transitions, actions, sources = [], incidents }: Happened): readonly Change[] {
   const isOutage = ({ site, to, at }: Group): boolean =>
     to === 'down' && incidents.some((one) => one.site === site && Math.abs(at - Date.parse(one.downAt)) <= TOGETHER_MS)
   const groups = groupTransitions(transitions).filter((group) => !isOutage(group))
   const changes = [
     ...groups.map(describeGroup),
     ...actions.map(describeAction),
+    ...sources.map(describeSourceChange),
     ...incidents.flatMap((one) => describeIncident(one, actions)),
   ]
   return changes.sort((a, b) => b.at - a.at)
@@ -99,6 +101,11 @@ function describeIncident(incident: IncidentBody, actions: Happened['actions']):
       .map((one) => tell(one.since, one.site, 'is over capacity', true)),
     ...(upAt === null ? [] : [tell(upAt, site, isRemoved ? 'was removed from the configuration' : 'recovered')]),
   ]
+}
+
+function describeSourceChange({ at, service, site, source, message }: AuditBody['sources'][number]): Change {
+  const text = message.replace(`source ${source} of ${service}/${site} `, `source ${source} `)
+  return { at: Date.parse(at), kind: 'source', isHarm: false, subject: `${service}/${site}:`, text }
 }
 
 function describeAction(action: AuditBody['actions'][number]): Change {

@@ -39,3 +39,7 @@ test('a service whose only endpoint is drained is not called unhealthy', () => {
     'admin has only drained endpoints.',
   )
 })
+
+test('a service without endpoints says so', () => {
+  expect(serviceHeadline({ service: 'web', sites: [], endpoints: [] }, String).heading).toContain('has no endpoints')
+})

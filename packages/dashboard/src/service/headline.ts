@@ -10,6 +10,9 @@ export function serviceHeadline(
   }: Pick<ServiceBody, 'service' | 'endpoints'> & Pick<ServicesBody['services'][number], 'sites'>,
   titleOf: (site: string) => string,
 ): { heading: string; lead: string } {
+  if (sites.length === 0 && endpoints.length === 0) {
+    return { heading: `${service} has no endpoints of its own.`, lead: 'The configuration and the sources list none.' }
+  }
   const serving = sites.filter(({ up }) => up > 0).map(({ site }) => titleOf(site))
   const down = sites.reduce((sum, site) => sum + site.down, 0)
   const places = sites.flatMap((site) => (site.down > 0 ? titleOf(site.site) : []))

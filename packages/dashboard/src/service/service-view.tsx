@@ -120,13 +120,14 @@ interface EndpointRowProps {
 }
 
 function EndpointRow({ endpoint, vantages, colour }: EndpointRowProps): JSX.Element {
-  const { id, site, target, verdict, since, flags, override, seen } = endpoint
+  const { id, site, target, source, verdict, since, flags, override, seen } = endpoint
   const [action, verb] = verdict === 'up' ? (['drain', 'Drain'] as const) : (['up', 'Force up'] as const)
   return (
     <tr>
       <td>
         <Chip colour={verdict === 'down' ? undefined : colour} />
         <b>{site}</b> <span class="mono">{target}</span>
+        {source !== undefined && <small>from source {source}</small>}
       </td>
       <td>
         <span class={verdict === 'down' ? 'harm' : ''}>{[verdict, ...flags].join(', ')}</span>

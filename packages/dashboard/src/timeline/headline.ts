@@ -1,10 +1,11 @@
-import type { AuditBody, IncidentBody } from '@windrose/api'
+import type { AuditBody, IncidentBody, SourceChangeBody } from '@windrose/api'
 import { clock, duration } from '@windrose/api'
 import { isScheduled } from '../now/changes.ts'
 
 interface Happened {
   readonly incidents: readonly IncidentBody[]
   readonly actions: AuditBody['actions']
+  readonly sources?: AuditBody['sources']
 }
 
 /** One span before the first outage, or before `from`: a change in that time may be the cause. */
@@ -15,14 +16,16 @@ export function beforeOutages(incidents: readonly IncidentBody[], from: string, 
 
 /** Names the last outage of a site and the last change before it, which is the most likely cause. */
 export function timelineHeadline(
-  { incidents, actions }: Happened,
+  { incidents, actions, sources = [] }: Happened,
   span: string,
   now: number,
   titleOf: (site: string) => string,
   /** When the server started, if that is within the span. */
   startedAt?: string,
 ): { readonly heading: string; readonly lead: string } {
-  const changes = actions.filter((action) => action.kind !== 'problem')
+  const changes = [...actions.filter((action) => action.kind !== 'problem'), ...sources].sort((a, b) =>
+    b.at.localeCompare(a.at),
+  )
   const [last] = [...incidents].sort((a, b) => b.downAt.localeCompare(a.downAt))
   if (last === undefined) {
     const [change] = changes
@@ -47,7 +50,9 @@ export function timelineHeadline(
   }
 }
 
-function describeAction(action: Exclude<AuditBody['actions'][number], { kind: 'problem' }>): string {
+function describeAction(action: Exclude<AuditBody['actions'][number], { kind: 'problem' }> | SourceChangeBody): string {
+  if (action.kind === 'source')
+    return `to the endpoints of ${action.service}/${action.site}, by source ${action.source}`
   if (action.kind === 'configuration') {
     return action.error === null ? `the configuration ${action.revision}` : 'a rejected configuration'
   }

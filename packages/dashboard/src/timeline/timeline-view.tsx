@@ -24,7 +24,13 @@ interface TimelineViewProps {
 const SPANS = { hour: 3_600_000, day: 86_400_000, week: 7 * 86_400_000 } as const
 const SPAN_WORDS = { hour: 'Hour', day: 'Day', week: 'Week' } as const
 
-const KINDS = { health: 'Health', override: 'Overrides', configuration: 'Configuration', problem: 'Problems' } as const
+const KINDS = {
+  health: 'Health',
+  override: 'Overrides',
+  configuration: 'Configuration',
+  source: 'Sources',
+  problem: 'Problems',
+} as const
 
 /** Shows changes on a timeline. */
 export function TimelineView({ status, asked }: TimelineViewProps): JSX.Element {
@@ -42,6 +48,7 @@ export function TimelineView({ status, asked }: TimelineViewProps): JSX.Element 
   const happened = {
     transitions: turns?.transitions ?? [],
     actions: (audit?.actions ?? []).filter(({ at }) => at >= from),
+    sources: (audit?.sources ?? []).filter(({ at }) => at >= from),
     incidents,
     problems: status.problems,
   }
@@ -52,7 +59,7 @@ export function TimelineView({ status, asked }: TimelineViewProps): JSX.Element 
     audit === undefined || past === undefined
       ? { heading: 'Timeline', lead: error ?? 'Loading …' }
       : timelineHeadline(
-          { incidents, actions: audit.actions },
+          { incidents, ...audit },
           span,
           now,
           titlesOf(status.sites),

@@ -20,7 +20,9 @@ export function addRoute<Key extends keyof Requests>(
   server.route({ method, url: urlOf(path), handler })
 
   async function handler({ params, query, body, caller }: FastifyRequest, reply: FastifyReply): Promise<unknown> {
-    if (typeof body === 'string' || Array.isArray(body)) throw new ApiError(400, 'the body must be a JSON object')
+    // Spreading it would make a field of each element.
+    if ((typeof body === 'string' || Array.isArray(body)) && body.length > 0)
+      throw new ApiError(400, 'the body must be a JSON object')
     const { '*': rest, ...named } = params as Readonly<Record<string, string>>
     const sent = {
       ...(query as object),

@@ -1,4 +1,4 @@
-import { appendFile, mkdir, open, readdir, readFile, rm } from 'node:fs/promises'
+import { appendFile, mkdir, open, readdir, readFile, rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
 import type { Logger } from '../log/log.ts'
@@ -66,6 +66,14 @@ export class HistoryFiles {
     }
   }
 
+  /** Whether a day since this time has run out of room, so that events may be missing. */
+  async isFullSince(timeMs: number): Promise<boolean> {
+    await this.#writing
+    const days = (await this.#days()).filter((day) => day >= dayOf(timeMs))
+    const files = await Promise.all(days.map((day) => stat(this.#fileOf(day)).catch(() => undefined)))
+    return files.some((file) => file !== undefined && file.size > 0.98 * DAY_OCTETS)
+  }
+
   /** Resolves when everything is written, or cannot be written. */
   async flush(): Promise<void> {
     await this.#writing
@@ -106,7 +114,7 @@ export class HistoryFiles {
     const message = `history of ${day} is full: some ${missing} are missing`
     if (this.#warnings.has(message)) return
     this.#warnings.add(message)
-    this.#log.warn({ event: 'history_full' }, message)
+    this.#log.warn({ event: 'history_full', folder: this.#folder }, message)
   }
 
   /** On a new day and after a start: deletes files older than a week, and completes a line that a crash cut off. */

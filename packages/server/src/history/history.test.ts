@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { SourceBook } from '@windrose/fleet'
 import { EMPTY_SET, type GrowingSet, type Override } from '@windrose/health'
 import { History } from './history.ts'
 
@@ -11,7 +12,13 @@ test('an override from a server whose clock is a year ahead is listed, and does 
   const overrides: { set: GrowingSet<Override> } = { set: EMPTY_SET }
   const history = new History({
     stateDir,
-    fleet: { overrides, peers: [], capacity: { sites: () => [] }, problems: { all: [] } } as never,
+    fleet: {
+      overrides,
+      sources: new SourceBook(),
+      peers: [],
+      capacity: { sites: () => [] },
+      problems: { all: [] },
+    } as never,
     server: 'fra/ns1',
     counted: () => ({ pools: [], moved: [] }),
     log: {} as never,

@@ -9,6 +9,7 @@ import { describeChanges } from './describe-changes.ts'
 import { dayOf, HistoryFiles, type HistoryLine, KEPT_MS, type TimeRange } from './history-files.ts'
 import { KeptConfigurations } from './kept-configurations.ts'
 import { LoadGatherer } from './load-history.ts'
+import { SourceHistory, type SourceLine } from './source-history.ts'
 
 /** A configuration that was loaded or refused. */
 export interface ConfigurationLine extends HistoryLine {
@@ -54,9 +55,12 @@ interface Sources {
 /** The events of the last week, as this server saw them. They survive restarts. */
 export class History {
   readonly files: HistoryFiles
+  readonly lists: SourceHistory
   readonly #sources: Sources
   readonly #timer: NodeJS.Timeout
   readonly #loads = new LoadGatherer()
+  /** The first verdicts of endpoints of sources, which could push out all other verdicts. */
+  readonly #joinings: HistoryFiles
   readonly #configurations: KeptConfigurations
   #served: Pick<Compiled, 'configuration' | 'contents'> | undefined
   #servedAt = 0
@@ -71,6 +75,9 @@ export class History {
   constructor(sources: Sources) {
     this.#sources = sources
     this.files = new HistoryFiles(join(sources.stateDir, 'history'), sources.log)
+    const listFiles = new HistoryFiles(join(sources.stateDir, 'history/sources'), sources.log)
+    this.lists = new SourceHistory(listFiles, sources.fleet.sources, sources.now)
+    this.#joinings = new HistoryFiles(join(sources.stateDir, 'history/first-verdicts'), sources.log)
     this.#configurations = new KeptConfigurations(join(sources.stateDir, 'history/configurations'))
     this.#overrides = sources.fleet.overrides.set
     this.#timer = setInterval(() => this.look(), POLL_MS).unref()
@@ -100,7 +107,9 @@ export class History {
   }
 
   addTransition(transition: LoggedTransition): void {
-    this.files.add({ kind: 'transition', ...transition } satisfies TransitionLine)
+    const isFirst = this.lists.takeFirstVerdict(transition.endpoint) && transition.from === 'unknown'
+    const files = isFirst ? this.#joinings : this.files
+    files.add({ kind: 'transition', ...transition } satisfies TransitionLine)
   }
 
   /** An incident is written when it begins, changes and ends, and every day; its last line counts. */
@@ -133,7 +142,16 @@ export class History {
   /** Newest first. */
   async transitions(range: TimeRange, limit: number): Promise<readonly LoggedTransition[]> {
     const lines = await take(this.files.read<TransitionLine>('transition', range), limit)
-    return lines.map(({ kind: _, ...transition }) => transition)
+    // They get only the room that the others leave.
+    const room = limit - lines.length
+    const first = room === 0 ? [] : await take(this.#joinings.read<TransitionLine>('transition', range), room)
+    const all = first.length === 0 ? lines : [...lines, ...first].sort((a, b) => b.at - a.at || b.sequence - a.sequence)
+    return all.map(({ kind: _, ...transition }) => transition)
+  }
+
+  /** Newest first. */
+  async sourceChanges(range: TimeRange, limit: number): Promise<readonly SourceLine[]> {
+    return take(this.lists.changes(range), limit)
   }
 
   async configurations(range: TimeRange, limit: number): Promise<readonly ConfigurationLine[]> {
@@ -201,7 +219,7 @@ export class History {
   /** Resolves when everything is written, or cannot be written. */
   async flush(): Promise<void> {
     await this.#keeping
-    await this.files.flush()
+    await Promise.all([this.files, this.lists.files, this.#joinings].map((files) => files.flush()))
   }
 
   #addServed(served: Pick<Compiled, 'configuration' | 'contents'>): void {

@@ -6,17 +6,21 @@ import type { RunningParts } from '../running-parts.ts'
 
 type Sources = Pick<RunningParts, 'served' | 'fleet' | 'history'>
 
-/** Finds what is known of an earlier time of the last week: the configuration, verdicts, overrides, and shares of full sites. */
+/** Finds what is known of an earlier time of the last week: the configuration, endpoints, verdicts, overrides, and shares of sites. */
 export async function recallState({ served, fleet, history }: Sources, at: number): Promise<PastState> {
   const present = presentState(served.current, fleet, at)
   const { made, cleared } = await history.overrides()
   const clearedThen = new Map([...cleared].filter(([, clearing]) => clearing.at <= at))
   const madeThen = new Map([...made].filter(([, override]) => override.createdAt <= at))
+  const { added, isPresent, isComplete } = await history.lists.endpointsAt(at)
+  const { files, notes } = await recallFiles(present.compiled.configuration.revision, history, at)
   return {
-    present: { ...present, overrides: listInForce({ made: madeThen, cleared: clearedThen }, at) },
+    present: { ...present, added, overrides: listInForce({ made: madeThen, cleared: clearedThen }, at) },
     verdicts: await recallVerdicts(present.compiled.configuration.endpoints, history, at),
     shares: await history.sharesAt(at),
-    ...(await recallFiles(present.compiled.configuration.revision, history, at)),
+    // Other endpoints need a configuration without the present ones.
+    files: files ?? (isPresent ? undefined : served.current.compiled.contents),
+    notes: isComplete ? notes : [...notes, 'sources changed too often for the history: some endpoints may differ'],
   }
 }
 

@@ -10,6 +10,7 @@ import { KERNEL_METRICS } from './kernel-metrics.ts'
 import { collect, type Metric } from './metric.ts'
 import type { MetricFamily } from './print-metrics.ts'
 import { PROCESS_METRICS } from './process-metrics.ts'
+import { SOURCE_METRICS } from './source-metrics.ts'
 import { TRAFFIC_METRICS } from './traffic-metrics.ts'
 
 /** All metrics of a server (docs/metrics.md). */
@@ -22,6 +23,7 @@ export const METRICS: readonly Metric[] = [
   ...CAPACITY_METRICS,
   ...CONTROL_METRICS,
   ...ALIAS_METRICS,
+  ...SOURCE_METRICS,
   ...PROCESS_METRICS,
   ...KERNEL_METRICS,
 ]

@@ -7,16 +7,31 @@ import { listLabels, listTexts } from './trace-text.ts'
 /** Which pools have endpoints of the family, in the order of the file. */
 export function traceCandidates(service: Service, family: Family): readonly TraceLine[] {
   if (service.pools.length === 0) return [{ stage: 'candidates', text: 'the service has no pool' }]
-  return service.pools.map((pool) => {
+  return service.pools.flatMap((pool): TraceLine | TraceLine[] => {
     if (pool.nested !== undefined) {
       const when = pool.isLastResort ? ', when all else is down' : ''
       return { stage: 'candidates', text: `${pool.siteName}: the service ${pool.nested.service.name}${when}` }
     }
     const endpoints = pool.endpoints.filter((endpoint) => servesFamily(endpoint, family))
     const text = endpoints.length === 0 ? `no ${FAMILIES[family]} endpoint` : listLabels(endpoints)
-    return { stage: 'candidates', text: `${pool.siteName}: ${text}` }
+    return [text, ...saySources(endpoints)].map((one) => ({ stage: 'candidates', text: `${pool.siteName}: ${one}` }))
   })
 }
+
+/** Where the endpoints come from that are not in the configuration. */
+function saySources(endpoints: readonly Endpoint[]): readonly string[] {
+  const bySource = new Map<string, Endpoint[]>()
+  for (const endpoint of endpoints) {
+    const { source } = endpoint
+    if (source === undefined) continue
+    if (!bySource.has(source)) bySource.set(source, [])
+    bySource.get(source)!.push(endpoint)
+  }
+  const texts = [...bySource].slice(0, SOURCES_SHOWN).map(([source, own]) => `${listLabels(own)} from source ${source}`)
+  return bySource.size > texts.length ? [...texts, `others from ${bySource.size - texts.length} more sources`] : texts
+}
+
+const SOURCES_SHOWN = 8
 
 const FAMILIES: Readonly<Record<Family, string>> = { ipv4: 'IPv4', ipv6: 'IPv6' }
 

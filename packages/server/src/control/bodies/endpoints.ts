@@ -65,6 +65,7 @@ function endpointBody(
     site: sites[site]!.name,
     target: endpoint.label,
     ...(checkAddress === undefined ? {} : { checkAddress }),
+    ...(endpoint.source === undefined ? {} : { source: endpoint.source }),
     weight: endpoint.weight,
     verdict: wordFor(verdict),
     checks: wordFor(checks),

@@ -1,9 +1,11 @@
-import type { ActionBody } from '@windrose/api'
+import { type ActionBody, listWords, type SourceChangeBody } from '@windrose/api'
 import { type GrowingSet, isExpired, type Override } from '@windrose/health'
 import type { FastifyInstance } from 'fastify'
 import type { TimeRange } from '../../history/history-files.ts'
 import { readLoads } from '../../history/load-history.ts'
+import type { SourceLine } from '../../history/source-history.ts'
 import type { RunningParts } from '../../running-parts.ts'
+import { describeListChange } from '../../sources/watch-sources.ts'
 import { addRoute } from '../add-route.ts'
 import { printIncident, printOverride, printTime, printTransition } from '../bodies/print-values.ts'
 
@@ -34,13 +36,26 @@ export function addHistoryRoutes(server: FastifyInstance, parts: Parts): void {
       ({ at }) => at >= range.from && at <= range.to,
     )
     const actions = [...configurations, ...problems, ...overrides].sort((a, b) => b.at - a.at).slice(0, limit)
-    return { actions: actions.map((action) => ({ ...action, at: printTime(action.at) })) }
+    const sources = (await history.sourceChanges(range, limit)).map(printSourceChange)
+    return { actions: actions.map((action) => ({ ...action, at: printTime(action.at) })), sources }
   })
   addRoute(server, 'GET /api/v1/history', async (asked) => {
     const { sites } = served.current.compiled.configuration
     const names = sites.map(({ name }) => name)
     return readLoads(history.files, rangeOf(asked), names)
   })
+}
+
+function printSourceChange({ isLast, ...line }: SourceLine): SourceChangeBody {
+  const { at, service, site, source, by, added } = line
+  const [removed, reweighted] = [line.removed.map(([address]) => address), line.reweighted.map(([address]) => address)]
+  const list = { service, site, source, at, author: by, server: '', endpoints: [] }
+  const what =
+    added.length + removed.length === 0
+      ? `source ${source} of ${service}/${site} changed the weight of ${listWords(reweighted, 5)} (${by})`
+      : describeListChange({ list, cause: by === '' ? 'expired' : 'taken', added, removed })
+  const message = isLast ? `${what}; further changes of this pool in this hour are not recorded` : what
+  return { ...line, at: printTime(at), removed, reweighted, message }
 }
 
 interface AskedRange {

@@ -24,6 +24,7 @@ export function addWhatIfRoutes(server: FastifyInstance, parts: Parts): void {
   const { whatIf, served, fleet, history, now } = parts
   const readers = new DatabaseReaders()
   const present = () => presentState(served.current, fleet, now())
+  const withAdded = () => ({ ...present(), added: fleet.sources.current })
 
   addRoute(server, 'GET /api/v1/explain', async (asked) => {
     const question = questionOf(asked, asked.name ?? mainName(served.current.compiled))
@@ -44,13 +45,16 @@ export function addWhatIfRoutes(server: FastifyInstance, parts: Parts): void {
   addRoute(server, 'POST /api/v1/simulate', async ({ files, ...asked }, _reply, caller) => {
     const { compiled } = served.current
     const other = asked.config === undefined ? undefined : admitCandidate(asked.config, files, caller, compiled)
-    const weighed = { ...present(), recent: recentQueries(parts.traffic, compiled.configuration.services) }
+    const weighed = {
+      ...(other === undefined ? present() : withAdded()),
+      recent: recentQueries(parts.traffic, compiled.configuration.services),
+    }
     const result = await whatIf.run({ kind: 'simulate', present: weighed, whatIf: asked, candidate: other?.files })
     return orThrow(result, other?.conceal)
   })
   addRoute(server, 'POST /api/v1/replay', async ({ files, ...request }, _reply, caller) => {
     const other = admitCandidate(request.config, files, caller, served.current.compiled)
-    const result = await whatIf.run({ kind: 'replay', present: present(), request, candidate: other.files })
+    const result = await whatIf.run({ kind: 'replay', present: withAdded(), request, candidate: other.files })
     return orThrow(result, other.conceal)
   })
 }

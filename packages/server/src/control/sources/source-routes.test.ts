@@ -107,7 +107,7 @@ test('garbage keeps the last list, and counts as a failure until a good list arr
   const many = Array.from({ length: 30 }, (_, i) => `192.0.2.${100 + i}`)
   for (const [body, status, text] of [
     ['<html>', 400, 'not JSON'],
-    [[], 400, 'must be a JSON object'],
+    [['192.0.2.9'], 400, 'must be a JSON object'],
     [{}, 400, 'endpoints missing'],
     [{ endpoints: [...many, 5] }, 400, 'invalid endpoints[30] 5'],
     [{ endpoints: ['192.0.2.9:80'] }, 400, 'without a port'],

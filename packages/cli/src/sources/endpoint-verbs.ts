@@ -1,0 +1,89 @@
+import type { ListingBody, SourcesBody, StatusBody } from '@windrose/api'
+import type { ControlClient } from '../client/control-client.ts'
+import { userName } from '../client/user-name.ts'
+import { CommandFailure, ExitCode } from '../exit-code.ts'
+import { readDurationOption } from '../options/duration-option.ts'
+import { print, printJson, say, table } from '../output.ts'
+import { printTime } from '../print-time.ts'
+
+/** Options of `windrose endpoint add`. */
+export interface AddOptions {
+  readonly weight?: string
+  readonly for?: string
+  readonly json?: boolean
+}
+
+/** `windrose endpoint add` */
+export async function addEndpoint(client: ControlClient, id: string, options: AddOptions): Promise<void> {
+  const { weight = '1', for: span, json } = options
+  if (span !== undefined) readDurationOption('--for', span)
+  if (!/^\d+$/.test(weight) || Number(weight) > 65_535) {
+    throw new CommandFailure(`--weight ${weight}: expected a whole number from 0 to 65535`, ExitCode.usage)
+  }
+  const body = await client.send<ListingBody>('PUT', pathOf(id), { weight: +weight, for: span, author: userName() })
+  const until = body.expiresAt === undefined ? '' : ` until ${printTime(body.expiresAt)}`
+  if (json) printJson(body)
+  else print(`${body.added.length > 0 ? 'added' : 'renewed'} ${id}${until}`)
+  for (const warning of body.warnings) say(`warning: ${warning}`)
+}
+
+/** `windrose endpoint remove`. A missing endpoint is no error, because endpoints also expire; one of another source is. */
+export async function removeEndpoint(client: ControlClient, id: string, json: boolean): Promise<void> {
+  const body = await client.send<ListingBody>('DELETE', `${pathOf(id)}?${new URLSearchParams({ author: userName() })}`)
+  const { removed, warnings } = body
+  if (json) printJson(body)
+  if (removed.length === 0 && warnings.some((warning) => warning.includes(' stays: '))) {
+    throw new CommandFailure(`${warnings.join('; ')}. Remove it there, or use "windrose drain"`)
+  }
+  if (!json) print(removed.length === 0 ? 'nothing to remove' : `removed ${id}`)
+  for (const warning of warnings) say(`warning: ${warning}`)
+}
+
+function pathOf(id: string): string {
+  const parts = id.split('/')
+  if (parts.length !== 3 || parts.some((part) => /^\.*$/.test(part))) {
+    const message = `invalid endpoint "${id}": expected service/site/address, such as web/fra/192.0.2.12`
+    throw new CommandFailure(message, ExitCode.usage)
+  }
+  const [service, site, address] = parts.map(encodeURIComponent)
+  return `/api/v1/services/${service}/pools/${site}/endpoints/${address}`
+}
+
+interface ListedEndpoint {
+  readonly id: string
+  /** `ignored`: its pool is gone, or somebody else has the address. */
+  readonly status: string
+  readonly weight: number
+  /** Null for the configuration. */
+  readonly source: string | null
+  readonly expiresAt: string | null
+}
+
+/** `windrose endpoint list`: the endpoints of the configuration and of all sources. */
+export async function listEndpoints(client: ControlClient, pool: string | undefined, json: boolean): Promise<void> {
+  const only = pool === undefined ? '' : new URLSearchParams({ service: pool.split('/')[0]! })
+  const [{ endpoints }, { lists }] = await Promise.all([
+    client.get<StatusBody>(`/api/v1/status?endpoints=all&${only}`),
+    client.get<SourcesBody>(`/api/v1/sources?${only}`),
+  ])
+  const statuses = new Map(endpoints.map((one) => [`${one.id} ${one.source}`, [one.verdict, ...one.flags].join(' ')]))
+  const configured = endpoints.flatMap(({ id, weight, source }): ListedEndpoint | [] =>
+    source === undefined ? { id, status: statuses.get(`${id} ${source}`)!, weight, source: null, expiresAt: null } : [],
+  )
+  const added = lists.flatMap(({ service, site, source, expiresAt, endpoints: own }) =>
+    own.map(({ address, weight, heldUntil }): ListedEndpoint => {
+      const id = `${service}/${site}/${address}`
+      const status = `${statuses.get(`${id} ${source}`) ?? 'ignored'}${heldUntil === undefined ? '' : ' held'}`
+      return { id, status, weight, source, expiresAt: [heldUntil, expiresAt].sort()[0] ?? null }
+    }),
+  )
+  const listed = [...configured, ...added]
+    .filter(({ id }) => pool === undefined || `${id}/`.startsWith(`${pool}/`))
+    .sort((a, b) => a.id.localeCompare(b.id, 'en', { numeric: true }))
+  const rows = listed.map(({ id, status, weight, source, expiresAt }) => [
+    ...[id, status, String(weight), source ?? 'configuration'],
+    expiresAt === null ? '-' : printTime(expiresAt),
+  ])
+  if (json) printJson(listed)
+  else print(rows.length === 0 ? 'no endpoints' : table(['ENDPOINT', 'STATUS', 'WEIGHT', 'SOURCE', 'EXPIRES'], rows))
+}

@@ -1,0 +1,39 @@
+import type { ListingBody, SourceListBody, SourcesBody } from '@windrose/api'
+import type { ControlClient } from '../client/control-client.ts'
+import { userName } from '../client/user-name.ts'
+import { CommandFailure } from '../exit-code.ts'
+import { age, print, printJson, say, table } from '../output.ts'
+import { printTime } from '../print-time.ts'
+
+/** `windrose source list` */
+export async function listSources(client: ControlClient, json: boolean): Promise<void> {
+  const { lists, now } = await client.get<SourcesBody>('/api/v1/sources')
+  const rows = lists.map((list) => {
+    const { service, site, source, endpoints, listedAt, author } = list
+    return [`${service}/${site}`, source, String(endpoints.length), age(listedAt, now), author, noteOn(list, now)]
+  })
+  if (json) printJson(lists)
+  else print(rows.length === 0 ? 'no sources' : table(['POOL', 'SOURCE', 'ENDPOINTS', 'AGE', 'AUTHOR', 'NOTE'], rows))
+}
+
+function noteOn({ endpoints, expiresAt, staleAt, failure }: SourceListBody, now: string): string {
+  const held = endpoints.flatMap(({ heldUntil }) => heldUntil ?? [])
+  return [
+    ...(failure === undefined ? [] : [`failed: ${failure}`]),
+    ...(staleAt !== undefined && staleAt <= now ? ['stale'] : []),
+    ...(held.length === 0 ? [] : [`${held.length} held until ${printTime(held[0]!)}`]),
+    ...(expiresAt === undefined ? [] : [`expires ${printTime(expiresAt)}`]),
+  ].join('; ')
+}
+
+/** `windrose source retire` */
+export async function retireSource(client: ControlClient, site: string, source: string, json: boolean): Promise<void> {
+  const path = `/api/v1/sites/${encodeURIComponent(site)}/sources/${encodeURIComponent(source)}`
+  const body = await client.send<ListingBody>('DELETE', `${path}?${new URLSearchParams({ author: userName() })}`)
+  if (json) printJson(body)
+  if (body.removed.length === 0) {
+    throw new CommandFailure(`source ${source} has no endpoints at ${site}: see "windrose source list"`)
+  }
+  if (!json) print(body.removed.map((id) => `removed ${id}`).join('\n'))
+  for (const warning of body.warnings) say(`warning: ${warning}`)
+}

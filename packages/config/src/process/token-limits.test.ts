@@ -1,0 +1,21 @@
+import { printTokens, readTokens } from './control-tokens.ts'
+
+const read = (more: object) =>
+  readTokens(printTokens([{ name: 'a', role: 'register', sha256: 'a'.repeat(64), ...more }]))
+
+test('the token file keeps the limits of a token', () => {
+  const limits = { sites: ['fra'], services: ['*.example.com'], sources: ['endpoint:*'], networks: ['2001:db8::/32'] }
+  expect(read(limits)).toMatchObject([limits])
+})
+
+test.each([
+  [{ sites: [] }, 'at least one entry'],
+  [{ sites: 'fra' }, 'expected a list'],
+  [{ services: [''] }, 'invalid service ""'],
+  [{ networks: ['192.0.2.1/24'] }, 'without host bits'],
+  [{ networks: ['fra'] }, 'invalid network "fra"'],
+  [{ role: 'operate', sites: ['fra'] }, 'is for the role register or alert, not operate'],
+  [{ role: 'alert', networks: ['192.0.2.0/24'] }, 'is for the role register, not alert'],
+])('the token file refuses the limit %j', (more, text) => {
+  expect(read(more)).toEqual({ problem: expect.stringContaining(text) })
+})
