@@ -126,6 +126,6 @@ test('an explanation of the past names what is unknown', async () => {
   expect(await answeredAt('at=2020-01-01T00:00:00Z')).toMatchObject({ status: 400 })
   expect(await answeredAt('code=K7QM')).toMatchObject({
     status: 400,
-    detail: expect.stringContaining('a code that whoami gave'),
+    detail: expect.stringContaining('a code from the whoami record'),
   })
 })
