@@ -107,7 +107,8 @@ async function main(): Promise<number> {
   const measured = new Map<string, Section>()
   const failed: string[] = []
   try {
-    const ipv6Blocks = writeCountryDatabase(database, IPV6_BLOCKS)
+    // Writing it takes half a minute.
+    const ipv6Blocks = names.every((name) => name === 'sources') ? [] : writeCountryDatabase(database, IPV6_BLOCKS)
     const bench: Bench = {
       generator,
       serverCore: SERVER_CORE,

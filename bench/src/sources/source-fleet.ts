@@ -55,14 +55,11 @@ export async function withSourceFleet<T>(
     }
     const fleet = openCalls(servers, redis)
     const each = endpoints / SERVICES
-    for (let service = 0; service < SERVICES; service++) {
-      const addresses = Array.from({ length: each }, fleet.newAddress)
-      for (const [i, site] of SITES.slice(0, each).entries()) {
-        await fleet.put(
-          `s${service}/pools/${site}/sources/base`,
-          addresses.filter((_, n) => n % SITES.length === i),
-        )
-      }
+    for (const [i, site] of SITES.slice(0, each).entries()) {
+      const length = Math.ceil((each - i) / SITES.length)
+      const fill = (_: unknown, service: number): Promise<void> =>
+        fleet.put(`s${service}/pools/${site}/sources/base`, Array.from({ length }, fleet.newAddress))
+      await Promise.all(Array.from({ length: SERVICES }, fill))
     }
     const end = performance.now() + PROBED_MS
     while (isChecked && probes < servers.length * endpoints) {
@@ -83,7 +80,7 @@ export const SETTLE_MS = 4000
 const PROBED_MS = 120_000
 const OTHER_CORE = '1'
 /** Calls at a time. */
-const CALLS_MAX = 100
+const CALLS_MAX = 32
 
 function openCalls(servers: readonly RunningPeer[], redis: RedisProcess): SourceFleet {
   const { folder, target } = servers[0]!

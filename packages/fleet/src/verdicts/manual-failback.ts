@@ -133,7 +133,7 @@ function hearsMost({ vantage, peers }: FailbackSituation): boolean {
  * its drain is cleared has not failed again.
  */
 function findFailedPools({ configuration, table }: Watched): ReadonlyMap<string, FailedPool> {
-  const services = new Set(configuration.endpoints.flatMap((one) => (one.manualFailback ? [one.service] : [])))
+  const services = new Set(configuration.endpoints.filter((one) => one.manualFailback).map(({ service }) => service))
   if (services.size === 0) return new Map()
   const health = { ...table.health, cells: table.health.cells.map((cell) => cell & ~DRAINED) }
   return new Map(

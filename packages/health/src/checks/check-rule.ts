@@ -39,6 +39,10 @@ export function leavesOf(rule: CheckRule): readonly CheckLeaf[] {
 
 /** The state of an endpoint, from the states of its checks. Up if no check counts. */
 export function evaluateRule(rule: CheckRule, stateOf: (leaf: CheckLeaf) => TargetState): TargetState {
+  // Most endpoints have one check, and a step may look at ten thousand.
+  const only =
+    rule.kind === 'group' && rule.of.length === 1 && rule.least === 1 && rule.failure === undefined ? rule.of[0]! : rule
+  if (only.kind === 'check') return only.observe ? TargetState.up : stateOf(only)
   const whole = evaluate(rule, stateOf) ?? TargetState.up
   const criticals = leavesOf(rule).filter(({ critical, observe }) => critical && !observe)
   return worst([whole, ...criticals.map(stateOf)])
