@@ -60,8 +60,8 @@ test('HTTP checks without a host ask for the host name, and the last resort serv
   await list([SHOP])
   const { endpoints, services } = configuration()
   for (const id of filled(SHOP)) {
-    const { probes } = endpoints.find(({ endpoint }) => endpoint.id === id)
-    const hosts = probes.map(({ check }) => check.host)
+    const { targets } = endpoints.find(({ endpoint }) => endpoint.id === id)
+    const hosts = targets.map((target) => server.fleet.watched.targets.find((one) => one.id === target).check.host)
     expect(hosts).toEqual([SHOP, 'fixed.example', undefined])
   }
   const lastResort = endpoints.find(({ endpoint }) => endpoint.id === 'plain/fra/192.0.2.3')
