@@ -53,6 +53,8 @@ const INPUTS = {
     yaml(
       `notify: [{ url: "http://127.0.0.1:1", format: alertmanager, labels: { ${list(n, (i) => `l${i}: a`, ', ')} } }]`,
     ),
+  'files and SRV names of all pools': (n) =>
+    yaml(SERVICE.replace('[192.0.2.1]', `{ sources: { ${list(n, (i) => `s${i}: { file: a }`, ', ')} } }`)),
   'sites that are sorted for each client': (n) => yaml(`geo: { preferred_sites: ${n} }`),
 }
 

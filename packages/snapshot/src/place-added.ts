@@ -1,4 +1,4 @@
-import { type Configuration, withHost, withLoadField } from '@windrose/config'
+import { type Configuration, isUndeclared, withHost, withLoadField } from '@windrose/config'
 import type { AddedEndpoint } from '@windrose/fleet'
 import { makeProbeTarget, type ProbeTarget } from '@windrose/health'
 import { readAddress } from '@windrose/ip'
@@ -97,7 +97,7 @@ interface Placement {
   readonly id: string
   /** The service and the address. */
   readonly key: string
-  /** Why it is left out; empty if the configuration has the same endpoint. */
+  /** Why it is left out; empty if that is expected, as when the configuration has the same endpoint. */
   readonly problem: string | undefined
 }
 
@@ -108,7 +108,9 @@ function chosenOf(sorted: readonly Placement[]): Placement | undefined {
 function placementOf(configuration: Configuration, added: AddedEndpoint): Placement {
   const { service, site, address } = added
   const found = findOpenPool(configuration, service, site)
-  const problem = 'problem' in found ? found.problem : found.isOfTemplate ? '' : clashOf(found.service, added)
+  // Other servers may still have the source, or have it already.
+  const isSkipped = isUndeclared(configuration.declaredSources, added) || ('pool' in found && found.isOfTemplate)
+  const problem = isSkipped ? '' : 'problem' in found ? found.problem : clashOf(found.service, added)
   return { added, id: `${service}/${site}/${address}`, key: `${service}/${address}`, problem }
 }
 

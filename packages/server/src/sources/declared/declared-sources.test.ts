@@ -132,7 +132,7 @@ test('an old file that was renewed behind a partition does not undo a newer one'
   expect([a.pool(), b.pool()]).toEqual([['192.0.2.11 1'], ['192.0.2.11 1']])
 })
 
-test('a source that leaves the configuration takes its endpoints with it when the last server has reloaded', async () => {
+test('a source that leaves the configuration takes its endpoints with it, on each server when it reloads', async () => {
   const [a, b] = [await open(), await open(OF_FILE, 'ns2')]
   const revisionOf = ({ served }) => served.current.compiled.configuration.revision
   for (const [own, other] of [servers, servers.toReversed()]) {
@@ -155,6 +155,7 @@ test('a source that leaves the configuration takes its endpoints with it when th
     server.writeConfig(withPool('[]'))
     await server.reloader.reload('api')
     await pass(10_000)
+    expect(server.pool()).toEqual([])
   }
   expect([a.pool(), b.pool(), a.fleet.sources.endpointCount]).toEqual([[], [], 0])
   a.writeConfig(OF_FILE)
