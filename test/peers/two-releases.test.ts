@@ -135,6 +135,22 @@ health:
     await untilBothHear()
   })
 
+  test('b7b9a8c8 goes on without the endpoints of a source, and the status says so', async () => {
+    await verb(WINDROSE, ams, 'endpoint', 'add', 'batch/sin/192.0.2.13')
+    await push('192.0.2.13', 'ok')
+    const batchOf = async ({ port }: TestServer) => addresses(await dig('127.0.0.1', port, 'batch.gslb.example'))
+    await eventually(
+      () => batchOf(ams),
+      (answer) => answer.includes('192.0.2.13'),
+    )
+    expect(await batchOf(ord)).toEqual(['192.0.2.12'])
+    await eventually(
+      () => verb(WINDROSE, ams, 'status'),
+      (text) => text.includes('server ord/ns1 lacks 1 endpoint from sources'),
+    )
+    await untilBothHear()
+  })
+
   test('windrose upgrade goes forward and back, and loses neither a drain nor a query', async () => {
     const { overrides, version: earlierVersion } = await statusOf(ord)
     const { version } = await statusOf(ams)

@@ -139,7 +139,7 @@ test('a silent or failing source keeps its list, with its age as a problem', asy
   await list({ plain: [1] }, { isWhole: true, staleAfterMs: 180_000 })
   expect(problemsAfter(0)).toEqual([])
   expect(problemsAfter(600_000)).toEqual([
-    expect.stringMatching(/^source asg at fra is silent; keeping its list of 1\d min ago/),
+    expect.stringMatching(/^source asg at fra has stopped reporting; keeping its list of 1\d min ago/),
   ])
   server.sources.fail({ service: 'plain', site: 'fra', source: 'asg' }, 'line 3 is wrong')
   expect(problemsAfter(0)).toEqual([

@@ -27,7 +27,7 @@ export function findSourceProblems(parts: Parts): ReadonlyMap<ProblemKind, reado
         `suddenly lists less than half as many endpoints; keeping ${held.length} healthy ones for ${span}`,
       )
     } else if ((list.staleAt ?? Number.POSITIVE_INFINITY) <= timeMs && hasEndpoints(list, lists, timeMs)) {
-      messages.set(listKey(list), `is silent; ${printKept(list, timeMs)}`)
+      messages.set(listKey(list), `has stopped reporting; ${printKept(list, timeMs)}`)
     }
   }
   for (const [key, { reason }] of sources.failures) {
