@@ -42,7 +42,7 @@ describe('answering threads', () => {
       hear = resolve
     })
     const source =
-      "import { parentPort } from 'node:worker_threads'; parentPort.postMessage({}); setInterval(() => 0, 1000)"
+      "import { parentPort } from 'node:worker_threads'; parentPort.postMessage({ kind: 'listening' }); setInterval(() => 0, 1000)"
     const thread = threadOf(source, (message) => hear(message))
     await thread.start(SNAPSHOT)
     thread.abandon('nobody needs it')
@@ -55,7 +55,7 @@ describe('answering threads', () => {
       import { parentPort } from 'node:worker_threads'
       parentPort.once('message', ({ cells }) => {
         cells[7] = 1
-        parentPort.postMessage({})
+        parentPort.postMessage({ kind: 'listening' })
         setInterval(() => cells[2]++, ${everyMs})
         ${then}
       })`
