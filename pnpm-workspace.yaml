@@ -22,6 +22,7 @@ packages:
   - packages/what-if
   - packages/dashboard
   - packages/server
+  - packages/kubernetes
   - packages/cli
   - bench
 

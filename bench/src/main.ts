@@ -18,6 +18,7 @@ import { dashboard } from './suites/dashboard.ts'
 import { decisions } from './suites/decisions.ts'
 import { growth } from './suites/growth.ts'
 import { hang } from './suites/hang.ts'
+import { kubernetes } from './suites/kubernetes.ts'
 import { latency } from './suites/latency.ts'
 import { loading } from './suites/loading.ts'
 import { maps } from './suites/maps.ts'
@@ -56,10 +57,11 @@ const SUITES: Readonly<Record<string, Suite>> = {
   scrape,
   dashboard,
   soak,
+  kubernetes,
 }
 
 /** Suites that need no other servers. */
-const ALONE: ReadonlySet<Suite> = new Set([newEndpoint, sources, hang, scrape, dashboard])
+const ALONE: ReadonlySet<Suite> = new Set([newEndpoint, sources, hang, scrape, dashboard, kubernetes])
 
 const USAGE = `Usage: npm run bench [-- OPTIONS]
 
@@ -89,7 +91,8 @@ async function main(): Promise<number> {
     console.log(USAGE)
     return 0
   }
-  const names = values.only?.split(',') ?? Object.keys(SUITES)
+  // Debian has no API server of Kubernetes, so that suite runs only on request.
+  const names = values.only?.split(',') ?? Object.keys(SUITES).filter((name) => name !== 'kubernetes')
   const unknown = names.filter((name) => SUITES[name] === undefined)
   const numbers = [values.rounds, values.slice, values.soak, values.changes].map(Number)
   if (unknown.length > 0 || numbers.some((number) => !(number >= 1))) {
@@ -108,7 +111,8 @@ async function main(): Promise<number> {
   const failed: string[] = []
   try {
     // Writing it takes half a minute.
-    const ipv6Blocks = names.every((name) => name === 'sources') ? [] : writeCountryDatabase(database, IPV6_BLOCKS)
+    const needsDatabase = names.some((name) => name !== 'sources' && name !== 'kubernetes')
+    const ipv6Blocks = needsDatabase ? writeCountryDatabase(database, IPV6_BLOCKS) : []
     const bench: Bench = {
       generator,
       serverCore: SERVER_CORE,
@@ -152,7 +156,7 @@ const GENERATOR_CORE = '1'
 const IPV6_BLOCKS = 8192
 
 /** The titles of the suites that have a page of their own, so that no figure stands in two. */
-const OWN_PAGES: Readonly<Record<string, string>> = { loading: 'Loading', sources: 'Sources' }
+const OWN_PAGES: Readonly<Record<string, string>> = { loading: 'Loading', sources: 'Sources', kubernetes: 'Kubernetes' }
 
 /** Divides the sections into pages. */
 function pagesOf(measured: ReadonlyMap<string, Section>, isPart: boolean): Page[] {

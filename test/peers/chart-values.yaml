@@ -40,3 +40,16 @@ affinity:
 priorityClassName: system-cluster-critical
 podAnnotations: { prometheus.io/port: "9153" }
 podLabels: { team: dns }
+servers: { enabled: true }
+controller:
+  enabled: true
+  site: fra
+  source: blue
+  api: ["https://ns1.example.com:8053", "https://ns2.example.com:8053"]
+  secret: "2028"
+  privateCA: true
+  namespaces: [default, kube-public]
+  resolvers: [192.0.2.53]
+  resources: { limits: { memory: 256Mi } }
+  nodeSelector: { example.com/system: "true" }
+  tolerations: [{ key: system, operator: Exists }]

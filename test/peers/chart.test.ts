@@ -68,7 +68,7 @@ test('the schema, the default values and the values of this test have the same k
   const keysOf = (values: object) => Object.keys(values).sort()
   for (const values of [DEFAULTS, ALL]) {
     expect(keysOf(values)).toEqual(keysOf(schema))
-    for (const part of ['image', 'service', 'storage', 'geoUpdate'])
+    for (const part of ['image', 'servers', 'controller', 'service', 'storage', 'geoUpdate'])
       expect(keysOf(values[part])).toEqual(keysOf(schema[part].properties))
   }
 })
@@ -107,6 +107,47 @@ test('Kubernetes accepts all values at once, and each one reaches its object', a
     { ...both, resources: ALL.resources },
     { ...both, resources: ALL.geoUpdate.resources, args: expect.arrayContaining(ALL.geoUpdate.options) },
   ])
+})
+
+test('the controller gets each of its values, and the Service of the servers does not select its restricted pod', async () => {
+  const { items } = await dryRun(await template(ALL))
+  const { metadata, spec } = items.find(({ kind }) => kind === 'Deployment').spec.template
+  const pod = { metadata: { ...metadata, name: 'controller' }, spec: { ...spec, serviceAccountName: 'default' } }
+  await dryRun(JSON.stringify({ apiVersion: 'v1', kind: 'Pod', ...pod }))
+  expect(metadata.labels).toEqual({ ...LABELS, ...ALL.podLabels, 'app.kubernetes.io/name': 'windrose-controller' })
+  const { nodeSelector, tolerations, resources } = ALL.controller
+  expect(spec).toMatchObject({
+    serviceAccountName: 'gslb-windrose-controller',
+    imagePullSecrets: ALL.imagePullSecrets,
+    nodeSelector,
+    tolerations,
+    containers: [{ resources, image: 'registry.example.com/windrose:1.10' }],
+    volumes: [{ secret: { secretName: '2028' } }],
+  })
+  expect(spec.containers[0].args).toEqual([
+    'kubernetes',
+    '--site=fra',
+    '--source=blue',
+    '--metrics=[::]:9153',
+    '--token-file=/etc/windrose-controller/token',
+    '--ca-file=/etc/windrose-controller/ca.crt',
+    '--api=https://ns1.example.com:8053',
+    '--api=https://ns2.example.com:8053',
+    '--namespace=default',
+    '--namespace=kube-public',
+    '--resolver=192.0.2.53',
+  ])
+  const roles = items.filter(({ kind }) => kind.endsWith('Role'))
+  expect(roles.map(({ kind, metadata }) => `${kind} ${metadata.namespace}`)).toEqual([
+    'Role default',
+    'Role kube-public',
+  ])
+})
+
+test('the values in docs/how-to/kubernetes.md install the controller alone', async () => {
+  const page = readFileSync(join(ROOT, 'docs/how-to/kubernetes.md'), 'utf8')
+  const { items } = await dryRun(await template(parse(/^# values\.yaml\n(.*?)^```/ms.exec(page)![1]!)))
+  expect(items.map(({ kind }) => kind)).toEqual(['ServiceAccount', 'ClusterRole', 'ClusterRoleBinding', 'Deployment'])
 })
 
 test.each(['ClusterIP', 'NodePort'])('Kubernetes accepts a Service of the type %s, and no geo update', async (type) => {
@@ -148,6 +189,10 @@ test('the ConfigMap keeps the lines of a file, however it is indented and saved'
 
 test.each([
   [{ nodeSelectors: {} }, /nodeSelectors/],
+  [{ controller: { ...ALL.controller, site: '' } }, /controller\.site is missing/],
+  [{ controller: { ...ALL.controller, api: [] } }, /controller\.api is missing/],
+  [{ controller: { ...ALL.controller, secret: '' } }, /controller\.secret is missing/],
+  [{ controller: { ...ALL.controller, namespaces: [''] } }, /namespaces/],
   [{ service: { loadBalancerIp: '192.0.2.53' } }, /loadBalancerIp/],
   [{ service: { ipFamilyPolicy: 'DualStack' } }, /ipFamilyPolicy.*RequireDualStack/],
   [{ imagePullSecrets: ['registry-login'] }, /imagePullSecrets.*object/],

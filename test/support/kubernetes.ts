@@ -1,9 +1,14 @@
 import { execFile } from 'node:child_process'
-import { generateKeyPairSync, randomBytes } from 'node:crypto'
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { promisify } from 'node:util'
+import {
+  apiServerCommand,
+  type ClusterAccess,
+  etcdCommand,
+  writeCredentials,
+} from '../../bench/src/peers/kubernetes-programs.ts'
 import { freePort } from '../../packages/store/src/testing/free-port.ts'
 import { ROOT } from '../source-files.ts'
 import { eventually, Running } from './processes.ts'
@@ -12,15 +17,7 @@ import { eventually, Running } from './processes.ts'
  * A real API server of Kubernetes with its etcd, on loopback. It has no nodes and no controllers: no pod runs, and a test sets
  * the status of objects itself. Services get addresses of both families.
  */
-export interface TestCluster {
-  /** Such as `https://127.0.0.1:20443`. */
-  readonly url: string
-  /** A bearer token that may do everything. Service accounts have only the rights that RBAC gives them. */
-  readonly token: string
-  /** The file with the authority of the server's certificate. */
-  readonly caFile: string
-  /** The file with all three, for clients. */
-  readonly kubeconfig: string
+export interface TestCluster extends ClusterAccess {
   /** A temporary folder, where clients run. */
   readonly folder: string
   /**
@@ -28,6 +25,10 @@ export interface TestCluster {
    * with its error output.
    */
   run(program: string, args: readonly string[], input?: string): Promise<string>
+  /** Ends the API server without warning. etcd keeps the objects. */
+  killApiServer(): Promise<void>
+  /** Starts it again at the same address. */
+  startApiServer(): Promise<void>
   /** Ends both programs and deletes the folder. */
   stop(): Promise<void>
 }
@@ -37,13 +38,7 @@ export async function startCluster(): Promise<TestCluster> {
   const folder = mkdtempSync(join(tmpdir(), 'windrose-cluster-'))
   const loopback = async (): Promise<string> => `http://127.0.0.1:${await freePort()}`
   const [port, store, peers] = [await freePort(), await loopback(), await loopback()]
-  const access = {
-    url: `https://127.0.0.1:${port}`,
-    token: randomBytes(16).toString('hex'),
-    caFile: join(folder, 'certificates/apiserver.crt'),
-    kubeconfig: join(folder, 'kubeconfig'),
-  }
-  writeCredentials(folder, access)
+  const access = writeCredentials(folder, port)
 
   const PATH = [process.env['PATH'], join(ROOT, 'node_modules/.bin'), dirname(process.execPath)].join(':')
   const env = { PATH, HOME: folder, KUBECONFIG: access.kubeconfig }
@@ -75,69 +70,24 @@ export async function startCluster(): Promise<TestCluster> {
     }
   }
 
-  try {
-    await start(etcdCommand(store, peers), async () => (await fetch(`${store}/version`)).text())
-    await start(apiServerCommand(port, store), async () => {
+  const startApiServer = (): Promise<void> =>
+    start(apiServerCommand(port, store), async () => {
       await run('kubectl', ['get', '--raw', '/readyz'])
       // The server makes this namespace in the background.
       await run('kubectl', ['get', '--raw', '/api/v1/namespaces/default'])
     })
+  const killApiServer = async (): Promise<void> => void (await programs.at(-1)!.stop('SIGKILL'))
+
+  try {
+    await start(etcdCommand(store, peers), async () => (await fetch(`${store}/version`)).text())
+    await startApiServer()
   } catch (error) {
     await stop()
     throw error
   }
-  return { ...access, folder, run, stop }
+  return { ...access, folder, run, killApiServer, startApiServer, stop }
 }
 
 /** The start takes some seconds on an idle machine, and a request less than one. */
 const WAIT_MS = 600_000
 const LIFETIME_MS = 3_600_000
-
-function writeCredentials(folder: string, access: Pick<TestCluster, 'url' | 'token' | 'caFile' | 'kubeconfig'>): void {
-  const { privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' })
-  writeFileSync(join(folder, 'accounts.pem'), privateKey.export({ type: 'sec1', format: 'pem' }))
-  writeFileSync(join(folder, 'tokens.csv'), `${access.token},admin,1,system:masters\n`)
-  const kubeconfig = {
-    apiVersion: 'v1',
-    kind: 'Config',
-    clusters: [{ name: 'test', cluster: { server: access.url, 'certificate-authority': access.caFile } }],
-    users: [{ name: 'admin', user: { token: access.token } }],
-    contexts: [{ name: 'test', context: { cluster: 'test', user: 'admin' } }],
-    'current-context': 'test',
-  }
-  writeFileSync(access.kubeconfig, JSON.stringify(kubeconfig), { mode: 0o600 })
-}
-
-function etcdCommand(clients: string, peers: string): string[] {
-  return [
-    'etcd',
-    '--data-dir=etcd',
-    // A slow disk would make requests time out.
-    '--unsafe-no-fsync',
-    `--listen-client-urls=${clients}`,
-    `--advertise-client-urls=${clients}`,
-    `--listen-peer-urls=${peers}`,
-    `--initial-advertise-peer-urls=${peers}`,
-    `--initial-cluster=default=${peers}`,
-  ]
-}
-
-function apiServerCommand(port: number, store: string): string[] {
-  return [
-    'kube-apiserver',
-    `--etcd-servers=${store}`,
-    '--bind-address=127.0.0.1',
-    `--secure-port=${port}`,
-    // The reconciler refuses to advertise a loopback address.
-    '--advertise-address=127.0.0.1',
-    '--endpoint-reconciler-type=none',
-    '--cert-dir=certificates',
-    '--token-auth-file=tokens.csv',
-    '--authorization-mode=RBAC',
-    '--service-account-issuer=https://issuer.invalid',
-    '--service-account-key-file=accounts.pem',
-    '--service-account-signing-key-file=accounts.pem',
-    '--service-cluster-ip-range=203.0.113.0/24,2001:db8:ffff::/112',
-    `--request-timeout=${WAIT_MS}ms`,
-  ]
-}

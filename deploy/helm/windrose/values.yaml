@@ -7,6 +7,31 @@ image:
 # The login for the registry, such as [{ name: registry-login }].
 imagePullSecrets: []
 
+# Without name servers, the chart installs only the controller.
+servers:
+  enabled: true
+
+# "windrose kubernetes" makes endpoints of this cluster's annotated Services, Ingresses and HTTPRoutes.
+# Of the other values, it uses image, imagePullSecrets, metrics, priorityClassName, podAnnotations and podLabels.
+controller:
+  enabled: false
+  site: ""
+  # Each cluster of a site needs its own.
+  source: kubernetes
+  # The control API of the servers, such as [https://ns1.example.com:8053]. One that answers is enough.
+  api: []
+  # A Secret with the key "token", a token of the role register.
+  secret: ""
+  # Verify the servers with the key "ca.crt" of that Secret.
+  privateCA: false
+  # Watch only these namespaces, with a Role in each instead of a ClusterRole.
+  namespaces: []
+  # For load balancers that have only a host name. The pod's resolver, if empty.
+  resolvers: []
+  resources: { requests: { cpu: 10m, memory: 128Mi } }
+  nodeSelector: {}
+  tolerations: []
+
 # Run the chart at two sites or more: one cluster may be lost.
 replicas: 2
 

@@ -7,6 +7,7 @@ import { addFleet } from './fleet-commands.ts'
 import { arrangeHelp } from './help/arrange-help.ts'
 import { addMigration } from './import/migration-commands.ts'
 import { addInit } from './init/init-command.ts'
+import { addKubernetes } from './kubernetes/kubernetes-command.ts'
 import { addLearn } from './learn/learn-command.ts'
 import { addOperating } from './operating-commands.ts'
 import { currentOption } from './options/compared-options.ts'
@@ -32,6 +33,7 @@ export function createProgram(exit: (code: number) => void): Command {
   addInit(program)
   addServing(program, exit)
   addFleet(program)
+  addKubernetes(program)
   addAsking(program, exit)
   addTop(program)
   addWhatIf(program, exit)

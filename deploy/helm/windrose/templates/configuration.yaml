@@ -1,3 +1,4 @@
+{{- if include "windrose.hasServers" . }}
 {{- if hasKey .Values.zones "windrose.yaml" }}
 {{- fail "zones: the name windrose.yaml is taken by the configuration: give the zone file another name" }}
 {{- end }}
@@ -12,3 +13,4 @@ data:
   {{ quote $name }}: |2
     {{- $text | trimPrefix "\ufeff" | replace "\r\n" "\n" | replace "\r" "\n" | nindent 4 }}
   {{- end }}
+{{- end }}

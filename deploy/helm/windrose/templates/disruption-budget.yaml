@@ -1,3 +1,4 @@
+{{- if include "windrose.hasServers" . }}
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
@@ -6,3 +7,4 @@ spec:
   maxUnavailable: 1
   selector:
     matchLabels: {{ include "windrose.labels" . }}
+{{- end }}

@@ -1,3 +1,4 @@
+{{- if include "windrose.hasServers" . }}
 {{- $image := printf "%s:%s" .Values.image.repository (.Values.image.tag | default .Chart.AppVersion) }}
 {{- $checksum := dict "checksum/configuration" (list .Values.configuration .Values.zones | toJson | sha256sum) }}
 {{- $labels := include "windrose.labels" . | fromJson }}
@@ -122,3 +123,4 @@ spec:
         storageClassName: {{ quote . }}
         {{- end }}
         resources: { requests: { storage: {{ .Values.storage.size }} } }
+{{- end }}

@@ -1,3 +1,4 @@
+{{- if include "windrose.hasServers" . }}
 {{- $service := .Values.service }}
 {{- range list "loadBalancerIP" "loadBalancerClass" "loadBalancerSourceRanges" }}
 {{- if and (get $service .) (ne $service.type "LoadBalancer") }}
@@ -33,4 +34,5 @@ spec:
   {{- end }}
   selector: {{ include "windrose.labels" $ }}
   ports: {{- toYaml $ports | nindent 4 }}
+{{- end }}
 {{- end }}

@@ -19,6 +19,7 @@ export const EXAMPLES: Readonly<Record<string, readonly string[]>> = {
   ],
   serve: ['-c /etc/windrose/windrose.yaml', '--listen 127.0.0.1:5300'],
   agent: ['--vantage sin --store rediss://redis.example.com --password-file redis.password'],
+  kubernetes: ['--site fra --api https://ns1.example.com:8053 --token-file fra.token'],
   reload: [''],
   upgrade: [''],
   status: ['', 'fra', 'web --down', '--check'],

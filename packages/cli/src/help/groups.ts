@@ -1,7 +1,7 @@
 /** The verbs of `windrose --help`, by heading and in this order. A new verb also needs a line in `examples.ts`. */
 export const GROUPS: Readonly<Record<string, readonly string[]>> = {
   'Get started:': ['demo', 'init', 'check', 'completion'],
-  'Run a server:': ['serve', 'agent', 'reload', 'upgrade'],
+  'Run a server:': ['serve', 'agent', 'kubernetes', 'reload', 'upgrade'],
   'Inspect:': ['status', 'explain', 'query', 'top', 'history'],
   'Move traffic:': ['drain', 'undrain', 'failback', 'override'],
   'Change endpoints:': ['endpoint', 'source'],

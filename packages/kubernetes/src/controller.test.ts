@@ -1,0 +1,165 @@
+import { once } from 'node:events'
+import { createServer } from 'node:http'
+import { text } from 'node:stream/consumers'
+import { setTimeout as pause } from 'node:timers/promises'
+import { ClusterApi } from './cluster-api.ts'
+import { Controller } from './controller.ts'
+import { service } from './testing/manifests.ts'
+import { TIMES } from './times.ts'
+
+const [A, B] = ['192.0.2.1', '192.0.2.2']
+const QUICK = { ...TIMES, mergeMs: 1, retryMs: 2, retryMaxMs: 5, eventMs: 1, resolveMinMs: 2, resolveMaxMs: 2 }
+const closers = []
+afterEach(async () => {
+  for (const close of closers.splice(0).reverse()) await close()
+})
+
+async function until(isDone) {
+  while (!isDone()) await pause(2)
+}
+
+/** Faults that a real API server does not make on demand; test/peers has real ones. Each page has one Service. */
+async function openCluster(services) {
+  const cluster = { services, events: [], watches: [], asked: [], fault: (_url) => undefined, url: '' }
+  const server = createServer(async (request, response) => {
+    const { pathname, searchParams } = new URL(request.url, 'http://cluster')
+    cluster.asked.push(request.url)
+    const fault = cluster.fault(request.url) ?? (pathname.includes('gateway') ? 404 : undefined)
+    if (fault !== undefined) return response.writeHead(fault).end('{"message":"fault"}')
+    if (request.method === 'POST') {
+      const event = JSON.parse(await text(request))
+      if (cluster.events.some(({ metadata }) => metadata.name === event.metadata.name))
+        return response.writeHead(409).end()
+      cluster.events.push(event)
+    }
+    const all = pathname.endsWith('services') ? cluster.services : []
+    if (searchParams.has('watch')) {
+      if (all === cluster.services) cluster.watches.push(response)
+      return response.flushHeaders()
+    }
+    const at = Number(searchParams.get('continue'))
+    const metadata = { resourceVersion: '1', continue: at + 1 < all.length ? `${at + 1}` : '' }
+    response.end(JSON.stringify({ metadata, items: all.slice(at, at + 1) }))
+  })
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  closers.push(() => server.close().closeAllConnections())
+  cluster.url = `http://127.0.0.1:${server.address().port}`
+  const emit = (type, object) => cluster.watches.at(-1).write(`${JSON.stringify({ type, object })}\n`)
+  return Object.assign(cluster, { emit })
+}
+
+function start(cluster, { times = {}, before = [], resolve = undefined } = {}) {
+  const [sent, logged] = [[], []]
+  const put = async ({ lists }) => {
+    sent.push(lists.map(({ host, endpoints }) => `${host} ${endpoints}`).join('; '))
+    return { refused: [] }
+  }
+  const note = ({ event }) => logged.push(event)
+  const controller = new Controller({
+    api: new ClusterApi(cluster.url, async () => undefined),
+    namespaces: [],
+    site: 'fra',
+    recipients: [...before, { label: 'good', put }],
+    resolve,
+    log: { info: note, warn: note, error: note },
+    times: { ...QUICK, renewMs: 3_600_000, ...times },
+  })
+  closers.push(() => controller.stop())
+  return { controller, sent, logged }
+}
+
+test.each([
+  ['continue=1', 410],
+  ['continue=1', 404],
+  ['ingresses', 403],
+  ['ingresses', 404],
+  ['httproutes', 503],
+  ['watch=true', 403],
+])('sends nothing while %s fails with %d, and then all pages', async (part, status) => {
+  const cluster = await openCluster([service('a', 'a', [A]), service('b', 'b', [B])])
+  cluster.fault = (url) => (url.includes(part) ? status : undefined)
+  const { controller, sent } = start(cluster, { times: { renewMs: 2 } })
+  await until(() => controller.stats().watches.some(({ failures }) => failures > 5))
+  expect(sent).toEqual([])
+  expect(controller.whatIsMissing().join()).toContain(`status ${status}: fault`)
+  cluster.fault = () => undefined
+  await until(() => sent.length > 0)
+  expect(sent[0]).toBe(`a ${A}; b ${B}`)
+})
+
+test('renews unchanged lists only while the API server answers, even if its watches look open', async () => {
+  const cluster = await openCluster([service('a', 'a', [A])])
+  const { sent } = start(cluster, { times: { renewMs: 2 } })
+  await until(() => sent.length > 2)
+  let refused = 0
+  cluster.fault = (url) => (url === '/version' && ++refused ? 503 : undefined)
+  await until(() => refused > 0)
+  const count = sent.length
+  await until(() => refused > 5)
+  expect(sent).toHaveLength(count)
+})
+
+test('lists again after a watch that hangs', async () => {
+  const cluster = await openCluster([service('a', 'a', [A])])
+  const { sent, logged } = start(cluster, { times: { watchMs: 1, requestMs: 500 } })
+  await until(() => sent.length > 0)
+  cluster.services = [service('a', 'a', [B])]
+  await until(() => sent.includes(`a ${B}`))
+  expect(logged).toEqual(expect.arrayContaining(['watch_failed', 'watch_restored']))
+})
+
+test('continues a watch that the server has ended at its last bookmark, without a list', async () => {
+  const cluster = await openCluster([service('a', 'a', [A])])
+  const { sent } = start(cluster)
+  await until(() => sent.length > 0)
+  cluster.emit('BOOKMARK', { metadata: { resourceVersion: '77' } })
+  cluster.watches[0].end()
+  await until(() => cluster.watches.length === 2)
+  const asked = cluster.asked.filter((url) => url.includes('services'))
+  expect(asked.map((url) => /resourceVersion=(\d+)/.exec(url)?.[1])).toEqual([undefined, '1', '77'])
+  cluster.emit('DELETED', service('a', 'a', [A]))
+  await until(() => sent.length > 1)
+  expect(sent).toEqual([`a ${A}`, ''])
+})
+
+test('moves on from servers that fail, and stays with the one that answers', async () => {
+  const cluster = await openCluster([service('a', 'a', [A])])
+  const puts = [jest.fn().mockRejectedValue(new Error('down')), jest.fn().mockResolvedValue({})]
+  const { sent } = start(cluster, { before: puts.map((put) => ({ label: 'bad', put })), times: { renewMs: 2 } })
+  await until(() => sent.length > 2)
+  expect(puts.map(({ mock }) => mock.calls.length)).toEqual([1, 1])
+})
+
+test('follows the name of a load balancer, keeps its addresses after a failure, and forgets it with its Service', async () => {
+  const cluster = await openCluster([service('a', 'a', ['lb.example'])])
+  const resolve = jest.fn().mockResolvedValue({ addresses: [A], ttl: 60 })
+  const { controller, sent } = start(cluster, { resolve })
+  await until(() => sent.at(-1) === `a ${A}`)
+  const count = sent.length
+  resolve.mockRejectedValueOnce(new Error('silent')).mockResolvedValue({ addresses: [], ttl: 0 })
+  const calls = resolve.mock.calls.length
+  await until(() => resolve.mock.calls.length > calls + 5)
+  expect(controller.stats().unresolvedNames).toBe(1)
+  resolve.mockResolvedValue({ addresses: [B], ttl: 60 })
+  await until(() => sent.length > count)
+  expect(sent.slice(count)).toEqual([`a ${B}`])
+  resolve.mockRejectedValue(new Error('silent'))
+  await until(() => controller.stats().unresolvedNames === 1)
+  cluster.emit('DELETED', cluster.services[0])
+  await until(() => controller.stats().unresolvedNames === 0)
+})
+
+test('writes one Event for each change, also for an outcome that returns or could not be written at first', async () => {
+  const cluster = await openCluster([service('a', 'a', [])])
+  cluster.fault = (url) => (url.endsWith('events') ? 429 : undefined)
+  const { controller, sent } = start(cluster, { times: { renewMs: 2 } })
+  await until(() => controller.stats().events.failure > 0)
+  cluster.fault = () => undefined
+  await until(() => cluster.events.length > 0)
+  for (const [i, addresses] of [[A], []].entries()) {
+    cluster.emit('MODIFIED', service('a', 'a', addresses))
+    const count = sent.length
+    await until(() => cluster.events.length > i + 1 && sent.length > count + 5)
+  }
+  expect(cluster.events.map(({ reason }) => reason)).toEqual(['NoAddress', 'Published', 'NoAddress'])
+})

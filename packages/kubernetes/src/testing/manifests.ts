@@ -1,0 +1,29 @@
+/** Objects as an API server sends them. */
+const metadata = (name, annotations) => ({ namespace: 'shop', name, uid: name, resourceVersion: '1', annotations })
+const balancer = (addresses) => ({
+  loadBalancer: { ingress: addresses.map((one) => (/^[\d.]+$|:/.test(one) ? { ip: one } : { hostname: one })) },
+})
+
+export const service = (name, host, addresses, annotations = {}) => ({
+  metadata: metadata(name, { 'windrose/hostname': host, ...annotations }),
+  spec: { type: 'LoadBalancer' },
+  status: balancer(addresses),
+})
+
+export const ingress = (name, hosts, addresses, annotations: object = { 'windrose/publish': 'true' }) => ({
+  metadata: metadata(name, annotations),
+  spec: { rules: hosts.map((host) => ({ host })) },
+  status: balancer(addresses),
+})
+
+export const gateway = (name, addresses, hostname?) => ({
+  metadata: metadata(name, {}),
+  spec: { listeners: [{ name: 'web', port: 443, protocol: 'HTTPS', hostname }] },
+  status: { addresses: addresses.map((value) => ({ value })) },
+})
+
+export const route = (name, hostnames, parentRef, accepted = 'True') => ({
+  metadata: metadata(name, { 'windrose/publish': 'true' }),
+  spec: { hostnames, parentRefs: [parentRef] },
+  status: { parents: [{ parentRef, conditions: [{ type: 'Accepted', status: accepted }] }] },
+})
