@@ -118,7 +118,8 @@ async function openProxy(cluster: TestCluster) {
   const state = { url: '', isTooOld: false, endWatches: new Set<() => void>() }
   const listener = createServer((asked, answer) => {
     let path = asked.url!
-    const isWatch = path.includes('services?watch')
+    // The server remembers all changes since it first served a kind. For a custom resource, that is after version 1.
+    const isWatch = path.includes('httproutes?watch')
     if (isWatch && state.isTooOld)
       [path, state.isTooOld] = [path.replace(/resourceVersion=\d+/, 'resourceVersion=1'), false]
     const { host: _, ...headers } = asked.headers
@@ -285,18 +286,19 @@ test('changes arrive after a watch that breaks, and after one that is too old', 
   proxy.listener.closeAllConnections()
   await setAddress(fra, 'web', '127.0.1.6')
   await answered('www', '127.0.1.6')
+  await readiness('fra', /"ready":true/)
   await logged('fra', 'watch_restored')
 
   proxy.isTooOld = true
   for (const end of proxy.endWatches) end()
-  await setAddress(fra, 'web', '127.0.1.7')
+  await askCluster(fra, 'PATCH', `${GATEWAY_API}/httproutes/docs`, { spec: { hostnames: ['help.apps.gslb.example'] } })
   await logged('fra', 'watch_expired')
-  await answered('www', '127.0.1.7')
+  await answered('help.apps', '127.0.1.5')
   expect(controllers['fra']!.running.output).toContain('too old resource version')
 })
 
 test('while an API server is gone its endpoints stay and nothing is sent, and changes arrive when it is back', async () => {
-  failing.add('127.0.1.7')
+  failing.add('127.0.1.6')
   await answered('www', '127.0.2.1')
   await iad.killApiServer()
   await readiness('iad', /services in default: .*ECONNREFUSED/)
