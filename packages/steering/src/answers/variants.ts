@@ -25,7 +25,7 @@ export function buildVariants(endpoints: readonly Endpoint[], answers: number): 
   const targets = mergeTargets(endpoints)
   const groups = groupPositions(targets)
   const size = answerSize(endpoints, answers, groups.length)
-  const turned = turnedSets(
+  const turned = rememberedSets(
     groups.map((group) => group.reduce((sum, position) => sum + targets[position]!.weight, 0)),
     size,
   )
@@ -47,6 +47,21 @@ export function buildVariants(endpoints: readonly Endpoint[], answers: number): 
     })),
   )
 }
+
+/** Most pools have equal weights. Their sets depend only on their size, which a source changes all the time. */
+function rememberedSets(weights: readonly number[], size: number): readonly SampledSet[] {
+  if (size > REMEMBERED_SIZE_MAX || weights.some((weight) => weight !== weights[0])) return turnedSets(weights, size)
+  const key = `${weights.length} ${weights[0]} ${size}`
+  if (evenSets.size >= REMEMBERED_MAX) evenSets.clear()
+  const sets = evenSets.get(key) ?? turnedSets(weights, size)
+  evenSets.set(key, sets)
+  return sets
+}
+
+/** With at most VARIANTS_MAX sets each, these take about a megabyte. */
+const REMEMBERED_SIZE_MAX = 8
+const REMEMBERED_MAX = 128
+const evenSets = new Map<string, readonly SampledSet[]>()
 
 /** Sets of positions with the share of each, turned so that any member may be first. */
 function turnedSets(weights: readonly number[], size: number): readonly SampledSet[] {
@@ -83,7 +98,7 @@ function mergeTargets(endpoints: readonly Endpoint[]): readonly Target[] {
 
 /** Equal for endpoints that have the same address or name. Aliases are all different: each site can have other addresses. */
 export function targetKey({ id, kind, target, isAlias }: Endpoint): string {
-  return isAlias === true ? id : `${kind} ${target.join('.')}`
+  return isAlias === true ? id : `${kind} ${String.fromCharCode(...target)}`
 }
 
 /**

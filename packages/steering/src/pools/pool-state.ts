@@ -120,18 +120,33 @@ export function readPools(question: PoolQuestion, decideNested: NestedDecider): 
 function wellPools(service: Service): WellPools {
   const known = remembered.get(service)
   if (known !== undefined) return known
-  const of = (family: Family) =>
-    service.pools.map((pool, position): PoolState | undefined => {
-      const candidates = pool.endpoints.filter((endpoint) => isCandidate(endpoint, family))
-      if (candidates.length === 0) return undefined
-      const rest = { standby: NOTHING, drained: NOTHING, forcedDown: NOBODY, nested: undefined }
-      const inService = { ...NOTHING, up: candidates }
-      return { pool, position, candidates, considered: candidates, inService, condition: 'ok', ...rest }
-    })
-  const made = { ipv4: of('ipv4'), ipv6: of('ipv6') }
+  const pools = service.pools.map((pool, position) => wellPool(service.name, pool, position))
+  const made = { ipv4: pools.map(({ ipv4 }) => ipv4), ipv6: pools.map(({ ipv6 }) => ipv6) }
   remembered.set(service, made)
   return made
 }
+
+/** When a source changes one pool, the others stay the same objects. They keep their states, and with them their cached answers. */
+function wellPool(service: string, pool: Pool, position: number): WellPool {
+  const known = rememberedPools.get(pool)
+  if (known?.service === service && known.position === position) return known
+  const of = (family: Family): PoolState | undefined => {
+    const candidates = pool.endpoints.filter((endpoint) => isCandidate(endpoint, family))
+    if (candidates.length === 0) return undefined
+    const rest = { standby: NOTHING, drained: NOTHING, forcedDown: NOBODY, nested: undefined }
+    const inService = { ...NOTHING, up: candidates }
+    return { pool, position, candidates, considered: candidates, inService, condition: 'ok', ...rest }
+  }
+  const made = { service, position, ipv4: of('ipv4'), ipv6: of('ipv6') }
+  rememberedPools.set(pool, made)
+  return made
+}
+
+interface WellPool extends Readonly<Record<Family, PoolState | undefined>> {
+  readonly service: string
+  readonly position: number
+}
+const rememberedPools = new WeakMap<Pool, WellPool>()
 
 type WellPools = Readonly<Record<Family, readonly (PoolState | undefined)[]>>
 /** By service object: a new configuration has new ones. */
