@@ -16,7 +16,7 @@ import { compileListen } from './process/compile-listen.ts'
 import { compileNotify } from './process/compile-notify.ts'
 import { compileServer } from './process/compile-server.ts'
 import { stateDirOf } from './process/state-dir.ts'
-import type { Settings } from './schema/settings.ts'
+import { fleetSettings } from './revision/owners.ts'
 import { findLoadTargets } from './services/compile-capacity.ts'
 import type { Inventory } from './services/compile-pools.ts'
 import { compileServices } from './services/compile-services.ts'
@@ -119,20 +119,11 @@ export function compileConfiguration(
     stateDir,
     health: compileHealth(compilation, { ...views, listen }),
     log: settings.log,
+    takesRevisions: settings.revisions,
   }
   return { configuration, zones }
 }
 
 function summariseZone({ apex, records, steered }: ConfiguredZone): ZoneSummary {
   return { apex: printName(apex), records, steered: steered.filter((name) => !isChallenge(name)).length }
-}
-
-/**
- * The settings that all servers of a fleet share, so that servers with equal answers have the same revision. Addresses, names,
- * keys and other settings of a single machine are left out.
- */
-function fleetSettings({ sites, checks, services, zones, geo, server, health }: Settings): object {
-  const { edns_payload, ecs } = server
-  const { namespace, ramp, vantages, views } = health
-  return { sites, checks, services, zones, geo, edns_payload, ecs, namespace, ramp, vantages, views }
 }

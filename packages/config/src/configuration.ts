@@ -51,6 +51,8 @@ export interface Configuration {
   readonly stateDir: string
   readonly health: HealthConfiguration
   readonly log: { readonly level: LogLevel }
+  /** Whether `windrose apply` may replace the fleet settings of the file. */
+  readonly takesRevisions: boolean
 }
 
 /** A data centre. If only its country is given, it is placed in the middle of the country. */

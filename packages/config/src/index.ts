@@ -42,6 +42,15 @@ export { fetchByProxy, type Proxies, proxiesOf } from './process/fetch-by-proxy.
 export { ROOT_SERVERS } from './process/root-servers.ts'
 export { defaultStateDir } from './process/state-dir.ts'
 export { readConfiguration } from './read-configuration.ts'
+export { packRevision } from './revision/pack-revision.ts'
+export {
+  REVISION_OCTETS_MAX,
+  type RevisionFiles,
+  readRevisionFiles,
+  revisionEntry,
+  revisionIn,
+  withRevisionUnpacked,
+} from './revision/revision-files.ts'
 export { configurationJsonSchema } from './schema/json-schema.ts'
 export { timeSchema } from './schema/time.ts'
 export { withLoadField } from './services/compile-pools.ts'

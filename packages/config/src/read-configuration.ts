@@ -1,7 +1,8 @@
 import { resolve } from 'node:path'
 import type { Problem } from '@windrose/dns'
+import { shared } from '@windrose/system'
 import { BuildCache } from '@windrose/zone'
-import type { Compilation, ConfigurationOptions } from './compilation.ts'
+import type { ConfigurationOptions } from './compilation.ts'
 import { compileConfiguration } from './compile-configuration.ts'
 import type { Configuration } from './configuration.ts'
 import type { ConfiguredZone } from './dnssec/sign-zone.ts'
@@ -14,11 +15,10 @@ import {
 } from './files/file-reader.ts'
 import { hideForeignText } from './problems/hide-foreign-text.ts'
 import { withMachineSettings } from './process/machine-settings.ts'
-import { readSettings } from './read-settings.ts'
-import { withTodaysKeys } from './schema/with-todays-keys.ts'
+import { type FileSettings, readFileSettings } from './read-file-settings.ts'
+import { joinRevision, mountBeside, withPathInRevision } from './revision/join-revision.ts'
+import { type RevisionFiles, revisionEntry, revisionIn } from './revision/revision-files.ts'
 import { addHosts } from './templates/add-hosts.ts'
-import { includeParts } from './yaml/include-parts.ts'
-import { readDocument } from './yaml/read-document.ts'
 import { problemAt } from './yaml/source-document.ts'
 import { lineAt, type SourceText, sourceText } from './yaml/source-text.ts'
 
@@ -34,6 +34,15 @@ export interface ReadConfiguration {
   readonly problems: readonly Problem[]
 }
 
+interface ReadOptions extends ConfigurationOptions {
+  readonly contents?: FileContents | undefined
+  /** Its fleet settings replace those of the file. */
+  readonly revision?: RevisionFiles | undefined
+  readonly sandbox?: Sandbox | undefined
+  readonly knownFiles?: KnownFiles | undefined
+  readonly cache?: BuildCache
+}
+
 /**
  * Reads windrose.yaml and all files that it names, and compiles it.
  *
@@ -42,49 +51,55 @@ export interface ReadConfiguration {
  *
  * Files in `contents` are not read from the disk. Neither are unchanged `knownFiles`, and zones in `cache` are not compiled again.
  */
-export async function readConfiguration(
-  file: string,
-  options: ConfigurationOptions & {
-    readonly contents?: FileContents | undefined
-    readonly sandbox?: Sandbox | undefined
-    readonly knownFiles?: KnownFiles | undefined
-    readonly cache?: BuildCache
-  } = {},
-): Promise<ReadConfiguration> {
-  const reader = createFileReader(undefined, options.contents, options.sandbox, options.knownFiles)
-  const problems: Problem[] = []
-  const { cache = new BuildCache(), hosts = [] } = options
-  const compiled = compileFile(file, options, { reader, problems, cache })
-  const quoted = withSourceLines(problems, reader)
-  const sorted = sortProblems(reader.sandbox === undefined ? hideForeignText(quoted, file) : quoted, reader)
-  const isRefused = compiled === undefined || problems.some(({ severity }) => severity === 'error')
-  return {
-    ...(isRefused ? { zones: [] } : addHosts(compiled, hosts, cache)),
-    knownFiles: reader.knownFiles(),
-    contents: reader.contents(),
-    problems: sorted,
-  }
+export async function readConfiguration(file: string, options: ReadOptions = {}): Promise<ReadConfiguration> {
+  const { cache = new BuildCache(), hosts = [], contents: given, sandbox, knownFiles } = options
+  const ownReader = createFileReader(undefined, given, sandbox, knownFiles)
+  const ownProblems: Problem[] = []
+  const own = readFileSettings(file, { reader: ownReader, problems: ownProblems })
+  const revision = own && chooseRevision(own, options, ownProblems)
+  const reader = revision
+    ? createFileReader(undefined, given, sandbox, knownFiles, mountBeside(own, revision))
+    : ownReader
+  const problems: Problem[] = revision ? [] : ownProblems
+  const read = revision ? joinRevision(own, reader, problems) : own
+
+  const settings = read && withMachineSettings(read.settings, options.env ?? process.env, problems)
+  const compiled = settings && compileConfiguration({ ...read, settings, reader, cache, problems }, options)
+  const shown = [
+    ...(revision ? showProblems(ownProblems, ownReader, file) : []),
+    ...showProblems(problems, reader, file),
+  ]
+  const isOnDisk = (path: string): boolean => !reader.isMounted(path)
+  const contents = new Map([...ownReader.contents(), ...[...reader.contents()].filter(([path]) => isOnDisk(path))])
+  if (revision) contents.set(revisionEntry(file), shared(Buffer.from(JSON.stringify(revision))))
+  const found = { knownFiles: reader.knownFiles(), contents, problems: shown }
+  if (compiled === undefined || shown.some(({ severity }) => severity === 'error')) return { zones: [], ...found }
+  const files = [...new Set([...ownReader.files(), ...reader.files().filter(isOnDisk)])]
+  const configuration = { ...compiled.configuration, file, files }
+  return { ...addHosts({ ...compiled, configuration }, hosts, cache), ...found }
 }
 
-function compileFile(
-  file: string,
-  options: ConfigurationOptions,
-  { reader, problems, cache }: Pick<Compilation, 'reader' | 'problems' | 'cache'>,
-): ReturnType<typeof compileConfiguration> | undefined {
-  const read = reader.read(file)
-  if ('problem' in read) {
-    problems.push({ severity: 'error', position: { file, line: 1, column: 1 }, message: read.problem })
-    return undefined
-  }
-  const { document: main, problems: syntaxProblems } = readDocument(file, read.text)
-  for (const problem of syntaxProblems) problems.push(problem)
-  if (main === undefined) return undefined
-  const document = withTodaysKeys(includeParts(main, { reader, problems }), problems)
-  const { settings, findings, leftOut } = readSettings(document)
-  for (const finding of findings) problems.push(problemAt(document, finding))
-  if (settings === undefined) return undefined
-  const own = withMachineSettings(settings, options.env ?? process.env, problems)
-  return compileConfiguration({ document, settings: own, leftOut, reader, cache, problems }, options)
+/** A new revision needs `revisions: on`. The one in the contents is dropped without it, and the server returns to its file. */
+function chooseRevision(
+  { document, settings }: FileSettings,
+  { revision, contents }: ReadOptions,
+  problems: Problem[],
+): RevisionFiles | undefined {
+  if (settings.revisions) return revision ?? revisionIn(contents, document.source.file)
+  if (revision === undefined) return undefined
+  const hint = 'write "revisions: on" in its own file, and reload it'
+  const finding = { severity: 'error', path: ['revisions'], message: 'this server takes no revisions', hint } as const
+  const { sourceLine: _, ...problem } = problemAt(document, finding)
+  problems.push(problem)
+  return undefined
+}
+
+function showProblems(problems: readonly Problem[], reader: FileReader, file: string): readonly Problem[] {
+  const sorted = sortProblems(withSourceLines(problems, reader), reader)
+  const hidden = reader.sandbox === undefined ? hideForeignText(sorted, file) : sorted
+  return sorted.map((problem, i) =>
+    reader.isMounted(problem.position.file) ? withPathInRevision(problem, file) : hidden[i]!,
+  )
 }
 
 /** Adds the source line to problems of zones: zones are built from values and know only the position. */

@@ -1,14 +1,16 @@
-import type { Compiled } from '@windrose/snapshot'
+import type { Compiled, CompileRefusal } from '@windrose/snapshot'
 import { ConfigurationRefused, logProblems, StartRefused } from '@windrose/snapshot'
 import { followFile } from '@windrose/system'
 import type { Logger } from './log/log.ts'
 import type { Closers } from './process/closers.ts'
 import { readSavedEndpoints } from './sources/saved-endpoints.ts'
 import type { AssemblyOptions } from './start-options.ts'
+import { readSavedRevision } from './state/saved-revision.ts'
 import { keepToken, obtainToken, readToken, tokenFile } from './state/token.ts'
 
-/** Compiles the configuration at the start of the server. Throws a ConfigurationRefused or a StartRefused. */
-export async function compileFirst({ compiler, configFile, listen, log }: AssemblyOptions): Promise<Compiled> {
+/** Compiles the configuration at the start of the server, with its saved revision. Throws a ConfigurationRefused or a StartRefused. */
+export async function compileFirst(options: AssemblyOptions): Promise<Compiled> {
+  const { compiler, configFile, listen, log } = options
   const compiled = await compiler.everything({ file: configFile, listen })
   if ('refusal' in compiled) {
     throw compiled.problems.length > 0
@@ -16,8 +18,27 @@ export async function compileFirst({ compiler, configFile, listen, log }: Assemb
       : new StartRefused(compiled.refusal)
   }
   log.level = compiled.configuration.log.level
-  logProblems(log, compiled.warnings)
-  return withSavedEndpoints(compiled, { compiler, configFile, log, ...(listen && { listen }) })
+  const saved = await compileSavedRevision(compiled, options)
+  const served = saved === undefined || 'refusal' in saved ? compiled : saved
+  logProblems(log, served.warnings)
+  const whole = await withSavedEndpoints(served, options)
+  if (saved === undefined) return whole
+  const ownRevision = compiled.configuration.revision
+  if (!('refusal' in saved)) return { ...whole, start: { ownRevision } }
+  const refusal = `the saved revision is not usable, serving ${configFile} instead: ${saved.refusal}`
+  log.error({ component: 'config', event: 'saved_revision_unusable' }, refusal)
+  logProblems(log, saved.problems)
+  return { ...whole, start: { ownRevision, refused: { ...saved, refusal } } }
+}
+
+async function compileSavedRevision(
+  { configuration, contents, kept, geography }: Compiled,
+  { compiler, configFile: file, listen }: AssemblyOptions,
+): Promise<Compiled | CompileRefusal | undefined> {
+  const revision = configuration.takesRevisions ? readSavedRevision(configuration.stateDir) : undefined
+  if (revision === undefined) return undefined
+  if ('problem' in revision) return { refusal: revision.problem, problems: [] }
+  return compiler.everything({ file, listen, contents, revision, before: { ...kept, geography } })
 }
 
 /**

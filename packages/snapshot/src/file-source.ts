@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
-import { chooseHosts, type FileContents } from '@windrose/config'
+import { chooseHosts, type FileContents, type RevisionFiles } from '@windrose/config'
 import { Value } from '@windrose/system'
 import type {
   Compiled,
@@ -12,14 +12,16 @@ import type {
 import type { RunTimeRecords } from './copy/run-time-records.ts'
 
 /** The files of one configuration. */
-export interface Revision {
+export interface Inputs {
   /** The path of `windrose.yaml`. */
   readonly file: string
   /** Files that are not in here are read from the disk. */
   readonly contents: FileContents
+  /** Replaces the fleet settings of the file, and a revision in `contents`. */
+  readonly revision?: RevisionFiles | undefined
 }
 
-/** A revision that has compiled and passed its test queries. */
+/** A configuration that has compiled and passed its test queries. */
 export interface Prepared {
   readonly compiled: Compiled
   /** Transferred zones that were missing or damaged on the disk. Their served copies were compiled instead. */
@@ -59,15 +61,15 @@ export class FileSource extends Value<Compiled> {
     this.#options = options
   }
 
-  async prepare(revision: Revision): Promise<Prepared | CompileRefusal> {
+  async prepare(inputs: Inputs): Promise<Prepared | CompileRefusal> {
     const listed = this.#listed()
-    const prepared = await this.#prepareWith(revision, listed)
+    const prepared = await this.#prepareWith(inputs, listed)
     if (!('refusal' in prepared) || prepared.problems.length > 0) return prepared
     // No file is at fault, and new hosts must not make a reload fail.
     const { configuration } = this.current
     const served = new Set(configuration.hosts)
     const hasNew = chooseHosts(configuration, listed).some((host) => !served.has(host))
-    return hasNew ? this.#prepareWith(revision, configuration.hosts) : prepared
+    return hasNew ? this.#prepareWith(inputs, configuration.hosts) : prepared
   }
 
   /** Compiles the files as they were last loaded, with the hosts that sources list now. */
@@ -75,14 +77,14 @@ export class FileSource extends Value<Compiled> {
     return this.#prepareWith({ file: this.#options.file, contents: this.current.contents }, this.#listed())
   }
 
-  async #prepareWith(revision: Revision, hosts: readonly string[]): Promise<Prepared | CompileRefusal> {
+  async #prepareWith(inputs: Inputs, hosts: readonly string[]): Promise<Prepared | CompileRefusal> {
     const { compiler } = this.#options
-    const compiled = await compiler.everything(this.#request(revision, hosts))
+    const compiled = await compiler.everything(this.#request(inputs, hosts))
     if ('refusal' in compiled) return compiled
     const restored = this.#findLostCopies(compiled)
     if (restored.size === 0) return { compiled, restored }
-    const contents = new Map([...restored, ...revision.contents])
-    const whole = await compiler.everything(this.#request({ ...revision, contents }, hosts))
+    const contents = new Map([...restored, ...inputs.contents])
+    const whole = await compiler.everything(this.#request({ ...inputs, contents }, hosts))
     return 'refusal' in whole ? whole : { compiled: whole, restored }
   }
 
@@ -115,12 +117,13 @@ export class FileSource extends Value<Compiled> {
     this.set({ ...this.current, geography })
   }
 
-  #request({ file, contents }: Revision, hosts: readonly string[]): ConfigurationFiles {
+  #request({ file, contents, revision }: Inputs, hosts: readonly string[]): ConfigurationFiles {
     const { kept, geography } = this.current
     return {
       file,
       listen: this.#options.listen,
       contents,
+      revision,
       hosts,
       runTime: this.#runTime(),
       before: { ...kept, geography },

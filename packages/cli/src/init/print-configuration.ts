@@ -50,6 +50,8 @@ function printMachine({ stores, servers, agents, isTrial }: Design, server: Desi
   return `# "listen", "control" and "health" differ from server to server.
 listen: ${list(server.addresses.map(({ address, port }) => withPort(address, port)))}
 state_dir: ${isTrial ? 'state' : '/var/lib/windrose'}
+# "windrose apply FILE" changes all servers at once. Turn it off if other tools deploy this file.
+revisions: on
 
 control:
   listen: ${list(isTrial ? [api] : [`127.0.0.1:${API_PORT}`, api])}${tls}

@@ -3,7 +3,7 @@ import { fstatSync } from 'node:fs'
 import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import { signWithKey } from '@windrose/config'
-import { readSavedEndpoints } from '@windrose/server'
+import { readSavedEndpoints, readSavedRevision } from '@windrose/server'
 import { exportZone } from '@windrose/snapshot'
 import { sayProblems } from '../check/say-problems.ts'
 import { endProgress } from '../progress/progress.ts'
@@ -18,6 +18,12 @@ export async function printZone(file: string, zone: string): Promise<void> {
       (handle, data, algorithm) => signWithKey(handle as KeyObject, data, algorithm),
       sayProblems,
       (stateDir) => readSavedEndpoints(stateDir, { info: warn, warn, error: warn }),
+      (stateDir) => {
+        const saved = readSavedRevision(stateDir)
+        if (saved !== undefined && 'problem' in saved)
+          throw new Error(`cannot read the applied revision: ${saved.problem}`)
+        return saved
+      },
     )
     // The zone itself may go to the terminal.
     if (!fstatSync(1).isFile()) endProgress()

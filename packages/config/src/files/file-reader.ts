@@ -17,6 +17,8 @@ export interface FileReader {
   readonly readCopy: (path: string) => MasterFile | { readonly problem: string }
   /** Drops the content of a damaged file. False if it was given instead of read from the disk: then it may be new. */
   readonly dropSaved: (path: string) => boolean
+  /** Whether this path was read from a revision, not from the disk. */
+  readonly isMounted: (path: string) => boolean
   /** The text of a file that was already read. */
   readonly known: (path: string) => string | undefined
   /** Absolute paths in the order of first reading, including files that could not be read. */
@@ -38,6 +40,13 @@ export interface FileReader {
 export interface Sandbox {
   /** The geo databases that it may use. Each stands for any database with its file name. */
   readonly databases: readonly string[]
+}
+
+/** The files of a revision. They take the place of the disk. */
+export interface Mounted {
+  readonly files: FileContents
+  /** Whether the file with this absolute path belongs to the machine, and is read from the disk all the same. */
+  readonly isLocal: (path: string) => boolean
 }
 
 export interface MasterFile {
@@ -67,14 +76,26 @@ export function createFileReader(
   given: FileContents = new Map(),
   sandbox?: Sandbox,
   before: KnownFiles = new Map(),
+  mounted?: Mounted,
 ): FileReader {
   const contents = new Map<string, FileContent | { readonly problem: string }>()
   /** Files that do not count for the revision. */
   const apart = new Set<string>()
+  const copies = new Set<string>()
   let octetsLeft = octetsMax
+
+  function isMounted(path: string): boolean {
+    if (mounted === undefined) return false
+    const absolute = resolve(path)
+    return !copies.has(absolute) && !mounted.isLocal(absolute)
+  }
 
   function load(absolute: string): FileContent | { problem: string } {
     const known = before.get(absolute)
+    if (isMounted(absolute)) {
+      const octets = mounted!.files.get(absolute)
+      return octets === undefined ? { problem: `cannot read ${absolute}: ${NOT_IN_REVISION}` } : { octets }
+    }
     const sent = given.get(absolute)
     if (sent !== undefined) return sent === known?.octets ? known : { octets: shared(sent) }
     const stamp = sandbox ? undefined : stampOf(absolute)
@@ -126,7 +147,7 @@ export function createFileReader(
     const listing = resolve(pattern)
     const isPattern = basename(pattern).includes('*')
     const names = isPattern
-      ? (given.get(listing) ?? matchNames(pattern, sandbox && given))
+      ? ((mounted ? undefined : given.get(listing)) ?? matchNames(pattern, mounted?.files ?? (sandbox && given)))
       : Buffer.from(basename(pattern))
     if ('problem' in names) return names
     if (isPattern) contents.set(listing, { octets: names })
@@ -161,6 +182,7 @@ export function createFileReader(
     readMaster,
     readCopy: (path) => {
       apart.add(resolve(path))
+      copies.add(resolve(path))
       return readMaster(path)
     },
     dropSaved: (path) => {
@@ -168,6 +190,7 @@ export function createFileReader(
       contents.set(resolve(path), { problem: `${path} is damaged` })
       return true
     },
+    isMounted: (path) => contents.has(resolve(path)) && isMounted(path),
     known,
     files: () => [...contents.keys()],
     contents: () => new Map([...contents].flatMap(([path, one]) => ('octets' in one ? [[path, one.octets]] : []))),
@@ -198,6 +221,7 @@ function namesIn(files: FileContents, folder: string): string[] {
     .map((path) => basename(path))
 }
 
+const NOT_IN_REVISION = 'it is not in the revision; name a file in the folder of the configuration, by a relative path'
 const NOT_SENT = { problem: 'it was not sent, and the running configuration does not have it' }
 
 /** Enough for several million records. */

@@ -57,6 +57,15 @@ function compileKeys(compilation: Compilation): Pick<HealthConfiguration, 'keysF
       hint: 'windrose keys fleet makes both',
     })
   }
+  if (compilation.settings.revisions && compilation.settings.health.stores.length > 0 && keys === undefined) {
+    const message = 'needs "health.keys" and "health.signing_key": revisions travel through the stores only signed'
+    reportAtKey(compilation, {
+      severity: 'error',
+      path: ['revisions'],
+      message,
+      hint: 'windrose keys fleet makes both',
+    })
+  }
   return {
     ...(keys === undefined ? {} : { keysFile: read('keys', keys, readFleetKeys) }),
     ...(signingKey === undefined ? {} : { signingKeyFile: read('signing_key', signingKey, readPrivateKey) }),

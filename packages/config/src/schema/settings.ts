@@ -3,7 +3,7 @@ import { checksSchema } from './check.ts'
 import { durationBetween } from './duration.ts'
 import { geoSchema } from './geo.ts'
 import { healthSchema } from './health.ts'
-import { nameSchema, textSchema } from './name.ts'
+import { nameSchema, switchSchema, textSchema } from './name.ts'
 import { notifySchema } from './notify.ts'
 import { serverSchema } from './server.ts'
 import { servicesSchema } from './service.ts'
@@ -85,6 +85,11 @@ export const configurationSchema = z.strictObject({
     .describe('The control API. The token in `state_dir` has full access.'),
   notify: notifySchema,
   server: serverSchema,
+  revisions: switchSchema
+    .prefault(false)
+    .describe(
+      'Whether `windrose apply` may replace the fleet settings of this file. With stores it needs `health.keys` and `health.signing_key`.',
+    ),
   state_dir: textSchema
     .optional()
     .describe(

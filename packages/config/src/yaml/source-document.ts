@@ -17,10 +17,13 @@ export interface SourceDocument {
   readonly pairs: KnownPairs
   /** Where the file has a value of `value`, if keys of an earlier release were translated. */
   readonly writtenPath?: (path: DocumentPath) => DocumentPath
+  /** The other document that has the value at a path: for a revision, the server's own file has the machine settings. */
+  readonly elsewhere?: (path: DocumentPath) => SourceDocument | undefined
 }
 
 /** The file that contains the value at a path. */
-export function sourceOf({ source, sources }: SourceDocument, path: DocumentPath): SourceText {
+export function sourceOf(document: SourceDocument, path: DocumentPath): SourceText {
+  const { source, sources } = document.elsewhere?.(path) ?? document
   return sources?.get(path.slice(0, 2).join('/')) ?? sources?.get(String(path[0])) ?? source
 }
 
@@ -51,7 +54,8 @@ export function problemAt(document: SourceDocument, finding: DocumentFinding): P
 }
 
 /** The position of the node at a path, or of the nearest node above it. */
-export function positionOf(document: SourceDocument, meant: DocumentPath, part: EntryPart): Position {
+export function positionOf(whole: SourceDocument, meant: DocumentPath, part: EntryPart): Position {
+  const document = whole.elsewhere?.(meant) ?? whole
   const path = document.writtenPath?.(meant) ?? meant
   let node: unknown = document.yaml.contents
   let offset = startOf(node) ?? 0
@@ -83,7 +87,8 @@ export function tagAt(document: SourceDocument, path: DocumentPath): string | un
 }
 
 /** The node at a path with aliases followed, or undefined when there is none. */
-export function nodeAt(document: SourceDocument, path: DocumentPath): unknown {
+export function nodeAt(whole: SourceDocument, path: DocumentPath): unknown {
+  const document = whole.elsewhere?.(path) ?? whole
   let node: unknown = document.yaml.contents
   for (const segment of document.writtenPath?.(path) ?? path) {
     const target = isAlias(node) ? document.targets.get(node) : node

@@ -27,7 +27,13 @@ export async function compileEverything(
   const cache = new BuildCache(before?.builds)
   const hosts = added?.map(({ service }) => service) ?? known.hosts
   const options = { ...(listen && { listen }), contents: given, sandbox, hosts, cache, knownFiles: before?.files }
-  const { configuration, zones: loaded, knownFiles, contents, problems } = await readConfiguration(file, options)
+  const {
+    configuration,
+    zones: loaded,
+    knownFiles,
+    contents,
+    problems,
+  } = await readConfiguration(file, { ...options, revision: known.revision })
   if (configuration === undefined || problems.some((problem) => problem.severity === 'error')) {
     return { refusal: countErrors(problems), problems: firstProblems(problems, file) }
   }

@@ -1,4 +1,4 @@
-import type { Configuration, FileContents, KnownFiles, Sandbox, ZoneSummary } from '@windrose/config'
+import type { Configuration, FileContents, KnownFiles, RevisionFiles, Sandbox, ZoneSummary } from '@windrose/config'
 import type { Problem } from '@windrose/dns'
 import type { AddedEndpoint } from '@windrose/fleet'
 import type { Signing } from '@windrose/nameserver'
@@ -21,6 +21,8 @@ export interface Compiled {
   readonly contents: FileContents
   readonly kept: Kept
   readonly warnings: readonly Problem[]
+  /** Only at the start of a server with a saved revision: the hash of its own file, and why the revision is not served, if so. */
+  readonly start?: { readonly ownRevision: string; readonly refused?: CompileRefusal }
 }
 
 export interface CompiledKeys extends Pick<Signing, 'signers'> {
@@ -83,6 +85,8 @@ export interface ConfigurationFiles {
   readonly listen?: readonly string[] | undefined
   /** Contents to use instead of files on disk. */
   readonly contents?: FileContents
+  /** Its fleet settings replace those of `file`, which must have `revisions: on`. */
+  readonly revision?: RevisionFiles | undefined
   readonly sandbox?: Sandbox
   /** The names that sources have endpoints for. Those that a template allows get a service. */
   readonly hosts?: readonly string[]

@@ -1,4 +1,4 @@
-import { readConfiguration } from '@windrose/config'
+import { type RevisionFiles, readConfiguration } from '@windrose/config'
 import { type Problem, printName, printRr } from '@windrose/dns'
 import type { AddedEndpoint } from '@windrose/fleet'
 import type { Sign } from '@windrose/nameserver'
@@ -11,7 +11,8 @@ import { readSerials } from './zone-serials.ts'
 /**
  * The lines of a master file with the zone as secondaries get it, with signatures if the zone is signed. Throws
  * ConfigurationRefused, or an error that lists the zones if there is none with this name. `warn` is called with steered names
- * that the copy lacks. `readAdded` gives the endpoints of sources that are saved in a state directory.
+ * that the copy lacks. `readAdded` gives the endpoints of sources that are saved in a state directory, and `readRevision` the
+ * applied revision there.
  */
 export async function* exportZone(
   file: string,
@@ -19,8 +20,11 @@ export async function* exportZone(
   sign: Sign,
   warn: (problems: readonly Problem[]) => void,
   readAdded: (stateDir: string) => readonly AddedEndpoint[] = () => [],
+  readRevision: (stateDir: string) => RevisionFiles | undefined = () => undefined,
 ): AsyncGenerator<string, undefined> {
-  const first = await readConfiguration(file)
+  const own = await readConfiguration(file)
+  const revision = own.configuration?.takesRevisions ? readRevision(own.configuration.stateDir) : undefined
+  const first = revision === undefined ? own : await readConfiguration(file, { revision })
   const added = first.configuration === undefined ? [] : readAdded(first.configuration.stateDir)
   const hasHosts = added.length > 0 && first.configuration!.templates.length > 0
   const options = { contents: first.contents, hosts: added.map(({ service }) => service) }

@@ -15,12 +15,20 @@ export class CompileQueue {
   inTurn<Result>(kind: CompileKind, compile: () => Promise<Result>): Promise<Result> {
     const waiting = this.#waiting.get(kind) as Promise<Result> | undefined
     if (waiting !== undefined) return waiting
-    const turn = this.#last.then(async () => {
+    const turn = this.alone(() => {
       this.#waiting.delete(kind)
+      return compile()
+    })
+    this.#waiting.set(kind, turn)
+    return turn
+  }
+
+  /** Takes a turn that is never merged with another request. */
+  alone<Result>(compile: () => Promise<Result>): Promise<Result> {
+    const turn = this.#last.then(async () => {
       this.#yieldCpu(true)
       return compile().finally(() => this.#yieldCpu(false))
     })
-    this.#waiting.set(kind, turn)
     this.#last = turn.catch(() => undefined)
     return turn
   }

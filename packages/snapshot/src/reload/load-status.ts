@@ -29,6 +29,8 @@ export class LoadStatus {
     this.#now = now
     this.#started = files.current.configuration
     this.#loadedAt = now()
+    const refused = files.current.start?.refused
+    this.#reloadFailure = refused && { at: now(), message: refused.refusal, problems: refused.problems }
   }
 
   /** Epoch milliseconds of the last load of the configuration. */

@@ -1,7 +1,7 @@
 import type { Problem } from '@windrose/dns'
 import type { Log } from '@windrose/system'
 
-export type ReloadTrigger = 'SIGHUP' | 'api' | 'takeover' | 'learnt'
+export type ReloadTrigger = 'SIGHUP' | 'api' | 'takeover' | 'learnt' | 'apply'
 
 export interface ReloadFailure {
   /** Epoch milliseconds. */

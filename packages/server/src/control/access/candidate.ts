@@ -1,5 +1,6 @@
 import { realpathSync } from 'node:fs'
 import { basename, dirname, resolve, sep } from 'node:path'
+import { withRevisionUnpacked } from '@windrose/config'
 import type { Problem } from '@windrose/dns'
 import type { Compiled, ConfigurationFiles } from '@windrose/snapshot'
 import { ApiError } from '../api-error.ts'
@@ -29,7 +30,7 @@ export function admitCandidate(
   if (sent !== undefined) {
     const own = new Map(Object.entries(sent).map(([path, text]) => [resolve(folder, path), ENCODER.encode(text)]))
     // The results of patterns are among the contents, and would hide a new file.
-    const inForce = [...contents].filter(([path]) => !path.includes('*'))
+    const inForce = [...withRevisionUnpacked(contents, configuration.file)].filter(([path]) => !path.includes('*'))
     const sandbox = { databases: configuration.geo.databases }
     const files = { file: resolve(folder, config), contents: new Map([...inForce, ...own]), sandbox }
     return { files, conceal: quoting((file) => own.has(resolve(file))) }

@@ -1,0 +1,95 @@
+import { CST, isCollection, isMap, isNode, isSeq, Lexer, type Node, type Pair, parseDocument, visit } from 'yaml'
+import { aliasTargets } from '../services/alias-targets.ts'
+import { keyText } from '../yaml/mapping-pairs.ts'
+import { ownerOf } from './owners.ts'
+
+/**
+ * A valid YAML file with only its fleet settings, each on the line where it was. All comments go, because a setting that is
+ * commented out may hold a secret. Of `x-` keys only the values stay that fleet settings refer to.
+ */
+export function blankMachineSettings(original: string): string {
+  const text = blank(original, findComments(original))
+  const yaml = parseDocument(text, { uniqueKeys: false })
+  const root = yaml.contents
+  if (!isMap(root)) return text
+  const ranges: Range[] = []
+  const drop = ({ key, value }: Pair, isFlow: boolean | undefined): void => {
+    if (!isNode(key)) return
+    const end = (isNode(value) ? value : key).range![1]
+    const comma = /\s*,/y
+    comma.lastIndex = end
+    ranges.push({ start: key.range![0], end: isFlow && comma.test(text) ? comma.lastIndex : end })
+  }
+
+  const kept: unknown[] = []
+  const sort = (pair: Pair, section: readonly string[], isFlow: boolean | undefined): void => {
+    const path = [...section, keyText(pair)]
+    const owner = ownerOf(path)
+    const { value } = pair
+    if (owner === 'fleet') kept.push(value)
+    else if (owner === 'both' && isMap(value)) for (const inner of value.items) sort(inner, path, value.flow)
+    else drop(pair, isFlow)
+  }
+  const isExtension = (pair: Pair): boolean => keyText(pair).startsWith('x-')
+  for (const pair of root.items) if (!isExtension(pair)) sort(pair, [], root.flow)
+
+  const targets = aliasTargets(yaml, new Map(), new Map())
+  const used = new Set<unknown>(kept)
+  // The loop also takes the nodes that it adds.
+  for (const node of used) {
+    if (isNode(node)) visit(node, { Alias: (_, alias) => void used.add(targets.get(alias)) })
+  }
+  const hasUsed = (node: unknown): boolean =>
+    used.has(node) ||
+    (isCollection(node) && node.items.some((item) => hasUsed(isMap(node) ? (item as Pair).value : item)))
+  const prunePair = (pair: Pair, isFlow: boolean | undefined): void =>
+    isNode(pair.value) && hasUsed(pair.value) ? prune(pair.value) : drop(pair, isFlow)
+  const prune = (node: Node): void => {
+    if (used.has(node)) return
+    if (isMap(node)) for (const pair of node.items) prunePair(pair, node.flow)
+    if (!isSeq(node)) return
+    for (const item of node.items.filter((one) => isNode(one))) {
+      if (hasUsed(item)) prune(item)
+      else if (item.range![1] > item.range![0])
+        ranges.push({ start: item.range![0], end: item.range![1], instead: '~' })
+    }
+  }
+  for (const pair of root.items.filter(isExtension)) prunePair(pair, root.flow)
+  return blank(text, ranges)
+}
+
+interface Range {
+  readonly start: number
+  readonly end: number
+  readonly instead?: string
+}
+
+function findComments(text: string): Range[] {
+  const comments: Range[] = []
+  let start = 0
+  let isScalar = false
+  for (const token of new Lexer().lex(text)) {
+    const isMark: boolean = !isScalar && (token === CST.DOCUMENT || token === CST.FLOW_END || token === CST.SCALAR)
+    if (!isScalar && token.startsWith('#')) comments.push({ start, end: start + token.length })
+    if (!isMark) start += token.length
+    isScalar = isMark && token === CST.SCALAR
+  }
+  return comments
+}
+
+/** Keeps all line ends, and the columns of what follows on a line. */
+function blank(text: string, ranges: readonly Range[]): string {
+  let marked = ''
+  let at = 0
+  for (const { start, end, instead = '' } of ranges.toSorted((a, b) => a.start - b.start)) {
+    marked += text.slice(at, start) + instead + text.slice(start + instead.length, end).replace(/[^\r\n]/g, MARK)
+    at = end
+  }
+  return (marked + text.slice(at)).replace(/[^\r\n]+/g, (line) => {
+    const spaced = line.replaceAll(MARK, ' ')
+    return line.trimEnd().endsWith(MARK) ? spaced.trimEnd() : spaced
+  })
+}
+
+/** No text file has it. */
+const MARK = '\0'

@@ -1,0 +1,68 @@
+import { dirname, join, relative, resolve } from 'node:path'
+import type { Problem } from '@windrose/dns'
+import type { FileReader, Mounted } from '../files/file-reader.ts'
+import { type FileSettings, readFileSettings } from '../read-file-settings.ts'
+import { problemAt } from '../yaml/source-document.ts'
+import { findLocalThings, type LocalThing } from './local-things.ts'
+import { joinSettings, machinePathsIn, ownerOf } from './owners.ts'
+import { MAIN_FILE, mountRevision, type RevisionFiles } from './revision-files.ts'
+
+/** A revision's main file lies beside the server's own, so that relative paths mean the same in both. It is never on the disk. */
+export function mainFileBeside(file: string): string {
+  return join(dirname(file), `revision:${MAIN_FILE}`)
+}
+
+/** What the compilation of a revision may read: its own files, and from the disk what the server's own file names. */
+export function mountBeside(own: FileSettings, revision: RevisionFiles): Mounted {
+  const things = findLocalThings(own)
+  const named = (...kinds: LocalThing['kind'][]): ReadonlySet<string> =>
+    new Set(things.filter(({ kind }) => kinds.includes(kind)).map(({ name }) => name))
+  const files = named('geo database', 'learnt map')
+  const keyFolders = named('DNSSEC key folder')
+  return {
+    files: mountRevision(revision, mainFileBeside(own.document.source.file)),
+    isLocal: (path) => files.has(path) || (path.endsWith('.key') && keyFolders.has(dirname(path))),
+  }
+}
+
+/**
+ * The fleet settings of the revision that `reader` has mounted, with the machine settings of `own`. Undefined if the revision
+ * reaches for something of the machine: it is then not compiled at all, because compiling opens such files.
+ */
+export function joinRevision(own: FileSettings, reader: FileReader, problems: Problem[]): FileSettings | undefined {
+  const { file } = own.document.source
+  const fleet = readFileSettings(mainFileBeside(file), { reader, problems })
+  if (fleet === undefined) return undefined
+  const { document } = fleet
+  const keyOf = ({ kind, name }: LocalThing): string => `${kind} ${name}`
+  const allowed = new Set(findLocalThings(own).map(keyOf))
+  const refusals = [
+    ...machinePathsIn(document.value).map((path) => ({
+      path,
+      at: { path, part: 'key' } as const,
+      message: 'a revision cannot have machine settings',
+      hint: `set it in ${file} on each server`,
+    })),
+    ...findLocalThings(fleet)
+      .filter((thing) => !allowed.has(keyOf(thing)))
+      .map((thing) => ({
+        path: thing.path,
+        message: `the server's own file does not name the ${keyOf(thing)}`,
+        hint: `add it to ${file} on each server first`,
+      })),
+  ]
+  for (const refusal of refusals) problems.push(problemAt(document, { severity: 'error', ...refusal }))
+  if (refusals.length > 0) return undefined
+  return {
+    document: { ...document, elsewhere: (path) => (ownerOf(path) === 'machine' ? own.document : undefined) },
+    settings: joinSettings(fleet.settings, own.settings),
+    leftOut: fleet.leftOut,
+  }
+}
+
+/** A problem in a file of a revision, with the path that the file has in the revision. */
+export function withPathInRevision(problem: Problem, ownFile: string): Problem {
+  const path = resolve(problem.position.file)
+  const file = path === resolve(mainFileBeside(ownFile)) ? MAIN_FILE : relative(dirname(resolve(ownFile)), path)
+  return { ...problem, position: { ...problem.position, file } }
+}

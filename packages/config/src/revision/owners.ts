@@ -1,0 +1,100 @@
+import type { Settings } from '../schema/settings.ts'
+import type { DocumentPath } from '../yaml/document-path.ts'
+
+/** Fleet settings are the same on all servers, and travel in revisions. Machine settings come only from a server's own file. */
+type Owner = 'fleet' | 'machine'
+
+type Owners<Section> = { readonly [Key in keyof Section]-?: Owner }
+
+type Split = 'server' | 'health'
+
+/** The owner of every key. The order of the fleet settings is part of the hash of a revision: add new ones at the end. */
+export const OWNERS: Owners<Omit<Settings, Split>> & { readonly [Key in Split]: Owners<Settings[Key]> } = {
+  include: 'fleet',
+  sites: 'fleet',
+  checks: 'fleet',
+  services: 'fleet',
+  zones: 'fleet',
+  geo: 'fleet',
+  server: {
+    edns_payload: 'fleet',
+    ecs: 'fleet',
+    udp_threads: 'machine',
+    tcp: 'machine',
+    stop_delay: 'machine',
+    chaos: 'machine',
+    nsid: 'machine',
+    rate_limit: 'machine',
+    cookie_secrets: 'machine',
+    query_log: 'machine',
+    resolvers: 'machine',
+    check_delegation: 'machine',
+  },
+  health: {
+    // A revision that changed it would cut the server off from the next one.
+    namespace: 'machine',
+    ramp: 'fleet',
+    vantages: 'fleet',
+    views: 'fleet',
+    stores: 'machine',
+    vantage: 'machine',
+    name: 'machine',
+    control: 'machine',
+    keys: 'machine',
+    signing_key: 'machine',
+    local_dir: 'machine',
+  },
+  listen: 'machine',
+  sources: 'machine',
+  control: 'machine',
+  notify: 'machine',
+  state_dir: 'machine',
+  log: 'machine',
+  revisions: 'machine',
+}
+
+type Mapping = Readonly<Record<string, unknown>>
+
+/** The owner of the value at a path. `both` for a section with keys of each, undefined for an unknown key. */
+export function ownerOf(path: DocumentPath): Owner | 'both' | undefined {
+  let found: unknown = OWNERS
+  for (const key of path) {
+    if (typeof found !== 'object') break
+    found = Object.hasOwn(found as Mapping, key) ? (found as Mapping)[key] : undefined
+  }
+  return typeof found === 'object' ? 'both' : (found as Owner | undefined)
+}
+
+const PATHS: readonly (readonly string[])[] = Object.entries(OWNERS).flatMap(([key, owner]) =>
+  typeof owner === 'string' ? [[key]] : Object.keys(owner).map((inner) => [key, inner]),
+)
+
+function valueIn(root: unknown, path: readonly string[]): unknown {
+  return path.reduce((value, key) => (value as Mapping | null | undefined)?.[key], root)
+}
+
+/** The machine settings that the plain value of a file has. */
+export function machinePathsIn(value: unknown): readonly DocumentPath[] {
+  return PATHS.filter((path) => ownerOf(path) === 'machine' && (valueIn(value, path) ?? null) !== null)
+}
+
+/**
+ * What the hash of a revision covers, so that servers with equal answers have the same one: the fleet settings and the namespace,
+ * but not how they are split into files.
+ */
+export function fleetSettings(settings: Settings): object {
+  const hashed = PATHS.filter((path) => path[1] === 'namespace' || (ownerOf(path) === 'fleet' && path[0] !== 'include'))
+  return Object.fromEntries(hashed.map((path) => [path.at(-1), valueIn(settings, path)]))
+}
+
+/** The fleet settings of `fleet` with the machine settings of `machine`. */
+export function joinSettings(fleet: Settings, machine: Settings): Settings {
+  const join = (section: readonly string[], owners: object): Mapping =>
+    Object.fromEntries(
+      Object.entries(owners).map(([key, owner]) => {
+        const path = [...section, key]
+        return [key, typeof owner === 'string' ? valueIn(owner === 'fleet' ? fleet : machine, path) : join(path, owner)]
+      }),
+    )
+  return join([], OWNERS) as Settings
+}

@@ -1,0 +1,94 @@
+import { isUtf8 } from 'node:buffer'
+import { dirname, join, resolve } from 'node:path'
+import type { FileContents } from '../files/file-reader.ts'
+
+/** The fleet settings of a configuration, with all files that they name. It has no machine settings and no secrets. */
+export interface RevisionFiles {
+  /** Texts by relative path. The main file is always `windrose.yaml`. */
+  readonly files: Readonly<Record<string, string>>
+}
+
+export const MAIN_FILE = 'windrose.yaml'
+/** Of all paths and texts of a revision. */
+export const REVISION_OCTETS_MAX: number = 8 << 20
+export const REVISION_FILES_MAX = 1000
+const PATH_MAX = 1024
+
+/** Checks a value from a request, a store or the disk. It does not compile the files. */
+export function readRevisionFiles(value: unknown): RevisionFiles | { readonly problem: string } {
+  const files: unknown = (value as Partial<RevisionFiles> | null | undefined)?.files
+  if (typeof files !== 'object' || files === null || Array.isArray(files)) {
+    return { problem: 'invalid revision: expected { files: { PATH: TEXT } }' }
+  }
+  const entries = Object.entries(files)
+  if (entries.length > REVISION_FILES_MAX) {
+    return { problem: `the revision has ${entries.length} files: expected at most ${REVISION_FILES_MAX}` }
+  }
+  let octets = 0
+  for (const [path, text] of entries) {
+    const shown = JSON.stringify(path.slice(0, 100))
+    if (!isInside(path)) return { problem: `invalid path ${shown}: expected a relative path inside the folder` }
+    if (typeof text !== 'string') return { problem: `invalid content of ${shown}: expected a text` }
+    octets += Buffer.byteLength(path) + Buffer.byteLength(text)
+  }
+  if (octets > REVISION_OCTETS_MAX) {
+    return {
+      problem: `the revision is larger than ${REVISION_OCTETS_MAX >> 20} MiB: transfer large zones from a primary`,
+    }
+  }
+  if (!Object.hasOwn(files, MAIN_FILE)) return { problem: `the revision has no ${MAIN_FILE}` }
+  return { files: Object.fromEntries(entries) }
+}
+
+function isInside(path: string): boolean {
+  if (path.length > PATH_MAX || /[\p{Cc}*\\]/u.test(path)) return false
+  return path.split('/').every((part) => part !== '' && part !== '.' && part !== '..')
+}
+
+/** A text that gives the same octets again. In a file that is not UTF-8, U+DC80 to U+DCFF stand for the octets 128 to 255. */
+export function textOfOctets(octets: Uint8Array): string {
+  const buffer = Buffer.from(octets)
+  if (isUtf8(buffer)) return buffer.toString()
+  return buffer.toString('latin1').replace(/[\x80-\xff]/g, (one) => String.fromCharCode(0xdc00 + one.charCodeAt(0)))
+}
+
+export function octetsOfText(text: string): Uint8Array {
+  // Latin-1 keeps the low octet of each character.
+  return Buffer.from(text, /[\udc80-\udcff]/u.test(text) ? 'latin1' : 'utf8')
+}
+
+/**
+ * The entry of the contents that holds the applied revision. Whatever compiles these contents again, such as a zone transfer or
+ * `explain --at`, gets the revision with them. Like the result of a pattern, it has a * in its name.
+ */
+export function revisionEntry(file: string): string {
+  return `${resolve(file)}*revision`
+}
+
+const parsed = new WeakMap<Uint8Array, RevisionFiles>()
+
+/** The revision that these contents were compiled with; undefined if they are those of the server's own `file` alone. */
+export function revisionIn(contents: FileContents | undefined, file: string): RevisionFiles | undefined {
+  const octets = contents?.get(revisionEntry(file))
+  if (octets === undefined) return undefined
+  if (!parsed.has(octets)) parsed.set(octets, JSON.parse(Buffer.from(octets).toString()) as RevisionFiles)
+  return parsed.get(octets)
+}
+
+/** The contents as if the files of their revision, if they have one, were on the disk in place of the server's own. */
+export function withRevisionUnpacked(contents: FileContents, file: string): FileContents {
+  const revision = revisionIn(contents, file)
+  if (revision === undefined) return contents
+  const unpacked = new Map([...contents, ...mountRevision(revision, file)])
+  unpacked.delete(revisionEntry(file))
+  return unpacked
+}
+
+/** The files of a revision by absolute path, with the main one at `main`. */
+export function mountRevision({ files }: RevisionFiles, main: string): FileContents {
+  const { [MAIN_FILE]: text = '', ...others } = files
+  const mounted = Object.entries(others).map(
+    ([path, other]) => [resolve(join(dirname(main), path)), octetsOfText(other)] as const,
+  )
+  return new Map([...mounted, [resolve(main), octetsOfText(text)]])
+}

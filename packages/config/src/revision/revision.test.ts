@@ -1,0 +1,181 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import fc from 'fast-check'
+import { parse } from 'yaml'
+import { printProblems } from '../problems/print-problem.ts'
+import { readConfiguration } from '../read-configuration.ts'
+import { configurationSchema } from '../schema/settings.ts'
+import { listProblems, ZONE_FILE } from '../testing/written-configuration.ts'
+import { blankMachineSettings } from './blank-machine-settings.ts'
+import { ownerOf } from './owners.ts'
+import { packRevision } from './pack-revision.ts'
+import { octetsOfText, readRevisionFiles, textOfOctets } from './revision-files.ts'
+
+const root = mkdtempSync(join(tmpdir(), 'windrose-revision-'))
+afterAll(() => rmSync(root, { recursive: true, force: true }))
+
+function write(files) {
+  const folder = mkdtempSync(join(root, 'f'))
+  for (const [path, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true })
+    writeFileSync(join(folder, path), text, { mode: 0o600 })
+  }
+  return join(folder, Object.keys(files)[0])
+}
+
+const MACHINE = 'listen: 127.0.0.1:5301\nstate_dir: state\nrevisions: on\n'
+const FLEET = `sites: { fra: { at: [50, 8] } }
+services: { web: { policy: all, pools: { fra: [192.0.2.1] } } }
+`
+const zone = (keys) => `${FLEET}zones: { example.org: { ${keys} } }\n`
+const check = (keys) => `${FLEET}checks: { c: { ${keys} } }\n`
+
+async function errorsOf(text, own = MACHINE, files = {}) {
+  const file = write({ 'ns1.yaml': own, 'disk.zone': ZONE_FILE })
+  const revision = { files: { 'windrose.yaml': text, z: ZONE_FILE, ...files } }
+  const { problems } = await readConfiguration(file, { revision })
+  return printProblems(problems.filter(({ severity }) => severity === 'error')).replaceAll(`${dirname(file)}/`, '')
+}
+
+test('every key of the schema is a fleet setting or a machine setting', () => {
+  const paths = Object.entries(configurationSchema.shape).flatMap(([key, schema]) =>
+    ownerOf([key]) === 'both' ? Object.keys(schema.unwrap().shape).map((inner) => [key, inner]) : [[key]],
+  )
+  expect(paths.filter((path) => !['fleet', 'machine'].includes(ownerOf(path)))).toEqual([])
+})
+
+test('the same content has the same hash as a file and as a revision, and the machine keeps its settings', async () => {
+  const file = write({
+    'new.yaml': `listen: 127.0.0.1:9\ninclude: conf.d/*.yaml\nserver: { nsid: laptop, ecs: off }\ngeo: { networks: [nets.csv] }\n${FLEET}`,
+    'conf.d/zone.yaml': 'zones: { example.org: { records: ../z, steer_file: steer } }',
+    'conf.d/steer': 'www web\n',
+    z: `${ZONE_FILE}$INCLUDE more\n`,
+    more: Buffer.from('t TXT "caf\xe9"\n', 'latin1'),
+    'nets.csv': 'prefix,site\n10.0.0.0/8,fra\n',
+  })
+  const revision = JSON.parse(JSON.stringify(await packRevision(file)))
+  expect(Object.keys(revision.files)).toHaveLength(6)
+  const own = write({ 'ns1.yaml': `${MACHINE}include: conf.d/*.yaml`, 'conf.d/old.yaml': 'sites: { old: {} }', z: 'x' })
+  const { configuration, contents } = await readConfiguration(own, { revision })
+  expect(configuration.revision).toBe((await readConfiguration(file)).configuration.revision)
+  expect(configuration).toMatchObject({ file: own, listen: [{ port: 5301 }], sites: [{ name: 'fra' }] })
+  expect((await readConfiguration(own, { contents })).configuration.revision).toBe(configuration.revision)
+})
+
+test('a packed file has no secret, keeps its line numbers, and needs no key or database', async () => {
+  const text = `x-all:
+  store: &store redis://u:SECRET@127.0.0.1
+  list: [SECRET, &fra { at: [50, 8] }]
+x-unused: SECRET
+# notify: https://hooks.example.com/SECRET
+notify:
+  - url: https://hooks.example.com/SECRET # SECRET
+health: { stores: [*store], ramp: 5m, keys: SECRET.yaml, signing_key: SECRET }
+server:
+  nsid: SECRET
+geo: { databases: [missing.mmdb] }
+sites: { fra: *fra } # SECRET
+zones: { example.org: { records: z, dnssec: { keys: missing } } }
+`
+  const { files } = await packRevision(write({ 'windrose.yaml': text, z: ZONE_FILE }))
+  expect(JSON.stringify(files)).not.toContain('SECRET')
+  expect(files['windrose.yaml'].split('\n')[11]).toBe('sites: { fra: *fra }')
+  expect(parse(files['windrose.yaml']).health).toEqual({ ramp: '5m' })
+})
+
+test('blanking keeps any fleet value, in block and flow style', () => {
+  const property = fc.property(fc.string(), fc.boolean(), (title, isJson) => {
+    const sites = { fra: { title } }
+    const text = isJson
+      ? JSON.stringify({ log: { level: title }, sites, state_dir: title })
+      : `log:\n  level: ${JSON.stringify(title)}\nsites: ${JSON.stringify(sites)} # ${title}\n`
+    expect(parse(blankMachineSettings(text))).toEqual({ sites })
+  })
+  fc.assert(property, { seed: 1 })
+})
+
+test('any octets survive as a text', () => {
+  const property = fc.property(fc.uint8Array(), (octets) => {
+    expect([...octetsOfText(JSON.parse(JSON.stringify(textOfOctets(octets))))]).toEqual([...octets])
+  })
+  fc.assert(property, { seed: 1 })
+})
+
+test.each([
+  [check('type: http, headers: { Authorization: SECRET }'), 'cannot hold a secret'],
+  [check('type: http, body: "https://u:SECRET@example.com"'), 'cannot hold a secret'],
+  [zone('records: missing'), 'cannot read'],
+  [zone('records: ../outside.zone'), 'is outside'],
+  [zone('records: windrose.yaml'), "the name of a revision's main file"],
+  [`state_dir: &a fra\nsites: { fra: { title: *a } }`, 'cannot be separated'],
+  [MACHINE, 'has no fleet settings'],
+  [`${FLEET}sits: {}`, 'sits'],
+])('packing refuses %j', async (text, message) => {
+  writeFileSync(join(root, 'outside.zone'), ZONE_FILE)
+  const printed = printProblems((await packRevision(write({ 'new.yaml': text, 'windrose.yaml': ZONE_FILE }))).problems)
+  expect(printed).toContain(message)
+  expect(printed).not.toContain('SECRET')
+})
+
+test.each([
+  ['TSIG key file k', zone('records: { primaries: [127.0.0.1], tsig: k }')],
+  ['TSIG key file k', zone('records: z, secondaries: { tsig: k }')],
+  ['TSIG key file k', zone('records: z, updates: [{ tsig: k, site: fra }]')],
+  ['DNSSEC key folder keys', zone('records: z, dnssec: { keys: keys }')],
+  ['geo database a.mmdb', 'geo: { databases: [included, a.mmdb] }'],
+  ['learnt map a.csv', 'geo: { learnt: a.csv }'],
+  ['source file a', FLEET.replace('[192.0.2.1]', '{ sources: { s: { file: a } } }')],
+  ['command ["run","a"]', check('type: command, command: [run, a]')],
+  ['environment variable HOME', check('type: command, command: [run], env: [HOME]')],
+  ['secret file a', check('type: redis, password: a')],
+  ['secret file a', check('type: http, auth: { token: a }')],
+  ['secret file a', check('type: http, auth: { user: u, password: a }')],
+  ['certificate file a', check('type: https, tls: { ca: a }')],
+  ['source address 127.0.0.2', check('type: http, source_address: 127.0.0.2')],
+])("a revision names the %s only if the server's own file does", async (thing, text) => {
+  expect(await errorsOf(text)).toContain(`the server's own file does not name the ${thing}`)
+  expect(await errorsOf(text, MACHINE + text)).not.toContain('does not name')
+})
+
+test('a revision cannot give a known command other arguments', async () => {
+  const own = MACHINE + check('type: command, command: [run, a]')
+  expect(await errorsOf(check('type: command, command: [run, b]'), own)).toContain('add it to ns1.yaml')
+})
+
+test.each(['listen: 127.0.0.1:1', 'health: { namespace: other }', 'server: { nsid: a }', 'revisions: on'])(
+  'a revision with %s is refused',
+  async (line) => {
+    expect(await errorsOf(FLEET + line)).toMatch(/^windrose.yaml:3:.*a revision cannot have machine settings/)
+  },
+)
+
+test.each([
+  [zone('records: disk.zone'), {}],
+  [zone('records: z'), { z: '$INCLUDE disk.zone\n' }],
+  [zone('records: z, steer_file: disk.zone'), {}],
+  [`${FLEET}geo: { networks: [disk.zone] }`, {}],
+  [`${FLEET}include: ns1.yaml`, {}],
+])('a revision reads no file of the fleet from the disk: %j %j', async (text, files) => {
+  expect(await errorsOf(text, MACHINE, files)).toContain('it is not in the revision')
+})
+
+test("a mistake in a machine setting is shown in the server's own file", async () => {
+  expect(await errorsOf(FLEET, 'revisions: on\nlisten: nowhere')).toMatch(/^ns1.yaml:2:9/)
+})
+
+test('a server takes revisions only if its file says so, and with stores only signed ones', async () => {
+  expect(await errorsOf(FLEET, FLEET)).toContain('this server takes no revisions')
+  expect(await listProblems(`${MACHINE}health: { stores: [redis://127.0.0.1] }`)).toContain('needs "health.keys"')
+})
+
+test.each([
+  [null, 'invalid revision'],
+  [{ files: {} }, 'has no windrose.yaml'],
+  [{ files: { 'windrose.yaml': 1 } }, 'expected a text'],
+  ...['../a', '/a', 'a/./b', 'a*', 'a\n', 'a'.repeat(1025)].map((path) => [{ files: { [path]: '' } }, 'invalid path']),
+  [{ files: { 'windrose.yaml': 'a'.repeat(8 << 20) } }, 'larger than 8 MiB'],
+  [{ files: Object.fromEntries(Array.from({ length: 1001 }, (_, i) => [i, ''])) }, 'at most 1000'],
+])('an invalid revision is refused (%#)', (value, problem) => {
+  expect(readRevisionFiles(value).problem).toContain(problem)
+})
