@@ -1,16 +1,16 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { packRevision } from '@windrose/config'
+import { packRevision, type RevisionFiles } from '@windrose/config'
 import { exportZone } from '@windrose/snapshot'
 import { compileEverything } from '@windrose/snapshot/compile/compile-everything'
 import { compileFirst } from '../first-load.ts'
-import { CONFIG, inlineCompiler, openFixture, ZONE } from '../testing/server.ts'
+import { CONFIG, inlineCompiler, openFixture, type ServerFixture, ZONE } from '../testing/server.ts'
 import { readSavedRevision, saveRevision } from './saved-revision.ts'
 
 const OWN = `${CONFIG}revisions: on\n`
-let server
-let revision
-let stateDir
+let server: ServerFixture
+let revision: RevisionFiles
+let stateDir: string
 
 beforeEach(async () => {
   server = await openFixture(OWN)
