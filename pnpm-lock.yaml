@@ -591,6 +591,9 @@ importers:
 
   packages/what-if:
     dependencies:
+      '@windrose/agent':
+        specifier: workspace:*
+        version: link:../agent
       '@windrose/api':
         specifier: workspace:*
         version: link:../api
@@ -624,6 +627,9 @@ importers:
       '@windrose/system':
         specifier: workspace:*
         version: link:../system
+      '@windrose/zone':
+        specifier: workspace:*
+        version: link:../zone
 
   packages/zone:
     dependencies:

@@ -31,6 +31,15 @@ export type {
   PreviewBody,
 } from './bodies/overrides.ts'
 export type {
+  PlanBody,
+  PlannedCheckBody,
+  PlannedLoadBody,
+  PlannedLossBody,
+  PlannedMoveBody,
+  PlannedNameBody,
+  PlannedRecordsBody,
+} from './bodies/plan.ts'
+export type {
   ChangedAspect,
   ReplayBody,
   ReplayedAnswerBody,
@@ -76,6 +85,7 @@ export {
   type ClientsRequest,
   ExplainRequest,
   OverrideRequest,
+  type PlanRequest,
   REQUESTS,
   type Read,
   ReplayRequest,

@@ -19,6 +19,7 @@ export const NEEDED_ROLES: Readonly<Record<keyof Routes, Role | undefined>> = {
   'GET /api/v1/incidents': 'read',
   'GET /api/v1/explain': 'read',
   'POST /api/v1/simulate': 'read',
+  'POST /api/v1/plan': 'read',
   'POST /api/v1/replay': 'read',
   'GET /api/v1/transitions': 'read',
   'GET /api/v1/audit': 'read',

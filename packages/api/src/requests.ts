@@ -226,6 +226,9 @@ export const SimulationRequest = z
   )
   .refine(namesConfiguration, NO_CONFIGURATION)
 
+export type PlanRequest = Sent<typeof PlanRequest>
+export const PlanRequest = z.strictObject({ config: configuration, files }).refine(namesConfiguration, NO_CONFIGURATION)
+
 export type ReplayRequest = Sent<typeof ReplayRequest>
 export const ReplayRequest = z
   .strictObject({ config: configuration, files, queries: z.string().describe(RECORDED) })
@@ -245,6 +248,7 @@ export const REQUESTS = {
   'GET /api/v1/incidents': IncidentsRequest,
   'GET /api/v1/explain': ExplainRequest,
   'POST /api/v1/simulate': SimulationRequest,
+  'POST /api/v1/plan': PlanRequest,
   'POST /api/v1/replay': ReplayRequest,
   'GET /api/v1/transitions': TransitionsRequest,
   'GET /api/v1/audit': AuditRequest,

@@ -6,6 +6,7 @@ import { AreaExplanationBody, ExplanationBody } from './bodies/explanation.ts'
 import { AuditBody, LoadHistoryBody } from './bodies/history.ts'
 import { IncidentsBody } from './bodies/incidents.ts'
 import { OverrideMadeBody, OverridesBody, OverridesClearedBody, PreviewBody } from './bodies/overrides.ts'
+import { PlanBody } from './bodies/plan.ts'
 import { ReplayBody } from './bodies/replay.ts'
 import { FoundBody, ServiceBody, ServicesBody } from './bodies/services.ts'
 import { SessionBody } from './bodies/session.ts'
@@ -70,6 +71,11 @@ export const ROUTES = {
   'POST /api/v1/simulate': {
     summary: 'Simulate where clients go after a change',
     answer: SimulationBody,
+    errors: [422, 503],
+  },
+  'POST /api/v1/plan': {
+    summary: 'Show what a candidate configuration changes; with the role administer, run its new checks once',
+    answer: PlanBody,
     errors: [422, 503],
   },
   'POST /api/v1/replay': {

@@ -11,6 +11,7 @@ import { addKubernetes } from './kubernetes/kubernetes-command.ts'
 import { addLearn } from './learn/learn-command.ts'
 import { addOperating } from './operating-commands.ts'
 import { currentOption } from './options/compared-options.ts'
+import { addPlan } from './plan/plan-command.ts'
 import { showProgress } from './progress/show-progress.ts'
 import type { QueryWish } from './query/query-verb.ts'
 import { SERVE_TRANSPORTS, type ServeTransport } from './serve/serve-transports.ts'
@@ -36,6 +37,7 @@ export function createProgram(exit: (code: number) => void): Command {
   addKubernetes(program)
   addAsking(program, exit)
   addTop(program)
+  addPlan(program, exit)
   addWhatIf(program, exit)
   addLearn(program, exit)
   addOperating(program)

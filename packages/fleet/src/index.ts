@@ -31,7 +31,7 @@ export { WantsReader } from './keyed/wanted-targets.ts'
 export { printSpan } from './print-span.ts'
 export { blindProblem } from './problems/blind-spots.ts'
 export { type FleetProblem, type FoundProblem, PROBLEM_KINDS, type ProblemKind, Problems } from './problems/problems.ts'
-export { foreseeLosses } from './problems/survival.ts'
+export { foreseeLosses, listDependants } from './problems/survival.ts'
 export { type ListChange, SourceBook } from './sources/source-book.ts'
 export {
   type AddedEndpoint,

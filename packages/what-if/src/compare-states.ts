@@ -1,9 +1,12 @@
+import type { Configuration } from '@windrose/config'
+import type { Problem } from '@windrose/dns'
 import type { AddedEndpoint } from '@windrose/fleet'
 import type { Override } from '@windrose/health'
 import type { Snapshot } from '@windrose/nameserver'
 import type { Compiled, CompileRefusal, ConfigurationFiles, Geographies } from '@windrose/snapshot'
 import { buildSnapshot, compileEverything, withAliases } from '@windrose/snapshot'
 import { createSiteShares, type HealthTable, type SiteShares } from '@windrose/steering'
+import { newTargets } from './plan/try-checks.ts'
 import type { Side } from './side.ts'
 import type { MeasuredLoads } from './simulate/measured-loads.ts'
 import { NO_CHANGES, readChanges, type TriedChanges, type WishedChanges } from './tried-changes.ts'
@@ -42,6 +45,8 @@ export interface ComparedStates {
   readonly changes: readonly string[]
   /** Sentences about what the comparison does not show. */
   readonly notes: readonly string[]
+  /** The warnings of the candidate. */
+  readonly warnings: readonly Problem[]
 }
 
 /** Why nothing can be compared: the question is wrong (`problem`), or a configuration or database has errors. */
@@ -59,13 +64,14 @@ export async function presentFromFile(
 
 /**
  * Creates the two states: the present one, and one with the requested changes, in the candidate's configuration if there is one.
- * Endpoints keep their verdicts and overrides.
+ * Endpoints keep their overrides, and their verdicts unless `judge` replaces them.
  */
 export async function compareStates(
   present: PresentState,
   candidate: ConfigurationFiles | undefined,
   wished: WishedChanges | undefined,
   geographies: Geographies,
+  judge?: (candidate: Configuration, carried: CheckedEndpoints) => Promise<CheckedEndpoints>,
 ): Promise<ComparedStates | WhatIfRefusal> {
   const { compiled, overrides, added, nowMs } = present
   geographies.know(compiled.configuration.geo, compiled.geography.maps)
@@ -78,18 +84,35 @@ export async function compareStates(
   const known = checkedOf(present)
   const carried = other === compiled ? { ...known, unknown: [] } : carryOver(known, other.configuration)
   const before = sideOf(present, compiled, underOverrides(known, overrides, nowMs))
-  const changed = underOverrides(assume(carried, tried.assumed), [...overrides, ...tried.drains], nowMs)
+  const judged = (await judge?.(other.configuration, carried)) ?? carried
+  const changed = underOverrides(assume(judged, tried.assumed), [...overrides, ...tried.drains], nowMs)
   const after = sideOf(present, other, changed)
   return {
     before,
     after,
     changes: [...(candidate === undefined ? [] : [`configuration ${candidate.file}`]), ...tried.changes],
-    notes: [...tried.warnings, ...say(carried.unknown, UNKNOWN), ...say(forcedBy(tried, after), FORCED)],
+    notes: [
+      ...tried.warnings,
+      ...say(carried.unknown, UNKNOWN),
+      ...say(forcedBy(tried, after), FORCED),
+      ...say(changedChecks(before, after), NOT_RUN),
+    ],
+    warnings: candidate !== undefined && 'warnings' in read ? (read.warnings as readonly Problem[]) : [],
   }
 }
 
 const UNKNOWN = 'not in the current configuration: assumed up'
+const NOT_RUN = 'new or changed, and not run here: use "windrose plan" to try it'
 const FORCED = 'forced by an override: not changed here'
+
+/** The checks that the candidate runs in another way, or on an endpoint that did not have them. */
+function changedChecks({ configuration: before }: Side, { configuration: after }: Side): readonly string[] {
+  if (before === after) return []
+  const known = new Set(before.endpoints.map(({ endpoint }) => endpoint.id))
+  const kept = new Set(after.endpoints.flatMap(({ endpoint, targets }) => (known.has(endpoint.id) ? targets : [])))
+  const changed = newTargets(before, after).filter((targets) => targets.some(({ id }) => kept.has(id)))
+  return changed.map(([first]) => `check ${first!.check.name}`)
+}
 
 function checkedOf({ compiled: { configuration }, health }: PresentState): CheckedEndpoints {
   return health === undefined ? allUp(configuration) : { configuration, health }

@@ -2,6 +2,7 @@ import type {
   AreaExplanationBody,
   ExplainRequest,
   ExplanationBody,
+  PlanBody,
   ReplayBody,
   SimulationBody,
   SimulationRequest,
@@ -23,6 +24,13 @@ export async function simulateFromFile(file: string, request: SimulationRequest)
   const read = api.readRequest(api.SimulationRequest, request)
   if ('problem' in read) throw new StartRefused(read.problem)
   return orThrow(await runSimulation(file, read.value, CLOCK))
+}
+
+/** Compares two configurations with every endpoint up, and runs no check. Throws like `simulateFromFile`. */
+export async function planFromFile(file: string, candidate: string): Promise<PlanBody> {
+  const { runPlan } = await import('./plan/run-plan.ts')
+  const plan = orThrow(await runPlan(file, { file: candidate }, { whyNotRun: 'checks need a running server' }, CLOCK))
+  return { ...plan, warnings: plan.warnings.map(({ position, ...problem }) => ({ ...problem, ...position })) }
 }
 
 /** Replays recorded queries on two configurations with every endpoint up. Throws like `simulateFromFile`. */

@@ -1,6 +1,7 @@
 import { CLOCK } from './clock.ts'
 import { runExplainArea } from './explain-area/run-explain-area.ts'
 import { explainPast } from './explain-past.ts'
+import { runPlan } from './plan/run-plan.ts'
 import { runReplay } from './replay/run-replay.ts'
 import { runClients } from './simulate/run-clients.ts'
 import { runSimulation } from './simulate/run-simulation.ts'
@@ -13,6 +14,8 @@ export function runWhatIf(task: WhatIfTask): Promise<WhatIfResult> {
       return runSimulation(task.present, task.whatIf, CLOCK, task.candidate)
     case 'clients':
       return runClients(task.present, task.asked, task.counted)
+    case 'plan':
+      return runPlan(task.present, task.candidate, task.trial, CLOCK)
     case 'replay':
       return runReplay(task.present, task.request, CLOCK, task.candidate)
     case 'explain':

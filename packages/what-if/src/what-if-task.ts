@@ -12,12 +12,20 @@ import type { PresentState, WhatIfRefusal } from './compare-states.ts'
 import type { ClientQuestion } from './explain.ts'
 import type { AreaQuestion } from './explain-area/explain-area.ts'
 import type { PastState } from './explain-past.ts'
+import type { Plan } from './plan/run-plan.ts'
+import type { CheckTrial } from './plan/try-checks.ts'
 import type { CountedClients } from './simulate/run-clients.ts'
 
 /** A task for the what-if thread: a question about another state, or one about very many clients. */
 export type WhatIfTask =
   | ({ readonly kind: 'simulate'; readonly present: PresentState; readonly whatIf: WhatIf } & Candidate)
   | ClientsTask
+  | {
+      readonly kind: 'plan'
+      readonly present: PresentState
+      readonly candidate: ConfigurationFiles
+      readonly trial: CheckTrial
+    }
   | ({ readonly kind: 'replay'; readonly present: PresentState; readonly request: ReplayRequest } & Candidate)
   | { readonly kind: 'explain'; readonly present: PresentState; readonly question: AreaQuestion }
   | { readonly kind: 'past'; readonly past: PastState; readonly question: ClientQuestion }
@@ -38,6 +46,7 @@ export interface ClientsTask {
 interface WhatIfBodies {
   readonly simulate: SimulationBody
   readonly clients: CountedClients
+  readonly plan: Plan
   readonly replay: ReplayBody
   readonly explain: AreaExplanationBody
   readonly past: ExplanationBody

@@ -1,7 +1,7 @@
 import http, { type IncomingMessage } from 'node:http'
 import https from 'node:https'
 import type { PeerCertificate } from 'node:tls'
-import type { ErrorBody } from '@windrose/api'
+import type { ErrorBody, ProblemBody } from '@windrose/api'
 import { findExposure } from '@windrose/config'
 import { readText } from '@windrose/system'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
@@ -20,6 +20,16 @@ interface ControlOptions {
 
 /** The token is known, and its role is not enough. */
 export class Forbidden extends CommandFailure {}
+
+/** The server has found errors in a configuration. They have been printed. */
+export class FilesRefused extends CommandFailure {
+  readonly problems: readonly ProblemBody[]
+
+  constructor(message: string, problems: readonly ProblemBody[]) {
+    super(message)
+    this.problems = problems
+  }
+}
 
 /** A client for the control API of a running server. */
 export class ControlClient {
@@ -104,6 +114,7 @@ export class ControlClient {
     }
     const code = status === 503 ? ExitCode.unreachable : ExitCode.refused
     const detail = answer.detail ?? `the server answered with status ${status}`
+    if (status === 422) throw new FilesRefused(detail, answer.problems ?? [])
     throw status === 403 ? new Forbidden(detail, code) : new CommandFailure(detail, code)
   }
 

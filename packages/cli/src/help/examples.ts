@@ -46,6 +46,7 @@ export const EXAMPLES: Readonly<Record<string, readonly string[]>> = {
   'endpoint list': ['', 'web/fra'],
   'source list': [''],
   'source retire': ['fra asg'],
+  plan: ['new.yaml', 'new.yaml --against windrose.yaml', 'new.yaml --markdown --fail-if-moved 5%'],
   simulate: ['--kill fra', '--candidate new.yaml --service web', '--current windrose.yaml --drain fra --html map.html'],
   replay: ['queries.log --candidate new.yaml', 'queries.log --current old.yaml --candidate new.yaml'],
   'diff-answers': ['--current 192.0.2.53:53 --candidate 127.0.0.1:5300 --names www.gslb.example.com'],

@@ -5,7 +5,7 @@ export const GROUPS: Readonly<Record<string, readonly string[]>> = {
   'Inspect:': ['status', 'explain', 'query', 'top', 'history'],
   'Move traffic:': ['drain', 'undrain', 'failback', 'override'],
   'Change endpoints:': ['endpoint', 'source'],
-  'Preview a change:': ['simulate', 'replay', 'diff-answers'],
+  'Preview a change:': ['plan', 'simulate', 'replay', 'diff-answers'],
   'Manage zones and data:': ['zone', 'acme', 'import', 'geo', 'learn'],
   'Manage access:': ['keys', 'store'],
 }

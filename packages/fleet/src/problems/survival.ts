@@ -1,3 +1,4 @@
+import type { Configuration } from '@windrose/config'
 import { countVotes, isUpState, TargetState } from '@windrose/health'
 import { cellVerdict, DRAINED, FORCED, listFences, type Service, Verdict } from '@windrose/steering'
 import type { Fleet } from '../fleet.ts'
@@ -42,7 +43,10 @@ export function foreseeLosses(fleet: Fleet, self: Standing): readonly SiteLoss[]
 
 /** Clients that depend on some endpoints: those of one address family of a service, or those behind one of its fences. */
 interface Dependants {
+  /** The name of the service, and what sets these clients apart. */
   readonly name: string
+  /** The index of the service. */
+  readonly service: number
   readonly endpoints: readonly number[]
 }
 
@@ -54,7 +58,7 @@ function prepareLosses(fleet: Fleet): (site: number) => readonly string[] {
     return cellVerdict(cell) === Verdict.up && (cell & DRAINED) === 0
   }
   const siteOf = (index: number): number => configuration.endpoints[index]!.site
-  const all = listDependants(fleet).map(({ name, endpoints: some }) => {
+  const all = listDependants(configuration).map(({ name, endpoints: some }) => {
     return { name, sites: new Set(some.map(siteOf)), healthy: some.filter(isInService) }
   })
   return (site) => {
@@ -78,7 +82,8 @@ function prepareLosses(fleet: Fleet): (site: number) => readonly string[] {
   }
 }
 
-function listDependants({ watched: { configuration } }: Fleet): readonly Dependants[] {
+/** Lists the groups of clients that can be left without an endpoint. */
+export function listDependants(configuration: Pick<Configuration, 'services' | 'endpoints'>): readonly Dependants[] {
   const members = configuration.services.map((): number[] => [])
   for (const { endpoint, servedBy, lastResortOf } of configuration.endpoints) {
     if (endpoint.weight === 0) continue
@@ -92,8 +97,8 @@ function listDependants({ watched: { configuration } }: Fleet): readonly Dependa
     const needsIpv6 =
       ipv4.length > 0 && service.missingFamily !== 'same_site' && all.some((one) => kindOf(one) === 'ipv6')
     return [
-      { name: service.name, endpoints: ipv4.length > 0 ? ipv4 : ipv6 },
-      ...(needsIpv6 ? [{ name: `${service.name} over IPv6`, endpoints: ipv6 }] : []),
+      { name: service.name, service: service.index, endpoints: ipv4.length > 0 ? ipv4 : ipv6 },
+      ...(needsIpv6 ? [{ name: `${service.name} over IPv6`, service: service.index, endpoints: ipv6 }] : []),
       ...behindFences(service),
     ]
   })
@@ -108,6 +113,7 @@ function behindFences(service: Service): readonly Dependants[] {
     )
   return listFences(service).map(({ label, pools }) => ({
     name: `${service.name} in ${label}`,
+    service: service.index,
     endpoints: endpointsOf(pools),
   }))
 }

@@ -27,6 +27,7 @@ import { addEventsRoute } from './routes/events.ts'
 import { addHistoryRoutes } from './routes/history.ts'
 import { addOverrideRoutes } from './routes/overrides.ts'
 import { addPageRoutes } from './routes/page.ts'
+import { addPlanRoute } from './routes/plan.ts'
 import { addPushRoute } from './routes/push.ts'
 import { addReloadRoute } from './routes/reload.ts'
 import { addServiceRoutes } from './routes/services.ts'
@@ -123,6 +124,7 @@ export function createControlServer(
   addReloadRoute(server, parts)
   addZoneRoutes(server, parts)
   addWhatIfRoutes(server, parts)
+  addPlanRoute(server, parts)
   return server
 }
 

@@ -1,8 +1,10 @@
 import { realpathSync } from 'node:fs'
-import { basename, dirname, resolve, sep } from 'node:path'
 import { withRevisionUnpacked } from '@windrose/config'
+import { readFile, stat } from 'node:fs/promises'
+import { basename, dirname, isAbsolute, resolve, sep } from 'node:path'
 import type { Problem } from '@windrose/dns'
 import type { Compiled, ConfigurationFiles } from '@windrose/snapshot'
+import { decodeText } from '@windrose/system'
 import { ApiError } from '../api-error.ts'
 import type { Caller } from './caller.ts'
 
@@ -14,7 +16,7 @@ export interface Candidate {
 }
 
 /**
- * Decides whose files are read for a simulation or replay. Throws an ApiError if the caller may not name this path.
+ * Decides whose files are read for a plan, simulation or replay. Throws an ApiError if the caller may not name this path.
  *
  *   sent texts   any role      nothing is read from the disk; errors quote what was sent
  *   a path       administer    anywhere; errors quote it if it is named like YAML, but never the state directory
@@ -43,6 +45,24 @@ export function admitCandidate(
   if (isWithin(config, folder) && !isWithin(config, configuration.stateDir))
     return { files, conceal: quoting(() => false) }
   throw new ApiError(403, `this path needs the role administer: name a file in ${folder}, or send its text in "files"`)
+}
+
+/** Whether this machine has the same texts at the same paths. Only an administrator may learn that. */
+export async function isOnDisk(sent: Readonly<Record<string, string>>): Promise<boolean> {
+  try {
+    for (const [path, text] of Object.entries(sent)) {
+      // The results of patterns are not files.
+      if (path.includes('*')) continue
+      if (!isAbsolute(path)) return false
+      const found = await stat(path)
+      // No encoding has more than four octets for a character, or for its byte order mark.
+      if (!found.isFile() || found.size > 4 * (text.length + 1)) return false
+      if (decodeText(await readFile(path)) !== text) return false
+    }
+    return true
+  } catch {
+    return false
+  }
 }
 
 const ENCODER = new TextEncoder()

@@ -3,7 +3,7 @@ import { ApiError } from '../api-error.ts'
 
 /** Whether requests to this path may bring recorded queries or a configuration. */
 export function isUpload(path: string): boolean {
-  return path === '/api/v1/simulate' || path === '/api/v1/replay'
+  return path === '/api/v1/simulate' || path === '/api/v1/replay' || path === '/api/v1/plan'
 }
 
 /** Whether requests to this path may bring all lists of a site. */

@@ -1,0 +1,173 @@
+import type {
+  PlanBody,
+  PlannedCheckBody,
+  PlannedLoadBody,
+  PlannedLossBody,
+  PlannedMoveBody,
+  PlannedNameBody,
+  PlannedRecordsBody,
+} from '@windrose/api'
+import { countWords, listWords, WEIGHT_WORDS } from '@windrose/api'
+import { printCount, printShare, printSite, shareAt } from '../what-if/print-shares.ts'
+
+/** One difference. `!` marks danger, `-` what goes, `+` what comes, `~` what changes, `?` what is unknown. */
+export interface PlanLine {
+  readonly mark: '!' | '-' | '+' | '~' | '?'
+  readonly text: string
+  readonly details?: readonly string[]
+}
+
+/** The differences of one kind. The title is ours; all other texts may be a user's. */
+export interface PlanSection {
+  readonly title: string
+  readonly lines: readonly PlanLine[]
+  /** The number of differences that are not in `lines`. */
+  readonly leftOut: number
+}
+
+/** The differences of a plan in words, the most dangerous first, with at most `max` lines of each kind. */
+export function planSections(body: PlanBody, max: number): readonly PlanSection[] {
+  const section = (title: string, lines: readonly PlanLine[], more = 0): PlanSection[] =>
+    lines.length === 0 ? [] : [{ title, lines: lines.slice(0, max), leftOut: Math.max(0, lines.length - max) + more }]
+  const [failing, others] = [
+    body.checks.filter(({ failed }) => failed > 0),
+    body.checks.filter(({ failed }) => !failed),
+  ]
+  const settings = body.settings.map((text): PlanLine => ({ mark: markOf(text), text }))
+  return [
+    ...section('Names', body.names.map(nameLine), body.leftOut.names),
+    ...section('Failing checks', failing.map(checkLine)),
+    ...section('Moves', body.moves.map(moveLine)),
+    ...section('Load', body.loads.map(loadLine)),
+    ...section('Losses that are no longer survived', body.losses.map(lossLine)),
+    ...section('Records', body.records.map(recordsLine), body.leftOut.records),
+    ...section('Checks', others.map(checkLine)),
+    ...section('Settings', settings, body.leftOut.settings),
+  ]
+}
+
+/** The plan in one sentence. */
+export function planHeadline({ changed, names, failingChecks, checks, moves, losses, loads }: PlanBody): string {
+  if (!changed) return 'No changes.'
+  const named = (change: PlannedNameBody['change']): number => names.filter((one) => one.change === change).length
+  const counted = (count: number, word: string, rest: string): string[] =>
+    count === 0 ? [] : [`${countWords(count, word)} ${rest}`]
+  const moved = moves[0]?.moved ?? 0
+  const parts = [
+    ...counted(named('unserved'), 'name', 'without a healthy endpoint'),
+    ...counted(named('removed'), 'name', 'removed'),
+    ...counted(failingChecks, 'probe', 'failed'),
+    ...counted(checks.filter(({ notRun }) => notRun > 0).length, 'check', 'not run in full'),
+    ...counted(loads.filter(isOver).length, 'site', 'over capacity'),
+    ...(losses.length > 0
+      ? [
+          `the loss of ${listWords(
+            losses.map(({ of }) => of),
+            4,
+            'or',
+          )} no longer survived`,
+        ]
+      : []),
+    moves.length === 0
+      ? 'no clients move between sites'
+      : `${moved === 0 ? 'some' : `${printShare(moved)} of the`} clients of ${moves[0]!.service} move`,
+  ]
+  return `Plan: ${parts.join('; ')}.`
+}
+
+function markOf(setting: string): PlanLine['mark'] {
+  if (setting.endsWith('no longer signed')) return '!'
+  return setting.endsWith(' added') ? '+' : setting.endsWith(' removed') ? '-' : '~'
+}
+
+function nameLine({ name, change, service, serviceAfter, clients }: PlannedNameBody): PlanLine {
+  switch (change) {
+    case 'unserved': {
+      const what = service === null ? 'is new, and has no healthy endpoint' : 'loses its last healthy endpoint'
+      return { mark: '!', text: `${name} ${what} (${clients.length === 0 ? serviceAfter : listWords(clients)})` }
+    }
+    case 'removed':
+      return { mark: '-', text: `${name} is no longer steered (was ${service})` }
+    case 'resteered':
+      return { mark: '~', text: `${name} is steered by ${serviceAfter}, was ${service}` }
+    case 'added':
+      return { mark: '+', text: `${name} is steered by ${serviceAfter}` }
+  }
+}
+
+function checkLine({ check, passed, failed, notRun, whyNotRun, failures }: PlannedCheckBody): PlanLine {
+  const results = [
+    ...(failed > 0 ? [`${printCount(failed)} failed`] : []),
+    ...(passed > 0 ? [`${printCount(passed)} passed`] : []),
+    ...(notRun > 0 ? [`${printCount(notRun)} not run (${listWords(whyNotRun)})`] : []),
+  ]
+  const details = failures.map(
+    ({ endpoint, reason, isDownNow }) => `${endpoint}: ${reason}${isDownNow ? ' (down already)' : ''}`,
+  )
+  return {
+    mark: failed > 0 ? '!' : notRun > 0 ? '?' : '~',
+    text: `check ${check}, ${countWords(passed + failed + notRun, 'target')}: ${results.join(', ')}`,
+    details: firstOf(details),
+  }
+}
+
+function moveLine({
+  service,
+  serviceAfter,
+  types,
+  by,
+  moved,
+  moves,
+  before,
+  after,
+  countries,
+}: PlannedMoveBody): PlanLine {
+  const title = `${service}${service === serviceAfter ? '' : `, then ${serviceAfter}`} ${types.join(' and ')}`
+  if (moved === 0) return { mark: '~', text: `${title}: only networks outside the ${WEIGHT_WORDS[by]} move` }
+  const sites = [...new Set(moves.flatMap(({ from, to }) => [from, to]))]
+  const shares = sites.map((site) => `${printSite(site)} ${shareAt(before, site)} -> ${shareAt(after, site)}`)
+  const from = countries.map(({ country, share }) => `${country} ${printShare(share)}`)
+  return {
+    mark: moves.some(({ to }) => to === null) ? '!' : '~',
+    text: `${title}: ${printShare(moved)} of ${WEIGHT_WORDS[by]} move`,
+    details: [
+      ...firstOf(moves.map((move) => `${printSite(move.from)} -> ${printSite(move.to)}: ${printShare(move.share)}`)),
+      ...(from.length > 0 ? [`most in ${from.join(', ')}`] : []),
+      `shares: ${listWords(shares, 8)}`,
+    ],
+  }
+}
+
+function isOver({ after, limit }: PlannedLoadBody): boolean {
+  return after !== null && limit !== null && after > limit
+}
+
+function loadLine(load: PlannedLoadBody): PlanLine {
+  const { site, unit, before, after, limit } = load
+  const print = (value: number | null): string =>
+    value === null ? 'unknown' : unit === 'share' ? printShare(value) : printCount(value)
+  const words = unit === 'share' ? 'of all answers' : unit === 'queries' ? 'QPS' : unit
+  const bound = limit === null ? '' : `, ${isOver(load) ? 'over the limit of' : 'limit'} ${printCount(limit)}`
+  return { mark: isOver(load) ? '!' : '~', text: `${site}: ${print(before)} -> ${print(after)} ${words}${bound}` }
+}
+
+function lossLine({ of, unserved, isOverCapacity }: PlannedLossBody): PlanLine {
+  const effects = [
+    ...(unserved.length > 0 ? [`no healthy endpoint for ${listWords(unserved)}`] : []),
+    ...(isOverCapacity ? ['the other sites have too little capacity for the present load'] : []),
+  ]
+  return { mark: '!', text: `without ${of}: ${effects.join('; ')}` }
+}
+
+function recordsLine({ name, type, before, after }: PlannedRecordsBody): PlanLine {
+  if (after.length === 0) return { mark: '-', text: `${name} ${type} ${listWords(before)}` }
+  if (before.length === 0) return { mark: '+', text: `${name} ${type} ${listWords(after)}` }
+  return { mark: '~', text: `${name} ${type} ${listWords(before)} -> ${listWords(after)}` }
+}
+
+function firstOf(details: readonly string[]): readonly string[] {
+  const more = details.length - DETAILS_MAX
+  return more > 0 ? [...details.slice(0, DETAILS_MAX), `and ${more} more`] : details
+}
+
+const DETAILS_MAX = 5

@@ -1,0 +1,56 @@
+import type { PlanBody, ProblemBody } from '@windrose/api'
+import { paint, visible } from '../output.ts'
+import { type PlanLine, planHeadline, planSections } from './plan-sections.ts'
+
+/** Prints a plan for a terminal: only what differs, the most dangerous first. */
+export function planText(body: PlanBody): string {
+  const sections = planSections(body, LINES_MAX).map(({ title, lines, leftOut }) =>
+    [paint('bold', title), ...lines.flatMap(lineText), ...(leftOut > 0 ? [`  and ${leftOut} more`] : [])].join('\n'),
+  )
+  return [sidesText(body), ...sections, [...remarks(body), paint('bold', planHeadline(body))].join('\n')].join('\n\n')
+}
+
+/** The lines of each kind that are printed; `--json` has more. */
+export const LINES_MAX = 20
+
+function lineText({ mark, text, details = [] }: PlanLine): readonly string[] {
+  const line = `  ${mark} ${text}`
+  return [mark === '!' ? paint('red', line) : line, ...details.map((detail) => `      ${detail}`)]
+}
+
+/** What was compared with what. */
+export function sidesText({ before, after }: PlanBody): string {
+  const health = before.verdicts === 'present' ? 'current health and overrides' : 'every endpoint up'
+  return `${before.file}, revision ${before.revision} -> ${after.file}, revision ${after.revision}; ${health}`
+}
+
+/** The warnings of the candidate, and what the plan does not show. */
+export function remarks({ warnings, notes }: PlanBody): readonly string[] {
+  const more = warnings.length - WARNINGS_MAX
+  return [
+    ...warnings.slice(0, WARNINGS_MAX).map((warning) => `warning: ${problemText(warning)}`),
+    ...(more > 0 ? [`and ${more} more warnings: see "windrose check"`] : []),
+    ...notes.map((note) => `note: ${note}`),
+  ]
+}
+
+const WARNINGS_MAX = 5
+
+/** A problem of a file in one line. */
+export function problemText({ file, line, column, message, hint }: ProblemBody): string {
+  return `${file}:${line}:${column}: ${message}${hint === undefined ? '' : ` (${hint})`}`
+}
+
+/** A plan in at most 20 lines of at most 200 characters, without styles or control characters, to keep with a revision. */
+export function planSummary(body: PlanBody): string[] {
+  const sections = planSections(body, SUMMARY_LINES)
+  const lines = sections.flatMap(({ lines: some }) => some.map(({ mark, text }) => `${mark} ${text}`))
+  const shown = lines.slice(0, SUMMARY_LINES - 2)
+  const more = sections.reduce((sum, { leftOut }) => sum + leftOut, lines.length - shown.length)
+  return [planHeadline(body), ...shown, ...(more > 0 ? [`and ${more} more`] : [])]
+    .map(visible)
+    .map((line) => (line.length > SUMMARY_WIDTH ? `${line.slice(0, SUMMARY_WIDTH - 3)}...` : line))
+}
+
+const SUMMARY_LINES = 20
+const SUMMARY_WIDTH = 200

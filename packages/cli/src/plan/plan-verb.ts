@@ -1,0 +1,72 @@
+import { countWords, type PlanBody } from '@windrose/api'
+import { ConfigurationRefused } from '@windrose/snapshot'
+import { planFromFile } from '@windrose/what-if'
+import { type ControlClient, FilesRefused } from '../client/control-client.ts'
+import { CommandFailure, ExitCode } from '../exit-code.ts'
+import { print, printJson, say, withForeignTexts } from '../output.ts'
+import { progress } from '../progress/progress.ts'
+import { fromConfiguration } from '../what-if/from-configuration.ts'
+import { printShare } from '../what-if/print-shares.ts'
+import { askPlan } from './ask-plan.ts'
+import { planMarkdown, refusalMarkdown } from './plan-markdown.ts'
+import { planText, problemText } from './plan-text.ts'
+
+/** Options of `windrose plan`. */
+export interface PlanWish {
+  /** The configuration to compare with, instead of the running server. */
+  readonly current?: string
+  readonly against?: string
+  readonly json?: boolean
+  readonly markdown?: boolean
+  /** A share, 0 to 1. */
+  readonly failIfMoved?: number
+  readonly failIfChanged?: boolean
+}
+
+/** `windrose plan FILE`. Returns the exit code: `refused` if a check would fail, or the plan is over a limit of the options. */
+export async function plan(client: ControlClient, file: string, wish: PlanWish): Promise<ExitCode> {
+  progress('planning')
+  const body = await makePlan(client, file, wish)
+  if (wish.json === true) printJson(body)
+  else print(wish.markdown === true ? planMarkdown(body) : planText(body))
+  const failures = planFailures(body, wish)
+  for (const failure of failures) say(failure)
+  return failures.length === 0 ? ExitCode.done : ExitCode.refused
+}
+
+/** Why a plan must stop a pipeline; empty if it may go on. */
+export function planFailures(
+  { failingChecks, moved, changed }: PlanBody,
+  { failIfMoved = 1, failIfChanged = false }: PlanWish = {},
+): readonly string[] {
+  return [
+    ...(failingChecks > 0 ? [`${countWords(failingChecks, 'probe')} of new or changed checks failed`] : []),
+    // Sums of weights may be off in their last digits.
+    ...(moved > failIfMoved * (1 + 1e-9)
+      ? [
+          `${printShare(moved)} of a service's clients move or lose their name; --fail-if-moved allows ${printShare(failIfMoved)}`,
+        ]
+      : []),
+    ...(changed && failIfChanged ? ['the configurations differ, and --fail-if-changed is set'] : []),
+  ]
+}
+
+async function makePlan(client: ControlClient, file: string, wish: PlanWish): Promise<PlanBody> {
+  const current = wish.current ?? wish.against
+  // A pull request gets its comment even if there is no plan.
+  const report = (error: Error): never => {
+    if (wish.markdown === true) print(refusalMarkdown(reasonsOf(error)))
+    throw error
+  }
+  if (current !== undefined) return fromConfiguration(() => planFromFile(current, file).catch(report))
+  return askPlan(client, file).catch((error: Error) => {
+    if (!(error instanceof CommandFailure) || error.code !== ExitCode.unreachable) return report(error)
+    throw new CommandFailure(`${error.message}; or compare two files with --against FILE`, error.code)
+  })
+}
+
+function reasonsOf(error: Error): readonly string[] {
+  const found = error instanceof ConfigurationRefused ? error.problems.map((one) => ({ ...one, ...one.position })) : []
+  const problems = error instanceof FilesRefused ? error.problems : found
+  return withForeignTexts([...problems.map(problemText), error.message])
+}

@@ -1,0 +1,144 @@
+import { isDeepStrictEqual } from 'node:util'
+import type { PlannedMoveBody } from '@windrose/api'
+import type { ClientMap, Family, Service } from '@windrose/steering'
+import type { RecentByService } from '../compare-states.ts'
+import type { Side } from '../side.ts'
+import type { ClientSpace } from '../simulate/client-space.ts'
+import { type ClassCount, countClients } from '../simulate/count-clients.ts'
+import { ServiceMoves } from '../simulate/service-moves.ts'
+import { SiteNumbers } from '../simulate/site-numbers.ts'
+import { type CountryClasses, type WeighedClients, weighClients } from '../simulate/weigh-clients.ts'
+import { canDiffer } from './can-differ.ts'
+import type { SteeredPair } from './plan-names.ts'
+
+/** The moves of a service's clients, and the part of its names that they concern. */
+export interface MovedClients {
+  readonly body: PlannedMoveBody
+  readonly part: number
+}
+
+/**
+ * Computes where the clients of names move that both states steer, largest move first. `openSpace` is slow, and is called only
+ * if clients must be counted.
+ */
+export function planMoves(
+  before: Side,
+  after: Side,
+  pairs: readonly SteeredPair[],
+  openSpace: () => ClientSpace,
+  recent: RecentByService | undefined,
+): readonly MovedClients[] {
+  const sites = new SiteNumbers()
+  const [siteBefore, siteAfter] = [sites.reader(before.configuration), sites.reader(after.configuration)]
+  const census = new Census(openSpace)
+  const all = distinctPairs(pairs).flatMap(({ was, is, part }): MovedClients[] => {
+    if (!canDiffer(before, was, after, is)) return []
+    const maps = [before.snapshot.maps[was.clientMap], after.snapshot.maps[is.clientMap]] as const
+    const bodies: PlannedMoveBody[] = []
+    for (const [type, family] of TYPES) {
+      if (!hasFamily(was, family) && !hasFamily(is, family)) continue
+      const moves = new ServiceMoves(
+        { side: before, service: was, siteOf: siteBefore },
+        { side: after, service: is, siteOf: siteAfter },
+        family,
+      )
+      if (!census.classPairs(...maps).some((pair) => moves.moved(pair.before, pair.after) > 0)) continue
+      const weighed = census.weigh(...maps, recent?.get(was.name))
+      const { units, ...shares } = moves.sum(weighed.all).print((site) => sites.name(site))
+      const countries = weighed.names
+        .map((country, i) => ({ country, share: Math.min(1, moves.sum(weighed.countries[i]!).moved() / (units || 1)) }))
+        .filter(({ share }) => share > 0)
+        .sort((a, b) => b.share - a.share)
+        .slice(0, COUNTRIES_MAX)
+      const body = { service: was.name, serviceAfter: is.name, types: [type], by: weighed.by, ...shares, countries }
+      const isAsIpv4 = isDeepStrictEqual(bodies[0], { ...body, types: ['A'] })
+      bodies[isAsIpv4 ? 0 : bodies.length] = isAsIpv4 ? { ...body, types: ['A', type] } : body
+    }
+    return bodies.map((body) => ({ body, part: body.types[0] === 'A' || !hasFamily(was, 'ipv4') ? part : 0 }))
+  })
+  return all.sort((a, b) => b.body.moved - a.body.moved)
+}
+
+const TYPES = [
+  ['A', 'ipv4'],
+  ['AAAA', 'ipv6'],
+] as const
+const COUNTRIES_MAX = 5
+
+function hasFamily({ pools }: Service, family: Family): boolean {
+  return pools.some(
+    ({ endpoints, nested }) =>
+      endpoints.some(({ kind }) => kind === family || kind === 'name') ||
+      (nested !== undefined && hasFamily(nested.service, family)),
+  )
+}
+
+/** Each pair of services once. Queries are counted by service, so its names are taken to have equal parts of them. */
+function distinctPairs(pairs: readonly SteeredPair[]): { was: Service; is: Service; part: number }[] {
+  const names = new Map<Service | undefined, number>()
+  for (const { before } of pairs) names.set(before, (names.get(before) ?? 0) + 1)
+  const distinct = new Map<string, { was: Service; is: Service; part: number }>()
+  for (const { before: was, after: is } of pairs) {
+    if (was === undefined || is === undefined) continue
+    const key = `${was.index} ${is.index}`
+    distinct.set(key, { was, is, part: (distinct.get(key)?.part ?? 0) + 1 / names.get(was)! })
+  }
+  return [...distinct.values()]
+}
+
+type Maps = readonly [before: ClientMap | undefined, after: ClientMap | undefined]
+
+interface Counted {
+  readonly maps: Maps
+  readonly countries: readonly CountryClasses[]
+  /** Clients outside the IPv4 networks of countries; undefined if both maps are the same. */
+  readonly elsewhere: readonly (readonly ClassCount[])[] | undefined
+  /** Each pair of classes that some client has. */
+  readonly pairs: readonly ClassCount[]
+}
+
+/** Counts the clients once for each pair of client maps. */
+class Census {
+  readonly #openSpace: () => ClientSpace
+  #space: ClientSpace | undefined
+  readonly #known: Counted[] = []
+
+  constructor(openSpace: () => ClientSpace) {
+    this.#openSpace = openSpace
+  }
+
+  /** Includes clients that have no weight. With one map in both states nothing needs to be counted. */
+  classPairs(...maps: Maps): readonly ClassCount[] {
+    if (maps[0] !== maps[1]) return this.#count(maps).pairs
+    return Array.from({ length: maps[0]?.classes.length ?? 1 }, (_, one) => ({ before: one, after: one, units: 0 }))
+  }
+
+  weigh(...[before, after, recent]: [...Maps, Float64Array | undefined]): WeighedClients & { names: string[] } {
+    if (before === undefined && after === undefined)
+      return { by: recent === undefined ? 'population' : 'queries', all: [EVERYBODY], countries: [], names: [] }
+    const { countries, elsewhere } = this.#count([before, after])
+    const weighed = weighClients(countries, recent && { counts: recent, elsewhere })
+    return { ...weighed, names: countries.map(({ country }) => country) }
+  }
+
+  #count(maps: Maps): Counted {
+    const known = this.#known.find((one) => one.maps[0] === maps[0] && one.maps[1] === maps[1])
+    if (known !== undefined) return known
+    this.#space ??= this.#openSpace()
+    const ipv4 = countClients(this.#space, ...maps, 4)
+    const ipv6 = maps[0] === maps[1] ? undefined : countClients(this.#space, ...maps, 6)
+    const elsewhere = ipv6 && [ipv6.countries.flat(), ipv4.named, ipv6.named]
+    const rows = [[EVERYBODY], ...ipv4.countries, ...(elsewhere ?? [])].flat()
+    const counted = {
+      maps,
+      countries: this.#space.countries.map((country, i) => ({ country, classes: ipv4.countries[i]! })),
+      elsewhere,
+      pairs: [...new Map(rows.map((row) => [`${row.before} ${row.after}`, row])).values()],
+    }
+    this.#known.push(counted)
+    return counted
+  }
+}
+
+/** Class 0: all clients of a service without a client map, and those that a map cannot locate. */
+const EVERYBODY: ClassCount = { before: 0, after: 0, units: 1 }

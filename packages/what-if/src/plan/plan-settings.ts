@@ -1,0 +1,62 @@
+import { dirname, resolve } from 'node:path'
+import type { Configuration } from '@windrose/config'
+import { isSignedZone } from '@windrose/zone'
+import type { Side } from '../side.ts'
+import { listChanges } from './list-changes.ts'
+import { byApex } from './plan-records.ts'
+
+/**
+ * Describes all settings that differ. A candidate that was sent as text (`isSent`) is compiled without the machine's secrets,
+ * keys and paths, so settings that depend on them are not compared.
+ */
+export function planSettings(before: Side, after: Side, isSent: boolean): readonly string[] {
+  const [was, is] = [before.configuration, after.configuration]
+  const sections = Object.entries({ ...SHARED, ...(isSent ? {} : OF_MACHINE) })
+  return [
+    ...(isSent ? [] : compareSigning(before, after)),
+    // The names and records that change in a zone are listed one by one.
+    ...listChanges(was, is).filter((change) => !/^zone \S+: changed$/.test(change)),
+    ...sections.flatMap(([key, read]) => (differs(was, is, read) ? [`${key} changed`] : [])),
+  ]
+}
+
+type Reader = (configuration: Configuration) => unknown
+
+const SHARED: Readonly<Record<string, Reader>> = {
+  'geo.networks': ({ geo }) => geo.rules,
+  'health.namespace': ({ health }) => health.namespace,
+  'health.ramp': ({ health }) => health.rampMs,
+  'health.vantages': ({ health }) => health.vantages,
+  'health.views': ({ health }) => health.views,
+}
+
+const OF_MACHINE: Readonly<Record<string, Reader>> = {
+  'geo.databases': ({ geo }) => geo.databases,
+  'health.stores': ({ health }) => health.stores,
+  'health.control': ({ health }) => health.control,
+  'health.keys': ({ health }) => [health.keysFile, health.signingKeyFile],
+  'health.local_dir': ({ health }) => health.localDir,
+  'health.name': ({ health }) => health.name,
+  'health.vantage': ({ health }) => health.vantage,
+  control: ({ control }) => control,
+  notify: ({ notify }) => notify,
+  server: ({ server }) => server,
+  state_dir: ({ stateDir }) => stateDir,
+  log: ({ log }) => log,
+}
+
+/** A candidate in another folder is meant to replace the present file, so a path that is the same relative to both is the same. */
+function differs(before: Configuration, after: Configuration, read: Reader): boolean {
+  const [was = '', is = ''] = [before, after].map((one) => JSON.stringify(read(one)))
+  const [from, to] = [before, after].map(({ file }) => `"${dirname(resolve(file))}/`)
+  return was !== is && was !== is.replaceAll(to!, () => from!)
+}
+
+function compareSigning(before: Side, after: Side): readonly string[] {
+  const were = byApex(before.snapshot.zones)
+  return [...byApex(after.snapshot.zones)].flatMap(([apex, image]) => {
+    const was = were.get(apex)
+    if (was === undefined || isSignedZone(was) === isSignedZone(image)) return []
+    return [`zone ${apex}: ${isSignedZone(image) ? 'now signed' : 'no longer signed'}`]
+  })
+}

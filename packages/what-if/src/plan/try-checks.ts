@@ -1,0 +1,113 @@
+import type { PlannedCheckBody } from '@windrose/api'
+import type { Configuration } from '@windrose/config'
+import { evaluateRule, type ProbeResult, type ProbeTarget, printableText, TargetState } from '@windrose/health'
+import { cellVerdict, Verdict } from '@windrose/steering'
+import { type CheckedEndpoints, withVerdicts } from '../verdict-tables.ts'
+
+/** What a plan knows about checks, and whether it may run them. */
+export interface CheckTrial {
+  /** The states of the present targets, by id. Absent without a running server. */
+  readonly states?: ReadonlyMap<string, number>
+  /** Why no check is run; absent: they are. */
+  readonly whyNotRun?: string
+}
+
+/** Probes each target once. Targets without a result ran out of time. */
+export type ProbeTargets = (targets: readonly ProbeTarget[]) => Promise<ReadonlyMap<string, ProbeResult>>
+
+/** The most targets that one plan probes, and the time for all of them. */
+export const TRIAL_LIMITS = { targets: 200, seconds: 15 } as const
+
+/** The results of the new targets, and the verdicts that follow from them. */
+export interface TriedChecks {
+  readonly checks: readonly PlannedCheckBody[]
+  readonly checked: CheckedEndpoints
+}
+
+/**
+ * Probes the targets that only the candidate has, and gives each endpoint whose checks change the verdict that it would get.
+ * `carried` has the present verdicts, which stay where the results do not decide.
+ */
+export async function tryChecks(
+  before: Configuration,
+  after: Configuration,
+  carried: CheckedEndpoints,
+  { states, whyNotRun }: CheckTrial,
+  probeTargets: ProbeTargets,
+): Promise<TriedChecks> {
+  const groups = newTargets(before, after)
+  const chosen = whyNotRun === undefined ? takeInTurns(groups) : new Set<ProbeTarget>()
+  const results = chosen.size === 0 ? new Map<string, ProbeResult>() : await probeTargets([...chosen])
+  const stateOf = ({ target }: { readonly target: string }): TargetState =>
+    STATES[results.get(target)?.outcome ?? 'inconclusive'] ?? ((states?.get(target) ?? TargetState.none) as TargetState)
+
+  const rules = new Map(before.endpoints.map(({ endpoint, rule }) => [endpoint.id, rule]))
+  const verdicts = new Map<string, Verdict>()
+  const users = new Map<string, { readonly endpoint: string; readonly isDownNow: boolean }>()
+  for (const { endpoint, rule, targets } of states === undefined && chosen.size === 0 ? [] : after.endpoints) {
+    if (JSON.stringify(rules.get(endpoint.id)) === JSON.stringify(rule)) continue
+    const state = evaluateRule(rule, stateOf)
+    if (state !== TargetState.none) verdicts.set(endpoint.id, state === TargetState.down ? Verdict.down : Verdict.up)
+    const isDownNow = cellVerdict(carried.health.cells[endpoint.index]!) === Verdict.down
+    for (const id of targets)
+      if (users.get(id)?.isDownNow !== false) users.set(id, { endpoint: endpoint.id, isDownNow })
+  }
+
+  const whyNot = (target: ProbeTarget): string => {
+    if (target.check.type === 'push') return 'a push check is not probed'
+    if (!chosen.has(target)) return whyNotRun ?? `a plan probes at most ${TRIAL_LIMITS.targets} targets`
+    return printReason(results.get(target.id)?.reason ?? `a plan probes for at most ${TRIAL_LIMITS.seconds} s`)
+  }
+  const checks = groups.map((targets): PlannedCheckBody => {
+    const having = (outcome: ProbeResult['outcome']): ProbeTarget[] =>
+      targets.filter(({ id }) => (results.get(id)?.outcome ?? 'inconclusive') === outcome)
+    const failures = having('failure').map(({ id, address }) => ({
+      ...(users.get(id) ?? { endpoint: address, isDownNow: false }),
+      reason: printReason(results.get(id)!.reason),
+    }))
+    const notRun = having('inconclusive')
+    return {
+      check: targets[0]!.check.name,
+      passed: having('success').length,
+      failed: failures.length,
+      notRun: notRun.length,
+      whyNotRun: [...new Set(notRun.map(whyNot))],
+      failures: failures.sort((a, b) => Number(a.isDownNow) - Number(b.isDownNow)),
+    }
+  })
+  return { checks: checks.sort((a, b) => b.failed - a.failed), checked: withVerdicts(carried, verdicts) }
+}
+
+const STATES = { success: TargetState.up, failure: TargetState.down, inconclusive: undefined } as const
+
+function printReason(reason: string): string {
+  return printableText(reason, 400)
+}
+
+/** The targets that only `after` has, in one list for each check. A changed check has new targets: their ids cover its settings. */
+export function newTargets(before: Configuration, after: Configuration): readonly (readonly ProbeTarget[])[] {
+  const known = new Set(targetsOf(before).map(({ id }) => id))
+  const groups = new Map<string, ProbeTarget[]>()
+  for (const target of targetsOf(after)) {
+    if (known.has(target.id)) continue
+    known.add(target.id)
+    const group = groups.get(target.check.name) ?? []
+    groups.set(target.check.name, group)
+    group.push(target)
+  }
+  return [...groups.values()]
+}
+
+function targetsOf({ probeTargets, endpoints }: Configuration): readonly ProbeTarget[] {
+  return [...probeTargets, ...endpoints.flatMap(({ probes = [] }) => probes)]
+}
+
+/** Takes from each check in turn, so that one with thousands of targets does not hide a typo in another. */
+function takeInTurns(groups: readonly (readonly ProbeTarget[])[]): ReadonlySet<ProbeTarget> {
+  const { targets: max } = TRIAL_LIMITS
+  const ranked = groups
+    .filter(([first]) => first!.check.type !== 'push')
+    .flatMap((targets) => targets.slice(0, max).map((target, rank) => ({ target, rank })))
+    .sort((a, b) => a.rank - b.rank)
+  return new Set(ranked.slice(0, max).map(({ target }) => target))
+}
