@@ -46,6 +46,7 @@ export type {
   ReplayedChangeBody,
   ReplayedNameBody,
 } from './bodies/replay.ts'
+export type { RolloutBody, RolloutsBody } from './bodies/rollouts.ts'
 export type { FoundBody, ServiceBody, ServicesBody } from './bodies/services.ts'
 export type { SessionBody } from './bodies/session.ts'
 export type {

@@ -43,5 +43,8 @@ export const NEEDED_ROLES: Readonly<Record<keyof Routes, Role | undefined>> = {
   'DELETE /api/v1/sites/{site}/sources/{source}': 'register',
   'GET /api/v1/zones': 'read',
   'POST /api/v1/zones/{zone}/retransfer': 'administer',
+  'GET /api/v1/rollouts': 'read',
+  'POST /api/v1/rollouts': 'administer',
+  'POST /api/v1/rollbacks': 'administer',
   'POST /api/v1/reload': 'administer',
 }

@@ -151,6 +151,7 @@ const ERRORS: Readonly<Record<number, string>> = {
   401: 'Missing or invalid token',
   403: 'Invalid Host or Origin header, or the token lacks the required role',
   404: 'Not found',
+  409: 'Not possible in the present state',
   413: 'The body is too large',
   415: 'The body is not JSON',
   422: 'The configuration has errors; the previous one stays active',

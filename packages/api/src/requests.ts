@@ -7,6 +7,7 @@ import * as z from 'zod'
 import { AlertsRequest } from './alerts-request.ts'
 import type { BodyOf, Unchanged } from './bodies/fields.ts'
 import { type InvalidText, line, textFor } from './request-fields.ts'
+import { ROLLOUT_REQUESTS } from './rollout-requests.ts'
 import { SOURCE_REQUESTS } from './source-requests.ts'
 
 /*
@@ -262,6 +263,7 @@ export const REQUESTS = {
   'PUT /api/v1/push/{check}/{endpoint}': PushRequest,
   'POST /api/v1/alerts': AlertsRequest,
   ...SOURCE_REQUESTS,
+  ...ROLLOUT_REQUESTS,
 } as const
 
 /** Reads a request by its schema. If it is invalid, returns one sentence that says why. */

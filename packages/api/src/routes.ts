@@ -8,6 +8,7 @@ import { IncidentsBody } from './bodies/incidents.ts'
 import { OverrideMadeBody, OverridesBody, OverridesClearedBody, PreviewBody } from './bodies/overrides.ts'
 import { PlanBody } from './bodies/plan.ts'
 import { ReplayBody } from './bodies/replay.ts'
+import { RolloutBody, RolloutsBody } from './bodies/rollouts.ts'
 import { FoundBody, ServiceBody, ServicesBody } from './bodies/services.ts'
 import { SessionBody } from './bodies/session.ts'
 import { SimulationBody } from './bodies/simulation.ts'
@@ -160,6 +161,22 @@ export const ROUTES = {
     summary: 'Force a transfer of a zone from its primaries',
     answer: RetransferBody,
     errors: [404, 422, 503],
+  },
+  'GET /api/v1/rollouts': {
+    summary: 'List the rollouts of revisions, and the state of each server',
+    answer: RolloutsBody,
+  },
+  'POST /api/v1/rollouts': {
+    summary: 'Start to roll a revision out to all servers',
+    answer: RolloutBody,
+    statuses: [201],
+    errors: [409, 422, 503],
+  },
+  'POST /api/v1/rollbacks': {
+    summary: 'Start to roll an earlier revision out again',
+    answer: RolloutBody,
+    statuses: [201],
+    errors: [404, 409, 422, 503],
   },
   'POST /api/v1/reload': { summary: 'Reload the configuration', answer: ReloadBody, errors: [422] },
 } as const satisfies Readonly<Record<string, Route>>

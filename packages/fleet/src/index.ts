@@ -32,6 +32,21 @@ export { printSpan } from './print-span.ts'
 export { blindProblem } from './problems/blind-spots.ts'
 export { type FleetProblem, type FoundProblem, PROBLEM_KINDS, type ProblemKind, Problems } from './problems/problems.ts'
 export { foreseeLosses, listDependants } from './problems/survival.ts'
+export {
+  doneRollouts,
+  headOf,
+  LEDGER_LIMITS,
+  mergeLedgers,
+  phaseOf,
+  type Rollout,
+  type RolloutLedger,
+  readLedger,
+  runningOf,
+  wantedBy,
+} from './rollouts/ledger.ts'
+export { RevisionTrial } from './rollouts/revision-trial.ts'
+export type { RolloutsPart } from './rollouts/rollouts-part.ts'
+export { nextRollout, printLoss, type RevisionFinding, stepRollouts } from './rollouts/step-rollouts.ts'
 export { type ListChange, SourceBook } from './sources/source-book.ts'
 export {
   type AddedEndpoint,

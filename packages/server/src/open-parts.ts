@@ -16,6 +16,7 @@ import { openNotifier } from './notify/open-notifier.ts'
 import { type OpenedFleet, openFleet } from './open-fleet.ts'
 import type { Closers } from './process/closers.ts'
 import { Readiness } from './process/readiness.ts'
+import { Rollouts } from './rollout/rollouts.ts'
 import type { RunningParts } from './running-parts.ts'
 import { DeclaredSources } from './sources/declared/declared-sources.ts'
 import { SourceDesk } from './sources/source-desk.ts'
@@ -129,6 +130,8 @@ export function openParts(
     history.addTransition(transition)
     incidents.lookSoon()
   })
+  const rollouts = new Rollouts({ fleet, served, reloader, server, log })
+  closers.add(() => rollouts.stop())
   const parts: ReturnType<typeof openParts> = {
     startedAt: now(),
     now,
@@ -136,6 +139,7 @@ export function openParts(
     readiness: new Readiness(),
     served,
     reloader,
+    rollouts,
     followedZones: followed,
     draftCompiler,
     loadStatus,
@@ -148,6 +152,7 @@ export function openParts(
       journal.own()
     },
     leave: () => {
+      void rollouts.stop()
       journal.leave()
       return opened.leave()
     },

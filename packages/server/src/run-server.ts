@@ -79,6 +79,7 @@ export function runServer(parts: RunningParts, run: RunOptions): RunningServer {
     answering.set(started)
     readiness.done('answering')
     if (predecessor !== undefined) await replace(predecessor)
+    parts.rollouts.start()
     held.closeExcept([])
     const sockets = (): readonly number[] => {
       const ofDns = started.sockets()

@@ -10,6 +10,7 @@ import type { Logger } from './log/log.ts'
 import type { LoopLag } from './metrics/loop-lag.ts'
 import type { Notifier } from './notify/notifier.ts'
 import type { Readiness } from './process/readiness.ts'
+import type { Rollouts } from './rollout/rollouts.ts'
 import type { SourceDesk } from './sources/source-desk.ts'
 import type { AnswerRates } from './traffic/answer-rates.ts'
 import type { ClientShares } from './traffic/client-shares.ts'
@@ -28,6 +29,7 @@ export interface RunningParts {
   /** The configuration with all other sources, and the snapshot that queries are answered from. */
   readonly served: Served
   readonly reloader: Reloader
+  readonly rollouts: Rollouts
   readonly followedZones: FollowedZones
   readonly draftCompiler: DraftCompiler
   readonly loadStatus: LoadStatus

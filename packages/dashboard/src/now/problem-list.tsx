@@ -11,6 +11,8 @@ const ADVICE: Readonly<Record<string, string>> = {
   host_left_out: 'Remove the name from the zone, or from the source that lists it.',
   source_failing: 'Fix the source. Its last list of endpoints is still in use.',
   server_lacks_endpoints: 'Upgrade that server.',
+  revision_not_served: 'Repair what that server names and reload it, or apply another revision.',
+  revision_not_saved: 'Free disk space in the state directory.',
   sources_not_saved: 'Free disk space in the state directory.',
   site_lost: 'Restore the site or its network. Drain it first to prevent automatic failback.',
   endpoints_unconfirmed: 'Fix the check, or let a server or agent in another location reach the endpoints.',

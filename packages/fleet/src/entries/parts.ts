@@ -1,5 +1,6 @@
 import type { PeerEntry } from '@windrose/store'
 import * as z from 'zod'
+import { type RolloutsPart, readRolloutsPart } from '../rollouts/rollouts-part.ts'
 import { type ForeignFields, fieldsOf } from './fields-of.ts'
 import { guardOf } from './foreign-data.ts'
 import { type LevelName, levelParts } from './levels.ts'
@@ -25,6 +26,8 @@ export const PARTS: { readonly [Name in PartName]: PartKind<PartBodies[Name]> } 
   serials: { maxOctets: 4 * MIB, read: fieldsOf },
   traffic: { maxOctets: 8 * MIB, read: fieldsOf },
   revoked: { maxOctets: 4 * MIB, read: fieldsOf },
+  rollouts: { maxOctets: 4 * MIB, read: readRolloutsPart },
+  revisions: { maxOctets: 12 * MIB, read: fieldsOf },
   ...levelParts('lists', 32 * MIB),
   ...levelParts('wants', AGENT_PARTS.wantsa.maxOctets),
   ...levelParts('votes', 32 * MIB),
@@ -57,6 +60,9 @@ interface PartBodies extends ListLevels {
   readonly traffic: ForeignFields
   /** Revoked tokens of the control API. */
   readonly revoked: ForeignFields
+  readonly rollouts: RolloutsPart
+  /** The revisions of the running rollout and of the last good one: gzip in base64, by hash. */
+  readonly revisions: ForeignFields
 }
 
 export type PartName = keyof PartBodies

@@ -204,7 +204,7 @@ export function findDifferences(own: ServerBody, peers: readonly Peer[]): readon
     const subject = `${vantage}/${name}`
     if (body.revision !== own.revision) {
       const message = `server ${subject} has configuration ${body.revision}, this one ${own.revision}: reload the older one`
-      return [{ level: 'warn', subject, message, afterMs: ROLLOUT_MS }]
+      return [{ level: 'warn', subject, message, afterMs: ROLLOUT_MS, cause: 'configuration' }]
     }
     const message = `server ${subject} answers differently with the same configuration: compare "windrose status" on both`
     return [{ level: 'warn', subject, message, afterMs: AGREE_MS }]

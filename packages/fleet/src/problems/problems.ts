@@ -28,6 +28,8 @@ export const PROBLEM_KINDS = [
   'witness_lost',
   'name_in_use',
   'servers_differ',
+  'revision_not_served',
+  'revision_not_saved',
   'site_full',
   'state_not_saved',
   'sources_not_saved',
@@ -48,6 +50,8 @@ export type ProblemKind = (typeof PROBLEM_KINDS)[number]
 export interface FoundProblem extends Omit<FleetProblem, 'kind'> {
   /** How long the problem must last before it is reported, in milliseconds; 0 by default. */
   readonly afterMs?: number
+  /** If it changes before the problem is reported, the wait begins again. */
+  readonly cause?: string
 }
 
 interface Known {
@@ -57,6 +61,7 @@ interface Known {
   /** Milliseconds of LivedClock, so that a change of the machine's time does not make a problem look old. */
   readonly foundAt: number
   readonly isTold: boolean
+  readonly cause: string | undefined
 }
 
 export interface ProblemClock {
@@ -91,12 +96,13 @@ export class Problems {
         `resolved after ${seconds} s: ${problem.message}`,
       )
     }
-    for (const { afterMs = 0, ...one } of found) {
+    for (const { afterMs = 0, cause, ...one } of found) {
       const key = `${kind} ${one.subject}`
-      const known = this.#known.get(key)
+      const before = this.#known.get(key)
+      const known = before?.isTold === true || before?.cause === cause ? before : undefined
       const { since, foundAt } = known ?? { since: this.#clock.timeMs(), foundAt: now }
       const isTold = now - foundAt >= afterMs
-      this.#known.set(key, { problem: { ...one, kind }, since, foundAt, isTold })
+      this.#known.set(key, { problem: { ...one, kind }, since, foundAt, isTold, cause })
       if (isTold && known?.isTold !== true) this.#log[one.level]({ event: kind, subject: one.subject }, one.message)
     }
   }

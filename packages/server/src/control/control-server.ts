@@ -10,6 +10,7 @@ import {
   fastify,
 } from 'fastify'
 import { collectMetrics } from '../metrics/collect-metrics.ts'
+import { addRolloutRoutes } from '../rollout/rollout-routes.ts'
 import type { RunningParts } from '../running-parts.ts'
 import type { Caller } from './access/caller.ts'
 import { type GuardRules, guard } from './access/guard.ts'
@@ -122,6 +123,7 @@ export function createControlServer(
   addSourceRoutes(server, parts)
   addChallengeRoutes(server, parts)
   addReloadRoute(server, parts)
+  addRolloutRoutes(server, parts)
   addZoneRoutes(server, parts)
   addWhatIfRoutes(server, parts)
   addPlanRoute(server, parts)

@@ -1,3 +1,4 @@
+import { ROLLOUT_METRICS } from '../rollout/rollout-metrics.ts'
 import type { RunningParts } from '../running-parts.ts'
 import { UPDATE_METRICS } from '../updates/update-metrics.ts'
 import { ALIAS_METRICS } from './alias-metrics.ts'
@@ -24,6 +25,7 @@ export const METRICS: readonly Metric[] = [
   ...CONTROL_METRICS,
   ...ALIAS_METRICS,
   ...SOURCE_METRICS,
+  ...ROLLOUT_METRICS,
   ...PROCESS_METRICS,
   ...KERNEL_METRICS,
 ]

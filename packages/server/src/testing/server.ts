@@ -24,6 +24,7 @@ import { openNotifier } from '../notify/open-notifier.ts'
 import { logTurns } from '../open-fleet.ts'
 import { watchedOf } from '../open-parts.ts'
 import { Readiness } from '../process/readiness.ts'
+import { Rollouts } from '../rollout/rollouts.ts'
 import type { RunningParts } from '../running-parts.ts'
 import { SourceDesk } from '../sources/source-desk.ts'
 import { SourceJournal } from '../sources/source-journal.ts'
@@ -244,6 +245,7 @@ export async function openFixture(config: string = CONFIG, options: FixtureOptio
     stateDir: directory,
     readiness: new Readiness(),
     ...sources,
+    rollouts: new Rollouts({ ...sources, fleet, server: identity, log }),
     sources: desk,
     updates: new UpdateDesk({ fleet, served: sources.served, sources: desk, self, log, now: () => fixture.now() }),
     drafts,
@@ -277,6 +279,7 @@ export async function openFixture(config: string = CONFIG, options: FixtureOptio
       fleet.step()
     },
     close: async () => {
+      await fixture.rollouts.stop()
       journal.leave()
       incidents.stop()
       await history.stop()

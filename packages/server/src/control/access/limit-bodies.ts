@@ -19,6 +19,7 @@ export function printBodyLimit(path: string): string {
 
 function limitKib(path: string): number {
   if (isUpload(path)) return UPLOAD_KIB
+  if (path === '/api/v1/rollouts') return UPLOAD_KIB
   if (isSiteListing(path)) return SITE_KIB
   return path.endsWith('/sources/*') || path === '/api/v1/alerts' ? LIST_KIB : USUAL_KIB
 }

@@ -1,0 +1,152 @@
+import * as z from 'zod'
+import { guardOf, TIME } from '../entries/foreign-data.ts'
+
+/** One attempt to give a revision to all servers. Only the fields of `RolloutFacts` ever change. */
+export interface Rollout extends RolloutFacts {
+  readonly id: string
+  /** The rollout that was in force when this one began. */
+  readonly parent: string | null
+  /** One more than its parent's. */
+  readonly generation: number
+  readonly kind: 'apply' | 'rollback'
+  /** The hash of the revision; null for each server's own files. */
+  readonly content: string | null
+  readonly author: string
+  readonly reason: string
+  readonly plan: string
+  /** The server that took the request, as `vantage/name`. */
+  readonly first: string
+  /** Epoch milliseconds. */
+  readonly at: number
+}
+
+/** Facts are added and never taken back, so servers can merge them in any order. */
+interface RolloutFacts {
+  /** The servers that serve it, and whose checks agree. When the first server is among them, the rest follow. */
+  readonly agreed: readonly string[]
+  /** When a server saw that all living servers agree. */
+  readonly doneAt?: number | undefined
+  /** A server has found fault with the revision. This beats `doneAt`. */
+  readonly aborted?: RolloutEnding | undefined
+  /** A server has stopped waiting. `doneAt` beats this: a server that is cut off must not undo what the others have finished. */
+  readonly dropped?: (RolloutEnding & { readonly lostTo?: string | undefined }) | undefined
+}
+
+interface RolloutEnding {
+  readonly by: string
+  readonly why: string
+  /** Epoch milliseconds. */
+  readonly at: number
+}
+
+/** The rollouts that a server knows, newest first. */
+export type RolloutLedger = readonly Rollout[]
+
+export type RolloutPhase = 'first' | 'rest' | 'done' | 'aborted' | 'lost'
+
+/** How many rollouts a ledger keeps: the newest of any phase, and the newest that are done. */
+export const LEDGER_LIMITS = { newest: 40, done: 10 } as const
+
+/** Merges two ledgers; their order does not matter. Returns `own` itself if `other` has no news. */
+export function mergeLedgers(own: RolloutLedger, other: RolloutLedger): RolloutLedger {
+  const byId = new Map(own.map((rollout) => [rollout.id, rollout]))
+  for (const rollout of other) byId.set(rollout.id, mergeFacts(byId.get(rollout.id) ?? rollout, rollout))
+  const all = [...byId.values()].sort((a, b) => b.generation - a.generation || b.at - a.at || compare(b.id, a.id))
+  const done = new Set(doneRollouts(all).slice(0, LEDGER_LIMITS.done))
+  const merged = all.filter((rollout, i) => i < LEDGER_LIMITS.newest || done.has(rollout))
+  return JSON.stringify(merged) === JSON.stringify(own) ? own : merged
+}
+
+function mergeFacts(a: Rollout, b: Rollout): Rollout {
+  const earlier = <T extends RolloutEnding>(x: T | undefined, y: T | undefined): T | undefined =>
+    x && y && (x.at - y.at || compare(x.by, y.by) || compare(x.why, y.why)) > 0 ? y : (x ?? y)
+  return {
+    ...a,
+    agreed: [...new Set([...a.agreed, ...b.agreed])].sort(),
+    doneAt: a.doneAt === undefined ? b.doneAt : Math.min(a.doneAt, b.doneAt ?? a.doneAt),
+    aborted: earlier(a.aborted, b.aborted),
+    dropped: earlier(a.dropped, b.dropped),
+  }
+}
+
+/** The fixed order in which rollouts win: the highest generation, and within it the one that began first. */
+function byRank(a: Rollout, b: Rollout): number {
+  return b.generation - a.generation || a.at - b.at || compare(a.id, b.id)
+}
+
+function compare(a: string, b: string): number {
+  return a < b ? -1 : Number(a > b)
+}
+
+/** The rollouts that are done and not aborted, the one in force first. */
+export function doneRollouts(ledger: RolloutLedger): readonly Rollout[] {
+  return ledger.filter(({ doneAt, aborted }) => doneAt !== undefined && aborted === undefined).sort(byRank)
+}
+
+/** The rollout that is in force: the last good one. */
+export function headOf(ledger: RolloutLedger): Rollout | undefined {
+  return doneRollouts(ledger)[0]
+}
+
+/** The rollouts that nobody has ended, the winner first. */
+export function openRollouts(ledger: RolloutLedger): readonly Rollout[] {
+  return ledger.filter(({ doneAt, aborted, dropped }) => (doneAt ?? aborted ?? dropped) === undefined).sort(byRank)
+}
+
+/** The rollout that is on its way, if there is one. */
+export function runningOf(ledger: RolloutLedger): Rollout | undefined {
+  const [winner] = openRollouts(ledger)
+  return winner !== undefined && winner.generation > (headOf(ledger)?.generation ?? 0) ? winner : undefined
+}
+
+/** The rollout whose revision a server should serve; undefined for its own files. */
+export function wantedBy(ledger: RolloutLedger, server: string): Rollout | undefined {
+  const running = runningOf(ledger)
+  const isDue = running !== undefined && (running.first === server || running.agreed.includes(running.first))
+  return isDue ? running : headOf(ledger)
+}
+
+/** Where a rollout of this ledger stands. */
+export function phaseOf(ledger: RolloutLedger, rollout: Rollout): RolloutPhase {
+  const { aborted, doneAt, dropped, agreed, first, generation } = rollout
+  if (aborted !== undefined) return 'aborted'
+  if (doneAt !== undefined) {
+    return doneRollouts(ledger).find((one) => one.generation === generation) === rollout ? 'done' : 'lost'
+  }
+  if (dropped !== undefined) return dropped.lostTo === undefined ? 'aborted' : 'lost'
+  if (rollout !== runningOf(ledger)) return 'lost'
+  return agreed.includes(first) ? 'rest' : 'first'
+}
+
+const NAME = z.string().max(512)
+const TEXT = z.string().max(4000)
+const ENDING = z.object({ by: NAME, why: TEXT, at: TIME, lostTo: NAME.optional() })
+
+const isRollout = guardOf<Rollout>(
+  z.object({
+    id: z.string().regex(/^[\w-]{1,64}$/),
+    parent: NAME.nullable(),
+    generation: z.int().min(1),
+    kind: z.enum(['apply', 'rollback']),
+    // It becomes the name of a file.
+    content: z
+      .string()
+      .regex(/^[0-9a-f]{64}$/)
+      .nullable(),
+    author: TEXT,
+    reason: TEXT,
+    plan: TEXT,
+    first: NAME,
+    at: TIME,
+    agreed: z.array(NAME).max(2000),
+    doneAt: TIME.optional(),
+    aborted: ENDING.optional(),
+    dropped: ENDING.optional(),
+  }),
+)
+
+/** Reads a ledger of another process or from the disk, and drops what is malformed. */
+export function readLedger(value: unknown): RolloutLedger {
+  if (!Array.isArray(value)) return []
+  return mergeLedgers([], value.slice(0, 2 * LEDGER_LIMITS.newest).filter(isRollout))
+}

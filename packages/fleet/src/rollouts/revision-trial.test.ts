@@ -1,0 +1,75 @@
+import { TargetState } from '@windrose/health'
+import { watchEndpoints } from '../verdicts/watched.ts'
+import { RevisionTrial } from './revision-trial.ts'
+
+const CHECK = { type: 'http', intervalMs: 5000, timeoutMs: 1000 }
+
+/** A fleet with one service, whose endpoints are given as `{ id: target }`, and results that the test sets. */
+function openWorld(endpoints, results) {
+  const world = { now: 0, results, isCut: false, serve: (next) => Object.assign(fleet, { watched: watch(next) }) }
+  const resultAt = (position) => world.results[fleet.watched.list.ids[position]]
+  const fleet = {
+    watched: watch(endpoints),
+    prober: world,
+    clock: { now: () => world.now },
+    pushes: { overlay: (_watched, states) => states },
+    get votes() {
+      return { global: Uint8Array.from(fleet.watched.targets, (_, i) => resultAt(i)?.state ?? TargetState.none) }
+    },
+    details: () => resultAt,
+    countUnseen: () => fleet.watched.targets.filter((_, i) => resultAt(i) === undefined).length,
+  }
+  const trial = new RevisionTrial(fleet)
+  const lookAt = (now) => {
+    world.now = now
+    return trial.look()
+  }
+  return Object.assign(world, { lookAt })
+}
+
+function watch(targets) {
+  const endpoints = Object.entries(targets).map(([id, target], index) => ({
+    endpoint: { index, id, weight: 1 },
+    servedBy: [0],
+    rule: { kind: 'check', target },
+  }))
+  const probeTargets = Object.values(targets).map((id) => ({ id, check: CHECK }))
+  return watchEndpoints({ endpoints, probeTargets, services: [{ index: 0, name: 'web' }] }, undefined)
+}
+
+const UP = { state: TargetState.up, isUp: true }
+const DOWN = { state: TargetState.down, isUp: false, reason: 'refused' }
+const NEVER_UP = { state: TargetState.none, isUp: false, reason: 'status 404' }
+
+test('a changed check is awaited, and its failure counts after one more probe', () => {
+  const world = openWorld({ a: 'a1', b: 'b1' }, { a1: UP, b1: UP })
+  world.serve({ a: 'a2', b: 'b1' })
+  expect(world.lookAt(0)).toBe('pending')
+  world.results.a2 = NEVER_UP
+  expect([world.lookAt(1000), world.lookAt(6999)]).toEqual(['pending', 'pending'])
+  expect(world.lookAt(7000)).toEqual({ fault: 'a was healthy, and fails its changed check: status 404' })
+  world.isCut = true
+  expect(world.lookAt(8000)).toBe('pending')
+  world.isCut = false
+  world.results.a2 = UP
+  expect(world.lookAt(9000)).toBe('agrees')
+})
+
+test('a service must keep a healthy endpoint', () => {
+  const world = openWorld({ a: 'a1' }, { a1: UP, b1: NEVER_UP })
+  world.serve({ b: 'b1' })
+  world.lookAt(0)
+  expect(world.lookAt(6000)).toEqual({ fault: 'service web has no healthy endpoint left: status 404' })
+})
+
+test.each([
+  ['an unchanged check fails', UP, { a: 'a1' }, { a1: DOWN }],
+  ['the endpoint was down before', DOWN, { a: 'a2' }, { a2: NEVER_UP }],
+  ['only others could reach it before', { ...UP, isUp: false }, { a: 'a2' }, { a2: NEVER_UP }],
+  ['a new endpoint fails beside a healthy one', UP, { a: 'a1', b: 'b1' }, { a1: UP, b1: NEVER_UP }],
+])('the revision is not at fault if %s', (_, before, endpoints, results) => {
+  const world = openWorld({ a: 'a1' }, { a1: before })
+  world.serve(endpoints)
+  world.results = results
+  expect(world.lookAt(0)).toBe('agrees')
+})

@@ -1,0 +1,114 @@
+import { isUpState, TargetState } from '@windrose/health'
+import { maxOf } from '@windrose/system'
+import type { Fleet } from '../fleet.ts'
+import { stateOn, type WatchedEndpoint } from '../verdicts/watched.ts'
+import type { RevisionFinding } from './step-rollouts.ts'
+
+/**
+ * Compares health under a new revision with health before it. Make it just before the revision is served.
+ *
+ * It reads check results, not verdicts: an endpoint keeps its verdict when its check changes, and a check that has never
+ * succeeded has no vote. So a wrong check is found while answers are still right.
+ */
+export class RevisionTrial {
+  readonly #fleet: Fleet
+  /** The rules of the endpoints that were healthy, by id. */
+  readonly #healthy = new Map<string, string>()
+  /** The names of the services that had a healthy endpoint. */
+  readonly #served = new Set<string>()
+  /** Since when each present fault has been seen, in milliseconds of LivedClock. */
+  #faultsSince: ReadonlyMap<string, number> = new Map()
+
+  constructor(fleet: Fleet) {
+    this.#fleet = fleet
+    const { endpoints, configuration } = fleet.watched
+    const [states, details] = [statesOf(fleet), fleet.details()]
+    for (const endpoint of endpoints) {
+      // What this server cannot reach would fail here with any check. Others judge it.
+      const own = endpoint.counting.map((position) => details(position)?.isUp)
+      if (!isUpState(stateOn(endpoint, states)) || (own.includes(false) && !own.includes(true))) continue
+      this.#healthy.set(endpoint.id, JSON.stringify(endpoint.rule))
+      for (const service of servicesOf(fleet, endpoint)) this.#served.add(configuration.services[service]!.name)
+    }
+  }
+
+  /** Call it from time to time while the revision is served. */
+  look(): RevisionFinding {
+    const fleet = this.#fleet
+    if (fleet.prober.isCut) {
+      this.#faultsSince = new Map()
+      return 'pending'
+    }
+    const { faults, isWaiting } = this.#findFaults()
+    const now = fleet.clock.now()
+    const since = new Map(faults.map(({ text }) => [text, this.#faultsSince.get(text) ?? now]))
+    this.#faultsSince = since
+    const sure = faults.find(({ text, endpoint }) => now - since.get(text)! >= confirmMs(fleet, endpoint))
+    if (sure === undefined) return isWaiting || faults.length > 0 || fleet.countUnseen() > 0 ? 'pending' : 'agrees'
+    const details = fleet.details()
+    const reason = sure.endpoint?.counting
+      .map((position) => details(position))
+      .find((one) => one?.isUp === false)?.reason
+    const more = faults.length > 1 ? ` (and ${faults.length - 1} more)` : ''
+    return { fault: `${sure.text}${reason === undefined ? '' : `: ${reason}`}${more}` }
+  }
+
+  #findFaults(): { readonly faults: readonly Fault[]; readonly isWaiting: boolean } {
+    const fleet = this.#fleet
+    const states = statesOf(fleet)
+    const faults: Fault[] = []
+    const [sound, undecided] = [new Set<number>(), new Set<number>()]
+    const failing = new Map<number, WatchedEndpoint>()
+    let isWaiting = false
+    for (const endpoint of fleet.watched.endpoints) {
+      const state = stateOn(endpoint, states)
+      const ruleBefore = this.#healthy.get(endpoint.id)
+      // With the same checks it fails under the revision before, too.
+      const isSound = isUpState(state) || ruleBefore === JSON.stringify(endpoint.rule)
+      for (const service of servicesOf(fleet, endpoint)) {
+        if (isSound) sound.add(service)
+        else if (state === TargetState.none) undecided.add(service)
+        else failing.set(service, endpoint)
+      }
+      if (isSound || ruleBefore === undefined) continue
+      if (state === TargetState.none) isWaiting = true
+      else faults.push({ text: `${endpoint.id} was healthy, and fails its changed check`, endpoint })
+    }
+    for (const { index, name } of fleet.watched.configuration.services) {
+      if (!this.#served.has(name) || sound.has(index)) continue
+      if (undecided.has(index)) isWaiting = true
+      else faults.push({ text: `service ${name} has no healthy endpoint left`, endpoint: failing.get(index) })
+    }
+    return { faults, isWaiting }
+  }
+}
+
+interface Fault {
+  readonly text: string
+  readonly endpoint: WatchedEndpoint | undefined
+}
+
+/** The common results. A target that was probed here and has never been up anywhere counts as down. */
+function statesOf(fleet: Fleet): Uint8Array {
+  const { watched, votes, pushes, verdicts, clock } = fleet
+  const details = fleet.details()
+  return pushes
+    .overlay(watched, votes.global, clock.now(), verdicts)
+    .map((state, i) => (state === TargetState.none && details(i)?.isUp === false ? TargetState.down : state))
+}
+
+function servicesOf({ watched }: Fleet, { index }: WatchedEndpoint): readonly number[] {
+  const { endpoint, servedBy } = watched.configuration.endpoints[index]!
+  return endpoint.weight === 0 ? [] : servedBy
+}
+
+/** Long enough for one more probe: one lost packet must not abort a rollout. */
+function confirmMs({ watched: { targets } }: Fleet, endpoint: WatchedEndpoint | undefined): number {
+  const checks = endpoint?.counting.map((position) => targets[position]!.check) ?? []
+  const probeMs = checks.map((check) => (check.type === 'push' ? 0 : check.intervalMs + check.timeoutMs))
+  return Math.min(maxOf([CONFIRM_MIN_MS, ...probeMs]), CONFIRM_MAX_MS)
+}
+
+/** Aliases and sources of a new revision take a moment to bring their addresses. */
+const CONFIRM_MIN_MS = 3000
+const CONFIRM_MAX_MS = 60_000

@@ -1,0 +1,116 @@
+import { SILENCE_MS } from '@windrose/health'
+import fc from 'fast-check'
+import { headOf, LEDGER_LIMITS, mergeLedgers, phaseOf, readLedger, runningOf, wantedBy } from './ledger.ts'
+import { readRolloutsPart } from './rollouts-part.ts'
+import { nextRollout, ROLLOUT_DEADLINE_MS, stepRollouts } from './step-rollouts.ts'
+
+const SERVERS = ['a', 'b', 'c', 'd']
+const ABOUT = { kind: 'apply', content: null, author: 'alice', reason: '', plan: '' }
+const begin = (ledger, id, first, at = 0) => mergeLedgers(ledger, [nextRollout(ledger, { ...ABOUT, id, first, at })])
+const step = (ledger, self, more = {}) =>
+  stepRollouts(ledger, { self, members: ['a', 'b'], finding: 'agrees', knownMs: 0, timeMs: 1, ...more })
+const phases = (ledger) => Object.fromEntries(ledger.map((one) => [one.id, phaseOf(ledger, one)]))
+const PENDING = { finding: 'pending' }
+
+test('the first server serves it alone, then all do, and it is done when all living ones agree', () => {
+  const begun = begin([], 'x', 'a')
+  expect([wantedBy(begun, 'a').id, wantedBy(begun, 'b')]).toEqual(['x', undefined])
+  const passed = step(begun, 'a')
+  expect([phases(passed).x, wantedBy(passed, 'b').id]).toEqual(['rest', 'x'])
+  expect(phases(step(passed, 'b')).x).toBe('done')
+  expect(phases(step(passed, 'a', { members: ['a'] })).x).toBe('done')
+})
+
+test('others give up when the first server is lost, and all do at the deadline', () => {
+  const begun = begin([], 'x', 'a')
+  expect(step(begun, 'b', { ...PENDING, members: ['b'] })).toBe(begun)
+  expect(step(begun, 'b', { ...PENDING, knownMs: SILENCE_MS })).toBe(begun)
+  expect(step(begun, 'b', { ...PENDING, members: ['b'], knownMs: SILENCE_MS })[0].dropped.why).toMatch('a, is lost')
+  const late = step(step(begun, 'a'), 'a', { knownMs: ROLLOUT_DEADLINE_MS })
+  expect([phases(late).x, late[0].dropped.why]).toEqual(['aborted', expect.stringMatching('no result from b')])
+})
+
+test('a fault beats done, giving up does not, and nobody aborts what it knows to be done', () => {
+  const passed = step(begin([], 'x', 'a'), 'a')
+  const done = step(passed, 'b')
+  const fault = { finding: { fault: 'no' } }
+  expect(phases(mergeLedgers(done, step(passed, 'c', fault))).x).toBe('aborted')
+  expect(phases(mergeLedgers(done, step(passed, 'c', { ...PENDING, knownMs: ROLLOUT_DEADLINE_MS }))).x).toBe('done')
+  expect(step(done, 'c', fault)).toBe(done)
+})
+
+test('of two at once the earlier wins, and the loser stays lost when the winner is aborted', () => {
+  const both = mergeLedgers(begin([], 'x', 'a', 2), begin([], 'y', 'b', 1))
+  expect(phases(step(both, 'b', { finding: { fault: 'no' } }))).toEqual({ x: 'lost', y: 'aborted' })
+})
+
+test('a ledger is bounded, and keeps the head and a new rollout of a server with a slow clock', () => {
+  let ledger = step(begin([], 'good', 'a'), 'a', { members: ['a'] })
+  for (let i = 0; i < 50; i++) ledger = step(begin(ledger, `bad${i}`, 'a', 1000 + i), 'a', { finding: { fault: 'no' } })
+  ledger = begin(ledger, 'slow', 'a', 0)
+  expect([ledger.length, headOf(ledger).id, runningOf(ledger).id]).toEqual([LEDGER_LIMITS.newest + 1, 'good', 'slow'])
+})
+
+test('readers drop what is malformed, and never throw', () => {
+  const [good] = begin([], 'x', 'a')
+  expect(readLedger([{ ...good, id: 'y', content: '../token' }, null, good])).toEqual([good])
+  const damaged = fc.tuple(fc.constantFrom(...Object.keys(good)), fc.jsonValue())
+  fc.assert(
+    fc.property(fc.jsonValue(), damaged, (any, [key, value]) => {
+      readRolloutsPart(any)
+      const { ledger } = readRolloutsPart({ ledger: [{ ...good, [key]: value }, any] })
+      expect(readLedger(step(ledger, 'a')).length).toBe(ledger.length)
+    }),
+  )
+})
+
+test('after any crashes, partitions, refusals and concurrent applies, all end on one revision that nobody aborted', () => {
+  const server = fc.constantFrom(...SERVERS)
+  const event = fc.record({
+    kind: fc.constantFrom('apply', 'hear', 'hear', 'hear', 'step', 'step', 'step', 'refuse', 'crash', 'save', 'wait'),
+    self: server,
+    other: server,
+    members: fc.subarray(SERVERS),
+    at: fc.nat(20),
+  })
+  const seen = new Set()
+  const play = (events) => {
+    const ledgers = Object.fromEntries(SERVERS.map((name) => [name, []]))
+    const disks = { ...ledgers }
+    const turn = (self, members, finding, knownMs, timeMs) => {
+      const running = runningOf(ledgers[self])
+      const isServed = running !== undefined && wantedBy(ledgers[self], self) === running
+      const view = { self, members: [self, ...members], finding: isServed ? finding : 'pending', knownMs, timeMs }
+      ledgers[self] = stepRollouts(ledgers[self], view)
+    }
+    for (const [i, { kind, self, other, members, at }] of events.entries()) {
+      if (kind === 'apply' && runningOf(ledgers[self]) === undefined)
+        ledgers[self] = begin(ledgers[self], `r${i}`, self, at)
+      if (kind === 'hear')
+        ledgers[self] = mergeLedgers(ledgers[self], readLedger(JSON.parse(JSON.stringify(ledgers[other]))))
+      if (kind === 'step') turn(self, members, 'agrees', SILENCE_MS, at)
+      if (kind === 'refuse') turn(self, members, { fault: `no ${i}` }, 0, at)
+      if (kind === 'wait') turn(self, members, 'pending', ROLLOUT_DEADLINE_MS, at)
+      if (kind === 'save') disks[self] = ledgers[self]
+      if (kind === 'crash') ledgers[self] = disks[self]
+      const wanted = wantedBy(ledgers[self], self)
+      expect(wanted?.aborted).toBeUndefined()
+      if (wanted !== undefined && wanted.first !== self) expect(wanted.agreed).toContain(wanted.first)
+    }
+    const aborted = Object.values(ledgers).flatMap((ledger) => ledger.filter((one) => one.aborted).map(({ id }) => id))
+    for (let round = 0; round < 4; round++) {
+      for (const self of SERVERS) {
+        for (const other of SERVERS) ledgers[self] = mergeLedgers(ledgers[self], ledgers[other])
+        turn(self, SERVERS, 'agrees', 0, 100)
+      }
+    }
+    for (const self of SERVERS) {
+      expect(ledgers[self]).toEqual(ledgers.a)
+      expect(wantedBy(ledgers[self], self)).toEqual(headOf(ledgers.a))
+    }
+    expect(aborted).not.toContain(headOf(ledgers.a)?.id)
+    for (const phase of Object.values(phases(ledgers.a))) seen.add(phase)
+  }
+  fc.assert(fc.property(fc.array(event, { minLength: 30, maxLength: 120, size: 'max' }), play), { numRuns: 200 })
+  expect([...seen].sort()).toEqual(['aborted', 'done', 'lost'])
+})

@@ -1,0 +1,63 @@
+import { SILENCE_MS } from '@windrose/health'
+import { printSpan } from '../print-span.ts'
+import { headOf, mergeLedgers, openRollouts, type Rollout, type RolloutLedger, runningOf } from './ledger.ts'
+
+/** What a server makes of a revision that it should serve. */
+export type RevisionFinding = 'pending' | 'agrees' | { readonly fault: string }
+
+/** What one server knows, besides its ledger. */
+export interface RolloutView {
+  readonly self: string
+  /** The living servers that take part, this one too. */
+  readonly members: readonly string[]
+  /** About the running rollout. */
+  readonly finding: RevisionFinding
+  /** For how long this process has known the running rollout. Deadlines compare no clocks of different machines. */
+  readonly knownMs: number
+  /** Epoch milliseconds. */
+  readonly timeMs: number
+}
+
+/** A rollout ends within this time. */
+export const ROLLOUT_DEADLINE_MS = 300_000
+
+/** Adds the facts that follow from a server's view. Every server does the same, so none is needed to end a rollout. */
+export function stepRollouts(ledger: RolloutLedger, view: RolloutView): RolloutLedger {
+  const running = runningOf(ledger)
+  const changed = openRollouts(ledger).map((rollout) => {
+    if (rollout === running) return advance(rollout, view)
+    // Without this fact the loser would begin when the winner is aborted, after its author was told that it had lost.
+    const winner = running ?? headOf(ledger)!
+    return { ...rollout, dropped: { by: view.self, why: printLoss(winner), at: view.timeMs, lostTo: winner.id } }
+  })
+  return changed.length === 0 ? ledger : mergeLedgers(ledger, changed)
+}
+
+/** Why a rollout has lost. */
+export function printLoss(winner: Rollout): string {
+  return `rollout ${winner.id} of ${winner.author} has won`
+}
+
+function advance(rollout: Rollout, { self, members, finding, knownMs, timeMs }: RolloutView): Rollout {
+  const ending = (why: string) => ({ by: self, why, at: timeMs })
+  if (typeof finding === 'object') return { ...rollout, aborted: ending(finding.fault) }
+  const agreed = finding === 'agrees' ? [...rollout.agreed, self] : rollout.agreed
+  const hasPassed = agreed.includes(rollout.first)
+  const awaited = hasPassed ? members.filter((server) => !agreed.includes(server)) : [rollout.first]
+  if (awaited.length === 0) return { ...rollout, agreed, doneAt: timeMs }
+  if (!hasPassed && !members.includes(rollout.first) && knownMs >= SILENCE_MS) {
+    return { ...rollout, dropped: ending(`the first server, ${rollout.first}, is lost`) }
+  }
+  if (knownMs < ROLLOUT_DEADLINE_MS) return { ...rollout, agreed }
+  const why = `no result from ${awaited.slice(0, 5).join(', ')} within ${printSpan(ROLLOUT_DEADLINE_MS)}`
+  return { ...rollout, dropped: ending(why) }
+}
+
+/** Makes the record of a rollout that follows the head of a ledger. `at` is the present time. */
+export function nextRollout(ledger: RolloutLedger, asked: Omit<Rollout, 'parent' | 'generation' | 'agreed'>): Rollout {
+  const head = headOf(ledger)
+  const generation = (head?.generation ?? 0) + 1
+  // A server with a slow clock must not make a record that counts as the oldest, and is the first to be forgotten.
+  const at = ledger.reduce((max, one) => (one.generation === generation ? Math.max(max, one.at + 1) : max), asked.at)
+  return { ...asked, parent: head?.id ?? null, generation, at, agreed: [] }
+}

@@ -1,0 +1,98 @@
+import { createHash } from 'node:crypto'
+import { mkdir, readdir, readFile, rm } from 'node:fs/promises'
+import { join } from 'node:path'
+import { promisify } from 'node:util'
+import { gunzip, gzip } from 'node:zlib'
+import { type RevisionFiles, readRevisionFiles } from '@windrose/config'
+import { replaceFile } from '@windrose/system'
+
+/** A revision, and the form in which it is stored and sent. */
+export interface PackedRevision {
+  readonly hash: string
+  readonly revision: RevisionFiles
+  readonly gzipped: Buffer
+}
+
+/** Two of these fit into the part that carries them. */
+export const PACKED_OCTETS_MAX: number = 4 * 1024 * 1024
+const UNPACKED_OCTETS_MAX = 64 * 1024 * 1024
+
+function printRevision({ files }: RevisionFiles): string {
+  return JSON.stringify({ files: Object.fromEntries(Object.entries(files).sort(([a], [b]) => (a < b ? -1 : 1))) })
+}
+
+const hashes = new WeakMap<RevisionFiles, string>()
+
+/** The same for the same files, in any order. */
+export function hashOf(revision: RevisionFiles): string {
+  const hash = hashes.get(revision) ?? createHash('sha256').update(printRevision(revision)).digest('hex')
+  hashes.set(revision, hash)
+  return hash
+}
+
+/** Compresses a revision, outside the main thread. */
+export async function packRevision(revision: RevisionFiles): Promise<PackedRevision> {
+  return { hash: hashOf(revision), revision, gzipped: await promisify(gzip)(printRevision(revision)) }
+}
+
+/** Undefined unless the octets are a valid revision with this hash. */
+export async function unpackRevision(hash: string, gzipped: Buffer): Promise<PackedRevision | undefined> {
+  try {
+    const json = await promisify(gunzip)(gzipped, { maxOutputLength: UNPACKED_OCTETS_MAX })
+    const revision = readRevisionFiles(JSON.parse(json.toString()))
+    return 'problem' in revision || hashOf(revision) !== hash ? undefined : { hash, revision, gzipped }
+  } catch {
+    return undefined
+  }
+}
+
+/** The contents of the last few revisions, one file each. Those in use are in memory too, so a full disk stops no rollout. */
+export class RevisionShelf {
+  readonly #directory: string
+  readonly #inUse = new Map<string, PackedRevision>()
+
+  constructor(directory: string) {
+    this.#directory = directory
+  }
+
+  /** A revision that is in memory. */
+  peek(hash: string): PackedRevision | undefined {
+    return this.#inUse.get(hash)
+  }
+
+  /** A revision from memory or from the disk. */
+  async get(hash: string): Promise<PackedRevision | undefined> {
+    if (this.#inUse.has(hash)) return this.#inUse.get(hash)
+    const gzipped = await readFile(this.#fileOf(hash)).catch(() => undefined)
+    const packed = gzipped && (await unpackRevision(hash, gzipped))
+    if (packed !== undefined) this.#inUse.set(hash, packed)
+    // The copy of another server takes the place of a damaged file.
+    else if (gzipped !== undefined) await rm(this.#fileOf(hash)).catch(() => undefined)
+    return packed
+  }
+
+  /** Holds a revision in memory until `keep` lets it go. */
+  add(packed: PackedRevision): void {
+    this.#inUse.set(packed.hash, packed)
+  }
+
+  /** Leaves the revisions `onDisk` on the disk, and those `inUse` in memory too. Call it once at a time. */
+  async keep(onDisk: ReadonlySet<string | null>, inUse: ReadonlySet<string | null>): Promise<void> {
+    const held = [...this.#inUse.values()]
+    for (const { hash } of held) if (!inUse.has(hash)) this.#inUse.delete(hash)
+    await mkdir(this.#directory, { recursive: true, mode: 0o700 })
+    const names = (await readdir(this.#directory)).filter((name) => name.endsWith(SUFFIX))
+    const saved = new Set(names.map((name) => name.slice(0, -SUFFIX.length)))
+    for (const hash of saved) if (!onDisk.has(hash)) await rm(this.#fileOf(hash), { force: true })
+    for (const { hash, gzipped } of held) {
+      if (onDisk.has(hash) && !saved.has(hash))
+        await replaceFile(this.#fileOf(hash), (draft) => draft.writeFile(gzipped), 0o600)
+    }
+  }
+
+  #fileOf(hash: string): string {
+    return join(this.#directory, `${hash}${SUFFIX}`)
+  }
+}
+
+const SUFFIX = '.json.gz'
