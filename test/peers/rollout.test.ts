@@ -1,0 +1,206 @@
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { freePort } from '../../packages/store/src/testing/free-port.ts'
+import { RedisServer } from '../../packages/store/src/testing/redis-server.ts'
+import { dig } from '../support/dig.ts'
+import { Origin } from '../support/origins.ts'
+import { eventually, windrose } from '../support/processes.ts'
+import { startServer } from '../support/server.ts'
+import { statusOf } from '../support/status.ts'
+
+const VANTAGES = ['ams', 'ord', 'sin']
+
+/** The tests are one story: each begins with the revision that the one before has left. */
+describe('rollouts among three servers with two stores', () => {
+  const keys = mkdtempSync(join(tmpdir(), 'windrose-rollout-'))
+  let [stores, servers, origin] = []
+  let [ams, ord, sin] = []
+  /** Probes of /held succeed only while this is false. */
+  let isHeld = false
+
+  const timing = (path) => (path === '/held' ? 'interval: 30s, timeout: 25s' : 'interval: 2s, timeout: 1900ms')
+  const settings = (path = '/healthz') => `
+sites: { ams: { country: NL } }
+checks: { http: { type: http, port: ${origin.port}, path: ${path}, ${timing(path)} } }
+services: { web: { policy: failover, checks: [http], pools: { ams: [127.0.0.1] } } }
+zones: { gslb.example: { records: zone, steer: { www: web } } }
+`
+  const zone = (mark) => `@ 60 IN SOA ns hostmaster 1 1h 15m 1w 30s\n  60 IN NS ns.invalid.\nmark 60 TXT ${mark}\n`
+  const ownFile = (vantage, revisions = 'on') => `${settings()}
+revisions: ${revisions}
+health:
+  control: []
+  stores: [${stores.map(({ url }) => `"${url}"`)}]
+  vantage: ${vantage}
+  name: ns1
+  keys: ${join(keys, 'fleet.yaml')}
+  signing_key: ${join(keys, `server-${vantage}-ns1.pem`)}
+`
+
+  beforeAll(async () => {
+    await windrose('keys', 'fleet', ...VANTAGES.map((vantage) => `${vantage}/ns1`), '--dir', keys)
+    stores = await Promise.all([RedisServer.start(), RedisServer.start()])
+    origin = Origin.http('127.0.0.1', await freePort(), ({ url }, response) => {
+      if (url === '/held' && isHeld) return
+      response.writeHead(url === '/helthz' ? 404 : 200).end()
+    })
+    await origin.open()
+    servers = await Promise.all(
+      VANTAGES.map((one) => startServer({ 'windrose.yaml': ownFile(one), zone: zone('own') })),
+    )
+    ;[ams, ord, sin] = servers
+    await allServe('own')
+  })
+
+  afterAll(async () => {
+    await Promise.all([...servers, ...stores].map((one) => one.stop()))
+    await origin.close()
+    rmSync(keys, { recursive: true })
+  })
+
+  const list = async (server) => (await fetch(`${server.api}/api/v1/rollouts`)).json()
+  const markOf = async ({ port }) =>
+    /"(.*)"/.exec((await dig('127.0.0.1', port, 'mark.gslb.example', 'TXT')).answer[0])[1]
+  const post = async (server, path, body) => {
+    const headers = { authorization: `Bearer ${server.read('state/token').trim()}`, 'content-type': 'application/json' }
+    return (await fetch(`${server.api}/api/v1/${path}`, { method: 'POST', headers, body: JSON.stringify(body) })).json()
+  }
+  const apply = async (server, mark, path) =>
+    post(server, 'rollouts', {
+      files: { 'windrose.yaml': settings(path), zone: zone(mark) },
+      parent: (await list(server)).head,
+    })
+  const endOf = (server, begun) => {
+    expect(begun).toHaveProperty('id')
+    return eventually(
+      async () => (await list(server)).rollouts.find(({ id }) => id === begun.id),
+      (rollout) => rollout?.endedAt !== undefined,
+    )
+  }
+  const statesOf = (rollout) => rollout.servers.map(({ server, state }) => `${server} ${state}`).sort()
+
+  /** Waits until these servers know each other to be at one head, and asks them. */
+  async function allServe(mark, living = servers) {
+    await eventually(
+      () => Promise.all(living.map(list)),
+      (lists) =>
+        lists.every(
+          ({ settled, head, servers: known }) =>
+            settled &&
+            head === lists[0].head &&
+            known.filter(({ state }) => state === 'current').length >= living.length,
+        ),
+    )
+    expect(await Promise.all(living.map(markOf))).toEqual(living.map(() => mark))
+  }
+
+  test('a revision reaches all', async () => {
+    const rollout = await endOf(sin, await apply(ams, 'one', '/other'))
+    expect(statesOf(rollout)).toEqual(VANTAGES.map((vantage) => `${vantage}/ns1 agrees`))
+    await allServe('one')
+  })
+
+  test('a mistyped check is taken back before any other server serves it, and no endpoint goes down', async () => {
+    const { phase, aborted } = await endOf(ord, await apply(ams, 'typo', '/helthz'))
+    expect([phase, aborted.by, aborted.why]).toEqual([
+      'aborted',
+      'ams/ns1',
+      expect.stringMatching(/changed check.*404/),
+    ])
+    await allServe('one')
+    for (const { running } of servers) expect(running.output).not.toContain('endpoint down')
+    expect(ord.running.output.match(/reloaded: revision/g)).toHaveLength(1)
+  })
+
+  test('if one server refuses, all return', async () => {
+    sin.write('windrose.yaml', 'revisions: [')
+    const { phase, aborted } = await endOf(ams, await apply(ams, 'refused'))
+    expect([phase, aborted.by, aborted.why]).toEqual(['aborted', 'sin/ns1', expect.stringMatching(/^refused/)])
+    sin.write('windrose.yaml', ownFile('sin'))
+    await allServe('one')
+  })
+
+  test('a rollback returns to the revision before', async () => {
+    await endOf(ord, await apply(ord, 'two'))
+    await allServe('two')
+    expect((await endOf(sin, await post(sin, 'rollbacks', {}))).phase).toBe('done')
+    await allServe('one')
+  })
+
+  test('of two at once, one wins and the other is told', async () => {
+    for (const store of stores) store.signal('SIGSTOP')
+    const begun = await Promise.all([apply(ams, 'ams'), apply(ord, 'ord')])
+    for (const store of stores) store.signal('SIGCONT')
+    const winner = await eventually(
+      async () => (await Promise.all([endOf(ams, begun[0]), endOf(ord, begun[1])])).map(({ phase }) => phase),
+      (phases) => phases.toSorted().join() === 'done,lost',
+    )
+    await allServe(VANTAGES[winner.indexOf('done')])
+  })
+
+  test('a server that is killed in the middle holds nothing up, and catches up', async () => {
+    sin.running.process.kill('SIGSTOP')
+    const begun = await apply(ams, 'three')
+    await eventually(
+      () => markOf(ord),
+      (mark) => mark === 'three',
+    )
+    await sin.halt('SIGKILL')
+    expect(statesOf(await endOf(ord, begun))).toEqual(['ams/ns1 agrees', 'ord/ns1 agrees', 'sin/ns1 lost'])
+    await sin.start()
+    await allServe('three')
+  })
+
+  test('if the first server is killed, the others abort, and it returns to the last good revision', async () => {
+    isHeld = true
+    const begun = await apply(ams, 'orphan', '/held')
+    await eventually(
+      () => list(ord),
+      ({ rollouts }) => rollouts[0].id === begun.id,
+    )
+    await ams.halt('SIGKILL')
+    isHeld = false
+    expect((await endOf(ord, begun)).aborted.why).toBe('the first server, ams/ns1, is lost')
+    await ams.start()
+    await allServe('three')
+  })
+
+  test('one store is enough, and a server that takes no revisions is left out', async () => {
+    sin.write('windrose.yaml', ownFile('sin', 'off'))
+    expect(await sin.reload()).toBe(200)
+    await stores[0].kill()
+    expect(statesOf(await endOf(ams, await apply(ams, 'four')))).toContain('sin/ns1 not_taking_part')
+    await allServe('four', [ams, ord])
+    expect(await markOf(sin)).toBe('own')
+    sin.write('windrose.yaml', ownFile('sin'))
+    await sin.reload()
+    await allServe('four')
+  })
+
+  test('a server that refuses a revision that is done has a problem, and the others keep it', async () => {
+    sin.running.process.kill('SIGSTOP')
+    await endOf(ams, await apply(ams, 'five'))
+    sin.write('windrose.yaml', 'revisions: [')
+    sin.running.process.kill('SIGCONT')
+    await eventually(
+      () => list(ams),
+      ({ servers: known }) => known.some(({ problem }) => /^refuses/.test(problem)),
+    )
+    await eventually(
+      () => statusOf(ams),
+      ({ problems }) => problems.some(({ kind }) => kind === 'revision_not_served'),
+    )
+    expect(await markOf(ams)).toBe('five')
+    sin.write('windrose.yaml', ownFile('sin'))
+    await sin.reload()
+    await allServe('five')
+  })
+
+  test('the last good revision serves after a restart without any store', async () => {
+    await stores[1].kill()
+    await Promise.all(servers.map((server) => server.halt()))
+    await Promise.all(servers.map((server) => server.start()))
+    expect(await Promise.all(servers.map(markOf))).toEqual(['five', 'five', 'five'])
+  })
+})
