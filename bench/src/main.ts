@@ -26,6 +26,7 @@ import { memory } from './suites/memory.ts'
 import { newEndpoint } from './suites/new-endpoint.ts'
 import { policies } from './suites/policies.ts'
 import { protection } from './suites/protection.ts'
+import { rollout } from './suites/rollout.ts'
 import { scrape } from './suites/scrape.ts'
 import { signed } from './suites/signed.ts'
 import { soak } from './suites/soak.ts'
@@ -53,6 +54,7 @@ const SUITES: Readonly<Record<string, Suite>> = {
   changes: changesUnderLoad,
   endpoint: newEndpoint,
   sources,
+  rollout,
   hang,
   scrape,
   dashboard,
@@ -61,7 +63,7 @@ const SUITES: Readonly<Record<string, Suite>> = {
 }
 
 /** Suites that need no other servers. */
-const ALONE: ReadonlySet<Suite> = new Set([newEndpoint, sources, hang, scrape, dashboard, kubernetes])
+const ALONE: ReadonlySet<Suite> = new Set([newEndpoint, sources, rollout, hang, scrape, dashboard, kubernetes])
 
 const USAGE = `Usage: npm run bench [-- OPTIONS]
 
@@ -71,8 +73,8 @@ Measures windrose beside gdnsd, Knot and PowerDNS, on this machine, over loopbac
   --rounds N         rounds of each comparison (15)
   --slice MS         length of one load (500)
   --soak SECONDS     length of the soak test (600)
-  --changes N        reloads, and changes of health, under load (100)
-  --write            put the report into bench/RESULTS.md, LOADING.md and SOURCES.md; with --only, into a file named after the suites
+  --changes N        reloads, rollouts and changes of health under load (100)
+  --write            put the report into bench/RESULTS.md, LOADING.md, SOURCES.md and ROLLOUT.md; with --only, into a file named after the suites
 `
 
 async function main(): Promise<number> {
@@ -111,7 +113,7 @@ async function main(): Promise<number> {
   const failed: string[] = []
   try {
     // Writing it takes half a minute.
-    const needsDatabase = names.some((name) => name !== 'sources' && name !== 'kubernetes')
+    const needsDatabase = names.some((name) => !['sources', 'rollout', 'kubernetes'].includes(name))
     const ipv6Blocks = needsDatabase ? writeCountryDatabase(database, IPV6_BLOCKS) : []
     const bench: Bench = {
       generator,
@@ -156,7 +158,12 @@ const GENERATOR_CORE = '1'
 const IPV6_BLOCKS = 8192
 
 /** The titles of the suites that have a page of their own, so that no figure stands in two. */
-const OWN_PAGES: Readonly<Record<string, string>> = { loading: 'Loading', sources: 'Sources', kubernetes: 'Kubernetes' }
+const OWN_PAGES: Readonly<Record<string, string>> = {
+  loading: 'Loading',
+  sources: 'Sources',
+  rollout: 'Rollouts',
+  kubernetes: 'Kubernetes',
+}
 
 /** Divides the sections into pages. */
 function pagesOf(measured: ReadonlyMap<string, Section>, isPart: boolean): Page[] {
