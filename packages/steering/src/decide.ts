@@ -1,10 +1,12 @@
+import { BUCKETS } from './answers/client-bucket.ts'
 import type { ClientClass } from './client-class.ts'
-import type { Decision } from './decision.ts'
+import type { Cohort, Decision } from './decision.ts'
 import { listLeftOut } from './explain/left-out.ts'
 import { type Findings, type SteeringQuestion, writeTrace } from './explain/trace.ts'
 import type { HealthTable } from './health-table.ts'
 import { evaluateFamily } from './pools/evaluate-family.ts'
 import { evaluateTogether } from './pools/evaluate-together.ts'
+import { bucketsOfPercent, nextPartialDrain, sumCohorts } from './pools/partial-drain.ts'
 import { rampUp } from './pools/ramp-up.ts'
 import type { SiteShares } from './pools/site-shares.ts'
 import type { Family, Service } from './service.ts'
@@ -26,7 +28,7 @@ import type { Family, Service } from './service.ts'
  *   ttl ........................... limitLifetime
  *
  * If endpoints that came back serve, all stages run again as if these were still down, for the clients that have to wait: see
- * `rampUp`.
+ * `rampUp`. If partly drained endpoints serve, they run again for the clients that have to leave: see `Decision.cohorts`.
  *
  * The answer is empty only if the service has no endpoint of the family, or if an operator asked for it: by forcing every
  * candidate down, by an `onAllDown` other than `serve_all`, or by `missingFamily`. Leave `shares` out if no site is full.
@@ -39,7 +41,18 @@ export function decide(
   shares?: SiteShares,
 ): Decision {
   const question: SteeringQuestion = { service, family, client, health, shares, ramped: 0 }
-  return explained(question, rampUp(question, evaluate))
+  const findings = rampUp(question, evaluate)
+  if (nextPartialDrain(findings, question) === 0) return explained(question, findings)
+  return explained(question, { ...findings, outcome: sumCohorts(splitCohorts(question, findings, BUCKETS)) })
+}
+
+/** The cohorts of the buckets before `end`. Those that leave a site may come to one with a smaller partial drain. */
+function splitCohorts(question: SteeringQuestion, findings: Findings, end: number): readonly Cohort[] {
+  const drainedFrom = nextPartialDrain(findings, question)
+  const staying = { start: bucketsOfPercent(drainedFrom), end, decision: explained(question, findings) }
+  if (drainedFrom === 0) return [staying]
+  const leaving = { ...question, health: { ...question.health, drainedFrom } }
+  return [...splitCohorts(leaving, rampUp(leaving, evaluate), staying.start), staying]
 }
 
 function evaluate(question: SteeringQuestion): Findings {
@@ -71,6 +84,7 @@ class ExplainedDecision implements Decision {
   readonly empty: Decision['empty']
   readonly pick: Decision['pick']
   readonly buckets: Decision['buckets']
+  readonly cohorts: Decision['cohorts']
   readonly basis: Decision['basis']
   readonly ttl: number
   readonly dependsOnClient: boolean
@@ -84,6 +98,7 @@ class ExplainedDecision implements Decision {
     this.empty = outcome.empty
     this.pick = outcome.pick
     this.buckets = outcome.buckets
+    this.cohorts = outcome.cohorts
     this.basis = outcome.basis
     this.ttl = outcome.ttl
     this.dependsOnClient = outcome.dependsOnClient

@@ -55,6 +55,11 @@ export interface Decision {
    * buckets. Undefined with fewer than two variants.
    */
   readonly buckets: Uint8Array | undefined
+  /**
+   * Only under a partial drain: the decisions that clients get, by their bucket under COHORT_SEED. `variants` is then the sum of
+   * all cohorts, and the trace is that of the last one.
+   */
+  readonly cohorts?: readonly Cohort[] | undefined
   readonly basis: Basis
   /** Seconds, within the service's bounds. */
   readonly ttl: number
@@ -72,3 +77,11 @@ export interface Decision {
 
 /** Most variants in a decision. This bounds how many answers are composed and signed for it. */
 export const VARIANTS_MAX = 64
+
+/** Clients to which the same partial drains apply. */
+export interface Cohort {
+  /** Its buckets; `end` is exclusive. The cohorts of a decision are in order, and cover all buckets. */
+  readonly start: number
+  readonly end: number
+  readonly decision: Decision
+}

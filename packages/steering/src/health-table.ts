@@ -10,9 +10,10 @@ import type { RampStep } from './pools/ramp.ts'
  *   bit  5     by verdict. Flapping: lapsed, recently down for long. Down: disputed, some place sees it up. Unknown: stale, it
  *              was up when somebody last saw it
  *   bits 6-7   ramp, of an endpoint that came back: 0 all clients may be sent there, 1 a tenth, 2 a quarter, 3 half of them
- *   bits 8-31  stability: seconds before checks can change the verdict; all ones when they never can
+ *   bits 8-24  stability: seconds before checks can change the verdict; all ones when they never can
+ *   bits 25-31 percentage of the clients for which the endpoint is drained; 0 without a partial drain
  *
- * Verdict and stability share one word, so that combining endpoints is a single minimum (an idea of gdnsd).
+ * Verdict and stability share one word (an idea of gdnsd).
  */
 export interface HealthTable {
   /** Row `view * endpoints + endpoint`; view 0 is the global one. May lie on shared memory. */
@@ -32,6 +33,8 @@ export interface HealthTable {
   readonly roundTrips: Uint32Array
   /** Names of the vantages, by view number minus 1: the global view has none. */
   readonly vantages: readonly string[]
+  /** Only while deciding for a cohort: partial drains of at least this percentage read as full drains. */
+  readonly drainedFrom?: number
 }
 
 export const Verdict = { unknown: 0, up: 1, down: 2, flapping: 3 } as const
@@ -46,9 +49,10 @@ export const DISPUTED: number = LAPSED
 export const STALE: number = LAPSED
 
 export const RAMP_SHIFT = 6
+const PARTIAL_SHIFT = 25
 
 /** Largest stability that a cell can hold. It also means that checks can never change the verdict. */
-export const STABILITY_MAX = 0xffffff
+export const STABILITY_MAX = 0x1ffff
 
 /**
  * The word of a cell. `stability` is in seconds: larger values saturate, fractions are rounded down so that a TTL is never too
@@ -65,7 +69,9 @@ export function healthCell(verdict: Verdict, flags: number, stability: number): 
  */
 export function cellAt(health: HealthTable, view: number, endpoint: number): number {
   if (endpoint >= health.endpoints) return Verdict.unknown
-  return health.cells[view * health.endpoints + endpoint] ?? health.cells[endpoint] ?? Verdict.unknown
+  const cell = health.cells[view * health.endpoints + endpoint] ?? health.cells[endpoint] ?? Verdict.unknown
+  const { drainedFrom } = health
+  return drainedFrom !== undefined && cellDrainedPercent(cell) >= drainedFrom ? (cell | DRAINED) >>> 0 : cell
 }
 
 /** Microseconds; 0 if there is too little data. A view that the table does not have reads the global one. */
@@ -77,12 +83,22 @@ export function cellVerdict(cell: number): Verdict {
   return (cell & VERDICT_MASK) as Verdict
 }
 
+/** The percentage of clients for which the endpoint is drained; 0 without a partial drain. */
+export function cellDrainedPercent(cell: number): number {
+  return cell >>> PARTIAL_SHIFT
+}
+
+/** Drains a cell that has no partial drain for 1 to 99 percent of the clients. */
+export function partlyDrained(cell: number, percent: number): number {
+  return (cell | (percent << PARTIAL_SHIFT)) >>> 0
+}
+
 export function cellRamp(cell: number): RampStep {
   return ((cell >>> RAMP_SHIFT) & 0b11) as RampStep
 }
 
 /** Seconds before checks can change the verdict; Infinity when they never can. */
 export function cellStability(cell: number): number {
-  const seconds = cell >>> 8
+  const seconds = (cell >>> 8) & STABILITY_MAX
   return seconds === STABILITY_MAX ? Number.POSITIVE_INFINITY : seconds
 }

@@ -11,7 +11,7 @@ export { type Move, movesBetween, NOBODY, type Outcome, outcomeOf, outcomeOfVari
 export { type ClientClass, DEFAULT_AREA, UNPLACED } from './client-class.ts'
 export { type ClientMap, SPECIAL_CLASS } from './client-map.ts'
 export { decide } from './decide.ts'
-export type { Decision, Stage, Variant } from './decision.ts'
+export type { Cohort, Decision, Stage, Variant } from './decision.ts'
 export {
   cellStability,
   cellVerdict,
@@ -21,6 +21,7 @@ export {
   type HealthTable,
   healthCell,
   LAPSED,
+  partlyDrained,
   RAMP_SHIFT,
   STABILITY_MAX,
   STALE,
@@ -30,6 +31,7 @@ export {
 export { allSteps } from './policies/all-steps.ts'
 export { listFences } from './policies/fences.ts'
 export { avoidedPools, failedPools, troubledPools } from './pools/failed-pools.ts'
+export { COHORT_SEED } from './pools/partial-drain.ts'
 export { FULL_RAMP, type RampStep } from './pools/ramp.ts'
 export { createSiteShares, type SiteShares, WHOLE } from './pools/site-shares.ts'
 export type { DrawKind, Endpoint, Family, GeoArea, Pool, Service, Step } from './service.ts'

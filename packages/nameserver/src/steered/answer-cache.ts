@@ -1,10 +1,11 @@
-import { MESSAGE_OCTETS_MAX } from '@windrose/dns'
-import { allSteps, bucketSeed, type Decision, type Service, type Variant as SteeredVariant } from '@windrose/steering'
+import { bucketSeed, type Cohort, type Decision, type Variant as SteeredVariant } from '@windrose/steering'
 import { viewOf } from '../exchange.ts'
 import { isServed } from '../is-served.ts'
 import type { Snapshot } from '../snapshot.ts'
+import { hasCname, mayShorten, shorten } from './answer-shape.ts'
 import { BUCKET_WORDS, bucketVariant, equalBuckets, writeBuckets } from './bucket-words.ts'
-import { composeVariant, RECORD_FIXED, variantLength } from './compose-variant.ts'
+import { COHORT_WORDS, linkCohort } from './cohort-words.ts'
+import { composeVariant, variantLength } from './compose-variant.ts'
 import { cellsByEndpoint } from './load-cells.ts'
 
 /**
@@ -125,18 +126,19 @@ export class AnswerCache {
 
   /**
    * Composes a decision and stores it under the epoch that was read before the decision was made. If the epoch has changed since,
-   * `find` never returns the entry. Returns the entry.
+   * `find` never returns the entry. Returns the entry. With `cohort`, the entry joins those of the key's other cohorts.
    */
-  put(key: CacheKey, decision: Decision): number {
+  put(key: CacheKey, decision: Decision, cohort?: Cohort): number {
     const { buckets } = decision
     const isShortened = mayShorten(this.#snapshot.services[key.service]!)
     const variants = decision.variants.map(shorten)
     const fixed = ENTRY_WORDS + variants.length * VARIANT_WORDS
     const records = variants.reduce((sum, { endpoints }) => sum + endpoints.length, 0)
-    const words = fixed + (buckets === undefined ? 0 : PICK_WORDS + BUCKET_WORDS) + records
+    const words = COHORT_WORDS + fixed + (buckets === undefined ? 0 : PICK_WORDS + BUCKET_WORDS) + records
     const octets = variants.reduce((sum, variant) => sum + variantLength(variant), 0)
     if (this.#entryEnd + words > ENTRIES_MAX || this.#bodyEnd + octets > BODY_OCTETS) this.#forget()
     this.#makeRoom(this.#entryEnd + words, this.#bodyEnd + octets)
+    if (cohort !== undefined) this.#entryEnd += COHORT_WORDS
     const entry = this.#entryEnd
     this.#entryEnd += buckets === undefined ? fixed : fixed + PICK_WORDS
     const entries = this.#entries
@@ -164,6 +166,12 @@ export class AnswerCache {
     if (buckets !== undefined) {
       entries[entry + fixed + PickWord.seed] = this.#seeds[key.service]!
       entries[entry + fixed + PickWord.table] = this.#keepBuckets(buckets)
+    }
+    if (cohort !== undefined) {
+      const other = this.find(key.service, key.isIpv6, key.clientClass, key.epoch)
+      const isCohort = other !== 0 && (entries[other + Entry.flags]! & EntryFlag.cohort) !== 0
+      linkCohort(entries, entry, cohort, isCohort ? other : 0)
+      entries[entry + Entry.flags]! |= EntryFlag.cohort | EntryFlag.dependsOnClient
     }
     this.#slots[this.#slot(key.service, key.isIpv6, key.clientClass)] = entry
     return entry
@@ -326,9 +334,9 @@ export const Entry = { epoch: 0, flags: 1, ttl: 2, variants: 3 } as const
 /**
  * Bits of an entry's flags. `dependsOnClient`: the decision depends on the client's class. `byClient`: variants are picked by
  * client. `servfail`: answer SERVFAIL if there are no variants. `mayShorten`: addresses that do not fit may be left out. `moves`:
- * clients of a full site are sent to others.
+ * clients of a full site are sent to others. `cohort`: the entry is for one cohort of a partial drain.
  */
-export const EntryFlag = { dependsOnClient: 1, byClient: 2, servfail: 4, mayShorten: 8, moves: 16 } as const
+export const EntryFlag = { dependsOnClient: 1, byClient: 2, servfail: 4, mayShorten: 8, moves: 16, cohort: 32 } as const
 
 function flagsOf({ dependsOnClient, buckets, empty, variants }: Decision): number {
   return (
@@ -339,33 +347,10 @@ function flagsOf({ dependsOnClient, buckets, empty, variants }: Decision): numbe
   )
 }
 
-/** True if neither `answers` nor an `all` step says how many addresses an answer has. */
-function mayShorten({ answers, steps }: Service): boolean {
-  return answers === Number.POSITIVE_INFINITY && !allSteps(steps).some(({ kind }) => kind === 'all')
-}
-
-/**
- * Keeps only as many endpoints as fill the largest message. With the question added, that response is too long and is truncated.
- */
-function shorten(variant: SteeredVariant): SteeredVariant {
-  const { endpoints } = variant
-  if (endpoints.length === 0) return variant
-  const max = Math.floor(MESSAGE_OCTETS_MAX / (RECORD_FIXED + endpoints[0]!.target.length))
-  return endpoints.length <= max ? variant : { ...variant, endpoints: endpoints.slice(0, max) }
-}
-
 function lengthen(numbers: Int32Array, length: number): Int32Array {
   const longer = new Int32Array(length)
   longer.set(numbers)
   return longer
-}
-
-function hasCname({ pools }: Service): boolean {
-  return pools.some(
-    ({ endpoints, nested }) =>
-      endpoints.some(({ kind, isAlias }) => kind === 'name' && isAlias !== true) ||
-      (nested !== undefined && hasCname(nested.service)),
-  )
 }
 
 /** Words after the variants that are picked by client: the seed of the hash, and the position of the bucket table. */

@@ -1,10 +1,11 @@
-import { type Decision, decide, type Service, UNPLACED } from '@windrose/steering'
+import { COHORT_SEED, type Cohort, type Decision, decide, type Service, UNPLACED } from '@windrose/steering'
 import { Counter } from '../counters.ts'
 import type { Exchange } from '../exchange.ts'
 import type { Runtime } from '../runtime.ts'
 import type { Snapshot } from '../snapshot.ts'
 import { type CacheKey, Entry, EntryFlag, Variant } from './answer-cache.ts'
 import { clientBucket, clientKeyScope, sharedDraw } from './client-key.ts'
+import { findCohort } from './cohort-words.ts'
 import { identifyClient } from './identify-client.ts'
 
 /**
@@ -22,12 +23,15 @@ export function steer(exchange: Exchange, runtime: Runtime, service: Service, is
   const clientClass = classFor(exchange, runtime, service)
   // A plain load is enough to find an entry: it was valid a moment ago. A new decision reads the epoch atomically first.
   let entry = cache.find(service.index, isIpv6, clientClass, snapshot.epochs[service.index]!)
-  if (entry === 0) entry = decideAndRemember(runtime, service.index, isIpv6, clientClass)
+  if (entry !== 0 && (cache.entries[entry + Entry.flags]! & EntryFlag.cohort) !== 0) {
+    entry = findCohort(cache.entries, entry, clientBucket(exchange, COHORT_SEED))
+  }
+  if (entry === 0) entry = decideAndRemember(exchange, runtime, service.index, isIpv6, clientClass)
   else counters[Counter.cacheHits]!++
   const flags = cache.entries[entry + Entry.flags]!
   const isByClient = (flags & EntryFlag.byClient) !== 0
   let scope = (flags & EntryFlag.dependsOnClient) === 0 ? 0 : client.scope
-  if (isByClient) scope = Math.max(scope, clientKeyScope(query))
+  if ((flags & (EntryFlag.byClient | EntryFlag.cohort)) !== 0) scope = Math.max(scope, clientKeyScope(query))
   if (scope > reply.scope) reply.scope = scope
   let variant = ~entry
   let choices: readonly number[] | undefined
@@ -52,14 +56,26 @@ export function steer(exchange: Exchange, runtime: Runtime, service: Service, is
   return variant > 0 && cache.entries[variant + Variant.records] === 0 ? ~entry : variant
 }
 
-function decideAndRemember(runtime: Runtime, service: number, isIpv6: boolean, clientClass: number): number {
+function decideAndRemember(
+  exchange: Exchange,
+  runtime: Runtime,
+  service: number,
+  isIpv6: boolean,
+  clientClass: number,
+): number {
   const { snapshot, cache, counters, journal } = runtime
   counters[Counter.cacheMisses]!++
   const key: CacheKey = { service, isIpv6, clientClass, epoch: Atomics.load(snapshot.epochs, service) }
-  const decision = decideFor(snapshot, key)
-  const entry = cache.put(key, decision)
+  const whole = decideFor(snapshot, key)
+  const cohort = whole.cohorts && cohortOf(whole.cohorts, clientBucket(exchange, COHORT_SEED))
+  const decision = cohort?.decision ?? whole
+  const entry = cache.put(key, decision, cohort)
   journal?.remember(entry, decision)
   return entry
+}
+
+function cohortOf(cohorts: readonly Cohort[], bucket: number): Cohort {
+  return cohorts.find(({ end }) => bucket < end)!
 }
 
 /** The client's class in the service's client map, or 0 if it has none. Also sets `query.bySubnet`. */

@@ -1,5 +1,15 @@
 import type { Decision, TraceLine } from '../decision.ts'
-import { cellAt, cellVerdict, DEGRADED, DRAINED, FORCED, type HealthTable, LAPSED, Verdict } from '../health-table.ts'
+import {
+  cellAt,
+  cellDrainedPercent,
+  cellVerdict,
+  DEGRADED,
+  DRAINED,
+  FORCED,
+  type HealthTable,
+  LAPSED,
+  Verdict,
+} from '../health-table.ts'
 import { allOf, type PoolState, servesFamily, sumWeights } from '../pools/pool-state.ts'
 import type { Endpoint, Family, Pool, Service } from '../service.ts'
 import { listLabels, listTexts } from './trace-text.ts'
@@ -103,7 +113,11 @@ export function describeCell(cell: number): string {
   const said = flags.filter((flag) => flag !== '')
   const state = said.length > 0 ? `${word} (${said.join(', ')})` : word
   const isDrained = (cell & DRAINED) !== 0 && !(isForced && verdict === Verdict.down)
-  return isDrained ? `drained, ${state}` : state
+  const percent = cellDrainedPercent(cell)
+  if (percent === 0) return isDrained ? `drained, ${state}` : state
+  return isDrained
+    ? `drained for ${percent} % of the clients, ${state}`
+    : `${state}, drained for another ${percent} % of the clients`
 }
 
 const QUALIFIERS: Readonly<Record<Verdict, string>> = {
