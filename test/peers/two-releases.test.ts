@@ -111,6 +111,13 @@ health:
 
   test('both releases hear each other', untilBothHear)
 
+  test('b7b9a8c8 ignores a drain with a share, and the command says so', async () => {
+    const output = await verb(WINDROSE, ams, 'drain', 'ams', '--share', '99%', '--reason', 'a share')
+    expect(output).toMatch(/server ord\/ns1 runs .* ignores a drain with a share/)
+    expect(await answerOf(ord)).toBe('192.0.2.1')
+    await verb(WINDROSE, ams, 'undrain', 'ams')
+  })
+
   test('a drain made on either release holds on both', async () => {
     await verb(WINDROSE, ams, 'drain', 'ams', '--reason', 'made on this release')
     await untilBothAnswer('192.0.2.2')

@@ -7,6 +7,7 @@
 export type { AlertsBody } from './bodies/alerts.ts'
 export type { ChallengeBody, ChallengeSetBody, ChallengesBody, ChallengesClearedBody } from './bodies/challenges.ts'
 export type { ClientsBody } from './bodies/clients.ts'
+export type { DrillBody, DrillMadeBody } from './bodies/drills.ts'
 export type { ErrorBody, ProblemBody } from './bodies/errors.ts'
 export type {
   AreaExplanationBody,
@@ -81,6 +82,7 @@ export { type Build, printBuild } from './build.ts'
 export { foreseeLoads } from './foresee-loads.ts'
 export { NEEDED_ROLES } from './needed-roles.ts'
 export { composeOpenApi } from './openapi.ts'
+export { readPercent } from './read-percent.ts'
 export {
   type ChallengeRequest,
   type ClientsRequest,
@@ -98,6 +100,7 @@ export {
 export type { Routes } from './routes.ts'
 export { type Headline, isDown, statusHeadline, strandedBy } from './texts/headline.ts'
 export { incidentText, largestMove } from './texts/incident-text.ts'
+export { actionWords, drainedWords } from './texts/override-words.ts'
 export { learntText, routeText } from './texts/route-text.ts'
 export { titlesOf } from './texts/site-titles.ts'
 export { splitLinks } from './texts/split-links.ts'

@@ -29,6 +29,8 @@ export const NEEDED_ROLES: Readonly<Record<keyof Routes, Role | undefined>> = {
   'GET /api/v1/overrides/preview': 'read',
   'POST /api/v1/overrides': 'operate',
   'DELETE /api/v1/overrides/{target}': 'operate',
+  'POST /api/v1/drills': 'operate',
+  'GET /api/v1/drills/{id}': 'read',
   'GET /api/v1/acme': 'read',
   'POST /api/v1/acme': 'acme',
   'DELETE /api/v1/acme/{name}': 'acme',

@@ -84,7 +84,10 @@ export type ClientsRequest = Read<typeof ClientsRequest> & { readonly service: s
 export const ClientsRequest = z.strictObject({
   service: z.string().exactOptional().describe('the name of a service (default: the one with most endpoints)'),
   type: z.enum(['A', 'AAAA']).default('A').describe('A or AAAA'),
-  drain: z.string().exactOptional().describe('the name of a site, to preview a drain of it'),
+  drain: z
+    .string()
+    .exactOptional()
+    .describe('the name of a site, to preview a drain of it; fra=25% for a share of its clients'),
   only: z.enum(['service']).exactOptional().describe('service, to preview draining only this service at the site'),
 })
 
@@ -127,6 +130,13 @@ export const OverrideRequest = z
       .describe(
         'a name of at most 500 characters; used only with the token of state_dir, because other tokens have names',
       ),
+    share: z
+      .number()
+      .min(0.01)
+      .max(1)
+      .multipleOf(0.01)
+      .optional()
+      .describe('the share of the clients that a drain moves: 0.01 to 1, in steps of 0.01'),
     from: moment,
     for: textFor(readDuration)
       .pipe(z.number().min(1).max(1e14))
@@ -136,6 +146,17 @@ export const OverrideRequest = z
     dryRun: z.boolean().default(false).describe('true or false; true previews the effect and changes nothing'),
   })
   .refine((sent) => sent.for === undefined || sent.expires === undefined, 'send either "for" or "expires", not both')
+  .refine((sent) => sent.share === undefined || sent.action === 'drain', 'only a drain can have a "share"')
+
+const DrillRequest = z.strictObject({
+  site: target.describe('the name of a site'),
+  for: textFor(readDuration)
+    .pipe(z.number().min(1000).max(86_400_000))
+    .describe('a duration from 1s to 1d, such as 30m'),
+  reason: line.pipe(z.string().min(1)).default('drill').describe('a text of 1 to 500 characters for colleagues'),
+  author: line.default('').describe('a name of at most 500 characters; used like the author of an override'),
+  dryRun: z.boolean().default(false).describe('true or false; true checks and predicts, and changes nothing'),
+})
 
 const ClearRequest = z.strictObject({
   target: z.string().describe('the id of an override, or a target: all its overrides are cleared'),
@@ -212,7 +233,7 @@ export const SimulationRequest = z
     service: z.string().optional().describe('a service; all by default'),
     name: z.string().optional().describe('a steered name, for its service alone'),
     kill: sites.describe('a list of sites whose endpoints all go down'),
-    drain: sites.describe('a list of sites that are drained'),
+    drain: sites.describe('a list of sites that are drained; fra=25% for a share of the clients'),
     set: z
       .array(z.strictObject({ target, state: z.enum(['up', 'down', 'drained']) }))
       .default([])
@@ -258,6 +279,8 @@ export const REQUESTS = {
   'GET /api/v1/overrides/preview': z.strictObject({ target, action }),
   'POST /api/v1/overrides': OverrideRequest,
   'DELETE /api/v1/overrides/{target}': ClearRequest,
+  'POST /api/v1/drills': DrillRequest,
+  'GET /api/v1/drills/{id}': z.strictObject({ id: z.string().max(100).describe('the id of the drain of a drill') }),
   'POST /api/v1/acme': ChallengeRequest,
   'DELETE /api/v1/acme/{name}': ClearChallengeRequest,
   'PUT /api/v1/push/{check}/{endpoint}': PushRequest,

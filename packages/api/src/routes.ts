@@ -2,6 +2,7 @@ import * as z from 'zod'
 import { AlertsBody } from './bodies/alerts.ts'
 import { ChallengeSetBody, ChallengesBody, ChallengesClearedBody } from './bodies/challenges.ts'
 import { ClientsBody } from './bodies/clients.ts'
+import { DrillBody, DrillMadeBody } from './bodies/drills.ts'
 import { AreaExplanationBody, ExplanationBody } from './bodies/explanation.ts'
 import { AuditBody, LoadHistoryBody } from './bodies/history.ts'
 import { IncidentsBody } from './bodies/incidents.ts'
@@ -101,6 +102,16 @@ export const ROUTES = {
   'DELETE /api/v1/overrides/{target}': {
     summary: 'Clear an override, or all overrides of a target',
     answer: OverridesClearedBody,
+    errors: [404],
+  },
+  'POST /api/v1/drills': {
+    summary: 'Start a drill of a site; status 200 when it is refused or dryRun is true',
+    answer: DrillMadeBody,
+    statuses: [201, 200],
+  },
+  'GET /api/v1/drills/{id}': {
+    summary: 'Get the state of a drill, and the present loads',
+    answer: DrillBody,
     errors: [404],
   },
   'GET /api/v1/acme': { summary: 'List _acme-challenge records', answer: ChallengesBody },

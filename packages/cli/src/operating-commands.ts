@@ -1,14 +1,16 @@
 import { Argument, type Command } from 'commander'
 import { type ApiOptions, clientOf, withApi } from './client/api-options.ts'
+import type { DrillWish } from './drill/drill-verb.ts'
 import { CommandFailure, ExitCode } from './exit-code.ts'
 import type { OverrideManner } from './overrides/override-verbs.ts'
 import { addSourceCommands } from './sources/source-commands.ts'
 
 /** The commands that change the state of a running server. */
-export function addOperating(program: Command): void {
+export function addOperating(program: Command, exit: (code: number) => void): void {
   withWish(withApi(program.command('drain')))
     .summary('stop sending new users to a site, service or endpoint')
     .description('stop sending new users to a site, service, pool or endpoint, unless nothing else is up')
+    .option('--share <percent>', 'move only this share of the clients, such as 25%; always the same ones')
     .option('--wait', 'wait until cached answers have expired')
     .action((target: string, options: WishOptions) => set(target, 'drain', options))
   withApi(program.command('undrain'))
@@ -19,6 +21,20 @@ export function addOperating(program: Command): void {
     .action(async (target: string, options: JsonOptions) => {
       const { undrain } = await import('./overrides/undrain-verb.ts')
       await undrain(clientOf(options), target, options.json ?? false)
+    })
+  withApi(program.command('drill'))
+    .summary('rehearse the loss of a site, and write a report')
+    .description('drain a site for a while if the others have room; it ends early when another site fails or is full')
+    .argument('<site>', 'site to drain')
+    .requiredOption('--for <duration>', 'duration, such as 30m; at most 1d')
+    .option('--reason <text>', 'reason, shown in status and history (default: drill)')
+    .option('--author <name>', 'name to record (default: the current user)')
+    .option('--report <file>', 'also write the report to this file, as Markdown')
+    .option('--dry-run', 'check and predict without changing anything')
+    .option('--json', 'print JSON')
+    .action(async (site: string, options: DrillWish & ApiOptions) => {
+      const { drill } = await import('./drill/drill-verb.ts')
+      exit(await drill(clientOf(options), site, options))
     })
   const override = program.command('override').description('force endpoints up or down, and list or clear overrides')
   withWish(withApi(override.command('set')))
@@ -101,6 +117,7 @@ interface WishOptions extends ApiOptions, Partial<OverrideManner> {
   readonly author?: string
   readonly from?: string
   readonly for?: string
+  readonly share?: string
 }
 
 function withWish(command: Command): Command {
@@ -120,10 +137,11 @@ async function set(target: string, action: Action, options: WishOptions): Promis
   if (reason === undefined) {
     throw new CommandFailure('--reason is required: add --reason "TEXT", or preview with --dry-run', ExitCode.usage)
   }
-  const { setOverride } = await import('./overrides/override-verbs.ts')
+  const { readShareOption, setOverride } = await import('./overrides/override-verbs.ts')
   const { readMoment } = await import('./options/read-moment.ts')
   const times = { ...(from && { from: readMoment(from, new Date()) }), ...(span && { for: span }) }
-  const wish = { target, action, reason, ...(author && { author }), ...times }
+  const share = options.share === undefined ? {} : { share: readShareOption(options.share) }
+  const wish = { target, action, reason, ...(author && { author }), ...times, ...share }
   await setOverride(clientOf(options), wish, { wait, dryRun, json })
 }
 

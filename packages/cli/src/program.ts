@@ -40,7 +40,7 @@ export function createProgram(exit: (code: number) => void): Command {
   addPlan(program, exit)
   addWhatIf(program, exit)
   addLearn(program, exit)
-  addOperating(program)
+  addOperating(program, exit)
   addZone(program)
   addMigration(program, exit)
   addDemo(program)

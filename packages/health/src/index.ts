@@ -59,6 +59,7 @@ export {
 export { drainAfterFall } from './overrides/drain-after-fall.ts'
 export { matchGlob } from './overrides/glob.ts'
 export {
+  differInShare,
   matchesOverride,
   matchOverrides,
   printOverrideTarget,

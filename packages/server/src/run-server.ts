@@ -11,6 +11,7 @@ import type { Configuration } from '@windrose/config'
 import type { Fleet, SavedFleet } from '@windrose/fleet'
 import { loadLibc, standBeside, type Value } from '@windrose/system'
 import type { Control } from './control/open-control.ts'
+import { watchDrills } from './drill/watch-drills.ts'
 import { changedSince } from './hand-over/changed-since.ts'
 import { offerHandOver } from './hand-over/offer.ts'
 import type { Predecessor } from './hand-over/take-over.ts'
@@ -76,6 +77,7 @@ export function runServer(parts: RunningParts, run: RunOptions): RunningServer {
       isSuccessor: predecessor !== undefined,
     })
     closers.add(() => started.stop())
+    closers.add(watchDrills(parts))
     answering.set(started)
     readiness.done('answering')
     if (predecessor !== undefined) await replace(predecessor)

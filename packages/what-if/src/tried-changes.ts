@@ -1,4 +1,4 @@
-import type { WhatIf } from '@windrose/api'
+import { readPercent, type WhatIf } from '@windrose/api'
 import type { Configuration } from '@windrose/config'
 import type { Override, OverrideTarget } from '@windrose/health'
 import { Verdict } from '@windrose/steering'
@@ -30,20 +30,36 @@ export function readChanges(
   const drains: Override[] = []
   const changes: string[] = []
   const warnings: string[] = []
-  const wishes = [
+  const wishes: readonly Wish[] = [
     ...kill.map((site) => ({ target: `site:${site}`, state: 'down' as const, change: `kill ${site}` })),
-    ...drain.map((site) => ({ target: `site:${site}`, state: 'drained' as const, change: `drain ${site}` })),
+    ...drain.map(readDrain),
     ...set.map(({ target, state }) => ({ target, state, change: `set ${target}=${state}` })),
   ]
-  for (const { target: text, state, change } of wishes) {
+  for (const { target: text, state, change, share = '100%' } of wishes) {
+    const percent = readPercent(share)
+    if (percent === undefined)
+      return { problem: `invalid share "${share}": expected a whole percentage from 1% to 100%` }
     const read = readKnownTarget(text, known)
     if ('problem' in read) return read
     if (read.warning !== undefined) warnings.push(read.warning)
     changes.push(change)
-    if (state === 'drained') drains.push(drainOf(read.target))
+    if (state === 'drained') drains.push({ ...drainOf(read.target), ...(percent < 100 && { percent }) })
     else assumed.push({ target: read.target, verdict: Verdict[state] })
   }
   return { assumed, drains, changes, warnings }
+}
+
+interface Wish {
+  readonly target: string
+  readonly state: 'up' | 'down' | 'drained'
+  readonly change: string
+  readonly share?: string | undefined
+}
+
+/** `fra`, or `fra=25%` for a share of its clients. */
+function readDrain(text: string): Wish {
+  const [, site = text, share] = /^([^=]*)=(.*)$/.exec(text) ?? []
+  return { target: `site:${site}`, state: 'drained', change: `drain ${text}`, share }
 }
 
 /** The override as if it were made now, after all existing ones. */

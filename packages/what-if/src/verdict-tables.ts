@@ -1,6 +1,6 @@
 import type { Configuration } from '@windrose/config'
 import { createTable, underOverride, viewsOf } from '@windrose/fleet'
-import { matchesOverride, type Override, type OverrideTarget, rankOverrides } from '@windrose/health'
+import { differInShare, matchesOverride, type Override, type OverrideTarget, rankOverrides } from '@windrose/health'
 import { cellStability, FORCED, type HealthTable, healthCell, STABILITY_MAX, Verdict } from '@windrose/steering'
 
 /** The parts of a configuration that tables of verdicts depend on. */
@@ -92,7 +92,14 @@ export function underOverrides(
   overrides: readonly Override[],
   nowMs: number,
 ): HealthTable {
-  const overrideOf = rankOverrides(overrides, nowMs)
+  // An assumed drain replaces a partial drain of its target, as a real one would.
+  const assumed = overrides.filter(({ createdAt }) => createdAt === Number.POSITIVE_INFINITY)
+  const isReplaced = (one: Override): boolean =>
+    one.percent !== undefined && !assumed.includes(one) && assumed.some((other) => differInShare(one, other))
+  const overrideOf = rankOverrides(
+    overrides.filter((one) => !isReplaced(one)),
+    nowMs,
+  )
   const deciding = new Map(configuration.endpoints.map(({ endpoint }) => [endpoint.id, overrideOf(endpoint.id)]))
   return mapCells(configuration, health, (cell, id) => underOverride(cell, deciding.get(id)))
 }

@@ -9,6 +9,11 @@ export const OverrideBody = z.object({
   target: z.string().describe('the target in the form that requests accept, such as site:fra'),
   kind: z.enum(['site', 'service', 'pool', 'endpoint']),
   action,
+  share: z
+    .number()
+    .optional()
+    .describe('the share of the clients that a partial drain moves, 0.01 to 0.99; absent if it moves all'),
+  drill: z.boolean().optional().describe('true if the drain is a drill; otherwise absent'),
   reason: z.string(),
   author: z.string(),
   createdAt: time,
@@ -36,7 +41,13 @@ export const PreviewBody = EffectBody.omit({ servers: true }).extend({
 })
 
 export type OverrideMadeBody = BodyOf<typeof OverrideMadeBody>
-export const OverrideMadeBody = EffectBody.extend({ override: OverrideBody })
+export const OverrideMadeBody = EffectBody.extend({
+  override: OverrideBody,
+  replaced: z
+    .array(OverrideBody)
+    .optional()
+    .describe('the drains of the target with another share that this one ends; absent if there are none'),
+})
 
 export type OverridesClearedBody = BodyOf<typeof OverridesClearedBody>
 export const OverridesClearedBody = EffectBody.extend({ cleared: z.array(OverrideBody) })

@@ -2,6 +2,7 @@ import type { IncidentBody } from '../bodies/incidents.ts'
 import type { OverrideBody } from '../bodies/overrides.ts'
 import type { SiteBody, StatusBody } from '../bodies/status.ts'
 import { largestMove } from './incident-text.ts'
+import { drainedWords } from './override-words.ts'
 import { titlesOf } from './site-titles.ts'
 import { WEIGHT_WORDS } from './weights.ts'
 import { clock, countWords, listWords, partWords } from './words.ts'
@@ -204,12 +205,12 @@ export function isDown({ endpoints }: Pick<SiteBody, 'endpoints'>): boolean {
 }
 
 function describeDrain(
-  { target, author, reason, expiresAt }: OverrideBody,
+  { target, author, reason, expiresAt, share }: OverrideBody,
   titleOf: (site: string) => string,
   now: number,
 ): string {
   const until = expiresAt === null ? '' : `, until ${clock(expiresAt, now)}`
-  return `${target.startsWith('site:') ? titleOf(target.slice(5)) : target} is drained by ${author}: ${reason}${until}.`
+  return `${target.startsWith('site:') ? titleOf(target.slice(5)) : target} is ${drainedWords({ share })} by ${author}: ${reason}${until}.`
 }
 
 function describeProblem({ message }: StatusBody['problems'][number]): string {

@@ -34,9 +34,11 @@ export const EXAMPLES: Readonly<Record<string, readonly string[]>> = {
   drain: [
     'fra --dry-run',
     'fra --reason "kernel update" --for 4h --wait',
+    'fra --share 25% --reason "too much load"',
     'web/fra --reason "new release" --from 22:30Z',
   ],
   undrain: ['fra', 'web/fra'],
+  drill: ['fra --for 30m --dry-run', 'fra --for 30m --report drill.md'],
   failback: ['web/fra'],
   'override set': ['web/fra/192.0.2.10 down --reason "serves stale data" --for 1h'],
   'override list': [''],

@@ -3,7 +3,7 @@ export const GROUPS: Readonly<Record<string, readonly string[]>> = {
   'Get started:': ['demo', 'init', 'check', 'completion'],
   'Run a server:': ['serve', 'agent', 'kubernetes', 'reload', 'upgrade'],
   'Inspect:': ['status', 'explain', 'query', 'top', 'history'],
-  'Move traffic:': ['drain', 'undrain', 'failback', 'override'],
+  'Move traffic:': ['drain', 'undrain', 'drill', 'failback', 'override'],
   'Change endpoints:': ['endpoint', 'source'],
   'Preview a change:': ['plan', 'simulate', 'replay', 'diff-answers'],
   'Manage zones and data:': ['zone', 'acme', 'import', 'geo', 'learn'],

@@ -2,16 +2,18 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type {
   ClientsBody,
   EffectBody,
+  OverrideBody,
   OverrideMadeBody,
   OverrideRequest,
   OverridesBody,
   OverridesClearedBody,
 } from '@windrose/api'
-import { percent, WEIGHT_WORDS } from '@windrose/api'
+import { actionWords, percent, readPercent, WEIGHT_WORDS } from '@windrose/api'
 import { heldPools } from '@windrose/compat'
 import type { ControlClient } from '../client/control-client.ts'
 import { userName } from '../client/user-name.ts'
 import { count } from '../count.ts'
+import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { readDurationOption } from '../options/duration-option.ts'
 import { print, printJson, say } from '../output.ts'
 import { printTime, printTimeHere } from '../print-time.ts'
@@ -24,6 +26,13 @@ export interface OverrideManner {
   readonly wait: boolean
   readonly dryRun: boolean
   readonly json: boolean
+}
+
+/** Reads the value of `--share`. Returns a share from 0.01 to 1. */
+export function readShareOption(text: string): number {
+  const read = readPercent(text)
+  if (read !== undefined) return read / 100
+  throw new CommandFailure(`--share ${text}: expected a whole percentage from 1% to 100%, such as 25%`, ExitCode.usage)
 }
 
 /** `windrose drain` and `windrose override set`. */
@@ -48,14 +57,17 @@ export async function setOverride(
   progress('waiting for cached answers to expire')
   await sleep(ttlSeconds * 1000)
   if (!json) print('cached answers have expired')
+  if (override.share !== undefined)
+    say(`do not shut ${override.target} down: it keeps ${percent(1 - override.share)} of its clients`)
 }
 
 /** The preview of the drain of a site: who would move, for its first services. */
 async function printMoves(client: ControlClient, { override, affected }: OverrideMadeBody): Promise<void> {
   if (override.action !== 'drain' || override.kind !== 'site') return
+  const share = override.share === undefined ? '' : `=${Math.round(override.share * 100)}%`
   for (const service of affected.services.slice(0, SERVICES_PREVIEWED)) {
     progress('computing which clients would move')
-    const query = new URLSearchParams({ service, drain: override.target.slice('site:'.length) })
+    const query = new URLSearchParams({ service, drain: override.target.slice('site:'.length) + share })
     // A server of release b7b9a8c8 has no weights, and a busy one may refuse: the dry run is complete without them.
     const { weighted } = await client
       .get<Partial<ClientsBody>>(`/api/v1/clients?${query}`, PREVIEW_TIMEOUT_MS)
@@ -76,12 +88,16 @@ const SERVICES_PREVIEWED = 3
 /** The server goes through all client networks for it, in a thread that yields to answering. */
 const PREVIEW_TIMEOUT_MS = 120_000
 
-function printEffect({ override, affected, ttlSeconds, servers }: OverrideMadeBody, dryRun: boolean): void {
+function printEffect(
+  { override, replaced = [], affected, ttlSeconds, servers }: OverrideMadeBody,
+  dryRun: boolean,
+): void {
   const { startsAt, createdAt, expiresAt } = override
   const isPlanned = startsAt !== createdAt
   const from = isPlanned ? ` from ${printTimeHere(startsAt)}` : ''
   const until = expiresAt === null ? 'until it is cleared' : `until ${printTimeHere(expiresAt)}`
-  print(`${dryRun ? 'would set' : 'set'}: ${override.action} ${override.target}${from} ${until}`)
+  print(`${dryRun ? 'would set' : 'set'}: ${actionWords(override)} ${override.target}${from} ${until}`)
+  for (const one of replaced) print(`${dryRun ? 'would replace' : 'replaced'}: ${describe(one)}`)
   const [endpoints, services] = [affected.endpoints.length, affected.services.length]
   print(`${count(endpoints, 'endpoint')} of ${count(services, 'service')}: ${affected.endpoints.join(', ')}`)
   if (dryRun) return
@@ -114,7 +130,7 @@ export async function clearOverrides(
 
 /** Prints the overrides that were ended, and which servers know. */
 export function printCleared({ cleared, servers }: OverridesClearedBody): void {
-  for (const { action, target, author, reason } of cleared) print(`cleared: ${action} ${target} (${author}: ${reason})`)
+  for (const one of cleared) print(`cleared: ${describe(one)}`)
   printServers('cleared', servers)
 }
 
@@ -124,6 +140,10 @@ export async function listOverrides(client: ControlClient, json: boolean): Promi
   const all = [...overrides, ...planned]
   if (json) printJson(all)
   else print(all.length === 0 ? 'no overrides' : overrideTable('ID', all))
+}
+
+function describe(override: OverrideBody): string {
+  return `${actionWords(override)} ${override.target} (${override.author}: ${override.reason})`
 }
 
 function printServers(what: string, { have, missing }: EffectBody['servers']): void {

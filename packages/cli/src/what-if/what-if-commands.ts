@@ -13,7 +13,7 @@ export function addWhatIf(program: Command, exit: (code: number) => void): void 
     .option('--name <name>', 'only the service that steers this name')
     .addOption(new Option('--type <type>', 'record type').choices(['A', 'AAAA']).default('A'))
     .option('--kill <site>', 'site to treat as down; repeat for several', collect, [])
-    .option('--drain <site>', 'site to drain; repeat for several', collect, [])
+    .option('--drain <site>', 'site to drain, or a share of it as fra=25%; repeat for several', collect, [])
     .option('--set <pattern=state>', 'target to set up, down or drained; repeat for several', collect, [])
     .addOption(currentOption())
     .addOption(candidateOption())

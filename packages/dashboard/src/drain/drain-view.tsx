@@ -68,7 +68,7 @@ function DrainPreview({ status, site, service }: DrainPreviewProps): JSX.Element
   const own = [...overrides, ...planned].filter(
     (one) => covers(one) || (!isOneService && one.target.split('/')[1] === site),
   )
-  const isDrained = overrides.some((one) => covers(one) && one.action === 'drain')
+  const isDrained = overrides.some((one) => covers(one) && one.action === 'drain' && one.share === undefined)
   const { body: preview, error: refusal, isOld: isPreviewOld } = usePreview(target, 'drain', markOf(status))
   const affected = preview?.affected.services ?? []
   const stranded = isDrained

@@ -1,5 +1,5 @@
 import type { OverrideBody, StatusBody } from '@windrose/api'
-import { clock, duration } from '@windrose/api'
+import { clock, drainedWords, duration } from '@windrose/api'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { ask } from '../client/ask.ts'
@@ -45,7 +45,9 @@ function Override({ status, override }: { status: StatusBody; override: Override
   return (
     <>
       <p>
-        <b>{name}</b> {isPlanned ? 'will be' : 'is'} {STATES[action]} by {author}
+        <b>{name}</b> {isPlanned ? 'will be' : 'is'}{' '}
+        {override.share === undefined ? STATES[action] : drainedWords(override)}
+        {override.drill === true && ' in a drill'} by {author}
         {isPlanned && ` from ${clock(start, now)}`}
         {expiresAt !== null && ` until ${clock(expiresAt, now)}`}: {reason}
       </p>

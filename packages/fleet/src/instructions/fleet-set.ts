@@ -25,6 +25,8 @@ export interface SavedSet<T extends Instruction> {
    * them when they begin.
    */
   readonly planned?: readonly T[]
+  /** Partial drains, begun or not. They have their own field because releases before 0.2 would take them for full drains. */
+  readonly partial?: readonly T[]
   /** Entries that are in force on this server alone, and that it may withdraw. Others do not merge them. */
   readonly tentative?: readonly T[]
   readonly cleared: readonly Clearing[]
@@ -68,10 +70,16 @@ export class FleetSet<T extends Instruction> {
   }
 
   get saved(): SavedSet<T> {
-    const planned = this.#planned
-    const made = [...this.#set.made.values()].filter((one) => !planned.includes(one))
+    const all = [...this.#set.made.values()]
+    const partial = all.filter(isPartial)
+    const planned = this.#planned.filter((one) => !isPartial(one))
+    const made = all.filter((one) => !isPartial(one) && !planned.includes(one))
     const tentative = [...this.#tentative.values()]
-    const rare = { ...(planned.length === 0 ? {} : { planned }), ...(tentative.length === 0 ? {} : { tentative }) }
+    const rare = {
+      ...(planned.length === 0 ? {} : { planned }),
+      ...(partial.length === 0 ? {} : { partial }),
+      ...(tentative.length === 0 ? {} : { tentative }),
+    }
     return { made, cleared: [...this.#set.cleared.values()], ...rare }
   }
 
@@ -132,9 +140,9 @@ export class FleetSet<T extends Instruction> {
   }
 
   #read(saved: unknown): GrowingSet<T> {
-    const { made, planned, cleared } = listsOf(saved)
+    const { made, planned, partial, cleared } = listsOf(saved)
     return {
-      made: new Map([...byId(made, this.#isOne), ...byId(planned, this.#isOne)]),
+      made: byId([...made, ...planned, ...partial], this.#isOne),
       cleared: byId(cleared, isClearing),
     }
   }
@@ -155,8 +163,12 @@ export class FleetSet<T extends Instruction> {
   }
 }
 
+function isPartial(one: Instruction): boolean {
+  return 'percent' in one
+}
+
 const LIST = z.array(z.unknown()).catch([])
-const LISTS = z.object({ made: LIST, planned: LIST, tentative: LIST, cleared: LIST })
+const LISTS = z.object({ made: LIST, planned: LIST, partial: LIST, tentative: LIST, cleared: LIST })
 
 /** The lists of a SavedSet, whose entries are not checked yet. */
 function listsOf(saved: unknown): z.infer<typeof LISTS> {

@@ -26,6 +26,8 @@ export const isOverride: TypeGuard<Override> = guardOf(
     id: z.string(),
     target: TARGET,
     action: z.enum(['drain', 'down', 'up']),
+    percent: z.number().int().min(1).max(99).optional(),
+    drill: z.boolean().optional(),
     reason: z.string(),
     author: z.string(),
     createdAt: TIME,

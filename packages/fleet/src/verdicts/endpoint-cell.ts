@@ -15,6 +15,7 @@ import {
   FULL_RAMP,
   healthCell,
   LAPSED,
+  partlyDrained,
   RAMP_SHIFT,
   type RampStep,
   STABILITY_MAX,
@@ -76,7 +77,8 @@ export function verdictOfState(state: TargetState): Verdict {
 /** Applies an override to a cell. */
 export function underOverride(cell: number, override: Override | undefined): number {
   if (override === undefined) return cell
-  if (override.action === 'drain') return (cell | DRAINED) >>> 0
+  if (override.action === 'drain')
+    return override.percent === undefined ? (cell | DRAINED) >>> 0 : partlyDrained(cell, override.percent)
   return healthCell(override.action === 'up' ? Verdict.up : Verdict.down, FORCED, STABILITY_MAX)
 }
 

@@ -5,7 +5,7 @@ import type { Override, OverrideTarget } from './override.ts'
 /**
  * Finds the override that applies to an endpoint (`service/site/target`) at this time. The narrowest one wins: endpoint before
  * pool, service and site. Among equally narrow ones the strongest wins: down before drain before up. A drain does not hide a
- * wider down. Creation times do not matter.
+ * wider down, nor a partial drain a larger one. Creation times do not matter.
  */
 export function rankOverrides(
   overrides: readonly Override[],
@@ -21,8 +21,27 @@ export function rankOverrides(
     const narrowest = ranked.find(({ matches }) => matches(parts))?.override
     if (narrowest?.action !== 'drain') return narrowest
     const forced = ranked.find(({ override, matches }) => override.action !== 'drain' && matches(parts))?.override
-    return forced?.action === 'down' ? forced : narrowest
+    if (forced?.action === 'down') return forced
+    if (narrowest.percent === undefined) return narrowest
+    let largest = narrowest
+    for (const { override, matches } of ranked) {
+      if (override === forced) break
+      if (percentOf(override) > percentOf(largest) && matches(parts)) largest = override
+    }
+    return largest
   }
+}
+
+/** Whether both are drains of one target, with different shares of the clients. */
+export function differInShare(one: Override, other: Override): boolean {
+  const areDrains = one.action === 'drain' && other.action === 'drain'
+  return (
+    areDrains && one.percent !== other.percent && printOverrideTarget(one.target) === printOverrideTarget(other.target)
+  )
+}
+
+function percentOf({ percent = 100 }: Override): number {
+  return percent
 }
 
 /** Finds all overrides that apply to an endpoint (`service/site/target`). */

@@ -5,6 +5,10 @@ export interface Override extends Instruction {
   readonly target: OverrideTarget
   /** `drain`: answered only if nothing else is up. `down`: never answered. `up`: answered whatever the checks say. */
   readonly action: 'drain' | 'down' | 'up'
+  /** Only of a partial drain: the clients that it moves, a whole percentage from 1 to 99. */
+  readonly percent?: number
+  /** The drain of a site is a drill: any server clears it when another site is in trouble. */
+  readonly drill?: boolean
   readonly reason: string
   readonly author: string
 }

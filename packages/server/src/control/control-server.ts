@@ -9,6 +9,7 @@ import {
   type FastifyServerOptions,
   fastify,
 } from 'fastify'
+import { addDrillRoutes } from '../drill/drill-routes.ts'
 import { collectMetrics } from '../metrics/collect-metrics.ts'
 import { addRolloutRoutes } from '../rollout/rollout-routes.ts'
 import type { RunningParts } from '../running-parts.ts'
@@ -118,6 +119,7 @@ export function createControlServer(
   addHistoryRoutes(server, parts)
   addTrafficRoute(server, parts)
   addOverrideRoutes(server, parts)
+  addDrillRoutes(server, parts)
   addPushRoute(server, parts)
   addAlertsRoute(server, parts)
   addSourceRoutes(server, parts)

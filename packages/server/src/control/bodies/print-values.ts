@@ -39,6 +39,8 @@ export function printOverride(override: Override): OverrideBody {
     target: printOverrideTarget(target),
     kind: target.kind,
     action,
+    ...(override.percent !== undefined && { share: override.percent / 100 }),
+    ...(override.drill === true && { drill: true }),
     reason,
     author,
     createdAt: printTime(createdAt),

@@ -24,7 +24,7 @@ export function addClientsRoute(server: FastifyInstance, { served, clientShares 
   function checkNames({ service, drain }: ClientsRequest): void {
     const { services, sites } = served.current.compiled.configuration
     if (!services.some(({ name }) => name === service)) throw new ApiError(404, `no service "${service.slice(0, 100)}"`)
-    if (drain === undefined || sites.some(({ name }) => name === drain)) return
+    if (drain === undefined || sites.some(({ name }) => name === drain.replace(/=\d{1,3}%$/, ''))) return
     throw new ApiError(404, `no site "${drain.slice(0, 100)}"`)
   }
 }

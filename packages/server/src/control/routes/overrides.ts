@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto'
-import type { OverridesBody, PreviewBody } from '@windrose/api'
-import { type GrowingSet, matchesOverride, type Override, printOverrideTarget } from '@windrose/health'
+import { actionWords, type OverridesBody, type PreviewBody } from '@windrose/api'
+import { differInShare, type GrowingSet, matchesOverride, type Override, printOverrideTarget } from '@windrose/health'
 import { knownNames, readKnownTarget } from '@windrose/what-if'
 import type { FastifyInstance } from 'fastify'
 import type { RunningParts } from '../../running-parts.ts'
@@ -25,7 +25,7 @@ export function addOverrideRoutes(server: FastifyInstance, parts: Parts): void {
   addRoute(server, 'GET /api/v1/overrides/preview', async ({ target, action }) => preview(parts, target, action).effect)
 
   addRoute(server, 'POST /api/v1/overrides', async (asked, reply, caller) => {
-    const { action, reason, from, for: durationMs, dryRun } = asked
+    const { action, reason, from, for: durationMs, share = 1, dryRun } = asked
     const author = authorOf(caller, asked.author)
     const createdAt = parts.now()
     // Compute the effect before the override is in force, to compare with the present state.
@@ -39,15 +39,40 @@ export function addOverrideRoutes(server: FastifyInstance, parts: Parts): void {
     }
     const id = randomBytes(5).toString('hex')
     const times = { ...(from === undefined ? {} : { startsAt }), ...(expiresAt === undefined ? {} : { expiresAt }) }
-    const override: Override = { id, target, action, reason, author, createdAt, ...times }
-    const { affected, ttlSeconds, warnings } = effect
-    const body = { override: printOverride(override), affected, ttlSeconds, warnings }
+    const percent = Math.round(share * 100)
+    const override: Override = {
+      id,
+      target,
+      action,
+      ...(percent < 100 && { percent }),
+      reason,
+      author,
+      createdAt,
+      ...times,
+    }
+    const { replaced, notes } = findReplaced(override, fleet.overrides.inForce)
+    const { affected, ttlSeconds } = effect
+    const warnings = [...effect.warnings.map((text) => (percent < 100 ? `for a full drain: ${text}` : text)), ...notes]
+    const body = {
+      override: printOverride(override),
+      ...(replaced.length > 0 && { replaced: replaced.map(printOverride) }),
+      affected,
+      ttlSeconds,
+      warnings,
+    }
     if (dryRun) return { ...body, servers: { have: [], missing: [] } }
-    const isKept = fleet.override(override)
+    // One change, so that no server has neither drain for a moment.
+    const cleared = replaced.map((one) => ({ id: one.id, by: author, at: createdAt }))
+    const isKept = fleet.change(fleet.overrides, { made: [override], cleared })
     logMade(log, override)
+    for (const one of replaced) logCleared(log, one, author)
     reply.code(201)
     const [servers] = await Promise.all([awaitServers(parts, fleet.overrides, ({ made }) => made.has(id)), isKept])
-    return { ...body, warnings: [...warnings, ...warnOfDisk(parts)], servers }
+    return {
+      ...body,
+      warnings: [...warnings, ...warnOfEarlierReleases(parts, override, servers.missing), ...warnOfDisk(parts)],
+      servers,
+    }
   })
 
   addRoute(server, 'DELETE /api/v1/overrides/{target}', async ({ target, author, by: named }, _reply, caller) => {
@@ -76,6 +101,34 @@ export function addOverrideRoutes(server: FastifyInstance, parts: Parts): void {
   })
 }
 
+/**
+ * The drains that a new one replaces: those of its target with another share. A full drain of another author stays, because the
+ * site may be switched off; so does a drill. A planned drain replaces nothing.
+ */
+function findReplaced(
+  made: Override,
+  inForce: readonly Override[],
+): { readonly replaced: readonly Override[]; readonly notes: readonly string[] } {
+  const others = inForce.filter((one) => differInShare(one, made))
+  const mayEnd = ({ percent, author, drill }: Override): boolean =>
+    made.startsAt === undefined && (percent !== undefined || (author === made.author && drill !== true))
+  const notes = others
+    .filter((one) => !mayEnd(one))
+    .map((one) => `still in force, and the larger share applies: ${say(one)} (${one.author}, ${one.id})`)
+  return { replaced: others.filter(mayEnd), notes }
+}
+
+/** Release b7b9a8c8, the one that sends no commit, ignores partial drains. */
+function warnOfEarlierReleases({ fleet }: Parts, { percent }: Override, missing: readonly string[]): readonly string[] {
+  if (percent === undefined) return []
+  return fleet.peers
+    .filter(({ vantage, name, body }) => body.commit === undefined && missing.includes(`${vantage}/${name}`))
+    .map(
+      ({ vantage, name, body }) =>
+        `server ${vantage}/${name} runs ${body.version}, which ignores a drain with a share: upgrade it`,
+    )
+}
+
 /** Whether an operator's input means this override: its id, or its target with or without `site:`. */
 function isMeant({ id, target }: Override, which: string): boolean {
   const text = printOverrideTarget(target)
@@ -83,7 +136,7 @@ function isMeant({ id, target }: Override, which: string): boolean {
 }
 
 /** Resolves a target, and computes the effect of an action on it. Throws an ApiError for an unknown target. */
-function preview(
+export function preview(
   parts: Parts,
   text: string,
   action: Override['action'],
@@ -109,7 +162,7 @@ function warnOfRemaining({ fleet }: Parts, endpoints: readonly string[]): readon
 }
 
 /** Warns if the override could not be saved: it is in force, but would be lost in a restart. */
-function warnOfDisk({ fleet }: Parts): readonly string[] {
+export function warnOfDisk({ fleet }: Parts): readonly string[] {
   return fleet.problems.all.flatMap(({ kind, message }) => (kind === 'state_not_saved' ? [message] : []))
 }
 
@@ -127,6 +180,6 @@ function fieldsOf({ id, target, action, author, reason }: Override): Readonly<Re
   return { override: id, target: printOverrideTarget(target), action, author, reason }
 }
 
-function say({ target, action, reason }: Override): string {
-  return `${action} ${printOverrideTarget(target)}: ${reason}`
+function say(override: Override): string {
+  return `${actionWords(printOverride(override))} ${printOverrideTarget(override.target)}: ${override.reason}`
 }

@@ -1,0 +1,51 @@
+import { beginReport, observe } from './drill-report.ts'
+import { reportMarkdown } from './report-markdown.ts'
+
+const at = (seconds: number) => new Date(seconds * 1000).toISOString()
+const BEGUN = beginReport('fra', {
+  refusals: [],
+  warnings: [],
+  predicted: { services: [], loads: [{ site: 'fra', unit: 'rps', before: 100, after: 0, limit: 200 }], ttlSeconds: 30 },
+  override: {
+    id: '1',
+    target: 'site:fra',
+    kind: 'site',
+    action: 'drain',
+    reason: '<b>[x](y)',
+    author: 'alice',
+    createdAt: at(0),
+    startsAt: at(0),
+    expiresAt: at(60),
+  },
+  servers: { have: ['fra/ns1'], missing: [] },
+})
+const look = (seconds: number, answers: number | null, load: number | null, missing: string[] = []) => ({
+  now: at(seconds),
+  end: null,
+  servers: { have: ['fra/ns1'], missing },
+  sites: [{ site: 'fra', answers, load, isReported: load !== null }],
+})
+
+test('the report counts from the last answer with the site, and adds the TTL', () => {
+  const looks = [look(0, 9, 100, ['iad/ns2']), look(1, 0, 110), look(2, 3, 90), look(3, 0, 80), look(20, 0, 10)]
+  const early = looks.reduce(observe, BEGUN)
+  expect(early).toMatchObject({
+    inForceSeconds: 1,
+    answersStoppedSeconds: 3,
+    loadLeftSeconds: 20,
+    trafficLeftSeconds: null,
+  })
+  expect(observe(early, look(40, 0, 1))).toMatchObject({
+    trafficLeftSeconds: 33,
+    observed: [{ peakLoad: 110, lastLoad: 1 }],
+  })
+})
+
+test('without capacities the report says that answers were not measured', () => {
+  const report = [look(1, null, null), look(40, null, null)].reduce(observe, BEGUN)
+  expect(reportMarkdown(report)).toMatch(/not measured.*\n.*cached answer expired: after 31 s/)
+})
+
+test('a reason does not become markup', () => {
+  expect(reportMarkdown(BEGUN)).toContain('\\<b\\>\\[x\\](y)')
+})

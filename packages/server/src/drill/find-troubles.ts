@@ -1,0 +1,40 @@
+import { listWords } from '@windrose/api'
+import type { Fleet } from '@windrose/fleet'
+import { cellVerdict, DRAINED, troubledPools, Verdict } from '@windrose/steering'
+
+/** Why a site cannot be spared now, in sentences: pools of other sites that are down or drained, and other sites that are full. */
+export function findTroubles(
+  { watched, capacity }: Pick<Fleet, 'watched' | 'capacity'>,
+  site: string,
+): readonly string[] {
+  const { health } = watched.table
+  const down: string[] = []
+  const drained: string[] = []
+  for (const service of watched.configuration.services) {
+    const troubled = troubledPools(service, health)
+    for (const [position, { siteName, endpoints, nested }] of service.pools.entries()) {
+      if (siteName === site || nested !== undefined) continue
+      const cells = endpoints.flatMap(({ index, weight }) => (weight > 0 ? health.cells[index]! : []))
+      if (cells.length === 0) continue
+      // A pool that is forced down is out of service, not troubled.
+      const isDown = troubled.has(position) || cells.every((cell) => cellVerdict(cell) === Verdict.down)
+      if (isDown) down.push(`${service.name}/${siteName}`)
+      else if (cells.every((cell) => (cell & DRAINED) !== 0)) drained.push(`${service.name}/${siteName}`)
+    }
+  }
+  const full = capacity.sites(watched).filter((use) => use.site !== site && use.excess > 0)
+  return [
+    ...sayPools(down, 'down'),
+    ...sayPools(drained, 'drained'),
+    ...full.map(({ site: name, load = 0, limit, unit }) => `${name} is over its limit: ${printUse(load, limit, unit)}`),
+  ]
+}
+
+/** `4200 of 4000 qps`. */
+export function printUse(load: number, limit: number, unit: string): string {
+  return `${Number(load.toFixed(2))} of ${Number(limit.toFixed(2))} ${unit}`
+}
+
+function sayPools(pools: readonly string[], state: string): string[] {
+  return pools.length === 0 ? [] : [`${listWords(pools, 5)} ${pools.length === 1 ? 'is' : 'are'} ${state}`]
+}
