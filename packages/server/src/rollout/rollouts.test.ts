@@ -1,4 +1,4 @@
-import { randomBytes } from 'node:crypto'
+import { generateKeyPairSync, randomBytes } from 'node:crypto'
 import { existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -99,6 +99,9 @@ test.each([
 test('keys that a reload has added do not count before the restart that puts them to use', async () => {
   const stores = 'stores: ["redis://127.0.0.1:1"]'
   await open(`${CONFIG}health: { ${stores} }`)
+  const pem = generateKeyPairSync('ed25519').privateKey.export({ format: 'pem', type: 'pkcs8' })
+  writeFileSync(join(server.directory, 'k.pem'), pem, { mode: 0o600 })
+  writeFileSync(join(server.directory, 'k.yaml'), `servers: { a/b: ["${randomBytes(32).toString('base64')}"] }`)
   server.writeConfig(
     `${CONFIG}revisions: on\nhealth: { ${stores}, vantage: a, name: b, keys: k.yaml, signing_key: k.pem }`,
   )
