@@ -30,6 +30,11 @@ export function withForeignTexts<T>(value: T): T {
   return Object.fromEntries(Object.entries(value).map(([key, one]) => [key, withForeignTexts(one)])) as T
 }
 
+/** The lines of a text of `withForeignTexts` that is meant to have several. */
+export function foreignLines(text: string): readonly string[] {
+  return foreignText(text).split(FOREIGN_BREAK)
+}
+
 function foreignText(text: string): string {
   return text.replaceAll('\n', FOREIGN_BREAK)
 }

@@ -1,6 +1,7 @@
 import { printBuild } from '@windrose/api'
 import { BUILD } from '@windrose/server'
 import { Command, Option } from 'commander'
+import { addApply } from './apply/apply-commands.ts'
 import { type ApiOptions, clientOf, localApi, withApi } from './client/api-options.ts'
 import { addCompletion } from './completion/completion-command.ts'
 import { addFleet } from './fleet-commands.ts'
@@ -41,6 +42,7 @@ export function createProgram(exit: (code: number) => void): Command {
   addWhatIf(program, exit)
   addLearn(program, exit)
   addOperating(program, exit)
+  addApply(program, exit)
   addZone(program)
   addMigration(program, exit)
   addDemo(program)

@@ -52,6 +52,8 @@ export const EXAMPLES: Readonly<Record<string, readonly string[]>> = {
   simulate: ['--kill fra', '--candidate new.yaml --service web', '--current windrose.yaml --drain fra --html map.html'],
   replay: ['queries.log --candidate new.yaml', 'queries.log --current old.yaml --candidate new.yaml'],
   'diff-answers': ['--current 192.0.2.53:53 --candidate 127.0.0.1:5300 --names www.gslb.example.com'],
+  apply: ['windrose.yaml --reason "add sin"', 'windrose.yaml --yes --json'],
+  rollback: ['--reason "sin is too slow"', '--to files'],
   'zone export': ['gslb.example.com > gslb.example.com.zone'],
   'zone retransfer': ['gslb.example.com'],
   'acme present': ['www.gslb.example.com "$CERTBOT_VALIDATION"'],

@@ -6,6 +6,7 @@ export const GROUPS: Readonly<Record<string, readonly string[]>> = {
   'Move traffic:': ['drain', 'undrain', 'drill', 'failback', 'override'],
   'Change endpoints:': ['endpoint', 'source'],
   'Preview a change:': ['plan', 'simulate', 'replay', 'diff-answers'],
+  'Change all servers:': ['apply', 'rollback'],
   'Manage zones and data:': ['zone', 'acme', 'import', 'geo', 'learn'],
   'Manage access:': ['keys', 'store'],
 }

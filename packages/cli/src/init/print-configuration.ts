@@ -16,7 +16,7 @@ export function printConfiguration(design: Design, server?: DesignedServer): str
   const { zone, sites, check } = design
   const keys = Object.entries(check ?? {}).map(([key, value]) => `${key}: ${scalar(value)}`)
   return [
-    '# Made by "windrose init". After a change: windrose check, then windrose reload.',
+    `# Made by "windrose init". After a change: windrose check, then windrose ${server === undefined ? 'reload' : 'apply FILE'}.`,
     server === undefined ? ALONE : printMachine(design, server),
     `sites:\n${sites.map(printSite).join('\n')}`,
     ...(check === undefined

@@ -1,5 +1,17 @@
-import type { ActionBody, AuditBody, IncidentsBody, LoadHistoryBody, TransitionsBody } from '@windrose/api'
+import {
+  type ActionBody,
+  type AuditBody,
+  actionWords,
+  type IncidentsBody,
+  type LoadHistoryBody,
+  type RolloutBody,
+  type RolloutsBody,
+  rolloutOutcome,
+  type TransitionsBody,
+} from '@windrose/api'
+import { planLines, rolloutTitle } from '../apply/rollout-lines.ts'
 import type { ControlClient } from '../client/control-client.ts'
+import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { readDurationOption } from '../options/duration-option.ts'
 import { paint, print, printJson, table } from '../output.ts'
 import { printTime } from '../print-time.ts'
@@ -27,20 +39,27 @@ export async function showHistory(client: ControlClient, { since, verdicts, load
     return
   }
   const query = `from=${start}&limit=1000`
-  const [{ incidents }, { actions, sources = [] }, { transitions }] = await Promise.all([
+  const [{ incidents }, { actions, sources = [] }, { transitions }, rollouts] = await Promise.all([
     client.get<IncidentsBody>('/api/v1/incidents?limit=1000'),
     client.get<AuditBody>(`/api/v1/audit?${query}`),
     verdicts ? client.get<TransitionsBody>(`/api/v1/transitions?${query}`) : { transitions: [] },
+    askRollouts(client, start),
   ])
   const recent = incidents.filter(({ upAt }) => upAt === null || upAt >= start)
   if (json) {
-    printJson({ incidents: recent, actions, sources, ...(verdicts ? { transitions } : {}) })
+    printJson({ incidents: recent, actions, sources, rollouts, ...(verdicts ? { transitions } : {}) })
     return
   }
   const rows = [
     ...recent.flatMap(incidentRows),
     ...actions.map((action) => [action.at, actionText(action)]),
     ...sources.map(({ at, message }) => [at, message]),
+    ...rollouts.map((rollout) => [
+      rollout.startedAt,
+      rolloutTitle(rollout),
+      rolloutOutcome(rollout),
+      ...planLines(rollout),
+    ]),
     ...transitions.map(({ at, endpoint, to, reason }) => [at, `endpoint ${endpoint} is ${to}: ${reason}`]),
   ].sort(([a = ''], [b = '']) => (a < b ? 1 : -1))
   print(
@@ -48,9 +67,23 @@ export async function showHistory(client: ControlClient, { since, verdicts, load
       ? `nothing happened in the last ${since}`
       : table(
           ['TIME', 'EVENT'],
-          rows.map(([at = '', text = '']) => [printTime(at), text]),
+          rows.flatMap(([at = '', text = '', ...more]) => [
+            [printTime(at), text],
+            ...more.map((line) => ['', `  ${line}`]),
+          ]),
         ),
   )
+}
+
+/** The rollouts since `start`. A server of an earlier release refuses the request, and has none. */
+async function askRollouts(client: ControlClient, start: string): Promise<readonly RolloutBody[]> {
+  try {
+    const { rollouts } = await client.get<RolloutsBody>('/api/v1/rollouts')
+    return rollouts.filter(({ endedAt }) => endedAt === undefined || endedAt >= start)
+  } catch (error) {
+    if (error instanceof CommandFailure && error.code === ExitCode.refused) return []
+    throw error
+  }
 }
 
 /** The mean load of each site by hour, newest first; for a site without a capacity its answers a second. */
@@ -75,9 +108,9 @@ function loadTable({ from, stepSeconds, sites }: LoadHistoryBody): string {
 
 function actionText(action: ActionBody): string {
   if (action.kind === 'override') {
-    const { target, action: what, reason, id } = action.override
+    const { target, reason, id } = action.override
     const by = action.by === '' ? '' : ` by ${action.by}`
-    return `${what} of ${target} ${action.action}${by}: ${reason} (${id})`
+    return `${actionWords(action.override)} of ${target} ${action.action}${by}: ${reason} (${id})`
   }
   if (action.kind === 'problem') {
     const { level, message } = action

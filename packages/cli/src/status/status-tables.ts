@@ -1,5 +1,5 @@
 import type { OverridesBody, SiteBody, StatusBody } from '@windrose/api'
-import { printBuild } from '@windrose/api'
+import { actionWords, printBuild } from '@windrose/api'
 import { age, paint, table } from '../output.ts'
 import { printTime } from '../print-time.ts'
 
@@ -109,10 +109,10 @@ function number(value: number): string {
 
 /** A table of overrides for `status` and `override list`; `heading` is the title of the first column. */
 export function overrideTable(heading: string, overrides: OverridesBody['overrides']): string {
-  const rows = overrides.map(({ id, target, action, author, startsAt, expiresAt, reason }) => [
+  const rows = overrides.map(({ id, target, author, startsAt, expiresAt, reason, ...what }) => [
     id,
     target,
-    action,
+    actionWords(what),
     author,
     printTime(startsAt),
     expiresAt === null ? 'until cleared' : printTime(expiresAt),

@@ -92,14 +92,14 @@ test('blanking keeps any fleet value, in block and flow style', () => {
       : `log:\n  level: ${JSON.stringify(title)}\nsites: ${JSON.stringify(sites)} # ${title}\n`
     expect(parse(blankMachineSettings(text))).toEqual({ sites })
   })
-  fc.assert(property, { seed: 1 })
+  fc.assert(property)
 })
 
 test('any octets survive as a text', () => {
   const property = fc.property(fc.uint8Array(), (octets) => {
     expect([...octetsOfText(JSON.parse(JSON.stringify(textOfOctets(octets))))]).toEqual([...octets])
   })
-  fc.assert(property, { seed: 1 })
+  fc.assert(property)
 })
 
 test.each([

@@ -5,6 +5,7 @@ import { Answer } from '../client/answer.tsx'
 import { worstFirst } from '../common/first-rows.tsx'
 import { describeRate } from '../service/answers-chart.tsx'
 import { fleetHeadline } from './headline.ts'
+import { RevisionList } from './revision-list.tsx'
 
 /** Shows whether all servers give the same answers, and which processes check the endpoints. */
 export function FleetView({ status }: { readonly status: StatusBody }): JSX.Element {
@@ -75,6 +76,7 @@ export function FleetView({ status }: { readonly status: StatusBody }): JSX.Elem
             </>
           )}
         </section>
+        <RevisionList now={now} />
         {agents.length > 0 && (
           <section>
             <div class="head">

@@ -1,5 +1,5 @@
 import type { AuditBody, IncidentBody, TransitionBody } from '@windrose/api'
-import { clock, countWords, largestMove, listWords, percent, WEIGHT_WORDS } from '@windrose/api'
+import { clock, countWords, drainedWords, largestMove, listWords, percent, WEIGHT_WORDS } from '@windrose/api'
 
 /** One line in the list of events. */
 export interface Change {
@@ -136,7 +136,7 @@ function describeAction(action: AuditBody['actions'][number]): Change {
   const made = isScheduled(action)
     ? `${what} scheduled for ${clock(startsAt, at)}`
     : kind === 'drain'
-      ? 'drained'
+      ? drainedWords(action.override)
       : `forced ${kind}`
   const text =
     action.action === 'made'

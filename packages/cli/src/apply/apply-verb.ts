@@ -1,0 +1,52 @@
+import { countWords } from '@windrose/api'
+import { packRevision } from '@windrose/config'
+import { sayProblems } from '../check/say-problems.ts'
+import type { ControlClient } from '../client/control-client.ts'
+import { CommandFailure, ExitCode } from '../exit-code.ts'
+import { print, printJson, say } from '../output.ts'
+import { askPlan } from '../plan/ask-plan.ts'
+import { planSummary, planText } from '../plan/plan-text.ts'
+import { progress } from '../progress/progress.ts'
+import { confirm } from './confirm.ts'
+import { lookAtFleet, type RolloutWish, runRollout } from './run-rollout.ts'
+
+/** Options of `windrose apply`. */
+export interface ApplyWish extends RolloutWish {
+  readonly allowFailingChecks?: boolean
+}
+
+/** `windrose apply FILE`. Returns the exit code. */
+export async function apply(client: ControlClient, file: string, wish: ApplyWish): Promise<ExitCode> {
+  const revision = await pack(file)
+  // Before the plan: the server refuses the request if another apply ends in between.
+  const { head, settled, rollouts } = await lookAtFleet(client)
+  progress('planning')
+  const plan = await askPlan(client, file)
+  ;(wish.json ? say : print)(planText(plan))
+
+  const isApplied = rollouts.some(({ id, content }) => id === head && content !== null)
+  if (isApplied && settled && plan.before.revision === plan.after.revision) {
+    if (wish.json) printJson({ plan, rollout: null })
+    else print('nothing to apply: the servers have this revision')
+    return ExitCode.done
+  }
+  if (plan.failingChecks > 0 && !wish.allowFailingChecks) {
+    const failed = `${countWords(plan.failingChecks, 'probe')} of new or changed checks failed`
+    throw new CommandFailure(`not applied: ${failed}; correct them, or add --allow-failing-checks`)
+  }
+  if (JSON.stringify(await pack(file)) !== JSON.stringify(revision)) {
+    throw new CommandFailure('not applied: the files changed while the plan was made; run the command again')
+  }
+  await confirm('Apply this to all servers?', wish)
+  const request = { ...revision, parent: head, plan: planSummary(plan).join('\n').slice(0, PLAN_MAX) }
+  return runRollout(client, '/api/v1/rollouts', request, wish, { plan })
+}
+
+const PLAN_MAX = 4000
+
+async function pack(file: string): Promise<object> {
+  const revision = await packRevision(file)
+  if (!('problems' in revision)) return revision
+  sayProblems(revision.problems)
+  throw new CommandFailure(`not applied: ${countWords(revision.problems.length, 'error')}`)
+}

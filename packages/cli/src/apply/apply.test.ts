@@ -1,0 +1,96 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { askPlan } from '../plan/ask-plan.ts'
+import { apply } from './apply-verb.ts'
+import { rollback } from './rollback-verb.ts'
+import { followRollout } from './run-rollout.ts'
+
+jest.mock('../plan/ask-plan.ts', () => ({ askPlan: jest.fn() }))
+jest.mock('../plan/plan-text.ts', () => ({ planText: () => 'the plan', planSummary: () => ['one', 'two'] }))
+jest.mock('../progress/progress.ts', () => ({ progress() {}, endProgress() {}, aboveProgress: (print) => print() }))
+
+const folder = mkdtempSync(join(tmpdir(), 'windrose-apply-'))
+const file = join(folder, 'new.yaml')
+const PLAN = { before: { revision: 'a' }, after: { revision: 'b' }, failingChecks: 0 }
+const OLD = { id: 'r1', parent: null, kind: 'apply', content: 'c', author: 'ann', reason: '', plan: '', phase: 'done' }
+const NEW = { ...OLD, id: 'r2', parent: 'r1', first: 'fra/ns1', servers: [{ server: 'fra/ns1', state: 'agrees' }] }
+const FLEET = { head: 'r1', settled: true, servers: [], rollouts: [OLD] }
+const { isTTY } = process.stdin
+let output = ''
+
+beforeEach(() => {
+  output = ''
+  process.stdin.isTTY = false
+  writeFileSync(file, 'state_dir: mine\nsites: { fra: {} }\n')
+  jest.mocked(askPlan).mockResolvedValue(PLAN)
+  for (const stream of [process.stdout, process.stderr]) {
+    jest.spyOn(stream, 'write').mockImplementation((text) => {
+      output += text
+      return true
+    })
+  }
+})
+afterEach(() => jest.restoreAllMocks())
+afterAll(() => {
+  process.stdin.isTTY = isTTY
+  rmSync(folder, { recursive: true })
+})
+
+function clientOf(before = {}, ending = {}) {
+  const get = jest.fn().mockResolvedValueOnce({ ...FLEET, ...before })
+  get.mockResolvedValue({ ...FLEET, rollouts: [{ ...NEW, ...ending }, OLD] })
+  return { get, send: jest.fn().mockResolvedValue(NEW) }
+}
+
+test.each([
+  [{}, 0, 'rollout r2: applied'],
+  [{ phase: 'aborted', aborted: { by: 'iad/ns2', why: 'down' } }, 1, 'rolled back, because iad/ns2 reports: down'],
+  [{ phase: 'lost', aborted: { by: 'iad/ns2', why: 'r3' } }, 1, 'another apply won: r3'],
+])('apply sends the fleet settings with the plan, and reports the end %j', async (ending, code, text) => {
+  const client = clientOf({}, ending)
+  expect(await apply(client, file, { yes: true, reason: 'why' })).toBe(code)
+  const files = { 'windrose.yaml': '\nsites: { fra: {} }\n' }
+  expect(client.send.mock.calls[0][2]).toMatchObject({ files, parent: 'r1', plan: 'one\ntwo', reason: 'why' })
+  expect(output).toContain(text)
+})
+
+test.each([
+  ['add --yes', {}, () => PLAN, {}],
+  ['--allow-failing-checks', {}, () => ({ ...PLAN, failingChecks: 1 }), { yes: true }],
+  ['takes none', { unavailable: 'takes none' }, () => PLAN, { yes: true }],
+  ['another apply won', { rollouts: [{ ...NEW, phase: 'rest' }] }, () => PLAN, { yes: true }],
+  ['the files changed', {}, () => writeFileSync(file, 'sites: { iad: {} }') ?? PLAN, { yes: true }],
+  ['1 error', {}, () => writeFileSync(file, 'sites: 1') ?? PLAN, { yes: true }],
+])('apply starts nothing, and says "%s"', async (message, before, plan, wish) => {
+  jest.mocked(askPlan).mockImplementation(plan)
+  const client = clientOf(before)
+  await expect(apply(client, file, wish)).rejects.toThrow(message)
+  expect(client.send).not.toHaveBeenCalled()
+})
+
+test('apply goes on with a failing check if it is allowed, and does nothing for the revision in force', async () => {
+  jest.mocked(askPlan).mockResolvedValue({ ...PLAN, failingChecks: 1 })
+  expect(await apply(clientOf(), file, { yes: true, allowFailingChecks: true })).toBe(0)
+  jest.mocked(askPlan).mockResolvedValue({ ...PLAN, after: PLAN.before })
+  expect(await apply(clientOf(), file, {})).toBe(0)
+  expect(output).toContain('nothing to apply')
+})
+
+test('rollback names what it returns to, and refuses what was never applied', async () => {
+  const client = clientOf()
+  expect(await rollback(client, { yes: true })).toBe(0)
+  expect(client.send.mock.calls[0][2]).toMatchObject({ to: 'files', parent: 'r1' })
+  await expect(rollback(clientOf(), { to: 'r9' })).rejects.toThrow('no rollout "r9"')
+  await expect(rollback(clientOf({ head: null }), {})).rejects.toThrow('nothing to roll back')
+})
+
+test('following outlasts a restart of the server, and gives up with exit code 3', async () => {
+  const pause = async () => {}
+  const get = jest.fn().mockRejectedValue(new Error('no server'))
+  await expect(followRollout({ get }, NEW, pause)).rejects.toMatchObject({ code: 3 })
+  get.mockRejectedValueOnce(new Error('no server')).mockResolvedValue({ ...FLEET, settled: false, rollouts: [NEW] })
+  expect((await followRollout({ get }, NEW, pause)).rollout.phase).toBe('done')
+  get.mockResolvedValue({ ...FLEET, rollouts: [{ ...NEW, phase: 'rest' }] })
+  await expect(followRollout({ get }, NEW, pause)).rejects.toThrow('is still running')
+})

@@ -1,0 +1,12 @@
+import type { RolloutBody } from '@windrose/api'
+import { foreignLines } from '../output.ts'
+
+/** `apply 3f2a829e by alice: new site` */
+export function rolloutTitle({ kind, id, author, reason }: RolloutBody): string {
+  return `${kind} ${id}${author === '' ? '' : ` by ${author}`}${reason === '' ? '' : `: ${reason}`}`
+}
+
+/** The lines of the plan that its author sent. Indent them, so that none can pass for a line of ours. */
+export function planLines({ plan }: RolloutBody): readonly string[] {
+  return foreignLines(plan).filter((line) => line !== '')
+}

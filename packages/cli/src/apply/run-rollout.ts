@@ -1,0 +1,120 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import { type RolloutBody, type RolloutsBody, rolloutOutcome } from '@windrose/api'
+import type { ControlClient } from '../client/control-client.ts'
+import { userName } from '../client/user-name.ts'
+import { CommandFailure, ExitCode } from '../exit-code.ts'
+import { print, printJson, say } from '../output.ts'
+import { endProgress, progress } from '../progress/progress.ts'
+import { rolloutTitle } from './rollout-lines.ts'
+
+/** Options that `apply` and `rollback` share. */
+export interface RolloutWish {
+  readonly reason?: string
+  readonly yes?: boolean
+  readonly json?: boolean
+}
+
+const ROLLOUTS = '/api/v1/rollouts'
+const GOES_ON = 'the servers go on by themselves; "windrose history" shows the outcome'
+
+/** The rollouts before a new one. Throws a CommandFailure if none can start, and warns of servers that will not follow it. */
+export async function lookAtFleet(client: ControlClient): Promise<RolloutsBody> {
+  const fleet = await client.get<RolloutsBody>(ROLLOUTS)
+  if (fleet.unavailable !== undefined) throw new CommandFailure(fleet.unavailable)
+  const running = fleet.rollouts.find(isRunning)
+  if (running !== undefined) {
+    throw new CommandFailure(`another apply won: wait for the end of ${rolloutTitle(running)}`)
+  }
+  warnOfServers(fleet)
+  return fleet
+}
+
+/** Starts a rollout, and prints each server's progress and the outcome. `more` is added to the JSON. Returns the exit code. */
+export async function runRollout(
+  client: ControlClient,
+  path: string,
+  request: object,
+  { reason = '', json = false }: RolloutWish,
+  more: object = {},
+): Promise<ExitCode> {
+  const leave = (signal: NodeJS.Signals): void => {
+    endProgress()
+    say(`stopped watching: ${GOES_ON}`)
+    process.kill(process.pid, signal)
+  }
+  process.once('SIGINT', leave).once('SIGTERM', leave)
+  try {
+    progress('waiting for the first server to compile the revision')
+    const begun = await client.send<RolloutBody>('POST', path, { ...request, reason, author: userName() }, START_MS)
+    say(`rollout ${begun.id} started on ${begun.first}`)
+    progress('waiting for the servers and their checks')
+    const { rollout, fleet } = await followRollout(client, begun)
+    warnOfServers(fleet)
+    if (json) printJson({ ...more, rollout, settled: fleet.settled, servers: fleet.servers })
+    else print(`rollout ${rollout.id}: ${rolloutOutcome(rollout)}`)
+    return rollout.phase === 'done' ? ExitCode.done : ExitCode.refused
+  } finally {
+    process.off('SIGINT', leave).off('SIGTERM', leave)
+  }
+}
+
+/** Polls until the rollout has ended and the servers have followed. The server may restart meanwhile. */
+export async function followRollout(
+  client: Pick<ControlClient, 'get'>,
+  { id }: Pick<RolloutBody, 'id'>,
+  pause: () => Promise<void> = () => sleep(POLL_MS),
+): Promise<{ readonly rollout: RolloutBody; readonly fleet: RolloutsBody }> {
+  const shown = new Map<string, string>()
+  let missed = 0
+  let afterEnd = 0
+  for (let poll = 0; poll < POLLS_MAX; poll++, await pause()) {
+    const fleet = await client.get<RolloutsBody>(ROLLOUTS, ANSWER_MS).catch((error: Error) => error)
+    const rollout = fleet instanceof Error ? undefined : fleet.rollouts.find((one) => one.id === id)
+    if (fleet instanceof Error || rollout === undefined) {
+      if (++missed < MISSED_MAX) continue
+      const why = fleet instanceof Error ? fleet.message : 'the server no longer knows it'
+      throw new CommandFailure(`outcome of rollout ${id} unknown: ${why}; ${GOES_ON}`, ExitCode.unreachable)
+    }
+    missed = 0
+    for (const { server, state } of rollout.servers) {
+      const text = STATES[state]
+      if (text !== undefined && shown.get(server) !== state) say(`  ${server}: ${text}`)
+      shown.set(server, state)
+    }
+    if (!isRunning(rollout) && (fleet.settled || ++afterEnd > SETTLING_POLLS)) return { rollout, fleet }
+  }
+  throw new CommandFailure(`rollout ${id} is still running: ${GOES_ON}`, ExitCode.unreachable)
+}
+
+const STATES: Partial<Record<RolloutBody['servers'][number]['state'], string>> = {
+  checking: 'serves it, waiting for its checks',
+  agrees: 'serves it, checks agree',
+  refused: 'refuses it',
+  lost: 'unreachable',
+}
+
+function isRunning({ phase }: RolloutBody): boolean {
+  return phase === 'first' || phase === 'rest'
+}
+
+function warnOfServers({ servers }: RolloutsBody): void {
+  for (const { server, state, problem } of servers) {
+    if (state !== 'current') say(`warning: server ${server} ${WARNINGS[state]}${problem ? `: ${problem}` : ''}`)
+  }
+}
+
+const WARNINGS = {
+  behind: 'does not serve the revision in force yet',
+  lost: 'is unreachable, and catches up when it is back',
+  not_taking_part: 'takes no revisions, and keeps its own file',
+} as const
+
+/** The server compiles the revision first, and may wait for a running reload. It gives up after a minute for each. */
+const START_MS = 130_000
+const ANSWER_MS = 3000
+const POLL_MS = 250
+/** Ten minutes: twice as long as the servers allow a rollout. */
+const POLLS_MAX = 2400
+/** At least 15 s, enough for a restart. */
+const MISSED_MAX = 60
+const SETTLING_POLLS = 60

@@ -1,0 +1,48 @@
+import { join } from 'node:path'
+import { openBrowser } from '../../bench/src/measure/open-browser.ts'
+import { findBarriers, keepPicture, textOf } from '../support/browser.ts'
+import { addresses, dig } from '../support/dig.ts'
+import { startServer } from '../support/server.ts'
+import { ZONE } from '../support/zone.ts'
+
+const fleet = (address: string): string => `
+sites: { fra: { at: [50.11, 8.68] } }
+services: { web: { policy: all, pools: { fra: [${address}] } } }
+zones: { gslb.example: { records: gslb.example.zone, steer: { www: web } } }
+`
+
+test('an applied file is served, outlasts a restart, shows in history and the dashboard, and is rolled back', async () => {
+  const server = await startServer({
+    'windrose.yaml': `revisions: on\nhealth: { control: [] }${fleet('192.0.2.1')}`,
+    'gslb.example.zone': ZONE,
+    'laptop/new.yaml': fleet('192.0.2.2'),
+    'laptop/gslb.example.zone': ZONE,
+  })
+  const browser = await openBrowser()
+  const answer = async () => addresses(await dig('127.0.0.1', server.port, 'www.gslb.example'))
+  try {
+    const applied = await server.verb('apply', join(server.folder, 'laptop/new.yaml'), '--yes', '--reason', 'new rack')
+    expect(applied).toMatchObject({ code: 0, output: expect.stringMatching(/rollout \w+: applied/) })
+    expect(await answer()).toEqual(['192.0.2.2'])
+    await server.halt()
+    await server.start()
+    expect(await answer()).toEqual(['192.0.2.2'])
+    expect((await server.verb('history')).output).toMatch(/apply \w+ by .*: new rack\n +applied\n +\S/)
+
+    const back = await server.verb('rollback', '--yes')
+    expect(back).toMatchObject({ code: 0, output: expect.stringMatching(/rollout \w+: rolled back/) })
+    expect(await answer()).toEqual(['192.0.2.1'])
+
+    const page = await browser.newPage()
+    page.setDefaultTimeout(120_000)
+    await page.goto(`${server.api}/#fleet`)
+    const entry = page.locator('li', { hasText: 'new rack' })
+    await entry.locator('summary').click()
+    expect(await textOf(entry)).toMatch(/applied.*192\.0\.2\.2/s)
+    expect(await findBarriers(page)).toEqual([])
+    await keepPicture(page, 'revisions')
+  } finally {
+    await browser.close()
+    await server.stop()
+  }
+})
