@@ -203,6 +203,9 @@ importers:
       '@windrose/geo':
         specifier: workspace:*
         version: link:../geo
+      '@windrose/guarantees':
+        specifier: workspace:*
+        version: link:../guarantees
       '@windrose/importers':
         specifier: workspace:*
         version: link:../importers
@@ -369,6 +372,24 @@ importers:
         specifier: 5.0.7
         version: 5.0.7
 
+  packages/guarantees:
+    dependencies:
+      '@windrose/config':
+        specifier: workspace:*
+        version: link:../config
+      '@windrose/dns':
+        specifier: workspace:*
+        version: link:../dns
+      '@windrose/geo':
+        specifier: workspace:*
+        version: link:../geo
+      '@windrose/ip':
+        specifier: workspace:*
+        version: link:../ip
+      '@windrose/steering':
+        specifier: workspace:*
+        version: link:../steering
+
   packages/health:
     dependencies:
       '@windrose/dns':
@@ -466,6 +487,9 @@ importers:
       '@windrose/geo':
         specifier: workspace:*
         version: link:../geo
+      '@windrose/guarantees':
+        specifier: workspace:*
+        version: link:../guarantees
       '@windrose/health':
         specifier: workspace:*
         version: link:../health
@@ -526,6 +550,9 @@ importers:
       '@windrose/geo':
         specifier: workspace:*
         version: link:../geo
+      '@windrose/guarantees':
+        specifier: workspace:*
+        version: link:../guarantees
       '@windrose/health':
         specifier: workspace:*
         version: link:../health
@@ -609,6 +636,9 @@ importers:
       '@windrose/geo':
         specifier: workspace:*
         version: link:../geo
+      '@windrose/guarantees':
+        specifier: workspace:*
+        version: link:../guarantees
       '@windrose/health':
         specifier: workspace:*
         version: link:../health

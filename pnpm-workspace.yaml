@@ -18,6 +18,7 @@ packages:
   - packages/importers
   - packages/fleet
   - packages/answering
+  - packages/guarantees
   - packages/snapshot
   - packages/what-if
   - packages/dashboard

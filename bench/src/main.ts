@@ -25,6 +25,7 @@ import { maps } from './suites/maps.ts'
 import { memory } from './suites/memory.ts'
 import { newEndpoint } from './suites/new-endpoint.ts'
 import { policies } from './suites/policies.ts'
+import { proof } from './suites/proof.ts'
 import { protection } from './suites/protection.ts'
 import { rollout } from './suites/rollout.ts'
 import { scrape } from './suites/scrape.ts'
@@ -46,6 +47,7 @@ const SUITES: Readonly<Record<string, Suite>> = {
   workers: twoWorkers,
   maps,
   simulate: whatIf,
+  proof,
   start: startUp,
   loading,
   memory,
@@ -63,7 +65,7 @@ const SUITES: Readonly<Record<string, Suite>> = {
 }
 
 /** Suites that need no other servers. */
-const ALONE: ReadonlySet<Suite> = new Set([newEndpoint, sources, rollout, hang, scrape, dashboard, kubernetes])
+const ALONE: ReadonlySet<Suite> = new Set([proof, newEndpoint, sources, rollout, hang, scrape, dashboard, kubernetes])
 
 const USAGE = `Usage: npm run bench [-- OPTIONS]
 
@@ -113,7 +115,7 @@ async function main(): Promise<number> {
   const failed: string[] = []
   try {
     // Writing it takes half a minute.
-    const needsDatabase = names.some((name) => !['sources', 'rollout', 'kubernetes'].includes(name))
+    const needsDatabase = names.some((name) => !['proof', 'sources', 'rollout', 'kubernetes'].includes(name))
     const ipv6Blocks = needsDatabase ? writeCountryDatabase(database, IPV6_BLOCKS) : []
     const bench: Bench = {
       generator,
@@ -159,6 +161,7 @@ const IPV6_BLOCKS = 8192
 
 /** The titles of the suites that have a page of their own, so that no figure stands in two. */
 const OWN_PAGES: Readonly<Record<string, string>> = {
+  proof: 'Proofs',
   loading: 'Loading',
   sources: 'Sources',
   rollout: 'Rollouts',

@@ -58,6 +58,10 @@ services:
       dub: [203.0.113.10]
       iad: [198.51.100.10]
 
+# Proven for every client and every failure. A change that breaks it is refused.
+guarantees:
+  - { clients: european-union, served_by: [fra, dub] }
+
 zones:
   gslb.example.com:
     records: zones/gslb.example.com.zone

@@ -10,6 +10,7 @@ import { compileLearnt } from './geo/compile-learnt.ts'
 import { compileNetworks } from './geo/compile-networks.ts'
 import { compileVantages, compileViews } from './geo/compile-views.ts'
 import { refuseBadAreas } from './geo/named-areas.ts'
+import { compileGuarantees } from './guarantees/compile-guarantees.ts'
 import { compileControl } from './process/compile-control.ts'
 import { compileHealth } from './process/compile-health.ts'
 import { compileListen } from './process/compile-listen.ts'
@@ -100,6 +101,7 @@ export function compileConfiguration(
     zones: zones.map(summariseZone),
     transfers,
     updates,
+    ...compileGuarantees(compilation, { sites, services, templates, databases: opened }),
     geo: {
       databases,
       rules,

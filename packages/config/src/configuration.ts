@@ -3,6 +3,7 @@ import type { Check, CheckRule, LoadField, ProbeTarget } from '@windrose/health'
 import type { Prefix } from '@windrose/ip'
 import type { ResponseSettings as NameServerSettings } from '@windrose/nameserver'
 import type { Endpoint, Service } from '@windrose/steering'
+import type { Guarantee } from './guarantees/guarantee.ts'
 import type { Role } from './process/control-tokens.ts'
 import type { HealthConfiguration } from './process/health-configuration.ts'
 import type { LogLevel } from './schema/settings.ts'
@@ -43,6 +44,8 @@ export interface Configuration {
   readonly transfers: readonly TransferredZone[]
   /** The keys that may send DNS UPDATE, of all zones. */
   readonly updates: readonly UpdateRule[]
+  /** Left out if there are none. */
+  readonly guarantees?: readonly Guarantee[]
   readonly geo: GeoConfiguration
   readonly control: ControlConfiguration
   readonly notify: readonly NotifyTarget[]

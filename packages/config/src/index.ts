@@ -25,6 +25,7 @@ export { stampOf } from './files/file-content.ts'
 export type { FileContents, KnownFiles, Sandbox } from './files/file-reader.ts'
 export { includedAmong, updatedFiles } from './geo/compile-databases.ts'
 export { readAreaKey } from './geo/read-area-key.ts'
+export type { Guarantee } from './guarantees/guarantee.ts'
 export { printProblem, printProblems } from './problems/print-problem.ts'
 export {
   findLimitProblem,

@@ -8,6 +8,7 @@ import { shareDashboardUrl } from './control/dashboard-url.ts'
 import { watchDelegations } from './delegation/watch-delegations.ts'
 import { followLearntMap } from './follow-learnt-map.ts'
 import { followServed } from './follow-served.ts'
+import { GuaranteeWatch } from './guarantees/guarantee-watch.ts'
 import { History } from './history/history.ts'
 import { IncidentBook } from './incidents/incident-book.ts'
 import { TransitionLog } from './incidents/transition-log.ts'
@@ -111,6 +112,9 @@ export function openParts(
   closers.add(() => loopLag.stop())
   const whatIf = new WhatIfThread()
   closers.add(() => whatIf.stop())
+  const guarantees = new GuaranteeWatch({ served, fleet, whatIf })
+  guarantees.start()
+  closers.add(() => guarantees.stop())
   const server = `${opened.self.vantage}/${opened.self.name}`
   const { stateDir } = configuration
   const traffic = new Traffic({ served, fleet, server, counting: () => answering.current, stateDir, log, now })

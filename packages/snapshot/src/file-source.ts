@@ -19,6 +19,8 @@ export interface Inputs {
   readonly contents: FileContents
   /** Replaces the fleet settings of the file, and a revision in `contents`. */
   readonly revision?: RevisionFiles | undefined
+  /** Set where a broken guarantee is a problem in the status and no refusal: for new data, and for a start. */
+  readonly skipsGuarantees?: boolean
 }
 
 /** A configuration that has compiled and passed its test queries. */
@@ -74,7 +76,10 @@ export class FileSource extends Value<Compiled> {
 
   /** Compiles the files as they were last loaded, with the hosts that sources list now. */
   prepareHosts(): Promise<Prepared | CompileRefusal> {
-    return this.#prepareWith({ file: this.#options.file, contents: this.current.contents }, this.#listed())
+    return this.#prepareWith(
+      { file: this.#options.file, contents: this.current.contents, skipsGuarantees: true },
+      this.#listed(),
+    )
   }
 
   async #prepareWith(inputs: Inputs, hosts: readonly string[]): Promise<Prepared | CompileRefusal> {
@@ -98,7 +103,7 @@ export class FileSource extends Value<Compiled> {
     const { compiler, file } = this.#options
     const { contents, geography, configuration } = this.current
     return compiler.zones(
-      this.#request({ file, contents: new Map([...contents, ...changed]) }, configuration.hosts),
+      this.#request({ file, contents: new Map([...contents, ...changed]), skipsGuarantees: true }, configuration.hosts),
       geography,
     )
   }
@@ -117,7 +122,7 @@ export class FileSource extends Value<Compiled> {
     this.set({ ...this.current, geography })
   }
 
-  #request({ file, contents, revision }: Inputs, hosts: readonly string[]): ConfigurationFiles {
+  #request({ file, contents, revision, skipsGuarantees }: Inputs, hosts: readonly string[]): ConfigurationFiles {
     const { kept, geography } = this.current
     return {
       file,
@@ -125,6 +130,7 @@ export class FileSource extends Value<Compiled> {
       contents,
       revision,
       hosts,
+      holdsGuarantees: skipsGuarantees !== true,
       runTime: this.#runTime(),
       before: { ...kept, geography },
     }

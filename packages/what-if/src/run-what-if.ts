@@ -2,6 +2,7 @@ import { CLOCK } from './clock.ts'
 import { runExplainArea } from './explain-area/run-explain-area.ts'
 import { explainPast } from './explain-past.ts'
 import { runPlan } from './plan/run-plan.ts'
+import { proveServed } from './prove-served.ts'
 import { runReplay } from './replay/run-replay.ts'
 import { runClients } from './simulate/run-clients.ts'
 import { runSimulation } from './simulate/run-simulation.ts'
@@ -16,6 +17,8 @@ export function runWhatIf(task: WhatIfTask): Promise<WhatIfResult> {
       return runClients(task.present, task.asked, task.counted)
     case 'plan':
       return runPlan(task.present, task.candidate, task.trial, CLOCK)
+    case 'prove':
+      return Promise.resolve(proveServed(task))
     case 'replay':
       return runReplay(task.present, task.request, CLOCK, task.candidate)
     case 'explain':

@@ -14,6 +14,7 @@ import type { AreaQuestion } from './explain-area/explain-area.ts'
 import type { PastState } from './explain-past.ts'
 import type { Plan } from './plan/run-plan.ts'
 import type { CheckTrial } from './plan/try-checks.ts'
+import type { ProofTask, proveServed } from './prove-served.ts'
 import type { CountedClients } from './simulate/run-clients.ts'
 
 /** A task for the what-if thread: a question about another state, or one about very many clients. */
@@ -26,6 +27,7 @@ export type WhatIfTask =
       readonly candidate: ConfigurationFiles
       readonly trial: CheckTrial
     }
+  | ProofTask
   | ({ readonly kind: 'replay'; readonly present: PresentState; readonly request: ReplayRequest } & Candidate)
   | { readonly kind: 'explain'; readonly present: PresentState; readonly question: AreaQuestion }
   | { readonly kind: 'past'; readonly past: PastState; readonly question: ClientQuestion }
@@ -47,6 +49,7 @@ interface WhatIfBodies {
   readonly simulate: SimulationBody
   readonly clients: CountedClients
   readonly plan: Plan
+  readonly prove: ReturnType<typeof proveServed>
   readonly replay: ReplayBody
   readonly explain: AreaExplanationBody
   readonly past: ExplanationBody

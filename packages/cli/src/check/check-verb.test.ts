@@ -26,3 +26,31 @@ zones:
     rmSync(folder, { recursive: true })
   }
 })
+
+test('check prints the guarantees that it proved, and refuses a broken one', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'windrose-check-'))
+  const printed = jest.spyOn(process.stdout, 'write').mockReturnValue(true)
+  jest.spyOn(process.stderr, 'write').mockReturnValue(true)
+  const file = join(folder, 'windrose.yaml')
+  const write = (survives) =>
+    writeFileSync(
+      file,
+      `sites: { fra: {}, ams: {} }
+services: { web: { policy: failover, pools: { fra: [192.0.2.1], ams: [192.0.2.2] } } }
+guarantees: [{ service: web, survives: ${survives} }]`,
+    )
+  try {
+    write(1)
+    expect(await check(file, false)).toBe(0)
+    expect(printed.mock.calls.join('')).toContain('proven: all clients of web served with up to 1 site down')
+    write(2)
+    expect(await check(file, true)).toBe(1)
+    expect(JSON.parse(printed.mock.calls.at(-1)[0])).toMatchObject({
+      ok: false,
+      guarantees: [{ result: 'broken', counterexample: { down: ['fra', 'ams'], site: null } }],
+    })
+  } finally {
+    jest.restoreAllMocks()
+    rmSync(folder, { recursive: true })
+  }
+})

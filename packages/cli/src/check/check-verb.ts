@@ -4,20 +4,27 @@ import { warnOfLostNames } from '@windrose/snapshot'
 import { count } from '../count.ts'
 import { ExitCode } from '../exit-code.ts'
 import { print, printJson } from '../output.ts'
+import { checkGuarantees, printProven, proofAsJson } from './check-guarantees.ts'
 import { sayProblems } from './say-problems.ts'
 
-/** `windrose check FILE`: reports exactly what `serve` would refuse, with the same code. Returns the exit code. */
+/** `windrose check FILE`: reports exactly what a reload would refuse, with the same code. Returns the exit code. */
 export async function check(file: string, json: boolean): Promise<ExitCode> {
   const { configuration, zones, problems: ofFiles } = await readConfiguration(file)
+  const { proofs, problems: ofGuarantees } = checkGuarantees(configuration)
   const problems =
-    configuration === undefined ? ofFiles : [...ofFiles, ...warnOfLostNames(zones, configuration.services)]
+    configuration === undefined
+      ? ofFiles
+      : [...ofFiles, ...warnOfLostNames(zones, configuration.services), ...ofGuarantees]
   const errors = problems.filter(({ severity }) => severity === 'error').length
   const warnings = problems.length - errors
-  if (json) printJson({ ok: configuration !== undefined, errors, warnings, problems: problems.map(withPlace) })
+  const ok = configuration !== undefined && errors === 0
+  const guarantees = proofs.length === 0 ? {} : { guarantees: proofs.map(proofAsJson) }
+  if (json) printJson({ ok, errors, warnings, problems: problems.map(withPlace), ...guarantees })
   else {
     sayProblems(problems)
+    for (const line of printProven(proofs)) print(line)
     const warned = count(warnings, 'warning')
-    print(`${file}: ${configuration === undefined ? `refused, ${count(errors, 'error')}` : 'valid'}, ${warned}`)
+    print(`${file}: ${ok ? 'valid' : `refused, ${count(errors, 'error')}`}, ${warned}`)
   }
-  return configuration === undefined ? ExitCode.refused : ExitCode.done
+  return ok ? ExitCode.done : ExitCode.refused
 }

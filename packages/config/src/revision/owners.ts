@@ -51,6 +51,7 @@ export const OWNERS: Owners<Omit<Settings, Split>> & { readonly [Key in Split]: 
   state_dir: 'machine',
   log: 'machine',
   revisions: 'machine',
+  guarantees: 'fleet',
 }
 
 type Mapping = Readonly<Record<string, unknown>>

@@ -2,6 +2,7 @@ import * as z from 'zod'
 import { checksSchema } from './check.ts'
 import { durationBetween } from './duration.ts'
 import { geoSchema } from './geo.ts'
+import { guaranteesSchema } from './guarantee.ts'
 import { healthSchema } from './health.ts'
 import { nameSchema, switchSchema, textSchema } from './name.ts'
 import { notifySchema } from './notify.ts'
@@ -40,6 +41,7 @@ export const configurationSchema = z.strictObject({
     .prefault({})
     .describe('Settings for all sources that add endpoints at run time.'),
   zones: zonesSchema,
+  guarantees: guaranteesSchema,
   health: healthSchema,
   control: z
     .strictObject({

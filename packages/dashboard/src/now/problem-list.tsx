@@ -18,6 +18,8 @@ const ADVICE: Readonly<Record<string, string>> = {
   endpoints_unconfirmed: 'Fix the check, or let a server or agent in another location reach the endpoints.',
   checks_not_running: 'Fix the cause on that machine. Until then it does not vote on these targets.',
   clock_wrong: 'Fix NTP on that machine. Scheduled drains depend on its clock.',
+  guarantee_broken: 'End the drain, restore the endpoints, or change the policy. Details: windrose check',
+  guarantee_unproven: 'It may hold or not. Narrow the guarantee, or add a fence. Details: windrose check',
   delegation: 'Fix the records in the parent zone, or the name server. Details: windrose check',
   site_full: 'Add capacity, or drain less important services.',
   cut_off: "Check this server's network. The other servers decide until it is back.",

@@ -39,6 +39,8 @@ export const PROBLEM_KINDS = [
   'zone_not_refreshed',
   'primary_failing',
   'delegation',
+  'guarantee_broken',
+  'guarantee_unproven',
   /** A bug in windrose. The problem is listed until the next restart. */
   'unexpected_error',
   /** Problems of agents. */

@@ -15,8 +15,15 @@ export interface WalkedSpace {
   readonly after?: Uint32Array | undefined
 }
 
-/** Called for each part of the space with its numbers, its classes, and the length of its prefix. */
-export type VisitPart = (place: number, network: number, before: number, after: number, length: number) => void
+/** Called for each part of the space with its numbers, its classes, and its prefix. The walk overwrites `octets`. */
+export type VisitPart = (
+  place: number,
+  network: number,
+  before: number,
+  after: number,
+  length: number,
+  octets: Uint8Array,
+) => void
 
 /**
  * Divides the address space of a family into prefixes inside which nothing changes: place, network, and the client class of both
@@ -62,7 +69,7 @@ class Walk {
   #walkOne(place: number, network: number, depth: number, leaf: number): void {
     const isWhole = leafLength(leaf) <= depth
     if (isWhole && place >= 0 && network >= 0) {
-      this.#visit(place, network, leafClass(leaf), leafClass(leaf), depth)
+      this.#visit(place, network, leafClass(leaf), leafClass(leaf), depth, this.#octets)
       return
     }
     this.#walkOne(this.#place(place, 0), this.#network(network, 0), depth + 1, leaf)
@@ -76,7 +83,7 @@ class Walk {
     const isBeforeWhole = leafLength(before) <= depth
     const isAfterWhole = leafLength(after) <= depth
     if (isBeforeWhole && isAfterWhole && place >= 0 && network >= 0) {
-      this.#visit(place, network, leafClass(before), leafClass(after), depth)
+      this.#visit(place, network, leafClass(before), leafClass(after), depth, this.#octets)
       return
     }
     this.#walkTwo(this.#place(place, 0), this.#network(network, 0), depth + 1, before, after)

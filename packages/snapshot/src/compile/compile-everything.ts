@@ -1,6 +1,7 @@
 import { buildKey, type ConfiguredZone, readConfiguration } from '@windrose/config'
 import { nameKey, printName } from '@windrose/dns'
 import { createTable } from '@windrose/fleet'
+import { problemsOf, proveGuarantees } from '@windrose/guarantees'
 import { composeBodies } from '@windrose/nameserver'
 import { BuildCache, linkZones } from '@windrose/zone'
 import { aliasNames } from '../alias/alias-names.ts'
@@ -39,6 +40,9 @@ export async function compileEverything(
   }
   const geography = geographies.compile(configuration.geo, before?.geography)
   if ('refusal' in geography) return geography
+  const doubts = known.holdsGuarantees === true ? problemsOf(proveGuarantees(configuration, geography.maps)) : []
+  const broken = doubts.find(({ severity }) => severity === 'error')
+  if (broken !== undefined) return { refusal: broken.message, problems: firstProblems(doubts, file) }
   const runTime = added === undefined ? known.runTime : runTimeRecordsWith(configuration, added)
   const { zones: served, copies } = copyZones(loaded, configuration, Math.floor(Date.now() / 1000), cache, runTime)
   const zones = linkZones(served)
@@ -53,7 +57,7 @@ export async function compileEverything(
     geography,
     contents,
     kept: { files: knownFiles, builds: cache.kept },
-    warnings: firstProblems([...problems, ...warnOfLostNames(served, configuration.services)], file),
+    warnings: firstProblems([...problems, ...doubts, ...warnOfLostNames(served, configuration.services)], file),
   }
   // Whether the names of others can be resolved must not decide whether our zones are served.
   const aliases = new Map(

@@ -92,6 +92,8 @@ export interface ConfigurationFiles {
   readonly hosts?: readonly string[]
   /** Where no server runs yet: the endpoints of sources, from which `hosts` and `runTime` are made. */
   readonly added?: readonly AddedEndpoint[]
+  /** Whether a broken guarantee refuses the configuration. Otherwise guarantees are not proven here. */
+  readonly holdsGuarantees?: boolean
   /** For the copies that secondaries get. */
   readonly runTime?: RunTimeRecords
   /** From the last compilation. */

@@ -49,7 +49,7 @@ export class Reloader {
     const { files, queue, status } = this.#context
     const before = files.current
     const outcome = await queue.inTurn(trigger === 'learnt' ? 'learnt' : 'config', async () => {
-      const prepared = await files.prepare(this.#inputs(this.#keptFor(trigger)))
+      const prepared = await files.prepare({ ...this.#inputs(this.#keptFor(trigger)), skipsGuarantees: trigger === 'learnt' })
       if (!('refusal' in prepared)) return this.#serve(prepared, trigger, await this.#warnOfOwnFile(prepared, trigger))
       const refused = this.#refuse(prepared, trigger)
       status.noteReload(refused.failure)
@@ -99,7 +99,7 @@ export class Reloader {
   async #warnOfOwnFile({ compiled }: Prepared, trigger: ReloadTrigger): Promise<readonly Problem[]> {
     const isAsked = trigger === 'SIGHUP' || trigger === 'api'
     if (!isAsked || revisionIn(compiled.contents, this.#file) === undefined) return []
-    const own = await this.#context.files.prepare(this.#inputs([]))
+    const own = await this.#context.files.prepare({ ...this.#inputs([]), skipsGuarantees: true })
     const { revision } = compiled.configuration
     const warning = { severity: 'warning', position: { file: this.#file, line: 1, column: 1 } } as const
     if ('refusal' in own) {

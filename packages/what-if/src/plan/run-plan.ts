@@ -43,7 +43,8 @@ export async function runPlan(
   if ('refusal' in present) return present
   const { configuration } = present.compiled
   let checks: PlanBody['checks'] = []
-  const states = await compareStates(present, candidate, undefined, geographies, async (other, carried) => {
+  const proven = { ...candidate, holdsGuarantees: true }
+  const states = await compareStates(present, proven, undefined, geographies, async (other, carried) => {
     const tried = await tryChecks(configuration, other, carried, trial, probeTargets ?? proberOf(configuration, clock))
     checks = tried.checks
     return tried.checked

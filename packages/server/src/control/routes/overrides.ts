@@ -3,6 +3,7 @@ import { actionWords, type OverridesBody, type PreviewBody } from '@windrose/api
 import { differInShare, type GrowingSet, matchesOverride, type Override, printOverrideTarget } from '@windrose/health'
 import { knownNames, readKnownTarget } from '@windrose/what-if'
 import type { FastifyInstance } from 'fastify'
+import { warnOfGuarantees } from '../../guarantees/warn-of-guarantees.ts'
 import type { RunningParts } from '../../running-parts.ts'
 import { authorOf } from '../access/caller.ts'
 import { addRoute } from '../add-route.ts'
@@ -11,7 +12,7 @@ import { awaitServers } from '../await-servers.ts'
 import { foreseeOverride } from '../bodies/override-effect.ts'
 import { printOverride } from '../bodies/print-values.ts'
 
-type Parts = Pick<RunningParts, 'fleet' | 'self' | 'served' | 'log' | 'now'>
+type Parts = Pick<RunningParts, 'fleet' | 'self' | 'served' | 'log' | 'now' | 'whatIf'>
 
 /** Routes for overrides. Each change is logged. */
 export function addOverrideRoutes(server: FastifyInstance, parts: Parts): void {
@@ -60,7 +61,8 @@ export function addOverrideRoutes(server: FastifyInstance, parts: Parts): void {
       ttlSeconds,
       warnings,
     }
-    if (dryRun) return { ...body, servers: { have: [], missing: [] } }
+    const broken = warnOfGuarantees(parts, override)
+    if (dryRun) return { ...body, warnings: [...warnings, ...(await broken)], servers: { have: [], missing: [] } }
     // One change, so that no server has neither drain for a moment.
     const cleared = replaced.map((one) => ({ id: one.id, by: author, at: createdAt }))
     const isKept = fleet.change(fleet.overrides, { made: [override], cleared })
@@ -70,7 +72,12 @@ export function addOverrideRoutes(server: FastifyInstance, parts: Parts): void {
     const [servers] = await Promise.all([awaitServers(parts, fleet.overrides, ({ made }) => made.has(id)), isKept])
     return {
       ...body,
-      warnings: [...warnings, ...warnOfEarlierReleases(parts, override, servers.missing), ...warnOfDisk(parts)],
+      warnings: [
+        ...warnings,
+        ...(await broken),
+        ...warnOfEarlierReleases(parts, override, servers.missing),
+        ...warnOfDisk(parts),
+      ],
       servers,
     }
   })

@@ -1,0 +1,8 @@
+/**
+ * Proves the guarantees of a configuration for every client and every loss of sites, or finds the smallest counterexample.
+ *
+ * Read `prove.ts` first. `clients.ts` finds the classes of an area, `trial.ts` asks `decide()`, and `search.ts` chooses the losses.
+ */
+
+export { type Proof, problemsOf, type Room, underLoad } from './proof.ts'
+export { type ProofOptions, proveGuarantees } from './prove.ts'

@@ -1,0 +1,69 @@
+import type { Endpoint, Pool, Service } from '@windrose/steering'
+
+/** The service and all services that are nested in it. */
+export function treeOf(service: Service): readonly Service[] {
+  return [service, ...service.pools.flatMap(({ nested }) => (nested === undefined ? [] : treeOf(nested.service)))]
+}
+
+/** The pools of a tree that have endpoints, or wait for some. */
+export function leafPools(service: Service): readonly Pool[] {
+  return treeOf(service).flatMap(({ pools }) => pools.filter(({ nested }) => nested === undefined))
+}
+
+/**
+ * The service as it will be when sources have filled its empty pools: each gets one endpoint of every family that the service has,
+ * or of IPv4. They take the rows of the health table from `firstRow` on.
+ */
+export function withFilledPools(service: Service, firstRow: number): Service {
+  const leaves = leafPools(service)
+  if (leaves.every(({ endpoints }) => endpoints.length > 0)) return service
+  const present = new Set(leaves.flatMap(({ endpoints }) => endpoints.map(({ kind }) => kind)))
+  const kinds = (['ipv4', 'ipv6'] as const).filter((kind) => present.has(kind) || present.has('name'))
+  let row = firstRow
+  const invent = (kind: Endpoint['kind']): Endpoint => {
+    const index = row++
+    const target = new Uint8Array(Uint32Array.of(0xffffffff, index).buffer)
+    return { index, id: `source/${index}`, kind, target, label: `source ${index - firstRow}`, weight: 1 }
+  }
+  const fill = (one: Service): Service => ({
+    ...one,
+    pools: one.pools.map((pool): Pool => {
+      if (pool.nested !== undefined) return { ...pool, nested: { ...pool.nested, service: fill(pool.nested.service) } }
+      if (pool.endpoints.length > 0) return pool
+      return { ...pool, endpoints: kinds.length === 0 ? [invent('ipv4')] : kinds.map(invent) }
+    }),
+  })
+  return fill(service)
+}
+
+/**
+ * Equal for services that send the same clients to the same sites, so that a thousand alike take one proof. Where ties between
+ * endpoints can matter, the name is part of it, because it breaks them.
+ */
+export function shapeOf(service: Service, cells: Uint32Array): string {
+  const { name, index: _, pools, ...settings } = service
+  const endpoints = pools.flatMap((pool) => pool.endpoints)
+  const hasTies =
+    service.minAnswers > 1 ||
+    endpoints.length > UNSAMPLED_MAX ||
+    endpoints.some(({ weight }) => weight !== endpoints[0]!.weight) ||
+    new Set(endpoints.map(({ label }) => label)).size < endpoints.length ||
+    pools.some(({ nested }) => nested !== undefined)
+  if (hasTies) return name
+  const shapes = pools.map(({ site, allWhileAnyUp, endpoints: own }) => [
+    site,
+    allWhileAnyUp,
+    own.map(({ index, kind, weight, standby, group, resolved }) => [
+      cells[index],
+      kind,
+      weight,
+      standby,
+      group,
+      resolved,
+    ]),
+  ])
+  return JSON.stringify([settings, shapes])
+}
+
+/** Up to this many endpoints of equal weight are all in some answer. */
+const UNSAMPLED_MAX = 64

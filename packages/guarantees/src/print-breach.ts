@@ -1,0 +1,52 @@
+import type { Guarantee, Site } from '@windrose/config'
+import { type Coordinates, greatCircleKm } from '@windrose/geo'
+import { printPrefix } from '@windrose/ip'
+import type { Member } from './clients.ts'
+import type { Proof } from './proof.ts'
+import type { Breach } from './search.ts'
+
+/** A breach in plain words, with a client to try and what would prevent it. */
+export function printBreach(
+  { member, family, down, full, site }: Breach,
+  { claim }: Guarantee,
+  service: string,
+  sites: readonly Site[],
+): Required<Pick<Proof, 'message' | 'hint' | 'counterexample'>> {
+  const names = (some: readonly number[]): string[] => some.map((one) => sites[one]!.name)
+  const { address, length } = member.example
+  const client = printPrefix({ address, length: Math.max(length, address.length === 4 ? 24 : 56) })
+  const to = site === undefined ? undefined : sites[site]!
+  const far = claim.kind === 'within' ? `, ${Math.ceil(greatCircleKm(member.at!, to as Coordinates))} km away,` : ''
+  const fate = to === undefined ? 'gets no healthy address' : `goes to ${to.name}${far}`
+  const asked = `service ${service}, client ${client}, ${family === 'ipv4' ? 'A' : 'AAAA'}`
+  return {
+    message: `${nameOf(member)} ${fate} ${printState(names(down), names(full))} (${asked})`,
+    hint: hintFor(claim, full.length > 0, sites),
+    counterexample: { service, client, family, down: names(down), full: names(full), site: to?.name ?? null },
+  }
+}
+
+/** `when ams and fra are down`. */
+export function printState(down: readonly string[], full: readonly string[] = []): string {
+  const say = (names: readonly string[], state: string): string[] => {
+    const sorted = names.toSorted()
+    const last = sorted.pop()
+    if (last === undefined) return []
+    return [sorted.length === 0 ? `${last} is ${state}` : `${sorted.join(', ')} and ${last} are ${state}`]
+  }
+  return `when ${[...say(down, 'down'), ...say(full, 'full')].join(' and ') || 'no site is down'}`
+}
+
+function nameOf({ area, country }: Member): string {
+  if (area !== undefined) return area
+  if (!/^[A-Z]{2}$/.test(country)) return 'a client without a known country'
+  return new Intl.DisplayNames('en', { type: 'region' }).of(country) ?? country
+}
+
+function hintFor(claim: Guarantee['claim'], isSpill: boolean, sites: readonly Site[]): string {
+  const spill = isSpill ? ', or set "capacity: off" in the service' : ''
+  if (claim.kind === 'survives') return 'give these clients another site, or lower "survives"'
+  if (claim.kind === 'within') return `add a nearer site, or keep these clients at near ones with a fence${spill}`
+  const allowed = claim.sites.map((site) => sites[site]!.name).join(', ')
+  return `give these clients a fence in a geo step: { sites: [${allowed}], fence: on }${spill}`
+}

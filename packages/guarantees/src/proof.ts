@@ -1,0 +1,58 @@
+import type { Guarantee } from '@windrose/config'
+import type { Problem } from '@windrose/dns'
+
+/** What was found out about one guarantee. Plain data. */
+export interface Proof extends Pick<Guarantee, 'name' | 'text' | 'at'> {
+  readonly result: 'proven' | 'broken' | 'unproven'
+  /** The counterexample in words, or what was not proven. */
+  readonly message?: string
+  readonly hint?: string
+  /** Left out if the guarantee is broken by a load. */
+  readonly counterexample?: Counterexample
+  readonly assumes: readonly string[]
+  /** Of `survives`: one for each service whose sites have a capacity. */
+  readonly rooms: readonly Room[]
+}
+
+/** A state and a client with which anybody can see that a guarantee is broken. Sites are names. */
+export interface Counterexample {
+  readonly service: string
+  /** A prefix. */
+  readonly client: string
+  readonly family: 'ipv4' | 'ipv6'
+  readonly down: readonly string[]
+  readonly full: readonly string[]
+  /** Where the client goes; null if it gets no healthy address. */
+  readonly site: string | null
+}
+
+/** The most load that a service holds after its worst loss. */
+export interface Room {
+  readonly service: string
+  /** All sites of the service. */
+  readonly sites: readonly string[]
+  readonly load: number
+  /** The worst loss in words: `when fra is down`. */
+  readonly when: string
+}
+
+/** The same proof, but broken if a service has less room than its load. */
+export function underLoad(proof: Proof, loadOf: (room: Room) => number): Proof {
+  const tight = proof.rooms.find((room) => loadOf(room) > room.load * (1 + ROUNDING))
+  if (tight === undefined || proof.result === 'broken') return proof
+  const { service, load, when } = tight
+  const message = `${service} holds a load of ${Math.round(load)} ${when}, less than ${Math.round(loadOf(tight))}`
+  return { ...proof, result: 'broken', message, hint: 'add capacity or a site' }
+}
+
+const ROUNDING = 1e-9
+
+/** An error for each broken guarantee and a warning for each unproven one, at its line. */
+export function problemsOf(proofs: readonly Proof[]): Problem[] {
+  return proofs.flatMap(({ name, at, result, message, hint }): Problem[] => {
+    if (result === 'proven') return []
+    const rest = { ...at, ...(hint === undefined ? {} : { hint }) }
+    if (result === 'broken') return [{ severity: 'error', message: `${name}: ${message}`, ...rest }]
+    return [{ severity: 'warning', message: `${name}: not proven: ${message}`, ...rest }]
+  })
+}

@@ -1,0 +1,143 @@
+import type { Site } from '@windrose/config'
+import {
+  type ClientClass,
+  cellVerdict,
+  type Decision,
+  DRAINED,
+  decide,
+  type Family,
+  FORCED,
+  type HealthTable,
+  healthCell,
+  type Service,
+  type SiteShares,
+  STABILITY_MAX,
+  Verdict,
+  WHOLE,
+} from '@windrose/steering'
+import { leafPools, treeOf } from './pools.ts'
+
+export const UP: number = healthCell(Verdict.up, 0, STABILITY_MAX)
+const DOWN = healthCell(Verdict.down, 0, STABILITY_MAX)
+
+/** Thrown when a proof has used up its steps. */
+export class TooLarge extends Error {}
+
+/** What all trials of a proof share. */
+export interface Ground {
+  readonly sites: readonly Site[]
+  /** One view is enough: whatever a client's view shows is one of the states that are tried. */
+  readonly cells: Uint32Array
+  /** Counts down. */
+  steps: number
+}
+
+/** Sites that are full, and the part of their clients that they keep and take. */
+export interface Fullness {
+  readonly sites: readonly number[]
+  readonly part: number
+}
+
+/** What a class gets for one family. Sites are indexes. */
+export interface Answer {
+  readonly family: Family
+  readonly decision: Decision
+  /** The sites of all addresses in all answers. */
+  readonly sites: readonly number[]
+  /** Whether one of these addresses is down or drained. */
+  readonly isUnwell: boolean
+  /** The sites whose loss can change the answers: the above, and those that serve but are too small to be drawn. */
+  readonly consulted: readonly number[]
+}
+
+/** Asks `decide()` what one service answers while some sites are down or full. */
+export class Trial {
+  readonly service: Service
+  /** The sites that have a pool. */
+  readonly sites: readonly number[]
+  /** The sites from which clients may spill. */
+  readonly limited: readonly number[]
+  readonly ground: Ground
+  readonly #families: readonly Family[]
+  readonly #health: HealthTable
+  /** With `same_site`, any site can decide whether a pool that has lost only its IPv6 is avoided. */
+  readonly #consultsAll: boolean
+  readonly #siteOf = new Map<number, number>()
+  readonly #rowsAt = new Map<number, number[]>()
+
+  constructor(service: Service, ground: Ground) {
+    const pools = leafPools(service)
+    for (const { site, endpoints } of pools) {
+      this.#rowsAt.set(site, [...new Set([...(this.#rowsAt.get(site) ?? []), ...endpoints.map(({ index }) => index)])])
+      for (const { index } of endpoints) this.#siteOf.set(index, site)
+    }
+    const kinds = new Set(pools.flatMap(({ endpoints }) => endpoints.map(({ kind }) => kind)))
+    const spilling = treeOf(service).flatMap((one) => (one.capacity === true ? one.pools.map(({ site }) => site) : []))
+    const { cells } = ground
+    this.service = service
+    this.ground = ground
+    this.sites = [...this.#rowsAt.keys()].sort((a, b) => a - b)
+    this.limited = [...new Set(spilling)].filter((site) => ground.sites[site]?.capacity !== undefined)
+    this.#families = (['ipv4', 'ipv6'] as const).filter((family) => kinds.has(family) || kinds.has('name'))
+    const isUneven = [...this.#rowsAt.values()].some((rows) => rows.some((row) => cells[row] !== cells[rows[0]!]))
+    this.#consultsAll = treeOf(service).some(
+      ({ missingFamily, pools: own }) =>
+        missingFamily === 'same_site' && (isUneven || own.some(({ nested, isLastResort }) => nested && !isLastResort)),
+    )
+    this.#health = { cells, endpoints: cells.length, changesAt: NO_TIMES, roundTrips: NO_ROUND_TRIPS, vantages: [] }
+  }
+
+  /** One answer for each family that the service has. Overrides outlast a loss, as they do on a server. */
+  ask(client: ClientClass, down: readonly number[], full?: Fullness): readonly Answer[] {
+    const { cells } = this.ground
+    const rows = down.flatMap((site) => this.#rowsAt.get(site) ?? [])
+    this.spend(this.#families.length)
+    const before = rows.map((row) => cells[row]!)
+    for (const row of rows) if ((cells[row]! & FORCED) === 0) cells[row] = DOWN | (cells[row]! & DRAINED)
+    const shares = full && this.#sharesOf(full)
+    const answers = this.#families.map((family) =>
+      this.#read(family, decide(this.service, family, client, this.#health, shares), down),
+    )
+    for (const [i, row] of rows.entries()) cells[row] = before[i]!
+    return answers
+  }
+
+  /** The site of the endpoint in this row. */
+  siteOf(row: number): number {
+    return this.#siteOf.get(row)!
+  }
+
+  /** Throws TooLarge if the proof has no more steps. */
+  spend(steps: number): void {
+    this.ground.steps -= steps
+    if (this.ground.steps < 0) throw new TooLarge()
+  }
+
+  #sharesOf({ sites, part }: Fullness): SiteShares {
+    const keeps = new Uint16Array(this.ground.sites.length).fill(WHOLE)
+    for (const site of sites) keeps[site] = part * WHOLE
+    return { keeps, takes: keeps }
+  }
+
+  #read(family: Family, decision: Decision, down: readonly number[]): Answer {
+    const sites: number[] = []
+    let isUnwell = false
+    for (const { endpoints } of decision.variants) {
+      for (const { index } of endpoints) {
+        const [site, cell] = [this.siteOf(index), this.ground.cells[index]!]
+        if (!sites.includes(site)) sites.push(site)
+        isUnwell ||= cellVerdict(cell) !== Verdict.up || (cell & DRAINED) !== 0 || down.includes(site)
+      }
+    }
+    if (this.#consultsAll) return { family, decision, sites, isUnwell, consulted: this.sites }
+    const isSampled = decision.pick === 'client' || decision.variants.length >= SAMPLED_FROM
+    const hidden = isSampled ? decision.leftOut.filter(({ stage }) => stage === 'order' || stage === 'answers') : []
+    const consulted = [...sites, ...hidden.map(({ endpoint }) => this.siteOf(endpoint.index))]
+    return { family, decision, sites, isUnwell, consulted }
+  }
+}
+
+/** A decision with fewer variants has left none out. */
+const SAMPLED_FROM = 16
+const NO_TIMES = new Float64Array(0)
+const NO_ROUND_TRIPS = new Uint32Array(0)

@@ -1,0 +1,23 @@
+import type { Configuration } from '@windrose/config'
+import { type Proof, proveGuarantees } from '@windrose/guarantees'
+import type { Override } from '@windrose/health'
+import type { ClientMap } from '@windrose/steering'
+import { allUp, underOverrides } from './verdict-tables.ts'
+
+/** Asks whether the guarantees hold for what a server serves: with its client maps, the endpoints of sources, and overrides. */
+export interface ProofTask {
+  readonly kind: 'prove'
+  readonly configuration: Configuration
+  readonly maps: readonly ClientMap[]
+  readonly overrides: readonly Override[]
+}
+
+/** Verdicts of checks play no part: failures are what a guarantee is about. */
+export function proveServed({ configuration, maps, overrides }: ProofTask): { readonly proofs: readonly Proof[] } {
+  // A guarantee is about every client at every time, so each override counts in full and now.
+  const whole = overrides.map(({ id, target, action, reason, author, createdAt }) => {
+    return { id, target, action, reason, author, createdAt }
+  })
+  const { cells } = underOverrides(allUp(configuration), whole, Date.now())
+  return { proofs: proveGuarantees(configuration, maps, { cells }) }
+}
