@@ -49,7 +49,10 @@ export class Reloader {
     const { files, queue, status } = this.#context
     const before = files.current
     const outcome = await queue.inTurn(trigger === 'learnt' ? 'learnt' : 'config', async () => {
-      const prepared = await files.prepare({ ...this.#inputs(this.#keptFor(trigger)), skipsGuarantees: trigger === 'learnt' })
+      const prepared = await files.prepare({
+        ...this.#inputs(this.#keptFor(trigger)),
+        skipsGuarantees: trigger === 'learnt',
+      })
       if (!('refusal' in prepared)) return this.#serve(prepared, trigger, await this.#warnOfOwnFile(prepared, trigger))
       const refused = this.#refuse(prepared, trigger)
       status.noteReload(refused.failure)
