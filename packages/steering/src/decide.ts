@@ -49,7 +49,8 @@ export function decide(
 /** The cohorts of the buckets before `end`. Those that leave a site may come to one with a smaller partial drain. */
 function splitCohorts(question: SteeringQuestion, findings: Findings, end: number): readonly Cohort[] {
   const drainedFrom = nextPartialDrain(findings, question)
-  const staying = { start: bucketsOfPercent(drainedFrom), end, decision: explained(question, findings) }
+  const decision = explained(question, { ...findings, outcome: { ...findings.outcome, dependsOnClient: true } })
+  const staying = { start: bucketsOfPercent(drainedFrom), end, decision }
   if (drainedFrom === 0) return [staying]
   const leaving = { ...question, health: { ...question.health, drainedFrom } }
   return [...splitCohorts(leaving, rampUp(leaving, evaluate), staying.start), staying]

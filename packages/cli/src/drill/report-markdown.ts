@@ -68,6 +68,7 @@ function leaving(report: DrillReport): readonly string[] {
 }
 
 const MEASURES = `Once a second it reads the DNS answers of all reachable servers, and the load that endpoints report, if they do.
+Servers measure and exchange their rates every 2 s, so the end of the answers shows a few seconds late.
 The expiry of cached answers is computed: the end of the answers plus the longest TTL. Only a reported load shows clients
 that ignore the TTL or keep connections open.`
 

@@ -171,7 +171,7 @@ export class AnswerCache {
       const other = this.find(key.service, key.isIpv6, key.clientClass, key.epoch)
       const isCohort = other !== 0 && (entries[other + Entry.flags]! & EntryFlag.cohort) !== 0
       linkCohort(entries, entry, cohort, isCohort ? other : 0)
-      entries[entry + Entry.flags]! |= EntryFlag.cohort | EntryFlag.dependsOnClient
+      entries[entry + Entry.flags]! |= EntryFlag.cohort
     }
     this.#slots[this.#slot(key.service, key.isIpv6, key.clientClass)] = entry
     return entry

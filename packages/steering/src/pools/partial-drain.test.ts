@@ -64,6 +64,7 @@ test('the trace of each cohort names the share', () => {
     decision.trace.map(({ text }) => text),
   )
   expect(texts[0]).toContain('a: a1 dropped: drained for 25 % of the clients, up')
+  for (const lines of texts) expect(lines).toContain('other clients may get a different answer')
   expect(texts[1]).toContain('a: a1 kept: up, drained for another 25 % of the clients')
 })
 

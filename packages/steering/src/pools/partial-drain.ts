@@ -55,7 +55,7 @@ export function sumCohorts(cohorts: readonly Cohort[]): BareDecision {
     basis,
     ttl: Math.min(...decisions.map(({ ttl }) => ttl)),
     validUntil: Math.min(...decisions.map(({ validUntil }) => validUntil)),
-    dependsOnClient: decisions.some(({ dependsOnClient }) => dependsOnClient),
+    dependsOnClient: true,
   }
 }
 

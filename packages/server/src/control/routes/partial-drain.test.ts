@@ -59,6 +59,12 @@ test('a partial drain reaches other servers, in a list that earlier releases do 
   }
 })
 
+test('a scheduled drain with another share replaces nothing', async () => {
+  await drain({ share: 0.25 })
+  const { replaced } = (await drain({ share: 0.5, from: '2198-01-01T00:00:00Z' })).json()
+  expect([replaced, kept()]).toEqual([undefined, 0.75])
+})
+
 test('a partly drained site still counts as the one that survives the loss of another', async () => {
   const lossOfSin = async () =>
     (await api.get('/api/v1/status'))
