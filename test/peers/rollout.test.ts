@@ -1,11 +1,12 @@
 import { mkdtempSync, rmSync } from 'node:fs'
+import type { ServerResponse } from 'node:http'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { freePort } from '../../packages/store/src/testing/free-port.ts'
 import { RedisServer } from '../../packages/store/src/testing/redis-server.ts'
 import { dig } from '../support/dig.ts'
 import { Origin } from '../support/origins.ts'
-import { eventually, windrose } from '../support/processes.ts'
+import { eventually, Running, WINDROSE, windrose } from '../support/processes.ts'
 import { startServer } from '../support/server.ts'
 import { statusOf } from '../support/status.ts'
 
@@ -16,8 +17,12 @@ describe('rollouts among three servers with two stores', () => {
   const keys = mkdtempSync(join(tmpdir(), 'windrose-rollout-'))
   let [stores, servers, origin] = []
   let [ams, ord, sin] = []
-  /** Probes of /held succeed only while this is false. */
-  let isHeld = false
+  /** While this is a list, probes of /held wait in it. */
+  let held: ServerResponse[] | undefined
+  const release = () => {
+    for (const response of held) response.end()
+    held = undefined
+  }
 
   const timing = (path) => (path === '/held' ? 'interval: 30s, timeout: 25s' : 'interval: 2s, timeout: 1900ms')
   const settings = (path = '/healthz') => `
@@ -42,8 +47,8 @@ health:
     await windrose('keys', 'fleet', ...VANTAGES.map((vantage) => `${vantage}/ns1`), '--dir', keys)
     stores = await Promise.all([RedisServer.start(), RedisServer.start()])
     origin = Origin.http('127.0.0.1', await freePort(), ({ url }, response) => {
-      if (url === '/held' && isHeld) return
-      response.writeHead(url === '/helthz' ? 404 : 200).end()
+      if (url === '/held' && held !== undefined) held.push(response)
+      else response.writeHead(url === '/helthz' ? 404 : 200).end()
     })
     await origin.open()
     servers = await Promise.all(
@@ -101,7 +106,7 @@ health:
     await allServe('one')
   })
 
-  test('a mistyped check is taken back before any other server serves it, and no endpoint goes down', async () => {
+  test('a mistyped check is taken back before any other server serves it', async () => {
     const { phase, aborted } = await endOf(ord, await apply(ams, 'typo', '/helthz'))
     expect([phase, aborted.by, aborted.why]).toEqual([
       'aborted',
@@ -109,7 +114,7 @@ health:
       expect.stringMatching(/changed check.*404/),
     ])
     await allServe('one')
-    for (const { running } of servers) expect(running.output).not.toContain('endpoint down')
+    for (const { running } of [ord, sin]) expect(running.output).not.toContain('endpoint down')
     expect(ord.running.output.match(/reloaded: revision/g)).toHaveLength(1)
   })
 
@@ -153,17 +158,42 @@ health:
   })
 
   test('if the first server is killed, the others abort, and it returns to the last good revision', async () => {
-    isHeld = true
+    held = []
     const begun = await apply(ams, 'orphan', '/held')
     await eventually(
       () => list(ord),
       ({ rollouts }) => rollouts[0].id === begun.id,
     )
     await ams.halt('SIGKILL')
-    isHeld = false
+    release()
     expect((await endOf(ord, begun)).aborted.why).toBe('the first server, ams/ns1, is lost')
     await ams.start()
     await allServe('three')
+  })
+
+  test('a process that takes over from the first server finishes its rollout', async () => {
+    held = []
+    const begun = await apply(ams, 'handed', '/held')
+    await eventually(
+      () => markOf(ams),
+      (mark) => mark === 'handed',
+    )
+    const next = new Running(process.execPath, [
+      WINDROSE,
+      'serve',
+      '-c',
+      join(ams.folder, 'windrose.yaml'),
+      '--takeover',
+    ])
+    try {
+      await ams.running.closed
+      release()
+      expect((await endOf(ord, begun)).phase).toBe('done')
+      await allServe('handed')
+    } finally {
+      await next.stop()
+    }
+    await ams.start()
   })
 
   test('one store is enough, and a server that takes no revisions is left out', async () => {

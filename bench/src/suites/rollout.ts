@@ -23,7 +23,8 @@ type Files = { readonly 'windrose.yaml': string; readonly zone: string }
 /** Applies a revision and rolls it back, again and again, while three servers answer; counts lost and mixed answers. */
 export const rollout: Suite = async (bench) => {
   const keys = join(bench.folder, 'rollout-keys')
-  execFileSync(process.execPath, [COMMAND, 'keys', 'fleet', ...NAMES.map((name) => `${name}/${name}`), '--dir', keys])
+  const names = NAMES.map((name) => `${name}/${name}`)
+  execFileSync(process.execPath, [COMMAND, 'keys', 'fleet', ...names, '--dir', keys], { stdio: 'pipe' })
   const redis = await RedisProcess.start()
   const origin = createServer((socket) => socket.on('error', () => undefined).end())
   await once(origin.listen(0, '127.0.0.1'), 'listening')

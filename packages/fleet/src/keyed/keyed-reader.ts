@@ -1,4 +1,5 @@
 import type { PeerEntry } from '@windrose/store'
+import { minOf } from '@windrose/system'
 import { levelNames } from '../entries/levels.ts'
 import { onceEach } from '../once-each.ts'
 
@@ -46,7 +47,7 @@ export class KeyedReader {
       if (this.#isUnread(part)) for (const entry of part.body) this.#take(entry, changed)
       return isSequence(part.body[0]) ? part.body[0] : EARLIER
     })
-    this.#raiseFloor(Math.min(...floors), changed)
+    this.#raiseFloor(minOf(floors), changed)
     return changed
   }
 

@@ -49,10 +49,9 @@ test('a changed check is awaited, and its failure counts after one more probe', 
   expect([world.lookAt(1000), world.lookAt(6999)]).toEqual(['pending', 'pending'])
   expect(world.lookAt(7000)).toEqual({ fault: 'a was healthy, and fails its changed check: status 404' })
   world.isCut = true
-  expect(world.lookAt(8000)).toBe('pending')
-  world.isCut = false
+  expect([world.lookAt(8000), world.lookAt(20_000)]).toEqual(['pending', 'pending'])
   world.results.a2 = UP
-  expect(world.lookAt(9000)).toBe('agrees')
+  expect(world.lookAt(21_000)).toBe('agrees')
 })
 
 test('a service must keep a healthy endpoint', () => {

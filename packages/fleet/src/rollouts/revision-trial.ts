@@ -1,4 +1,4 @@
-import { isUpState, TargetState } from '@windrose/health'
+import { type DetailLookup, isUpState, TargetState } from '@windrose/health'
 import { maxOf } from '@windrose/system'
 import type { Fleet } from '../fleet.ts'
 import { stateOn, type WatchedEndpoint } from '../verdicts/watched.ts'
@@ -7,8 +7,8 @@ import type { RevisionFinding } from './step-rollouts.ts'
 /**
  * Compares health under a new revision with health before it. Make it just before the revision is served.
  *
- * It reads check results, not verdicts: an endpoint keeps its verdict when its check changes, and a check that has never
- * succeeded has no vote. So a wrong check is found while answers are still right.
+ * It reads check results, not verdicts: an endpoint keeps its verdict when its check changes, until that has failed `fall`
+ * times. So a wrong check is usually found while answers are still right.
  */
 export class RevisionTrial {
   readonly #fleet: Fleet
@@ -19,10 +19,15 @@ export class RevisionTrial {
   /** Since when each present fault has been seen, in milliseconds of LivedClock. */
   #faultsSince: ReadonlyMap<string, number> = new Map()
 
+  /** Whether health is known well enough to compare with. */
+  static canBegin(fleet: Fleet): boolean {
+    return !isBlind(fleet) && fleet.countUnseen() === 0
+  }
+
   constructor(fleet: Fleet) {
     this.#fleet = fleet
     const { endpoints, configuration } = fleet.watched
-    const [states, details] = [statesOf(fleet), fleet.details()]
+    const [states, details] = [statesOf(fleet), ownDetails(fleet)]
     for (const endpoint of endpoints) {
       // What this server cannot reach would fail here with any check. Others judge it.
       const own = endpoint.counting.map((position) => details(position)?.isUp)
@@ -35,7 +40,7 @@ export class RevisionTrial {
   /** Call it from time to time while the revision is served. */
   look(): RevisionFinding {
     const fleet = this.#fleet
-    if (fleet.prober.isCut) {
+    if (isBlind(fleet)) {
       this.#faultsSince = new Map()
       return 'pending'
     }
@@ -88,10 +93,19 @@ interface Fault {
   readonly endpoint: WatchedEndpoint | undefined
 }
 
-/** The common results. A target that was probed here and has never been up anywhere counts as down. */
+function isBlind({ prober, votes }: Fleet): boolean {
+  return prober.isCut && votes.basis === 'nobody'
+}
+
+/** A server that is cut off goes by the results of the others. */
+function ownDetails(fleet: Fleet): DetailLookup {
+  return fleet.prober.isCut ? () => undefined : fleet.details()
+}
+
+/** The common results. A target without a vote counts as down if its probe here has failed. */
 function statesOf(fleet: Fleet): Uint8Array {
   const { watched, votes, pushes, verdicts, clock } = fleet
-  const details = fleet.details()
+  const details = ownDetails(fleet)
   return pushes
     .overlay(watched, votes.global, clock.now(), verdicts)
     .map((state, i) => (state === TargetState.none && details(i)?.isUp === false ? TargetState.down : state))
@@ -102,10 +116,12 @@ function servicesOf({ watched }: Fleet, { index }: WatchedEndpoint): readonly nu
   return endpoint.weight === 0 ? [] : servedBy
 }
 
-/** Long enough for one more probe: one lost packet must not abort a rollout. */
+/** Time for a second probe, because one lost packet must not abort a rollout; but not for a third, which takes the endpoint down. */
 function confirmMs({ watched: { targets } }: Fleet, endpoint: WatchedEndpoint | undefined): number {
   const checks = endpoint?.counting.map((position) => targets[position]!.check) ?? []
-  const probeMs = checks.map((check) => (check.type === 'push' ? 0 : check.intervalMs + check.timeoutMs))
+  const probeMs = checks.map(({ type, intervalMs, timeoutMs }) =>
+    type === 'push' ? 0 : intervalMs + Math.min(timeoutMs, intervalMs / 2),
+  )
   return Math.min(maxOf([CONFIRM_MIN_MS, ...probeMs]), CONFIRM_MAX_MS)
 }
 

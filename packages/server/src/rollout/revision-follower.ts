@@ -65,7 +65,7 @@ export class RevisionFollower {
       // A trial compares with the last good revision, never with an aborted one that is still served.
       const wasGood = this.serving === this.goodIn(ledger)
       this.#problem = await this.#serve(headOf(ledger), this.goodIn(ledger))
-      const isKnown = (wasGood || this.#problem !== undefined) && fleet.countUnseen() === 0
+      const isKnown = (wasGood || this.#problem !== undefined) && RevisionTrial.canBegin(fleet)
       if (!isDue || !isKnown) return
     }
     if (running.content !== null && (await this.#parts.obtain(running.content)) === undefined) {

@@ -2,6 +2,7 @@ import { stat } from 'node:fs/promises'
 import type { ZoneBody, ZonesBody } from '@windrose/api'
 import { Algorithm, keyTag, printName, Rtype } from '@windrose/dns'
 import type { ZoneSigner } from '@windrose/nameserver'
+import { maxOf } from '@windrose/system'
 import { nodeRrset, openZones, ownerName, rrsetNode, rrsetRecords, type ZoneImage, zoneSoa } from '@windrose/zone'
 import type { RunningParts } from '../../running-parts.ts'
 import { printTime } from './print-values.ts'
@@ -28,7 +29,7 @@ export async function listZones({ served, fleet, followedZones }: Parts): Promis
     if (ZONE_PROBLEMS.has(kind)) problems.set(zone, [...(problems.get(zone) ?? []), { level, message }])
   }
   const severity = (zone: string): number =>
-    Math.max(0, ...(problems.get(zone) ?? []).map(({ level }) => (level === 'error' ? 2 : 1)))
+    maxOf([0, ...(problems.get(zone) ?? []).map(({ level }) => (level === 'error' ? 2 : 1))])
   const names = [...new Set([...summaries.keys(), ...transfers.keys()])].sort((a, b) => severity(b) - severity(a))
 
   async function describe(zone: string): Promise<ZoneBody> {
