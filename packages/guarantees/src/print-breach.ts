@@ -2,7 +2,7 @@ import type { Guarantee, Site } from '@windrose/config'
 import { type Coordinates, greatCircleKm } from '@windrose/geo'
 import { printPrefix } from '@windrose/ip'
 import type { Member } from './clients.ts'
-import type { Proof } from './proof.ts'
+import type { GuaranteeProof } from './proof.ts'
 import type { Breach } from './search.ts'
 
 /** A breach in plain words, with a client to try and what would prevent it. */
@@ -11,7 +11,7 @@ export function printBreach(
   { claim }: Guarantee,
   service: string,
   sites: readonly Site[],
-): Required<Pick<Proof, 'message' | 'hint' | 'counterexample'>> {
+): Required<Pick<GuaranteeProof, 'message' | 'hint' | 'counterexample'>> {
   const names = (some: readonly number[]): string[] => some.map((one) => sites[one]!.name)
   const { address, length } = member.example
   const client = printPrefix({ address, length: Math.max(length, address.length === 4 ? 24 : 56) })

@@ -2,7 +2,7 @@ import type { Guarantee } from '@windrose/config'
 import type { Problem } from '@windrose/dns'
 
 /** What was found out about one guarantee. Plain data. */
-export interface Proof extends Pick<Guarantee, 'name' | 'text' | 'at'> {
+export interface GuaranteeProof extends Pick<Guarantee, 'name' | 'text' | 'at'> {
   readonly result: 'proven' | 'broken' | 'unproven'
   /** The counterexample in words, or what was not proven. */
   readonly message?: string
@@ -37,7 +37,7 @@ export interface Room {
 }
 
 /** The same proof, but broken if a service has less room than its load. */
-export function underLoad(proof: Proof, loadOf: (room: Room) => number): Proof {
+export function underLoad(proof: GuaranteeProof, loadOf: (room: Room) => number): GuaranteeProof {
   const tight = proof.rooms.find((room) => loadOf(room) > room.load * (1 + ROUNDING))
   if (tight === undefined || proof.result === 'broken') return proof
   const { service, load, when } = tight
@@ -48,7 +48,7 @@ export function underLoad(proof: Proof, loadOf: (room: Room) => number): Proof {
 const ROUNDING = 1e-9
 
 /** An error for each broken guarantee and a warning for each unproven one, at its line. */
-export function problemsOf(proofs: readonly Proof[]): Problem[] {
+export function problemsOf(proofs: readonly GuaranteeProof[]): Problem[] {
   return proofs.flatMap(({ name, at, result, message, hint }): Problem[] => {
     if (result === 'proven') return []
     const rest = { ...at, ...(hint === undefined ? {} : { hint }) }

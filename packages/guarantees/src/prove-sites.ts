@@ -2,7 +2,7 @@ import type { Guarantee } from '@windrose/config'
 import { type Coordinates, greatCircleKm } from '@windrose/geo'
 import type { Group, Member } from './clients.ts'
 import { type Breach, type Judge, searchLosses, shrink } from './search.ts'
-import { type Answer, type Fullness, TooLarge, type Trial } from './trial.ts'
+import { type Fullness, TooLarge, type Trial, type TrialAnswer } from './trial.ts'
 
 type Claim = Exclude<Guarantee['claim'], { kind: 'survives' }>
 
@@ -20,7 +20,7 @@ export function proveSites(
   lost: number | undefined,
 ): Breach | 'always' | 'holds' {
   const forbidden = new Map(groups.map((group) => [group, forbiddenFor(trial, group, claim)]))
-  const breachIn = (group: Group, answers: readonly Answer[], state: Pick<Breach, 'down' | 'full'>) => {
+  const breachIn = (group: Group, answers: readonly TrialAnswer[], state: Pick<Breach, 'down' | 'full'>) => {
     for (const { family, sites } of answers) {
       const site = sites.find((one) => forbidden.get(group)!.has(one))
       if (site !== undefined) return { ...state, family, site, member: forbidden.get(group)!.get(site)! }

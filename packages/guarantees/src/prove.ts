@@ -5,7 +5,7 @@ import { Clients, type Group } from './clients.ts'
 import { measureRoom, type Tightest } from './measure-room.ts'
 import { leafPools, shapeOf, treeOf, withFilledPools } from './pools.ts'
 import { printBreach, printState } from './print-breach.ts'
-import { type Proof, type Room, underLoad } from './proof.ts'
+import { type GuaranteeProof, type Room, underLoad } from './proof.ts'
 import { proveSites } from './prove-sites.ts'
 import { proveSurvival } from './prove-survival.ts'
 import type { Breach } from './search.ts'
@@ -30,7 +30,7 @@ export function proveGuarantees(
   configuration: Configuration,
   maps: readonly ClientMap[],
   { cells, steps = STEPS_MAX }: ProofOptions = {},
-): readonly Proof[] {
+): readonly GuaranteeProof[] {
   const { guarantees = [], sites, endpoints, services } = configuration
   if (guarantees.length === 0) return []
   let clients: Clients
@@ -78,7 +78,7 @@ interface Finding {
   readonly tightest?: Tightest
 }
 
-function proveOne(task: Task): Proof {
+function proveOne(task: Task): GuaranteeProof {
   const { guarantee, configuration, ground } = task
   const { name, text, at, claim } = guarantee
   const names = (sites: readonly number[]): string[] => sites.map((site) => ground.sites[site]!.name)
@@ -111,7 +111,7 @@ function proveOne(task: Task): Proof {
     }
   }
   const more = doubts.length > 1 ? ` (and ${doubts.length - 1} more)` : ''
-  const proof: Proof =
+  const proof: GuaranteeProof =
     doubts.length === 0 ? { ...common, result: 'proven' } : { ...common, result: 'unproven', message: doubts[0] + more }
   return underLoad(proof, () => (claim.kind === 'survives' ? (claim.load ?? 0) : 0))
 }

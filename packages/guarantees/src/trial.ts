@@ -39,7 +39,7 @@ export interface Fullness {
 }
 
 /** What a class gets for one family. Sites are indexes. */
-export interface Answer {
+export interface TrialAnswer {
   readonly family: Family
   readonly decision: Decision
   /** The sites of all addresses in all answers. */
@@ -88,7 +88,7 @@ export class Trial {
   }
 
   /** One answer for each family that the service has. Overrides outlast a loss, as they do on a server. */
-  ask(client: ClientClass, down: readonly number[], full?: Fullness): readonly Answer[] {
+  ask(client: ClientClass, down: readonly number[], full?: Fullness): readonly TrialAnswer[] {
     const { cells } = this.ground
     const rows = down.flatMap((site) => this.#rowsAt.get(site) ?? [])
     this.spend(this.#families.length)
@@ -119,7 +119,7 @@ export class Trial {
     return { keeps, takes: keeps }
   }
 
-  #read(family: Family, decision: Decision, down: readonly number[]): Answer {
+  #read(family: Family, decision: Decision, down: readonly number[]): TrialAnswer {
     const sites: number[] = []
     let isUnwell = false
     for (const { endpoints } of decision.variants) {

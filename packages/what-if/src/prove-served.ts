@@ -1,5 +1,5 @@
 import type { Configuration } from '@windrose/config'
-import { type Proof, proveGuarantees } from '@windrose/guarantees'
+import { type GuaranteeProof, proveGuarantees } from '@windrose/guarantees'
 import type { Override } from '@windrose/health'
 import type { ClientMap } from '@windrose/steering'
 import { allUp, underOverrides } from './verdict-tables.ts'
@@ -13,7 +13,9 @@ export interface ProofTask {
 }
 
 /** Verdicts of checks play no part: failures are what a guarantee is about. */
-export function proveServed({ configuration, maps, overrides }: ProofTask): { readonly proofs: readonly Proof[] } {
+export function proveServed({ configuration, maps, overrides }: ProofTask): {
+  readonly proofs: readonly GuaranteeProof[]
+} {
   // A guarantee is about every client at every time, so each override counts in full and now.
   const whole = overrides.map(({ id, target, action, reason, author, createdAt }) => {
     return { id, target, action, reason, author, createdAt }

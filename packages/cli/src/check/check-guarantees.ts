@@ -1,11 +1,11 @@
 import type { Configuration } from '@windrose/config'
 import type { Problem } from '@windrose/dns'
-import { type Proof, problemsOf, proveGuarantees } from '@windrose/guarantees'
+import { type GuaranteeProof, problemsOf, proveGuarantees } from '@windrose/guarantees'
 import { Geographies } from '@windrose/snapshot'
 
 /** Proves the guarantees of a configuration. Client maps are compiled only if it has some. */
 export function checkGuarantees(configuration: Configuration | undefined): {
-  readonly proofs: readonly Proof[]
+  readonly proofs: readonly GuaranteeProof[]
   readonly problems: readonly Problem[]
 } {
   const first = configuration?.guarantees?.[0]
@@ -18,13 +18,13 @@ export function checkGuarantees(configuration: Configuration | undefined): {
 }
 
 /** What was proven, and then each assumption once. */
-export function printProven(proofs: readonly Proof[]): readonly string[] {
+export function printProven(proofs: readonly GuaranteeProof[]): readonly string[] {
   const proven = proofs.filter(({ result }) => result === 'proven')
   const assumed = new Set(proven.flatMap(({ assumes }) => assumes))
   return [...proven.map(({ text }) => `proven: ${text}`), ...[...assumed].map((text) => `  assuming that ${text}`)]
 }
 
 /** A proof as `--json` has it. */
-export function proofAsJson({ name, text, result, message, counterexample, assumes }: Proof): object {
+export function proofAsJson({ name, text, result, message, counterexample, assumes }: GuaranteeProof): object {
   return { name, text, result, message: message ?? null, counterexample: counterexample ?? null, assumes }
 }

@@ -6,13 +6,13 @@ import { embeddingProblem } from '../geo/embedding-prefix.ts'
 import { membersOfArea } from '../geo/named-areas.ts'
 import { readAreaKey } from '../geo/read-area-key.ts'
 import { didYouMean } from '../problems/did-you-mean.ts'
-import type { GuaranteeSettings } from '../schema/guarantee.ts'
 import { noService } from '../services/draft-service.ts'
 import { servicesWithin } from '../services/nest-services.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { problemAt } from '../yaml/source-document.ts'
 import { steeredServices } from '../zones/compile-steer-file.ts'
 import type { Guarantee } from './guarantee.ts'
+import type { GuaranteeSettings } from './guarantee-settings.ts'
 
 /** What guarantees refer to. */
 interface Known extends Pick<Configuration, 'sites' | 'services' | 'templates'> {

@@ -1,5 +1,5 @@
 import type { FoundProblem } from '@windrose/fleet'
-import type { Proof } from '@windrose/guarantees'
+import type { GuaranteeProof } from '@windrose/guarantees'
 import { type ProvingParts, provePresent, underPresentLoad } from './prove-present.ts'
 
 const POLL_MS = 1000
@@ -9,7 +9,7 @@ const REST_FACTOR = 4
 /** Lists broken guarantees as problems. It proves them again after a change, and once for changes that come quickly. */
 export class GuaranteeWatch {
   readonly #parts: ProvingParts
-  #proofs: readonly Proof[] = []
+  #proofs: readonly GuaranteeProof[] = []
   #failure: string | undefined
   /** What the proofs were made from. */
   #inputs: readonly unknown[] = []
@@ -51,7 +51,7 @@ export class GuaranteeWatch {
       if (typeof proofs !== 'string') [this.#proofs, this.#inputs] = [proofs, inputs]
     }
     const proofs = underPresentLoad(this.#parts, this.#proofs)
-    const list = (wanted: Proof['result'], level: FoundProblem['level'], words: string): FoundProblem[] =>
+    const list = (wanted: GuaranteeProof['result'], level: FoundProblem['level'], words: string): FoundProblem[] =>
       proofs.flatMap(({ name, result, message }) =>
         result === wanted ? { level, subject: name, message: `${name} ${words}: ${message}` } : [],
       )

@@ -1,4 +1,4 @@
-import { type Proof, underLoad } from '@windrose/guarantees'
+import { type GuaranteeProof, underLoad } from '@windrose/guarantees'
 import type { Override } from '@windrose/health'
 import type { RunningParts } from '../running-parts.ts'
 
@@ -8,7 +8,7 @@ export type ProvingParts = Pick<RunningParts, 'served' | 'fleet' | 'whatIf'>
 export async function provePresent(
   { served, whatIf }: ProvingParts,
   overrides: readonly Override[],
-): Promise<readonly Proof[] | string> {
+): Promise<readonly GuaranteeProof[] | string> {
   const { configuration, geography } = served.current.compiled
   if (configuration.guarantees === undefined) return []
   try {
@@ -21,7 +21,10 @@ export async function provePresent(
 }
 
 /** The proofs, with `survives` held against the load that the sites of each service have now. */
-export function underPresentLoad({ fleet }: ProvingParts, proofs: readonly Proof[]): readonly Proof[] {
+export function underPresentLoad(
+  { fleet }: ProvingParts,
+  proofs: readonly GuaranteeProof[],
+): readonly GuaranteeProof[] {
   if (proofs.every(({ rooms }) => rooms.length === 0)) return proofs
   const loads = new Map(fleet.capacity.sites(fleet.watched).map(({ site, load }) => [site, load ?? 0]))
   return proofs.map((proof) =>

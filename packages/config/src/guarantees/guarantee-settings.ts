@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { integerBetween, nameSchema, serviceReferenceSchema, textSchema } from './name.ts'
+import { integerBetween, nameSchema, serviceReferenceSchema, textSchema } from '../schema/name.ts'
 
 const LOST_MAX = 1000
 const GUARANTEES_MAX = 100
