@@ -134,6 +134,11 @@ test.each<[string, () => unknown]>([
   expect((await stateOf(id)).end.clearedBy).toContain(`windrose, because ${reason}`)
 })
 
+test('a drill warns of a guarantee that it breaks', async () => {
+  await open(`${TWO_SITES}guarantees: [{ clients: ["country:DE"], within: 2000km, lost: 0 }]\n`)
+  expect((await start({ dryRun: true })).warnings.join()).toContain('is broken with this override')
+})
+
 test('another server ends the drill when a pool of another site goes down, and the history has the reason', async () => {
   await open(TWO_SITES)
   const other = await openFixture(TWO_SITES, { memory, name: 'ns2' })

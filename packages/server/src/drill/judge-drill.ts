@@ -3,6 +3,7 @@ import { ApiError } from '../control/api-error.ts'
 import { printOverride } from '../control/bodies/print-values.ts'
 import { preview } from '../control/routes/overrides.ts'
 import { orThrow } from '../control/routes/what-if.ts'
+import { warnOfGuarantees } from '../guarantees/warn-of-guarantees.ts'
 import type { RunningParts } from '../running-parts.ts'
 import { findTroubles, printUse } from './find-troubles.ts'
 
@@ -20,6 +21,8 @@ export async function judgeDrill(parts: RunningParts, site: string, durationMs: 
   // Each has the loads that all services cause together.
   const loads = clients[0]?.loads ?? []
   const services = clients.map(({ service, weighted: { moved, moves } }) => ({ service, moved, moves }))
+  const drain = { id: 'drill', action: 'drain', reason: '', author: '', createdAt: parts.now() } as const
+  const broken = await warnOfGuarantees(parts, { ...drain, target: { kind: 'site', site } })
 
   // The prediction may have taken a while: everything from here on reads the present state.
   const { stranded, warnings } = preview(parts, `site:${site}`, 'drain').effect
@@ -44,7 +47,7 @@ export async function judgeDrill(parts: RunningParts, site: string, durationMs: 
   ]
   return {
     refusals,
-    warnings: [...warnings, ...warnOfUnknownRoom(parts, site, loads)],
+    warnings: [...warnings, ...broken, ...warnOfUnknownRoom(parts, site, loads)],
     predicted: { services, loads, ttlSeconds },
   }
 }
