@@ -164,12 +164,9 @@ describe('the command', () => {
       return [...text.matchAll(/(?:npx windrose|`windrose) ([a-z][a-z-]*)/g)].map(([, verb]) => verb!)
     })
     const known = new Set(['help', ...program.commands.map((command) => command.name())])
-    expect([...new Set(typed)].filter((verb) => !known.has(verb) && !LATER.has(verb))).toEqual([])
+    expect([...new Set(typed)].filter((verb) => !known.has(verb))).toEqual([])
   })
 })
-
-/** Commands that the documents describe as not available yet. */
-const LATER: ReadonlySet<string> = new Set(['plan'])
 
 /**
  * `serve`, `geo update`: all commands that can be typed. A command with subcommands counts too if it has an action of its own.

@@ -24,6 +24,7 @@ import { loading } from './suites/loading.ts'
 import { maps } from './suites/maps.ts'
 import { memory } from './suites/memory.ts'
 import { newEndpoint } from './suites/new-endpoint.ts'
+import { plan } from './suites/plan.ts'
 import { policies } from './suites/policies.ts'
 import { proof } from './suites/proof.ts'
 import { protection } from './suites/protection.ts'
@@ -47,6 +48,7 @@ const SUITES: Readonly<Record<string, Suite>> = {
   workers: twoWorkers,
   maps,
   simulate: whatIf,
+  plan,
   proof,
   start: startUp,
   loading,
@@ -65,7 +67,17 @@ const SUITES: Readonly<Record<string, Suite>> = {
 }
 
 /** Suites that need no other servers. */
-const ALONE: ReadonlySet<Suite> = new Set([proof, newEndpoint, sources, rollout, hang, scrape, dashboard, kubernetes])
+const ALONE: ReadonlySet<Suite> = new Set([
+  plan,
+  proof,
+  newEndpoint,
+  sources,
+  rollout,
+  hang,
+  scrape,
+  dashboard,
+  kubernetes,
+])
 
 const USAGE = `Usage: npm run bench [-- OPTIONS]
 
@@ -115,7 +127,7 @@ async function main(): Promise<number> {
   const failed: string[] = []
   try {
     // Writing it takes half a minute.
-    const needsDatabase = names.some((name) => !['proof', 'sources', 'rollout', 'kubernetes'].includes(name))
+    const needsDatabase = names.some((name) => !['plan', 'proof', 'sources', 'rollout', 'kubernetes'].includes(name))
     const ipv6Blocks = needsDatabase ? writeCountryDatabase(database, IPV6_BLOCKS) : []
     const bench: Bench = {
       generator,
@@ -161,6 +173,7 @@ const IPV6_BLOCKS = 8192
 
 /** The titles of the suites that have a page of their own, so that no figure stands in two. */
 const OWN_PAGES: Readonly<Record<string, string>> = {
+  plan: 'Plan',
   proof: 'Proofs',
   loading: 'Loading',
   sources: 'Sources',

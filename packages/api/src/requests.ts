@@ -249,7 +249,20 @@ export const SimulationRequest = z
   .refine(namesConfiguration, NO_CONFIGURATION)
 
 export type PlanRequest = Sent<typeof PlanRequest>
-export const PlanRequest = z.strictObject({ config: configuration, files }).refine(namesConfiguration, NO_CONFIGURATION)
+export const PlanRequest = z
+  .strictObject({
+    config: configuration.optional().describe(configuration.description!),
+    files,
+    revision: z
+      .strictObject({ files: z.record(z.string(), z.string()) })
+      .optional()
+      .describe('{ files: { PATH: TEXT } }: a revision, which is compiled with the machine settings of the server'),
+  })
+  .refine(
+    ({ config, revision }) => (config === undefined) !== (revision === undefined),
+    'send either "config" or "revision"',
+  )
+  .refine(namesConfiguration, NO_CONFIGURATION)
 
 export type ReplayRequest = Sent<typeof ReplayRequest>
 export const ReplayRequest = z

@@ -12,7 +12,7 @@ import type { PresentState, WhatIfRefusal } from './compare-states.ts'
 import type { ClientQuestion } from './explain.ts'
 import type { AreaQuestion } from './explain-area/explain-area.ts'
 import type { PastState } from './explain-past.ts'
-import type { Plan } from './plan/run-plan.ts'
+import type { ComputedPlan } from './plan/run-plan.ts'
 import type { CheckTrial } from './plan/try-checks.ts'
 import type { ProofTask, proveServed } from './prove-served.ts'
 import type { CountedClients } from './simulate/run-clients.ts'
@@ -48,7 +48,7 @@ export interface ClientsTask {
 interface WhatIfBodies {
   readonly simulate: SimulationBody
   readonly clients: CountedClients
-  readonly plan: Plan
+  readonly plan: ComputedPlan
   readonly prove: ReturnType<typeof proveServed>
   readonly replay: ReplayBody
   readonly explain: AreaExplanationBody

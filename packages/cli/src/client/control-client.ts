@@ -21,7 +21,7 @@ interface ControlOptions {
 /** The token is known, and its role is not enough. */
 export class Forbidden extends CommandFailure {}
 
-/** The server has found errors in a configuration. They have been printed. */
+/** A configuration has errors, which have been printed. */
 export class FilesRefused extends CommandFailure {
   readonly problems: readonly ProblemBody[]
 

@@ -1,14 +1,38 @@
 import { resolve } from 'node:path'
 import type { PlanBody, PlanRequest } from '@windrose/api'
-import type { ControlClient } from '../client/control-client.ts'
+import { packRevision } from '@windrose/config'
+import { ConfigurationRefused } from '@windrose/snapshot'
+import { sayProblems } from '../check/say-problems.ts'
+import { type ControlClient, FilesRefused } from '../client/control-client.ts'
+import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { readTexts, WHAT_IF_TIMEOUT_MS } from '../what-if/from-configuration.ts'
 
 /**
- * Asks the running server for the plan of a configuration. The texts are always sent: the server may be on another machine, where
- * the same path is another file. Throws a CommandFailure.
+ * Asks the running server for the plan of a configuration: as a revision if the server takes them, otherwise as a replacement of
+ * its file. The texts are always sent: on the server's machine the same path may be another file. Throws a CommandFailure.
  */
 export async function askPlan(client: ControlClient, file: string): Promise<PlanBody> {
   const config = resolve(file)
-  const request: PlanRequest = { config, files: await readTexts(config) }
-  return client.send<PlanBody>('POST', '/api/v1/plan', request, WHAT_IF_TIMEOUT_MS)
+  const request = (await takesRevisions(client)) ? await revisionOf(file) : { config, files: await readTexts(config) }
+  const body = await client.send<PlanBody>('POST', '/api/v1/plan', request, WHAT_IF_TIMEOUT_MS)
+  return { ...body, after: { ...body.after, file } }
+}
+
+/** A server of an earlier release does not have this route. */
+async function takesRevisions(client: ControlClient): Promise<boolean> {
+  try {
+    return (await client.get<{ readonly unavailable?: string }>('/api/v1/rollouts')).unavailable === undefined
+  } catch (error) {
+    if (error instanceof CommandFailure && error.code === ExitCode.refused) return false
+    throw error
+  }
+}
+
+async function revisionOf(file: string): Promise<PlanRequest> {
+  const revision = await packRevision(file)
+  if (!('problems' in revision)) return { revision }
+  const { problems } = revision
+  sayProblems(problems)
+  const flat = problems.map(({ position, ...problem }) => ({ ...problem, ...position }))
+  throw new FilesRefused(new ConfigurationRefused(problems).message, flat)
 }

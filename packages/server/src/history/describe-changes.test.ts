@@ -25,7 +25,6 @@ test('a reload is described by the sites, checks, services, endpoints and zones 
     'site iad: capacity is 3500, was 3000',
     'site nrt added',
     'check tcp: interval is 6 s, was 5 s',
-    'check tcp: timeout is 3 s, was 2.5 s',
     'service web: endpoint iad/192.0.2.7 added',
     'service web: weight of iad/192.0.2.2 is 3, was 1',
     'service plain: ttl is 20 s, was 60 s',

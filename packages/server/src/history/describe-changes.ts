@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
+import { withRevisionUnpacked } from '@windrose/config'
 import type { Compiled } from '@windrose/snapshot'
 import { listChanges } from '@windrose/what-if'
 
@@ -14,6 +15,8 @@ export function describeChanges(before: Served, after: Served): readonly string[
 
 const MAX = 20
 
-function compareFiles({ contents: before }: Served, { contents: after }: Served): readonly string[] {
+function compareFiles(from: Served, to: Served): readonly string[] {
+  const before = withRevisionUnpacked(from.contents, from.configuration.file)
+  const after = withRevisionUnpacked(to.contents, to.configuration.file)
   return [...after].flatMap(([file, text]) => (isDeepStrictEqual(before.get(file), text) ? [] : [`${file} changed`]))
 }

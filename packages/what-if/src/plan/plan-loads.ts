@@ -1,7 +1,7 @@
 import { foreseeLoads, type PlannedLoadBody } from '@windrose/api'
 import type { Configuration } from '@windrose/config'
 import type { MeasuredLoads } from '../simulate/measured-loads.ts'
-import type { MovedClients } from './plan-moves.ts'
+import type { ServiceMovement } from './plan-moves.ts'
 
 /** The load of a site, and whether it or the limit changes. */
 export interface PlannedLoad {
@@ -17,7 +17,7 @@ export function planLoads(
   measured: MeasuredLoads | undefined,
   before: Configuration,
   after: Configuration,
-  moved: readonly MovedClients[],
+  moved: readonly ServiceMovement[],
 ): readonly PlannedLoad[] {
   if (measured === undefined) return []
   const answers = new Map<string, number>()

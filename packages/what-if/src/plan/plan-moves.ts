@@ -12,7 +12,7 @@ import { canDiffer } from './can-differ.ts'
 import type { SteeredPair } from './plan-names.ts'
 
 /** The moves of a service's clients, and the part of its names that they concern. */
-export interface MovedClients {
+export interface ServiceMovement {
   readonly body: PlannedMoveBody
   readonly part: number
 }
@@ -27,11 +27,11 @@ export function planMoves(
   pairs: readonly SteeredPair[],
   openSpace: () => ClientSpace,
   recent: RecentByService | undefined,
-): readonly MovedClients[] {
+): readonly ServiceMovement[] {
   const sites = new SiteNumbers()
   const [siteBefore, siteAfter] = [sites.reader(before.configuration), sites.reader(after.configuration)]
-  const census = new Census(openSpace)
-  const all = distinctPairs(pairs).flatMap(({ was, is, part }): MovedClients[] => {
+  const census = new Census(openSpace, (recent?.size ?? 0) > 0 || namedClients(before) !== namedClients(after))
+  const all = distinctPairs(pairs).flatMap(({ was, is, part }): ServiceMovement[] => {
     if (!canDiffer(before, was, after, is)) return []
     const maps = [before.snapshot.maps[was.clientMap], after.snapshot.maps[is.clientMap]] as const
     const bodies: PlannedMoveBody[] = []
@@ -57,6 +57,16 @@ export function planMoves(
     return bodies.map((body) => ({ body, part: body.types[0] === 'A' || !hasFamily(was, 'ipv4') ? part : 0 }))
   })
   return all.sort((a, b) => b.body.moved - a.body.moved)
+}
+
+/** All that can move IPv6 networks and leave the IPv4 networks of their places where they are. */
+function namedClients({ configuration: { geo } }: Side): string {
+  return JSON.stringify([
+    geo.databases,
+    geo.rules,
+    geo.learnt?.map?.hash,
+    geo.mapSpecs.flatMap(({ areas = [] }) => areas),
+  ])
 }
 
 const TYPES = [
@@ -91,7 +101,7 @@ type Maps = readonly [before: ClientMap | undefined, after: ClientMap | undefine
 interface Counted {
   readonly maps: Maps
   readonly countries: readonly CountryClasses[]
-  /** Clients outside the IPv4 networks of countries; undefined if both maps are the same. */
+  /** Clients outside the IPv4 networks of countries; undefined if they were not counted. */
   readonly elsewhere: readonly (readonly ClassCount[])[] | undefined
   /** Each pair of classes that some client has. */
   readonly pairs: readonly ClassCount[]
@@ -100,10 +110,13 @@ interface Counted {
 /** Counts the clients once for each pair of client maps. */
 class Census {
   readonly #openSpace: () => ClientSpace
+  readonly #countsIpv6: boolean
   #space: ClientSpace | undefined
   readonly #known: Counted[] = []
 
-  constructor(openSpace: () => ClientSpace) {
+  /** IPv6 takes most of the time, and has no weight unless queries are known. */
+  constructor(openSpace: () => ClientSpace, countsIpv6: boolean) {
+    this.#countsIpv6 = countsIpv6
     this.#openSpace = openSpace
   }
 
@@ -126,9 +139,9 @@ class Census {
     if (known !== undefined) return known
     this.#space ??= this.#openSpace()
     const ipv4 = countClients(this.#space, ...maps, 4)
-    const ipv6 = maps[0] === maps[1] ? undefined : countClients(this.#space, ...maps, 6)
+    const ipv6 = maps[0] === maps[1] || !this.#countsIpv6 ? undefined : countClients(this.#space, ...maps, 6)
     const elsewhere = ipv6 && [ipv6.countries.flat(), ipv4.named, ipv6.named]
-    const rows = [[EVERYBODY], ...ipv4.countries, ...(elsewhere ?? [])].flat()
+    const rows = [[EVERYBODY], ...ipv4.countries, ipv4.named, ...(elsewhere ?? [])].flat()
     const counted = {
       maps,
       countries: this.#space.countries.map((country, i) => ({ country, classes: ipv4.countries[i]! })),

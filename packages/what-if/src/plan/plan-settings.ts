@@ -14,6 +14,7 @@ export function planSettings(before: Side, after: Side, isSent: boolean): readon
   const sections = Object.entries({ ...SHARED, ...(isSent ? {} : OF_MACHINE) })
   return [
     ...(isSent ? [] : compareSigning(before, after)),
+    ...compareGuarantees(was, is),
     // The names and records that change in a zone are listed one by one.
     ...listChanges(was, is).filter((change) => !/^zone \S+: changed$/.test(change)),
     ...sections.flatMap(([key, read]) => (differs(was, is, read) ? [`${key} changed`] : [])),
@@ -50,6 +51,15 @@ function differs(before: Configuration, after: Configuration, read: Reader): boo
   const [was = '', is = ''] = [before, after].map((one) => JSON.stringify(read(one)))
   const [from, to] = [before, after].map(({ file }) => `"${dirname(resolve(file))}/`)
   return was !== is && was !== is.replaceAll(to!, () => from!)
+}
+
+/** The candidate was compiled only because none of its guarantees is broken; a warning names each that is not proven. */
+function compareGuarantees(before: Configuration, after: Configuration): readonly string[] {
+  const only = ({ guarantees = [] }: Configuration, other: Configuration, what: string): string[] =>
+    guarantees
+      .filter(({ text }) => !other.guarantees?.some((one) => one.text === text))
+      .map(({ text }) => `guarantee "${text}" ${what}`)
+  return [...only(before, after, 'removed'), ...only(after, before, 'added')]
 }
 
 function compareSigning(before: Side, after: Side): readonly string[] {

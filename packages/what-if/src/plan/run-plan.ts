@@ -21,7 +21,7 @@ import { planSettings } from './plan-settings.ts'
 import { type CheckTrial, type ProbeTargets, TRIAL_LIMITS, tryChecks } from './try-checks.ts'
 
 /** A plan whose warnings still have their text, which not every caller may see. */
-export type Plan = Omit<PlanBody, 'warnings'> & { readonly warnings: readonly Problem[] }
+export type ComputedPlan = Omit<PlanBody, 'warnings'> & { readonly warnings: readonly Problem[] }
 
 /** The most names, record sets and settings that a plan lists, of each. */
 export const LISTED_MAX = 1000
@@ -36,7 +36,7 @@ export async function runPlan(
   trial: CheckTrial,
   clock: Clock,
   probeTargets?: ProbeTargets,
-): Promise<Plan | WhatIfRefusal> {
+): Promise<ComputedPlan | WhatIfRefusal> {
   const startedAt = clock.seconds()
   const geographies = new Geographies()
   const present = typeof from === 'string' ? await presentFromFile(from, geographies, clock.now()) : from

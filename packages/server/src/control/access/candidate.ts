@@ -1,7 +1,7 @@
 import { realpathSync } from 'node:fs'
-import { withRevisionUnpacked } from '@windrose/config'
 import { readFile, stat } from 'node:fs/promises'
 import { basename, dirname, isAbsolute, resolve, sep } from 'node:path'
+import { readRevisionFiles, withRevisionUnpacked } from '@windrose/config'
 import type { Problem } from '@windrose/dns'
 import type { Compiled, ConfigurationFiles } from '@windrose/snapshot'
 import { decodeText } from '@windrose/system'
@@ -45,6 +45,21 @@ export function admitCandidate(
   if (isWithin(config, folder) && !isWithin(config, configuration.stateDir))
     return { files, conceal: quoting(() => false) }
   throw new ApiError(403, `this path needs the role administer: name a file in ${folder}, or send its text in "files"`)
+}
+
+/** A revision, for any role: it reads only what the server's own file names. Errors quote what was sent. */
+export function admitRevision(
+  sent: unknown,
+  caller: Caller | undefined,
+  { configuration: { file }, contents }: Pick<Compiled, 'configuration' | 'contents'>,
+): Candidate {
+  const revision = readRevisionFiles(sent)
+  if ('problem' in revision) throw new ApiError(400, revision.problem)
+  const isSent = (path: string): boolean => Object.hasOwn(revision.files, path)
+  return {
+    files: { file: resolve(file), contents, revision },
+    conceal: quoting((path) => caller?.role === 'administer' || isSent(path)),
+  }
 }
 
 /** Whether this machine has the same texts at the same paths. Only an administrator may learn that. */

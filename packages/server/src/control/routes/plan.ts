@@ -4,7 +4,7 @@ import { presentState } from '@windrose/what-if'
 import type { FastifyInstance } from 'fastify'
 import type { RunningParts } from '../../running-parts.ts'
 import { recentQueries } from '../../traffic/recent-queries.ts'
-import { admitCandidate, isOnDisk } from '../access/candidate.ts'
+import { admitCandidate, admitRevision, isOnDisk } from '../access/candidate.ts'
 import { addRoute } from '../add-route.ts'
 import { flattenProblem } from '../bodies/print-values.ts'
 import { orThrow } from './what-if.ts'
@@ -13,12 +13,13 @@ type Parts = Pick<RunningParts, 'whatIf' | 'served' | 'fleet' | 'traffic' | 'now
 
 /** The route that shows what a candidate would change. Only an administrator's request runs the candidate's checks. */
 export function addPlanRoute(server: FastifyInstance, { whatIf, served, fleet, traffic, now }: Parts): void {
-  addRoute(server, 'POST /api/v1/plan', async ({ config, files }, _reply, caller) => {
+  addRoute(server, 'POST /api/v1/plan', async ({ config, files, revision }, _reply, caller) => {
     const isAdministrator = caller?.role === 'administer'
     // Read from the disk, a candidate has its keys and databases too.
     const sent = isAdministrator && files !== undefined && (await isOnDisk(files)) ? undefined : files
     const { compiled } = served.current
-    const candidate = admitCandidate(config, sent, caller, compiled)
+    const candidate =
+      config === undefined ? admitRevision(revision, caller, compiled) : admitCandidate(config, sent, caller, compiled)
     const present = {
       ...presentState(served.current, fleet, now()),
       added: fleet.sources.current,
@@ -28,7 +29,9 @@ export function addPlanRoute(server: FastifyInstance, { whatIf, served, fleet, t
     const trial = { states: targetStates(fleet), ...(isAdministrator ? {} : { whyNotRun: NEEDS_ROLE }) }
     const result = await whatIf.run({ kind: 'plan', present, candidate: candidate.files, trial })
     const plan = orThrow(result, candidate.conceal)
-    return { ...plan, warnings: plan.warnings.map(candidate.conceal).map(flattenProblem) }
+    // A warning without its text would only alarm.
+    const warnings = plan.warnings.filter((warning) => candidate.conceal(warning) === warning).map(flattenProblem)
+    return { ...plan, warnings }
   })
 }
 

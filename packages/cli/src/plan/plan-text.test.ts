@@ -1,0 +1,97 @@
+import type { PlanBody } from '@windrose/api'
+import { withForeignTexts } from '../output.ts'
+import { planMarkdown } from './plan-markdown.ts'
+import { planSummary, planText } from './plan-text.ts'
+import { planFailures } from './plan-verb.ts'
+
+const side = { file: 'a.yaml', revision: '1', verdicts: 'present' } as const
+const EMPTY: PlanBody = {
+  ...{ before: side, after: side, notes: [], seconds: 0, changed: false, failingChecks: 0, moved: 0, warnings: [] },
+  ...{ names: [], checks: [], moves: [], loads: [], losses: [], records: [], settings: [] },
+  leftOut: { names: 0, records: 0, settings: 0 },
+}
+const failures = [{ endpoint: 'web/fra/192.0.2.1', reason: 'status 404', isDownNow: false }]
+const FULL: PlanBody = {
+  ...EMPTY,
+  changed: true,
+  failingChecks: 1,
+  moved: 0.25,
+  names: [{ name: 'old.test.', change: 'removed', service: 'web', serviceAfter: null, clients: [] }],
+  checks: [
+    { check: 'health', passed: 1, failed: 1, notRun: 0, whyNotRun: [], failures },
+    { check: 'beat', passed: 0, failed: 0, notRun: 1, whyNotRun: ['a push check is not probed'], failures: [] },
+  ],
+  moves: [
+    {
+      ...{ service: 'web', serviceAfter: 'web', types: ['A'], by: 'queries', moved: 0.25 },
+      before: [
+        { site: 'iad', share: 0.75 },
+        { site: 'fra', share: 0.25 },
+      ],
+      after: [{ site: 'iad', share: 1 }],
+      moves: [{ from: 'fra', to: 'iad', share: 0.25 }],
+      countries: [{ country: 'DE', share: 0.25 }],
+    },
+  ],
+  loads: [
+    { site: 'iad', unit: 'queries', before: 750, after: 1000, limit: 800 },
+    { site: 'fra', unit: 'share', before: 0.25, after: 0, limit: null },
+  ],
+  losses: [{ of: 'iad', unserved: ['web'], isOverCapacity: false }],
+  records: [{ name: 'mail.test.', type: 'A', before: ['60 192.0.2.25'], after: ['60 192.0.2.26'] }],
+  settings: ['site sin added'],
+}
+
+test('a plan prints each kind of difference, the most dangerous first', () => {
+  expect(planText(FULL).split('\n').slice(1).join('\n')).toBe(`
+Names
+  - old.test. is no longer steered (was web)
+
+Failing checks
+  ! check health, 2 targets: 1 failed, 1 passed
+      web/fra/192.0.2.1: status 404
+
+Moves
+  ~ web A: 25.0 % of recent queries move
+      fra -> iad: 25.0 %
+      most in DE 25.0 %
+      shares: fra 25.0 % -> 0 % and iad 75.0 % -> 100 %
+
+Load
+  ! iad: 750 -> 1,000 QPS, over the limit of 800
+  ~ fra: 25.0 % -> 0 % of all answers
+
+Losses that are no longer survived
+  ! without iad: no healthy endpoint for web
+
+Records
+  ~ mail.test. A 60 192.0.2.25 -> 60 192.0.2.26
+
+Checks
+  ? check beat, 1 target: 1 not run (a push check is not probed)
+
+Settings
+  + site sin added
+
+Plan: 1 name removed; 1 probe failed; 1 check not run in full; 1 site over capacity; the loss of iad no longer survived; 25.0 % of the clients of web move.`)
+  expect(planText(EMPTY)).toMatch(/overrides\n\nNo changes\.$/)
+})
+
+test('a summary has at most 20 short lines, and counts the rest', () => {
+  const summary = planSummary({ ...FULL, settings: Array(100).fill('x'.repeat(999)) })
+  expect([summary.length, summary.at(-1), summary[18]!.length]).toEqual([20, 'and 90 more', 200])
+})
+
+test('text of users cannot leave its code block in Markdown', () => {
+  const markdown = planMarkdown(withForeignTexts({ ...EMPTY, changed: true, settings: ['a\n```\n@all <b>'] }))
+  expect(markdown).toContain('````diff\n~ a\\n```\\n@all <b>\n````\n')
+})
+
+test('a plan fails if a probe failed, or it is over a limit, but not at the limit', () => {
+  const passing = { ...FULL, failingChecks: 0 }
+  expect(planFailures(FULL)).toEqual(['1 probe of new or changed checks failed'])
+  expect(planFailures(passing, { failIfMoved: 0.25 })).toEqual([])
+  expect(planFailures(passing, { failIfMoved: 0.05 })).toEqual([expect.stringContaining('allows 5.0 %')])
+  expect(planFailures(passing, { failIfChanged: true })).toHaveLength(1)
+  expect(planFailures(EMPTY, { failIfChanged: true, failIfMoved: 0 })).toEqual([])
+})

@@ -1,0 +1,294 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { Rtype, readName } from '@windrose/dns'
+import { composeMmdb, POPULATIONS } from '@windrose/geo'
+import type { ProbeResult, ProbeTarget } from '@windrose/health'
+import { readAddress, readPrefix } from '@windrose/ip'
+import { composeQuestion, DryRun } from '@windrose/nameserver'
+import { Geographies } from '@windrose/snapshot'
+import fc from 'fast-check'
+import { CLOCK } from '../clock.ts'
+import { type ComparedStates, compareStates, type PresentState, presentFromFile } from '../compare-states.ts'
+import { runReplay } from '../replay/run-replay.ts'
+import { runSimulation } from '../simulate/run-simulation.ts'
+import { type ComputedPlan, runPlan } from './run-plan.ts'
+
+jest.setTimeout(120_000)
+
+const COUNTRIES = ['DE', 'US', 'SG', 'BR']
+const ZONE =
+  '$TTL 300\n@ SOA ns1 hostmaster 1 7200 1800 1209600 60\n@ NS ns1\nns1 A 192.0.2.53\nold TXT a\nmail A 192.0.2.25\n'
+const BASE = `
+sites:
+  fra: { country: DE, capacity: 1000 }
+  iad: { country: US, capacity: 1000 }
+  sin: { country: SG, capacity: 1000 }
+geo: { databases: [places.mmdb] }
+checks: { health: { type: http, path: /healthz }, port: { type: tcp, port: 80 } }
+services:
+  web: { policy: nearest, checks: [health], pools: { fra: [192.0.2.1], iad: [192.0.2.2], sin: [192.0.2.3] } }
+  api: { policy: failover, missing_family: next_site, pools: { fra: [192.0.2.4], iad: [192.0.2.5, "2001:db8::5"] } }
+zones: { example.org: { records: zone, steer: { www: web, api: api } } }
+`
+
+let folder: string
+function write(name: string, text: string | Uint8Array): string {
+  writeFileSync(join(folder, name), text)
+  return join(folder, name)
+}
+
+beforeAll(() => {
+  folder = mkdtempSync(join(tmpdir(), 'windrose-plan-'))
+  const entries = COUNTRIES.map((country, i) => ({
+    prefix: readPrefix(`${80 + i}.0.0.0/8`)!.prefix,
+    record: { country_code: country },
+  }))
+  write('places.mmdb', composeMmdb({ databaseType: 'made', buildEpoch: 1, ipVersion: 6, recordSize: 24, entries }))
+  write('zone', ZONE)
+})
+afterAll(() => rmSync(folder, { recursive: true }))
+
+async function presentOf(text: string): Promise<PresentState> {
+  const present = await presentFromFile(write('old.yaml', text), new Geographies(), Date.now())
+  if ('refusal' in present) throw new Error(JSON.stringify(present))
+  return present
+}
+
+/** Probes end as `outcomeOf` says. */
+async function planOf(
+  text: string,
+  more: Partial<PresentState> = {},
+  outcomeOf = (_: ProbeTarget) => 'success',
+  base = BASE,
+) {
+  const present = { ...(await presentOf(base)), ...more }
+  const states = new Map(present.compiled.configuration.probeTargets.map(({ id }) => [id, 1]))
+  const probe = async (targets: readonly ProbeTarget[]) =>
+    new Map(targets.map((one) => [one.id, { outcome: outcomeOf(one), reason: 'status 404' } as ProbeResult]))
+  const plan = await runPlan(present, { file: write('new.yaml', text) }, { states }, CLOCK, probe)
+  if (!('changed' in plan)) throw new Error(JSON.stringify(plan))
+  return plan
+}
+
+const NOTHING = { names: [], checks: [], moves: [], loads: [], losses: [], records: [], settings: [] }
+const WITHOUT_FRA = BASE.replace('fra: [192.0.2.1], ', '')
+const TYPO = BASE.replace('/healthz', '/helthz')
+
+test('a comment and a new serial change nothing', async () => {
+  write('serial', ZONE.replace('hostmaster 1', 'hostmaster 2'))
+  expect(await planOf(`${BASE}# a comment`)).toMatchObject({ ...NOTHING, changed: false, moved: 0 })
+  expect((await planOf(BASE.replace('records: zone', 'records: serial'))).records).toEqual([])
+})
+
+test('names that vanish come before those that get another service or appear', async () => {
+  const plan = await planOf(BASE.replace('www: web, api: api', 'new: web, api: web'))
+  expect(plan.names.map(({ name, change }) => `${change} ${name}`)).toEqual([
+    'removed www.example.org.',
+    'resteered api.example.org.',
+    'added new.example.org.',
+  ])
+  expect(plan.moved).toBe(1)
+  expect(plan.moves).toContainEqual(expect.objectContaining({ service: 'api', serviceAfter: 'web', types: ['A'] }))
+})
+
+test('a name that loses its last IPv6 endpoint is unserved over IPv6', async () => {
+  const { names, moves } = await planOf(BASE.replace(', "2001:db8::5"', ''))
+  expect(names).toMatchObject([{ change: 'unserved', clients: ['api over IPv6'] }])
+  expect(moves).toMatchObject([{ types: ['AAAA'], moves: [{ from: 'iad', to: null, share: 1 }] }])
+})
+
+test('static records that go, change and come are listed in this order', async () => {
+  write('other', ZONE.replace('old TXT a', 'fresh TXT b').replace('192.0.2.25', '192.0.2.26'))
+  expect((await planOf(BASE.replace('records: zone', 'records: other'))).records).toEqual([
+    { name: 'old.example.org.', type: 'TXT', before: ['300 "a"'], after: [] },
+    { name: 'mail.example.org.', type: 'A', before: ['300 192.0.2.25'], after: ['300 192.0.2.26'] },
+    { name: 'fresh.example.org.', type: 'TXT', before: [], after: ['300 "b"'] },
+  ])
+})
+
+test('moves are weighted by recent queries, and only the changed service has some', async () => {
+  const { compiled, ...present } = await presentOf(BASE)
+  const { before } = (await compareStates(
+    { compiled, ...present },
+    undefined,
+    undefined,
+    new Geographies(),
+  )) as ComparedStates
+  const counts = new Float64Array(compiled.geography.maps[0]!.classes.length)
+  counts[new DryRun(before.snapshot).steering(questionFrom('80.0.0.0/24'))!.clientClass] = 30
+  counts[new DryRun(before.snapshot).steering(questionFrom('82.0.0.0/24'))!.clientClass] = 70
+  const { moves, moved } = await planOf(WITHOUT_FRA, { recent: new Map([['web', counts]]) })
+  expect(moves).toMatchObject([{ service: 'web', by: 'queries', countries: [{ country: 'DE' }] }])
+  expect(moved).toBeCloseTo(0.3)
+})
+
+test('a private network that moves is reported, although it has no weight', async () => {
+  const plan = await planOf(BASE.replace('mmdb]', 'mmdb], networks: [{ prefix: 10.0.0.0/8, sites: [sin] }]'))
+  expect(plan).toMatchObject({ moves: [{ service: 'web', moved: 0 }], settings: ['geo.networks changed'] })
+})
+
+const measured = {
+  sites: ['fra', 'iad', 'sin'].map((site) => ({ site, load: 400, unit: 'queries', limit: 800 })),
+  answers: [
+    { service: 'web', site: 'fra', answers: 100 },
+    { service: 'api', site: 'fra', answers: 300 },
+  ],
+}
+
+test('a service takes only its own part of the load along', async () => {
+  const { loads } = await planOf(BASE.replace('fra: [192.0.2.4], ', ''), { measured })
+  expect(loads.slice(0, 2)).toMatchObject([
+    { site: 'fra', before: 400, after: 100 },
+    { site: 'iad', before: 400, after: 700 },
+  ])
+})
+
+test('a loss is no longer survived if one site is left, or too little capacity', async () => {
+  expect((await planOf(BASE.replace('fra: [192.0.2.4], ', ''))).losses).toEqual([
+    { of: 'iad', unserved: ['api'], isOverCapacity: false },
+  ])
+  const smaller = await planOf(BASE.replace('SG, capacity: 1000', 'SG, capacity: 100'), { measured })
+  expect(smaller.losses.map(({ of, isOverCapacity }) => `${of} ${isOverCapacity}`)).toEqual(['fra true', 'iad true'])
+  expect(smaller.settings).toEqual(['site sin: capacity is 100, was 1000'])
+})
+
+test('an endpoint that fails a changed check counts as down, and its clients move', async () => {
+  const plan = await planOf(TYPO, {}, ({ address }) => (address === '192.0.2.1' ? 'failure' : 'success'))
+  expect(plan).toMatchObject({
+    failingChecks: 1,
+    names: [],
+    checks: [{ check: 'health', passed: 2, failures: [{ endpoint: 'web/fra/192.0.2.1', reason: 'status 404' }] }],
+    moves: [{ moves: [{ from: 'fra' }] }],
+    settings: ['check health: path is /helthz, was /healthz'],
+  })
+  expect((await planOf(TYPO, {}, () => 'failure')).names).toMatchObject([{ change: 'unserved', clients: [] }])
+})
+
+test('a failing check does not take an endpoint down if another one is enough', async () => {
+  const plan = await planOf(BASE.replace('[health]', '{ any: [health, port] }'), {}, () => 'failure')
+  expect(plan).toMatchObject({ failingChecks: 3, names: [], moves: [] })
+  expect(plan.settings).toEqual(['service web: checks is any of [health, port], was [health]'])
+})
+
+test('beyond 200 targets each check is still tried, and the rest are counted', async () => {
+  const many = Array.from({ length: 250 }, (_, i) => `198.51.100.${i + 1}`).join(', ')
+  const { checks } = await planOf(BASE.replace('192.0.2.1', many).replace('failover,', 'failover, checks: [port],'))
+  expect(checks).toMatchObject([
+    { check: 'health', passed: 197, notRun: 53, whyNotRun: ['a plan probes at most 200 targets'] },
+    { check: 'port', passed: 3, notRun: 0 },
+  ])
+})
+
+test('a candidate that breaks a guarantee is refused, and one that drops it says so', async () => {
+  const guarantee = 'guarantees: [{ service: web, clients: ["country:DE"], served_by: [fra], lost: 0 }]\n'
+  await expect(planOf(WITHOUT_FRA + guarantee)).rejects.toThrow(/Germany goes to/)
+  const { settings } = await planOf(BASE, {}, undefined, BASE + guarantee)
+  expect(settings).toEqual([expect.stringMatching(/^guarantee ".*country:DE.*" removed$/)])
+})
+
+test('values of a check that may be secret are not shown', async () => {
+  const { settings } = await planOf(BASE.replace('path: /healthz', 'path: "/h?key=hush", headers: { x-key: hush }'))
+  expect(settings).toEqual(expect.arrayContaining(['check health: path changed', 'check health: headers changed']))
+})
+
+test('a simulation and a replay name the changed checks that they do not run', async () => {
+  const [old, config] = [write('old.yaml', BASE), write('new.yaml', TYPO)]
+  const notes = [expect.stringMatching(/^check health: .*windrose plan/)]
+  expect(await runSimulation(old, { type: 'A', kill: [], drain: [], set: [], config }, CLOCK)).toMatchObject({ notes })
+  expect(await runReplay(old, { config, queries: 'www.example.org' }, CLOCK)).toMatchObject({ notes })
+})
+
+//----------- Random changes, against the name server ---------------------------
+
+function questionFrom(client: string) {
+  const qname = readName('www.example.org.') as Uint8Array
+  const resolver = readAddress('203.0.113.1')!
+  return composeQuestion({ qname, qtype: Rtype.A, client: readPrefix(client)!.prefix, resolver })
+}
+
+const SITES = ['fra', 'iad', 'sin']
+const anyShape = fc.record({
+  policy: fc.constantFrom('nearest', 'weighted', 'consistent', 'failover', '[nearest, consistent]'),
+  pools: fc.uniqueArray(fc.tuple(fc.nat(2), fc.integer({ min: 1, max: 4 })), {
+    selector: ([site]) => site,
+    minLength: 1,
+  }),
+  pinned: fc.option(fc.tuple(fc.nat(3), fc.integer({ min: 8, max: 10 }), fc.nat(2))),
+})
+
+function textOf({ policy, pools, pinned }: ReturnType<typeof anyShape.generate>['value']): string {
+  const lists = pools.map(
+    ([site, weight]: number[]) => `${SITES[site!]}: [{ address: 198.51.100.${site}, weight: ${weight} }]`,
+  )
+  const networks = pinned ? `{ prefix: ${80 + pinned[0]}.0.0.0/${pinned[1]}, sites: [${SITES[pinned[2]]}] }` : ''
+  return BASE.replace(
+    / {2}web: .*/,
+    `  web: { policy: ${policy}, answers: 1, pools: { ${lists.join(', ')} } }`,
+  ).replace('mmdb]', `mmdb], networks: [${networks}]`)
+}
+
+test('the moves of a plan are those that 10,000 random clients then get from the name server', async () => {
+  // Within a class, a plan takes queries to be spread like people.
+  const country = fc.oneof(
+    ...COUNTRIES.map((code, i) => ({ arbitrary: fc.constant(80 + i), weight: Math.round(POPULATIONS[code]! / 1000) })),
+  )
+  const clients = fc.sample(fc.noBias(fc.tuple(country, fc.nat(255), fc.nat(255))), { numRuns: 10_000, seed: 1 })
+  const questions = clients.map((octets) => questionFrom(`${octets.join('.')}.0/24`))
+  const property = fc.asyncProperty(anyShape, anyShape, async (from, to) => {
+    const present = await presentOf(textOf(from))
+    const file = write('new.yaml', textOf(to))
+    const states = (await compareStates(present, { file }, undefined, new Geographies())) as ComparedStates
+    const [before, after] = [new DryRun(states.before.snapshot), new DryRun(states.after.snapshot)]
+    const classes = present.compiled.geography.maps[0]?.classes.length ?? 1
+    const counts = new Float64Array(classes)
+    const groups = new Map<string, { was: number[]; is: number[] }>()
+    for (const question of questions) {
+      const { clientClass } = before.steering(question)!
+      counts[clientClass]!++
+      const [was, is] = [sharesOf(before, question), sharesOf(after, question)]
+      // A client whose answers are drawn has no site of its own, so it counts together with its class.
+      const isDrawn = !was.includes(1) || !is.includes(1)
+      const key = isDrawn ? `${clientClass} ${after.steering(question)!.clientClass}` : `${was} to ${is}`
+      const sums = groups.get(key)
+      groups.set(key, { was: added(was, sums?.was), is: added(is, sums?.is) })
+    }
+    const seen = movesOf([...groups.values()])
+    const recent = new Map([['web', counts]])
+    const plan = (await runPlan({ ...present, recent }, { file }, { whyNotRun: 'none' }, CLOCK)) as ComputedPlan
+    const planned = new Map(plan.moves[0]?.moves.map((move) => [`${move.from} ${move.to}`, move.share]))
+    for (const key of new Set([...seen.keys(), ...planned.keys()])) {
+      expect(Math.abs((planned.get(key) ?? 0) - (seen.get(key) ?? 0) / questions.length)).toBeLessThan(TOLERANCE)
+    }
+  })
+  await fc.assert(property, { numRuns: 6, endOnFailure: true })
+})
+
+/** Six standard deviations of 10,000 samples. */
+const TOLERANCE = 0.03
+
+function sharesOf(dryRun: DryRun, question: ReturnType<typeof questionFrom>): number[] {
+  const shares = [0, 0, 0]
+  for (const { share, response } of dryRun.likelyAnswers(question)) shares[response.answers[0]!.rdata[3]!]! += share
+  return shares
+}
+
+function added(shares: number[], others = [0, 0, 0]): number[] {
+  return shares.map((share, site) => share + others[site]!)
+}
+
+/** In each group as many clients as possible stay, and the others go to the sites that gain. */
+function movesOf(groups: { was: number[]; is: number[] }[]): Map<string, number> {
+  const moves = new Map<string, number>()
+  for (const { was, is } of groups) {
+    const gains = is.map((share, site) => Math.max(0, share - was[site]!))
+    const gained = gains[0]! + gains[1]! + gains[2]!
+    for (const [site, share] of was.entries()) {
+      for (const [other, gain] of gains.entries()) {
+        const key = `${SITES[site]} ${SITES[other]}`
+        if (gain > 0 && share > is[site]!) moves.set(key, (moves.get(key) ?? 0) + ((share - is[site]!) * gain) / gained)
+      }
+    }
+  }
+  return moves
+}
