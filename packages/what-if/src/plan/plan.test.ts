@@ -82,14 +82,14 @@ test('a comment and a new serial change nothing', async () => {
 })
 
 test('names that vanish come before those that get another service or appear', async () => {
-  const plan = await planOf(BASE.replace('www: web, api: api', 'new: web, api: web'))
+  const plan = await planOf(BASE.replace('www: web, api: api', 'new: web, www: api'))
   expect(plan.names.map(({ name, change }) => `${change} ${name}`)).toEqual([
-    'removed www.example.org.',
-    'resteered api.example.org.',
+    'removed api.example.org.',
+    'resteered www.example.org.',
     'added new.example.org.',
   ])
   expect(plan.moved).toBe(1)
-  expect(plan.moves).toContainEqual(expect.objectContaining({ service: 'api', serviceAfter: 'web', types: ['A'] }))
+  expect(plan.moves).toContainEqual(expect.objectContaining({ service: 'web', serviceAfter: 'api', types: ['A'] }))
 })
 
 test('a name that loses its last IPv6 endpoint is unserved over IPv6', async () => {
