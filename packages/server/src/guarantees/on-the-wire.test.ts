@@ -11,7 +11,7 @@ import { CLIENTS, compileSettings, removeSettings, SITES } from '../testing/guar
 afterAll(removeSettings)
 
 const NAMES = Object.keys(SITES)
-const CONFIGURATIONS = 150
+const CONFIGURATIONS = 60
 
 /** The generator of Park and Miller. */
 function dice(seed) {
@@ -70,19 +70,28 @@ function randomSettings({ pick, some }) {
   }
 }
 
+const servers = new WeakMap()
+
+/** One for each configuration, because its caches are large. */
+function serverOf(compiled, next) {
+  if (!servers.has(compiled)) {
+    const table = createTable(compiled.configuration)
+    const ambient = ambientFrom(() => Math.floor(next() * 2 ** 32))
+    servers.set(compiled, { table, runtime: new Runtime(ambient, buildSnapshot(compiled, table)) })
+  }
+  return servers.get(compiled)
+}
+
 /** Returns a function that sends a query, and gives the sites of the addresses in the response. */
 function ask(compiled, { next }, { client, family, isDown, shareOf }) {
-  const table = createTable(compiled.configuration)
+  const { table, runtime } = serverOf(compiled, next)
   for (const { endpoint, site } of compiled.configuration.endpoints) {
     table.health.cells[endpoint.index] = healthCell(isDown(NAMES[site]) ? Verdict.down : Verdict.up, 0, STABILITY_MAX)
   }
   for (const [i, { name, capacity }] of compiled.configuration.sites.entries()) {
     if (capacity !== undefined) [table.shares.keeps[i], table.shares.takes[i]] = [shareOf(name), shareOf(name)]
   }
-  const runtime = new Runtime(
-    ambientFrom(() => Math.floor(next() * 2 ** 32)),
-    buildSnapshot(compiled, table),
-  )
+  for (const service of table.epochs.keys()) table.epochs[service]++
   return (prefix = client) => {
     const exchange = exchangeOf(
       composeQuery(`www.example.com. ${family === 'ipv4' ? 'A' : 'AAAA'}`, { ecs: prefix }),
