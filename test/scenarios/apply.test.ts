@@ -1,7 +1,9 @@
+import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { openBrowser } from '../../bench/src/measure/open-browser.ts'
 import { findBarriers, keepPicture, textOf } from '../support/browser.ts'
 import { addresses, dig } from '../support/dig.ts'
+import { eventually } from '../support/processes.ts'
 import { startServer } from '../support/server.ts'
 import { ZONE } from '../support/zone.ts'
 
@@ -43,6 +45,36 @@ test('an applied file is served, outlasts a restart, shows in history and the da
     await keepPicture(page, 'revisions')
   } finally {
     await browser.close()
+    await server.stop()
+  }
+})
+
+test('a server with the included database plans no change for its own file, and refuses to apply a broken guarantee', async () => {
+  const same = `geo: {}
+sites: { fra: { country: DE }, iad: { country: US } }
+services: { web: { policy: nearest, pools: { fra: [192.0.2.1], iad: [192.0.2.2] } } }
+zones: { gslb.example: { records: gslb.example.zone, steer: { www: web } } }
+`
+  const server = await startServer({
+    'windrose.yaml': `revisions: on\nhealth: { control: [] }\n${same}`,
+    'gslb.example.zone': ZONE,
+    'same.yaml': same,
+    'broken.yaml': `${same}guarantees: [{ clients: ["country:DE"], served_by: [fra] }]\n`,
+  })
+  try {
+    // From now on, threads run from the server's own copy of the program, which has the database too.
+    await eventually(
+      () => readdirSync(join(server.folder, 'state')).join(),
+      (names) => names.includes('program'),
+    )
+    const { output } = await server.verb('plan', join(server.folder, 'same.yaml'), '--json')
+    expect(JSON.parse(output)).toMatchObject({ changed: false, settings: [] })
+    const broken = join(server.folder, 'broken.yaml')
+    expect(await server.verb('apply', broken, '--yes')).toMatchObject({
+      code: 1,
+      output: expect.stringContaining(`${broken}:5:14: guarantees[0]: Germany goes to iad when fra is down`),
+    })
+  } finally {
     await server.stop()
   }
 })

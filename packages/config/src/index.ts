@@ -43,6 +43,7 @@ export { fetchByProxy, type Proxies, proxiesOf } from './process/fetch-by-proxy.
 export { ROOT_SERVERS } from './process/root-servers.ts'
 export { defaultStateDir } from './process/state-dir.ts'
 export { readConfiguration } from './read-configuration.ts'
+export { mainFileBeside } from './revision/join-revision.ts'
 export { packRevision } from './revision/pack-revision.ts'
 export {
   REVISION_OCTETS_MAX,

@@ -58,7 +58,7 @@ export async function presentFromFile(
   geographies: Geographies,
   nowMs: number,
 ): Promise<PresentState | CompileRefusal> {
-  const compiled = await compileEverything({ file }, geographies)
+  const compiled = await compileEverything({ file, isBaseline: true }, geographies)
   return 'refusal' in compiled ? compiled : { compiled, overrides: [], nowMs }
 }
 

@@ -31,6 +31,12 @@ export class FilesRefused extends CommandFailure {
   }
 }
 
+interface RequestOptions {
+  readonly token?: string
+  readonly timeoutMs: number
+  readonly nameFile?: ((file: string) => string) | undefined
+}
+
 /** A client for the control API of a running server. */
 export class ControlClient {
   readonly #options: ControlOptions
@@ -52,14 +58,18 @@ export class ControlClient {
     return this.#request<T>('GET', path, undefined, { ...token, timeoutMs })
   }
 
-  /** Sends a request that changes something or takes long, with the server's token. */
+  /**
+   * Sends a request that changes something or takes long, with the server's token. `nameFile` gives the name by which the user
+   * knows a file that the server refuses.
+   */
   async send<T>(
     method: 'POST' | 'PUT' | 'DELETE',
     path: string,
     body?: unknown,
     timeoutMs: number = TIMEOUT_MS,
+    nameFile?: (file: string) => string,
   ): Promise<T> {
-    return this.#request<T>(method, path, body, { token: await this.#token(), timeoutMs })
+    return this.#request<T>(method, path, body, { token: await this.#token(), timeoutMs, nameFile })
   }
 
   async #token(): Promise<string> {
@@ -88,7 +98,7 @@ export class ControlClient {
     method: string,
     path: string,
     body: unknown,
-    { token, timeoutMs }: { readonly token?: string; readonly timeoutMs: number },
+    { token, timeoutMs, nameFile = (file) => file }: RequestOptions,
   ): Promise<T> {
     const headers: Record<string, string> = { accept: 'application/json' }
     if (body !== undefined) headers['content-type'] = 'application/json'
@@ -106,7 +116,8 @@ export class ControlClient {
     const { statusCode: status = 0 } = response
     const answer = readJson(text) as T & Partial<ErrorBody>
     if (status >= 200 && status < 300) return answer
-    for (const { file, line, column, message, hint } of answer.problems ?? []) {
+    const problems = (answer.problems ?? []).map((problem) => ({ ...problem, file: nameFile(problem.file) }))
+    for (const { file, line, column, message, hint } of problems) {
       say(`${file}:${line}:${column}: ${message}${hint === undefined ? '' : ` (${hint})`}`)
     }
     if (status === 401 && this.#options.tokenFile === undefined) {
@@ -114,7 +125,7 @@ export class ControlClient {
     }
     const code = status === 503 ? ExitCode.unreachable : ExitCode.refused
     const detail = answer.detail ?? `the server answered with status ${status}`
-    if (status === 422) throw new FilesRefused(detail, answer.problems ?? [])
+    if (status === 422) throw new FilesRefused(detail, problems)
     throw status === 403 ? new Forbidden(detail, code) : new CommandFailure(detail, code)
   }
 

@@ -1,6 +1,6 @@
 import { resolve } from 'node:path'
 import type { PlanBody, PlanRequest } from '@windrose/api'
-import { packRevision } from '@windrose/config'
+import { mainFileBeside, packRevision } from '@windrose/config'
 import { ConfigurationRefused } from '@windrose/snapshot'
 import { sayProblems } from '../check/say-problems.ts'
 import { type ControlClient, FilesRefused } from '../client/control-client.ts'
@@ -14,7 +14,8 @@ import { readTexts, WHAT_IF_TIMEOUT_MS } from '../what-if/from-configuration.ts'
 export async function askPlan(client: ControlClient, file: string): Promise<PlanBody> {
   const config = resolve(file)
   const request = (await takesRevisions(client)) ? await revisionOf(file) : { config, files: await readTexts(config) }
-  const body = await client.send<PlanBody>('POST', '/api/v1/plan', request, WHAT_IF_TIMEOUT_MS)
+  const nameFile = (named: string): string => (named === mainFileBeside(named) ? file : named)
+  const body = await client.send<PlanBody>('POST', '/api/v1/plan', request, WHAT_IF_TIMEOUT_MS, nameFile)
   return { ...body, after: { ...body.after, file } }
 }
 

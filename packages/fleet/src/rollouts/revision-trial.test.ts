@@ -33,7 +33,10 @@ function watch(targets) {
     servedBy: [0],
     rule: { kind: 'check', target },
   }))
-  const probeTargets = Object.values(targets).map((id) => ({ id, check: CHECK }))
+  const probeTargets = Object.values(targets).map((id) => ({
+    id,
+    check: id === 'fast' ? { ...CHECK, fastIntervalMs: 1000 } : CHECK,
+  }))
   return watchEndpoints({ endpoints, probeTargets, services: [{ index: 0, name: 'web' }] }, undefined)
 }
 
@@ -52,6 +55,16 @@ test('a changed check is awaited, and its failure counts after one more probe', 
   expect([world.lookAt(8000), world.lookAt(20_000)]).toEqual(['pending', 'pending'])
   world.results.a2 = UP
   expect(world.lookAt(21_000)).toBe('agrees')
+})
+
+test('a check with a fast interval is judged before its third probe', () => {
+  const world = openWorld({ a: 'a1' }, { a1: UP, fast: NEVER_UP })
+  world.serve({ a: 'fast' })
+  expect([world.lookAt(0), world.lookAt(1499), world.lookAt(1500)]).toEqual([
+    'pending',
+    'pending',
+    { fault: expect.any(String) },
+  ])
 })
 
 test('a service must keep a healthy endpoint', () => {

@@ -119,12 +119,13 @@ function servicesOf({ watched }: Fleet, { index }: WatchedEndpoint): readonly nu
 /** Time for a second probe, because one lost packet must not abort a rollout; but not for a third, which takes the endpoint down. */
 function confirmMs({ watched: { targets } }: Fleet, endpoint: WatchedEndpoint | undefined): number {
   const checks = endpoint?.counting.map((position) => targets[position]!.check) ?? []
-  const probeMs = checks.map(({ type, intervalMs, timeoutMs }) =>
-    type === 'push' ? 0 : intervalMs + Math.min(timeoutMs, intervalMs / 2),
+  const probeMs = checks.map(({ type, intervalMs, fastIntervalMs = intervalMs, timeoutMs }) =>
+    type === 'push' ? SETTLE_MS : fastIntervalMs + Math.min(timeoutMs, fastIntervalMs / 2),
   )
-  return Math.min(maxOf([CONFIRM_MIN_MS, ...probeMs]), CONFIRM_MAX_MS)
+  return probeMs.length === 0 ? SETTLE_MS : Math.min(maxOf([CONFIRM_MIN_MS, ...probeMs]), CONFIRM_MAX_MS)
 }
 
 /** Aliases and sources of a new revision take a moment to bring their addresses. */
-const CONFIRM_MIN_MS = 3000
+const SETTLE_MS = 3000
+const CONFIRM_MIN_MS = 1500
 const CONFIRM_MAX_MS = 60_000

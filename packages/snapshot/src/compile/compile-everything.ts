@@ -59,6 +59,7 @@ export async function compileEverything(
     kept: { files: knownFiles, builds: cache.kept },
     warnings: firstProblems([...problems, ...doubts, ...warnOfLostNames(served, configuration.services)], file),
   }
+  if (known.isBaseline === true) return compiled
   // Whether the names of others can be resolved must not decide whether our zones are served.
   const aliases = new Map(
     aliasNames(compiled.configuration, zones).map(({ key }) => [key, { ipv4: [], ipv6: [], ttl: 1 }]),

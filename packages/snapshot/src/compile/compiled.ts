@@ -94,6 +94,8 @@ export interface ConfigurationFiles {
   readonly added?: readonly AddedEndpoint[]
   /** Whether a broken guarantee refuses the configuration. Otherwise guarantees are not proven here. */
   readonly holdsGuarantees?: boolean
+  /** The configuration is only what another one is compared with, so no test queries are tried on it. */
+  readonly isBaseline?: boolean
   /** For the copies that secondaries get. */
   readonly runTime?: RunTimeRecords
   /** From the last compilation. */

@@ -9,6 +9,7 @@ import { ServiceMoves } from '../simulate/service-moves.ts'
 import { SiteNumbers } from '../simulate/site-numbers.ts'
 import { type CountryClasses, type WeighedClients, weighClients } from '../simulate/weigh-clients.ts'
 import { canDiffer } from './can-differ.ts'
+import { databaseNames } from './database-names.ts'
 import type { SteeredPair } from './plan-names.ts'
 
 /** The moves of a service's clients, and the part of its names that they concern. */
@@ -62,7 +63,7 @@ export function planMoves(
 /** All that can move IPv6 networks and leave the IPv4 networks of their places where they are. */
 function namedClients({ configuration: { geo } }: Side): string {
   return JSON.stringify([
-    geo.databases,
+    databaseNames(geo),
     geo.rules,
     geo.learnt?.map?.hash,
     geo.mapSpecs.flatMap(({ areas = [] }) => areas),

@@ -2,6 +2,7 @@ import { dirname, resolve } from 'node:path'
 import type { Configuration } from '@windrose/config'
 import { isSignedZone } from '@windrose/zone'
 import type { Side } from '../side.ts'
+import { databaseNames } from './database-names.ts'
 import { listChanges } from './list-changes.ts'
 import { byApex } from './plan-records.ts'
 
@@ -32,7 +33,7 @@ const SHARED: Readonly<Record<string, Reader>> = {
 }
 
 const OF_MACHINE: Readonly<Record<string, Reader>> = {
-  'geo.databases': ({ geo }) => geo.databases,
+  'geo.databases': ({ geo }) => databaseNames(geo),
   'health.stores': ({ health }) => health.stores,
   'health.control': ({ health }) => health.control,
   'health.keys': ({ health }) => [health.keysFile, health.signingKeyFile],
