@@ -33,7 +33,8 @@ async function expectValid(server, anchors) {
   try {
     for (const { apex } of anchors) {
       await eventually(
-        () => client.ask({ name: apex.slice(0, -1), type: 'SOA', isRecursive: true }),
+        // The first query may be sent before unbound listens.
+        () => client.ask({ name: apex.slice(0, -1), type: 'SOA', isRecursive: true }, 1000),
         (answer) => answer?.rcode === Rcode.NOERROR,
       )
       for (const question of ['www A', 'shop A', 'www MX', 'none A', 'a.wild TXT', 'ns A']) {

@@ -17,6 +17,8 @@ export function addDrillRoutes(server: FastifyInstance, parts: RunningParts): vo
   const { fleet, log } = parts
 
   addRoute(server, 'POST /api/v1/drills', async ({ site, for: durationMs, reason, author, dryRun }, reply, caller) => {
+    // A drill that has just expired stays in force until the next step.
+    fleet.step()
     const judged = await judgeDrill(parts, site, durationMs)
     if (dryRun || judged.refusals.length > 0) return { ...judged, override: null, servers: { have: [], missing: [] } }
     const id = randomBytes(5).toString('hex')
