@@ -6,7 +6,7 @@ const program = createProgram(() => undefined)
 
 test.each([
   ['un', 'words undrain'],
-  ['help dr', 'words drain'],
+  ['help dr', 'words drain drill'],
   ['keys dnssec r', 'words rollover'],
   ['nothing ', 'words'],
   ['simulate --c', 'words --current --candidate --ca-file'],

@@ -85,6 +85,10 @@ const FAULTS: Readonly<Record<string, readonly [alert: string, metrics: Series]>
   'the port is in use': ['WindroseDown', { up: ALWAYS(0) }],
   'the clock is wrong': ['WindroseClockWrong', { windrose_time_seconds: '100+60x30' }],
   'a geo database is broken': ['WindroseGeoDatabaseRefused', { windrose_geo_last_reload_successful: ALWAYS(0) }],
+  'the first server dies before its checks agree': ['WindroseProblem', problem('witness_lost')],
+  'another server dies or is cut off': ['WindroseProblem', problem('witness_lost')],
+  'a server that was away refuses the revision': ['WindroseProblem', problem('revision_not_served')],
+  'all stores are gone': ['WindroseProblem', problem('stores_lost')],
   'somebody floods the server': [
     'WindroseQueriesDropped',
     { 'windrose_udp_kernel_drops_total{thread="udp-0"}': RISING },
@@ -94,11 +98,21 @@ const FAULTS: Readonly<Record<string, readonly [alert: string, metrics: Series]>
 /** The server cannot measure what clients' resolvers do. */
 const NOT_MEASURED = ['their resolver sends no client subnet', 'their resolver ignores the TTL', 'all servers are gone']
 
+/** The fleet ends on a good revision by itself, and the person who applies is told. Nobody else has to get up. */
+const ENDED_BY_ROLLOUT = [
+  'a changed check fails on healthy endpoints, or a service loses its last healthy one',
+  'a server refuses the revision',
+  '`windrose apply` is killed',
+  'two people apply at once',
+]
+
 test('every fault of docs/what-happens-when.md has an alert', () => {
   const document = readFileSync(join(ROOT, 'docs/what-happens-when.md'), 'utf8')
   const faults = [...document.matchAll(/^\| ([^|]+) \|/gm)].map(([, fault]) => fault!)
   const rows = faults.filter((fault) => fault !== 'what fails' && fault !== 'what')
-  expect(rows.filter((fault) => !(fault in FAULTS) && !NOT_MEASURED.includes(fault))).toEqual([])
+  expect(rows.filter((fault) => !(fault in FAULTS) && ![...NOT_MEASURED, ...ENDED_BY_ROLLOUT].includes(fault))).toEqual(
+    [],
+  )
 })
 
 test('each alert fires for its fault, and none on a fresh installation', async () => {
