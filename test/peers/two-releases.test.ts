@@ -150,7 +150,10 @@ health:
       () => batchOf(ams),
       (answer) => answer.includes('192.0.2.13'),
     )
-    expect(await batchOf(ord)).toEqual(['192.0.2.12'])
+    await eventually(
+      () => batchOf(ord),
+      (answer) => answer.join() === '192.0.2.12',
+    )
     await eventually(
       () => verb(WINDROSE, ams, 'status'),
       (text) => text.includes('server ord/ns1 lacks 1 endpoint from sources'),
