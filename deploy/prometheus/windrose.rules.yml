@@ -18,12 +18,13 @@ groups:
         expr: windrose_problems{kind=~"service_unhealthy|service_unresolved|site_full"} > 0
         for: 1m
         labels: { severity: page }
-        annotations: { summary: "Users are affected ({{ $labels.kind }} on {{ $labels.instance }}): see windrose status" }
+        annotations:
+          { summary: "Users are affected ({{ $labels.kind }} on {{ $labels.instance }}): see windrose status" }
       - alert: WindroseCannotCheck
         expr: windrose_problems{kind="endpoints_unconfirmed"} > 0
         for: 1m
         labels: { severity: page }
-        annotations: { summary: "Some endpoints have no health data, so a failure would go unnoticed: see windrose status" }
+        annotations: { summary: "Endpoints have no health data, so a failure would go unnoticed: see windrose status" }
       - alert: WindroseProblem
         expr: windrose_problems{kind!~"service_unhealthy|service_unresolved|site_full|endpoints_unconfirmed"} > 0
         for: 10m
