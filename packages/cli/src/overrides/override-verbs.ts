@@ -94,7 +94,8 @@ function printEffect(
 ): void {
   const { startsAt, createdAt, expiresAt } = override
   const isPlanned = startsAt !== createdAt
-  const from = isPlanned ? ` from ${printTimeHere(startsAt)}` : ''
+  // Earlier releases confirm the start in ISO 8601, and scripts compare it with what they asked for.
+  const from = isPlanned ? ` from ${printTimeHere(startsAt).replace(/^(\S+) (\S+) UTC/, '$1T$2Z')}` : ''
   const until = expiresAt === null ? 'until it is cleared' : `until ${printTimeHere(expiresAt)}`
   print(`${dryRun ? 'would set' : 'set'}: ${actionWords(override)} ${override.target}${from} ${until}`)
   for (const one of replaced) print(`${dryRun ? 'would replace' : 'replaced'}: ${describe(one)}`)
