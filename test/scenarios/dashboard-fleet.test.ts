@@ -13,7 +13,7 @@ import { COUNTRIES, ZONE } from '../support/zone.ts'
 const EVERYWHERE = ['web', 'api', 'auth', 'mail', 'media', 'search', 'shop', 'static', 'vpn', 'ws']
 const [AMS, ORD, SIN] = ['127.0.8.10', '127.0.8.20', '127.0.8.30']
 
-describe('the dashboard of three sites with twelve services, of which admin runs only in Amsterdam', () => {
+describe('the dashboard of three sites with twelve services, where admin runs only in Amsterdam', () => {
   let ams: TestServer
   let ord: TestServer
   let sin: TestServer

@@ -232,7 +232,7 @@ export class Reporter {
   }
 
   /**
-   * The targets that were down before a restart, for the first list of targets. An "up" from then is no evidence: the target may
+   * The targets that were down before a restart, for the first list of targets. "Up" is not restored, because the target may
    * have died meanwhile.
    */
   #recall(ids: readonly string[]): ReadonlySet<string> {

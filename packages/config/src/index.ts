@@ -61,7 +61,13 @@ export { chooseHosts, withHost } from './templates/copy-services.ts'
 export { findHostClash, HOSTS_MAX, templateOf } from './templates/template.ts'
 export { asciiName } from './values/ascii-host.ts'
 export { printDuration, readDuration } from './values/duration.ts'
-export { readServerAddress, readSocketAddress, SERVER_EXAMPLE, type SocketAddress } from './values/socket-address.ts'
+export {
+  isLoopback,
+  readServerAddress,
+  readSocketAddress,
+  SERVER_EXAMPLE,
+  type SocketAddress,
+} from './values/socket-address.ts'
 export { splitLogin } from './values/url-login.ts'
 export {
   type DocumentPath,

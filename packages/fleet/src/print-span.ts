@@ -1,4 +1,4 @@
-/** Prints milliseconds in the largest unit of which there are at least two: `72 s`, `3 min`, `5 h`, `2 d`. */
+/** Prints a duration in the largest unit that gives at least 2: `72 s`, `3 min`, `5 h`, `2 d`. */
 export function printSpan(ms: number): string {
   const [unit, unitMs] = UNITS.find(([, size]) => Math.round(ms / 1000) * 1000 >= 2 * size) ?? ['s', 1000]
   return `${Math.round(ms / unitMs)} ${unit}`

@@ -1,4 +1,4 @@
-import type { SocketAddress } from '@windrose/config'
+import { isLoopback, type SocketAddress } from '@windrose/config'
 import { containsAddress, maskAddress, readAddress } from '@windrose/ip'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { placeSite, type SitePlace } from './place-site.ts'
@@ -69,9 +69,7 @@ export function design(answers: InitAnswers): Design {
     throw usage('--agent needs --servers: agents report through their stores')
   const clash = servers.find(({ name }) => name === 'operator' || name === 'www' || name.startsWith('agent-'))
   if (clash !== undefined) throw usage(`the name ${clash.name} is reserved: choose another for the server, such as ns1`)
-  const kinds = new Set(
-    servers.flatMap(({ addresses }) => addresses.map(({ address }) => /^(?:127\.|::1$)/.test(address))),
-  )
+  const kinds = new Set(servers.flatMap(({ addresses }) => addresses.map(isLoopback)))
   if (kinds.size > 1) throw usage('some servers have loopback addresses, which the others cannot reach')
   return {
     zone,

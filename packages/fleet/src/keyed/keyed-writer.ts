@@ -7,7 +7,7 @@ type KeyedEntry = readonly [sequence: number, key: string, value?: unknown]
 /**
  * Publishes a map that only this process writes, in levels; `KeyedReader` reads it. The part of a level is `[floor, ...entries]`.
  *
- * When most keys are tombstones, the others are written anew, and `floor` becomes the first of their sequence numbers. So a reader
+ * When most keys are tombstones, the others are written again, and `floor` becomes the first of their sequence numbers. So a reader
  * that has missed a tombstone still learns that the key is gone, however long it was away.
  */
 export class KeyedWriter {

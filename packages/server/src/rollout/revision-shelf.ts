@@ -31,7 +31,7 @@ export function hashOf(revision: RevisionFiles): string {
 }
 
 /** Compresses a revision, outside the main thread. */
-export async function packRevision(revision: RevisionFiles): Promise<PackedRevision> {
+export async function compressRevision(revision: RevisionFiles): Promise<PackedRevision> {
   return { hash: hashOf(revision), revision, gzipped: await promisify(gzip)(printRevision(revision)) }
 }
 

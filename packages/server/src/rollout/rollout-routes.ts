@@ -8,7 +8,7 @@ import { addRoute } from '../control/add-route.ts'
 import { ApiError } from '../control/api-error.ts'
 import { flattenProblem } from '../control/bodies/print-values.ts'
 import type { RunningParts } from '../running-parts.ts'
-import { PACKED_OCTETS_MAX, type PackedRevision, packRevision } from './revision-shelf.ts'
+import { compressRevision, PACKED_OCTETS_MAX, type PackedRevision } from './revision-shelf.ts'
 import type { Rollouts } from './rollouts.ts'
 
 type Parts = Pick<RunningParts, 'rollouts' | 'reloader'>
@@ -22,7 +22,7 @@ export function addRolloutRoutes(server: FastifyInstance, parts: Parts): void {
     refuseUnlessFree(rollouts, parent)
     const revision = readRevisionFiles({ files })
     if ('problem' in revision) throw new ApiError(400, revision.problem)
-    const packed = await packRevision(revision)
+    const packed = await compressRevision(revision)
     if (packed.gzipped.length > PACKED_OCTETS_MAX) {
       const sizes = `${packed.gzipped.length} bytes when compressed, the limit is ${PACKED_OCTETS_MAX}`
       throw new ApiError(413, `the revision has ${sizes}: transfer large zones from a primary`)

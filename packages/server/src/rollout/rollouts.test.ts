@@ -8,7 +8,7 @@ import fc from 'fast-check'
 import { readSavedRevision } from '../state/saved-revision.ts'
 import { AUTHORIZED, openApi } from '../testing/control-api.ts'
 import { CONFIG, openFixture, ZONE } from '../testing/server.ts'
-import { packRevision, unpackRevision } from './revision-shelf.ts'
+import { compressRevision, unpackRevision } from './revision-shelf.ts'
 import { RolloutPeers } from './rollout-peers.ts'
 
 const FLEET = CONFIG.replace(/^(listen|state_dir|geo):.*\n/gm, '')
@@ -110,7 +110,7 @@ test('keys that a reload has added do not count before the restart that puts the
 })
 
 test('only servers count, and only content with the right hash', async () => {
-  const [good, other] = await Promise.all([61, 62].map((ttl) => packRevision({ files: filesOf(ttl) })))
+  const [good, other] = await Promise.all([61, 62].map((ttl) => compressRevision({ files: filesOf(ttl) })))
   const peersOf = (kind, { gzipped }) => {
     const parts = new Map([
       ['revisions', { body: { [good.hash]: gzipped.toString('base64') } }],

@@ -21,7 +21,7 @@ import { readCheckedFile, writeCheckedFile } from '../state/checked-file.ts'
 import { saveRevision } from '../state/saved-revision.ts'
 import { describeRollouts, logPhases } from './describe-rollouts.ts'
 import { RevisionFollower } from './revision-follower.ts'
-import { type PackedRevision, packRevision, RevisionShelf } from './revision-shelf.ts'
+import { compressRevision, type PackedRevision, RevisionShelf } from './revision-shelf.ts'
 import { type RolloutPeer, RolloutPeers } from './rollout-peers.ts'
 
 interface RolloutParts {
@@ -187,7 +187,7 @@ export class Rollouts {
     const { applied } = this.#parts.reloader
     const packed =
       applied !== undefined && this.#follower.serving === hash
-        ? await packRevision(applied)
+        ? await compressRevision(applied)
         : ((await this.#shelf.get(hash)) ?? (await this.#peers.fetch(hash)))
     if (packed !== undefined) this.#shelf.add(packed)
     return packed
