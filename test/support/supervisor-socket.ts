@@ -3,8 +3,8 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Libc } from '@windrose/system'
-import { receiveWithSockets, unixAddress } from '../../packages/answering/src/transport/pass-sockets.ts'
-import { sharedOctets } from '../../packages/answering/src/transport/udp-socket.ts'
+import { receiveWithSockets, unixAddress } from '../../packages/answering/src/sockets/pass-sockets.ts'
+import { sharedOctets } from '../../packages/answering/src/sockets/udp-socket.ts'
 
 /**
  * Simulates systemd: receives sd_notify(3) messages, keeps the sockets of FDSTORE=1, and starts a process with them

@@ -8,7 +8,7 @@ import {
   MSG_NAME,
   MSG_NAMELEN,
   packetRoom,
-} from '@windrose/answering/transport/arena'
+} from '@windrose/answering/transport/mmsg/arena'
 import type { Libc } from '@windrose/system'
 import { arrivalOf, ConnectedSockets, NO_WAIT } from './connected-sockets.ts'
 import { LatencyHistogram } from './latency-histogram.ts'

@@ -4,6 +4,7 @@ import { createSiteShares } from '@windrose/steering'
 import { linkZones } from '@windrose/zone'
 import { startAnswering } from './answering.ts'
 import type { SpareThreads } from './threads/spare-threads.ts'
+import { dgramTransport } from './transport/dgram/dgram-transport.ts'
 
 /** Waits until the server listens, and checks that it has answered one query from the pool of the third service. */
 const THREAD = `
@@ -30,7 +31,7 @@ test('answers are counted for the right service while a snapshot with a large nu
     listen: [{ address: '127.0.0.1', family: 4, port: 5300 }],
     snapshot: snapshotOf(names),
     udpThreads: 1,
-    transport: { name: 'dgram', reason: 'a test' },
+    transport: dgramTransport('a test'),
     tcp: { maxConnections: 8, idleTimeoutMs: 1000 },
     onEvent: () => undefined,
     spare: { take: () => new Worker(THREAD, { eval: true }), end: () => undefined } as unknown as SpareThreads,
@@ -54,7 +55,7 @@ test('a thread that cannot be started again at once is started later', async () 
     listen: [{ address: '127.0.0.1', family: 4, port: 5300 }],
     snapshot: snapshotOf(['web', 'api', 'www']),
     udpThreads: 1,
-    transport: { name: 'dgram', reason: 'a test' },
+    transport: dgramTransport('a test'),
     tcp: { maxConnections: 8, idleTimeoutMs: 1000 },
     onEvent: ({ message }) => events.push(message),
     spare: { take: () => first[first.push(create()) - 1], end: () => undefined } as unknown as SpareThreads,

@@ -3,21 +3,20 @@ import type { AnsweringEvent } from './answering-event.ts'
 import { connectionShares, descriptorLimit } from './descriptor-limit.ts'
 import { QueryLog, type QueryLogSettings } from './query-log/query-log.ts'
 import { QueryRing } from './query-log/query-ring.ts'
-import { routedSender } from './relay/datagram-route.ts'
 import { type AnswerUpdate, MainRelay } from './relay/main-relay.ts'
+import { HeldSockets } from './sockets/held-sockets.ts'
+import { superviseTcp, TCP_THREAD } from './tcp/supervise-tcp.ts'
+import { TcpSockets } from './tcp/tcp-sockets.ts'
 import type { AnsweringThread } from './threads/answering-thread.ts'
-import type { SpareThreads } from './threads/spare-threads.ts'
-import { superviseTcp } from './threads/supervise-tcp.ts'
-import { superviseUdp } from './threads/supervise-udp.ts'
+import { SpareThreads } from './threads/spare-threads.ts'
 import type { ListenAddress, TcpLimits } from './threads/thread-data.ts'
 import { type CountedLoad, nameLoad } from './threads/thread-load.ts'
 import { ThreadSupervisor } from './threads/thread-supervisor.ts'
+import { WorkerCell } from './threads/worker-cells.ts'
 import { type CountedQuestions, nameQuestions } from './traffic/counted-questions.ts'
 import type { QuerySample } from './traffic/thread-samples.ts'
-import type { Transport } from './transport/choose-transport.ts'
-import { HeldSockets } from './transport/held-sockets.ts'
-import { TcpSockets } from './transport/tcp-sockets.ts'
-import { WorkerCell } from './transport/worker-cells.ts'
+import { likelyThread, type TransportWish } from './transport/choose-transport.ts'
+import type { Transport, TransportStatus } from './transport/transport.ts'
 
 /** Options of `startAnswering`. */
 export interface AnsweringOptions {
@@ -61,7 +60,7 @@ export interface Answering {
   /** Whether other threads are busy. Answering threads then collect queries for a fifth of a millisecond before answering. */
   yieldCpu(isBusy: boolean): void
   readonly addresses: readonly ListenAddress[]
-  readonly transport: { readonly name: Transport['name']; readonly reason: string }
+  readonly transport: TransportStatus
   threads(): readonly ThreadStatus[]
   /** Answers of all threads since the start, for every pool of the latest snapshot. */
   load(): CountedLoad
@@ -85,15 +84,12 @@ export interface Answering {
 export async function startAnswering(options: AnsweringOptions): Promise<Answering> {
   const { transport, udpThreads, onEvent, spare, held = new HeldSockets(), isSuccessor: warmUp = false } = options
   const tcp = withinDescriptors(options.tcp, onEvent)
-  const relay = new MainRelay(
-    options.onUpdate,
-    transport.name === 'mmsg' ? routedSender(transport.libc) : () => undefined,
-  )
+  const relay = new MainRelay(options.onUpdate, (route, response) => udp.send?.(route, response))
   const supervisor = new ThreadSupervisor(options.snapshot, onEvent, (message, from) => void relay.take(message, from))
   const { threads, snapshots } = supervisor
-  const tcpSockets = new TcpSockets(transport.name === 'mmsg' ? transport.libc : undefined, options.listen, held)
+  const tcpSockets = new TcpSockets(transport.libc, options.listen, held)
   const startTcp = superviseTcp(supervisor, tcpSockets, { tcp, warmUp })
-  const udp = superviseUdp(supervisor, { transport, udpThreads, tcp, held, warmUp, onEvent })
+  const udp = transport.addThreads(supervisor, { udpThreads, held, warmUp, onEvent })
   const stopThreads = async (): Promise<void> => {
     tcpSockets.close()
     await supervisor.stop()
@@ -119,7 +115,9 @@ export async function startAnswering(options: AnsweringOptions): Promise<Answeri
     threads.map(cellsOf).reduce((all, one) => all.map((cell, i) => cell + one[i]!))
   return {
     addresses,
-    transport: { name: transport.name, reason: transport.reason },
+    get transport() {
+      return transport.describe()
+    },
     publish: (snapshot) => snapshots.publish(snapshot),
     yieldCpu: (isBusy) => {
       for (const { cells } of threads) cells[WorkerCell.restUs] = isBusy ? REST_US : 0
@@ -145,6 +143,11 @@ export async function startAnswering(options: AnsweringOptions): Promise<Answeri
       await queryLog.stop()
     },
   }
+}
+
+/** Lets the first threads load their code, long before `startAnswering` needs them. */
+export function loadSpareThreads(wish: TransportWish): SpareThreads {
+  return new SpareThreads([TCP_THREAD, likelyThread(wish)])
 }
 
 /** Short enough that no client notices. */

@@ -3,7 +3,7 @@ import { createServer } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { SocketAddress } from '@windrose/config'
 import { ListenError } from './listen-error.ts'
-import type { HeldSockets } from './transport/held-sockets.ts'
+import type { HeldSockets } from './sockets/held-sockets.ts'
 
 /**
  * Binds every address briefly over TCP and UDP, so that a port in use is reported at once and not only after the first health

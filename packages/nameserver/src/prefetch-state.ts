@@ -5,11 +5,11 @@ export interface PacketBatch {
   readonly octets: Uint8Array
   readonly view: DataView
   readonly count: number
-  readonly family: 4 | 6
-  /** By packet: position of its first octet, its length, and the position of its source address. */
+  /** By packet: position of its first octet, its length, and the position and family of its source address. */
   readonly starts: Int32Array
   readonly lengths: Int32Array
   readonly sources: Int32Array
+  readonly families: Int32Array
 }
 
 /** Maximum number of packets in a batch. */

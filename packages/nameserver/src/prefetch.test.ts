@@ -16,7 +16,7 @@ function batchOf(packets: readonly Uint8Array[], family: 4 | 6): PacketBatch {
     octets,
     view: new DataView(octets.buffer),
     count: packets.length,
-    family,
+    families: new Int32Array(packets.length).fill(family),
     starts: Int32Array.from(packets, (_, i) => i * STRIDE),
     lengths: Int32Array.from(packets, ({ length }) => length),
     sources: new Int32Array(packets.length).fill(packets.length * STRIDE),

@@ -57,7 +57,7 @@ function glanceAt(batch: PacketBatch, i: number, runtime: Runtime): number {
   const start = batch.starts[i]! + HEADER_LENGTH
   const end = batch.starts[i]! + batch.lengths[i]!
   prefetchState.clients[i] = batch.sources[i]!
-  prefetchState.families[i] = batch.family
+  prefetchState.families[i] = batch.families[i]!
   if (!scanQname(batch.view, start, end, name)) return -1
   noteSubnet(batch, i, start + name.length + QUESTION_REST, end, prefetchState)
   const zone = likelyZone(zones, name)

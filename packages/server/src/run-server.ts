@@ -91,7 +91,7 @@ export function runServer(parts: RunningParts, run: RunOptions): RunningServer {
     const { ready } = await supervisor
     ready(sockets())
     const addresses = started.addresses.map(printListenAddress)
-    const { name, reason } = transport
+    const { name, reason } = started.transport
     log.info(
       { component: 'server', event: 'answering', addresses, transport: name, reason },
       `answering on ${addresses.join(', ')}`,

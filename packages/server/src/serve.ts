@@ -1,4 +1,4 @@
-import { SpareThreads } from '@windrose/answering'
+import { loadSpareThreads } from '@windrose/answering'
 import type { Compiler } from '@windrose/snapshot'
 import { beginEverything, compileThread } from '@windrose/snapshot'
 import type { Logger } from './log/log.ts'
@@ -24,7 +24,7 @@ export async function startServer(options: ServeOptions): Promise<RunningServer>
     import('./assemble-server.ts'),
     import('@windrose/answering'),
   ])
-  const spare = new SpareThreads(['tcp', options.transport === 'dgram' ? 'dgram' : 'mmsg'])
+  const spare = loadSpareThreads(options.transport ?? 'auto')
   try {
     return await assembleServer({
       ...options,

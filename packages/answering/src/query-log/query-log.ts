@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Worker } from 'node:worker_threads'
 import { keptFile } from '@windrose/system'
-import { WorkerCell } from '../transport/worker-cells.ts'
+import { WorkerCell } from '../threads/worker-cells.ts'
 import type { QueryLogData, QueryLogFailure, QueryLogOrder } from './query-log-thread.ts'
 
 /** Settings of the query log. */

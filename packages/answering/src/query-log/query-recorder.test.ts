@@ -1,6 +1,6 @@
 import { ambientFrom, Runtime, respond } from '@windrose/nameserver'
 import { composeQuery, exchangeOf, type QueryParts, Scene } from '../../../nameserver/src/testing/scene.ts'
-import { WORKER_CELLS, WorkerCell } from '../transport/worker-cells.ts'
+import { WORKER_CELLS, WorkerCell } from '../threads/worker-cells.ts'
 import { printLoggedQuery } from './print-logged-query.ts'
 import { QueryRecorder } from './query-recorder.ts'
 import { QueryRing, RING_OCTETS } from './query-ring.ts'

@@ -1,6 +1,6 @@
 import { HEADER_OCTETS } from '@windrose/dns'
 import { type Exchange, type Runtime, respond, respondTraced, SILENCE } from '@windrose/nameserver'
-import { WorkerCell } from '../transport/worker-cells.ts'
+import { WorkerCell } from '../threads/worker-cells.ts'
 import { type QueryRing, RESPONSE_ROOM } from './query-ring.ts'
 
 /** Answers the queries of a thread and passes some of them to the query log. */

@@ -1,6 +1,5 @@
-import { WorkerCell } from '../transport/worker-cells.ts'
-import type { SendDatagram } from './datagram-route.ts'
-import type { Relayed, RelayedResponse, RelayedUpdate } from './relayed.ts'
+import { WorkerCell } from '../threads/worker-cells.ts'
+import type { Relayed, RelayedResponse, RelayedUpdate, SendDatagram } from './relayed.ts'
 
 /** Returns the signed response to an UPDATE, or undefined for none. Must not reject. */
 export type AnswerUpdate = (update: RelayedUpdate) => Promise<Uint8Array | undefined>

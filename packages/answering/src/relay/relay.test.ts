@@ -1,6 +1,6 @@
 import { nameKey, readName } from '@windrose/dns'
 import { Exchange } from '@windrose/nameserver'
-import { WORKER_CELLS } from '../transport/worker-cells.ts'
+import { WORKER_CELLS } from '../threads/worker-cells.ts'
 import { MainRelay } from './main-relay.ts'
 import { RELAYED_MAX } from './relayed.ts'
 import { ThreadRelay } from './thread-relay.ts'

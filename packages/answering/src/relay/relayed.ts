@@ -21,6 +21,8 @@ export interface DatagramRoute {
   readonly control: Uint8Array
 }
 
+export type SendDatagram = (route: DatagramRoute, response: Uint8Array) => void
+
 /** The main thread's response to the update with this `way`; undefined if there is none. */
 export interface RelayedResponse {
   readonly way: number

@@ -1,7 +1,7 @@
 import type { MessagePort } from 'node:worker_threads'
 import { type Name, nameKey } from '@windrose/dns'
 import type { Exchange, Relay } from '@windrose/nameserver'
-import { WorkerCell } from '../transport/worker-cells.ts'
+import { WorkerCell } from '../threads/worker-cells.ts'
 import { type DatagramRoute, RELAYED_MAX, type Relayed, type RelayedResponse } from './relayed.ts'
 
 /** Passes the UPDATE of an exchange to the main thread, and calls `send` with its response. */

@@ -7,12 +7,12 @@ import type { RelayingThread } from '../relay/main-relay.ts'
 import type { Relayed } from '../relay/relayed.ts'
 import { QUESTION_LAYOUT } from '../traffic/counted-questions.ts'
 import { type QuerySample, ThreadSamples } from '../traffic/thread-samples.ts'
-import { WORKER_CELLS, WorkerCell } from '../transport/worker-cells.ts'
 import type { SnapshotChanges } from './snapshot-changes.ts'
 import type { SpareThreads } from './spare-threads.ts'
 import { ThreadCells } from './thread-cells.ts'
 import type { ListenOutcome, SnapshotMessage, ThreadData } from './thread-data.ts'
 import { LOAD_LAYOUT } from './thread-load.ts'
+import { WORKER_CELLS, WorkerCell } from './worker-cells.ts'
 
 /** Events for the supervisor of a thread. */
 export interface ThreadEvents {

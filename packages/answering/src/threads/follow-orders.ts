@@ -1,6 +1,6 @@
-import { WorkerCell } from '../transport/worker-cells.ts'
 import type { SnapshotIntake } from './snapshot-intake.ts'
 import type { SnapshotMessage, ThreadData } from './thread-data.ts'
+import { WorkerCell } from './worker-cells.ts'
 
 /**
  * For threads with an event loop: takes new snapshots, updates the heartbeat, and stops when told to. `close` closes the sockets;

@@ -1,7 +1,7 @@
 import { MessageChannel } from 'node:worker_threads'
 import type { Runtime, Snapshot } from '@windrose/nameserver'
-import { WORKER_CELLS, WorkerCell } from '../transport/worker-cells.ts'
 import { SnapshotIntake } from './snapshot-intake.ts'
+import { WORKER_CELLS, WorkerCell } from './worker-cells.ts'
 
 const service = (index: number, name: string) => ({ index, name }) as unknown as Snapshot['services'][number]
 

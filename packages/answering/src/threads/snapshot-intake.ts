@@ -1,8 +1,8 @@
 import { type MessagePort, receiveMessageOnPort } from 'node:worker_threads'
 import type { Runtime, Snapshot } from '@windrose/nameserver'
-import { WorkerCell } from '../transport/worker-cells.ts'
 import { withChanges } from './snapshot-changes.ts'
 import type { SnapshotMessage } from './thread-data.ts'
+import { WorkerCell } from './worker-cells.ts'
 
 /** Updates a runtime with the time and with the snapshots that arrive on the thread's port. */
 export class SnapshotIntake {

@@ -1,21 +1,20 @@
 import { Worker } from 'node:worker_threads'
-import { threadFile } from './thread-file.ts'
 
 /**
- * Workers that load their code in advance, while the configuration is compiled and another core is free. One for each kind;
+ * Workers that load their code in advance, while the configuration is compiled and another core is free. One for each file;
  * unused ones are ended.
  */
 export class SpareThreads {
   readonly #workers = new Map<string, Worker>()
 
-  constructor(kinds: readonly ('mmsg' | 'dgram' | 'tcp')[]) {
-    for (const kind of kinds) {
-      const worker = new Worker(threadFile(kind), { name: kind })
+  constructor(files: readonly URL[]) {
+    for (const file of files) {
+      const worker = new Worker(file)
       // The AnsweringThread that takes the worker handles its errors. Until then a failed worker is only removed from the list.
       worker.once('error', () => undefined)
-      worker.once('exit', () => this.#workers.delete(threadFile(kind).href))
+      worker.once('exit', () => this.#workers.delete(file.href))
       worker.unref()
-      this.#workers.set(threadFile(kind).href, worker)
+      this.#workers.set(file.href, worker)
     }
   }
 

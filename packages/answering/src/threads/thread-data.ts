@@ -1,6 +1,5 @@
 import type { MessagePort } from 'node:worker_threads'
 import type { ProtectionMemory, Snapshot } from '@windrose/nameserver'
-import type { UdpSocket } from '../transport/udp-socket.ts'
 import type { SnapshotChanges } from './snapshot-changes.ts'
 
 /** An address to listen on; port 0 lets the kernel choose. */
@@ -36,21 +35,14 @@ export interface ThreadData {
   readonly port: MessagePort
 }
 
-/** Start data of a batched UDP thread. It uses sockets that the main thread owns. */
-export interface MmsgThreadData extends ThreadData {
-  readonly sockets: readonly UdpSocket[]
-  /** Another process still answers on these sockets, so there is time to warm up. */
-  readonly warmUp: boolean
-  readonly arena: SharedArrayBuffer
-  /** Octets reserved for each packet in the arena. */
-  readonly room: number
-}
-
 /** A thread that opens its own sockets: UDP on node:dgram, and TCP. */
 export interface ListeningThreadData extends ThreadData {
   readonly listen: readonly ListenSocket[]
+}
+
+export interface TcpThreadData extends ListeningThreadData {
   /** Another process still answers, so there is time to warm up. */
-  readonly warmUp?: boolean
+  readonly warmUp: boolean
   readonly tcp: TcpLimits
 }
 

@@ -2,7 +2,7 @@ import { randomBytes, randomInt } from 'node:crypto'
 import { createGains, type ProtectionMemory, type Snapshot } from '@windrose/nameserver'
 import type { AnsweringEvent } from '../answering-event.ts'
 import { AnsweringThread, type ThreadEvents } from './answering-thread.ts'
-import { type HeldMemory, heldBatch } from './held-batch.ts'
+import { heldBatch, type ReadBatch } from './held-batch.ts'
 import { SnapshotPublisher } from './snapshot-publisher.ts'
 import { watchHeartbeats } from './watch-heartbeats.ts'
 
@@ -27,12 +27,12 @@ export class ThreadSupervisor {
   }
 
   /** Adds a thread, which the caller starts the first time. `own` is its start data, and is read again at each restart. */
-  add(name: string, parts: { file: URL; own: object; held?: HeldMemory }): AnsweringThread {
+  add(name: string, parts: { file: URL; own: object; readBatch?: ReadBatch }): AnsweringThread {
     let startedAt = performance.now()
     let delayMs = 0
     const died = (reason: string): void => {
       if (this.#stopping) return
-      const message = `thread ${name} failed: ${reason}${heldBatch(thread, parts.held)}`
+      const message = `thread ${name} failed: ${reason}${heldBatch(thread, parts.readBatch)}`
       this.#onEvent({ kind: 'thread_failed', thread: name, message })
       if (performance.now() - startedAt > RESTART_FORGIVEN_MS) delayMs = 0
       setTimeout(() => {

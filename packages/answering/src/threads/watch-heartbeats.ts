@@ -1,5 +1,5 @@
-import { WorkerCell } from '../transport/worker-cells.ts'
 import type { AnsweringThread } from './answering-thread.ts'
+import { WorkerCell } from './worker-cells.ts'
 
 /**
  * Ends threads whose heartbeat stops, within two seconds. Their supervisor restarts them. Returns a function that stops watching.

@@ -1,6 +1,6 @@
 import { printName, readName } from '@windrose/dns'
 import { Exchange, SILENCE } from '@windrose/nameserver'
-import { WORKER_CELLS, WorkerCell } from '../transport/worker-cells.ts'
+import { WORKER_CELLS, WorkerCell } from '../threads/worker-cells.ts'
 import { QuerySampler } from './sample-queries.ts'
 import { SAMPLES_WANTED, SampleRing } from './sample-ring.ts'
 import { type QuerySample, ThreadSamples } from './thread-samples.ts'

@@ -1,5 +1,5 @@
 import { type Exchange, SILENCE } from '@windrose/nameserver'
-import { WorkerCell } from '../transport/worker-cells.ts'
+import { WorkerCell } from '../threads/worker-cells.ts'
 import type { SampleRing } from './sample-ring.ts'
 
 type Answer = (exchange: Exchange) => number

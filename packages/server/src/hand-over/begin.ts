@@ -26,7 +26,7 @@ export async function findBeginning(
   stateDir: string,
   takeover: boolean,
   wanted: readonly SocketAddress[],
-  { name, reason }: Transport,
+  transport: Transport,
 ): Promise<Beginning> {
   const inherited = inheritedSockets()
   if (inherited.length === 0 && !takeover) return { held: new HeldSockets(), predecessor: undefined, patienceMs: 0 }
@@ -34,12 +34,15 @@ export async function findBeginning(
   if ('problem' in libc) throw new StartRefused(`cannot use the sockets of another process: ${libc.problem}`)
   const predecessor = takeover ? await findPredecessor(libc, stateDir) : undefined
   const held = new HeldSockets(libc, predecessor?.fds ?? inherited)
+  const canInherit = transport.libc !== undefined
   if (predecessor !== undefined) {
-    if (name === 'dgram') refuse(predecessor, `changing the UDP transport to node:dgram (${reason}) ${NEEDS_RESTART}`)
+    if (!canInherit) {
+      refuse(predecessor, `changing the UDP transport to node:dgram (${transport.describe().reason}) ${NEEDS_RESTART}`)
+    }
     refuseOverlap(predecessor, held, wanted)
   }
   // Sockets for earlier addresses, such as 0.0.0.0:53, would stand in the way of the present ones.
-  const isChanged = predecessor === undefined && held.closeExcept(name === 'mmsg' ? wanted : [])
+  const isChanged = predecessor === undefined && held.closeExcept(canInherit ? wanted : [])
   if (isChanged) (await findSupervisor()).forgetSockets()
   return { held, predecessor, patienceMs: isChanged ? CLOSING_MS : 0 }
 }

@@ -8,7 +8,7 @@ test('answered and lost queries a second are means of the last minute, without w
   let seconds = 100
   const answeringBy = (name: Answering['transport']['name']): Pick<Answering, 'threads' | 'transport'> => ({
     threads: () => [thread as unknown as ThreadStatus],
-    transport: { name, reason: '' },
+    transport: { name, reason: '', countsDrops: name !== 'dgram' },
   })
   let answering: ReturnType<typeof answeringBy> | undefined
   const meter = new QueryRateMeter(

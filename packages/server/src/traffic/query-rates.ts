@@ -26,8 +26,7 @@ export class QueryRateMeter {
     const first = counted[0]!
     const seconds = Math.max(1, (last.at - first.at) / 1000)
     const rateOf = (kind: keyof Totals): number => Math.max(0, last[kind] - first[kind]) / seconds
-    // node:dgram does not count what the kernel drops.
-    return { answered: rateOf('answered'), lost: answering.transport.name === 'dgram' ? null : rateOf('lost') }
+    return { answered: rateOf('answered'), lost: answering.transport.countsDrops ? rateOf('lost') : null }
   }
 }
 

@@ -40,6 +40,7 @@ export function buildSummary(parts: StatusParts, control: string): Omit<StatusBo
   const { configuration, geography } = served.current.compiled
   const nowMs = parts.now()
   const answering = parts.answering()
+  const transport = answering?.transport
   const { running, results, skipped, checks } = fleet.prober.stats()
   const facts = {
     problems: problemBodies(parts),
@@ -70,7 +71,7 @@ export function buildSummary(parts: StatusParts, control: string): Omit<StatusBo
     tokenFile: tokenFile(stateDir),
     listen: (answering?.addresses ?? configuration.listen).map(printListenAddress),
     control,
-    transport: answering?.transport ?? { name: 'none', reason: 'queries are not answered yet' },
+    transport: { name: transport?.name ?? 'none', reason: transport?.reason ?? 'queries are not answered yet' },
     threads: answering?.threads().map(threadBody) ?? [],
     geo: {
       databases: geography.databases.map((database) => databaseBody(database, nowMs)),

@@ -1,4 +1,4 @@
-import * as linux from './linux.ts'
+import * as linux from '../../sockets/linux.ts'
 
 /**
  * Control data of a datagram: what the kernel reports about a received one (struct cmsghdr: length 8, level 4, type 4, data), and

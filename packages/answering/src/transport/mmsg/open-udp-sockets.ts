@@ -1,9 +1,9 @@
 import { readAddress } from '@windrose/ip'
 import type { Libc } from '@windrose/system'
-import { errnoCode, ListenError } from '../listen-error.ts'
-import type { ListenAddress } from '../threads/thread-data.ts'
-import type { HeldSockets } from './held-sockets.ts'
-import { openUdpSocket, SocketError, setUpUdpSocket, type UdpSocket } from './udp-socket.ts'
+import { errnoCode, ListenError } from '../../listen-error.ts'
+import type { HeldSockets } from '../../sockets/held-sockets.ts'
+import { openUdpSocket, SocketError, setUpUdpSocket, type UdpSocket } from '../../sockets/udp-socket.ts'
+import type { ListenAddress } from '../../threads/thread-data.ts'
 
 /**
  * Opens one socket per address for each thread. Inherited sockets are all read, even if there are more than threads, because the

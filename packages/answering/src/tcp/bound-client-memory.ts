@@ -1,7 +1,7 @@
 import type { Server, Socket } from 'node:net'
 import type { Libc } from '@windrose/system'
-import * as linux from './linux.ts'
-import { setOption, trySet } from './udp-socket.ts'
+import * as linux from '../sockets/linux.ts'
+import { setOption, trySet } from '../sockets/udp-socket.ts'
 
 /**
  * Limits the kernel memory for TCP clients that do not read, for open and closed connections. Accepted connections inherit these

@@ -1,10 +1,11 @@
 import type { Exchange } from '@windrose/nameserver'
 import type { Libc } from '@windrose/system'
+import * as linux from '../../sockets/linux.ts'
+import type { UdpSocket } from '../../sockets/udp-socket.ts'
+import { WORKER_CELLS, WorkerCell } from '../../threads/worker-cells.ts'
 import { Arena, arenaOctets, BATCH, heldPackets, IOV_LEN, MSG_CONTROLLEN, MSG_LEN, packetRoom } from './arena.ts'
-import * as linux from './linux.ts'
 import { MmsgLoop } from './mmsg-loop.ts'
-import type { UdpSocket } from './udp-socket.ts'
-import { WORKER_CELLS, WorkerCell } from './worker-cells.ts'
+import { warmUp } from './warm-up.ts'
 
 /** A simulated kernel: each socket has packets waiting that the test provides, and sending may fail. */
 class Kernel {
@@ -198,10 +199,10 @@ test('a warm-up answers copies of waiting queries many times, sends nothing, and
   kernel.waiting.set(4, [])
   const seen: number[][] = []
   const networks = new Set<string>()
-  const loop = new MmsgLoop({
+  const parts = {
     libc: kernel.libc,
     arena: kernel.arena,
-    sockets: [SOCKET, { fd: 4, family: 6, wildcard: false }],
+    sockets: [SOCKET, { fd: 4, family: 6, wildcard: false } as const],
     prefetch: () => undefined,
     answer: ({ packet, length, source }) => {
       seen.push([...packet.subarray(0, length)])
@@ -212,16 +213,16 @@ test('a warm-up answers copies of waiting queries many times, sends nothing, and
     cells: new Int32Array(WORKER_CELLS),
     takeNews: () => undefined,
     goesOn: () => kernel.waiting.get(3)!.length > 0,
-  })
+  }
   let batches = 0
-  loop.warmUp(() => batches++)
+  warmUp({ ...parts, setTime: () => batches++ })
   expect(seen.length).toBeGreaterThan(10_000)
   expect(batches).toBeGreaterThan(100)
   expect(networks.size).toBeGreaterThan(500)
   expect(seen.every(([first]) => first === 0)).toBe(true)
   expect(kernel.sent).toEqual([])
   seen.length = 0
-  loop.run()
+  new MmsgLoop(parts).run()
   expect(seen.map(([first]) => first)).toEqual([0, 1, 2, 3, 4])
   expect(kernel.sent).toHaveLength(5)
 })

@@ -1,5 +1,5 @@
 import { BATCH_MAX } from '@windrose/nameserver'
-import { SOCKADDR_OCTETS } from './socket-address.ts'
+import { SOCKADDR_OCTETS } from '../../sockets/socket-address.ts'
 
 /**
  * The memory of one thread for its batches: everything that recvmmsg and sendmmsg read and write. It is one SharedArrayBuffer, so

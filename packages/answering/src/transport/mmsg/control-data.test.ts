@@ -1,5 +1,5 @@
+import * as linux from '../../sockets/linux.ts'
 import { composeReplyInfo, findPacketInfo } from './control-data.ts'
-import * as linux from './linux.ts'
 
 /** Control data as the kernel lays it out: length, level, type, data, padded to eight octets. */
 function controlData(...messages: { level: number; type: number; data: number[] }[]): {

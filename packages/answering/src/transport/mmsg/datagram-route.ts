@@ -1,9 +1,7 @@
 import type { Libc } from '@windrose/system'
-import { Arena, arenaOctets, IOV_LEN, MSG_CONTROLLEN, MSG_NAMELEN, packetRoom } from '../transport/arena.ts'
-import { MSG_DONTWAIT } from '../transport/linux.ts'
-import type { DatagramRoute } from './relayed.ts'
-
-export type SendDatagram = (route: DatagramRoute, response: Uint8Array) => void
+import type { DatagramRoute, SendDatagram } from '../../relay/relayed.ts'
+import { MSG_DONTWAIT } from '../../sockets/linux.ts'
+import { Arena, arenaOctets, IOV_LEN, MSG_CONTROLLEN, MSG_NAMELEN, packetRoom } from './arena.ts'
 
 /** The route of a slot whose header is ready for the response. */
 export function readRoute(arena: Arena, slot: number, fd: number): DatagramRoute {

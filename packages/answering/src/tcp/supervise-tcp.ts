@@ -1,8 +1,9 @@
 import { ListenError, printListenAddress } from '../listen-error.ts'
-import type { TcpSockets } from '../transport/tcp-sockets.ts'
-import type { ListenAddress, TcpLimits } from './thread-data.ts'
-import { threadFile } from './thread-file.ts'
-import type { ThreadSupervisor } from './thread-supervisor.ts'
+import type { ListenAddress, TcpLimits } from '../threads/thread-data.ts'
+import type { ThreadSupervisor } from '../threads/thread-supervisor.ts'
+import type { TcpSockets } from './tcp-sockets.ts'
+
+export const TCP_THREAD: URL = new URL('./tcp-thread.js', import.meta.url)
 
 /** Adds the TCP thread. Returns a function that starts it and resolves to its addresses, or throws a ListenError. */
 export function superviseTcp(
@@ -17,7 +18,7 @@ export function superviseTcp(
       return sockets.copies()
     },
   }
-  const thread = supervisor.add('tcp', { file: threadFile('tcp'), own })
+  const thread = supervisor.add('tcp', { file: TCP_THREAD, own })
   return async () => {
     const outcome = await thread.start(supervisor.snapshots.latest)
     if (outcome.kind === 'refused') throw new ListenError('tcp', outcome.address, outcome.code)

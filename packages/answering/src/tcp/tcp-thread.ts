@@ -5,23 +5,23 @@ import { checkTsig, sendZone } from '@windrose/transfer'
 import { QueryRecorder } from '../query-log/query-recorder.ts'
 import { QueryRing } from '../query-log/query-ring.ts'
 import { ThreadRelay } from '../relay/thread-relay.ts'
+import { followOrders } from '../threads/follow-orders.ts'
+import { listenAll } from '../threads/listen-all.ts'
+import { createRandom } from '../threads/random.ts'
+import { receiveOrder } from '../threads/receive-order.ts'
+import { sign } from '../threads/sign.ts'
+import { SnapshotIntake } from '../threads/snapshot-intake.ts'
+import type { TcpThreadData } from '../threads/thread-data.ts'
+import { WorkerCell } from '../threads/worker-cells.ts'
 import { QuerySampler } from '../traffic/sample-queries.ts'
 import { SampleRing } from '../traffic/sample-ring.ts'
-import { createRandom } from '../transport/random.ts'
-import { sign } from '../transport/sign.ts'
-import { TcpConnections } from '../transport/tcp-connections.ts'
-import { TcpListener } from '../transport/tcp-listener.ts'
-import { warmUpTcp } from '../transport/warm-up-tcp.ts'
-import { WorkerCell } from '../transport/worker-cells.ts'
-import { followOrders } from './follow-orders.ts'
-import { listenAll } from './listen-all.ts'
-import { receiveOrder } from './receive-order.ts'
 import { reportTransfers } from './report-transfers.ts'
-import { SnapshotIntake } from './snapshot-intake.ts'
-import type { ListeningThreadData } from './thread-data.ts'
+import { TcpConnections } from './tcp-connections.ts'
+import { TcpListener } from './tcp-listener.ts'
+import { warmUpTcp } from './warm-up-tcp.ts'
 
 /** Entry point of the TCP thread, which serves the connections of all listen addresses. */
-const data = await receiveOrder<ListeningThreadData>()
+const data = await receiveOrder<TcpThreadData>()
 const { counters, protection } = data
 const ambient = { random: createRandom(), counters, protection, sign, checkTsig }
 const relay = new ThreadRelay(parentPort!, data.cells)

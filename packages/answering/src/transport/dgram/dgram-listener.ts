@@ -1,10 +1,10 @@
 import { createSocket, type RemoteInfo, type Socket } from 'node:dgram'
 import { readAddress } from '@windrose/ip'
 import { Exchange, RELAYED, SILENCE } from '@windrose/nameserver'
-import type { RelayUpdate } from '../relay/thread-relay.ts'
-import type { ListenAddress } from '../threads/thread-data.ts'
-import { BUFFER_OCTETS } from './udp-socket.ts'
-import { WorkerCell } from './worker-cells.ts'
+import type { RelayUpdate } from '../../relay/thread-relay.ts'
+import { BUFFER_OCTETS } from '../../sockets/udp-socket.ts'
+import type { ListenAddress } from '../../threads/thread-data.ts'
+import { WorkerCell } from '../../threads/worker-cells.ts'
 
 /** UDP on node:dgram: the same name server, one datagram per call. */
 export class DgramListener {

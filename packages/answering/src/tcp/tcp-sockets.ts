@@ -1,7 +1,7 @@
 import type { Libc } from '@windrose/system'
+import type { HeldSockets } from '../sockets/held-sockets.ts'
+import { F_DUPFD_CLOEXEC } from '../sockets/linux.ts'
 import type { ListenAddress, ListenSocket } from '../threads/thread-data.ts'
-import type { HeldSockets } from './held-sockets.ts'
-import { F_DUPFD_CLOEXEC } from './linux.ts'
 
 /**
  * The listening TCP sockets. The accepting thread gets duplicates, so the sockets survive it: waiting connections are accepted by

@@ -1,0 +1,26 @@
+import { loadLibc } from '@windrose/system'
+import { openUdpSocket, receiveBuffer, SocketError } from './udp-socket.ts'
+
+describe('UDP sockets of libc', () => {
+  const loopback = Uint8Array.of(127, 0, 0, 1)
+
+  test('a UDP socket of libc knows its address family, its receive buffer, and whether it is bound to all addresses', async () => {
+    const libc = await loadLibc()
+    if ('problem' in libc) throw new Error(libc.problem)
+    const socket = openUdpSocket(libc, loopback, 0)
+    try {
+      expect(socket).toMatchObject({ family: 4, wildcard: false })
+      expect(receiveBuffer(libc, socket)).toBeGreaterThan(100_000)
+    } finally {
+      libc.close(socket.fd)
+    }
+  })
+
+  test('a UDP socket on an address that the machine does not have is refused with EADDRNOTAVAIL', async () => {
+    const libc = await loadLibc()
+    if ('problem' in libc) throw new Error(libc.problem)
+    const open = () => openUdpSocket(libc, Uint8Array.of(192, 0, 2, 1), 0)
+    expect(open).toThrow(SocketError)
+    expect(open).toThrow(/errno 99/)
+  })
+})

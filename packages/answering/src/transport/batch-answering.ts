@@ -1,0 +1,80 @@
+import { setFlagsFromString } from 'node:v8'
+import {
+  type Ambient,
+  COUNTER_CELLS,
+  createGains,
+  type Exchange,
+  type PacketBatch,
+  prefetch,
+  type Relay,
+  Runtime,
+  respond,
+} from '@windrose/nameserver'
+import { checkTsig } from '@windrose/transfer'
+import { QueryRecorder } from '../query-log/query-recorder.ts'
+import { QueryRing } from '../query-log/query-ring.ts'
+import { createRandom } from '../threads/random.ts'
+import { sign } from '../threads/sign.ts'
+import { SnapshotIntake } from '../threads/snapshot-intake.ts'
+import type { ThreadData } from '../threads/thread-data.ts'
+import { WorkerCell } from '../threads/worker-cells.ts'
+import { QuerySampler } from '../traffic/sample-queries.ts'
+import { SampleRing } from '../traffic/sample-ring.ts'
+
+/** The name server, as a loop over batches of packets uses it. */
+export interface BatchAnswering {
+  /** Reads a batch before its first query is answered. */
+  readonly prefetch: (batch: PacketBatch) => void
+  /** Writes one response over its query, and returns the length. */
+  readonly answer: (exchange: Exchange) => number
+  /** Replaces `answer` while the query log is on. */
+  readonly answerAndLog?: (exchange: Exchange) => number
+  readonly cells: Int32Array
+  /**
+   * Takes a newer snapshot. Call it after a batch is received and before it is answered, so that a new snapshot applies to every
+   * query that arrives after it was published.
+   */
+  readonly takeNews: () => void
+  /** Returns false to end the loop. */
+  readonly goesOn: () => boolean
+}
+
+/** Runs `practise`, whose queries are not counted, limited or relayed. It calls `setTime` before each batch. */
+export type Rehearse = (practise: (setTime: () => void) => void) => void
+
+/** Sets up the name server in a thread that has no event loop. */
+export function answerInBatches(data: ThreadData, relay?: Relay): BatchAnswering & { readonly rehearse: Rehearse } {
+  // A query passes through many small functions. This lets V8 inline more of them, which saves a fifth of their time.
+  setFlagsFromString('--max-inlined-bytecode-size-cumulative=4000')
+  const { cells, counters, protection, snapshot } = data
+  const ambient: Ambient = { random: createRandom(), counters, protection, sign, checkTsig }
+  const runtime = new Runtime({ ...ambient, ...(relay && { relay }) }, snapshot, data.load, data.questions)
+  const intake = new SnapshotIntake(runtime, data.port, cells)
+  const sampler = new QuerySampler(new SampleRing(data.samples), cells, runtime.random())
+  const recorder = new QueryRecorder(runtime, cells, new QueryRing(data.queries))
+  let used = runtime
+  return {
+    cells,
+    prefetch: (batch) => prefetch(batch, used),
+    // Not `sampler.around`: V8 inlines `respond` only where a call has a single target.
+    answer: (exchange) => {
+      const weight = sampler.begin()
+      const length = respond(exchange, used)
+      if (weight > 0 && used === runtime) sampler.end(exchange, length, weight)
+      return length
+    },
+    answerAndLog: sampler.around((exchange) => recorder.answer(exchange)),
+    takeNews: () => intake.keepUp(),
+    goesOn: () => {
+      // Also while there are no queries: otherwise an old snapshot would stay in memory.
+      intake.keepUp()
+      return Atomics.load(cells, WorkerCell.stop) === 0
+    },
+    rehearse: (practise) => {
+      const apart = { counters: new Float64Array(COUNTER_CELLS), protection: { ...protection, gains: createGains(0) } }
+      used = new Runtime({ ...ambient, ...apart }, snapshot)
+      practise(() => used.protection!.setTime(Date.now()))
+      used = runtime
+    },
+  }
+}

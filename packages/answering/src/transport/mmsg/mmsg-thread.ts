@@ -1,0 +1,29 @@
+import { parentPort } from 'node:worker_threads'
+import { loadLibc, nameThread, preferThread } from '@windrose/system'
+import { ThreadRelay } from '../../relay/thread-relay.ts'
+import { receiveOrder } from '../../threads/receive-order.ts'
+import type { ListenOutcome, ThreadData } from '../../threads/thread-data.ts'
+import { WorkerCell } from '../../threads/worker-cells.ts'
+import { answerInBatches } from '../batch-answering.ts'
+import { Arena } from './arena.ts'
+import { MmsgLoop } from './mmsg-loop.ts'
+import type { MmsgOrder } from './mmsg-transport.ts'
+import { warmUp } from './warm-up.ts'
+
+/** Entry point of a batched UDP thread. It answers until it is stopped, and has nothing to close. */
+const data = await receiveOrder<ThreadData & MmsgOrder>()
+const { cells, port, sockets } = data
+const libc = await loadLibc()
+if ('problem' in libc) throw new Error(libc.problem)
+
+nameThread(libc, data.name)
+const relay = new ThreadRelay(parentPort!, cells)
+const answering = answerInBatches(data, relay)
+const arena = new Arena(data.arena, data.room, libc.addressOf)
+if (data.warmUp) answering.rehearse((setTime) => warmUp({ ...answering, libc, arena, sockets, setTime }))
+const loop = new MmsgLoop({ ...answering, libc, arena, sockets, relay })
+preferThread()
+parentPort!.postMessage({ kind: 'listening', addresses: [] } satisfies ListenOutcome)
+Atomics.store(cells, WorkerCell.ready, 1)
+loop.run()
+port.close()

@@ -1,0 +1,70 @@
+import type { Libc } from '@windrose/system'
+import { BUFFER_OCTETS, kernelDrops, receiveBuffer, type UdpSocket } from '../../sockets/udp-socket.ts'
+import type { AnsweringThread } from '../../threads/answering-thread.ts'
+import type { ThreadSupervisor } from '../../threads/thread-supervisor.ts'
+import type { Transport, UdpOptions, UdpThreads } from '../transport.ts'
+import { arenaOctets, heldPackets, packetRoom } from './arena.ts'
+import { routedSender } from './datagram-route.ts'
+import { openUdpSockets } from './open-udp-sockets.ts'
+
+export const MMSG_THREAD: URL = new URL('./mmsg-thread.js', import.meta.url)
+
+/** What a batched thread gets besides the common start data. The main thread owns the sockets. */
+export interface MmsgOrder {
+  sockets: readonly UdpSocket[]
+  /** Another process still answers on these sockets, so there is time to warm up. */
+  warmUp: boolean
+  readonly arena: SharedArrayBuffer
+  /** Octets reserved for each packet in the arena. */
+  readonly room: number
+}
+
+/** UDP in batches, with recvmmsg and sendmmsg. Each thread has a socket for every address, which stays open when it fails. */
+export function mmsgTransport(libc: Libc, reason: string): Transport {
+  return {
+    libc,
+    describe: () => ({ name: 'mmsg', reason, countsDrops: true }),
+    addThreads: (supervisor, options) => addThreads(libc, supervisor, options),
+  }
+}
+
+function addThreads(libc: Libc, supervisor: ThreadSupervisor, options: UdpOptions): UdpThreads {
+  const { udpThreads, held, warmUp, onEvent } = options
+  const room = packetRoom(supervisor.snapshots.latest.settings.udpPayload)
+  const batched = Array.from({ length: udpThreads }, (_, i) => {
+    const own: MmsgOrder = { sockets: [], arena: new SharedArrayBuffer(arenaOctets(room)), room, warmUp }
+    const readBatch = (first: number, end: number): Uint8Array[] => heldPackets(own.arena, room, first, end)
+    return { own, thread: supervisor.add(`udp-${i}`, { file: MMSG_THREAD, own, readBatch }) }
+  })
+  /** Threads may share a socket: the first of them counts what it loses. */
+  const owners = new Map<UdpSocket, AnsweringThread>()
+  return {
+    start: async (listen) => {
+      const opened = openUdpSockets(libc, listen, udpThreads, held)
+      for (const [i, { own, thread }] of batched.entries()) {
+        own.sockets = opened[i]!
+        for (const socket of own.sockets) if (!owners.has(socket)) owners.set(socket, thread)
+      }
+      await Promise.all(batched.map(({ thread }) => thread.start(supervisor.snapshots.latest)))
+      // After a failure the queries wait for the new thread alone.
+      for (const { own } of batched) own.warmUp = false
+      const [first] = owners.keys()
+      if (first !== undefined) warnOfSmallBuffer(receiveBuffer(libc, first), onEvent)
+    },
+    fds: () => [...owners.keys()].map(({ fd }) => fd),
+    kernelDrops: (thread) =>
+      [...owners].reduce((sum, [socket, owner]) => (owner === thread ? sum + kernelDrops(libc, socket) : sum), 0),
+    send: routedSender(libc),
+    close: () => {
+      for (const { fd } of owners.keys()) libc.close(fd)
+    },
+  }
+}
+
+function warnOfSmallBuffer(octets: number, onEvent: UdpOptions['onEvent']): void {
+  if (octets >= BUFFER_OCTETS) return
+  const message =
+    `UDP receive buffer is ${octets >> 10} KiB instead of ${BUFFER_OCTETS >> 10} KiB: bursts of queries may be dropped. ` +
+    `Raise it with "sysctl -w net.core.rmem_max=${BUFFER_OCTETS}"`
+  onEvent({ kind: 'small_buffers', thread: 'udp', message })
+}
