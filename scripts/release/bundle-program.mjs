@@ -10,6 +10,7 @@ import { gunzipSync } from 'node:zlib'
 import { build } from 'esbuild'
 import { ROOT } from '../run.mjs'
 import { bundleDashboard } from './bundle-dashboard.mjs'
+import { bundleHotThreads } from './bundle-hot-threads.mjs'
 import { directImports } from './direct-imports.mjs'
 import { readCommit } from './read-commit.mjs'
 
@@ -19,7 +20,6 @@ const ENTRIES = {
   program: 'cli/src/program.ts',
   'progress-thread': 'cli/src/progress/progress-thread.ts',
   origin: 'cli/src/demo/origin.ts',
-  'mmsg-thread': 'answering/src/transport/mmsg/mmsg-thread.ts',
   'dgram-thread': 'answering/src/transport/dgram/dgram-thread.ts',
   'tcp-thread': 'answering/src/tcp/tcp-thread.ts',
   'query-log-thread': 'answering/src/query-log/query-log-thread.ts',
@@ -28,13 +28,18 @@ const ENTRIES = {
   'prober-worker': 'server/src/prober/prober-worker.ts',
 }
 
+/** The threads whose speed is that of the server: see `bundleHotThreads`. */
+const HOT_ENTRIES = {
+  'mmsg-thread': 'answering/src/transport/mmsg/mmsg-thread.ts',
+}
+
+const entryPointsOf = (entries) =>
+  Object.fromEntries(Object.entries(entries).map(([name, file]) => [name, join(ROOT, 'packages', file)]))
+
 /** Writes the program into the folder `out`, which is replaced. Returns esbuild's list of what went into it. */
 export async function bundleProgram(out, { minify = false } = {}) {
   await rm(out, { recursive: true, force: true })
-  const { metafile } = await build({
-    entryPoints: Object.fromEntries(
-      Object.entries(ENTRIES).map(([name, file]) => [name, join(ROOT, 'packages', file)]),
-    ),
+  const options = {
     outdir: out,
     absWorkingDir: ROOT,
     bundle: true,
@@ -55,7 +60,9 @@ export async function bundleProgram(out, { minify = false } = {}) {
     banner: {
       js: "import { createRequire as createRequireHere } from 'node:module'; const require = createRequireHere(import.meta.url)",
     },
-  })
+  }
+  const { metafile } = await build({ ...options, entryPoints: entryPointsOf(ENTRIES) })
+  const hot = await bundleHotThreads({ ...options, entryPoints: entryPointsOf(HOT_ENTRIES) })
   const page = await bundleDashboard(join(out, 'dashboard'))
   await writeFile(join(out, 'included.mmdb'), gunzipSync(await readFile(join(ROOT, 'geo-data/included.mmdb.gz'))))
   for (const name of ['gazetteer.json.gz', 'airports.csv'])
@@ -63,7 +70,7 @@ export async function bundleProgram(out, { minify = false } = {}) {
   const koffi = koffiOf(process.arch)
   if (koffi !== undefined) await copyKoffi(koffi, process.arch, out)
   // The page's libraries have licences, too.
-  return { inputs: { ...metafile.inputs, ...page.inputs } }
+  return { inputs: { ...metafile.inputs, ...hot.metafile.inputs, ...page.inputs } }
 }
 
 /** Copies the native code of one processor, for both C libraries, from the folder of its npm package. */
