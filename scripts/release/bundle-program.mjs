@@ -20,6 +20,7 @@ const ENTRIES = {
   program: 'cli/src/program.ts',
   'progress-thread': 'cli/src/progress/progress-thread.ts',
   origin: 'cli/src/demo/origin.ts',
+  'xdp-thread': 'answering/src/transport/xdp/xdp-thread.ts',
   'dgram-thread': 'answering/src/transport/dgram/dgram-thread.ts',
   'tcp-thread': 'answering/src/tcp/tcp-thread.ts',
   'query-log-thread': 'answering/src/query-log/query-log-thread.ts',

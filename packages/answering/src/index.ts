@@ -32,3 +32,12 @@ export type { QuerySample } from './traffic/thread-samples.ts'
 export { chooseTransport, type TransportWish } from './transport/choose-transport.ts'
 export { packetRoom } from './transport/mmsg/arena.ts'
 export type { Transport } from './transport/transport.ts'
+export {
+  attachXdp,
+  descriptorsOf,
+  renumber,
+  XDP_FORMAT,
+  type XdpAttachment,
+  type XdpRefusal,
+} from './transport/xdp/attachment.ts'
+export { xdpTransport } from './transport/xdp/xdp-transport.ts'

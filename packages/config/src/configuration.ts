@@ -176,6 +176,8 @@ export type NotifyTarget =
 
 export interface ServerConfiguration {
   readonly udpThreads: number
+  /** Names of the interfaces for AF_XDP. */
+  readonly xdp: readonly string[]
   readonly tcp: { readonly maxConnections: number; readonly idleTimeoutMs: number }
   /** How long the server still answers after the signal to stop. */
   readonly stopDelayMs: number

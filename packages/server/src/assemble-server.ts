@@ -1,11 +1,11 @@
-import type { Answering } from '@windrose/answering'
-import { checkListen, chooseTransport, printListenAddress } from '@windrose/answering'
+import type { Answering, XdpRefusal } from '@windrose/answering'
+import { checkListen, chooseTransport, printListenAddress, xdpTransport } from '@windrose/answering'
 import { printBuild } from '@windrose/api'
 import type { Fleet, Problems } from '@windrose/fleet'
 import { Value } from '@windrose/system'
 import { followGrants } from './control/access/follow-grants.ts'
 import { createControl } from './control/open-control.ts'
-import { compileFirst, followToken } from './first-load.ts'
+import { compileFirst, followToken, withSavedState } from './first-load.ts'
 import { findBeginning, refuseSecond } from './hand-over/begin.ts'
 import type { Logger } from './log/log.ts'
 import { openParts } from './open-parts.ts'
@@ -16,6 +16,7 @@ import type { RunningServer } from './running-server.ts'
 import type { AssemblyOptions } from './start-options.ts'
 import { makeStateDir } from './state/state-dir.ts'
 import { lockStateDir } from './state/state-lock.ts'
+import { attachmentsOf, inheritXdp, openXdp } from './xdp/open-xdp.ts'
 import { waitForZones } from './zones/wait-for-zones.ts'
 
 /** Assembles a server in the order of the dependencies of its parts. If a step fails, the steps before it are undone. */
@@ -23,13 +24,17 @@ export async function assembleServer(options: AssemblyOptions): Promise<RunningS
   const { log, takeover = false } = options
   const closers = new Closers()
   try {
-    const compiled = await compileFirst(options)
+    const first = await compileFirst(options)
+    const sockets = await chooseTransport(options.transport ?? 'auto')
+    const mayStartAgain = options.args !== undefined
+    const opened = await openXdp(first.configuration.server.xdp, sockets, { log, mayStartAgain })
+    const compiled = await withSavedState(first, options)
     const { configuration } = compiled
     const { stateDir, control: wanted, revision } = configuration
     makeStateDir(stateDir)
     const addresses = [...configuration.listen, ...wanted.listen, ...(wanted.metrics ? [wanted.metrics] : [])]
-    const transport = await chooseTransport(options.transport ?? 'auto')
-    const { predecessor, held, patienceMs } = await findBeginning(stateDir, takeover, addresses, transport)
+    const { predecessor, held, patienceMs } = await findBeginning(stateDir, takeover, addresses, sockets)
+    const xdp = predecessor === undefined ? opened : inheritXdp(sockets.libc!, opened, predecessor.xdp)
     if (predecessor === undefined) {
       await refuseSecond(stateDir)
       closers.add(lockStateDir(stateDir))
@@ -62,7 +67,8 @@ export async function assembleServer(options: AssemblyOptions): Promise<RunningS
       control,
       address: bound[0]!,
       predecessor,
-      transport,
+      transport: xdp.length === 0 ? sockets : xdpTransport(sockets, xdp, (unused) => reportXdp(fleet.problems, unused)),
+      xdp: attachmentsOf(xdp),
       held,
       own,
       leave,
@@ -85,6 +91,15 @@ function surviveErrors(log: Logger, problems: Problems): () => void {
   }
   process.on('unhandledRejection', report)
   return () => process.off('unhandledRejection', report)
+}
+
+function reportXdp(problems: Problems, unused: readonly XdpRefusal[]): void {
+  const found = unused.map(({ name, problem }) => ({
+    level: 'warn' as const,
+    subject: name,
+    message: `AF_XDP is not in use on ${name}, sockets answer instead: ${problem}`,
+  }))
+  problems.set('xdp_unused', found)
 }
 
 /** The server is not ready until it knows the health of at least one endpoint. */

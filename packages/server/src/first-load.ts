@@ -8,7 +8,7 @@ import type { AssemblyOptions } from './start-options.ts'
 import { readSavedRevision } from './state/saved-revision.ts'
 import { keepToken, obtainToken, readToken, tokenFile } from './state/token.ts'
 
-/** Compiles the configuration at the start of the server, with its saved revision. Throws a ConfigurationRefused or a StartRefused. */
+/** Compiles the configuration file at the start of the server. Throws a ConfigurationRefused or a StartRefused. */
 export async function compileFirst(options: AssemblyOptions): Promise<Compiled> {
   const { compiler, configFile, listen, log } = options
   const compiled = await compiler.everything({ file: configFile, listen })
@@ -18,6 +18,12 @@ export async function compileFirst(options: AssemblyOptions): Promise<Compiled> 
       : new StartRefused(compiled.refusal)
   }
   log.level = compiled.configuration.log.level
+  return compiled
+}
+
+/** Adds what the state directory has: a saved revision, and the endpoints of sources. */
+export async function withSavedState(compiled: Compiled, options: AssemblyOptions): Promise<Compiled> {
+  const { configFile, log } = options
   const saved = await compileSavedRevision(compiled, options)
   const served = saved === undefined || 'refusal' in saved ? compiled : saved
   logProblems(log, served.warnings)

@@ -5,6 +5,7 @@ import {
   type HeldSockets,
   printListenAddress,
   type Transport,
+  type XdpAttachment,
 } from '@windrose/answering'
 import { printBuild } from '@windrose/api'
 import type { Configuration } from '@windrose/config'
@@ -36,6 +37,8 @@ interface RunOptions {
   readonly address: string
   readonly predecessor: Predecessor | undefined
   readonly transport: Transport
+  /** Handed to a successor, but not to systemd: they must end with the process. */
+  readonly xdp: readonly XdpAttachment[]
   readonly held: HeldSockets
   /** Lets this process save its state, after a takeover. */
   readonly own: () => void
@@ -149,6 +152,7 @@ export function runServer(parts: RunningParts, run: RunOptions): RunningServer {
           stateDir,
           log,
           sockets,
+          xdp: run.xdp,
           state: () => fleet.state,
           leaveTo,
           args,

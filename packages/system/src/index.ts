@@ -4,6 +4,7 @@
  * Read `source.ts` first: everything that changes answers without a restart is a source.
  */
 
+export { Capability, dropCapabilities, hasCapability } from './capabilities.ts'
 export { binaryProblem, decodeText, encodingOf, hasMoreLines, plainSpaces } from './decode-text.ts'
 export { maxOf, minOf } from './extremes.ts'
 export { followFile } from './follow-file.ts'

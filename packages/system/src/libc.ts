@@ -18,6 +18,18 @@ export interface Libc {
   close(fd: number): number
   usleep(microseconds: number): number
   prctl(option: number, argument: bigint): number
+  sendto(fd: number, octets: bigint, length: number, flags: number, address: bigint, addressLength: number): number
+  ioctl(fd: number, request: number, argument: bigint): number
+  syscall(call: number, first: number, second: bigint, third: number): number
+  memfd_create(name: string, flags: number): number
+  lockf(fd: number, command: number, length: number): number
+  /** Returns the address, or 2^64 - 1 after an error. */
+  mmap(address: bigint, length: number, protection: number, flags: number, fd: number, offset: number): bigint
+  munmap(address: bigint, length: number): number
+  capget(header: Uint32Array, sets: Uint32Array): number
+  capset(header: Uint32Array, sets: Uint32Array): number
+  /** Returns only after an error. The lists end with null. */
+  execve(program: string, args: readonly (string | null)[], environment: readonly (string | null)[]): number
   posix_spawn_file_actions_init(actions: Uint8Array): number
   posix_spawn_file_actions_adddup2(actions: Uint8Array, from: number, to: number): number
   posix_spawnattr_init(attributes: Uint8Array): number
@@ -38,6 +50,8 @@ export interface Libc {
   errno(): number
   /** The address of an array. It is stable only if the array is on a SharedArrayBuffer. */
   addressOf(octets: Uint8Array): bigint
+  /** Mapped memory as a buffer, which must not be used after `munmap`. */
+  memoryAt(address: bigint, length: number): ArrayBuffer
 }
 
 /** Loads libc, or returns why it cannot: another system, no koffi for it, or a sandbox. */
@@ -65,6 +79,16 @@ export async function loadLibc(): Promise<Libc | { readonly problem: string }> {
       close: library.func('int close(int)'),
       usleep: library.func('int usleep(unsigned int)'),
       prctl: library.func('int prctl(int, void *)'),
+      sendto: library.func('long sendto(int, void *, size_t, int, void *, uint32_t)'),
+      ioctl: library.func('int ioctl(int, unsigned long, void *)'),
+      syscall: library.func('long syscall(long, long, void *, long)'),
+      memfd_create: library.func('int memfd_create(const char *, unsigned int)'),
+      lockf: library.func('int lockf(int, int, long)'),
+      mmap: library.func('void *mmap(void *, size_t, int, int, int, long)'),
+      munmap: library.func('int munmap(void *, size_t)'),
+      capget: library.func('int capget(void *, void *)'),
+      capset: library.func('int capset(void *, void *)'),
+      execve: library.func('int execve(const char *, const char **, const char **)'),
       posix_spawn_file_actions_init: library.func('int posix_spawn_file_actions_init(void *)'),
       posix_spawn_file_actions_adddup2: library.func('int posix_spawn_file_actions_adddup2(void *, int, int)'),
       posix_spawnattr_init: library.func('int posix_spawnattr_init(void *)'),
@@ -76,6 +100,7 @@ export async function loadLibc(): Promise<Libc | { readonly problem: string }> {
       malloc_trim: findTrim(library),
       errno: () => koffi.errno(),
       addressOf: (octets) => koffi.address(octets),
+      memoryAt: (address, length) => koffi.view(address, length),
     }
   } catch (error) {
     return { problem: `cannot load koffi: ${error instanceof Error ? error.message : String(error)}` }

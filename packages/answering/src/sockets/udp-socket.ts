@@ -12,10 +12,12 @@ export interface UdpSocket {
 
 /** Error of a libc call. */
 export class SocketError extends Error {
+  readonly call: string
   readonly errno: number
 
   constructor(call: string, errno: number) {
     super(`${call} failed with errno ${errno}`)
+    this.call = call
     this.errno = errno
   }
 }

@@ -27,11 +27,12 @@ export class ThreadSupervisor {
   }
 
   /** Adds a thread, which the caller starts the first time. `own` is its start data, and is read again at each restart. */
-  add(name: string, parts: { file: URL; own: object; readBatch?: ReadBatch }): AnsweringThread {
+  add(name: string, parts: { file: URL; own: object; readBatch?: ReadBatch; onFailure?: () => void }): AnsweringThread {
     let startedAt = performance.now()
     let delayMs = 0
     const died = (reason: string): void => {
       if (this.#stopping) return
+      parts.onFailure?.()
       const message = `thread ${name} failed: ${reason}${heldBatch(thread, parts.readBatch)}`
       this.#onEvent({ kind: 'thread_failed', thread: name, message })
       if (performance.now() - startedAt > RESTART_FORGIVEN_MS) delayMs = 0

@@ -26,6 +26,8 @@ export const WorkerCell = {
   /** Main: how many of them it has finished. */
   updatesDone: 12,
   notifiesDone: 13,
+  /** Main: the MTU of the interface, for a thread that composes its own frames. */
+  mtu: 14,
 } as const
 
 export const WORKER_CELLS = 16

@@ -17,7 +17,7 @@ export interface Transport {
 
 /** Which transport answers, and why. */
 export interface TransportStatus {
-  readonly name: 'mmsg' | 'dgram'
+  readonly name: 'xdp' | 'mmsg' | 'dgram'
   readonly reason: string
   /** Whether the kernel tells how many datagrams it has dropped. */
   readonly countsDrops: boolean

@@ -220,7 +220,7 @@ export const StatusBody = ReadyBody.extend({
   tokenFile: z.string().describe("path of the server's own token"),
   listen: z.array(z.string()),
   control: z.string(),
-  transport: z.object({ name: z.enum(['mmsg', 'dgram', 'none']), reason: z.string() }),
+  transport: z.object({ name: z.enum(['mmsg', 'dgram', 'xdp', 'none']), reason: z.string() }),
   threads: z.array(thread),
   geo: z.object({
     databases: z.array(DatabaseBody),

@@ -24,6 +24,7 @@ export function compileServer(
   const idleTimeoutMs = server.tcp.idle_timeout
   return {
     udpThreads: server.udp_threads ?? Math.max(1, availableParallelism() - 1),
+    xdp: [...new Set(server.xdp)],
     stopDelayMs: server.stop_delay,
     resolvers: compileResolvers(compilation, server.resolvers),
     checkDelegationMs: server.check_delegation,

@@ -20,6 +20,7 @@ export const OWNERS: Owners<Omit<Settings, Split>> & { readonly [Key in Split]: 
     edns_payload: 'fleet',
     ecs: 'fleet',
     udp_threads: 'machine',
+    xdp: 'machine',
     tcp: 'machine',
     stop_delay: 'machine',
     chaos: 'machine',

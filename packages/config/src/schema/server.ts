@@ -11,11 +11,23 @@ const characterStringSchema = z
 
 export const nsidSchema = z.string().min(1).max(128)
 
+/** What Linux allows, as far as it is printable ASCII. */
+const interfaceSchema = z.string().regex(/^(?!\.\.?$)[!-.0-9;-~]{1,15}$/, {
+  error: 'expected the name of a network interface, with up to 15 characters\nfor example eth0; "ip link" lists them',
+})
+
 export const serverSchema = z
   .strictObject({
     udp_threads: integerBetween(1, 256)
       .optional()
       .describe('Threads that answer UDP queries. By default the number of CPU cores minus one.'),
+    xdp: z
+      .array(interfaceSchema)
+      .max(16)
+      .prefault([])
+      .describe(
+        'Network interfaces on which queries over UDP are answered through AF_XDP, past the firewall. By default none.',
+      ),
     tcp: z
       .strictObject({
         max_connections: integerBetween(1, 1_000_000).prefault(1000).describe('Maximum number of open connections.'),

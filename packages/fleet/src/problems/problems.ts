@@ -41,6 +41,7 @@ export const PROBLEM_KINDS = [
   'delegation',
   'guarantee_broken',
   'guarantee_unproven',
+  'xdp_unused',
   /** A bug in windrose. The problem is listed until the next restart. */
   'unexpected_error',
   /** Problems of agents. */

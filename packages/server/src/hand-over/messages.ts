@@ -1,11 +1,12 @@
 import { openSync } from 'node:fs'
+import type { XdpAttachment } from '@windrose/answering'
 import type { Build } from '@windrose/api'
 import type { SavedFleet } from '@windrose/fleet'
 
 /** Requests of another process to the running server, each a line of JSON. */
 export type HandOverRequest =
-  /** The server sends its socket descriptors, then a HandOverState, and keeps answering. */
-  | ({ readonly ask: 'sockets'; readonly pid: number } & Build)
+  /** The server sends its socket descriptors, with `xdp` also those of AF_XDP, then a HandOverState, and keeps answering. */
+  | ({ readonly ask: 'sockets'; readonly pid: number; readonly xdp?: boolean } & Build)
   /** The requesting process answers queries now: the server sends its last HandOverState and ends. */
   | { readonly ask: 'end' }
   /** The requesting process cannot take over. */
@@ -17,7 +18,13 @@ export type HandOverRequest =
   | { readonly ask: 'upgrade'; readonly command: readonly string[]; readonly of: number }
 
 export type HandOverState =
-  | ({ readonly format: typeof HAND_OVER_FORMAT; readonly pid: number; readonly state: SavedFleet } & Build)
+  | ({
+      readonly format: typeof HAND_OVER_FORMAT
+      readonly pid: number
+      readonly state: SavedFleet
+      /** Their descriptors were the last ones, in the order of `descriptorsOf`. */
+      readonly xdp?: readonly XdpAttachment[]
+    } & Build)
   | { readonly problem: string }
 
 export type UpgradeOutcome =

@@ -1,6 +1,6 @@
 import { chmodSync, closeSync, renameSync, rmSync } from 'node:fs'
 import { createServer, type Socket } from 'node:net'
-import { descriptorOf, FDS_MAX, sendWithSockets } from '@windrose/answering'
+import { descriptorOf, descriptorsOf, FDS_MAX, sendWithSockets, type XdpAttachment } from '@windrose/answering'
 import { type Build, printBuild } from '@windrose/api'
 import type { SavedFleet } from '@windrose/fleet'
 import { type Libc, putBehind } from '@windrose/system'
@@ -22,6 +22,7 @@ interface Offer {
   readonly log: Logger
   /** Descriptors of all sockets that this process listens on. */
   readonly sockets: () => readonly number[]
+  readonly xdp?: readonly XdpAttachment[]
   readonly state: () => SavedFleet
   /** Called when the process `pid` answers queries. Returns the last state; then this process stops by itself. */
   readonly leaveTo: (pid: number) => SavedFleet
@@ -51,7 +52,8 @@ export async function offerHandOver(offer: Offer): Promise<() => void> {
         { event: 'takeover_begun', pid, version, commit },
         `windrose ${printBuild(next)} (pid ${pid}) is taking over`,
       )
-      give(offer, socket)
+      // A release that does not know them would keep them open for ever.
+      give(offer, socket, request.xdp === true ? (offer.xdp ?? []) : [])
     }
   }
 
@@ -141,8 +143,8 @@ export async function offerHandOver(offer: Offer): Promise<() => void> {
   }
 }
 
-function give({ libc, sockets, state }: Offer, socket: Socket): void {
-  const fds = sockets()
+function give({ libc, sockets, state }: Offer, socket: Socket, xdp: readonly XdpAttachment[]): void {
+  const fds = [...sockets(), ...xdp.flatMap(descriptorsOf)]
   if (fds.length === 0) {
     sendWithSockets(libc, descriptorOf(socket)!, Uint8Array.of(0), [])
     refuse(socket, 'its UDP transport (node:dgram) cannot be handed over')
@@ -152,11 +154,17 @@ function give({ libc, sockets, state }: Offer, socket: Socket): void {
     const isMore = i + FDS_MAX < fds.length
     sendWithSockets(libc, descriptorOf(socket)!, Uint8Array.of(isMore ? 1 : 0), fds.slice(i, i + FDS_MAX))
   }
-  tell(socket, state())
+  tell(socket, state(), xdp)
 }
 
-function tell(socket: Socket, state: SavedFleet): void {
-  const told: HandOverState = { format: HAND_OVER_FORMAT, pid: process.pid, ...BUILD, state }
+function tell(socket: Socket, state: SavedFleet, xdp: readonly XdpAttachment[] = []): void {
+  const told: HandOverState = {
+    format: HAND_OVER_FORMAT,
+    pid: process.pid,
+    ...BUILD,
+    state,
+    ...(xdp.length > 0 && { xdp }),
+  }
   socket.write(`${JSON.stringify(told)}\n`)
 }
 

@@ -1,7 +1,14 @@
 import { closeSync } from 'node:fs'
 import { Socket } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { connectUnix, receiveWithSockets, sendWithSockets } from '@windrose/answering'
+import {
+  connectUnix,
+  descriptorsOf,
+  receiveWithSockets,
+  renumber,
+  sendWithSockets,
+  type XdpAttachment,
+} from '@windrose/answering'
 import { type Build, printBuild } from '@windrose/api'
 import type { SavedFleet } from '@windrose/fleet'
 import { StartRefused } from '@windrose/snapshot'
@@ -15,6 +22,7 @@ export interface Predecessor extends Build {
   readonly pid: number
   /** Descriptors of all sockets that it listens on. */
   readonly fds: readonly number[]
+  readonly xdp: readonly XdpAttachment[]
   readonly state: SavedFleet
   /** Tells it that this process answers now. Returns its last state; undefined if it died first. */
   end(): Promise<SavedFleet | undefined>
@@ -26,7 +34,7 @@ export interface Predecessor extends Build {
 export async function findPredecessor(libc: Libc, stateDir: string): Promise<Predecessor | undefined> {
   const over = connect(libc, stateDir)
   if (over === undefined) return undefined
-  sendWithSockets(libc, over, line({ ask: 'sockets', pid: process.pid, ...BUILD }), [])
+  sendWithSockets(libc, over, line({ ask: 'sockets', pid: process.pid, xdp: true, ...BUILD }), [])
   const fds: number[] = []
   for (let isMore = true; isMore; ) {
     const received = receiveWithSockets(libc, over, 1)
@@ -46,12 +54,15 @@ export async function findPredecessor(libc: Libc, stateDir: string): Promise<Pre
   if (first.format !== HAND_OVER_FORMAT) {
     throw new StartRefused(`cannot take over from windrose ${printBuild(first)}: stop it, then start this version`)
   }
-  const { pid, version, commit, state } = first
+  const { pid, version, commit, state, xdp = [] } = first
+  const theirs = xdp.flatMap(descriptorsOf)
+  const ours = fds.splice(fds.length - theirs.length)
   return {
     pid,
     version,
     commit,
     fds,
+    xdp: xdp.map((attachment) => renumber(attachment, (fd) => ours[theirs.indexOf(fd)]!)),
     state,
     end: async () => {
       socket.write(line({ ask: 'end' }))

@@ -11,6 +11,7 @@ export function changedAtStart(started: Configuration, now: Configuration): stri
     ...(differs(({ control }) => control.metrics) ? ['control.metrics'] : []),
     ...(differs(({ control }) => control.tls) ? ['control.cert_file'] : []),
     ...(differs(({ server }) => server.udpThreads) ? ['server.udp_threads'] : []),
+    ...(differs(({ server }) => server.xdp) ? ['server.xdp'] : []),
     ...(differs(({ server }) => server.tcp) ? ['server.tcp'] : []),
     // The memory for packets is allocated at the start and cannot grow.
     ...(roomFor(now) > roomFor(started) ? ['server.edns_payload'] : []),

@@ -1,0 +1,113 @@
+import { constants } from 'node:os'
+import { getSystemErrorName } from 'node:util'
+import type { Libc } from '@windrose/system'
+import { SocketError } from '../../sockets/udp-socket.ts'
+import { createMap, linkProgram, loadProgram, MapType } from './bpf.ts'
+import { composeFilter } from './filter.ts'
+import { KEYS_MAX, Key } from './filter-keys.ts'
+import { readInterface } from './network-interface.ts'
+import { ReceiveRings, SendRings } from './rings.ts'
+import { type Mapping, mapXdpSocket, openXdpSocket, type XdpSocket } from './xdp-socket.ts'
+
+/**
+ * The filter on one interface and a socket for each queue, as descriptors. Creating them needs capabilities, using them does not.
+ * When the last copy of them is closed, the interface is as it was.
+ */
+export interface XdpAttachment {
+  /** XDP_FORMAT of the release that made it. */
+  readonly format: number
+  readonly name: string
+  readonly index: number
+  readonly link: number
+  /** The filter's maps. */
+  readonly addresses: number
+  readonly sockets: number
+  readonly queues: readonly XdpSocket[]
+}
+
+/** An interface on which AF_XDP is not used, with the reason and what to do. */
+export interface XdpRefusal {
+  readonly name: string
+  readonly problem: string
+}
+
+/** Changes with the filter, its keys or the rings: a process can use only attachments of its own format. */
+export const XDP_FORMAT = 1
+/** Queries on further queues go to the ordinary sockets. */
+const QUEUES_MAX = 256
+
+/** Attaches the filter, which takes nothing yet, and opens the sockets. */
+export async function attachXdp(libc: Libc, name: string): Promise<XdpAttachment | XdpRefusal> {
+  const found = readInterface(libc, name)
+  if (found === undefined) return { name, problem: 'there is no such interface; "ip link" lists them' }
+  if (found.mac === undefined) return { name, problem: 'it is not an Ethernet interface' }
+  const { index } = found
+  const count = Math.min(found.queues, QUEUES_MAX)
+  const opened: number[] = []
+  const keep = (fd: number): number => opened[opened.push(fd) - 1]!
+  try {
+    const addresses = keep(createMap(libc, MapType.hash, Key.octets, KEYS_MAX))
+    const sockets = keep(createMap(libc, MapType.xdpSockets, 4, count))
+    const link = keep(attachFilter(libc, composeFilter(addresses, sockets), index))
+    const queues: XdpSocket[] = []
+    for (let queue = 0; queue < count; queue++) queues.push(await openXdpSocket(libc, index, queue, opened))
+    for (const socket of queues) prepareRings(libc, socket)
+    return { format: XDP_FORMAT, name, index, link, addresses, sockets, queues }
+  } catch (error) {
+    for (const fd of opened) libc.close(fd)
+    return { name, problem: explainXdp(error) }
+  }
+}
+
+export function descriptorsOf({ link, addresses, sockets, queues }: XdpAttachment): readonly number[] {
+  return [link, addresses, sockets, ...queues.flatMap(({ fd, frames }) => [fd, frames])]
+}
+
+/** An attachment of another process, with the numbers that its descriptors have in this one. */
+export function renumber(attachment: XdpAttachment, own: (fd: number) => number): XdpAttachment {
+  const { link, addresses, sockets } = attachment
+  const queues = attachment.queues.map(({ fd, frames }) => ({ fd: own(fd), frames: own(frames) }))
+  return { ...attachment, link: own(link), addresses: own(addresses), sockets: own(sockets), queues }
+}
+
+function attachFilter(libc: Libc, code: Uint8Array, index: number): number {
+  const program = loadProgram(libc, code)
+  try {
+    return linkProgram(libc, program, index)
+  } finally {
+    libc.close(program)
+  }
+}
+
+function prepareRings(libc: Libc, socket: XdpSocket): void {
+  const mapped: Mapping[] = []
+  try {
+    const mappings = mapXdpSocket(libc, socket, mapped)
+    new ReceiveRings(libc, mappings).fillAll()
+    new SendRings(libc, mappings).completeAll()
+  } finally {
+    for (const { address, length } of mapped) libc.munmap(address, length)
+  }
+}
+
+/** What went wrong, and what to do about it. */
+export function explainXdp(error: unknown): string {
+  if (!(error instanceof SocketError)) return error instanceof Error ? error.message : String(error)
+  return `${adviceFor(error)} (${error.call}: ${getSystemErrorName(-error.errno)})`
+}
+
+function adviceFor({ call, errno }: SocketError): string {
+  const { EPERM, EACCES, EBUSY, EEXIST } = constants.errno
+  if (call.startsWith('locking')) return 'too little memory may be locked; grant CAP_IPC_LOCK and restart'
+  if (errno === EPERM || errno === EACCES) {
+    return 'the process lacks the rights; grant CAP_BPF, CAP_PERFMON, CAP_NET_ADMIN, CAP_NET_RAW and CAP_IPC_LOCK, and restart'
+  }
+  const isTaken = errno === EBUSY || errno === EEXIST
+  if (call.startsWith('attaching')) {
+    return isTaken
+      ? 'it has another XDP program; "ip link" shows it'
+      : 'its driver does not support XDP, or not with this MTU and number of queues'
+  }
+  if (call.startsWith('binding') && isTaken) return 'another program has an AF_XDP socket on it'
+  return 'it needs Linux 6.4 or later with AF_XDP, and a sandbox that allows it'
+}

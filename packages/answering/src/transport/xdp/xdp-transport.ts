@@ -1,0 +1,68 @@
+import type { Libc } from '@windrose/system'
+import type { Transport, TransportStatus } from '../transport.ts'
+import { descriptorsOf, type XdpAttachment, type XdpRefusal } from './attachment.ts'
+import { InterfaceThreads } from './interface-threads.ts'
+
+/**
+ * AF_XDP in front of a transport on sockets, which answers whatever the filter leaves to the kernel. It owns the attachments.
+ * `onRefusals` is told about the interfaces on which AF_XDP is not in use, every second.
+ */
+export function xdpTransport(
+  sockets: Transport,
+  interfaces: readonly (XdpAttachment | XdpRefusal)[],
+  onRefusals: (refusals: readonly XdpRefusal[]) => void,
+): Transport {
+  const refused = interfaces.filter((one) => 'problem' in one)
+  const attachments = interfaces.filter((one) => 'link' in one)
+  // There are no attachments without it.
+  const libc = sockets.libc as Libc
+  let running: readonly InterfaceThreads[] = []
+  const refusals = (): readonly XdpRefusal[] => [
+    ...refused,
+    ...running.flatMap(({ attachment: { name }, problem }) => (problem === undefined ? [] : [{ name, problem }])),
+  ]
+  return {
+    libc: sockets.libc,
+    describe: () => describe(sockets.describe(), attachments, refusals()),
+    addThreads: (supervisor, options) => {
+      const ordinary = sockets.addThreads(supervisor, options)
+      running = attachments.map((attachment) => new InterfaceThreads(libc, attachment, supervisor, options.warmUp))
+      let timer: NodeJS.Timeout | undefined
+      return {
+        ...ordinary,
+        start: async (listen) => {
+          await ordinary.start(listen)
+          await Promise.all(running.map((threads) => threads.start(supervisor, listen)))
+          onRefusals(refusals())
+          timer = setInterval(() => {
+            for (const threads of running) threads.follow(listen)
+            onRefusals(refusals())
+          }, FOLLOW_MS).unref()
+        },
+        kernelDrops: (thread) =>
+          running.reduce((sum, threads) => sum + threads.kernelDrops(thread), ordinary.kernelDrops(thread)),
+        close: () => {
+          clearInterval(timer)
+          for (const threads of running) threads.unmap()
+          for (const fd of attachments.flatMap(descriptorsOf)) libc.close(fd)
+          ordinary.close()
+        },
+      }
+    },
+  }
+}
+
+const FOLLOW_MS = 1000
+
+function describe(
+  sockets: TransportStatus,
+  attachments: readonly XdpAttachment[],
+  refusals: readonly XdpRefusal[],
+): TransportStatus {
+  const used = attachments
+    .filter(({ name }) => !refusals.some((refusal) => refusal.name === name))
+    .map(({ name, queues: { length } }) => `${name} with ${length} ${length === 1 ? 'queue' : 'queues'}`)
+  const unused = refusals.map(({ name }) => name).join(', ')
+  if (used.length === 0) return { ...sockets, reason: `AF_XDP is not in use on ${unused}` }
+  return { ...sockets, name: 'xdp', reason: `on ${used.join(', ')}${unused === '' ? '' : `; not on ${unused}`}` }
+}

@@ -1,0 +1,77 @@
+import {
+  attachXdp,
+  descriptorsOf,
+  type Transport,
+  XDP_FORMAT,
+  type XdpAttachment,
+  type XdpRefusal,
+} from '@windrose/answering'
+import { Capability, dropCapabilities, hasCapability, type Libc } from '@windrose/system'
+import type { Logger } from '../log/log.ts'
+import { keepFromChildren, startAgain } from './start-again.ts'
+
+/** What became of each interface in `server.xdp`. */
+export type XdpInterfaces = readonly (XdpAttachment | XdpRefusal)[]
+
+/** What only attaching needs. */
+const CAPABILITIES: readonly number[] = Object.values(Capability)
+/** Carries the XdpInterfaces into the second run. */
+const VARIABLE = 'WINDROSE_XDP_OPENED'
+
+/**
+ * Attaches to the interfaces, and gives up the capabilities for that.
+ *
+ * A capability belongs to a thread, and Node.js has started several that run no code of ours. So the only way to take it from all
+ * is to start the program again. If `mayStartAgain`, this therefore returns in the second run, with what the first has opened.
+ */
+export async function openXdp(
+  names: readonly string[],
+  { libc, describe }: Transport,
+  { log, mayStartAgain }: { readonly log: Logger; readonly mayStartAgain: boolean },
+): Promise<XdpInterfaces> {
+  if (libc === undefined) {
+    return names.map((name) => ({ name, problem: `it does not work with node:dgram (${describe().reason})` }))
+  }
+  const passed = takePassed(libc)
+  const interfaces = [...(passed ?? [])]
+  if (passed === undefined) for (const name of names) interfaces.push(await attachXdp(libc, name))
+  if (!mayStartAgain || !hasGrant(libc, names.length > 0)) return interfaces
+  if (passed === undefined && dropCapabilities(libc, CAPABILITIES)) {
+    startAgain(libc, attachmentsOf(interfaces).flatMap(descriptorsOf), { [VARIABLE]: JSON.stringify(interfaces) })
+  }
+  const message =
+    'cannot give up the capabilities for AF_XDP; run as another user than root, and allow capset and execve'
+  log.warn({ component: 'server', event: 'capabilities_kept' }, message)
+  return interfaces
+}
+
+/** What the first run has opened; undefined in the first run. */
+function takePassed(libc: Libc): XdpInterfaces | undefined {
+  const passed = process.env[VARIABLE]
+  if (passed === undefined) return undefined
+  delete process.env[VARIABLE]
+  const interfaces: XdpInterfaces = JSON.parse(passed)
+  keepFromChildren(libc, attachmentsOf(interfaces).flatMap(descriptorsOf))
+  return interfaces
+}
+
+/** Whether the process has capabilities for the sake of AF_XDP. They may have been granted before it is turned on. */
+function hasGrant(libc: Libc, isWanted: boolean): boolean {
+  if (isWanted) return CAPABILITIES.some((capability) => hasCapability(libc, capability))
+  return process.getuid?.() !== 0 && hasCapability(libc, Capability.bpf)
+}
+
+/** Prefers what a predecessor has attached, which this process could not attach again. Closes what is not wanted. */
+export function inheritXdp(libc: Libc, own: XdpInterfaces, inherited: readonly XdpAttachment[]): XdpInterfaces {
+  const interfaces = own.map((one) => {
+    const other = 'problem' in one ? inherited.find(({ name }) => name === one.name) : undefined
+    if (other === undefined) return one
+    return other.format === XDP_FORMAT ? other : { name: one.name, problem: 'this release needs a restart to use it' }
+  })
+  for (const fd of inherited.filter((one) => !interfaces.includes(one)).flatMap(descriptorsOf)) libc.close(fd)
+  return interfaces
+}
+
+export function attachmentsOf(interfaces: XdpInterfaces): readonly XdpAttachment[] {
+  return interfaces.filter((one) => 'link' in one)
+}
