@@ -4,6 +4,8 @@ import { ROOT, readName, rtypeOf } from '@windrose/dns'
 import { PUSH_STATUSES } from '@windrose/health'
 import { readAddress, readClientCode } from '@windrose/ip'
 import * as z from 'zod'
+// With `z.core`, the bundle would have zod's messages in all languages.
+import { toDotPath } from 'zod/v4/core'
 import { AlertsRequest } from './alerts-request.ts'
 import type { BodyOf, Unchanged } from './bodies/fields.ts'
 import { type InvalidText, line, textFor } from './request-fields.ts'
@@ -320,7 +322,7 @@ export function readRequest<Schema extends z.ZodObject>(
     JSON.stringify(path.reduce<unknown>((outer, key) => Object(outer)[key], sent))
   // The beginning of a long list would not show the mistake.
   const path = (valueAt([field]) ?? '').length > SHOWN_MAX ? issue.path : [field]
-  const [name, value] = [z.core.toDotPath(path), valueAt(path)]
+  const [name, value] = [toDotPath(path), valueAt(path)]
   const expected = issue.message || `expected ${(schema.shape as z.core.$ZodLooseShape)[String(field)].description}`
   const wrong = value === undefined ? `${name} missing` : `invalid ${name} ${value.slice(0, SHOWN_MAX)}`
   return { problem: `${wrong}: ${expected}` }

@@ -1,7 +1,8 @@
-import { Cluster, type Redis } from 'ioredis'
+import type { Redis } from 'ioredis'
 import { CONNECTING, type ReadValue, type Store, type StoreEntry, type StoreLink } from '../store.ts'
 import type { RedisClient } from './create-client.ts'
 import { explainError } from './explain-error.ts'
+import { primariesOf } from './primaries.ts'
 import { withoutPassword } from './read-redis-url.ts'
 import { RedisConnection } from './redis-connection.ts'
 import { shareLookups } from './share-lookups.ts'
@@ -79,7 +80,7 @@ class RedisStore implements Store {
 
   async list(): Promise<readonly string[]> {
     const client = this.#demandClient()
-    const nodes = client instanceof Cluster ? client.nodes('master') : [client]
+    const nodes = primariesOf(client)
     return this.#attempt('listing', async () => (await Promise.all(nodes.map((node) => this.#scan(node)))).flat())
   }
 

@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net'
 import type { Redis } from 'ioredis'
-import { createClient, type RedisClient } from './create-client.ts'
+import type { RedisClient } from './create-client.ts'
 import { explainError, isConsequence } from './explain-error.ts'
 import { ReplyGuard } from './reply-guard.ts'
 import { readLogin, type StoreAccess } from './store-access.ts'
@@ -33,8 +33,7 @@ export class RedisConnection {
     this.#access = access
     this.#name = name
     this.#events = events
-    // Wait a turn: the caller is not ready for callbacks yet.
-    queueMicrotask(() => this.#open())
+    void this.#open()
   }
 
   /** Undefined while there is no connection. */
@@ -51,7 +50,7 @@ export class RedisConnection {
   leave(reason: string, afterMs?: number): void {
     if (this.#isClosed || this.#retry !== undefined) return
     this.#end()
-    this.#retry = setTimeout(() => this.#open(), afterMs ?? retryAfter(this.#attempts++))
+    this.#retry = setTimeout(() => void this.#open(), afterMs ?? retryAfter(this.#attempts++))
     this.#events.onLost(reason)
   }
 
@@ -61,7 +60,9 @@ export class RedisConnection {
     this.#end()
   }
 
-  #open(): void {
+  async #open(): Promise<void> {
+    // A server without stores never loads ioredis.
+    const { createClient } = await import('./create-client.ts')
     this.#retry = undefined
     if (this.#isClosed) return
     let isTls = false

@@ -1,5 +1,5 @@
-import { Cluster } from 'ioredis'
 import type { RedisClient } from './create-client.ts'
+import { primariesOf } from './primaries.ts'
 import { RedisConnection } from './redis-connection.ts'
 import type { StoreAccess } from './store-access.ts'
 
@@ -41,7 +41,7 @@ function openVisit(client: RedisClient, connection: RedisConnection): Visit {
     call: (command, ...args) => client.call(command.toUpperCase(), ...args).finally(() => connection.answered()),
     findKeys: async (pattern) => {
       const found: string[] = []
-      for (const node of client instanceof Cluster ? client.nodes('master') : [client]) {
+      for (const node of primariesOf(client)) {
         let cursor = '0'
         for (let i = 0; i < SCANS_MAX && (i === 0 || cursor !== '0'); i++) {
           const [next, keys] = await node.scan(cursor, 'MATCH', pattern, 'COUNT', SCAN_COUNT)
