@@ -7,7 +7,7 @@ import { defaultDatabase } from './default-database.ts'
 import { type Metadata, MmdbReader } from './maxmind-reader.ts'
 import { sampleRecords } from './sample-records.ts'
 import { recogniseSchema, type Schema } from './schema.ts'
-import { dataStart, type SearchTree } from './search-tree.ts'
+import { dataStart, METADATA_MARKER, type SearchTree } from './search-tree.ts'
 
 /** An MMDB file or a geofeed that was read into memory and found usable. */
 export interface Database {
@@ -136,8 +136,6 @@ export function openDatabaseOctets(
     return refuse(`the data is damaged (${oneLine(error)}); download the file again`)
   }
 }
-
-const METADATA_MARKER: Buffer = Buffer.from('\xab\xcd\xefMaxMind.com', 'latin1')
 
 /** The tree is followed by zero octets. If they are missing, the tree does not have the length that the metadata says. */
 function hasSeparator(tree: SearchTree): boolean {

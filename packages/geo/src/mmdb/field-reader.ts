@@ -22,10 +22,12 @@ export class FieldReader {
   #value = 0
   #next = 0
 
-  constructor(tree: SearchTree) {
-    this.#octets = tree.octets
-    this.#view = new DataView(tree.octets.buffer, tree.octets.byteOffset, tree.octets.byteLength)
-    this.#dataStart = dataStart(tree)
+  /** Reads the data of a whole file, or a section by itself: the data or the metadata. Offsets then count from its start. */
+  constructor(source: SearchTree | { readonly section: Uint8Array }) {
+    const octets = 'section' in source ? source.section : source.octets
+    this.#octets = octets
+    this.#view = new DataView(octets.buffer, octets.byteOffset, octets.byteLength)
+    this.#dataStart = 'section' in source ? 0 : dataStart(source)
   }
 
   /** The number at a path in the data at `offset`, also if it is stored as a string; NaN if there is none. */

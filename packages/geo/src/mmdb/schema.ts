@@ -79,6 +79,14 @@ const isCode = (value: unknown): boolean => typeof value === 'string' && /^[A-Za
 const isNumber = (value: unknown): boolean => Number.isFinite(toNumber(value))
 const isAsn = (value: unknown): boolean => Number.isInteger(toAsn(value))
 
+/** Where records may have the code of their country, best first. */
+export const COUNTRY_PATHS: readonly FieldPath[] = [
+  ['country', 'iso_code'],
+  ['country_code'],
+  ['country'],
+  ['registered_country', 'iso_code'],
+]
+
 /** MaxMind and DB-IP nest their fields; IPinfo and ip-location-db do not. */
 const CANDIDATES: readonly {
   readonly field: DatabaseField
@@ -88,11 +96,7 @@ const CANDIDATES: readonly {
   { field: 'latitude', paths: [['location', 'latitude'], ['latitude'], ['lat']], holds: isNumber },
   { field: 'longitude', paths: [['location', 'longitude'], ['longitude'], ['lng'], ['lon']], holds: isNumber },
   { field: 'radius', paths: [['location', 'accuracy_radius']], holds: isNumber },
-  {
-    field: 'country',
-    paths: [['country', 'iso_code'], ['country_code'], ['country'], ['registered_country', 'iso_code']],
-    holds: isCode,
-  },
+  { field: 'country', paths: COUNTRY_PATHS, holds: isCode },
   { field: 'continent', paths: [['continent', 'code'], ['continent_code'], ['continent']], holds: isCode },
   {
     field: 'subdivision',

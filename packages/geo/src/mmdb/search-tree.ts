@@ -12,6 +12,9 @@ export interface SearchTree {
   readonly ipVersion: number
 }
 
+/** The metadata follows the last occurrence of these octets. */
+export const METADATA_MARKER: Buffer = Buffer.from('\xab\xcd\xefMaxMind.com', 'latin1')
+
 /** Zero octets between the tree and the data. */
 const SEPARATOR_OCTETS = 16
 

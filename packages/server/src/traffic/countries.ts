@@ -1,17 +1,17 @@
 import { statSync } from 'node:fs'
-import { countryFinder, type Database, defaultDatabase, openDatabase } from '@windrose/geo'
+import { CountryFinder, defaultDatabase } from '@windrose/geo'
 import type { Address } from '@windrose/ip'
 import type { Compiled } from '@windrose/snapshot'
 
 type Geography = Pick<Compiled['geography'], 'databases'>
 
-/** Steering needs no database in memory, and statistics must not cost the hundred megabytes of a large one. */
+/** Steering needs no database in memory, and statistics must not cost the records of a large one. */
 const DATABASE_OCTETS_MAX: number = 16 * 1024 * 1024
 
 /** Finds the countries of clients: in the databases of the configuration, and in the included one in place of a large one. */
 export class Countries {
   readonly #geography: () => Geography
-  #opened: { readonly geography: Geography; readonly finders: readonly ReturnType<typeof countryFinder>[] } | undefined
+  #opened: { readonly geography: Geography; readonly finders: readonly CountryFinder[] } | undefined
 
   constructor(geography: () => Geography) {
     this.#geography = geography
@@ -20,28 +20,40 @@ export class Countries {
   /** The ISO 3166-1 code; undefined if no database knows the address. */
   of(address: Address): string | undefined {
     const geography = this.#geography()
-    if (this.#opened?.geography !== geography)
-      this.#opened = { geography, finders: openAll(geography).map(countryFinder) }
+    if (this.#opened?.geography !== geography) {
+      this.close()
+      this.#opened = { geography, finders: filesOf(geography).flatMap(open) }
+    }
     try {
-      return this.#opened.finders
-        .map((find) => find(address))
-        .find((code) => code !== undefined && /^[A-Z]{2}$/.test(code))
+      return this.#opened.finders.map((finder) => finder.find(address)).find((code) => code !== undefined)
     } catch {
       // A damaged record must not end the server.
       return undefined
     }
   }
+
+  /** Closes the files. The next `of` opens them again. */
+  close(): void {
+    for (const finder of this.#opened?.finders ?? []) finder.close()
+    this.#opened = undefined
+  }
 }
 
-function openAll({ databases }: Geography): readonly Database[] {
+function filesOf({ databases }: Geography): readonly string[] {
   try {
     const named = databases.filter(({ precision }) => precision !== 'asn').map(({ file }) => file)
     const files = named.map((file) => (isSmall(file) ? file : defaultDatabase()))
     return [...new Set(files.length === 0 ? [defaultDatabase()] : files)]
-      .map((file) => openDatabase(file))
-      .filter((opened): opened is Database => !('problem' in opened))
   } catch {
     // Without a database the countries are unknown, which the list shows.
+    return []
+  }
+}
+
+function open(file: string): readonly CountryFinder[] {
+  try {
+    return [new CountryFinder(file)]
+  } catch {
     return []
   }
 }

@@ -36,6 +36,7 @@ export class Traffic {
   readonly answerTimes: AnswerTimes = new AnswerTimes()
   readonly #sources: Sources
   readonly #file: TrafficFile
+  readonly #countries: Countries
   readonly #gatherer: Gatherer
   readonly #classes = new ClassCounts()
   readonly #others: OtherReports
@@ -54,8 +55,8 @@ export class Traffic {
     const { served, fleet, server, stateDir, log, now } = sources
     this.#sources = sources
     this.#file = new TrafficFile(stateDir, log)
-    const countries = new Countries(() => served.current.compiled.geography)
-    this.#gatherer = new Gatherer((address) => countries.of(address))
+    this.#countries = new Countries(() => served.current.compiled.geography)
+    this.#gatherer = new Gatherer((address) => this.#countries.of(address))
     this.#bookedAt = this.#fadedAt = this.#savedAt = now()
     const saved = this.#file.read()
     this.#ledger = new Ledger(saved?.ledger)
@@ -118,6 +119,7 @@ export class Traffic {
     if (counting === undefined) return
     const now = this.#sources.now()
     this.#takeSamples(counting)
+    this.#countries.close()
     this.#book(counting, now)
     await (this.#changedAt > 0 ? this.#save(now) : this.#file.flush())
   }
