@@ -146,7 +146,7 @@ test('a thread that hangs is replaced, and its last results are dropped', async 
 test('a thread that cannot be started again at once is started later', async () => {
   const logged: string[] = []
   const entry = new URL(`data:text/javascript,throw new Error('out of luck')`)
-  start(entry, logged)
+  start(entry, logged).setTargets([targetOf(1)], [])
   // Node refuses this address before it starts a thread, as it does when the system allows no more threads.
   entry.href = 'http://127.0.0.1/'
   await until(() => logged.length === 2)
@@ -154,3 +154,34 @@ test('a thread that cannot be started again at once is started later', async () 
   await until(() => logged.length === 3)
   expect(logged[2]).toContain('Error: started')
 })
+
+test.each(['setTargets', 'changeTargets'])(
+  'the thread starts with the first target of %s, and knows all orders',
+  async (method) => {
+    const lines = `
+    import { parentPort } from 'node:worker_threads'
+    const orders = []
+    parentPort.on('message', (order) => {
+      if (order.kind === 'stop') process.exit()
+      orders.push(order)
+      parentPort.postMessage({ kind: 'state', stats: { orders } })
+    })`
+    const logged: string[] = []
+    // No thread can be started from this address: an attempt would be logged.
+    const entry = new URL('http://127.0.0.1/')
+    const prober = start(entry, logged)
+    const target = targetOf(1)
+    const control = ['127.0.0.1:1']
+    prober.setTargets([{ ...target, check: { ...target.check, type: 'push' } }], control)
+    prober.changeTargets([], ['gone'])
+    prober.doubtClock(true)
+    entry.href = `data:text/javascript,${encodeURIComponent(lines)}`
+    prober[method]([target], method === 'setTargets' ? control : [])
+    await until(() => prober.stats().orders?.length === 2)
+    expect(prober.stats().orders).toEqual([
+      { kind: 'probe', targets: [target], control },
+      { kind: 'clock', isDoubted: true },
+    ])
+    expect(logged).toEqual([])
+  },
+)

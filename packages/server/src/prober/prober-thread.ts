@@ -17,7 +17,10 @@ interface ProberThreadOptions extends Omit<ProberThreadData, 'localDir' | 'maxRu
   readonly entry?: URL
 }
 
-/** Starts a prober in its own thread, so that even very many endpoints cost the calling thread almost nothing. */
+/**
+ * Starts a prober in its own thread, so that even very many endpoints cost the calling thread almost nothing. The thread starts
+ * with the first target.
+ */
 export function startProberThread(options: ProberThreadOptions): Prober {
   return new ProberThread(options)
 }
@@ -26,8 +29,8 @@ export function startProberThread(options: ProberThreadOptions): Prober {
 class ProberThread implements Prober {
   readonly #options: ProberThreadOptions
   readonly #observations = new Observations()
-  readonly #watchdog: NodeJS.Timeout
-  #worker: Worker
+  #watchdog: NodeJS.Timeout | undefined
+  #worker: Worker | undefined
   #targets = new Map<string, ProbeTarget>()
   #control: readonly string[] | undefined
   #memory: string | undefined
@@ -46,8 +49,6 @@ class ProberThread implements Prober {
   constructor(options: ProberThreadOptions) {
     this.#options = options
     this.#memory = JSON.stringify(options.memory)
-    this.#worker = this.#start()
-    this.#watchdog = setInterval(() => this.#watch(), STATE_MS).unref()
   }
 
   setTargets(targets: readonly ProbeTarget[], control: readonly string[]): void {
@@ -55,7 +56,8 @@ class ProberThread implements Prober {
     this.#targets = new Map(probed.map((target) => [target.id, target]))
     this.#control = control
     this.#observations.retain(this.#targets)
-    this.#postTargets()
+    if (this.#watchdog === undefined) this.#beginIfNeeded()
+    else this.#postTargets()
   }
 
   changeTargets(targets: readonly ProbeTarget[], gone: readonly string[]): void {
@@ -63,16 +65,27 @@ class ProberThread implements Prober {
     for (const id of gone) this.#targets.delete(id)
     for (const target of added) this.#targets.set(target.id, target)
     this.#observations.change(added, gone)
-    this.#worker.postMessage({ kind: 'change', added, gone } satisfies ProberOrder)
+    if (this.#watchdog === undefined) this.#beginIfNeeded()
+    else this.#post({ kind: 'change', added, gone })
+  }
+
+  #beginIfNeeded(): void {
+    if (this.#targets.size === 0 || this.#isStopping) return
+    this.#watchdog = setInterval(() => this.#watch(), STATE_MS).unref()
+    this.#run()
+  }
+
+  #post(order: ProberOrder): void {
+    this.#worker?.postMessage(order)
   }
 
   #postTargets(): void {
     const [targets, control] = [[...this.#targets.values()], this.#control]
-    if (control !== undefined) this.#worker.postMessage({ kind: 'probe', targets, control } satisfies ProberOrder)
+    if (control !== undefined) this.#post({ kind: 'probe', targets, control })
   }
 
   doubtClock(isDoubted: boolean): void {
-    if (isDoubted !== this.#isClockDoubted) this.#worker.postMessage({ kind: 'clock', isDoubted } satisfies ProberOrder)
+    if (isDoubted !== this.#isClockDoubted) this.#post({ kind: 'clock', isDoubted })
     this.#isClockDoubted = isDoubted
   }
 
@@ -107,13 +120,26 @@ class ProberThread implements Prober {
     clearInterval(this.#watchdog)
     clearTimeout(this.#restartTimer)
     const worker = this.#worker
+    // A thread that has already died sends no exit event.
+    if (worker === undefined || worker.threadId === -1) return
     const late = setTimeout(() => void worker.terminate(), STOP_MS)
     const gone = new Promise((resolve) => worker.once('exit', resolve))
-    // A thread that has already died sends no exit event.
-    if (worker.threadId === -1) return clearTimeout(late)
-    worker.postMessage({ kind: 'stop' } satisfies ProberOrder)
+    this.#post({ kind: 'stop' })
     await gone
     clearTimeout(late)
+  }
+
+  /** Starts a thread, and tells it everything. */
+  #run(): void {
+    try {
+      this.#worker = this.#start()
+    } catch (error) {
+      // The system may allow no more threads at the moment.
+      this.#restart((error as Error).message)
+      return
+    }
+    this.#postTargets()
+    if (this.#isClockDoubted) this.#post({ kind: 'clock', isDoubted: true })
   }
 
   #start(): Worker {
@@ -143,17 +169,7 @@ class ProberThread implements Prober {
   #restart(reason: string): void {
     const { log } = this.#options
     log.error({ component: 'prober', event: 'prober_restarted' }, `prober thread failed, restarting it: ${reason}`)
-    this.#restartTimer = setTimeout(() => {
-      try {
-        this.#worker = this.#start()
-      } catch (error) {
-        // The system may allow no more threads at the moment.
-        this.#restart((error as Error).message)
-        return
-      }
-      this.#isClockDoubted = false
-      this.#postTargets()
-    }, RESTART_MS)
+    this.#restartTimer = setTimeout(() => this.#run(), RESTART_MS)
   }
 
   #take(news: ProberNews): void {
@@ -193,7 +209,7 @@ class ProberThread implements Prober {
     // Its last results are too old to use.
     this.#observations.forget()
     this.#options.onTurn()
-    void this.#worker.terminate()
+    void this.#worker?.terminate()
   }
 }
 
