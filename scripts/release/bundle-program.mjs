@@ -22,15 +22,15 @@ const ENTRIES = {
   origin: 'cli/src/demo/origin.ts',
   'xdp-thread': 'answering/src/transport/xdp/xdp-thread.ts',
   'dgram-thread': 'answering/src/transport/dgram/dgram-thread.ts',
-  'tcp-thread': 'answering/src/tcp/tcp-thread.ts',
   'query-log-thread': 'answering/src/query-log/query-log-thread.ts',
   'compile-worker': 'snapshot/src/compile/compile-worker.ts',
   'what-if-worker': 'what-if/src/what-if-worker.ts',
-  'prober-worker': 'server/src/prober/prober-worker.ts',
 }
 
-/** The threads whose speed is that of the server: see `bundleHotThreads`. */
+/** The threads that last as long as the server. In one file each, they are faster and smaller: see `bundleHotThreads`. */
 const HOT_ENTRIES = {
+  'tcp-thread': 'answering/src/tcp/tcp-thread.ts',
+  'prober-worker': 'server/src/prober/prober-worker.ts',
   'mmsg-thread': 'answering/src/transport/mmsg/mmsg-thread.ts',
 }
 

@@ -1,6 +1,5 @@
-import { existsSync, readdirSync } from 'node:fs'
-import { copyFile, mkdir, readdir, rename, rm } from 'node:fs/promises'
-import { basename, join } from 'node:path'
+import { access, constants, copyFile, mkdir, readdir, rename, rm, writeFile } from 'node:fs/promises'
+import { basename, dirname, join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 
 /** The process's own copy of the program. */
@@ -21,7 +20,7 @@ export async function keepProgram(installed: URL, folder: string): Promise<() =>
   await remove()
   try {
     await copyFolder(fileURLToPath(installed), part)
-    loadNative(join(part, 'native'))
+    await demandRunnable(part)
     await rename(part, folder)
   } catch (error) {
     await remove()
@@ -45,19 +44,11 @@ export function keptFile(installed: URL): URL {
   return copy === undefined ? installed : pathToFileURL(join(copy, basename(installed.pathname)))
 }
 
-/**
- * Fails on file systems that are mounted with noexec. The folder has one file per processor type and C library, and none for
- * systems other than Linux.
- */
-function loadNative(folder: string): void {
-  let problem: unknown
-  for (const name of existsSync(folder) ? readdirSync(folder) : []) {
-    try {
-      process.dlopen({ exports: {} }, join(folder, name))
-      return
-    } catch (error) {
-      problem = error
-    }
-  }
-  if (problem !== undefined) throw problem
+/** Rejects on a file system that is mounted with noexec: threads could not load native code from there. */
+async function demandRunnable(folder: string): Promise<void> {
+  const trial = join(folder, 'runnable')
+  await writeFile(trial, '', { mode: 0o700 })
+  await access(trial, constants.X_OK).catch(() =>
+    Promise.reject(new Error(`no program may run from ${dirname(folder)}`)),
+  )
 }

@@ -46,6 +46,8 @@ export interface Libc {
   waitpid(pid: number, status: Int32Array, options: number): number
   /** Returns free memory of all threads to the system. Does nothing without glibc, because other C libraries do not need it. */
   malloc_trim(keep: number): number
+  /** Also only with glibc. */
+  mallopt(parameter: number, value: number): number
   /** The errno of this thread's last call. */
   errno(): number
   /** The address of an array. It is stable only if the array is on a SharedArrayBuffer. */
@@ -97,7 +99,8 @@ export async function loadLibc(): Promise<Libc | { readonly problem: string }> {
         'int posix_spawnp(void *, const char *, void *, void *, const char **, const char **)',
       ),
       waitpid: library.func('int waitpid(int, void *, int)'),
-      malloc_trim: findTrim(library),
+      malloc_trim: ofGlibc(library, 'int malloc_trim(size_t)'),
+      mallopt: ofGlibc(library, 'int mallopt(int, int)'),
       errno: () => koffi.errno(),
       addressOf: (octets) => koffi.address(octets),
       memoryAt: (address, length) => koffi.view(address, length),
@@ -107,9 +110,11 @@ export async function loadLibc(): Promise<Libc | { readonly problem: string }> {
   }
 }
 
-function findTrim(library: { func(definition: string): (keep: number) => number }): Libc['malloc_trim'] {
+type OfNumbers = (...numbers: number[]) => number
+
+function ofGlibc(library: { func(definition: string): OfNumbers }, definition: string): OfNumbers {
   try {
-    return library.func('int malloc_trim(size_t)')
+    return library.func(definition)
   } catch {
     return () => 0
   }

@@ -1,10 +1,49 @@
+import { setImmediate } from 'node:timers/promises'
 import { loadLibc } from './libc.ts'
 
+/** mallopt(3). */
+const M_TRIM_THRESHOLD = -1
+
+/** glibc raises its limit to twice the largest block that was freed, a geo database, and then keeps that much for each thread. */
+const SPARE_OCTETS: number = 256 * 1024
+
+/** The pause of a collection grows with the heap, and what a start leaves behind matters only beside a small one. */
+const HEAP_OCTETS_MAX: number = 32 * 1024 * 1024
+
+/** By then the first answers are given, and the first probes are made. */
+const SETTLED_MS = 1500
+
 /**
- * Returns the memory of ended threads to the system, which glibc would keep: after 60 reloads a small server uses 185 MB instead
- * of 230. Takes up to 10 ms.
+ * Returns the memory of ended threads to the system, which glibc would keep: a fifth of a small server's after 60 reloads. Takes
+ * up to 10 ms.
  */
 export async function returnMemory(): Promise<void> {
   const libc = await loadLibc()
-  if (!('problem' in libc)) libc.malloc_trim(0)
+  if ('problem' in libc) return
+  libc.mallopt(M_TRIM_THRESHOLD, SPARE_OCTETS)
+  libc.malloc_trim(0)
+}
+
+/**
+ * Frees what loading the code has left in the heap of the calling thread, and gives the room back to the system: V8 by itself may
+ * keep it for ever. The thread pauses for some milliseconds for each megabyte of its heap. Does nothing if the heap is large.
+ * Node offers such a collection only through the inspector, which needs no port for this.
+ */
+export async function shrinkHeap(): Promise<void> {
+  if (process.memoryUsage().heapUsed > HEAP_OCTETS_MAX) return
+  try {
+    const session = new (process.getBuiltinModule('node:inspector').Session)()
+    session.connect()
+    await new Promise((resolve) => session.post('HeapProfiler.collectGarbage', resolve))
+    // V8 holds a lock while it calls back, and ending the session takes the same one.
+    await setImmediate()
+    session.disconnect()
+  } catch {
+    // Node may be built without the inspector, or not permitted to use it.
+  }
+}
+
+/** Resolves when the start of the calling thread is over, and its heap is shrunk. Keeps no thread alive. */
+export function shrinkHeapSoon(): Promise<void> {
+  return new Promise((resolve) => setTimeout(() => resolve(shrinkHeap()), SETTLED_MS).unref())
 }

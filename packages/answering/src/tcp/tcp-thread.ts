@@ -1,6 +1,6 @@
 import { parentPort } from 'node:worker_threads'
 import { COUNTER_CELLS, type Exchange, Runtime, respond } from '@windrose/nameserver'
-import { loadLibc, preferThread } from '@windrose/system'
+import { loadLibc, preferThread, shrinkHeapSoon } from '@windrose/system'
 import { checkTsig, sendZone } from '@windrose/transfer'
 import { QueryRecorder } from '../query-log/query-recorder.ts'
 import { QueryRing } from '../query-log/query-ring.ts'
@@ -51,6 +51,7 @@ followOrders(data, intake, () => {
   for (const listener of listeners) listener.close()
   connections.close()
 })
+void shrinkHeapSoon()
 // Last, because koffi takes a while to load.
 const libc = await loadLibc()
 if (!('problem' in libc)) for (const listener of listeners) listener.boundMemory(libc, data.tcp.idleTimeoutMs)

@@ -1,7 +1,7 @@
 import { ListenError } from '@windrose/answering'
 import { createLog, handleSignals, type RunningServer, startServer } from '@windrose/server'
 import { ConfigurationRefused, StartRefused } from '@windrose/snapshot'
-import { yieldHelpers } from '@windrose/system'
+import { returnMemory, shrinkHeapSoon, yieldHelpers } from '@windrose/system'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import type { ServeTransport } from './serve-transports.ts'
 
@@ -36,6 +36,7 @@ export async function serve(wish: ServeWish): Promise<RunningServer> {
     handleSignals(server, await log)
     process.off('SIGHUP', noteChange)
     await server.ready
+    void shrinkHeapSoon().then(returnMemory)
     if (isChanged) void server.reload('SIGHUP')
     return server
   } catch (error) {

@@ -1,5 +1,6 @@
 import { parentPort, workerData } from 'node:worker_threads'
 import { type Observation, startProber } from '@windrose/agent'
+import { shrinkHeapSoon } from '@windrose/system'
 import { type ProberNews, type ProberOrder, type ProberThreadData, STATE_MS } from './prober-messages.ts'
 
 /** The entry point of the thread that probes for a server. */
@@ -26,6 +27,8 @@ const prober = startProber({
   },
   onObservation: (id, observation) => updates.set(id, observation),
 })
+
+void shrinkHeapSoon()
 
 const rhythm = setInterval(() => {
   if (updates.size > 0) postObservations()

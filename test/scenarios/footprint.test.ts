@@ -1,0 +1,99 @@
+import { spawnSync } from 'node:child_process'
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { buildSync } from 'esbuild'
+import { eventually } from '../support/processes.ts'
+import { startServer } from '../support/server.ts'
+
+const folder = mkdtempSync(join(tmpdir(), 'windrose-footprint-'))
+afterAll(() => rmSync(folder, { recursive: true }))
+
+const configuration = (checks: string): string => `
+sites: { fra: { country: DE } }
+checks: { open: { type: tcp, port: 1 } }
+services: { web: { policy: nearest, checks: [${checks}], pools: { fra: [127.0.0.1] } } }
+zones: { gslb.example: { records: zone, steer: { www: web } } }
+health: { control: [] }
+server: { resolvers: ["127.0.0.1:1"] }
+`
+
+test('a server loads no Redis client without stores, and no prober until a check is used', async () => {
+  const list = join(folder, 'modules')
+  const zone = '@ 60 IN SOA ns hostmaster 1 1h 15m 1w 30s\n  60 IN NS ns\nns 60 IN A 192.0.2.53\n'
+  const node = ['--import', pathToFileURL(join(__dirname, '../support/list-modules.mjs')).href]
+  const server = await startServer({ 'windrose.yaml': configuration(''), zone }, { node, env: { MODULE_LIST: list } })
+  const files = (): string[] => readFileSync(list, 'utf8').trim().split('\n')
+  // The bundle names the source of each of its parts in a comment.
+  const has = (part: string): boolean => files().some((file) => readFileSync(file, 'utf8').includes(part))
+  try {
+    const parts = ['/fastify/', '/zod/v4/locales/en.js', '/zod/v4/locales/de.js', '/ioredis/', '/prober-worker.ts']
+    expect(parts.filter(has)).toEqual(['/fastify/', '/zod/v4/locales/en.js'])
+    server.write('windrose.yaml', configuration('open'))
+    expect(await server.reload()).toBe(200)
+    await eventually(() => has('/prober-worker.ts'), Boolean)
+  } finally {
+    await server.stop()
+  }
+})
+
+/** Runs a module that has the exports of a file of packages/system as `system`. Returns what it prints. */
+function runWith(file: string, script: string, before: readonly string[] = [], flags: readonly string[] = []): string {
+  const outfile = join(folder, 'script.mjs')
+  const contents = `import * as system from './${file}'\n${script}`
+  const resolveDir = join(__dirname, '../../packages/system/src')
+  buildSync({
+    stdin: { contents, resolveDir },
+    outfile,
+    bundle: true,
+    platform: 'node',
+    format: 'esm',
+    external: ['koffi'],
+  })
+  const [program, ...args] = [...before, process.execPath, '--no-warnings', ...flags, outfile]
+  const { stdout, stderr } = spawnSync(program!, args, { encoding: 'utf8' })
+  return (stdout + stderr).trim()
+}
+
+describe('shrinking a heap', () => {
+  const script = (numbers: number): string => `
+    globalThis.kept = new Array(${numbers}).fill(0.5)
+    const garbage = new WeakRef({})
+    setTimeout(async () => {
+      const alive = setInterval(() => {}, 1000)
+      await system.shrinkHeap()
+      console.log(garbage.deref() === undefined ? 'collected' : 'left')
+      clearInterval(alive)
+    }, 1)`
+
+  test('collects the garbage of a small one', () => {
+    expect(runWith('return-memory.ts', script(10))).toBe('collected')
+  })
+
+  test('does not pause a thread with a large one', () => {
+    const flags = ['--initial-old-space-size=512', '--no-incremental-marking']
+    expect(runWith('return-memory.ts', script(5_000_000), [], flags)).toBe('left')
+  })
+
+  test('is left out where the inspector is forbidden', () => {
+    const permission = ['--permission', '--experimental-permission'].find((flag) =>
+      process.allowedNodeEnvironmentFlags.has(flag),
+    )!
+    expect(runWith('return-memory.ts', script(10), [], [permission, '--allow-fs-read=*'])).toBe('left')
+  })
+})
+
+const canMount = spawnSync('unshare', ['-rm', 'mount', '-t', 'tmpfs', 'none', folder]).status === 0
+
+;(canMount ? test : test.skip).each([
+  ['exec', 'kept'],
+  ['noexec', 'no program may run from'],
+])('the program is copied to a file system with %s only if it can run there', (option, outcome) => {
+  const state = mkdtempSync(join(folder, 'state-'))
+  const mounted = ['unshare', '-rm', 'sh', '-c', `mount -t tmpfs -o ${option} none "$0" && exec "$@"`, state]
+  const script = `
+    const installed = new URL(${JSON.stringify(pathToFileURL(join(__dirname, '../../bin/')))})
+    console.log(await system.keepProgram(installed, ${JSON.stringify(join(state, 'program'))}).then(() => 'kept', String))`
+  expect(runWith('kept-program.ts', script, mounted)).toContain(outcome)
+})
