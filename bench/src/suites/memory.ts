@@ -1,72 +1,120 @@
-import { mkdirSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { once } from 'node:events'
+import { createServer } from 'node:http'
 import { setTimeout as pause } from 'node:timers/promises'
 import { takeSample } from '../measure/sample.ts'
 import { residentMegabytes } from '../measure/threads.ts'
+import { gdnsd } from '../peers/gdnsd.ts'
 import type { Peer } from '../peers/peer.ts'
-import { serveCommand, windrose } from '../peers/windrose.ts'
-import { listenAddresses, sitesOf, TTL_S, WORLD, type World, ZONE } from '../world/world.ts'
-import { zoneFile } from '../world/zone-file.ts'
-import { type Suite, withPeers } from './bench.ts'
+import { serveCommand, windrose, writeConfiguration } from '../peers/windrose.ts'
+import { type Site, sitesOf, TTL_S, WORLD, type World, ZONE } from '../world/world.ts'
+import { labelsOf, zoneFile } from '../world/zone-file.ts'
+import { type Bench, type Suite, takePort, withPeers } from './bench.ts'
 import { closedLoop } from './closed-loop.ts'
 import { STEERED } from './workloads.ts'
 
 const MAPS = 10
-const SETTLE_MS = 2000
+const SMALL: World = { ...WORLD, names: 5 }
+const MANY_MAPS: World = { ...WORLD, names: MAPS, sites: MAPS, udpThreads: 2 }
+const SETTLE_MS = 5000
+const LOAD_MS = 2000
 
-/** Ten services, each with all sites except a different one, so that each needs its own client map. */
-const tenMaps: Peer = {
-  ...windrose,
-  prepare: (world, place) => {
-    const sites = sitesOf({ ...world, sites: MAPS })
-    const services = Array.from({ length: MAPS }, (_, service) => {
-      const pools = sites.filter((_, site) => site !== service)
-      return `  near${service}:
-    policy: nearest
-    answers: 2
-    ttl: ${TTL_S}s
-    pools:
-${pools.map(({ name, addresses }) => `      ${name}: ${JSON.stringify(addresses)}`).join('\n')}`
-    })
-    mkdirSync(place.folder, { recursive: true })
-    writeFileSync(join(place.folder, 'zone'), zoneFile(world))
-    writeFileSync(
-      join(place.folder, 'windrose.yaml'),
-      `
-listen: ${JSON.stringify(listenAddresses(world, place.port))}
-sites:
-${sites.map(({ name, at }) => `  ${name}: { at: [${at.join(', ')}] }`).join('\n')}
-services:
-${services.join('\n')}
-zones:
-  ${ZONE}:
-    records: zone
-    steer:
-${Array.from({ length: MAPS }, (_, i) => `      g00000${i}: near${i}`).join('\n')}
-server: { udp_threads: ${world.udpThreads}, rate_limit: { exempt: [127.0.0.0/8, "::1"] } }
-control: { listen: 127.0.0.1:${place.port + 1} }
-state_dir: state
-`,
-    )
-    return serveCommand(place)
-  },
+/** The sites of the small configuration, with endpoints that can be probed. */
+const LOCAL_SITES: readonly Site[] = sitesOf(SMALL).map((site, i) => ({
+  ...site,
+  addresses: [`127.0.${i + 1}.1`, `127.0.${i + 1}.2`],
+}))
+
+/** Measures the memory of a small configuration, beside that of gdnsd, and of one with ten client maps. */
+export const memory: Suite = async (bench) => {
+  const originPort = takePort()
+  const small = await measure(bench, nearest(LOCAL_SITES, [LOCAL_SITES]), SMALL)
+  const checked = await withOrigins(originPort, () =>
+    measure(bench, nearest(LOCAL_SITES, [LOCAL_SITES], originPort), SMALL),
+  )
+  const other = await measure(bench, gdnsd, SMALL)
+  // Each service lacks a different site, so each needs its own client map.
+  const sites = sitesOf(MANY_MAPS)
+  const allButOne = sites.map((left) => sites.filter((site) => site !== left))
+  const maps = await measure(bench, nearest(sites, allButOne), MANY_MAPS)
+  const row = (name: string, { started, loaded, peak }: Megabytes): string[] => [
+    name,
+    ...[started, loaded, peak].map((megabytes) => megabytes.toFixed(0)),
+  ]
+  return {
+    title: 'Memory',
+    text: `Resident MB, ${SETTLE_MS / 1000} s after the first answer, and as long after ${LOAD_MS / 1000} s of steered queries at full speed. A small
+configuration has ${SMALL.sites} sites, one service with the included map, a few names and one UDP thread. gdnsd has the same map.`,
+    columns: ['server', 'after the start', 'after queries', 'peak'],
+    rows: [
+      row('windrose, small', small),
+      row('windrose, small, with an http check', checked),
+      row('gdnsd, small', other),
+      row(`windrose, ${MAPS} client maps of ${MAPS - 1} sites, two UDP threads`, maps),
+    ],
+    goals: [
+      { what: 'resident memory, small configuration', value: small.started, max: 100, unit: ' MB' },
+      { what: 'resident memory, small configuration with a check', value: checked.started, max: 100, unit: ' MB' },
+      { what: 'resident memory, ten client maps, two workers', value: maps.loaded, max: 260, unit: ' MB' },
+    ],
+  }
 }
 
-/** Measures the server's memory with ten client maps and two workers, after some load. */
-export const memory: Suite = (bench) => {
-  const world: World = { ...WORLD, names: MAPS, udpThreads: 2 }
-  return withPeers(bench, [{ peer: tenMaps, world }], async ([server]) => {
-    bench.say('memory')
-    const load = { ...closedLoop(bench, STEERED, world), sockets: 64, durationMs: 2000, seed: 1 }
+interface Megabytes {
+  readonly started: number
+  readonly loaded: number
+  readonly peak: number
+}
+
+function measure(bench: Bench, peer: Peer, world: World): Promise<Megabytes> {
+  return withPeers(bench, [{ peer, world }], async ([server]) => {
+    bench.say(`memory of ${peer.name}`)
+    await pause(SETTLE_MS)
+    const started = residentMegabytes(server!.pid).now
+    const load = { ...closedLoop(bench, STEERED, world), sockets: 64, durationMs: LOAD_MS, seed: 1 }
     await takeSample(bench.generator, server!, load)
     await pause(SETTLE_MS)
     const { now, peak } = residentMegabytes(server!.pid)
-    return {
-      title: 'Memory',
-      text: `The country database, ${MAPS} client maps of ${MAPS - 1} sites each, two workers, after two seconds of steered queries.`,
-      columns: ['resident MB', 'peak MB'],
-      rows: [[now.toFixed(0), peak.toFixed(0)]],
-      goals: [{ what: 'resident memory, ten client maps, two workers', value: now, max: 260, unit: ' MB' }],
-    }
+    return { started, loaded: now, peak }
   })
+}
+
+/** windrose with a nearest service for each list of sites. With `originPort`, it probes the endpoints there. */
+function nearest(sites: readonly Site[], services: readonly (readonly Site[])[], originPort?: number): Peer {
+  const printService = (pools: readonly Site[], i: number): string => `  near${i}:
+    policy: nearest
+    answers: 2
+    ttl: ${TTL_S}s
+    checks: [${originPort === undefined ? '' : 'web'}]
+    pools:
+${pools.map(({ name, addresses }) => `      ${name}: ${JSON.stringify(addresses)}`).join('\n')}`
+  return {
+    ...windrose,
+    prepare: (world, place) => {
+      const steer = labelsOf(world, 'g#').map((owner, i) => `${owner}: near${i % services.length}`)
+      const yaml = `
+sites:
+${sites.map(({ name, at }) => `  ${name}: { at: [${at.join(', ')}] }`).join('\n')}
+checks: { ${originPort === undefined ? '' : `web: { type: http, port: ${originPort} }`} }
+services:
+${services.map(printService).join('\n')}
+zones:
+  ${ZONE}: { records: zone, steer: { ${steer.join(', ')} } }
+`
+      writeConfiguration(yaml, zoneFile(world), { world, place })
+      return serveCommand(place)
+    },
+  }
+}
+
+/** Runs `use` while all endpoints of LOCAL_SITES answer HTTP. */
+async function withOrigins<T>(port: number, use: () => Promise<T>): Promise<T> {
+  const origins = LOCAL_SITES.flatMap(({ addresses }) => addresses).map((address) =>
+    createServer((_, response) => response.end()).listen(port, address),
+  )
+  try {
+    await Promise.all(origins.map((origin) => once(origin, 'listening')))
+    return await use()
+  } finally {
+    for (const origin of origins) origin.close()
+  }
 }
