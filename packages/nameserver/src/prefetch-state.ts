@@ -1,4 +1,5 @@
 import { QnameScan } from '@windrose/zone'
+import type { Snapshot } from './snapshot.ts'
 
 /** Packets that a transport received in one batch, in one array of octets. */
 export interface PacketBatch {
@@ -17,6 +18,8 @@ export const BATCH_MAX = 64
 
 /** The intermediate results of `prefetch`, by packet. One per thread, overwritten by each batch. */
 export class PrefetchState {
+  /** Whether the snapshot is large: see `outgrowsCaches`. */
+  isNeeded = false
   /** The name of the packet that is being read. */
   readonly name: QnameScan = new QnameScan()
   readonly zoneNumbers: Int32Array = new Int32Array(BATCH_MAX)
@@ -30,3 +33,13 @@ export class PrefetchState {
   /** A value made from everything that was read, so that the compiler cannot remove the reads. */
   touched = 0
 }
+
+/** Whether prefetching saves more than it costs. It adds a fifth to the work on a query. */
+export function outgrowsCaches({ zones, maps }: Pick<Snapshot, 'zones' | 'maps'>): boolean {
+  return zones.octets >= LARGE_ZONES_OCTETS || maps.some(({ trie }) => trie.byteLength >= LARGE_TRIE_OCTETS)
+}
+
+/** About 20,000 names. */
+const LARGE_ZONES_OCTETS = 2 << 20
+/** Twice the size of a map of countries. */
+const LARGE_TRIE_OCTETS = 8 << 20

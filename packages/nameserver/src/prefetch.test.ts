@@ -31,6 +31,7 @@ test('prefetching changes neither packets nor answers, for any packets', () => {
       const answered = packets.map((packet) => scene.send(packet))
       const batch = batchOf(packets, family)
       const before = batch.octets.slice()
+      scene.runtime.prefetchState.isNeeded = true
       prefetch(batch, scene.runtime)
       expect(batch.octets).toEqual(before)
       expect(packets.map((packet) => scene.send(packet))).toEqual(answered)
@@ -50,6 +51,7 @@ test("prefetching reads the client map and the client's leaf for most steered na
   const parts = [{}, { ecs: '80.1.2.0/24' }, { ecs: '2a00:1::/48' }]
   const packets = names.map((name, i) => composeQuery(`${name} A`, parts[i % 3]!))
   const batch = batchOf(packets, 4)
+  scene.runtime.prefetchState.isNeeded = true
   prefetch(batch, scene.runtime)
   const { tries, clients, families } = scene.runtime.prefetchState
   // The index is half full, and prefetching looks only at the first slot.
@@ -58,4 +60,26 @@ test("prefetching reads the client map and the client's leaf for most steered na
     const address = [batch.sources[i]!, i * STRIDE + packet.length - 3, i * STRIDE + packet.length - 6][i % 3]
     expect([clients[i], families[i]]).toEqual([address, i % 3 === 2 ? 6 : 4])
   })
+})
+
+test('prefetching begins when the zones or a client map grow large, and ends when they shrink', () => {
+  const { runtime } = new Scene({
+    zones: { 'example.org.': 'www A 192.0.2.1' },
+    steer: { 'web.example.org.': 'web' },
+    services: { web: { pools: { fra: ['203.0.113.1'] } } },
+    clients: { '80.0.0.0/8': ['fra'] },
+  })
+  const small = runtime.snapshot
+  const image = runtime.zones.image(0)
+  expect(small.zones.octets).toBe(4 * image.words.length + image.octets.length)
+  const batch = batchOf([composeQuery('web.example.org. A', {})], 4)
+  const isRead = (changes: object) => {
+    runtime.take({ ...small, ...changes })
+    runtime.prefetchState.clients[0] = -1
+    prefetch(batch, runtime)
+    return runtime.prefetchState.clients[0] !== -1
+  }
+  expect(isRead({ zones: { ...small.zones, octets: 3 << 20 } })).toBe(true)
+  expect(isRead({})).toBe(false)
+  expect(isRead({ maps: [{ ...small.maps[0], trie: new Uint32Array(3 << 20) }] })).toBe(true)
 })

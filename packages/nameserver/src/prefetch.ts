@@ -17,9 +17,14 @@ import { HEADER_LENGTH } from './wire/parse-query.ts'
  *   slot of the index ─▶ node ─▶ the client's entry in the trie, or the body ─▶ trie node, or octets
  *
  * This affects only speed, and its results are not used. It therefore assumes the usual packet: one question, and one OPT that
- * starts with the client subnet. What was read is stored, so that no compiler removes the reads.
+ * starts with the client subnet. What was read is stored, so that no compiler removes the reads. With small zones and maps, it
+ * does nothing.
  */
 export function prefetch(batch: PacketBatch, runtime: Runtime): void {
+  if (runtime.prefetchState.isNeeded) readAhead(batch, runtime)
+}
+
+function readAhead(batch: PacketBatch, runtime: Runtime): void {
   const { zones, zoneBodies } = runtime
   const { services, maps } = runtime.snapshot
   const { next, zoneNumbers, tries, clients, families } = runtime.prefetchState

@@ -7,7 +7,7 @@ import { RrsetToSign } from './dnssec/rrset-to-sign.ts'
 import { Signer } from './dnssec/signer.ts'
 import type { Sign, ZoneSigner } from './dnssec/signing.ts'
 import type { Journal } from './explain/journal.ts'
-import { PrefetchState } from './prefetch-state.ts'
+import { outgrowsCaches, PrefetchState } from './prefetch-state.ts'
 import { Protection, type ProtectionMemory } from './protection/protection.ts'
 import type { CheckTsig } from './protection/tsig.ts'
 import type { Relay } from './relay.ts'
@@ -84,6 +84,7 @@ export class Runtime {
     this.#sign = ambient.sign
     this.#zones = openZones(snapshot.zones)
     this.#signer = this.#signerFor(snapshot)
+    this.prefetchState.isNeeded = outgrowsCaches(snapshot)
   }
 
   get snapshot(): Snapshot {
@@ -135,6 +136,7 @@ export class Runtime {
     if (snapshot.bodies !== this.#snapshot.bodies) this.#bodies = new Blocks(snapshot.bodies)
     this.#snapshot = snapshot
     this.#zones = openZones(snapshot.zones)
+    this.prefetchState.isNeeded = outgrowsCaches(snapshot)
     const isFollowed = this.#cache.follow(snapshot)
     this.#load = load ?? (isFollowed ? this.#load : loadOf(snapshot))
     this.#questions = questions ?? new Float64Array(countQuestionCells(snapshot))

@@ -15,6 +15,8 @@ export interface ZoneSet {
   readonly apexes: Int32Array
   /** The numbers of labels that apexes have, in descending order. */
   readonly depths: readonly number[]
+  /** The size of all images together. */
+  readonly octets: number
 }
 
 /** Puts zones with different apexes together. This takes no time for their records: images are not copied. */
@@ -28,7 +30,9 @@ export function linkZones(zones: readonly Pick<Zone, 'apex' | 'image'>[]): ZoneS
     apexes.set([hash, zone + 1], 2 * slot)
   }
   const depths = [...new Set(zones.map(({ apex }) => labelCount(apex)))].sort((a, b) => b - a)
-  return { images: listBlocks(zones.map(({ image }) => image)), apexes, depths }
+  const images = zones.map(({ image }) => image)
+  const octets = images.reduce((sum, image) => sum + image.words.byteLength + image.octets.length, 0)
+  return { images: listBlocks(images), apexes, depths, octets }
 }
 
 /** One thread's access to a ZoneSet. */
