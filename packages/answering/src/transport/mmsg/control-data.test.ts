@@ -54,7 +54,7 @@ test.each([
   (_, sent) => {
     const { octets, length } = controlData(...sent)
     const replied = composeReplyInfo(octets, new DataView(octets.buffer), 0, find(octets, length), 4)
-    expect(replied).toBe(32)
+    expect(replied).toBe(28)
     expect(find(octets, replied)).toBe(16)
     expect([...octets.subarray(16, 24)]).toEqual([0, 0, 0, 0, 192, 0, 2, 1])
   },
@@ -67,7 +67,7 @@ test.each([
   for (const before of [[], [TIMESTAMP]]) {
     const { octets, length } = controlData(...before, { ...INFO6, data: [...address, 7, 0, 0, 0] })
     const replied = composeReplyInfo(octets, new DataView(octets.buffer), 0, find(octets, length), 6)
-    expect(replied).toBe(40)
+    expect(replied).toBe(36)
     expect(find(octets, replied)).toBe(16)
     expect([...octets.subarray(16, 36)]).toEqual([...address, networkInterface, 0, 0, 0])
   }

@@ -48,6 +48,6 @@ export function composeReplyInfo(
   return length
 }
 
-/** Header plus 12 or 20 octets of data, rounded up to a multiple of 8. */
-const REPLY_INFO_IPV4 = 32
-const REPLY_INFO_IPV6 = 40
+/** Header plus 12 or 20 octets of data, without padding: for more than 36 octets the kernel allocates memory. */
+const REPLY_INFO_IPV4 = 28
+const REPLY_INFO_IPV6 = 36
