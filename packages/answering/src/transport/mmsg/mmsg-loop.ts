@@ -5,6 +5,7 @@ import * as linux from '../../sockets/linux.ts'
 import { RECEIVE_TIMEOUT_MS, type UdpSocket } from '../../sockets/udp-socket.ts'
 import { WorkerCell } from '../../threads/worker-cells.ts'
 import type { BatchAnswering } from '../batch-answering.ts'
+import { rest } from '../rest.ts'
 import { type Arena, BATCH, IOV_LEN, MSG_CONTROLLEN } from './arena.ts'
 import { ArenaBatch } from './arena-batch.ts'
 import { composeReplyInfo, findPacketInfo } from './control-data.ts'
@@ -44,8 +45,8 @@ export class MmsgLoop {
 
   /** One socket: recvmmsg itself waits, up to the socket's timeout. */
   #runOne(): void {
-    const { goesOn } = this.#parts
-    while (goesOn()) this.#rest(this.#answerBatch(0, linux.MSG_WAITFORONE))
+    const { libc, cells, goesOn } = this.#parts
+    while (goesOn()) rest(libc, cells, this.#answerBatch(0, linux.MSG_WAITFORONE))
   }
 
   /**
@@ -73,18 +74,8 @@ export class MmsgLoop {
           if (received < BATCH || !goesOn()) break
         }
       }
-      this.#rest(largest)
+      rest(libc, cells, largest)
     }
-  }
-
-  /**
-   * Sleeps briefly if other threads need the core and there are few queries. Waking up for every packet costs several times as
-   * much as answering it, and would leave the other threads almost no time.
-   */
-  #rest(received: number): void {
-    const { libc, cells } = this.#parts
-    const restUs = cells[WorkerCell.restUs]!
-    if (restUs > 0 && received > 0 && received < BATCH / 2) libc.usleep(restUs)
   }
 
   /** Receives, answers and sends one batch from one socket. Returns the number of datagrams received. */
