@@ -1,5 +1,6 @@
 import { Query } from './wire/query.ts'
 import { Reply } from './wire/reply.ts'
+import { copyOctets } from './wire/slice.ts'
 
 /**
  * One query and the buffer for its response, as a transport passes them to `respond`.
@@ -21,6 +22,7 @@ export class Exchange {
   outView: DataView
   /** The source address: the first 4 octets for IPv4, all 16 for IPv6. */
   readonly source: Uint8Array = new Uint8Array(16)
+  readonly #sourceView: DataView = viewOf(this.source)
   family: 4 | 6 = 4
   /** Over TCP a response may have up to 65,535 octets. */
   tcp = false
@@ -50,6 +52,13 @@ export class Exchange {
     this.out = packet
     this.outView = view
     this.length = length
+  }
+
+  /** Takes the source address that starts at `start`. Allocates nothing. */
+  takeSource(octets: DataView, start: number, family: 4 | 6): void {
+    this.family = family
+    if (family === 4) this.#sourceView.setInt32(0, octets.getInt32(start, true), true)
+    else copyOctets(octets, start, 16, this.#sourceView, 0)
   }
 }
 

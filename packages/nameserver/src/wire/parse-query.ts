@@ -3,6 +3,7 @@ import { scanQname } from '@windrose/zone'
 import type { Exchange } from '../exchange.ts'
 import { CLIENT_COOKIE, COOKIE } from '../protection/cookie.ts'
 import type { Query } from './query.ts'
+import { copyOctets } from './slice.ts'
 
 export const HEADER_LENGTH: number = 12
 
@@ -120,9 +121,10 @@ function parseSubnet(packet: DataView, option: number, query: Query): boolean {
   const length = packet.getUint16(option + 2)
   const data = option + 4
   if (length < 4) return false
-  const family = packet.getUint16(data)
-  const source = packet.getUint8(data + 2)
-  if (packet.getUint8(data + 3) !== 0) return false
+  const head = packet.getInt32(data)
+  const family = head >>> 16
+  const source = (head >> 8) & 0xff
+  if ((head & 0xff) !== 0) return false
   const max = family === 1 ? 32 : family === 2 ? 128 : family === 0 ? 0 : -1
   if (source > max || length !== 4 + ((source + 7) >> 3)) return false
   const spare = source & 7
@@ -131,10 +133,12 @@ function parseSubnet(packet: DataView, option: number, query: Query): boolean {
   query.subnetFamily = family
   query.subnetSource = source
   query.bySubnet = source > 0
-  const address = query.subnetAddress
-  const octets = length - 4
-  for (let i = 0; i < octets; i++) address[i] = packet.getUint8(data + 4 + i)
-  for (let i = octets; i < 16; i++) address[i] = 0
+  const { subnet } = query
+  subnet.setInt32(4, 0)
+  subnet.setInt32(8, 0)
+  subnet.setInt32(12, 0)
+  subnet.setInt32(16, 0)
+  copyOctets(packet, data, length, subnet, 0)
   return true
 }
 
@@ -146,7 +150,7 @@ function parseCookie(packet: DataView, option: number, query: Query): boolean {
   const length = packet.getUint16(option + 2)
   if (length !== CLIENT_COOKIE && (length < 16 || length > 40)) return false
   const octets = length === COOKIE ? COOKIE : CLIENT_COOKIE
-  for (let i = 0; i < octets; i += 4) query.cookie.setInt32(i, packet.getInt32(option + 4 + i))
+  copyOctets(packet, option + 4, octets, query.cookie, 0)
   query.cookieLength = octets
   return true
 }

@@ -1,5 +1,8 @@
 import { QnameScan } from '@windrose/zone'
 
+/** Octets of the family, source and scope prefix length of a client subnet. */
+const SUBNET_FIXED = 4
+
 /** The parts of a query that are needed to answer it. One per exchange, overwritten by each packet. */
 export class Query {
   readonly qname: QnameScan = new QnameScan()
@@ -34,6 +37,8 @@ export class Query {
    * uses it.
    */
   bySubnet = false
-  /** The subnet's address, padded with zeros. */
-  readonly subnetAddress: Uint8Array = new Uint8Array(16)
+  /** The client subnet's data as received, padded with zeros. */
+  readonly subnet: DataView = new DataView(new ArrayBuffer(SUBNET_FIXED + 16))
+  /** The 16 octets of the address in `subnet`. */
+  readonly subnetAddress: Uint8Array = new Uint8Array(this.subnet.buffer, SUBNET_FIXED)
 }

@@ -4,13 +4,14 @@ import { COOKIE } from '../protection/cookie.ts'
 import type { Runtime } from '../runtime.ts'
 import type { ResponseSettings } from '../settings.ts'
 import { EXTENDED_ERROR } from './extended-error.ts'
+import { copyOctets } from './slice.ts'
 
 /** Octets of the root owner, type, payload size, extended rcode, version, flags and length. */
 const OPT_FIXED = 11
 const OPTION_HEAD = 4
 const DO = 0x8000
-/** Octets of the family, source and scope prefix length of a client subnet. */
-const SUBNET_FIXED = 4
+/** Offset of the scope prefix length in the data of a client subnet. */
+const SUBNET_SCOPE = 3
 
 /**
  * Writes the OPT at the end of a response: our payload size, version 0, DO as in the query (RFC 3225 3), the client subnet with
@@ -23,11 +24,9 @@ export function writeOpt(exchange: Exchange, runtime: Runtime, end: number): num
   const settings = runtime.snapshot.settings
   out.setUint16(10, out.getUint16(10) + 1)
   out.setUint8(end, 0)
-  out.setUint16(end + 1, Rtype.OPT)
-  out.setUint16(end + 3, settings.udpPayload)
+  out.setInt32(end + 1, (Rtype.OPT << 16) | settings.udpPayload)
   // Extended rcode and version, then the flags.
-  out.setUint16(end + 5, reply.extendedRcode << 8)
-  out.setUint16(end + 7, query.dnssecOk ? DO : 0)
+  out.setInt32(end + 5, (reply.extendedRcode << 24) | (query.dnssecOk ? DO : 0))
   out.setUint16(end + 9, reply.optLength - OPT_FIXED)
   let at = end + OPT_FIXED
   if (query.subnetLength > 0) at = writeSubnet(exchange, at)
@@ -39,8 +38,7 @@ export function writeOpt(exchange: Exchange, runtime: Runtime, end: number): num
   }
   if (query.cookieLength > 0) {
     out.setInt32(at, (EdnsOption.COOKIE << 16) | COOKIE)
-    for (let i = 0; i < COOKIE; i += 4) out.setInt32(at + OPTION_HEAD + i, query.cookie.getInt32(i))
-    at += OPTION_HEAD + COOKIE
+    at = copyOctets(query.cookie, 0, COOKIE, out, at + OPTION_HEAD)
   }
   if (reply.infoCode !== 0) {
     out.setInt32(at, (EdnsOption.EXTENDED_ERROR << 16) | 2)
@@ -60,12 +58,9 @@ export function writeOpt(exchange: Exchange, runtime: Runtime, end: number): num
 function writeSubnet({ query, reply, outView: out }: Exchange, at: number): number {
   const length = query.subnetLength
   out.setInt32(at, (EdnsOption.CLIENT_SUBNET << 16) | length)
-  out.setInt32(at + OPTION_HEAD, (query.subnetFamily << 16) | (query.subnetSource << 8) | reply.scope)
-  const address = query.subnetAddress
-  const start = at + OPTION_HEAD + SUBNET_FIXED
-  const octets = length - SUBNET_FIXED
-  for (let i = 0; i < octets; i++) out.setUint8(start + i, address[i]!)
-  return start + octets
+  const end = copyOctets(query.subnet, 0, length, out, at + OPTION_HEAD)
+  out.setUint8(at + OPTION_HEAD + SUBNET_SCOPE, reply.scope)
+  return end
 }
 
 /** Octets of the OPT in the response. Known before the answer is. */

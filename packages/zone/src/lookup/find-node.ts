@@ -64,12 +64,15 @@ function lastWord(octets: DataView, end: number, count: number): number {
 
 /** Compares octets with those at `folded` in the image, ignoring case. */
 export function hasOctets(image: ZoneImage, folded: number, view: DataView, start: number, length: number): boolean {
-  let i = 0
-  for (; i + 4 <= length; i += 4) {
-    if (image.view.getInt32(folded + i, true) !== foldWord(view.getInt32(start + i, true))) return false
+  if (length < 4) {
+    for (let i = 0; i < length; i++) if (image.octets[folded + i] !== LOWER_CASE[view.getUint8(start + i)]) return false
+    return true
   }
-  for (; i < length; i++) {
-    if (image.octets[folded + i] !== LOWER_CASE[view.getUint8(start + i)]) return false
+  const own = image.view
+  // If the length is not a multiple of four, the last two words overlap.
+  const last = length - 4
+  for (let i = 0; i < last; i += 4) {
+    if (own.getInt32(folded + i, true) !== foldWord(view.getInt32(start + i, true))) return false
   }
-  return true
+  return own.getInt32(folded + last, true) === foldWord(view.getInt32(start + last, true))
 }

@@ -37,12 +37,9 @@ export class ArenaBatch implements PacketBatch {
 
   /** Points `exchange` at the packet in a slot. */
   open(slot: number): Exchange {
-    const { exchange, octets } = this
+    const { exchange } = this
     exchange.takeInPlace(this.#packets[slot]!, this.#views[slot]!, this.lengths[slot]!)
-    const family = this.families[slot] as 4 | 6
-    exchange.family = family
-    const from = this.sources[slot]!
-    for (let i = 0; i < (family === 4 ? 4 : 16); i++) exchange.source[i] = octets[from + i]!
+    exchange.takeSource(this.view, this.sources[slot]!, this.families[slot] as 4 | 6)
     return exchange
   }
 }

@@ -69,9 +69,7 @@ export class FrameBatch implements PacketBatch {
     const family = this.families[slot] as 4 | 6
     const index = family === 4 ? slot : BATCH_MAX + slot
     exchange.takeInPlace(this.#packets[index]!, this.#views[index]!, this.lengths[slot]!)
-    exchange.family = family
-    const from = this.sources[slot]!
-    for (let i = 0; i < (family === 4 ? 4 : 16); i++) exchange.source[i] = this.octets[from + i]!
+    exchange.takeSource(this.view, this.sources[slot]!, family)
     return exchange
   }
 
