@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import { GeneratorProcess } from './load/generator-process.ts'
+import { enterOwnNetwork, WITH_SBIN } from './network/own-network.ts'
 import { gdnsd } from './peers/gdnsd.ts'
 import { knot } from './peers/knot.ts'
 import { powerdns } from './peers/powerdns.ts'
@@ -16,6 +17,7 @@ import { changes as changesUnderLoad } from './suites/changes.ts'
 import { costPerQuery } from './suites/cost-per-query.ts'
 import { dashboard } from './suites/dashboard.ts'
 import { decisions } from './suites/decisions.ts'
+import { flood } from './suites/flood.ts'
 import { growth } from './suites/growth.ts'
 import { hang } from './suites/hang.ts'
 import { kubernetes } from './suites/kubernetes.ts'
@@ -36,11 +38,14 @@ import { sources } from './suites/sources.ts'
 import { startUp } from './suites/start-up.ts'
 import { twoWorkers } from './suites/two-workers.ts'
 import { whatIf } from './suites/what-if.ts'
+import { xdp } from './suites/xdp.ts'
 import { writeCountryDatabase } from './world/country-database.ts'
 
 /** In the order of execution and in the report. */
 const SUITES: Readonly<Record<string, Suite>> = {
   cost: costPerQuery,
+  xdp,
+  flood,
   policies,
   decisions,
   growth,
@@ -79,16 +84,20 @@ const ALONE: ReadonlySet<Suite> = new Set([
   kubernetes,
 ])
 
+/** Suites that make veth pairs and attach XDP programs. Of the other servers they need only gdnsd. */
+const AS_ROOT: ReadonlySet<Suite> = new Set([xdp, flood])
+
 const USAGE = `Usage: npm run bench [-- OPTIONS]
 
-Measures windrose beside gdnsd, Knot and PowerDNS, on this machine, over loopback. About half an hour.
+Measures windrose beside gdnsd, Knot and PowerDNS, on this machine, in network namespaces of its own. About half an hour.
+The suites xdp and flood need root.
 
   --only SUITE,...   only these: ${Object.keys(SUITES).join(', ')}
   --rounds N         rounds of each comparison (15)
   --slice MS         length of one load (500)
   --soak SECONDS     length of the soak test (600)
   --changes N        reloads, rollouts and changes of health under load (100)
-  --write            put the report into bench/RESULTS.md, LOADING.md, SOURCES.md and ROLLOUT.md; with --only, into a file named after the suites
+  --write            put the report into bench/RESULTS.md, XDP.md, LOADING.md, SOURCES.md and ROLLOUT.md; with --only, into a file named after the suites
 `
 
 async function main(): Promise<number> {
@@ -108,15 +117,27 @@ async function main(): Promise<number> {
     return 0
   }
   // Debian has no API server of Kubernetes, so that suite runs only on request.
-  const names = values.only?.split(',') ?? Object.keys(SUITES).filter((name) => name !== 'kubernetes')
-  const unknown = names.filter((name) => SUITES[name] === undefined)
+  const wanted = values.only?.split(',') ?? Object.keys(SUITES).filter((name) => name !== 'kubernetes')
+  const unknown = wanted.filter((name) => SUITES[name] === undefined)
   const numbers = [values.rounds, values.slice, values.soak, values.changes].map(Number)
   if (unknown.length > 0 || numbers.some((number) => !(number >= 1))) {
     console.error(unknown.length > 0 ? `there is no suite "${unknown.join('", "')}"\n` : 'not a number\n')
     console.error(USAGE)
     return 2
   }
-  if (names.some((name) => !ALONE.has(SUITES[name]!)) && !hasPeers()) return 1
+  const isRoot = process.getuid?.() === 0
+  const names = wanted.filter((name) => isRoot || !AS_ROOT.has(SUITES[name]!))
+  if (!hasPrograms(names.map((name) => SUITES[name]!))) return 1
+  const shared = enterOwnNetwork()
+  if (shared !== undefined) {
+    console.error(
+      `cannot make a network namespace (${shared.problem}): run the benchmark as root, or allow user namespaces`,
+    )
+    return 1
+  }
+  const skipped = wanted.filter((name) => !names.includes(name))
+  if (skipped.length > 0) console.error(`skipped ${skipped.join(' and ')}: AF_XDP needs root`)
+  if (names.length === 0) return 1
 
   const folder = mkdtempSync(join(tmpdir(), 'windrose-bench-'))
   const generator = new GeneratorProcess(GENERATOR_CORE)
@@ -171,25 +192,26 @@ const GENERATOR_CORE = '1'
 /** IPv6 blocks of the clients. */
 const IPV6_BLOCKS = 8192
 
-/** The titles of the suites that have a page of their own, so that no figure stands in two. */
-const OWN_PAGES: Readonly<Record<string, string>> = {
-  plan: 'Plan',
-  proof: 'Proofs',
-  loading: 'Loading',
-  sources: 'Sources',
-  rollout: 'Rollouts',
-  kubernetes: 'Kubernetes',
-}
+/** The pages of the suites that are not in RESULTS.md, so that no figure stands in two. The first suite names the file. */
+const OWN_PAGES: readonly { readonly title: string; readonly suites: readonly string[] }[] = [
+  { title: 'AF_XDP', suites: ['xdp', 'flood'] },
+  { title: 'Plan', suites: ['plan'] },
+  { title: 'Proofs', suites: ['proof'] },
+  { title: 'Loading', suites: ['loading'] },
+  { title: 'Sources', suites: ['sources'] },
+  { title: 'Rollouts', suites: ['rollout'] },
+  { title: 'Kubernetes', suites: ['kubernetes'] },
+]
 
 /** Divides the sections into pages. */
 function pagesOf(measured: ReadonlyMap<string, Section>, isPart: boolean): Page[] {
-  const others = [...measured].filter(([name]) => OWN_PAGES[name] === undefined)
+  const others = [...measured].filter(([name]) => !OWN_PAGES.some(({ suites }) => suites.includes(name)))
   const file = isPart ? others.map(([name]) => name.toUpperCase()).join('-') : 'RESULTS'
   return [
     ...(others.length === 0 ? [] : [{ file, title: 'Results', sections: others.map(([, section]) => section) }]),
-    ...[...measured].flatMap(([name, section]) => {
-      const title = OWN_PAGES[name]
-      return title === undefined ? [] : [{ file: name.toUpperCase(), title, sections: [section] }]
+    ...OWN_PAGES.flatMap(({ title, suites }) => {
+      const sections = suites.flatMap((name) => measured.get(name) ?? [])
+      return sections.length === 0 ? [] : [{ file: suites[0]!.toUpperCase(), title, sections }]
     }),
   ]
 }
@@ -202,19 +224,22 @@ interface Page {
 }
 
 /** Reports missing Debian packages; installs nothing. */
-function hasPeers(): boolean {
-  const path = `${process.env['PATH']}:/usr/sbin`
-  const isThere = (program: string): boolean =>
-    spawnSync('sh', ['-c', `command -v ${program}`], { env: { ...process.env, PATH: path } }).status === 0
-  const missing = [gdnsd, knot, powerdns].flatMap(({ from }) =>
-    from === undefined || isThere(from.program) ? [] : [from.package],
-  )
-  if (!isThere('taskset')) missing.push('util-linux')
-  if (!isThere(process.env['CHROMIUM'] ?? 'chromium')) missing.push('chromium')
+function hasPrograms(suites: readonly Suite[]): boolean {
+  const needed = [
+    { program: 'taskset', package: 'util-linux' },
+    { program: 'ip', package: 'iproute2' },
+  ]
+  if (suites.some((suite) => AS_ROOT.has(suite))) needed.push(gdnsd.from!, { program: 'ethtool', package: 'ethtool' })
+  if (suites.some((suite) => !AS_ROOT.has(suite) && !ALONE.has(suite))) {
+    const chromium = { program: process.env['CHROMIUM'] ?? 'chromium', package: 'chromium' }
+    needed.push(gdnsd.from!, knot.from!, powerdns.from!, chromium)
+  }
+  const missing = needed
+    .filter(({ program }) => spawnSync('sh', ['-c', `command -v ${program}`], { env: WITH_SBIN }).status !== 0)
+    .flatMap(({ package: name }) => (name === 'knot' ? ['knot', 'knot-module-geoip'] : [name]))
   if (missing.length === 0) return true
-  const packages = new Set(missing.flatMap((name) => (name === 'knot' ? ['knot', 'knot-module-geoip'] : [name])))
   console.error(
-    `The benchmark needs programs to compare with. On Debian, as root:\n\n  apt-get install ${[...packages].join(' ')}\n`,
+    `The benchmark needs more programs. On Debian, as root:\n\n  apt-get install ${[...new Set(missing)].join(' ')}\n`,
   )
   return false
 }

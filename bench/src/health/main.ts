@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
+import { enterOwnNetwork } from '../network/own-network.ts'
 import { printReport } from '../report/print-report.ts'
 import { printGoals } from '../report/print-section.ts'
 import type { Section } from '../report/section.ts'
@@ -31,6 +32,14 @@ const names = values.only?.split(',') ?? Object.keys(SUITES)
 if (values.help || names.some((name) => SUITES[name] === undefined)) {
   console.log(USAGE)
   process.exit(values.help ? 0 : 2)
+}
+// The origins listen on 0.0.0.0, because only that address takes connections to all of 127.0.0.0/8.
+const shared = enterOwnNetwork()
+if (shared !== undefined) {
+  console.error(
+    `cannot make a network namespace (${shared.problem}): run the benchmark as root, or allow user namespaces`,
+  )
+  process.exit(1)
 }
 const sections: Section[] = []
 for (const name of names) sections.push(await SUITES[name]!((line) => console.error(`  ${line}`)))

@@ -42,6 +42,24 @@ export class ConnectedSockets {
     for (const fd of this.descriptors) setOption(this.#libc, fd, option)
   }
 
+  /** Lets the kernel drop responses with NXDOMAIN before they reach the sockets. Throws if it cannot. */
+  dropNameErrors(): void {
+    // struct sock_fprog, followed by its instructions.
+    const octets = new Uint8Array(new SharedArrayBuffer(FPROG_OCTETS + NO_NAME_ERRORS.length * 8))
+    const view = new DataView(octets.buffer)
+    const address = this.#libc.addressOf(octets)
+    view.setUint16(0, NO_NAME_ERRORS.length, true)
+    view.setBigUint64(8, address + BigInt(FPROG_OCTETS), true)
+    for (const [i, [code, ifTrue, ifFalse, operand]] of NO_NAME_ERRORS.entries()) {
+      octets.set([code, 0, ifTrue, ifFalse], FPROG_OCTETS + i * 8)
+      view.setUint32(FPROG_OCTETS + i * 8 + 4, operand, true)
+    }
+    for (const fd of this.descriptors) {
+      const failed = this.#libc.setsockopt(fd, linux.SOL_SOCKET, SO_ATTACH_FILTER, address, FPROG_OCTETS) < 0
+      if (failed) throw new Error(`setsockopt SO_ATTACH_FILTER: errno ${this.#libc.errno()}`)
+    }
+  }
+
   close(): void {
     for (const fd of this.descriptors) this.#libc.close(fd)
   }
@@ -57,6 +75,17 @@ export function arrivalOf(view: DataView, start: number): number {
 const SOL_UDP = 17
 const UDP_SEGMENT = 103
 const SO_TIMESTAMPNS = 35
+const SO_ATTACH_FILTER = 26
+const FPROG_OCTETS = 16
+
+/** A socket filter in classic BPF, socket(7). It reads the datagram from the UDP header on. */
+const NO_NAME_ERRORS = [
+  [0x30, 0, 0, 8 + 3], // ldb: the fourth octet of the DNS header
+  [0x54, 0, 0, 0xf], // and: the rcode
+  [0x15, 0, 1, 3], // jeq NXDOMAIN
+  [0x06, 0, 0, 0], // ret: drop
+  [0x06, 0, 0, 0xffff], // ret: keep
+] as const
 
 /** Flags for a receive call that never waits. */
 export const NO_WAIT: number = linux.MSG_DONTWAIT

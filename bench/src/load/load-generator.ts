@@ -1,15 +1,6 @@
-import {
-  Arena,
-  arenaOctets,
-  BATCH,
-  IOV_LEN,
-  MSG_CONTROLLEN,
-  MSG_LEN,
-  MSG_NAME,
-  MSG_NAMELEN,
-  packetRoom,
-} from '@windrose/answering/transport/mmsg/arena'
+import { type Arena, BATCH, IOV_LEN, MSG_LEN } from '@windrose/answering/transport/mmsg/arena'
 import type { Libc } from '@windrose/system'
+import { receivingArena, sendingArena } from './client-arenas.ts'
 import { arrivalOf, ConnectedSockets, NO_WAIT } from './connected-sockets.ts'
 import { LatencyHistogram } from './latency-histogram.ts'
 import type { Load, LoadResult, Pace } from './load.ts'
@@ -27,8 +18,8 @@ export class LoadGenerator {
 
   constructor(libc: Libc) {
     this.#libc = libc
-    this.#outgoing = createArena(libc)
-    this.#incoming = createArena(libc)
+    this.#outgoing = sendingArena(libc)
+    this.#incoming = receivingArena(libc)
   }
 
   /** Runs one load to its end, and blocks the process during that time. */
@@ -40,11 +31,6 @@ export class LoadGenerator {
       sockets.close()
     }
   }
-}
-
-function createArena(libc: Libc): Arena {
-  const room = packetRoom(0)
-  return new Arena(new SharedArrayBuffer(arenaOctets(room)), room, libc.addressOf)
 }
 
 interface RunParts {
@@ -62,6 +48,8 @@ const LOST_AFTER_MS = 500
 /** Maximum number of queries in one call at an open pace, so that a generator that is late sends no bursts. */
 const OPEN_BURST = 32
 const REST_US = 500
+/** Much shorter than the time that a server needs for the pending queries of a closed loop. */
+const CLOSED_REST_US = 50
 /** If the generator is later than this, it skips the missed queries. */
 const CATCH_UP_MS = 5
 
@@ -109,16 +97,10 @@ class LoadRun {
 
   /**
    * Queries are sent as one message that the kernel splits into datagrams of equal length (UDP_SEGMENT). Otherwise sending would
-   * cost the generator more than answering costs a fast server, and the server would wait for it. The sockets are connected, so
-   * the header contains no address.
+   * cost the generator more than answering costs a fast server, and the server would wait for it.
    */
   #layOut(): void {
-    const { outgoing, incoming } = this.#parts
-    incoming.makeRoom(BATCH)
-    for (let i = 0; i < BATCH; i++) this.#queries.compose(outgoing.octets, this.#queryStart(i))
-    outgoing.view.setBigUint64(outgoing.header(0) + MSG_NAME, 0n, true)
-    outgoing.view.setUint32(outgoing.header(0) + MSG_NAMELEN, 0, true)
-    outgoing.view.setUint32(outgoing.header(0) + MSG_CONTROLLEN, 0, true)
+    for (let i = 0; i < BATCH; i++) this.#queries.compose(this.#parts.outgoing.octets, this.#queryStart(i))
   }
 
   #queryStart(i: number): number {
@@ -128,7 +110,7 @@ class LoadRun {
   run(): LoadResult {
     const { load } = this.#parts
     const start = performance.now()
-    if (load.pace.kind === 'closed') this.#runClosed(start + load.durationMs, load.pace.window)
+    if (load.pace.kind === 'closed') this.#runClosed(start + load.durationMs, load.pace)
     else this.#runOpen(start, load.pace)
     const seconds = (performance.now() - start) / 1000
     const answered = this.#answered
@@ -152,11 +134,12 @@ class LoadRun {
     }
   }
 
-  #runClosed(deadline: number, window: number): void {
-    const { sockets, load } = this.#parts
+  #runClosed(deadline: number, { window, rests }: Extract<Pace, { kind: 'closed' }>): void {
+    const { sockets, load, libc } = this.#parts
     const share = Math.max(1, Math.floor(window / load.sockets))
     let now = performance.now()
     while (now < deadline) {
+      const before = this.#sent
       for (let socket = 0; socket < sockets.descriptors.length; socket++) {
         this.#receive(socket)
         now = performance.now()
@@ -164,6 +147,7 @@ class LoadRun {
         // Waits for half a batch, so that the server's batches do not depend on this loop.
         if (due > share >> 1) this.#send(socket, due, now, 0)
       }
+      if (rests && this.#sent === before) libc.usleep(CLOSED_REST_US)
     }
   }
 

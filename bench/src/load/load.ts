@@ -21,9 +21,10 @@ export interface Load {
  * `closed` keeps a fixed number of queries pending and sends a new one for each answer: this measures the maximum rate of a
  * server. `open` sends at a fixed rate regardless of the answers: this measures latency. With `rests` the generator sleeps half a
  * millisecond between its calls, so that its core is also there for the server. What it then waits for its core does not count.
+ * In a closed loop with `rests` it sleeps briefly whenever it has nothing to send.
  */
 export type Pace =
-  | { readonly kind: 'closed'; readonly window: number }
+  | { readonly kind: 'closed'; readonly window: number; readonly rests?: boolean }
   | { readonly kind: 'open'; readonly queriesPerSecond: number; readonly rests?: boolean }
 
 /** The results of a run. */

@@ -1,6 +1,7 @@
 import type { GeneratorProcess } from '../load/generator-process.ts'
 import type { Load, LoadResult } from '../load/load.ts'
 import type { RunningPeer } from '../peers/peer.ts'
+import { machineTime } from './machine-time.ts'
 import { cpuBetween, threadTimes } from './threads.ts'
 
 /** The result of one load on one server, with the server's CPU time. */
@@ -10,6 +11,8 @@ export interface Sample {
   readonly byThread: readonly number[]
   readonly answering: number
   readonly rest: number
+  /** Microseconds per query for which the cores were not idle, with the generator and all other programs. */
+  readonly machine: number
   readonly queriesPerSecond: number
 }
 
@@ -20,7 +23,9 @@ export async function takeSample(
   load: Omit<Load, 'target'>,
 ): Promise<Sample> {
   const before = threadTimes(server.pid)
+  const machineBefore = machineTime()
   const result = await generator.run({ ...load, target: server.target })
+  const machine = machineTime() - machineBefore
   const use = cpuBetween(before, threadTimes(server.pid), server.peer.answers)
   const perQuery = (ns: number): number => ns / 1000 / result.answered
   return {
@@ -28,6 +33,7 @@ export async function takeSample(
     byThread: use.answering.map(perQuery),
     answering: perQuery(use.answering.reduce((sum, ns) => sum + ns, 0)),
     rest: perQuery(use.rest),
+    machine: perQuery(machine),
     queriesPerSecond: result.answered / result.seconds,
   }
 }

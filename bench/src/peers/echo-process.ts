@@ -3,8 +3,8 @@ import { WORKER_CELLS } from '@windrose/answering/threads/worker-cells'
 import { Arena, arenaOctets, packetRoom } from '@windrose/answering/transport/mmsg/arena'
 import { MmsgLoop } from '@windrose/answering/transport/mmsg/mmsg-loop'
 import { readAddress } from '@windrose/ip'
-import type { Exchange } from '@windrose/nameserver'
 import { loadLibc, nameThread } from '@windrose/system'
+import { ECHOING } from './echoing.ts'
 
 /** Entry point of the echo server: it echoes on the given addresses until it is stopped. */
 const libc = await loadLibc()
@@ -17,10 +17,5 @@ const sockets = process.argv.slice(2).map((listen) => {
   const [, host, port] = /^\[?([^\]]+)\]?:(\d+)$/.exec(listen)!
   return openUdpSocket(libc, readAddress(host!)!, Number(port))
 })
-const answer = ({ packet, length }: Exchange): number => {
-  packet[2]! |= 0x80
-  return length
-}
-const nothing = (): void => undefined
 const cells = new Int32Array(new SharedArrayBuffer(WORKER_CELLS * 4))
-new MmsgLoop({ libc, arena, sockets, prefetch: nothing, answer, cells, takeNews: nothing, goesOn: () => true }).run()
+new MmsgLoop({ ...ECHOING, libc, arena, sockets, cells }).run()

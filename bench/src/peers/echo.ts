@@ -1,4 +1,5 @@
 import { fileURLToPath } from 'node:url'
+import { SERVER_DEVICE } from '../network/veth-pair.ts'
 import { listenAddresses } from '../world/world.ts'
 import type { Peer } from './peer.ts'
 
@@ -12,5 +13,17 @@ export const echo: Peer = {
   prepare: (world, { port }) => ({
     program: process.execPath,
     args: [fileURLToPath(new URL('echo-process.js', import.meta.url)), ...listenAddresses(world, port)],
+  }),
+}
+
+/** The same over AF_XDP. Needs a veth pair. */
+export const xdpEcho: Peer = {
+  name: 'XDP echo',
+  usesXdp: true,
+  isRight: () => true,
+  answers: (thread) => thread.startsWith('xdp-'),
+  prepare: (_, { pair, port }) => ({
+    program: process.execPath,
+    args: [fileURLToPath(new URL('xdp-echo-process.js', import.meta.url)), SERVER_DEVICE, pair!.address, String(port)],
   }),
 }

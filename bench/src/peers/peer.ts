@@ -5,6 +5,8 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { composeMessage, queryMessage, Rtype, readName } from '@windrose/dns'
 import type { Target } from '../load/connected-sockets.ts'
 import { numberedLabel } from '../load/query-set.ts'
+import { WITH_SBIN } from '../network/own-network.ts'
+import type { VethPair } from '../network/veth-pair.ts'
 import { type World, ZONE } from '../world/world.ts'
 
 /** A name server that can be measured. */
@@ -22,6 +24,8 @@ export interface Peer {
   readonly isRight?: (answer: Uint8Array) => boolean
   /** Whether the thread with this name answers queries over UDP. */
   readonly answers: (thread: string) => boolean
+  /** Whether it must answer over AF_XDP. It then needs a veth pair. */
+  readonly usesXdp?: boolean
 }
 
 export interface PeerPlace {
@@ -29,6 +33,8 @@ export interface PeerPlace {
   readonly port: number
   /** The country database in MaxMind's schema. */
   readonly database: string
+  /** The link to the server's own network namespace. Default: it is asked over loopback. */
+  readonly pair?: VethPair
 }
 
 export interface Command {
@@ -42,16 +48,18 @@ export interface RunningPeer {
   readonly pid: number
   readonly folder: string
   readonly target: Target
+  /** The end of what it has printed. */
+  output(): string
   stop(): Promise<void>
 }
 
 /** Starts a server on its own core. Resolves when it answers; otherwise throws with its output. */
 export async function startPeer(peer: Peer, world: World, place: PeerPlace, cores: string): Promise<RunningPeer> {
   const { program, args } = peer.prepare(world, place)
-  const child = spawn('taskset', ['-c', cores, program, ...args], {
+  const child = spawn('taskset', ['-c', cores, ...(place.pair?.enter ?? []), program, ...args], {
     cwd: place.folder,
     stdio: ['ignore', 'pipe', 'pipe'],
-    env: { ...process.env, PATH: `${process.env['PATH']}:/usr/sbin` },
+    env: WITH_SBIN,
   })
   let said = ''
   const listen = (octets: Buffer): void => {
@@ -59,14 +67,14 @@ export async function startPeer(peer: Peer, world: World, place: PeerPlace, core
   }
   child.stdout.on('data', listen)
   child.stderr.on('data', listen)
-  const target = { address: '127.0.0.1', port: place.port }
+  const target = { address: place.pair?.address ?? '127.0.0.1', port: place.port }
   try {
     await untilAnswering(child, target, peer.isRight)
   } catch (error) {
     await endProcess(child)
     throw new Error(`${peer.name} does not answer: ${(error as Error).message}\n${said}`)
   }
-  return { peer, pid: child.pid!, folder: place.folder, target, stop: () => endProcess(child) }
+  return { peer, pid: child.pid!, folder: place.folder, target, output: () => said, stop: () => endProcess(child) }
 }
 
 const SAID_MAX = 4000

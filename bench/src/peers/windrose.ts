@@ -1,6 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { SERVER_DEVICE, VETH_NETWORK } from '../network/veth-pair.ts'
 import { KEPT, listenAddresses, sitesOf, TTL_S, WEIGHTED, type World, ZONE } from '../world/world.ts'
 import { labelsOf, zoneFile } from '../world/zone-file.ts'
 import type { Command, Peer, PeerPlace } from './peer.ts'
@@ -12,6 +13,20 @@ export const windrose: Peer = {
   answers: (thread) => thread.startsWith('udp-'),
   prepare: (world, place) => {
     writeWindroseFiles(world, place)
+    return serveCommand(place)
+  },
+}
+
+/** For tables that have both transports. */
+export const windroseOverSockets: Peer = { ...windrose, name: 'windrose, sockets' }
+
+/** Needs a veth pair. */
+export const windroseOverXdp: Peer = {
+  name: 'windrose, AF_XDP',
+  usesXdp: true,
+  answers: (thread) => thread.startsWith('xdp-') || windrose.answers(thread),
+  prepare: (world, place) => {
+    writeWindroseFiles({ ...world, xdp: SERVER_DEVICE }, place)
     return serveCommand(place)
   },
 }
@@ -69,10 +84,11 @@ export function writeConfiguration(
     health = '{ control: [] }',
   }: { readonly world: World; readonly place: Pick<PeerPlace, 'folder' | 'port'>; readonly health?: string },
 ): void {
+  const xdp = world.xdp === undefined ? '' : `xdp: [${world.xdp}], `
   const settings = `
 listen: ${JSON.stringify(listenAddresses(world, port))}
 health: ${health}
-server: { udp_threads: ${world.udpThreads}, resolvers: ["127.0.0.1:${port + 1}"], rate_limit: { exempt: [127.0.0.0/8, "::1"] } }
+server: { ${xdp}udp_threads: ${world.udpThreads}, resolvers: ["127.0.0.1:${port + 1}"], rate_limit: { exempt: [127.0.0.0/8, "::1", ${VETH_NETWORK}] } }
 control: { listen: 127.0.0.1:${port + 1} }
 state_dir: state
 `

@@ -42,7 +42,7 @@ export async function withSourceFleet<T>(
     probes++
     socket.on('error', () => undefined).end()
   })
-  // Only the wildcard address takes connections to all of 127.0.0.0/8.
+  // Only the wildcard address takes connections to all of 127.0.0.0/8. This suite runs only in the benchmark's own network namespace.
   await once(origin.listen(0, '0.0.0.0'), 'listening')
   const servers: RunningPeer[] = []
   try {

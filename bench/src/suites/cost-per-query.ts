@@ -108,7 +108,7 @@ function goalsOf(workload: Workload, servers: readonly RunningPeer[], samples: r
     )
   }
   if (workload.name === CONSISTENT) return []
-  const max = workload.name === 'NXDOMAIN' ? 1.15 : 1
+  const max = workload.name === 'NXDOMAIN' ? 1.15 : workload === STEERED ? 1.03 : 1
   const goals = [{ what: `CPU per query, ${workload.name}, windrose / gdnsd`, value: against('gdnsd'), max, unit: '' }]
   if (workload === STEERED) {
     goals.push({

@@ -18,6 +18,8 @@ export interface World {
   /** `default` is 0.0.0.0 and [::], as without any configuration; `one` is 127.0.0.1 alone. */
   readonly listen: 'default' | 'one'
   readonly udpThreads: number
+  /** The interface on which windrose answers over AF_XDP. Default: none. */
+  readonly xdp?: string
 }
 
 export const WORLD: World = { names: 1000, sites: 3, listen: 'default', udpThreads: 1 }
