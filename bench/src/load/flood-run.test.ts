@@ -23,7 +23,12 @@ onLinux('a flood has one honest query in each train, and counts none as answered
   const honest = STEERED.queries({ names: 10 })
   // At this rate the second train is due long after the end.
   const flood = { target: target(), honest, records: 2, queriesPerSecond: 1, leadMs: 0, durationMs: 1, seed: 1 }
-  expect(runFlood(libc, { ...flood, device: 'lo' })).toMatchObject({ sent: TRAIN, honestSent: 1, honestAnswered: 0, wrong: 0 })
+  expect(runFlood(libc, { ...flood, device: 'lo' })).toMatchObject({
+    sent: TRAIN,
+    honestSent: 1,
+    honestAnswered: 0,
+    wrong: 0,
+  })
   const labels: string[] = []
   for await (const [query] of on(server, 'message')) {
     if (labels.push(query.toString('latin1', 13, 13 + query[12])) === TRAIN) break

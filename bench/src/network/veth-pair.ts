@@ -46,4 +46,3 @@ export async function openVethPair(): Promise<VethPair> {
   run('ip link set lo up', enter)
   return { address, enter, device, close: () => holder.stdin.end() }
 }
-
