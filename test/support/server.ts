@@ -36,6 +36,8 @@ export interface ServerOptions {
   readonly control?: (own: string) => string
   /** Arguments for Node, before the command. */
   readonly node?: readonly string[]
+  /** A command that runs Node with its arguments, such as setpriv. */
+  readonly through?: readonly string[]
   /** The program of another installation, instead of the one in the workspace. */
   readonly program?: string
   readonly env?: Readonly<Record<string, string>>
@@ -61,6 +63,7 @@ export async function startServer(
     withinMs,
     control: controlOf = (own: string) => `listen: ${own}`,
     node = [],
+    through = [],
     program = WINDROSE,
     env = {},
   } = typeof options === 'string' ? { host: options } : options
@@ -69,7 +72,10 @@ export async function startServer(
   const api = `http://127.0.0.1:${control}`
   const addresses = JSON.stringify(listen?.(port) ?? [`${host}:${port}`, `[::1]:${port}`])
   const geo = /^geo:/m.test(files['windrose.yaml'] ?? '') ? '' : `geo: { databases: [${CITIES}] }\n`
-  const own = `listen: ${addresses}\ncontrol: { ${controlOf(`127.0.0.1:${control}`)} }\nstate_dir: state\n${geo}`
+  // A server that listens beyond loopback would ask the root servers whether it is cut off.
+  const health =
+    listen === undefined || /^health:/m.test(files['windrose.yaml'] ?? '') ? '' : 'health: { control: [] }\n'
+  const own = `listen: ${addresses}\ncontrol: { ${controlOf(`127.0.0.1:${control}`)} }\nstate_dir: state\n${geo}${health}`
   const write = (name: string, text: string): void => {
     mkdirSync(dirname(join(folder, name)), { recursive: true })
     writeFileSync(join(folder, name), name === 'windrose.yaml' ? own + text : text)
@@ -81,7 +87,8 @@ export async function startServer(
     join(folder, 'windrose.yaml'),
     ...(transport === undefined ? [] : ['--transport', transport]),
   ]
-  const run = (): Running => new Running(process.execPath, [...node, program, ...args], { env })
+  const [command, ...rest] = [...through, process.execPath, ...node, program, ...args]
+  const run = (): Running => new Running(command!, rest, { env })
   let running = run()
   const untilReady = async (): Promise<void> => {
     try {
