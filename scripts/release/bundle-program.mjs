@@ -20,7 +20,6 @@ const ENTRIES = {
   program: 'cli/src/program.ts',
   'progress-thread': 'cli/src/progress/progress-thread.ts',
   origin: 'cli/src/demo/origin.ts',
-  'xdp-thread': 'answering/src/transport/xdp/xdp-thread.ts',
   'dgram-thread': 'answering/src/transport/dgram/dgram-thread.ts',
   'query-log-thread': 'answering/src/query-log/query-log-thread.ts',
   'compile-worker': 'snapshot/src/compile/compile-worker.ts',
@@ -32,6 +31,7 @@ const HOT_ENTRIES = {
   'tcp-thread': 'answering/src/tcp/tcp-thread.ts',
   'prober-worker': 'server/src/prober/prober-worker.ts',
   'mmsg-thread': 'answering/src/transport/mmsg/mmsg-thread.ts',
+  'xdp-thread': 'answering/src/transport/xdp/xdp-thread.ts',
 }
 
 const entryPointsOf = (entries) =>

@@ -59,11 +59,12 @@ function overrideTables({ overrides, planned }: StatusBody): readonly string[] {
 }
 
 /** `12 services, 2 servers, 1 agent, 2 stores, revision b6e84e04b76a` */
-function totalsText({ services, servers, agents, stores, config }: StatusBody): string {
+function totalsText({ services, servers, agents, stores, config, transport }: StatusBody): string {
   const counts = Object.entries({ service: services, server: servers, agent: agents, store: stores })
     .filter(([, list]) => list.length > 0)
     .map(([word, list]) => count(list.length, word))
-  return [...counts, `revision ${config.revision}`].join(', ')
+  const xdp = transport.name === 'xdp' ? [`AF_XDP ${transport.reason}`] : []
+  return [...counts, `revision ${config.revision}`, ...xdp].join(', ')
 }
 
 function serverLines(status: StatusBody): readonly string[] {

@@ -1,5 +1,5 @@
 import { parentPort } from 'node:worker_threads'
-import { loadLibc, nameThread, preferThread } from '@windrose/system'
+import { loadLibc, nameThread, preferThread, shrinkHeap } from '@windrose/system'
 import { receiveOrder } from '../../threads/receive-order.ts'
 import type { ListenOutcome, ThreadData } from '../../threads/thread-data.ts'
 import { WorkerCell } from '../../threads/worker-cells.ts'
@@ -13,7 +13,7 @@ import { lockRings, unlockRings } from './xdp-socket.ts'
  * Entry point of the thread for one queue of an interface. Its socket is in the filter's map only while it answers. Before and
  * after that, the queries go on to the ordinary sockets.
  */
-const data = await receiveOrder<ThreadData & XdpOrder>()
+const [data] = await Promise.all([receiveOrder<ThreadData & XdpOrder>(), shrinkHeap()])
 const { cells, socket, sockets, queue } = data
 const libc = await loadLibc()
 if ('problem' in libc) throw new Error(libc.problem)
