@@ -26,6 +26,7 @@ const PEERS = {
   promtool: 'prometheus',
   chromium: 'chromium',
   ip: 'iproute2',
+  ethtool: 'ethtool',
   nft: 'nftables',
 }
 

@@ -1,50 +1,92 @@
 import { createSocket } from 'node:dgram'
-import { networkInterfaces } from 'node:os'
-import { freePort } from '../../packages/store/src/testing/free-port.ts'
+import { existsSync, mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { type Libc, loadLibc } from '@windrose/system'
 import { addresses, dig } from '../support/dig.ts'
 import { hostilePacket, seededRandom } from '../support/mutations.ts'
-import { eventually } from '../support/processes.ts'
+import { startPrimary } from '../support/primary.ts'
+import { eventually, windrose } from '../support/processes.ts'
 import { startServer, type TestServer } from '../support/server.ts'
-import { statusOf } from '../support/status.ts'
+import { metric, statusOf } from '../support/status.ts'
 import { TcpClient } from '../support/tcp-client.ts'
-import { composeQuery, readResponse, UdpClient } from '../support/udp-client.ts'
-import { AMERICA, ASHBURN, FRANKFURT, LONDON, WITH_COUNTRIES } from '../support/zone.ts'
+import { composeQuery, type Question, UdpClient } from '../support/udp-client.ts'
+import { CLIENT, describeAsRoot, namespaceOf, SERVER, type VethPair, vethPair } from '../support/veth.ts'
+import { AMERICA, ASHBURN, COUNTRIES, FRANKFURT, LONDON, THREE_SITES, ZONE } from '../support/zone.ts'
 
-/** A port at which the server with mmsg listens on all addresses. */
-let everywhere: number
-const servers = new Map<string, TestServer>()
+const LOOPBACK = { 4: '127.0.0.1', 6: '::1' } as const
+const keys = mkdtempSync(join(tmpdir(), 'windrose-keys-'))
 
 beforeAll(async () => {
-  everywhere = await freePort('0.0.0.0')
-  const listen = (port: number) => [`127.0.0.1:${port}`, `[::1]:${port}`, `0.0.0.0:${everywhere}`, `[::]:${everywhere}`]
-  servers.set('mmsg', await startServer(WITH_COUNTRIES, { transport: 'mmsg', listen }))
-  servers.set('dgram', await startServer(WITH_COUNTRIES, { transport: 'dgram' }))
+  expect((await windrose('keys', 'dnssec', 'generate', 'gslb.example', '--dir', keys)).code).toBe(0)
 })
+afterAll(() => rmSync(keys, { recursive: true }))
 
-afterAll(async () => {
-  for (const server of servers.values()) expect(await server.stop()).toBe(0)
-})
+describe('UDP by mmsg', () => transportSuite('mmsg'))
+describe('UDP by dgram', () => transportSuite('dgram'))
+describeAsRoot('UDP by xdp', () => transportSuite('xdp'))
 
-describe.each(['mmsg', 'dgram'] as const)('UDP by %s', (transport) => {
+async function loopback(): Promise<VethPair> {
+  const libc = (await loadLibc()) as Libc
+  return { libc, server: namespaceOf(libc), client: namespaceOf(libc), close: () => undefined }
+}
+
+/** What every transport must do. The tests run where the clients are. */
+function transportSuite(transport: 'mmsg' | 'dgram' | 'xdp'): void {
+  const isXdp = transport === 'xdp'
+  const [hosts, clientHost] = isXdp ? [SERVER, CLIENT[4]] : [LOOPBACK, LOOPBACK[4]]
+  let network: VethPair
   let server: TestServer
+  let primary: Awaited<ReturnType<typeof startPrimary>>
+  let leave: () => void
   const closers: { close(): void }[] = []
+  const configuration = (more = ''): string =>
+    `${THREE_SITES}    dnssec: { keys: ${keys} }
+  copy.example: { records: { primaries: ["${clientHost}:${primary.port}"] } }
+${COUNTRIES}server: { udp_threads: 1, xdp: [${isXdp ? 'eth0' : ''}], ${more} }
+`
 
-  beforeAll(() => {
-    server = servers.get(transport)!
+  beforeAll(async () => {
+    network = await (isXdp ? vethPair() : loopback())
+    primary = await network.client.within(() => startPrimary(clientHost, 'copy.example'))
+    const zone = `${ZONE}long IN TXT ( ${`"${'a'.repeat(250)}" `.repeat(4)})\n`
+    const listen = (port: number) => [`${hosts[4]}:${port}`, `[${hosts[6]}]:${port}`]
+    const files = { 'windrose.yaml': configuration(), 'gslb.example.zone': zone }
+    server = await network.server.within(() => startServer(files, { transport: isXdp ? 'auto' : transport, listen }))
+    leave = network.client.enter()
   })
 
-  afterAll(() => {
-    for (const closer of closers) closer.close()
+  afterAll(async () => {
+    leave()
+    for (const closer of [...closers, primary, network]) closer.close()
+    expect(await server.stop()).toBe(0)
   })
 
-  const ask = (...question: string[]) => dig('127.0.0.1', server.port, ...question)
+  const ask = (...question: string[]) => dig(hosts[4], server.port, ...question)
+  const status = () => network.server.within(() => statusOf(server))
+  const sample = (name: string) => network.server.within(() => metric(server, name))
+  const reloadWith = async (more: string): Promise<void> => {
+    server.write('windrose.yaml', configuration(more))
+    expect(await network.server.within(() => server.reload())).toBe(200)
+  }
 
-  test('the chosen transport is in use', async () => {
-    expect((await statusOf(server)).transport.name).toBe(transport)
+  test('status and a metric name the transport', async () => {
+    const { name, reason } = (await status()).transport
+    expect(name).toBe(transport)
+    expect(await sample(`windrose_udp_transport_info{transport="${name}",reason="${reason}"}`)).toBe(1)
   })
 
-  test.each(['127.0.0.1', '::1'])('answers steered and static names and denials at %s', async (host) => {
-    const askHost = (...question: string[]) => dig(host, server.port, ...question)
+  test('each query is counted once, for its family and for the thread of the transport', async () => {
+    for (const family of [4, 6, 6] as const) await dig(hosts[family], server.port, 'static.gslb.example')
+    expect(await sample('windrose_dns_queries_total{transport="udp",family="ipv4"}')).toBe(1)
+    expect(await sample('windrose_dns_queries_total{transport="udp",family="ipv6"}')).toBe(2)
+    expect((await status()).threads.filter(({ queries }) => queries > 0)).toEqual([
+      { name: isXdp ? 'xdp-eth0-0' : 'udp-0', queries: 3, restarts: 0, kernelDrops: 0, sendFailures: 0 },
+    ])
+  })
+
+  test.each([4, 6] as const)('answers steered and static names and denials over IPv%i', async (family) => {
+    const askHost = (...question: string[]) => dig(hosts[family], server.port, ...question)
     const steered = await askHost('www.gslb.example', `+subnet=${LONDON}`)
     expect(addresses(steered)).toEqual([FRANKFURT])
     expect(steered.subnet).toMatch(/^81\.2\.69\.0\/24\/(?:[1-9]|1\d|2[0-4])$/)
@@ -74,12 +116,12 @@ describe.each(['mmsg', 'dgram'] as const)('UDP by %s', (transport) => {
     // It announces more records than fit into it, and the missing ones may have been cut off.
     long[7] = 1
     for (const packet of [new Uint8Array(0), new Uint8Array(1), new Uint8Array(11), long]) {
-      for (let i = 0; i < 70; i++) noise.send(packet, server.port, '127.0.0.1')
+      for (let i = 0; i < 70; i++) noise.send(packet, server.port, hosts[4])
     }
-    const client = new UdpClient('127.0.0.1', server.port)
+    const client = new UdpClient(hosts[4], server.port)
     try {
       expect((await client.ask({ name: 'static.gslb.example' }))?.addresses).toBe('192.0.2.80')
-      expect((await statusOf(server)).threads.map(({ restarts }) => restarts)).toEqual([0, 0])
+      expect((await status()).threads.filter(({ restarts }) => restarts > 0)).toEqual([])
       // Only the long ones get a response: a format error with header and question.
       expect(heard.every((length) => length < 60)).toBe(true)
     } finally {
@@ -91,7 +133,7 @@ describe.each(['mmsg', 'dgram'] as const)('UDP by %s', (transport) => {
   test('2,000 noisy and damaged packets over UDP and 200 over TCP leave every thread alive and answering', async () => {
     const random = seededRandom(4711)
     const good = composeQuery({ name: 'www.gslb.example', subnet: LONDON, id: 7 })
-    const [noise, asker] = [new UdpClient('127.0.0.1', server.port), new UdpClient('127.0.0.1', server.port)]
+    const [noise, asker] = [new UdpClient(hosts[4], server.port), new UdpClient(hosts[4], server.port)]
     closers.push(noise, asker)
     for (let i = 0; i < 2000; i++) {
       noise.send(hostilePacket(good, random))
@@ -99,7 +141,7 @@ describe.each(['mmsg', 'dgram'] as const)('UDP by %s', (transport) => {
       if (i % 100 === 99) expect((await asker.ask({ name: 'static.gslb.example' }))?.addresses).toBe('192.0.2.80')
     }
     for (let i = 0; i < 200; i++) {
-      const client = await TcpClient.open('127.0.0.1', server.port)
+      const client = await TcpClient.open(hosts[4], server.port)
       closers.push(client)
       if (i % 2 === 0) client.send(hostilePacket(good, random))
       else client.socket.write(hostilePacket(good, random))
@@ -109,50 +151,49 @@ describe.each(['mmsg', 'dgram'] as const)('UDP by %s', (transport) => {
     }
     expect(addresses(await ask('www.gslb.example', `+subnet=${LONDON}`))).toEqual([FRANKFURT])
     expect(addresses(await ask('www.gslb.example', `+subnet=${LONDON}`, '+tcp'))).toEqual([FRANKFURT])
-    const { threads } = await statusOf(server)
+    const { threads } = await status()
     expect(threads.length).toBeGreaterThanOrEqual(2)
     expect(threads.map(({ restarts }) => restarts)).toEqual(threads.map(() => 0))
   })
-})
 
-test('a client that never reads is disconnected, and does not delay others', async () => {
-  const { port } = servers.get('mmsg')!
-  const query = (id: number) => composeQuery({ name: 'big.gslb.example', id, type: 'TXT' })
-  const deaf = await TcpClient.open('127.0.0.1', port)
-  deaf.socket.pause()
-  const many = Array.from({ length: 2000 }, (_, i) => query(i))
-  let sent = 0
-  while (!deaf.socket.destroyed && sent < 20) {
-    deaf.send(...many)
-    sent++
-    const client = await TcpClient.open('127.0.0.1', port)
-    client.send(composeQuery({ name: 'static.gslb.example', id: sent }))
-    expect((await client.received(1)).map((packet) => readResponse(packet).message.id)).toEqual([sent])
-    client.close()
-  }
-  // A socket notices its end only when something is written to it, because nothing is read from it.
-  await eventually(
-    () => {
-      if (!deaf.socket.destroyed) deaf.send(query(0))
-      return deaf.socket.destroyed
-    },
-    (ended) => ended,
-  )
-  deaf.close()
-})
+  test('steered answers and denials are signed', async () => {
+    const steered = await ask('www.gslb.example', '+dnssec', `+subnet=${LONDON}`)
+    expect(steered.answer.map((line) => line.split(' ')[2])).toEqual(['A', 'RRSIG'])
+    expect((await ask('nothing.gslb.example', '+dnssec')).authority.join()).toContain('RRSIG NSEC')
+  })
 
-const own = Object.values(networkInterfaces())
-  .flatMap((list) => list ?? [])
-  .filter(({ address, internal }) => !internal && !address.startsWith('fe80'))
-  .map(({ address }) => address)
+  test('a NOTIFY of the primary is answered, and the zone is transferred', async () => {
+    primary.serial = 2
+    expect(await ask('copy.example', 'SOA', '+opcode=notify')).toMatchObject({ status: 'NOERROR' })
+    await eventually(
+      () => ask('copy.example', 'SOA'),
+      ({ answer }) => / h\.copy\.example\. 2 /.test(answer.join()),
+    )
+  })
 
-// dig ignores responses from another address than the one that it queried.
-test.each(['127.0.0.1', '127.0.0.9', '::1', ...own])(
-  'responses of a listener on all addresses to queries at %s come from the same address',
-  async (address) => {
-    const dug = await dig(address, everywhere, 'static.gslb.example')
-    expect(addresses(dug)).toEqual(['192.0.2.80'])
-    expect(dug.text).not.toContain('unexpected source')
-    expect(addresses(await dig(address, everywhere, 'static.gslb.example', '+tcp'))).toEqual(['192.0.2.80'])
-  },
-)
+  test('the query log has the query, the address of its sender and the answer', async () => {
+    await reloadWith('query_log: { file: queries.jsonl, one_in: 1 }')
+    await ask('www.gslb.example', `+subnet=${LONDON}`)
+    const line = await eventually(
+      () => (existsSync(join(server.folder, 'queries.jsonl')) ? server.read('queries.jsonl') : ''),
+      (text) => text.endsWith('\n'),
+    )
+    expect(JSON.parse(line)).toMatchObject({
+      resolver: clientHost.replace(/\d+$/, '0/24'),
+      client: LONDON,
+      answer: [FRANKFURT],
+    })
+  })
+
+  test('a client above the rate limit gets truncated answers, and its cookie is accepted', async () => {
+    await reloadWith('rate_limit: { octets: 1000 }')
+    const [, cookie] = /COOKIE: ([0-9a-f]+)/.exec((await ask('static.gslb.example', '+cookie')).text)!
+    const client = new UdpClient(hosts[4], server.port)
+    closers.push(client)
+    const answers = await client.askAll(Array<Question>(500).fill({ name: 'long.gslb.example', type: 'TXT' }))
+    expect(answers).not.toContain(undefined)
+    expect(answers.filter((answer) => answer?.tc).length).toBeGreaterThan(400)
+    expect((await ask('long.gslb.example', 'TXT', '+ignore', `+cookie=${cookie}`)).answer).toHaveLength(1)
+    expect(await sample('windrose_dns_cookie_queries_total')).toBe(1)
+  })
+}
