@@ -47,6 +47,7 @@ export async function writeDebianPackage(folder, out, { version, date, processor
   await symlink(`../lib/windrose/${version}/bin/windrose.js`, join(folder, 'usr/bin/windrose'))
 
   await cp(join(DEPLOY, 'systemd'), join(folder, 'usr/lib/systemd/system'), { recursive: true })
+  await cp(join(DEPLOY, 'drop-ins'), join(folder, 'usr/share/windrose'), { recursive: true })
   const file = (name) => readFile(join(DEPLOY, 'debian', name), 'utf8')
   for (const name of ['windrose.yaml', 'gslb.example.zone']) await place(`etc/windrose/${name}`, await file(name))
   for (const name of ['windrose-agent', 'windrose-geo'])

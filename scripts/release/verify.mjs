@@ -12,6 +12,7 @@ import { verifyDebianPackage, verifyDebianUpgrade } from './verify/debian-packag
 import { verifyArm64, verifyCompose, verifyImage } from './verify/image.mjs'
 import { verifyNpmPackage } from './verify/npm-package.mjs'
 import { claim } from './verify/outcome.mjs'
+import { verifyXdpDropIn } from './verify/xdp-drop-in.mjs'
 
 const out = join(ROOT, 'release')
 const { version } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'))
@@ -24,6 +25,7 @@ try {
   const windrose = await verifyNpmPackage(join(out, `windrose-${version}.tgz`), room)
   verifyDebianPackage(join(out, `windrose_${version}_amd64.deb`), join(room, 'debian'))
   verifyDebianUpgrade(join(out, `windrose_${version}_amd64.deb`), join(room, 'debian'), version)
+  verifyXdpDropIn(join(room, 'debian'))
   verifyImage(join(out, `windrose-${version}-image-amd64.tar`), join(room, 'amd64'))
   await verifyArm64(join(out, `windrose-${version}-image-arm64.tar`), join(room, 'arm64'), version)
   verifyCompose(join(ROOT, 'deploy/container/compose.yaml'), join(out, '.work'))

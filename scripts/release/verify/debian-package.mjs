@@ -7,7 +7,8 @@ import { claim, figure } from './outcome.mjs'
 
 /** A clean Debian 12 with systemd, booted in namespaces of its own, does what docs/how-to/install.md says, word for word. */
 export function verifyDebianPackage(file, root) {
-  execFileSync('mmdebstrap', ['--quiet', '--variant=minbase', '--include=systemd,systemd-sysv,dbus', 'bookworm', root])
+  const include = '--include=systemd,systemd-sysv,dbus,iproute2,ethtool'
+  execFileSync('mmdebstrap', ['--quiet', '--variant=minbase', include, 'bookworm', root])
   cpSync(file, join(root, 'root', basename(file)))
   const page = readFileSync(join(ROOT, 'docs/how-to/install.md'), 'utf8').split('\n## npm')[0]
   const commands = [...page.matchAll(/^# ((?:apt|windrose|systemctl|tar) .*)$/gm)].map(([, command]) => command)
@@ -92,7 +93,7 @@ readlink /proc/$(systemctl show --property MainPID --value windrose)/exe
 }
 
 /** Boots a folder with its own systemd, without a network, runs a command in it, and ends it. Gives what the command says. */
-function runBooted(root, command) {
+export function runBooted(root, command) {
   // systemd gives services mounts of their own, and can only where / is a mount.
   const boot = `mount --bind ${root} ${root}
     mount -t proc proc ${root}/proc

@@ -81,6 +81,7 @@ const FAULTS: Readonly<Record<string, readonly [alert: string, metrics: Series]>
   'two servers have one name': ['WindroseProblem', problem('name_in_use')],
   'a thread crashes': ['WindroseThreadsCrash', { 'windrose_thread_restarts_total{thread="udp-0"}': RISING }],
   'an unexpected error in windrose': ['WindroseProblem', problem('unexpected_error')],
+  '[AF_XDP](how-to/xdp.md) cannot be used on an interface': ['WindroseProblem', problem('xdp_unused')],
   'the disk is full': ['WindroseProblem', problem('state_not_saved')],
   'the port is in use': ['WindroseDown', { up: ALWAYS(0) }],
   'the clock is wrong': ['WindroseClockWrong', { windrose_time_seconds: '100+60x30' }],
