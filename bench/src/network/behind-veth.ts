@@ -1,6 +1,7 @@
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { type Peer, type RunningPeer, startPeer } from '../peers/peer.ts'
+import { setTimeout as pause } from 'node:timers/promises'
+import { isAnswering, type Peer, type RunningPeer, startPeer } from '../peers/peer.ts'
 import { type Bench, takePort } from '../suites/bench.ts'
 import { WORLD } from '../world/world.ts'
 import { datagramsReceived, packetsReceived } from './counters.ts'
@@ -32,8 +33,9 @@ export async function withPeersBehindVeth<T>(
       const place = { folder, port, database: bench.database, pair }
       servers.push({ ...(await startPeer(peer, WORLD, place, bench.serverCore)), pair })
     }
+    const checks = await Promise.all(servers.filter(({ peer }) => peer.usesXdp).map(watchXdp))
     const result = await use(servers)
-    for (const server of servers) if (server.peer.usesXdp) checkXdp(server)
+    for (const check of checks) check()
     return result
   } finally {
     for (const server of servers) await server.stop()
@@ -41,13 +43,28 @@ export async function withPeersBehindVeth<T>(
   }
 }
 
-/** The first queries may arrive before the XDP program is attached. */
+const XDP_START_MS = 30_000
+const ASK_AGAIN_MS = 100
+/** A socket may still hold some of the queries from the start. */
 const OVER_SOCKETS_MAX = 0.001
 
-function checkXdp({ peer, pid, pair, output }: PeerBehindVeth): void {
-  const [overSockets, responses] = [datagramsReceived(pid), packetsReceived(pair.device)]
-  if (overSockets <= responses * OVER_SOCKETS_MAX) return
-  throw new Error(
-    `${peer.name} did not answer over AF_XDP: its sockets received ${overSockets} queries, for ${responses} responses\n${output()}`,
-  )
+/**
+ * Waits for an answer that no socket has seen, because the sockets of windrose answer first. Returns a function that throws if they
+ * have answered since.
+ */
+async function watchXdp({ peer, pid, pair, target, output }: PeerBehindVeth): Promise<() => void> {
+  const failure = (why: string): Error => new Error(`${peer.name} did not answer over AF_XDP: ${why}\n${output()}`)
+  const end = performance.now() + XDP_START_MS
+  let before = datagramsReceived(pid)
+  while (!(await isAnswering(target, () => true)) || datagramsReceived(pid) > before) {
+    if (performance.now() > end) throw failure(`its sockets still answer after ${XDP_START_MS / 1000} s`)
+    await pause(ASK_AGAIN_MS)
+    before = datagramsReceived(pid)
+  }
+  return () => {
+    const [overSockets, responses] = [datagramsReceived(pid) - before, packetsReceived(pair.device)]
+    if (overSockets > responses * OVER_SOCKETS_MAX) {
+      throw failure(`its sockets received ${overSockets} queries, for ${responses} responses`)
+    }
+  }
 }

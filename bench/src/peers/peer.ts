@@ -134,7 +134,8 @@ function nameOf(text: string): Uint8Array {
   return name
 }
 
-function isAnswering(target: Target, isRight: (answer: Uint8Array) => boolean): Promise<boolean> {
+/** Sends the query of `untilAnswering` once. */
+export function isAnswering(target: Target, isRight: (answer: Uint8Array) => boolean): Promise<boolean> {
   return new Promise((resolve) => {
     const socket = createSocket('udp4')
     const done = (answered: boolean): void => {

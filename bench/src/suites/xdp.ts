@@ -1,3 +1,4 @@
+import { setTimeout as pause } from 'node:timers/promises'
 import { alternate, type Sample } from '../measure/sample.ts'
 import { median, medianInterval, ratios } from '../measure/statistics.ts'
 import { withPeersBehindVeth } from '../network/behind-veth.ts'
@@ -12,14 +13,18 @@ import { checkAnswers, closedLoop } from './closed-loop.ts'
 import { STEERED } from './workloads.ts'
 
 const PEERS = [windroseOverXdp, windroseOverSockets, gdnsd, xdpEcho]
+const COMPILE_MS = 2000
 
 /** Measures the CPU cost of a query over a veth pair, for the answering thread and for the whole machine. */
 export const xdp: Suite = async (bench) => {
-  const samples = await withPeersBehindVeth(bench, PEERS, (servers) => {
+  const samples = await withPeersBehindVeth(bench, PEERS, async (servers) => {
     bench.say(`over a veth pair: ${STEERED.name}`)
     const load = closedLoop(bench, STEERED, WORLD)
     // A generator that spins would fill its core, whatever a query costs.
     const contenders = servers.map((server) => ({ server, load: { ...load, pace: { ...load.pace, rests: true } } }))
+    // V8 compiles in the background, and gets little of the core while a server is under load.
+    await alternate(bench.generator, contenders, 1)
+    await pause(COMPILE_MS)
     return alternate(bench.generator, contenders, bench.rounds)
   })
   const of = (peer: Peer): Sample[] => samples[PEERS.indexOf(peer)]!
