@@ -3,15 +3,27 @@ import { loadLibc } from './libc.ts'
 
 /** mallopt(3). */
 const M_TRIM_THRESHOLD = -1
+const M_MMAP_THRESHOLD = -3
 
-/** glibc raises its limit to twice the largest block that was freed, a geo database, and then keeps that much for each thread. */
-const SPARE_OCTETS: number = 256 * 1024
+/** Larger blocks come from the system each time. glibc no longer adapts this limit once any of its limits was set. */
+const BLOCK_OCTETS_MAX: number = 8 * 1024 * 1024
+
+/** Free octets that glibc may keep for each thread. By itself it allows twice the largest block that was freed: a geo database. */
+const SPARE_OCTETS = { idle: 256 * 1024, busy: 16 * 1024 * 1024 } as const
 
 /** The pause of a collection grows with the heap, and what a start leaves behind matters only beside a small one. */
 const HEAP_OCTETS_MAX: number = 32 * 1024 * 1024
 
 /** By then the first answers are given, and the first probes are made. */
 const SETTLED_MS = 1500
+
+/** Call it when a thread for heavy work starts. Until `returnMemory`, freed memory is used again without asking the system. */
+export async function holdMemory(): Promise<void> {
+  const libc = await loadLibc()
+  if ('problem' in libc) return
+  libc.mallopt(M_MMAP_THRESHOLD, BLOCK_OCTETS_MAX)
+  libc.mallopt(M_TRIM_THRESHOLD, SPARE_OCTETS.busy)
+}
 
 /**
  * Returns the memory of ended threads to the system, which glibc would keep: a fifth of a small server's after 60 reloads. Takes
@@ -20,7 +32,7 @@ const SETTLED_MS = 1500
 export async function returnMemory(): Promise<void> {
   const libc = await loadLibc()
   if ('problem' in libc) return
-  libc.mallopt(M_TRIM_THRESHOLD, SPARE_OCTETS)
+  libc.mallopt(M_TRIM_THRESHOLD, SPARE_OCTETS.idle)
   libc.malloc_trim(0)
 }
 

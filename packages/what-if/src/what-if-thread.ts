@@ -1,6 +1,6 @@
 import { setImmediate as turn } from 'node:timers/promises'
 import { Worker } from 'node:worker_threads'
-import { keptFile, returnMemory } from '@windrose/system'
+import { holdMemory, keptFile, returnMemory } from '@windrose/system'
 import type { WhatIfResult, WhatIfRunner, WhatIfTask } from './what-if-task.ts'
 
 /**
@@ -70,6 +70,7 @@ export class WhatIfThread implements WhatIfRunner {
 
   #start(): Worker {
     const { megabytes } = this.#limits
+    void holdMemory()
     const worker = new Worker(keptFile(this.#entry), {
       name: 'what-if',
       resourceLimits: { maxOldGenerationSizeMb: megabytes, maxYoungGenerationSizeMb: YOUNG_MEGABYTES },

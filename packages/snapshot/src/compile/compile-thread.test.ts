@@ -2,7 +2,10 @@ import { Worker } from 'node:worker_threads'
 import { compileWithin } from './compile-thread.ts'
 
 // It is called when a thread ends, which may be after the last test.
-jest.mock('@windrose/system/return-memory', () => ({ returnMemory: async () => undefined }))
+jest.mock('@windrose/system/return-memory', () => ({
+  holdMemory: async () => undefined,
+  returnMemory: async () => undefined,
+}))
 
 const entry = (source: string): URL => new URL(`data:text/javascript,${encodeURIComponent(source)}`)
 

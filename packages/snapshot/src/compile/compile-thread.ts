@@ -1,6 +1,6 @@
 import { setFlagsFromString } from 'node:v8'
 import { Worker } from 'node:worker_threads'
-import { keptFile, returnMemory } from '@windrose/system'
+import { holdMemory, keptFile, returnMemory } from '@windrose/system'
 import type {
   Compiled,
   CompiledZones,
@@ -72,6 +72,8 @@ function run<Result>(
     // The system may allow no more threads at the moment.
     return { loaded: Promise.resolve(), result: Promise.resolve(failure((error as Error).message, 'not started')) }
   }
+  // At the start glibc still has its own limits.
+  if (isBehind) void holdMemory()
   let late: NodeJS.Timeout | undefined
   const result = new Promise<Result | CompileRefusal>((resolve) => {
     const fail = (why: string): void => resolve(failure(why, 'ended'))
