@@ -4,7 +4,7 @@ import { HOSTS_MAX } from '@windrose/config'
 import { Rtype, readName } from '@windrose/dns'
 import { steeredNames } from '@windrose/snapshot'
 import { linkZones, recordsAt } from '@windrose/zone'
-import { compileFirst } from '../first-load.ts'
+import { compileFirst, withSavedState } from '../first-load.ts'
 import { CONFIG, inlineCompiler, openFixture, type ServerFixture, ZONE } from '../testing/server.ts'
 import { serviceOfHost } from './service-of-host.ts'
 import { findHostProblems } from './watch-hosts.ts'
@@ -103,7 +103,8 @@ test('the first compilation of a start has the hosts of the saved lists, and cop
   mkdirSync(join(server.directory, 'state'), { recursive: true })
   const lines = server.fleet.sources.lists.map((one) => `${JSON.stringify(one)}\n`)
   writeFileSync(join(server.directory, 'state/sources.jsonl'), lines.join(''))
-  const compiled = await compileFirst({ compiler: inlineCompiler, configFile: server.configFile, log: server.log })
+  const options = { compiler: inlineCompiler, configFile: server.configFile, log: server.log }
+  const compiled = await withSavedState(await compileFirst(options), options)
   expect(endpointsOf(SHOP, compiled)).toEqual([`${SHOP}/iad/192.0.2.9`])
   const copy = linkZones([{ apex: readName('gslb.example.com.'), image: compiled.copies[0].image }])
   const addresses = recordsAt(copy, readName(`${SHOP}.`), Rtype.A).map(({ rdata }) => rdata.join('.'))

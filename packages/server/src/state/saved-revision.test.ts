@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { packRevision, type RevisionFiles } from '@windrose/config'
 import { exportZone } from '@windrose/snapshot'
 import { compileEverything } from '@windrose/snapshot/compile/compile-everything'
-import { compileFirst } from '../first-load.ts'
+import { compileFirst, withSavedState } from '../first-load.ts'
 import { CONFIG, inlineCompiler, openFixture, type ServerFixture, ZONE } from '../testing/server.ts'
 import { readSavedRevision, saveRevision } from './saved-revision.ts'
 
@@ -26,7 +26,10 @@ afterEach(() => server.close())
 
 const isApplied = ({ configuration }) => configuration.endpoints.some(({ endpoint }) => endpoint.id.includes('2.33'))
 const served = () => server.served.current.compiled
-const start = () => compileFirst({ compiler: inlineCompiler, configFile: server.configFile, log: server.log })
+async function start() {
+  const options = { compiler: inlineCompiler, configFile: server.configFile, log: server.log }
+  return withSavedState(await compileFirst(options), options)
+}
 
 test('an applied revision outlasts reloads and renewals, and ends with revisions: off', async () => {
   const { reloader } = server
