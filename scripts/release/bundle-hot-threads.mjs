@@ -11,6 +11,8 @@ export function bundleHotThreads(options) {
   return build({
     ...options,
     splitting: false,
+    // A field that is undefined until the constructor sets it would be no constant either.
+    tsconfigRaw: { compilerOptions: { useDefineForClassFields: false } },
     plugins: [requireBuiltIns, ...options.plugins],
     banner: { js: `${options.banner.js}\nawait (async () => {` },
     footer: { js: '})()' },
