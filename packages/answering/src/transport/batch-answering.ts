@@ -42,39 +42,49 @@ export interface BatchAnswering {
 /** Runs `practise`, whose queries are not counted, limited or relayed. It calls `setTime` before each batch. */
 export type Rehearse = (practise: (setTime: () => void) => void) => void
 
+/**
+ * A query passes through many small functions. With these limits V8 inlines most of them, which saves a quarter of their time.
+ * Higher ones save little more, and compiling then takes tens of megabytes.
+ */
+const INLINING_FLAGS: string = [
+  '--max-inlined-bytecode-size=600',
+  '--max-inlined-bytecode-size-cumulative=5500',
+  '--max-inlined-bytecode-size-absolute=6000',
+].join(' ')
+
 /** Sets up the name server in a thread that has no event loop. */
 export function answerInBatches(data: ThreadData, relay?: Relay): BatchAnswering & { readonly rehearse: Rehearse } {
-  // A query passes through many small functions. This lets V8 inline more of them, which saves a fifth of their time.
-  setFlagsFromString('--max-inlined-bytecode-size-cumulative=4000')
+  setFlagsFromString(INLINING_FLAGS)
   const { cells, counters, protection, snapshot } = data
   const ambient: Ambient = { random: createRandom(), counters, protection, sign, checkTsig }
   const runtime = new Runtime({ ...ambient, ...(relay && { relay }) }, snapshot, data.load, data.questions)
   const intake = new SnapshotIntake(runtime, data.port, cells)
   const sampler = new QuerySampler(new SampleRing(data.samples), cells, runtime.random())
   const recorder = new QueryRecorder(runtime, cells, new QueryRing(data.queries))
-  let used = runtime
+  // Not a variable: V8 takes a field for a constant until it changes, and compiles the runtime's addresses into the code.
+  const used = { runtime }
   return {
     cells,
-    prefetch: (batch) => prefetch(batch, used),
+    prefetch: (batch) => prefetch(batch, used.runtime),
     // Not `sampler.around`: V8 inlines `respond` only where a call has a single target.
     answer: (exchange) => {
       const weight = sampler.begin()
-      const length = respond(exchange, used)
-      if (weight > 0 && used === runtime) sampler.end(exchange, length, weight)
+      const length = respond(exchange, used.runtime)
+      if (weight > 0 && used.runtime === runtime) sampler.end(exchange, length, weight)
       return length
     },
     answerAndLog: sampler.around((exchange) => recorder.answer(exchange)),
     takeNews: () => intake.keepUp(),
     goesOn: () => {
-      // Also while there are no queries: otherwise an old snapshot would stay in memory.
-      intake.keepUp()
+      // Also while there are no queries: otherwise an old snapshot would stay in memory. `keepUp` alone would read the clock.
+      if (Atomics.load(cells, WorkerCell.snapshotVersion) !== cells[WorkerCell.takenVersion]) intake.keepUp()
       return Atomics.load(cells, WorkerCell.stop) === 0
     },
     rehearse: (practise) => {
       const apart = { counters: new Float64Array(COUNTER_CELLS), protection: { ...protection, gains: createGains(0) } }
-      used = new Runtime({ ...ambient, ...apart }, snapshot)
-      practise(() => used.protection!.setTime(Date.now()))
-      used = runtime
+      used.runtime = new Runtime({ ...ambient, ...apart }, snapshot)
+      practise(() => used.runtime.protection!.setTime(Date.now()))
+      used.runtime = runtime
     },
   }
 }
