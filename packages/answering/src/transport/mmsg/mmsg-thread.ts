@@ -1,5 +1,5 @@
 import { parentPort } from 'node:worker_threads'
-import { loadLibc, nameThread, preferThread } from '@windrose/system'
+import { loadLibc, nameThread, preferThread, shrinkHeap } from '@windrose/system'
 import { ThreadRelay } from '../../relay/thread-relay.ts'
 import { receiveOrder } from '../../threads/receive-order.ts'
 import type { ListenOutcome, ThreadData } from '../../threads/thread-data.ts'
@@ -11,7 +11,7 @@ import type { MmsgOrder } from './mmsg-transport.ts'
 import { warmUp } from './warm-up.ts'
 
 /** Entry point of a batched UDP thread. It answers until it is stopped, and has nothing to close. */
-const data = await receiveOrder<ThreadData & MmsgOrder>()
+const [data] = await Promise.all([receiveOrder<ThreadData & MmsgOrder>(), shrinkHeap()])
 const { cells, port, sockets } = data
 const libc = await loadLibc()
 if ('problem' in libc) throw new Error(libc.problem)
