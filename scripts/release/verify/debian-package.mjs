@@ -59,7 +59,9 @@ export function verifyDebianUpgrade(file, root, version) {
   const lib = join(tree, 'usr/lib/windrose')
   renameSync(join(lib, version), join(lib, next))
   const named = ['DEBIAN/control', `usr/lib/windrose/${next}/bin/windrose.js`, `usr/lib/windrose/${next}/dist/bundle`]
-  const change = `grep -rlF '${version}' ${named.join(' ')} | xargs sed -i 's/${version}/${next}/'`
+  // Not inside an address such as 192.0.2.0.
+  const whole = `(^|[^0-9.])${version.replaceAll('.', '[.]')}`
+  const change = `grep -rlF '${version}' ${named.join(' ')} | xargs sed -Ei 's/${whole}/\\1${next}/g'`
   execFileSync('sh', ['-c', change], { cwd: tree })
   rmSync(join(tree, 'usr/bin/windrose'))
   symlinkSync(`../lib/windrose/${next}/bin/windrose.js`, join(tree, 'usr/bin/windrose'))
