@@ -1,9 +1,10 @@
-import { BATCH_MAX, Exchange, type PacketBatch, viewOf } from '@windrose/nameserver'
+import { BATCH_MAX, copyOctets, Exchange, type PacketBatch, viewOf } from '@windrose/nameserver'
 import { familyAt, findIpHeader, HEADERS_MAX, headersBefore, Ipv4, Ipv6, NO_QUERY, QUERY_MAX } from './frame.ts'
+import { BLOCK_OCTETS } from './reply-frame.ts'
 import { FRAME_OCTETS } from './xdp-socket.ts'
 
-/** What fits into a frame after any headers, in whole words. */
-export const RESPONSE_MAX: number = (FRAME_OCTETS - HEADERS_MAX) & ~3
+/** What fits into a frame after any headers, in whole blocks. */
+export const RESPONSE_MAX: number = (FRAME_OCTETS - HEADERS_MAX) & -BLOCK_OCTETS
 
 /* The memory of a batch: the lengths of its queries, then a slot for each, with the source address before the message. */
 const SLOTS: number = 4 * BATCH_MAX
@@ -58,9 +59,9 @@ export class FrameBatch implements PacketBatch {
     this.families[slot] = family
     this.lengths[slot] = end - message
     const to = startOf(slot)
-    if (family === 4) this.#copy(frames, ip + Ipv4.source, to - SOURCE_OCTETS, 4)
-    else this.#copy(frames, ip + Ipv6.source, to - SOURCE_OCTETS, 16)
-    this.#copy(frames, message, to, end - message)
+    if (family === 4) this.view.setInt32(to - SOURCE_OCTETS, frames.getInt32(ip + Ipv4.source))
+    else copyOctets(frames, ip + Ipv6.source, SOURCE_OCTETS, this.view, to - SOURCE_OCTETS)
+    copyOctets(frames, message, end - message, this.view, to)
   }
 
   /** The exchange for the query in a slot. */
@@ -80,12 +81,6 @@ export class FrameBatch implements PacketBatch {
       return Array.from(this.starts, (start) => this.octets.subarray(start, start + room))
     })
     this.#views = this.#packets.map(viewOf)
-  }
-
-  /** Copies whole words. For so few, a loop is faster than a call. */
-  #copy(frames: DataView, from: number, to: number, length: number): void {
-    const { view } = this
-    for (let at = 0; at < length; at += 4) view.setInt32(to + at, frames.getInt32(from + at, true), true)
   }
 }
 

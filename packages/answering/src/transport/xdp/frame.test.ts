@@ -138,7 +138,7 @@ test.each([
   [1500, 'IPv4', 1472, FOUR],
   [1280, 'IPv6', 1232, SIX],
   [1500, 'IPv6 with a tag', 1452, { ...SIX, tags: [0x8100_0001] }],
-  [9000, 'IPv4', 1976, FOUR],
+  [9000, 'IPv4', 1968, FOUR],
 ])('the MTU %i limits a response over %s to %i octets', (mtu, _, room, datagram) => {
   expect(receive(composeFrame(datagram), mtu).batch.open(0).out).toHaveLength(room)
 })

@@ -1,4 +1,7 @@
-import { Ethernet, familyAt, Ipv4, Ipv6, PLAIN_IPV4, PROTOCOL_UDP, Udp } from './frame.ts'
+import { Ethernet, familyAt, Ipv4, Ipv6, PLAIN_IPV4, PROTOCOL_UDP, TAG_OCTETS, Udp } from './frame.ts'
+
+/** Messages are copied in whole blocks, because a turn of a loop costs more than a word does. */
+export const BLOCK_OCTETS = 16
 
 /** Composes the frames of responses. Each goes back the way that its query came: same neighbour, same tags. */
 export class ReplyComposer {
@@ -6,7 +9,7 @@ export class ReplyComposer {
   readonly #messages: DataView
   readonly #random: () => number
 
-  /** `frames` has the frames of queries and responses, `messages` the DNS messages, with four spare octets after each. */
+  /** `frames` has the frames of queries and responses, `messages` the DNS messages, with BLOCK_OCTETS to spare after each. */
   constructor(frames: DataView, messages: DataView, random: () => number) {
     this.#frames = frames
     this.#messages = messages
@@ -14,15 +17,17 @@ export class ReplyComposer {
   }
 
   /**
-   * Writes the frame at `to` that answers the frame at `from`, whose IP header is at `ip`. Returns its length. Up to three octets
-   * after it are overwritten.
+   * Writes the frame at `to` that answers the frame at `from`, whose IP header is at `ip`. Returns its length. The rest of
+   * the message's last block is overwritten too.
    */
   compose(from: number, ip: number, to: number, message: number, length: number): number {
     const frames = this.#frames
     this.#copyMac(from + Ethernet.source, to + Ethernet.destination)
     this.#copyMac(from + Ethernet.destination, to + Ethernet.source)
-    for (let at = Ethernet.type; at < ip - from; at += 2) frames.setUint16(to + at, frames.getUint16(from + at))
     const toIp = to + ip - from
+    for (let at = Ethernet.type; at < ip - from - 2; at += TAG_OCTETS)
+      frames.setInt32(to + at, frames.getInt32(from + at))
+    frames.setUint16(toIp - 2, frames.getUint16(ip - 2))
     const udpLength = Udp.octets + length
     const isIpv4 = familyAt(frames, ip) === 4
     const ipOctets = isIpv4 ? Ipv4.octets : Ipv6.octets
@@ -41,7 +46,9 @@ export class ReplyComposer {
   /** Like the sockets, it lets routers fragment, with an identification that nobody can predict. Returns the sum of the addresses. */
   #writeIpv4(from: number, to: number, udpLength: number): number {
     const frames = this.#frames
-    const addresses = this.#swapWords(from + Ipv4.source, to + Ipv4.source, 4)
+    const addresses =
+      copyWord(frames, from + Ipv4.destination, frames, to + Ipv4.source) +
+      copyWord(frames, from + Ipv4.source, frames, to + Ipv4.destination)
     const first = (PLAIN_IPV4 << 24) | (Ipv4.octets + udpLength)
     const second = this.#random() << 16
     const third = (HOP_LIMIT << 24) | (PROTOCOL_UDP << 16)
@@ -53,37 +60,23 @@ export class ReplyComposer {
 
   /** Returns the sum of the addresses. */
   #writeIpv6(from: number, to: number, udpLength: number): number {
-    this.#frames.setInt32(to, 6 << 28)
-    this.#frames.setInt32(to + Ipv6.length, (udpLength << 16) | (PROTOCOL_UDP << 8) | HOP_LIMIT)
-    return this.#swapWords(from + Ipv6.source, to + Ipv6.source, 16)
-  }
-
-  /** Copies two neighbouring addresses of this length in the opposite order. Returns their sum. */
-  #swapWords(from: number, to: number, length: number): number {
     const frames = this.#frames
-    let sum = 0
-    for (let at = 0; at < length; at += 4) {
-      const source = frames.getInt32(from + at)
-      const destination = frames.getInt32(from + length + at)
-      frames.setInt32(to + at, destination)
-      frames.setInt32(to + length + at, source)
-      sum += halves(source) + halves(destination)
-    }
-    return sum
+    frames.setInt32(to, 6 << 28)
+    frames.setInt32(to + Ipv6.length, (udpLength << 16) | (PROTOCOL_UDP << 8) | HOP_LIMIT)
+    return (
+      copyBlock(frames, from + Ipv6.destination, frames, to + Ipv6.source) +
+      copyBlock(frames, from + Ipv6.source, frames, to + Ipv6.destination)
+    )
   }
 
   /** Returns the sum of the message. */
   #copyMessage(from: number, to: number, length: number): number {
-    const frames = this.#frames
     const messages = this.#messages
-    // The last word is padded with zeros.
-    messages.setInt32(from + length, 0)
+    // The last block is padded with zeros.
+    messages.setFloat64(from + length, 0)
+    messages.setFloat64(from + length + 8, 0)
     let sum = 0
-    for (let at = 0; at < length; at += 4) {
-      const word = messages.getInt32(from + at)
-      frames.setInt32(to + at, word)
-      sum += halves(word)
-    }
+    for (let at = 0; at < length; at += BLOCK_OCTETS) sum += copyBlock(messages, from + at, this.#frames, to + at)
     return sum
   }
 
@@ -95,6 +88,23 @@ export class ReplyComposer {
 
 /** The default of Linux. */
 const HOP_LIMIT = 64
+
+/** Returns the sum of the block. */
+function copyBlock(source: DataView, from: number, target: DataView, to: number): number {
+  return (
+    copyWord(source, from, target, to) +
+    copyWord(source, from + 4, target, to + 4) +
+    copyWord(source, from + 8, target, to + 8) +
+    copyWord(source, from + 12, target, to + 12)
+  )
+}
+
+/** Returns the sum of the word. */
+function copyWord(source: DataView, from: number, target: DataView, to: number): number {
+  const word = source.getInt32(from)
+  target.setInt32(to, word)
+  return halves(word)
+}
 
 function halves(word: number): number {
   return (word >>> 16) + (word & 0xffff)
