@@ -11,14 +11,20 @@ const BLOCK_OCTETS_MAX: number = 8 * 1024 * 1024
 /** Free octets that glibc may keep for each thread. By itself it allows twice the largest block that was freed: a geo database. */
 const SPARE_OCTETS = { idle: 256 * 1024, busy: 16 * 1024 * 1024 } as const
 
+const LARGE_SERVER_OCTETS: number = 160 * 1024 * 1024
+
 /** The pause of a collection grows with the heap, and what a start leaves behind matters only beside a small one. */
 const HEAP_OCTETS_MAX: number = 32 * 1024 * 1024
 
 /** By then the first answers are given, and the first probes are made. */
 const SETTLED_MS = 1500
 
-/** Call it when a thread for heavy work starts. Until `returnMemory`, freed memory is used again without asking the system. */
+/**
+ * Call it when a thread for heavy work starts. Until `returnMemory`, a large server then uses freed memory again without asking
+ * the system. A small one would gain no time, and some of that memory is never returned.
+ */
 export async function holdMemory(): Promise<void> {
+  if (process.memoryUsage.rss() < LARGE_SERVER_OCTETS) return
   const libc = await loadLibc()
   if ('problem' in libc) return
   libc.mallopt(M_MMAP_THRESHOLD, BLOCK_OCTETS_MAX)

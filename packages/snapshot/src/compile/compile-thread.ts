@@ -72,8 +72,7 @@ function run<Result>(
     // The system may allow no more threads at the moment.
     return { loaded: Promise.resolve(), result: Promise.resolve(failure((error as Error).message, 'not started')) }
   }
-  // At the start glibc still has its own limits.
-  if (isBehind) void holdMemory()
+  void holdMemory()
   let late: NodeJS.Timeout | undefined
   const result = new Promise<Result | CompileRefusal>((resolve) => {
     const fail = (why: string): void => resolve(failure(why, 'ended'))
