@@ -1,9 +1,11 @@
+import { statSync } from 'node:fs'
 import { buildKey, type Configuration, stampOf } from '@windrose/config'
 import {
   type AreaMatcher,
   areaProblem,
   compileClientMaps,
   type Database,
+  isDefaultDatabase,
   mapPlaces,
   mapSpecKey,
   matcherKey,
@@ -56,12 +58,15 @@ export class Geographies {
     const now = this.#nowMs
     if (mapSpecs.length === 0) return { maps: [], databases: [], madeAt: now }
     const keys = mapSpecs.map((spec) => keyOf(databases, mapSpecKey(spec, now)))
-    const stamps = databases.map(stampOf)
-    const stamped = stamps.includes(undefined) ? [] : keys.map((key) => buildKey([stamps, key]))
+    const stamps = databases.map(stampOfDatabase)
+    const stamped = stamps.includes(undefined) ? [] : mapSpecs.map((spec) => buildKey([stamps, mapSpecKey(spec, now)]))
     const kept = new Map(before?.keys?.map((key, i) => [key, before.maps[i]!]))
     for (const [i, key] of stamped.entries()) if (kept.has(key)) this.#maps.set(keys[i]!, kept.get(key)!)
     const wanted = mapSpecs.filter((_, i) => !this.#maps.has(keys[i]!))
-    let summaries = before?.databases
+    let summaries: Geography['databases'] | undefined = before?.databases.map((summary, i) => ({
+      ...summary,
+      file: databases[i] ?? summary.file,
+    }))
     if (summaries === undefined || wanted.length > 0) {
       const places = this.places(databases, mapSpecs)
       if ('refusal' in places) return places
@@ -80,6 +85,11 @@ export class Geographies {
     this.#places.set(key, places)
     return places
   }
+}
+
+/** The included database is the same in the server's own copy of the program, which reloads use. */
+function stampOfDatabase(path: string): string | undefined {
+  return isDefaultDatabase(path) ? `included ${statSync(path, { throwIfNoEntry: false })?.size}` : stampOf(path)
 }
 
 function keyOf(files: readonly string[], spec = ''): string {
