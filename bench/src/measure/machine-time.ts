@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs'
+import { cpus } from 'node:os'
 
 /**
  * Nanoseconds for which the cores were not idle, from an arbitrary start, in steps of 10 ms: processes, kernel threads and
@@ -9,6 +10,13 @@ export function machineTime(): number {
   const cores = [...readFileSync('/proc/stat', 'utf8').matchAll(/^cpu\d+ \d+ \d+ \d+ (\d+) (\d+)/gm)]
   const now = performance.now() * 1e6
   return cores.reduce((sum, [, idle, iowait]) => sum + now - (Number(idle) + Number(iowait)) * NS_PER_TICK, 0)
+}
+
+/** Starts a measurement. Its function returns the share of the cores' time that a hypervisor has given to others since. */
+export function watchSteal(): () => number {
+  const stolen = (): number => Number(/^cpu +(?:\d+ ){7}(\d+)/.exec(readFileSync('/proc/stat', 'utf8'))![1])
+  const [before, start] = [stolen(), performance.now()]
+  return () => ((stolen() - before) * NS_PER_TICK) / ((performance.now() - start) * 1e6 * cpus().length)
 }
 
 const NS_PER_TICK = 1e7

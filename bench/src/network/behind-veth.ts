@@ -1,6 +1,7 @@
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
+import { watchSteal } from '../measure/machine-time.ts'
 import { isAnswering, type Peer, type RunningPeer, startPeer } from '../peers/peer.ts'
 import { type Bench, takePort } from '../suites/bench.ts'
 import { WORLD } from '../world/world.ts'
@@ -34,7 +35,9 @@ export async function withPeersBehindVeth<T>(
       servers.push({ ...(await startPeer(peer, WORLD, place, bench.serverCore)), pair })
     }
     const checks = await Promise.all(servers.filter(({ peer }) => peer.usesXdp).map(watchXdp))
+    const steal = watchSteal()
     const result = await use(servers)
+    bench.say(`steal time during these turns: ${(steal() * 100).toFixed(0)} %`)
     for (const check of checks) check()
     return result
   } finally {
