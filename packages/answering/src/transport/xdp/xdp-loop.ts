@@ -25,6 +25,8 @@ interface XdpLoopParts extends BatchAnswering {
  * ring, and have the kernel send them. While there are queries, sending is the only system call.
  */
 export class XdpLoop {
+  /** What `#prefetch` has read, so that the compiler cannot remove the reads. */
+  touched = 0
   readonly #parts: XdpLoopParts
   readonly #frames: DataView
   readonly #received: ReceiveRings
@@ -93,6 +95,7 @@ export class XdpLoop {
     const count = Math.min(received.waiting, BATCH_MAX)
     if (count === 0) return 0
     takeNews()
+    this.#prefetch(received.next, count)
     this.#read(received.next, count)
     received.take(count)
     this.#answerAll(answerAndLog !== undefined && cells[WorkerCell.logOneIn] !== 0 ? answerAndLog : answer)
@@ -100,6 +103,16 @@ export class XdpLoop {
     received.giveBack()
     this.#send(responses)
     return count
+  }
+
+  /** Another core has written the frames. Loads that do not depend on each other wait for memory together. */
+  #prefetch(first: number, count: number): void {
+    let touched = 0
+    for (let position = first; position < first + count; position++) {
+      const start = this.#received.startOf(position)
+      touched ^= this.#frames.getUint8(start) ^ this.#frames.getUint8(start + CACHE_LINE_OCTETS)
+    }
+    this.touched = touched
   }
 
   #read(first: number, count: number): void {
@@ -170,6 +183,7 @@ export class XdpLoop {
   }
 }
 
+const CACHE_LINE_OCTETS = 64
 const SEND_TRIES = 4
 const RETRY_MS = 1
 /** Answers after which V8 has compiled what most queries need. */
