@@ -97,7 +97,7 @@ The suites xdp and flood need root.
   --slice MS         length of one load (500)
   --soak SECONDS     length of the soak test (600)
   --changes N        reloads, rollouts and changes of health under load (100)
-  --write            put the report into bench/RESULTS.md, XDP.md, LOADING.md, SOURCES.md and ROLLOUT.md; with --only, into a file named after the suites
+  --write            put the report into bench/RESULTS.md, COST.md, XDP.md, LOADING.md, SOURCES.md and ROLLOUT.md; with --only, into a file named after the suites
 `
 
 async function main(): Promise<number> {
@@ -194,6 +194,7 @@ const IPV6_BLOCKS = 8192
 
 /** The pages of the suites that are not in RESULTS.md, so that no figure stands in two. The first suite names the file. */
 const OWN_PAGES: readonly { readonly title: string; readonly suites: readonly string[] }[] = [
+  { title: 'Processor time, start and memory', suites: ['cost', 'policies', 'start', 'memory'] },
   { title: 'AF_XDP', suites: ['xdp', 'flood'] },
   { title: 'Plan', suites: ['plan'] },
   { title: 'Proofs', suites: ['proof'] },
