@@ -38,9 +38,9 @@ function receive(frame: Uint8Array, mtu = 9000) {
   const batch = new FrameBatch(batchMemory)
   batch.clear(mtu)
   batch.add(frames, START, START + frame.length)
-  const reply = (response: Uint8Array, random = 0): Uint8Array => {
+  const reply = (response: Uint8Array, id = 0): Uint8Array => {
     batch.open(0).out.set(response)
-    const composer = new ReplyComposer(frames, batch.view, () => random)
+    const composer = new ReplyComposer(frames, batch.view, () => id)
     const length = composer.compose(START, batch.ipHeaders[0]!, FRAME_OCTETS, batch.starts[0]!, response.length)
     expect(memory.subarray(2 * FRAME_OCTETS).every((octet) => octet === 0xee)).toBe(true)
     return memory.subarray(FRAME_OCTETS, FRAME_OCTETS + length)
@@ -51,13 +51,13 @@ function receive(frame: Uint8Array, mtu = 9000) {
 test('any query is read with its source, and any response goes back its way with right lengths and checksums', () => {
   const anyResponse = fc.oneof(octets(12, RESPONSE_MAX), fc.constant(new Uint8Array(RESPONSE_MAX).fill(0xff)))
   fc.assert(
-    fc.property(anyDatagram, anyResponse, fc.integer(), (query, response, random) => {
+    fc.property(anyDatagram, anyResponse, fc.nat(0xffff), (query, response, id) => {
       const { batch, reply } = receive(composeFrame(query))
       const { packet, length, source, family } = batch.open(0)
       expect(packet.slice(0, length)).toEqual(query.payload)
       expect(heldQueries(batchMemory, 0, batch.count)).toEqual([query.payload])
       expect(printAddress(source.slice(0, family === 4 ? 4 : 16))).toBe(query.source)
-      expect(readFrame(reply(response, random))).toEqual({
+      expect(readFrame(reply(response, id))).toEqual({
         sourceMac: query.destinationMac,
         destinationMac: query.sourceMac,
         tags: query.tags,

@@ -7,13 +7,13 @@ export const BLOCK_OCTETS = 16
 export class ReplyComposer {
   readonly #frames: DataView
   readonly #messages: DataView
-  readonly #random: () => number
+  readonly #nextId: () => number
 
   /** `frames` has the frames of queries and responses, `messages` the DNS messages, with BLOCK_OCTETS to spare after each. */
-  constructor(frames: DataView, messages: DataView, random: () => number) {
+  constructor(frames: DataView, messages: DataView, nextId: () => number) {
     this.#frames = frames
     this.#messages = messages
-    this.#random = random
+    this.#nextId = nextId
   }
 
   /**
@@ -43,14 +43,14 @@ export class ReplyComposer {
     return udp + udpLength - to
   }
 
-  /** Like the sockets, it lets routers fragment, with an identification that nobody can predict. Returns the sum of the addresses. */
+  /** Like the sockets, it lets routers fragment. Returns the sum of the addresses. */
   #writeIpv4(from: number, to: number, udpLength: number): number {
     const frames = this.#frames
     const addresses =
       copyWord(frames, from + Ipv4.destination, frames, to + Ipv4.source) +
       copyWord(frames, from + Ipv4.source, frames, to + Ipv4.destination)
     const first = (PLAIN_IPV4 << 24) | (Ipv4.octets + udpLength)
-    const second = this.#random() << 16
+    const second = this.#nextId() << 16
     const third = (HOP_LIMIT << 24) | (PROTOCOL_UDP << 16)
     frames.setInt32(to, first)
     frames.setInt32(to + 4, second)

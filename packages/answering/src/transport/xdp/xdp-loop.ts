@@ -3,11 +3,11 @@ import { BATCH_MAX } from '@windrose/nameserver'
 import type { Libc } from '@windrose/system'
 import * as linux from '../../sockets/linux.ts'
 import { RECEIVE_TIMEOUT_MS, sharedOctets } from '../../sockets/udp-socket.ts'
-import { createRandom } from '../../threads/random.ts'
 import { WorkerCell } from '../../threads/worker-cells.ts'
 import type { BatchAnswering } from '../batch-answering.ts'
 import { rest } from '../rest.ts'
 import { FrameBatch } from './frame-batch.ts'
+import { createPacketIds } from './packet-ids.ts'
 import { ReplyComposer } from './reply-frame.ts'
 import { ReceiveRings, SendRings } from './rings.ts'
 import { RECEIVE_FRAMES, type SocketMappings } from './xdp-socket.ts'
@@ -48,7 +48,7 @@ export class XdpLoop {
     this.#received = new ReceiveRings(libc, mappings)
     this.#sent = new SendRings(libc, mappings)
     this.#batch = new FrameBatch(parts.batch)
-    this.#composer = new ReplyComposer(this.#frames, this.#batch.view, createRandom())
+    this.#composer = new ReplyComposer(this.#frames, this.#batch.view, createPacketIds())
     new Int32Array(this.#poll.buffer).set([fd, linux.POLLIN])
     this.#pollAddress = libc.addressOf(this.#poll)
   }

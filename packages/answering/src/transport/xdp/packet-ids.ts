@@ -1,0 +1,16 @@
+import { randomFillSync } from 'node:crypto'
+
+/**
+ * Identifications for IPv4 packets. They must be secret: whoever can predict one can forge the second fragment of a response
+ * (RFC 9715). The system is asked for many at a time.
+ */
+export function createPacketIds(): () => number {
+  const ids = new Uint16Array(IDS)
+  let left = 0
+  return () => {
+    if (left === 0) left = randomFillSync(ids).length
+    return ids[--left]!
+  }
+}
+
+const IDS = 2048
