@@ -105,11 +105,14 @@ describeAsRoot('a server with AF_XDP', () => {
     expect(lost).toBe(0)
   })
 
-  test('loses only the fatal query when a thread crashes, and answers over AF_XDP again', async () => {
+  test('loses only the fatal query when a thread crashes, and the sockets answer until it is back', async () => {
     server = await startWired(network, 'xdp: [eth0]', { node: FATAL_NAME })
     await untilOverXdp()
     const fatal = composeQuery({ name: 'fatal.gslb.example', id: 0 })
-    for (let crashes = 1; crashes <= 2; crashes++) {
+    let crashes = 0
+    // Each crash delays the next start further, so at last the queries come before the new thread.
+    while (crashes < 2 || (await server.counted()).udp === 0) {
+      crashes++
       client.send(fatal)
       const count = (text: string): number => server.running.output.split(text).length - 1
       await eventually(
@@ -119,7 +122,7 @@ describeAsRoot('a server with AF_XDP', () => {
       for (let i = 0; i < 20; i++) expect(await isAnswered()).toBe(true)
       await untilOverXdp()
     }
-    expect((await server.status()).threads.find(({ name }) => name === 'xdp-eth0-0')?.restarts).toBe(2)
+    expect((await server.status()).threads.find(({ name }) => name === 'xdp-eth0-0')?.restarts).toBe(crashes)
   })
 
   test('counts what the kernel drops while the process stands still, and then answers all that waited', async () => {
@@ -214,10 +217,11 @@ describeAsRoot('a server with AF_XDP', () => {
       { through: ['prlimit', '--memlock=65536', ...granting(FOR_XDP.slice(0, -1))] },
       /too little memory may be locked/,
     ],
-    ['batched sockets', { transport: 'dgram' }, /does not work with node:dgram/],
+    ['batched sockets', { transport: 'dgram', through: granting(FOR_XDP) }, /does not work with node:dgram/],
   ] as const)('without %s says why, and serves over sockets', async (_, options, why) => {
     server = await startWired(network, 'xdp: [eth0]', options)
     expect(await refusals()).toEqual([expect.stringMatching(why)])
+    expect(capabilitiesOf(server.running.process.pid!)).toEqual(ONLY_ITS_OWN)
     expect(await hasFilter()).toBe(false)
   })
 

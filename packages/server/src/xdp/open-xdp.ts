@@ -6,7 +6,7 @@ import {
   type XdpAttachment,
   type XdpRefusal,
 } from '@windrose/answering'
-import { Capability, dropCapabilities, hasCapability, type Libc } from '@windrose/system'
+import { Capability, dropCapabilities, hasCapability, type Libc, loadLibc } from '@windrose/system'
 import type { Logger } from '../log/log.ts'
 import { keepFromChildren, startAgain } from './start-again.ts'
 
@@ -26,15 +26,20 @@ const VARIABLE = 'WINDROSE_XDP_OPENED'
  */
 export async function openXdp(
   names: readonly string[],
-  { libc, describe }: Transport,
+  sockets: Transport,
   { log, mayStartAgain }: { readonly log: Logger; readonly mayStartAgain: boolean },
 ): Promise<XdpInterfaces> {
-  if (libc === undefined) {
-    return names.map((name) => ({ name, problem: `it does not work with node:dgram (${describe().reason})` }))
-  }
+  const refuse = (name: string): XdpRefusal => ({
+    name,
+    problem: `it does not work with node:dgram (${sockets.describe().reason})`,
+  })
+  const libc = sockets.libc ?? (await loadLibc())
+  if ('problem' in libc) return names.map(refuse)
   const passed = takePassed(libc)
   const interfaces = [...(passed ?? [])]
-  if (passed === undefined) for (const name of names) interfaces.push(await attachXdp(libc, name))
+  for (const name of passed === undefined ? names : []) {
+    interfaces.push(sockets.libc === undefined ? refuse(name) : await attachXdp(libc, name))
+  }
   if (!mayStartAgain || !hasGrant(libc, names.length > 0)) return interfaces
   if (passed === undefined && dropCapabilities(libc, CAPABILITIES)) {
     startAgain(libc, attachmentsOf(interfaces).flatMap(descriptorsOf), { [VARIABLE]: JSON.stringify(interfaces) })
