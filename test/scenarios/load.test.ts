@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Load, LoadResult } from '../../bench/src/load/load.ts'
 import { ROOT } from '../source-files.ts'
+import { eventually } from '../support/processes.ts'
 import { startServer } from '../support/server.ts'
 import { FILES, THREE_SITES } from '../support/zone.ts'
 
@@ -21,7 +22,7 @@ async function runLoads(loads: readonly Load[], between: (i: number) => void): P
   try {
     for (const [i, load] of loads.entries()) {
       between(i)
-      generator.send(load)
+      generator.send({ load })
       const [result] = (await Promise.race([once(generator, 'message'), ended])) as [LoadResult]
       results.push(result)
     }
@@ -68,8 +69,9 @@ test('memory stays constant under load, whatever the queries ask for', async () 
     const answered = results.reduce((sum, result) => sum + result.answered, 0)
     expect(answered).toBeGreaterThan(50_000)
     const warm = sizes[2 * asked.length]!
-    // If a hundred thousand queries left 100 octets each, that would be 10 MB.
-    expect(sizes.at(-1)! - warm).toBeLessThan(8)
+    // If a hundred thousand queries left 100 octets each, that would be 10 MB. V8 may still be compiling, which takes as much for a while.
+    const grown = (): number => residentMegabytes(server.running.process.pid!) - warm
+    expect(await eventually(grown, (megabytes) => megabytes < 8, 30_000)).toBeLessThan(8)
   } finally {
     expect(await server.stop()).toBe(0)
   }
