@@ -10,7 +10,7 @@ import { FrameBatch } from './frame-batch.ts'
 import { createPacketIds } from './packet-ids.ts'
 import { ReplyComposer } from './reply-frame.ts'
 import { ReceiveRings, SendRings } from './rings.ts'
-import { RECEIVE_FRAMES, type SocketMappings } from './xdp-socket.ts'
+import { RECEIVE_FRAMES, type SocketMappings, SPARE_FRAME } from './xdp-socket.ts'
 
 interface XdpLoopParts extends BatchAnswering {
   readonly libc: Libc
@@ -80,11 +80,17 @@ export class XdpLoop {
    * first thousands of answers take many times as long as later ones.
    */
   warmUp(setTime: () => void): void {
-    const { answer } = this.#parts
+    const { libc, answer } = this.#parts
+    const batch = this.#batch
     for (let answered = 0; answered < WARM_UP_ANSWERS; answered += BATCH_MAX) {
       setTime()
-      this.#read(this.#received.next - BATCH_MAX - (answered % (RECEIVE_FRAMES / 2)), BATCH_MAX)
+      const first = this.#received.next - BATCH_MAX - (answered % (RECEIVE_FRAMES / 2))
+      this.#prefetch(first, BATCH_MAX)
+      this.#read(first, BATCH_MAX)
       this.#answerAll(answer)
+      for (let slot = 0; slot < batch.count; slot++) if (this.#lengths[slot]! > 0) this.#compose(slot, SPARE_FRAME)
+      // V8 compiles in other threads, which need the time.
+      if (batch.count > 0) libc.usleep(WARM_UP_PAUSE_US)
     }
   }
 
@@ -145,23 +151,21 @@ export class XdpLoop {
     const { next, free } = sent
     let count = 0
     for (let slot = 0; slot < batch.count; slot++) {
-      const length = this.#lengths[slot]!
-      if (length <= 0) continue
+      if (this.#lengths[slot]! <= 0) continue
       if (count === free) {
         this.#parts.cells[WorkerCell.sendFailures]!++
         continue
       }
       const to = sent.startOf(next + count)
-      const octets = this.#composer.compose(
-        batch.frames[slot]!,
-        batch.ipHeaders[slot]!,
-        to,
-        batch.starts[slot]!,
-        length,
-      )
-      sent.put(next + count++, to, octets)
+      sent.put(next + count++, to, this.#compose(slot, to))
     }
     return count
+  }
+
+  /** Returns the length of the frame. */
+  #compose(slot: number, to: number): number {
+    const { frames, ipHeaders, starts } = this.#batch
+    return this.#composer.compose(frames[slot]!, ipHeaders[slot]!, to, starts[slot]!, this.#lengths[slot]!)
   }
 
   /**
@@ -188,3 +192,4 @@ const SEND_TRIES = 4
 const RETRY_MS = 1
 /** Answers after which V8 has compiled what most queries need. */
 const WARM_UP_ANSWERS = 20_000
+const WARM_UP_PAUSE_US = 4000

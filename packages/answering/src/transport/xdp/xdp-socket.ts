@@ -18,7 +18,10 @@ export const FRAME_OCTETS = 2048
 /** Frames for queries, followed by those for responses. Each of the two rings of a direction has a place for all its frames. */
 export const RECEIVE_FRAMES = 4096
 export const SEND_FRAMES = 512
-const FRAMES_OCTETS: number = (RECEIVE_FRAMES + SEND_FRAMES) * FRAME_OCTETS
+/** A last frame is in no ring: it takes responses that are not sent. */
+export const SPARE_FRAME: number = (RECEIVE_FRAMES + SEND_FRAMES) * FRAME_OCTETS
+/** Whole pages, also of 64 KiB. */
+const FRAMES_OCTETS: number = SPARE_FRAME + 2 ** 16
 
 type RingName = 'receive' | 'send' | 'fill' | 'completion'
 
