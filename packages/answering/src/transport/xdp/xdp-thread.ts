@@ -10,8 +10,8 @@ import { XdpLoop } from './xdp-loop.ts'
 import { lockRings, unlockRings } from './xdp-socket.ts'
 
 /**
- * Entry point of the thread for one queue of an interface. Its socket is in the filter's map only while it answers. Before and
- * after that, the queries go on to the ordinary sockets.
+ * Entry point of the thread for one queue of an interface. Its socket is in the filter's map only while it or a successor answers.
+ * Otherwise the queries go on to the ordinary sockets.
  */
 const [data] = await Promise.all([receiveOrder<ThreadData & XdpOrder>(), shrinkHeap()])
 const { cells, socket, sockets, queue } = data
@@ -19,6 +19,7 @@ const libc = await loadLibc()
 if ('problem' in libc) throw new Error(libc.problem)
 
 const TURN_POLL_US = 1000
+const SUCCESSOR_US = 20_000
 const announce = (): void => parentPort!.postMessage({ kind: 'listening', addresses: [] } satisfies ListenOutcome)
 
 nameThread(libc, data.name)
@@ -39,6 +40,11 @@ if (lockRings(libc, socket)) {
   Atomics.store(cells, WorkerCell.ready, 1)
   announce()
   loop.run()
+  unlockRings(libc, socket)
+  // A successor goes on with the same rings. Its ordinary sockets have had no queries yet, and would be slow.
+  libc.usleep(SUCCESSOR_US)
+}
+if (lockRings(libc, socket)) {
   removeSocket(libc, sockets, queue)
   loop.finish()
   unlockRings(libc, socket)
