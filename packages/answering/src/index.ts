@@ -18,6 +18,7 @@ export { connectionShares, descriptorLimit } from './descriptor-limit.ts'
 export { ListenError, printListenAddress } from './listen-error.ts'
 export type { AnswerUpdate } from './relay/main-relay.ts'
 export type { RelayedUpdate } from './relay/relayed.ts'
+export { setCloseOnExec } from './sockets/close-on-exec.ts'
 export { HeldSockets } from './sockets/held-sockets.ts'
 export {
   connectUnix,
@@ -33,11 +34,13 @@ export { chooseTransport, type TransportWish } from './transport/choose-transpor
 export { packetRoom } from './transport/mmsg/arena.ts'
 export type { Transport } from './transport/transport.ts'
 export {
+  attachmentsOf,
   attachXdp,
   descriptorsOf,
   renumber,
   XDP_FORMAT,
   type XdpAttachment,
+  type XdpInterfaces,
   type XdpRefusal,
 } from './transport/xdp/attachment.ts'
 export { xdpTransport } from './transport/xdp/xdp-transport.ts'

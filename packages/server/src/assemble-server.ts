@@ -1,5 +1,5 @@
 import type { Answering, XdpRefusal } from '@windrose/answering'
-import { checkListen, chooseTransport, printListenAddress, xdpTransport } from '@windrose/answering'
+import { attachmentsOf, checkListen, chooseTransport, printListenAddress, xdpTransport } from '@windrose/answering'
 import { printBuild } from '@windrose/api'
 import type { Fleet, Problems } from '@windrose/fleet'
 import { Value } from '@windrose/system'
@@ -16,7 +16,7 @@ import type { RunningServer } from './running-server.ts'
 import type { AssemblyOptions } from './start-options.ts'
 import { makeStateDir } from './state/state-dir.ts'
 import { lockStateDir } from './state/state-lock.ts'
-import { attachmentsOf, inheritXdp, openXdp } from './xdp/open-xdp.ts'
+import { inheritXdp, openXdp } from './xdp/open-xdp.ts'
 import { waitForZones } from './zones/wait-for-zones.ts'
 
 /** Assembles a server in the order of the dependencies of its parts. If a step fails, the steps before it are undone. */

@@ -1,6 +1,7 @@
 import { isWildcard } from '@windrose/ip'
 import type { Libc } from '@windrose/system'
 import type { ListenAddress } from '../threads/thread-data.ts'
+import { setCloseOnExec } from './close-on-exec.ts'
 import * as linux from './linux.ts'
 import { readSockaddr, SOCKADDR_OCTETS } from './socket-address.ts'
 import { sharedOctets } from './udp-socket.ts'
@@ -64,7 +65,7 @@ function identify(libc: Libc, fd: number): HeldSocket | undefined {
   const bound = libc.getsockname(fd, base, length) === 0 ? readSockaddr(octets) : undefined
   if (bound === undefined) return undefined
   // Do not pass the socket on to programs that health checks start.
-  libc.fcntl(fd, linux.F_SETFD, linux.FD_CLOEXEC)
+  setCloseOnExec(libc, [fd], true)
   view.setUint32(SOCKADDR_OCTETS + 4, 4, true)
   libc.getsockopt(fd, linux.SOL_SOCKET, linux.SO_TYPE, type, length)
   return { fd, kind: view.getUint32(SOCKADDR_OCTETS, true) === linux.SOCK_STREAM ? 'tcp' : 'udp', ...bound }

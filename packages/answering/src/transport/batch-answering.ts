@@ -39,8 +39,8 @@ export interface BatchAnswering {
   readonly goesOn: () => boolean
 }
 
-/** Runs `practise`, whose queries are not counted, limited or relayed. It calls `setTime` before each batch. */
-export type Rehearse = (practise: (setTime: () => void) => void) => void
+/** Runs `work`, whose queries are not counted, limited or relayed. It calls `setTime` before each batch. */
+type DryRun = (work: (setTime: () => void) => void) => void
 
 /**
  * A query passes through many small functions. With these limits V8 inlines most of them, which saves a quarter of their time.
@@ -53,7 +53,7 @@ const INLINING_FLAGS: string = [
 ].join(' ')
 
 /** Sets up the name server in a thread that has no event loop. */
-export function answerInBatches(data: ThreadData, relay?: Relay): BatchAnswering & { readonly rehearse: Rehearse } {
+export function answerInBatches(data: ThreadData, relay?: Relay): BatchAnswering & { readonly dryRun: DryRun } {
   setFlagsFromString(INLINING_FLAGS)
   const { cells, counters, protection, snapshot } = data
   const ambient: Ambient = { random: createRandom(), counters, protection, sign, checkTsig }
@@ -80,10 +80,10 @@ export function answerInBatches(data: ThreadData, relay?: Relay): BatchAnswering
       if (Atomics.load(cells, WorkerCell.snapshotVersion) !== cells[WorkerCell.takenVersion]) intake.keepUp()
       return Atomics.load(cells, WorkerCell.stop) === 0
     },
-    rehearse: (practise) => {
+    dryRun: (work) => {
       const apart = { counters: new Float64Array(COUNTER_CELLS), protection: { ...protection, gains: createGains(0) } }
       used.runtime = new Runtime({ ...ambient, ...apart }, snapshot)
-      practise(() => used.runtime.protection!.setTime(Date.now()))
+      work(() => used.runtime.protection!.setTime(Date.now()))
       used.runtime = runtime
     },
   }

@@ -1,17 +1,17 @@
 import {
+  attachmentsOf,
   attachXdp,
   descriptorsOf,
+  setCloseOnExec,
   type Transport,
   XDP_FORMAT,
   type XdpAttachment,
+  type XdpInterfaces,
   type XdpRefusal,
 } from '@windrose/answering'
 import { Capability, dropCapabilities, hasCapability, type Libc, loadLibc } from '@windrose/system'
 import type { Logger } from '../log/log.ts'
-import { keepFromChildren, startAgain } from './start-again.ts'
-
-/** What became of each interface in `server.xdp`. */
-export type XdpInterfaces = readonly (XdpAttachment | XdpRefusal)[]
+import { startAgain } from './start-again.ts'
 
 /** What only attaching needs. */
 const CAPABILITIES: readonly number[] = Object.values(Capability)
@@ -56,7 +56,7 @@ function takePassed(libc: Libc): XdpInterfaces | undefined {
   if (passed === undefined) return undefined
   delete process.env[VARIABLE]
   const interfaces: XdpInterfaces = JSON.parse(passed)
-  keepFromChildren(libc, attachmentsOf(interfaces).flatMap(descriptorsOf))
+  setCloseOnExec(libc, attachmentsOf(interfaces).flatMap(descriptorsOf), true)
   return interfaces
 }
 
@@ -75,8 +75,4 @@ export function inheritXdp(libc: Libc, own: XdpInterfaces, inherited: readonly X
   })
   for (const fd of inherited.filter((one) => !interfaces.includes(one)).flatMap(descriptorsOf)) libc.close(fd)
   return interfaces
-}
-
-export function attachmentsOf(interfaces: XdpInterfaces): readonly XdpAttachment[] {
-  return interfaces.filter((one) => 'link' in one)
 }

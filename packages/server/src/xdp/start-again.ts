@@ -1,3 +1,4 @@
+import { setCloseOnExec } from '@windrose/answering'
 import type { Libc } from '@windrose/system'
 import { inheritedSockets } from '../process/supervisor.ts'
 
@@ -8,16 +9,8 @@ import { inheritedSockets } from '../process/supervisor.ts'
 export function startAgain(libc: Libc, fds: readonly number[], more: Readonly<Record<string, string>>): void {
   const environment = { ...process.env, ...more }
   const kept = [0, 1, 2, ...inheritedSockets({ ...environment }), ...fds]
-  for (const fd of kept) libc.fcntl(fd, F_SETFD, 0)
+  setCloseOnExec(libc, kept, false)
   const args = [process.execPath, ...process.execArgv, ...process.argv.slice(1), null]
   libc.execve(process.execPath, args, [...Object.entries(environment).map(([name, value]) => `${name}=${value}`), null])
-  keepFromChildren(libc, kept)
+  setCloseOnExec(libc, kept, true)
 }
-
-/** Keeps the programs that checks start from inheriting these descriptors. */
-export function keepFromChildren(libc: Libc, fds: readonly number[]): void {
-  for (const fd of fds) libc.fcntl(fd, F_SETFD, FD_CLOEXEC)
-}
-
-const F_SETFD = 2
-const FD_CLOEXEC = 1

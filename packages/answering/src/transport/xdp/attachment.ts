@@ -31,6 +31,9 @@ export interface XdpRefusal {
   readonly problem: string
 }
 
+/** What became of each interface in `server.xdp`. */
+export type XdpInterfaces = readonly (XdpAttachment | XdpRefusal)[]
+
 /** Changes with the filter, its keys or the rings: a process can use only attachments of its own format. */
 export const XDP_FORMAT = 1
 /** Queries on further queues go to the ordinary sockets. */
@@ -57,6 +60,10 @@ export async function attachXdp(libc: Libc, name: string): Promise<XdpAttachment
     for (const fd of opened) libc.close(fd)
     return { name, problem: explainXdp(error) }
   }
+}
+
+export function attachmentsOf(interfaces: XdpInterfaces): readonly XdpAttachment[] {
+  return interfaces.filter((one) => 'link' in one)
 }
 
 export function descriptorsOf({ link, addresses, sockets, queues }: XdpAttachment): readonly number[] {

@@ -1,8 +1,8 @@
 import { randomFillSync } from 'node:crypto'
 
 /**
- * Identifications for IPv4 packets. They must be secret: whoever can predict one can forge the second fragment of a response
- * (RFC 9715). The system is asked for many at a time.
+ * Identifications for IPv4 packets. They must be unpredictable: an attacker who knows one can forge the second fragment of a
+ * response (RFC 9715). They are drawn from the system in batches.
  */
 export function createPacketIds(): () => number {
   const ids = new Uint16Array(IDS)

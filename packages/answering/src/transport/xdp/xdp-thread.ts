@@ -25,7 +25,7 @@ const announce = (): void => parentPort!.postMessage({ kind: 'listening', addres
 nameThread(libc, data.name)
 const answering = answerInBatches(data)
 const loop = new XdpLoop({ ...answering, libc, fd: socket.fd, mappings: data.mappings, batch: data.batch })
-if (data.warmUp) answering.rehearse((setTime) => loop.warmUp(setTime))
+if (data.warmUp) answering.dryRun((setTime) => loop.warmUp(setTime))
 preferThread()
 if (!lockRings(libc, socket)) {
   // The process that is being replaced lets go only after this one has said that it is ready.

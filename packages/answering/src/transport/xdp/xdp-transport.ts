@@ -1,6 +1,6 @@
 import type { Libc } from '@windrose/system'
 import type { Transport, TransportStatus } from '../transport.ts'
-import { descriptorsOf, type XdpAttachment, type XdpRefusal } from './attachment.ts'
+import { attachmentsOf, descriptorsOf, type XdpAttachment, type XdpInterfaces, type XdpRefusal } from './attachment.ts'
 import { InterfaceThreads } from './interface-threads.ts'
 
 /**
@@ -9,11 +9,11 @@ import { InterfaceThreads } from './interface-threads.ts'
  */
 export function xdpTransport(
   sockets: Transport,
-  interfaces: readonly (XdpAttachment | XdpRefusal)[],
+  interfaces: XdpInterfaces,
   onRefusals: (refusals: readonly XdpRefusal[]) => void,
 ): Transport {
   const refused = interfaces.filter((one) => 'problem' in one)
-  const attachments = interfaces.filter((one) => 'link' in one)
+  const attachments = attachmentsOf(interfaces)
   // There are no attachments without it.
   const libc = sockets.libc as Libc
   let running: readonly InterfaceThreads[] = []
