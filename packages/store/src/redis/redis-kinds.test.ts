@@ -106,6 +106,9 @@ test('all keys are in one slot of a Cluster', async () => {
     join(folder, 'nodes.conf'),
     '--cluster-announce-ip',
     '127.0.0.1',
+    // By default it is 10,000 above the port, where the kernel may have given it to a client.
+    '--cluster-port',
+    String(await freePort()),
   ]
   const redis = await start(...args)
   const client = redis.client()

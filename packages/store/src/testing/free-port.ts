@@ -7,7 +7,7 @@ import { createServer } from 'node:net'
  */
 export async function freePort(host = '127.0.0.1'): Promise<number> {
   for (;;) {
-    const port = FIRST + ((process.pid * PORTS_EACH + count++) % (KERNELS_FIRST - FIRST))
+    const port = FIRST + ((RANGE * PORTS_EACH + count++) % (KERNELS_FIRST - FIRST))
     if ((await isFreeForTcp(port, host)) && (await isFreeForUdp(port, host))) return port
   }
 }
@@ -15,7 +15,10 @@ export async function freePort(host = '127.0.0.1'): Promise<number> {
 const FIRST = 20_000
 /** Linux: net.ipv4.ip_local_port_range. */
 const KERNELS_FIRST = 32_768
-const PORTS_EACH = 16
+/** More than a file of tests takes. The ranges of 25 workers do not overlap. */
+const PORTS_EACH = 499
+/** The workers of one run have neighbouring ranges. Their own process ids could be any distance apart. */
+const RANGE = process.send === undefined ? process.pid : process.ppid + Number(process.env['JEST_WORKER_ID'] ?? 0)
 let count = 0
 
 function isFreeForTcp(port: number, host: string): Promise<boolean> {

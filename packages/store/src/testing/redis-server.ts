@@ -37,9 +37,19 @@ export class RedisServer {
   /** Starts it again on the same port, empty. */
   async restart(): Promise<void> {
     const own = ['--port', String(this.port), '--bind', '127.0.0.1', '--save', '', '--dir', this.#folder]
-    this.#process = spawn('redis-server', [...this.#args, ...own], { stdio: 'ignore' })
-    const failed = new Promise<never>((_, reject) => this.#process!.on('error', reject))
-    await Promise.race([this.#answers(), failed])
+    const process = spawn('redis-server', [...this.#args, ...own], { stdio: ['ignore', 'pipe', 'pipe'] })
+    this.#process = process
+    let log = ''
+    for (const stream of [process.stdout, process.stderr]) {
+      stream.on('data', (text) => {
+        log = `${log}${text}`.slice(-LOG_OCTETS)
+      })
+    }
+    await this.#answers(
+      new Promise<never>((_, reject) => {
+        process.on('error', reject).on('close', () => reject(new Error(`redis-server ended: ${log}`)))
+      }),
+    )
   }
 
   /** Sends a signal; resolves at once. */
@@ -60,7 +70,7 @@ export class RedisServer {
     rmSync(this.#folder, { recursive: true, force: true })
   }
 
-  async #answers(): Promise<void> {
+  async #answers(ended: Promise<never>): Promise<void> {
     const client = new Redis({
       port: this.port,
       lazyConnect: true,
@@ -72,8 +82,10 @@ export class RedisServer {
     client.on('error', () => undefined)
     const password = this.#args[this.#args.indexOf('--requirepass') + 1]
     if (this.#args.includes('--requirepass') && password !== undefined) client.options.password = password
-    await client.connect().catch(() => undefined)
-    await client.ping()
-    client.disconnect()
+    const connected = client.connect().catch(() => undefined)
+    await Promise.race([connected.then(() => client.ping()), ended]).finally(() => client.disconnect())
   }
 }
+
+/** The end of the log says why Redis did not start. */
+const LOG_OCTETS = 2000
