@@ -10,12 +10,15 @@ const WITHOUT = [
   ...['WebUIOmniboxAimPopup', 'WebUIOmniboxPopup'],
 ]
 
+/** Chromium looks up its maker's hosts despite all switches. So only loopback resolves, and without a query. */
+const ONLY_LOOPBACK = '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.*, EXCLUDE localhost'
+
 /** Debian's Chromium, configured to connect only to the server of the page. */
 export function openBrowser(): Promise<Browser> {
   const quiet = ['--disable-quic', '--no-first-run', '--disable-background-networking', '--disable-component-update']
   return chromium.launch({
     executablePath: process.env['CHROMIUM'] ?? '/usr/bin/chromium',
     chromiumSandbox: process.getuid?.() !== 0,
-    args: ['--disable-gpu', '--disable-sync', `--disable-features=${WITHOUT}`, ...quiet],
+    args: ['--disable-gpu', '--disable-sync', `--disable-features=${WITHOUT}`, ONLY_LOOPBACK, ...quiet],
   })
 }
