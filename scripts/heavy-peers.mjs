@@ -31,3 +31,9 @@ export const CONDA_PEERS = {
   'kube-apiserver': 'kubernetes-server',
   kubectl: 'kubernetes-client',
 }
+
+/**
+ * The commits that tests in test/peers pass to `buildRelease`. They are built before the tests start.
+ * @type {readonly string[]}
+ */
+export const EARLIER_RELEASES = ['b7b9a8c8']

@@ -5,6 +5,9 @@ import { fileURLToPath } from 'node:url'
 
 export const ROOT = fileURLToPath(new URL('..', import.meta.url))
 
+/** The command that runs tests, in the root of the workspace. */
+export const JEST = [process.execPath, 'node_modules/jest/bin/jest.js']
+
 /** Runs `command` in the root of the workspace. */
 export function run(command, args, env = {}) {
   const result = spawnSync(command, args, { cwd: ROOT, stdio: 'inherit', env: { ...process.env, ...env } })
@@ -14,6 +17,17 @@ export function run(command, args, env = {}) {
     process.exit(1)
   }
   if (result.status !== 0) process.exit(result.status ?? 1)
+}
+
+/**
+ * Runs a program with its arguments in the root of the workspace, and returns its exit code.
+ * @param {readonly string[]} command
+ * @returns {number}
+ */
+export function exitCodeOf([program, ...args]) {
+  const { status, error } = spawnSync(program, args, { cwd: ROOT, stdio: 'inherit' })
+  if (error) console.error(`cannot run ${program}: ${error.message}`)
+  return status ?? 1
 }
 
 /** Whether a program that the workspace has installed ends with 0. */
