@@ -200,6 +200,9 @@ importers:
       '@windrose/dns-client':
         specifier: workspace:*
         version: link:../dns-client
+      '@windrose/fleet':
+        specifier: workspace:*
+        version: link:../fleet
       '@windrose/geo':
         specifier: workspace:*
         version: link:../geo

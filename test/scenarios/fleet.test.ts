@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { RedisServer } from '../../packages/store/src/testing/redis-server.ts'
 import { dig } from '../support/dig.ts'
+import { Origin } from '../support/origins.ts'
 import { eventually, Running, WINDROSE, windrose } from '../support/processes.ts'
 import { startServer, type TestServer } from '../support/server.ts'
 import { statusOf } from '../support/status.ts'
@@ -16,6 +17,7 @@ describe('two servers and an agent with keys, and a store whose users have the p
   const tokens: Record<string, string> = {}
   let redis: RedisServer
   let agent: Running
+  let added: Origin
 
   const redisCli = (lines: string): string =>
     spawnSync('redis-cli', ['-p', `${redis.port}`], { input: lines, encoding: 'utf8' }).stdout
@@ -23,6 +25,8 @@ describe('two servers and an agent with keys, and a store whose users have the p
   beforeAll(async () => {
     await windrose('keys', 'fleet', 'ams/ns1', 'ord/ns1', '--agent', 'sin/probe-1', '--dir', folder)
     redis = await RedisServer.start()
+    added = Origin.http('127.0.0.3', redis.port)
+    await added.open()
     for (const whose of [[], ['--agent', 'sin/probe-1']]) {
       const { output } = await windrose('store', 'acl', '--password-file', file('password'), ...whose)
       expect(output).not.toContain(readFileSync(file('password'), 'utf8').trim())
@@ -50,6 +54,7 @@ describe('two servers and an agent with keys, and a store whose users have the p
   afterAll(async () => {
     expect(await agent.stop()).toBe(0)
     for (const server of servers) expect(await server.stop()).toBe(0)
+    await added.close()
     await redis.stop()
     rmSync(folder, { recursive: true })
   })
@@ -82,6 +87,13 @@ health:
         (states) => states.join() === 'ams voting,ord voting,sin voting,true ',
       )
     }
+  })
+
+  test('the agent votes on an endpoint that a source adds', async () => {
+    const targets = async () => (await statusOf(servers[1]!)).agents[0]!.targets
+    await eventually(targets, (count) => count === 1)
+    expect(await servers[0]!.verb('endpoint', 'add', `web/ord/${added.address}`)).toMatchObject({ code: 0 })
+    await eventually(targets, (count) => count === 2)
   })
 
   test('a drain made at one server is in force at the other', async () => {

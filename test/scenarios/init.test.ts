@@ -14,6 +14,7 @@ import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { findToken, readConfiguration, readTokens } from '@windrose/config'
+import { Origin } from '../support/origins.ts'
 import { eventually, Running, WINDROSE, windrose } from '../support/processes.ts'
 
 const SITES = ['--zone', 'gslb.example.com', '--site', 'fra=192.0.2.10', '--site', 'iad=198.51.100.10']
@@ -93,9 +94,11 @@ test('each machine gets a valid folder, and no secret is in two of them', async 
   }
 })
 
-test('the next steps of a trial start two servers and an agent that share both stores', async () => {
+test('the next steps of a trial start two servers and an agent that share both stores, also for an endpoint that is added', async () => {
   const origin = createServer((socket) => socket.destroy())
   await new Promise((resolve) => origin.listen(0, '127.31.0.10', resolve))
+  const added = Origin.http('127.31.0.11', origin.address().port)
+  await added.open()
   try {
     const check = `tcp:${origin.address().port}`
     const servers = 'fra=127.31.0.53:5331,iad=127.32.0.53:5331'
@@ -124,6 +127,9 @@ test('the next steps of a trial start two servers and an agent that share both s
       (one) => one?.servers.length === 2 && one.agents[0]?.targets > 0 && one.stores.every(({ up }) => up),
     )
     expect(status.stores).toHaveLength(2)
+    const control = ['--api', 'http://127.32.0.53:8053', '--token-file', join(dir, 'operator/admin.token')]
+    expect(await windrose('endpoint', 'add', `web/fra/${added.address}`, ...control)).toMatchObject({ code: 0 })
+    await eventually(look, ({ agents }) => agents[0].targets === 2)
     const anonymous = new Running('redis-cli', [
       '-h',
       '127.31.0.53',
@@ -138,5 +144,6 @@ test('the next steps of a trial start two servers and an agent that share both s
     expect(anonymous.output).toContain('NOAUTH')
   } finally {
     origin.close()
+    await added.close()
   }
 })

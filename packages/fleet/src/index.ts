@@ -14,10 +14,10 @@ export {
   stepCapacity,
 } from './capacity/step-capacity.ts'
 export { BEAT_LOG_MS, BeatLog } from './entries/beat-log.ts'
-export { PARTS, partOf, type Told } from './entries/parts.ts'
+export { PARTS, partOf, type Told, WRITTEN_BY_AGENTS } from './entries/parts.ts'
 export { AGENT_PARTS, readPublished } from './entries/published-checks.ts'
 export { SelfReport } from './entries/self-report.ts'
-export type { QueryRates } from './entries/server-body.ts'
+export type { QueryRates, ServerBody } from './entries/server-body.ts'
 export { Fleet } from './fleet.ts'
 export type { FleetOptions, FleetProber, SavedFleet } from './fleet-options.ts'
 export type { Incident } from './incidents/incident.ts'

@@ -61,7 +61,8 @@ export class StoreSession {
       this.#newFor = isThere ? this.#newFor - 1 : NEW_TURNS
       if (!isThere) return
       parts = this.#readParts()
-      if (this.#place.written.incarnation === 0) await this.#readOwnParts()
+      // An agent needs none of its earlier parts, and may not read them.
+      if (!isAgent && this.#place.written.incarnation === 0) await this.#readOwnParts()
       // Send a hint at the first write and once a minute, for processes that missed the first hint.
       const isNews = this.#place.written.incarnation === 0 || turn % LIST_TURNS === 0
       await Promise.all([own.claimName(clock()) && this.#write(isNews), isAgent || this.#carry()])

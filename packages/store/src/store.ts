@@ -6,9 +6,14 @@ export interface Store {
   /** The URL without its password. */
   readonly label: string
   readonly link: StoreLink
+  /** The user that this process logs in as, while the store's ACL denies it a key that it writes. */
+  readonly deniedUser?: string | undefined
   /** Values in the order of the keys, each limited to `max` octets. */
   read(keys: readonly string[], max: number): Promise<readonly ReadValue[]>
-  /** Writes all entries or none, in this order. An entry expires a day after its last write. */
+  /**
+   * Writes all entries or none, in this order. An entry expires a day after its last write. Keys that the store's ACL has denied
+   * before are written apart: the call still rejects, but the other entries arrive.
+   */
   write(entries: readonly StoreEntry[]): Promise<void>
   /** The keys that exist. If there are very many, a call returns some of them, and the next call others. */
   list(): Promise<readonly string[]>

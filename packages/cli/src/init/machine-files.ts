@@ -1,7 +1,8 @@
 import { createHash, generateKeyPairSync, type KeyObject, randomBytes } from 'node:crypto'
 import { join } from 'node:path'
 import { hashToken, printTokens } from '@windrose/config'
-import { agentAcl, printFleetKeys, STORE_LIMITS, serverAcl, writerKey } from '@windrose/store'
+import { WRITTEN_BY_AGENTS } from '@windrose/fleet'
+import { agentAcl, printFleetKeys, STORE_LIMITS, STORE_MEMORY, serverAcl, writerKey } from '@windrose/store'
 import type { PrivateAuthority } from './authority.ts'
 import type { Design, DesignedServer } from './design.ts'
 import { addressOf, printConfiguration, printZoneFile, STORE_PORT, storeUrl, userOf } from './print-configuration.ts'
@@ -87,7 +88,7 @@ function machinesOf({ servers, agents }: Design): Machine[] {
     ...agents.map((vantage) => ({
       folder: agentFolder(vantage),
       writer: writerKey({ kind: 'agent', vantage, name: AGENT_NAME }),
-      acl: agentAcl(NAMESPACE, { vantage, name: AGENT_NAME }),
+      acl: agentAcl(NAMESPACE, { vantage, name: AGENT_NAME }, WRITTEN_BY_AGENTS),
     })),
   ].map((machine) => ({ ...machine, password: randomSecret(), keys: generateKeyPairSync('ed25519') }))
 }
@@ -128,7 +129,7 @@ appendonly no
 dbfilename windrose.rdb
 
 # One agent cannot fill the memory.
-maxmemory 256mb
+maxmemory ${STORE_MEMORY}
 ${STORE_LIMITS.replaceAll(/(\S+ \S+) /g, '$1\n')}
 
 # One user for each machine, with the SHA-256 hash of its password.

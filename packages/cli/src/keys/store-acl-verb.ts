@@ -1,6 +1,7 @@
 import { createHash, randomBytes } from 'node:crypto'
 import { existsSync, writeFileSync } from 'node:fs'
-import { agentAcl, isName, nameProblem, readWriterKey, STORE_LIMITS, serverAcl } from '@windrose/store'
+import { WRITTEN_BY_AGENTS } from '@windrose/fleet'
+import { agentAcl, isName, nameProblem, readWriterKey, STORE_LIMITS, STORE_MEMORY, serverAcl } from '@windrose/store'
 import { readSecret } from '@windrose/system'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, say } from '../output.ts'
@@ -27,7 +28,7 @@ export function showAcl(wish: AclWish): void {
   print('ACL SAVE')
   print('CONFIG REWRITE')
   say(`# Run this in redis-cli of every store (Redis 7 or Valkey). The password of ${user} is in ${file}.`)
-  say('# CONFIG SET keeps an agent from filling the memory, if maxmemory is at least 256mb.')
+  say(`# CONFIG SET keeps an agent from filling the memory, if maxmemory is at least ${STORE_MEMORY}.`)
   say('# Without "aclfile" in redis.conf ACL SAVE fails, and CONFIG REWRITE keeps the rules too.')
   say('# Without redis.conf a restart of Redis loses everything here.')
   if (wish.agent === undefined) say('# For an agent: windrose store acl --agent VANTAGE/NAME')
@@ -56,7 +57,10 @@ function userOf({ namespace, agent }: AclWish): { readonly user: string; readonl
   // A pattern in the name would give access to the keys of others.
   const writer = readWriterKey(`agent:${agent}`)
   if (writer === undefined) throw new CommandFailure(`invalid agent "${agent}": expected VANTAGE/NAME`, ExitCode.usage)
-  return { user: `windrose-agent-${writer.vantage}-${writer.name}`, rules: agentAcl(namespace, writer) }
+  return {
+    user: `windrose-agent-${writer.vantage}-${writer.name}`,
+    rules: agentAcl(namespace, writer, WRITTEN_BY_AGENTS),
+  }
 }
 
 /** A file that exists is kept: the command runs once for each store, and all need the same password. */

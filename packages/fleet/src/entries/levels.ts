@@ -91,10 +91,6 @@ export function levelNames<Map extends string>(map: Map): readonly LevelName<Map
 }
 
 /** The rows of a map's levels in the table of parts. */
-export function levelParts<Map extends string>(
-  map: Map,
-  maxOctets: number,
-): Record<LevelName<Map>, { readonly maxOctets: number; readonly read: (body: unknown) => readonly unknown[] }> {
-  const row = { maxOctets, read: (body: unknown): readonly unknown[] => (Array.isArray(body) ? body : []) }
-  return Object.fromEntries(levelNames(map).map((name) => [name, row])) as Record<LevelName<Map>, typeof row>
+export function levelParts<Map extends string, const Row>(map: Map, row: Row): Record<LevelName<Map>, Row> {
+  return Object.fromEntries(levelNames(map).map((name) => [name, row])) as Record<LevelName<Map>, Row>
 }

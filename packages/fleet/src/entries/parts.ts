@@ -10,30 +10,37 @@ const MIB = 1024 * 1024
 const ID_LENGTH_MAX = 512
 
 /**
- * All parts that servers publish beside their beats, each with its size limit and its reader. A reader takes what another process
+ * All parts that are published beside beats, each with its writers, size limit and reader. A reader takes what another process
  * or release wrote, and drops what is malformed; where it only gives the fields, the owner of the part checks their values.
  *
  * A new part is a new row. Releases that do not know it skip it.
  */
 export const PARTS: { readonly [Name in PartName]: PartKind<PartBodies[Name]> } = {
-  checks: { ...AGENT_PARTS.checks, read: fieldsOf },
-  detail: { maxOctets: 4 * MIB, read: fieldsOf },
-  overrides: { maxOctets: 4 * MIB, read: fieldsOf },
-  challenges: { maxOctets: 4 * MIB, read: fieldsOf },
-  pushes: { maxOctets: 4 * MIB, read: fieldsOf },
-  told: { maxOctets: 4 * MIB, read: readTold },
-  page: { maxOctets: 4096, read: readPage },
-  serials: { maxOctets: 4 * MIB, read: fieldsOf },
-  traffic: { maxOctets: 8 * MIB, read: fieldsOf },
-  revoked: { maxOctets: 4 * MIB, read: fieldsOf },
-  rollouts: { maxOctets: 4 * MIB, read: readRolloutsPart },
-  revisions: { maxOctets: 12 * MIB, read: fieldsOf },
-  ...levelParts('lists', 32 * MIB),
-  ...levelParts('wants', AGENT_PARTS.wantsa.maxOctets),
-  ...levelParts('votes', 32 * MIB),
+  checks: { writers: 'servers', ...AGENT_PARTS.checks, read: fieldsOf },
+  detail: { writers: 'all', maxOctets: 4 * MIB, read: fieldsOf },
+  overrides: { writers: 'servers', maxOctets: 4 * MIB, read: fieldsOf },
+  challenges: { writers: 'servers', maxOctets: 4 * MIB, read: fieldsOf },
+  pushes: { writers: 'servers', maxOctets: 4 * MIB, read: fieldsOf },
+  told: { writers: 'servers', maxOctets: 4 * MIB, read: readTold },
+  page: { writers: 'servers', maxOctets: 4096, read: readPage },
+  serials: { writers: 'servers', maxOctets: 4 * MIB, read: fieldsOf },
+  traffic: { writers: 'servers', maxOctets: 8 * MIB, read: fieldsOf },
+  revoked: { writers: 'servers', maxOctets: 4 * MIB, read: fieldsOf },
+  rollouts: { writers: 'servers', maxOctets: 4 * MIB, read: readRolloutsPart },
+  revisions: { writers: 'servers', maxOctets: 12 * MIB, read: fieldsOf },
+  ...levelParts('lists', { writers: 'servers', maxOctets: 32 * MIB, read: readLevel }),
+  ...levelParts('wants', { writers: 'servers', ...AGENT_PARTS.wantsa, read: readLevel }),
+  ...levelParts('votes', { writers: 'all', maxOctets: 32 * MIB, read: readLevel }),
 }
 
+/** The parts that an agent writes. Its rules in Redis allow these and no others. */
+export const WRITTEN_BY_AGENTS: readonly string[] = Object.entries(PARTS)
+  .filter(([, { writers }]) => writers === 'all')
+  .map(([name]) => name)
+
 interface PartKind<Body> {
+  /** `all`: agents too. */
+  readonly writers: 'servers' | 'all'
   readonly maxOctets: number
   readonly read: (body: unknown) => Body
 }
@@ -83,6 +90,10 @@ interface SentNotice {
 /** Reads a part of another process. A part that it has not published reads as an empty one. */
 export function partOf<Name extends PartName>(heard: PeerEntry | undefined, name: Name): PartBodies[Name] {
   return PARTS[name].read(heard?.parts.get(name)?.body)
+}
+
+function readLevel(body: unknown): readonly unknown[] {
+  return Array.isArray(body) ? body : []
 }
 
 const isSentNotice = guardOf<SentNotice>(

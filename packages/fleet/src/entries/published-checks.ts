@@ -5,7 +5,7 @@ import { type LevelName, levelParts } from './levels.ts'
 /** An agent reads only what to probe. It does so without zod, which it would load for this alone. */
 export const AGENT_PARTS: Readonly<Record<'checks' | LevelName<'wants'>, { readonly maxOctets: number }>> = {
   checks: { maxOctets: 16 * 1024 * 1024 },
-  ...levelParts('wants', 32 * 1024 * 1024),
+  ...levelParts('wants', { maxOctets: 32 * 1024 * 1024 }),
 }
 
 /**

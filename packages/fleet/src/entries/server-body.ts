@@ -17,6 +17,14 @@ export interface BlindChecks {
   readonly reason: string
 }
 
+/** A store whose ACL denies an agent a part that it writes. */
+export interface Denial {
+  /** The URL without its password. */
+  readonly store: string
+  /** The agent's user there. */
+  readonly user: string
+}
+
 /** The body of a beat of a server. An agent sends only the first fields, up to `blind`. */
 export interface ServerBody {
   /** The process was stopped on purpose, so it is not reported as lost. */
@@ -31,6 +39,8 @@ export interface ServerBody {
   readonly commit?: string | undefined
   /** Only of agents: due probes that were skipped in the last hour. Older releases do not send it. */
   readonly skipped?: number | undefined
+  /** Only of agents, and absent if no store denies it anything. */
+  readonly denied?: readonly Denial[] | undefined
   /** Its time of day in epoch milliseconds, rounded to CLOCK_STEP_MS. Release b7b9a8c8 sends neither this nor `blind`. */
   readonly time?: number | undefined
   /** Absent if it can run all its checks. */
@@ -57,6 +67,9 @@ export interface ServerBody {
 const PRINTABLE = z.string().transform((text) => printableText(text))
 const TEXT = PRINTABLE.catch('')
 const FLAG = z.boolean().catch(false)
+/** Operators paste the name of an agent's user into a shell, and into redis-cli. */
+const PLAIN_USER = /^\w[\w.@-]{0,199}$/
+const STORES_MAX = 100
 const FIGURE = AMOUNT.catch(0)
 
 function ifValid<T>(schema: z.ZodType<T>): z.ZodType<T | undefined> {
@@ -70,6 +83,7 @@ const SERVER_BODY = z.object({
   version: TEXT,
   commit: PRINTABLE.optional().catch(''),
   skipped: ifValid(AMOUNT),
+  denied: ifValid(z.array(z.object({ store: TEXT, user: z.string().regex(PLAIN_USER).catch('USER') })).max(STORES_MAX)),
   time: ifValid(TIME),
   blind: ifValid(z.object({ count: z.number().positive(), reason: TEXT })),
   steady: FIGURE,

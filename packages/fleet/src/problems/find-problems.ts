@@ -24,7 +24,7 @@ interface FleetState {
 /** The problems that are looked for at every step. `own` is what this server has just sent to the others. */
 export function findProblems(
   fleet: FleetState,
-  { stores, notBefore = 0 }: Pick<FleetOptions, 'stores' | 'notBefore'>,
+  { stores, namespace, notBefore = 0 }: Pick<FleetOptions, 'stores' | 'namespace' | 'notBefore'>,
   own: ServerBody,
 ): ReadonlyMap<ProblemKind, readonly FoundProblem[]> {
   const { watched, peers, verdicts, votes, clock } = fleet
@@ -37,7 +37,15 @@ export function findProblems(
     peers,
   })
   return new Map([
-    ...findFleetProblems({ stores, isCut: own.cut, isDisplaced, peers, basis: votes.basis, now: clock.now() }),
+    ...findFleetProblems({
+      stores,
+      namespace,
+      isCut: own.cut,
+      isDisplaced,
+      peers,
+      basis: votes.basis,
+      now: clock.now(),
+    }),
     ['endpoints_unconfirmed', unconfirmed],
     ['checks_not_running', findBlindPeers(own.blind, peers)],
     ['clock_wrong', findWrongClocks(peers, clock.timeMs(), notBefore)],

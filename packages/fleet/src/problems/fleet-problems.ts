@@ -17,6 +17,7 @@ import { sourcesDiffer } from '../keyed/source-digest.ts'
 import { printSpan } from '../print-span.ts'
 import type { Peer } from '../verdicts/peers.ts'
 import type { Watched } from '../verdicts/watched.ts'
+import { findDeniedAgents } from './denied-agents.ts'
 import type { FoundProblem, ProblemKind } from './problems.ts'
 
 /**
@@ -116,6 +117,7 @@ function sitesAnswered(service: Service, health: Watched['table']['health']): st
 
 export interface FleetSituation {
   readonly stores: readonly Pick<Store, 'label' | 'link'>[]
+  readonly namespace: string
   readonly isCut: boolean
   readonly isDisplaced: boolean
   readonly peers: readonly Peer[]
@@ -126,13 +128,13 @@ export interface FleetSituation {
 
 /** Finds problems of stores, servers and agents. */
 export function findFleetProblems(situation: FleetSituation): ReadonlyMap<ProblemKind, readonly FoundProblem[]> {
-  const { isCut, isDisplaced } = situation
+  const { isCut, isDisplaced, peers, namespace } = situation
   const cut =
     'this server is cut off: no control server answers; not voting, using the results of other servers and agents'
   const displaced = 'another server with this name started earlier, so others ignore this one: set health.name'
   return new Map<ProblemKind, readonly FoundProblem[]>([
     ['stores_lost', lostStores(situation)],
-    ['store_refuses', faultyStores(situation)],
+    ['store_refuses', [...faultyStores(situation), ...findDeniedAgents(peers, namespace)]],
     ['cut_off', isCut ? [{ level: 'warn', subject: '', message: cut }] : []],
     ['name_in_use', isDisplaced ? [{ level: 'error', subject: '', message: displaced }] : []],
     ['witness_lost', lostPeers(situation)],

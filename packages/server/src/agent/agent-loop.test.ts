@@ -46,6 +46,7 @@ class Fleet {
     this.#replicator = this.#join('agent', 'probe')
     this.loop = new AgentLoop({
       replicator: this.#replicator,
+      stores: [],
       control: [],
       clock: () => this.now,
       version: '0',

@@ -1,13 +1,14 @@
 import type { Prober } from '@windrose/agent'
-import { SelfReport, VotesWriter } from '@windrose/fleet'
+import { SelfReport, type ServerBody, VotesWriter } from '@windrose/fleet'
 import { type ProbeTarget, packDetails, packStates } from '@windrose/health'
-import type { Replicator } from '@windrose/store'
+import type { Replicator, Store } from '@windrose/store'
 import { COMMIT } from '../process/version.ts'
 import { type CheckLists, joinCheckLists, serversWithChecks } from './check-lists.ts'
 import { SourceTargets } from './source-targets.ts'
 
 interface AgentLoopOptions {
   readonly replicator: Pick<Replicator, 'heard' | 'publish' | 'publishPart' | 'beat'>
+  readonly stores: readonly Pick<Store, 'label' | 'deniedUser'>[]
   readonly prober: Pick<Prober, 'setTargets' | 'changeTargets' | 'states' | 'detail' | 'isCut' | 'revision' | 'stats'>
   /** External DNS servers that show whether this agent is cut off. */
   readonly control: readonly string[]
@@ -100,8 +101,16 @@ export class AgentLoop {
     const text = JSON.stringify(body)
     const report = this.#report.make(this.#allTargets(), this.#options.clock(), Date.now())
     this.#blind = report.blind
-    replicator.publish({ ...body, ...report, skipped: this.#countSkipped() }, text !== this.#said)
+    replicator.publish({ ...body, ...report, skipped: this.#countSkipped(), ...this.#denials() }, text !== this.#said)
     this.#said = text
+  }
+
+  /** Servers show these in their status, with the command that repairs the rules. */
+  #denials(): Pick<ServerBody, 'denied'> {
+    const denied = this.#options.stores.flatMap(({ label, deniedUser }) =>
+      deniedUser === undefined ? [] : [{ store: label, user: deniedUser }],
+    )
+    return denied.length === 0 ? {} : { denied }
   }
 
   /** The number of probes skipped in the last hour. */

@@ -110,6 +110,7 @@ export async function runAgent(options: AgentOptions): Promise<RunningAgent> {
   })
   const loop = new AgentLoop({
     replicator,
+    stores,
     prober,
     control,
     clock,

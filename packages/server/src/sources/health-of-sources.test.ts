@@ -97,7 +97,15 @@ function openAgent() {
     onProblem: () => undefined,
     later: (run) => run(),
   })
-  const loop = new AgentLoop({ replicator, prober, control: [], clock: () => time, version: '1', onLists: () => 0 })
+  const loop = new AgentLoop({
+    replicator,
+    stores: [],
+    prober,
+    control: [],
+    clock: () => time,
+    version: '1',
+    onLists: () => 0,
+  })
   return { prober, beat: () => loop.beat() }
 }
 

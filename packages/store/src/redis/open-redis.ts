@@ -6,7 +6,7 @@ import { primariesOf } from './primaries.ts'
 import { withoutPassword } from './read-redis-url.ts'
 import { RedisConnection } from './redis-connection.ts'
 import { shareLookups } from './share-lookups.ts'
-import type { StoreAccess } from './store-access.ts'
+import { type StoreAccess, userOf } from './store-access.ts'
 
 export interface RedisOptions {
   readonly namespace: string
@@ -32,6 +32,8 @@ class RedisStore implements Store {
   #link: StoreLink = { up: false, since: Date.now(), reason: CONNECTING }
   /** Problems of a Redis that answers, by the operation that failed. */
   readonly #problems = new Map<string, string>()
+  /** The keys of writes that the ACL has denied. Redis does not say which key it was, so each stays until it is written. */
+  readonly #denied = new Set<string>()
   #pings: NodeJS.Timeout | undefined
   readonly #cursors = new WeakMap<Redis, string>()
 
@@ -52,6 +54,10 @@ class RedisStore implements Store {
     return this.#link
   }
 
+  get deniedUser(): string | undefined {
+    return this.#denied.size === 0 ? undefined : userOf(this.#access)
+  }
+
   async read(keys: readonly string[], max: number): Promise<readonly ReadValue[]> {
     const pipeline = this.#demandClient().pipeline()
     const onReply = () => this.#commands.answered()
@@ -69,13 +75,16 @@ class RedisStore implements Store {
 
   async write(entries: readonly StoreEntry[]): Promise<void> {
     const client = this.#demandClient()
-    // Use a Buffer: ioredis would write any other typed array as a list of numbers.
-    const octetsOf = ({ buffer, byteOffset, length }: Uint8Array) => Buffer.from(buffer, byteOffset, length)
-    const commands = entries.map(([key, octets]): [string, ...(string | Buffer)[]] => {
-      return ['set', this.#prefix + key, octetsOf(octets), 'EX', EXPIRY_S]
+    // One denied key aborts a whole transaction. A part must not take the beat with it.
+    const apart = entries.filter(([key]) => this.#denied.has(key)).map((entry) => [entry])
+    const together = entries.filter(([key]) => !this.#denied.has(key))
+    const groups = together.length > 0 ? [...apart, together] : apart
+    await this.#attempt('writing', async () => {
+      const results = await Promise.allSettled(groups.map((group) => this.#writeTogether(client, group)))
+      // The last error says most: a denied key hides all other reasons, such as READONLY.
+      const failed = results.filter((result) => result.status === 'rejected').at(-1)
+      if (failed !== undefined) throw failed.reason
     })
-    const write = () => (commands.length > 1 ? client.multi(commands).exec() : client.call(...commands[0]!))
-    await this.#attempt<unknown>('writing', write)
   }
 
   async list(): Promise<readonly string[]> {
@@ -119,6 +128,21 @@ class RedisStore implements Store {
     this.#setLink(false, 'closed')
   }
 
+  async #writeTogether(client: RedisClient, entries: readonly StoreEntry[]): Promise<void> {
+    // Use a Buffer: ioredis would write any other typed array as a list of numbers.
+    const octetsOf = ({ buffer, byteOffset, length }: Uint8Array) => Buffer.from(buffer, byteOffset, length)
+    const commands = entries.map(([key, octets]): [string, ...(string | Buffer)[]] => {
+      return ['set', this.#prefix + key, octetsOf(octets), 'EX', EXPIRY_S]
+    })
+    try {
+      await (commands.length > 1 ? client.multi(commands).exec() : client.call(...commands[0]!))
+      for (const [key] of entries) this.#denied.delete(key)
+    } catch (error) {
+      if (reasonOf(error).startsWith('NOPERM')) for (const [key] of entries) this.#denied.add(key)
+      throw error
+    }
+  }
+
   /** Continues where the last call stopped, because there may be millions of other keys. */
   async #scan(node: Redis): Promise<readonly string[]> {
     const found: string[] = []
@@ -156,8 +180,8 @@ class RedisStore implements Store {
       this.#note(what, undefined)
       return result
     } catch (error) {
-      const { name, message, previousErrors } = error as Error & { readonly previousErrors?: readonly Error[] }
-      const reason = previousErrors?.[0]?.message ?? message
+      const { name } = error as Error
+      const reason = reasonOf(error)
       if (name === 'ReplyError') this.#note(what, `${what} is refused: ${explainError(reason, false, true)}`)
       if (name !== 'ReplyError' || /^(READONLY|NOAUTH)/.test(reason)) connection.leave(reason)
       throw error
@@ -174,6 +198,12 @@ class RedisStore implements Store {
     if (up === this.#link.up && reason === this.#link.reason) return
     this.#link = { up, since: up === this.#link.up ? this.#link.since : Date.now(), reason }
   }
+}
+
+/** For a transaction that was aborted, the error of its first refused command. */
+function reasonOf(error: unknown): string {
+  const { message, previousErrors } = error as Error & { readonly previousErrors?: readonly Error[] }
+  return previousErrors?.[0]?.message ?? message
 }
 
 /** A wrong type or a missing permission concerns one key. Throws errors that concern all keys. */

@@ -7,13 +7,15 @@ import { until } from '../testing/until.ts'
 import { PARTS } from '../testing/world.ts'
 import { readWriterKey } from '../writer.ts'
 import { openRedis } from './open-redis.ts'
-import { agentAcl, STORE_LIMITS, serverAcl } from './redis-acl.ts'
+import { agentAcl, partsAcl, STORE_LIMITS, STORE_MEMORY, serverAcl } from './redis-acl.ts'
 
 // These are real processes, and the machine may be busy.
 jest.setTimeout(60_000)
 
 const AGENT = 'agent:sin/probe-1'
 const SERVER = 'server:ams/ns1'
+/** As many as an agent has. */
+const WRITTEN = ['detail', ...[...'abcdef'].map((level) => `votes${level}`)]
 const stores: Store[] = []
 let redis: RedisServer
 let admin: Redis
@@ -21,7 +23,7 @@ beforeAll(async () => {
   redis = await RedisServer.start()
   admin = redis.client()
   await setUser('server', serverAcl('prod'))
-  await setUser('agent', agentAcl('prod', { vantage: 'sin', name: 'probe-1' }))
+  await setUser('agent', agentAcl('prod', { vantage: 'sin', name: 'probe-1' }, WRITTEN))
 })
 afterAll(async () => {
   await Promise.all(stores.map((store) => store.close()))
@@ -82,13 +84,15 @@ test('an agent can write only under its own name, and read only servers', async 
   await agent.auth('agent', 'secret')
   const key = (name: string) => `windrose:{prod}:${name}`
   expect(await agent.set(key(AGENT), 'x')).toBe('OK')
-  expect(await agent.set(key(`${AGENT}:detail`), 'x')).toBe('OK')
+  for (const part of WRITTEN) expect(await agent.set(key(`${AGENT}:${part}`), 'x')).toBe('OK')
   await admin.set(key('agent:sin/probe-2'), 'x')
   for (const attempt of [
     () => agent.set(key('agent:sin/probe-2'), 'x'),
     () => agent.set(key('agent:sin/probe-12'), 'x'),
     () => agent.set(key('agent:ams/probe-1'), 'x'),
     () => agent.set(key(`${AGENT}:checks`), 'x'),
+    () => agent.set(key(`${AGENT}:votesg`), 'x'),
+    () => agent.set(key('agent:sin/probe-12:votesa'), 'x'),
     () => agent.set(key(SERVER), 'x'),
     () => agent.set('other', 'x'),
     () => agent.set(`windrose:{other}:${AGENT}`, 'x'),
@@ -118,12 +122,32 @@ test('a missing permission is reported with the ACL rules to add', async () => {
   })
 })
 
+test('a part that the rules deny keeps no other entry from the store, and arrives when they allow it', async () => {
+  const agent = { vantage: 'syd', name: 'probe' }
+  await setUser('narrow', agentAcl('prod', agent, ['detail']))
+  const store = await open('narrow')
+  const keys = [':votesa', ':detail', ''].map((part) => `agent:syd/probe${part}`)
+  const write = (text) => store.write(keys.map((key) => [key, Buffer.from(text)]))
+  const stored = () => admin.mget(keys.map((key) => `windrose:{prod}:${key}`))
+  // The first refusal shows that the keys must be written apart.
+  for (const text of ['1', '2']) await expect(write(text)).rejects.toThrow()
+  expect(await stored()).toEqual([null, '2', '2'])
+  await expect(write('3')).rejects.toThrow(/NOPERM/)
+  expect(await stored()).toEqual([null, '3', '3'])
+  expect([store.deniedUser, store.link.reason]).toEqual(['narrow', expect.stringContaining('NOPERM')])
+
+  await admin.call('ACL', 'SETUSER', 'narrow', partsAcl('prod', agent, ['votesa']))
+  await write('4')
+  expect(await stored()).toEqual(['4', '4', '4'])
+  expect([store.deniedUser, store.link.reason]).toEqual([undefined, ''])
+})
+
 test('an agent cannot fill a store that has the printed limits: servers can still write', async () => {
-  const small = await RedisServer.start(['--maxmemory', '256mb', '--maxmemory-policy', 'noeviction'])
+  const small = await RedisServer.start(['--maxmemory', STORE_MEMORY, '--maxmemory-policy', 'noeviction'])
   const root = small.client()
   await root.config('SET', ...(STORE_LIMITS.split(' ') as [string, string]))
   await setUser('server', serverAcl('prod'), root)
-  await setUser('agent', agentAcl('prod', { vantage: 'sin', name: 'probe-1' }), root)
+  await setUser('agent', agentAcl('prod', { vantage: 'sin', name: 'probe-1' }, WRITTEN), root)
   const value = (length: number) => Buffer.alloc(length, 'x')
   const setOf = (key: string, octets: Buffer) => [
     `*3\r\n$3\r\nSET\r\n$${key.length}\r\n${key}\r\n$${octets.length}\r\n`,
@@ -139,11 +163,14 @@ test('an agent cannot fill a store that has the printed limits: servers can stil
       for (const one of octets) socket.write(one)
       socket.write('\r\n', () => resolve(socket))
     })
-  const keys = [`windrose:{prod}:${AGENT}`, `windrose:{prod}:${AGENT}:detail`]
+  const keys = [AGENT, ...WRITTEN.map((part) => `${AGENT}:${part}`)].map((key) => `windrose:{prod}:${key}`)
   const max = value(32 * 1024 * 1024)
   const sockets: Socket[] = []
-  for (const key of keys) sockets.push(await send(...setOf(key, max)))
-  for (const key of keys) sockets.push(await send(...setOf(key, value(200 * 1024 * 1024))))
+  for (const key of keys) {
+    sockets.push(await send(...setOf(key, max)))
+    await until(async () => (await root.strlen(key)) === max.length)
+  }
+  for (const key of keys.slice(0, 2)) sockets.push(await send(...setOf(key, value(200 * 1024 * 1024))))
   // Values that never end, and commands that are never executed.
   const half = setOf(keys[0]!, max).map((part) => (part === max ? max.subarray(100) : part))
   for (let i = 0; i < 10; i++) sockets.push(await send(...half))

@@ -8,18 +8,39 @@ export function serverAcl(namespace: string): string {
   return rules([`~${base}:*`, `&${base}`], [...OF_ALL, 'getrange'])
 }
 
-/** Rules for an agent: it reads entries of servers, and writes only under its own name. */
-export function agentAcl(namespace: string, agent: Omit<EntryWriter, 'kind'>): string {
+type Agent = Omit<EntryWriter, 'kind'>
+
+/**
+ * Rules for an agent: it reads entries of servers, and writes only its own beat and `parts`. A wildcard would let it fill the store
+ * with keys.
+ */
+export function agentAcl(namespace: string, agent: Agent, parts: readonly string[]): string {
   const base = `windrose:{${namespace}}`
-  const own = `${base}:${writerKey({ ...agent, kind: 'agent' })}`
-  return `${rules([`~${own}`, `~${own}:detail`, `&${base}`], OF_ALL)} (%R~${base}:server:* %R~${own} +getrange)`
+  const own = keyOf(namespace, agent)
+  const patterns = [`~${own}`, partsAcl(namespace, agent, parts), `&${base}`]
+  return `${rules(patterns, OF_ALL)} (%R~${base}:server:* %R~${own} +getrange)`
+}
+
+/** The rules that let an agent write these parts. Names that differ only in the last letter share one: `votes[ab]`. */
+export function partsAcl(namespace: string, agent: Agent, parts: readonly string[]): string {
+  const endings = new Map<string, string>()
+  for (const name of parts) endings.set(name.slice(0, -1), (endings.get(name.slice(0, -1)) ?? '') + name.slice(-1))
+  const patterns = [...endings].map(([stem, letters]) => stem + (letters.length === 1 ? letters : `[${letters}]`))
+  return patterns.map((pattern) => `~${keyOf(namespace, agent)}:${pattern}`).join(' ')
+}
+
+function keyOf(namespace: string, agent: Agent): string {
+  return `windrose:{${namespace}}:${writerKey({ ...agent, kind: 'agent' })}`
 }
 
 /**
  * Settings of Redis 7 or Valkey (`CONFIG SET`): the size of a value, and the memory of all connections. With them one agent cannot
- * fill a store that has a `maxmemory` of 256 MB. The largest entry that windrose reads has 16 MB.
+ * fill a store that has a `maxmemory` of STORE_MEMORY. The largest entry that windrose reads has 32 MB.
  */
 export const STORE_LIMITS = 'proto-max-bulk-len 32mb maxmemory-clients 128mb'
+
+/** Room for the connections, and for the largest value under every key of one agent. */
+export const STORE_MEMORY = '512mb'
 
 function rules(patterns: readonly string[], commands: readonly string[]): string {
   return ['on', 'resetkeys', 'resetchannels', '-@all', ...patterns, ...commands.map((command) => `+${command}`)].join(

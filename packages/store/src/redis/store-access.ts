@@ -64,6 +64,12 @@ export function readLogin(access: StoreAccess): RedisLogin {
   }
 }
 
+/** The Redis user that logs in. */
+export function userOf({ url, username }: StoreAccess): string {
+  const at = readRedisUrl(url)
+  return username ?? ('problem' in at ? undefined : at.username) ?? 'default'
+}
+
 /** What is wrong with the access, as far as it can be checked without a connection. */
 export function storeAccessProblem(access: StoreAccess): string | undefined {
   try {
