@@ -1,12 +1,10 @@
-import { mkdtempSync, rmSync } from 'node:fs'
 import type { ServerResponse } from 'node:http'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { freePort } from '../../packages/store/src/testing/free-port.ts'
-import { RedisServer } from '../../packages/store/src/testing/redis-server.ts'
 import { dig } from '../support/dig.ts'
+import { TestFleet } from '../support/fleet.ts'
 import { Origin } from '../support/origins.ts'
-import { eventually, Running, WINDROSE, windrose } from '../support/processes.ts'
+import { eventually, Running, WINDROSE } from '../support/processes.ts'
 import { startServer } from '../support/server.ts'
 import { statusOf } from '../support/status.ts'
 
@@ -14,8 +12,7 @@ const VANTAGES = ['ams', 'ord', 'sin']
 
 /** The tests are one story: each begins with the revision that the one before has left. */
 describe('rollouts among three servers with two stores', () => {
-  const keys = mkdtempSync(join(tmpdir(), 'windrose-rollout-'))
-  let [stores, servers, origin] = []
+  let [fleet, servers, origin] = []
   let [ams, ord, sin] = []
   /** While this is a list, probes of /held wait in it. */
   let held: ServerResponse[] | undefined
@@ -34,18 +31,11 @@ zones: { gslb.example: { records: zone, steer: { www: web } } }
   const zone = (mark) => `@ 60 IN SOA ns hostmaster 1 1h 15m 1w 30s\n  60 IN NS ns.invalid.\nmark 60 TXT ${mark}\n`
   const ownFile = (vantage, revisions = 'on') => `${settings()}
 revisions: ${revisions}
-health:
-  control: []
-  stores: [${stores.map(({ url }) => `"${url}"`)}]
-  vantage: ${vantage}
-  name: ns1
-  keys: ${join(keys, 'fleet.yaml')}
-  signing_key: ${join(keys, `server-${vantage}-ns1.pem`)}
+${fleet.health(vantage)}
 `
 
   beforeAll(async () => {
-    await windrose('keys', 'fleet', ...VANTAGES.map((vantage) => `${vantage}/ns1`), '--dir', keys)
-    stores = await Promise.all([RedisServer.start(), RedisServer.start()])
+    fleet = await TestFleet.start({ servers: VANTAGES, stores: 2 })
     origin = Origin.http('127.0.0.1', await freePort(), ({ url }, response) => {
       if (url === '/held' && held !== undefined) held.push(response)
       else response.writeHead(url === '/helthz' ? 404 : 200).end()
@@ -59,9 +49,8 @@ health:
   })
 
   afterAll(async () => {
-    await Promise.all([...servers, ...stores].map((one) => one.stop()))
+    await Promise.all([...servers, fleet].map((one) => one.stop()))
     await origin.close()
-    rmSync(keys, { recursive: true })
   })
 
   const list = async (server) => (await fetch(`${server.api}/api/v1/rollouts`)).json()
@@ -134,9 +123,9 @@ health:
   })
 
   test('of two at once, one wins and the other is told', async () => {
-    for (const store of stores) store.signal('SIGSTOP')
+    for (const store of fleet.stores) store.signal('SIGSTOP')
     const begun = await Promise.all([apply(ams, 'ams'), apply(ord, 'ord')])
-    for (const store of stores) store.signal('SIGCONT')
+    for (const store of fleet.stores) store.signal('SIGCONT')
     const winner = await eventually(
       async () => (await Promise.all([endOf(ams, begun[0]), endOf(ord, begun[1])])).map(({ phase }) => phase),
       (phases) => phases.toSorted().join() === 'done,lost',
@@ -199,7 +188,7 @@ health:
   test('one store is enough, and a server that takes no revisions is left out', async () => {
     sin.write('windrose.yaml', ownFile('sin', 'off'))
     expect(await sin.reload()).toBe(200)
-    await stores[0].kill()
+    await fleet.stores[0].kill()
     expect(statesOf(await endOf(ams, await apply(ams, 'four')))).toContain('sin/ns1 not_taking_part')
     await allServe('four', [ams, ord])
     expect(await markOf(sin)).toBe('own')
@@ -228,7 +217,7 @@ health:
   })
 
   test('the last good revision serves after a restart without any store', async () => {
-    await stores[1].kill()
+    await fleet.stores[1].kill()
     await Promise.all(servers.map((server) => server.halt()))
     await Promise.all(servers.map((server) => server.start()))
     expect(await Promise.all(servers.map(markOf))).toEqual(['five', 'five', 'five'])

@@ -2,11 +2,11 @@ import type { OverridesBody } from '@windrose/api'
 import type { Browser, Page } from 'playwright-core'
 import { openBrowser } from '../../bench/src/measure/open-browser.ts'
 import { freePort } from '../../packages/store/src/testing/free-port.ts'
-import { RedisServer } from '../../packages/store/src/testing/redis-server.ts'
 import { findBarriers, keepPicture, listRows, openView, textOf, untilHeading } from '../support/browser.ts'
 import { dig } from '../support/dig.ts'
+import { TestFleet } from '../support/fleet.ts'
 import { Origin } from '../support/origins.ts'
-import { eventually, Running, WINDROSE } from '../support/processes.ts'
+import { eventually, type Running } from '../support/processes.ts'
 import { startServer, type TestServer } from '../support/server.ts'
 import { COUNTRIES, ZONE } from '../support/zone.ts'
 
@@ -17,8 +17,8 @@ describe('the dashboard of three sites with twelve services, where admin runs on
   let ams: TestServer
   let ord: TestServer
   let sin: TestServer
-  /** The first one is in Amsterdam. */
-  let stores: RedisServer[]
+  /** Its first store is in Amsterdam. */
+  let fleet: TestFleet
   let origins: Origin[]
   let agent: Running
   let browser: Browser
@@ -35,11 +35,11 @@ ${EVERYWHERE.map((name) => `  ${name}: { policy: nearest, ttl: ${ttl}, checks: [
   billing: { policy: [{ failover: { tiers: [ams, ord], failback: manual } }], ttl: 2s, checks: [app], pools: { ams: [${AMS}], ord: [${ORD}] } }
   admin: { policy: failover, ttl: 2s, checks: [app], pools: { ams: [${AMS}] } }
 zones: { gslb.example: { records: zone, steer: { www: web, api: api, admin: admin, billing: billing, whoami: whoami } } }
-health: { stores: ${JSON.stringify(stores.map(({ url }) => url))}, vantage: ${vantage}, name: ns1, control: [] }
+${fleet.health(vantage)}
 `
 
   beforeAll(async () => {
-    stores = [await RedisServer.start(), await RedisServer.start()]
+    fleet = await TestFleet.start({ servers: ['ams', 'ord', 'sin'], agents: ['eu'], stores: 2 })
     const port = await freePort(AMS)
     origins = [AMS, ORD, SIN].map((address) => Origin.http(address, port))
     for (const origin of origins) await origin.open()
@@ -48,8 +48,7 @@ health: { stores: ${JSON.stringify(stores.map(({ url }) => url))}, vantage: ${va
       return startServer({ 'windrose.yaml': configurationOf(vantage), zone: ZONE }, { control })
     }
     ;[ams, ord, sin] = await Promise.all([start('ams'), start('ord'), start('sin')])
-    const name = ['--vantage', 'eu', '--name', 'probe-1', '--state-dir', `${ord.folder}/agent`]
-    agent = new Running(process.execPath, [WINDROSE, 'agent', ...name, '--store', stores[1]!.url])
+    agent = fleet.startAgent('eu', [fleet.stores[1]!])
     browser = await openBrowser()
     page = await browser.newPage({ viewport: { width: 1440, height: 900 } })
     page.setDefaultTimeout(120_000)
@@ -60,7 +59,7 @@ health: { stores: ${JSON.stringify(stores.map(({ url }) => url))}, vantage: ${va
     await browser.close()
     await agent.stop()
     for (const server of [ams, ord, sin]) await server.stop()
-    for (const store of stores) await store.stop()
+    await fleet.stop()
     for (const origin of origins) await origin.close()
   })
 
@@ -148,9 +147,9 @@ health: { stores: ${JSON.stringify(stores.map(({ url }) => url))}, vantage: ${va
   })
 
   test('when Amsterdam is lost with its server and its store, names that cause first, and then admin', async () => {
-    await Promise.all([origins[0]!.close(), ams.halt('SIGKILL'), stores[0]!.stop()])
+    await Promise.all([origins[0]!.close(), ams.halt('SIGKILL'), fleet.stores[0]!.stop()])
     await heading('Amsterdam is down: users of admin reach no healthy site.')
-    const cause = `ite ams is lost, with server ams/ns1 and store ${stores[0]!.url}`
+    const cause = `ite ams is lost, with server ams/ns1 and store ${fleet.stores[0]!.url}`
     await page.locator('.lead', { hasText: new RegExp(`^S${cause}`) }).waitFor()
     const problems = page.locator('section', { has: page.locator('h2', { hasText: 'Problems' }) })
     expect(await textOf(problems.locator('li').first())).toMatch(new RegExp(`^Critical s${cause}`))

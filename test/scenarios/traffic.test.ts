@@ -1,15 +1,15 @@
 import type { TrafficBody } from '@windrose/api'
 import { openBrowser } from '../../bench/src/measure/open-browser.ts'
-import { RedisServer } from '../../packages/store/src/testing/redis-server.ts'
 import { findBarriers, keepPicture } from '../support/browser.ts'
 import { dig } from '../support/dig.ts'
+import { TestFleet } from '../support/fleet.ts'
 import { startServer, type TestServer } from '../support/server.ts'
 import { ZONE } from '../support/zone.ts'
 
 const HOSTILE = '<img/src=x>\\027[31m.gslb.example'
 
 describe('the traffic of a fleet', () => {
-  let redis: RedisServer
+  let fleet: TestFleet
   let ams: TestServer
   let ord: TestServer
 
@@ -17,7 +17,7 @@ describe('the traffic of a fleet', () => {
     JSON.parse((await server.verb('top', '--json', ...args)).output)
 
   beforeAll(async () => {
-    redis = await RedisServer.start()
+    fleet = await TestFleet.start({ servers: ['ams', 'ord'] })
     const start = (vantage: string): Promise<TestServer> =>
       startServer({
         zone: ZONE,
@@ -25,7 +25,7 @@ describe('the traffic of a fleet', () => {
 sites: { ams: { country: NL }, ord: { country: US } }
 services: { web: { policy: nearest, pools: { ams: [192.0.2.1], ord: [192.0.2.2] } } }
 zones: { gslb.example: { records: zone, steer: { www: web } } }
-health: { stores: ["${redis.url}"], vantage: ${vantage}, name: ns1 }
+${fleet.health(vantage)}
 `,
       })
     ;[ams, ord] = await Promise.all([start('ams'), start('ord')])
@@ -38,7 +38,7 @@ health: { stores: ["${redis.url}"], vantage: ${vantage}, name: ns1 }
 
   afterAll(async () => {
     for (const server of [ams, ord]) await server.stop()
-    await redis.stop()
+    await fleet.stop()
   })
 
   test('top shows the queries of all servers, with hostile names as text', async () => {

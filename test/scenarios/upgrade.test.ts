@@ -2,9 +2,9 @@ import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync }
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { VERSION } from '../../packages/server/src/process/version.ts'
-import { RedisServer } from '../../packages/store/src/testing/redis-server.ts'
 import { ROOT } from '../source-files.ts'
 import { askOn } from '../support/ask-on.ts'
+import { TestFleet } from '../support/fleet.ts'
 import { endProcess, eventually, Running } from '../support/processes.ts'
 import { startServer, type TestServer } from '../support/server.ts'
 import { statusOf } from '../support/status.ts'
@@ -13,7 +13,7 @@ const NEXT = '99.0.0'
 const folder = mkdtempSync(join(tmpdir(), 'windrose-upgrade-'))
 const programOf = (version: string): string => join(folder, version, 'bin/windrose.js')
 const servers: TestServer[] = []
-let redis: RedisServer
+let fleet: TestFleet
 
 /** Adds a field to every object that is shared: beats, check lists, details, overrides, challenges, pushes. */
 const ADD_FIELD = '(_,one)=>one&&typeof one=="object"&&!Array.isArray(one)?{...one,later:"next"}:one'
@@ -41,14 +41,14 @@ async function makePackages(): Promise<void> {
 }
 
 beforeAll(async () => {
-  ;[redis] = await Promise.all([RedisServer.start(), makePackages()])
+  ;[fleet] = await Promise.all([TestFleet.start({ servers: ['ams', 'ord'] }), makePackages()])
   for (const vantage of ['ams', 'ord']) {
     const files = {
       'windrose.yaml': `
 sites: { ams: { country: NL }, ord: { country: US } }
 services: { web: { policy: failover, pools: { ams: [192.0.2.1], ord: [192.0.2.2] } } }
 zones: { gslb.example: { records: zone, steer: { www: web }, acme: [www] } }
-health: { stores: [${redis.url}], vantage: ${vantage}, name: ns1 }
+${fleet.health(vantage)}
 `,
       zone: '$TTL 1h\n@ IN SOA ns1 hostmaster 1 1h 15m 1w 30s\n  IN NS ns1\nns1 IN A 127.0.0.1\n',
     }
@@ -61,7 +61,7 @@ afterAll(async () => {
     await endProcess(pid)
     await server.stop()
   }
-  await redis.stop()
+  await fleet.stop()
   rmSync(folder, { recursive: true })
 })
 

@@ -31,7 +31,7 @@ export class RedisServer {
 
   /** A client for direct commands in a test; the caller disconnects it. */
   client(): Redis {
-    return new Redis(this.url)
+    return new Redis(this.url, { password: this.#password })
   }
 
   /** Starts it again on the same port, empty. */
@@ -70,9 +70,14 @@ export class RedisServer {
     rmSync(this.#folder, { recursive: true, force: true })
   }
 
+  get #password(): string | undefined {
+    return this.#args.includes('--requirepass') ? this.#args[this.#args.indexOf('--requirepass') + 1] : undefined
+  }
+
   async #answers(ended: Promise<never>): Promise<void> {
     const client = new Redis({
       port: this.port,
+      password: this.#password,
       lazyConnect: true,
       // The check asks INFO, which a test may have hidden.
       enableReadyCheck: !this.#args.includes('--rename-command'),
@@ -80,8 +85,6 @@ export class RedisServer {
       maxRetriesPerRequest: null,
     })
     client.on('error', () => undefined)
-    const password = this.#args[this.#args.indexOf('--requirepass') + 1]
-    if (this.#args.includes('--requirepass') && password !== undefined) client.options.password = password
     const connected = client.connect().catch(() => undefined)
     await Promise.race([connected.then(() => client.ping()), ended]).finally(() => client.disconnect())
   }
