@@ -52,6 +52,7 @@ export {
   type AddedEndpoint,
   type ListedEndpoint,
   listKey,
+  octetsOf,
   presentEndpoints,
   SOURCE_LIMITS,
   type SourceList,

@@ -11,8 +11,8 @@ import { findOpenPool, indexServices } from './open-pool.ts'
  * Makes endpoints of what sources list, with the checks of their services, for one configuration. It remembers them, because of ten
  * thousand endpoints one has changed.
  *
- * An address is in a service only once. The configuration comes first, then the site and the source that are first by name, so
- * that all servers agree.
+ * An address is in a service only once. The configuration comes first, then the source that has listed it longest, so no caller
+ * can take it from another. Names break a tie, so that all servers agree.
  */
 export class AddedPlacer {
   readonly #configuration: Configuration
@@ -62,7 +62,7 @@ export class AddedPlacer {
   }
 
   #choose(key: string, rivals: readonly Placement[]): Placement | undefined {
-    const sorted = rivals.toSorted((a, b) => (orderOf(a) < orderOf(b) ? -1 : 1))
+    const sorted = rivals.toSorted(bySeniority)
     const chosen = chosenOf(sorted)
     const refused = sorted.flatMap(({ id, added, problem = id === chosen!.id ? '' : `it is ${chosen!.id}` }) =>
       problem === '' ? [] : [`endpoint ${id} of source ${added.source} ignored: ${problem}`],
@@ -120,8 +120,8 @@ function clashOf({ pools }: Service, { site, address }: AddedEndpoint): string |
   return pool.siteName === site ? '' : `the configuration has it at ${pool.siteName}`
 }
 
-function orderOf({ added: { site, source } }: Placement): string {
-  return `${site}/${source}`
+function bySeniority({ added: a }: Placement, { added: b }: Placement): number {
+  return (a.since ?? 0) - (b.since ?? 0) || (`${a.site}/${a.source}` < `${b.site}/${b.source}` ? -1 : 1)
 }
 
 function compileAdded(

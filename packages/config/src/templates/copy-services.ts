@@ -12,7 +12,8 @@ export function chooseHosts(
   if (templates.length === 0) return []
   const configured = new Set(services.slice(0, services.length - hosts.length).map(({ name }) => name))
   const allowed = [...new Set(names)].filter((name) => !configured.has(name) && templateOf(templates, name))
-  return allowed.sort().slice(0, HOSTS_MAX)
+  // All callers together stay below this, unless servers took their lists without hearing each other.
+  return allowed.sort().slice(0, 2 * HOSTS_MAX)
 }
 
 /** Appends a copy of its template's service for each host, with its own rows for the endpoints that the template has. */

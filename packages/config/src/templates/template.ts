@@ -11,7 +11,7 @@ export interface Template {
   readonly service: number
 }
 
-/** The most hosts of all templates together. */
+/** The hosts of all templates together. Callers share this limit: see `findOveruse`. */
 export const HOSTS_MAX = 10_000
 
 /** The template with the longest pattern that allows a host name. The name is in lower case and has no final dot. */

@@ -1,29 +1,34 @@
 import type { Source } from '@windrose/system'
 import { fieldsOf } from '../entries/fields-of.ts'
+import { EndedLists } from './ended-lists.ts'
 import {
   type AddedEndpoint,
   isLaterList,
   isSourceList,
+  type ListedEndpoint,
   listKey,
   presentEndpoints,
-  SOURCE_LIMITS,
   type SourceList,
 } from './source-list.ts'
+import { SourceUsage } from './source-usage.ts'
 
 /** What has happened to one list. */
 export interface ListChange {
   readonly list: SourceList
   /** `taken`: this server has made it. `received`: it is from another server or the disk. `expired`: only time has passed. */
   readonly cause: 'taken' | 'received' | 'expired'
+  readonly before: readonly AddedEndpoint[]
+  readonly after: readonly AddedEndpoint[]
   /** Addresses. Both are empty if the list was only renewed, or has other weights. */
   readonly added: readonly string[]
   readonly removed: readonly string[]
 }
 
+/** A list that has endpoints. */
 interface Page {
   readonly list: SourceList
   readonly endpoints: readonly AddedEndpoint[]
-  /** When time alone next changes the endpoints, or lets the list be forgotten. */
+  /** When time alone next changes the endpoints. */
   readonly dueAt: number
 }
 
@@ -32,12 +37,15 @@ interface Page {
  * same book. Times are in epoch milliseconds.
  */
 export class SourceBook implements Source<readonly AddedEndpoint[]> {
+  readonly usage: SourceUsage = new SourceUsage()
   readonly #pages = new Map<string, Page>()
+  readonly #ended = new EndedLists()
   readonly #followers: (() => void)[] = []
   readonly #listeners: ((changes: readonly ListChange[], forgotten: readonly string[]) => void)[] = []
   #current: readonly AddedEndpoint[] | undefined
   #count = 0
   #dueAt = Number.POSITIVE_INFINITY
+  #latestSince = 0
 
   /** Endpoints that have not changed stay the same objects. */
   get current(): readonly AddedEndpoint[] {
@@ -53,13 +61,27 @@ export class SourceBook implements Source<readonly AddedEndpoint[]> {
     return this.#count
   }
 
-  /** With those that have ended lately: they are kept, so that a server that was away cannot bring back an older list. */
-  get lists(): readonly SourceList[] {
+  /** The lists that have endpoints. */
+  get inForce(): readonly SourceList[] {
     return [...this.#pages.values()].map(({ list }) => list)
   }
 
+  /** With those that have ended lately. There may be tens of thousands of those: what runs often reads `inForce`. */
+  get lists(): readonly SourceList[] {
+    return [...this.inForce, ...this.#ended.lists]
+  }
+
   get(key: string): SourceList | undefined {
-    return this.#pages.get(key)?.list
+    return this.#pages.get(key)?.list ?? this.#ended.get(key)
+  }
+
+  /**
+   * The `since` of the next version of a list. That of a new address is later than all that this server knows, so clocks decide
+   * only between listings that did not know of each other.
+   */
+  sinceOf(key: string, endpoints: readonly ListedEndpoint[], timeMs: number): readonly number[] {
+    const known = new Map(this.#pages.get(key)?.endpoints.map(({ address, since }) => [address, since]))
+    return endpoints.map(({ address }) => known.get(address) ?? Math.max(timeMs, this.#latestSince + 1))
   }
 
   follow(onChange: () => void): void {
@@ -74,69 +96,63 @@ export class SourceBook implements Source<readonly AddedEndpoint[]> {
   /** Takes the lists that are well-formed and later than the known ones. */
   merge(lists: readonly unknown[], cause: 'taken' | 'received', timeMs: number): readonly ListChange[] {
     const changes: ListChange[] = []
-    let isOther = false
     for (const list of lists) {
       // Most are known, and cost less to look up than to check.
       const unchecked = fieldsOf(list) as unknown as SourceList
-      const known = typeof unchecked.service === 'string' ? this.#find(unchecked) : undefined
-      if (known !== undefined && typeof unchecked.at === 'number' && unchecked.at < known.list.at) continue
-      if (known !== undefined && unchecked.at === known.list.at && unchecked.server === known.list.server) continue
-      if (!isSourceList(list) || (known !== undefined && !isLaterList(list, known.list))) continue
-      const page = pageOf(list, known, timeMs)
-      if (known === undefined && page.dueAt <= timeMs) continue
-      isOther = this.#put(page, known, cause, changes) || isOther
+      const known = this.#find(unchecked)
+      if (known !== undefined && typeof unchecked.at === 'number' && unchecked.at < known.at) continue
+      if (known !== undefined && unchecked.at === known.at && unchecked.server === known.server) continue
+      if (!isSourceList(list)) continue
+      const isNews = known === undefined ? !EndedLists.isForgotten(list, timeMs) : isLaterList(list, known)
+      if (isNews) changes.push(this.#put(list, cause, timeMs))
     }
-    this.#tell(changes, this.#makeRoom(), isOther)
+    this.#tell(changes, timeMs)
     return changes
   }
 
   /** Ends the lists and held endpoints whose time has come. Cheap if there are none. */
   passTime(timeMs: number): void {
-    if (timeMs < this.#dueAt) return
     const changes: ListChange[] = []
-    const forgotten: string[] = []
-    this.#dueAt = Number.POSITIVE_INFINITY
-    for (const [key, known] of this.#pages) {
-      if (known.dueAt > timeMs) this.#dueAt = Math.min(this.#dueAt, known.dueAt)
-      else if (known.endpoints.length > 0) this.#put(pageOf(known.list, known, timeMs), known, 'expired', changes)
-      else if (this.#pages.delete(key)) forgotten.push(key)
+    if (timeMs >= this.#dueAt) {
+      this.#dueAt = Number.POSITIVE_INFINITY
+      for (const { list, dueAt } of this.#pages.values()) {
+        if (dueAt > timeMs) this.#dueAt = Math.min(this.#dueAt, dueAt)
+        else changes.push(this.#put(list, 'expired', timeMs))
+      }
     }
-    this.#tell(changes, forgotten, changes.length > 0)
+    this.#tell(changes, timeMs)
   }
 
-  #find({ service, site, source }: SourceList): Page | undefined {
-    return typeof site === 'string' && typeof source === 'string'
-      ? this.#pages.get(listKey({ service, site, source }))
-      : undefined
+  #find({ service, site, source }: SourceList): SourceList | undefined {
+    const isNamed = typeof service === 'string' && typeof site === 'string' && typeof source === 'string'
+    return isNamed ? this.get(listKey({ service, site, source })) : undefined
   }
 
-  /** True if the endpoints are others than before. */
-  #put(page: Page, known: Page | undefined, cause: ListChange['cause'], changes: ListChange[]): boolean {
-    const [before, after] = [known?.endpoints ?? NONE, page.endpoints]
-    this.#pages.set(listKey(page.list), page)
+  #put(list: SourceList, cause: ListChange['cause'], timeMs: number): ListChange {
+    const key = listKey(list)
+    const known = this.#pages.get(key)
+    const before = known?.endpoints ?? NONE
+    const page = pageOf(list, before, timeMs)
+    const after = page?.endpoints ?? NONE
+    if (known !== undefined) this.usage.remove(known.list, before.length)
+    if (page === undefined) {
+      this.#pages.delete(key)
+      this.#ended.set(key, list)
+    } else {
+      this.#ended.delete(key)
+      this.#pages.set(key, page)
+      this.usage.add(list, after.length)
+      this.#dueAt = Math.min(this.#dueAt, page.dueAt)
+    }
     this.#count += after.length - before.length
-    this.#dueAt = Math.min(this.#dueAt, page.dueAt)
-    changes.push({
-      list: page.list,
-      cause,
-      added: addressesOnlyIn(after, before),
-      removed: addressesOnlyIn(before, after),
-    })
-    return after !== before
+    for (const { since = 0 } of after) this.#latestSince = Math.max(this.#latestSince, since)
+    const [added, removed] = [addressesOnlyIn(after, before), addressesOnlyIn(before, after)]
+    return { list, cause, before, after, added, removed }
   }
 
-  /** Past the limit, the oldest lists without endpoints are forgotten early. */
-  #makeRoom(): readonly string[] {
-    if (this.#pages.size <= SOURCE_LIMITS.lists) return []
-    const ended = [...this.#pages].filter(([, { endpoints }]) => endpoints.length === 0)
-    const oldest = ended
-      .sort(([, a], [, b]) => a.dueAt - b.dueAt)
-      .slice(0, this.#pages.size - 0.9 * SOURCE_LIMITS.lists)
-    for (const [key] of oldest) this.#pages.delete(key)
-    return oldest.map(([key]) => key)
-  }
-
-  #tell(changes: readonly ListChange[], forgotten: readonly string[], isOther: boolean): void {
+  #tell(changes: readonly ListChange[], timeMs: number): void {
+    const forgotten = this.#ended.forget(timeMs)
+    const isOther = changes.some(({ before, after }) => before !== after)
     if (isOther) this.#current = undefined
     if (changes.length + forgotten.length > 0) for (const listener of this.#listeners) listener(changes, forgotten)
     if (isOther) for (const onChange of this.#followers) onChange()
@@ -144,27 +160,21 @@ export class SourceBook implements Source<readonly AddedEndpoint[]> {
 }
 
 const NONE: readonly AddedEndpoint[] = []
-const DAY_MS = 86_400_000
-/** A server that was away for longer may bring back endpoints that were removed meanwhile. */
-const REMEMBERED_MS = 30 * DAY_MS
 
-function pageOf(list: SourceList, known: Page | undefined, timeMs: number): Page {
-  const { service, site, source, at, expiresAt = Number.POSITIVE_INFINITY } = list
+/** Undefined if the list has no endpoints at this time. */
+function pageOf(list: SourceList, known: readonly AddedEndpoint[], timeMs: number): Page | undefined {
+  const { service, site, source, expiresAt = Number.POSITIVE_INFINITY } = list
   const present = presentEndpoints(list, timeMs)
-  if (present.length === 0) {
-    const endedAt = Number.isFinite(expiresAt) ? expiresAt : at
-    // Forgetting costs large writes, so it happens once a day.
-    return { list, endpoints: NONE, dueAt: Math.ceil((endedAt + REMEMBERED_MS) / DAY_MS) * DAY_MS }
-  }
-  const before = new Map(known?.endpoints.map((one) => [one.address, one]))
+  if (present.length === 0) return undefined
+  const before = new Map(known.map((one) => [one.address, one]))
+  const times = new Map(list.endpoints.map(({ address }, i) => [address, list.since?.[i] ?? 0]))
   const endpoints = present.map(({ address, weight = 1 }) => {
-    const same = before.get(address)
-    return same?.weight === weight ? same : { service, site, address, weight, source }
+    const [same, since] = [before.get(address), times.get(address)!]
+    return same?.weight === weight && same.since === since ? same : { service, site, address, weight, source, since }
   })
-  const isSame =
-    known?.endpoints.length === endpoints.length && endpoints.every((one) => before.get(one.address) === one)
+  const isSame = known.length === endpoints.length && endpoints.every((one) => before.get(one.address) === one)
   const dueAt = present.reduce((first, { heldUntil = first }) => Math.min(first, heldUntil), expiresAt)
-  return { list, endpoints: isSame ? known.endpoints : endpoints, dueAt }
+  return { list, endpoints: isSame ? known : endpoints, dueAt }
 }
 
 function addressesOnlyIn(endpoints: readonly AddedEndpoint[], others: readonly AddedEndpoint[]): string[] {

@@ -10,6 +10,11 @@ export interface SourceList {
   /** A name that a caller of the API has chosen, or `KIND:NAME` for sources that windrose reads itself. */
   readonly source: string
   readonly endpoints: readonly ListedEndpoint[]
+  /**
+   * For each of `endpoints`: since when the source has listed it. Release 3ca5e60c does not write this, and compares `endpoints`
+   * as a whole, so it is a field of the list.
+   */
+  readonly since?: readonly number[]
   /** When it was made, but always later than the list that it replaces. Of two lists, the later one counts. */
   readonly at: number
   /** `VANTAGE/NAME` of the server that took it. */
@@ -38,6 +43,8 @@ export interface AddedEndpoint {
   /** Default 1. */
   readonly weight?: number
   readonly source: string
+  /** Of the sources that list an address in a service, the earliest keeps it. Default 0. */
+  readonly since?: number
 }
 
 /** The `service` of an empty list that only says when a source with lists in many pools of a site was last heard. */
@@ -46,15 +53,23 @@ export const WHOLE_SITE = '*'
 export const SOURCE_LIMITS = {
   /** Endpoints of one list. Held ones come on top. */
   endpoints: 1000,
-  /** Of all lists together. */
+  /** These four are shared among callers: see `Usage`. They count only lists with endpoints. */
   allEndpoints: 50_000,
-  /** Lists, also those that have ended and are still remembered. */
-  lists: 50_000,
+  poolEndpoints: 10_000,
+  sources: 20_000,
+  octets: 10_485_760,
+  /** Of the lists that have ended and are still remembered. With twice `octets`, they fit into one part of an entry. */
+  endedOctets: 10_485_760,
 } as const
 
 /** `web/fra/asg` */
 export function listKey({ service, site, source }: Pick<SourceList, 'service' | 'site' | 'source'>): string {
   return `${service}/${site}/${source}`
+}
+
+/** Its size on disk and in the stores. */
+export function octetsOf(list: SourceList): number {
+  return Buffer.byteLength(JSON.stringify(list)) + 1
 }
 
 export function isLaterList(one: SourceList, other: SourceList): boolean {
@@ -85,6 +100,10 @@ export const isSourceList: TypeGuard<SourceList> = guardOf(
         }),
       )
       .max(2 * SOURCE_LIMITS.endpoints),
+    since: z
+      .array(TIME)
+      .max(2 * SOURCE_LIMITS.endpoints)
+      .optional(),
     at: TIME,
     server: TEXT,
     author: TEXT,

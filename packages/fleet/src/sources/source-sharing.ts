@@ -22,8 +22,8 @@ export class SourceSharing {
     for (const list of book.lists) this.#levels.set(listKey(list), list)
     this.#levels.flush(false)
     book.followLists((changes, forgotten) => {
-      for (const key of forgotten) this.#levels.forget(key)
       for (const { list, cause } of changes) if (cause !== 'expired') this.#levels.set(listKey(list), list)
+      for (const key of forgotten) this.#levels.forget(key)
       if (changes.some(({ cause }) => cause === 'taken')) this.#levels.flush(true)
     })
   }

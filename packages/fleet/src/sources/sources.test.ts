@@ -28,7 +28,7 @@ test('books that get the same lists in any order are equal', () => {
 })
 
 test('a list with any wrong field is skipped or well-formed, and the others count', () => {
-  const field = fc.constantFrom(...Object.keys(listOf('a', 0, [])), 'expiresAt', 'staleAt')
+  const field = fc.constantFrom(...Object.keys(listOf('a', 0, [])), 'expiresAt', 'staleAt', 'since')
   const value = fc.oneof(fc.jsonValue(), fc.array(fc.record({ address: fc.jsonValue(), weight: fc.jsonValue() })))
   fc.assert(
     fc.property(field, value, (key, wrong) => {
@@ -69,12 +69,24 @@ test('an emptied list keeps an older one out for 30 days, and is then forgotten'
   expect(book.lists).toEqual([])
 })
 
-test('past the limit of lists, only those without endpoints are forgotten', () => {
+test('past the limit of ended lists, the oldest ones of the author that has the most are forgotten', () => {
   const book = new SourceBook()
-  const ended = Array.from({ length: SOURCE_LIMITS.lists }, (_, i) => listOf(`gone${i}`, 1, []))
-  book.merge([listOf('a', 0, [1]), ...ended], 'received', EPOCH)
-  expect(book.lists.length).toBeLessThanOrEqual(SOURCE_LIMITS.lists)
+  const hosts = Array.from({ length: 200 }, (_, i) => i)
+  const expired = Array.from({ length: 2500 }, (_, i) => listOf(`gone${i}`, i, hosts, { expiresAt: EPOCH }))
+  book.merge([listOf('a', 0, [1]), listOf('b', -1, [], { author: 'other' }), ...expired], 'received', EPOCH)
+  expect(JSON.stringify(book.lists).length).toBeLessThanOrEqual(SOURCE_LIMITS.endedOctets)
+  const kept = (source) => book.get(`web/fra/${source}`) !== undefined
+  expect(['b', 'gone0', 'gone2499'].map(kept)).toEqual([true, false, true])
   expect(shown(book)).toEqual(['a 192.0.2.1'])
+  expect(book.inForce).toHaveLength(1)
+})
+
+test('a new address is later than all known ones, also if their clocks were ahead, and a listed one keeps its time', () => {
+  const book = new SourceBook()
+  book.merge([listOf('a', 0, [1], { since: [EPOCH + DAY] }), listOf('old', 0, [2])], 'received', EPOCH)
+  const { endpoints } = listOf('a', 0, [1, 2])
+  expect(book.sinceOf('web/fra/a', endpoints, EPOCH)).toEqual([EPOCH + DAY, EPOCH + DAY + 1])
+  expect(book.sinceOf('web/fra/old', endpoints, EPOCH + 2 * DAY)).toEqual([EPOCH + 2 * DAY, 0])
 })
 
 test('a list outlives the server that took it and the store that it was written to', async () => {

@@ -23,6 +23,7 @@ export interface TimeRange {
 export class HistoryFiles {
   readonly #folder: string
   readonly #log: Logger
+  readonly #dayOctets: number
   /** Lines that are not written yet, by day. */
   #waiting = new Map<string, string[]>()
   #writing: Promise<void> = Promise.resolve()
@@ -32,7 +33,9 @@ export class HistoryFiles {
   #isFailing = false
   readonly #warnings = new Set<string>()
 
-  constructor(folder: string, log: Logger) {
+  /** `dayOctets` is the largest size of a file. */
+  constructor(folder: string, log: Logger, dayOctets: number = DAY_OCTETS) {
+    this.#dayOctets = dayOctets
     this.#folder = folder
     this.#log = log
   }
@@ -71,7 +74,7 @@ export class HistoryFiles {
     await this.#writing
     const days = (await this.#days()).filter((day) => day >= dayOf(timeMs))
     const files = await Promise.all(days.map((day) => stat(this.#fileOf(day)).catch(() => undefined)))
-    return files.some((file) => file !== undefined && file.size > 0.98 * DAY_OCTETS)
+    return files.some((file) => file !== undefined && file.size > 0.98 * this.#dayOctets)
   }
 
   /** Resolves when everything is written, or cannot be written. */
@@ -100,7 +103,7 @@ export class HistoryFiles {
     const size = this.#sizes.get(day)!
     let text = ''
     for (const line of lines) {
-      if (size + text.length + line.length < DAY_OCTETS * shareOf(line)) text += `${line}\n`
+      if (size + text.length + line.length < this.#dayOctets * shareOf(line)) text += `${line}\n`
       else this.#warnFull(day, line)
     }
     if (text === '') return

@@ -9,7 +9,7 @@ import { describeChanges } from './describe-changes.ts'
 import { dayOf, HistoryFiles, type HistoryLine, KEPT_MS, type TimeRange } from './history-files.ts'
 import { KeptConfigurations } from './kept-configurations.ts'
 import { LoadGatherer } from './load-history.ts'
-import { SourceHistory, type SourceLine } from './source-history.ts'
+import { SOURCE_DAY_OCTETS, SourceHistory, type SourceLine } from './source-history.ts'
 
 /** A configuration that was loaded or refused. */
 export interface ConfigurationLine extends HistoryLine {
@@ -75,7 +75,7 @@ export class History {
   constructor(sources: Sources) {
     this.#sources = sources
     this.files = new HistoryFiles(join(sources.stateDir, 'history'), sources.log)
-    const listFiles = new HistoryFiles(join(sources.stateDir, 'history/sources'), sources.log)
+    const listFiles = new HistoryFiles(join(sources.stateDir, 'history/sources'), sources.log, SOURCE_DAY_OCTETS)
     this.lists = new SourceHistory(listFiles, sources.fleet.sources, sources.now)
     this.#joinings = new HistoryFiles(join(sources.stateDir, 'history/first-verdicts'), sources.log)
     this.#configurations = new KeptConfigurations(join(sources.stateDir, 'history/configurations'))

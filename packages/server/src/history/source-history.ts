@@ -1,5 +1,6 @@
-import { type AddedEndpoint, type ListChange, listKey, presentEndpoints, type SourceBook } from '@windrose/fleet'
+import { type AddedEndpoint, type ListChange, listKey, type SourceBook } from '@windrose/fleet'
 import type { HistoryFiles, HistoryLine, TimeRange } from './history-files.ts'
+import { Quota } from './quota.ts'
 
 /** A change of the endpoints of one list, with what it takes to undo it. */
 export interface SourceLine extends HistoryLine, Pick<AddedEndpoint, 'service' | 'site' | 'source'> {
@@ -10,35 +11,31 @@ export interface SourceLine extends HistoryLine, Pick<AddedEndpoint, 'service' |
   /** With their weights before the change, like `reweighted`. */
   readonly removed: readonly Weighted[]
   readonly reweighted: readonly Weighted[]
-  /** Later changes of this pool are missing, until the hour ends. */
+  /** Later changes by the same author may be missing, until the hour ends. */
   readonly isLast?: true
 }
 
-type Weighted = readonly [address: string, weight: number]
-type Endpoints = ReturnType<typeof presentEndpoints>
+type Weighted = readonly [address: string, weight: number, since?: number]
 
 /**
  * The changes of sources in the last week. They have files of their own, so that a busy source cannot push out outages and
- * overrides, and each pool has a limit per hour, so that it cannot easily push out other sources.
+ * overrides, and each author has its part of a pool's changes in an hour and of a day's file.
  */
 export class SourceHistory {
   readonly files: HistoryFiles
   readonly #book: SourceBook
   readonly #now: () => number
-  /** The endpoints of each list before its next change. */
-  readonly #known = new Map<string, Endpoints>()
   /** The ids of added endpoints that have no verdict yet. */
   readonly #joining = new Set<string>()
-  #written = { hour: 0, byPool: new Map<string, number>() }
+  readonly #hourly = new Quota(HOUR_MS)
+  readonly #daily = new Quota(24 * HOUR_MS)
 
   constructor(files: HistoryFiles, book: SourceBook, now: () => number) {
     this.files = files
     this.#book = book
     this.#now = now
-    for (const list of book.lists) this.#known.set(listKey(list), presentEndpoints(list, now()))
-    book.followLists((changes, forgotten) => {
+    book.followLists((changes) => {
       for (const change of changes) this.#add(change)
-      for (const key of forgotten) this.#known.delete(key)
     })
   }
 
@@ -64,41 +61,33 @@ export class SourceHistory {
       isPresent = false
       const { service, site, source } = line
       for (const address of line.added) endpoints.delete(idOf(line, address))
-      for (const [address, weight] of [...line.removed, ...line.reweighted]) {
-        endpoints.set(idOf(line, address), { service, site, source, address, weight })
+      for (const [address, weight, since = 0] of [...line.removed, ...line.reweighted]) {
+        endpoints.set(idOf(line, address), { service, site, source, address, weight, since })
       }
     }
     return { added: [...endpoints.values()], isPresent, isComplete }
   }
 
-  #add({ list, cause, added, removed: gone }: ListChange): void {
-    const { service, site, source } = list
-    const at = this.#now()
-    const before = new Map(this.#known.get(listKey(list))?.map(({ address, weight = 1 }) => [address, weight]))
-    const after = presentEndpoints(list, at)
-    this.#known.set(listKey(list), after)
+  #add({ list, cause, before, after, added, removed: gone }: ListChange): void {
+    const { service, site, source, author } = list
     for (const address of added) this.#joining.add(`${service}/${site}/${address}`)
     for (const address of gone) this.#joining.delete(`${service}/${site}/${address}`)
-    const weighted = (address: string): Weighted => [address, before.get(address) ?? 1]
-    const removed = gone.map(weighted)
-    const reweighted = after
-      .filter(({ address, weight = 1 }) => (before.get(address) ?? weight) !== weight)
-      .map(({ address }) => weighted(address))
+    const weights = new Map(after.map(({ address, weight }) => [address, weight]))
+    const removed = before.filter(({ address }) => !weights.has(address)).map(weighted)
+    const reweighted = before.filter(({ address, weight }) => (weights.get(address) ?? weight) !== weight).map(weighted)
     if (added.length + removed.length + reweighted.length === 0) return
-    const count = this.#count(`${service}/${site}`, at)
-    if (count > POOL_CHANGES_MAX) return
-    const by = cause === 'expired' ? '' : list.author
+    const [at, by] = [this.#now(), cause === 'expired' ? '' : author]
     const line: SourceLine = { kind: 'source', at, service, site, source, by, added, removed, reweighted }
-    this.files.add(count === POOL_CHANGES_MAX ? { ...line, isLast: true } : line)
+    const hasRoom =
+      this.#hourly.take(`${service}/${site}`, author, 1, POOL_CHANGES_MAX, at) &&
+      this.#daily.take('octets', author, JSON.stringify(line).length, AUTHOR_OCTETS, at)
+    if (hasRoom) this.files.add(line)
+    else if (this.#hourly.take(`gaps of ${author}`, author, 1, 1, at)) this.files.add({ ...line, isLast: true })
   }
+}
 
-  #count(pool: string, at: number): number {
-    const hour = Math.floor(at / HOUR_MS)
-    if (hour !== this.#written.hour) this.#written = { hour, byPool: new Map() }
-    const count = (this.#written.byPool.get(pool) ?? 0) + 1
-    this.#written.byPool.set(pool, count)
-    return count
-  }
+function weighted({ address, weight = 1, since = 0 }: AddedEndpoint): Weighted {
+  return [address, weight, since]
 }
 
 interface PastEndpoints {
@@ -110,5 +99,8 @@ interface PastEndpoints {
 }
 
 const HOUR_MS = 3_600_000
-/** In an hour. One pool then takes about a third of a day's file. */
+/** In an hour. One pool then takes about a third of its author's part of a day. */
 const POOL_CHANGES_MAX = 360
+const AUTHOR_OCTETS = 4 * 1024 * 1024
+/** The size of a day's file: room for all authors together. */
+export const SOURCE_DAY_OCTETS: number = 2 * AUTHOR_OCTETS

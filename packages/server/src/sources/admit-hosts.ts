@@ -1,6 +1,7 @@
 import { chooseHosts, HOSTS_MAX } from '@windrose/config'
 import type { SourceBook } from '@windrose/fleet'
 import { findOpenPool, type Served } from '@windrose/snapshot'
+import { findOveruse } from '@windrose/system'
 import { serviceOfHost } from './service-of-host.ts'
 
 /**
@@ -10,9 +11,10 @@ import { serviceOfHost } from './service-of-host.ts'
 export function admitLists(
   served: Served,
   book: SourceBook,
+  author: string,
 ): (name: string, site: string) => { readonly problem: string } | undefined {
   const { configuration } = served.current.compiled
-  let hosts: Set<string> | undefined
+  let hosts: Readonly<Record<'all' | 'own', Set<string>>> | undefined
   return (name, site) => {
     const pool = findOpenPool(configuration, name, site)
     if ('problem' in pool) return pool
@@ -22,16 +24,24 @@ export function admitLists(
     if ('problem' in found) return found
     if (found.service !== name) return { problem: `${name} is steered to the service ${found.service}` }
     if (!pool.isOfTemplate) return undefined
-    hosts ??= new Set(
-      chooseHosts(
-        configuration,
-        book.current.map(({ service }) => service),
-      ),
-    )
-    if (hosts.size >= HOSTS_MAX && !hosts.has(name)) {
-      return { problem: `no room for ${name}: templates may have ${HOSTS_MAX} hosts` }
+    if (hosts === undefined) {
+      const lists = book.inForce
+      const hostsOf = (some: typeof lists): Set<string> =>
+        new Set(
+          chooseHosts(
+            configuration,
+            some.map(({ service }) => service),
+          ),
+        )
+      hosts = { all: hostsOf(lists), own: hostsOf(lists.filter((list) => list.author === author)) }
     }
-    hosts.add(name)
+    const { all, own } = hosts
+    const overuse = all.has(name) ? undefined : findOveruse(WHAT, own.size + 1, HOSTS_MAX, all.size - own.size)
+    if (overuse !== undefined) return { problem: `no room for ${name}: ${overuse}` }
+    all.add(name)
+    own.add(name)
     return undefined
   }
 }
+
+const WHAT = 'hosts of templates'

@@ -76,11 +76,58 @@ test('a pool of CNAMEs or of another service takes no endpoints, but its old lis
   }
 })
 
-test('at the limit of all endpoints a list can shrink, but not grow', async () => {
-  await list({ plain: [1, 2] })
-  jest.spyOn(server.fleet.sources, 'endpointCount', 'get').mockReturnValue(SOURCE_LIMITS.allEndpoints)
-  expect(await list({ plain: [1, 2, 3] })).toMatchObject({ kind: 'limit' })
-  expect(await list({ plain: [1] })).toMatchObject({ removed: ['plain/fra/198.51.100.2'] })
+describe('the limits that callers share', () => {
+  /** Lists of another server for services that this one lacks: they count, but cost no time. */
+  function receive(count, listOf) {
+    const usual = { site: 'fra', source: 'asg', endpoints: many(1), at: 1, server: 'a/b', author: 'me' }
+    const lists = Array.from({ length: count }, (_, i) => ({ service: `gone${i}`, ...usual, ...listOf(i) }))
+    server.fleet.sources.merge(lists, 'received', Date.now())
+  }
+
+  test.each([
+    ['endpoints of sources', SOURCE_LIMITS.allEndpoints / 1000, () => ({ endpoints: many(1000) })],
+    ['endpoints in plain/fra', 10, (i) => ({ service: 'plain', source: `file:${i}`, endpoints: many(1000) })],
+    ['sources', SOURCE_LIMITS.sources, (i) => ({ source: `s${i}` })],
+    ['octets in lists of endpoints', 100, () => ({ padding: 'a'.repeat(SOURCE_LIMITS.octets / 100) })],
+  ])('a caller with too many %s can renew and shrink, but only another one can add', async (what, count, listOf) => {
+    await list({ plain: [1, 2] })
+    receive(count, listOf)
+    expect(await list({ plain: [3] }, { source: 'new' })).toEqual({
+      kind: 'limit',
+      problem: expect.stringContaining(`too many ${what}: this caller would have`),
+    })
+    expect(await list({ plain: [1, 2] }, { forMs: 60_000 })).toMatchObject({ added: [] })
+    expect(await list({ plain: [1] })).toMatchObject({ removed: ['plain/fra/198.51.100.2'] })
+    expect(await list({ plain: [3] }, { source: 'new', author: 'other' })).toMatchObject({
+      added: [expect.any(String)],
+    })
+    receive(count, (i) => ({ ...listOf(i), endpoints: [], at: 2 }))
+    expect(await list({ plain: [4] }, { source: 'next' })).toMatchObject({ added: [expect.any(String)] })
+  })
+
+  test('a full pool stops neither the other lists of a site nor a source of the configuration', async () => {
+    receive(10, (i) => ({ service: 'plain', source: `file:${i}`, endpoints: many(1000) }))
+    expect(await list({ plain: [1], web: [2] }, { isWhole: true })).toMatchObject({
+      added: ['web/fra/198.51.100.2'],
+      refused: [{ service: 'plain' }],
+    })
+    expect(await list({ plain: [1] }, { isDeclared: true })).toMatchObject({ added: ['plain/fra/198.51.100.1'] })
+  })
+
+  test('the failures of one caller hide no failure of another', () => {
+    const fail = (source, author) => server.sources.fail({ service: 'plain', site: 'fra', source }, 'garbage', author)
+    for (let i = 0; i < 5000; i++) fail(i === 3000 ? 'real' : `s${i}`, i === 3000 ? 'quiet' : 'noisy')
+    expect(server.sources.failures.size).toBeLessThanOrEqual(2000)
+    expect(problemsAfter(0)).toHaveLength(100)
+    expect(problemsAfter(0)).toContainEqual(expect.stringContaining('source real of'))
+  })
+
+  test('the search for problems reads no source that has ended', () => {
+    receive(5000, (i) => ({ service: '*', source: `s${i}`, endpoints: [], at: Date.now(), staleAt: 1 }))
+    const reads = [jest.spyOn(server.fleet.sources, 'lists', 'get'), jest.spyOn(server.fleet.sources, 'get')]
+    expect(problemsAfter(0)).toEqual([])
+    for (const read of reads) expect(read).not.toHaveBeenCalled()
+  })
 })
 
 describe('a source that suddenly lists less than half', () => {

@@ -2,6 +2,7 @@ import {
   type Fleet,
   type ListedEndpoint,
   listKey,
+  octetsOf,
   presentEndpoints,
   SOURCE_LIMITS,
   type SourceList,
@@ -9,6 +10,7 @@ import {
 } from '@windrose/fleet'
 import type { Served } from '@windrose/snapshot'
 import { cellVerdict, Verdict } from '@windrose/steering'
+import { findOverflow } from '@windrose/system'
 import { admitLists } from './admit-hosts.ts'
 import { type GivenEndpoint, readEndpoints } from './read-endpoints.ts'
 import type { SourceJournal } from './source-journal.ts'
@@ -22,7 +24,10 @@ export interface Listing {
   readonly lists: ReadonlyMap<string, readonly GivenEndpoint[]>
   /** Whether these are all its lists at the site: its others become empty. */
   readonly isWhole?: boolean
+  /** The caller, whose part of the shared limits counts. */
   readonly author: string
+  /** The configuration names the source, so the limit of a pool does not apply. */
+  readonly isDeclared?: boolean
   /** The endpoints go after this time, unless they are listed again. */
   readonly forMs?: number | undefined
   /** The source counts as failing if it lists nothing again within this time. */
@@ -67,11 +72,12 @@ export class SourceDesk {
   }
 
   /** Replaces lists of a source. Resolves when this server answers with them and has them on disk. */
-  async replace(listing: Listing): Promise<ListingEffect | ListingRefusal> {
+  async replace(given: Listing): Promise<ListingEffect | ListingRefusal> {
+    const listing = { ...given, author: given.author.slice(0, 200) }
     const { fleet, served, now } = this.#parts
     const { source, site, isWhole = false } = listing
     const timeMs = now()
-    const read = this.#read(listing)
+    const read = this.#read(listing, timeMs)
     if ('problem' in read) return read
     const { lists, refused } = read
     const keyOf = (service: string): string => listKey({ service, site, source })
@@ -79,14 +85,9 @@ export class SourceDesk {
       [...lists.keys()].map((service) => [service, presentEndpoints(fleet.sources.get(keyOf(service)), timeMs)]),
     )
     const after = listing.isForced ? lists : this.#hold(site, before, lists, timeMs)
-    const total = fleet.sources.endpointCount + sizeOf(after) - sizeOf(before)
-    if (total > SOURCE_LIMITS.allEndpoints && sizeOf(after) > sizeOf(before)) {
-      return {
-        kind: 'limit',
-        problem: `all sources together would have ${total} endpoints: the limit is ${SOURCE_LIMITS.allEndpoints}`,
-      }
-    }
     const next = [...after].flatMap(([service, endpoints]) => this.#next(listing, service, endpoints, timeMs) ?? [])
+    const overuse = this.#findOveruse(listing, next, timeMs)
+    if (overuse !== undefined) return { kind: 'limit', problem: overuse }
     const heard = isWhole ? this.#next(listing, WHOLE_SITE, [], timeMs) : undefined
     const changes = fleet.sources.merge(heard === undefined ? next : [...next, heard], 'taken', timeMs)
     for (const service of isWhole ? [WHOLE_SITE] : lists.keys()) this.#failures.delete(keyOf(service))
@@ -103,11 +104,12 @@ export class SourceDesk {
     }
   }
 
-  /** Notes that a source could not be read, or has sent garbage. It is a problem until its list is next replaced. */
-  fail(list: Pick<SourceList, 'service' | 'site' | 'source'>, reason: string): void {
-    const key = listKey(list)
-    if (this.#failures.size >= FAILURES_MAX && !this.#failures.has(key)) return
-    this.#failures.set(key, { reason, at: this.#parts.now() })
+  /** Notes that a source could not be read, or that `author` has sent garbage. It is a problem until its list is next replaced. */
+  fail(list: Pick<SourceList, 'service' | 'site' | 'source'>, reason: string, author = ''): void {
+    this.#failures.set(listKey(list), { reason, author, at: this.#parts.now() })
+    if (this.#failures.size <= 2 * FAILURES_MAX) return
+    const overflow = findOverflow([...this.#failures], FAILURES_MAX, ([, failure]) => failure.author)
+    for (const [key] of overflow) this.#failures.delete(key)
   }
 
   /** The last failure of each source that this server has seen fail, by the key of its list. */
@@ -123,7 +125,8 @@ export class SourceDesk {
   }
 
   /** The lists to replace, by service. One wrong list of a whole listing does not stop the others. */
-  #read({ source, site, lists: given, isWhole }: Listing): ReadLists | ListingRefusal {
+  #read(listing: Listing, timeMs: number): ReadLists | ListingRefusal {
+    const { source, site, author, lists: given, isWhole } = listing
     const { fleet, served } = this.#parts
     const { configuration } = served.current.compiled
     if (!/^[\w.:-]{1,255}$/.test(source)) {
@@ -137,19 +140,26 @@ export class SourceDesk {
     }
     const lists = new Map<string, readonly ListedEndpoint[]>()
     const refused: ListingEffect['refused'][number][] = []
-    const admit = admitLists(served, fleet.sources)
-    for (const [service, endpoints] of given) {
+    const admit = admitLists(served, fleet.sources, author)
+    const readList = (service: string, sent: readonly GivenEndpoint[]): readonly ListedEndpoint[] | ListingRefusal => {
+      const known = fleet.sources.get(listKey({ service, site, source }))
       // A list can be emptied after its pool has left the configuration.
-      const isEmptied = endpoints.length === 0 && fleet.sources.get(listKey({ service, site, source })) !== undefined
-      const pool = isEmptied ? undefined : admit(service, site)
-      const read = pool ?? readEndpoints(endpoints)
+      const pool = sent.length === 0 && known !== undefined ? undefined : admit(service, site)
+      if (pool !== undefined) return { kind: 'no_pool', problem: pool.problem }
+      const endpoints = readEndpoints(sent)
+      if ('problem' in endpoints) return { kind: 'invalid', ...endpoints }
+      const growth = listing.isDeclared ? 0 : endpoints.length - presentEndpoints(known, timeMs).length
+      const problem = fleet.sources.usage.findPoolOveruse({ service, site, author }, growth)
+      return problem === undefined ? endpoints : { kind: 'limit', problem }
+    }
+    for (const [service, sent] of given) {
+      const read = readList(service, sent)
       if (!('problem' in read)) lists.set(service, read)
       else if (isWhole) refused.push({ service, problem: read.problem })
-      else return { kind: read === pool ? 'no_pool' : 'invalid', problem: read.problem }
+      else return read
     }
-    for (const list of isWhole ? fleet.sources.lists : []) {
-      const isOwn = list.source === source && list.site === site && list.service !== WHOLE_SITE
-      if (isOwn && !given.has(list.service)) lists.set(list.service, [])
+    for (const list of isWhole ? fleet.sources.inForce : []) {
+      if (list.source === source && list.site === site && !given.has(list.service)) lists.set(list.service, [])
     }
     return { lists, refused }
   }
@@ -181,6 +191,21 @@ export class SourceDesk {
     )
   }
 
+  /** Why the author may not have these next versions of its lists. A listing that adds no endpoints is always taken. */
+  #findOveruse(listing: Listing, next: readonly SourceList[], timeMs: number): string | undefined {
+    const { sources } = this.#parts.fleet
+    const growth = { endpoints: 0, octets: 0 }
+    let isAdding = false
+    for (const list of next) {
+      const known = sources.get(listKey(list))
+      const [before, after] = [presentEndpoints(known, timeMs).length, list.endpoints.length]
+      isAdding ||= after > before
+      growth.endpoints += after - before
+      growth.octets += (after > 0 ? octetsOf(list) : 0) - (before > 0 ? octetsOf(known!) : 0)
+    }
+    return isAdding ? sources.usage.findOveruse(listing, growth) : undefined
+  }
+
   /** The next version of a list; undefined if the stores need not know. */
   #next(
     listing: Listing,
@@ -190,7 +215,8 @@ export class SourceDesk {
   ): SourceList | undefined {
     const { fleet, self } = this.#parts
     const { source, site, author, forMs, isWhole } = listing
-    const known = fleet.sources.get(listKey({ service, site, source }))
+    const key = listKey({ service, site, source })
+    const known = fleet.sources.get(key)
     const staleAfterMs = isWhole && service !== WHOLE_SITE ? undefined : listing.staleAfterMs
     const times = {
       ...(forMs === undefined ? {} : { expiresAt: timeMs + forMs }),
@@ -208,9 +234,10 @@ export class SourceDesk {
       site,
       source,
       endpoints,
+      ...(endpoints.length > 0 && { since: fleet.sources.sinceOf(key, endpoints, timeMs) }),
       at,
       server: `${self.vantage}/${self.name}`,
-      author: author.slice(0, 200),
+      author,
       ...times,
     }
   }
@@ -218,6 +245,8 @@ export class SourceDesk {
 
 export interface SourceFailure {
   readonly reason: string
+  /** The caller that has sent it; empty if windrose reads the source itself. */
+  readonly author: string
   /** Epoch milliseconds. */
   readonly at: number
 }

@@ -8,6 +8,7 @@ import {
   type SourceList,
   WHOLE_SITE,
 } from '@windrose/fleet'
+import { findOverflow } from '@windrose/system'
 import type { RunningParts } from '../running-parts.ts'
 
 type Parts = Pick<RunningParts, 'fleet' | 'sources' | 'now'>
@@ -16,28 +17,32 @@ type Parts = Pick<RunningParts, 'fleet' | 'sources' | 'now'>
 export function findSourceProblems(parts: Parts): ReadonlyMap<ProblemKind, readonly FoundProblem[]> {
   const { fleet, sources, now } = parts
   const timeMs = now()
-  const messages = new Map<string, string>()
-  const { lists } = fleet.sources
-  for (const list of lists) {
-    const held = list.endpoints.filter(({ heldUntil = 0 }) => heldUntil > timeMs)
-    if (held.length > 0) {
-      const span = printSpan(held[0]!.heldUntil! - timeMs)
-      messages.set(
-        listKey(list),
-        `suddenly lists less than half as many endpoints; keeping ${held.length} healthy ones for ${span}`,
-      )
-    } else if ((list.staleAt ?? Number.POSITIVE_INFINITY) <= timeMs && hasEndpoints(list, lists, timeMs)) {
-      messages.set(listKey(list), `has stopped reporting; ${printKept(list, timeMs)}`)
-    }
+  const found = new Map<string, { readonly author: string; readonly message: string }>()
+  const noteIfStale = (list: SourceList | undefined): void => {
+    if (list === undefined || (list.staleAt ?? Number.POSITIVE_INFINITY) > timeMs) return
+    found.set(listKey(list), { author: list.author, message: `has stopped reporting; ${printKept(list, timeMs)}` })
   }
-  for (const [key, { reason }] of sources.failures) {
+  // A silent source without endpoints has been retired.
+  for (const list of fleet.sources.inForce) {
+    const present = presentEndpoints(list, timeMs)
+    if (present.length === 0) continue
+    noteIfStale(fleet.sources.get(listKey({ service: WHOLE_SITE, site: list.site, source: list.source })))
+    noteIfStale(list)
+    const held = present.filter(({ heldUntil }) => heldUntil !== undefined)
+    if (held.length === 0) continue
+    const span = printSpan(held[0]!.heldUntil! - timeMs)
+    const message = `suddenly lists less than half as many endpoints; keeping ${held.length} healthy ones for ${span}`
+    found.set(listKey(list), { author: list.author, message })
+  }
+  for (const [key, { reason, author }] of sources.failures) {
     const list = fleet.sources.get(key)
     // Other servers can read it.
     const isFresh =
       list?.staleAt !== undefined && list.staleAt > timeMs && list.source.includes(':') && !isOwn(list, parts)
-    if (!isFresh) messages.set(key, `failed: ${reason}; ${printKept(list, timeMs)}`)
+    if (!isFresh) found.set(key, { author, message: `failed: ${reason}; ${printKept(list, timeMs)}` })
   }
-  const failing = [...messages].slice(0, LISTED_MAX).map(([subject, message]): FoundProblem => {
+  for (const [key] of findOverflow([...found], LISTED_MAX, ([, { author }]) => author)) found.delete(key)
+  const failing = [...found].map(([subject, { message }]): FoundProblem => {
     const [service, site, source] = subject.split('/')
     const where = service === WHOLE_SITE ? `at ${site}` : `of ${service}/${site}`
     return { level: 'warn', subject, message: `source ${source} ${where} ${message}` }
@@ -52,15 +57,6 @@ const LISTED_MAX = 100
 
 function isOwn({ server }: SourceList, { fleet }: Parts): boolean {
   return !fleet.peers.some(({ vantage, name }) => `${vantage}/${name}` === server)
-}
-
-/** A silent source without endpoints has been retired. */
-function hasEndpoints(list: SourceList, lists: readonly SourceList[], timeMs: number): boolean {
-  const own =
-    list.service === WHOLE_SITE
-      ? lists.filter(({ site, source }) => site === list.site && source === list.source)
-      : [list]
-  return own.some((one) => presentEndpoints(one, timeMs).length > 0)
 }
 
 function printKept(list: SourceList | undefined, timeMs: number): string {

@@ -142,8 +142,15 @@ test('hosts that come together are compiled together, up to the limit', async ()
   server.writeConfig(TEMPLATED.replace('checks: [page, fixed, tcp], ', '').replace('[192.0.2.9]', '[]'))
   await server.reloader.reload('api')
   const { refused } = await list(Array.from({ length: HOSTS_MAX + 1 }, (_, i) => `h${i}.apps.gslb.example.com`))
-  expect(refused.map(({ problem }) => problem)).toEqual([expect.stringContaining('templates may have 10000 hosts')])
+  expect(refused.map(({ problem }) => problem)).toEqual([
+    expect.stringMatching(/too many hosts of templates.*limit is 10000$/),
+  ])
   expect(server.lines.filter(({ event }) => event === 'hosts_updated').map(({ hosts }) => hosts)).toEqual([HOSTS_MAX])
+  // Another caller still has its part, and its host pushes out none that is later by name.
+  const lists = new Map([[BLOG, [{ address: '192.0.2.31' }]]])
+  await server.sources.replace({ source: 'other', site: 'fra', lists, author: 'b' })
+  await server.hostCompiler.settled()
+  expect(configuration().hosts).toHaveLength(HOSTS_MAX + 1)
 }, 120_000)
 
 test.each([

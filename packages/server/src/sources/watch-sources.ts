@@ -40,7 +40,7 @@ export function watchSources(parts: Parts, journal: SourceJournal): () => void {
 const POLL_MS = 1000
 
 /** `source asg of web/fra added 192.0.2.12, removed 192.0.2.10 (deploy)` */
-export function describeListChange({ list, cause, added, removed }: ListChange): string {
+export function describeListChange({ list, cause, added, removed }: Omit<ListChange, 'before' | 'after'>): string {
   const some = (verb: string, addresses: readonly string[]): string[] => {
     const more = addresses.length > SHOWN_MAX ? ` and ${addresses.length - SHOWN_MAX} more` : ''
     return addresses.length === 0 ? [] : [`${verb} ${addresses.slice(0, SHOWN_MAX).join(', ')}${more}`]

@@ -54,7 +54,7 @@ function printSourceChange({ isLast, ...line }: SourceLine): SourceChangeBody {
     added.length + removed.length === 0
       ? `source ${source} of ${service}/${site} changed the weight of ${listWords(reweighted, 5)} (${by})`
       : describeListChange({ list, cause: by === '' ? 'expired' : 'taken', added, removed })
-  const message = isLast ? `${what}; further changes of this pool in this hour are not recorded` : what
+  const message = isLast ? `${what}; further changes by this author in this hour are not recorded` : what
   return { ...line, at: printTime(at), removed, reweighted, message }
 }
 

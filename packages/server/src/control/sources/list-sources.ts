@@ -10,7 +10,7 @@ export function listSources(
 ): SourcesBody {
   const timeMs = now()
   const { failures } = sources
-  const lists = fleet.sources.lists.flatMap((list): SourceListBody[] => {
+  const lists = fleet.sources.inForce.flatMap((list): SourceListBody[] => {
     const { service, site, source, author, server, expiresAt } = list
     const present = presentEndpoints(list, timeMs)
     if (present.length === 0 || (only.service ?? service) !== service || (only.site ?? site) !== site) return []

@@ -112,7 +112,7 @@ test('a busy pool pushes out no other history, and explain says that its history
   }
   const { actions, sources } = await get('audit?limit=1000')
   expect(actions.map(({ kind }) => kind)).toContain('configuration')
-  expect(sources.length).toBeLessThanOrEqual(721)
+  expect(sources.length).toBeLessThanOrEqual(723)
   expect(sources.some(({ message }) => message.includes('not recorded'))).toBe(true)
   const verdicts = async (limit) => (await get(`transitions?from=${at}&limit=${limit}`)).transitions
   expect((await verdicts(9)).map(({ endpoint }) => endpoint)).toEqual(['web/fra/192.0.2.40', 'web/fra/192.0.2.1'])

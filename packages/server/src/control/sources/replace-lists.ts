@@ -1,6 +1,8 @@
 import type { ListingBody } from '@windrose/api'
 import type { Grant } from '@windrose/config'
-import { listKey, presentEndpoints, type SourceList } from '@windrose/fleet'
+import { listKey, presentEndpoints, SOURCE_LIMITS, type SourceList } from '@windrose/fleet'
+import { indexServices } from '@windrose/snapshot'
+import type { Endpoint, Pool } from '@windrose/steering'
 import type { RunningParts } from '../../running-parts.ts'
 import type { GivenEndpoint } from '../../sources/read-endpoints.ts'
 import type { Listing } from '../../sources/source-desk.ts'
@@ -35,7 +37,7 @@ export async function replacePool(
   return {
     ...body,
     ...(list?.expiresAt === undefined ? {} : { expiresAt: printTime(list.expiresAt) }),
-    warnings: [...body.warnings, ...warnOfOthers(parts, { service, site }, kept, gone)],
+    warnings: [...body.warnings, ...warnOfKept(parts, { service, site }, gone)],
   }
 }
 
@@ -49,7 +51,12 @@ export async function replaceLists(parts: Parts, caller: Grant | undefined, list
     removed,
     held: held.map(({ endpoint, until }) => ({ endpoint, until: printTime(until) })),
     refused,
-    warnings: parts.fleet.problems.all.flatMap(({ kind, message }) => (kind === 'sources_not_saved' ? message : [])),
+    warnings: [
+      ...parts.fleet.problems.all.flatMap(({ kind, message }) => (kind === 'sources_not_saved' ? message : [])),
+      ...[...listing.lists.keys()]
+        .flatMap((service) => warnOfIgnored(parts, { ...listing, service }))
+        .slice(0, SOURCE_LIMITS.endpoints),
+    ],
   }
 }
 
@@ -65,24 +72,38 @@ export function addressesOf(list: SourceList | undefined, timeMs: number): reado
   return presentEndpoints(list, timeMs).map(({ address }) => address)
 }
 
-/** An address is in a service only once. So a listed one may be ignored, and a removed one may stay. */
-function warnOfOthers(
-  { served }: Parts,
-  { service: name, site }: Pick<SourceList, 'service' | 'site'>,
-  kept: readonly string[],
+/** An address is in a service only once, so a listed one may be ignored. */
+function warnOfIgnored(parts: Parts, list: Pick<SourceList, 'service' | 'site' | 'source'>): readonly string[] {
+  const listed = presentEndpoints(parts.fleet.sources.get(listKey(list)), parts.now())
+  const weights = new Map(listed.map(({ address, weight = 1 }) => [address, weight]))
+  return poolsOf(parts, list.service).flatMap(({ siteName, endpoints }) =>
+    endpoints.flatMap((holder) => {
+      const weight = weights.get(holder.label)
+      if (weight === undefined) return []
+      const id = `${list.service}/${list.site}/${holder.label}`
+      if (siteName !== list.site) return `${id} is ignored: ${ownerOf(holder)} has it at ${siteName}`
+      const isOverruled = holder.source !== list.source && holder.weight !== weight
+      return isOverruled ? `${id} keeps the weight ${holder.weight}: ${ownerOf(holder)} has it` : []
+    }),
+  )
+}
+
+/** A removed address stays if somebody else has it too. */
+function warnOfKept(
+  parts: Parts,
+  { service, site }: Pick<SourceList, 'service' | 'site'>,
   gone: readonly string[],
 ): readonly string[] {
-  const service = served.current.compiled.configuration.services.find((one) => one.name === name)
-  const [listed, removed] = [new Set(kept), new Set(gone)]
-  const warnings: string[] = []
-  for (const { siteName, endpoints } of service?.pools ?? []) {
-    for (const { id, label, source } of endpoints) {
-      const owner = source === undefined ? 'the configuration' : `source ${source}`
-      if (siteName === site && removed.has(label)) warnings.push(`${id} stays: ${owner} has it`)
-      if (siteName !== site && listed.has(label)) {
-        warnings.push(`${name}/${site}/${label} is ignored: ${owner} has it at ${siteName}`)
-      }
-    }
-  }
-  return warnings
+  const removed = new Set(gone)
+  return poolsOf(parts, service)
+    .flatMap(({ siteName, endpoints }) => (siteName === site ? endpoints : []))
+    .flatMap((holder) => (removed.has(holder.label) ? `${holder.id} stays: ${ownerOf(holder)} has it` : []))
+}
+
+function poolsOf({ served }: Parts, service: string): readonly Pool[] {
+  return indexServices(served.current.compiled.configuration.services).get(service)?.pools ?? []
+}
+
+function ownerOf({ source }: Endpoint): string {
+  return source === undefined ? 'the configuration' : `source ${source}`
 }

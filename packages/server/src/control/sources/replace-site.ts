@@ -1,6 +1,6 @@
 import type { ListingBody, REQUESTS, Read } from '@windrose/api'
 import type { Grant } from '@windrose/config'
-import { listKey, presentEndpoints, type SourceList, WHOLE_SITE } from '@windrose/fleet'
+import { listKey, presentEndpoints, type SourceList } from '@windrose/fleet'
 import type { RunningParts } from '../../running-parts.ts'
 import type { GivenEndpoint } from '../../sources/read-endpoints.ts'
 import { serviceOfHost } from '../../sources/service-of-host.ts'
@@ -50,7 +50,7 @@ export async function retireSource(
   const own = admitLists(parts, caller, asked)
   const isConfigured = parts.served.current.compiled.configuration.sites.some(({ name }) => name === asked.site)
   // The lists of a site that has left the configuration can only be emptied by name.
-  const isWhole = isConfigured || own.length === 0
+  const isWhole = isConfigured || !parts.fleet.sources.lists.some(({ site }) => site === asked.site)
   const lists = new Map(own.map(({ service }) => [service, []]))
   return replaceLists(parts, caller, { ...asked, lists, isWhole, isForced: true })
 }
@@ -58,9 +58,7 @@ export async function retireSource(
 /** The present lists of a source at a site. The request may empty each of them, so the token must be allowed to. */
 function admitLists({ fleet, now }: RunningParts, caller: Grant | undefined, { site, source }: Owner): SourceList[] {
   refuseExcess(caller, { site, source })
-  const own = fleet.sources.lists.filter(
-    (list) => list.source === source && list.site === site && list.service !== WHOLE_SITE,
-  )
+  const own = fleet.sources.inForce.filter((list) => list.source === source && list.site === site)
   for (const list of own) {
     const addresses = addressesOf(list, now())
     if (addresses.length > 0) refuseExcess(caller, { service: list.service, addresses })

@@ -103,6 +103,25 @@ test('the response says when somebody else has the address', async () => {
   ])
 })
 
+test('a source keeps its address against later ones of other sites and sources, until it gives it up', async () => {
+  const ASG = '/services/web/pools/iad/sources/asg'
+  const zero = [{ address: '192.0.2.12', weight: 0 }]
+  await send('PUT', ASG, { endpoints: ['192.0.2.12'] })
+  const rivals = [
+    await send('PUT', '/sites/fra/sources/aaa', { lists: [{ service: 'web', endpoints: zero }] }),
+    await send('PUT', '/services/web/pools/iad/sources/aaa', { endpoints: zero }, 'site'),
+  ]
+  expect(rivals.map(({ warnings }) => warnings)).toEqual([
+    ['web/fra/192.0.2.12 is ignored: source asg has it at iad'],
+    ['web/iad/192.0.2.12 keeps the weight 1: source asg has it'],
+  ])
+  await send('PUT', ASG, { endpoints: [{ address: '192.0.2.12', weight: 2 }, '192.0.2.11'] })
+  await server.reloader.reload('api')
+  expect(added()).toEqual(['web/iad/192.0.2.11 asg 1', 'web/iad/192.0.2.12 asg 2'])
+  await send('DELETE', ASG)
+  expect(added()).toEqual(['web/fra/192.0.2.12 aaa 0'])
+})
+
 test('garbage keeps the last list, and counts as a failure until a good list arrives', async () => {
   const many = Array.from({ length: 30 }, (_, i) => `192.0.2.${100 + i}`)
   for (const [body, status, text] of [

@@ -4,6 +4,7 @@ import { printAddress, readAddress } from '@windrose/ip'
 import { findOpenPool } from '@windrose/snapshot'
 import type { FastifyError, FastifyInstance, FastifyRequest } from 'fastify'
 import type { RunningParts } from '../../running-parts.ts'
+import { authorOf } from '../access/caller.ts'
 import { findExcess, refuseExcess } from '../access/token-limits.ts'
 import { addRoute, urlOf } from '../add-route.ts'
 import { ApiError } from '../api-error.ts'
@@ -93,5 +94,5 @@ function noteGarbage({ sources, served, fleet }: RunningParts, request: FastifyR
     service === undefined
       ? configuration.sites.some(({ name }) => name === site)
       : !('problem' in findOpenPool(configuration, service, site))
-  if (exists) sources.fail(list, printableText(detail, 300))
+  if (exists) sources.fail(list, printableText(detail, 300), authorOf(caller, undefined))
 }

@@ -101,7 +101,7 @@ export class DeclaredSources {
       list.author !== REMOVED &&
       isUndeclared(declaredSources, list) &&
       (list.server === `${self.vantage}/${self.name}` || (list.staleAt ?? 0) <= timeMs)
-    const emptied = fleet.sources.lists
+    const emptied = fleet.sources.inForce
       .filter(isLeft)
       .map(({ service, site, source }) =>
         sources.replace({ source, site, lists: new Map([[service, []]]), author: REMOVED, isForced: true }),

@@ -68,7 +68,7 @@ export class Publisher {
     if (author === undefined) return
     const { service, site, source } = this.#declared
     const lists = new Map([[service, own.endpoints]])
-    const effect = await sources.replace({ source, site, lists, author, staleAfterMs: STALE_MS })
+    const effect = await sources.replace({ source, site, lists, author, staleAfterMs: STALE_MS, isDeclared: true })
     if (!('problem' in effect)) return
     this.#news = news
     this.#refusedAt = timeMs
