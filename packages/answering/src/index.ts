@@ -17,7 +17,7 @@ export { checkListen } from './check-listen.ts'
 export { connectionShares, descriptorLimit } from './descriptor-limit.ts'
 export { ListenError, printListenAddress } from './listen-error.ts'
 export type { AnswerUpdate } from './relay/main-relay.ts'
-export type { RelayedUpdate } from './relay/relayed.ts'
+export { RELAYED_MAX, type RelayedUpdate } from './relay/relayed.ts'
 export { setCloseOnExec } from './sockets/close-on-exec.ts'
 export { HeldSockets } from './sockets/held-sockets.ts'
 export {

@@ -30,4 +30,4 @@ export interface RelayedResponse {
 }
 
 /** Messages of each kind that one thread may have waiting at the main thread. */
-export const RELAYED_MAX = 64
+export const RELAYED_MAX = 256

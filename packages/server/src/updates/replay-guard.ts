@@ -11,14 +11,15 @@ import { OUTDATED, type UpdateOutcome } from './update-outcome.ts'
  */
 export class ReplayGuard {
   readonly #max: number
-  /** By signature, oldest first. */
-  readonly #seen = new Map<string, Signature & { readonly outcome: Promise<UpdateOutcome> }>()
+  /** By key, so that a busy key does not push out the messages of others; then by signature, oldest first. */
+  readonly #seen = new Map<string, Map<string, Signature & { readonly outcome: Promise<UpdateOutcome> }>>()
   /** By key: when its latest forgotten message was signed. */
   readonly #forgotten = new Map<string, number>()
   /** By list: the times of its last version made here, and of the last one made elsewhere. */
   readonly #lists = new Map<string, { own: number; other: number }>()
   #challenges: ReadonlySet<string> = new Set()
 
+  /** `max` messages of each key are remembered. */
   constructor(max = 10_000) {
     this.#max = max
   }
@@ -26,15 +27,17 @@ export class ReplayGuard {
   /** Runs `apply` for the first copy of a message. Later copies get the same outcome. */
   once(signature: Signature, apply: () => Promise<UpdateOutcome>): Promise<UpdateOutcome> {
     const { keyName, mac, signedBy } = signature
-    const seen = this.#seen.get(mac)
+    if (!this.#seen.has(keyName)) this.#seen.set(keyName, new Map())
+    const messages = this.#seen.get(keyName)!
+    const seen = messages.get(mac)
     if (seen !== undefined) return seen.outcome
     if (signedBy <= (this.#forgotten.get(keyName) ?? 0)) return Promise.resolve(OUTDATED)
     const outcome = apply()
-    this.#seen.set(mac, { ...signature, outcome })
-    if (this.#seen.size > this.#max) {
-      const oldest = this.#seen.values().next().value!
-      this.#seen.delete(oldest.mac)
-      this.#forgotten.set(oldest.keyName, Math.max(oldest.signedBy, this.#forgotten.get(oldest.keyName) ?? 0))
+    messages.set(mac, { ...signature, outcome })
+    if (messages.size > this.#max) {
+      const oldest = messages.values().next().value!
+      messages.delete(oldest.mac)
+      this.#forgotten.set(keyName, Math.max(oldest.signedBy, this.#forgotten.get(keyName) ?? 0))
     }
     return outcome
   }

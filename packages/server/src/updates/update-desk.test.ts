@@ -258,6 +258,30 @@ test('a message that is no longer remembered is not applied again', async () => 
   expect(apply).toHaveBeenCalledTimes(4)
 })
 
+test('the messages of a busy key push out none of another key', async () => {
+  const guard = new ReplayGuard(2)
+  const apply = async () => undefined
+  await guard.once({ keyName: 'iad', mac: 'a', signedBy: 5 }, apply)
+  for (const n of [1, 2, 3]) await guard.once({ keyName: 'fra', mac: `${n}`, signedBy: 5 + n }, apply)
+  expect(await guard.once({ keyName: 'iad', mac: 'b', signedBy: 5 }, apply)).toBeUndefined()
+})
+
+test('a key with too many waiting updates gets SERVFAIL, and leaves room for other keys', async () => {
+  const burst = Array.from({ length: 130 }, (_, i) => send('fra', [`add www A 192.0.2.${i + 10}`]))
+  const other = send('iad', ['add www A 198.51.100.7'])
+  const said = await Promise.all(burst)
+  expect(said.slice(127)).toEqual(['NOERROR', ...Array(2).fill(expect.stringMatching(/^SERVFAIL .*too many updates/))])
+  expect(await other).toBe('NOERROR')
+  expect(await send('fra', ['add www A 192.0.2.200'])).toBe('NOERROR')
+})
+
+test('a key does not take an address from a source of another site', async () => {
+  await send('iad', ['add www A 192.0.2.77'])
+  await send('fra', ['add www A 192.0.2.77'])
+  const ids = server.served.current.compiled.configuration.endpoints.map(({ endpoint }) => endpoint.id)
+  expect(ids.filter((id) => id.endsWith('.77'))).toEqual(['web/iad/192.0.2.77'])
+})
+
 test('the response has no OPT without EDNS, and a long reason is cut to the size that the client takes', async () => {
   const name = `${'\\001'.repeat(60)}.`.repeat(3)
   const plain = await deliver(compose('fra', [`delete ${name}`], { edns: false }).packet)

@@ -1,7 +1,8 @@
-import type { RelayedUpdate } from '@windrose/answering'
+import { RELAYED_MAX, type RelayedUpdate } from '@windrose/answering'
 import { equalNames, type Message, parseMessage, printName, printRcode, Rcode } from '@windrose/dns'
 import { printAddress } from '@windrose/ip'
 import { InfoCode, type TsigKey } from '@windrose/nameserver'
+import { Usage } from '@windrose/system'
 import { openQuery } from '@windrose/transfer'
 import { applyUpdate } from './apply-update.ts'
 import { ChallengeRecords } from './challenge-records.ts'
@@ -18,6 +19,7 @@ export class UpdateDesk {
   readonly counts = { applied: 0, refused: 0 }
   readonly #parts: UpdateParts
   readonly #replays = new ReplayGuard()
+  readonly #waiting = new Usage()
 
   constructor(parts: UpdateParts) {
     this.#parts = parts
@@ -37,14 +39,23 @@ export class UpdateDesk {
       mac: Buffer.from(tsig.mac).toString('hex'),
       signedBy: (tsig.timers.readUIntBE(0, 6) + 1) * 1000,
     }
-    const outcome = await this.#replays.once(signature, async () => {
-      const outcome = await this.#apply(parsed, key, signature).catch((err: unknown) => {
+    const report = (outcome: UpdateOutcome): UpdateOutcome => {
+      this.#report(outcome, keyName, request, printAddress(source))
+      return outcome
+    }
+    const apply = (): Promise<UpdateOutcome> =>
+      this.#apply(parsed, key, signature).catch((err: unknown) => {
         log.error({ event: 'update_failed', key: keyName, err }, `update by key ${keyName} failed: ${err}`)
         return refusal(Rcode.SERVFAIL, 'internal error: see the log of the server')
       })
-      this.#report(outcome, keyName, request, printAddress(source))
-      return outcome
-    })
+    // Each waiting update takes room in the relay of a thread, which all keys share.
+    const overuse = this.#waiting.findOveruse(WAITING, keyName, 1, RELAYED_MAX / 2)
+    this.#waiting.add(WAITING, keyName, 1)
+    const outcome =
+      overuse === undefined
+        ? await this.#replays.once(signature, () => apply().then(report))
+        : report(refusal(Rcode.SERVFAIL, overuse))
+    this.#waiting.add(WAITING, keyName, -1)
     const response = composeResponse((packet[0]! << 8) | packet[1]!, request, tsig, outcome)
     return outcome?.isOutdated ? session.signLate(response, tsig) : session.sign(response)
   }
@@ -88,6 +99,8 @@ export class UpdateDesk {
     log.warn({ event: 'update_refused', zone, key, client, rcode }, `${subject} refused (${rcode}): ${outcome.reason}`)
   }
 }
+
+const WAITING = 'updates that wait for their response'
 
 /** Keys of different zones may have the same name. */
 function isSameKey(one: TsigKey, other: TsigKey): boolean {
