@@ -116,7 +116,7 @@ function describeRequest(key: string): Json {
   const { properties = {}, required = [] } = z.toJSONSchema(request, { io: 'input' })
   const isInPath = (name: string): boolean => key.includes(`{${name}}`)
   // The body of a webhook is not the operator's to choose.
-  const isInQuery = (name: string): boolean => key === 'POST /api/v1/alerts' && name !== 'alerts'
+  const isInQuery = (name: string): boolean => key === 'POST /api/v1/alerts' && ['target', 'for'].includes(name)
   const isInBody = (name: string): boolean => hasBody(key.split(' ')[0]!) && !isInPath(name) && !isInQuery(name)
   const parameters = Object.entries(properties).flatMap(([name, schema]) =>
     isInBody(name) ? [] : [{ name, in: isInPath(name) ? 'path' : 'query', required: required.includes(name), schema }],

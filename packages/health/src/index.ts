@@ -67,7 +67,7 @@ export {
   splitEndpointId,
   warnUnmatched,
 } from './overrides/match.ts'
-export type { Override, OverrideTarget } from './overrides/override.ts'
+export type { FiringAlert, Override, OverrideTarget } from './overrides/override.ts'
 export { type OverridableNames, readOverrideTarget } from './overrides/target.ts'
 export { printableText } from './printable-text.ts'
 export { explainPush, PUSH_STATUSES, type Push, type PushStatus, stateOfPush } from './push.ts'

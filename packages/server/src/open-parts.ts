@@ -3,6 +3,7 @@ import { BEAT_LOG_MS, BeatLog, type SavedFleet, SourceBook, type Watched, watchE
 import { type Compiled, createGeneration, type Generation, openServed } from '@windrose/snapshot'
 import type { Source } from '@windrose/system'
 import { WhatIfThread } from '@windrose/what-if'
+import { watchAlertDrains } from './control/alerts/commit-drains.ts'
 import { buildSummary } from './control/bodies/status.ts'
 import { shareDashboardUrl } from './control/dashboard-url.ts'
 import { watchDelegations } from './delegation/watch-delegations.ts'
@@ -103,6 +104,7 @@ export function openParts(
   closers.add(watchAliases({ aliases, served, fleet }))
   const sources = new SourceDesk({ fleet, served, self: opened.self, now }, journal)
   closers.add(watchSources({ fleet, sources, log, now }, journal))
+  closers.add(watchAlertDrains({ fleet, log, now }))
   closers.add(watchHosts(served, serving.hostCompiler, fleet))
   const declared = new DeclaredSources({ served, fleet, sources, self: opened.self, stores: opened.stores, log, now })
   declared.start()

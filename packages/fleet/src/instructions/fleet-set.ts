@@ -40,6 +40,7 @@ export class FleetSet<T extends Instruction> {
   readonly #replicator: Pick<Replicator, 'publishPart' | 'heard'>
   readonly #part: PartName
   readonly #isOne: TypeGuard<T>
+  readonly #tidy: typeof tidySet<T>
   readonly #isUnread = onceEach()
   readonly #followers: (() => void)[] = []
   #set: GrowingSet<T> = EMPTY_SET
@@ -50,7 +51,13 @@ export class FleetSet<T extends Instruction> {
   #lookedAt = 0
 
   /** `part` is the name under which servers exchange the set. Malformed entries are ignored. */
-  constructor(replicator: Pick<Replicator, 'publishPart' | 'heard'>, part: PartName, isOne: TypeGuard<T>) {
+  constructor(
+    replicator: Pick<Replicator, 'publishPart' | 'heard'>,
+    part: PartName,
+    isOne: TypeGuard<T>,
+    tidy: typeof tidySet<T> = tidySet,
+  ) {
+    this.#tidy = tidy
     this.#replicator = replicator
     this.#part = part
     this.#isOne = isOne
@@ -150,7 +157,7 @@ export class FleetSet<T extends Instruction> {
   #take(said: unknown, timeMs: number): boolean {
     const merged = mergeSets(this.#set, this.#read(said))
     const isNews = merged !== this.#set
-    this.#set = tidySet(merged, timeMs)
+    this.#set = this.#tidy(merged, timeMs)
     if (isNews) this.#look(timeMs)
     return isNews
   }

@@ -1,6 +1,7 @@
 import type { Challenge, Override, Revocation } from '@windrose/health'
 import type { PeerEntry, Replicator } from '@windrose/store'
 import type { Log } from '@windrose/system'
+import { tidyOverrides } from './alert-versions.ts'
 import { FleetSet, type SavedSet } from './fleet-set.ts'
 import { isChallenge, isOverride, isRevocation, logOverride } from './read-instruction.ts'
 
@@ -24,7 +25,7 @@ export class Instructions {
   readonly revoked: FleetSet<Revocation>
 
   constructor(replicator: Pick<Replicator, 'publishPart' | 'heard'>, saved: UncheckedSets | undefined, timeMs: number) {
-    this.overrides = new FleetSet(replicator, 'overrides', isOverride)
+    this.overrides = new FleetSet(replicator, 'overrides', isOverride, tidyOverrides)
     this.challenges = new FleetSet(replicator, 'challenges', isChallenge)
     this.revoked = new FleetSet(replicator, 'revoked', isRevocation)
     for (const name of NAMES) this[name].begin(saved?.[name], timeMs)

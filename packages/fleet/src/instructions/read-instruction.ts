@@ -20,6 +20,8 @@ const TARGET = z.union([
   z.object({ kind: z.literal('endpoint'), service: z.string(), site: z.string(), endpoint: z.string() }),
 ])
 
+const ALERTS = z.array(z.object({ key: z.string(), start: TIME, joined: z.int(), until: TIME, name: z.string() }))
+
 /** Checks an override that another server sent, maybe with another version. */
 export const isOverride: TypeGuard<Override> = guardOf(
   z.object({
@@ -28,6 +30,7 @@ export const isOverride: TypeGuard<Override> = guardOf(
     action: z.enum(['drain', 'down', 'up']),
     percent: z.number().int().min(1).max(99).optional(),
     drill: z.boolean().optional(),
+    alerts: z.object({ version: z.int(), firing: ALERTS, resolved: ALERTS }).optional(),
     reason: z.string(),
     author: z.string(),
     createdAt: TIME,

@@ -9,8 +9,31 @@ export interface Override extends Instruction {
   readonly percent?: number
   /** The drain of a site is a drill: any server clears it when another site is in trouble. */
   readonly drill?: boolean
+  /** Only of a drain that alerts hold. Release 3ca5e60c made one drain for each alert, without this field. */
+  readonly alerts?: DrainAlerts
   readonly reason: string
   readonly author: string
+}
+
+/** An override never changes, so the drain of a target is replaced by its next version whenever its alerts change. */
+export interface DrainAlerts {
+  readonly version: number
+  readonly firing: readonly FiringAlert[]
+  /** Those that the version before had, and that have been resolved. */
+  readonly resolved: readonly FiringAlert[]
+}
+
+/** An alert that holds a drain. Times are in epoch milliseconds. */
+export interface FiringAlert {
+  /** A hash of the caller, the target and the labels. */
+  readonly key: string
+  /** When it began to fire, by the clock of its sender. */
+  readonly start: number
+  /** The version that it joined. An alert that fires again after its end may have the same start. */
+  readonly joined: number
+  /** It holds the drain until then, unless it is repeated. */
+  readonly until: number
+  readonly name: string
 }
 
 /** What an override applies to. Every name may be a pattern in which `*` stands for any characters. */

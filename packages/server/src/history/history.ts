@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import type { FileContents } from '@windrose/config'
 import type { CountedAnswers, Fleet, FleetProblem, Incident } from '@windrose/fleet'
-import { type Clearing, EMPTY_SET, type GrowingSet, mergeSets, type Override } from '@windrose/health'
+import type { GrowingSet, Override } from '@windrose/health'
 import type { Compiled, FinishedReload } from '@windrose/snapshot'
 import type { LoggedTransition } from '../incidents/transition-log.ts'
 import type { Logger } from '../log/log.ts'
@@ -9,6 +9,7 @@ import { describeChanges } from './describe-changes.ts'
 import { dayOf, HistoryFiles, type HistoryLine, KEPT_MS, type TimeRange } from './history-files.ts'
 import { KeptConfigurations } from './kept-configurations.ts'
 import { LoadGatherer } from './load-history.ts'
+import { OverrideHistory } from './override-history.ts'
 import { SOURCE_DAY_OCTETS, SourceHistory, type SourceLine } from './source-history.ts'
 
 /** A configuration that was loaded or refused. */
@@ -23,9 +24,6 @@ export interface ConfigurationLine extends HistoryLine {
 
 type TransitionLine = HistoryLine & LoggedTransition & { readonly kind: 'transition' }
 type IncidentLine = HistoryLine & { readonly kind: 'incident'; readonly incident: Incident }
-type OverrideLine = HistoryLine & { readonly kind: 'override'; readonly override: Override }
-type ClearingLine = HistoryLine & { readonly kind: 'clearing'; readonly clearing: Clearing }
-
 type ToldLine = HistoryLine & { readonly kind: 'told'; readonly told: object }
 
 /** A problem of `windrose status` that began or ended. */
@@ -68,7 +66,7 @@ export class History {
   #keeping: Promise<void> = Promise.resolve()
   #shares = { text: '', at: 0 }
   #problems: ReadonlyMap<string, FleetProblem> = new Map()
-  #overrides: GrowingSet<Override>
+  readonly #overrides: OverrideHistory
   /** The last known revision of each other server. */
   readonly #revisions = new Map<string, string>()
 
@@ -79,14 +77,14 @@ export class History {
     this.lists = new SourceHistory(listFiles, sources.fleet.sources, sources.now)
     this.#joinings = new HistoryFiles(join(sources.stateDir, 'history/first-verdicts'), sources.log)
     this.#configurations = new KeptConfigurations(join(sources.stateDir, 'history/configurations'))
-    this.#overrides = sources.fleet.overrides.set
+    this.#overrides = new OverrideHistory(this.files, sources.fleet.overrides)
     this.#timer = setInterval(() => this.look(), POLL_MS).unref()
   }
 
   /** Records what no other code reports: configurations of other servers, problems, loads, and the shares of full sites. */
   look(): void {
     const { fleet, counted, now } = this.#sources
-    this.#lookAtOverrides(fleet.overrides.set)
+    this.#overrides.look(this.week)
     this.#lookAtShares()
     this.#lookAtProblems()
     if (this.#served !== undefined && dayOf(now()) !== dayOf(this.#servedAt)) {
@@ -192,11 +190,7 @@ export class History {
 
   /** All overrides of the week, including those that servers have already forgotten. */
   async overrides(): Promise<GrowingSet<Override>> {
-    const [made, cleared] = [new Map<string, Override>(), new Map<string, Clearing>()]
-    const { week } = this
-    for await (const { override } of this.files.read<OverrideLine>('override', week)) made.set(override.id, override)
-    for await (const { clearing } of this.files.read<ClearingLine>('clearing', week)) cleared.set(clearing.id, clearing)
-    return mergeSets(mergeSets(EMPTY_SET, { made, cleared }), this.#sources.fleet.overrides.set)
+    return this.#overrides.read(this.week)
   }
 
   /** What receivers were last told about incidents; undefined if nothing. */
@@ -212,7 +206,7 @@ export class History {
 
   async stop(): Promise<void> {
     clearInterval(this.#timer)
-    this.#lookAtOverrides(this.#sources.fleet.overrides.set)
+    this.#overrides.look(this.week)
     await this.flush()
   }
 
@@ -255,22 +249,6 @@ export class History {
       this.files.add({ kind: 'problem', at: now(), action, level, subject, message } satisfies ProblemLine)
     for (const [key, problem] of this.#problems) if (!before.has(key)) add('began', problem)
     for (const [key, problem] of before) if (!this.#problems.has(key)) add('ended', problem)
-  }
-
-  #lookAtOverrides(set: GrowingSet<Override>): void {
-    const before = this.#overrides
-    if (set === before) return
-    this.#overrides = set
-    // Entries from the future, because the clock of another server is ahead, must not push out all others.
-    const { from, to } = this.week
-    for (const [id, override] of set.made) {
-      if (!before.made.has(id) && override.createdAt >= from)
-        this.files.add({ kind: 'override', at: Math.min(override.createdAt, to), override } satisfies OverrideLine)
-    }
-    for (const [id, clearing] of set.cleared) {
-      if (!before.cleared.has(id) && clearing.at >= from)
-        this.files.add({ kind: 'clearing', at: Math.min(clearing.at, to), clearing } satisfies ClearingLine)
-    }
   }
 
   #addConfiguration(line: Omit<ConfigurationLine, 'kind' | 'at'>): void {

@@ -21,7 +21,7 @@ function limitKib(path: string): number {
   if (isUpload(path)) return UPLOAD_KIB
   if (path === '/api/v1/rollouts') return UPLOAD_KIB
   if (isSiteListing(path)) return SITE_KIB
-  return path.endsWith('/sources/*') || path === '/api/v1/alerts' ? LIST_KIB : USUAL_KIB
+  return path.endsWith('/sources/*') ? LIST_KIB : USUAL_KIB
 }
 
 /** Gives each route the body limit that it needs. Call it before the routes are added. A body is read after its caller is admitted. */
@@ -60,7 +60,7 @@ const UPLOAD_KIB = 32 * 1024
 /** 10,000 lists with long host names, and 50,000 endpoints with weights. */
 const SITE_KIB = 8 * 1024
 const SITE_VALUES_MAX = 250_000
-/** A thousand endpoints or alerts. */
+/** A thousand endpoints. */
 const LIST_KIB = 1024
 /** Several times an override with the longest reason and author. */
 export const USUAL_KIB = 16

@@ -1,9 +1,9 @@
 import { hashToken } from '@windrose/config'
-import { EMPTY_SET, listInForce, mergeSets } from '@windrose/health'
+import { until } from '../../../../store/src/testing/until.ts'
 import { openApi, type TestApi, TOKEN } from '../../testing/control-api.ts'
 import { openFixture, type ServerFixture } from '../../testing/server.ts'
 import { createGrants } from '../access/grants.ts'
-import { AlertDrains } from './alert-drains.ts'
+import { watchAlertDrains } from './commit-drains.ts'
 
 const TOKENS = { any: {}, other: {}, fra: { sites: ['fra'] }, web: { services: ['web'] }, asg: { role: 'register' } }
 const grants = createGrants(
@@ -33,7 +33,8 @@ describe('the webhook', () => {
   })
   async function send(alerts, token = 'any', path = '/api/v1/alerts') {
     const headers = { host: 'localhost', authorization: `Bearer ${token}`, 'content-type': 'application/json' }
-    const reply = await api.call('POST', path, headers, JSON.stringify({ version: '4', status: 'firing', alerts }))
+    const body = typeof alerts === 'string' ? alerts : JSON.stringify({ version: '4', status: 'firing', alerts })
+    const reply = await api.call('POST', path, headers, body)
     return { ...reply.json(), status: reply.statusCode }
   }
   const drains = () => server.fleet.overrides.inForce.map(({ reason }) => reason.replace(/:.*/, '')).sort()
@@ -42,7 +43,7 @@ describe('the webhook', () => {
     await api.post('/api/v1/overrides', { target: 'fra', action: 'drain', reason: 'work', author: 'any' })
     const both = [alert('firing', 'A', 'fra'), alert('firing', 'B', 'fra')]
     const { made } = await send([...both, ...both])
-    expect(made).toMatchObject([{ target: 'site:fra', author: 'any', reason: 'alert A: many errors' }, {}])
+    expect(made).toMatchObject([{ target: 'site:fra', author: 'any', reason: 'alert A: many errors (and 1 more)' }])
     expect((await send(both)).made).toEqual([])
     await send([alert('resolved', 'B', 'fra')], 'other')
     await send([alert('resolved', 'A', 'fra'), both[1]])
@@ -61,7 +62,6 @@ describe('the webhook', () => {
     expect(made.map(({ target }) => target)).toEqual(['web/fra', 'site:iad'])
     expect(Date.parse(made[0].expiresAt) - Date.parse(made[0].createdAt)).toBe(3_600_000)
     expect((await send([], 'any', '/api/v1/alerts?for=1m')).status).toBe(400)
-    expect((await send(Array(1001).fill(alert('firing', 'A', 'fra')))).status).toBe(400)
   })
 
   test('an alert without a valid target is refused, and does not stop the others', async () => {
@@ -89,55 +89,86 @@ describe('the webhook', () => {
     expect((await send([alert('firing', 'A', 'iad')], 'fra')).status).toBe(403)
     expect((await send([], 'any', '/api/v1/overrides')).status).toBe(403)
   })
-})
 
-describe('the drains of an alert', () => {
-  const HOUR = 3_600_000
-  const alert = (startsAt = 1000, endsAt = 0, name = 'A') => ({ labels: { alertname: name }, startsAt, endsAt })
-  const byId = (list) => new Map(list.map((one) => [one.id, one]))
-  function after(set, timeMs, act) {
-    const drains = new AlertDrains(set, 'am', timeMs)
-    act(drains)
-    return mergeSets(set, { made: byId(drains.made), cleared: byId(drains.cleared) })
-  }
-  const fire = (set, timeMs, one = alert()) =>
-    after(set, timeMs, (drains) => drains.fire(one, 'fra', { kind: 'site', site: 'fra' }, 4 * HOUR))
-  const resolve = (set, timeMs, one) => after(set, timeMs, (drains) => drains.resolve(one, 'fra'))
-  const ends = (set, timeMs) => listInForce(set, timeMs).map(({ expiresAt }) => expiresAt / HOUR)
-
-  test('a drain expires unless its alert is repeated, and a repeat replaces it', () => {
-    const first = fire(EMPTY_SET, 0)
-    expect(fire(first, HOUR / 2)).toBe(first)
-    expect(ends(first, 4 * HOUR)).toEqual([])
-    expect(ends(fire(fire(first, 2 * HOUR), 3 * HOUR), 3 * HOUR)).toEqual([7])
-    expect(ends(fire(first, 5 * HOUR), 5 * HOUR)).toEqual([9])
-  })
-
-  test('two servers that get the same alert make the same drain', () => {
-    const both = mergeSets(fire(EMPTY_SET, 0), fire(EMPTY_SET, 50))
-    expect(ends(both, 100)).toEqual([4])
-    expect(ends(mergeSets(fire(both, 2 * HOUR), fire(both, 2 * HOUR + 50)), 3 * HOUR)).toEqual([6])
-  })
-
-  test('a late end does not end a later time of the alert, but a later end also ends an earlier time', () => {
-    const twice = fire(fire(EMPTY_SET, 0), HOUR, alert(HOUR))
-    expect(ends(resolve(twice, HOUR, alert(1000, 2000)), HOUR)).toEqual([5])
-    expect(ends(resolve(twice, 2 * HOUR, alert(HOUR, 2 * HOUR)), 2 * HOUR)).toEqual([])
-  })
-
-  test('an alert that fires on after its end drains again, unless an operator has cleared its drain', () => {
-    const first = fire(EMPTY_SET, 0)
-    expect(ends(fire(resolve(first, 2000, alert(1000, 2000)), HOUR), HOUR)).toEqual([5])
-    const cleared = { ...first, cleared: byId([{ id: [...first.made.keys()][0], by: 'alice', at: 5000 }]) }
-    expect(ends(fire(cleared, HOUR), HOUR)).toEqual([])
-    expect(ends(fire(cleared, HOUR, alert(HOUR)), HOUR)).toEqual([5])
-  })
-
-  test('alerts can make 2,000 drains, until a day after their end', () => {
-    const full = after(EMPTY_SET, 0, (drains) => {
-      for (let i = 0; i < 2000; i++) drains.fire(alert(0, 0, `A${i}`), 'fra', { kind: 'site', site: 'fra' }, HOUR)
+  test('a notification of 30,000 alerts makes one drain, and their end ends it', async () => {
+    const group = (status) => {
+      const alerts = Array.from({ length: 30_000 }, (_, i) => alert(status, `A${i}`, i % 2 ? 'fra' : 'site:fra'))
+      return JSON.stringify({ alerts, groupKey: '{}:{}' })
+    }
+    expect(await send(group('firing'))).toMatchObject({
+      made: [{ reason: expect.stringMatching(/and at least 99 more/) }],
+      refused: [],
     })
-    expect(() => fire(full, 24 * HOUR)).toThrow('2000 drains')
-    expect(ends(fire(full, 25 * HOUR), 25 * HOUR)).toEqual([29])
+    expect(await send(group('resolved'))).toMatchObject({ made: [], cleared: [{ target: 'site:fra' }] })
+    expect(drains()).toEqual([])
+  })
+
+  const one = JSON.stringify(alert('firing', 'A', 'fra'))
+  test.each([
+    ['is empty', '', 400, 'the body is empty'],
+    ['is cut short', `{"alerts": [${one}, {"status"`, 400, 'not JSON'],
+    ['has no alerts', '{}', 400, 'alerts missing'],
+    [
+      'has a wrong alert',
+      `{"alerts": [${one}, {"status": "on"}]}`,
+      400,
+      'alerts[1]: invalid status "on": expected firing',
+    ],
+    ['has a number for an alert', `{"alerts": [${one}, 0]}`, 400, 'alerts[1]: expected an object'],
+    ['has a huge alert', `{"alerts": [${one}, {"a": "${'a'.repeat(2 ** 20)}"}]}`, 413, 'alert 2 is larger than 1 MiB'],
+    ['is huge without its alerts', `{"alerts": [${one}], "a": "${'a'.repeat(2 ** 20)}"}`, 413, 'without its alerts'],
+  ])('a notification that %s is refused, and drains nothing', async (_, body, status, detail) => {
+    expect(await send(body)).toMatchObject({ status, detail: expect.stringContaining(detail) })
+    expect(drains()).toEqual([])
+  })
+
+  test('a notification without end is refused, and its memory is free for the next', async () => {
+    const endless = `{"alerts": [${'{},'.repeat(530_000)}{}]}`
+    expect(await send(endless)).toMatchObject({ status: 413, detail: expect.stringContaining('set max_alerts') })
+    expect((await send([alert('firing', 'A', 'fra')])).status).toBe(200)
+  })
+
+  test('a token that fills its part with patterns can still drain a site, and so can other tokens', async () => {
+    const patterns = Array.from({ length: 3000 }, (_, i) => alert('firing', 'A', `web/fra/*${i}`))
+    const { made, refused } = await send(patterns, 'web')
+    expect(made.length).toBeGreaterThan(2000)
+    expect(refused).toHaveLength(3000 - made.length)
+    expect(await send([patterns.at(-1)], 'web')).toMatchObject({
+      status: 429,
+      detail: expect.stringContaining('too many'),
+    })
+    expect((await send([alert('firing', 'A', 'web/iad')], 'web')).made).toHaveLength(1)
+    expect((await send([alert('firing', 'A', 'plain/fra/192.0.2.3')], 'fra')).made).toHaveLength(1)
+    server.history.look()
+    const recorded = []
+    for await (const { override } of server.history.files.read('override', server.history.week)) recorded.push(override)
+    expect(recorded.filter(({ author }) => author === 'web')).toHaveLength(1000)
+    expect(recorded.filter(({ author }) => author === 'fra')).toHaveLength(1)
+  })
+
+  test('the history has the end of a drain that was replaced many times in a row', async () => {
+    const all = Array.from({ length: 20 }, (_, i) => alert('firing', `A${i}`, 'fra'))
+    await send([all[0]])
+    server.history.look()
+    for (const next of all) await send([next])
+    server.history.look()
+    const { made, cleared } = await server.history.overrides()
+    expect([...made.keys()].filter((id) => !cleared.has(id))).toEqual([server.fleet.overrides.inForce[0].id])
+  })
+
+  test('a drain that another server has made for the same target is joined with the own one', async () => {
+    const stop = watchAlertDrains(server)
+    try {
+      await send([alert('firing', 'A', 'fra')])
+      const [own] = server.fleet.overrides.inForce
+      const firing = [{ ...own.alerts.firing[0], key: 'b', name: 'B' }]
+      server.fleet.overrides.merge(
+        { made: [{ ...own, id: 'alert-b-0-1', alerts: { ...own.alerts, firing } }] },
+        Date.now(),
+      )
+      await until(() => drains().join() === 'alert A (and 1 more)')
+    } finally {
+      stop()
+    }
   })
 })

@@ -1,69 +1,80 @@
-import type { Grant } from '@windrose/config'
-import { type OverrideTarget, printableText } from '@windrose/health'
-import { knownNames, readKnownTarget, type TargetNames } from '@windrose/what-if'
-import type { FastifyInstance } from 'fastify'
+import type { Readable } from 'node:stream'
+import { Usage } from '@windrose/system'
+import type { FastifyInstance, FastifyRequest } from 'fastify'
 import type { RunningParts } from '../../running-parts.ts'
 import { authorOf } from '../access/caller.ts'
-import { refuseExcess } from '../access/token-limits.ts'
 import { addRoute } from '../add-route.ts'
 import { ApiError } from '../api-error.ts'
 import { printOverride } from '../bodies/print-values.ts'
-import { logCleared, logMade } from '../routes/overrides.ts'
-import { AlertDrains } from './alert-drains.ts'
+import { admitAlerts } from './admit-alerts.ts'
+import { applyNotification } from './alert-drains.ts'
+import { commitDrains } from './commit-drains.ts'
+import { readNotification, type SentAlert } from './read-notification.ts'
 
 type Parts = Pick<RunningParts, 'fleet' | 'served' | 'log' | 'now'>
 
-/** The webhook of Alertmanager: a firing alert drains its target, and the end of the alert ends that drain. */
-export function addAlertsRoute(server: FastifyInstance, { fleet, served, log, now }: Parts): void {
-  addRoute(server, 'POST /api/v1/alerts', async ({ alerts, target: usual, for: forMs }, _reply, caller) => {
-    const drains = new AlertDrains(fleet.overrides.set, authorOf(caller, 'alertmanager'), now())
-    const known = knownNames(served.current.compiled.configuration)
-    // Reading a target looks at all endpoints, and many alerts have the same one.
-    const targets = new Map<string, OverrideTarget>()
-    const refused: { alert: string; status: number; problem: string }[] = []
-    for (const alert of alerts) {
-      const text = alert.labels['windrose_target'] || usual || ''
-      try {
-        if (alert.status === 'resolved') drains.resolve(alert, text)
-        else {
-          if (!targets.has(text)) targets.set(text, admitTarget(text, known, caller))
-          drains.fire(alert, text, targets.get(text)!, forMs)
-        }
-      } catch (error) {
-        if (!(error instanceof ApiError)) throw error
-        const name = printableText(alert.labels['alertname'] ?? 'without a name', 100)
-        refused.push({ alert: name, status: error.status, problem: printableText(error.message, 500) })
+/** The webhook of Alertmanager: a target is drained while an alert fires for it. */
+export function addAlertsRoute(server: FastifyInstance, parts: Parts): void {
+  const { fleet, served, log, now } = parts
+  // A scope of its own, because the route has its own parser.
+  void server.register(async (scope) => {
+    const alertsOf = parseNotifications(scope)
+    addRoute(scope, 'POST /api/v1/alerts', async ({ target = '', for: forMs, groupKey }, { request }, caller) => {
+      const author = authorOf(caller, 'alertmanager')
+      const sent = alertsOf.get(request) ?? []
+      const admitted = await admitAlerts(sent, { caller, author, target }, served.current.compiled.configuration)
+      const notification = { ...admitted, author, forMs, isWholeGroup: groupKey !== undefined }
+      const change = applyNotification(fleet.overrides.set, notification, now())
+      await commitDrains(parts, change)
+      const refused = [...admitted.refused, ...change.refused]
+      const count = refused.reduce((sum, { alerts }) => sum + alerts.length, 0)
+      const [first] = refused
+      if (first !== undefined) {
+        const { name } = first.alerts[0]!
+        const message = `alert ${name} refused: ${first.problem}`
+        log.warn({ event: 'alert_refused', alert: name, refused: count }, message)
+        // After an error Alertmanager takes all alerts for unsent, and would not report the end of the accepted ones.
+        if (count === sent.length) throw new ApiError(first.status, message)
       }
-    }
-    const { made, cleared } = drains
-    const clearings = cleared.map(({ override: _, ...clearing }) => clearing)
-    if (made.length + cleared.length > 0) await fleet.change(fleet.overrides, { made, cleared: clearings })
-    for (const override of made) logMade(log, override)
-    for (const { override, by } of cleared) logCleared(log, override, by)
-    const [first] = refused
-    if (first !== undefined) {
-      const message = `alert ${first.alert} refused: ${first.problem}`
-      log.warn({ event: 'alert_refused', alert: first.alert, refused: refused.length }, message)
-      // After an error Alertmanager takes all alerts for unsent, and would not report the end of the accepted ones.
-      if (refused.length === alerts.length) throw new ApiError(first.status, message)
-    }
-    return {
-      made: made.map(printOverride),
-      cleared: cleared.map(({ override }) => printOverride(override)),
-      refused: refused.map(({ alert, problem }) => ({ alert, problem })),
-    }
+      return {
+        made: change.made.map(printOverride),
+        cleared: change.cleared.map(({ override }) => printOverride(override)),
+        refused: refused
+          .flatMap(({ alerts, problem }) => alerts.map(({ name }) => ({ alert: name, problem })))
+          .slice(0, LISTED_MAX),
+      }
+    })
   })
 }
 
-/** Throws an ApiError if there is no such target, or the caller may not drain it. */
-function admitTarget(text: string, known: TargetNames, caller: Grant | undefined): OverrideTarget {
-  if (text === '') throw new ApiError(400, 'no target: add the label windrose_target, or ?target= to the URL')
-  if (!/^[\w*.:/-]{1,600}$/.test(text)) {
-    throw new ApiError(400, `invalid target ${JSON.stringify(text.slice(0, 100))}: expected a site, or service/site`)
-  }
-  const read = readKnownTarget(text, known)
-  if ('problem' in read) throw new ApiError(400, read.problem)
-  // A site has all services, and a service is at all sites.
-  refuseExcess(caller, { site: '*', service: '*', ...read.target })
-  return read.target
+/** Reads the JSON bodies of a scope as notifications. Returns the alerts by request. */
+function parseNotifications(scope: FastifyInstance): WeakMap<FastifyRequest, readonly SentAlert[]> {
+  const alertsOf = new WeakMap<FastifyRequest, readonly SentAlert[]>()
+  const takers = new WeakMap<FastifyRequest, (octets: number) => void>()
+  const usage = new Usage()
+  scope.addHook('preParsing', async (request, { raw }) => {
+    const author = authorOf(request.caller, 'alertmanager')
+    let taken = 0
+    raw.once('close', () => usage.add(READING, author, -taken))
+    takers.set(request, (octets) => {
+      if (raw.closed) throw new ApiError(400, 'the connection was closed')
+      if (taken + octets > OCTETS_MAX) throw new ApiError(413, TOO_LARGE)
+      const overuse = usage.findOveruse(READING, author, octets, OCTETS_MAX)
+      if (overuse !== undefined) throw new ApiError(503, `${overuse}: try again later`)
+      usage.add(READING, author, octets)
+      taken += octets
+    })
+  })
+  scope.removeContentTypeParser('application/json')
+  scope.addContentTypeParser('application/json', async (request: FastifyRequest, stream: Readable) => {
+    const { body, alerts } = await readNotification(stream, takers.get(request)!)
+    alertsOf.set(request, alerts)
+    return body
+  })
+  return alertsOf
 }
+
+const LISTED_MAX = 1000
+const READING = 'octets in notifications that are being read'
+const OCTETS_MAX = 256 * 1024 * 1024
+const TOO_LARGE = 'the notification has more than 256 MiB, or half a million alerts: set max_alerts in Alertmanager'

@@ -1,0 +1,87 @@
+import {
+  type Clearing,
+  type GrowingSet,
+  isExpired,
+  type Override,
+  printOverrideTarget,
+  tidySet,
+} from '@windrose/health'
+import { findOverflow } from '@windrose/system'
+
+/** What follows the caller's name in the clearing of a drain that alerts have made. Any other clearing is an operator's. */
+export const ALERT_ENDS = { replaced: ' (drain renewed)', resolved: ' (alert resolved)' } as const
+
+export function isAlertDrain({ id }: Override): boolean {
+  return id.startsWith('alert-')
+}
+
+/** The drains that alerts have made, by author and target: each list has the versions of one drain. */
+export function groupAlertDrains({ made }: GrowingSet<Override>): readonly (readonly Override[])[] {
+  const groups = new Map<string, Override[]>()
+  for (const drain of made.values()) {
+    if (!isAlertDrain(drain)) continue
+    const key = `${printOverrideTarget(drain.target)} ${drain.author}`
+    if (!groups.has(key)) groups.set(key, [])
+    groups.get(key)!.push(drain)
+  }
+  return [...groups.values()]
+}
+
+/** Whether a drain is in force, or was cleared so lately that other servers may not know yet. */
+export function isProtected(drain: Override, clearing: Clearing | undefined, timeMs: number): boolean {
+  return !isExpired(drain, timeMs) && (clearing === undefined || clearing.at > timeMs - PROTECTED_MS)
+}
+
+/** The room that a drain takes in the part that servers exchange, with its clearing. */
+export function alertOctets(drain: Override): number {
+  const octets = OCTETS.get(drain) ?? Buffer.byteLength(JSON.stringify(drain) + drain.id + drain.author) + 60
+  OCTETS.set(drain, octets)
+  return octets
+}
+
+/**
+ * Like `tidySet`, and forgets the drains of alerts sooner: a caller can make and end them without end, and the drains of all others
+ * have to fit into the same part.
+ */
+export function tidyOverrides(set: GrowingSet<Override>, timeMs: number): GrowingSet<Override> {
+  const known = tidySet(set, timeMs)
+  const groups = groupAlertDrains(known)
+  if (groups.length === 0) return known
+  const [made, cleared] = [new Map(known.made), new Map(known.cleared)]
+  const forget = ({ id }: Override): void => {
+    made.delete(id)
+    cleared.delete(id)
+  }
+  for (const versions of groups) {
+    for (const drain of versions) {
+      const by = cleared.get(drain.id)?.by
+      const isReplaced = by?.endsWith(ALERT_ENDS.replaced) === true
+      // An operator's clearing keeps the repeats of its alerts from draining again.
+      const isUndrained = by !== undefined && !isReplaced && !by.endsWith(ALERT_ENDS.resolved)
+      if (!isUndrained && isOutdated(drain, versions)) forget(drain)
+      else if (isReplaced && drain.alerts !== undefined && drain.alerts.firing.length > 0) {
+        made.set(drain.id, { ...drain, alerts: { ...drain.alerts, firing: [] } })
+      }
+    }
+  }
+  const ended = [...made.values()]
+    .filter((drain) => isAlertDrain(drain) && !isProtected(drain, cleared.get(drain.id), timeMs))
+    .sort((a, b) => b.createdAt - a.createdAt)
+  for (const drain of findOverflow(ended, ENDED_OCTETS, ({ author }) => author, alertOctets)) forget(drain)
+  return { made, cleared }
+}
+
+/** Such a version needs no clearing: any server that brings it back learns of the later ones, and forgets it too. */
+function isOutdated({ alerts, createdAt }: Override, versions: readonly Override[]): boolean {
+  if (alerts === undefined) return false
+  let later = 0
+  return versions.some(
+    (one) => (one.alerts?.version ?? 0) > alerts.version && one.createdAt >= createdAt && ++later === VERSIONS_KEPT,
+  )
+}
+
+const OCTETS = new WeakMap<Override, number>()
+/** Enough to join the versions that servers make at the same time. */
+const VERSIONS_KEPT = 8
+const PROTECTED_MS = 600_000
+const ENDED_OCTETS = 512 * 1024

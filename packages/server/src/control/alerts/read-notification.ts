@@ -1,0 +1,70 @@
+import type { Readable } from 'node:stream'
+import { REQUESTS, readRequest } from '@windrose/api'
+import { printableText } from '@windrose/health'
+import { ApiError } from '../api-error.ts'
+import { NotificationSplitter } from './split-notification.ts'
+import { type Alert, REASON_MAX } from './target-drain.ts'
+
+/** What is kept of an alert while its notification is read. */
+export interface SentAlert extends Omit<Alert, 'key'> {
+  readonly isFiring: boolean
+  /** The label `windrose_target`; empty without it. */
+  readonly target: string
+  /** As JSON, in the order of their names. */
+  readonly labels: string
+}
+
+/**
+ * Reads a notification while it arrives. `body` has its other fields, and no alerts. `take` is called with the memory that it needs,
+ * in octets, and throws if there is no more. Throws an ApiError if the notification is invalid.
+ */
+export async function readNotification(
+  stream: Readable,
+  take: (octets: number) => void,
+): Promise<{ readonly body: unknown; readonly alerts: readonly SentAlert[] }> {
+  const splitter = new NotificationSplitter()
+  const cut: (SentAlert | { readonly problem: string })[] = []
+  // An error must not close the connection before the caller has its response.
+  for await (const chunk of stream.setEncoding('utf8').iterator({ destroyOnReturn: false })) {
+    const pieces = splitter.split(chunk)
+    take(Math.max(chunk.length, pieces.length * ALERT_OCTETS))
+    for (const piece of pieces) cut.push(readAlert(parse(piece)))
+  }
+  if (splitter.rest === '') throw new ApiError(400, 'the body is empty')
+  const body = parse(splitter.rest)
+  const { alerts: listed } = Object(body) as { readonly alerts?: unknown }
+  if (!Array.isArray(listed)) return { body, alerts: [] }
+  const alerts = listed.map((one: unknown, i) => {
+    const alert = cut[(Object(one) as { readonly cut: number }).cut] ?? { problem: 'expected an object' }
+    if ('problem' in alert) throw new ApiError(400, `invalid alerts[${i}]: ${alert.problem}`)
+    return alert
+  })
+  return { body: { ...(body as object), alerts: [] }, alerts }
+}
+
+function readAlert(sent: unknown): SentAlert | { readonly problem: string } {
+  const read = readRequest(REQUESTS['POST /api/v1/alerts'].shape.alerts.element, sent as object)
+  if ('problem' in read) return read
+  const { status, labels, annotations, startsAt, endsAt } = read.value
+  return {
+    isFiring: status === 'firing',
+    target: labels['windrose_target'] ?? '',
+    labels: JSON.stringify(Object.entries(labels).sort(([a], [b]) => (a < b ? -1 : 1))),
+    name: printableText(labels['alertname'] ?? 'without a name', NAME_MAX),
+    summary: printableText(annotations?.['summary'] ?? '', REASON_MAX),
+    start: Math.max(0, startsAt),
+    end: Math.max(0, startsAt, endsAt),
+  }
+}
+
+function parse(text: string): unknown {
+  try {
+    return JSON.parse(text.replace(/^\uFEFF/, ''))
+  } catch {
+    throw new ApiError(400, 'the body is not JSON')
+  }
+}
+
+const NAME_MAX = 100
+/** The least that an alert counts for. */
+const ALERT_OCTETS = 512

@@ -1,0 +1,195 @@
+import { createHash } from 'node:crypto'
+import { ALERT_ENDS } from '@windrose/fleet'
+import { type Clearing, type FiringAlert, type GrowingSet, isExpired, type Override } from '@windrose/health'
+import { maxOf } from '@windrose/system'
+
+/** One alert of a notification. Times are in epoch milliseconds, by the clock of its sender. */
+export interface Alert extends Pick<FiringAlert, 'key' | 'start' | 'name'> {
+  readonly end: number
+  readonly summary: string
+}
+
+/** New drains, and the ends of others. */
+export interface DrainChange {
+  readonly made: readonly Override[]
+  readonly cleared: readonly (Clearing & { readonly override: Override })[]
+}
+
+/** A drain knows so many of its alerts. */
+export const FIRING_MAX = 1000
+/**
+ * Of one group of Alertmanager it needs only a sample: every notification has the whole group, so others take the place of those
+ * that are resolved.
+ */
+export const SAMPLE_MAX = 100
+
+/**
+ * The drain that the alerts of one caller hold on one target. It is read from all its versions, and a change is a new version that
+ * replaces those in force. Servers that make the same change make the same id.
+ */
+export class TargetDrain {
+  readonly #owner: Pick<Override, 'author' | 'target'>
+  readonly #timeMs: number
+  readonly #version: number
+  readonly #inForce: readonly Override[]
+  /** The drains in force that release 3ca5e60c has made, one for each alert. They are never replaced: it could not end the next. */
+  readonly #singles: readonly Override[]
+  #resolvedSingles: readonly Override[] = []
+  /** By tag. */
+  readonly #firing = new Map<string, FiringAlert>()
+  readonly #resolved: FiringAlert[] = []
+  /** By id: the summaries in this notification, when alerts were resolved, and who has undrained in spite of them. */
+  readonly #summaries = new Map<string, string>()
+  readonly #resolvedAt = new Map<string, number>()
+  readonly #undrainedBy = new Map<string, string>()
+  /** When a drain that knew only a sample was last resolved or undrained. That also holds for the alerts that it did not know. */
+  readonly #sample = { resolvedAt: Number.NEGATIVE_INFINITY, undrainedAt: Number.NEGATIVE_INFINITY }
+  #endedBy: string
+  #isChanged: boolean
+
+  constructor(
+    owner: Pick<Override, 'author' | 'target'>,
+    versions: readonly Override[],
+    clearings: GrowingSet<Override>['cleared'],
+    timeMs: number,
+  ) {
+    this.#owner = owner
+    this.#timeMs = timeMs
+    this.#version = Math.max(0, maxOf(versions.map(({ alerts }) => alerts?.version ?? 0))) + 1
+    const inForce = versions.filter((one) => !clearings.has(one.id) && !isExpired(one, timeMs))
+    this.#inForce = inForce.filter(({ alerts }) => alerts !== undefined)
+    this.#singles = inForce.filter(({ alerts }) => alerts === undefined)
+    this.#isChanged = this.#inForce.length > 1
+    this.#endedBy = owner.author + ALERT_ENDS.resolved
+    const ended = new Set(versions.flatMap((one) => this.#readEnds(one, clearings.get(one.id))).map(tagOf))
+    for (const alert of this.#inForce.flatMap(firingOf)) {
+      const undrainedBy = this.#undrainedBy.get(idOf(alert))
+      this.#endedBy = undrainedBy ?? this.#endedBy
+      // Another server may have made a version without knowing of that end.
+      if (undrainedBy !== undefined || ended.has(tagOf(alert))) this.#isChanged = true
+      else if (alert.until > (this.#firing.get(tagOf(alert))?.until ?? timeMs)) this.#firing.set(tagOf(alert), alert)
+    }
+  }
+
+  get isHeld(): boolean {
+    return this.#firing.size > 0
+  }
+
+  /** Ends alerts, also their earlier times whose end was lost, but not later ones. `ends` has the time of each end by key. */
+  resolve(ends: ReadonlyMap<string, number>): void {
+    const hasEnded = ({ key, start }: FiringAlert): boolean => start <= (ends.get(key) ?? -1)
+    this.#resolvedSingles = this.#singles.filter((drain) => firingOf(drain).every(hasEnded))
+    for (const [tag, alert] of this.#firing) {
+      if (!hasEnded(alert)) continue
+      this.#firing.delete(tag)
+      this.#resolved.push(alert)
+      this.#isChanged = true
+    }
+  }
+
+  /**
+   * Renews the alerts that hold the drain, and adds others until `room` of these alerts hold it. Returns those that were resolved
+   * a moment ago: replicas of Alertmanager may arrive out of order.
+   */
+  fire(alerts: readonly Alert[], forMs: number, room: number): readonly Alert[] {
+    const until = this.#timeMs + forMs
+    const sent = new Map(alerts.map((alert) => [idOf(alert), alert]))
+    const known = [...this.#firing.values()].filter((alert) => sent.has(idOf(alert)))
+    const isFresh = (alert: FiringAlert): boolean => alert.until > until - forMs / 4
+    const isDue = !known.every(isFresh)
+    this.#isChanged ||= isDue
+    for (const alert of known) {
+      if (isDue) this.#firing.set(tagOf(alert), { ...alert, until: Math.max(alert.until, until) })
+      this.#summaries.set(idOf(alert), sent.get(idOf(alert))!.summary)
+    }
+    for (const alert of this.#singles.flatMap(firingOf)) if (isFresh(alert)) sent.delete(idOf(alert))
+    const late: Alert[] = []
+    for (const [id, alert] of sent) {
+      const { key, start, name, summary } = alert
+      if (this.#summaries.has(id) || this.#undrainedBy.has(id) || start <= this.#sample.undrainedAt) continue
+      const { resolvedAt } = this.#sample
+      const at = this.#resolvedAt.get(id) ?? (start <= resolvedAt ? resolvedAt : Number.NEGATIVE_INFINITY)
+      if (this.#timeMs - at < LATE_MS) late.push(alert)
+      else if (this.#summaries.size < room && this.#firing.size < FIRING_MAX) {
+        const joining = { key, start, joined: this.#version, until, name }
+        this.#firing.set(tagOf(joining), joining)
+        this.#summaries.set(id, summary)
+        this.#isChanged = true
+      }
+    }
+    return late
+  }
+
+  get change(): DrainChange {
+    const { author } = this.#owner
+    const clear = (drains: readonly Override[], by: string): DrainChange['cleared'] =>
+      drains.map((override) => ({ id: override.id, by, at: this.#timeMs, override }))
+    return {
+      made: this.#isChanged && this.isHeld ? [this.#nextVersion()] : [],
+      cleared: [
+        ...clear(this.#isChanged ? this.#inForce : [], this.isHeld ? author + ALERT_ENDS.replaced : this.#endedBy),
+        ...clear(this.#resolvedSingles, author + ALERT_ENDS.resolved),
+      ],
+    }
+  }
+
+  #nextVersion(): Override {
+    const firing = [...this.#firing.values()].sort(
+      (a, b) => a.start - b.start || a.name.localeCompare(b.name, 'en') || (tagOf(a) < tagOf(b) ? -1 : 1),
+    )
+    const first = firing[0]!
+    const summary = this.#summaries.get(idOf(first))
+    const others = new Set(firing.map(idOf)).size - 1
+    const more = others === 0 ? '' : ` (and ${others + 1 < SAMPLE_MAX ? '' : 'at least '}${others} more)`
+    const hash = createHash('sha256')
+      .update(`${this.#version} ${firing.map(tagOf)}`)
+      .digest()
+    const { author, target } = this.#owner
+    return {
+      // In this form, a server of release 3ca5e60c ends the drain when the first alert is resolved.
+      id: `alert-${first.key}-${first.start.toString(36)}-${hash.readUIntBE(0, 5)}`,
+      target,
+      action: 'drain',
+      alerts: { version: this.#version, firing, resolved: this.#resolved },
+      reason: `alert ${first.name}${summary ? `: ${summary}` : ''}`.slice(0, REASON_MAX - more.length) + more,
+      author,
+      createdAt: this.#timeMs,
+      expiresAt: maxOf(firing.map(({ until }) => until)),
+    }
+  }
+
+  /** Notes how the alerts of a version have ended, and returns those that were resolved. */
+  #readEnds(version: Override, clearing: Clearing | undefined): readonly FiringAlert[] {
+    const note = (alerts: readonly FiringAlert[], at: number): readonly FiringAlert[] => {
+      for (const id of alerts.map(idOf)) this.#resolvedAt.set(id, Math.max(at, this.#resolvedAt.get(id) ?? at))
+      return alerts
+    }
+    const before = note(version.alerts?.resolved ?? [], version.createdAt)
+    if (clearing === undefined || clearing.by.endsWith(ALERT_ENDS.replaced)) return before
+    const firing = firingOf(version)
+    const isResolved = clearing.by.endsWith(ALERT_ENDS.resolved)
+    const end = isResolved ? 'resolvedAt' : 'undrainedAt'
+    if (firing.length >= SAMPLE_MAX) this.#sample[end] = Math.max(this.#sample[end], clearing.at)
+    if (isResolved) return [...before, ...note(firing, clearing.at)]
+    for (const alert of firing) this.#undrainedBy.set(idOf(alert), clearing.by)
+    return before
+  }
+}
+
+/** A drain of release 3ca5e60c has the id `alert-KEY-START-NUMBER`. */
+function firingOf({ id, alerts, expiresAt: until = 0 }: Override): readonly FiringAlert[] {
+  if (alerts !== undefined) return alerts.firing
+  const [, key = '', start = ''] = id.split('-')
+  return [{ key, start: Number.parseInt(start, 36), joined: 0, until, name: '' }]
+}
+
+function idOf({ key, start }: Pick<FiringAlert, 'key' | 'start'>): string {
+  return `${key} ${start}`
+}
+
+function tagOf(alert: FiringAlert): string {
+  return `${idOf(alert)} ${alert.joined}`
+}
+
+export const REASON_MAX = 200
+const LATE_MS = 30_000
