@@ -63,5 +63,6 @@ export type WhatIfResult<Task extends WhatIfTask = WhatIfTask> =
 
 /** Runs such tasks. */
 export interface WhatIfRunner {
-  run<Task extends WhatIfTask>(task: Task): Promise<WhatIfResult<Task>>
+  /** `caller` has asked for it; by default the server itself. */
+  run<Task extends WhatIfTask>(task: Task, caller?: string): Promise<WhatIfResult<Task>>
 }

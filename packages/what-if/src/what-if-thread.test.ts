@@ -60,6 +60,13 @@ test('a question whose thread cannot be started fails, and the next one is answe
   expect(await thread.run(TASK)).toEqual({ got: 'replay', n: 1 })
 })
 
+test('a caller with a full queue does not keep another one waiting for more than one task', async () => {
+  const thread = threadOf(ECHO)
+  const busy = Array.from({ length: 9 }, () => thread.run(TASK, 'busy'))
+  expect(await thread.run(TASK, 'other')).toEqual({ got: 'replay', n: 2 })
+  expect((await Promise.all(busy)).map(({ n }) => n)).toEqual([1, 3, 4, 5, 6, 7, 8, 9, undefined])
+})
+
 test('one simulation runs at a time, seven wait, and stopping the server ends them all', async () => {
   const thread = threadOf(FOREVER)
   const asked = Array.from({ length: 8 }, () => thread.run(TASK))

@@ -1,6 +1,6 @@
 import { setImmediate as turn } from 'node:timers/promises'
 import { Worker } from 'node:worker_threads'
-import { holdMemory, keptFile, returnMemory } from '@windrose/system'
+import { holdMemory, keptFile, returnMemory, Usage } from '@windrose/system'
 import type { WhatIfResult, WhatIfRunner, WhatIfTask } from './what-if-task.ts'
 
 /**
@@ -15,9 +15,10 @@ export class WhatIfThread implements WhatIfRunner {
   /** These end the running task. */
   #settle: (answer: WhatIfResult) => void = () => undefined
   #fail: (why: string) => void = () => undefined
-  /** Settles when the newest task has its answer. */
+  /** These settle when the newest task in the line, or of a caller, has its answer. */
   #last: Promise<unknown> = Promise.resolve()
-  #asked = 0
+  readonly #lastOf = new Map<string, Promise<unknown>>()
+  readonly #asked = new Usage()
   #isStopped = false
 
   /** `entry` is the code of the thread. */
@@ -26,19 +27,29 @@ export class WhatIfThread implements WhatIfRunner {
     this.#entry = entry
   }
 
-  async run<Task extends WhatIfTask>(task: Task): Promise<WhatIfResult<Task>> {
-    if (this.#asked === ASKED_MAX) {
-      return { unavailable: `${ASKED_MAX} simulations, replays or area explanations are waiting: try again later` }
-    }
-    this.#asked++
-    const answer = this.#last.then(() => this.#answer(task))
-    // If no thread can be started now, the next task may get one.
-    this.#last = answer.catch(() => undefined)
+  async run<Task extends WhatIfTask>(task: Task, caller = ''): Promise<WhatIfResult<Task>> {
+    const overuse = this.#asked.findOveruse(ASKED, caller, 1, ASKED_MAX)
+    if (overuse !== undefined) return { unavailable: `${overuse}: try again later` }
+    this.#asked.add(ASKED, caller, 1)
+    // A caller has one task at a time in the common line, so callers take turns.
+    const answer = (this.#lastOf.get(caller) ?? Promise.resolve()).then(() => this.#inLine(task))
+    this.#lastOf.set(
+      caller,
+      answer.catch(() => undefined),
+    )
     try {
       return await answer
     } finally {
-      this.#asked--
+      this.#asked.add(ASKED, caller, -1)
+      if (this.#asked.of(ASKED, caller) === 0) this.#lastOf.delete(caller)
     }
+  }
+
+  #inLine<Task extends WhatIfTask>(task: Task): Promise<WhatIfResult<Task>> {
+    const answer = this.#last.then(() => this.#answer(task))
+    // If no thread can be started now, the next task may get one.
+    this.#last = answer.catch(() => undefined)
+    return answer
   }
 
   async #answer<Task extends WhatIfTask>(task: Task): Promise<WhatIfResult<Task>> {
@@ -103,6 +114,7 @@ export class WhatIfThread implements WhatIfRunner {
 /** Half of a short task is loading the code, and an incident asks for each of its services. */
 const IDLE_MS = 2000
 
+const ASKED = 'plans, simulations, replays and explanations are waiting'
 /** Each waiting task holds a copy of the served state. */
 const ASKED_MAX = 8
 

@@ -53,8 +53,8 @@ export class ClientShares {
   }
 
   /** The service must exist in the configuration: this limits the size of the cache. */
-  async of(asked: ClientsRequest): Promise<Answer> {
-    const result = await this.#recall(asked)
+  async of(asked: ClientsRequest, caller?: string): Promise<Answer> {
+    const result = await this.#recall(asked, caller)
     if (!('counted' in result)) return result
     const { capacity, watched } = this.#sources.fleet
     // Clients move in the same way until a state changes, but the load changes all the time.
@@ -62,7 +62,7 @@ export class ClientShares {
     return { ...result.body, loads: asked.drain === undefined ? [] : loadsAfter(measured, result.moved) }
   }
 
-  async #recall(asked: ClientsRequest): Promise<Computed> {
+  async #recall(asked: ClientsRequest, caller: string | undefined): Promise<Computed> {
     const mark = this.#present
     if (mark !== this.#mark) this.#kept.clear()
     this.#mark = mark
@@ -73,14 +73,14 @@ export class ClientShares {
     const isFresh =
       weighedAt === undefined ? known?.weighedAt === undefined : weighedAt - (known?.weighedAt ?? 0) < WEIGHTS_MS
     if (known !== undefined && isFresh) return known.computed
-    const computed = this.#compute(asked)
+    const computed = this.#compute(asked, caller)
     this.#kept.set(key, { computed, weighedAt })
     const forget = (): boolean => this.#kept.get(key)?.computed === computed && this.#kept.delete(key)
     computed.then((result) => 'counted' in result || forget(), forget)
     return computed
   }
 
-  async #compute(asked: ClientsRequest): Promise<Computed> {
+  async #compute(asked: ClientsRequest, caller: string | undefined): Promise<Computed> {
     const { served, fleet, whatIf, traffic, now } = this.#sources
     const { configuration, geography } = served.current.compiled
     const counts = this.#counted.get(geography) ?? new Map<string, CountedClients['counted']>()
@@ -91,7 +91,7 @@ export class ClientShares {
     const isWhole = asked.drain !== undefined && fleet.capacity.sites(fleet.watched).length > 0
     const recent = recentQueries(traffic, isWhole ? configuration.services : [{ name: asked.service }])
     const present = { ...presentState(served.current, fleet, now(), isWhole ? undefined : asked.service), recent }
-    const result = await whatIf.run({ kind: 'clients', present, asked, counted: counts.get(key) })
+    const result = await whatIf.run({ kind: 'clients', present, asked, counted: counts.get(key) }, caller)
     if ('counted' in result) counts.set(key, result.counted)
     return result
   }

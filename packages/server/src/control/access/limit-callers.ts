@@ -12,10 +12,11 @@ export function limitCallers(server: FastifyInstance, connections: number): void
   const running = new Map<string, number>()
   const part = (eighths: number): number => Math.max(1, Math.floor((connections * eighths) / 8))
 
-  function limitsOf({ caller, socket, routeOptions: { url = '' } }: FastifyRequest): readonly Limit[] {
+  function limitsOf(request: FastifyRequest): readonly Limit[] {
+    const { url = '' } = request.routeOptions
     // A supervisor has no token, and may share its address with a caller that has used up its limit.
     if (url === '/livez' || url === '/readyz') return []
-    const who = caller === undefined ? `address ${socket.remoteAddress}` : `name ${caller.name}`
+    const who = whoAsks(request)
     const limits: Limit[] = [{ key: who, max: part(4), what: 'requests of one caller' }]
     if (url === '/api/v1/events') {
       limits.push({ key: `streams of ${who}`, max: part(1), what: 'event streams of one caller' })
@@ -50,6 +51,11 @@ export function limitCallers(server: FastifyInstance, connections: number): void
     count(limits, 1)
     reply.raw.once('close', () => count(limits, -1))
   })
+}
+
+/** Whose part of a shared limit a request takes. */
+export function whoAsks({ caller, socket }: FastifyRequest): string {
+  return caller === undefined ? `address ${socket.remoteAddress}` : `name ${caller.name}`
 }
 
 interface Limit {

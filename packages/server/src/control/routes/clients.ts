@@ -1,6 +1,7 @@
 import type { ClientsRequest } from '@windrose/api'
 import type { FastifyInstance } from 'fastify'
 import type { RunningParts } from '../../running-parts.ts'
+import { whoAsks } from '../access/limit-callers.ts'
 import { addRoute } from '../add-route.ts'
 import { ApiError } from '../api-error.ts'
 import { servicesBySize } from '../bodies/main-service.ts'
@@ -9,10 +10,10 @@ import { orThrow } from './what-if.ts'
 type Parts = Pick<RunningParts, 'served' | 'clientShares'>
 
 export function addClientsRoute(server: FastifyInstance, { served, clientShares }: Parts): void {
-  addRoute(server, 'GET /api/v1/clients', async ({ service = largestService(), ...wanted }) => {
+  addRoute(server, 'GET /api/v1/clients', async ({ service = largestService(), ...wanted }, { request }) => {
     const asked = { service, ...wanted }
     checkNames(asked)
-    return orThrow(await clientShares.of(asked))
+    return orThrow(await clientShares.of(asked, whoAsks(request)))
   })
 
   function largestService(): string {

@@ -5,6 +5,7 @@ import type { FastifyInstance } from 'fastify'
 import type { RunningParts } from '../../running-parts.ts'
 import { recentQueries } from '../../traffic/recent-queries.ts'
 import { admitCandidate, admitRevision, isOnDisk } from '../access/candidate.ts'
+import { whoAsks } from '../access/limit-callers.ts'
 import { addRoute } from '../add-route.ts'
 import { flattenProblem } from '../bodies/print-values.ts'
 import { orThrow } from './what-if.ts'
@@ -13,7 +14,7 @@ type Parts = Pick<RunningParts, 'whatIf' | 'served' | 'fleet' | 'traffic' | 'now
 
 /** The route that shows what a candidate would change. Only an administrator's request runs the candidate's checks. */
 export function addPlanRoute(server: FastifyInstance, { whatIf, served, fleet, traffic, now }: Parts): void {
-  addRoute(server, 'POST /api/v1/plan', async ({ config, files, revision }, _reply, caller) => {
+  addRoute(server, 'POST /api/v1/plan', async ({ config, files, revision }, { request }, caller) => {
     const isAdministrator = caller?.role === 'administer'
     // Read from the disk, a candidate has its keys and databases too.
     const sent = isAdministrator && files !== undefined && (await isOnDisk(files)) ? undefined : files
@@ -27,7 +28,7 @@ export function addPlanRoute(server: FastifyInstance, { whatIf, served, fleet, t
     }
     // A check can send the secrets of this machine to any address, and start its programs.
     const trial = { states: targetStates(fleet), ...(isAdministrator ? {} : { whyNotRun: NEEDS_ROLE }) }
-    const result = await whatIf.run({ kind: 'plan', present, candidate: candidate.files, trial })
+    const result = await whatIf.run({ kind: 'plan', present, candidate: candidate.files, trial }, whoAsks(request))
     const plan = orThrow(result, candidate.conceal)
     // A warning without its text would only alarm.
     const warnings = plan.warnings.filter((warning) => candidate.conceal(warning) === warning).map(flattenProblem)

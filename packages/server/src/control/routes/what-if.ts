@@ -12,6 +12,7 @@ import { recallState } from '../../history/recall-state.ts'
 import type { RunningParts } from '../../running-parts.ts'
 import { recentQueries } from '../../traffic/recent-queries.ts'
 import { admitCandidate, type Candidate } from '../access/candidate.ts'
+import { whoAsks } from '../access/limit-callers.ts'
 import { addRoute } from '../add-route.ts'
 import { ApiError } from '../api-error.ts'
 import { mainName } from '../bodies/main-service.ts'
@@ -26,35 +27,42 @@ export function addWhatIfRoutes(server: FastifyInstance, parts: Parts): void {
   const present = () => presentState(served.current, fleet, now())
   const withAdded = () => ({ ...present(), added: fleet.sources.current })
 
-  addRoute(server, 'GET /api/v1/explain', async (asked) => {
+  addRoute(server, 'GET /api/v1/explain', async (asked, { request }) => {
+    const who = whoAsks(request)
     const question = questionOf(asked, asked.name ?? mainName(served.current.compiled))
-    if ('area' in question) return orThrow(await whatIf.run({ kind: 'explain', present: present(), question }))
+    if ('area' in question) return orThrow(await whatIf.run({ kind: 'explain', present: present(), question }, who))
     const at = asked.at ?? asked.code?.at
-    if (at !== undefined) return explainAt(at, question)
+    if (at !== undefined) return explainAt(at, question, who)
     const { snapshot, compiled } = served.current
     const explanation = explainQuestion(question, { snapshot, ...compiled }, readers)
     if (explanation === undefined) throw new ApiError(400, 'this question does not fit into a DNS message')
     return explanation
   })
-  async function explainAt(at: number, question: ClientQuestion): Promise<ExplanationBody> {
+  async function explainAt(at: number, question: ClientQuestion, who: string): Promise<ExplanationBody> {
     const { from, to } = history.week
     if (at < from || at > to) throw new ApiError(400, `the history goes from ${printTime(from)} to now`)
-    return orThrow(await whatIf.run({ kind: 'past', past: await recallState(parts, at), question }))
+    return orThrow(await whatIf.run({ kind: 'past', past: await recallState(parts, at), question }, who))
   }
 
-  addRoute(server, 'POST /api/v1/simulate', async ({ files, ...asked }, _reply, caller) => {
+  addRoute(server, 'POST /api/v1/simulate', async ({ files, ...asked }, reply, caller) => {
     const { compiled } = served.current
     const other = asked.config === undefined ? undefined : admitCandidate(asked.config, files, caller, compiled)
     const weighed = {
       ...(other === undefined ? present() : withAdded()),
       recent: recentQueries(parts.traffic, compiled.configuration.services),
     }
-    const result = await whatIf.run({ kind: 'simulate', present: weighed, whatIf: asked, candidate: other?.files })
+    const result = await whatIf.run(
+      { kind: 'simulate', present: weighed, whatIf: asked, candidate: other?.files },
+      whoAsks(reply.request),
+    )
     return orThrow(result, other?.conceal)
   })
-  addRoute(server, 'POST /api/v1/replay', async ({ files, ...request }, _reply, caller) => {
+  addRoute(server, 'POST /api/v1/replay', async ({ files, ...request }, reply, caller) => {
     const other = admitCandidate(request.config, files, caller, served.current.compiled)
-    const result = await whatIf.run({ kind: 'replay', present: withAdded(), request, candidate: other.files })
+    const result = await whatIf.run(
+      { kind: 'replay', present: withAdded(), request, candidate: other.files },
+      whoAsks(reply.request),
+    )
     return orThrow(result, other.conceal)
   })
 }
