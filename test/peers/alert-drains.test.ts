@@ -58,14 +58,17 @@ receivers:
   try {
     for (const name of ['Errors', 'Latency']) await tell(name, 'fra')
     await tell('Elsewhere', 'iad')
-    await untilDrains('alert Errors,alert Latency')
+    await untilDrains('alert Errors (and 1 more)')
     expect(await answer()).toContain('127.0.2.1')
     await tell('Errors', 'fra', { endsAt: new Date().toISOString() })
     await untilDrains('alert Latency')
     await tell('Latency', 'fra', { endsAt: new Date().toISOString() })
     await untilDrains('')
     expect(await answer()).toContain('127.0.1.1')
-    expect((await get('audit')).actions.filter(({ action }) => action === 'made')).toHaveLength(2)
+    const made = (await get('audit')).actions.filter(({ action }) => action === 'made')
+    expect(made.map(({ override }) => override.reason)).toEqual(
+      expect.arrayContaining(['alert Errors (and 1 more)', 'alert Latency']),
+    )
     expect(server.running.output).toContain('alert Elsewhere refused')
   } finally {
     await Promise.all([alertmanager.stop(), server.stop()])

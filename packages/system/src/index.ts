@@ -4,6 +4,7 @@
  * Read `source.ts` first: everything that changes answers without a restart is a source.
  */
 
+export { findOverflow, findOveruse, Usage } from './caller-limits.ts'
 export { Capability, dropCapabilities, hasCapability } from './capabilities.ts'
 export { binaryProblem, decodeText, encodingOf, hasMoreLines, plainSpaces } from './decode-text.ts'
 export { maxOf, minOf } from './extremes.ts'
@@ -17,7 +18,6 @@ export { readSecret, readText, streamLines, streamText } from './read-text.ts'
 export { readTime } from './read-time.ts'
 export { replaceFile, replaceFileSync } from './replace-file.ts'
 export { holdMemory, returnMemory, shrinkHeap, shrinkHeapSoon } from './return-memory.ts'
-export { findOverflow, findOveruse, Usage } from './shared-limits.ts'
 export { type Source, Value } from './source.ts'
 export { preferThread, putBehind, standBeside, yieldHelpers, yieldThread } from './thread-priority.ts'
 export { TimeShare } from './time-share.ts'

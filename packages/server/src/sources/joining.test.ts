@@ -104,23 +104,34 @@ test('a pool may be empty in the file, and is answered when a source fills it', 
   expect(answered()).toEqual(['plain/fra/192.0.2.30'])
 })
 
-test('an address is in a service once: the configuration wins, then the first site and source by name', async () => {
+test('an address is in a service once: the configuration wins, then the source that listed it first', async () => {
   const at = (site, address, weight = 1) => ({ service: 'web', site, address, weight })
+  await setAll([at('fra', '192.0.2.40'), at('fra', '192.0.2.41', 3)], 'b')
   await setAll(
     [at('iad', '192.0.2.1'), at('iad', '192.0.2.2', 9), at('iad', '192.0.2.40'), at('fra', '192.0.2.41', 5)],
-    'b',
+    'a',
   )
-  await setAll([at('fra', '192.0.2.40'), at('fra', '192.0.2.41', 3)], 'a')
   const added = () =>
     server.served.current.compiled.configuration.endpoints
       .slice(5)
       .map(({ endpoint: e }) => `${e.id} ${e.source} ${e.weight}`)
       .sort()
-  expect(added()).toEqual(['web/fra/192.0.2.40 a 1', 'web/fra/192.0.2.41 a 3'])
+  expect(added()).toEqual(['web/fra/192.0.2.40 b 1', 'web/fra/192.0.2.41 b 3'])
   expect(server.lines.filter(({ event }) => event === 'endpoint_ignored').map(({ msg }) => msg)).toEqual([
-    'endpoint web/iad/192.0.2.1 of source b ignored: the configuration has it at fra',
-    'endpoint web/iad/192.0.2.40 of source b ignored: it is web/fra/192.0.2.40',
+    'endpoint web/iad/192.0.2.1 of source a ignored: the configuration has it at fra',
+    'endpoint web/iad/192.0.2.40 of source a ignored: it is web/fra/192.0.2.40',
   ])
-  await setAll([], 'a')
-  expect(added()).toEqual(['web/fra/192.0.2.41 b 5', 'web/iad/192.0.2.40 b 1'])
+  await setAll([], 'b')
+  expect(added()).toEqual(['web/fra/192.0.2.41 a 5', 'web/iad/192.0.2.40 a 1'])
+})
+
+test('of lists from release 3ca5e60c the first by name keeps an address, also when it is renewed', async () => {
+  const list = { service: 'web', endpoints: [{ address: '192.0.2.40' }], at: 1, server: 'a/b', author: '' }
+  const lists = ['iad', 'fra'].map((site) => ({ ...list, site, source: 'b' }))
+  server.fleet.sources.merge(lists, 'received', Date.now())
+  for (const source of ['a', 'b']) {
+    await server.sources.replace({ source, site: 'fra', author: '', lists: new Map([['web', list.endpoints]]) })
+  }
+  const added = server.served.current.compiled.configuration.endpoints.slice(5)
+  expect(added.map(({ endpoint }) => endpoint)).toMatchObject([{ id: 'web/fra/192.0.2.40', source: 'b' }])
 })

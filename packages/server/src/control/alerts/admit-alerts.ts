@@ -5,7 +5,7 @@ import { printableText, printOverrideTarget } from '@windrose/health'
 import { indexServices } from '@windrose/snapshot'
 import { knownNames, readKnownTarget, type TargetNames } from '@windrose/what-if'
 import { findExcess } from '../access/token-limits.ts'
-import type { Notification, RefusedAlerts, TargetAlerts } from './alert-drains.ts'
+import type { AdmittedAlerts, RefusedAlerts, TargetAlerts } from './alert-drains.ts'
 import type { SentAlert } from './read-notification.ts'
 
 interface Sender {
@@ -20,7 +20,7 @@ export async function admitAlerts(
   sent: readonly SentAlert[],
   { caller, author, target: usual }: Sender,
   configuration: Configuration,
-): Promise<Pick<Notification, 'firing' | 'ends'> & { readonly refused: readonly RefusedAlerts[] }> {
+): Promise<Pick<AdmittedAlerts, 'firing' | 'ends'> & { readonly refused: readonly RefusedAlerts[] }> {
   const known = knownNames(configuration)
   const [firing, ends] = [new Map<string, TargetAlerts>(), new Map<string, number>()]
   const byText = new Map<string, TargetAlerts | Refused>()

@@ -4,7 +4,7 @@ import { Usage } from '@windrose/system'
 import { type Alert, type DrainChange, FIRING_MAX, SAMPLE_MAX, TargetDrain } from './target-drain.ts'
 
 /** The alerts of one notification that its caller may send. */
-export interface Notification {
+export interface AdmittedAlerts {
   readonly author: string
   readonly forMs: number
   /** Whether it has all alerts of a group, as those of Alertmanager do. */
@@ -32,7 +32,7 @@ export interface RefusedAlerts {
 /** Turns a notification into drains and their ends: one drain for each target of its caller, which can end no other drain. */
 export function applyNotification(
   set: GrowingSet<Override>,
-  { author, forMs, isWholeGroup, firing, ends }: Notification,
+  { author, forMs, isWholeGroup, firing, ends }: AdmittedAlerts,
   timeMs: number,
 ): DrainChange & { readonly refused: readonly RefusedAlerts[] } {
   const usage = new Usage()

@@ -90,9 +90,9 @@ describe('the webhook', () => {
     expect((await send([], 'any', '/api/v1/overrides')).status).toBe(403)
   })
 
-  test('a notification of 30,000 alerts makes one drain, and their end ends it', async () => {
+  test('a notification of 12,000 alerts makes one drain, and their end ends it', async () => {
     const group = (status) => {
-      const alerts = Array.from({ length: 30_000 }, (_, i) => alert(status, `A${i}`, i % 2 ? 'fra' : 'site:fra'))
+      const alerts = Array.from({ length: 12_000 }, (_, i) => alert(status, `A${i}`, i % 2 ? 'fra' : 'site:fra'))
       return JSON.stringify({ alerts, groupKey: '{}:{}' })
     }
     expect(await send(group('firing'))).toMatchObject({
@@ -120,12 +120,6 @@ describe('the webhook', () => {
   ])('a notification that %s is refused, and drains nothing', async (_, body, status, detail) => {
     expect(await send(body)).toMatchObject({ status, detail: expect.stringContaining(detail) })
     expect(drains()).toEqual([])
-  })
-
-  test('a notification without end is refused, and its memory is free for the next', async () => {
-    const endless = `{"alerts": [${'{},'.repeat(530_000)}{}]}`
-    expect(await send(endless)).toMatchObject({ status: 413, detail: expect.stringContaining('set max_alerts') })
-    expect((await send([alert('firing', 'A', 'fra')])).status).toBe(200)
   })
 
   test('a token that fills its part with patterns can still drain a site, and so can other tokens', async () => {

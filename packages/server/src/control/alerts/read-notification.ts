@@ -1,6 +1,9 @@
 import type { Readable } from 'node:stream'
 import { REQUESTS, readRequest } from '@windrose/api'
 import { printableText } from '@windrose/health'
+import { Usage } from '@windrose/system'
+import type { FastifyInstance, FastifyRequest } from 'fastify'
+import { authorOf } from '../access/caller.ts'
 import { ApiError } from '../api-error.ts'
 import { NotificationSplitter } from './split-notification.ts'
 import { type Alert, REASON_MAX } from './target-drain.ts'
@@ -14,11 +17,43 @@ export interface SentAlert extends Omit<Alert, 'key'> {
   readonly labels: string
 }
 
+/** Reads the JSON bodies of a scope as notifications. Returns the alerts by request. Callers share `mebibytes` of memory. */
+export function parseNotifications(
+  scope: FastifyInstance,
+  mebibytes = 256,
+): WeakMap<FastifyRequest, readonly SentAlert[]> {
+  const alertsOf = new WeakMap<FastifyRequest, readonly SentAlert[]>()
+  const takers = new WeakMap<FastifyRequest, (octets: number) => void>()
+  const usage = new Usage()
+  const max = mebibytes * 1024 * 1024
+  const tooLarge = `the notification has more than ${mebibytes} MiB or ${max / ALERT_OCTETS} alerts: set max_alerts in Alertmanager`
+  scope.addHook('preParsing', async (request, { raw }) => {
+    const author = authorOf(request.caller, 'alertmanager')
+    let taken = 0
+    raw.once('close', () => usage.add(READING, author, -taken))
+    takers.set(request, (octets) => {
+      if (raw.closed) throw new ApiError(400, 'the connection was closed')
+      if (taken + octets > max) throw new ApiError(413, tooLarge)
+      const overuse = usage.findOveruse(READING, author, octets, max)
+      if (overuse !== undefined) throw new ApiError(503, `${overuse}: try again later`)
+      usage.add(READING, author, octets)
+      taken += octets
+    })
+  })
+  scope.removeContentTypeParser('application/json')
+  scope.addContentTypeParser('application/json', async (request: FastifyRequest, stream: Readable) => {
+    const { body, alerts } = await readNotification(stream, takers.get(request)!)
+    alertsOf.set(request, alerts)
+    return body
+  })
+  return alertsOf
+}
+
 /**
  * Reads a notification while it arrives. `body` has its other fields, and no alerts. `take` is called with the memory that it needs,
  * in octets, and throws if there is no more. Throws an ApiError if the notification is invalid.
  */
-export async function readNotification(
+async function readNotification(
   stream: Readable,
   take: (octets: number) => void,
 ): Promise<{ readonly body: unknown; readonly alerts: readonly SentAlert[] }> {
@@ -65,6 +100,7 @@ function parse(text: string): unknown {
   }
 }
 
+const READING = 'octets in notifications that are being read'
 const NAME_MAX = 100
 /** The least that an alert counts for. */
 const ALERT_OCTETS = 512

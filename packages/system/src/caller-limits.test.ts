@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { findOverflow, Usage } from './shared-limits.ts'
+import { findOverflow, Usage } from './caller-limits.ts'
 
 function takeAll(usage: Usage, caller: string, limit: number): number {
   while (usage.findOveruse('seats', caller, 1, limit) === undefined) usage.add('seats', caller, 1)
