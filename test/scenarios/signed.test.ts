@@ -7,7 +7,7 @@ import { Origin } from '../support/origins.ts'
 import { eventually, windrose } from '../support/processes.ts'
 import { startServer, type TestServer } from '../support/server.ts'
 import { metric, verdictOf } from '../support/status.ts'
-import { THREE_SITES, ZONE } from '../support/zone.ts'
+import { SINGAPORE, THREE_SITES, ZONE } from '../support/zone.ts'
 
 const ENDPOINT = '127.0.4.40'
 
@@ -26,6 +26,9 @@ describe('a signed zone', () => {
     const configuration = THREE_SITES.replace('services:', `checks: { http: ${check} }\nservices:`)
       .replace('ttl: 30s', 'ttl: { max: 30s, min: 1s }\n    checks: [http]')
       .replace(/192\.0\.2\.10.*/, `${ENDPOINT}]`)
+      // These are probed too, and nothing listens there.
+      .replace(/198\.51\.100\.10.*/, '127.0.4.41, "::1"]')
+      .replace(SINGAPORE, '127.0.4.42')
       .replace('records: gslb.example.zone', `records: gslb.example.zone\n    dnssec: { keys: ${keys} }`)
     server = await startServer({ 'windrose.yaml': configuration, 'gslb.example.zone': ZONE })
   })
