@@ -8,29 +8,32 @@ import { eventually } from '../support/processes.ts'
 import { startServer } from '../support/server.ts'
 import { FILES, THREE_SITES } from '../support/zone.ts'
 
+/** A busy machine sends fewer queries in the time of a load, and loses some. So each is repeated until it has these answers. */
+const ANSWERS_EACH = 4000
+
 /** Runs loads one after the other in a separate process. */
-async function runLoads(loads: readonly Load[], between: (i: number) => void): Promise<LoadResult[]> {
+async function runLoads(loads: readonly Load[], between: (i: number) => void): Promise<void> {
   const bundle = `import { bundleProgram } from '${join(ROOT, 'scripts/bundle-program.mjs')}'
     process.stdout.write(await bundleProgram('bench', 'src/load/load-process.ts'))`
   const generator = fork(
     execFileSync(process.execPath, ['--input-type=module', '--eval', bundle], { encoding: 'utf8' }),
   )
-  const results: LoadResult[] = []
   const ended = once(generator, 'exit').then(([code]) => Promise.reject(new Error(`the generator ended with ${code}`)))
   // It is stopped only at the end.
   ended.catch(() => undefined)
   try {
     for (const [i, load] of loads.entries()) {
       between(i)
-      generator.send({ load })
-      const [result] = (await Promise.race([once(generator, 'message'), ended])) as [LoadResult]
-      results.push(result)
+      for (let answered = 0, seed = load.seed; answered < ANSWERS_EACH; seed += loads.length) {
+        generator.send({ load: { ...load, seed } })
+        const [result] = (await Promise.race([once(generator, 'message'), ended])) as [LoadResult]
+        answered += result.answered
+      }
     }
   } finally {
     generator.kill()
   }
   between(loads.length)
-  return results
 }
 
 function residentMegabytes(pid: number): number {
@@ -64,10 +67,7 @@ test('memory stays constant under load, whatever the queries ask for', async () 
       ),
     ).flat()
     const sizes: number[] = []
-    const results = await runLoads(loads, () => sizes.push(residentMegabytes(server.running.process.pid!)))
-    // A slow machine may lose some queries. This test does not measure that.
-    const answered = results.reduce((sum, result) => sum + result.answered, 0)
-    expect(answered).toBeGreaterThan(50_000)
+    await runLoads(loads, () => sizes.push(residentMegabytes(server.running.process.pid!)))
     const warm = sizes[2 * asked.length]!
     // If a hundred thousand queries left 100 octets each, that would be 10 MB. V8 may still be compiling, which takes as much for a while.
     const grown = (): number => residentMegabytes(server.running.process.pid!) - warm
