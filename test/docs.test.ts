@@ -2,6 +2,10 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, 
 import { tmpdir } from 'node:os'
 import { basename, dirname, join, resolve } from 'node:path'
 import { printProblems, readConfiguration } from '@windrose/config'
+import { composeMmdb } from '@windrose/geo'
+import { readPrefix } from '@windrose/ip'
+import { planFromFile } from '@windrose/what-if'
+import { parse, stringify } from 'yaml'
 import { createProgram } from '../packages/cli/src/program.ts'
 import { ROOT } from './source-files.ts'
 
@@ -84,6 +88,51 @@ describe('configurations in the documents', () => {
     const keys = keysOf({ ...SCHEMA, properties: { ...others, checks: {} } })
     const missing = [...new Set(keys)].filter((key) => !new RegExp(`[\`.{ ]${key}[\`:.]`).test(text))
     expect(missing).toEqual([])
+  })
+})
+
+describe('plans of the configurations in the documents', () => {
+  const [reference] = blocksOf('docs/configuration.md').map(({ text }) => text)
+  /** Parts that are valid only with files or services that their page does not show. */
+  const INCOMPLETE = /^(?:include|guarantees):|dnssec:|cert_file:|source: { check|offices\.csv/m
+  // The included database would take seconds for each block.
+  const entries = [{ prefix: readPrefix('80.0.0.0/8').prefix, record: { country_code: 'DE' } }]
+  const database = composeMmdb({ databaseType: 'made', buildEpoch: 1, ipVersion: 6, recordSize: 24, entries })
+  const configurations = DOCUMENTS.flatMap((document) =>
+    blocksOf(document)
+      .filter(({ info, text }) => info === 'yaml' && !text.includes('\n---\n'))
+      .filter(({ text }) => text.startsWith('# windrose.yaml') || !INCOMPLETE.test(text))
+      .map(({ text }, index) => ({ document, number: index + 1, text, settings: parse(text, { merge: true }) }))
+      .filter(({ settings }) => Object.keys(settings).every((key) => key in SCHEMA.properties || key.startsWith('x-'))),
+  )
+
+  /** A part of a configuration is laid over the first one of the reference. */
+  function completed(text, settings) {
+    if (text.startsWith('# windrose.yaml')) return text
+    const base = parse(reference)
+    const checks = { ...base.checks, home: base.checks.https, ...settings.checks }
+    const [sites, services] = ['sites', 'services'].map((key) => ({ ...base[key], ...settings[key] }))
+    const geo = { ...settings.geo, databases: ['small.mmdb'] }
+    return stringify({ ...base, ...settings, checks, sites, services, geo, state_dir: 'state' })
+  }
+
+  test.each(configurations)('$document: block $number has no changes against itself', async (block) => {
+    const folder = mkdtempSync(join(tmpdir(), 'windrose-docs-'))
+    const write = (file, text) => {
+      mkdirSync(dirname(join(folder, file)), { recursive: true })
+      writeFileSync(join(folder, file), text, { mode: 0o600 })
+      return join(folder, file)
+    }
+    try {
+      for (const { file, text } of [...zoneFilesOf('README.md'), ...zoneFilesOf(block.document)]) write(file, text)
+      for (const [, file, name] of block.text.matchAll(/tsig: ((\w+)\.key)/g))
+        write(file, `key "${name}" { algorithm hmac-sha256; secret "${Buffer.alloc(32, 1).toString('base64')}"; };`)
+      write('small.mmdb', database)
+      const file = write('windrose.yaml', completed(block.text, block.settings))
+      expect(await planFromFile(file, file)).toMatchObject({ changed: false, moved: 0, losses: [] })
+    } finally {
+      rmSync(folder, { recursive: true })
+    }
   })
 })
 

@@ -12,7 +12,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { printProblems, readConfiguration } from '@windrose/config'
 import { printRr, readMasterFile, readName } from '@windrose/dns'
-import { explainFromFile, simulateFromFile } from '@windrose/what-if'
+import { explainFromFile, planFromFile, simulateFromFile } from '@windrose/what-if'
 import { ROOT } from './source-files.ts'
 import { windrose } from './support/processes.ts'
 
@@ -52,6 +52,10 @@ test.each(NAMES)('the example %s is valid without a warning', async (example) =>
   const { configuration, problems } = await readConfiguration(fileOf(example))
   expect(printProblems(problems, { color: false })).toBe('')
   expect(configuration).toBeDefined()
+})
+
+test.each(NAMES)('the example %s has no changes when it is planned against itself', async (example) => {
+  expect(await planFromFile(fileOf(example), fileOf(example))).toMatchObject({ changed: false, moved: 0, losses: [] })
 })
 
 test('active-passive answers Frankfurt while any endpoint there is up, and then Ashburn', async () => {

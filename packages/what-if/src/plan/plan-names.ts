@@ -1,4 +1,5 @@
 import type { PlannedNameBody } from '@windrose/api'
+import { ACME_SERVICE, WHOAMI_SERVICE } from '@windrose/nameserver'
 import { steeredNames } from '@windrose/snapshot'
 import type { Service } from '@windrose/steering'
 import type { Side } from '../side.ts'
@@ -6,19 +7,32 @@ import type { Side } from '../side.ts'
 /** A name that one state steers, or both. */
 export interface SteeredPair {
   readonly name: string
+  /** Undefined where no service of the configuration answers. */
   readonly before: Service | undefined
   readonly after: Service | undefined
+  readonly wasWhoami: boolean
+  readonly isWhoami: boolean
 }
 
 /** The steered names of both states, each with its services. */
 export function pairNames(before: Side, after: Side): readonly SteeredPair[] {
   const [were, are] = [servicesByName(before), servicesByName(after)]
-  const names = new Set([...were.keys(), ...are.keys()])
-  return [...names].map((name) => ({ name, before: were.get(name), after: are.get(name) }))
+  return [...new Set([...were.keys(), ...are.keys()])].map((name) => {
+    const [was = -1, is = -1] = [were.get(name), are.get(name)]
+    return {
+      name,
+      before: before.snapshot.services[was],
+      after: after.snapshot.services[is],
+      wasWhoami: was === WHOAMI_SERVICE,
+      isWhoami: is === WHOAMI_SERVICE,
+    }
+  })
 }
 
-function servicesByName({ snapshot: { zones, services } }: Side): ReadonlyMap<string, Service> {
-  return new Map([...steeredNames(zones)].map(({ name, service }) => [name.toLowerCase(), services[service]!]))
+/** The index of each name's service. The names of challenges have none: they are compared as settings. */
+function servicesByName({ snapshot: { zones } }: Side): ReadonlyMap<string, number> {
+  const steered = [...steeredNames(zones)].filter(({ service }) => service !== ACME_SERVICE)
+  return new Map(steered.map(({ name, service }) => [name.toLowerCase(), service]))
 }
 
 /**
@@ -29,14 +43,16 @@ export function planNames(
   pairs: readonly SteeredPair[],
   unservedOf: (before: Service | undefined, after: Service) => readonly string[],
 ): readonly PlannedNameBody[] {
-  const names = pairs.flatMap(({ name, before, after }): PlannedNameBody[] => {
-    const services = { name, service: before?.name ?? null, serviceAfter: after?.name ?? null, clients: [] }
-    if (after === undefined) return [{ ...services, change: 'removed' }]
-    const clients = unservedOf(before, after)
+  const names = pairs.flatMap(({ name, before, after, wasWhoami, isWhoami }): PlannedNameBody[] => {
+    const service = wasWhoami ? 'whoami' : (before?.name ?? null)
+    const serviceAfter = isWhoami ? 'whoami' : (after?.name ?? null)
+    const services = { name, service, serviceAfter, clients: [] }
+    if (serviceAfter === null) return [{ ...services, change: 'removed' }]
+    const clients = after === undefined ? [] : unservedOf(before, after)
     if (clients.length > 0)
-      return [{ ...services, change: 'unserved', clients: clients.includes(after.name) ? [] : clients }]
-    if (before === undefined) return [{ ...services, change: 'added' }]
-    return before.name === after.name ? [] : [{ ...services, change: 'resteered' }]
+      return [{ ...services, change: 'unserved', clients: clients.includes(serviceAfter) ? [] : clients }]
+    if (service === null) return [{ ...services, change: 'added' }]
+    return service === serviceAfter ? [] : [{ ...services, change: 'resteered' }]
   })
   return names.sort((a, b) => ORDER.indexOf(a.change) - ORDER.indexOf(b.change))
 }

@@ -1,5 +1,7 @@
 import { dirname, resolve } from 'node:path'
 import type { Configuration } from '@windrose/config'
+import { ACME_SERVICE } from '@windrose/nameserver'
+import { steeredNames } from '@windrose/snapshot'
 import { isSignedZone } from '@windrose/zone'
 import type { Side } from '../side.ts'
 import { databaseNames } from './database-names.ts'
@@ -16,6 +18,7 @@ export function planSettings(before: Side, after: Side, isSent: boolean): readon
   return [
     ...(isSent ? [] : compareSigning(before, after)),
     ...compareGuarantees(was, is),
+    ...compareChallenges(before, after),
     // The names and records that change in a zone are listed one by one.
     ...listChanges(was, is).filter((change) => !/^zone \S+: changed$/.test(change)),
     ...sections.flatMap(([key, read]) => (differs(was, is, read) ? [`${key} changed`] : [])),
@@ -61,6 +64,18 @@ function compareGuarantees(before: Configuration, after: Configuration): readonl
       .filter(({ text }) => !other.guarantees?.some((one) => one.text === text))
       .map(({ text }) => `guarantee "${text}" ${what}`)
   return [...only(before, after, 'removed'), ...only(after, before, 'added')]
+}
+
+function compareChallenges(before: Side, after: Side): readonly string[] {
+  const [were, are] = [challengeNames(before), challengeNames(after)]
+  const only = (names: ReadonlySet<string>, others: ReadonlySet<string>, what: string): string[] =>
+    [...names].filter((name) => !others.has(name)).map((name) => `challenge ${name} ${what}`)
+  return [...only(were, are, 'removed'), ...only(are, were, 'added')]
+}
+
+function challengeNames({ snapshot: { zones } }: Side): ReadonlySet<string> {
+  const challenges = [...steeredNames(zones)].filter(({ service }) => service === ACME_SERVICE)
+  return new Set(challenges.map(({ name }) => name.toLowerCase()))
 }
 
 function compareSigning(before: Side, after: Side): readonly string[] {

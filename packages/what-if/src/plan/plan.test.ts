@@ -81,6 +81,29 @@ test('a comment and a new serial change nothing', async () => {
   expect((await planOf(BASE.replace('records: zone', 'records: serial'))).records).toEqual([])
 })
 
+const BUILT_IN = BASE.replace('api: api }', 'api: api, me: whoami }, acme: [www]')
+
+test('names of whoami and of challenges are changes only when they come or go, and move no client', async () => {
+  expect(await planOf(BUILT_IN, {}, undefined, BUILT_IN)).toMatchObject({ ...NOTHING, changed: false, moved: 0 })
+  expect(await planOf(BUILT_IN)).toMatchObject({
+    names: [{ name: 'me.example.org.', change: 'added', service: null, serviceAfter: 'whoami' }],
+    settings: ['challenge _acme-challenge.www.example.org. added'],
+    moved: 0,
+  })
+  expect(await planOf(BASE, {}, undefined, BUILT_IN)).toMatchObject({
+    names: [{ name: 'me.example.org.', change: 'removed', service: 'whoami', serviceAfter: null }],
+    settings: ['challenge _acme-challenge.www.example.org. removed'],
+    moved: 0,
+  })
+})
+
+test('a name that is steered to whoami instead of its service loses all clients', async () => {
+  expect(await planOf(BASE.replace('www: web', 'www: whoami'))).toMatchObject({
+    names: [{ change: 'resteered', service: 'web', serviceAfter: 'whoami' }],
+    moved: 1,
+  })
+})
+
 test('names that vanish come before those that get another service or appear', async () => {
   const plan = await planOf(BASE.replace('www: web, api: api', 'new: web, www: api'))
   expect(plan.names.map(({ name, change }) => `${change} ${name}`)).toEqual([

@@ -88,10 +88,9 @@ function compare(
   const isListed = [names, moved, records, settings].some(({ length }) => length > 0)
   if (!isListed && before.configuration.revision !== after.configuration.revision)
     settings.push('other settings changed')
-  const isLost = names.some(
-    ({ change, service, clients }) =>
-      change === 'removed' || (change === 'unserved' && service !== null && clients.length === 0),
-  )
+  const isLost =
+    pairs.some((pair) => pair.before !== undefined && pair.after === undefined) ||
+    names.some(({ change, service, clients }) => change === 'unserved' && service !== null && clients.length === 0)
   const beyond = ({ length }: readonly unknown[]): number => Math.max(0, length - LISTED_MAX)
   return {
     changed: isListed || settings.length > 0,
