@@ -116,3 +116,33 @@ describe('what is left out', () => {
     ])
   })
 })
+
+test.each(['U', 'D', '!D', '~U', '+U', '?', 'U g1'])(
+  'the explanation of a large pool with endpoints like "%s" takes linear work',
+  (text) => {
+    // Steps are counted instead of timed: each read of an endpoint's field, and each item that a search or copy of a list meets.
+    const stepsFor = (count) => {
+      const made = scene(
+        { fra: Array.from({ length: count }, (_, i) => (i % 2 ? text : 'U')), iad: ['U'] },
+        { answers: 8 },
+      )
+      let steps = 0
+      const counted = (endpoint) => new Proxy(endpoint, { get: (one, key) => ++steps && one[key] })
+      const pools = made.service.pools.map((pool) => ({ ...pool, endpoints: pool.endpoints.map(counted) }))
+      const originals = ['includes', 'indexOf', Symbol.iterator].map((key) => [key, Array.prototype[key]])
+      for (const [key, original] of originals) {
+        Array.prototype[key] = function (value, from) {
+          steps += this.length
+          return original.call(this, value, from)
+        }
+      }
+      try {
+        const { trace, leftOut } = decide({ ...made.service, pools }, 'ipv4', UNPLACED, made.health)
+        return trace.length > 0 && leftOut.length > 0 ? steps : Number.NaN
+      } finally {
+        for (const [key, original] of originals) Array.prototype[key] = original
+      }
+    }
+    expect(stepsFor(4000) / stepsFor(1000)).toBeLessThan(6)
+  },
+)

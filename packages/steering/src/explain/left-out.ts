@@ -69,6 +69,10 @@ class Reasons {
   /** By tier: the endpoints and services that it would serve on the chosen basis. */
   readonly #eligible: readonly ReadonlySet<Endpoint | Service>[]
   readonly answered: readonly Endpoint[]
+  /** The first answered endpoint of each address, and of each group. */
+  readonly #byTarget = new Map<ReturnType<typeof targetKey>, Endpoint>()
+  readonly #byGroup = new Map<number | undefined, Endpoint>()
+  readonly #sets = new Map<readonly Endpoint[], ReadonlySet<Endpoint>>()
 
   constructor(question: SteeringQuestion, findings: Findings) {
     this.#question = question
@@ -79,13 +83,17 @@ class Reasons {
       const { endpoints, nested } = serveAlike(choice, tier)
       return new Set<Endpoint | Service>([...endpoints, ...nested.map(({ service }) => service)])
     })
-    this.answered = outcome.variants.flatMap(({ endpoints }) => endpoints)
+    this.answered = [...new Set(outcome.variants.flatMap(({ endpoints }) => endpoints))]
+    for (const endpoint of this.answered.toReversed()) {
+      this.#byTarget.set(targetKey(endpoint), endpoint)
+      if (endpoint.group !== undefined) this.#byGroup.set(endpoint.group, endpoint)
+    }
   }
 
   /** Why an endpoint of the service itself is left out. */
   of(endpoint: Endpoint, state: PoolState | undefined): Reason {
     if (endpoint.weight <= 0 || state === undefined) return NO_WEIGHT
-    if (state.forcedDown.includes(endpoint)) return { stage: 'eligible', reason: this.#health(endpoint) }
+    if (this.#isIn(state.forcedDown, endpoint)) return { stage: 'eligible', reason: this.#health(endpoint) }
     return this.#ofPlace(state, endpoint, endpoint) ?? this.#ofHealth(endpoint, state)
   }
 
@@ -126,11 +134,9 @@ class Reasons {
 
   /** Why an endpoint is left out that could have been answered: others are in every answer. */
   #crowdedOut(endpoint: Endpoint): Reason {
-    const { answered } = this
-    const same = answered.find((other) => targetKey(other) === targetKey(endpoint))
+    const same = this.#byTarget.get(targetKey(endpoint))
     if (same !== undefined) return { stage: 'answers', reason: `${same.id} is the same address` }
-    const { group } = endpoint
-    const companion = group === undefined ? undefined : answered.find((other) => other.group === group)
+    const companion = this.#byGroup.get(endpoint.group)
     if (companion !== undefined) {
       return {
         stage: 'answers',
@@ -145,12 +151,18 @@ class Reasons {
 
   #ofHealth(endpoint: Endpoint, state: PoolState): Reason {
     const health = this.#health(endpoint)
-    const isConsidered = state.considered.includes(endpoint)
-    if (isConsidered && state.inService.up.includes(endpoint)) {
+    const isConsidered = this.#isIn(state.considered, endpoint)
+    if (isConsidered && this.#isIn(state.inService.up, endpoint)) {
       return { stage: 'panic', reason: `its pool is below the panic threshold (${health})` }
     }
     const isStandby = endpoint.standby === true && !isConsidered && !health.startsWith('drained')
     return { stage: 'eligible', reason: isStandby ? `on standby, ${health}` : health }
+  }
+
+  /** Each endpoint of a pool asks the same lists, and a pool may have thousands. */
+  #isIn(list: readonly Endpoint[], endpoint: Endpoint): boolean {
+    if (!this.#sets.has(list)) this.#sets.set(list, new Set(list))
+    return this.#sets.get(list)!.has(endpoint)
   }
 
   #health({ index }: Endpoint): string {

@@ -72,11 +72,14 @@ export function traceEligible(pools: readonly PoolState[], view: number, health:
     const inService = state.considered.length
     const counts = inService === 0 ? 'no endpoint in service' : `${state.inService.up.length} of ${inService} up`
     const groups = new Map<string, Endpoint[]>()
+    const up = new Set(state.inService.up)
     for (const endpoint of state.candidates) {
       const cell = cellAt(health, view, endpoint.index)
-      const isKept = cellVerdict(cell) !== Verdict.up && state.inService.up.includes(endpoint)
+      const isKept = cellVerdict(cell) !== Verdict.up && up.has(endpoint)
       const remark = isKept ? `kept while another is up: ${describeCell(cell)}` : remarkOn(cell)
-      if (remark !== '') groups.set(remark, [...(groups.get(remark) ?? []), endpoint])
+      if (remark === '') continue
+      if (!groups.has(remark)) groups.set(remark, [])
+      groups.get(remark)!.push(endpoint)
     }
     const remarks = [...groups].map(([remark, endpoints]) => `${listLabels(endpoints)} ${remark}`)
     if (onStandby.length > 0) remarks.push(`${listLabels(onStandby)} on standby`)
@@ -146,8 +149,8 @@ export function tracePanic(pools: readonly PoolState[], panic: number): readonly
 }
 
 function explainCondition({ condition, inService }: PoolState, panic: number): string {
-  const { up, unknown } = inService
-  const known = allOf(inService).filter((endpoint) => !unknown.includes(endpoint))
+  const { up } = inService
+  const known = allOf({ ...inService, unknown: [] })
   switch (condition) {
     case 'ok':
       return 'has enough endpoints up'

@@ -221,13 +221,13 @@ type Sorted = Pick<PoolState, 'considered' | 'inService' | 'standby' | 'drained'
 function sortByHealth(candidates: readonly Endpoint[], { view, health, ramped }: PoolQuestion): Sorted {
   const considered: Endpoint[] = []
   const sorted = { inService: NOTHING, standby: NOTHING, drained: NOTHING }
-  let forcedDown: readonly Endpoint[] = NOBODY
+  const forcedDown: Endpoint[] = []
   for (const endpoint of candidates) {
     const cell = cellAt(health, view, endpoint.index)
     const state = healthOf(cell, ramped)
     const isStandby = endpoint.standby === true
     const place = (cell & DRAINED) !== 0 ? 'drained' : isStandby ? 'standby' : 'inService'
-    if ((cell & FORCED) !== 0 && (state === 'down' || state === 'disputed')) forcedDown = [...forcedDown, endpoint]
+    if ((cell & FORCED) !== 0 && (state === 'down' || state === 'disputed')) forcedDown.push(endpoint)
     else {
       if (place === 'inService') considered.push(endpoint)
       sorted[place] = withEndpoint(sorted[place], state, endpoint)
