@@ -4,5 +4,6 @@
  * Read `prove.ts` first. `clients.ts` finds the classes of an area, `trial.ts` asks `decide()`, and `search.ts` chooses the losses.
  */
 
+export { shapeOf } from './pools.ts'
 export { type GuaranteeProof, problemsOf, type Room, underLoad } from './proof.ts'
 export { type ProofOptions, proveGuarantees } from './prove.ts'

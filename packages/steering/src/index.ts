@@ -11,8 +11,10 @@ export { type Move, movesBetween, NOBODY, type Outcome, outcomeOf, outcomeOfVari
 export { type ClientClass, DEFAULT_AREA, UNPLACED } from './client-class.ts'
 export { type ClientMap, SPECIAL_CLASS } from './client-map.ts'
 export { decide } from './decide.ts'
-export type { Cohort, Decision, Stage, Variant } from './decision.ts'
+export { type Cohort, type Decision, type Stage, VARIANTS_MAX, type Variant } from './decision.ts'
 export {
+  cellDrainedPercent,
+  cellRamp,
   cellStability,
   cellVerdict,
   DISPUTED,

@@ -87,6 +87,14 @@ export const SimulatedServiceBody = FamiliesBody.extend({
     .array(FamiliesBody.extend({ asn: z.number(), organisation: z.string() }))
     .describe('most moved first, then the largest'),
   networksLeftOut: z.number(),
+  isBrief: z
+    .literal(true)
+    .optional()
+    .describe('`countries` and `networks` are left empty, because there are many services'),
+  sameAs: z
+    .string()
+    .optional()
+    .describe('of a brief entry: an earlier service with the same results, apart from `queries`'),
   capacity: z.array(CapacityBody).describe('one entry for each site with a capacity'),
 })
 

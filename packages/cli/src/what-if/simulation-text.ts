@@ -7,7 +7,14 @@ import { printCount, printShare, printSite, shareAt } from './print-shares.ts'
 
 /** Prints a simulation: for each service where its clients go, which of them move, and the effect on the sites. */
 export function simulationText(body: SimulationBody): string {
-  const parts = [headText(body), ...body.services.map((service) => serviceText(service, body))]
+  const alike = new Map<string, string[]>()
+  const shown = body.services.filter(({ service, sameAs, queries }) => {
+    if (sameAs === undefined || (queries?.units ?? 0) > 0) return true
+    if (!alike.has(sameAs)) alike.set(sameAs, [])
+    alike.get(sameAs)!.push(service)
+    return false
+  })
+  const parts = [headText(body), ...shown.map((one) => serviceText(one, body, alike.get(one.service) ?? []))]
   if (body.loads.length > 0 && body.changes.length > 0) parts.push(loadsText(body.loads))
   if (body.demand !== null) parts.push(demandText(body.demand))
   else if (body.services.some(({ weighted }) => weighted.capacity.length > 0))
@@ -27,11 +34,16 @@ function footText({ databases, seconds }: SimulationBody): string {
   return `Geo database: ${names.join(', ')}. All networks were counted, in ${seconds.toFixed(2)} s.`
 }
 
-function serviceText(service: SimulatedServiceBody, { type, changes }: SimulationBody): string {
+/** `alike` are the services with the same results. */
+function serviceText(
+  service: SimulatedServiceBody,
+  { type, changes }: SimulationBody,
+  alike: readonly string[],
+): string {
   const isChange = changes.length > 0
   const populations = populationsOf(service)
   const parts = [
-    `${paint('bold', titleOf(service))} ${type}`,
+    `${paint('bold', titleOf(service))} ${type}${alikeText(alike)}`,
     sitesTable(populations, isChange),
     WEIGHT_NOTES[service.weighted.by],
   ]
@@ -44,6 +56,14 @@ function serviceText(service: SimulatedServiceBody, { type, changes }: Simulatio
   if (capacity !== '') parts.push(capacity)
   return parts.join('\n\n')
 }
+
+function alikeText(names: readonly string[]): string {
+  if (names.length === 0) return ''
+  const more = names.length > ALIKE_SHOWN ? ` and ${printCount(names.length - ALIKE_SHOWN)} more` : ''
+  return `\nThe same for ${names.slice(0, ALIKE_SHOWN).join(', ')}${more}.`
+}
+
+const ALIKE_SHOWN = 3
 
 function titleOf({ service, serviceAfter }: SimulatedServiceBody): string {
   if (serviceAfter === service) return service

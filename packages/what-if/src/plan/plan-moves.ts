@@ -5,6 +5,7 @@ import type { RecentByService } from '../compare-states.ts'
 import type { Side } from '../side.ts'
 import type { ClientSpace } from '../simulate/client-space.ts'
 import { type ClassCount, countClients } from '../simulate/count-clients.ts'
+import { ServiceKinds } from '../simulate/service-kinds.ts'
 import { ServiceMoves } from '../simulate/service-moves.ts'
 import { SiteNumbers } from '../simulate/site-numbers.ts'
 import { type CountryClasses, type WeighedClients, weighClients } from '../simulate/weigh-clients.ts'
@@ -32,10 +33,9 @@ export function planMoves(
   const sites = new SiteNumbers()
   const [siteBefore, siteAfter] = [sites.reader(before.configuration), sites.reader(after.configuration)]
   const census = new Census(openSpace, (recent?.size ?? 0) > 0 || namedClients(before) !== namedClients(after))
-  const all = distinctPairs(pairs).flatMap(({ was, is, part }): ServiceMovement[] => {
-    if (!canDiffer(before, was, after, is)) return []
+  const movesOf = (was: Service, is: Service): readonly KindMoves[] => {
     const maps = [before.snapshot.maps[was.clientMap], after.snapshot.maps[is.clientMap]] as const
-    const bodies: PlannedMoveBody[] = []
+    const bodies: KindMoves[] = []
     for (const [type, family] of TYPES) {
       if (!hasFamily(was, family) && !hasFamily(is, family)) continue
       const moves = new ServiceMoves(
@@ -51,14 +51,27 @@ export function planMoves(
         .filter(({ share }) => share > 0)
         .sort((a, b) => b.share - a.share)
         .slice(0, COUNTRIES_MAX)
-      const body = { service: was.name, serviceAfter: is.name, types: [type], by: weighed.by, ...shares, countries }
+      const body = { types: [type], by: weighed.by, ...shares, countries }
       const isAsIpv4 = isDeepStrictEqual(bodies[0], { ...body, types: ['A'] })
       bodies[isAsIpv4 ? 0 : bodies.length] = isAsIpv4 ? { ...body, types: ['A', type] } : body
     }
-    return bodies.map((body) => ({ body, part: body.types[0] === 'A' || !hasFamily(was, 'ipv4') ? part : 0 }))
+    return bodies
+  }
+  const kinds = new ServiceKinds(before, after, recent)
+  const byKind = new Map<string, readonly KindMoves[]>()
+  const all = distinctPairs(pairs).flatMap(({ was, is, part }): ServiceMovement[] => {
+    if (!canDiffer(before, was, after, is)) return []
+    const kind = kinds.of(was, is)
+    if (!byKind.has(kind)) byKind.set(kind, movesOf(was, is))
+    return byKind.get(kind)!.map((moves) => ({
+      body: { service: was.name, serviceAfter: is.name, ...moves },
+      part: moves.types[0] === 'A' || !hasFamily(was, 'ipv4') ? part : 0,
+    }))
   })
   return all.sort((a, b) => b.body.moved - a.body.moved)
 }
+
+type KindMoves = Omit<PlannedMoveBody, 'service' | 'serviceAfter'>
 
 /** All that can move IPv6 networks and leave the IPv4 networks of their places where they are. */
 function namedClients({ configuration: { geo } }: Side): string {

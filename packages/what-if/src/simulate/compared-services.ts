@@ -32,8 +32,12 @@ export function compareServices(
   // Nested services such as `web/fra` are shown only on request: while fra is up, their clients go the same way as those of
   // `web`.
   const wanted = new Set(service === undefined ? names.filter((known) => !known.includes('/')) : [service])
-  const find = (side: Side, wish: string): Service | undefined => servicesOf(side).find((known) => known.name === wish)
-  return [...wanted].map((wish) => pair(find(before.side, wish), find(after.side, wish)))
+  const [were, are] = [byName(before.side), byName(after.side)]
+  return [...wanted].map((wish) => pair(were.get(wish), are.get(wish)))
+}
+
+function byName(side: Side): ReadonlyMap<string, Service> {
+  return new Map(servicesOf(side).map((service) => [service.name, service]))
 }
 
 function servicesOf({ configuration }: Side): readonly Service[] {

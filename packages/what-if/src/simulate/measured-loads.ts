@@ -22,9 +22,10 @@ export function loadsAfter(
 ): SimulationBody['loads'] {
   if (measured === undefined) return []
   const sites = measured.sites.map(({ site, load = null, ...rest }) => ({ ...rest, name: site, load }))
+  const partOf = partsOf(measured.answers, services)
   const moving = services.map(({ service, weighted }) => ({
     ...weighted,
-    partOf: partsOf(measured.answers, service, services),
+    partOf: (site: string) => partOf(service, site),
   }))
   const after = foreseeLoads(
     sites.map(({ name, load, unit }) => ({ name, load: { value: load, unit } })),
@@ -42,14 +43,16 @@ export function loadsAfter(
 /** The part of each site's answers that come from a service, among those that are simulated. */
 function partsOf(
   answers: MeasuredLoads['answers'],
-  service: string,
   simulated: readonly MovedService[],
-): (site: string) => number {
+): (service: string, site: string) => number {
   const names = new Set(simulated.map((one) => one.service))
-  return (site) => {
-    const here = answers.filter((pool) => pool.site === site && names.has(pool.service))
-    const all = here.reduce((sum, pool) => sum + pool.answers, 0)
-    const own = here.reduce((sum, pool) => sum + (pool.service === service ? pool.answers : 0), 0)
-    return all === 0 ? 1 / names.size : own / all
+  const sums = new Map<string, number>()
+  for (const { service, site, answers: count } of answers) {
+    if (!names.has(service)) continue
+    for (const key of [site, `${service} ${site}`]) sums.set(key, (sums.get(key) ?? 0) + count)
+  }
+  return (service, site) => {
+    const all = sums.get(site) ?? 0
+    return all === 0 ? 1 / names.size : (sums.get(`${service} ${site}`) ?? 0) / all
   }
 }

@@ -7,6 +7,7 @@ import { type ClassCount, type CountedRegion, countClients } from './count-clien
 import { mapRegions } from './map-regions.ts'
 import type { ComparedSides } from './measure-demand.ts'
 import type { MovedService } from './measured-loads.ts'
+import { ServiceKinds } from './service-kinds.ts'
 import { ServiceMoves } from './service-moves.ts'
 import { SiteNumbers } from './site-numbers.ts'
 import { type CountryClasses, unitsOf, type WeighedClients, weighClients } from './weigh-clients.ts'
@@ -87,6 +88,8 @@ function moveAll(
   const compared = compareServices({ service: undefined, name: undefined, type: 'A' }, sides)
   if ('problem' in compared) return []
   const countries = new Map<number, readonly CountedCountry[]>()
+  const kinds = new ServiceKinds(sides.before.side, sides.after.side, present.recent)
+  const byKind = new Map<string, MovedService['weighted']>()
   const moved: MovedService[] = []
   for (const { before, after } of compared) {
     const { name, clientMap } = after.service!
@@ -95,8 +98,15 @@ function moveAll(
       if ('refusal' in counted) return counted
       countries.set(clientMap, counted)
     }
-    const sums = new ServiceMoves(before, after, 'ipv4').sum(weigh(countries.get(clientMap)!, present, name).all)
-    moved.push({ service: name, weighted: sums.print((site) => numbers.name(site)) })
+    const kind = kinds.of(before.service, after.service)
+    if (!byKind.has(kind)) {
+      const sums = new ServiceMoves(before, after, 'ipv4').sum(weigh(countries.get(clientMap)!, present, name).all)
+      byKind.set(
+        kind,
+        sums.print((site) => numbers.name(site)),
+      )
+    }
+    moved.push({ service: name, weighted: byKind.get(kind)! })
   }
   return moved
 }

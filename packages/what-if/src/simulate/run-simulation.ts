@@ -34,9 +34,17 @@ export async function runSimulation(
     databases: databasesOf(places),
     ...simulated,
     loads: loadsAfter(present.measured, simulated.services),
-    notes: states.notes,
+    notes: [...states.notes, ...noteBrief(simulated.services)],
     seconds: clock.seconds() - startedAt,
   }
+}
+
+function noteBrief(services: SimulationBody['services']): readonly string[] {
+  const brief = services.filter(({ isBrief }) => isBrief).length
+  if (brief === 0) return []
+  return [
+    `countries and networks are left out for ${brief} of ${services.length} services: simulate one service to see them`,
+  ]
 }
 
 /** The clients that the databases locate. If a database cannot be read, returns a refusal that names it. */

@@ -8,7 +8,7 @@ import type { MoveSums } from './move-sums.ts'
 import { ServiceMoves, type SidedService } from './service-moves.ts'
 import type { SiteNumbers } from './site-numbers.ts'
 import { sumNetworks } from './sum-networks.ts'
-import { weighClients } from './weigh-clients.ts'
+import { type CountryClasses, weighClients } from './weigh-clients.ts'
 
 /** A service in both states. */
 export interface ComparedService {
@@ -16,24 +16,31 @@ export interface ComparedService {
   readonly after: SidedService
   /** Its recent queries, by class number before the change. */
   readonly recent?: Float64Array | undefined
+  /** Leaves out countries and networks, which are nearly all of the work and of the result. */
+  readonly isBrief?: boolean
 }
 
 /** The clients of both families, by their classes in both states. */
 export interface ClientCounts {
   readonly ipv4: ClientCount
   readonly ipv6: ClientCount
+  /** The IPv4 networks of each country. */
+  readonly countries: readonly CountryClasses[]
   /** Whether both states have the same client map. */
   readonly isSameMap: boolean
 }
 
+/** All that alike services have in common. */
+export type SimulatedKind = Omit<SimulatedServiceBody, 'service' | 'serviceAfter' | 'queries'>
+
 /** Computes where the clients of a service go before and after the change, by location. `family` is the family of the answers. */
 export function simulateService(
-  { before, after, recent }: ComparedService,
+  { before, after, recent, isBrief }: ComparedService,
   family: Family,
   space: ClientSpace,
   counts: ClientCounts,
   sites: SiteNumbers,
-): Omit<SimulatedServiceBody, 'queries'> {
+): SimulatedKind {
   const moves = new ServiceMoves(before, after, family)
   const sumFamilies = (pick: (count: ClientCount) => readonly ClassCount[]): SummedFamilies => ({
     ipv4: moves.sum(pick(counts.ipv4)),
@@ -44,22 +51,13 @@ export function simulateService(
     ipv6: ipv6.print((site) => sites.name(site)),
   })
   const all = sumFamilies(({ countries }) => countries.flat())
-  const elsewhere = counts.isSameMap ? undefined : [counts.ipv6.countries.flat(), counts.ipv4.named, counts.ipv6.named]
-  const weighed = weighClients(
-    space.countries.map((country, index) => ({ country, classes: counts.ipv4.countries[index]! })),
-    recent && { counts: recent, elsewhere },
-  )
+  const elsewhere =
+    counts.isSameMap || recent === undefined
+      ? undefined
+      : [counts.ipv6.countries.flat(), counts.ipv4.named, counts.ipv6.named]
+  const weighed = weighClients(counts.countries, recent && { counts: recent, elsewhere })
   const weighted = moves.sum(weighed.all)
-  const countries = space.countries.map((country, index) => ({
-    country,
-    index,
-    sums: sumFamilies((count) => count.countries[index]!),
-  }))
-  const networkCounts = { ipv4: counts.ipv4.networks, ipv6: counts.ipv6.networks }
-  const networks = sumNetworks(space.networks, networkCounts, moves, NETWORKS_MAX)
-  return {
-    service: (before.service ?? after.service)!.name,
-    serviceAfter: after.service?.name ?? null,
+  const totals = {
     sites: [...new Set([before.service, after.service].flatMap((service) => (service ? siteNamesOf(service) : [])))],
     ...print(all),
     weighted: {
@@ -68,6 +66,18 @@ export function simulateService(
       capacity: checkCapacity(weighted, [before, after], sites),
     },
     named: print(sumFamilies(({ named }) => named)),
+    capacity: checkCapacity(all.ipv4, [before, after], sites),
+  }
+  if (isBrief) return { ...totals, ...BRIEF }
+  const countries = space.countries.map((country, index) => ({
+    country,
+    index,
+    sums: sumFamilies((count) => count.countries[index]!),
+  }))
+  const networkCounts = { ipv4: counts.ipv4.networks, ipv6: counts.ipv6.networks }
+  const networks = sumNetworks(space.networks, networkCounts, moves, NETWORKS_MAX)
+  return {
+    ...totals,
     countries: countries
       .filter(({ sums: { ipv4, ipv6 } }) => ipv4.units > 0 || ipv6.units > 0)
       .map(({ country, index, sums }) => {
@@ -79,9 +89,11 @@ export function simulateService(
       .sort((a, b) => b.ipv4.units - a.ipv4.units || (a.country < b.country ? -1 : 1)),
     networks: networks.first.map(({ network, ...sums }) => ({ ...network, ...print(sums) })),
     networksLeftOut: networks.leftOut,
-    capacity: checkCapacity(all.ipv4, [before, after], sites),
   }
 }
+
+/** The fields of a service whose countries and networks are left out. */
+export const BRIEF = { countries: [], networks: [], networksLeftOut: 0, isBrief: true } as const
 
 /** The sites of its own pools, and of those of its nested services. */
 function siteNamesOf({ pools }: Service): string[] {

@@ -292,3 +292,35 @@ test.each([
 ])('%j is refused', async (request, problem) => {
   await expect(simulate(request)).rejects.toThrow(problem)
 })
+
+describe('a simulation of many services', () => {
+  const service = (i, weight = 1) =>
+    `  s${i}: { policy: weighted, answers: 1, pools: { fra: [{ address: 192.0.2.1, weight: ${weight} }], iad: [192.0.2.2] } }`
+  async function simulateMany(count, weightOf, request = {}) {
+    const services = Array.from({ length: count }, (_, i) => service(i, weightOf(i)))
+    writeFileSync(join(folder, 'many.yaml'), CONFIG.replace('services:', `services:\n${services.join('\n')}`))
+    return simulate({ kill: ['fra'], ...request }, 'many.yaml')
+  }
+
+  test('up to 200 services all have their countries', async () => {
+    const { services, notes } = await simulateMany(198, () => 1)
+    expect(services.filter(({ countries, isBrief, sameAs }) => countries.length === 0 || isBrief || sameAs)).toEqual([])
+    expect(notes).toEqual([])
+  })
+
+  test('with more, each has its own totals, and names the alike service that has the countries', async () => {
+    const { services, notes } = await simulateMany(300, () => 1, { set: [{ target: 's9/iad', state: 'down' }] })
+    expect(services.filter(({ isBrief }) => !isBrief).map(({ service }) => service)).toEqual(['s0', 's9', 'web'])
+    const [alone] = (await simulate({ kill: ['fra'], service: 's7' }, 'many.yaml')).services
+    expect(services[0]).toEqual({ ...alone, service: 's0', serviceAfter: 's0' })
+    expect(services[7]).toEqual({ ...alone, countries: [], networks: [], isBrief: true, sameAs: 's0' })
+    expect(notes).toEqual([expect.stringContaining('left out for 299 of 302 services')])
+  })
+
+  test('of services that all differ, the first 200 have their countries', async () => {
+    const { services } = await simulateMany(210, (i) => i + 2)
+    expect(services.findIndex(({ isBrief }) => isBrief)).toBe(200)
+    const [alone] = (await simulate({ kill: ['fra'], service: 's205' }, 'many.yaml')).services
+    expect(services[205]).toEqual({ ...alone, countries: [], networks: [], isBrief: true })
+  })
+})

@@ -7,7 +7,14 @@ import type { ClientSpace } from './client-space.ts'
 import { compareServices } from './compared-services.ts'
 import { countClients } from './count-clients.ts'
 import { type ComparedSides, measureDemand } from './measure-demand.ts'
-import { type ClientCounts, type ComparedService, simulateService } from './simulate-service.ts'
+import { ServiceKinds } from './service-kinds.ts'
+import {
+  BRIEF,
+  type ClientCounts,
+  type ComparedService,
+  type SimulatedKind,
+  simulateService,
+} from './simulate-service.ts'
 import { SiteNumbers } from './site-numbers.ts'
 
 /** The part of a simulation that is computed from both states. */
@@ -34,15 +41,32 @@ export function simulate(
   const family: Family = asked.type === 'AAAA' ? 'ipv6' : 'ipv4'
   const counting = new Counting(space)
   const demand = asked.queries === undefined ? undefined : measureDemand(readQueryLog(asked.queries), sides, numbers)
-  const services = compared.map((service): SimulatedServiceBody => {
-    const counts = counting.of(mapOf(service.before), mapOf(service.after))
-    const own = service.before.service && recent?.get(service.before.service.name)
-    const simulated = simulateService({ ...service, recent: own }, family, space, counts, numbers)
-    const queries = demand?.services.get(simulated.service)?.print((site) => numbers.name(site))
-    return { ...simulated, queries: queries ?? (demand === undefined ? null : NO_QUERIES) }
+  const kinds = new ServiceKinds(before, after, recent)
+  const firsts = new Map<string, { readonly name: string; readonly simulated: SimulatedKind }>()
+  const services = compared.map((pair): SimulatedServiceBody => {
+    const [was, is] = [pair.before.service, pair.after.service]
+    const { name } = (was ?? is)!
+    const kind = kinds.of(was, is)
+    if (!firsts.has(kind)) {
+      const counts = counting.of(mapOf(pair.before), mapOf(pair.after))
+      const own = { ...pair, recent: was && recent?.get(was.name), isBrief: firsts.size >= DETAILED_MAX }
+      firsts.set(kind, { name, simulated: simulateService(own, family, space, counts, numbers) })
+    }
+    const first = firsts.get(kind)!
+    const queries = demand?.services.get(name)?.print((site) => numbers.name(site))
+    return {
+      service: name,
+      serviceAfter: is?.name ?? null,
+      ...first.simulated,
+      ...(first.name !== name && compared.length > DETAILED_MAX && { ...BRIEF, sameAs: first.name }),
+      queries: queries ?? (demand === undefined ? null : NO_QUERIES),
+    }
   })
   return { type: asked.type, sites: sitesOf(before, after), services, demand: demand?.body ?? null }
 }
+
+/** The countries of a service take 80 kB of JSON. With more services than this, only so many kinds have them, each once. */
+const DETAILED_MAX = 200
 
 const NO_QUERIES = { units: 0, before: [], after: [], moved: 0, moves: [] } as const
 
@@ -62,8 +86,10 @@ class Counting {
   of(before: ClientMap | undefined, after: ClientMap | undefined): ClientCounts {
     const known = this.#known.find(({ maps }) => maps[0] === before && maps[1] === after)
     if (known !== undefined) return known.counts
+    const ipv4 = countClients(this.#space, before, after, 4)
     const counts = {
-      ipv4: countClients(this.#space, before, after, 4),
+      ipv4,
+      countries: this.#space.countries.map((country, i) => ({ country, classes: ipv4.countries[i]! })),
       ipv6: countClients(this.#space, before, after, 6),
       isSameMap: before === after,
     }

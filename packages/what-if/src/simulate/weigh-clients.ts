@@ -33,7 +33,8 @@ export interface RecentQueries {
  * the queries of a class among its people.
  */
 export function weighClients(countries: readonly CountryClasses[], queries?: RecentQueries): WeighedClients {
-  const people = byPopulation(countries)
+  const people = populations.get(countries) ?? byPopulation(countries)
+  populations.set(countries, people)
   if (queries === undefined || !queries.counts.some((count) => count > 0)) return people
   const { counts, elsewhere } = queries
   const left = new Map([...counts.entries()].filter(([, count]) => count > 0))
@@ -55,6 +56,9 @@ export function weighClients(countries: readonly CountryClasses[], queries?: Rec
   const rest = [...left].map(([before, units]) => ({ before, after: elsewhere === undefined ? before : 0, units }))
   return { by: 'queries', countries: inCountries, all: [...inCountries, ...outside, rest].flat() }
 }
+
+/** All services of a client map weigh the same countries. */
+const populations = new WeakMap<readonly CountryClasses[], WeighedClients>()
 
 /** Networks in a country of unknown population count as average ones. If no population is known, networks are counted. */
 function byPopulation(countries: readonly CountryClasses[]): WeighedClients {

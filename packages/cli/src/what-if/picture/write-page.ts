@@ -21,7 +21,7 @@ export function writePage(body: SimulationBody): string {
     `<h1>${escapeXml(what)}</h1>`,
     hiddenDefinitions(shapeDefinitions()),
     `<p class="faint">${escapeXml(`${before.file}, revision ${before.revision}, ${verdicts}`)}</p>`,
-    ...body.services.map((service, i) => serviceSection(body, service, i)),
+    ...body.services.filter(({ isBrief }) => !isBrief).map((service, i) => serviceSection(body, service, i)),
     demandSection(body),
     ...notes.map((note) => `<p>Note: ${escapeXml(note)}</p>`),
     `<p class="faint">${withLinks(databaseLine(body))}. Counted over the whole address space, nothing sampled, in ${seconds.toFixed(2)} s.</p>`,

@@ -1,0 +1,76 @@
+import assert from 'node:assert/strict'
+import { decide, outcomeOf, partlyDrained } from '@windrose/steering'
+import fc from 'fast-check'
+import { anySteps } from '../../../steering/src/testing/compositions.ts'
+import {
+  anyClient,
+  anyHealth,
+  anyService,
+  anyShares,
+  countEndpoints,
+  scene,
+} from '../../../steering/src/testing/scenes.ts'
+import { Shapes } from './service-kinds.ts'
+
+/** As a template is copied for a host. */
+function copyOf(service, name) {
+  const pools = service.pools.map((pool) => ({
+    ...pool,
+    endpoints: pool.endpoints.map((one) => ({ ...one, id: `${name}/${pool.siteName}/${one.label}` })),
+  }))
+  return { ...service, name, pools }
+}
+
+const withEqualWeights = (service) => ({
+  ...service,
+  minAnswers: 1,
+  pools: service.pools.map((pool) => ({ ...pool, endpoints: pool.endpoints.map((one) => ({ ...one, weight: 1 })) })),
+})
+
+test('services of one shape send the same shares of every class to the same sites', () => {
+  const anyScene = anySteps
+    .chain(anyService)
+    .map(withEqualWeights)
+    .chain((service) => fc.tuple(fc.constant(service), anyHealth(countEndpoints(service), 2)))
+  const anyPercent = fc.constantFrom(0, 0, 25)
+  let alike = 0
+  const property = fc.property(
+    anyScene,
+    anyClient,
+    anyShares,
+    anyPercent,
+    ([service, health], client, shares, percent) => {
+      health.cells[0] = partlyDrained(health.cells[0], percent)
+      const copies = ['a', 'b', 'c'].map((name) => copyOf(service, name))
+      const shapes = new Shapes(health)
+      if (shapes.of(copies[0]) !== shapes.of(copies[1])) return
+      alike++
+      const sites = new Map(service.pools.flatMap(({ site, endpoints }) => endpoints.map(({ index }) => [index, site])))
+      for (const family of ['ipv4', 'ipv6']) {
+        const [first, ...others] = copies.map((copy) => {
+          const outcome = outcomeOf(decide(copy, family, client, health, shares), ({ index }) => sites.get(index))
+          return [[...outcome.shares].map(([site, share]) => `${site} ${share.toFixed(9)}`).sort(), outcome.buckets]
+        })
+        for (const other of others) assert.deepEqual(other, first)
+      }
+    },
+  )
+  fc.assert(property, { numRuns: 1500 })
+  expect(alike).toBeGreaterThan(10)
+})
+
+test('a verdict in any view, and a round trip under the policy latency, tell services apart; stability does not', () => {
+  const { service, health } = scene({ fra: ['U/5'], iad: ['U/9'], sin: ['D'] })
+  const [fra, iad, sin] = service.pools.map(({ endpoints }) => ({ ...service, pools: [{ site: 0, endpoints }] }))
+  const isAlike = (table, ...services) => {
+    const shapes = new Shapes({ ...health, ...table })
+    return shapes.of(services[0]) === shapes.of(services[1])
+  }
+  const [up, , down] = health.cells
+  const roundTrips = Uint32Array.of(1000, 2000, 0)
+  const byLatency = [fra, iad].map((one) => ({ ...one, steps: [{ kind: 'latency' }] }))
+  expect(isAlike({ roundTrips }, fra, iad)).toBe(true)
+  expect(isAlike({ roundTrips }, ...byLatency)).toBe(false)
+  expect(isAlike({}, fra, sin)).toBe(false)
+  expect(isAlike({ cells: Uint32Array.of(up, up, up, up, down, up) }, fra, iad)).toBe(false)
+})

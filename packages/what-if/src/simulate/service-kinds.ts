@@ -1,0 +1,90 @@
+import { shapeOf } from '@windrose/guarantees'
+import {
+  allSteps,
+  cellDrainedPercent,
+  cellRamp,
+  FULL_RAMP,
+  type HealthTable,
+  type Service,
+  STABILITY_MAX,
+  VARIANTS_MAX,
+} from '@windrose/steering'
+import type { RecentByService } from '../compare-states.ts'
+import type { Side } from '../side.ts'
+
+/** Finds the services whose clients move alike between two states, so that the hosts of a template are computed once. */
+export class ServiceKinds {
+  readonly #before: Shapes
+  readonly #after: Shapes
+  readonly #recent: RecentByService | undefined
+
+  constructor(before: Side, after: Side, recent: RecentByService | undefined) {
+    this.#before = new Shapes(before.snapshot.health)
+    this.#after = new Shapes(after.snapshot.health)
+    this.#recent = recent
+  }
+
+  /** Equal for pairs with the same moves and weights. Undefined stands for a service that this state does not have. */
+  of(was: Service | undefined, is: Service | undefined): string {
+    const weighedBy = was !== undefined && this.#recent?.has(was.name) ? was.name : ''
+    return [was && this.#before.of(was), is && this.#after.of(is), was?.name === is?.name, weighedBy].join()
+  }
+}
+
+/**
+ * Numbers services so that those with one number send the same shares of each class to the same sites. That takes more than
+ * `shapeOf`: a proof asks only which sites can be answered, in one view.
+ */
+export class Shapes {
+  readonly #health: HealthTable
+  /** By endpoint: a number for its state in all views. */
+  readonly #states: Uint32Array
+  readonly #numbers = new Map<string, number>()
+
+  constructor(health: HealthTable) {
+    this.#health = health
+    this.#states = new Uint32Array(health.endpoints)
+  }
+
+  of(service: Service): number {
+    const { cells, roundTrips, endpoints: rowLength } = this.#health
+    const readsRoundTrips = allSteps(service.steps).some(({ kind }) => kind === 'latency')
+    let hasCohorts = false
+    for (const { index } of service.pools.flatMap(({ endpoints }) => endpoints)) {
+      const state: number[] = []
+      for (let at = index; at < cells.length; at += rowLength) {
+        const cell = cells[at]!
+        hasCohorts ||= cellRamp(cell) !== FULL_RAMP || cellDrainedPercent(cell) > 0
+        state.push(cell & ~STABILITY, readsRoundTrips ? roundTrips[at]! : 0)
+      }
+      this.#states[index] = this.#number(`state ${state}`)
+    }
+    const isByName = !separatesSites(service) && isSampled(service, hasCohorts)
+    return this.#number(isByName ? service.name : shapeOf(service, this.#states))
+  }
+
+  #number(text: string): number {
+    if (!this.#numbers.has(text)) this.#numbers.set(text, this.#numbers.size)
+    return this.#numbers.get(text)!
+  }
+}
+
+/** These bits of a cell change only the TTL. */
+const STABILITY = STABILITY_MAX << 8
+
+/** Whether every tier has one pool: ties between endpoints then stay within a site. */
+function separatesSites({ steps, pools }: Service): boolean {
+  // An area with its own steps skips those of the service.
+  if (allSteps(steps).length > steps.length) return false
+  return steps.some(
+    (step) => step.kind === 'nearest' || (step.kind === 'failover' && step.tiers.length === pools.length),
+  )
+}
+
+/** Whether hashes of the name decide the last percent of the shares: answers are given by bucket, or are too many to list. */
+function isSampled({ steps, pools, capacity }: Service, hasCohorts: boolean): boolean {
+  const endpoints = pools.reduce((sum, pool) => sum + pool.endpoints.length, 0)
+  // Each set of endpoints is listed in each rotation, and again for each full site that sends clients to it.
+  const variants = endpoints ** (capacity === true ? 3 : 2)
+  return hasCohorts || variants > VARIANTS_MAX || allSteps(steps).some(({ kind }) => kind === 'consistent')
+}
