@@ -16,9 +16,9 @@ export async function judgeDrill(parts: RunningParts, site: string, durationMs: 
   const { affected, ttlSeconds } = preview(parts, `site:${site}`, 'drain').effect
   const clients: ClientsBody[] = []
   for (const service of affected.services.slice(0, SERVICES_PREDICTED)) {
-    clients.push(orThrow(await clientShares.of({ service, type: 'A', drain: site })))
+    clients.push(orThrow(await clientShares.of({ service, type: 'A', drain: site }, undefined, clients.length === 0)))
   }
-  // Each has the loads that all services cause together.
+  // The first has the loads that all services cause together.
   const loads = clients[0]?.loads ?? []
   const services = clients.map(({ service, weighted: { moved, moves } }) => ({ service, moved, moves }))
   const drain = { id: 'drill', action: 'drain', reason: '', author: '', createdAt: parts.now() } as const

@@ -70,3 +70,18 @@ test('shares are weighted by population until the service has queries, and follo
   queries = 0
   expect(await ask()).toMatchObject({ weighted: { by: 'population' } })
 })
+
+test('only the newest 128 results are kept, and a drain without loads is computed for its service alone', async () => {
+  const { served, fleet, traffic } = server
+  const tasks = []
+  const run = async (task) => tasks.push(task) && { body: {}, counted: [], moved: [] }
+  const shares = new ClientShares({ served, fleet, whatIf: { run }, traffic, now: () => 0 })
+  const ask = (i) =>
+    shares.of({ service: 'web', type: i % 2 ? 'A' : 'AAAA', drain: `fra=${1 + (i >> 1)}%` }, undefined, false)
+  for (let i = 0; i <= 128; i++) await ask(i)
+  await ask(1)
+  expect(tasks).toHaveLength(129)
+  await ask(0)
+  expect(tasks).toHaveLength(130)
+  expect(tasks[0].present.measured).toBeUndefined()
+})

@@ -33,6 +33,9 @@ interface Kept {
 /** For this long, a result that is weighted by queries is reused. */
 const WEIGHTS_MS = 30_000
 
+/** A reader can ask for every service with every share of every drain, and each result takes up to a megabyte. */
+const KEPT_MAX = 128
+
 /** Computes in another thread which clients each site gets. Each result is cached until something changes. */
 export class ClientShares {
   readonly #sources: Sources
@@ -52,35 +55,37 @@ export class ClientShares {
     return [compiled.configuration.revision, ...fleet.overrides.inForce.map(({ id }) => id), ...table.epochs].join()
   }
 
-  /** The service must exist in the configuration: this limits the size of the cache. */
-  async of(asked: ClientsRequest, caller?: string): Promise<Answer> {
-    const result = await this.#recall(asked, caller)
+  /** The loads after a drain take the moves of all services. Without `withLoads` they are left out. */
+  async of(asked: ClientsRequest, caller?: string, withLoads: boolean = asked.drain !== undefined): Promise<Answer> {
+    const result = await this.#recall(asked, caller, withLoads)
     if (!('counted' in result)) return result
     const { capacity, watched } = this.#sources.fleet
     // Clients move in the same way until a state changes, but the load changes all the time.
     const measured = { sites: capacity.sites(watched), answers: capacity.answers }
-    return { ...result.body, loads: asked.drain === undefined ? [] : loadsAfter(measured, result.moved) }
+    return { ...result.body, loads: withLoads ? loadsAfter(measured, result.moved) : [] }
   }
 
-  async #recall(asked: ClientsRequest, caller: string | undefined): Promise<Computed> {
+  async #recall(asked: ClientsRequest, caller: string | undefined, withLoads: boolean): Promise<Computed> {
     const mark = this.#present
     if (mark !== this.#mark) this.#kept.clear()
     this.#mark = mark
-    const key = JSON.stringify(asked)
+    const key = JSON.stringify([asked, withLoads])
     const known = this.#kept.get(key)
     const { traffic, now } = this.#sources
     const weighedAt = traffic.byClass(asked.service) && now()
     const isFresh =
       weighedAt === undefined ? known?.weighedAt === undefined : weighedAt - (known?.weighedAt ?? 0) < WEIGHTS_MS
     if (known !== undefined && isFresh) return known.computed
-    const computed = this.#compute(asked, caller)
+    const computed = this.#compute(asked, caller, withLoads)
+    this.#kept.delete(key)
+    if (this.#kept.size >= KEPT_MAX) this.#kept.delete(this.#kept.keys().next().value!)
     this.#kept.set(key, { computed, weighedAt })
     const forget = (): boolean => this.#kept.get(key)?.computed === computed && this.#kept.delete(key)
     computed.then((result) => 'counted' in result || forget(), forget)
     return computed
   }
 
-  async #compute(asked: ClientsRequest, caller: string | undefined): Promise<Computed> {
+  async #compute(asked: ClientsRequest, caller: string | undefined, withLoads: boolean): Promise<Computed> {
     const { served, fleet, whatIf, traffic, now } = this.#sources
     const { configuration, geography } = served.current.compiled
     const counts = this.#counted.get(geography) ?? new Map<string, CountedClients['counted']>()
@@ -88,9 +93,10 @@ export class ClientShares {
     const service = configuration.services.find(({ name }) => name === asked.service)
     const key = `${service?.clientMap} ${asked.type}`
     // A drain moves the load of all services, if it is measured.
-    const isWhole = asked.drain !== undefined && fleet.capacity.sites(fleet.watched).length > 0
+    const isWhole = withLoads && fleet.capacity.sites(fleet.watched).length > 0
     const recent = recentQueries(traffic, isWhole ? configuration.services : [{ name: asked.service }])
-    const present = { ...presentState(served.current, fleet, now(), isWhole ? undefined : asked.service), recent }
+    const { measured, ...state } = presentState(served.current, fleet, now(), isWhole ? undefined : asked.service)
+    const present = { ...state, ...(isWhole && measured && { measured }), recent }
     const result = await whatIf.run({ kind: 'clients', present, asked, counted: counts.get(key) }, caller)
     if ('counted' in result) counts.set(key, result.counted)
     return result
