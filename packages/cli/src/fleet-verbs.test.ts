@@ -65,6 +65,17 @@ describe('windrose keys token', () => {
   }
   const holderOf = (token: string) => findToken(readTokens(readFileSync(file(), 'utf8')) as KeptToken[], token)
 
+  test('warns that a registered address receives the secret of its check, and names --network if it is missing', () => {
+    const said = (name: string, role: Role, limits = {}): string => {
+      const write = jest.mocked(process.stderr.write).mockClear()
+      makeToken({ name, role, check: undefined, file: file(), limits })
+      return write.mock.calls.join()
+    }
+    expect(said('a', 'register')).toMatch(/the check's secret; .*--network/)
+    expect(said('b', 'register', { networks: ['192.0.2.0/24'] })).toMatch(/the check's secret\n/)
+    expect(said('c', 'read')).not.toContain('warning')
+  })
+
   test('shows a token once and keeps its hash; several are valid until each is revoked', () => {
     const [grafana, batch] = [make('grafana', 'read'), make('batch', 'push', 'heartbeat')]
     expect(readFileSync(file(), 'utf8')).not.toMatch(grafana)

@@ -37,8 +37,14 @@ export function makeToken({ name, role, check, file, limits, for: duration }: To
   const token = randomBytes(32).toString('base64url')
   const grant = { name, role, ...(check === undefined ? {} : { check }), ...limits }
   write(file, [...kept, { ...grant, sha256: hashToken(token), ...expiry }])
+  if (role === 'register') say(warnOfChecks(limits))
   say(`added to ${file}; servers with "control: { tokens: FILE }" accept it within a second. It is not shown again:`)
   print(token)
+}
+
+function warnOfChecks(limits: TokenLimits | undefined): string {
+  const warning = "warning: anyone who registers an address receives its check, with the check's secret"
+  return limits?.networks === undefined ? `${warning}; limit the addresses with --network` : warning
 }
 
 const NAME = /^(?!\s|__proto__$)[^\p{C}\p{Zl}\p{Zp}]{1,200}$/u
