@@ -3,6 +3,7 @@ import { AlertsBody } from './bodies/alerts.ts'
 import { ChallengeSetBody, ChallengesBody, ChallengesClearedBody } from './bodies/challenges.ts'
 import { ClientsBody } from './bodies/clients.ts'
 import { DrillBody, DrillMadeBody } from './bodies/drills.ts'
+import { ProblemBody } from './bodies/errors.ts'
 import { AreaExplanationBody, ExplanationBody } from './bodies/explanation.ts'
 import { AuditBody, LoadHistoryBody } from './bodies/history.ts'
 import { IncidentsBody } from './bodies/incidents.ts'
@@ -179,7 +180,7 @@ export const ROUTES = {
   },
   'POST /api/v1/rollouts': {
     summary: 'Start to roll a revision out to all servers',
-    answer: RolloutBody,
+    answer: RolloutBody.extend({ warnings: z.array(ProblemBody).optional().describe('such as of a possible secret') }),
     statuses: [201],
     errors: [409, 422, 503],
   },

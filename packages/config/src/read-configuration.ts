@@ -13,10 +13,13 @@ import {
   type KnownFiles,
   type Sandbox,
 } from './files/file-reader.ts'
+import { readNamedFiles } from './files/read-named-files.ts'
 import { hideForeignText } from './problems/hide-foreign-text.ts'
 import { withMachineSettings } from './process/machine-settings.ts'
 import { type FileSettings, readFileSettings } from './read-file-settings.ts'
 import { joinRevision, mountBeside, withPathInRevision } from './revision/join-revision.ts'
+import { packFiles } from './revision/pack-revision.ts'
+import { bareRevisionOf } from './revision/remove-comments.ts'
 import { type RevisionFiles, revisionEntry, revisionIn } from './revision/revision-files.ts'
 import { addHosts } from './templates/add-hosts.ts'
 import { problemAt } from './yaml/source-document.ts'
@@ -38,6 +41,8 @@ interface ReadOptions extends ConfigurationOptions {
   readonly contents?: FileContents | undefined
   /** Its fleet settings replace those of the file. */
   readonly revision?: RevisionFiles | undefined
+  /** The revision is new, and is packed again before it is compiled. One that a server has stored is taken as it is. */
+  readonly isSent?: boolean | undefined
   readonly sandbox?: Sandbox | undefined
   readonly knownFiles?: KnownFiles | undefined
   readonly cache?: BuildCache
@@ -56,7 +61,10 @@ export async function readConfiguration(file: string, options: ReadOptions = {})
   const ownReader = createFileReader(undefined, given, sandbox, knownFiles)
   const ownProblems: Problem[] = []
   const own = readFileSettings(file, { reader: ownReader, problems: ownProblems })
-  const revision = own && chooseRevision(own, options, ownProblems)
+  const chosen = own && chooseRevision(own, options, ownProblems)
+  const admitted = own && admit(own, chosen, options)
+  if (admitted?.isRefused) return { zones: [], knownFiles: new Map(), contents: new Map(), problems: admitted.problems }
+  const revision = own && admitted?.revision
   const reader = revision
     ? createFileReader(undefined, given, sandbox, knownFiles, mountBeside(own, revision))
     : ownReader
@@ -66,6 +74,7 @@ export async function readConfiguration(file: string, options: ReadOptions = {})
   const settings = read && withMachineSettings(read.settings, options.env ?? process.env, problems)
   const compiled = settings && compileConfiguration({ ...read, settings, reader, cache, problems }, options)
   const shown = [
+    ...(admitted?.problems ?? []),
     ...(revision ? showProblems(ownProblems, ownReader, file) : []),
     ...showProblems(problems, reader, file),
   ]
@@ -75,8 +84,47 @@ export async function readConfiguration(file: string, options: ReadOptions = {})
   const found = { knownFiles: reader.knownFiles(), contents, problems: shown }
   if (compiled === undefined || shown.some(({ severity }) => severity === 'error')) return { zones: [], ...found }
   const files = [...new Set([...ownReader.files(), ...reader.files().filter(isOnDisk)])]
-  const configuration = { ...compiled.configuration, file, files }
+  const bareRevision = compiled.configuration.takesRevisions ? bareRevisionOf(read!, reader) : undefined
+  const configuration = { ...compiled.configuration, file, files, ...(bareRevision && { bareRevision }) }
   return { ...addHosts({ ...compiled, configuration }, hosts, cache), ...found }
+}
+
+interface Admitted {
+  /** The revision to compile, if there is one. */
+  readonly revision?: RevisionFiles | undefined
+  readonly isRefused?: boolean
+  readonly problems: readonly Problem[]
+}
+
+/** Checks what comes in a request before anything is built from it. A server's own files pass as they are. */
+function admit(
+  own: FileSettings,
+  revision: RevisionFiles | undefined,
+  { isSent, sandbox, contents }: ReadOptions,
+): Admitted {
+  const { file } = own.document.source
+  if (revision === undefined) {
+    // With a reader of its own: the order of reading is part of the hash.
+    const excess = sandbox && readNamedFiles(own, createFileReader(undefined, contents, sandbox)).excess
+    return excess === undefined ? { problems: [] } : { isRefused: true, problems: [excess] }
+  }
+  if (isSent !== true) return { revision, problems: [] }
+  const reader = createFileReader(undefined, undefined, undefined, undefined, {
+    ...mountBeside(own, revision),
+    isLocal: () => false,
+  })
+  const problems: Problem[] = []
+  const read = joinRevision(own, reader, problems)
+  if (read === undefined || problems.some(({ severity }) => severity === 'error')) {
+    return { isRefused: true, problems: showProblems(problems, reader, file) }
+  }
+  const packed = packFiles(read, reader)
+  const secrets = packed.secrets.map((problem) => withPathInRevision(problem, file))
+  return {
+    revision: packed.revision,
+    isRefused: packed.revision === undefined,
+    problems: [...secrets, ...showProblems(packed.problems, reader, file)],
+  }
 }
 
 /** A new revision needs `revisions: on`. The one in the contents is dropped without it, and the server returns to its file. */

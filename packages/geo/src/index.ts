@@ -26,7 +26,13 @@ export type { PlacedSite } from './distance/site-order.ts'
 export type { ViewSpec } from './distance/view-order.ts'
 export { placeRows } from './geofeed/compose-geofeed.ts'
 export { countryAt } from './geofeed/gazetteer.ts'
-export { hasOnlySites, type NetworkRow, readNetworkTable, type TableProblem } from './geofeed/network-table.ts'
+export {
+  hasOnlySites,
+  type NetworkRow,
+  readNetworkTable,
+  type TableProblem,
+  withoutTableComments,
+} from './geofeed/network-table.ts'
 export { Learner, type Lesson, NETWORKS_MAX } from './learnt/learn.ts'
 export {
   asnOf,

@@ -19,6 +19,8 @@ export interface Inputs {
   readonly contents: FileContents
   /** Replaces the fleet settings of the file, and a revision in `contents`. */
   readonly revision?: RevisionFiles | undefined
+  /** The revision comes from a request, not from a store or the disk. */
+  readonly isSent?: boolean
   /** Set where a broken guarantee is a problem in the status and no refusal: for new data, and for a start. */
   readonly skipsGuarantees?: boolean
 }
@@ -122,13 +124,17 @@ export class FileSource extends Value<Compiled> {
     this.set({ ...this.current, geography })
   }
 
-  #request({ file, contents, revision, skipsGuarantees }: Inputs, hosts: readonly string[]): ConfigurationFiles {
+  #request(
+    { file, contents, revision, isSent, skipsGuarantees }: Inputs,
+    hosts: readonly string[],
+  ): ConfigurationFiles {
     const { kept, geography } = this.current
     return {
       file,
       listen: this.#options.listen,
       contents,
       revision,
+      isSent,
       hosts,
       holdsGuarantees: skipsGuarantees !== true,
       runTime: this.#runTime(),

@@ -28,9 +28,9 @@ export interface FileReader {
   readonly knownFiles: () => KnownFiles
   /**
    * The first 12 hexadecimal digits of a SHA-256 over everything that was read. `instead` replaces the text of `file` and of
-   * files found by `list`.
+   * files found by `list`. `edit` gives the octets that stand for each other file.
    */
-  readonly revision: (file: string, instead: string) => string
+  readonly revision: (file: string, instead: string, edit?: (path: string, octets: Uint8Array) => Uint8Array) => string
 }
 
 /**
@@ -161,11 +161,11 @@ export function createFileReader(
     return files
   }
 
-  function revision(file: string, instead: string): string {
+  function revision(file: string, instead: string, edit = (_: string, octets: Uint8Array) => octets): string {
     const hash = createHash('sha256')
     for (const [path, content] of contents) {
       if ('problem' in content || apart.has(path)) continue
-      hashText(hash, path === resolve(file) ? instead : content.octets)
+      hashText(hash, path === resolve(file) ? instead : edit(path, content.octets))
     }
     return hash.digest('hex').slice(0, 12)
   }

@@ -17,12 +17,17 @@ import { type NetworkSettings, networkFileSchema } from '../schema/geo.ts'
 
 /** The rows of a CSV file or geofeed that the configuration names; undefined if the file is neither, or cannot be read. */
 export function readTable(compilation: Compilation, name: string): NetworkRow[] | TableProblem | undefined {
-  const octets = /\.(ya?ml|json)$/i.test(name) ? undefined : octetsOf(compilation, name)
+  const octets = isYamlName(name) ? undefined : octetsOf(compilation, name)
   if (octets === undefined) return undefined
   const rows = readNetworkTable(octets, siteTest(compilation))
   const problem =
     'not a table of networks: expected text with a header such as "prefix,site", or lines that begin with a prefix'
   return rows ?? (TABLE_NAME.test(name) ? { line: 1, problem } : undefined)
+}
+
+/** Whether a file of networks is YAML, whatever it holds. */
+export function isYamlName(name: string): boolean {
+  return /\.(ya?ml|json)$/i.test(name)
 }
 
 const TABLE_NAME = /\.[ct]sv$/i
@@ -39,7 +44,7 @@ function octetsOf({ reader, document }: Compilation, name: string): Uint8Array |
 }
 
 /** Without a header, "de" is a site if there is one of that name, and "DE" is a country. */
-function siteTest({ settings }: Compilation): (cell: string) => boolean {
+export function siteTest({ settings }: Pick<Compilation, 'settings'>): (cell: string) => boolean {
   return (cell) => Object.hasOwn(settings.sites, cell) || cell.length > 2
 }
 

@@ -8,7 +8,7 @@ import { ownerOf } from './owners.ts'
  * commented out may hold a secret. Of `x-` keys only the values stay that fleet settings refer to.
  */
 export function blankMachineSettings(original: string): string {
-  const text = blank(original, findComments(original))
+  const text = blankComments(original)
   const yaml = parseDocument(text, { uniqueKeys: false })
   const root = yaml.contents
   if (!isMap(root)) return text
@@ -56,6 +56,11 @@ export function blankMachineSettings(original: string): string {
   }
   for (const pair of root.items.filter(isExtension)) prunePair(pair, root.flow)
   return blank(text, ranges)
+}
+
+/** A YAML text without its comments. All else stays where it was. */
+export function blankComments(text: string): string {
+  return blank(text, findComments(text))
 }
 
 interface Range {

@@ -1,30 +1,72 @@
 import type { Problem } from '@windrose/dns'
-import type { FileSettings } from '../read-file-settings.ts'
-import type { DocumentPath } from '../yaml/document-path.ts'
-import { problemAt } from '../yaml/source-document.ts'
-import { ownerOf } from './owners.ts'
+import { isAlias, isMap, isScalar, isSeq, LineCounter, parseDocument, type Scalar, visit } from 'yaml'
+import { aliasTargets } from '../services/alias-targets.ts'
+import { keyText } from '../yaml/mapping-pairs.ts'
 
-/** Fleet settings that hold a secret: URLs with a login, and headers of checks that carry credentials. The lines are not quoted. */
-export function findInlineSecrets({ document }: FileSettings): readonly Problem[] {
-  const problems: Problem[] = []
-  const search = (value: unknown, path: DocumentPath): void => {
-    const owner = ownerOf(path)
-    if (owner !== 'fleet' && owner !== 'both') return
-    if (typeof value === 'object' && value !== null) {
-      for (const [key, inner] of Object.entries(value))
-        search(inner, [...path, Array.isArray(value) ? Number(key) : key])
-      return
-    }
-    const isHeader = path[0] === 'checks' && path[2] === 'headers' && SECRET_HEADER.test(String(path[3]))
-    if (!isHeader && !LOGIN.test(String(value))) return
-    const message = 'a revision cannot hold a secret'
-    const hint = 'put it into a file in health.local_dir, and name that in "auth" of the check'
-    const { sourceLine: _, ...problem } = problemAt(document, { severity: 'error', path, message, hint })
-    problems.push(problem)
+/**
+ * Finds secrets in a valid YAML file of fleet settings: errors for what is plainly one, warnings for what may be one. It reads
+ * the text and not the settings, because a value that a merge overrides is stored too. No problem quotes a value.
+ */
+export function findInlineSecrets(file: string, text: string): readonly Problem[] {
+  const lineCounter = new LineCounter()
+  const yaml = parseDocument(text, { uniqueKeys: false, lineCounter })
+  const problems = new Map<Scalar, Problem>()
+  const report = (node: Scalar, what: string, severity: Severity): void => {
+    if (severity === undefined || problems.get(node)?.severity === 'error') return
+    const { line, col: column } = lineCounter.linePos(node.range![0])
+    const message =
+      severity === 'error'
+        ? `${what}: a revision cannot hold a secret`
+        : `${what} may hold a secret, and revisions are not encrypted`
+    problems.set(node, { severity, position: { file, line, column }, message, hint: HINT })
   }
-  search(document.value, [])
-  return problems
+  visit(yaml, {
+    Scalar: (_, node) => report(node, 'a URL with a login', LOGIN.test(String(node.value)) ? 'error' : undefined),
+  })
+
+  const targets = aliasTargets(yaml, new Map(), new Map())
+  const search = (node: unknown, path: readonly string[]): void => {
+    if (path.length > 0 && path[0] !== 'checks') return
+    if (isAlias(node)) search(targets.get(node), path)
+    else if (isSeq(node)) for (const item of node.items) search(item, path)
+    else if (isMap(node)) {
+      for (const pair of node.items) search(pair.value, isMerge(pair.key) ? path : [...path, keyText(pair)])
+    } else if (isScalar(node)) report(node, path.join('.'), judge(path.slice(2), node.source ?? String(node.value)))
+  }
+  search(yaml.contents, [])
+  return [...problems.values()]
 }
 
-const SECRET_HEADER = /authorization|cookie|token|secret|password|api-?key/i
+type Severity = Problem['severity'] | undefined
+
+const HINT = 'put secrets into a file in health.local_dir, and name that in "auth" of the check'
+
+function isMerge(key: unknown): boolean {
+  return isScalar(key) && key.source === '<<'
+}
+
+/** Judges what a check sends, by the keys that lead to the value within the check. */
+function judge([key, header = '']: readonly string[], value: string): Severity {
+  if (key === 'headers') return SECRET_HEADER.test(header) ? 'error' : judgeText(`${header}: ${value}`)
+  if (key === 'send_hex') return judgeText(Buffer.from(value.replace(/[^\da-f]/gi, ''), 'hex').toString('latin1'))
+  return ['path', 'body', 'send', 'command'].includes(key!) ? judgeText(value) : undefined
+}
+
+function judgeText(text: string): Severity {
+  if (ASSIGNED.test(text) || CREDENTIALS.test(text)) return 'error'
+  const isRandom = (word: string): boolean => word.length >= 20 && /\d/.test(word) && /[a-z]/i.test(word)
+  return SUSPECT.test(text) || text.split(/[^\w+-]/).some(isRandom) ? 'warning' : undefined
+}
+
 const LOGIN = /:\/\/[^\s/@]+@/
+const SECRET_HEADER = /authorization|cookie|token|secret|password|api-?key/i
+const KEY = '(?:api|auth|access|admin|functions|master|private|secret|subscription)[-_]?key'
+/** `token=x` in a query or an argument, `"password": "x"` in JSON, `X-Auth-Key: x` in a request. */
+const ASSIGNED = new RegExp(
+  `(?:authorization|token|secret|passw(?:or)?d|${KEY})["']? ?[=:] ?["']?(?!null|true|false)[^\\s"'&,}]`,
+  'i',
+)
+const CREDENTIALS = /\bBearer [\w.~+/-]{8}/
+/** Names that also have harmless uses, such as `X-Cache-Key`, `?code=200` and `AUTH TLS`. */
+const SUSPECT =
+  /(?:auth|code|cookie|credentials?|key|pass|pwd|session|sig|signature)["']? ?[=:]|^(?:AUTH|PASS|\w+ LOGIN) |^--?(?:password|secret|token)$/im

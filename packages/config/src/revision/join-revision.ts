@@ -3,7 +3,7 @@ import type { Problem } from '@windrose/dns'
 import type { FileReader, Mounted } from '../files/file-reader.ts'
 import { type FileSettings, readFileSettings } from '../read-file-settings.ts'
 import { problemAt } from '../yaml/source-document.ts'
-import { findLocalThings, type LocalThing } from './local-things.ts'
+import { findLocalThings, type LocalThing, localFileTest } from './local-things.ts'
 import { joinSettings, machinePathsIn, ownerOf } from './owners.ts'
 import { MAIN_FILE, mountRevision, type RevisionFiles } from './revision-files.ts'
 
@@ -14,15 +14,7 @@ export function mainFileBeside(file: string): string {
 
 /** What the compilation of a revision may read: its own files, and from the disk what the server's own file names. */
 export function mountBeside(own: FileSettings, revision: RevisionFiles): Mounted {
-  const things = findLocalThings(own)
-  const named = (...kinds: LocalThing['kind'][]): ReadonlySet<string> =>
-    new Set(things.filter(({ kind }) => kinds.includes(kind)).map(({ name }) => name))
-  const files = named('geo database', 'learnt map')
-  const keyFolders = named('DNSSEC key folder')
-  return {
-    files: mountRevision(revision, mainFileBeside(own.document.source.file)),
-    isLocal: (path) => files.has(path) || (path.endsWith('.key') && keyFolders.has(dirname(path))),
-  }
+  return { files: mountRevision(revision, mainFileBeside(own.document.source.file)), isLocal: localFileTest(own) }
 }
 
 /**

@@ -1,4 +1,4 @@
-import { resolve } from 'node:path'
+import { dirname, resolve } from 'node:path'
 import { relativeFile } from '../files/relative-file.ts'
 import type { FileSettings } from '../read-file-settings.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
@@ -63,4 +63,14 @@ export function findLocalThings({ document, settings }: FileSettings): readonly 
     for (const key of ['ca', 'cert', 'key'] as const) add('certificate file', [...check, 'tls', key], tls[key])
   }
   return things
+}
+
+/** Returns a test of whether a file that a compilation reads belongs to the machine, by its absolute path. */
+export function localFileTest(read: FileSettings): (path: string) => boolean {
+  const things = findLocalThings(read)
+  const named = (...kinds: Kind[]): ReadonlySet<string> =>
+    new Set(things.filter(({ kind }) => kinds.includes(kind)).map(({ name }) => name))
+  const files = named('geo database', 'learnt map')
+  const keyFolders = named('DNSSEC key folder')
+  return (path) => files.has(path) || (path.endsWith('.key') && keyFolders.has(dirname(path)))
 }

@@ -1,17 +1,15 @@
+import { realpathSync } from 'node:fs'
 import { dirname, relative, resolve } from 'node:path'
-import { type Problem, readName, scanMasterFile } from '@windrose/dns'
-import { boundedInclude } from '../files/bounded-include.ts'
+import type { Problem } from '@windrose/dns'
 import { textOf } from '../files/file-content.ts'
-import { createFileReader, type FileReader, type MasterFile } from '../files/file-reader.ts'
-import { relativeFile } from '../files/relative-file.ts'
+import { createFileReader, type FileReader } from '../files/file-reader.ts'
+import { readNamedFiles } from '../files/read-named-files.ts'
 import { hideForeignText } from '../problems/hide-foreign-text.ts'
 import { type FileSettings, readFileSettings } from '../read-file-settings.ts'
-import { asciiName } from '../values/ascii-host.ts'
-import type { DocumentPath } from '../yaml/document-path.ts'
-import { problemAt, sourceOf } from '../yaml/source-document.ts'
 import { blankMachineSettings } from './blank-machine-settings.ts'
 import { findInlineSecrets } from './inline-secrets.ts'
 import { fleetSettings, joinSettings } from './owners.ts'
+import { commentRemover } from './remove-comments.ts'
 import { MAIN_FILE, mountRevision, type RevisionFiles, readRevisionFiles, textOfOctets } from './revision-files.ts'
 
 /**
@@ -22,59 +20,87 @@ import { MAIN_FILE, mountRevision, type RevisionFiles, readRevisionFiles, textOf
 export async function packRevision(file: string): Promise<RevisionFiles | { readonly problems: readonly Problem[] }> {
   const reader = createFileReader()
   const problems: Problem[] = []
-  const errors = (): readonly Problem[] => problems.filter(({ severity }) => severity === 'error')
-  const refuse = (message: string, hint?: string): { problems: Problem[] } => ({
-    problems: [{ severity: 'error', position: { file, line: 1, column: 1 }, message, ...(hint && { hint }) }],
-  })
   const read = readFileSettings(file, { reader, problems })
-  if (read === undefined || errors().length > 0) return { problems: errors() }
-  const yamlFiles = new Set(reader.files())
-  for (const problem of findInlineSecrets(read)) problems.push(problem)
-  readNamedFiles(read, reader, problems)
-  if (errors().length > 0) return { problems: hideForeignText(errors(), file) }
+  if (read === undefined || problems.some(isError)) return { problems: problems.filter(isError) }
+  const { revision, problems: found, secrets } = packFiles(read, reader)
+  if (revision === undefined) return { problems: [...secrets.filter(isError), ...hideForeignText(found, file)] }
+  const links = findLinksOut(file, reader)
+  return links.length > 0 ? { problems: links } : revision
+}
+
+/** The result of packing. Without a revision, one of the lists has an error. */
+export interface PackedFiles {
+  readonly revision?: RevisionFiles
+  readonly problems: readonly Problem[]
+  /** Errors and warnings whose lines must not be quoted. */
+  readonly secrets: readonly Problem[]
+}
+
+/**
+ * Packs valid settings that `reader` has just read. The command does this, and the server does it again with what it is sent, so
+ * it changes nothing in its own result.
+ */
+export function packFiles(read: FileSettings, reader: FileReader): PackedFiles {
+  const { file } = read.document.source
+  const isFile = ([path]: readonly [string, unknown]): boolean => !path.includes('*')
+  const yamlTexts = new Map(
+    [...reader.contents()].filter(isFile).map(([path, octets]) => [path, blankMachineSettings(textOf(octets))]),
+  )
+  const secrets = [...yamlTexts].flatMap(([path, text]) =>
+    findInlineSecrets(path === resolve(file) ? file : path, text),
+  )
+  const refuse = (message: string, hint?: string): PackedFiles => ({
+    problems: [errorIn(file, message, hint)],
+    secrets,
+  })
+  const { problems, excess } = readNamedFiles(read, reader)
+  if (excess !== undefined) return { problems: [excess], secrets }
+  if (problems.length > 0 || secrets.some(isError)) return { problems, secrets }
 
   const files = new Map<string, string>()
   const folder = dirname(resolve(file))
-  for (const [path, octets] of reader.contents()) {
-    if (path.includes('*')) continue
+  const removeComments = commentRemover(read)
+  for (const [path, octets] of [...reader.contents()].filter(isFile)) {
     const name = path === resolve(file) ? MAIN_FILE : relative(folder, path)
     if (name.startsWith('../')) return refuse(`${path} is outside ${folder}`, 'move it there: a revision is one folder')
     if (files.has(name)) return refuse(`${path} has the name of a revision's main file`, 'rename it')
-    files.set(name, yamlFiles.has(path) ? blankMachineSettings(textOf(octets)) : textOfOctets(octets))
+    files.set(name, yamlTexts.get(path) ?? textOfOctets(removeComments(path, octets)))
   }
   if (files.get(MAIN_FILE)!.trim() === '') return refuse('the file has no fleet settings')
   const revision = readRevisionFiles({ files: Object.fromEntries(files) })
   if ('problem' in revision) return refuse(revision.problem)
-  if (saysTheSame(revision, read)) return revision
+  if (saysTheSame(revision, read)) return { revision, problems: [], secrets }
   return refuse(
     'the fleet settings cannot be separated from the machine settings',
     'move anchors that they share into an x- key, write "health" and "server" without aliases, and replace keys of earlier releases',
   )
 }
 
-/** Reads the files that the settings name into `reader`. */
-function readNamedFiles({ document, settings }: FileSettings, reader: FileReader, problems: Problem[]): void {
-  const read = (path: DocumentPath, name: unknown): MasterFile | undefined => {
-    if (typeof name !== 'string') return undefined
-    const found = reader.readMaster(relativeFile(sourceOf(document, path).file, name))
-    if (!('problem' in found)) return found
-    problems.push(problemAt(document, { severity: 'error', path, message: found.problem }))
-    return undefined
+/** A link must not bring in any file of the machine that packs. If the main file is a link, its real folder counts too. */
+function findLinksOut(file: string, reader: FileReader): readonly Problem[] {
+  const real = (path: string): string => {
+    try {
+      return realpathSync(path)
+    } catch {
+      // A pattern, or a file that has gone since it was read.
+      return ''
+    }
   }
-  for (const [i, entry] of settings.geo.networks.entries()) read(['geo', 'networks', i], entry)
-  for (const [apex, zone] of Object.entries(settings.zones)) {
-    read(['zones', apex, 'steer_file'], zone.steer_file)
-    const master = read(['zones', apex, 'records'], zone.records)
-    const origin = readName(asciiName(apex.replace(/\.?$/, '.')))
-    if (master === undefined || 'problem' in origin) continue
-    const include = boundedInclude((name, from) => {
-      const found = reader.readMaster(relativeFile(from, name))
-      return 'problem' in found ? found : { file: found.file, text: found.text() }
-    })
-    // Also keeps a key out that is named by mistake: it is not a valid master file.
-    const source = { file: master.file, text: master.text(), origin, include, toAscii: asciiName }
-    for (const problem of scanMasterFile(source, () => {})) problems.push(problem)
-  }
+  const folders = [real(dirname(file)), dirname(real(file))]
+  return reader.files().flatMap((path) => {
+    const target = real(path)
+    if (target === '' || folders.some((folder) => !relative(folder, target).startsWith('../'))) return []
+    const message = `${path} leads to ${target}, which is outside ${dirname(resolve(file))}`
+    return errorIn(file, message, 'replace the link by a copy: a revision is one folder')
+  })
+}
+
+function errorIn(file: string, message: string, hint?: string): Problem {
+  return { severity: 'error', position: { file, line: 1, column: 1 }, message, ...(hint && { hint }) }
+}
+
+function isError({ severity }: Problem): boolean {
+  return severity === 'error'
 }
 
 function saysTheSame(revision: RevisionFiles, { document, settings }: FileSettings): boolean {
@@ -82,7 +108,7 @@ function saysTheSame(revision: RevisionFiles, { document, settings }: FileSettin
   const reader = createFileReader(undefined, mountRevision(revision, file), { databases: [] })
   const problems: Problem[] = []
   const again = readFileSettings(file, { reader, problems })
-  if (again === undefined || problems.some(({ severity }) => severity === 'error')) return false
+  if (again === undefined || problems.some(isError)) return false
   return (
     JSON.stringify(fleetSettings(joinSettings(again.settings, settings))) === JSON.stringify(fleetSettings(settings))
   )

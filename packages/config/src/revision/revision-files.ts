@@ -2,7 +2,7 @@ import { isUtf8 } from 'node:buffer'
 import { dirname, join, resolve } from 'node:path'
 import type { FileContents } from '../files/file-reader.ts'
 
-/** The fleet settings of a configuration, with all files that they name. It has no machine settings and no secrets. */
+/** The fleet settings of a configuration, with all files that they name. It has no machine settings. */
 export interface RevisionFiles {
   /** Texts by relative path. The main file is always `windrose.yaml`. */
   readonly files: Readonly<Record<string, string>>

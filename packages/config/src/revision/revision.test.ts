@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import fc from 'fast-check'
@@ -10,7 +10,7 @@ import { listProblems, ZONE_FILE } from '../testing/written-configuration.ts'
 import { blankMachineSettings } from './blank-machine-settings.ts'
 import { ownerOf } from './owners.ts'
 import { packRevision } from './pack-revision.ts'
-import { octetsOfText, readRevisionFiles, textOfOctets } from './revision-files.ts'
+import { octetsOfText, readRevisionFiles, revisionIn, textOfOctets } from './revision-files.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'windrose-revision-'))
 afterAll(() => rmSync(root, { recursive: true, force: true }))
@@ -102,9 +102,106 @@ test('any octets survive as a text', () => {
   fc.assert(property)
 })
 
+/** Compiles files as a server does when they come in a request. */
+async function send(files) {
+  const file = write({ 'ns1.yaml': MACHINE })
+  const { configuration, contents, problems } = await readConfiguration(file, { revision: { files }, isSent: true })
+  return { configuration, stored: revisionIn(contents, file), printed: printProblems(problems, { color: false }) }
+}
+
+const BASE = 'x-base: &base { type: http, headers: { Authorization: SECRET }, path: /a }\n'
+
 test.each([
-  [check('type: http, headers: { Authorization: SECRET }'), 'cannot hold a secret'],
-  [check('type: http, body: "https://u:SECRET@example.com"'), 'cannot hold a secret'],
+  check('type: http, headers: { Authorization: SECRET }'),
+  check('type: http, headers: { X-Auth-Key: SECRET }'),
+  check('type: http, headers: { x-functions-key: SECRET }'),
+  check('type: http, headers: { X-Caller: Bearer SECRET-of-us }'),
+  check('type: http, path: "/health?full=1&token=SECRET"'),
+  check('type: http, body: "https://u:SECRET@example.com"'),
+  check(`type: http, method: POST, body: '{"password": "SECRET"}'`),
+  check('type: tcp, port: 80, send: "GET / HTTP/1.0\\r\\nAuthorization: SECRET"'),
+  check(`type: tcp, port: 80, send_hex: "${Buffer.from('token=SECRET').toString('hex')}"`),
+  BASE + check('<<: *base, headers: { Accept: text/plain }'),
+  `${BASE}x-more: &more { <<: [*base], headers: {} }\n${check('<<: *more')}`,
+])(
+  'the command and the server refuse the secret in %j without showing it, but a stored revision is served',
+  async (text) => {
+    const files = { 'windrose.yaml': text }
+    const [packed, sent] = [await packRevision(write(files)), await send(files)]
+    for (const printed of [printProblems(packed.problems, { color: false }), sent.printed]) {
+      expect(printed).toMatch(/windrose.yaml:\d+:\d+: .*a revision cannot hold a secret/)
+      expect(printed).not.toContain('SECRET')
+    }
+    expect(sent.configuration).toBeUndefined()
+    expect(await errorsOf(text)).not.toContain('secret')
+  },
+)
+
+test('a secret in an included file or in the arguments of a command is refused too', async () => {
+  const part = 'checks: { c: { type: command, command: [probe, --password=SECRET] } }'
+  const { problems } = await packRevision(write({ 'windrose.yaml': `${FLEET}include: part.yaml`, 'part.yaml': part }))
+  expect(problems).toMatchObject([{ position: { file: expect.stringMatching(/part.yaml$/), line: 1, column: 48 } }])
+})
+
+test.each([
+  'type: http, headers: { X-Cache-Key: SECRET }',
+  'type: http, path: "/api/ping?code=SECRET"',
+  'type: http, path: /hooks/SECRET4f9a1c77e0b2d8a3',
+  'type: tcp, port: 80, send: "AUTH SECRET\\r\\n"',
+])('the server takes the check { %s } with a warning that does not show the value', async (keys) => {
+  const { configuration, printed } = await send({ 'windrose.yaml': check(keys) })
+  expect(configuration).toBeDefined()
+  expect(printed).toMatch(/^windrose.yaml:3:\d+: warning: .* may hold a secret.*\n.*local_dir.*\nwindrose.yaml/)
+})
+
+test.each([
+  'type: http, path: "/token/health?verbose=1", headers: { Accept: application/json }',
+  `type: http, method: POST, body: '{"token": null}'`,
+  'type: tcp, port: 80, send: "PING\\r\\n", expect_text: "password:"',
+])('the check { %s } is not taken for a secret', async (keys) => {
+  const { configuration, printed } = await send({ 'windrose.yaml': check(keys) })
+  expect(configuration).toBeDefined()
+  expect(printed).not.toContain('secret')
+})
+
+const COMMENTED = {
+  'windrose.yaml': `${zone('records: z, steer_file: steer')}geo: { networks: [n.yaml, n.csv] } # SECRET\nx-unused: SECRET\n`,
+  z: `; SECRET\n${ZONE_FILE}t TXT "a;b" ; SECRET\n$INCLUDE more\n`,
+  more: 'u TXT a\\;b ; SECRET\r\n',
+  steer: '# SECRET\nwww web # SECRET\n',
+  'n.yaml': '# SECRET\n- { prefix: 10.0.0.0/8, sites: [fra] } # SECRET\n',
+  'n.csv': '# SECRET\nprefix,site,comment\n# SECRET\n172.16.0.0/12,fra,rack #1\n',
+}
+
+test('the command and the server make the same revision, without comments and unused files', async () => {
+  const packed = await packRevision(write(COMMENTED))
+  expect(JSON.stringify(packed)).not.toContain('SECRET')
+  expect(packed.files).toMatchObject({ more: 'u TXT a\\;b ;\n', 'n.csv': expect.stringContaining('rack #1') })
+  expect((await send({ ...COMMENTED, unused: 'SECRET' })).stored).toEqual(packed)
+  expect((await send(packed.files)).stored).toEqual(packed)
+})
+
+test('files with comments, and a stored revision of them, know the hash that they have without', async () => {
+  const { revision } = (await send(COMMENTED)).configuration
+  const own = await readConfiguration(write({ ...COMMENTED, 'windrose.yaml': MACHINE + COMMENTED['windrose.yaml'] }))
+  const stored = await readConfiguration(write({ 'ns1.yaml': MACHINE }), { revision: { files: COMMENTED } })
+  expect(own.configuration.revision).not.toBe(revision)
+  expect(stored.configuration.revision).toBe(own.configuration.revision)
+  expect([own, stored].map(({ configuration }) => configuration.bareRevision)).toEqual([revision, revision])
+})
+
+test('packing follows a link within the folder, and refuses one that leads out of it', async () => {
+  const file = write({ 'windrose.yaml': zone('records: z, steer_file: steer'), 'data/z': ZONE_FILE, 'data/steer': '' })
+  const [folder, outside] = [dirname(file), write({ key: 'SECRET' })]
+  symlinkSync('data/z', join(folder, 'z'))
+  symlinkSync('data/steer', join(folder, 'steer'))
+  expect((await packRevision(file)).files.z).toBe(ZONE_FILE)
+  rmSync(join(folder, 'steer'))
+  symlinkSync(outside, join(folder, 'steer'))
+  expect((await packRevision(file)).problems).toMatchObject([{ message: expect.stringContaining('which is outside') }])
+})
+
+test.each([
   [zone('records: missing'), 'cannot read'],
   [zone('records: ../outside.zone'), 'is outside'],
   [zone('records: windrose.yaml'), "the name of a revision's main file"],

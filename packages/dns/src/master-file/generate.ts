@@ -20,7 +20,12 @@ export function readGenerate(reading: Reading, open: OpenFile, entry: Entry): vo
     addError(reading, open, range, { message: `invalid range "${range.text}": ${bounds}`, hint: EXAMPLE })
     return
   }
-  reading.generated += Math.floor((bounds.stop - bounds.start) / bounds.step) + 1
+  const records = Math.floor((bounds.stop - bounds.start) / bounds.step) + 1
+  if (reading.countGenerated !== undefined) {
+    reading.countGenerated(records)
+    return
+  }
+  reading.generated += records
   if (reading.generated > GENERATED_MAX) {
     addError(reading, open, directive, { message: `$GENERATE makes more than ${GENERATED_MAX} records in this zone` })
     return

@@ -31,6 +31,7 @@ export function scanMasterFile(source: MasterFileSource, take: (record: FileRr) 
     lastTtl: undefined,
     isGuessReported: false,
     scratch: new Writer(new Uint8Array(RDATA_OCTETS_MAX)),
+    countGenerated: source.countGenerated,
     generated: 0,
   }
   readFile(reading, openFile(source, source.origin))
@@ -59,6 +60,8 @@ export interface MasterFileSource {
   readonly include?: Include
   /** Without it, names outside ASCII have the octets of the file. */
   readonly toAscii?: ToAscii
+  /** With it, $GENERATE makes no records, and only reports how many it would make. */
+  readonly countGenerated?: (records: number) => void
 }
 
 /** Files may include files to this depth. */

@@ -20,6 +20,7 @@ export interface Reading {
   /** Whether a warning has said that $TTL is missing. */
   isGuessReported: boolean
   readonly scratch: Writer
+  readonly countGenerated: ((records: number) => void) | undefined
   /** Records that $GENERATE has made. */
   generated: number
 }

@@ -46,13 +46,12 @@ export function readNetworkTable(
   if (octets.length > TABLE_OCTETS_MAX) {
     return { line: 1, problem: `the file is larger than ${TABLE_OCTETS_MAX >> 20} MiB; convert it to an MMDB file` }
   }
-  const { delimiter, columns, skipped, hasHeader } = start
+  const { delimiter, columns, skipped } = start
   const lines = plainSpaces(decodeText(octets)).split('\n').slice(skipped)
   if (lines.filter((line) => /^[^#]*\w/.test(line)).length > ROWS_MAX) {
     return { line: 1, problem: `the file has more than ${ROWS_MAX} networks; convert it to an MMDB file` }
   }
-  // Only in a geofeed may a comment follow the data (RFC 8805 section 2.1).
-  const hasInfixComments = !hasHeader && columns.sites === undefined
+  const hasInfixComments = isGeofeed(start)
   const records = split(lines.join('\n'), { delimiter, hasInfixComments }, (cells, line) =>
     rowOf(cells, columns, line + skipped),
   )
@@ -63,6 +62,28 @@ export function readNetworkTable(
 export function hasOnlySites(octets: Uint8Array, isSite: (cell: string) => boolean): boolean {
   const { columns = {} } = findStart(headOf(octets), isSite) ?? {}
   return columns.sites !== undefined && columns.country === undefined && columns.latitude === undefined
+}
+
+/** The text of a table without its comments, with the same rows on the same lines. Undefined if it is no table. */
+export function withoutTableComments(text: string, isSite: (cell: string) => boolean): string | undefined {
+  const start = findStart(text.slice(0, HEAD_OCTETS), isSite)
+  if (start === undefined) return undefined
+  const lines = text.split('\n')
+  const head = lines.slice(0, start.skipped).map((line) => (line.trimStart().startsWith('#') ? '' : line))
+  const { delimiter } = start
+  const blanks = `[^\\S\\n${delimiter}]*`
+  const quotedCell = `(?<![^\\n${delimiter}])${blanks}"[^"]*(?:""[^"]*)*"`
+  const comment = `${isGeofeed(start) ? '' : `(?<![^\\n])${blanks}`}#[^\\n]*`
+  const bare = lines
+    .slice(start.skipped)
+    .join('\n')
+    .replace(new RegExp(`(${quotedCell})|${comment}`, 'g'), '$1')
+  return [...head, ...(lines.length > start.skipped ? [bare] : [])].join('\n')
+}
+
+/** Only in a geofeed may a comment follow the data (RFC 8805 section 2.1). */
+function isGeofeed({ hasHeader, columns }: Start): boolean {
+  return !hasHeader && columns.sites === undefined
 }
 
 type Columns = Partial<Record<Column, number>>

@@ -1,7 +1,8 @@
 import type { RolloutBody } from '@windrose/api'
-import { readRevisionFiles } from '@windrose/config'
+import { type RevisionFiles, readRevisionFiles, revisionIn } from '@windrose/config'
 import { doneRollouts, headOf, type Rollout, type RolloutLedger, runningOf } from '@windrose/fleet'
 import { printableText } from '@windrose/health'
+import type { Compiled, CompileRefusal } from '@windrose/snapshot'
 import type { FastifyInstance } from 'fastify'
 import { authorOf } from '../control/access/caller.ts'
 import { addRoute } from '../control/add-route.ts'
@@ -15,22 +16,21 @@ type Parts = Pick<RunningParts, 'rollouts' | 'reloader'>
 
 /** The routes that start and list rollouts. They only start one: the servers finish it without the caller. */
 export function addRolloutRoutes(server: FastifyInstance, parts: Parts): void {
-  const { rollouts } = parts
+  const { rollouts, reloader } = parts
   addRoute(server, 'GET /api/v1/rollouts', async () => rollouts.list())
 
   addRoute(server, 'POST /api/v1/rollouts', async ({ files, parent, plan, reason, author }, reply, caller) => {
     refuseUnlessFree(rollouts, parent)
-    const revision = readRevisionFiles({ files })
-    if ('problem' in revision) throw new ApiError(400, revision.problem)
-    const packed = await compressRevision(revision)
-    if (packed.gzipped.length > PACKED_OCTETS_MAX) {
-      const sizes = `${packed.gzipped.length} bytes when compressed, the limit is ${PACKED_OCTETS_MAX}`
-      throw new ApiError(413, `the revision has ${sizes}: transfer large zones from a primary`)
-    }
+    const sent = readRevisionFiles({ files })
+    if ('problem' in sent) throw new ApiError(400, sent.problem)
+    await compress(sent)
+    // What is stored is what was compiled: the revision without comments and unused files.
+    const { contents, configuration, warnings } = orRefuse(await reloader.tryRevision(sent, true))
+    const packed = await compress(revisionIn(contents, configuration.file)!)
     const about = { author: authorOf(caller, author), reason, plan: printablePlan(plan) }
-    const begun = await begin(parts, { ...about, kind: 'apply', content: packed.hash }, parent, packed)
+    const begun = await begin(rollouts, { ...about, kind: 'apply', content: packed.hash }, parent, packed)
     reply.code(201)
-    return begun
+    return { ...begun, warnings: warnings.map(flattenProblem) }
   })
 
   addRoute(server, 'POST /api/v1/rollbacks', async ({ to, parent: named, reason, author }, reply, caller) => {
@@ -46,23 +46,33 @@ export function addRolloutRoutes(server: FastifyInstance, parts: Parts): void {
     if (content !== null && packed === undefined) {
       throw new ApiError(404, `this server does not have ${what}: ask another server, or apply its files again`)
     }
+    orRefuse(await reloader.tryRevision(packed?.revision))
     const about = { author: authorOf(caller, author), reason, plan: `Back to ${what}.` }
-    const begun = await begin(parts, { ...about, kind: 'rollback', content }, parent, packed)
+    const begun = await begin(rollouts, { ...about, kind: 'rollback', content }, parent, packed)
     reply.code(201)
     return begun
   })
 }
 
+/** Throws an ApiError if the result is too large. */
+async function compress(revision: RevisionFiles): Promise<PackedRevision> {
+  const packed = await compressRevision(revision)
+  if (packed.gzipped.length <= PACKED_OCTETS_MAX) return packed
+  const sizes = `${packed.gzipped.length} bytes when compressed, the limit is ${PACKED_OCTETS_MAX}`
+  throw new ApiError(413, `the revision has ${sizes}: transfer large zones from a primary`)
+}
+
+function orRefuse(tried: Compiled | CompileRefusal): Compiled {
+  if (!('refusal' in tried)) return tried
+  throw new ApiError(422, `${tried.refusal}; nothing has changed`, tried.problems.map(flattenProblem))
+}
+
 async function begin(
-  { rollouts, reloader }: Parts,
+  rollouts: Rollouts,
   asked: Parameters<Rollouts['begin']>[0],
   parent: string | null,
   packed: PackedRevision | undefined,
 ): Promise<RolloutBody> {
-  const tried = await reloader.tryRevision(packed?.revision)
-  if ('refusal' in tried) {
-    throw new ApiError(422, `${tried.refusal}; nothing has changed`, tried.problems.map(flattenProblem))
-  }
   // Compiling takes a while, and another rollout may have begun meanwhile.
   refuseUnlessFree(rollouts, parent)
   const id = await rollouts.begin(asked, packed)

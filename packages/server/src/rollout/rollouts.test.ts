@@ -77,6 +77,56 @@ test('calls are refused that are invalid, too large, stale, or come while a roll
   expect(saved()).toBeUndefined()
 })
 
+const withPath = (path) => ({
+  'windrose.yaml': `${FLEET.replace(/^checks:\n/m, `checks:\n  unused: { type: http, path: "${path}" }\n`)}# COMMENT\n`,
+  'gslb.zone': `${ZONE}; COMMENT\n`,
+})
+
+test('the server refuses a secret, warns of a possible one, and stores the revision that the plan names', async () => {
+  await open()
+  const plan = (files) => api.post('/api/v1/plan', { revision: { files } })
+  for (const send of [apply, plan]) {
+    const refused = await send(withPath('/?token=SECRET'))
+    expect([refused.statusCode, refused.body]).toEqual([422, expect.stringContaining('cannot hold a secret')])
+    expect(refused.body).not.toContain('SECRET')
+  }
+  const files = { ...withPath('/?code=1'), unused: 'COMMENT' }
+  const [planned, reply] = [await plan(files), await apply(files)]
+  for (const one of [planned, reply]) expect(one.json().warnings[0].message).toContain('may hold a secret')
+  await ended(reply)
+  await until(() => saved() !== undefined)
+  expect(JSON.stringify(saved())).not.toContain('COMMENT')
+  expect(server.served.current.compiled.configuration.revision).toBe(planned.json().after.revision)
+})
+
+test('a revision that an earlier release stored with a secret is served, and can be rolled back to', async () => {
+  await open()
+  const old = await compressRevision({ files: withPath('/?token=SECRET') })
+  const asked = { kind: 'apply', content: old.hash, author: '', reason: '', plan: '' } as const
+  const id = await server.rollouts.begin(asked, old)
+  await until(() => saved()?.files['windrose.yaml'].includes('SECRET'))
+  await ended(await apply(filesOf(61), id))
+  expect(await ended(await rollBack())).toMatchObject({ phase: 'done', content: old.hash })
+  expect(server.reloader.applied).toEqual(old.revision)
+})
+
+test("comments that a revision lacks are no change against the server's own files, in a plan or a reload", async () => {
+  await open()
+  const files = { ...filesOf(60), 'gslb.zone': `${ZONE}; a comment\n` }
+  files['windrose.yaml'] += /^geo:.*\n/m.exec(CONFIG)[0]
+  const writeZone = (text) => writeFileSync(join(server.directory, 'gslb.zone'), text)
+  writeZone(files['gslb.zone'])
+  await server.reloader.reload('api')
+  expect((await api.post('/api/v1/plan', { revision: { files } })).json()).toMatchObject({
+    settings: [],
+    changed: false,
+  })
+  await ended(await apply(files))
+  writeZone(`${ZONE}; another comment\n`)
+  const { warnings } = await server.reloader.reload('api')
+  expect(warnings.filter(({ message }) => message.includes('ignored'))).toEqual([])
+})
+
 test('a rollback is refused if the kept revision is damaged', async () => {
   await open()
   const first = await ended(await apply(filesOf(61)))

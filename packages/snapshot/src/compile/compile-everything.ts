@@ -34,7 +34,7 @@ export async function compileEverything(
     knownFiles,
     contents,
     problems,
-  } = await readConfiguration(file, { ...options, revision: known.revision })
+  } = await readConfiguration(file, { ...options, revision: known.revision, isSent: known.isSent })
   if (configuration === undefined || problems.some((problem) => problem.severity === 'error')) {
     return { refusal: countErrors(problems), problems: firstProblems(problems, file) }
   }

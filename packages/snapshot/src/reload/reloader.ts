@@ -77,10 +77,10 @@ export class Reloader {
     })
   }
 
-  /** Compiles a revision as `apply` would, and changes nothing. */
-  async tryRevision(revision: RevisionFiles | undefined): Promise<Compiled | CompileRefusal> {
+  /** Compiles a revision as `apply` would, and changes nothing. Of one that `isSent`, the result has what may be stored. */
+  async tryRevision(revision: RevisionFiles | undefined, isSent = false): Promise<Compiled | CompileRefusal> {
     const { files, queue } = this.#context
-    const prepared = await queue.alone(() => files.prepare(this.#inputs([], revision)))
+    const prepared = await queue.alone(() => files.prepare({ ...this.#inputs([], revision), isSent }))
     return 'refusal' in prepared ? prepared : prepared.compiled
   }
 
@@ -109,7 +109,8 @@ export class Reloader {
       const message = `the server cannot start again with this file: ${own.refusal}`
       return [{ ...warning, message, hint: 'run "windrose check" on it' }]
     }
-    if ([this.#ownRevision, revision].includes(own.compiled.configuration.revision)) return []
+    const { revision: ownRevision, bareRevision } = own.compiled.configuration
+    if (ownRevision === this.#ownRevision || bareRevision === compiled.configuration.bareRevision) return []
     const message = `the fleet settings of this file have changed, and are ignored: the applied revision ${revision} is served`
     return [{ ...warning, message, hint: 'use "windrose apply" on the file, or write "revisions: off"' }]
   }

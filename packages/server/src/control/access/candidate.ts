@@ -57,7 +57,7 @@ export function admitRevision(
   if ('problem' in revision) throw new ApiError(400, revision.problem)
   const isSent = (path: string): boolean => Object.hasOwn(revision.files, path)
   return {
-    files: { file: resolve(file), contents, revision },
+    files: { file: resolve(file), contents, revision, isSent: true },
     conceal: quoting((path) => caller?.role === 'administer' || isSent(path)),
   }
 }

@@ -1,0 +1,64 @@
+import { resolve } from 'node:path'
+import { withoutTableComments } from '@windrose/geo'
+import { masterTextOf, textOf } from '../files/file-content.ts'
+import type { FileReader } from '../files/file-reader.ts'
+import { relativeFile } from '../files/relative-file.ts'
+import { isYamlName, siteTest } from '../geo/read-network-csv.ts'
+import type { FileSettings } from '../read-file-settings.ts'
+import type { DocumentPath } from '../yaml/document-path.ts'
+import { sourceOf } from '../yaml/source-document.ts'
+import { blankComments } from './blank-machine-settings.ts'
+import { localFileTest } from './local-things.ts'
+import { fleetSettings } from './owners.ts'
+import { octetsOfText, REVISION_OCTETS_MAX } from './revision-files.ts'
+
+/**
+ * Returns a function that removes the comments of a zone file, steer file or file of networks, by its absolute path. Every line
+ * keeps its number and its meaning, and a file without comments keeps its octets.
+ */
+export function commentRemover(read: FileSettings): (path: string, octets: Uint8Array) => Uint8Array {
+  const { document, settings } = read
+  const removers = new Map<string, (text: string) => string>()
+  const add = (path: DocumentPath, name: unknown, remove: (text: string) => string): void => {
+    if (typeof name === 'string') removers.set(resolve(relativeFile(sourceOf(document, path).file, name)), remove)
+  }
+  for (const [apex, zone] of Object.entries(settings.zones)) {
+    add(['zones', apex, 'steer_file'], zone.steer_file, withoutSteerComments)
+  }
+  for (const [i, name] of settings.geo.networks.entries()) {
+    add(['geo', 'networks', i], name, (text) => {
+      const table = isYamlName(String(name)) ? undefined : withoutTableComments(text, siteTest(read))
+      return table ?? blankComments(text)
+    })
+  }
+  return (path, octets) => {
+    const remove = removers.get(path)
+    const text = remove === undefined ? masterTextOf(octets) : textOf(octets)
+    const bare = (remove ?? withoutMasterComments)(text)
+    return bare === text ? octets : octetsOfText(bare)
+  }
+}
+
+/** The hash that these files have as a revision. Files that are far too large for one are not searched for comments. */
+export function bareRevisionOf(read: FileSettings, reader: FileReader): string {
+  const [remove, isLocal] = [commentRemover(read), localFileTest(read)]
+  const settings = JSON.stringify(fleetSettings(read.settings))
+  return reader.revision(read.document.source.file, settings, (path, own) =>
+    isLocal(path) || own.length > 2 * REVISION_OCTETS_MAX ? own : remove(path, own),
+  )
+}
+
+export function withoutSteerComments(text: string): string {
+  return text.replace(/(?<!\S)#[^\n]*/g, '')
+}
+
+/**
+ * The semicolons stay, for the warning about text that one cuts off. So does an octet that is not UTF-8, because it decides how
+ * the rest of the file is read.
+ */
+export function withoutMasterComments(text: string): string {
+  return text.replace(/"[^"\\\n]*(?:\\[\s\S][^"\\\n]*)*"?|\\[^\n]|;[^\n]*/g, (found) => {
+    if (!found.startsWith(';')) return found
+    return /[\udc80-\udcff]/u.test(found) ? ';\udcff' : ';'
+  })
+}
