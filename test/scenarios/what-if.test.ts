@@ -81,10 +81,11 @@ describe('what-if commands with a running server', () => {
     expect([code, output]).toEqual([1, expect.stringContaining('unusable has no usable query: nothing was compared')])
   })
 
-  test('a replay whose names are in no zone fails, too', async () => {
+  test('a replay whose names are in no zone warns, prints its JSON and exits with 0', async () => {
     writeFileSync(path('foreign'), 'name,type\r\nwww.elsewhere.test,A\r\n')
-    const { code, output } = await server.verb('replay', path('foreign'), '-c', path('candidate.yaml'))
-    expect([code, output]).toEqual([1, expect.stringContaining('is for a name in your zones: nothing was compared')])
+    const { code, output } = await server.verb('replay', path('foreign'), '-c', path('candidate.yaml'), '--json')
+    expect([code, output]).toEqual([0, expect.stringMatching(/^warning: no query in .* is for a name in your zones$/m)])
+    expect(JSON.parse(/^\{.*\}$/ms.exec(output)![0])).toMatchObject({ queries: 1, outside: 1, changed: 0 })
   })
 
   test('clients get answers during a simulation', async () => {

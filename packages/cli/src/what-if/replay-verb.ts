@@ -36,9 +36,7 @@ export async function replay(
   for (const { line, reason } of body.badLines) say(`${file}:${line}: ${reason}`)
   if (body.badLinesLeftOut > 0) say(`and ${body.badLinesLeftOut} more lines that could not be read`)
   if (body.queries === 0) throw new CommandFailure(`${file} has no usable query: nothing was compared`)
-  if (body.outside === body.queries) {
-    throw new CommandFailure(`no query in ${file} is for a name in your zones: nothing was compared`)
-  }
+  if (body.outside === body.queries) say(`warning: no query in ${file} is for a name in your zones`)
   if (json) printJson(body)
   else print(replayText(body, file))
   return body.changed > 0 ? ExitCode.refused : ExitCode.done
