@@ -45,6 +45,21 @@ test.each([
   expect(show(readTime(text, { zone: 'utc' }))).toContain(why)
 })
 
+test('24:00 is the end of a day, also of the last one in a year', () => {
+  const ends = ['2027-03-04T24:00Z', '2027-12-31T24:00:00.000+01:00', '2027-02-29T24:00Z', '2027-03-04T24:00:01Z']
+  expect(ends.map((text) => show(readTime(text, { zone: 'required' })))).toEqual([
+    '2027-03-05T00:00:00.000Z',
+    '2027-12-31T23:00:00.000Z',
+    expect.stringContaining('there is no such day'),
+    expect.stringContaining('there is no such time of day'),
+  ])
+  const now = Date.parse('2027-03-04T12:00Z')
+  expect(['after', 'before'].map((side) => show(readTime('24:00', { zone: 'utc', [side]: now })))).toEqual([
+    '2027-03-05T00:00:00.000Z',
+    '2027-03-04T00:00:00.000Z',
+  ])
+})
+
 test('a date with slashes is read if only one order is possible', () => {
   const days = ['25/03/2027', '03/25/2027'].map((text) => show(readTime(text, { zone: 'utc' })))
   expect(days).toEqual(['2027-03-25T00:00:00.000Z', '2027-03-25T00:00:00.000Z'])

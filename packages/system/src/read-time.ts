@@ -43,8 +43,9 @@ function read(written: string, rules: TimeRules): number | string {
     found
   const hour = half === undefined ? Number(hours) : (Number(hours) % 12) + (half === 'pm' ? 12 : 0)
   const clock: Clock = [hour, Number(minutes), Number(seconds), Number(fraction.padEnd(3, '0').slice(0, 3))]
-  if (Number(hours) > (half === undefined ? 23 : 12) || clock[1] > 59 || clock[2] > 59)
-    return 'there is no such time of day'
+  // In ISO 8601, 24:00 is the end of a day.
+  const lastHour = half !== undefined ? 12 : clock.slice(1).some(Boolean) ? 23 : 24
+  if (Number(hours) > lastHour || clock[1] > 59 || clock[2] > 59) return 'there is no such time of day'
   const named = name === undefined ? undefined : ZONES.get(name)
   if (name !== undefined && named === undefined) return 'write the time zone as Z, or as an offset such as +01:00'
   if (Number(zoneHours) > 14 || Number(zoneMinutes) > 59) return 'there is no such time zone'
@@ -113,8 +114,9 @@ function nearestDay(clock: Clock, offset: number | undefined, { after, before }:
 }
 
 function toTime([year, month, day]: Day, clock: Clock, offset: number | undefined): number | string {
-  const wall = new Date(Date.UTC(year, month - 1, day, ...clock))
+  const wall = new Date(Date.UTC(year, month - 1, day))
   if (wall.getUTCMonth() !== month - 1 || wall.getUTCFullYear() !== year) return 'there is no such day'
+  wall.setUTCHours(...clock)
   if (offset !== undefined) return wall.getTime() - offset * MINUTE_MS
   // The offsets of the day before and after differ if clocks are changed.
   const offsets = [-1, 1].map((days) => new Date(wall.getTime() + days * 1440 * MINUTE_MS).getTimezoneOffset())
