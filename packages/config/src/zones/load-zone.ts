@@ -17,6 +17,7 @@ import { buildKey } from '../files/build-key.ts'
 import type { MasterFile } from '../files/file-reader.ts'
 import { relativeFile } from '../files/relative-file.ts'
 import { asciiName } from '../values/ascii-host.ts'
+import { findChangedRecords } from './changed-records.ts'
 import { replacedBy } from './compile-transfer.ts'
 import { LeftOutRecords } from './left-out-records.ts'
 
@@ -117,25 +118,30 @@ function buildZone({ reader }: Pick<Compilation, 'reader'>, inputs: ZoneInputs):
   const { apex, file, steered, isTransferred, signing, position, check } = inputs
   const builder = new ZoneBuilder(inputs, Math.ceil(file.size / LINE_OCTETS))
   const included: [string, string][] = []
+  let mayHaveChanged = file.literalText() !== undefined
   const include = boundedInclude((name, from) => {
     const found = reader.readMaster(relativeFile(from, name))
     if ('problem' in found) return found
     included.push([found.file, found.digest])
+    mayHaveChanged ||= found.literalText() !== undefined
     return { file: found.file, text: found.text() }
   })
   const isReplaced = replacedBy(isTransferred ? steered : [])
   const keyRecords: FileRr[] = []
   const leftOut = new LeftOutRecords(inputs)
-  const ofFile = scanMasterFile(
-    { file: file.file, text: file.text(), origin: apex, include, toAscii: asciiName },
-    (record) => {
-      if (signing !== undefined && isKeyRecord(record)) keyRecords.push(withKeyTtl(copyRecord(record)))
-      else if (!isReplaced(record) && !leftOut.takes(record)) builder.add(record)
-    },
-  )
+  const toAscii = (name: string): string => {
+    const ascii = asciiName(name)
+    mayHaveChanged ||= ascii !== name
+    return ascii
+  }
+  const ofFile = scanMasterFile({ file: file.file, text: file.text(), origin: apex, include, toAscii }, (record) => {
+    if (signing !== undefined && isKeyRecord(record)) keyRecords.push(withKeyTtl(copyRecord(record)))
+    else if (!isReplaced(record) && !leftOut.takes(record)) builder.add(record)
+  })
   // After an error the records are incomplete, and checks would report the missing ones as well.
   const syntaxError = ofFile.find(({ severity }) => severity === 'error')
   if (syntaxError !== undefined) return { problems: [...ofFile, ...builder.abandon()], syntaxError }
+  if (mayHaveChanged) ofFile.push(...findChangedRecords(reader, file, apex))
   for (const record of keyRecords) builder.add(record)
   for (const record of signing === undefined ? [] : signerRecords(signing, keyRecords, position)) builder.add(record)
   const built = builder.build()

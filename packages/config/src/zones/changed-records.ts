@@ -1,0 +1,48 @@
+import { type FileRr, type Name, type Problem, printRr, scanMasterFile } from '@windrose/dns'
+import { boundedInclude } from '../files/bounded-include.ts'
+import type { FileReader, MasterFile } from '../files/file-reader.ts'
+import { relativeFile } from '../files/relative-file.ts'
+import { asciiName } from '../values/ascii-host.ts'
+
+/**
+ * Warns of each record that a zone file does not have if it is read literally, as release b7b9a8c8 did. Since then, names in
+ * Unicode get their xn-- form, characters that look like a space separate words, and a lone CR ends a line.
+ *
+ * It reads the file twice and keeps all records, so call it only for a file that has such text.
+ */
+export function findChangedRecords(reader: Pick<FileReader, 'readMaster'>, file: MasterFile, apex: Name): Problem[] {
+  const sourceOf = (textOf: (file: MasterFile) => string) => {
+    const include = boundedInclude((name, from) => {
+      const found = reader.readMaster(relativeFile(from, name))
+      return 'problem' in found ? found : { file: found.file, text: textOf(found) }
+    })
+    return { file: file.file, text: textOf(file), origin: apex, include }
+  }
+  const before = new Map<string, number>()
+  const count = ({ owner, rtype, ttl, rdata }: FileRr, change: number): number => {
+    const key = `${rtype} ${ttl} ${Buffer.concat([owner, rdata]).toString('latin1')}`
+    const records = (before.get(key) ?? 0) + change
+    before.set(key, records)
+    return records
+  }
+  const literal = sourceOf((one) => one.literalText() ?? one.text())
+  // A file that was refused has no former meaning.
+  if (scanMasterFile(literal, (record) => count(record, 1)).some(({ severity }) => severity === 'error')) return []
+  const warnings: Problem[] = []
+  scanMasterFile({ ...sourceOf((one) => one.text()), toAscii: asciiName }, (record) => {
+    if (count(record, -1) < 0 && warnings.length < WARNINGS_MAX) warnings.push(warningOf(record))
+  })
+  return warnings
+}
+
+/** One $TTL behind a lone CR changes every record after it. */
+const WARNINGS_MAX = 100
+
+function warningOf(record: FileRr): Problem {
+  const text = printRr(record).replaceAll('\t', ' ')
+  const hint = text.includes('xn--')
+    ? 'a name in Unicode gets its xn-- form: write that form, or keep the former name with escapes such as \\195\\188'
+    : 'a no-break space now counts as a space, a zero-width space is dropped, and a lone CR ends a line: remove it, or put the text in quotes'
+  const message = `this record has changed its meaning since release b7b9a8c8: it is now ${text}`
+  return { severity: 'warning', position: record.position, message, hint }
+}
