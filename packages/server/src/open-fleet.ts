@@ -19,6 +19,7 @@ import { startProberThread } from './prober/prober-thread.ts'
 import { COMMIT, VERSION } from './process/version.ts'
 import { readCheckedFile, writeCheckedFile } from './state/checked-file.ts'
 import { obtainServerName } from './state/server-name.ts'
+import { SpareInstructions } from './state/spare-instructions.ts'
 import { followKeys } from './zones/follow-keys.ts'
 
 export interface OpenedFleet {
@@ -53,6 +54,7 @@ export function openFleet(
   )
   const clock = new LivedClock(() => performance.now())
   const file = join(stateDir, STATE_FILE)
+  const spare = new SpareInstructions(stateDir)
   let isOwn = saved === undefined
   const fleet: Fleet = new Fleet(
     {
@@ -71,6 +73,7 @@ export function openFleet(
       saved: saved ?? readState(file, log) ?? earlierState(stateDir, watched),
       save: async (state) => {
         if (isOwn) await writeCheckedFile(file, STATE_FORMAT, state)
+        if (isOwn) await spare.save(state)
       },
       log,
       ...counts,
@@ -80,6 +83,7 @@ export function openFleet(
     },
     watched,
   )
+  spare.restore(fleet, log)
   const timer = setInterval(() => void fleet.beat(), BEAT_MS).unref()
   void fleet.beat()
   let stopped: Promise<void> | undefined
