@@ -50,7 +50,7 @@ async function prepare(program: string, tour: Tour): Promise<Stored> {
       await play(stage, 'prepare', steps, facts)
       await stage.stopDaemons()
     }
-    refuseResults(facts, /^(exit [^0]|status [^2]|no answer$|not logged$)/)
+    refuseResults(facts, /^(exit [^0]|status [^2]|rcode [^0]|no answer$|not logged$)/)
     const names = tour.prepare.flat().flatMap(({ remember = {} }) => Object.keys(remember))
     return {
       at: new Date().toISOString(),

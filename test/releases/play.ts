@@ -1,17 +1,25 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { exchangeUdp } from '@windrose/dns-client'
+import { composeUpdate } from '../../packages/server/src/testing/update-messages.ts'
 import { eventually } from '../support/processes.ts'
 import { type Facts, typeOf, valuesIn } from './facts.ts'
 import type { Step } from './release.ts'
 import { addRoutes } from './schema-facts.ts'
 import type { Stage } from './stage.ts'
 
-/** The exit code or HTTP status of a step, and its output. */
+/** The exit code, HTTP status or DNS response code of a step, and its output. */
 interface Outcome {
   readonly result: string
   readonly text: string
+  readonly cookie?: string
 }
+
+const NO_ANSWER: Outcome = { result: 'no answer', text: '' }
+
+/** Requests and commands that may be repeated. */
+const READING = /^(GET|status|query|top|history|\w+ list) /
 
 /** The time in which a scene waits for facts that only appear after some probes and beats. */
 const PATIENCE_MS = 40_000
@@ -35,13 +43,17 @@ export async function play(
       stage.daemons.push(stage.spawn(step.start))
       continue
     }
+    if (step.copy !== undefined) {
+      stage.copy(...(step.copy.split(' ') as [string, string]))
+      continue
+    }
     const subject = subjectOf(scene, step)
-    const isReading = step.log !== undefined || /^GET |^(status|query) /.test(step.call ?? step.run ?? '')
+    const isReading = step.log !== undefined || READING.test(step.call ?? step.run ?? '')
     for (;;) {
       const startedAt = Date.now()
       const outcome = await settle(stage, step, storedToken)
       for (const [name, pattern] of Object.entries(step.remember ?? {})) {
-        stage.values.set(name, new RegExp(pattern).exec(outcome.text)?.[1] ?? 'nothing')
+        stage.values.set(name, new RegExp(pattern).exec(outcome.cookie ?? outcome.text)?.[1] ?? 'nothing')
       }
       record(facts, subject, step, outcome)
       if (!isReading || !isOwed(subject) || patienceMs <= 0) break
@@ -51,8 +63,8 @@ export async function play(
   }
 }
 
-function subjectOf(scene: string, { run, call, log, port, note }: Step): string {
-  const action = run ?? call ?? `log ${Object.values(log!).join(' ')}`
+function subjectOf(scene: string, { run, call, update, log, port, note }: Step): string {
+  const action = run ?? call ?? update ?? `log ${Object.values(log!).join(' ')}`
   const remark = note ?? port
   return `${scene}, ${action}${remark === undefined ? '' : ` (${remark})`}`
 }
@@ -64,6 +76,7 @@ async function settle(stage: Stage, step: Step, token: string | undefined): Prom
     const ended = stage.daemons.find(({ process }) => process.exitCode !== null)
     if (ended !== undefined) throw new Error(`windrose ${ended.process.spawnargs.slice(2).join(' ')}: ${ended.output}`)
     if (step.run !== undefined) return run(stage, step.run)
+    if (step.update !== undefined) return update(stage, step.update)
     return step.call === undefined ? Promise.resolve(findLogLine(stage, step.log!)) : call(stage, step, token)
   }
   return eventually(look, ({ text }) => until.test(text))
@@ -82,15 +95,27 @@ async function call(stage: Stage, step: Step, storedToken: string | undefined): 
   const [method, path] = stage.fill(step.call!).split(' ') as [string, string]
   const token = step.token ?? (method === 'GET' ? '' : (storedToken ?? readToken(stage)))
   const headers = new Headers(token ? { authorization: `Bearer ${stage.fill(token)}` } : {})
+  for (const [name, value] of Object.entries(step.headers ?? {})) headers.set(name, stage.fill(value))
   if (step.body !== undefined) headers.set('content-type', 'application/json')
   const body = step.body === undefined ? null : stage.fill(JSON.stringify(step.body))
   const url = `http://127.0.0.1:${stage.values.get(step.port ?? 'control')}${path}`
   try {
     const response = await fetch(url, { method, headers, body })
-    return { result: `status ${response.status}`, text: await response.text() }
+    const [cookie] = response.headers.getSetCookie()
+    return { result: `status ${response.status}`, text: await response.text(), ...(cookie && { cookie }) }
   } catch {
-    return { result: 'no answer', text: '' }
+    return NO_ANSWER
   }
+}
+
+/** nsupdate cannot be used: it would sign with the real time. */
+function update(stage: Stage, line: string): Promise<Outcome> {
+  const [keyFile, zone, ...change] = line.split(' ') as [string, string, ...string[]]
+  const key = readFileSync(join(stage.folder, keyFile), 'utf8')
+  const { packet } = composeUpdate([change.join(' ')], { key, zone: `${zone}.`, timeMs: stage.now() })
+  const read = (octets: Buffer): Outcome => ({ result: `rcode ${octets[3]! & 0x0f}`, text: '' })
+  const server = { address: '127.0.0.1', port: Number(stage.values.get('dns')) }
+  return exchangeUdp(server, { compose: () => packet, read, waitsMs: [30_000, 30_000, 60_000] }).catch(() => NO_ANSWER)
 }
 
 /** The first line of any daemon that has these fields. Each value is a regular expression for the whole field. */
@@ -104,14 +129,16 @@ function findLogLine({ daemons }: Stage, wanted: Readonly<Record<string, string>
   return { result: line === undefined ? 'not logged' : 'logged', text: line ?? '' }
 }
 
-function record(facts: Facts, subject: string, { call = '', keep = {}, count = [] }: Step, outcome: Outcome): void {
+function record(facts: Facts, subject: string, step: Step, outcome: Outcome): void {
+  const { call = '', keep = {}, count = [], unsteady = [] } = step
   facts.add(subject, outcome.result)
   if (call === 'GET /metrics') addMetrics(facts, subject, outcome.text)
   else if (call.endsWith('/openapi.json')) addRoutes(facts, JSON.parse(outcome.text))
   else {
     for (const [path, value] of valuesIn(readJson(outcome.text))) {
+      if (unsteady.some((field) => path.startsWith(`${field}.`) || path.startsWith(`${field}[`))) continue
       // A field that is null in one run may have a value in the next.
-      facts.add(subject, path, ...(value === null ? [] : [typeOf(value)]))
+      facts.add(subject, path, ...(value === null || unsteady.includes(path) ? [] : [typeOf(value)]))
       if (count.includes(path)) facts.add(subject, path, `${(value as unknown[]).length} items`)
       const fields = keep[path]
       if (fields === undefined) continue

@@ -22,21 +22,27 @@ export interface Scene {
   readonly steps: readonly Step[]
 }
 
-/** Exactly one of `start`, `run`, `call` and `log` is set. */
+/** Exactly one of `start`, `copy`, `run`, `call`, `update` and `log` is set. */
 export interface Step {
   readonly start?: string
+  /** `FROM TO` */
+  readonly copy?: string
   readonly run?: string
   readonly call?: string
+  /** `KEY_FILE ZONE add www A 192.0.2.1` */
+  readonly update?: string
   readonly log?: Readonly<Record<string, string>>
   /** Tells apart steps that are otherwise equal. */
   readonly note?: string
   readonly port?: string
   readonly body?: unknown
   readonly token?: string
+  readonly headers?: Readonly<Record<string, string>>
   readonly until?: string
   readonly remember?: Readonly<Record<string, string>>
   readonly keep?: Readonly<Record<string, readonly string[]>>
   readonly count?: readonly string[]
+  readonly unsteady?: readonly string[]
 }
 
 /** `stored.yaml`: what the release left behind. */

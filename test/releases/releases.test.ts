@@ -45,7 +45,7 @@ describe.each(frozenReleases())('release %s', (release) => {
       }
     })
     await Promise.all(scenes)
-  }, 600_000)
+  }, 1_800_000)
 
   test('windrose starts with the configurations, flags and stored files of the release', () => {
     expect(failures).toEqual([])

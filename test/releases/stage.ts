@@ -1,4 +1,4 @@
-import { copyFileSync, mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
+import { copyFileSync, mkdirSync, mkdtempSync, renameSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { gzipSync } from 'node:zlib'
@@ -8,10 +8,10 @@ import { ROOT } from '../source-files.ts'
 import { Origin } from '../support/origins.ts'
 import { Running } from '../support/processes.ts'
 import { RELEASES, type Scene, type Stored, type Text, type Tour } from './release.ts'
-import { restoreStore, toOctets } from './stored.ts'
+import { restoreStore, toOctets, withChecksum } from './stored.ts'
 
 /** Placeholders for free ports on 127.0.0.1. Nothing listens on `closed`. */
-const PORTS = ['dns', 'control', 'agent', 'origin', 'primary', 'primaryControl', 'closed']
+const PORTS = ['dns', 'control', 'agent', 'origin', 'primary', 'primaryControl', 'peer', 'peerControl', 'closed']
 /** A scene begins this long after the release stored its files, whatever the date is. */
 const LATER_MS = 60_000
 
@@ -60,6 +60,19 @@ export class Stage {
     return text.replace(/\{\{(\w+)\}\}/g, (placeholder, name: string) => this.values.get(name) ?? placeholder)
   }
 
+  /** The time of the processes, in epoch milliseconds. */
+  now(): number {
+    return Date.now() - this.#shiftMs
+  }
+
+  /** Replaces a file at once: a server may be reading it. */
+  copy(from: string, to: string): void {
+    const file = join(this.folder, to)
+    mkdirSync(dirname(file), { recursive: true, mode: 0o700 })
+    copyFileSync(join(this.folder, from), `${file}.new`)
+    renameSync(`${file}.new`, file)
+  }
+
   /** Starts windrose with arguments that are separated by spaces. */
   spawn(line: string): Running {
     const env = {
@@ -87,7 +100,7 @@ export class Stage {
     const file = join(this.folder, name)
     mkdirSync(dirname(file), { recursive: true, mode: 0o700 })
     const isScript = typeof text === 'string' && text.startsWith('#!')
-    const content = typeof text === 'string' ? this.fill(text) : toOctets(text)
+    const content = typeof text === 'string' ? withChecksum(this.fill(text)) : toOctets(text)
     writeFileSync(file, name.endsWith('.gz') ? gzipSync(content) : content, { mode: isScript ? 0o700 : 0o600 })
     return file
   }

@@ -1,4 +1,5 @@
 import { isUtf8 } from 'node:buffer'
+import { createHash } from 'node:crypto'
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
@@ -17,10 +18,25 @@ export function dumpFiles(folder: string): Stored['files'] {
     names.map((name) => {
       const octets = readFileSync(join(folder, name))
       const text = toText(name.endsWith('.gz') ? gunzipSync(octets) : octets)
-      return [name, typeof text === 'string' ? text.replaceAll(folder, '{{folder}}') : text]
+      return [name, typeof text === 'string' ? withoutFolder(text, folder) : text]
     }),
   )
 }
+
+/** The checksum in the first line of a state file covers the path, so it becomes a placeholder too. */
+function withoutFolder(text: string, folder: string): string {
+  if (!text.includes(folder)) return text
+  return text.replaceAll(folder, '{{folder}}').replace(/^[0-9a-f]{64}\n/, CHECKSUM_LINE)
+}
+
+/** Fills in the checksum of a state file, the way that the frozen releases computed it. */
+export function withChecksum(text: string): string {
+  if (!text.startsWith(CHECKSUM_LINE)) return text
+  const body = text.slice(CHECKSUM_LINE.length)
+  return `${createHash('sha256').update(body.trimEnd()).digest('hex')}\n${body}`
+}
+
+const CHECKSUM_LINE = '{{checksum}}\n'
 
 /** All keys as commands, which any version of Redis accepts, unlike the output of DUMP. They do not expire. */
 export async function dumpStore(redis: RedisServer): Promise<Stored['store']> {
