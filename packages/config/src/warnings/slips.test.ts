@@ -90,6 +90,11 @@ test.each([
   expect(messagesOf(await readWritten({ 'windrose.yaml': yaml, zone: `${zone}${line}\n` }))).toEqual([])
 })
 
+test('a text that only looks like the signature of a transfer is served', async () => {
+  const { zones } = await read(YAML, 'a TXT "ANY" "TSIG"')
+  expect([...zoneRecords(zones[0])].map(printRr)).toContain('a.example.org. 3600 IN TXT "ANY" "TSIG"')
+})
+
 test('an export of Cloudflare gets one warning for all its automatic TTLs', async () => {
   const zone = `;; purposes ONLY and MUST be edited before use\n${ZONE_FILE}a\t1\tIN\tA\t192.0.2.1\nb\t1\tIN\tA\t192.0.2.2\n`
   expect(messagesOf(await readWritten({ 'windrose.yaml': YAML, zone }))).toEqual([

@@ -15,7 +15,7 @@ import { addError, addWarning, type OpenFile, type Reading } from './reading.ts'
 export function readRecord(reading: Reading, open: OpenFile, entry: Entry): void {
   const { words } = entry
   // dig prints the signature of a transfer among its records.
-  if (words[2]?.text === 'ANY' && words[3]?.text === 'TSIG') return
+  if (words[1]?.text === '0' && words[2]?.text === 'ANY' && words[3]?.text === 'TSIG') return
   const owner = entry.isIndented ? lastOwner(reading, open, entry) : readOwner(reading, open, words[0]!)
   const head = readHead(reading, open, entry)
   if (head === undefined) return
