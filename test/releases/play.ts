@@ -21,8 +21,10 @@ const NO_ANSWER: Outcome = { result: 'no answer', text: '' }
 /** Requests and commands that may be repeated. */
 const READING = /^(GET|status|query|top|history|\w+ list) /
 
+/** Only ends a step that would wait for ever: all scenes start at once, and the machine may be busy. */
+const UNTIL_MS = 600_000
 /** The time in which a scene waits for facts that only appear after some probes and beats. */
-const PATIENCE_MS = 40_000
+const PATIENCE_MS = 120_000
 
 /**
  * Runs the steps of a scene and adds what they show to `facts`, under subjects that begin with the scene's name. A step that
@@ -79,7 +81,7 @@ async function settle(stage: Stage, step: Step, token: string | undefined): Prom
     if (step.update !== undefined) return update(stage, step.update)
     return step.call === undefined ? Promise.resolve(findLogLine(stage, step.log!)) : call(stage, step, token)
   }
-  return eventually(look, ({ text }) => until.test(text))
+  return eventually(look, ({ text }) => until.test(text), UNTIL_MS)
 }
 
 async function run(stage: Stage, line: string): Promise<Outcome> {

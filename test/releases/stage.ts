@@ -12,6 +12,7 @@ import { restoreStore, toOctets, withChecksum } from './stored.ts'
 
 /** Placeholders for free ports on 127.0.0.1. Nothing listens on `closed`. */
 const PORTS = ['dns', 'control', 'agent', 'origin', 'primary', 'primaryControl', 'peer', 'peerControl', 'closed']
+const PRELOADS = ['shift-clock.cjs', 'same-priority.cjs']
 /** A scene begins this long after the release stored its files, whatever the date is. */
 const LATER_MS = 60_000
 
@@ -80,7 +81,7 @@ export class Stage {
       // The default state directory.
       STATE_DIRECTORY: join(this.folder, 'scratch'),
       CLOCK_SHIFT_MS: `${this.#shiftMs}`,
-      NODE_OPTIONS: `--require ${JSON.stringify(join(RELEASES, 'shift-clock.cjs'))}`,
+      NODE_OPTIONS: PRELOADS.map((file) => `--require ${JSON.stringify(join(RELEASES, file))}`).join(' '),
     }
     const args = this.fill(line).trim().split(/\s+/)
     return new Running(process.execPath, [this.#program, ...args], { cwd: this.folder, env })
