@@ -49,6 +49,13 @@ test.each([
   expect(await changesIn(text)).toEqual([])
 })
 
+test('a $GENERATE that only the former reading has makes no records', async () => {
+  // If it ran, its invalid addresses would make the former reading a refused one, without warnings.
+  expect(await changesIn(';\ra TXT (\n$GENERATE 1-999 g$ A 192.0.2.$\n;\r)')).toEqual([
+    expect.stringContaining('zone:9 a.example.org. 3600 IN TXT "$GENERATE"'),
+  ])
+})
+
 test('check lists at most 100 changed records of a zone', async () => {
   expect(await changesIn('$GENERATE 1-200 ü$ TXT x')).toHaveLength(100)
 })

@@ -1,4 +1,4 @@
-import { type FileRr, type Name, type Problem, printRr, scanMasterFile } from '@windrose/dns'
+import { type FileRr, type MasterFileSource, type Name, type Problem, printRr, scanMasterFile } from '@windrose/dns'
 import { boundedInclude } from '../files/bounded-include.ts'
 import type { FileReader, MasterFile } from '../files/file-reader.ts'
 import { relativeFile } from '../files/relative-file.ts'
@@ -8,10 +8,10 @@ import { asciiName } from '../values/ascii-host.ts'
  * Warns of each record that a zone file does not have if it is read literally, as release b7b9a8c8 did. Since then, names in
  * Unicode get their xn-- form, characters that look like a space separate words, and a lone CR ends a line.
  *
- * It reads the file twice and keeps all records, so call it only for a file that has such text.
+ * It reads the file several times and keeps all records, so call it only for a file that has such text.
  */
 export function findChangedRecords(reader: Pick<FileReader, 'readMaster'>, file: MasterFile, apex: Name): Problem[] {
-  const sourceOf = (textOf: (file: MasterFile) => string) => {
+  const sourceOf = (textOf: (file: MasterFile) => string): MasterFileSource => {
     const include = boundedInclude((name, from) => {
       const found = reader.readMaster(relativeFile(from, name))
       return 'problem' in found ? found : { file: found.file, text: textOf(found) }
@@ -26,10 +26,13 @@ export function findChangedRecords(reader: Pick<FileReader, 'readMaster'>, file:
     return records
   }
   const literal = sourceOf((one) => one.literalText() ?? one.text())
+  const present = { ...sourceOf((one) => one.text()), toAscii: asciiName }
+  // The limits of $GENERATE were checked for the present reading only.
+  const former = countGenerated(literal) > countGenerated(present) ? { ...literal, countGenerated: () => {} } : literal
   // A file that was refused has no former meaning.
-  if (scanMasterFile(literal, (record) => count(record, 1)).some(({ severity }) => severity === 'error')) return []
+  if (scanMasterFile(former, (record) => count(record, 1)).some(({ severity }) => severity === 'error')) return []
   const warnings: Problem[] = []
-  scanMasterFile({ ...sourceOf((one) => one.text()), toAscii: asciiName }, (record) => {
+  scanMasterFile(present, (record) => {
     if (count(record, -1) < 0 && warnings.length < WARNINGS_MAX) warnings.push(warningOf(record))
   })
   return warnings
@@ -37,6 +40,15 @@ export function findChangedRecords(reader: Pick<FileReader, 'readMaster'>, file:
 
 /** One $TTL behind a lone CR changes every record after it. */
 const WARNINGS_MAX = 100
+
+function countGenerated(source: MasterFileSource): number {
+  let sum = 0
+  const add = (records: number): void => {
+    sum += records
+  }
+  scanMasterFile({ ...source, countGenerated: add }, () => {})
+  return sum
+}
 
 function warningOf(record: FileRr): Problem {
   const text = printRr(record).replaceAll('\t', ' ')
