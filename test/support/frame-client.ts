@@ -10,13 +10,13 @@ const [AF_PACKET, SOCK_RAW, SOL_PACKET, SO_RCVBUFFORCE] = [17, 3, 263, 33]
 const [PACKET_AUXDATA, PACKET_IGNORE_OUTGOING, TP_STATUS_VLAN_VALID] = [8, 23, 0x10]
 const ROOM = 4096
 
-/** Sends and receives whole frames on eth0 of the present namespace (packet(7)). */
+/** Sends and receives whole frames on an interface of the present namespace (packet(7)). */
 export class FrameClient {
   readonly #libc: Libc
   readonly #fd: number
   readonly #arena: Arena
 
-  constructor(libc: Libc) {
+  constructor(libc: Libc, name = 'eth0') {
     this.#libc = libc
     this.#arena = new Arena(new SharedArrayBuffer(arenaOctets(ROOM)), ROOM, libc.addressOf)
     const fd = libc.socket(AF_PACKET, SOCK_RAW | SOCK_CLOEXEC, 0)
@@ -26,7 +26,7 @@ export class FrameClient {
       setOption(libc, fd, { level: SOL_PACKET, name, value: 1 })
     // struct sockaddr_ll, for all protocols.
     const address = sharedOctets(20)
-    new Uint32Array(address.buffer).set([AF_PACKET | (0x0300 << 16), readInterface(libc, 'eth0')!.index])
+    new Uint32Array(address.buffer).set([AF_PACKET | (0x0300 << 16), readInterface(libc, name)!.index])
     if (libc.bind(fd, libc.addressOf(address), address.length) < 0) throw new Error(`bind: errno ${libc.errno()}`)
   }
 

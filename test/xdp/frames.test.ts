@@ -148,7 +148,9 @@ describeAsRoot('AF_XDP on an interface with two queues', () => {
 
   test('an interface that is removed is a problem in status', async () => {
     await network.server.run('ip link del eth0')
-    const { transport, problems } = await eventually(server.status, (status) => status.problems.length > 0)
+    const { transport, problems } = await eventually(server.status, (status) =>
+      status.problems.some(({ message }) => message.includes('was removed')),
+    )
     expect(transport).toEqual({ name: 'mmsg', reason: 'AF_XDP is not in use on eth0' })
     expect(problems).toMatchObject([
       { kind: 'xdp_unused', subject: 'eth0', message: expect.stringContaining('was removed') },

@@ -1,7 +1,8 @@
-import { readdirSync, readFileSync, readlinkSync } from 'node:fs'
+import { closeSync, readdirSync, readFileSync, readlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { pathToFileURL } from 'node:url'
+import { connectUnix, receiveWithSockets, sendWithSockets } from '@windrose/answering'
 import { addresses, dig } from '../support/dig.ts'
 import { endProcess, eventually, isAlive } from '../support/processes.ts'
 import { SupervisorSocket } from '../support/supervisor-socket.ts'
@@ -105,6 +106,19 @@ describeAsRoot('a server with AF_XDP', () => {
     expect(lost).toBe(0)
   })
 
+  test('gives a successor that does not know the maps of routes only the descriptors that it knows', async () => {
+    server = await startWired(network, 'xdp: [eth0]')
+    const { libc } = network
+    const over = connectUnix(libc, join(server.folder, 'state/takeover'), 120_000)!
+    sendWithSockets(libc, over, Buffer.from(`${JSON.stringify({ ask: 'sockets', pid: 1, xdp: true })}\n`), [])
+    const { fds } = receiveWithSockets(libc, over, 1)!
+    const { xdp } = JSON.parse(Buffer.from(receiveWithSockets(libc, over, 2 ** 16)!.text).toString())
+    const kinds = fds.map((fd) => /bpf.link|bpf-map|socket|memfd/.exec(readlinkSync(`/proc/self/fd/${fd}`))![0])
+    for (const fd of [over, ...fds]) closeSync(fd)
+    expect(Object.keys(xdp[0])).toEqual(['format', 'name', 'index', 'link', 'addresses', 'sockets', 'queues'])
+    expect(kinds.join(' ')).toMatch(/^(socket )+bpf.link bpf-map bpf-map socket memfd$/)
+  })
+
   test('loses only the fatal query when a thread crashes, and the sockets answer until it is back', async () => {
     server = await startWired(network, 'xdp: [eth0]', { node: FATAL_NAME })
     await untilOverXdp()
@@ -183,7 +197,7 @@ describeAsRoot('a server with AF_XDP', () => {
       }
     })
     const flags = ofXdp.map((fd) => /flags:\s+(\d+)/.exec(readFileSync(`${folder}/fdinfo/${fd}`, 'utf8'))![1]!)
-    expect(flags.map((octal) => Number.parseInt(octal, 8) & 0o2000000)).toEqual(Array(4).fill(0o2000000))
+    expect(flags.map((octal) => Number.parseInt(octal, 8) & 0o2000000)).toEqual(Array(6).fill(0o2000000))
   })
 
   test('says that a change of server.xdp needs a restart, and gives up capabilities that it never needed', async () => {
@@ -228,12 +242,15 @@ describeAsRoot('a server with AF_XDP', () => {
   test('says why it cannot use an interface that is missing, unfit or taken, and serves over sockets', async () => {
     const other = await startWired(network, 'xdp: [eth0]', { listen: () => [`0.0.0.0:${PORT + 1}`] })
     successors.push(other.running.process.pid!)
-    await network.server.run('ip link add br0 type bridge; ip link add small mtu 400 type veth')
-    server = await startWired(network, 'xdp: [eth9, lo, br0, eth0, small]')
+    await network.server.run(
+      'ip link add br0 type bridge; ip link add br1 type bridge; ip link add small master br1 mtu 400 type veth',
+    )
+    server = await startWired(network, 'xdp: [eth9, lo, br0, br1, eth0, small]')
     expect(await refusals()).toEqual([
       'AF_XDP is not in use on eth9, sockets answer instead: there is no such interface; "ip link" lists them',
       expect.stringMatching(/on lo.*not an Ethernet interface/),
       expect.stringMatching(/on br0.*its driver does not support XDP/),
+      expect.stringMatching(/on br1.*stacked on other interfaces; name small in server.xdp/),
       expect.stringMatching(/on eth0.*it has another XDP program/),
       expect.stringMatching(/on small.*its MTU is 400; raise it to 560/),
     ])

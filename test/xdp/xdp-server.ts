@@ -39,8 +39,8 @@ export async function startWired(
   return Object.assign(server, { status, counted })
 }
 
-export function openFrameClient(network: VethPair): Promise<FrameClient> {
-  return network.client.within(() => new FrameClient(network.libc))
+export function openFrameClient(network: VethPair, name?: string): Promise<FrameClient> {
+  return network.client.within(() => new FrameClient(network.libc, name))
 }
 
 /** An ordinary query from the client, or what `changes` make of it. */

@@ -1,8 +1,9 @@
 import { WORKER_CELLS, WorkerCell } from '@windrose/answering/threads/worker-cells'
 import { attachXdp } from '@windrose/answering/transport/xdp/attachment'
-import { enterSocket, replaceKeys } from '@windrose/answering/transport/xdp/bpf'
-import { filterKeys, Key } from '@windrose/answering/transport/xdp/filter-keys'
+import { enterSocket } from '@windrose/answering/transport/xdp/bpf'
+import { FilterMaps } from '@windrose/answering/transport/xdp/filter-maps'
 import { BATCH_OCTETS } from '@windrose/answering/transport/xdp/frame-batch'
+import { networkReader } from '@windrose/answering/transport/xdp/network/network-reader'
 import { readInterface } from '@windrose/answering/transport/xdp/network-interface'
 import { XdpLoop } from '@windrose/answering/transport/xdp/xdp-loop'
 import { mapXdpSocket } from '@windrose/answering/transport/xdp/xdp-socket'
@@ -17,12 +18,13 @@ nameThread(libc, 'xdp-0')
 
 const attachment = await attachXdp(libc, name)
 if ('problem' in attachment) throw new Error(`${name}: ${attachment.problem}`)
-const { mac, mtu } = readInterface(libc, name)!
+const { mtu } = readInterface(libc, name)!
 const socket = attachment.queues[0]!
 const cells = new Int32Array(new SharedArrayBuffer(WORKER_CELLS * 4))
 cells[WorkerCell.mtu] = mtu
 const mappings = mapXdpSocket(libc, socket, [])
-const keys = filterKeys([{ address, family: 4, port: Number(port) }], [{ address, netmask: '255.255.255.255' }], mac!)
-replaceKeys(libc, attachment.addresses, Key.octets, keys)
+const network = networkReader(libc, [{ address, family: 4, port: Number(port) }])()
+if (network instanceof Error) throw network
+new FilterMaps(libc, attachment).takeQueries(network)
 enterSocket(libc, attachment.sockets, 0, socket.fd)
 new XdpLoop({ ...ECHOING, libc, fd: socket.fd, mappings, batch: new SharedArrayBuffer(BATCH_OCTETS), cells }).run()

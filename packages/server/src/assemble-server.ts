@@ -94,10 +94,12 @@ function surviveErrors(log: Logger, problems: Problems): () => void {
 }
 
 function reportXdp(problems: Problems, unused: readonly XdpRefusal[]): void {
-  const found = unused.map(({ name, problem }) => ({
+  const found = unused.map(({ name, problem, isPartial }) => ({
     level: 'warn' as const,
     subject: name,
-    message: `AF_XDP is not in use on ${name}, sockets answer instead: ${problem}`,
+    message: isPartial
+      ? `AF_XDP takes only some queries on ${name}, sockets answer the others: ${problem}`
+      : `AF_XDP is not in use on ${name}, sockets answer instead: ${problem}`,
   }))
   problems.set('xdp_unused', found)
 }

@@ -5,8 +5,11 @@ import type { SavedFleet } from '@windrose/fleet'
 
 /** Requests of another process to the running server, each a line of JSON. */
 export type HandOverRequest =
-  /** The server sends its socket descriptors, with `xdp` also those of AF_XDP, then a HandOverState, and keeps answering. */
-  | ({ readonly ask: 'sockets'; readonly pid: number; readonly xdp?: boolean } & Build)
+  /**
+   * The server sends its socket descriptors, then a HandOverState, and keeps answering. With `xdp` it adds the descriptors of
+   * AF_XDP, and with `xdpRouting` also those of their `routing`.
+   */
+  | ({ readonly ask: 'sockets'; readonly pid: number; readonly xdp?: boolean; readonly xdpRouting?: boolean } & Build)
   /** The requesting process answers queries now: the server sends its last HandOverState and ends. */
   | { readonly ask: 'end' }
   /** The requesting process cannot take over. */

@@ -52,8 +52,7 @@ export async function offerHandOver(offer: Offer): Promise<() => void> {
         { event: 'takeover_begun', pid, version, commit },
         `windrose ${printBuild(next)} (pid ${pid}) is taking over`,
       )
-      // A release that does not know them would keep them open for ever.
-      give(offer, socket, request.xdp === true ? (offer.xdp ?? []) : [])
+      give(offer, socket, knownTo(request, offer.xdp ?? []))
     }
   }
 
@@ -141,6 +140,15 @@ export async function offerHandOver(offer: Offer): Promise<() => void> {
     if (!isReplaced) rmSync(path, { force: true })
     closeSync(Number(path.split('/')[4]))
   }
+}
+
+/** A release would keep descriptors that it does not know open for ever, or take them for others. */
+function knownTo(
+  request: Extract<HandOverRequest, { ask: 'sockets' }>,
+  xdp: readonly XdpAttachment[],
+): readonly XdpAttachment[] {
+  if (request.xdp !== true) return []
+  return request.xdpRouting === true ? xdp : xdp.map(({ routing: _, ...known }) => known)
 }
 
 function give({ libc, sockets, state }: Offer, socket: Socket, xdp: readonly XdpAttachment[]): void {

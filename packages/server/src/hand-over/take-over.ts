@@ -34,7 +34,7 @@ export interface Predecessor extends Build {
 export async function findPredecessor(libc: Libc, stateDir: string): Promise<Predecessor | undefined> {
   const over = connect(libc, stateDir)
   if (over === undefined) return undefined
-  sendWithSockets(libc, over, line({ ask: 'sockets', pid: process.pid, xdp: true, ...BUILD }), [])
+  sendWithSockets(libc, over, line({ ask: 'sockets', pid: process.pid, xdp: true, xdpRouting: true, ...BUILD }), [])
   const fds: number[] = []
   for (let isMore = true; isMore; ) {
     const received = receiveWithSockets(libc, over, 1)

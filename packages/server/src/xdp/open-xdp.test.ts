@@ -11,7 +11,11 @@ test('a successor uses the attachments that it wants and understands, and closes
   const closed: number[] = []
   const libc = { close: (fd: number) => closed.push(fd) } as unknown as Libc
   const own = ['eth0', 'eth1', 'eth2'].map((name) => ({ name, problem: 'no rights' }))
-  const inherited = [attachment('eth0', 10), attachment('eth1', 20, XDP_FORMAT + 1), attachment('eth3', 30)]
+  const inherited = [
+    attachment('eth0', 10, XDP_FORMAT - 1),
+    attachment('eth1', 20, XDP_FORMAT + 1),
+    attachment('eth3', 30),
+  ]
   expect(inheritXdp(libc, own, inherited)).toEqual([
     inherited[0],
     { name: 'eth1', problem: 'this release needs a restart to use it' },

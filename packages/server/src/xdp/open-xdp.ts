@@ -71,7 +71,7 @@ export function inheritXdp(libc: Libc, own: XdpInterfaces, inherited: readonly X
   const interfaces = own.map((one) => {
     const other = 'problem' in one ? inherited.find(({ name }) => name === one.name) : undefined
     if (other === undefined) return one
-    return other.format === XDP_FORMAT ? other : { name: one.name, problem: 'this release needs a restart to use it' }
+    return other.format <= XDP_FORMAT ? other : { name: one.name, problem: 'this release needs a restart to use it' }
   })
   for (const fd of inherited.filter((one) => !interfaces.includes(one)).flatMap(descriptorsOf)) libc.close(fd)
   return interfaces

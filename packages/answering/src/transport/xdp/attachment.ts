@@ -3,11 +3,15 @@ import { getSystemErrorName } from 'node:util'
 import type { Libc } from '@windrose/system'
 import { SocketError } from '../../sockets/udp-socket.ts'
 import { createMap, linkProgram, loadProgram, MapType } from './bpf.ts'
+import { Detour, DetourReason } from './detours.ts'
 import { composeFilter } from './filter.ts'
 import { KEYS_MAX, Key } from './filter-keys.ts'
+import { ROUTE_KEYS_MAX, Route, RouteKey } from './filter-routes.ts'
+import { listLinks, whyNoCard } from './network/links.ts'
+import { withNetlink } from './network/netlink.ts'
 import { readInterface } from './network-interface.ts'
 import { ReceiveRings, SendRings } from './rings.ts'
-import { type Mapping, mapXdpSocket, openXdpSocket, type XdpSocket } from './xdp-socket.ts'
+import { type Mapping, mapXdpSocket, openXdpSocket, QUEUES_MAX, type XdpSocket } from './xdp-socket.ts'
 
 /**
  * The filter on one interface and a socket for each queue, as descriptors. Creating them needs capabilities, using them does not.
@@ -22,6 +26,8 @@ export interface XdpAttachment {
   /** The filter's maps. */
   readonly addresses: number
   readonly sockets: number
+  /** The filter of format 1 has none, and would send every answer back the way that its query came. */
+  readonly routing?: { readonly routes: number; readonly detours: number }
   readonly queues: readonly XdpSocket[]
 }
 
@@ -29,33 +35,41 @@ export interface XdpAttachment {
 export interface XdpRefusal {
   readonly name: string
   readonly problem: string
+  /** AF_XDP takes some of its queries. */
+  readonly isPartial?: boolean
 }
 
 /** What became of each interface in `server.xdp`. */
 export type XdpInterfaces = readonly (XdpAttachment | XdpRefusal)[]
 
-/** Changes with the filter, its keys or the rings: a process can use only attachments of its own format. */
-export const XDP_FORMAT = 1
-/** Queries on further queues go to the ordinary sockets. */
-const QUEUES_MAX = 256
+/** Changes with the filter, its maps or the rings. A process can hold attachments of its own format and of earlier ones. */
+export const XDP_FORMAT = 2
 
 /** Attaches the filter, which takes nothing yet, and opens the sockets. */
 export async function attachXdp(libc: Libc, name: string): Promise<XdpAttachment | XdpRefusal> {
   const found = readInterface(libc, name)
   if (found === undefined) return { name, problem: 'there is no such interface; "ip link" lists them' }
-  if (found.mac === undefined) return { name, problem: 'it is not an Ethernet interface' }
+  if (!found.isEthernet) return { name, problem: 'it is not an Ethernet interface' }
   const { index } = found
   const count = Math.min(found.queues, QUEUES_MAX)
   const opened: number[] = []
   const keep = (fd: number): number => opened[opened.push(fd) - 1]!
   try {
-    const addresses = keep(createMap(libc, MapType.hash, Key.octets, KEYS_MAX))
-    const sockets = keep(createMap(libc, MapType.xdpSockets, 4, count))
-    const link = keep(attachFilter(libc, composeFilter(addresses, sockets), index))
+    const links = withNetlink(libc, listLinks)
+    const card = links.find((one) => one.index === index)
+    const problem = card && whyNoCard(card, links)
+    if (problem !== undefined) return { name, problem }
+    const addresses = keep(createMap(libc, MapType.hash, Key.octets, 4, 2 * KEYS_MAX))
+    const sockets = keep(createMap(libc, MapType.xdpSockets, 4, 4, count))
+    const routing = {
+      routes: keep(createMap(libc, MapType.longestPrefix, RouteKey.octets, Route.octets, ROUTE_KEYS_MAX)),
+      detours: keep(createMap(libc, MapType.array, 4, Detour.octets, Object.keys(DetourReason).length)),
+    }
+    const link = keep(attachFilter(libc, composeFilter(index, { addresses, sockets, ...routing }), index))
     const queues: XdpSocket[] = []
     for (let queue = 0; queue < count; queue++) queues.push(await openXdpSocket(libc, index, queue, opened))
     for (const socket of queues) prepareRings(libc, socket)
-    return { format: XDP_FORMAT, name, index, link, addresses, sockets, queues }
+    return { format: XDP_FORMAT, name, index, link, addresses, sockets, routing, queues }
   } catch (error) {
     for (const fd of opened) libc.close(fd)
     return { name, problem: explainXdp(error) }
@@ -66,15 +80,17 @@ export function attachmentsOf(interfaces: XdpInterfaces): readonly XdpAttachment
   return interfaces.filter((one) => 'link' in one)
 }
 
-export function descriptorsOf({ link, addresses, sockets, queues }: XdpAttachment): readonly number[] {
-  return [link, addresses, sockets, ...queues.flatMap(({ fd, frames }) => [fd, frames])]
+export function descriptorsOf({ link, addresses, sockets, routing, queues }: XdpAttachment): readonly number[] {
+  const more = routing === undefined ? [] : [routing.routes, routing.detours]
+  return [link, addresses, sockets, ...more, ...queues.flatMap(({ fd, frames }) => [fd, frames])]
 }
 
 /** An attachment of another process, with the numbers that its descriptors have in this one. */
 export function renumber(attachment: XdpAttachment, own: (fd: number) => number): XdpAttachment {
-  const { link, addresses, sockets } = attachment
+  const { link, addresses, sockets, routing } = attachment
   const queues = attachment.queues.map(({ fd, frames }) => ({ fd: own(fd), frames: own(frames) }))
-  return { ...attachment, link: own(link), addresses: own(addresses), sockets: own(sockets), queues }
+  const more = routing && { routing: { routes: own(routing.routes), detours: own(routing.detours) } }
+  return { ...attachment, link: own(link), addresses: own(addresses), sockets: own(sockets), ...more, queues }
 }
 
 function attachFilter(libc: Libc, code: Uint8Array, index: number): number {
@@ -105,6 +121,7 @@ export function explainXdp(error: unknown): string {
 
 function adviceFor({ call, errno }: SocketError): string {
   const { EPERM, EACCES, EBUSY, EEXIST } = constants.errno
+  if (call.includes('netlink')) return 'the sandbox must allow AF_NETLINK'
   if (call.startsWith('locking')) return 'too little memory may be locked; grant CAP_IPC_LOCK and restart'
   if (errno === EPERM || errno === EACCES) {
     return 'the process lacks the rights; grant CAP_BPF, CAP_PERFMON, CAP_NET_ADMIN, CAP_NET_RAW and CAP_IPC_LOCK, and restart'

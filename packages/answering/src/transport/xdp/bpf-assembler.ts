@@ -18,7 +18,7 @@ interface Instruction {
 export type BpfCode = Instruction | string | readonly BpfCode[]
 
 const SIZES = { 4: 0x00, 2: 0x08, 1: 0x10, 8: 0x18 } as const
-const OPERATIONS = { '+=': 0x07, '-=': 0x17, '&=': 0x57, '>>=': 0x77, '=': 0xb7 } as const
+const OPERATIONS = { '+=': 0x07, '-=': 0x17, '&=': 0x57, '<<=': 0x67, '>>=': 0x77, '=': 0xb7 } as const
 const CONDITIONS = { '==': 0x15, '>': 0x25, '>=': 0x35, '&': 0x45, '!=': 0x55 } as const
 const FROM_REGISTER = 0x08
 

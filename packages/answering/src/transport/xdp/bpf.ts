@@ -7,11 +7,15 @@ import { INSTRUCTION_OCTETS } from './bpf-assembler.ts'
  * says otherwise.
  */
 
-export const MapType = { hash: 1, xdpSockets: 17 } as const
+export const MapType = { hash: 1, array: 2, longestPrefix: 11, xdpSockets: 17 } as const
 
-/** Returns the descriptor of a new map, whose values have four octets. */
-export function createMap(libc: Libc, type: number, keyOctets: number, entries: number): number {
-  return need(libc, 'creating a BPF map', bpf(libc, Command.createMap, [type, keyOctets, 4, entries]))
+/** Values by their keys, both in hexadecimal digits. */
+export type MapEntries = ReadonlyMap<string, string>
+
+/** Returns the descriptor of a new map. */
+export function createMap(libc: Libc, type: number, keyOctets: number, valueOctets: number, entries: number): number {
+  const flags = type === MapType.longestPrefix ? NO_PREALLOCATION : 0
+  return need(libc, 'creating a BPF map', bpf(libc, Command.createMap, [type, keyOctets, valueOctets, entries, flags]))
 }
 
 /** Loads an XDP program and returns its descriptor. It accepts frames in several buffers, as drivers demand for large MTUs. */
@@ -39,23 +43,44 @@ export function removeSocket(libc: Libc, map: number, queue: number): void {
   bpf(libc, Command.delete, [map, 0, wordOf(queue)])
 }
 
-/** Makes a map hold exactly these keys, given in hexadecimal digits. Those that it already has stay throughout. */
-export function replaceKeys(libc: Libc, map: number, keyOctets: number, keys: ReadonlySet<string>): void {
-  const present = new Set<string>()
-  const next = Buffer.alloc(keyOctets)
-  let last = new Uint8Array(0)
-  while (bpf(libc, Command.nextKey, [map, 0, last, next]) === 0) {
-    present.add(next.toString('hex'))
-    last = Uint8Array.from(next)
+/** Makes a map hold exactly `entries`. Keys that it already has stay throughout. `before` is what it holds, if that is known. */
+export function replaceEntries(
+  libc: Libc,
+  map: number,
+  keyOctets: number,
+  entries: MapEntries,
+  before: MapEntries | undefined,
+): void {
+  for (const key of before?.keys() ?? listKeys(libc, map, keyOctets)) {
+    if (!entries.has(key)) bpf(libc, Command.delete, [map, 0, Buffer.from(key, 'hex')])
   }
-  for (const key of present) if (!keys.has(key)) bpf(libc, Command.delete, [map, 0, Buffer.from(key, 'hex')])
-  for (const key of keys) {
-    if (present.has(key)) continue
-    need(libc, 'adding an address', bpf(libc, Command.update, [map, 0, Buffer.from(key, 'hex'), wordOf(1)]))
+  for (const [key, value] of entries) {
+    if (before?.get(key) === value) continue
+    const fields = [map, 0, Buffer.from(key, 'hex'), Buffer.from(value, 'hex')]
+    need(libc, 'writing to a BPF map', bpf(libc, Command.update, fields))
   }
 }
 
-const Command = { createMap: 0, update: 2, delete: 3, nextKey: 4, loadProgram: 5, createLink: 28 } as const
+/** A value of an array. */
+export function readValue(libc: Libc, map: number, index: number, octets: number): Buffer {
+  const value = Buffer.alloc(octets)
+  need(libc, 'reading a BPF map', bpf(libc, Command.lookUp, [map, 0, wordOf(index), value]))
+  return value
+}
+
+function listKeys(libc: Libc, map: number, keyOctets: number): string[] {
+  const keys: string[] = []
+  const next = Buffer.alloc(keyOctets)
+  let last = new Uint8Array(0)
+  while (bpf(libc, Command.nextKey, [map, 0, last, next]) === 0) {
+    keys.push(next.toString('hex'))
+    last = Uint8Array.from(next)
+  }
+  return keys
+}
+
+const Command = { createMap: 0, lookUp: 1, update: 2, delete: 3, nextKey: 4, loadProgram: 5, createLink: 28 } as const
+const NO_PREALLOCATION = 1
 const SYS_BPF: number = process.arch === 'arm64' ? 280 : 321
 const PROGRAM_TYPE_XDP = 6
 const ATTACH_XDP = 37

@@ -13,7 +13,9 @@ import {
   loadMap,
   store,
 } from './bpf-assembler.ts'
+import { Detour, DetourReason } from './detours.ts'
 import { Key } from './filter-keys.ts'
+import { HOPS_MAX, Hop, Otherwise, Route, RouteKey } from './filter-routes.ts'
 import {
   Ethernet,
   EtherType,
@@ -27,29 +29,36 @@ import {
   TAGS_MAX,
   Udp,
 } from './frame.ts'
+import { VLAN_ID_BITS } from './network/links.ts'
+
+/** Descriptors of the maps: see `filterKeys`, `filterRoutes` and `Detour`. `sockets` has an AF_XDP socket for each queue. */
+type Maps = Readonly<Record<'addresses' | 'routes' | 'detours' | 'sockets', number>>
 
 /**
  * The XDP program, which sees every frame of the interface before the kernel does. It takes a frame only if it is a flawless,
  * ordinary query, and never drops one. Whatever is unusual goes on to the kernel, which answers, counts or drops it as it always
  * does. So there is no second IP stack here that could differ from the first.
- *
- * `addresses` and `sockets` are the descriptors of its maps: see `filterKeys`, and an AF_XDP socket for each queue.
  */
-export function composeFilter(addresses: number, sockets: number): Uint8Array {
+export function composeFilter(interfaceIndex: number, { addresses, routes, detours, sockets }: Maps): Uint8Array {
   return assemble([
     [compute(CONTEXT, '=', 'r1'), load(4, AT, CONTEXT, Context.data), load(4, END, CONTEXT, Context.dataEnd)],
-    steps(SOURCE, 0, 8).map((at) => store(8, STACK, at, 0)),
+    // An interface may pass its program on to a card that joins it later. Our sockets would drop the frames of that card.
+    [load(4, 'r1', CONTEXT, Context.interface), passIf('r1', '!=', interfaceIndex)],
+    steps(NEIGHBOUR, 0, 8).map((at) => store(8, STACK, at, 0)),
     ethernet(),
     [jumpIf('r1', '==', asLoaded(EtherType.ipv6), 'ipv6'), passIf('r1', '!=', asLoaded(EtherType.ipv4))],
     [ipv4(), jump('udp')],
     ['ipv6', ipv6()],
     ['udp', udp()],
     [lookUp(addresses, DESTINATION), passIf('r0', '==', 0)],
+    [load(4, 'r1', 'r0', 0), store(4, STACK, ROUTE + RouteKey.group, 'r1')],
     [lookUp(addresses, SOURCE), passIf('r0', '!=', 0)],
     udpChecksum(),
-    // While the queue has no socket, the result is the third argument.
-    ['take', loadMap('r1', sockets), load(4, 'r2', CONTEXT, Context.queue), compute('r3', '=', XDP_PASS)],
-    [call(Helper.redirectMap), EXIT],
+    ['route', route(routes)],
+    ['take', take(sockets)],
+    ['other route', store(4, STACK, REASON, DetourReason.route), jump('detour')],
+    ['wrong sum', store(4, STACK, REASON, DetourReason.checksum)],
+    ['detour', countDetour(detours)],
     ['pass', compute('r0', '=', XDP_PASS), EXIT],
   ])
 }
@@ -60,15 +69,24 @@ const AT = 'r7'
 const END = 'r8'
 /** The sum for the UDP checksum. */
 const SUM = 'r9'
+/** After the checksum: the MAC address that the response goes to. */
+const NEXT_HOP = 'r9'
 const STACK = 'r10'
 /** Where the two keys are on the stack. */
 const DESTINATION = -32
 const SOURCE = -64
+/** The key of the route ends with the address in SOURCE. */
+const ROUTE = SOURCE + Key.address - RouteKey.address
+/** The DetourReason, and the VLAN IDs and source MAC address of the frame, as a Hop has them. */
+const REASON = ROUTE - 4
+const TAGS = ROUTE - 8
+const NEIGHBOUR = ROUTE - 16
 
 /** struct xdp_md. */
-const Context = { data: 0, dataEnd: 4, queue: 16 } as const
+const Context = { data: 0, dataEnd: 4, interface: 12, queue: 16 } as const
 const Helper = { mapLookup: 1, redirectMap: 51 } as const
 const XDP_PASS = 2
+const XDP_REDIRECT = 4
 const OPCODE_BITS = 0x78
 
 /** Leaves the type in r1. */
@@ -77,18 +95,17 @@ function ethernet(): BpfCode {
     load(2, 'r1', AT, Ethernet.type),
     jumpIf('r1', '==', asLoaded(EtherType.vlan), `tag ${tag}`),
     jumpIf('r1', '!=', asLoaded(EtherType.outerVlan), 'type'),
-    [`tag ${tag}`, compute(AT, '+=', TAG_OCTETS)],
+    [`tag ${tag}`, load(2, 'r1', AT, Ethernet.type + 2), fromNetworkOrder('r1')],
+    [compute('r1', '&=', 2 ** VLAN_ID_BITS - 1), compute('r2', '<<=', VLAN_ID_BITS), compute('r2', '+=', 'r1')],
+    compute(AT, '+=', TAG_OCTETS),
   ]
   return [
     need(Ethernet.octets + TAGS_MAX * TAG_OCTETS),
     // The response would go to a whole group.
     [load(1, 'r1', AT, Ethernet.source), passIf('r1', '&', 1)],
-    [
-      copy(4, Ethernet.destination, DESTINATION + Key.mac),
-      copy(2, Ethernet.destination + 4, DESTINATION + Key.mac + 4),
-    ],
-    steps(0, TAGS_MAX, 1).map(skipTag),
-    ['type', load(2, 'r1', AT, Ethernet.type), compute(AT, '+=', Ethernet.octets)],
+    [copyMac(Ethernet.destination, DESTINATION + Key.mac), copyMac(Ethernet.source, NEIGHBOUR)],
+    [compute('r2', '=', 0), steps(0, TAGS_MAX, 1).map(skipTag)],
+    ['type', store(4, STACK, TAGS, 'r2'), load(2, 'r1', AT, Ethernet.type), compute(AT, '+=', Ethernet.octets)],
   ]
 }
 
@@ -101,7 +118,7 @@ function ipv4(): BpfCode {
     reachesEnd(Ipv4.length, 0),
     // No client has an address of "this network", loopback, multicast or broadcast.
     [load(1, 'r1', AT, Ipv4.source), passIf('r1', '==', 0), passIf('r1', '==', 127), passIf('r1', '>=', 224)],
-    [compute(SUM, '=', 0), steps(0, Ipv4.octets, 4).map((at) => addToSum(4, at)), needRightSum()],
+    [compute(SUM, '=', 0), steps(0, Ipv4.octets, 4).map((at) => addToSum(4, at)), needRightSum('pass')],
     noteAddresses(4, Ipv4.source, 4),
     compute(AT, '+=', Ipv4.octets),
   ]
@@ -139,14 +156,55 @@ function udpChecksum(): BpfCode {
   return [
     // Only IPv4 may go without.
     [load(2, 'r1', AT, Udp.checksum), jumpIf('r1', '!=', 0, 'sum')],
-    [load(4, 'r1', STACK, DESTINATION + Key.family), jumpIf('r1', '==', 4, 'take'), jump('pass')],
+    [load(4, 'r1', STACK, DESTINATION + Key.family), jumpIf('r1', '==', 4, 'route'), jump('pass')],
     ['sum', addToSum(2, Udp.length), compute(SUM, '+=', asLoaded(PROTOCOL_UDP))],
     // The kernel accepts only loops that visibly end.
     compute('r3', '=', (Udp.octets + QUERY_MAX) / 4),
     ['word', addIfLeft(4, 'half'), compute('r3', '-=', 1), jumpIf('r3', '>', 0, 'word')],
     ['half', addIfLeft(2, 'octet')],
     ['octet', addIfLeft(1, 'summed')],
-    ['summed', needRightSum()],
+    ['summed', needRightSum('wrong sum')],
+  ]
+}
+
+/** Goes on only if the response can leave by this card, with the tags of the query. Sets NEXT_HOP. */
+function route(routes: number): BpfCode {
+  const needTags = (hop: number, otherwise: string): BpfCode => [
+    [load(4, 'r1', STACK, TAGS), load(4, 'r2', 'r0', hop + Hop.tagBits), compute('r1', '&=', 'r2')],
+    [load(4, 'r2', 'r0', hop + Hop.tags), jumpIf('r1', '!=', 'r2', otherwise)],
+  ]
+  const takeIfFrom = (hop: number): BpfCode => [
+    [load(8, 'r1', 'r0', hop + Hop.mac), jumpIf('r1', '!=', NEXT_HOP, `not ${hop}`)],
+    [needTags(hop, `not ${hop}`), jump('take'), `not ${hop}`],
+  ]
+  return [
+    store(4, STACK, ROUTE + RouteKey.bits, 8 * (RouteKey.octets - RouteKey.group)),
+    [lookUp(routes, ROUTE), passIf('r0', '==', 0), load(8, NEXT_HOP, STACK, NEIGHBOUR)],
+    steps(Route.hops, Route.hops + HOPS_MAX * Hop.octets, Hop.octets).map(takeIfFrom),
+    [load(4, 'r3', 'r0', Route.otherwise), passIf('r3', '==', Otherwise.resolve)],
+    [jumpIf('r3', '==', Otherwise.detour, 'other route'), needTags(Route.hops, 'other route')],
+    [jumpIf('r3', '==', Otherwise.sendBack, 'take'), load(8, NEXT_HOP, 'r0', Route.hops + Hop.mac)],
+  ]
+}
+
+/** Ends the program. The thread sends the response to the frame's source, so that becomes NEXT_HOP, unless the kernel gets the frame. */
+function take(sockets: number): BpfCode {
+  return [
+    // While the queue has no socket, the result is the third argument.
+    [loadMap('r1', sockets), load(4, 'r2', CONTEXT, Context.queue), compute('r3', '=', XDP_PASS)],
+    [call(Helper.redirectMap), passIf('r0', '!=', XDP_REDIRECT)],
+    [load(4, AT, CONTEXT, Context.data), need(Ethernet.octets), store(4, AT, Ethernet.source, NEXT_HOP)],
+    [compute(NEXT_HOP, '>>=', 32), store(2, AT, Ethernet.source + 4, NEXT_HOP), EXIT],
+  ]
+}
+
+/** Cores may overwrite each other's counts, which are only compared roughly. */
+function countDetour(detours: number): BpfCode {
+  const note = (from: number, to: number): BpfCode => [load(4, 'r1', STACK, SOURCE + from), store(4, 'r0', to, 'r1')]
+  return [
+    [lookUp(detours, REASON), passIf('r0', '==', 0)],
+    [steps(0, 16, 4).map((at) => note(Key.address + at, Detour.address + at)), note(Key.family, Detour.family)],
+    [load(4, 'r1', 'r0', Detour.count), compute('r1', '+=', 1), store(4, 'r0', Detour.count, 'r1')],
   ]
 }
 
@@ -168,9 +226,9 @@ function reachesEnd(offset: number, omitted: number): BpfCode {
 }
 
 /** Folds the sum to 16 bits, which must all be set (RFC 1071). The order of octets does not matter for that. */
-function needRightSum(): BpfCode {
+function needRightSum(otherwise: string): BpfCode {
   const fold = [compute('r1', '=', SUM), compute('r1', '>>=', 16), compute(SUM, '&=', 0xffff), compute(SUM, '+=', 'r1')]
-  return [fold, fold, fold, fold, passIf(SUM, '!=', 0xffff)]
+  return [fold, fold, fold, fold, jumpIf(SUM, '!=', 0xffff, otherwise)]
 }
 
 /** Leaves what it has added in r1. */
@@ -188,6 +246,10 @@ function need(octets: number): BpfCode {
 
 function copy(size: 2 | 4, offset: number, toStack: number): BpfCode {
   return [load(size, 'r1', AT, offset), store(size, STACK, toStack, 'r1')]
+}
+
+function copyMac(offset: number, toStack: number): BpfCode {
+  return [copy(4, offset, toStack), copy(2, offset + 4, toStack + 4)]
 }
 
 function passIf(left: BpfRegister, condition: Parameters<typeof jumpIf>[1], right: BpfRegister | number): BpfCode {

@@ -1,15 +1,16 @@
-import { networkInterfaces } from 'node:os'
 import type { Libc } from '@windrose/system'
 import type { AnsweringThread } from '../../threads/answering-thread.ts'
-import type { ListenAddress } from '../../threads/thread-data.ts'
 import type { ThreadSupervisor } from '../../threads/thread-supervisor.ts'
 import { WorkerCell } from '../../threads/worker-cells.ts'
 import { explainXdp, type XdpAttachment } from './attachment.ts'
-import { removeSocket, replaceKeys } from './bpf.ts'
-import { filterKeys, Key } from './filter-keys.ts'
-import { headersBefore, QUERY_MAX } from './frame.ts'
+import { removeSocket } from './bpf.ts'
+import { type Bypass, DetourWatch } from './detours.ts'
+import { FilterMaps } from './filter-maps.ts'
 import { BATCH_OCTETS, heldQueries } from './frame-batch.ts'
-import { carriesVlans, type NetworkInterface, readInterface } from './network-interface.ts'
+import type { MachineNetwork } from './network/network-reader.ts'
+import { type NetworkInterface, readInterface } from './network-interface.ts'
+import { findObstacle, findUnservedQueues } from './obstacles.ts'
+import { ReceiveRings } from './rings.ts'
 import { lockRings, type Mapping, mapXdpSocket, type SocketMappings, type XdpSocket, xdpDrops } from './xdp-socket.ts'
 
 const XDP_THREAD = new URL('./xdp-thread.js', import.meta.url)
@@ -26,20 +27,24 @@ export interface XdpOrder {
   warmUp: boolean
 }
 
-/** The threads of one interface. Keeps them and the filter up to date with the interface and the addresses of the machine. */
+/** The threads of one interface. Keeps them and the filter up to date with the machine's network. */
 export class InterfaceThreads {
   readonly attachment: XdpAttachment
-  /** Why the filter takes nothing at the moment. */
-  problem: string | undefined
+  /** Why the sockets answer ordinary queries at the moment. */
+  bypass: Bypass | undefined
   readonly #libc: Libc
   readonly #mapped: Mapping[] = []
   readonly #queues = new Map<AnsweringThread, XdpOrder>()
-  /** The keys that this process has given to the filter, joined. */
-  #keys: string | undefined
+  readonly #rings: ReceiveRings[] = []
+  readonly #filter: FilterMaps
+  readonly #detours = new DetourWatch()
+  /** Until one of our threads has answered, the filter may serve a predecessor with other listen addresses. */
+  #ownsFilter = false
 
   constructor(libc: Libc, attachment: XdpAttachment, supervisor: ThreadSupervisor, warmUp: boolean) {
     this.#libc = libc
     this.attachment = attachment
+    this.#filter = new FilterMaps(libc, attachment)
     const { name, sockets } = attachment
     for (const [queue, socket] of attachment.queues.entries()) {
       const mappings = mapXdpSocket(libc, socket, this.#mapped)
@@ -52,35 +57,42 @@ export class InterfaceThreads {
         onFailure: () => lockRings(libc, socket) && removeSocket(libc, sockets, queue),
       })
       this.#queues.set(thread, own)
+      this.#rings.push(new ReceiveRings(libc, mappings))
     }
   }
 
-  async start(supervisor: ThreadSupervisor, listen: readonly ListenAddress[]): Promise<void> {
-    this.follow(listen)
+  /** Call `follow` before and after it. */
+  async start(supervisor: ThreadSupervisor): Promise<void> {
     await Promise.all([...this.#queues.keys()].map((thread) => thread.start(supervisor.snapshots.latest)))
     // The query that ends a thread would be among those to warm up with.
     for (const own of this.#queues.values()) own.warmUp = false
-    this.follow(listen)
   }
 
-  /** Looks at the interface and the addresses again. */
-  follow(listen: readonly ListenAddress[]): void {
-    const { name, index, addresses } = this.attachment
-    const found = readInterface(this.#libc, name)
-    this.problem = findObstacle(name, found?.index === index ? found : undefined)
+  /** Looks at the interface again. Call it every second. */
+  follow(network: MachineNetwork | Error): void {
+    const found = readInterface(this.#libc, this.attachment.name)
     const threads = [...this.#queues.keys()]
     if (found !== undefined) for (const { cells } of threads) cells[WorkerCell.mtu] = found.mtu
-    // Until one of our threads answers, the filter may serve a predecessor with other listen addresses.
-    if (this.#keys === undefined && !threads.some(({ cells }) => cells[WorkerCell.ready] === 1)) return
+    this.#ownsFilter ||= threads.some(({ cells }) => cells[WorkerCell.ready] === 1)
     try {
-      const machine = Object.values(networkInterfaces()).flatMap((list) => list ?? [])
-      const keys = this.problem === undefined ? filterKeys(listen, machine, found!.mac!) : new Set<string>()
-      const joined = [...keys].join()
-      if (joined !== this.#keys) replaceKeys(this.#libc, addresses, Key.octets, keys)
-      this.#keys = joined
+      this.bypass = network instanceof Error ? this.#leaveToSockets(explainXdp(network)) : this.#update(found, network)
     } catch (error) {
-      this.problem = explainXdp(error)
+      this.bypass = this.#leaveToSockets(explainXdp(error))
     }
+  }
+
+  #update(found: NetworkInterface | undefined, network: MachineNetwork): Bypass | undefined {
+    const obstacle = findObstacle(this.attachment, found, network)
+    if (obstacle !== undefined) return this.#leaveToSockets(obstacle)
+    if (this.#ownsFilter) this.#filter.takeQueries(network)
+    const { name, queues } = this.attachment
+    const taken = this.#rings.reduce((sum, { next }) => sum + next, 0)
+    return this.#detours.note(taken, this.#filter.readDetours()) ?? findUnservedQueues(name, found!, queues.length)
+  }
+
+  #leaveToSockets(problem: string): Bypass {
+    if (this.#ownsFilter) this.#filter.takeNothing()
+    return { problem, isPartial: false }
   }
 
   /** 0 if the thread is not one of these. */
@@ -93,19 +105,4 @@ export class InterfaceThreads {
   unmap(): void {
     for (const { address, length } of this.#mapped.splice(0)) this.#libc.munmap(address, length)
   }
-}
-
-/** Why responses that are composed here would not arrive; undefined if they do. `sysfs` has a folder for each interface. */
-export function findObstacle(
-  name: string,
-  found: NetworkInterface | undefined,
-  sysfs = '/sys/class/net',
-): string | undefined {
-  if (found === undefined) return 'the interface was removed; restart when it is back'
-  const least = headersBefore(6) + QUERY_MAX
-  if (found.mtu < least) return `its MTU is ${found.mtu}; raise it to ${least} or more`
-  if (found.stripsTags && carriesVlans(`${sysfs}/${name}`)) {
-    return `its card removes the VLAN tags that responses need; run "ethtool -K ${name} rxvlan off"`
-  }
-  return undefined
 }

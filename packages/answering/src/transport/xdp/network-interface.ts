@@ -1,5 +1,3 @@
-import { readdirSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
 import type { Libc } from '@windrose/system'
 import * as linux from '../../sockets/linux.ts'
 import { sharedOctets } from '../../sockets/udp-socket.ts'
@@ -8,10 +6,10 @@ import { sharedOctets } from '../../sockets/udp-socket.ts'
 export interface NetworkInterface {
   readonly index: number
   readonly mtu: number
-  /** Undefined if it is not an Ethernet interface. */
-  readonly mac: Uint8Array | undefined
-  /** Queues that can both receive and send. */
+  readonly isEthernet: boolean
+  /** Queues that can both receive and send, and all that receive. */
   readonly queues: number
+  readonly receiveQueues: number
   /** Whether the card removes VLAN tags before XDP sees a frame. */
   readonly stripsTags: boolean
 }
@@ -36,26 +34,14 @@ export function readInterface(libc: Libc, name: string): NetworkInterface | unde
   try {
     const [index, mtu, hardware] = [ask(Request.index), ask(Request.mtu), ask(Request.hardwareAddress)]
     if (index === undefined || mtu === undefined || hardware === undefined) return undefined
-    const mac = (hardware & 0xffff) === ARPHRD_ETHER ? memory.slice(IFREQ_VALUE + 2, IFREQ_VALUE + 8) : undefined
+    const isEthernet = (hardware & 0xffff) === ARPHRD_ETHER
     const channels = ethtool(Ethtool.channels)
     const queues = channels[Channels.combined]! + Math.min(channels[Channels.receive]!, channels[Channels.send]!)
+    const receiveQueues = channels[Channels.combined]! + channels[Channels.receive]!
     const stripsTags = (ethtool(Ethtool.flags)[1]! & ETH_FLAG_RXVLAN) !== 0
-    return { index, mtu, mac, queues: Math.max(1, queues), stripsTags }
+    return { index, mtu, isEthernet, queues: Math.max(1, queues), receiveQueues, stripsTags }
   } finally {
     libc.close(fd)
-  }
-}
-
-/** Whether a VLAN interface is stacked on the interface with this folder in sysfs, directly or on a bond or bridge. */
-export function carriesVlans(folder: string): boolean {
-  try {
-    return readdirSync(folder)
-      .filter((entry) => entry.startsWith('upper_'))
-      .map((entry) => join(folder, entry))
-      .some((upper) => /^DEVTYPE=vlan$/m.test(readFileSync(join(upper, 'uevent'), 'utf8')) || carriesVlans(upper))
-  } catch {
-    // It has just been removed, or there is no sysfs.
-    return false
   }
 }
 

@@ -13,6 +13,8 @@ export interface XdpSocket {
   readonly frames: number
 }
 
+/** Queries on further queues of an interface go to the ordinary sockets. */
+export const QUEUES_MAX = 256
 /** The smallest size that the kernel allows. */
 export const FRAME_OCTETS = 2048
 /** Frames for queries, followed by those for responses. Each of the two rings of a direction has a place for all its frames. */

@@ -2,10 +2,11 @@ import type { Libc } from '@windrose/system'
 import type { Transport, TransportStatus } from '../transport.ts'
 import { attachmentsOf, descriptorsOf, type XdpAttachment, type XdpInterfaces, type XdpRefusal } from './attachment.ts'
 import { InterfaceThreads } from './interface-threads.ts'
+import { networkReader } from './network/network-reader.ts'
 
 /**
  * AF_XDP in front of a transport on sockets, which answers whatever the filter leaves to the kernel. It owns the attachments.
- * `onRefusals` is told about the interfaces on which AF_XDP is not in use, every second.
+ * `onRefusals` is told about the interfaces on which the sockets answer ordinary queries, every second.
  */
 export function xdpTransport(
   sockets: Transport,
@@ -19,11 +20,16 @@ export function xdpTransport(
   let running: readonly InterfaceThreads[] = []
   const refusals = (): readonly XdpRefusal[] => [
     ...refused,
-    ...running.flatMap(({ attachment: { name }, problem }) => (problem === undefined ? [] : [{ name, problem }])),
+    ...running.flatMap(({ attachment: { name }, bypass }) => (bypass === undefined ? [] : [{ name, ...bypass }])),
   ]
   return {
     libc: sockets.libc,
-    describe: () => describe(sockets.describe(), attachments, refusals()),
+    describe: () =>
+      describe(
+        sockets.describe(),
+        attachments,
+        refusals().filter(({ isPartial }) => !isPartial),
+      ),
     addThreads: (supervisor, options) => {
       const ordinary = sockets.addThreads(supervisor, options)
       running = attachments.map((attachment) => new InterfaceThreads(libc, attachment, supervisor, options.warmUp))
@@ -32,12 +38,20 @@ export function xdpTransport(
         ...ordinary,
         start: async (listen) => {
           await ordinary.start(listen)
-          await Promise.all(running.map((threads) => threads.start(supervisor, listen)))
-          onRefusals(refusals())
-          timer = setInterval(() => {
-            for (const threads of running) threads.follow(listen)
+          const readNetwork = networkReader(libc, listen)
+          const follow = (): void => {
+            if (running.length === 0) return
+            const network = readNetwork()
+            for (const threads of running) threads.follow(network)
+          }
+          const report = (): void => {
+            follow()
             onRefusals(refusals())
-          }, FOLLOW_MS).unref()
+          }
+          follow()
+          await Promise.all(running.map((threads) => threads.start(supervisor)))
+          report()
+          timer = setInterval(report, FOLLOW_MS).unref()
         },
         kernelDrops: (thread) =>
           running.reduce((sum, threads) => sum + threads.kernelDrops(thread), ordinary.kernelDrops(thread)),

@@ -1,0 +1,54 @@
+import { isDeepStrictEqual } from 'node:util'
+import type { Libc } from '@windrose/system'
+import type { XdpAttachment } from './attachment.ts'
+import { type MapEntries, readValue, replaceEntries } from './bpf.ts'
+import { Detour, DetourReason } from './detours.ts'
+import { filterKeys, Key } from './filter-keys.ts'
+import { filterRoutes, RouteKey } from './filter-routes.ts'
+import { stackOn } from './network/links.ts'
+import type { MachineNetwork } from './network/network-reader.ts'
+
+/** Tells the filter of an attachment what to take. Each function but `takeNothing` throws a SocketError. */
+export class FilterMaps {
+  readonly #libc: Libc
+  readonly #attachment: XdpAttachment
+  /** By descriptor: what this process has written into a map. */
+  readonly #written = new Map<number, MapEntries>()
+  /** What the entries for routes were last made of. With thousands of routes, comparing is much cheaper than making them. */
+  #routed: Parameters<typeof filterRoutes> | undefined
+
+  constructor(libc: Libc, attachment: XdpAttachment) {
+    this.#libc = libc
+    this.#attachment = attachment
+  }
+
+  /** The attachment must have `routing`, and its interface must be in `network`. */
+  takeQueries(network: MachineNetwork): void {
+    const { index, addresses, routing } = this.#attachment
+    const stack = stackOn(network.links.find((link) => link.index === index)!, network.links)
+    const routed: Parameters<typeof filterRoutes> = [{ groups: network.groups, neighbours: network.neighbours }, stack]
+    if (!this.#written.has(routing!.routes) || !isDeepStrictEqual(routed, this.#routed)) {
+      this.#write(routing!.routes, RouteKey.octets, filterRoutes(...routed))
+      this.#routed = routed
+    }
+    this.#write(addresses, Key.octets, filterKeys(network, stack))
+  }
+
+  takeNothing(): void {
+    this.#write(this.#attachment.addresses, Key.octets, new Map())
+  }
+
+  /** The value for each DetourReason. The attachment must have `routing`. */
+  readDetours(): Buffer[] {
+    const { detours } = this.#attachment.routing!
+    return Object.values(DetourReason).map((reason) => readValue(this.#libc, detours, reason, Detour.octets))
+  }
+
+  #write(map: number, keyOctets: number, entries: MapEntries): void {
+    const before = this.#written.get(map)
+    // After a failure its content is unknown.
+    this.#written.delete(map)
+    replaceEntries(this.#libc, map, keyOctets, entries, before)
+    this.#written.set(map, entries)
+  }
+}
