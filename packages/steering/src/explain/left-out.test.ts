@@ -146,3 +146,9 @@ test.each(['U', 'D', '!D', '~U', '+U', '?', 'U g1'])(
     expect(stepsFor(4000) / stepsFor(1000)).toBeLessThan(6)
   },
 )
+
+test('the trace lists 64 addresses of an answer, and counts the rest', () => {
+  const { service, health } = scene({ fra: Array.from({ length: 100 }, () => 'U') })
+  const { text } = decide(service, 'ipv4', UNPLACED, health).trace.find(({ stage }) => stage === 'answers')!
+  expect(text).toMatch(/ %(?: fra\d+){64} and 36 more,/)
+})

@@ -83,7 +83,9 @@ class Reasons {
       const { endpoints, nested } = serveAlike(choice, tier)
       return new Set<Endpoint | Service>([...endpoints, ...nested.map(({ service }) => service)])
     })
-    this.answered = [...new Set(outcome.variants.flatMap(({ endpoints }) => endpoints))]
+    const answered = new Set<Endpoint>()
+    for (const { endpoints } of outcome.variants) for (const endpoint of endpoints) answered.add(endpoint)
+    this.answered = [...answered]
     for (const endpoint of this.answered.toReversed()) {
       this.#byTarget.set(targetKey(endpoint), endpoint)
       if (endpoint.group !== undefined) this.#byGroup.set(endpoint.group, endpoint)

@@ -209,13 +209,20 @@ function traceAnswers(service: Service, { choice, outcome, filled }: Findings): 
   const name = choice.endpoints.some((endpoint) => endpoint.kind === 'name')
   const max = Number.isFinite(service.answers) ? service.answers : 'all'
   const why = name ? ' (a CNAME is answered alone)' : service.answers < size ? '' : ` (answers: ${max})`
-  const shares = variants.map(
-    ({ share, endpoints }) => `${printShare(share)} ${endpoints.map(({ label }) => label).join(' ') || 'no address'}`,
-  )
+  const shares = variants.map(({ share, endpoints }) => `${printShare(share)} ${printAnswer(endpoints)}`)
   const of = choice.nested.length === 0 ? ` of ${choice.endpoints.length + filled.added.length}` : ''
   const added = filled.added.length === 0 ? '' : `; topped up with ${listLabels(filled.added)}`
   return [{ stage: 'answers', text: `${size}${of}${why}: ${listTexts(shares)}${added}` }]
 }
+
+function printAnswer(endpoints: readonly Endpoint[]): string {
+  const labels = endpoints.slice(0, ANSWER_LISTED).map(({ label }) => label)
+  const more = endpoints.length > labels.length ? ` and ${endpoints.length - labels.length} more` : ''
+  return labels.length === 0 ? 'no address' : labels.join(' ') + more
+}
+
+/** The largest value of `answers`. Without that key an answer has the whole pool, however large. */
+const ANSWER_LISTED = 64
 
 function traceTtl({ service, client }: SteeringQuestion, { lifetime, outcome }: Findings): TraceLine[] {
   const { min, max } = service.ttl
