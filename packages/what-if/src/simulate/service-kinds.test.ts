@@ -12,25 +12,23 @@ import {
 } from '../../../steering/src/testing/scenes.ts'
 import { Shapes } from './service-kinds.ts'
 
-/** As a template is copied for a host. */
-function copyOf(service, name) {
-  const pools = service.pools.map((pool) => ({
+/** As a template is copied for a host. The endpoints of its first pool get this weight. */
+function copyOf(service, name, weight) {
+  const pools = service.pools.map((pool, i) => ({
     ...pool,
-    endpoints: pool.endpoints.map((one) => ({ ...one, id: `${name}/${pool.siteName}/${one.label}` })),
+    endpoints: pool.endpoints.map((one) => ({
+      ...one,
+      weight: i === 0 ? weight : 1,
+      id: `${name}/${pool.siteName}/${one.label}`,
+    })),
   }))
   return { ...service, name, pools }
 }
 
-const withEqualWeights = (service) => ({
-  ...service,
-  minAnswers: 1,
-  pools: service.pools.map((pool) => ({ ...pool, endpoints: pool.endpoints.map((one) => ({ ...one, weight: 1 })) })),
-})
-
 test('services of one shape send the same shares of every class to the same sites', () => {
   const anyScene = anySteps
     .chain(anyService)
-    .map(withEqualWeights)
+    .map((service) => ({ ...service, minAnswers: 1 }))
     .chain((service) => fc.tuple(fc.constant(service), anyHealth(countEndpoints(service), 2)))
   const anyPercent = fc.constantFrom(0, 0, 25)
   let alike = 0
@@ -41,10 +39,10 @@ test('services of one shape send the same shares of every class to the same site
     anyPercent,
     ([service, health], client, shares, percent) => {
       health.cells[0] = partlyDrained(health.cells[0], percent)
-      const copies = ['a', 'b', 'c'].map((name) => copyOf(service, name))
       const shapes = new Shapes(health)
-      if (shapes.of(copies[0]) !== shapes.of(copies[1])) return
-      alike++
+      const all = [copyOf(service, 'a', 1), copyOf(service, 'b', 1), copyOf(service, 'c', 7)]
+      const copies = all.filter((copy) => shapes.of(copy) === shapes.of(all[0]))
+      if (copies.length === all.length) alike++
       const sites = new Map(service.pools.flatMap(({ site, endpoints }) => endpoints.map(({ index }) => [index, site])))
       for (const family of ['ipv4', 'ipv6']) {
         const [first, ...others] = copies.map((copy) => {

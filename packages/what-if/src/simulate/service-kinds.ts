@@ -59,8 +59,8 @@ export class Shapes {
       }
       this.#states[index] = this.#number(`state ${state}`)
     }
-    const isByName = !separatesSites(service) && isSampled(service, hasCohorts)
-    return this.#number(isByName ? service.name : shapeOf(service, this.#states))
+    if (separatesSites(service)) return this.#number(shapeOf(withoutSiteWeights(service), this.#states))
+    return this.#number(isSampled(service, hasCohorts) ? service.name : shapeOf(service, this.#states))
   }
 
   #number(text: string): number {
@@ -79,6 +79,15 @@ function separatesSites({ steps, pools }: Service): boolean {
   return steps.some(
     (step) => step.kind === 'nearest' || (step.kind === 'failover' && step.tiers.length === pools.length),
   )
+}
+
+/** Where sites never share a tier, a weight that all endpoints of a pool have changes nothing. */
+function withoutSiteWeights(service: Service): Service {
+  const pools = service.pools.map((pool) => {
+    const isEven = pool.endpoints.every(({ weight }) => weight > 0 && weight === pool.endpoints[0]!.weight)
+    return isEven ? { ...pool, endpoints: pool.endpoints.map((endpoint) => ({ ...endpoint, weight: 1 })) } : pool
+  })
+  return { ...service, pools }
 }
 
 /** Whether hashes of the name decide the last percent of the shares: answers are given by bucket, or are too many to list. */
