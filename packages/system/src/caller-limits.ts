@@ -33,11 +33,19 @@ export class Usage {
     return this.#amounts.get(keyOf(resource, caller)) ?? 0
   }
 
+  /** The most that the caller may hold now. */
+  partOf(resource: string, caller: string, limit: number): number {
+    return partOfLimit(limit, this.#ofOthers(resource, caller))
+  }
+
   /** Why the caller may not take so much more; undefined if it may. What does not grow is always allowed. */
   findOveruse(resource: string, caller: string, growth: number, limit: number): string | undefined {
     if (growth <= 0) return undefined
-    const own = this.of(resource, caller)
-    return findOveruse(resource, own + growth, limit, (this.#amounts.get(resource) ?? 0) - own)
+    return findOveruse(resource, this.of(resource, caller) + growth, limit, this.#ofOthers(resource, caller))
+  }
+
+  #ofOthers(resource: string, caller: string): number {
+    return (this.#amounts.get(resource) ?? 0) - this.of(resource, caller)
   }
 }
 

@@ -27,9 +27,10 @@ export function groupAlertDrains({ made }: GrowingSet<Override>): readonly (read
   return [...groups.values()]
 }
 
-/** Whether a drain is in force, or was cleared so lately that other servers may not know yet. */
+/** Whether a drain is in force, or has ended so lately that other servers may not know yet. A successor tells them itself. */
 export function isProtected(drain: Override, clearing: Clearing | undefined, timeMs: number): boolean {
-  return !isExpired(drain, timeMs) && (clearing === undefined || clearing.at > timeMs - PROTECTED_MS)
+  if (isExpired(drain, timeMs)) return false
+  return clearing === undefined || (!clearing.by.endsWith(ALERT_ENDS.replaced) && clearing.at > timeMs - PROTECTED_MS)
 }
 
 /** The room that a drain takes in the part that servers exchange, with its clearing. */
@@ -53,6 +54,11 @@ export function tidyOverrides(set: GrowingSet<Override>, timeMs: number): Growin
     cleared.delete(id)
   }
   for (const versions of groups) {
+    for (const { alerts, author, createdAt: at } of versions) {
+      for (const id of alerts?.replaces ?? []) {
+        if (made.has(id) && !cleared.has(id)) cleared.set(id, { id, by: author + ALERT_ENDS.replaced, at })
+      }
+    }
     for (const drain of versions) {
       const by = cleared.get(drain.id)?.by
       const isReplaced = by?.endsWith(ALERT_ENDS.replaced) === true
@@ -66,7 +72,7 @@ export function tidyOverrides(set: GrowingSet<Override>, timeMs: number): Growin
   }
   const ended = [...made.values()]
     .filter((drain) => isAlertDrain(drain) && !isProtected(drain, cleared.get(drain.id), timeMs))
-    .sort((a, b) => b.createdAt - a.createdAt)
+    .sort((a, b) => b.createdAt - a.createdAt || (a.id < b.id ? -1 : 1))
   for (const drain of findOverflow(ended, ENDED_OCTETS, ({ author }) => author, alertOctets)) forget(drain)
   return { made, cleared }
 }

@@ -155,9 +155,12 @@ export class FleetSet<T extends Instruction> {
   }
 
   #take(said: unknown, timeMs: number): boolean {
-    const merged = mergeSets(this.#set, this.#read(said))
-    const isNews = merged !== this.#set
-    this.#set = this.#tidy(merged, timeMs)
+    const before = this.#set
+    this.#set = this.#tidy(mergeSets(before, this.#read(said)), timeMs)
+    // What is forgotten at once is not news: two servers that forget different entries would answer each other for ever.
+    const isNews =
+      mergeSets(before, this.#set) !== before ||
+      this.#inForce.some(({ id }) => before.made.has(id) && !this.#set.made.has(id))
     if (isNews) this.#look(timeMs)
     return isNews
   }

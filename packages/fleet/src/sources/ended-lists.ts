@@ -42,7 +42,7 @@ export class EndedLists {
     if (timeMs < this.#dueAt && this.#octets <= endedOctets) return []
     const newestFirst = [...this.#entries]
       .map(([key, entry]) => ({ key, ...entry, dueAt: forgottenAt(entry.list) }))
-      .sort((a, b) => b.list.at - a.list.at)
+      .sort((a, b) => b.list.at - a.list.at || (a.key < b.key ? -1 : 1))
     // Forgetting costs large writes, so it makes some room.
     const room = this.#octets > endedOctets ? 0.9 * endedOctets : endedOctets
     const overflow = findOverflow(

@@ -18,6 +18,8 @@ export interface Override extends Instruction {
 /** An override never changes, so the drain of a target is replaced by its next version whenever its alerts change. */
 export interface DrainAlerts {
   readonly version: number
+  /** The ids of the versions that were in force before. */
+  readonly replaces: readonly string[]
   readonly firing: readonly FiringAlert[]
   /** Those that the version before had, and that have been resolved. */
   readonly resolved: readonly FiringAlert[]

@@ -193,6 +193,11 @@ export class History {
     return this.#overrides.read(this.week)
   }
 
+  /** Whether drains by alerts may be missing from `overrides` at this time. */
+  lacksOverridesAt(at: number): Promise<boolean> {
+    return this.#overrides.hasGapAt(at)
+  }
+
   /** What receivers were last told about incidents; undefined if nothing. */
   async told(): Promise<unknown> {
     const [latest] = await take(this.files.read<ToldLine>('told', this.week), 1)

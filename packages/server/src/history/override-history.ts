@@ -11,7 +11,7 @@ export class OverrideHistory {
   readonly #files: HistoryFiles
   readonly #overrides: Pick<FleetSet<Override>, 'set'>
   /** A caller whose alerts flap must leave room for the events of others. */
-  readonly #daily = new Quota(86_400_000)
+  readonly #daily = new Quota(DAY_MS)
   /** The ids of drains that had no room. Their ends need none. */
   readonly #unrecorded = new Set<string>()
   #known: GrowingSet<Override>
@@ -47,10 +47,17 @@ export class OverrideHistory {
     return mergeSets({ made, cleared }, this.#overrides.set)
   }
 
+  /** Whether drains that were made on the day of this time, or the day before, may be missing. */
+  async hasGapAt(at: number): Promise<boolean> {
+    const { done } = await this.#files.read('gap', { from: at - (at % DAY_MS) - DAY_MS, to: at }).next()
+    return done !== true
+  }
+
   #addOverride({ alerts: _, ...override }: Override, { from, to }: TimeRange): void {
     if (override.createdAt < from) return
     if (isAlertDrain(override) && !this.#daily.take('drains', override.author, 1, ALERT_DRAINS_MAX, to)) {
       this.#unrecorded.add(override.id)
+      if (this.#daily.take('gaps', '', 1, 1, to)) this.#files.add({ kind: 'gap', at: Math.min(override.createdAt, to) })
       return
     }
     // Entries from the future, because the clock of another server is ahead, must not push out all others.
@@ -63,5 +70,6 @@ export class OverrideHistory {
   }
 }
 
+const DAY_MS = 86_400_000
 /** In a day. With their ends they take about an eighth of its file. */
 const ALERT_DRAINS_MAX = 1000

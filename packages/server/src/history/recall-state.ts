@@ -20,7 +20,13 @@ export async function recallState({ served, fleet, history }: Sources, at: numbe
     shares: await history.sharesAt(at),
     // Other endpoints need a configuration without the present ones.
     files: files ?? (isPresent ? undefined : served.current.compiled.contents),
-    notes: isComplete ? notes : [...notes, 'sources changed too often for the history: some endpoints may differ'],
+    notes: [
+      ...notes,
+      ...(isComplete ? [] : ['sources changed too often for the history: some endpoints may differ']),
+      ...((await history.lacksOverridesAt(at))
+        ? ['alerts changed too often for the history: drains may be missing']
+        : []),
+    ],
   }
 }
 

@@ -190,3 +190,57 @@ test('the ended drains of one caller push out only its own', () => {
   expect(octets(set)).toBeLessThan(1024 * 1024)
   expect([...set.made.values()].filter(({ author }) => author === 'quiet')).toHaveLength(1)
 })
+
+describe('a caller that fills its part', () => {
+  /** One alert for each of so many pools. */
+  function notifyPools(set, timeMs, count, { start = 1000, isConfigured = true, ...more } = {}) {
+    const firing = many(count).map(({ name }) => {
+      const target = { kind: 'pool', service: name, site: 'fra' }
+      return [`${name}/fra`, { target, isConfigured, alerts: [alert(name, start)] }]
+    })
+    const notification = { author: 'am', forMs: 4 * HOUR, isWholeGroup: true, firing: new Map(firing), ends: new Map() }
+    const { refused, ...made } = applyNotification(set, { ...notification, ...more }, timeMs)
+    return { set: commit(set, made, timeMs), refused, made: made.made }
+  }
+
+  test('by flapping it takes neither the room of other callers nor that of operators', () => {
+    let set = EMPTY_SET
+    for (let i = 1; i <= 10; i++) {
+      set = notifyPools(set, i * 60_000, 1000, { start: i * 60_000 }).set
+      set = notify(set, i * 60_000, { resolved: many(1000).map(({ key }) => ({ key, end: i * 60_000 })) })
+      expect(octets(set)).toBeLessThan(2 * 1024 * 1024)
+    }
+    expect(notifyPools(set, 600_000, 500, { author: 'other', isConfigured: false }).made).toHaveLength(500)
+  })
+
+  const { set: full, refused } = notifyPools(EMPTY_SET, 0, 4000)
+
+  test('it cannot drain further pools, but a site, which a second group holds too', () => {
+    expect(refused.at(-1)).toMatchObject({ status: 429, problem: expect.stringContaining('too many drains') })
+    const both = fire(fire(full, 0, alert('X')), 0, alert('Y'))
+    expect(reasons(resolve(both, 0, alert('X')), 0)).toContain('alert Y')
+  })
+
+  test('all its drains are renewed, also on a server that never gets the ends of the versions before', () => {
+    const count = listInForce(full, 0).length
+    const { set, made } = notifyPools(full, 2 * HOUR, 4000)
+    expect(made).toHaveLength(count)
+    expect(set.cleared.size).toBeLessThan(count)
+    const heard = merge(full, set, 2 * HOUR)
+    expect([ends(heard, 2 * HOUR), reconcileDrains(heard, 2 * HOUR).made]).toEqual([Array(count).fill(6), []])
+  })
+
+  test('another alert of a group takes the place of a resolved one', () => {
+    const firing = new Map([
+      ['A0/fra', { target: { kind: 'pool', service: 'A0', site: 'fra' }, isConfigured: true, alerts: [alert('B')] }],
+    ])
+    const next = (ends) => applyNotification(full, { author: 'am', forMs: HOUR, firing, ends: new Map(ends) }, 1)
+    expect(next([])).toMatchObject({ made: [], refused: [{ status: 429 }] })
+    expect(next([['A0', 1000]])).toMatchObject({ made: [{ reason: 'alert B' }], refused: [] })
+  })
+})
+
+test('an alert is refused if 1,000 others hold the drain of its target', () => {
+  const set = notify(EMPTY_SET, 0, { firing: many(1000), isWholeGroup: false })
+  expect(changeOf(set, 1, { firing: [alert('B')] }).refused).toMatchObject([{ status: 429, alerts: [{ name: 'B' }] }])
+})

@@ -37,33 +37,36 @@ export function applyNotification(
 ): DrainChange & { readonly refused: readonly RefusedAlerts[] } {
   const usage = new Usage()
   const drains = new Map<string, TargetDrain>()
+  /** The targets that the caller drains, or did a moment ago. */
+  const drained = new Set<string>()
   for (const versions of groupAlertDrains(set)) {
     const owner = versions[0]!
-    for (const drain of versions) {
-      if (isProtected(drain, set.cleared.get(drain.id), timeMs)) usage.add(OCTETS, drain.author, alertOctets(drain))
-    }
+    const recent = versions.filter((drain) => isProtected(drain, set.cleared.get(drain.id), timeMs))
+    for (const drain of recent) usage.add(OCTETS, drain.author, alertOctets(drain))
     if (owner.author !== author) continue
-    drains.set(printOverrideTarget(owner.target), new TargetDrain(owner, versions, set.cleared, timeMs))
+    const text = printOverrideTarget(owner.target)
+    if (recent.length > 0) drained.add(text)
+    drains.set(text, new TargetDrain(owner, versions, set.cleared, timeMs))
   }
   for (const drain of drains.values()) drain.resolve(ends)
   const changes: DrainChange[] = []
   const refused: RefusedAlerts[] = []
+  const isBelow = (share: number): boolean =>
+    usage.of(OCTETS, author) < share * usage.partOf(OCTETS, author, OCTETS_MAX)
   for (const [text, { target, isConfigured, alerts }] of firing) {
-    const overuse = isConfigured ? undefined : usage.findOveruse(OCTETS, author, 1, OCTETS_MAX)
-    if (overuse !== undefined) {
-      refused.push({ alerts, status: 429, problem: `${overuse}: drain the whole pool or site, or try again later` })
-      continue
-    }
     const drain = drains.get(text) ?? new TargetDrain({ author, target }, [], set.cleared, timeMs)
     drains.delete(text)
-    // Further alerts of drained targets leave half of the room to the drains of other targets.
-    const isTight = usage.findOveruse(OCTETS, author, usage.of(OCTETS, author), OCTETS_MAX) !== undefined
-    const room = isTight ? Number(!drain.isHeld) : isWholeGroup ? SAMPLE_MAX : FIRING_MAX
-    const late = drain.fire(alerts, forMs, room)
+    const isSite = isConfigured && target.kind === 'site'
+    const mayGrow = isSite || isBelow(isConfigured && !drained.has(text) ? 1 : SHARES.repeated)
+    const all = isWholeGroup ? SAMPLE_MAX : FIRING_MAX
+    const room = isBelow(SHARES.samples) ? all : Number(mayGrow || drain.hasShrunk)
+    const { late, ignored } = drain.fire(alerts, forMs, room)
     // If the alert does fire again, Alertmanager retries it.
     if (late.length > 0) refused.push({ alerts: late, status: 503, problem: LATE })
+    if (ignored.length > 0) refused.push({ alerts: ignored, status: 429, problem: room === 0 ? NO_ROOM : FULL })
     const { change } = drain
     for (const made of change.made) usage.add(OCTETS, author, alertOctets(made))
+    for (const { override } of drain.isHeld ? change.cleared : []) usage.add(OCTETS, author, -alertOctets(override))
     changes.push(change)
   }
   return { ...join([...changes, ...[...drains.values()].map(({ change }) => change)]), refused }
@@ -83,6 +86,13 @@ function join(changes: readonly DrainChange[]): DrainChange {
 }
 
 const LATE = 'this alert was resolved a moment ago: try again later'
-const OCTETS = 'octets in drains by alerts'
-/** About 2,000 drains. Twice this, and the drains that have ended, leave a third of the part `overrides` to operators. */
-const OCTETS_MAX = 1024 * 1024
+const NO_ROOM = 'too many drains by alerts of this caller, about 2,000: drain a whole pool or site, or try again later'
+const FULL = `${FIRING_MAX} alerts hold the drain of this target already: group them by windrose_target`
+const OCTETS = 'octets'
+/** Twice this, and the drains that have ended, leave a quarter of the part `overrides` to operators. */
+const OCTETS_MAX = 1280 * 1024
+/**
+ * As a caller's part fills, it first gets only one alert for each notification and target, then only the first drains of
+ * configured targets, and at last only sites. Renewals take no room.
+ */
+const SHARES = { samples: 0.5, repeated: 0.8 } as const

@@ -96,7 +96,7 @@ describe('the webhook', () => {
       return JSON.stringify({ alerts, groupKey: '{}:{}' })
     }
     expect(await send(group('firing'))).toMatchObject({
-      made: [{ reason: expect.stringMatching(/and at least 99 more/) }],
+      made: [{ reason: expect.stringMatching(/and at least 19 more/) }],
       refused: [],
     })
     expect(await send(group('resolved'))).toMatchObject({ made: [], cleared: [{ target: 'site:fra' }] })
@@ -125,7 +125,7 @@ describe('the webhook', () => {
   test('a token that fills its part with patterns can still drain a site, and so can other tokens', async () => {
     const patterns = Array.from({ length: 3000 }, (_, i) => alert('firing', 'A', `web/fra/*${i}`))
     const { made, refused } = await send(patterns, 'web')
-    expect(made.length).toBeGreaterThan(2000)
+    expect(made.length).toBeGreaterThan(1900)
     expect(refused).toHaveLength(3000 - made.length)
     expect(await send([patterns.at(-1)], 'web')).toMatchObject({
       status: 429,
@@ -138,6 +138,7 @@ describe('the webhook', () => {
     for await (const { override } of server.history.files.read('override', server.history.week)) recorded.push(override)
     expect(recorded.filter(({ author }) => author === 'web')).toHaveLength(1000)
     expect(recorded.filter(({ author }) => author === 'fra')).toHaveLength(1)
+    expect(await server.history.lacksOverridesAt(Date.now())).toBe(true)
   })
 
   test('the history has the end of a drain that was replaced many times in a row', async () => {

@@ -1,4 +1,5 @@
 import type { Readable } from 'node:stream'
+import { setImmediate as turn } from 'node:timers/promises'
 import { REQUESTS, readRequest } from '@windrose/api'
 import { printableText } from '@windrose/health'
 import { Usage } from '@windrose/system'
@@ -17,36 +18,56 @@ export interface SentAlert extends Omit<Alert, 'key'> {
   readonly labels: string
 }
 
-/** Reads the JSON bodies of a scope as notifications. Returns the alerts by request. Callers share `mebibytes` of memory. */
-export function parseNotifications(
-  scope: FastifyInstance,
-  mebibytes = 256,
-): WeakMap<FastifyRequest, readonly SentAlert[]> {
-  const alertsOf = new WeakMap<FastifyRequest, readonly SentAlert[]>()
-  const takers = new WeakMap<FastifyRequest, (octets: number) => void>()
+/** Calls `use` with the alerts of a request. Their memory counts until it is done, also if the caller has hung up. */
+export type WithAlerts = <T>(request: FastifyRequest, use: (alerts: readonly SentAlert[]) => Promise<T>) => Promise<T>
+
+/** Reads the JSON bodies of a scope as notifications. Callers share `mebibytes` of memory for them. */
+export function parseNotifications(scope: FastifyInstance, mebibytes = 256): WithAlerts {
+  const readings = new WeakMap<FastifyRequest, Reading>()
   const usage = new Usage()
   const max = mebibytes * 1024 * 1024
   const tooLarge = `the notification has more than ${mebibytes} MiB or ${max / ALERT_OCTETS} alerts: set max_alerts in Alertmanager`
+
+  function take(reading: Reading, octets: number): void {
+    if (reading.isClosed) throw new ApiError(400, 'the connection was closed')
+    if (reading.octets + octets > max) throw new ApiError(413, tooLarge)
+    const overuse = usage.findOveruse(READING, reading.author, octets, max)
+    if (overuse !== undefined) throw new ApiError(503, `${overuse}: try again later`)
+    usage.add(READING, reading.author, octets)
+    reading.octets += octets
+  }
+
   scope.addHook('preParsing', async (request, { raw }) => {
     const author = authorOf(request.caller, 'alertmanager')
-    let taken = 0
-    raw.once('close', () => usage.add(READING, author, -taken))
-    takers.set(request, (octets) => {
-      if (raw.closed) throw new ApiError(400, 'the connection was closed')
-      if (taken + octets > max) throw new ApiError(413, tooLarge)
-      const overuse = usage.findOveruse(READING, author, octets, max)
-      if (overuse !== undefined) throw new ApiError(503, `${overuse}: try again later`)
-      usage.add(READING, author, octets)
-      taken += octets
+    const reading: Reading = { author, octets: 0, alerts: [], isClosed: raw.closed }
+    readings.set(request, reading)
+    raw.once('close', () => {
+      reading.isClosed = true
+      usage.add(READING, author, -reading.octets)
     })
   })
   scope.removeContentTypeParser('application/json')
   scope.addContentTypeParser('application/json', async (request: FastifyRequest, stream: Readable) => {
-    const { body, alerts } = await readNotification(stream, takers.get(request)!)
-    alertsOf.set(request, alerts)
+    const reading = readings.get(request)!
+    const { body, alerts } = await readNotification(stream, (octets) => take(reading, octets))
+    reading.alerts = alerts
     return body
   })
-  return alertsOf
+  return (request, use) => {
+    const reading = readings.get(request)!
+    const { author, octets, alerts, isClosed } = reading
+    if (isClosed) usage.add(READING, author, octets)
+    reading.octets = 0
+    return use(alerts).finally(() => usage.add(READING, author, -octets))
+  }
+}
+
+interface Reading {
+  readonly author: string
+  /** What is given back when the connection closes. */
+  octets: number
+  alerts: readonly SentAlert[]
+  isClosed: boolean
 }
 
 /**
@@ -63,7 +84,7 @@ async function readNotification(
   for await (const chunk of stream.setEncoding('utf8').iterator({ destroyOnReturn: false })) {
     const pieces = splitter.split(chunk)
     take(Math.max(chunk.length, pieces.length * ALERT_OCTETS))
-    for (const piece of pieces) cut.push(readAlert(parse(piece)))
+    for (const piece of pieces) if (cut.push(readAlert(parse(piece))) % TURN_ALERTS === 0) await turn()
   }
   if (splitter.rest === '') throw new ApiError(400, 'the body is empty')
   const body = parse(splitter.rest)
@@ -101,6 +122,8 @@ function parse(text: string): unknown {
 }
 
 const READING = 'octets in notifications that are being read'
+/** After so many, other work gets a turn. */
+const TURN_ALERTS = 500
 const NAME_MAX = 100
 /** The least that an alert counts for. */
 const ALERT_OCTETS = 512

@@ -21,7 +21,7 @@ export const FIRING_MAX = 1000
  * Of one group of Alertmanager it needs only a sample: every notification has the whole group, so others take the place of those
  * that are resolved.
  */
-export const SAMPLE_MAX = 100
+export const SAMPLE_MAX = 20
 
 /**
  * The drain that the alerts of one caller hold on one target. It is read from all its versions, and a change is a new version that
@@ -75,6 +75,11 @@ export class TargetDrain {
     return this.#firing.size > 0
   }
 
+  /** Whether `resolve` has ended an alert. Another one can take its place without taking more room. */
+  get hasShrunk(): boolean {
+    return this.#resolved.length > 0
+  }
+
   /** Ends alerts, also their earlier times whose end was lost, but not later ones. `ends` has the time of each end by key. */
   resolve(ends: ReadonlyMap<string, number>): void {
     const hasEnded = ({ key, start }: FiringAlert): boolean => start <= (ends.get(key) ?? -1)
@@ -88,10 +93,10 @@ export class TargetDrain {
   }
 
   /**
-   * Renews the alerts that hold the drain, and adds others until `room` of these alerts hold it. Returns those that were resolved
-   * a moment ago: replicas of Alertmanager may arrive out of order.
+   * Renews the alerts that hold the drain, and adds others until `room` of these alerts hold it. `late` are those that were resolved
+   * a moment ago: replicas of Alertmanager may arrive out of order. `ignored` found no room, and no other one holds it for them.
    */
-  fire(alerts: readonly Alert[], forMs: number, room: number): readonly Alert[] {
+  fire(alerts: readonly Alert[], forMs: number, room: number): Record<'late' | 'ignored', readonly Alert[]> {
     const until = this.#timeMs + forMs
     const sent = new Map(alerts.map((alert) => [idOf(alert), alert]))
     const known = [...this.#firing.values()].filter((alert) => sent.has(idOf(alert)))
@@ -103,7 +108,7 @@ export class TargetDrain {
       this.#summaries.set(idOf(alert), sent.get(idOf(alert))!.summary)
     }
     for (const alert of this.#singles.flatMap(firingOf)) if (isFresh(alert)) sent.delete(idOf(alert))
-    const late: Alert[] = []
+    const [late, left]: [Alert[], Alert[]] = [[], []]
     for (const [id, alert] of sent) {
       const { key, start, name, summary } = alert
       if (this.#summaries.has(id) || this.#undrainedBy.has(id) || start <= this.#sample.undrainedAt) continue
@@ -115,9 +120,9 @@ export class TargetDrain {
         this.#firing.set(tagOf(joining), joining)
         this.#summaries.set(id, summary)
         this.#isChanged = true
-      }
+      } else left.push(alert)
     }
-    return late
+    return { late, ignored: this.#summaries.size === 0 ? left : [] }
   }
 
   get change(): DrainChange {
@@ -150,7 +155,7 @@ export class TargetDrain {
       id: `alert-${first.key}-${first.start.toString(36)}-${hash.readUIntBE(0, 5)}`,
       target,
       action: 'drain',
-      alerts: { version: this.#version, firing, resolved: this.#resolved },
+      alerts: { version: this.#version, replaces: this.#inForce.map(({ id }) => id), firing, resolved: this.#resolved },
       reason: `alert ${first.name}${summary ? `: ${summary}` : ''}`.slice(0, REASON_MAX - more.length) + more,
       author,
       createdAt: this.#timeMs,
