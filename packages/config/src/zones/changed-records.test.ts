@@ -49,6 +49,14 @@ test.each([
   expect(await changesIn(text)).toEqual([])
 })
 
+test('check does not warn of a file whose lines all end in CR, which b7b9a8c8 read as one comment', async () => {
+  const { problems } = await readWritten({
+    'windrose.yaml': YAML,
+    zone: `; first\n${ZONE_FILE}`.replaceAll('\n', '\r'),
+  })
+  expect(problems).toEqual([])
+})
+
 test('a $GENERATE that only the former reading has makes no records', async () => {
   // If it ran, its invalid addresses would make the former reading a refused one, without warnings.
   expect(await changesIn(';\ra TXT (\n$GENERATE 1-999 g$ A 192.0.2.$\n;\r)')).toEqual([

@@ -1,4 +1,12 @@
-import { type FileRr, type MasterFileSource, type Name, type Problem, printRr, scanMasterFile } from '@windrose/dns'
+import {
+  type FileRr,
+  type MasterFileSource,
+  type Name,
+  type Problem,
+  printRr,
+  Rtype,
+  scanMasterFile,
+} from '@windrose/dns'
 import { boundedInclude } from '../files/bounded-include.ts'
 import type { FileReader, MasterFile } from '../files/file-reader.ts'
 import { relativeFile } from '../files/relative-file.ts'
@@ -29,8 +37,13 @@ export function findChangedRecords(reader: Pick<FileReader, 'readMaster'>, file:
   const present = { ...sourceOf((one) => one.text()), toAscii: asciiName }
   // The limits of $GENERATE were checked for the present reading only.
   const former = countGenerated(literal) > countGenerated(present) ? { ...literal, countGenerated: () => {} } : literal
+  let hadSoa = false
+  const problems = scanMasterFile(former, (record) => {
+    hadSoa ||= record.rtype === Rtype.SOA
+    count(record, 1)
+  })
   // A file that was refused has no former meaning.
-  if (scanMasterFile(former, (record) => count(record, 1)).some(({ severity }) => severity === 'error')) return []
+  if (!hadSoa || problems.some(({ severity }) => severity === 'error')) return []
   const warnings: Problem[] = []
   scanMasterFile(present, (record) => {
     if (count(record, -1) < 0 && warnings.length < WARNINGS_MAX) warnings.push(warningOf(record))
