@@ -36,4 +36,4 @@ export const CONDA_PEERS = {
  * The commits that tests in test/peers pass to `buildRelease`. They are built before the tests start.
  * @type {readonly string[]}
  */
-export const EARLIER_RELEASES = ['b7b9a8c8']
+export const EARLIER_RELEASES = ['b7b9a8c8', '3ca5e60c']
