@@ -141,7 +141,7 @@ function buildZone({ reader }: Pick<Compilation, 'reader'>, inputs: ZoneInputs):
   // After an error the records are incomplete, and checks would report the missing ones as well.
   const syntaxError = ofFile.find(({ severity }) => severity === 'error')
   if (syntaxError !== undefined) return { problems: [...ofFile, ...builder.abandon()], syntaxError }
-  if (mayHaveChanged) ofFile.push(...findChangedRecords(reader, file, apex))
+  for (const warning of mayHaveChanged ? findChangedRecords(reader, file, apex) : []) ofFile.push(warning)
   for (const record of keyRecords) builder.add(record)
   for (const record of signing === undefined ? [] : signerRecords(signing, keyRecords, position)) builder.add(record)
   const built = builder.build()
