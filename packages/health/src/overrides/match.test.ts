@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { matchGlob } from './glob.ts'
-import { matchesOverride, rankOverrides, warnUnmatched } from './match.ts'
+import { matchesOverride, matchOverrides, rankOverrides, warnUnmatched } from './match.ts'
 import type { Override, OverrideTarget } from './override.ts'
 import { readOverrideTarget } from './target.ts'
 
@@ -202,4 +202,22 @@ describe('the target of an override', () => {
   test.each(['fra', 'web', 'f*', 'web/fra/192.*'])('%s matches an endpoint and gives no warning', (text) => {
     expect(readOverrideTarget(text, known)).not.toHaveProperty('warning')
   })
+})
+
+test('looking up the overrides of an endpoint finds the same ones as trying each', () => {
+  const [service, site] = [fc.constantFrom('web', 'api', 'w*'), fc.constantFrom('fra', 'web', '*')]
+  const endpoint = fc.constantFrom('192.0.2.1', 'cdn.', 'cdn./192.0.2.1', '*1')
+  const target = fc.oneof(
+    fc.record({ kind: fc.constant('site'), site }),
+    fc.record({ kind: fc.constant('service'), service }),
+    fc.record({ kind: fc.constant('pool'), service, site }),
+    fc.record({ kind: fc.constant('endpoint'), service, site, endpoint }),
+  )
+  fc.assert(
+    fc.property(fc.array(target), fc.tuple(service, site, endpoint), (targets, parts) => {
+      const [overrides, id] = [targets.map((one) => override('fra', { target: one })), parts.join('/')]
+      expect(matchOverrides(overrides)(id)).toEqual(overrides.filter((one) => matchesOverride(one.target, id)))
+    }),
+    { numRuns: 400 },
+  )
 })

@@ -1,5 +1,5 @@
 import { isExpired } from '../growing-set.ts'
-import { compileGlob } from './glob.ts'
+import { compileGlob, isGlob } from './glob.ts'
 import type { Override, OverrideTarget } from './override.ts'
 
 /**
@@ -11,22 +11,17 @@ export function rankOverrides(
   overrides: readonly Override[],
   timeMs: number,
 ): (endpointId: string) => Override | undefined {
-  const ranked = overrides
-    .filter((override) => !isExpired(override, timeMs))
-    .sort(strongestFirst)
-    .map((override) => ({ override, matches: compileTarget(override.target) }))
+  const matching = matchOverrides(overrides.filter((override) => !isExpired(override, timeMs)).sort(strongestFirst))
   return (endpointId) => {
-    if (ranked.length === 0) return undefined
-    const parts = splitEndpointId(endpointId)
-    const narrowest = ranked.find(({ matches }) => matches(parts))?.override
+    const ranked = matching(endpointId)
+    const narrowest = ranked[0]
     if (narrowest?.action !== 'drain') return narrowest
-    const forced = ranked.find(({ override, matches }) => override.action !== 'drain' && matches(parts))?.override
+    const forced = ranked.find(({ action }) => action !== 'drain')
     if (forced?.action === 'down') return forced
-    if (narrowest.percent === undefined) return narrowest
     let largest = narrowest
-    for (const { override, matches } of ranked) {
+    for (const override of ranked) {
       if (override === forced) break
-      if (percentOf(override) > percentOf(largest) && matches(parts)) largest = override
+      if (percentOf(override) > percentOf(largest)) largest = override
     }
     return largest
   }
@@ -44,28 +39,49 @@ function percentOf({ percent = 100 }: Override): number {
   return percent
 }
 
-/** Finds all overrides that apply to an endpoint (`service/site/target`). */
+/**
+ * Finds all overrides that apply to an endpoint (`service/site/target`), in their order. Alerts may drain thousands of endpoints,
+ * so only patterns are tried one by one.
+ */
 export function matchOverrides(overrides: readonly Override[]): (endpointId: string) => readonly Override[] {
-  const compiled = overrides.map((override) => ({ override, matches: compileTarget(override.target) }))
+  if (overrides.length === 0) return () => NONE
+  const byTarget = new Map<string, number[]>()
+  const patterns: { readonly position: number; readonly matches: (endpoint: EndpointParts) => boolean }[] = []
+  for (const [position, { target }] of overrides.entries()) {
+    const text = printOverrideTarget(target)
+    if (isGlob(text)) patterns.push({ position, matches: compileTarget(target) })
+    else byTarget.set(text, [...(byTarget.get(text) ?? []), position])
+  }
   return (endpointId) => {
-    if (compiled.length === 0) return []
     const parts = splitEndpointId(endpointId)
-    return compiled.flatMap(({ override, matches }) => (matches(parts) ? override : []))
+    const { service, site, endpoint } = parts
+    const targets = [`site:${site}`, `service:${service}`, `${service}/${site}`, endpointId]
+    if (endpoint.includes('/')) targets.push(aliasOf(endpointId))
+    const positions: number[] = []
+    for (const text of targets) for (const position of byTarget.get(text) ?? []) positions.push(position)
+    for (const { position, matches } of patterns) if (matches(parts)) positions.push(position)
+    return positions.length === 0 ? NONE : positions.sort((a, b) => a - b).map((position) => overrides[position]!)
   }
 }
+
+const NONE: readonly Override[] = []
 
 /** Whether an override applies to an endpoint, given as `service/site/target`. */
 export function matchesOverride(target: OverrideTarget, endpointId: string): boolean {
   return compileTarget(target)(splitEndpointId(endpointId))
 }
 
-function compileTarget(target: OverrideTarget): (endpoint: EndpointParts) => boolean {
+export function compileTarget(target: OverrideTarget): (endpoint: EndpointParts) => boolean {
   const service = 'service' in target ? compileGlob(target.service) : isAny
   const site = 'site' in target ? compileGlob(target.site) : isAny
   const address = 'endpoint' in target ? compileGlob(target.endpoint) : isAny
-  // The addresses of an alias are `NAME/ADDRESS`, and what applies to the alias applies to them.
-  const isNamed = (text: string): boolean => address(text) || address(text.replace(/\/[^/]*$/, ''))
+  const isNamed = (text: string): boolean => address(text) || (text.includes('/') && address(aliasOf(text)))
   return (endpoint) => service(endpoint.service) && site(endpoint.site) && isNamed(endpoint.endpoint)
+}
+
+/** The addresses of an alias are `NAME/ADDRESS`, and what applies to the alias applies to them. */
+function aliasOf(address: string): string {
+  return address.slice(0, address.lastIndexOf('/'))
 }
 
 function isAny(): boolean {
@@ -74,9 +90,9 @@ function isAny(): boolean {
 
 /** One warning per override that applies to no endpoint. This is harmless, but probably a mistake. */
 export function warnUnmatched(overrides: readonly Override[], endpointIds: readonly string[]): readonly string[] {
-  const endpoints = endpointIds.map(splitEndpointId)
+  const matched = new Set(endpointIds.flatMap(matchOverrides(overrides)))
   return overrides
-    .filter((override) => !endpoints.some(compileTarget(override.target)))
+    .filter((override) => !matched.has(override))
     .map(
       (override) =>
         `override ${override.id} (${override.action} ${printOverrideTarget(override.target)}) matches no endpoint`,

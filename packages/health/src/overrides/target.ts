@@ -1,6 +1,6 @@
 import { suggestName } from '@windrose/dns'
 import { isGlob, matchGlob } from './glob.ts'
-import { matchesOverride, printOverrideTarget, splitEndpointId } from './match.ts'
+import { compileTarget, printOverrideTarget, splitEndpointId } from './match.ts'
 import type { OverrideTarget } from './override.ts'
 
 /** The names that an override may refer to. */
@@ -118,7 +118,10 @@ function warnOfNothing(target: OverrideTarget, known: OverridableNames): Overrid
 }
 
 function isMatched(target: OverrideTarget, known: OverridableNames): boolean {
-  return known.endpoints.some((id) => matchesOverride(target, id))
+  // A notification may name thousands of endpoints, and comparing whole ids is much quicker.
+  if (target.kind === 'endpoint' && known.endpoints.includes(printOverrideTarget(target))) return true
+  const matches = compileTarget(target)
+  return known.endpoints.some((id) => matches(splitEndpointId(id)))
 }
 
 /** An error message if a name without `*` is unknown. */
