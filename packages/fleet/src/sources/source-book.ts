@@ -1,6 +1,7 @@
 import type { Source } from '@windrose/system'
 import { fieldsOf } from '../entries/fields-of.ts'
 import { EndedLists } from './ended-lists.ts'
+import { inheritSince, mayHaveEarlierSince, withEarlierSince } from './seniority.ts'
 import {
   type AddedEndpoint,
   isLaterList,
@@ -101,10 +102,12 @@ export class SourceBook implements Source<readonly AddedEndpoint[]> {
       const unchecked = fieldsOf(list) as unknown as SourceList
       const known = this.#find(unchecked)
       if (known !== undefined && typeof unchecked.at === 'number' && unchecked.at < known.at) continue
-      if (known !== undefined && unchecked.at === known.at && unchecked.server === known.server) continue
-      if (!isSourceList(list)) continue
-      const isNews = known === undefined ? !EndedLists.isForgotten(list, timeMs) : isLaterList(list, known)
-      if (isNews) changes.push(this.#put(list, cause, timeMs))
+      const isCopy = known !== undefined && unchecked.at === known.at && unchecked.server === known.server
+      if ((isCopy && !mayHaveEarlierSince(unchecked, known)) || !isSourceList(list)) continue
+      if (known === undefined ? EndedLists.isForgotten(list, timeMs) : !isCopy && !isLaterList(list, known)) continue
+      const inForce = this.#pages.get(listKey(list))?.list
+      const next = isCopy ? withEarlierSince(known, list) : inheritSince(list, inForce)
+      if (next !== known) changes.push(this.#put(next, cause, timeMs))
     }
     this.#tell(changes, timeMs)
     return changes

@@ -15,6 +15,8 @@ export interface SourceList {
    * as a whole, so it is a field of the list.
    */
   readonly since?: readonly number[]
+  /** The `at` of the latest version by another server that its own server knew. */
+  readonly knewAt?: number
   /** When it was made, but always later than the list that it replaces. Of two lists, the later one counts. */
   readonly at: number
   /** `VANTAGE/NAME` of the server that took it. */
@@ -104,6 +106,7 @@ export const isSourceList: TypeGuard<SourceList> = guardOf(
       .array(TIME)
       .max(2 * SOURCE_LIMITS.endpoints)
       .optional(),
+    knewAt: TIME.optional(),
     at: TIME,
     server: TEXT,
     author: TEXT,

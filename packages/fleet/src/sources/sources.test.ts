@@ -89,6 +89,34 @@ test('a new address is later than all known ones, also if their clocks were ahea
   expect(book.sinceOf('web/fra/old', endpoints, EPOCH + 2 * DAY)).toEqual([EPOCH + 2 * DAY, 0])
 })
 
+describe('the time since which a source has had an address', () => {
+  const first = listOf('a', 10, [1], { since: [10] })
+  function sinceAfter(...lists) {
+    const book = new SourceBook()
+    for (const list of lists) book.merge([list], 'received', EPOCH)
+    return [book.current.map(({ since }) => since), book.lists[0]]
+  }
+
+  test('it survives a repeat at a server that had not heard of the list, and that server learns it', () => {
+    const repeated = listOf('a', 30, [1, 2], { since: [30, 30], server: 'b/b' })
+    const [since, passedOn] = sinceAfter(first, repeated, repeated)
+    expect(since).toEqual([10, 30])
+    expect(sinceAfter(repeated, passedOn, repeated)[0]).toEqual([10, 30])
+  })
+
+  test('it survives repeats at a server of release 3ca5e60c', () => {
+    const repeats = [20, 30].map((at) => listOf('a', at, [1], { server: 'old/old' }))
+    const [since, passedOn] = sinceAfter(first, ...repeats)
+    expect([since, sinceAfter(repeats[1], passedOn)[0]]).toEqual([[10], [10]])
+  })
+
+  test('a server that was away does not restore it after the source has given the address up', () => {
+    for (const more of [{}, { server: 'b/b', knewAt: first.at }]) {
+      expect(sinceAfter(first, listOf('a', 30, [1], { since: [30], ...more }))[0]).toEqual([30])
+    }
+  })
+})
+
 test('a list outlives the server that took it and the store that it was written to', async () => {
   const [first, second] = [new SharedMemory(), new SharedMemory()]
   const [a, b] = [new TestServer('a', [first]), new TestServer('b', [first, second])]

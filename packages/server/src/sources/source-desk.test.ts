@@ -43,6 +43,13 @@ test('a source replaces its own list, and leaves those of other sources alone', 
   expect(served()).toEqual(['plain 2', 'plain 3', 'plain 9'])
 })
 
+test('a list names the last version by another server that it follows', async () => {
+  const other = { service: 'plain', site: 'fra', source: 'asg', endpoints: endpointsOf([1]), at: 7, server: 'a/b' }
+  server.fleet.sources.merge([{ ...other, author: '', since: [5] }], 'received', Date.now())
+  for (const _repeat of [1, 2]) await list({ plain: [1] })
+  expect(server.fleet.sources.get('plain/fra/asg')).toMatchObject({ knewAt: 7, since: [5] })
+})
+
 const many = (count: number) => Array.from({ length: count }, (_, i) => ({ address: `10.0.${i >> 8}.${i & 255}` }))
 
 test.each([

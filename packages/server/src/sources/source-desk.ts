@@ -229,14 +229,17 @@ export class SourceDesk {
     const isSame = JSON.stringify(known?.endpoints ?? []) === JSON.stringify(endpoints)
     if (isWhole && isSame && !isTimed) return undefined
     const at = Math.max(timeMs, (known?.at ?? 0) + 1)
+    const server = `${self.vantage}/${self.name}`
+    const knewAt = known?.server === server ? known.knewAt : known?.at
     return {
       service,
       site,
       source,
       endpoints,
       ...(endpoints.length > 0 && { since: fleet.sources.sinceOf(key, endpoints, timeMs) }),
+      ...(knewAt !== undefined && { knewAt }),
       at,
-      server: `${self.vantage}/${self.name}`,
+      server,
       author,
       ...times,
     }

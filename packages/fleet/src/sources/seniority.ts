@@ -1,0 +1,26 @@
+import type { SourceList } from './source-list.ts'
+
+/**
+ * A later version of a list, with the times of the `known` one that its server could not keep: it had not heard of that version, or
+ * runs release 3ca5e60c. Otherwise a source that repeats its list there would lose its addresses to those who came after it.
+ */
+export function inheritSince(list: SourceList, known: SourceList | undefined): SourceList {
+  if (known?.since === undefined) return list
+  const hasMissed = list.server !== known.server && (list.knewAt ?? 0) < known.at
+  return hasMissed || list.since === undefined ? withEarlierSince(list, known) : list
+}
+
+/** A list with the earlier of both times for each address. The same object if none is earlier. */
+export function withEarlierSince(list: SourceList, other: SourceList): SourceList {
+  const times = new Map(other.endpoints.map(({ address }, i) => [address, other.since?.[i]]))
+  const since = list.endpoints.map(({ address }, i) => {
+    const [own, known] = [list.since?.[i], times.get(address)]
+    return own === undefined || known === undefined ? (own ?? known ?? 0) : Math.min(own, known)
+  })
+  return since.every((time, i) => time === (list.since?.[i] ?? 0)) ? list : { ...list, since }
+}
+
+/** Whether another server's copy of the `known` version may have inherited times. Cheap, and safe for a copy that is not checked. */
+export function mayHaveEarlierSince({ since }: SourceList, known: SourceList): boolean {
+  return Array.isArray(since) && since.some((time, i) => known.since === undefined || time < known.since[i]!)
+}
