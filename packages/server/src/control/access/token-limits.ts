@@ -19,7 +19,8 @@ export function findExcess(grant: Grant | undefined, touched: Touched): string |
   for (const kind of ['site', 'service', 'source'] as const) {
     const [name, allowed] = [touched[kind], grant[`${kind}s`]]
     if (name === undefined || allowed === undefined) continue
-    if (!allowed.some((pattern) => matchGlob(pattern, name))) return say(kind, allowed, name)
+    if (!allowed.some((pattern) => matchGlob(pattern, name)))
+      return say(kind, allowed, name === '*' ? `all ${kind}s` : name)
   }
   if (grant.networks === undefined) return undefined
   const prefixes = grant.networks.map((text) => readPrefix(text)!.prefix)

@@ -89,8 +89,9 @@ describe('a group with more alerts than its drain knows', () => {
     expect(changeOf(first, 6000, { firing: group.toReversed() }).made).toEqual([])
   })
 
-  test('an undrain holds for all alerts of the group, and not for a later one', () => {
+  test('an undrain holds for all alerts of the group, and not for a later one or another group', () => {
     const cleared = undrain(first, 6000)
+    expect(reasons(fire(cleared, HOUR, alert('Other')), HOUR)).toEqual(['alert Other'])
     expect(reasons(notify(cleared, HOUR, { firing: group }), HOUR)).toEqual([])
     expect(reasons(notify(cleared, HOUR, { firing: [...group, alert('B', HOUR)] }), HOUR)).toEqual(['alert B'])
   })

@@ -42,8 +42,11 @@ export class TargetDrain {
   readonly #summaries = new Map<string, string>()
   readonly #resolvedAt = new Map<string, number>()
   readonly #undrainedBy = new Map<string, string>()
-  /** When a drain that knew only a sample was last resolved or undrained. That also holds for the alerts that it did not know. */
-  readonly #sample = { resolvedAt: Number.NEGATIVE_INFINITY, undrainedAt: Number.NEGATIVE_INFINITY }
+  /**
+   * By the name of an alert: when a drain that knew only a sample was last resolved or undrained. That also holds for the earlier
+   * alerts that come together with such a one.
+   */
+  readonly #sample = { resolvedAt: new Map<string, number>(), undrainedAt: new Map<string, number>() }
   #endedBy: string
   #isChanged: boolean
 
@@ -108,12 +111,14 @@ export class TargetDrain {
       this.#summaries.set(idOf(alert), sent.get(idOf(alert))!.summary)
     }
     for (const alert of this.#singles.flatMap(firingOf)) if (isFresh(alert)) sent.delete(idOf(alert))
+    const lastOf = (times: ReadonlyMap<string, number>): number =>
+      maxOf(alerts.map(({ name }) => times.get(name) ?? NEVER))
+    const [resolvedAt, undrainedAt] = [lastOf(this.#sample.resolvedAt), lastOf(this.#sample.undrainedAt)]
     const [late, left]: [Alert[], Alert[]] = [[], []]
     for (const [id, alert] of sent) {
       const { key, start, name, summary } = alert
-      if (this.#summaries.has(id) || this.#undrainedBy.has(id) || start <= this.#sample.undrainedAt) continue
-      const { resolvedAt } = this.#sample
-      const at = this.#resolvedAt.get(id) ?? (start <= resolvedAt ? resolvedAt : Number.NEGATIVE_INFINITY)
+      if (this.#summaries.has(id) || this.#undrainedBy.has(id) || start <= undrainedAt) continue
+      const at = this.#resolvedAt.get(id) ?? (start <= resolvedAt ? resolvedAt : NEVER)
       if (this.#timeMs - at < LATE_MS) late.push(alert)
       else if (this.#summaries.size < room && this.#firing.size < FIRING_MAX) {
         const joining = { key, start, joined: this.#version, until, name }
@@ -173,8 +178,9 @@ export class TargetDrain {
     if (clearing === undefined || clearing.by.endsWith(ALERT_ENDS.replaced)) return before
     const firing = firingOf(version)
     const isResolved = clearing.by.endsWith(ALERT_ENDS.resolved)
-    const end = isResolved ? 'resolvedAt' : 'undrainedAt'
-    if (firing.length >= SAMPLE_MAX) this.#sample[end] = Math.max(this.#sample[end], clearing.at)
+    const times = this.#sample[isResolved ? 'resolvedAt' : 'undrainedAt']
+    if (firing.length >= SAMPLE_MAX)
+      for (const { name } of firing) times.set(name, Math.max(clearing.at, times.get(name) ?? NEVER))
     if (isResolved) return [...before, ...note(firing, clearing.at)]
     for (const alert of firing) this.#undrainedBy.set(idOf(alert), clearing.by)
     return before
@@ -197,4 +203,5 @@ function tagOf(alert: FiringAlert): string {
 }
 
 export const REASON_MAX = 200
+const NEVER = Number.NEGATIVE_INFINITY
 const LATE_MS = 30_000
