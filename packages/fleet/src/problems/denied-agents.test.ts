@@ -7,12 +7,12 @@ const problemsOf = (denied, change = {}) => {
 }
 const denial = (store, user = 'probe') => ({ store, user })
 
-test('the command adds the rules for all parts of an agent, and names the stores that have its user', () => {
+test('the command adds the rules for the beat and all parts of an agent, and names the stores that have its user', () => {
   const [{ subject, message }] = problemsOf([denial('redis://a'), denial('redis://b', 'other'), denial('redis://c')])
   const own = '~windrose:{prod}:agent:sin/probe'
   expect(subject).toBe('sin/probe')
-  expect(message).toContain(' to redis://a, redis://c: ')
-  expect(message).toContain(`"ACL SETUSER probe ${own}:detail ${own}:votes[abcdef]"`)
+  expect(message).toContain(' to redis://a, redis://c, ')
+  expect(message).toContain(`"ACL SETUSER probe ${own} ${own}:detail ${own}:votes[abcdef] (%R${own} +getrange)"`)
 })
 
 test.each(["x/d'; reboot; '", 'probe +@all', '$(reboot)', '', 'x'.repeat(201), 7])(

@@ -1,11 +1,11 @@
-import { partsAcl } from '@windrose/store'
+import { ownKeysAcl } from '@windrose/store'
 import { WRITTEN_BY_AGENTS } from '../entries/parts.ts'
 import type { Peer } from '../verdicts/peers.ts'
 import type { FoundProblem } from './problems.ts'
 
 /**
- * Finds agents whose rules in a store lack a part, as those of release 3ca5e60c lack `votes`. The commands only add rules, so the
- * password stays. A store of `init` has no user that may change rules: its file is the only way.
+ * Finds agents whose rules in a store lack a key: those of release 3ca5e60c lack `votes`, and those for another name lack all. The
+ * commands only add rules, so the password stays. A store of `init` has no user that may change rules: its file is the only way.
  */
 export function findDeniedAgents(peers: readonly Peer[], namespace: string): readonly FoundProblem[] {
   return peers.flatMap(({ kind, vantage, name, isAlive, body: { denied = [] } }): FoundProblem[] => {
@@ -14,10 +14,10 @@ export function findDeniedAgents(peers: readonly Peer[], namespace: string): rea
     // An agent has one login for all stores, unless their URLs name others. Those follow when these are repaired.
     const { user } = denied[0]!
     const stores = denied.filter((one) => one.user === user).map(({ store }) => store)
-    const rules = partsAcl(namespace, { vantage, name }, WRITTEN_BY_AGENTS)
+    const rules = ownKeysAcl(namespace, { vantage, name }, WRITTEN_BY_AGENTS)
     const edit = `sed -i '/^user ${user} /s|$| ${rules}|' /etc/redis/redis-windrose.conf`
     const message =
-      `agent ${subject} cannot write its votes on endpoints of sources to ${stores.join(', ')}: its Redis user lacks rules. ` +
+      `agent ${subject} cannot write its votes to ${stores.join(', ')}, or only some: its Redis user lacks rules for this name. ` +
       `On a store that init made, run "${edit} && systemctl restart redis-server@windrose". ` +
       `On any other, run "ACL SETUSER ${user} ${rules}" in redis-cli, then "ACL SAVE" or "CONFIG REWRITE"`
     return [{ level: 'warn', subject, message }]

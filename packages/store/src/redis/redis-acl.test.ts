@@ -7,7 +7,7 @@ import { until } from '../testing/until.ts'
 import { PARTS } from '../testing/world.ts'
 import { readWriterKey } from '../writer.ts'
 import { openRedis } from './open-redis.ts'
-import { agentAcl, partsAcl, STORE_LIMITS, STORE_MEMORY, serverAcl } from './redis-acl.ts'
+import { agentAcl, ownKeysAcl, STORE_LIMITS, STORE_MEMORY, serverAcl } from './redis-acl.ts'
 
 // These are real processes, and the machine may be busy.
 jest.setTimeout(60_000)
@@ -136,10 +136,22 @@ test('a part that the rules deny keeps no other entry from the store, and arrive
   expect(await stored()).toEqual([null, '3', '3'])
   expect([store.deniedUser, store.link.reason]).toEqual(['narrow', expect.stringContaining('NOPERM')])
 
-  await admin.call('ACL', 'SETUSER', 'narrow', partsAcl('prod', agent, ['votesa']))
+  await admin.call('ACL', 'SETUSER', 'narrow', ...ownKeysAcl('prod', agent, ['votesa']).split(' '))
   await write('4')
   expect(await stored()).toEqual(['4', '4', '4'])
   expect([store.deniedUser, store.link.reason]).toEqual([undefined, ''])
+})
+
+test('the rules for its own keys repair a user that was made for another name', async () => {
+  const agent = { vantage: 'syd', name: 'renamed' }
+  await setUser('renamed', agentAcl('prod', { ...agent, name: 'former' }, WRITTEN))
+  const store = await open('renamed')
+  const write = () => store.write([':votesa', ''].map((part) => [`agent:syd/renamed${part}`, Buffer.from('1')]))
+  await expect(write()).rejects.toThrow()
+  await setUser('renamed', ownKeysAcl('prod', agent, WRITTEN))
+  await write()
+  expect(store.deniedUser).toBeUndefined()
+  expect(await admin.call('ACL', 'DRYRUN', 'renamed', 'getrange', 'windrose:{prod}:agent:syd/renamed', 0, 1)).toBe('OK')
 })
 
 test('an agent cannot fill a store that has the printed limits: servers can still write', async () => {

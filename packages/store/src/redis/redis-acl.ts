@@ -21,8 +21,14 @@ export function agentAcl(namespace: string, agent: Agent, parts: readonly string
   return `${rules(patterns, OF_ALL)} (%R~${base}:server:* %R~${own} +getrange)`
 }
 
+/** All rules that depend on an agent's name. They can be added to those that a user has. */
+export function ownKeysAcl(namespace: string, agent: Agent, parts: readonly string[]): string {
+  const own = keyOf(namespace, agent)
+  return `~${own} ${partsAcl(namespace, agent, parts)} (%R~${own} +getrange)`
+}
+
 /** The rules that let an agent write these parts. Names that differ only in the last letter share one: `votes[ab]`. */
-export function partsAcl(namespace: string, agent: Agent, parts: readonly string[]): string {
+function partsAcl(namespace: string, agent: Agent, parts: readonly string[]): string {
   const endings = new Map<string, string>()
   for (const name of parts) endings.set(name.slice(0, -1), (endings.get(name.slice(0, -1)) ?? '') + name.slice(-1))
   const patterns = [...endings].map(([stem, letters]) => stem + (letters.length === 1 ? letters : `[${letters}]`))
