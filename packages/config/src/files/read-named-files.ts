@@ -33,7 +33,7 @@ export function readNamedFiles(
   }
   const textOf = (file: MasterFile): string => {
     const text = file.text()
-    if (earlier.has(resolve(file.file))) generated += text.match(/^[^\S\n]*[^\s;#]/gm)?.length ?? 0
+    if (earlier.has(resolve(file.file))) generated += text.match(/(?<![^\n])[^\S\n]*[^\s;#]/g)?.length ?? 0
     earlier.add(resolve(file.file))
     return text
   }
