@@ -1,4 +1,4 @@
-import type { Configuration } from '@windrose/config'
+import { type Configuration, chooseHosts } from '@windrose/config'
 import type { Problem } from '@windrose/dns'
 import type { AddedEndpoint } from '@windrose/fleet'
 import type { Override } from '@windrose/health'
@@ -76,7 +76,12 @@ export async function compareStates(
   const { compiled, overrides, added, nowMs } = present
   geographies.know(compiled.configuration.geo, compiled.geography.maps)
   const read =
-    candidate === undefined ? compiled : await compileEverything({ ...candidate, ...(added && { added }) }, geographies)
+    candidate === undefined
+      ? compiled
+      : await compileEverything(
+          { ...candidate, ...(added && { added, hosts: hostsOf(compiled.configuration, added) }) },
+          geographies,
+        )
   if ('refusal' in read) return read
   const other = candidate === undefined ? read : withAliases(read, present.aliases, added)
   const tried = wished === undefined ? NO_CHANGES : readChanges(wished, other.configuration)
@@ -99,6 +104,13 @@ export async function compareStates(
     ],
     warnings: candidate !== undefined && 'warnings' in read ? (read.warnings as readonly Problem[]) : [],
   }
+}
+
+/** A server compiles the hosts of templates some time after sources list them. What it has yet to do is no change of a candidate. */
+function hostsOf(served: Configuration, added: readonly AddedEndpoint[]): readonly string[] {
+  const listed = added.map(({ service }) => service)
+  const due = new Set(chooseHosts(served, listed))
+  return [...served.hosts, ...listed.filter((name) => !due.has(name))]
 }
 
 const UNKNOWN = 'not in the current configuration: assumed up'

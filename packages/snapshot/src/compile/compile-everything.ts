@@ -26,7 +26,7 @@ export async function compileEverything(
   geographies: Pick<Geographies, 'compile'> = new Geographies(),
 ): Promise<Compiled | CompileRefusal> {
   const cache = new BuildCache(before?.builds)
-  const hosts = added?.map(({ service }) => service) ?? known.hosts
+  const hosts = known.hosts ?? added?.map(({ service }) => service)
   const options = { ...(listen && { listen }), contents: given, sandbox, hosts, cache, knownFiles: before?.files }
   const {
     configuration,

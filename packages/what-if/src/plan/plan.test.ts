@@ -6,7 +6,7 @@ import { composeMmdb, POPULATIONS } from '@windrose/geo'
 import type { ProbeResult, ProbeTarget } from '@windrose/health'
 import { readAddress, readPrefix } from '@windrose/ip'
 import { composeQuestion, DryRun } from '@windrose/nameserver'
-import { Geographies } from '@windrose/snapshot'
+import { compileEverything, Geographies } from '@windrose/snapshot'
 import fc from 'fast-check'
 import { CLOCK } from '../clock.ts'
 import { type ComparedStates, compareStates, type PresentState, presentFromFile } from '../compare-states.ts'
@@ -95,6 +95,21 @@ test('names of whoami and of challenges are changes only when they come or go, a
     settings: ['challenge _acme-challenge.www.example.org. removed'],
     moved: 0,
   })
+})
+
+test('hosts that the server has yet to add or remove are no change, but those of a new template are', async () => {
+  const host = 'shop.apps.example.org'
+  const listed = [{ service: host, site: 'fra', address: '192.0.2.9', source: 'k', weight: 1 }]
+  const file = write('templates.yaml', BASE.replace('records: zone,', 'records: zone, templates: { "*.apps": web },'))
+  const plan = async (served, added) => {
+    const compiled = await compileEverything(served)
+    return runPlan({ compiled, added, overrides: [], nowMs: 0 }, { file }, { whyNotRun: 'none' }, CLOCK)
+  }
+  expect(await plan({ file }, listed)).toMatchObject({ ...NOTHING, changed: false })
+  expect(await plan({ file, hosts: [host] }, [])).toMatchObject({ ...NOTHING, changed: false })
+  expect((await plan({ file: write('old.yaml', BASE) }, listed)).names).toMatchObject([
+    { name: `${host}.`, change: 'added' },
+  ])
 })
 
 test('a name that is steered to whoami instead of its service loses all clients', async () => {
