@@ -11,14 +11,14 @@ export function findInlineSecrets(file: string, text: string): readonly Problem[
   const lineCounter = new LineCounter()
   const yaml = parseDocument(text, { uniqueKeys: false, lineCounter })
   const problems = new Map<Scalar, Problem>()
-  const report = (node: Scalar, what: string, severity: Severity): void => {
+  const report = (node: Scalar, what: string, severity: Severity, hint = HINT): void => {
     if (severity === undefined || problems.get(node)?.severity === 'error') return
     const { line, col: column } = lineCounter.linePos(node.range![0])
     const message =
       severity === 'error'
         ? `${what}: a revision cannot hold a secret`
         : `${what} may hold a secret, and revisions are not encrypted`
-    problems.set(node, { severity, position: { file, line, column }, message, hint: HINT })
+    problems.set(node, { severity, position: { file, line, column }, message, hint })
   }
   visit(yaml, {
     Scalar: (_, node) => report(node, 'a URL with a login', LOGIN.test(String(node.value)) ? 'error' : undefined),
@@ -31,7 +31,10 @@ export function findInlineSecrets(file: string, text: string): readonly Problem[
     else if (isSeq(node)) for (const item of node.items) search(item, path)
     else if (isMap(node)) {
       for (const pair of node.items) search(pair.value, isMerge(pair.key) ? path : [...path, keyText(pair)])
-    } else if (isScalar(node)) report(node, path.join('.'), judge(path.slice(2), node.source ?? String(node.value)))
+    } else if (isScalar(node)) {
+      const severity = judge(path.slice(2), node.source ?? String(node.value))
+      report(node, path.join('.'), severity, path[2] === 'headers' ? HEADER_HINT : HINT)
+    }
   }
   search(yaml.contents, [])
   return [...problems.values()]
@@ -39,7 +42,8 @@ export function findInlineSecrets(file: string, text: string): readonly Problem[
 
 type Severity = Problem['severity'] | undefined
 
-const HINT = 'put secrets into a file in health.local_dir, and name that in "auth" of the check'
+const HINT = 'check without the secret, or use a check of type command whose program reads it from a file'
+const HEADER_HINT = 'put secrets into a file in health.local_dir, and name that in "auth" of the check'
 
 function isMerge(key: unknown): boolean {
   return isScalar(key) && key.source === '<<'
@@ -53,19 +57,34 @@ function judge([key, header = '']: readonly string[], value: string): Severity {
 }
 
 function judgeText(text: string): Severity {
-  if (ASSIGNED.test(text) || CREDENTIALS.test(text)) return 'error'
+  const assigned = [...text.replace(ELEMENT, '$& $1=').matchAll(ASSIGNED)].map(judgeAssigned)
+  if (assigned.includes('error') || CREDENTIALS.test(text)) return 'error'
   const isRandom = (word: string): boolean => word.length >= 20 && /\d/.test(word) && /[a-z]/i.test(word)
-  return SUSPECT.test(text) || text.split(/[^\w+-]/).some(isRandom) ? 'warning' : undefined
+  const isSuspect = assigned.includes('warning') || SUSPECT.test(text) || text.split(/[^\w+-]/).some(isRandom)
+  return isSuspect ? 'warning' : undefined
+}
+
+function judgeAssigned([, slash, name = '', sign, value = '']: RegExpMatchArray): Severity {
+  if (!SECRET_NAME.test(name) || /^(?:null|true|false)?$/i.test(value)) return undefined
+  // As in /v1/token:health.
+  const isMethod = slash === '/' && sign === ':'
+  return isMethod || HARMLESS_NAME.test(name) || HARMLESS_VALUE.test(value) ? 'warning' : 'error'
 }
 
 const LOGIN = /:\/\/[^\s/@]+@/
 const SECRET_HEADER = /authorization|cookie|token|secret|password|api-?key/i
 const KEY = '(?:api|auth|access|admin|functions|master|private|secret|subscription)[-_]?key'
-/** `token=x` in a query or an argument, `"password": "x"` in JSON, `X-Auth-Key: x` in a request. */
-const ASSIGNED = new RegExp(
-  `(?:authorization|token|secret|passw(?:or)?d|${KEY})["']? ?[=:] ?["']?(?!null|true|false)[^\\s"'&,}]`,
-  'i',
-)
+const SECRET_NAME = new RegExp(`(?:authorization|token|secret|passw(?:or)?d|${KEY})$`, 'i')
+/** Flags, and the positions in a list that APIs call tokens. */
+const HARMLESS_NAME = /^(?:has|is|use)[-_A-Z]|(?:[pP]age|[nN]ext|[cC]ontinuation)[-_]?[tT]oken$/
+const HARMLESS_VALUE = /^(?:\d{1,3}|yes|no|on|off|[[{].*)$/i
+/**
+ * `token=x` in a query or an argument, `"password": "x"` in JSON, also escaped, and `X-Auth-Key: x` in a request. It takes only the
+ * start of the value, and leaves that to be searched too.
+ */
+const ASSIGNED = /(\/?)(?<![\w-])([\w-]+)[\s\\"']*([=:])(?:\s*["'])?[ \t\\"']*(?=([^\s\\"'&,}<]{0,6}))/g
+/** The start of an XML element that holds text. */
+const ELEMENT = /<([\w:-]+)(?:\s[^<>]*)?>\s*(?:<!\[CDATA\[)?(?=[^\s<])/g
 const CREDENTIALS = /\bBearer [\w.~+/-]{8}/
 /** Names that also have harmless uses, such as `X-Cache-Key`, `?code=200` and `AUTH TLS`. */
 const SUSPECT =
