@@ -19,8 +19,8 @@ export interface Configuration {
   readonly file: string
   /** The first 12 hexadecimal digits of a SHA-256 over all settings that the servers of a fleet share. */
   readonly revision: string
-  /** Where revisions are taken: the same hash without the comments of the files, as `windrose apply` would send them. */
-  readonly bareRevision?: string
+  /** The same without comments and empty lines: equal for files and the revision that was made of them. Not of very large files. */
+  readonly bareRevision?: string | undefined
   /** Absolute paths of all files that were read: the configuration, master files and their includes, files of networks. */
   readonly files: readonly string[]
   readonly listen: readonly SocketAddress[]

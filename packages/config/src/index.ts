@@ -53,6 +53,7 @@ export {
   revisionIn,
   withRevisionUnpacked,
 } from './revision/revision-files.ts'
+export { hasSameSettings } from './revision/same-settings.ts'
 export { configurationJsonSchema } from './schema/json-schema.ts'
 export { timeSchema } from './schema/time.ts'
 export { withLoadField } from './services/compile-pools.ts'

@@ -19,7 +19,7 @@ import { withMachineSettings } from './process/machine-settings.ts'
 import { type FileSettings, readFileSettings } from './read-file-settings.ts'
 import { joinRevision, mountBeside, withPathInRevision } from './revision/join-revision.ts'
 import { packFiles } from './revision/pack-revision.ts'
-import { bareRevisionOf } from './revision/remove-comments.ts'
+import { bareRevisionOf, storedRevisionOf } from './revision/remove-comments.ts'
 import { type RevisionFiles, revisionEntry, revisionIn } from './revision/revision-files.ts'
 import { addHosts } from './templates/add-hosts.ts'
 import { problemAt } from './yaml/source-document.ts'
@@ -80,18 +80,23 @@ export async function readConfiguration(file: string, options: ReadOptions = {})
   ]
   const isOnDisk = (path: string): boolean => !reader.isMounted(path)
   const contents = new Map([...ownReader.contents(), ...[...reader.contents()].filter(([path]) => isOnDisk(path))])
-  if (revision) contents.set(revisionEntry(file), shared(Buffer.from(JSON.stringify(revision))))
+  if (revision) contents.set(revisionEntry(file), shared(Buffer.from(JSON.stringify(admitted?.bare ?? revision))))
   const found = { knownFiles: reader.knownFiles(), contents, problems: shown }
   if (compiled === undefined || shown.some(({ severity }) => severity === 'error')) return { zones: [], ...found }
   const files = [...new Set([...ownReader.files(), ...reader.files().filter(isOnDisk)])]
-  const bareRevision = compiled.configuration.takesRevisions ? bareRevisionOf(read!, reader) : undefined
-  const configuration = { ...compiled.configuration, file, files, ...(bareRevision && { bareRevision }) }
+  const hashes = {
+    revision: admitted?.bare ? storedRevisionOf(read!, reader) : compiled.configuration.revision,
+    bareRevision: bareRevisionOf(read!, reader),
+  }
+  const configuration = { ...compiled.configuration, file, files, ...hashes }
   return { ...addHosts({ ...compiled, configuration }, hosts, cache), ...found }
 }
 
 interface Admitted {
   /** The revision to compile, if there is one. */
   readonly revision?: RevisionFiles | undefined
+  /** Of a revision that was sent: what goes into the contents in its place, and gives it its hash. */
+  readonly bare?: RevisionFiles | undefined
   readonly isRefused?: boolean
   readonly problems: readonly Problem[]
 }
@@ -122,6 +127,7 @@ function admit(
   const secrets = packed.secrets.map((problem) => withPathInRevision(problem, file))
   return {
     revision: packed.revision,
+    bare: packed.bare,
     isRefused: packed.revision === undefined,
     problems: [...secrets, ...showProblems(packed.problems, reader, file)],
   }

@@ -15,6 +15,7 @@ export interface FileReader {
   readonly list: (pattern: string) => readonly string[] | { readonly problem: string }
   /** `readMaster` for the copy of a transferred zone, which belongs to one server: it does not count for the revision. */
   readonly readCopy: (path: string) => MasterFile | { readonly problem: string }
+  readonly isCopy: (path: string) => boolean
   /** Drops the content of a damaged file. False if it was given instead of read from the disk: then it may be new. */
   readonly dropSaved: (path: string) => boolean
   /** Whether this path was read from a revision, not from the disk. */
@@ -188,6 +189,7 @@ export function createFileReader(
       copies.add(resolve(path))
       return readMaster(path)
     },
+    isCopy: (path) => copies.has(resolve(path)),
     dropSaved: (path) => {
       if (given.has(resolve(path))) return false
       contents.set(resolve(path), { problem: `${path} is damaged` })

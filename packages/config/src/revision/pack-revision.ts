@@ -30,7 +30,10 @@ export async function packRevision(file: string): Promise<RevisionFiles | { read
 
 /** The result of packing. Without a revision, one of the lists has an error. */
 export interface PackedFiles {
+  /** What is sent and compiled. Its zone, steer and network files have their comments: some warnings depend on them. */
   readonly revision?: RevisionFiles
+  /** What is stored: the same without comments. */
+  readonly bare?: RevisionFiles
   readonly problems: readonly Problem[]
   /** Errors and warnings whose lines must not be quoted. */
   readonly secrets: readonly Problem[]
@@ -58,18 +61,22 @@ export function packFiles(read: FileSettings, reader: FileReader): PackedFiles {
   if (problems.length > 0 || secrets.some(isError)) return { problems, secrets }
 
   const files = new Map<string, string>()
+  const bareFiles = new Map<string, string>()
   const folder = dirname(resolve(file))
   const removeComments = commentRemover(read)
   for (const [path, octets] of [...reader.contents()].filter(isFile)) {
     const name = path === resolve(file) ? MAIN_FILE : relative(folder, path)
     if (name.startsWith('../')) return refuse(`${path} is outside ${folder}`, 'move it there: a revision is one folder')
     if (files.has(name)) return refuse(`${path} has the name of a revision's main file`, 'rename it')
-    files.set(name, yamlTexts.get(path) ?? textOfOctets(removeComments(path, octets)))
+    files.set(name, yamlTexts.get(path) ?? textOfOctets(octets))
+    bareFiles.set(name, yamlTexts.get(path) ?? textOfOctets(removeComments(path, octets)))
   }
   if (files.get(MAIN_FILE)!.trim() === '') return refuse('the file has no fleet settings')
   const revision = readRevisionFiles({ files: Object.fromEntries(files) })
   if ('problem' in revision) return refuse(revision.problem)
-  if (saysTheSame(revision, read)) return { revision, problems: [], secrets }
+  const bare = readRevisionFiles({ files: Object.fromEntries(bareFiles) })
+  if ('problem' in bare) return refuse(bare.problem)
+  if (saysTheSame(revision, read)) return { revision, bare, problems: [], secrets }
   return refuse(
     'the fleet settings cannot be separated from the machine settings',
     'move anchors that they share into an x- key, write "health" and "server" without aliases, and replace keys of earlier releases',

@@ -39,13 +39,30 @@ export function commentRemover(read: FileSettings): (path: string, octets: Uint8
   }
 }
 
-/** The hash that these files have as a revision. Files that are far too large for one are not searched for comments. */
-export function bareRevisionOf(read: FileSettings, reader: FileReader): string {
+/** The hash that these files have when they are stored as a revision. */
+export function storedRevisionOf(read: FileSettings, reader: FileReader): string {
+  return hashEdited(read, reader, commentRemover(read))
+}
+
+/** A hash that comments and empty lines do not change. Files that are far too large for a revision have none: it takes time. */
+export function bareRevisionOf(read: FileSettings, reader: FileReader): string | undefined {
   const [remove, isLocal] = [commentRemover(read), localFileTest(read)]
-  const settings = JSON.stringify(fleetSettings(read.settings))
-  return reader.revision(read.document.source.file, settings, (path, own) =>
-    isLocal(path) || own.length > 2 * REVISION_OCTETS_MAX ? own : remove(path, own),
+  const size = [...reader.contents()].reduce(
+    (sum, [path, { length }]) => sum + (reader.isCopy(path) || isLocal(path) ? 0 : length),
+    0,
   )
+  if (size > 2 * REVISION_OCTETS_MAX) return undefined
+  return hashEdited(read, reader, (path, octets) => {
+    const lines = masterTextOf(remove(path, octets)).split('\n')
+    const filled = lines.map((line) => line.replace(/(?<!\\);$/, '').trimEnd()).filter((line) => line !== '')
+    return octetsOfText(filled.join('\n'))
+  })
+}
+
+function hashEdited(read: FileSettings, reader: FileReader, edit: ReturnType<typeof commentRemover>): string {
+  const isLocal = localFileTest(read)
+  const settings = JSON.stringify(fleetSettings(read.settings))
+  return reader.revision(read.document.source.file, settings, (path, own) => (isLocal(path) ? own : edit(path, own)))
 }
 
 export function withoutSteerComments(text: string): string {

@@ -11,6 +11,7 @@ import { blankMachineSettings } from './blank-machine-settings.ts'
 import { ownerOf } from './owners.ts'
 import { packRevision } from './pack-revision.ts'
 import { octetsOfText, readRevisionFiles, revisionIn, textOfOctets } from './revision-files.ts'
+import { hasSameSettings } from './same-settings.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'windrose-revision-'))
 afterAll(() => rmSync(root, { recursive: true, force: true }))
@@ -114,6 +115,11 @@ const BASE = 'x-base: &base { type: http, headers: { Authorization: SECRET }, pa
 test.each([
   check('type: http, headers: { Authorization: SECRET }'),
   check('type: http, headers: { X-Auth-Key: SECRET }'),
+  check('type: http, headers: { X-Auth-Key: " SECRET" }'),
+  check('type: http, path: "/health?password=trueSECRET"'),
+  check(`type: http, method: POST, body: '{"password":  "SECRET"}'`),
+  check(`type: http, method: POST, body: '{\\"password\\":\\"SECRET\\"}'`),
+  check('type: http, method: POST, body: "<password>SECRET</password>"'),
   check('type: http, headers: { x-functions-key: SECRET }'),
   check('type: http, headers: { X-Caller: Bearer SECRET-of-us }'),
   check('type: http, path: "/health?full=1&token=SECRET"'),
@@ -137,6 +143,18 @@ test.each([
   },
 )
 
+test('only the hint for a header names "auth"', async () => {
+  const hintOf = async (keys) => (await packRevision(write({ 'windrose.yaml': check(keys) }))).problems[0].hint
+  expect(await hintOf('type: http, headers: { Authorization: a }')).toContain('"auth"')
+  for (const keys of [
+    'type: tcp, port: 80, send: token=a',
+    'type: http, path: /?token=a',
+    'type: http, body: token=a',
+  ]) {
+    expect(await hintOf(keys)).not.toContain('"auth"')
+  }
+})
+
 test('a secret in an included file or in the arguments of a command is refused too', async () => {
   const part = 'checks: { c: { type: command, command: [probe, --password=SECRET] } }'
   const { problems } = await packRevision(write({ 'windrose.yaml': `${FLEET}include: part.yaml`, 'part.yaml': part }))
@@ -146,12 +164,17 @@ test('a secret in an included file or in the arguments of a command is refused t
 test.each([
   'type: http, headers: { X-Cache-Key: SECRET }',
   'type: http, path: "/api/ping?code=SECRET"',
+  `type: http, method: POST, body: '{"pageToken": 0}'`,
+  'type: http, path: "/health?page_token=SECRET"',
+  'type: http, path: "/health?has_token=0"',
+  'type: http, path: "/health?token=0"',
+  'type: http, path: "/v1/token:health"',
   'type: http, path: /hooks/SECRET4f9a1c77e0b2d8a3',
   'type: tcp, port: 80, send: "AUTH SECRET\\r\\n"',
 ])('the server takes the check { %s } with a warning that does not show the value', async (keys) => {
   const { configuration, printed } = await send({ 'windrose.yaml': check(keys) })
   expect(configuration).toBeDefined()
-  expect(printed).toMatch(/^windrose.yaml:3:\d+: warning: .* may hold a secret.*\n.*local_dir.*\nwindrose.yaml/)
+  expect(printed).toMatch(/^windrose.yaml:3:\d+: warning: .* may hold a secret.*\n.*a file.*\nwindrose.yaml/)
 })
 
 test.each([
@@ -173,21 +196,38 @@ const COMMENTED = {
   'n.csv': '# SECRET\nprefix,site,comment\n# SECRET\n172.16.0.0/12,fra,rack #1\n',
 }
 
-test('the command and the server make the same revision, without comments and unused files', async () => {
+test('the command sends the comments of zones, and the server stores the revision without them and unused files', async () => {
   const packed = await packRevision(write(COMMENTED))
-  expect(JSON.stringify(packed)).not.toContain('SECRET')
-  expect(packed.files).toMatchObject({ more: 'u TXT a\\;b ;\n', 'n.csv': expect.stringContaining('rack #1') })
-  expect((await send({ ...COMMENTED, unused: 'SECRET' })).stored).toEqual(packed)
-  expect((await send(packed.files)).stored).toEqual(packed)
+  expect(packed.files).toEqual({ ...COMMENTED, 'windrose.yaml': expect.not.stringContaining('SECRET') })
+  const { stored, configuration } = await send(packed.files)
+  expect(JSON.stringify(stored)).not.toContain('SECRET')
+  expect(stored.files).toMatchObject({ more: 'u TXT a\\;b ;\n', 'n.csv': expect.stringContaining('rack #1') })
+  expect((await send({ ...COMMENTED, unused: 'SECRET' })).stored).toEqual(stored)
+  expect((await send(stored.files)).stored).toEqual(stored)
+  const served = await readConfiguration(write({ 'ns1.yaml': MACHINE }), { revision: stored })
+  expect(served.configuration.revision).toBe(configuration.revision)
 })
 
-test('files with comments, and a stored revision of them, know the hash that they have without', async () => {
-  const { revision } = (await send(COMMENTED)).configuration
-  const own = await readConfiguration(write({ ...COMMENTED, 'windrose.yaml': MACHINE + COMMENTED['windrose.yaml'] }))
-  const stored = await readConfiguration(write({ 'ns1.yaml': MACHINE }), { revision: { files: COMMENTED } })
-  expect(own.configuration.revision).not.toBe(revision)
-  expect(stored.configuration.revision).toBe(own.configuration.revision)
-  expect([own, stored].map(({ configuration }) => configuration.bareRevision)).toEqual([revision, revision])
+test.each([
+  [`;; purposes ONLY and MUST be edited\n${ZONE_FILE}a 1 IN A 192.0.2.1\n`, 'an export of Cloudflare'],
+  [`; a comment\n${ZONE_FILE}t TXT a\u00a0b\n`, 'has changed its meaning'],
+])('a revision of the zone %j keeps its warning', async (z, warning) => {
+  const { files } = await packRevision(write({ 'windrose.yaml': zone('records: z'), z }))
+  expect((await send(files)).printed).toContain(warning)
+})
+
+test('own files and a revision have the same settings if only comments differ', async () => {
+  const { configuration: applied } = await send(COMMENTED)
+  const isSame = async (changed) =>
+    hasSameSettings(applied, (await readConfiguration(write({ ...COMMENTED, ...changed }))).configuration)
+  expect(await isSame({})).toBe(true)
+  expect(await isSame({ more: '; new\n\nu TXT a\\;b\n', steer: 'www web\n# new\n\n# new' })).toBe(true)
+  expect(await isSame({ 'n.csv': `${COMMENTED['n.csv']}# new\n`, 'n.yaml': `# new\n${COMMENTED['n.yaml']}` })).toBe(
+    true,
+  )
+  expect(await isSame({ more: 'u TXT a\\;c\n' })).toBe(false)
+  expect(await isSame({ more: 'u TXT a\\;b\\;\n' })).toBe(false)
+  expect(await isSame({ steer: 'ww web\n' })).toBe(false)
 })
 
 test('packing follows a link within the folder, and refuses one that leads out of it', async () => {

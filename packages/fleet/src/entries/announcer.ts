@@ -48,7 +48,7 @@ export class Announcer {
     const text = `${isCut} ${Object.values(states)}`
     const { version, commit, queryRates } = this.#about
     const queries = queryRates === undefined ? {} : { queries: queryRates() }
-    const { revision } = configuration
+    const { revision, bareRevision } = configuration
     const digest = digestOf(watched)
     if (digest !== this.#digest.text) this.#digest = { text: digest, at: timeMs }
     const lived = Math.round(now)
@@ -60,6 +60,7 @@ export class Announcer {
       commit,
       ...report,
       revision,
+      bareRevision,
       digest,
       digestAt: this.#digest.at,
       sources: this.sourceDigest.text,

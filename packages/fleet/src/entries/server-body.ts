@@ -48,6 +48,8 @@ export interface ServerBody {
   /** For how many milliseconds it has run without a pause or a cut. */
   readonly steady?: number
   readonly revision: string
+  /** Equal where only comments differ. Release 3ca5e60c does not send it. */
+  readonly bareRevision?: string | undefined
   /** A digest of all verdicts that it steers by. Servers with the same revision and digest give the same answers. */
   readonly digest: string
   /** When the digest last changed, in epoch milliseconds. Older releases do not send it. */
@@ -88,6 +90,7 @@ const SERVER_BODY = z.object({
   blind: ifValid(z.object({ count: z.number().positive(), reason: TEXT })),
   steady: FIGURE,
   revision: TEXT,
+  bareRevision: ifValid(z.string().min(1)),
   digest: TEXT,
   digestAt: ifValid(TIME.transform((time) => Math.max(0, time))),
   sources: ifValid(z.string()),

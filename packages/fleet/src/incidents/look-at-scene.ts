@@ -1,3 +1,4 @@
+import { hasSameSettings } from '@windrose/config'
 import {
   avoidedPools,
   cellVerdict,
@@ -65,10 +66,9 @@ export class SceneWatch {
 }
 
 function otherServers({ watched, peers }: Fleet, digest: string, at: number): readonly ChangedServer[] {
-  const { revision } = watched.configuration
   return peers.flatMap(({ kind, vantage, name, isAlive, body }): ChangedServer[] => {
     if (kind !== 'server' || !isAlive) return []
-    const isAlike = body.revision === revision && body.digest === digest
+    const isAlike = hasSameSettings(body, watched.configuration) && body.digest === digest
     return [{ server: `${vantage}/${name}`, answersChangedAt: isAlike ? (body.digestAt ?? at) : undefined }]
   })
 }

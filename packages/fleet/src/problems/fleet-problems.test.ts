@@ -40,7 +40,7 @@ test('a problem is logged once when it begins and once when it ends; some kinds 
 })
 
 test('a server with another configuration or other verdicts is reported as different; a silent server is not', () => {
-  const own = readServerBody({ revision: 'r1', digest: 'd1' })
+  const own = readServerBody({ revision: 'r1', bareRevision: 'b1', digest: 'd1' })
   const differ = (body: object, isAlive = true): readonly string[] => {
     const peer = { kind: 'server', vantage: 'ord', name: 'ns2', isAlive, body: readServerBody(body) }
     return findDifferences(own, [peer as unknown as Peer]).map(({ message }) => message)
@@ -48,6 +48,10 @@ test('a server with another configuration or other verdicts is reported as diffe
   expect(differ({ revision: 'r1', digest: 'd1' })).toEqual([])
   expect(differ({ revision: 'r2', digest: 'd2' })).toEqual([expect.stringContaining('configuration r2, this one r1')])
   expect(differ({ revision: 'r1', digest: 'd2' })).toEqual([expect.stringContaining('answers differently')])
+  expect(differ({ revision: 'r2', bareRevision: 'b1', digest: 'd1' })).toEqual([])
+  expect(differ({ revision: 'r2', bareRevision: 'b2', digest: 'd1' })).toEqual([
+    expect.stringContaining('configuration r2'),
+  ])
   expect(differ({ revision: 'r2', digest: 'd2' }, false)).toEqual([])
 })
 

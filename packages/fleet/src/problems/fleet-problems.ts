@@ -1,3 +1,4 @@
+import { hasSameSettings } from '@windrose/config'
 import { BEAT_MS, type DetailLookup, SILENCE_MS, type Votes } from '@windrose/health'
 import {
   cellVerdict,
@@ -202,9 +203,9 @@ const SPREAD_MS = 180_000
 export function findDifferences(own: ServerBody, peers: readonly Peer[]): readonly FoundProblem[] {
   return peers.flatMap(({ kind, vantage, name, isAlive, body }): FoundProblem[] => {
     const isAlike = body.digest === own.digest && !sourcesDiffer(own.sources, body.sources)
-    if (kind !== 'server' || !isAlive || (body.revision === own.revision && isAlike)) return []
+    if (kind !== 'server' || !isAlive || (hasSameSettings(body, own) && isAlike)) return []
     const subject = `${vantage}/${name}`
-    if (body.revision !== own.revision) {
+    if (!hasSameSettings(body, own)) {
       const message = `server ${subject} has configuration ${body.revision}, this one ${own.revision}: reload the older one`
       return [{ level: 'warn', subject, message, afterMs: ROLLOUT_MS, cause: 'configuration' }]
     }

@@ -17,7 +17,7 @@ import { renewRows, type Table } from '../table/table.ts'
 
 export type WatchedConfiguration = Pick<
   Configuration,
-  'endpoints' | 'services' | 'sites' | 'probeTargets' | 'health' | 'revision'
+  'endpoints' | 'services' | 'sites' | 'probeTargets' | 'health' | 'revision' | 'bareRevision'
 > &
   Partial<Pick<Configuration, 'templates'>>
 

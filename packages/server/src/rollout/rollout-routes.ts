@@ -24,7 +24,7 @@ export function addRolloutRoutes(server: FastifyInstance, parts: Parts): void {
     const sent = readRevisionFiles({ files })
     if ('problem' in sent) throw new ApiError(400, sent.problem)
     await compress(sent)
-    // What is stored is what was compiled: the revision without comments and unused files.
+    // The contents have the revision without comments and unused files.
     const { contents, configuration, warnings } = orRefuse(await reloader.tryRevision(sent, true))
     const packed = await compress(revisionIn(contents, configuration.file)!)
     const about = { author: authorOf(caller, author), reason, plan: printablePlan(plan) }

@@ -122,7 +122,7 @@ test("comments that a revision lacks are no change against the server's own file
     changed: false,
   })
   await ended(await apply(files))
-  writeZone(`${ZONE}; another comment\n`)
+  writeZone(`; a new line\n${ZONE}; another comment\n`)
   const { warnings } = await server.reloader.reload('api')
   expect(warnings.filter(({ message }) => message.includes('ignored'))).toEqual([])
 })

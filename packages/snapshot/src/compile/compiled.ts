@@ -92,7 +92,7 @@ export interface ConfigurationFiles {
   readonly hosts?: readonly string[]
   /** Where no server runs yet: the endpoints of sources, from which `hosts` and `runTime` are made. */
   readonly added?: readonly AddedEndpoint[]
-  /** The revision comes from a request: secrets refuse it, and it is compiled without comments and unused files. */
+  /** The revision comes from a request: secrets refuse it, and the contents get it without comments and unused files. */
   readonly isSent?: boolean | undefined
   /** Whether a broken guarantee refuses the configuration. Otherwise guarantees are not proven here. */
   readonly holdsGuarantees?: boolean

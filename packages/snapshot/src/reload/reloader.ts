@@ -1,4 +1,4 @@
-import { type RevisionFiles, revisionEntry, revisionIn } from '@windrose/config'
+import { hasSameSettings, type RevisionFiles, revisionEntry, revisionIn } from '@windrose/config'
 import type { Problem } from '@windrose/dns'
 import type { Compiled, CompileRefusal } from '../compile/compiled.ts'
 import type { Inputs, Prepared } from '../file-source.ts'
@@ -109,8 +109,9 @@ export class Reloader {
       const message = `the server cannot start again with this file: ${own.refusal}`
       return [{ ...warning, message, hint: 'run "windrose check" on it' }]
     }
-    const { revision: ownRevision, bareRevision } = own.compiled.configuration
-    if (ownRevision === this.#ownRevision || bareRevision === compiled.configuration.bareRevision) return []
+    const { configuration } = own.compiled
+    if (configuration.revision === this.#ownRevision || hasSameSettings(configuration, compiled.configuration))
+      return []
     const message = `the fleet settings of this file have changed, and are ignored: the applied revision ${revision} is served`
     return [{ ...warning, message, hint: 'use "windrose apply" on the file, or write "revisions: off"' }]
   }

@@ -1,5 +1,5 @@
 import type { PlanBody } from '@windrose/api'
-import type { Configuration } from '@windrose/config'
+import { type Configuration, hasSameSettings } from '@windrose/config'
 import type { Problem } from '@windrose/dns'
 import { type ConfigurationFiles, ConfigurationRefused, Geographies } from '@windrose/snapshot'
 import type { Clock } from '../clock.ts'
@@ -86,7 +86,7 @@ function compare(
   const { records, leftOut } = planRecords(before.snapshot.zones, after.snapshot.zones, LISTED_MAX)
   const settings = [...planSettings(before, after, candidate.sandbox !== undefined)]
   const isListed = [names, moved, records, settings].some(({ length }) => length > 0)
-  if (!isListed && !isSameContent(before.configuration, after.configuration)) settings.push('other settings changed')
+  if (!isListed && !hasSameSettings(before.configuration, after.configuration)) settings.push('other settings changed')
   const isLost =
     pairs.some((pair) => pair.before !== undefined && pair.after === undefined) ||
     names.some(({ change, service, clients }) => change === 'unserved' && service !== null && clients.length === 0)
@@ -105,11 +105,6 @@ function compare(
     settings: settings.slice(0, LISTED_MAX),
     leftOut: { names: beyond(names), records: leftOut, settings: beyond(settings) },
   }
-}
-
-/** A revision lacks the comments of the files that it was made of. */
-function isSameContent(one: Configuration, other: Configuration): boolean {
-  return one.revision === other.revision || (one.bareRevision !== undefined && one.bareRevision === other.bareRevision)
 }
 
 /** The folder of secrets and the resolvers are those of the running server, whatever the candidate says. */

@@ -1,4 +1,5 @@
 import type { KnownAgentBody, KnownServerBody, StatusBody } from '@windrose/api'
+import { hasSameSettings } from '@windrose/config'
 import { foreseeLosses, type Peer, sourcesDiffer } from '@windrose/fleet'
 import { isUpState, TargetState } from '@windrose/health'
 import { BUILD } from '../../process/version.ts'
@@ -48,7 +49,7 @@ export function serverBodies({
   // Hashing all verdicts takes time: do it only if there is another server.
   let digest: string | undefined
   const answersAlike = ({ body }: Peer): boolean => {
-    if (body.revision !== revision) return false
+    if (!hasSameSettings(body, fleet.watched.configuration)) return false
     digest ??= fleet.digest
     return body.digest === digest && !sourcesDiffer(fleet.sourceDigest, body.sources)
   }

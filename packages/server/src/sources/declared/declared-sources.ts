@@ -1,4 +1,4 @@
-import { type DeclaredSource, isUndeclared } from '@windrose/config'
+import { type DeclaredSource, hasSameSettings, isUndeclared } from '@windrose/config'
 import type { SourceList } from '@windrose/fleet'
 import type { RunningParts } from '../../running-parts.ts'
 import { fileReader } from './file-reader.ts'
@@ -93,8 +93,13 @@ export class DeclaredSources {
     const timeMs = now()
     if (!this.#knowsLists() || Math.abs(timeMs - this.#sweptAt) < SWEEP_MS) return
     this.#sweptAt = timeMs
-    const { declaredSources, revision } = served.current.compiled.configuration
-    if (fleet.peers.some(({ kind, isAlive, body }) => kind === 'server' && isAlive && body.revision !== revision))
+    const { configuration } = served.current.compiled
+    const { declaredSources } = configuration
+    if (
+      fleet.peers.some(
+        ({ kind, isAlive, body }) => kind === 'server' && isAlive && !hasSameSettings(body, configuration),
+      )
+    )
       return
     // A server that is cut off does not know whether the writer of a list has the source.
     const isLeft = (list: SourceList): boolean =>

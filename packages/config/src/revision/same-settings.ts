@@ -1,0 +1,8 @@
+import type { Configuration } from '../configuration.ts'
+
+type Hashes = Pick<Configuration, 'revision' | 'bareRevision'>
+
+/** Whether two configurations differ in comments at most. Servers of release 3ca5e60c and before send no `bareRevision`. */
+export function hasSameSettings(one: Hashes, other: Hashes): boolean {
+  return one.revision === other.revision || (one.bareRevision !== undefined && one.bareRevision === other.bareRevision)
+}
