@@ -247,7 +247,7 @@ describeAsRoot('a server with AF_XDP', () => {
     )
     server = await startWired(network, 'xdp: [eth9, lo, br0, br1, eth0, small]')
     expect(await refusals()).toEqual([
-      'AF_XDP is not in use on eth9, sockets answer instead: there is no such interface; "ip link" lists them',
+      'AF_XDP is not in use on eth9, sockets answer instead if the firewall and rp_filter allow it: there is no such interface; "ip link" lists them',
       expect.stringMatching(/on lo.*not an Ethernet interface/),
       expect.stringMatching(/on br0.*its driver does not support XDP/),
       expect.stringMatching(/on br1.*stacked on other interfaces; name small in server.xdp/),

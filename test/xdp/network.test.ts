@@ -1,3 +1,4 @@
+import { RoutingWatch } from '@windrose/answering/transport/xdp/network/netlink'
 import type { FrameClient } from '../support/frame-client.ts'
 import { composeFrame, type Datagram } from '../support/frames.ts'
 import { eventually } from '../support/processes.ts'
@@ -91,7 +92,9 @@ describeAsRoot('AF_XDP in a network that changes while the server runs', () => {
 
   test('status does not claim AF_XDP while the sockets answer every query', async () => {
     await network.server.run('ip route replace default via 198.51.100.9')
-    const { transport } = await untilProblem(/not in use on eth0.*another route/, () => wayOf(far(4)))
+    const { transport } = await untilProblem(/not in use on eth0.*firewall and rp_filter.*another route/, () =>
+      wayOf(far(4)),
+    )
     expect(transport).toEqual({ name: 'mmsg', reason: 'AF_XDP is not in use on eth0' })
   })
 
@@ -107,18 +110,47 @@ describeAsRoot('AF_XDP in a network that changes while the server runs', () => {
 
   test('the answer to a query from a load balancer goes to the router, or to the client on the link', async () => {
     for (const family of [4, 6] as const) expect(await wayOf(far(family, { sourceMac: BALANCER }))).toBe(STRAIGHT_BACK)
-    expect(await wayOf(queryDatagram(4, { sourceMac: BALANCER, destination: ANYCAST }))).toBe(STRAIGHT_BACK)
+    for (const destination of [ANYCAST, SERVER[4], SERVER[6]]) {
+      const query = queryDatagram(destination.includes(':') ? 6 : 4, { sourceMac: BALANCER, destination })
+      expect(await wayOf(query)).toBe(STRAIGHT_BACK)
+    }
     await network.server.run(`ip neighbour replace ${CLIENT[4]} lladdr ${ROUTER} dev eth0`)
     await until(far(4, { sourceMac: BALANCER }), `xdp eth0 ${ROUTER}`)
   })
 
-  test('a router that is not known yet is found by way of the sockets', async () => {
-    await network.client.run('ip address add 192.0.2.9/24 dev eth0')
-    await network.server.run(`ip neighbour replace ${CLIENT[4]} lladdr ${ROUTER} dev eth0`)
+  test('a new router is found, and a stale one is corrected, with no query left to the sockets', async () => {
+    await network.client.run('ip address add 192.0.2.9/24 dev eth0; ip address add fe80::9/64 dev eth0 nodad')
+    await network.server.run(`sysctl -qw net.ipv4.neigh.eth0.delay_first_probe_time=1 net.ipv4.neigh.eth0.ucast_solicit=1
+      for router in ${CLIENT[4]} ${CLIENT[6]}; do ip neighbour replace $router lladdr ${ROUTER} dev eth0; done`)
+    for (const [family, router] of [
+      [4, '192.0.2.9'],
+      [6, 'fe80::9'],
+    ] as const) {
+      await until(far(family, { sourceMac: BALANCER }), `xdp eth0 ${ROUTER}`)
+      await network.server.run(`ip -${family} route replace default via ${router} dev eth0`)
+      await until(far(family, { sourceMac: BALANCER }), STRAIGHT_BACK)
+    }
+    await network.server.run(`ip neighbour replace 192.0.2.9 lladdr ${ROUTER} dev eth0`)
     await until(far(4), `xdp eth0 ${ROUTER}`)
-    await network.server.run('ip route replace default via 192.0.2.9')
-    await until(far(4), `socket eth0 ${CLIENT.mac}`)
-    await until(far(4), STRAIGHT_BACK)
+    await network.server.run(`ip neighbour replace 192.0.2.9 lladdr ${ROUTER} dev eth0 nud stale`)
+    await until(far(4, { sourceMac: BALANCER }), STRAIGHT_BACK)
+    expect((await server.counted()).udp).toBe(0)
+  })
+
+  test('while the router is dead, answers go back the way that their queries came, and status says so', async () => {
+    await network.server.run('ip route replace default via 192.0.2.254')
+    const query = far(4, { sourceMac: BALANCER })
+    await until(query, `xdp eth0 ${BALANCER}`)
+    const { transport } = await untilProblem(/may lose answers on eth0: the router to 203\.0\.113\.7/, () =>
+      wayOf(query),
+    )
+    expect(transport.name).toBe('xdp')
+    expect((await server.counted()).udp).toBe(0)
+  })
+
+  test('addresses in many networks share their routes', async () => {
+    await network.server.run(`for i in $(seq 80); do echo "address add 10.0.$i.1/24 dev eth0"; done | ip -batch -`)
+    await until(far(4, { destination: '10.0.80.1' }), STRAIGHT_BACK)
   })
 
   test('each of several routers gets the answers to its own queries, also one with an IPv6 address', async () => {
@@ -161,15 +193,34 @@ describeAsRoot('AF_XDP in a network that changes while the server runs', () => {
     expect(Object.values(await server.counted())).not.toContain(0)
   })
 
-  test('with too many routes, or too many for its networks, the sockets answer until there are fewer', async () => {
-    for (const count of [4097, 2100]) {
+  test('with too many routes, or too many for its groups of addresses, the sockets answer until there are fewer', async () => {
+    for (const [count, problem] of [
+      [4097, /not in use on eth0.*has more than 4096 routes/],
+      [2100, /not in use on eth0.*more than 4096 routes.*IPv4: 21\d\d x 2, IPv6: \d+ x 1/],
+    ] as const) {
       await network.server.run(`for i in $(seq ${count}); do
         echo "route add blackhole 10.$((i / 256)).$((i % 256)).0/24 table 7"; done | ip -batch -`)
-      await untilProblem(/not in use on eth0.*more than 4096 routes/)
+      await untilProblem(problem)
       expect(await wayOf(far(4))).toBe(`socket eth0 ${CLIENT.mac}`)
       await network.server.run('ip route flush table 7')
       await until(far(4), STRAIGHT_BACK)
     }
+  })
+
+  test('routes are listed again only after a change', async () => {
+    const watch = new RoutingWatch(network.libc)
+    const hasChanged = () => network.server.within(() => watch.hasChanged())
+    expect(await hasChanged()).toBe(true)
+    for (const change of [
+      'ip route add blackhole 10.0.0.0/8',
+      'ip -6 rule add to 2001:db8:9::/48 table 7',
+      'ip link set eth1 down',
+    ]) {
+      await eventually(hasChanged, (changed) => !changed)
+      await network.server.run(change)
+      expect(await hasChanged()).toBe(true)
+    }
+    watch.close()
   })
 
   test('status tells of unfinished checksums, and of a machine without an address to take queries for', async () => {

@@ -3,7 +3,7 @@ import { attachXdp } from '@windrose/answering/transport/xdp/attachment'
 import { enterSocket } from '@windrose/answering/transport/xdp/bpf'
 import { FilterMaps } from '@windrose/answering/transport/xdp/filter-maps'
 import { BATCH_OCTETS } from '@windrose/answering/transport/xdp/frame-batch'
-import { networkReader } from '@windrose/answering/transport/xdp/network/network-reader'
+import { NetworkReader } from '@windrose/answering/transport/xdp/network/network-reader'
 import { readInterface } from '@windrose/answering/transport/xdp/network-interface'
 import { XdpLoop } from '@windrose/answering/transport/xdp/xdp-loop'
 import { mapXdpSocket } from '@windrose/answering/transport/xdp/xdp-socket'
@@ -23,7 +23,7 @@ const socket = attachment.queues[0]!
 const cells = new Int32Array(new SharedArrayBuffer(WORKER_CELLS * 4))
 cells[WorkerCell.mtu] = mtu
 const mappings = mapXdpSocket(libc, socket, [])
-const network = networkReader(libc, [{ address, family: 4, port: Number(port) }])()
+const network = new NetworkReader(libc, [{ address, family: 4, port: Number(port) }]).read()
 if (network instanceof Error) throw network
 new FilterMaps(libc, attachment).takeQueries(network)
 enterSocket(libc, attachment.sockets, 0, socket.fd)

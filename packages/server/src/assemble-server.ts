@@ -94,12 +94,17 @@ function surviveErrors(log: Logger, problems: Problems): () => void {
 }
 
 function reportXdp(problems: Problems, unused: readonly XdpRefusal[]): void {
-  const found = unused.map(({ name, problem, isPartial }) => ({
+  const effectOf = ({ name, isPartial, isGuess }: XdpRefusal): string => {
+    if (isGuess) return `AF_XDP may lose answers on ${name}`
+    const sockets = isPartial
+      ? `takes only some queries on ${name}, sockets answer the others`
+      : `is not in use on ${name}, sockets answer instead`
+    return `AF_XDP ${sockets} if the firewall and rp_filter allow it`
+  }
+  const found = unused.map((one) => ({
     level: 'warn' as const,
-    subject: name,
-    message: isPartial
-      ? `AF_XDP takes only some queries on ${name}, sockets answer the others: ${problem}`
-      : `AF_XDP is not in use on ${name}, sockets answer instead: ${problem}`,
+    subject: one.name,
+    message: `${effectOf(one)}: ${one.problem}`,
   }))
   problems.set('xdp_unused', found)
 }

@@ -29,7 +29,7 @@ const ADVICE: Readonly<Record<string, string>> = {
   name_in_use: 'Give each server its own health.name, then restart it.',
   servers_differ: 'Load the same configuration on all servers: windrose reload',
   state_not_saved: 'Free disk space, or fix the permissions of the state directory.',
-  xdp_unused: 'Queries are answered over sockets. Do what the message says.',
+  xdp_unused: 'Queries are left to the sockets, or their answers may be lost. Do what the message says.',
   unexpected_error: 'Report the error from the log, and restart this server.',
   tokens_unusable: 'Fix the token file. The token in the state directory still works.',
   migration_failed: 'Recreate the missing overrides, then restart this server.',

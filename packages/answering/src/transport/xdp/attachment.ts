@@ -37,6 +37,8 @@ export interface XdpRefusal {
   readonly problem: string
   /** AF_XDP takes some of its queries. */
   readonly isPartial?: boolean
+  /** It leaves no query to the sockets for this problem, but answers may be lost. */
+  readonly isGuess?: boolean
 }
 
 /** What became of each interface in `server.xdp`. */

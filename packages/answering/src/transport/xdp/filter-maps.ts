@@ -26,7 +26,8 @@ export class FilterMaps {
   takeQueries(network: MachineNetwork): void {
     const { index, addresses, routing } = this.#attachment
     const stack = stackOn(network.links.find((link) => link.index === index)!, network.links)
-    const routed: Parameters<typeof filterRoutes> = [{ groups: network.groups, neighbours: network.neighbours }, stack]
+    const neighbours = network.neighbours.filter(({ link }) => stack.has(link))
+    const routed: Parameters<typeof filterRoutes> = [{ groups: network.groups, neighbours }, stack]
     if (!this.#written.has(routing!.routes) || !isDeepStrictEqual(routed, this.#routed)) {
       this.#write(routing!.routes, RouteKey.octets, filterRoutes(...routed))
       this.#routed = routed

@@ -31,7 +31,7 @@ function entriesFor(routes: Record<string, string[] | undefined>, neighbours: st
   const group = {
     addresses: [],
     port: 53,
-    network: network === undefined ? undefined : prefixOf(network),
+    networks: network === undefined ? [] : [prefixOf(network)],
     routes: Object.entries(routes).map(([prefix, hops]) => ({ prefix: prefixOf(prefix), hops: hops?.map(read) })),
   }
   const entries = filterRoutes({ groups: [group], neighbours: neighbours.map(read) }, stackOn(LINKS[0]!, LINKS))
@@ -56,16 +56,16 @@ test.each([
   ['a router on the card', ['bond0 192.0.2.9'], ['bond0 192.0.2.9'], 'sendOn 9/0'],
   ['a router in a VLAN', ['v7 192.0.2.9'], ['v7 192.0.2.9'], 'sendOn 9/7'],
   ['a router in a VLAN in a VLAN', ['v9 192.0.2.9'], ['v9 192.0.2.9'], 'sendOn 9/7009'],
-  ['an unknown router', ['bond0 192.0.2.9'], ['v7 192.0.2.9'], 'resolve'],
-  ['a stale router', ['bond0 192.0.2.9'], ['bond0 192.0.2.9 stale'], 'resolve 9/0'],
+  ['an unknown router', ['bond0 192.0.2.9'], ['v7 192.0.2.9'], 'guess -/0'],
+  ['an unknown router and a bridged one', ['br0 192.0.2.8', 'v7 192.0.2.9'], ['br0 192.0.2.8'], 'guess -/7 8/8'],
   ['a router behind a bridge', ['br0 192.0.2.9'], ['br0 192.0.2.9'], 'detour 9/8'],
   ['a router behind a bridge that filters VLANs', ['br1 192.0.2.9'], ['br1 192.0.2.9'], 'detour 9/any'],
   ['a router on another card', ['eth1 192.0.2.9'], ['eth1 192.0.2.9'], 'detour'],
   [
     'several routers',
     ['eth1 192.0.2.7', 'v7 192.0.2.8', 'v7 192.0.2.9'],
-    ['eth1 192.0.2.7', 'v7 192.0.2.8 stale', 'v7 192.0.2.9'],
-    'sendOn 9/7 8/7',
+    ['eth1 192.0.2.7', 'v7 192.0.2.9'],
+    'sendOn 9/7',
   ],
   ['a blackhole', [], [], 'detour'],
   ['no route', undefined, [], 'sendBack -/any'],
@@ -73,16 +73,27 @@ test.each([
   expect(entriesFor({ '0.0.0.0/0': hops }, neighbours)).toEqual({ '0.0.0.0/0': value })
 })
 
-test('a client on the link is answered directly in the network of the address, and else by its own MAC address', () => {
+test('a client on the link is answered at its MAC address, and an unknown one directly only in the network of the address', () => {
   const routes = { '192.0.2.0/24': ['v7'], '192.0.2.128/25': ['eth1 198.51.100.1'] }
-  const neighbours = ['v7 192.0.2.5', 'v7 192.0.2.200', 'bond0 192.0.2.6', 'v7 203.0.113.1']
-  const elsewhere = { '192.0.2.128/25': 'detour' }
-  expect(entriesFor(routes, neighbours, '192.0.2.0/24')).toEqual({ ...elsewhere, '192.0.2.0/24': 'sendBack -/7' })
-  expect(entriesFor(routes, neighbours)).toEqual({
-    ...elsewhere,
-    '192.0.2.0/24': 'resolve',
-    '192.0.2.5/32': 'sendOn 5/7',
-  })
+  const neighbours = ['v7 192.0.2.5', 'v7 192.0.2.7 stale', 'v7 192.0.2.200', 'bond0 192.0.2.6', 'v7 203.0.113.1']
+  const same = { '192.0.2.128/25': 'detour', '192.0.2.5/32': 'sendOn 5/7', '192.0.2.7/32': 'detour 7/7' }
+  expect(entriesFor(routes, neighbours, '192.0.2.0/24')).toEqual({ ...same, '192.0.2.0/24': 'sendBack -/7' })
+  expect(entriesFor(routes, neighbours)).toEqual({ ...same, '192.0.2.0/24': 'detour' })
+})
+
+test('the work for a neighbour does not grow with the number of routes', () => {
+  const readsWith = (count: number): number => {
+    let reads = 0
+    const link = indexOf('v7')
+    const hops = [{ link, gateway: undefined }]
+    const routes = Array.from({ length: count }, (_, i) => ({ prefix: prefixOf(`198.18.${i}.0/24`), hops }))
+    const client = { link, address: readAddress('198.18.0.5')!, mac: new Uint8Array(6), isStale: false }
+    const counted = new Proxy(client, { get: (...access) => ++reads && Reflect.get(...access) })
+    const groups = [{ addresses: [], port: 53, networks: [], routes }]
+    expect(filterRoutes({ groups, neighbours: [counted] }, stackOn(LINKS[0]!, LINKS)).size).toBe(count + 1)
+    return reads
+  }
+  expect(readsWith(200)).toBe(readsWith(1))
 })
 
 test('next hops and clients that do not fit are left out, and routes never are', () => {

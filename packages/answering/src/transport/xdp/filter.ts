@@ -54,7 +54,7 @@ export function composeFilter(interfaceIndex: number, { addresses, routes, detou
     [load(4, 'r1', 'r0', 0), store(4, STACK, ROUTE + RouteKey.group, 'r1')],
     [lookUp(addresses, SOURCE), passIf('r0', '!=', 0)],
     udpChecksum(),
-    ['route', route(routes)],
+    ['route', route(routes, detours)],
     ['take', take(sockets)],
     ['other route', store(4, STACK, REASON, DetourReason.route), jump('detour')],
     ['wrong sum', store(4, STACK, REASON, DetourReason.checksum)],
@@ -168,7 +168,7 @@ function udpChecksum(): BpfCode {
 }
 
 /** Goes on only if the response can leave by this card, with the tags of the query. Sets NEXT_HOP. */
-function route(routes: number): BpfCode {
+function route(routes: number, detours: number): BpfCode {
   const needTags = (hop: number, otherwise: string): BpfCode => [
     [load(4, 'r1', STACK, TAGS), load(4, 'r2', 'r0', hop + Hop.tagBits), compute('r1', '&=', 'r2')],
     [load(4, 'r2', 'r0', hop + Hop.tags), jumpIf('r1', '!=', 'r2', otherwise)],
@@ -181,9 +181,10 @@ function route(routes: number): BpfCode {
     store(4, STACK, ROUTE + RouteKey.bits, 8 * (RouteKey.octets - RouteKey.group)),
     [lookUp(routes, ROUTE), passIf('r0', '==', 0), load(8, NEXT_HOP, STACK, NEIGHBOUR)],
     steps(Route.hops, Route.hops + HOPS_MAX * Hop.octets, Hop.octets).map(takeIfFrom),
-    [load(4, 'r3', 'r0', Route.otherwise), passIf('r3', '==', Otherwise.resolve)],
-    [jumpIf('r3', '==', Otherwise.detour, 'other route'), needTags(Route.hops, 'other route')],
-    [jumpIf('r3', '==', Otherwise.sendBack, 'take'), load(8, NEXT_HOP, 'r0', Route.hops + Hop.mac)],
+    [load(4, 'r3', 'r0', Route.otherwise), jumpIf('r3', '==', Otherwise.detour, 'other route')],
+    [needTags(Route.hops, 'other route'), jumpIf('r3', '==', Otherwise.sendBack, 'take')],
+    [jumpIf('r3', '==', Otherwise.guess, 'guess'), load(8, NEXT_HOP, 'r0', Route.hops + Hop.mac), jump('take')],
+    ['guess', store(4, STACK, REASON, DetourReason.router), countDetour(detours)],
   ]
 }
 

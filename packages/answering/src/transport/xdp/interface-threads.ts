@@ -7,7 +7,9 @@ import { removeSocket } from './bpf.ts'
 import { type Bypass, DetourWatch } from './detours.ts'
 import { FilterMaps } from './filter-maps.ts'
 import { BATCH_OCTETS, heldQueries } from './frame-batch.ts'
+import { stackOn } from './network/links.ts'
 import type { MachineNetwork } from './network/network-reader.ts'
+import { solicitRouters } from './network/solicit-routers.ts'
 import { type NetworkInterface, readInterface } from './network-interface.ts'
 import { findObstacle, findUnservedQueues } from './obstacles.ts'
 import { ReceiveRings } from './rings.ts'
@@ -84,8 +86,10 @@ export class InterfaceThreads {
   #update(found: NetworkInterface | undefined, network: MachineNetwork): Bypass | undefined {
     const obstacle = findObstacle(this.attachment, found, network)
     if (obstacle !== undefined) return this.#leaveToSockets(obstacle)
+    const { name, index, queues } = this.attachment
+    const stack = stackOn(network.links.find((link) => link.index === index)!, network.links)
+    solicitRouters(network.unconfirmedRouters, stack)
     if (this.#ownsFilter) this.#filter.takeQueries(network)
-    const { name, queues } = this.attachment
     const taken = this.#rings.reduce((sum, { next }) => sum + next, 0)
     return this.#detours.note(taken, this.#filter.readDetours()) ?? findUnservedQueues(name, found!, queues.length)
   }

@@ -3,7 +3,7 @@ import { Ethernet, familyAt, Ipv4, Ipv6, PLAIN_IPV4, PROTOCOL_UDP, TAG_OCTETS, U
 /** Messages are copied in whole blocks, because a turn of a loop costs more than a word does. */
 export const BLOCK_OCTETS = 16
 
-/** Composes the frames of responses. Each goes back the way that its query came: same neighbour, same tags. */
+/** Composes the frames of responses. Each has the tags of its query, and goes to the next hop that the filter has put in as its source. */
 export class ReplyComposer {
   readonly #frames: DataView
   readonly #messages: DataView

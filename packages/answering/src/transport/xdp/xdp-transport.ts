@@ -2,7 +2,7 @@ import type { Libc } from '@windrose/system'
 import type { Transport, TransportStatus } from '../transport.ts'
 import { attachmentsOf, descriptorsOf, type XdpAttachment, type XdpInterfaces, type XdpRefusal } from './attachment.ts'
 import { InterfaceThreads } from './interface-threads.ts'
-import { networkReader } from './network/network-reader.ts'
+import { NetworkReader } from './network/network-reader.ts'
 
 /**
  * AF_XDP in front of a transport on sockets, which answers whatever the filter leaves to the kernel. It owns the attachments.
@@ -34,14 +34,15 @@ export function xdpTransport(
       const ordinary = sockets.addThreads(supervisor, options)
       running = attachments.map((attachment) => new InterfaceThreads(libc, attachment, supervisor, options.warmUp))
       let timer: NodeJS.Timeout | undefined
+      let reader: NetworkReader | undefined
       return {
         ...ordinary,
         start: async (listen) => {
           await ordinary.start(listen)
-          const readNetwork = networkReader(libc, listen)
+          reader = new NetworkReader(libc, listen)
           const follow = (): void => {
             if (running.length === 0) return
-            const network = readNetwork()
+            const network = reader!.read()
             for (const threads of running) threads.follow(network)
           }
           const report = (): void => {
@@ -57,6 +58,7 @@ export function xdpTransport(
           running.reduce((sum, threads) => sum + threads.kernelDrops(thread), ordinary.kernelDrops(thread)),
         close: () => {
           clearInterval(timer)
+          reader?.close()
           for (const threads of running) threads.unmap()
           for (const fd of attachments.flatMap(descriptorsOf)) libc.close(fd)
           ordinary.close()

@@ -1,8 +1,8 @@
 import assert from 'node:assert'
 import fc from 'fast-check'
 import { readLink } from './links.ts'
-import { composeMessage, readReply } from './netlink.ts'
-import { readNextHops } from './routes.ts'
+import { composeMessage, type Netlink, readReply } from './netlink.ts'
+import { listNeighbours, listRoutingPrefixes, readNextHops } from './routes.ts'
 
 const octets = (minLength: number, maxLength: number) =>
   fc.uint8Array({ minLength, maxLength }).map((one) => Buffer.from(one))
@@ -43,6 +43,39 @@ test('a damaged datagram is read without an exception, as links and as routes', 
       }
     }),
     { numRuns: 400 },
+  )
+})
+
+test('a damaged datagram is read without an exception, as neighbours and as prefixes', () => {
+  const entry = fc.tuple(fc.constantFrom(2, 10), octets(12, 12), octets(0, 17), octets(5, 7))
+  const damage = fc.array(fc.tuple(fc.nat(), fc.nat(255)), { maxLength: 4 })
+  fc.assert(
+    fc.property(fc.array(entry, { minLength: 1 }), damage, (entries, changes) => {
+      const messages = entries.map(([family, header, first, second]) =>
+        composeMessage(16, 0, {
+          header: header.fill(family, 0, 1),
+          attributes: new Map([
+            [1, first],
+            [2, second],
+          ]),
+        }),
+      )
+      const datagram = Buffer.concat(messages)
+      for (const [at, octet] of changes) datagram[at % datagram.length] = octet
+      const netlink: Netlink = {
+        list: ({ headerOctets }) => readReply(datagram, headerOctets).objects,
+        get: () => undefined,
+      }
+      const neighbours = listNeighbours(netlink, 1000)
+      const { destinations, sources } = listRoutingPrefixes(netlink, 1000)!
+      assert(neighbours.every(({ link, mac }) => Number.isInteger(link) && mac.length === 6))
+      assert([...destinations, ...sources].every(({ length }) => Number.isInteger(length)))
+      if (changes.length > 0) return
+      assert.equal(neighbours.length, entries.filter((one) => one[3].length === 6).length)
+      // Once as rules, and once as routes.
+      assert.equal(destinations.length, 2 * entries.length)
+    }),
+    { numRuns: 200 },
   )
 })
 

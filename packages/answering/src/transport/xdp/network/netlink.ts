@@ -29,8 +29,7 @@ export interface Netlink {
 
 /** Opens a socket for the time of `work`. Throws a SocketError. */
 export function withNetlink<T>(libc: Libc, work: (netlink: Netlink) => T): T {
-  const fd = libc.socket(AF_NETLINK, linux.SOCK_DGRAM | linux.SOCK_CLOEXEC, 0)
-  if (fd < 0) throw new SocketError('opening a netlink socket', libc.errno())
+  const fd = openSocket(libc, 0)
   const exchange = (request: NetlinkRequest, flags: number, object: NetlinkObject, limit: number): NetlinkObject[] => {
     writeSync(fd, composeMessage(request.type, flags, object))
     const objects: NetlinkObject[] = []
@@ -53,6 +52,44 @@ export function withNetlink<T>(libc: Libc, work: (netlink: Netlink) => T): T {
   } finally {
     libc.close(fd)
   }
+}
+
+/** Hears of changes to links, addresses, routes and rules. */
+export class RoutingWatch {
+  readonly #libc: Libc
+  #fd: number | undefined
+
+  constructor(libc: Libc) {
+    this.#libc = libc
+  }
+
+  /** Since the last call; true at the first. Throws a SocketError. */
+  hasChanged(): boolean {
+    try {
+      if (this.#fd !== undefined) readSync(this.#fd, DATAGRAM)
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code === 'EAGAIN') return false
+    }
+    // A new socket is cheaper than reading thousands of notifications.
+    this.close()
+    this.#fd = openSocket(this.#libc, linux.SOCK_NONBLOCK)
+    // Sending binds the socket. An unbound one misses the kernel's own changes.
+    writeSync(this.#fd, composeMessage(NLMSG_NOOP, 0, { header: Buffer.alloc(0), attributes: new Map() }))
+    for (const value of ROUTING_GROUPS)
+      setOption(this.#libc, this.#fd, { level: SOL_NETLINK, name: NETLINK_ADD_MEMBERSHIP, value })
+    return true
+  }
+
+  close(): void {
+    if (this.#fd !== undefined) this.#libc.close(this.#fd)
+    this.#fd = undefined
+  }
+}
+
+function openSocket(libc: Libc, flags: number): number {
+  const fd = libc.socket(AF_NETLINK, linux.SOCK_DGRAM | linux.SOCK_CLOEXEC | flags, 0)
+  if (fd < 0) throw new SocketError('opening a netlink socket', libc.errno())
+  return fd
 }
 
 /** A request: struct nlmsghdr, the object's header, and its attributes. */
@@ -118,7 +155,11 @@ function aligned(length: number): number {
 
 const AF_NETLINK = 16
 const SOL_NETLINK = 270
+const NETLINK_ADD_MEMBERSHIP = 1
 const NETLINK_GET_STRICT_CHK = 12
+/** RTNLGRP_LINK; IFADDR, ROUTE and RULE of IPv4 and of IPv6; NEXTHOP. Routes vanish with their link or address unannounced. */
+const ROUTING_GROUPS: readonly number[] = [1, 5, 7, 8, 9, 11, 19, 32]
+const NLMSG_NOOP = 1
 const NLMSG_ERROR = 2
 const NLMSG_DONE = 3
 const Flag = { request: 1, dump: 0x300 } as const

@@ -3,7 +3,7 @@ import { type Address, containsAddress, type Prefix, printPrefix, readPrefix } f
 import type { Libc } from '@windrose/system'
 import type { ListenAddress } from '../../../threads/thread-data.ts'
 import { type Link, listLinks } from './links.ts'
-import { type Netlink, withNetlink } from './netlink.ts'
+import { type Netlink, RoutingWatch, withNetlink } from './netlink.ts'
 import { type OwnAddress, ownAddresses } from './own-addresses.ts'
 import {
   listNeighbours,
@@ -11,6 +11,7 @@ import {
   lookUpRoute,
   type Neighbour,
   type NextHop,
+  neighbourKey,
   type RoutingPrefixes,
 } from './routes.ts'
 import { samplePrefixes } from './sample-prefixes.ts'
@@ -20,44 +21,93 @@ export interface MachineNetwork {
   readonly links: readonly Link[]
   readonly addresses: readonly OwnAddress[]
   readonly groups: readonly RouteGroup[]
+  /** A router never counts as stale: like the kernel, the filters use it until it fails to confirm its MAC address. */
   readonly neighbours: readonly Neighbour[]
+  /** Those that are stale, or have no MAC address. */
+  readonly unconfirmedRouters: readonly NextHop[]
 }
 
 /** Listen addresses whose answers take the same routes. */
 export interface RouteGroup {
   readonly addresses: readonly Address[]
   readonly port: number
-  /** The network that they are in; undefined for addresses that stand alone, as those for anycast do. */
-  readonly network: Prefix | undefined
+  /** The networks that they are in; none for addresses that stand alone, as those for anycast do. */
+  readonly networks: readonly Prefix[]
   /** The longest match counts. `hops` is as from `lookUpRoute`. */
   readonly routes: readonly { readonly prefix: Prefix; readonly hops: readonly NextHop[] | undefined }[]
 }
 
 /** Of the machine, and of all groups together. They are read on the main thread, so a full BGP table is too much. */
 export const ROUTES_MAX = 4096
-/** Answers by way of further ones are left to the sockets. */
+/** Further ones count as unknown. */
 const NEIGHBOURS_MAX = 4096
 
-/** Returns a function that reads the network again, or returns why it cannot. It looks up routes only after a change. */
-export function networkReader(libc: Libc, listen: readonly ListenAddress[]): () => MachineNetwork | Error {
-  let known: { readonly key: string; readonly groups: readonly RouteGroup[] } | undefined
-  const read = (netlink: Netlink): MachineNetwork => {
-    const links = listLinks(netlink)
-    const machine = Object.values(networkInterfaces()).flatMap((list) => list ?? [])
-    const addresses = ownAddresses(listen, machine)
-    const prefixes = listRoutingPrefixes(netlink, ROUTES_MAX)
-    if (prefixes === undefined) throw new Error(TOO_MANY)
-    const key = [prefixes.digest, ...machine.map(({ cidr }) => cidr)].join()
-    if (known?.key !== key) known = { key, groups: lookUpGroups(netlink, addresses, prefixes) }
-    return { links, addresses, groups: known.groups, neighbours: listNeighbours(netlink, NEIGHBOURS_MAX) }
+/** Reads the network again and again. It lists and looks up routes only after a change. */
+export class NetworkReader {
+  readonly #libc: Libc
+  readonly #listen: readonly ListenAddress[]
+  readonly #watch: RoutingWatch
+  #routing: Routing | undefined
+  #readsDue = 0
+
+  constructor(libc: Libc, listen: readonly ListenAddress[]) {
+    this.#libc = libc
+    this.#listen = listen
+    this.#watch = new RoutingWatch(libc)
   }
-  return () => {
+
+  /** Returns the network, or why it cannot be read. */
+  read(): MachineNetwork | Error {
     try {
-      return withNetlink(libc, read)
+      // Twice, because the kernel announces some changes before it has finished them.
+      if (this.#watch.hasChanged()) this.#readsDue = 2
+      return withNetlink(this.#libc, (netlink) => this.#read(netlink))
     } catch (error) {
+      // It may be the watch that has failed.
+      this.#watch.close()
       return error as Error
     }
   }
+
+  close(): void {
+    this.#watch.close()
+  }
+
+  #read(netlink: Netlink): MachineNetwork {
+    const links = listLinks(netlink)
+    if (this.#readsDue > 0) {
+      this.#routing = readRouting(netlink, this.#listen, this.#routing)
+      this.#readsDue--
+    }
+    const { addresses, groups, routers } = this.#routing!
+    const unconfirmed = new Map(routers)
+    const neighbours = listNeighbours(netlink, NEIGHBOURS_MAX).map((one) => {
+      const key = neighbourKey(one.link, one.address)
+      if (!one.isStale) unconfirmed.delete(key)
+      return routers.has(key) ? { ...one, isStale: false } : one
+    })
+    return { links, addresses, groups, neighbours, unconfirmedRouters: [...unconfirmed.values()] }
+  }
+}
+
+interface Routing extends Pick<MachineNetwork, 'addresses' | 'groups'> {
+  readonly digest: string
+  /** By `neighbourKey`. */
+  readonly routers: ReadonlyMap<string, NextHop>
+}
+
+/** Returns `known` if it is still true. */
+function readRouting(netlink: Netlink, listen: readonly ListenAddress[], known: Routing | undefined): Routing {
+  const machine = Object.values(networkInterfaces()).flatMap((list) => list ?? [])
+  const prefixes = listRoutingPrefixes(netlink, ROUTES_MAX)
+  if (prefixes === undefined) throw new Error(`the machine has more than ${ROUTES_MAX} routes or rules; use fewer`)
+  const digest = [prefixes.digest, ...machine.map(({ cidr }) => cidr)].join()
+  if (known?.digest === digest) return known
+  const addresses = ownAddresses(listen, machine)
+  const groups = lookUpGroups(netlink, addresses, prefixes)
+  const hops = groups.flatMap(({ routes }) => routes.flatMap((route) => route.hops ?? []))
+  const routers = new Map(hops.flatMap((hop) => (hop.gateway ? [[neighbourKey(hop.link, hop.gateway), hop]] : [])))
+  return { digest, addresses, groups, routers }
 }
 
 /** The kernel routes all addresses alike that have the same longest prefix, so one question for each prefix tells everything. */
@@ -68,7 +118,14 @@ function lookUpGroups(netlink: Netlink, own: readonly OwnAddress[], prefixes: Ro
     group,
     sampled: group.addresses[0]!.length === 4 ? ipv4! : ipv6!,
   }))
-  if (groups.reduce((sum, { sampled }) => sum + sampled.length, 0) > ROUTES_MAX) throw new Error(TOO_MANY)
+  if (groups.reduce((sum, { sampled }) => sum + sampled.length, 0) > ROUTES_MAX) {
+    const factors = Object.entries({ IPv4: ipv4!, IPv6: ipv6! }).map(
+      ([family, list]) => `${family}: ${list.length} x ${groups.filter(({ sampled }) => sampled === list).length}`,
+    )
+    throw new Error(
+      `it would need more than ${ROUTES_MAX} routes, one for each prefix and group of listen addresses (${factors.join(', ')}); use fewer routes, ports, or rules for source addresses`,
+    )
+  }
   return groups.map(({ group, sampled }) => ({
     ...group,
     routes: sampled.map(({ prefix, sample }) => ({
@@ -80,14 +137,15 @@ function lookUpGroups(netlink: Netlink, own: readonly OwnAddress[], prefixes: Ro
 
 /** `sources` are the prefixes that rules match our address with. */
 function groupAddresses(own: readonly OwnAddress[], sources: readonly Prefix[]): Omit<RouteGroup, 'routes'>[] {
-  const groups = new Map<string, Pick<RouteGroup, 'port' | 'network'> & { addresses: Address[] }>()
-  for (const { address, network: around, ports } of own) {
-    const network = around.length < 8 * address.length ? around : undefined
+  const groups = new Map<string, { port: number; networks: Prefix[]; addresses: Address[] }>()
+  for (const { address, network, ports } of own) {
+    const isAlone = network.length === 8 * address.length
     const matched = sources.filter((source) => containsAddress(source, address)).map(printPrefix)
     for (const port of ports) {
-      const key = [address.length, port, network && printPrefix(network), ...matched].join()
-      if (!groups.has(key)) groups.set(key, { port, network, addresses: [] })
+      const key = [address.length, port, isAlone, ...matched].join()
+      if (!groups.has(key)) groups.set(key, { port, networks: [], addresses: [] })
       groups.get(key)!.addresses.push(address)
+      if (!isAlone) groups.get(key)!.networks.push(network)
     }
   }
   return [...groups.values()]
@@ -97,4 +155,3 @@ function groupAddresses(own: readonly OwnAddress[], sources: readonly Prefix[]):
 const FIXED_PREFIXES: readonly Prefix[] = ['0.0.0.0/0', '0.0.0.0/8', '127.0.0.0/8', '::/0', '::/8'].map(
   (text) => readPrefix(text)!.prefix,
 )
-const TOO_MANY = `the machine has more than ${ROUTES_MAX} routes, counted once for each network in listen; use fewer routes, or listen on fewer addresses`

@@ -29,6 +29,11 @@ export interface Neighbour {
   readonly isStale: boolean
 }
 
+/** Tells neighbours and routers apart. */
+export function neighbourKey(link: number, address: Address): string {
+  return `${link} ${address.join()}`
+}
+
 /** Undefined if there are more than `limit` routes or rules; then the socket is of no more use. */
 export function listRoutingPrefixes(netlink: Netlink, limit: number): RoutingPrefixes | undefined {
   const rules = listRules(netlink, limit + 1)
