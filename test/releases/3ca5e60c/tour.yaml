@@ -335,7 +335,11 @@ prepare:
     - call: PUT /api/v1/services/web/pools/fra/sources/asg
       token: "{{asg}}"
       body: { endpoints: [192.0.2.21, { address: 192.0.2.22, weight: 7 }] }
-    - { call: PUT /api/v1/services/web/pools/fra/sources/gone, token: &admin "{{admin}}", body: { endpoints: [192.0.2.29] } }
+    - {
+        call: PUT /api/v1/services/web/pools/fra/sources/gone,
+        token: &admin "{{admin}}",
+        body: { endpoints: [192.0.2.29] },
+      }
     - { call: PUT /api/v1/services/web/pools/iad/sources/shrunk, token: *admin, body: { endpoints: [198.51.100.26] } }
     - { call: PUT /api/v1/services/web/pools/iad/sources/shrunk, token: *admin, body: { endpoints: [] } }
     - call: PUT /api/v1/sites/iad/sources/cluster
@@ -344,7 +348,7 @@ prepare:
     - run: endpoint add web/iad/198.51.100.24 --weight 2 --for 300d --token-file state-ns1/token
     - update: shop/fra.key shop.example add www A 192.0.2.25
     - update: shop/acme.key shop.example add _acme-challenge.www TXT updated
-    - { call: GET /api/v1/sources, until: &declared '(?=.*file:plain)(?=.*file:sd)(?=.*srv:consul)' }
+    - { call: GET /api/v1/sources, until: &declared "(?=.*file:plain)(?=.*file:sd)(?=.*srv:consul)" }
     - { run: "query cdn.shop.example --server 127.0.0.1:{{dns}}", until: 192.0.2.62 }
     # Drills: one is cleared, and one still runs. No other drain may empty a pool of another site: that would end it.
     - call: POST /api/v1/drills
@@ -370,7 +374,7 @@ prepare:
           - { status: firing, labels: &errors { alertname: Errors, windrose_target: near/sin }, startsAt: *fired }
           - { status: firing, labels: &slow { alertname: Slow, windrose_target: near/sin }, startsAt: *fired }
     # Access: a session that is open, one that is closed, and a revocation by each server.
-    - { call: POST /api/v1/session, token: "{{expiring}}", remember: { openSession: &session '=([^;]+)' } }
+    - { call: POST /api/v1/session, token: "{{expiring}}", remember: { openSession: &session "=([^;]+)" } }
     - run: keys revoke left --file shop/tokens-ns2.yaml
     - run: keys revoke returned --file shop/tokens.yaml
     - { call: POST /api/v1/session, token: "{{expiring}}", remember: { closedSession: *session } }
@@ -487,7 +491,11 @@ scenes:
         until: '"reason":"back"'
         keep: { head: [], "rollouts[]": [id, parent, generation, kind, content, author, reason, plan, phase] }
         count: [rollouts]
-      - &revision { run: &note "query note.shop.example TXT --server 127.0.0.1:{{dns}} --json", until: second, keep: *answers }
+      - &revision {
+          run: &note "query note.shop.example TXT --server 127.0.0.1:{{dns}} --json",
+          until: second,
+          keep: *answers,
+        }
       - &sources
         call: GET /api/v1/sources
         until: *declared
@@ -504,7 +512,11 @@ scenes:
       - &runningDrill { call: "GET /api/v1/drills/{{runningDrill}}", keep: *end }
       - &updated { call: GET /api/v1/acme, until: updated, keep: { "challenges[]": [name, value, author, expiresAt] } }
       - &www { run: "query www.shop.example --server 127.0.0.1:{{dns}} --json", keep: *answers, count: [answers] }
-      - &host { run: "query cart.apps.shop.example --server 127.0.0.1:{{dns}} --json", keep: *answers, count: [answers] }
+      - &host {
+          run: "query cart.apps.shop.example --server 127.0.0.1:{{dns}} --json",
+          keep: *answers,
+          count: [answers],
+        }
       - &listed { call: GET /api/v1/explain?name=new.shop.example&client=10.40.0.0/24, keep: *decision }
       # The drain of a quarter moves the same clients as before: the second one, and not the first.
       - &share { call: GET /api/v1/explain?name=near.shop.example&client=5.0.0.0/24, keep: *decision }
@@ -524,7 +536,12 @@ scenes:
       - { call: POST /api/v1/overrides, note: expired, token: "{{expired}}", body: *dry }
       - { call: POST /api/v1/overrides, note: role register, token: "{{asg}}", body: *dry }
       - { call: POST /api/v1/overrides, note: role alert, token: "{{pager}}", body: *dry }
-      - { call: GET /api/v1/session, note: open, headers: { cookie: "windrose{{control}}={{openSession}}" }, keep: &user { user: [], role: [] } }
+      - {
+          call: GET /api/v1/session,
+          note: open,
+          headers: { cookie: "windrose{{control}}={{openSession}}" },
+          keep: &user { user: [], role: [] },
+        }
       - { call: GET /api/v1/session, note: closed, headers: { cookie: *closed }, keep: *user }
       # access.json knows which tokens the file had, and which revocations this server may take back.
       - log: { event: token_revoked, token: retired }
@@ -536,11 +553,24 @@ scenes:
         token: "{{asg}}"
         body: { endpoints: [192.0.2.22, 192.0.2.27] }
         keep: &change { added: [], removed: [] }
-      - { call: PUT /api/v1/services/web/pools/fra/sources/asg, note: other network, token: "{{asg}}", body: { endpoints: [203.0.113.1] } }
-      - { call: PUT /api/v1/services/web/pools/iad/sources/asg, token: "{{asg}}", body: &one { endpoints: [192.0.2.1] } }
+      - {
+          call: PUT /api/v1/services/web/pools/fra/sources/asg,
+          note: other network,
+          token: "{{asg}}",
+          body: { endpoints: [203.0.113.1] },
+        }
+      - {
+          call: PUT /api/v1/services/web/pools/iad/sources/asg,
+          token: "{{asg}}",
+          body: &one { endpoints: [192.0.2.1] },
+        }
       - { call: PUT /api/v1/services/near/pools/fra/sources/asg, token: "{{asg}}", body: *one }
       - { call: PUT /api/v1/services/web/pools/fra/sources/other, token: "{{asg}}", body: *one }
-      - { call: POST /api/v1/alerts?target=iad, token: "{{pager}}", body: { alerts: [{ status: firing, labels: { alertname: Far } }] } }
+      - {
+          call: POST /api/v1/alerts?target=iad,
+          token: "{{pager}}",
+          body: { alerts: [{ status: firing, labels: { alertname: Far } }] },
+        }
       # Alerts end the drains that they made under the release.
       - &resolved
         call: POST /api/v1/alerts
@@ -553,9 +583,18 @@ scenes:
         note: both alerts of a target
         token: "{{pager}}"
         body:
-          alerts: [{ status: resolved, labels: *errors, startsAt: *fired }, { status: resolved, labels: *slow, startsAt: *fired }]
+          alerts:
+            [
+              { status: resolved, labels: *errors, startsAt: *fired },
+              { status: resolved, labels: *slow, startsAt: *fired },
+            ]
         keep: *ended
-      - { call: GET /api/v1/overrides, note: after the alerts, keep: { "overrides[]": [target, reason] }, count: [overrides] }
+      - {
+          call: GET /api/v1/overrides,
+          note: after the alerts,
+          keep: { "overrides[]": [target, reason] },
+          count: [overrides],
+        }
       - update: shop/fra.key shop.example delete www A 192.0.2.25
       - { call: GET /api/v1/sources, note: changed, keep: { "lists[]": [source, endpoints] }, count: [lists] }
       # Only rollouts/ has the first revision.
@@ -614,7 +653,8 @@ scenes:
           - observed[].peakLoad
       - { run: endpoint add web/iad/198.51.100.99 --weight 3 --for 1h --json, keep: *change }
       - call: PUT /api/v1/sites/iad/sources/cluster
-        body: { lists: [{ host: cart.apps.shop.example, endpoints: [198.51.100.23] }, { service: none, endpoints: [] }] }
+        body:
+          { lists: [{ host: cart.apps.shop.example, endpoints: [198.51.100.23] }, { service: none, endpoints: [] }] }
         keep: *change
       - update: shop/fra.key shop.example add www A 192.0.2.25
       - update: shop/fra.key shop.example add www A 203.0.113.25
