@@ -17,7 +17,12 @@ type Parts = Pick<RunningParts, 'rollouts' | 'reloader'>
 /** The routes that start and list rollouts. They only start one: the servers finish it without the caller. */
 export function addRolloutRoutes(server: FastifyInstance, parts: Parts): void {
   const { rollouts, reloader } = parts
-  addRoute(server, 'GET /api/v1/rollouts', async () => rollouts.list())
+  addRoute(server, 'GET /api/v1/rollouts', async () => {
+    const body = rollouts.list()
+    // A caller that learns of the end may restart this server at once.
+    if (body.settled) await rollouts.flush()
+    return body
+  })
 
   addRoute(server, 'POST /api/v1/rollouts', async ({ files, parent, plan, reason, author }, reply, caller) => {
     refuseUnlessFree(rollouts, parent)

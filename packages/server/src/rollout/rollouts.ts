@@ -125,10 +125,16 @@ export class Rollouts {
     const id = randomBytes(5).toString('hex')
     if (packed !== undefined) this.#shelf.add(packed)
     this.#merge([nextRollout(this.#ledger, { ...asked, id, first, at: fleet.clock.timeMs() })])
+    await this.flush()
+    return id
+  }
+
+  /** Resolves when the present ledger and its revision are on the disk, or cannot be written. */
+  async flush(): Promise<void> {
+    if (this.#ledger.length === 0 || this.#ledger === this.#saved?.ledger) return
     await this.#saving
     this.#step()
     await this.#saving
-    return id
   }
 
   #step(): void {
