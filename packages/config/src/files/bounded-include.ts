@@ -1,3 +1,6 @@
+import type { FileReader, MasterFile } from './file-reader.ts'
+import { relativeFile } from './relative-file.ts'
+
 /** Gets the text of a file that a master file includes: `path` as written, `from` the file that includes it. */
 export type IncludeReader = (
   path: string,
@@ -29,6 +32,17 @@ export function boundedInclude(include: IncludeReader, limits: IncludeLimits = L
     if (repeated <= limits.repeated) return found
     return { problem: `the zone includes the same text too often: more than ${limits.repeated} characters again` }
   }
+}
+
+/** The includes of one zone, read by `reader` and within the limits. `textOf` is called each time that a file is included. */
+export function includeFrom(
+  reader: Pick<FileReader, 'readMaster'>,
+  textOf: (file: MasterFile) => string,
+): IncludeReader {
+  return boundedInclude((name, from) => {
+    const found = reader.readMaster(relativeFile(from, name))
+    return 'problem' in found ? found : { file: found.file, text: textOf(found) }
+  })
 }
 
 const LIMITS: IncludeLimits = { files: 10_000, repeated: 16 << 20 }

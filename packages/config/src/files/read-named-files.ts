@@ -4,7 +4,7 @@ import type { FileSettings } from '../read-file-settings.ts'
 import { asciiName } from '../values/ascii-host.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { problemAt, sourceOf } from '../yaml/source-document.ts'
-import { boundedInclude } from './bounded-include.ts'
+import { includeFrom } from './bounded-include.ts'
 import type { FileReader, MasterFile } from './file-reader.ts'
 import { relativeFile } from './relative-file.ts'
 
@@ -40,10 +40,7 @@ export function readNamedFiles(
   const scan = (master: MasterFile, apex: string): void => {
     const origin = readName(asciiName(apex.replace(/\.?$/, '.')))
     if ('problem' in origin) return
-    const include = boundedInclude((name, from) => {
-      const found = reader.readMaster(relativeFile(from, name))
-      return 'problem' in found ? found : { file: found.file, text: textOf(found) }
-    })
+    const include = includeFrom(reader, textOf)
     const countGenerated = (records: number): void => {
       generated += records
     }

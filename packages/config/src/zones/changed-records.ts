@@ -7,9 +7,8 @@ import {
   Rtype,
   scanMasterFile,
 } from '@windrose/dns'
-import { boundedInclude } from '../files/bounded-include.ts'
+import { includeFrom } from '../files/bounded-include.ts'
 import type { FileReader, MasterFile } from '../files/file-reader.ts'
-import { relativeFile } from '../files/relative-file.ts'
 import { asciiName } from '../values/ascii-host.ts'
 
 /**
@@ -20,10 +19,7 @@ import { asciiName } from '../values/ascii-host.ts'
  */
 export function findChangedRecords(reader: Pick<FileReader, 'readMaster'>, file: MasterFile, apex: Name): Problem[] {
   const sourceOf = (textOf: (file: MasterFile) => string): MasterFileSource => {
-    const include = boundedInclude((name, from) => {
-      const found = reader.readMaster(relativeFile(from, name))
-      return 'problem' in found ? found : { file: found.file, text: textOf(found) }
-    })
+    const include = includeFrom(reader, textOf)
     return { file: file.file, text: textOf(file), origin: apex, include }
   }
   const before = new Map<string, number>()

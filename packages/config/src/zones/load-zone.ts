@@ -12,10 +12,9 @@ import { type BuiltZone, type CompiledZone, type Zone, ZoneBuilder, type ZoneSou
 import type { Compilation } from '../compilation.ts'
 import { isKeyRecord, signerRecords, withKeyTtl } from '../dnssec/sign-zone.ts'
 import type { ZoneSigning } from '../dnssec/zone-signing.ts'
-import { boundedInclude } from '../files/bounded-include.ts'
+import { includeFrom } from '../files/bounded-include.ts'
 import { buildKey } from '../files/build-key.ts'
 import type { MasterFile } from '../files/file-reader.ts'
-import { relativeFile } from '../files/relative-file.ts'
 import { asciiName } from '../values/ascii-host.ts'
 import { findChangedRecords } from './changed-records.ts'
 import { replacedBy } from './compile-transfer.ts'
@@ -119,12 +118,10 @@ function buildZone({ reader }: Pick<Compilation, 'reader'>, inputs: ZoneInputs):
   const builder = new ZoneBuilder(inputs, Math.ceil(file.size / LINE_OCTETS))
   const included: [string, string][] = []
   let mayHaveChanged = file.literalText() !== undefined
-  const include = boundedInclude((name, from) => {
-    const found = reader.readMaster(relativeFile(from, name))
-    if ('problem' in found) return found
+  const include = includeFrom(reader, (found) => {
     included.push([found.file, found.digest])
     mayHaveChanged ||= found.literalText() !== undefined
-    return { file: found.file, text: found.text() }
+    return found.text()
   })
   const isReplaced = replacedBy(isTransferred ? steered : [])
   const keyRecords: FileRr[] = []
