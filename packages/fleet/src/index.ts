@@ -24,7 +24,14 @@ export type { Incident } from './incidents/incident.ts'
 export { SceneWatch } from './incidents/look-at-scene.ts'
 export { findIsolatedPlaces, findSighting, RepairWatch } from './incidents/sighting.ts'
 export { type Scene, stepIncidents } from './incidents/step-incidents.ts'
-export { ALERT_ENDS, alertOctets, groupAlertDrains, isAlertDrain, isProtected } from './instructions/alert-versions.ts'
+export {
+  ALERT_ENDS,
+  alertEndOf,
+  alertOctets,
+  groupAlertDrains,
+  isAlertDrain,
+  isProtected,
+} from './instructions/alert-versions.ts'
 export type { FleetSet } from './instructions/fleet-set.ts'
 export { VotesWriter } from './keyed/keyed-votes.ts'
 export { sourcesDiffer } from './keyed/source-digest.ts'

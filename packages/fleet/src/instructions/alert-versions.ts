@@ -11,6 +11,13 @@ import { findOverflow } from '@windrose/system'
 /** What follows the caller's name in the clearing of a drain that alerts have made. Any other clearing is an operator's. */
 export const ALERT_ENDS = { replaced: ' (drain renewed)', resolved: ' (alert resolved)' } as const
 
+/** How such a drain has ended; undefined if it is not cleared. */
+export function alertEndOf(clearing: Clearing | undefined): keyof typeof ALERT_ENDS | 'undrained' | undefined {
+  if (clearing === undefined) return undefined
+  if (clearing.by.endsWith(ALERT_ENDS.replaced)) return 'replaced'
+  return clearing.by.endsWith(ALERT_ENDS.resolved) ? 'resolved' : 'undrained'
+}
+
 export function isAlertDrain({ id }: Override): boolean {
   return id.startsWith('alert-')
 }
@@ -30,7 +37,7 @@ export function groupAlertDrains({ made }: GrowingSet<Override>): readonly (read
 /** Whether a drain is in force, or has ended so lately that other servers may not know yet. A successor tells them itself. */
 export function isProtected(drain: Override, clearing: Clearing | undefined, timeMs: number): boolean {
   if (isExpired(drain, timeMs)) return false
-  return clearing === undefined || (!clearing.by.endsWith(ALERT_ENDS.replaced) && clearing.at > timeMs - PROTECTED_MS)
+  return clearing === undefined || (alertEndOf(clearing) !== 'replaced' && clearing.at > timeMs - PROTECTED_MS)
 }
 
 /** The room that a drain takes in the part that servers exchange, with its clearing. */
@@ -60,12 +67,10 @@ export function tidyOverrides(set: GrowingSet<Override>, timeMs: number): Growin
       }
     }
     for (const drain of versions) {
-      const by = cleared.get(drain.id)?.by
-      const isReplaced = by?.endsWith(ALERT_ENDS.replaced) === true
+      const end = alertEndOf(cleared.get(drain.id))
       // An operator's clearing keeps the repeats of its alerts from draining again.
-      const isUndrained = by !== undefined && !isReplaced && !by.endsWith(ALERT_ENDS.resolved)
-      if (!isUndrained && isOutdated(drain, versions)) forget(drain)
-      else if (isReplaced && drain.alerts !== undefined && drain.alerts.firing.length > 0) {
+      if (end !== 'undrained' && isOutdated(drain, versions)) forget(drain)
+      else if (end === 'replaced' && drain.alerts !== undefined && drain.alerts.firing.length > 0) {
         made.set(drain.id, { ...drain, alerts: { ...drain.alerts, firing: [] } })
       }
     }

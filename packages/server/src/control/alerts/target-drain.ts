@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { ALERT_ENDS } from '@windrose/fleet'
+import { ALERT_ENDS, alertEndOf } from '@windrose/fleet'
 import { type Clearing, type FiringAlert, type GrowingSet, isExpired, type Override } from '@windrose/health'
 import { maxOf } from '@windrose/system'
 
@@ -175,9 +175,10 @@ export class TargetDrain {
       return alerts
     }
     const before = note(version.alerts?.resolved ?? [], version.createdAt)
-    if (clearing === undefined || clearing.by.endsWith(ALERT_ENDS.replaced)) return before
+    const end = alertEndOf(clearing)
+    if (clearing === undefined || end === 'replaced') return before
     const firing = firingOf(version)
-    const isResolved = clearing.by.endsWith(ALERT_ENDS.resolved)
+    const isResolved = end === 'resolved'
     const times = this.#sample[isResolved ? 'resolvedAt' : 'undrainedAt']
     if (firing.length >= SAMPLE_MAX)
       for (const { name } of firing) times.set(name, Math.max(clearing.at, times.get(name) ?? NEVER))
