@@ -194,16 +194,17 @@ export class SourceDesk {
   /** Why the author may not have these next versions of its lists. A listing that adds no endpoints is always taken. */
   #findOveruse(listing: Listing, next: readonly SourceList[], timeMs: number): string | undefined {
     const { sources } = this.#parts.fleet
-    const growth = { endpoints: 0, octets: 0 }
-    let isAdding = false
-    for (const list of next) {
+    const steps = next.map((list) => {
       const known = sources.get(listKey(list))
-      const [before, after] = [presentEndpoints(known, timeMs).length, list.endpoints.length]
-      isAdding ||= after > before
+      return { list, known, before: presentEndpoints(known, timeMs).length, after: list.endpoints.length }
+    })
+    if (steps.every(({ before, after }) => after <= before)) return undefined
+    const growth = { endpoints: 0, octets: 0 }
+    for (const { list, known, before, after } of steps) {
       growth.endpoints += after - before
       growth.octets += (after > 0 ? octetsOf(list) : 0) - (before > 0 ? octetsOf(known!) : 0)
     }
-    return isAdding ? sources.usage.findOveruse(listing, growth) : undefined
+    return sources.usage.findOveruse(listing, growth)
   }
 
   /** The next version of a list; undefined if the stores need not know. */
