@@ -28,6 +28,7 @@ export function addRolloutRoutes(server: FastifyInstance, parts: Parts): void {
     refuseUnlessFree(rollouts, parent)
     const sent = readRevisionFiles({ files })
     if ('problem' in sent) throw new ApiError(400, sent.problem)
+    // Only to refuse what is too large before it is compiled.
     await compress(sent)
     // The contents have the revision without comments and unused files.
     const { contents, configuration, warnings } = orRefuse(await reloader.tryRevision(sent, true))
