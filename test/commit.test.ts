@@ -3,7 +3,7 @@ import { appendFileSync, cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync }
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createProgram } from '../packages/cli/src/program.ts'
-import { VERSION } from '../packages/server/src/process/version.ts'
+import { VERSION } from '../packages/server/src/version.ts'
 import { ROOT } from './source-files.ts'
 import { windrose } from './support/processes.ts'
 import { startServer } from './support/server.ts'

@@ -29,7 +29,7 @@ const ENTRIES = {
 /** The threads that last as long as the server. In one file each, they are faster and smaller: see `bundleHotThreads`. */
 const HOT_ENTRIES = {
   'tcp-thread': 'answering/src/tcp/tcp-thread.ts',
-  'prober-worker': 'server/src/prober/prober-worker.ts',
+  'prober-worker': 'server/src/host/prober/prober-worker.ts',
   'mmsg-thread': 'answering/src/transport/mmsg/mmsg-thread.ts',
   'xdp-thread': 'answering/src/transport/xdp/xdp-thread.ts',
 }

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto'
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { VERSION } from '../../packages/server/src/process/version.ts'
+import { VERSION } from '../../packages/server/src/version.ts'
 import { ROOT } from '../source-files.ts'
 import { eventually, Running } from '../support/processes.ts'
 

@@ -1,7 +1,7 @@
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { VERSION } from '../../packages/server/src/process/version.ts'
+import { VERSION } from '../../packages/server/src/version.ts'
 import { ROOT } from '../source-files.ts'
 import { askOn } from '../support/ask-on.ts'
 import { TestFleet } from '../support/fleet.ts'

@@ -79,9 +79,9 @@ export type { TrafficBody } from './bodies/traffic.ts'
 export type { TransitionBody, TransitionsBody } from './bodies/transitions.ts'
 export type { RetransferBody, ZoneBody, ZonesBody } from './bodies/zones.ts'
 export { type Build, printBuild } from './build.ts'
-export { foreseeLoads } from './foresee-loads.ts'
 export { NEEDED_ROLES } from './needed-roles.ts'
 export { composeOpenApi } from './openapi.ts'
+export { foreseeLoads } from './predict-loads.ts'
 export { readPercent } from './read-percent.ts'
 export {
   type ChallengeRequest,

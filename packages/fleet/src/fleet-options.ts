@@ -7,7 +7,7 @@ import type { CountedAnswers } from './capacity/load-sharing.ts'
 import type { QueryRates } from './entries/server-body.ts'
 import type { SavedInstructions } from './instructions/instructions.ts'
 import type { SavedPushes } from './instructions/pushes.ts'
-import type { SourceBook } from './sources/source-book.ts'
+import type { SourceBook } from './sources/source-registry.ts'
 import type { RestoredFleet } from './state/read-saved-fleet.ts'
 import type { SavedVerdicts, Turn } from './verdicts/verdicts.ts'
 

@@ -25,14 +25,14 @@ import { findProblems } from './problems/find-problems.ts'
 import { findServiceProblems } from './problems/fleet-problems.ts'
 import { type ProblemClock, Problems } from './problems/problems.ts'
 import { countTargets } from './problems/unseen-targets.ts'
-import { SourceBook } from './sources/source-book.ts'
+import { SourceBook } from './sources/source-registry.ts'
 import { SourceSharing } from './sources/source-sharing.ts'
 import { StateSaver } from './state/state-saver.ts'
 import { TableUpdater } from './table/table-updater.ts'
-import { Ballot, type Voter } from './verdicts/ballot.ts'
+import { targetsBetween, type Watched } from './verdicts/endpoint-index.ts'
 import { type Peer, Peers } from './verdicts/peers.ts'
 import { Verdicts } from './verdicts/verdicts.ts'
-import { targetsBetween, type Watched } from './verdicts/watched.ts'
+import { Ballot, type Voter } from './verdicts/vote-counter.ts'
 
 /**
  * The health of everything that this server answers with, from its own checks and those of others. There is no leader: all

@@ -20,9 +20,9 @@ export { SelfReport } from './entries/self-report.ts'
 export type { QueryRates, ServerBody } from './entries/server-body.ts'
 export { Fleet } from './fleet.ts'
 export type { FleetOptions, FleetProber, SavedFleet } from './fleet-options.ts'
+export { findIsolatedPlaces, findSighting, RepairWatch } from './incidents/evidence.ts'
 export type { Incident } from './incidents/incident.ts'
-export { SceneWatch } from './incidents/look-at-scene.ts'
-export { findIsolatedPlaces, findSighting, RepairWatch } from './incidents/sighting.ts'
+export { SceneWatch } from './incidents/incident-inputs.ts'
 export { type Scene, stepIncidents } from './incidents/step-incidents.ts'
 export {
   ALERT_ENDS,
@@ -55,7 +55,6 @@ export {
 export { RevisionTrial } from './rollouts/revision-trial.ts'
 export type { RolloutsPart } from './rollouts/rollouts-part.ts'
 export { nextRollout, printLoss, type RevisionFinding, stepRollouts } from './rollouts/step-rollouts.ts'
-export { type ListChange, SourceBook } from './sources/source-book.ts'
 export {
   type AddedEndpoint,
   type ListedEndpoint,
@@ -66,11 +65,12 @@ export {
   type SourceList,
   WHOLE_SITE,
 } from './sources/source-list.ts'
+export { type ListChange, SourceBook } from './sources/source-registry.ts'
 export { knowsSources } from './sources/source-sharing.ts'
 export { type RestoredFleet, readSavedFleet } from './state/read-saved-fleet.ts'
 export { createTable, type Table, viewsOf } from './table/table.ts'
 export { underOverride } from './verdicts/endpoint-cell.ts'
+export { type Watched, watchChanged, watchEndpoints } from './verdicts/endpoint-index.ts'
 export { createReporter, type EndpointReport } from './verdicts/endpoint-report.ts'
 export type { Peer } from './verdicts/peers.ts'
 export type { Turn } from './verdicts/verdicts.ts'
-export { type Watched, watchChanged, watchEndpoints } from './verdicts/watched.ts'

@@ -1,7 +1,7 @@
 import { loadSpareThreads } from '@windrose/answering'
 import type { Compiler } from '@windrose/snapshot'
 import { beginEverything, compileThread } from '@windrose/snapshot'
-import type { Logger } from './log/log.ts'
+import type { Logger } from './host/log/log.ts'
 import type { RunningServer } from './running-server.ts'
 import type { StartOptions } from './start-options.ts'
 

@@ -1,6 +1,6 @@
 import type { Answering, AnsweringOptions, TransportWish } from '@windrose/answering'
 import type { Compiler } from '@windrose/snapshot'
-import type { Logger } from './log/log.ts'
+import type { Logger } from './host/log/log.ts'
 
 /** Options for the start of a server. */
 export interface StartOptions {

@@ -1,6 +1,6 @@
 import { countWords } from '@windrose/api'
 import { packRevision } from '@windrose/config'
-import { sayProblems } from '../check/say-problems.ts'
+import { sayProblems } from '../check/print-problems.ts'
 import type { ControlClient } from '../client/control-client.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, printJson, say } from '../output.ts'

@@ -5,7 +5,7 @@ import { count } from '../count.ts'
 import { ExitCode } from '../exit-code.ts'
 import { print, printJson } from '../output.ts'
 import { checkGuarantees, printProven, proofAsJson } from './check-guarantees.ts'
-import { sayProblems } from './say-problems.ts'
+import { sayProblems } from './print-problems.ts'
 
 /** `windrose check FILE`: reports exactly what a reload would refuse, with the same code. Returns the exit code. */
 export async function check(file: string, json: boolean): Promise<ExitCode> {

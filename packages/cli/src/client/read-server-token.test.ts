@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { lchownSync, mkdtempSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { describeProcess } from '@windrose/server/state/process-identity'
+import { describeProcess } from '@windrose/server/host/process/process-identity'
 import { readServerToken } from './read-server-token.ts'
 
 let folder: string

@@ -1,7 +1,7 @@
 import { join, resolve } from 'node:path'
 import { createInterface } from 'node:readline'
 import { readConfiguration } from '@windrose/config'
-import { sayProblems } from '../check/say-problems.ts'
+import { sayProblems } from '../check/print-problems.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, printJson, say } from '../output.ts'
 import { askQuestions } from './ask-questions.ts'

@@ -13,7 +13,7 @@ import {
 } from '@windrose/geo'
 import { isSpecialPurpose } from '@windrose/ip'
 import { replaceFileSync, streamLines } from '@windrose/system'
-import { sayProblems } from '../check/say-problems.ts'
+import { sayProblems } from '../check/print-problems.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, printJson, say } from '../output.ts'
 import { SampleReader } from './read-sample.ts'

@@ -47,7 +47,7 @@ export async function serve(wish: ServeWish): Promise<RunningServer> {
 
 async function startFailure(error: unknown): Promise<unknown> {
   if (error instanceof ConfigurationRefused) {
-    const { sayProblems } = await import('../check/say-problems.ts')
+    const { sayProblems } = await import('../check/print-problems.ts')
     sayProblems(error.problems)
     return new CommandFailure(`not started: ${error.message}`, ExitCode.refused)
   }

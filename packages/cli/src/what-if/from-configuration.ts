@@ -1,7 +1,7 @@
 import { readConfiguration } from '@windrose/config'
 import { ConfigurationRefused } from '@windrose/snapshot'
 import { decodeText } from '@windrose/system'
-import { sayProblems } from '../check/say-problems.ts'
+import { sayProblems } from '../check/print-problems.ts'
 import { type ControlClient, Forbidden } from '../client/control-client.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { withForeignTexts } from '../output.ts'

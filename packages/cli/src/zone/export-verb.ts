@@ -5,7 +5,7 @@ import { pipeline } from 'node:stream/promises'
 import { signWithKey } from '@windrose/config'
 import { readSavedEndpoints, readSavedRevision } from '@windrose/server'
 import { exportZone } from '@windrose/snapshot'
-import { sayProblems } from '../check/say-problems.ts'
+import { sayProblems } from '../check/print-problems.ts'
 import { endProgress } from '../progress/progress.ts'
 import { fromConfiguration } from '../what-if/from-configuration.ts'
 

@@ -1,4 +1,4 @@
-import type { Watched, WatchedConfiguration } from '../verdicts/watched.ts'
+import type { Watched, WatchedConfiguration } from '../verdicts/endpoint-index.ts'
 import type { LoadTarget } from './site-figure.ts'
 
 /** The targets that report the load of a site: those of the configuration, and those that sources have added. */

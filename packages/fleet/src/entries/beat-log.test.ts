@@ -1,5 +1,5 @@
 import { listTargets, TargetState } from '@windrose/health'
-import type { WatchedEndpoint } from '../verdicts/watched.ts'
+import type { WatchedEndpoint } from '../verdicts/endpoint-index.ts'
 import { BeatLog } from './beat-log.ts'
 
 const rule = { kind: 'check', check: 'tcp', target: 'a', critical: false, observe: false } as const

@@ -1,7 +1,7 @@
 import { isUpState, TargetState } from '@windrose/health'
 import type { Fleet } from '../fleet.ts'
-import type { WatchedEndpoint } from '../verdicts/watched.ts'
-import { stateOn } from '../verdicts/watched.ts'
+import type { WatchedEndpoint } from '../verdicts/endpoint-index.ts'
+import { stateOn } from '../verdicts/endpoint-index.ts'
 
 /** Time between two entries of the log. */
 export const BEAT_LOG_MS = 15_000

@@ -3,7 +3,7 @@ import type { PeerEntry, Replicator } from '@windrose/store'
 import { readServerBody } from '../entries/server-body.ts'
 import { onceEach } from '../once-each.ts'
 import type { ProblemClock } from '../problems/problems.ts'
-import type { Watched } from '../verdicts/watched.ts'
+import type { Watched } from '../verdicts/endpoint-index.ts'
 import type { Pushes } from './pushes.ts'
 
 /** Exchanges the states that targets have pushed with the other servers. */

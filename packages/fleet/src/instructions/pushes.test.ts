@@ -3,8 +3,8 @@ import fc from 'fast-check'
 import { SharedMemory } from '../../../store/src/testing/memory-store.ts'
 import { createTable } from '../table/table.ts'
 import { configurationFor, passTogether, TestServer } from '../testing/fleet.ts'
+import { watchEndpoints } from '../verdicts/endpoint-index.ts'
 import { Verdicts } from '../verdicts/verdicts.ts'
-import { watchEndpoints } from '../verdicts/watched.ts'
 import { Pushes } from './pushes.ts'
 
 const TTL_MS = 30_000

@@ -2,8 +2,8 @@ import { goneFrom, PUSH_STATUSES, type Push, type PushStatus, stateOfPush, Targe
 import * as z from 'zod'
 import { fieldsOf } from '../entries/fields-of.ts'
 import { AMOUNT } from '../entries/foreign-data.ts'
+import type { Watched } from '../verdicts/endpoint-index.ts'
 import type { Verdicts } from '../verdicts/verdicts.ts'
-import type { Watched } from '../verdicts/watched.ts'
 
 /** The form in which servers exchange pushes and keep them on disk; ages are in milliseconds. */
 export type SavedPushes = Readonly<Record<string, readonly [PushStatus, reason: string, ageMs: number, count: number]>>

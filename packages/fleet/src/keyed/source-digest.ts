@@ -1,7 +1,7 @@
 import { BEAT_MS } from '@windrose/health'
 import type { Endpoint } from '@windrose/steering'
 import { ANSWER_BITS, comparableCells } from '../table/comparable-cells.ts'
-import type { Watched } from '../verdicts/watched.ts'
+import type { Watched } from '../verdicts/endpoint-index.ts'
 
 /**
  * A digest of the endpoints of sources with their weights and verdicts, whatever their rows.

@@ -1,8 +1,8 @@
 import { type DetailLookup, TargetState } from '@windrose/health'
 import type { BlindChecks } from '../entries/server-body.ts'
+import type { Watched, WatchedEndpoint } from '../verdicts/endpoint-index.ts'
 import { isVoting } from '../verdicts/is-voting.ts'
 import type { Peer } from '../verdicts/peers.ts'
-import type { Watched, WatchedEndpoint } from '../verdicts/watched.ts'
 import type { FoundProblem } from './problems.ts'
 
 /** What this server knows about endpoints without a vote. */

@@ -2,8 +2,8 @@ import type { Configuration } from '@windrose/config'
 import { countVotes, isUpState, TargetState } from '@windrose/health'
 import { cellVerdict, DRAINED, FORCED, listFences, type Service, Verdict } from '@windrose/steering'
 import type { Fleet } from '../fleet.ts'
+import { stateOn } from '../verdicts/endpoint-index.ts'
 import type { Peer } from '../verdicts/peers.ts'
-import { stateOn } from '../verdicts/watched.ts'
 
 /** What users would miss if a site were lost with everything in it. */
 export interface SiteLoss {

@@ -1,5 +1,5 @@
 import { type DetailLookup, TargetState } from '@windrose/health'
-import type { Watched } from '../verdicts/watched.ts'
+import type { Watched } from '../verdicts/endpoint-index.ts'
 
 /** The number of probed targets, and of those without any result. Targets that push are left out. */
 export function countTargets({ targets }: Watched, states: Uint8Array, details: DetailLookup): TargetCounts {

@@ -1,5 +1,5 @@
 import { TargetState } from '@windrose/health'
-import { watchEndpoints } from '../verdicts/watched.ts'
+import { watchEndpoints } from '../verdicts/endpoint-index.ts'
 import { RevisionTrial } from './revision-trial.ts'
 
 const CHECK = { type: 'http', intervalMs: 5000, timeoutMs: 1000 }

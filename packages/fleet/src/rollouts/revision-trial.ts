@@ -1,7 +1,7 @@
 import { type DetailLookup, isUpState, TargetState } from '@windrose/health'
 import { maxOf } from '@windrose/system'
 import type { Fleet } from '../fleet.ts'
-import { stateOn, type WatchedEndpoint } from '../verdicts/watched.ts'
+import { stateOn, type WatchedEndpoint } from '../verdicts/endpoint-index.ts'
 import type { RevisionFinding } from './step-rollouts.ts'
 
 /**

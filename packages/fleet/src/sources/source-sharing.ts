@@ -2,8 +2,8 @@ import type { PeerEntry, Replicator } from '@windrose/store'
 import { Levels, levelNames } from '../entries/levels.ts'
 import { PARTS } from '../entries/parts.ts'
 import { onceEach } from '../once-each.ts'
-import type { SourceBook } from './source-book.ts'
 import { listKey, type SourceList } from './source-list.ts'
+import type { SourceBook } from './source-registry.ts'
 
 const NAMES = levelNames('lists')
 

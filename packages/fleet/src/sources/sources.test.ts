@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { SharedMemory } from '../../../store/src/testing/memory-store.ts'
 import { EPOCH, passTogether, TestServer } from '../testing/fleet.ts'
-import { SourceBook } from './source-book.ts'
 import { SOURCE_LIMITS } from './source-list.ts'
+import { SourceBook } from './source-registry.ts'
 
 const DAY = 86_400_000
 const listOf = (source: string, at: number, hosts: number[], more = {}) => {

@@ -1,4 +1,4 @@
-import type { Watched } from '../verdicts/watched.ts'
+import type { Watched } from '../verdicts/endpoint-index.ts'
 
 type Endpoints = Watched['configuration']['endpoints']
 

@@ -5,10 +5,10 @@ import type { LoadPeers, LoadSharing } from '../capacity/load-sharing.ts'
 import type { FleetOptions } from '../fleet-options.ts'
 import type { FleetSet } from '../instructions/fleet-set.ts'
 import type { Situation } from '../problems/situation.ts'
-import type { Ballot } from '../verdicts/ballot.ts'
+import type { Watched } from '../verdicts/endpoint-index.ts'
 import { ManualFailback } from '../verdicts/manual-failback.ts'
 import type { Turn, Verdicts } from '../verdicts/verdicts.ts'
-import type { Watched } from '../verdicts/watched.ts'
+import type { Ballot } from '../verdicts/vote-counter.ts'
 
 interface Sources {
   readonly self: FleetOptions['self']

@@ -4,7 +4,7 @@ import { minOf } from '@windrose/system'
 import type { FirstFailures } from '../incidents/first-failures.ts'
 import type { Situation } from '../problems/situation.ts'
 import { endpointCell } from '../verdicts/endpoint-cell.ts'
-import { stateOn, type Watched, type WatchedEndpoint } from '../verdicts/watched.ts'
+import { stateOn, type Watched, type WatchedEndpoint } from '../verdicts/endpoint-index.ts'
 
 /** What is known of one endpoint besides the present votes. */
 export interface EndpointFacts {

@@ -14,8 +14,8 @@ import type { CountedAnswers } from '../capacity/load-sharing.ts'
 import { Fleet } from '../fleet.ts'
 import type { FleetOptions, FleetProber, SavedFleet } from '../fleet-options.ts'
 import { createTable } from '../table/table.ts'
+import { type WatchedConfiguration, watchEndpoints } from '../verdicts/endpoint-index.ts'
 import type { Turn } from '../verdicts/verdicts.ts'
-import { type WatchedConfiguration, watchEndpoints } from '../verdicts/watched.ts'
 
 export const TCP: Check = {
   type: 'tcp',

@@ -12,7 +12,7 @@ import { cellVerdict, DRAINED, Verdict } from '@windrose/steering'
 import type { Fleet } from '../fleet.ts'
 import { printSpan } from '../print-span.ts'
 import { verdictOfState } from './endpoint-cell.ts'
-import { stateOn, type WatchedEndpoint } from './watched.ts'
+import { stateOn, type WatchedEndpoint } from './endpoint-index.ts'
 
 /** The state of an endpoint, for people. */
 export interface EndpointReport {

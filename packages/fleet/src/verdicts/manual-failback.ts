@@ -2,9 +2,9 @@ import { BEAT_MS, drainAfterFall, type Override, printOverrideTarget, SILENCE_MS
 import { DISPUTED, DRAINED, failedPools, VERDICT_MASK, Verdict } from '@windrose/steering'
 import type { Log } from '@windrose/system'
 import type { FleetSet } from '../instructions/fleet-set.ts'
+import type { Watched } from './endpoint-index.ts'
 import { isVoting } from './is-voting.ts'
 import type { Peer } from './peers.ts'
-import type { Watched } from './watched.ts'
 
 export interface FailedPool {
   readonly service: string

@@ -1,7 +1,7 @@
 import { isUpState, SILENCE_MS, TargetState, type Vote } from '@windrose/health'
+import type { Watched } from './endpoint-index.ts'
 import { isVoting } from './is-voting.ts'
 import type { Peer } from './peers.ts'
-import type { Watched } from './watched.ts'
 
 interface Presence {
   /** Since when it votes, in milliseconds of LivedClock; undefined while it does not. */

@@ -20,8 +20,8 @@ import { maxOf, minOf } from '@windrose/system'
 import { FirstFailures } from '../incidents/first-failures.ts'
 import type { Situation } from '../problems/situation.ts'
 import { watchPlannedChanges, writeEndpoint } from '../table/write-table.ts'
+import { stateOn, type Watched, type WatchedEndpoint } from './endpoint-index.ts'
 import { findFormerIds } from './former-ids.ts'
-import { stateOn, type Watched, type WatchedEndpoint } from './watched.ts'
 
 /** A change of an endpoint's global verdict. */
 export interface Turn {

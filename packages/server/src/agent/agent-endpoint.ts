@@ -1,6 +1,6 @@
 import type { SocketAddress } from '@windrose/config'
+import { listenHttp } from '../control/http/listen-http.ts'
 import { createWatchServer } from '../control/watch-server.ts'
-import { listenHttp } from '../http/listen-http.ts'
 import { collect } from '../metrics/metric.ts'
 import { STANDALONE_AGENT_METRICS, type StandaloneAgent } from '../metrics/standalone-agent-metrics.ts'
 

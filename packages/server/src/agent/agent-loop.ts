@@ -2,7 +2,7 @@ import type { Prober } from '@windrose/agent'
 import { SelfReport, type ServerBody, VotesWriter } from '@windrose/fleet'
 import { type ProbeTarget, packDetails, packStates } from '@windrose/health'
 import type { Replicator, Store } from '@windrose/store'
-import { COMMIT } from '../process/version.ts'
+import { COMMIT } from '../version.ts'
 import { type CheckLists, joinCheckLists, serversWithChecks } from './check-lists.ts'
 import { SourceTargets } from './source-targets.ts'
 

@@ -2,10 +2,10 @@ import { join } from 'node:path'
 import type { ProberMemory } from '@windrose/agent'
 import { defaultStateDir } from '@windrose/config'
 import type { ReplicatorMemory } from '@windrose/store'
-import type { Logger } from '../log/log.ts'
+import type { Logger } from '../host/log/log.ts'
+import { lockStateDir } from '../host/process/state-lock.ts'
 import { readCheckedFile, writeCheckedFile } from '../state/checked-file.ts'
 import { makeStateDir } from '../state/state-dir.ts'
-import { lockStateDir } from '../state/state-lock.ts'
 
 /** What an agent keeps over a restart. */
 interface SavedAgent {

@@ -19,11 +19,11 @@ import {
   type StoreAccess,
   storeAccessProblem,
 } from '@windrose/store'
-import type { Logger } from '../log/log.ts'
-import { watchLoopLag } from '../metrics/loop-lag.ts'
-import { BUILD, VERSION } from '../process/version.ts'
+import { followKeys } from '../core/follow-keys.ts'
+import type { Logger } from '../host/log/log.ts'
+import { watchLoopLag } from '../host/metrics/loop-lag.ts'
 import { obtainServerName } from '../state/server-name.ts'
-import { followKeys } from '../zones/follow-keys.ts'
+import { BUILD, VERSION } from '../version.ts'
 import { type AgentEndpoint, openAgentEndpoint, type WatchedAgent } from './agent-endpoint.ts'
 import { AgentLoop } from './agent-loop.ts'
 import { findAgentProblems } from './agent-problems.ts'

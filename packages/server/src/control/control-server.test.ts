@@ -1,9 +1,9 @@
 import { Verdict } from '@windrose/steering'
 import { SharedMemory } from '../../../store/src/testing/memory-store.ts'
+import { listEndpoints } from '../features/status/endpoints.ts'
+import { buildSummary } from '../features/status/summary.ts'
 import { AUTHORIZED, openApi, type TestApi, TOKEN } from '../testing/control-api.ts'
 import { CONFIG, openFixture, type ServerFixture } from '../testing/server.ts'
-import { listEndpoints } from './bodies/endpoints.ts'
-import { buildSummary } from './bodies/status.ts'
 
 const DRAIN = { target: 'fra', action: 'drain', reason: 'kernel update', author: 'alice' }
 

@@ -1,5 +1,5 @@
 import { composeOpenApi } from '@windrose/api'
-import { VERSION } from '../process/version.ts'
+import { VERSION } from '../version.ts'
 
 /** The OpenAPI document. It has a file of its own, so that the schemas of all responses are loaded only when it is asked for. */
 export function describeApi(): object {

@@ -1,5 +1,5 @@
+import { BUILD_INFO } from '../host/metrics/process-metrics.ts'
 import type { Metric } from './metric.ts'
-import { BUILD_INFO } from './process-metrics.ts'
 
 /** Metrics of the server itself and its configuration. */
 export const CONTROL_METRICS: readonly Metric[] = [

@@ -1,6 +1,6 @@
 import type { Watched } from '@windrose/fleet'
 import { cellVerdict, DRAINED, FORCED, VERDICT_MASK, Verdict } from '@windrose/steering'
-import { VERDICT_WORDS } from '../incidents/transition-log.ts'
+import { VERDICT_WORDS } from '../core/transition-log.ts'
 import type { Metric } from './metric.ts'
 import { printLabels } from './print-metrics.ts'
 

@@ -1,6 +1,6 @@
 import { PROBLEM_KINDS } from '@windrose/fleet'
 import { TargetState } from '@windrose/health'
-import { peerState, serverBodies } from '../control/bodies/fleet.ts'
+import { peerState, serverBodies } from '../features/status/fleet.ts'
 import type { Metric } from './metric.ts'
 import type { MetricSample } from './print-metrics.ts'
 import { STORE_UP } from './store-metrics.ts'

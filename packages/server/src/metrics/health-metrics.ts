@@ -1,5 +1,5 @@
-import { countEndpoints } from '../control/bodies/endpoints.ts'
-import { VERDICT_WORDS } from '../incidents/transition-log.ts'
+import { VERDICT_WORDS } from '../core/transition-log.ts'
+import { countEndpoints } from '../features/status/endpoints.ts'
 import type { RunningParts } from '../running-parts.ts'
 import { AGENT_METRICS } from './agent-metrics.ts'
 import { ENDPOINT_METRICS } from './endpoint-metrics.ts'

@@ -6,7 +6,7 @@ import { TargetState } from '@windrose/health'
 import { serverAcl } from '@windrose/store'
 import { eventually } from '../../../../test/support/processes.ts'
 import { RedisServer } from '../../../store/src/testing/redis-server.ts'
-import { earlierState } from '../open-fleet.ts'
+import { earlierState } from '../core/open-fleet.ts'
 import { openFixture, type ServerFixture } from '../testing/server.ts'
 import { Migration } from './migrate-state.ts'
 

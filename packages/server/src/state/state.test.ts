@@ -13,10 +13,10 @@ import fs, {
 } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { lockStateDir, passLock, takePassedLock } from '../host/process/state-lock.ts'
 import { writeCheckedFile } from './checked-file.ts'
 import { obtainServerName } from './server-name.ts'
 import { makeStateDir } from './state-dir.ts'
-import { lockStateDir, passLock, takePassedLock } from './state-lock.ts'
 import { keepToken, obtainToken, tokenFile } from './token.ts'
 
 let parent: string

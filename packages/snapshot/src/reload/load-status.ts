@@ -1,6 +1,6 @@
 import type { Source } from '@windrose/system'
 import type { Compiled } from '../compile/compiled.ts'
-import type { DraftFiles } from './draft-files.ts'
+import type { DraftFiles } from './pending-zones.ts'
 import type { ReloadFailure } from './reload-outcome.ts'
 import { changedAtStart } from './restart-needed.ts'
 

@@ -2,8 +2,8 @@ import { hasSameSettings, type RevisionFiles, revisionEntry, revisionIn } from '
 import type { Problem } from '@windrose/dns'
 import type { Compiled, CompileRefusal } from '../compile/compiled.ts'
 import type { Inputs, Prepared } from '../file-source.ts'
-import type { DraftCompiler } from './draft-compiler.ts'
 import type { LoadContext } from './load-context.ts'
+import type { DraftCompiler } from './pending-zone-compiler.ts'
 import { logProblems, type ReloadOutcome, type ReloadTrigger } from './reload-outcome.ts'
 
 /** A reload that has ended. Its configurations are those of the files, without endpoints from other sources. */

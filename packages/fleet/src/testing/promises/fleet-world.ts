@@ -5,7 +5,7 @@ import { MemoryStore, SharedMemory } from '../../../../store/src/testing/memory-
 import { Fleet } from '../../fleet.ts'
 import type { FleetProber, SavedFleet } from '../../fleet-options.ts'
 import { createTable } from '../../table/table.ts'
-import { type Watched, type WatchedConfiguration, watchEndpoints } from '../../verdicts/watched.ts'
+import { type Watched, type WatchedConfiguration, watchEndpoints } from '../../verdicts/endpoint-index.ts'
 import type { Network, World } from './faults.ts'
 
 /** One simulated name server: the real code, with probes and stores that follow the faults of the network. */

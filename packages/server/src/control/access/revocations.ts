@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto'
 import type { Fleet } from '@windrose/fleet'
-import type { Logger } from '../../log/log.ts'
+import type { Logger } from '../../host/log/log.ts'
 
 /** What a server remembers of its token file, so that it notices a token that was removed while it did not run. */
 export interface TokenMemory {

@@ -1,0 +1,129 @@
+import { hasSameSettings } from '@windrose/config'
+import {
+  avoidedPools,
+  cellVerdict,
+  DRAINED,
+  FORCED,
+  type Service,
+  troubledPools,
+  VERDICT_MASK,
+  Verdict,
+} from '@windrose/steering'
+import { minOf } from '@windrose/system'
+import type { Fleet } from '../fleet.ts'
+import type { WatchedEndpoint } from '../verdicts/endpoint-index.ts'
+import { createReporter } from '../verdicts/endpoint-report.ts'
+import type { ChangedServer } from './incident.ts'
+import type { AvoidedPool, Scene } from './step-incidents.ts'
+
+/**
+ * Collects the data that incidents are derived from. There may be thousands of services, so pools are judged only when a verdict
+ * has changed.
+ */
+export class SceneWatch {
+  readonly #fleet: Fleet
+  readonly #server: string
+  #judged: { readonly table: unknown; readonly mark: string; readonly avoided: readonly AvoidedPool[] } | undefined
+
+  /** `server` is the name of this one: `vantage/name`. */
+  constructor(fleet: Fleet, server: string) {
+    this.#fleet = fleet
+    this.#server = server
+  }
+
+  look(): Omit<Scene, 'moves'> {
+    const fleet = this.#fleet
+    const at = fleet.clock.timeMs()
+    const { digest } = fleet
+    const { table } = fleet.watched
+    // The digest leaves out the addresses of aliases; the epochs move with them.
+    const mark = `${digest} ${table.epochs.reduce((sum, epoch) => sum + epoch, 0)}`
+    if (this.#judged?.mark !== mark || this.#judged.table !== table) {
+      this.#judged = { table, mark, avoided: findAvoided(fleet, at) }
+    }
+    let services: ReadonlyMap<string, Service> | undefined
+    const poolsOf = (service: string, site: string): Service['pools'] => {
+      services ??= new Map(fleet.watched.configuration.services.map((one) => [one.name, one]))
+      return services.get(service)?.pools.filter(({ siteName }) => siteName === site) ?? []
+    }
+    return {
+      at,
+      avoided: this.#judged.avoided,
+      servers: [{ server: this.#server, answersChangedAt: at }, ...otherServers(fleet, digest, at)],
+      isServed: (service, site) => poolsOf(service, site).length > 0,
+      isUnknown: (service, site) => {
+        const verdicts = poolsOf(service, site).flatMap(({ endpoints }) =>
+          endpoints.map(({ index }) => cellVerdict(table.health.cells[index]!)),
+        )
+        return verdicts.includes(Verdict.unknown) && !verdicts.includes(Verdict.up)
+      },
+      isBlind: fleet.prober.isCut && fleet.votes.basis !== 'witnesses',
+      full: fleet.problems.all.flatMap(({ kind, subject, since }) =>
+        kind === 'site_full' ? { site: subject, since } : [],
+      ),
+    }
+  }
+}
+
+function otherServers({ watched, peers }: Fleet, digest: string, at: number): readonly ChangedServer[] {
+  return peers.flatMap(({ kind, vantage, name, isAlive, body }): ChangedServer[] => {
+    if (kind !== 'server' || !isAlive) return []
+    const isAlike = hasSameSettings(body, watched.configuration) && body.digest === digest
+    return [{ server: `${vantage}/${name}`, answersChangedAt: isAlike ? (body.digestAt ?? at) : undefined }]
+  })
+}
+
+function findAvoided(fleet: Fleet, at: number): readonly AvoidedPool[] {
+  const { configuration, endpoints, table } = fleet.watched
+  const { health } = table
+  const ill = new Set<Service>()
+  // Reads only endpoints that are not well: this follows every change.
+  for (let row = 0; row < health.endpoints; row++) {
+    const verdict = cellVerdict(health.cells[row]!)
+    if (verdict !== Verdict.down && verdict !== Verdict.flapping) continue
+    ill.add(configuration.services[configuration.endpoints[row]!.service]!)
+  }
+  if (ill.size === 0) return []
+  const unforced = { ...health, cells: health.cells.map((cell) => cell & ~(DRAINED | FORCED)) }
+  const report = createReporter(fleet)
+  return [...ill].flatMap((service) => {
+    const avoided = avoidedPools(service, health)
+    const troubled = troubledPools(service, health)
+    // If an operator keeps only some endpoints of a pool out, the others still serve its clients.
+    const isServing = (position: number): boolean =>
+      !troubled.has(position) &&
+      service.pools[position]!.endpoints.some(({ index }) => isInService(health.cells[index]!))
+    const positions = [...troubledPools(service, unforced)].filter((position) => !isServing(position))
+    return positions.map((position): AvoidedPool => {
+      const pool = service.pools[position]!
+      const failures = pool.endpoints
+        .map(({ index }) => ({ endpoint: endpoints[index]!, at: firstFailure(fleet, endpoints[index]!) ?? at }))
+        // An endpoint that was down for days is not the start of this incident.
+        .filter((one) => at - one.at < TOGETHER_MS)
+        .sort((a, b) => a.at - b.at)
+      const first = failures[0] ?? { endpoint: endpoints[pool.endpoints[0]!.index]!, at }
+      return {
+        service: service.name,
+        site: pool.siteName,
+        isKeptOut: !avoided.has(position),
+        firstFailureAt: first.at,
+        // Computed only when needed, once at the start of an incident.
+        get reason() {
+          return report(first.endpoint).reason
+        },
+        ttlMs: service.ttl.max * 1000,
+      }
+    })
+  })
+}
+
+function isInService(cell: number): boolean {
+  return (cell & (VERDICT_MASK | DRAINED)) === Verdict.up
+}
+
+const TOGETHER_MS = 300_000
+
+function firstFailure({ verdicts, watched }: Fleet, { counting }: WatchedEndpoint): number | undefined {
+  const times = counting.flatMap((position) => verdicts.failures.of(watched.list.ids[position]!) ?? [])
+  return times.length === 0 ? undefined : minOf(times)
+}

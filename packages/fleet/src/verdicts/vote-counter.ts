@@ -1,0 +1,111 @@
+import {
+  BEAT_MS,
+  countVotes,
+  isUpState,
+  SILENCE_MS,
+  seenUpAnywhere,
+  TargetState,
+  type Vote,
+  type Votes,
+  vantageView,
+} from '@windrose/health'
+import type { Replicator } from '@windrose/store'
+import type { FleetOptions, FleetProber } from '../fleet-options.ts'
+import type { Pushes } from '../instructions/pushes.ts'
+import type { Situation } from '../problems/situation.ts'
+import { countTargets } from '../problems/unseen-targets.ts'
+import type { Watched } from './endpoint-index.ts'
+import { isVoting } from './is-voting.ts'
+import type { Peer, Peers } from './peers.ts'
+import { ReturningPeers } from './returning-peers.ts'
+import type { Verdicts } from './verdicts.ts'
+
+/** A process that votes. This server has no key. */
+export interface Voter extends Vote {
+  readonly key: string | undefined
+  readonly name: string
+}
+
+/** Finds out who votes, and counts the votes on every target. */
+export class Ballot {
+  readonly #self: FleetOptions['self']
+  readonly #prober: FleetProber
+  readonly #reader: Peers
+  readonly #replicator: Pick<Replicator, 'hasReadStores'>
+  readonly #returning = new ReturningPeers()
+  #peers: readonly Peer[] = []
+  #votes: Votes = countVotes([], new Uint8Array())
+  #hasSeenHealth = false
+
+  constructor(
+    self: FleetOptions['self'],
+    prober: FleetProber,
+    reader: Peers,
+    replicator: Pick<Replicator, 'hasReadStores'>,
+  ) {
+    this.#self = self
+    this.#prober = prober
+    this.#reader = reader
+    this.#replicator = replicator
+  }
+
+  get peers(): readonly Peer[] {
+    return this.#peers
+  }
+
+  get votes(): Votes {
+    return this.#votes
+  }
+
+  get hasSeenHealth(): boolean {
+    return this.#hasSeenHealth
+  }
+
+  /** `now` is in milliseconds of LivedClock. */
+  count(
+    watched: Watched,
+    pushes: Pushes,
+    verdicts: Verdicts,
+    now: number,
+  ): Pick<Situation, 'states' | 'seenUp' | 'hasFailed' | 'isBlind' | 'isStarting'> {
+    const { list, table } = watched
+    this.#peers = this.#reader.all(now)
+    this.#returning.see(this.#peers, watched, now)
+    const votes = countVotes(this.#returning.withhold(this.voters(watched), watched, now), this.#prober.states(list))
+    this.#votes = votes
+    const global = pushes.overlay(watched, votes.global, now, verdicts)
+    const detailOf = (position: number) => this.#prober.detail(list.ids[position]!)
+    if (!this.#hasSeenHealth) {
+      const { probed, unseen } = countTargets(watched, global, detailOf)
+      this.#hasSeenHealth = probed === 0 || unseen < probed
+    }
+    return {
+      states: [global, ...table.health.vantages.map((vantage) => vantageView(votes, vantage, global))],
+      seenUp: seenUpAnywhere([global, ...votes.vantages.values()], global.length),
+      hasFailed: (position) => detailOf(position)?.hasFailed === true,
+      isBlind: votes.basis === 'nobody',
+      isStarting: now < SILENCE_MS && (!this.#replicator.hasReadStores || this.#peers.some(({ isAlive }) => !isAlive)),
+    }
+  }
+
+  /** All processes that vote now, this server first. */
+  voters({ list }: Watched): readonly Voter[] {
+    const own = { ...this.#self, key: undefined, states: this.#prober.states(list) }
+    return [...(this.#prober.isCut ? [] : [own]), ...this.#peers.filter(isVoting)]
+  }
+
+  /** For how many milliseconds a peer has voted without a break. */
+  votingMs(key: string, now: number): number {
+    return this.#returning.votingMs(key, now)
+  }
+
+  /** An entry counts when its writer is seen to write again, which a living one does within a beat. */
+  awaitsPeers({ list }: Watched): boolean {
+    const own = this.#prober.states(list)
+    const differs = (state: number, i: number): boolean =>
+      state !== TargetState.none && isUpState(state) !== isUpState(own[i]!)
+    return this.#peers.some(
+      ({ isAlive, knownMs, states }) => !isAlive && knownMs < 1.5 * BEAT_MS && states.some(differs),
+    )
+  }
+}

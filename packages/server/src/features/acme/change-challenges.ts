@@ -1,0 +1,65 @@
+import type { EffectBody } from '@windrose/api'
+import { type Name, readName } from '@windrose/dns'
+import type { Challenge } from '@windrose/health'
+import { awaitServers } from '../../control/await-servers.ts'
+import type { RunningParts } from '../../running-parts.ts'
+import { awaitSecondaries } from './await-secondaries.ts'
+
+type Parts = Pick<RunningParts, 'fleet' | 'self' | 'served' | 'log' | 'now'>
+
+/** A change of `_acme-challenge` records, and how long to wait for the other name servers. */
+export interface ChallengeChange {
+  readonly made?: readonly Challenge[]
+  readonly cleared?: readonly Challenge[]
+  readonly author: string
+  readonly serversMs?: number
+  readonly secondariesMs?: number
+}
+
+/**
+ * Sets and removes challenges in one step, and logs each. The authority may ask any name server, so this resolves when all live
+ * servers have the change and the secondaries have the new records, or when the time is over. It says which ones do.
+ */
+export async function changeChallenges(
+  parts: Parts,
+  { made = [], cleared = [], author, serversMs, secondariesMs = 0 }: ChallengeChange,
+): Promise<{ readonly servers: EffectBody['servers']; readonly secondaries?: { have: string[]; missing: string[] } }> {
+  const { fleet, served, log, now } = parts
+  const { challenges } = fleet
+  const isKept = fleet.change(challenges, { made, cleared: cleared.map(({ id }) => ({ id, by: author, at: now() })) })
+  for (const name of new Set(cleared.map(({ name }) => name))) {
+    log.info({ event: 'acme_challenge_removed', name, by: author }, `${name} removed by ${author}`)
+  }
+  for (const { name } of made) log.info({ event: 'acme_challenge_set', name, author }, `${name} set by ${author}`)
+  // A secondary gets all records of a change in one transfer.
+  const last = made.at(-1)
+  const [servers, secondaries] = await Promise.all([
+    awaitServers(
+      parts,
+      challenges,
+      (known) => made.every(({ id }) => known.made.has(id)) && cleared.every(({ id }) => known.cleared.has(id)),
+      serversMs,
+    ),
+    last && awaitSecondaries(served, { owner: readName(last.name) as Name, value: last.value }, secondariesMs),
+    isKept,
+  ])
+  return { servers, ...(secondaries && { secondaries }) }
+}
+
+/**
+ * Why an author cannot set so many more challenges now; undefined if it can. Servers exchange a record until a day after its end,
+ * so removed ones count too.
+ */
+export function findChallengeLimit({ fleet, now }: Parts, author: string, count: number): string | undefined {
+  const known = [...fleet.challenges.set.made.values()].filter(({ expiresAt }) => expiresAt > now() - DAY_MS)
+  const say = (whose: string, max: number): string =>
+    `${whose} set ${max} records that ended less than a day ago: try again later`
+  if (known.filter((one) => one.author === author).length + count > PER_AUTHOR_MAX)
+    return say(`${author} has`, PER_AUTHOR_MAX)
+  return known.length + count > RECORDS_MAX ? say('all callers together have', RECORDS_MAX) : undefined
+}
+
+const DAY_MS = 86_400_000
+const PER_AUTHOR_MAX = 2000
+/** As many as fit into the part that servers exchange. */
+const RECORDS_MAX = 8000

@@ -1,0 +1,58 @@
+import type { AlertsBody, REQUESTS, Read } from '@windrose/api'
+import type { Grant } from '@windrose/config'
+import type { FastifyInstance } from 'fastify'
+import { authorOf } from '../../control/access/caller.ts'
+import { addRoute } from '../../control/add-route.ts'
+import { ApiError } from '../../control/api-error.ts'
+import { printOverride } from '../../control/print-values.ts'
+import type { RunningParts } from '../../running-parts.ts'
+import { admitAlerts } from './admit-alerts.ts'
+import { applyNotification } from './alert-drains.ts'
+import { commitDrains } from './commit-drains.ts'
+import { parseNotifications, type SentAlert } from './read-notification.ts'
+
+type Parts = Pick<RunningParts, 'fleet' | 'served' | 'log' | 'now'>
+
+/** The webhook of Alertmanager: a target is drained while an alert fires for it. */
+export function addAlertsRoute(server: FastifyInstance, parts: Parts): void {
+  // A scope of its own, because the route has its own parser.
+  void server.register(async (scope) => {
+    const withAlerts = parseNotifications(scope)
+    addRoute(scope, 'POST /api/v1/alerts', (asked, { request }, caller) =>
+      withAlerts(request, (sent) => answer(parts, caller, asked, sent)),
+    )
+  })
+}
+
+async function answer(
+  parts: Parts,
+  caller: Grant | undefined,
+  { target = '', for: forMs, groupKey }: Read<(typeof REQUESTS)['POST /api/v1/alerts']>,
+  sent: readonly SentAlert[],
+): Promise<AlertsBody> {
+  const { fleet, served, log, now } = parts
+  const author = authorOf(caller, 'alertmanager')
+  const admitted = await admitAlerts(sent, { caller, author, target }, served.current.compiled.configuration)
+  const notification = { ...admitted, author, forMs, isWholeGroup: groupKey !== undefined }
+  const change = applyNotification(fleet.overrides.set, notification, now())
+  await commitDrains(parts, change)
+  const refused = [...admitted.refused, ...change.refused]
+  const count = refused.reduce((sum, { alerts }) => sum + alerts.length, 0)
+  const [first] = refused
+  if (first !== undefined) {
+    const { name } = first.alerts[0]!
+    const message = `alert ${name} refused: ${first.problem}`
+    log.warn({ event: 'alert_refused', alert: name, refused: count }, message)
+    // After an error Alertmanager takes all alerts for unsent, and would not report the end of the accepted ones.
+    if (count === sent.length) throw new ApiError(first.status, message)
+  }
+  return {
+    made: change.made.map(printOverride),
+    cleared: change.cleared.map(({ override }) => printOverride(override)),
+    refused: refused
+      .flatMap(({ alerts, problem }) => alerts.map(({ name }) => ({ alert: name, problem })))
+      .slice(0, LISTED_MAX),
+  }
+}
+
+const LISTED_MAX = 1000

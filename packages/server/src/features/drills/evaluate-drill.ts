@@ -1,0 +1,64 @@
+import { actionWords, type ClientsBody, type DrillMadeBody, listWords } from '@windrose/api'
+import { ApiError } from '../../control/api-error.ts'
+import { printOverride } from '../../control/print-values.ts'
+import type { RunningParts } from '../../running-parts.ts'
+import { warnOfGuarantees } from '../guarantees/warn-of-guarantees.ts'
+import { preview } from '../overrides/override-routes.ts'
+import { orThrow } from '../what-if/what-if-routes.ts'
+import { findTroubles, printUse } from './find-troubles.ts'
+
+type Judgement = Pick<DrillMadeBody, 'refusals' | 'warnings' | 'predicted'>
+
+/** Predicts the drain of a site, and says why it must not be tried. Throws an ApiError for an unknown site. */
+export async function judgeDrill(parts: RunningParts, site: string, durationMs: number): Promise<Judgement> {
+  const { fleet, clientShares } = parts
+  if (site.includes('*')) throw new ApiError(400, `invalid site "${site}": a drill takes one site, not a pattern`)
+  const { affected, ttlSeconds } = preview(parts, `site:${site}`, 'drain').effect
+  const clients: ClientsBody[] = []
+  for (const service of affected.services.slice(0, SERVICES_PREDICTED)) {
+    clients.push(orThrow(await clientShares.of({ service, type: 'A', drain: site }, undefined, clients.length === 0)))
+  }
+  // The first has the loads that all services cause together.
+  const loads = clients[0]?.loads ?? []
+  const services = clients.map(({ service, weighted: { moved, moves } }) => ({ service, moved, moves }))
+  const drain = { id: 'drill', action: 'drain', reason: '', author: '', createdAt: parts.now() } as const
+  const broken = await warnOfGuarantees(parts, { ...drain, target: { kind: 'site', site } })
+
+  // The prediction may have taken a while: everything from here on reads the present state.
+  const { stranded, warnings } = preview(parts, `site:${site}`, 'drain').effect
+  const endsAt = parts.now() + durationMs
+  const overrides = [
+    ...fleet.overrides.inForce,
+    ...fleet.overrides.planned.filter(({ startsAt }) => startsAt! < endsAt),
+  ]
+  const refusals = [
+    ...(affected.endpoints.length === 0 ? [`${site} has no endpoints`] : []),
+    ...overrides
+      .filter(({ action }) => action !== 'up')
+      .map(printOverride)
+      .map((one) => `${actionWords(one)} of ${one.target} is in force or planned (${one.author}: ${one.reason})`),
+    ...findTroubles(fleet, site),
+    ...(stranded.length === 0 ? [] : [`no other site can serve all clients of ${listWords(stranded, 5)}`]),
+    ...loads.flatMap(({ site: other, after, limit, unit }) =>
+      other !== site && after !== null && after > limit
+        ? `${other} lacks room: its load would be ${printUse(after, limit, unit)}`
+        : [],
+    ),
+  ]
+  return {
+    refusals,
+    warnings: [...warnings, ...broken, ...warnOfUnknownRoom(parts, site, loads)],
+    predicted: { services, loads, ttlSeconds },
+  }
+}
+
+const SERVICES_PREDICTED = 5
+
+function warnOfUnknownRoom({ fleet }: RunningParts, site: string, loads: ClientsBody['loads']): readonly string[] {
+  const known = new Set(loads.flatMap((one) => (one.before === null || one.after === null ? [] : one.site)))
+  if (!known.has(site)) return [`room is unknown: ${site} has no capacity or no measured load`]
+  const { sites, endpoints } = fleet.watched.configuration
+  const used = new Set(endpoints.map((one) => one.site))
+  const unknown = sites.flatMap(({ name }, index) => (used.has(index) && !known.has(name) ? name : []))
+  return unknown.length === 0 ? [] : [`room is unknown at ${listWords(unknown, 5)}: no capacity, or no comparable load`]
+}

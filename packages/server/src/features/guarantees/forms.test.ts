@@ -1,0 +1,110 @@
+import { problemsOf, proveGuarantees } from '@windrose/guarantees'
+import { compileSettings, removeSettings, SITES } from '../../testing/guarantees.ts'
+
+afterAll(removeSettings)
+
+const POOLS = { fra: ['192.0.2.1'], ams: ['192.0.2.2'], iad: ['192.0.2.3'], sin: ['192.0.2.4'] }
+const FENCED = [{ geo: { areas: { west: { sites: [['fra', 'ams']], fence: true }, default: [] } } }, 'nearest']
+const EUROPE = { clients: 'west', served_by: ['fra', 'ams'] }
+const CAPACITY = { capacity: { value: 1000, max_utilization: 1 } }
+
+function settings(guarantee, web = {}, site = {}) {
+  return {
+    sites: Object.fromEntries(Object.entries(SITES).map(([name, at]) => [name, { at, ...site }])),
+    services: {
+      web: { policy: 'nearest', pools: POOLS, ...web },
+      sorry: { policy: 'failover', pools: { sin: ['192.0.2.9'] } },
+    },
+    ...(guarantee && { guarantees: [guarantee] }),
+  }
+}
+
+async function prove(guarantee, web, site, options) {
+  const compiled = await compileSettings(settings(guarantee, web, site))
+  expect(compiled.problems).toBeUndefined()
+  return proveGuarantees(compiled.configuration, compiled.geography.maps, options)[0]
+}
+
+const TWO = { fra: POOLS.fra, ams: POOLS.ams }
+
+test.each([
+  ['a fence', EUROPE, { policy: FENCED }, CAPACITY],
+  ['one loss of two near sites', { ...EUROPE, lost: 1 }],
+  ['a distance', { clients: 'west', within: '1000km', lost: 1 }],
+  ['three losses of four', { survives: 3 }],
+  ['a load that spills', { survives: 2, load: 2000 }, {}, CAPACITY],
+  ['a load that does not spill', { survives: 2, load: 1000 }, { capacity: false }, CAPACITY],
+  ['a last resort', { survives: 2 }, { pools: TWO, on_all_down: 'sorry' }],
+])('a guarantee is proven: %s', async (...[, guarantee, web, site]) => {
+  expect((await prove(guarantee, web, site)).result).toBe('proven')
+})
+
+test.each([
+  [
+    'Germany goes to iad when ams and fra are down (service web, client 5.1.0.0/24, A)',
+    { ...EUROPE, clients: 'country:DE' },
+  ],
+  ['5.1.7.0/24 goes to iad when ams and fra are down', { ...EUROPE, clients: '5.1.7.0/24' }],
+  ['goes to iad when ams and fra are full', { ...EUROPE, lost: 0 }, {}, CAPACITY],
+  ['goes to iad when no site is down', { ...EUROPE, lost: 0 }, { min_answers: 3 }],
+  ['goes to sin when ams and fra are down', EUROPE, { pools: TWO, on_all_down: 'sorry' }],
+  ['goes to sin when ams and fra are down', EUROPE, { pools: { ...TWO, sin: [] } }],
+  [
+    'goes to iad when no site is down (service web, client 5.1.0.0/24, AAAA)',
+    EUROPE,
+    { missing_family: 'next_site', pools: { ...TWO, iad: ['2001:db8::1'] } },
+  ],
+  ['km away, when iad is down', { clients: 'country:US', within: '4000km', lost: 1 }],
+  ['gets no healthy address when ams and fra are down', { survives: 2 }, { policy: FENCED }],
+  ['web holds a load of 2000 when ams and fra are down, less than 2001', { survives: 2, load: 2001 }, {}, CAPACITY],
+  ['web holds a load of 2000 when', { survives: 2, load: 2001 }, { policy: 'weighted', capacity: false }, CAPACITY],
+  ['web holds a load of 2000 when fra is down', { survives: 1, load: 2500 }, { policy: FENCED }, CAPACITY],
+])('a guarantee is refuted: %s', async (...[message, guarantee, web, site]) => {
+  expect(await prove(guarantee, web, site)).toMatchObject({
+    result: 'broken',
+    message: expect.stringContaining(message),
+  })
+})
+
+test.each([
+  ['too many cases', { survives: 3 }, {}, { steps: 5 }],
+  ['a latency step', { ...EUROPE, lost: 1 }, { policy: 'latency' }],
+  ['no client in this area', { ...EUROPE, clients: 'country:BR' }],
+])('what is not proven is a warning: %s', async (...[message, guarantee, web, options]) => {
+  const problems = problemsOf([await prove(guarantee, web, {}, options)])
+  expect(problems).toMatchObject([{ severity: 'warning', message: expect.stringContaining(message) }])
+})
+
+test('a proof says what it assumes', async () => {
+  const { assumes } = await prove({ clients: 'west', survives: 1 }, { pools: { ...TWO, sin: [] } }, CAPACITY)
+  expect(assumes.join('\n')).toMatch(/city\.mmdb.*its resolver.*sources fill.*load stays below 2000/s)
+})
+
+test.each([
+  ['exactly one of', {}],
+  ['exactly one of', { survives: 1, within: '5km' }],
+  ['already the number', { survives: 1, lost: 1 }],
+  ['belongs to "survives"', { ...EUROPE, load: 1 }],
+  ['no site has a capacity', { survives: 1, load: 1 }],
+  ['there is no site "fro"', { served_by: ['fro'] }],
+  ['there is no service "wbe"', { service: 'wbe', survives: 1 }],
+  ['no name is steered to "web/fra"', { service: 'web/fra', survives: 1 }],
+  ['is not an area', { clients: 'wset', survives: 1 }],
+  ['geo steps only', { clients: ['default'], survives: 1 }],
+  ['no geo database knows AS numbers', { clients: 'asn:64500', survives: 1 }],
+  ['matches no client', { clients: '2002::/16', survives: 1 }],
+  ['distance in kilometres', { within: 4000 }],
+  ['has no location', { within: '5km' }, { sites: { fra: {}, ams: {}, iad: {}, sin: {} } }],
+  ['no name is steered to a service', { survives: 1 }, { zones: {} }],
+])('a guarantee is refused: %s', async (...[message, guarantee, more]) => {
+  const { problems } = await compileSettings({ ...settings(guarantee, { policy: 'failover' }), ...more })
+  expect(problems).toContainEqual(
+    expect.objectContaining({ severity: 'error', message: expect.stringContaining(message) }),
+  )
+})
+
+test('guarantees are part of the revision', async () => {
+  const revisionOf = async (guarantee) => (await compileSettings(settings(guarantee))).configuration.revision
+  expect(await revisionOf()).toBe(await revisionOf())
+  expect(await revisionOf({ survives: 1 })).not.toBe(await revisionOf())
+})

@@ -1,0 +1,171 @@
+import { appendFile, mkdir, open, readdir, readFile, rm, stat } from 'node:fs/promises'
+import { join } from 'node:path'
+import { setImmediate } from 'node:timers/promises'
+import type { Logger } from '../../host/log/log.ts'
+
+/** An event, stored as a line of JSON. */
+export interface HistoryLine {
+  readonly kind: string
+  /** Epoch milliseconds. */
+  readonly at: number
+}
+
+/** Times in epoch milliseconds, both included. */
+export interface TimeRange {
+  readonly from: number
+  readonly to: number
+}
+
+/**
+ * The events of the last week: one file per day (UTC), with a line for each event. Lines are only appended, in the background.
+ * Damaged lines are skipped.
+ */
+export class HistoryFiles {
+  readonly #folder: string
+  readonly #log: Logger
+  readonly #dayOctets: number
+  /** Lines that are not written yet, by day. */
+  #waiting = new Map<string, string[]>()
+  #writing: Promise<void> = Promise.resolve()
+  #isScheduled = false
+  /** Sizes in octets of the files that this process has appended to. */
+  readonly #sizes = new Map<string, number>()
+  #isFailing = false
+  readonly #warnings = new Set<string>()
+
+  /** `dayOctets` is the largest size of a file. */
+  constructor(folder: string, log: Logger, dayOctets: number = DAY_OCTETS) {
+    this.#dayOctets = dayOctets
+    this.#folder = folder
+    this.#log = log
+  }
+
+  add<Line extends HistoryLine>(line: Line): void {
+    const day = dayOf(line.at)
+    const lines = this.#waiting.get(day) ?? []
+    const text = JSON.stringify(line)
+    // Limits the memory if the disk hangs for minutes.
+    if (lines.length < WAITING_MAX * shareOf(text)) lines.push(text)
+    else this.#warnFull(day, text)
+    this.#waiting.set(day, lines)
+    if (this.#isScheduled) return
+    this.#isScheduled = true
+    this.#writing = this.#writing.then(() => this.#write())
+  }
+
+  /** Reads events newest first, including all that were added before the call. */
+  async *read<Line extends HistoryLine>(kind: Line['kind'], { from, to }: TimeRange): AsyncGenerator<Line> {
+    await this.#writing
+    const start = `{"kind":${JSON.stringify(kind)},`
+    for (const day of (await this.#days()).reverse()) {
+      if (day < dayOf(from) || day > dayOf(to)) continue
+      const text = await readFile(this.#fileOf(day), 'utf8').catch(() => '')
+      const lines = text.split('\n')
+      for (let i = lines.length - 1; i >= 0; i--) {
+        if (i % TURN_LINES === 0) await setImmediate()
+        const line = lines[i]!.startsWith(start) ? readLine<Line>(lines[i]!) : undefined
+        if (line !== undefined && line.at >= from && line.at <= to) yield line
+      }
+    }
+  }
+
+  /** Whether a day since this time has run out of room, so that events may be missing. */
+  async isFullSince(timeMs: number): Promise<boolean> {
+    await this.#writing
+    const days = (await this.#days()).filter((day) => day >= dayOf(timeMs))
+    const files = await Promise.all(days.map((day) => stat(this.#fileOf(day)).catch(() => undefined)))
+    return files.some((file) => file !== undefined && file.size > 0.98 * this.#dayOctets)
+  }
+
+  /** Resolves when everything is written, or cannot be written. */
+  async flush(): Promise<void> {
+    await this.#writing
+  }
+
+  async #write(): Promise<void> {
+    this.#isScheduled = false
+    const waiting = this.#waiting
+    this.#waiting = new Map()
+    try {
+      for (const [day, lines] of waiting) await this.#append(day, lines)
+      this.#isFailing = false
+    } catch (error) {
+      if (!this.#isFailing) {
+        const message = `history not written: ${(error as Error).message}; new changes are not recorded`
+        this.#log.warn({ event: 'history_not_written', folder: this.#folder }, message)
+      }
+      this.#isFailing = true
+    }
+  }
+
+  async #append(day: string, lines: readonly string[]): Promise<void> {
+    if (!this.#sizes.has(day)) await this.#begin(day)
+    const size = this.#sizes.get(day)!
+    let text = ''
+    for (const line of lines) {
+      if (size + text.length + line.length < this.#dayOctets * shareOf(line)) text += `${line}\n`
+      else this.#warnFull(day, line)
+    }
+    if (text === '') return
+    await appendFile(this.#fileOf(day), text, { mode: 0o600 })
+    this.#sizes.set(day, size + text.length)
+  }
+
+  /** Logs once a day that verdict changes are missing, and once that others are. */
+  #warnFull(day: string, line: string): void {
+    const missing = line.startsWith(TRANSITION) ? 'verdict changes' : 'events'
+    const message = `history of ${day} is full: some ${missing} are missing`
+    if (this.#warnings.has(message)) return
+    this.#warnings.add(message)
+    this.#log.warn({ event: 'history_full', folder: this.#folder }, message)
+  }
+
+  /** On a new day and after a start: deletes files older than a week, and completes a line that a crash cut off. */
+  async #begin(day: string): Promise<void> {
+    await mkdir(this.#folder, { recursive: true, mode: 0o700 })
+    for (const old of (await this.#days()).filter((one) => one < dayOf(Date.parse(day) - KEPT_MS))) {
+      await rm(this.#fileOf(old), { force: true })
+    }
+    const file = await open(this.#fileOf(day), 'a', 0o600)
+    const { size } = await file.stat().finally(() => file.close())
+    if (size > 0) await appendFile(this.#fileOf(day), '\n')
+    this.#sizes.set(day, size)
+  }
+
+  async #days(): Promise<string[]> {
+    const names = await readdir(this.#folder).catch(() => [])
+    return names.flatMap((name) => /^(\d{4}-\d\d-\d\d)\.jsonl$/.exec(name)?.[1] ?? []).sort()
+  }
+
+  #fileOf(day: string): string {
+    return join(this.#folder, `${day}.jsonl`)
+  }
+}
+
+export const KEPT_MS: number = 7 * 86_400_000
+const DAY_OCTETS = 4 * 1024 * 1024
+/** About as many as a file has room for. */
+const WAITING_MAX = 30_000
+const TRANSITION = '{"kind":"transition",'
+const TURN_LINES = 2000
+
+/** The date of a time in UTC, which names the file of that day. */
+export function dayOf(timeMs: number): string {
+  return new Date(Math.max(0, Math.min(timeMs, 8e15))).toISOString().slice(0, 10)
+}
+
+/**
+ * The share of a day's room that lines of this kind may fill. An outage of thousands of endpoints must leave room for incidents,
+ * overrides and reloads: about 20,000 changes of verdicts fit.
+ */
+function shareOf(line: string): number {
+  return line.startsWith(TRANSITION) ? 0.75 : 1
+}
+
+function readLine<Line extends HistoryLine>(text: string): Line | undefined {
+  try {
+    return JSON.parse(text) as Line
+  } catch {
+    return undefined
+  }
+}

@@ -1,0 +1,86 @@
+import { type ActionBody, listWords, type SourceChangeBody } from '@windrose/api'
+import { type GrowingSet, isExpired, type Override } from '@windrose/health'
+import type { FastifyInstance } from 'fastify'
+import { addRoute } from '../../control/add-route.ts'
+import { printIncident, printOverride, printTime, printTransition } from '../../control/print-values.ts'
+import type { RunningParts } from '../../running-parts.ts'
+import { describeListChange } from '../sources/watch-sources.ts'
+import type { TimeRange } from './history-files.ts'
+import { readLoads } from './load-history.ts'
+import type { SourceLine } from './source-history.ts'
+
+type Parts = Pick<RunningParts, 'served' | 'transitions' | 'incidents' | 'history' | 'now'>
+
+/** The history of the last week: incidents, changes of verdicts, the audit, and the load of sites. */
+export function addHistoryRoutes(server: FastifyInstance, parts: Parts): void {
+  const { served, transitions, incidents, history, now } = parts
+  const rangeOf = ({ from, to }: AskedRange): TimeRange => {
+    const { week } = history
+    return { from: from ?? week.from, to: to ?? week.to }
+  }
+
+  addRoute(server, 'GET /api/v1/incidents', async ({ limit }) => {
+    return { incidents: incidents.all.slice(0, limit).map(printIncident) }
+  })
+  addRoute(server, 'GET /api/v1/transitions', async ({ limit, after, from, to }) => {
+    if (after !== undefined) return { transitions: transitions.after(after, limit).map(printTransition) }
+    const isRecent = from === undefined && to === undefined
+    const listed = isRecent ? transitions.latest(limit) : await history.transitions(rangeOf({ from, to }), limit)
+    return { transitions: listed.map(printTransition) }
+  })
+  addRoute(server, 'GET /api/v1/audit', async ({ limit, ...asked }) => {
+    const range = rangeOf(asked)
+    const configurations = await history.configurations(range, limit)
+    const problems = await history.problems(range, limit)
+    const overrides = listActions(await history.overrides(), now()).filter(
+      ({ at }) => at >= range.from && at <= range.to,
+    )
+    const actions = [...configurations, ...problems, ...overrides].sort((a, b) => b.at - a.at).slice(0, limit)
+    const sources = (await history.sourceChanges(range, limit)).map(printSourceChange)
+    return { actions: actions.map((action) => ({ ...action, at: printTime(action.at) })), sources }
+  })
+  addRoute(server, 'GET /api/v1/history', async (asked) => {
+    const { sites } = served.current.compiled.configuration
+    const names = sites.map(({ name }) => name)
+    return readLoads(history.files, rangeOf(asked), names)
+  })
+}
+
+function printSourceChange({ isLast, ...line }: SourceLine): SourceChangeBody {
+  const { at, service, site, source, by, added } = line
+  const [removed, reweighted] = [line.removed.map(([address]) => address), line.reweighted.map(([address]) => address)]
+  const list = { service, site, source, at, author: by, server: '', endpoints: [] }
+  const what =
+    added.length + removed.length === 0
+      ? `source ${source} of ${service}/${site} changed the weight of ${listWords(reweighted, 5)} (${by})`
+      : describeListChange({ list, cause: by === '' ? 'expired' : 'taken', added, removed })
+  const message = isLast ? `${what}; further changes by this author in this hour are not recorded` : what
+  return { ...line, at: printTime(at), removed, reweighted, message }
+}
+
+interface AskedRange {
+  readonly from?: number | undefined
+  readonly to?: number | undefined
+}
+
+type OverrideAction = Omit<ActionBody & { readonly kind: 'override' }, 'at'> & { readonly at: number }
+
+/** All actions on overrides, unsorted. */
+function listActions({ made, cleared }: GrowingSet<Override>, timeMs: number): readonly OverrideAction[] {
+  return [...made.values()].flatMap((one): OverrideAction[] => {
+    const action = { kind: 'override', override: printOverride(one) } as const
+    const clearing = cleared.get(one.id)
+    const { startsAt, expiresAt } = one
+    const over = clearing?.at ?? timeMs
+    return [
+      { ...action, action: 'made', by: one.author, at: one.createdAt },
+      ...(startsAt !== undefined && startsAt <= over
+        ? [{ ...action, action: 'began', by: '', at: startsAt } as const]
+        : []),
+      ...(clearing === undefined ? [] : [{ ...action, action: 'cleared', by: clearing.by, at: clearing.at } as const]),
+      ...(clearing === undefined && isExpired(one, timeMs)
+        ? [{ ...action, action: 'expired', by: '', at: expiresAt! } as const]
+        : []),
+    ]
+  })
+}

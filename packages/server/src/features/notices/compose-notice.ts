@@ -1,0 +1,61 @@
+import type { IncidentBody } from '@windrose/api'
+import { incidentText } from '@windrose/api'
+import { printIncident } from '../../control/print-values.ts'
+import type { Matter, MatterKind } from './alerts.ts'
+
+/** A message to people: an incident or a problem has begun, or it is over. Commands and URLs get it as JSON. */
+export interface Notice {
+  readonly status: 'down' | 'up'
+  readonly kind: MatterKind
+  /** The site; for `cut_off` the server. */
+  readonly subject: string
+  /** The places that it speaks for, if they are half of all places or fewer; otherwise empty. */
+  readonly seenFrom: readonly string[]
+  /** The text for people. */
+  readonly text: string
+  /** The link to the dashboard. */
+  readonly link: string
+  readonly incident: IncidentBody
+}
+
+export interface NoticeContext extends Pick<Notice, 'seenFrom' | 'link'> {
+  /** The present answer of the dashboard to whether users are hurt. */
+  readonly heading: (() => string) | undefined
+  readonly titleOf: (site: string) => string
+}
+
+/** The heading ends the notice of an incident. It speaks of all users, so a minority of the places leaves it out. */
+export function composeNotice(matter: Omit<Matter, 'vouch'>, context: NoticeContext): Notice {
+  const { seenFrom, link, heading, titleOf } = context
+  const { kind, subject } = matter
+  const incident = printIncident(matter.incident)
+  const status = incident.upAt === null ? 'down' : 'up'
+  const what = TEXTS[kind][status]({ incident, subject, titleOf })
+  const text =
+    seenFrom.length > 0
+      ? `seen from ${seenFrom.join(', ')} only: ${what}.`
+      : `${what}.${kind === 'site_down' && heading !== undefined ? ` ${heading()}` : ''}`
+  return { status, kind, subject, seenFrom, text, link, incident }
+}
+
+type Text = (about: Pick<Notice, 'incident' | 'subject'> & Pick<NoticeContext, 'titleOf'>) => string
+
+const siteText: Text = ({ incident, titleOf }) => incidentText(incident, titleOf)
+
+const TEXTS: Readonly<Record<MatterKind, Readonly<Record<Notice['status'], Text>>>> = {
+  site_down: { down: siteText, up: siteText },
+  endpoints_unconfirmed: {
+    down: ({ incident, subject, titleOf }) => `site ${titleOf(subject)} lacks health data: ${incident.reason}`,
+    up: ({ subject, titleOf }) => `site ${titleOf(subject)} has health data again`,
+  },
+  cut_off: {
+    down: ({ subject }) => `server ${subject} is cut off: no control server answers, so its health checks do not count`,
+    up: ({ subject }) => `server ${subject} is no longer cut off`,
+  },
+}
+
+/** https://api.slack.com/reference/surfaces/formatting#escaping */
+export function printForSlack({ status, text, link }: Notice): object {
+  const escaped = text.replace(/[&<>]/g, (sign) => ({ '&': '&amp;', '<': '&lt;', '>': '&gt;' })[sign]!)
+  return { text: `${status === 'up' ? ':white_check_mark:' : ':rotating_light:'} ${escaped} <${link}|windrose>` }
+}

@@ -1,0 +1,99 @@
+import type { RolloutBody, RolloutsBody } from '@windrose/api'
+import {
+  doneRollouts,
+  headOf,
+  phaseOf,
+  printLoss,
+  type Rollout,
+  type RolloutLedger,
+  runningOf,
+  wantedBy,
+} from '@windrose/fleet'
+import type { Log } from '@windrose/system'
+import { printTime } from '../../control/print-values.ts'
+import type { RolloutPeer } from './rollout-peers.ts'
+
+/** The body of `GET /api/v1/rollouts`. `all` are all servers, this one too. */
+export function describeRollouts(
+  ledger: RolloutLedger,
+  all: readonly RolloutPeer[],
+  unavailable: string | undefined,
+  timeMs: number,
+): RolloutsBody {
+  const servers = all.map((peer) => {
+    const { server, said } = peer
+    const isCurrent = said?.serving === (wantedBy(ledger, server)?.content ?? null)
+    const state = absenceOf(peer) ?? (isCurrent ? ('current' as const) : ('behind' as const))
+    return { server, state, ...(state === 'behind' && said?.problem !== undefined && { problem: said.problem }) }
+  })
+  return {
+    now: printTime(timeMs),
+    ...(unavailable !== undefined && { unavailable }),
+    head: headOf(ledger)?.id ?? null,
+    settled: runningOf(ledger) === undefined && servers.every(({ state }) => state !== 'behind'),
+    servers,
+    rollouts: ledger.map((rollout) => describeRollout(ledger, rollout, all)),
+  }
+}
+
+function absenceOf({ takesPart, isLost }: RolloutPeer): 'lost' | 'not_taking_part' | undefined {
+  if (!takesPart) return 'not_taking_part'
+  return isLost ? 'lost' : undefined
+}
+
+function describeRollout(ledger: RolloutLedger, rollout: Rollout, all: readonly RolloutPeer[]): RolloutBody {
+  const { id, parent, generation, kind, content, author, reason, plan, first, at, agreed } = rollout
+  const ending = endingOf(ledger, rollout)
+  const endedAt = ending?.at ?? rollout.doneAt
+  const states = new Map<string, RolloutBody['servers'][number]['state']>()
+  const isRunning = rollout === runningOf(ledger)
+  for (const peer of isRunning || rollout === headOf(ledger) ? all : []) {
+    const present = isRunning ? 'checking' : 'agrees'
+    states.set(peer.server, absenceOf(peer) ?? (peer.said?.serving === content ? present : 'waiting'))
+  }
+  for (const server of agreed) states.set(server, 'agrees')
+  if (rollout.aborted !== undefined) states.set(rollout.aborted.by, 'refused')
+  return {
+    ...{ id, parent, generation, kind, content, author, reason, plan, first },
+    startedAt: printTime(at),
+    ...(endedAt !== undefined && { endedAt: printTime(endedAt) }),
+    phase: phaseOf(ledger, rollout),
+    ...(ending !== undefined && { aborted: { by: ending.by, why: ending.why } }),
+    servers: [...states].map(([server, state]) => ({ server, state })),
+  }
+}
+
+/** Who has ended a rollout that is aborted or lost, and why. */
+function endingOf(ledger: RolloutLedger, rollout: Rollout): Rollout['aborted'] {
+  const phase = phaseOf(ledger, rollout)
+  if (phase === 'aborted') return rollout.aborted ?? rollout.dropped
+  if (phase !== 'lost') return undefined
+  if (rollout.dropped?.lostTo !== undefined) return rollout.dropped
+  const rival = doneRollouts(ledger).find(({ generation }) => generation === rollout.generation)
+  const winner = rival ?? runningOf(ledger) ?? headOf(ledger)!
+  return { by: winner.first, why: printLoss(winner), at: Math.max(winner.at, rollout.at) }
+}
+
+/** Logs each rollout that is in another phase than before. */
+export function logPhases(before: RolloutLedger, after: RolloutLedger, log: Log): void {
+  const phases = new Map(before.map((rollout) => [rollout.id, phaseOf(before, rollout)]))
+  for (const rollout of after.toReversed()) {
+    const { id, author, reason, first } = rollout
+    const phase = phaseOf(after, rollout)
+    if (phase === phases.get(id)) continue
+    const ending = endingOf(after, rollout)
+    const { event, text } = EVENTS[phase]
+    const fields = { event, rollout: id, author, reason, first, ...(ending && { by: ending.by, why: ending.why }) }
+    const message = `rollout ${id} of ${author} ${text}`
+    if (ending === undefined) log.info(fields, message)
+    else log.warn(fields, `${message}: ${ending.by}: ${ending.why}`)
+  }
+}
+
+const EVENTS = {
+  first: { event: 'rollout_started', text: 'has started' },
+  rest: { event: 'rollout_passed', text: 'has passed on its first server' },
+  done: { event: 'rollout_done', text: 'is done' },
+  aborted: { event: 'rollout_aborted', text: 'is aborted' },
+  lost: { event: 'rollout_lost', text: 'has lost' },
+} as const

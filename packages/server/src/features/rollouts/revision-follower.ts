@@ -1,0 +1,117 @@
+import {
+  type Fleet,
+  headOf,
+  type RevisionFinding,
+  RevisionTrial,
+  type Rollout,
+  type RolloutLedger,
+  runningOf,
+  wantedBy,
+} from '@windrose/fleet'
+import { printableText } from '@windrose/health'
+import type { Reloader, ReloadOutcome } from '@windrose/snapshot'
+import { hashOf, type PackedRevision } from './revision-cache.ts'
+
+interface FollowerParts {
+  readonly fleet: Fleet
+  readonly reloader: Pick<Reloader, 'apply' | 'applied' | 'follow'>
+  /** `vantage/name` */
+  readonly server: string
+  /** Undefined while no server offers the revision. */
+  readonly obtain: (hash: string) => Promise<PackedRevision | undefined>
+}
+
+/** Makes this server serve what the ledger wants, and judges the running rollout. */
+export class RevisionFollower {
+  readonly #parts: FollowerParts
+  /** What it serves while the ledger has no head. After the loss of the ledger, that is the revision on the disk. */
+  readonly #atStart: string | null
+  #trial: { readonly id: string; readonly trial: RevisionTrial } | undefined
+  /** By the id of a rollout; the own files before the first one have an empty id. */
+  readonly #refusals = new Map<string, { readonly why: string; readonly at: number }>()
+  #problem: string | undefined
+
+  constructor(parts: FollowerParts) {
+    this.#parts = parts
+    this.#atStart = this.serving
+    // The operator may have repaired what made this server refuse.
+    parts.reloader.follow(({ outcome }) => outcome.reloaded && this.#refusals.clear())
+  }
+
+  /** The hash of the revision that is served; null for the own files. */
+  get serving(): string | null {
+    const { applied } = this.#parts.reloader
+    return applied === undefined ? null : hashOf(applied)
+  }
+
+  /** Why this server does not serve what it should. */
+  get problem(): string | undefined {
+    return this.#problem
+  }
+
+  /** The hash of the last good revision. */
+  goodIn(ledger: RolloutLedger): string | null {
+    if (ledger.every(({ doneAt }) => doneAt === undefined)) return this.#atStart
+    return headOf(ledger)?.content ?? null
+  }
+
+  /** Takes the next step towards what the ledger wants. Call it once at a time. */
+  async follow(ledger: RolloutLedger): Promise<void> {
+    const { fleet, server } = this.#parts
+    const running = runningOf(ledger)
+    const isDue = running !== undefined && wantedBy(ledger, server) === running
+    if (!isDue || this.#trial?.id !== running.id) {
+      this.#trial = undefined
+      // A trial compares with the last good revision, never with an aborted one that is still served.
+      const wasGood = this.serving === this.goodIn(ledger)
+      this.#problem = await this.#serve(headOf(ledger), this.goodIn(ledger))
+      const isKnown = (wasGood || this.#problem !== undefined) && RevisionTrial.canBegin(fleet)
+      if (!isDue || !isKnown) return
+    }
+    if (running.content !== null && (await this.#parts.obtain(running.content)) === undefined) {
+      this.#problem = printLack(running)
+      return
+    }
+    this.#trial ??= { id: running.id, trial: new RevisionTrial(fleet) }
+    this.#problem = await this.#serve(running, running.content)
+  }
+
+  /** What this server makes of the running rollout. */
+  judge({ id, content, agreed }: Rollout): RevisionFinding {
+    const refusal = this.#refusals.get(id)
+    if (refusal !== undefined) return { fault: `refused: ${refusal.why}` }
+    if (this.#trial?.id !== id || this.serving !== content) return 'pending'
+    // Until all have agreed, a fault that shows late still counts.
+    const finding = this.#trial.trial.look()
+    if (typeof finding === 'object') return { fault: printableText(finding.fault, WHY_MAX) }
+    return agreed.includes(this.#parts.server) ? 'agrees' : finding
+  }
+
+  /** Returns the problem, if there is one. */
+  async #serve(rollout: Rollout | undefined, content: string | null): Promise<string | undefined> {
+    const { fleet, reloader, obtain } = this.#parts
+    if (this.serving === content) return undefined
+    const packed = content === null ? undefined : await obtain(content)
+    if (content !== null && packed === undefined) return printLack(rollout)
+    const id = rollout?.id ?? ''
+    for (const [key, { at }] of this.#refusals) if (fleet.clock.now() - at >= RETRY_MS) this.#refusals.delete(key)
+    if (!this.#refusals.has(id)) {
+      const outcome = await reloader.apply(packed?.revision, rollout?.author ?? 'rollout')
+      if (outcome.reloaded) return undefined
+      this.#refusals.set(id, { why: printRefusal(outcome), at: fleet.clock.now() })
+    }
+    return `refuses ${content === null ? 'its own files' : `the revision of rollout ${id}`}: ${this.#refusals.get(id)!.why}`
+  }
+}
+
+function printLack(rollout: Rollout | undefined): string {
+  return `lacks the revision of ${rollout === undefined ? 'its start' : `rollout ${rollout.id}`}: no server offers it`
+}
+
+function printRefusal({ failure: { message, problems } }: ReloadOutcome & { reloaded: false }): string {
+  const first = problems.find(({ severity }) => severity === 'error')
+  return printableText(first === undefined ? message : `${message}: ${first.message}`, WHY_MAX)
+}
+
+const WHY_MAX = 500
+const RETRY_MS = 300_000

@@ -1,0 +1,115 @@
+import type { RolloutBody } from '@windrose/api'
+import { type RevisionFiles, readRevisionFiles, revisionIn } from '@windrose/config'
+import { doneRollouts, headOf, type Rollout, type RolloutLedger, runningOf } from '@windrose/fleet'
+import { printableText } from '@windrose/health'
+import type { Compiled, CompileRefusal } from '@windrose/snapshot'
+import type { FastifyInstance } from 'fastify'
+import { authorOf } from '../../control/access/caller.ts'
+import { addRoute } from '../../control/add-route.ts'
+import { ApiError } from '../../control/api-error.ts'
+import { flattenProblem } from '../../control/print-values.ts'
+import type { RunningParts } from '../../running-parts.ts'
+import { compressRevision, PACKED_OCTETS_MAX, type PackedRevision } from './revision-cache.ts'
+import type { Rollouts } from './rollouts.ts'
+
+type Parts = Pick<RunningParts, 'rollouts' | 'reloader'>
+
+/** The routes that start and list rollouts. They only start one: the servers finish it without the caller. */
+export function addRolloutRoutes(server: FastifyInstance, parts: Parts): void {
+  const { rollouts, reloader } = parts
+  addRoute(server, 'GET /api/v1/rollouts', async () => {
+    const body = rollouts.list()
+    // A caller that learns of the end may restart this server at once.
+    if (body.settled) await rollouts.flush()
+    return body
+  })
+
+  addRoute(server, 'POST /api/v1/rollouts', async ({ files, parent, plan, reason, author }, reply, caller) => {
+    refuseUnlessFree(rollouts, parent)
+    const sent = readRevisionFiles({ files })
+    if ('problem' in sent) throw new ApiError(400, sent.problem)
+    // Only to refuse what is too large before it is compiled.
+    await compress(sent)
+    // The contents have the revision without comments and unused files.
+    const { contents, configuration, warnings } = orRefuse(await reloader.tryRevision(sent, true))
+    const packed = await compress(revisionIn(contents, configuration.file)!)
+    const about = { author: authorOf(caller, author), reason, plan: printablePlan(plan) }
+    const begun = await begin(rollouts, { ...about, kind: 'apply', content: packed.hash }, parent, packed)
+    reply.code(201)
+    return { ...begun, warnings: warnings.map(flattenProblem) }
+  })
+
+  addRoute(server, 'POST /api/v1/rollbacks', async ({ to, parent: named, reason, author }, reply, caller) => {
+    const parent = named === undefined ? (headOf(rollouts.ledger)?.id ?? null) : named
+    refuseUnlessFree(rollouts, parent)
+    const earlier = findEarlier(rollouts.ledger, to)
+    const content = earlier?.content ?? null
+    const what = content === null ? "each server's own files" : `the revision of rollout ${earlier!.id}`
+    if (content === (headOf(rollouts.ledger)?.content ?? null)) {
+      throw new ApiError(409, `nothing to roll back: the fleet is at ${what}`)
+    }
+    const packed = content === null ? undefined : await rollouts.kept(content)
+    if (content !== null && packed === undefined) {
+      throw new ApiError(404, `this server does not have ${what}: ask another server, or apply its files again`)
+    }
+    orRefuse(await reloader.tryRevision(packed?.revision))
+    const about = { author: authorOf(caller, author), reason, plan: `Back to ${what}.` }
+    const begun = await begin(rollouts, { ...about, kind: 'rollback', content }, parent, packed)
+    reply.code(201)
+    return begun
+  })
+}
+
+/** Throws an ApiError if the result is too large. */
+async function compress(revision: RevisionFiles): Promise<PackedRevision> {
+  const packed = await compressRevision(revision)
+  if (packed.gzipped.length <= PACKED_OCTETS_MAX) return packed
+  const sizes = `${packed.gzipped.length} bytes when compressed, the limit is ${PACKED_OCTETS_MAX}`
+  throw new ApiError(413, `the revision has ${sizes}: transfer large zones from a primary`)
+}
+
+function orRefuse(tried: Compiled | CompileRefusal): Compiled {
+  if (!('refusal' in tried)) return tried
+  throw new ApiError(422, `${tried.refusal}; nothing has changed`, tried.problems.map(flattenProblem))
+}
+
+async function begin(
+  rollouts: Rollouts,
+  asked: Parameters<Rollouts['begin']>[0],
+  parent: string | null,
+  packed: PackedRevision | undefined,
+): Promise<RolloutBody> {
+  // Compiling takes a while, and another rollout may have begun meanwhile.
+  refuseUnlessFree(rollouts, parent)
+  const id = await rollouts.begin(asked, packed)
+  return rollouts.list().rollouts.find((one) => one.id === id)!
+}
+
+function refuseUnlessFree({ unavailable, isInformed, ledger }: Rollouts, parent: string | null): void {
+  if (unavailable !== undefined) throw new ApiError(409, unavailable)
+  if (!isInformed) throw new ApiError(503, 'this server is starting or stopping: try again in a moment')
+  const running = runningOf(ledger)
+  if (running !== undefined) {
+    throw new ApiError(409, `rollout ${running.id} of ${running.author} is running: wait for its end, and plan again`)
+  }
+  const head = headOf(ledger)
+  if (parent === (head?.id ?? null)) return
+  const now = head === undefined ? 'no rollout' : `rollout ${head.id} of ${head.author}`
+  throw new ApiError(409, `the fleet has changed since the plan was made, ${now} is in force: plan again`)
+}
+
+/** The rollout to go back to; undefined for the own files. */
+function findEarlier(ledger: RolloutLedger, to: string | undefined): Rollout | undefined {
+  const done = doneRollouts(ledger)
+  const id = to ?? done[0]?.parent ?? 'files'
+  if (id === 'files') return undefined
+  const earlier = done.find((one) => one.id === id)
+  if (earlier !== undefined) return earlier
+  throw new ApiError(404, `no rollout ${JSON.stringify(id)} is known to be done: "windrose history" lists them`)
+}
+
+/** Keeps lines and their indentation, but nothing that a terminal would obey. */
+function printablePlan(plan: string): string {
+  const printLine = (line: string): string => `${/^ */.exec(line)![0]}${printableText(line, line.length)}`
+  return plan.split(/\r?\n/).map(printLine).join('\n')
+}

@@ -1,0 +1,182 @@
+import { generateKeyPairSync, randomBytes } from 'node:crypto'
+import { existsSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { gzipSync } from 'node:zlib'
+import { Verdict } from '@windrose/steering'
+import fc from 'fast-check'
+import { AUTHORIZED, openApi } from '../../testing/control-api.ts'
+import { CONFIG, openFixture, ZONE } from '../../testing/server.ts'
+import { compressRevision, unpackRevision } from './revision-cache.ts'
+import { RolloutPeers } from './rollout-peers.ts'
+import { readSavedRevision } from './saved-revision.ts'
+
+const FLEET = CONFIG.replace(/^(listen|state_dir|geo):.*\n/gm, '')
+const filesOf = (ttl) => ({ 'windrose.yaml': FLEET.replace('ttl: 60s', `ttl: ${ttl}s`), 'gslb.zone': ZONE })
+let [server, api] = []
+
+async function open(config = `${CONFIG}revisions: on\n`, isStarted = true) {
+  server = await openFixture(config)
+  api = await openApi(server)
+  for (const address of ['192.0.2.1', '2001:db8::1', '192.0.2.2']) await server.report(address, Verdict.up)
+  if (isStarted) server.rollouts.start()
+}
+
+afterEach(async () => {
+  await api?.close()
+  await server?.close()
+  ;[server, api] = []
+})
+
+async function until(isSo) {
+  while (!isSo()) await sleep(20)
+}
+
+async function ended(reply) {
+  expect(reply.statusCode).toBe(201)
+  await until(() => server.rollouts.list().settled)
+  return (await api.get('/api/v1/rollouts')).json().rollouts.find(({ id }) => id === reply.json().id)
+}
+
+const apply = (files, parent = null, more = {}) => api.post('/api/v1/rollouts', { files, parent, ...more })
+const rollBack = (body = {}) => api.post('/api/v1/rollbacks', body)
+const refusal = (reply) => `${reply.statusCode} ${reply.json().detail}`
+const saved = () => readSavedRevision(join(server.directory, 'state'))
+
+test('a server without stores applies, saves and rolls back, also to its own files', async () => {
+  await open()
+  const first = await ended(await apply(filesOf(61), null, { author: 'bob', plan: 'a\n  b\u001b[2J' }))
+  expect(first).toMatchObject({ phase: 'done', author: 'bob', plan: 'a\n  b [2J', generation: 1 })
+  await ended(await apply(filesOf(62), first.id))
+  expect(saved().files['windrose.yaml']).toContain('62s')
+  expect(await ended(await rollBack())).toMatchObject({ phase: 'done', kind: 'rollback', content: first.content })
+  expect(server.reloader.applied).toEqual({ files: filesOf(61) })
+  await ended(await rollBack({ to: 'files' }))
+  expect(server.reloader.applied).toBeUndefined()
+  expect(saved()).toBeUndefined()
+  expect(server.lines.filter(({ event }) => event === 'rollout_done')).toHaveLength(4)
+})
+
+test('calls are refused that are invalid, too large, stale, or come while a rollout runs', async () => {
+  await open()
+  expect(refusal(await apply({ '../x': '' }))).toMatch(/^400 invalid path/)
+  expect(refusal(await apply({ 'windrose.yaml': 'nonsense: 1' }))).toMatch(/^422 .*nothing has changed/)
+  expect(refusal(await apply({ 'windrose.yaml': randomBytes(5 << 20).toString('base64') }))).toMatch(/^413/)
+  expect(refusal(await apply(filesOf(61), 'other'))).toMatch(/^409 the fleet has changed/)
+  expect(refusal(await rollBack())).toMatch(/^409 nothing to roll back/)
+  expect(refusal(await rollBack({ to: 'other' }))).toMatch(/^404 no rollout "other"/)
+  const operator = { ...AUTHORIZED, authorization: 'Bearer token-of-an-operator' }
+  for (const path of ['rollouts', 'rollbacks']) {
+    expect((await api.call('POST', `/api/v1/${path}`, operator)).statusCode).toBe(403)
+  }
+  // Its new endpoint never gets a result.
+  const waiting = { ...filesOf(61), 'windrose.yaml': FLEET.replace('192.0.2.2', '192.0.2.9') }
+  const replies = await Promise.all([apply(waiting), apply(waiting)])
+  expect(replies.map(({ statusCode }) => statusCode).sort()).toEqual([201, 409])
+  expect(refusal(await rollBack())).toMatch(/^409 .* is running/)
+  expect(saved()).toBeUndefined()
+})
+
+const withPath = (path) => ({
+  'windrose.yaml': `${FLEET.replace(/^checks:\n/m, `checks:\n  unused: { type: http, path: "${path}" }\n`)}# COMMENT\n`,
+  'gslb.zone': `${ZONE}; COMMENT\n`,
+})
+
+test('the server refuses a secret, warns of a possible one, and stores the revision that the plan names', async () => {
+  await open()
+  const plan = (files) => api.post('/api/v1/plan', { revision: { files } })
+  for (const send of [apply, plan]) {
+    const refused = await send(withPath('/?token=SECRET'))
+    expect([refused.statusCode, refused.body]).toEqual([422, expect.stringContaining('cannot hold a secret')])
+    expect(refused.body).not.toContain('SECRET')
+  }
+  const files = { ...withPath('/?code=1'), unused: 'COMMENT' }
+  const [planned, reply] = [await plan(files), await apply(files)]
+  for (const one of [planned, reply]) expect(one.json().warnings[0].message).toContain('may hold a secret')
+  await ended(reply)
+  await until(() => saved() !== undefined)
+  expect(JSON.stringify(saved())).not.toContain('COMMENT')
+  expect(server.served.current.compiled.configuration.revision).toBe(planned.json().after.revision)
+})
+
+test('a revision that an earlier release stored with a secret is served, and can be rolled back to', async () => {
+  await open()
+  const old = await compressRevision({ files: withPath('/?token=SECRET') })
+  const asked = { kind: 'apply', content: old.hash, author: '', reason: '', plan: '' } as const
+  const id = await server.rollouts.begin(asked, old)
+  await until(() => saved()?.files['windrose.yaml'].includes('SECRET'))
+  await ended(await apply(filesOf(61), id))
+  expect(await ended(await rollBack())).toMatchObject({ phase: 'done', content: old.hash })
+  expect(server.reloader.applied).toEqual(old.revision)
+})
+
+test("comments that a revision lacks are no change against the server's own files, in a plan or a reload", async () => {
+  await open()
+  const files = { ...filesOf(60), 'gslb.zone': `${ZONE}; a comment\n` }
+  files['windrose.yaml'] += /^geo:.*\n/m.exec(CONFIG)[0]
+  const writeZone = (text) => writeFileSync(join(server.directory, 'gslb.zone'), text)
+  writeZone(files['gslb.zone'])
+  await server.reloader.reload('api')
+  expect((await api.post('/api/v1/plan', { revision: { files } })).json()).toMatchObject({
+    settings: [],
+    changed: false,
+  })
+  await ended(await apply(files))
+  writeZone(`; a new line\n${ZONE}; another comment\n`)
+  const { warnings } = await server.reloader.reload('api')
+  expect(warnings.filter(({ message }) => message.includes('ignored'))).toEqual([])
+})
+
+test('a rollback is refused if the kept revision is damaged', async () => {
+  await open()
+  const first = await ended(await apply(filesOf(61)))
+  await ended(await apply(filesOf(62), first.id))
+  expect(saved().files['windrose.yaml']).toContain('62s')
+  const file = join(server.directory, 'state/rollouts', `${first.content}.json.gz`)
+  writeFileSync(file, 'damaged')
+  expect(refusal(await rollBack())).toMatch(/^404 this server does not have/)
+  expect(existsSync(file)).toBe(false)
+})
+
+test.each([
+  ['its file does not say so', CONFIG, true, /^409 .*revisions: on/],
+  ['it is starting', undefined, false, /^503/],
+])('a server takes no revision if %s', async (_, config, isStarted, expected) => {
+  await open(config, isStarted)
+  expect(refusal(await apply(filesOf(61)))).toMatch(expected)
+})
+
+test('keys that a reload has added do not count before the restart that puts them to use', async () => {
+  const stores = 'stores: ["redis://127.0.0.1:1"]'
+  await open(`${CONFIG}health: { ${stores} }`)
+  const pem = generateKeyPairSync('ed25519').privateKey.export({ format: 'pem', type: 'pkcs8' })
+  writeFileSync(join(server.directory, 'k.pem'), pem, { mode: 0o600 })
+  writeFileSync(join(server.directory, 'k.yaml'), `servers: { a/b: ["${randomBytes(32).toString('base64')}"] }`)
+  server.writeConfig(
+    `${CONFIG}revisions: on\nhealth: { ${stores}, vantage: a, name: b, keys: k.yaml, signing_key: k.pem }`,
+  )
+  expect(await server.reloader.reload('api')).toMatchObject({ reloaded: true })
+  expect(refusal(await apply(filesOf(61)))).toMatch(/^409 revisions travel only signed/)
+})
+
+test('only servers count, and only content with the right hash', async () => {
+  const [good, other] = await Promise.all([61, 62].map((ttl) => compressRevision({ files: filesOf(ttl) })))
+  const peersOf = (kind, { gzipped }) => {
+    const parts = new Map([
+      ['revisions', { body: { [good.hash]: gzipped.toString('base64') } }],
+      ['rollouts', { body: {} }],
+    ])
+    const peer = { key: 'key', kind, vantage: 'fra', name: 'ns2', isAlive: true, parts, versions: parts }
+    return new RolloutPeers({ peers: [peer], replicator: { heard: new Map([['key', peer]]) } })
+  }
+  expect((await peersOf('server', good).fetch(good.hash)).revision).toEqual(good.revision)
+  expect(await peersOf('server', other).fetch(good.hash)).toBeUndefined()
+  expect(await peersOf('agent', good).fetch(good.hash)).toBeUndefined()
+  expect([peersOf('server', good).all.length, peersOf('agent', good).all.length]).toEqual([1, 0])
+  await fc.assert(
+    fc.asyncProperty(fc.json(), fc.uint8Array(), async (json, octets) => {
+      expect(await unpackRevision(good.hash, gzipSync(json))).toBeUndefined()
+      expect(await unpackRevision(good.hash, Buffer.from(octets))).toBeUndefined()
+    }),
+  )
+})

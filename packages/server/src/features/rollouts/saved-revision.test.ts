@@ -1,0 +1,92 @@
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { packRevision, type RevisionFiles } from '@windrose/config'
+import { exportZone } from '@windrose/snapshot'
+import { compileEverything } from '@windrose/snapshot/compile/compile-everything'
+import { compileFirst, withSavedState } from '../../core/first-load.ts'
+import { CONFIG, inlineCompiler, openFixture, type ServerFixture, ZONE } from '../../testing/server.ts'
+import { readSavedRevision, saveRevision } from './saved-revision.ts'
+
+const OWN = `${CONFIG}revisions: on\n`
+let server: ServerFixture
+let revision: RevisionFiles
+let stateDir: string
+
+beforeEach(async () => {
+  server = await openFixture(OWN)
+  const file = join(server.directory, 'new.yaml')
+  writeFileSync(file, OWN.replace('192.0.2.3', '192.0.2.33').replace('gslb.zone', 'new.zone'))
+  writeFileSync(join(server.directory, 'new.zone'), `${ZONE}applied TXT yes\n`)
+  revision = await packRevision(file)
+  rmSync(join(server.directory, 'new.zone'))
+  stateDir = join(server.directory, 'state')
+  mkdirSync(stateDir, { recursive: true })
+})
+afterEach(() => server.close())
+
+const isApplied = ({ configuration }) => configuration.endpoints.some(({ endpoint }) => endpoint.id.includes('2.33'))
+const served = () => server.served.current.compiled
+async function start() {
+  const options = { compiler: inlineCompiler, configFile: server.configFile, log: server.log }
+  return withSavedState(await compileFirst(options), options)
+}
+
+test('an applied revision outlasts reloads and renewals, and ends with revisions: off', async () => {
+  const { reloader } = server
+  expect(isApplied(await reloader.tryRevision(revision))).toBe(true)
+  expect(reloader.applied).toBeUndefined()
+  expect(await reloader.apply(revision, 'ann')).toMatchObject({ reloaded: true, changed: true })
+  server.writeConfig(`${OWN}log: { level: warn }`)
+  const { warnings } = await reloader.reload('SIGHUP')
+  expect(JSON.stringify(warnings)).not.toContain('ignored')
+  await reloader.reload('learnt')
+  await server.zoneRenewer.renewZones()
+  expect([isApplied(served()), served().configuration.log.level]).toEqual([true, 'warn'])
+  expect(reloader.applied).toEqual(revision)
+  // This is how `explain --at` compiles a kept configuration.
+  const { contents } = served()
+  expect(isApplied(await compileEverything({ file: [...contents.keys()][0], contents }))).toBe(true)
+
+  server.writeConfig(CONFIG)
+  await reloader.reload('api')
+  expect([isApplied(served()), reloader.applied]).toEqual([false, undefined])
+})
+
+test('a reload warns that an edit of the own zone file is ignored, and that a broken one stops the next start', async () => {
+  await server.reloader.apply(revision, 'ann')
+  const warningAfter = async (text) => {
+    writeFileSync(join(server.directory, 'gslb.zone'), text)
+    return (await server.reloader.reload('api')).warnings[0].message
+  }
+  expect(await warningAfter(`${ZONE}edited TXT yes\n`)).toContain('have changed, and are ignored')
+  expect(await warningAfter('broken')).toContain('cannot start again')
+})
+
+test('applies are never merged, and a refused one changes nothing', async () => {
+  const broken = { files: { 'windrose.yaml': 'listen: 127.0.0.1:1' } }
+  const outcomes = await Promise.all([revision, undefined, broken].map((one) => server.reloader.apply(one, 'ann')))
+  expect(outcomes.map(({ changed }) => changed)).toEqual([true, true, undefined])
+  expect([isApplied(served()), server.loadStatus.lastFailure]).toEqual([false, undefined])
+})
+
+test('a server starts with its saved revision, and zone export prints it', async () => {
+  await saveRevision(stateDir, revision)
+  expect(isApplied(await start())).toBe(true)
+  let text = ''
+  const none = () => []
+  for await (const lines of exportZone(server.configFile, 'gslb.example.com', none, none, none, readSavedRevision))
+    text += lines
+  expect(text).toContain('applied.gslb.example.com')
+  await saveRevision(stateDir, undefined)
+  expect(isApplied(await start())).toBe(false)
+})
+
+test.each([
+  ['is damaged', () => writeFileSync(join(stateDir, 'revision.json'), 'x')],
+  ['does not compile', () => saveRevision(stateDir, { files: { 'windrose.yaml': 'sites: 1' } })],
+])('a server starts with its own file if the saved revision %s', async (_, save) => {
+  await save()
+  const compiled = await start()
+  expect(isApplied(compiled)).toBe(false)
+  expect(compiled.start.refused.refusal).toContain('the saved revision is not usable')
+})

@@ -1,0 +1,219 @@
+import { createSocket } from 'node:dgram'
+import { once } from 'node:events'
+import { mkdirSync, renameSync, rmSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { composeMessage, parseMessage, printName, Rcode, ROOT, readMasterFile } from '@windrose/dns'
+import { CONFIG, openFixture } from '../../../testing/server.ts'
+import { DeclaredSources } from './declared-sources.ts'
+import { FILE_OCTETS_MAX } from './file-reader.ts'
+import { STALE_MS } from './publisher.ts'
+
+const KEY = 'plain/fra/file:asg'
+const withPool = (pool) => `${CONFIG.replace('fra: [192.0.2.3]', `fra: ${pool}`)}sources: { grace: 0s }\n`
+const OF_FILE = withPool('{ sources: { asg: { file: targets } } }')
+
+let timeMs: number
+const servers = []
+beforeEach(() => {
+  timeMs = Date.now()
+  jest.spyOn(Date, 'now').mockImplementation(() => timeMs)
+})
+afterEach(async () => {
+  jest.restoreAllMocks()
+  for (const server of servers.splice(0)) await server.close()
+})
+
+async function open(config = OF_FILE, name = 'ns1') {
+  const server = await openFixture(config, { name })
+  const file = join(server.directory, 'targets')
+  const opened = Object.assign(server, {
+    file,
+    declared: new DeclaredSources(server),
+    write(text, modifiedAt = timeMs) {
+      writeFileSync(`${file}.new`, text)
+      utimesSync(`${file}.new`, modifiedAt / 1000, modifiedAt / 1000)
+      renameSync(`${file}.new`, file)
+    },
+    pool: () =>
+      server.served.current.snapshot.services[1].pools[0].endpoints.map(({ label, weight }) => `${label} ${weight}`),
+    failure: (key = KEY) => server.sources.failures.get(key)?.reason,
+  })
+  servers.push(opened)
+  return opened
+}
+
+/** Lets time pass. All servers look at their sources, and get the lists of all others. */
+async function pass(ms = 1000, among = servers) {
+  for (const step of [0, ms, 0]) {
+    timeMs += step
+    for (const server of among) {
+      await server.declared.look()
+      for (const other of among) other.fleet.sources.merge(server.fleet.sources.lists, 'received', timeMs)
+    }
+  }
+  for (const { served } of among) await served.joined()
+}
+
+test('a file may be missing at the start, is followed through swapped links, and keeps its list while it is wrong', async () => {
+  const server = await open()
+  await pass()
+  expect(server.failure()).toBe(`cannot read ${server.file}: no such file`)
+  symlinkSync('..data/targets', server.file)
+  for (const last of [10, 11]) {
+    mkdirSync(join(server.directory, `v${last}`))
+    writeFileSync(join(server.directory, `v${last}/targets`), `\ufeff192.0.2.${last} 2\r\n`, 'utf16le')
+    symlinkSync(`v${last}`, join(server.directory, '..new'))
+    renameSync(join(server.directory, '..new'), join(server.directory, '..data'))
+    await pass()
+    expect([server.pool(), server.failure()]).toEqual([[`192.0.2.${last} 2`], undefined])
+  }
+  const many = Array.from({ length: 1001 }, (_, i) => `2001:db8:1::${i}\n`).join('')
+  for (const [spoil, reason] of [
+    [() => server.write('192.0.2.12\n<html>\n'), `${server.file}:2: invalid endpoint "<html>"`],
+    [() => server.write(many), 'a source may have 1000'],
+    [() => server.write('\n'.repeat(FILE_OCTETS_MAX + 1)), 'more than the 4 MiB allowed'],
+    [() => rmSync(server.file), 'no such file'],
+  ]) {
+    spoil()
+    await pass()
+    expect([server.pool(), server.failure()]).toEqual([['192.0.2.11 2'], expect.stringContaining(reason)])
+  }
+  server.write('192.0.2.11 2\n')
+  await pass()
+  expect(server.failure()).toBeUndefined()
+})
+
+test('a file that is empty or ends in the middle of a line counts only after five seconds', async () => {
+  const server = await open()
+  server.write('192.0.2.12\n')
+  await pass(60_000)
+  for (const half of ['', '192.0.2.1']) {
+    server.write(half)
+    await pass(4000)
+    expect(server.pool()).toEqual(['192.0.2.12 1'])
+  }
+  await pass()
+  expect(server.pool()).toEqual(['192.0.2.1 1'])
+})
+
+test('servers with different files do not fight, and the newer file counts until an older one is put back', async () => {
+  const [a, b] = [await open(), await open(OF_FILE, 'ns2')]
+  const old = timeMs - 60_000
+  a.write('192.0.2.11\n')
+  b.write('192.0.2.10\n', old)
+  await pass(60_000)
+  const { at } = b.fleet.sources.get(KEY)
+  b.write('192.0.2.10 # written again\n')
+  await pass()
+  expect([b.pool(), b.fleet.sources.get(KEY).at]).toEqual([['192.0.2.11 1'], at])
+  await pass(STALE_MS / 2)
+  expect(b.fleet.sources.get(KEY)).toMatchObject({ server: 'fra/ns1', staleAt: timeMs + STALE_MS })
+  a.write('192.0.2.9\n', old - 1000)
+  await pass()
+  expect(b.pool()).toEqual(['192.0.2.9 1'])
+  await pass(2 * STALE_MS, [b])
+  expect([b.pool(), b.failure()]).toEqual([
+    ['192.0.2.9 1'],
+    expect.stringContaining('older than the list from fra/ns1'),
+  ])
+  b.write('192.0.2.10\n')
+  await pass(1000, [b])
+  expect(b.pool()).toEqual(['192.0.2.10 1'])
+})
+
+test('an old file that was renewed behind a partition does not undo a newer one', async () => {
+  const [a, b] = [await open(), await open(OF_FILE, 'ns2')]
+  for (const server of [a, b]) server.write('192.0.2.10\n')
+  await pass(60_000)
+  a.write('192.0.2.11\n')
+  await pass(1000, [a])
+  await pass(STALE_MS, [b])
+  await pass()
+  expect([a.pool(), b.pool()]).toEqual([['192.0.2.11 1'], ['192.0.2.11 1']])
+})
+
+test('a source that leaves the configuration takes its endpoints with it, on each server when it reloads', async () => {
+  const [a, b] = [await open(), await open(OF_FILE, 'ns2')]
+  const revisionOf = ({ served }) => served.current.compiled.configuration.revision
+  for (const [own, other] of [servers, servers.toReversed()]) {
+    own.write('192.0.2.10\n')
+    const peers = () => [{ kind: 'server', isAlive: true, body: { revision: revisionOf(other) } }]
+    own.declared = new DeclaredSources({
+      ...own,
+      fleet: {
+        sources: own.fleet.sources,
+        replicator: own.fleet.replicator,
+        get peers() {
+          return peers()
+        },
+      },
+    })
+  }
+  await pass(60_000)
+  for (const server of [a, b]) {
+    expect(b.pool()).toEqual(['192.0.2.10 1'])
+    server.writeConfig(withPool('[]'))
+    await server.reloader.reload('api')
+    await pass(10_000)
+    expect(server.pool()).toEqual([])
+  }
+  expect([a.pool(), b.pool(), a.fleet.sources.endpointCount]).toEqual([[], [], 0])
+  a.writeConfig(OF_FILE)
+  await a.reloader.reload('api')
+  await pass(10_000)
+  expect(a.pool()).toEqual(['192.0.2.10 1'])
+})
+
+test('an SRV name is asked again after its TTL; NXDOMAIN empties its list, and other failures keep it', async () => {
+  const records = (text) => readMasterFile({ file: '', origin: ROOT, text }).records
+  const zone = records(`$TTL 30
+_web. SRV 1 0 80 a.\n_web. SRV 1 5 80 b.\n_web. SRV 1 2 81 b.\n_web. SRV 1 1 80 gone.\n_web. SRV 2 1 80 c.
+b. A 192.0.2.11\nb. AAAA 2001:db8::11\nc. A 192.0.2.12`)
+  const rcodes = new Map()
+  const socket = createSocket('udp4', (octets, { port }) => {
+    const query = parseMessage(octets)
+    const [{ qname, qtype }] = query.questions
+    const rcode = rcodes.get(printName(qname)) ?? Rcode.NOERROR
+    const answers = zone.filter((one) => !rcode && printName(one.owner) === printName(qname) && one.rtype === qtype)
+    const additionals = records('a. 30 A 192.0.2.10\nother. 30 A 192.0.2.66')
+    socket.send(composeMessage({ ...query, qr: true, rcode, answers, additionals }), port, '127.0.0.1')
+  })
+  await once(socket.bind(0, '127.0.0.1').unref(), 'listening')
+  const server = await open(
+    withPool(`{ sources: { c: { srv: _web, resolver: "127.0.0.1:${socket.address().port}" } } }`),
+  )
+  const all = ['192.0.2.10 1', '192.0.2.11 7', '2001:db8::11 7']
+  const state = () => [server.pool(), server.failure('plain/fra/srv:c')]
+  await pass()
+  rcodes.set('b.', Rcode.SERVFAIL)
+  await pass(20_000)
+  expect(state()).toEqual([all, undefined])
+  await pass(20_000)
+  expect(state()).toEqual([all, expect.stringContaining('cannot resolve b. (SERVFAIL)')])
+  rcodes.set('_web.', Rcode.NXDOMAIN)
+  await pass(5000)
+  expect(state()).toEqual([[], undefined])
+  socket.close()
+})
+
+const MANY = Array.from({ length: 1001 }, (_, i) => `s${i}: { file: a }`).join(', ')
+
+test.each([
+  ['a source has one of "file" and "srv"', '{ sources: { a: { file: a, srv: b } } }'],
+  ['labels: only for a source with "file"', '{ sources: { a: { srv: b, labels: { a: b } } } }'],
+  ['resolver: only for a source with "srv"', '{ sources: { a: { file: a, resolver: 127.0.0.1 } } }'],
+  ['"consul" is not an address', '{ sources: { a: { srv: b, resolver: [consul] } } }'],
+  ['"a..b" is not a name', '{ sources: { a: { srv: a..b } } }'],
+  ['this pool has a CNAME endpoint', '{ endpoints: [{ cname: a.example.net }], sources: { a: { file: a } } }'],
+  ['more than 1000 files and SRV names', `{ sources: { ${MANY} } }`],
+])('a declaration is refused: %s', async (message, pool) => {
+  await expect(open(withPool(pool))).rejects.toThrow(JSON.stringify(message).slice(1, -1))
+})
+
+test('compiling a configuration does not read the files of its sources', async () => {
+  const server = await open()
+  server.write('secret\n')
+  await server.reloader.reload('api')
+  const { configuration, contents } = server.served.current.compiled
+  expect([...configuration.files, ...contents.keys()]).not.toContain(server.file)
+})

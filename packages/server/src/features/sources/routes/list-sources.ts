@@ -1,0 +1,38 @@
+import type { SourceListBody, SourcesBody } from '@windrose/api'
+import { listKey, presentEndpoints, WHOLE_SITE } from '@windrose/fleet'
+import { printTime } from '../../../control/print-values.ts'
+import type { RunningParts } from '../../../running-parts.ts'
+
+/** The lists that have endpoints, by service, site and source. */
+export function listSources(
+  { fleet, sources, now }: Pick<RunningParts, 'fleet' | 'sources' | 'now'>,
+  only: { readonly service?: string | undefined; readonly site?: string | undefined },
+): SourcesBody {
+  const timeMs = now()
+  const { failures } = sources
+  const lists = fleet.sources.inForce.flatMap((list): SourceListBody[] => {
+    const { service, site, source, author, server, expiresAt } = list
+    const present = presentEndpoints(list, timeMs)
+    if (present.length === 0 || (only.service ?? service) !== service || (only.site ?? site) !== site) return []
+    // A source that lists a whole site renews only this entry while its lists stay the same.
+    const wholeKey = listKey({ service: WHOLE_SITE, site, source })
+    const whole = fleet.sources.get(wholeKey)
+    const staleAt = list.staleAt ?? whole?.staleAt
+    const failure = (failures.get(listKey(list)) ?? failures.get(wholeKey))?.reason
+    const endpoints = present.map(({ address, weight = 1, heldUntil }) => ({
+      address,
+      weight,
+      ...(heldUntil === undefined ? {} : { heldUntil: printTime(heldUntil) }),
+    }))
+    return [
+      {
+        ...{ service, site, source, endpoints, author, server },
+        listedAt: printTime(Math.max(list.at, whole?.at ?? 0)),
+        ...(expiresAt === undefined ? {} : { expiresAt: printTime(expiresAt) }),
+        ...(staleAt === undefined ? {} : { staleAt: printTime(staleAt) }),
+        ...(failure === undefined ? {} : { failure }),
+      },
+    ]
+  })
+  return { now: printTime(timeMs), lists: lists.sort((a, b) => (listKey(a) < listKey(b) ? -1 : 1)) }
+}

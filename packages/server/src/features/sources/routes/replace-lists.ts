@@ -1,0 +1,109 @@
+import type { ListingBody } from '@windrose/api'
+import type { Grant } from '@windrose/config'
+import { listKey, presentEndpoints, SOURCE_LIMITS, type SourceList } from '@windrose/fleet'
+import { indexServices } from '@windrose/snapshot'
+import type { Endpoint, Pool } from '@windrose/steering'
+import { authorOf } from '../../../control/access/caller.ts'
+import { refuseExcess } from '../../../control/access/token-limits.ts'
+import { ApiError } from '../../../control/api-error.ts'
+import { printTime } from '../../../control/print-values.ts'
+import type { RunningParts } from '../../../running-parts.ts'
+import type { GivenEndpoint } from '../read-endpoints.ts'
+import type { Listing } from '../source-writer.ts'
+
+type Parts = Pick<RunningParts, 'sources' | 'fleet' | 'served' | 'now'>
+
+interface PoolListing extends Omit<Listing, 'lists'> {
+  readonly service: string
+  readonly endpoints: readonly GivenEndpoint[]
+}
+
+/** Replaces the list of a source in one pool. The caller wants the address `unwanted` gone, even if this source does not have it. */
+export async function replacePool(
+  parts: Parts,
+  caller: Grant | undefined,
+  { service, endpoints, ...listing }: PoolListing,
+  unwanted?: string,
+): Promise<ListingBody> {
+  const { site, source } = listing
+  const key = listKey({ service, site, source })
+  const before = addressesOf(parts.fleet.sources.get(key), parts.now())
+  // A token must not remove what it could not have added.
+  refuseExcess(caller, { service, site, source, addresses: [...endpoints.map(({ address }) => address), ...before] })
+  const body = await replaceLists(parts, caller, { ...listing, lists: new Map([[service, endpoints]]) })
+  const list = parts.fleet.sources.get(key)
+  const kept = addressesOf(list, parts.now())
+  const gone = unwanted === undefined ? before.filter((address) => !kept.includes(address)) : [unwanted]
+  return {
+    ...body,
+    ...(list?.expiresAt === undefined ? {} : { expiresAt: printTime(list.expiresAt) }),
+    warnings: [...body.warnings, ...warnOfKept(parts, { service, site }, gone)],
+  }
+}
+
+/** Passes a listing to the sources. Throws an ApiError if it is refused as a whole. */
+export async function replaceLists(parts: Parts, caller: Grant | undefined, listing: Listing): Promise<ListingBody> {
+  const effect = await parts.sources.replace({ ...listing, author: authorOf(caller, listing.author) })
+  if ('problem' in effect) throw new ApiError(STATUSES[effect.kind], effect.problem)
+  const { added, removed, held, refused } = effect
+  return {
+    added,
+    removed,
+    held: held.map(({ endpoint, until }) => ({ endpoint, until: printTime(until) })),
+    refused,
+    warnings: [
+      ...parts.fleet.problems.all.flatMap(({ kind, message }) => (kind === 'sources_not_saved' ? message : [])),
+      ...[...listing.lists.keys()]
+        .flatMap((service) => warnOfIgnored(parts, { ...listing, service }))
+        .slice(0, SOURCE_LIMITS.endpoints),
+    ],
+  }
+}
+
+const STATUSES = { invalid: 400, no_pool: 404, limit: 429 } as const
+
+/** Endpoints of a request, where a plain address stands for weight 1. */
+export function givenEndpoints(sent: readonly (string | GivenEndpoint)[]): readonly GivenEndpoint[] {
+  return sent.map((one) => (typeof one === 'string' ? { address: one } : one))
+}
+
+/** The addresses of a list that count at this time. */
+export function addressesOf(list: SourceList | undefined, timeMs: number): readonly string[] {
+  return presentEndpoints(list, timeMs).map(({ address }) => address)
+}
+
+/** An address is in a service only once, so a listed one may be ignored. */
+function warnOfIgnored(parts: Parts, list: Pick<SourceList, 'service' | 'site' | 'source'>): readonly string[] {
+  const listed = presentEndpoints(parts.fleet.sources.get(listKey(list)), parts.now())
+  const weights = new Map(listed.map(({ address, weight = 1 }) => [address, weight]))
+  return poolsOf(parts, list.service).flatMap(({ siteName, endpoints }) =>
+    endpoints.flatMap((holder) => {
+      const weight = weights.get(holder.label)
+      if (weight === undefined) return []
+      const id = `${list.service}/${list.site}/${holder.label}`
+      if (siteName !== list.site) return `${id} is ignored: ${ownerOf(holder)} has it at ${siteName}`
+      const isOverruled = holder.source !== list.source && holder.weight !== weight
+      return isOverruled ? `${id} keeps the weight ${holder.weight}: ${ownerOf(holder)} has it` : []
+    }),
+  )
+}
+
+/** A removed address stays if somebody else has it too. */
+function warnOfKept(
+  parts: Parts,
+  { service, site }: Pick<SourceList, 'service' | 'site'>,
+  gone: readonly string[],
+): readonly string[] {
+  const removed = new Set(gone)
+  return poolsOf(parts, service)
+    .flatMap(({ siteName, endpoints }) => (siteName === site ? endpoints : []))
+    .flatMap((holder) => (removed.has(holder.label) ? `${holder.id} stays: ${ownerOf(holder)} has it` : []))
+}
+
+function poolsOf({ served }: Parts, service: string): readonly Pool[] {
+  return indexServices(served.current.compiled.configuration.services).get(service)?.pools ?? []
+}
+
+function ownerOf({ source }: Endpoint): string {
+  return source === undefined ? 'the configuration' : `source ${source}`
+}

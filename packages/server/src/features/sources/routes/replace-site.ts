@@ -1,0 +1,83 @@
+import type { ListingBody, REQUESTS, Read } from '@windrose/api'
+import type { Grant } from '@windrose/config'
+import { listKey, presentEndpoints, type SourceList } from '@windrose/fleet'
+import { findExcess, refuseExcess } from '../../../control/access/token-limits.ts'
+import type { RunningParts } from '../../../running-parts.ts'
+import type { GivenEndpoint } from '../read-endpoints.ts'
+import { serviceOfHost } from '../service-of-host.ts'
+import { addressesOf, givenEndpoints, replaceLists } from './replace-lists.ts'
+
+type SiteRequest = Read<(typeof REQUESTS)['PUT /api/v1/sites/{site}/sources/{source}']>
+type Entry = SiteRequest['lists'][number]
+type Owner = Pick<SiteRequest, 'site' | 'source'>
+
+/** Replaces all lists of a source at a site. A refused entry keeps the last list of its service, and does not stop the others. */
+export async function replaceSite(
+  parts: RunningParts,
+  caller: Grant | undefined,
+  { site, source, author, lists: entries, staleAfter: staleAfterMs, force: isForced }: SiteRequest,
+): Promise<ListingBody> {
+  admitLists(parts, caller, { site, source })
+  const problems = new Map<Entry, string>()
+  const byService = groupByService(parts, entries, problems)
+  const refuse = (service: string, problem: string): void => {
+    for (const entry of byService.get(service) ?? []) if (!problems.has(entry)) problems.set(entry, problem)
+  }
+  const lists = new Map<string, readonly GivenEndpoint[]>()
+  for (const [service, own] of byService) {
+    const endpoints = own.flatMap((entry) => givenEndpoints(entry.endpoints))
+    const excess = findExcess(caller, { service, addresses: endpoints.map(({ address }) => address) })
+    if (excess === undefined) {
+      lists.set(service, endpoints)
+      continue
+    }
+    refuse(service, excess)
+    const last = presentEndpoints(parts.fleet.sources.get(listKey({ service, site, source })), parts.now())
+    const listed = last.filter(({ heldUntil }) => heldUntil === undefined)
+    if (listed.length > 0) lists.set(service, listed)
+  }
+  const body = await replaceLists(parts, caller, { site, source, author, lists, isWhole: true, staleAfterMs, isForced })
+  for (const { service, problem } of body.refused) refuse(service!, problem)
+  return { ...body, refused: [...problems].map(([{ endpoints: _, ...name }, problem]) => ({ ...name, problem })) }
+}
+
+/** Removes all endpoints of a source at a site, at once. */
+export async function retireSource(
+  parts: RunningParts,
+  caller: Grant | undefined,
+  asked: Owner & Pick<SiteRequest, 'author'>,
+): Promise<ListingBody> {
+  const own = admitLists(parts, caller, asked)
+  const isConfigured = parts.served.current.compiled.configuration.sites.some(({ name }) => name === asked.site)
+  // The lists of a site that has left the configuration can only be emptied by name.
+  const isWhole = isConfigured || !parts.fleet.sources.lists.some(({ site }) => site === asked.site)
+  const lists = new Map(own.map(({ service }) => [service, []]))
+  return replaceLists(parts, caller, { ...asked, lists, isWhole, isForced: true })
+}
+
+/** The present lists of a source at a site. The request may empty each of them, so the token must be allowed to. */
+function admitLists({ fleet, now }: RunningParts, caller: Grant | undefined, { site, source }: Owner): SourceList[] {
+  refuseExcess(caller, { site, source })
+  const own = fleet.sources.inForce.filter((list) => list.source === source && list.site === site)
+  for (const list of own) {
+    const addresses = addressesOf(list, now())
+    if (addresses.length > 0) refuseExcess(caller, { service: list.service, addresses })
+  }
+  return own
+}
+
+/** Several host names may lead to one service. Those that lead to none are added to `problems`. */
+function groupByService(
+  parts: RunningParts,
+  entries: readonly Entry[],
+  problems: Map<Entry, string>,
+): ReadonlyMap<string, readonly Entry[]> {
+  const byService = new Map<string, Entry[]>()
+  for (const entry of entries) {
+    const found = entry.service === undefined ? serviceOfHost(parts, entry.host!) : { service: entry.service }
+    if ('problem' in found) problems.set(entry, found.problem)
+    else if (byService.has(found.service)) byService.get(found.service)!.push(entry)
+    else byService.set(found.service, [entry])
+  }
+  return byService
+}

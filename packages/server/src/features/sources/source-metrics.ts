@@ -1,0 +1,36 @@
+import { presentEndpoints, type SourceList } from '@windrose/fleet'
+import type { Metric } from '../../metrics/metric.ts'
+import type { RunningParts } from '../../running-parts.ts'
+
+/** Metrics of sources. Callers choose the names of sources, so the series are by site and kind. */
+export const SOURCE_METRICS: readonly Metric[] = [
+  {
+    name: 'windrose_source_endpoints',
+    type: 'gauge',
+    help: 'Endpoints that sources list, including held ones.',
+    collect: (parts) => sumLists(parts, (list, timeMs) => presentEndpoints(list, timeMs).length),
+  },
+  {
+    name: 'windrose_source_held_endpoints',
+    type: 'gauge',
+    help: 'Healthy endpoints that their source no longer lists, kept until the grace period ends.',
+    collect: (parts) =>
+      sumLists(parts, (list, timeMs) => presentEndpoints(list, timeMs).filter((one) => 'heldUntil' in one).length),
+  },
+]
+
+const KINDS = ['endpoint', 'file', 'srv', 'update']
+
+function sumLists(
+  { fleet, served, now }: RunningParts,
+  count: (list: SourceList, timeMs: number) => number,
+): ReturnType<Metric['collect']> {
+  const timeMs = now()
+  const sums = new Map(served.current.compiled.configuration.sites.map(({ name }) => [name, new Map<string, number>()]))
+  for (const list of fleet.sources.lists) {
+    const kind = KINDS.find((one) => list.source.startsWith(`${one}:`)) ?? 'api'
+    const byKind = sums.get(list.site)
+    byKind?.set(kind, (byKind.get(kind) ?? 0) + count(list, timeMs))
+  }
+  return [...sums].flatMap(([site, byKind]) => [...byKind].map(([kind, value]) => ({ labels: { site, kind }, value })))
+}

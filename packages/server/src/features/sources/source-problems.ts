@@ -1,0 +1,79 @@
+import {
+  type FoundProblem,
+  knowsSources,
+  listKey,
+  type ProblemKind,
+  presentEndpoints,
+  printSpan,
+  type SourceList,
+  WHOLE_SITE,
+} from '@windrose/fleet'
+import { findOverflow } from '@windrose/system'
+import type { RunningParts } from '../../running-parts.ts'
+
+type Parts = Pick<RunningParts, 'fleet' | 'sources' | 'now'>
+
+/** Finds sources that fail or have dropped most of their endpoints, and servers whose release knows no sources. */
+export function findSourceProblems(parts: Parts): ReadonlyMap<ProblemKind, readonly FoundProblem[]> {
+  const { fleet, sources, now } = parts
+  const timeMs = now()
+  const found = new Map<string, { readonly author: string; readonly message: string }>()
+  const noteIfStale = (list: SourceList | undefined): void => {
+    if (list === undefined || (list.staleAt ?? Number.POSITIVE_INFINITY) > timeMs) return
+    found.set(listKey(list), { author: list.author, message: `has stopped reporting; ${printKept(list, timeMs)}` })
+  }
+  // A silent source without endpoints has been retired.
+  for (const list of fleet.sources.inForce) {
+    const present = presentEndpoints(list, timeMs)
+    if (present.length === 0) continue
+    noteIfStale(fleet.sources.get(listKey({ service: WHOLE_SITE, site: list.site, source: list.source })))
+    noteIfStale(list)
+    const held = present.filter(({ heldUntil }) => heldUntil !== undefined)
+    if (held.length === 0) continue
+    const span = printSpan(held[0]!.heldUntil! - timeMs)
+    const message = `suddenly lists less than half as many endpoints; keeping ${held.length} healthy ones for ${span}`
+    found.set(listKey(list), { author: list.author, message })
+  }
+  for (const [key, { reason, author }] of sources.failures) {
+    const list = fleet.sources.get(key)
+    // Other servers can read it.
+    const isFresh =
+      list?.staleAt !== undefined && list.staleAt > timeMs && list.source.includes(':') && !isOwn(list, parts)
+    if (!isFresh) found.set(key, { author, message: `failed: ${reason}; ${printKept(list, timeMs)}` })
+  }
+  for (const [key] of findOverflow([...found], LISTED_MAX, ([, { author }]) => author)) found.delete(key)
+  const failing = [...found].map(([subject, { message }]): FoundProblem => {
+    const [service, site, source] = subject.split('/')
+    const where = service === WHOLE_SITE ? `at ${site}` : `of ${service}/${site}`
+    return { level: 'warn', subject, message: `source ${source} ${where} ${message}` }
+  })
+  return new Map([
+    ['source_failing', failing],
+    ['server_lacks_endpoints', findLacking(parts)],
+  ])
+}
+
+const LISTED_MAX = 100
+
+function isOwn({ server }: SourceList, { fleet }: Parts): boolean {
+  return !fleet.peers.some(({ vantage, name }) => `${vantage}/${name}` === server)
+}
+
+function printKept(list: SourceList | undefined, timeMs: number): string {
+  return list === undefined
+    ? 'it has no list yet'
+    : `keeping its list of ${printSpan(Math.max(0, timeMs - list.at))} ago`
+}
+
+function findLacking({ fleet }: Parts): readonly FoundProblem[] {
+  const count = fleet.sources.endpointCount
+  return fleet.peers.flatMap(({ key, kind, isAlive, vantage, name }): FoundProblem[] => {
+    const heard = fleet.replicator.heard.get(key)
+    if (count === 0 || kind !== 'server' || !isAlive || heard === undefined || knowsSources(heard)) return []
+    const subject = `${vantage}/${name}`
+    const lacks = count === 1 ? '1 endpoint' : `${count} endpoints`
+    const message = `server ${subject} lacks ${lacks} from sources, because its release does not know them: upgrade it`
+    // Its parts are read a moment after its beat.
+    return [{ level: 'warn', subject, message, afterMs: 5000 }]
+  })
+}

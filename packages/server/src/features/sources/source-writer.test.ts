@@ -1,0 +1,254 @@
+import { appendFileSync, mkdirSync, rmSync, statSync } from 'node:fs'
+import { join } from 'node:path'
+import { SOURCE_LIMITS, SourceBook } from '@windrose/fleet'
+import { Verdict } from '@windrose/steering'
+import { CONFIG, openFixture, type ServerFixture } from '../../testing/server.ts'
+import { SourceJournal } from './source-journal.ts'
+import { findSourceProblems } from './source-problems.ts'
+
+let server: ServerFixture
+beforeEach(async () => {
+  server = await openFixture()
+})
+afterEach(() => server.close())
+
+const endpointsOf = (hosts) =>
+  hosts.map((host) => (typeof host === 'number' ? { address: `198.51.100.${host}` } : host))
+const list = (lists: Record<string, unknown[]>, more = {}) =>
+  server.sources.replace({
+    source: 'asg',
+    site: 'fra',
+    author: 'me',
+    lists: new Map(Object.entries(lists).map(([service, hosts]) => [service, endpointsOf(hosts)])),
+    ...more,
+  })
+const served = () =>
+  server.served.current.compiled.configuration.endpoints
+    .flatMap(({ endpoint: { source, id } }) => (source === undefined ? [] : id.replace('/fra/198.51.100.', ' ')))
+    .sort()
+const problemsAfter = (ms: number) =>
+  findSourceProblems({ ...server, now: () => Date.now() + ms })
+    .get('source_failing')
+    .map(({ message }) => message)
+
+test('a source replaces its own list, and leaves those of other sources alone', async () => {
+  await list({ plain: [1, 2] })
+  await list({ plain: [9] }, { source: 'other' })
+  expect(await list({ plain: [2, 3] })).toEqual({
+    added: ['plain/fra/198.51.100.3'],
+    removed: ['plain/fra/198.51.100.1'],
+    held: [],
+    refused: [],
+  })
+  expect(served()).toEqual(['plain 2', 'plain 3', 'plain 9'])
+})
+
+test('a list names the last version by another server that it follows', async () => {
+  const other = { service: 'plain', site: 'fra', source: 'asg', endpoints: endpointsOf([1]), at: 7, server: 'a/b' }
+  server.fleet.sources.merge([{ ...other, author: '', since: [5] }], 'received', Date.now())
+  for (const _repeat of [1, 2]) await list({ plain: [1] })
+  expect(server.fleet.sources.get('plain/fra/asg')).toMatchObject({ knewAt: 7, since: [5] })
+})
+
+const many = (count: number) => Array.from({ length: count }, (_, i) => ({ address: `10.0.${i >> 8}.${i & 255}` }))
+
+test.each([
+  [{ plain: [{ address: 'here' }] }, {}, 'invalid', 'expected an IP address'],
+  [{ plain: [{ address: '169.254.0.1' }] }, {}, 'invalid', 'link-local'],
+  [{ plain: [{ address: '::ffff:10.0.0.1' }] }, {}, 'invalid', 'mapped'],
+  [{ plain: [{ address: '10.0.0.1', weight: 65_536 }] }, {}, 'invalid', 'invalid weight'],
+  [{ plain: many(1001) }, {}, 'invalid', 'may have 1000'],
+  [{ plain: [1] }, { source: 'a/b' }, 'invalid', 'invalid source'],
+  [{ nobody: [1] }, {}, 'no_pool', 'no service "nobody"'],
+  [{ plain: [1] }, { site: 'iad' }, 'no_pool', 'add "iad: []"'],
+  [{}, { site: 'ams', isWhole: true }, 'no_pool', 'no site "ams"'],
+])('wrong listing %# is refused, and the last list stays', async (lists, more, kind, problem) => {
+  await list({ plain: [7] })
+  expect(await list(lists, more)).toEqual({ kind, problem: expect.stringContaining(problem) })
+  expect(served()).toEqual(['plain 7'])
+})
+
+test('a pool of CNAMEs or of another service takes no endpoints, but its old list can be emptied', async () => {
+  await list({ plain: [7], web: [8] })
+  server.writeConfig(
+    CONFIG.replace('fra: [192.0.2.3]', 'fra: { service: web }')
+      .replace('fra: [192.0.2.1, "2001:db8::1"]', 'fra: [{ cname: cdn.example.net }]')
+      .replace('"@": web, ', ''),
+  )
+  expect(await server.reloader.reload('api')).toMatchObject({ reloaded: true })
+  expect(served()).toEqual([])
+  for (const service of ['plain', 'web']) {
+    expect(await list({ [service]: [9] })).toMatchObject({ problem: `${service}/fra is not a pool of addresses` })
+    expect(await list({ [service]: [] })).toMatchObject({ removed: [expect.any(String)] })
+  }
+})
+
+describe('the limits that callers share', () => {
+  /** Lists of another server for services that this one lacks: they count, but cost no time. */
+  function receive(count, listOf) {
+    const usual = { site: 'fra', source: 'asg', endpoints: many(1), at: 1, server: 'a/b', author: 'me' }
+    const lists = Array.from({ length: count }, (_, i) => ({ service: `gone${i}`, ...usual, ...listOf(i) }))
+    server.fleet.sources.merge(lists, 'received', Date.now())
+  }
+
+  test.each([
+    ['endpoints of sources', SOURCE_LIMITS.allEndpoints / 1000, () => ({ endpoints: many(1000) })],
+    ['endpoints in plain/fra', 10, (i) => ({ service: 'plain', source: `file:${i}`, endpoints: many(1000) })],
+    ['sources', SOURCE_LIMITS.sources, (i) => ({ source: `s${i}` })],
+    ['octets in lists of endpoints', 100, () => ({ padding: 'a'.repeat(SOURCE_LIMITS.octets / 100) })],
+  ])('a caller with too many %s can renew and shrink, but only another one can add', async (what, count, listOf) => {
+    await list({ plain: [1, 2] })
+    receive(count, listOf)
+    expect(await list({ plain: [3] }, { source: 'new' })).toEqual({
+      kind: 'limit',
+      problem: expect.stringContaining(`too many ${what}: this caller would have`),
+    })
+    expect(await list({ plain: [1, 2] }, { forMs: 60_000 })).toMatchObject({ added: [] })
+    expect(await list({ plain: [1] })).toMatchObject({ removed: ['plain/fra/198.51.100.2'] })
+    expect(await list({ plain: [3] }, { source: 'new', author: 'other' })).toMatchObject({
+      added: [expect.any(String)],
+    })
+    receive(count, (i) => ({ ...listOf(i), endpoints: [], at: 2 }))
+    expect(await list({ plain: [4] }, { source: 'next' })).toMatchObject({ added: [expect.any(String)] })
+  })
+
+  test('a full pool stops neither the other lists of a site nor a source of the configuration', async () => {
+    receive(10, (i) => ({ service: 'plain', source: `file:${i}`, endpoints: many(1000) }))
+    expect(await list({ plain: [1], web: [2] }, { isWhole: true })).toMatchObject({
+      added: ['web/fra/198.51.100.2'],
+      refused: [{ service: 'plain' }],
+    })
+    expect(await list({ plain: [1] }, { isDeclared: true })).toMatchObject({ added: ['plain/fra/198.51.100.1'] })
+  })
+
+  test('the failures of one caller hide no failure of another', () => {
+    const fail = (source, author) => server.sources.fail({ service: 'plain', site: 'fra', source }, 'garbage', author)
+    for (let i = 0; i < 5000; i++) fail(i === 3000 ? 'real' : `s${i}`, i === 3000 ? 'quiet' : 'noisy')
+    expect(server.sources.failures.size).toBeLessThanOrEqual(2000)
+    expect(problemsAfter(0)).toHaveLength(100)
+    expect(problemsAfter(0)).toContainEqual(expect.stringContaining('source real of'))
+  })
+
+  test('the search for problems reads no source that has ended', () => {
+    receive(5000, (i) => ({ service: '*', source: `s${i}`, endpoints: [], at: Date.now(), staleAt: 1 }))
+    const reads = [jest.spyOn(server.fleet.sources, 'lists', 'get'), jest.spyOn(server.fleet.sources, 'get')]
+    expect(problemsAfter(0)).toEqual([])
+    for (const read of reads) expect(read).not.toHaveBeenCalled()
+  })
+})
+
+describe('a source that suddenly lists less than half', () => {
+  beforeEach(async () => {
+    await list({ web: [1, 2, 3, 4] })
+    for (const host of [1, 2, 3]) await server.report(`198.51.100.${host}`, Verdict.up)
+    await server.report('198.51.100.4', Verdict.down)
+  })
+
+  test('healthy endpoints stay for one grace period, however often the source repeats itself', async () => {
+    const { held } = await list({ web: [1] })
+    expect(served()).toEqual(['web 1', 'web 2', 'web 3'])
+    expect(problemsAfter(0)).toEqual([
+      expect.stringMatching(/^source asg of web\/fra suddenly lists less .* keeping 2 healthy/),
+    ])
+    expect(await list({ web: [1] })).toMatchObject({ held, removed: [] })
+    server.fleet.sources.passTime(held[0].until)
+    await server.served.joined()
+    expect(served()).toEqual(['web 1'])
+    expect(problemsAfter(301_000)).toEqual([])
+  })
+
+  test('the grace period ends when the source recovers', async () => {
+    await list({ web: [] })
+    expect(served()).toHaveLength(3)
+    await list({ web: [1, 5] })
+    expect(served()).toEqual(['web 1', 'web 5'])
+  })
+
+  test('half of a list goes at once, and so does a forced change', async () => {
+    await list({ web: [1, 2] })
+    expect(served()).toEqual(['web 1', 'web 2'])
+    await list({ web: [] }, { isForced: true })
+    expect(served()).toEqual([])
+  })
+
+  test('of a source with all lists of a site, all endpoints count together', async () => {
+    await list({ web: [1, 2, 3, 4], plain: [5] }, { isWhole: true })
+    await list({ web: [1, 2, 3, 4] }, { isWhole: true })
+    expect(served()).toEqual(['web 1', 'web 2', 'web 3', 'web 4'])
+    await list({}, { isWhole: true })
+    expect(served()).toEqual(['web 1', 'web 2', 'web 3'])
+  })
+})
+
+test('a whole listing writes only what has changed, and one wrong list keeps its last endpoints', async () => {
+  await list({ web: [1], plain: [2] }, { isWhole: true })
+  const before = server.fleet.sources.get('web/fra/asg')
+  const effect = await list({ web: [1], plain: [{ address: 'x' }], nobody: [3] }, { isWhole: true })
+  expect(effect.refused.map(({ service }) => service)).toEqual(['plain', 'nobody'])
+  expect(server.fleet.sources.get('web/fra/asg')).toBe(before)
+  expect(served()).toEqual(['plain 2', 'web 1'])
+})
+
+test('a silent or failing source keeps its list, with its age as a problem', async () => {
+  await list({ plain: [1] }, { isWhole: true, staleAfterMs: 180_000 })
+  expect(problemsAfter(0)).toEqual([])
+  expect(problemsAfter(600_000)).toEqual([
+    expect.stringMatching(/^source asg at fra has stopped reporting; keeping its list of 1\d min ago/),
+  ])
+  server.sources.fail({ service: 'plain', site: 'fra', source: 'asg' }, 'line 3 is wrong')
+  expect(problemsAfter(0)).toEqual([
+    expect.stringContaining('of plain/fra failed: line 3 is wrong; keeping its list of'),
+  ])
+  expect(served()).toEqual(['plain 1'])
+  await list({ plain: [1] })
+  expect(problemsAfter(0)).toEqual([])
+})
+
+describe('the lists on disk', () => {
+  const reopen = () => {
+    const book = new SourceBook()
+    return { book, journal: new SourceJournal(server.directory, book, server.log, Date.now) }
+  }
+  const file = () => join(server.directory, 'sources.jsonl')
+
+  test('the next process finds every answered change, also behind a line that a crash cut short', async () => {
+    await list({ plain: [1, 2] })
+    await list({ plain: [2, 3] })
+    appendFileSync(file(), '{"service":"pl')
+    expect(reopen().book.current.map(({ address }) => address)).toEqual(['198.51.100.2', '198.51.100.3'])
+  })
+
+  test('a process that takes over finds what the old one took meanwhile', async () => {
+    const { book, journal } = reopen()
+    await list({ plain: [1] })
+    journal.own()
+    journal.leave()
+    expect(book.endpointCount).toBe(1)
+  })
+
+  test('the file does not grow without end', async () => {
+    for (let i = 0; i < 100; i++) await list({ plain: many(1000) })
+    expect(statSync(file()).size).toBeLessThan(1_200_000)
+  })
+
+  test('a file that cannot be written is a failure until it is repaired', () => {
+    const { book, journal } = reopen()
+    journal.own()
+    mkdirSync(file())
+    const made = {
+      service: 'a',
+      site: 'b',
+      source: 'c',
+      endpoints: [{ address: '::1' }],
+      at: 1,
+      server: '',
+      author: '',
+    }
+    book.merge([made], 'taken', 1)
+    expect(journal.failure).toContain('not written')
+    rmSync(file(), { recursive: true })
+    journal.repair()
+    journal.leave()
+    expect([journal.failure, reopen().book.lists]).toEqual([undefined, [made]])
+  })
+})

@@ -1,0 +1,134 @@
+import type { EndpointBody, SiteBody, StatusBody } from '@windrose/api'
+import type { Configuration } from '@windrose/config'
+import { createReporter, type EndpointReport } from '@windrose/fleet'
+import { cellStability, cellVerdict, DRAINED, FORCED, Verdict } from '@windrose/steering'
+import { printTime } from '../../control/print-values.ts'
+import { VERDICT_WORDS, type VerdictWord } from '../../core/transition-log.ts'
+import type { RunningParts } from '../../running-parts.ts'
+
+/** Selects the endpoints of a status; by default all. */
+export interface EndpointChoice {
+  readonly service?: string | undefined
+  readonly verdict?: VerdictWord | undefined
+  /** If there are more, endpoints that are not up come first. */
+  readonly limit?: number
+  /** The id of an endpoint that also comes first. */
+  readonly wanted?: string | undefined
+}
+
+/** The present state of the selected endpoints. Each one is computed only when it is read. */
+export function listEndpoints(
+  { fleet, served }: Pick<RunningParts, 'fleet' | 'served'>,
+  { service, verdict, limit = Number.POSITIVE_INFINITY, wanted: id }: EndpointChoice,
+): { readonly listed: Iterable<EndpointBody>; readonly leftOut: number } {
+  const { configuration } = served.current.compiled
+  const { endpoints, table } = fleet.watched
+  const { cells } = table.health
+  const serviceIndex = configuration.services.findIndex(({ name }) => name === service)
+  const wanted = verdict === undefined ? -1 : VERDICT_WORDS.indexOf(verdict)
+  const up: number[] = []
+  const others: number[] = []
+  let matching = 0
+  // There may be a hundred thousand endpoints: compute only those that are listed.
+  for (let index = 0; index < endpoints.length; index++) {
+    const present = cellVerdict(cells[index]!)
+    if (wanted >= 0 && present !== wanted) continue
+    if (service !== undefined && configuration.endpoints[index]!.service !== serviceIndex) continue
+    matching++
+    const same = present === Verdict.up && endpoints[index]!.id !== id ? up : others
+    if (same.length < limit) same.push(index)
+  }
+  const chosen = [...others, ...up].slice(0, limit)
+  if (matching <= limit) chosen.sort((a, b) => a - b)
+  const report = createReporter(fleet)
+  return {
+    listed: (function* () {
+      for (const index of chosen) yield endpointBody(configuration, index, report(endpoints[index]!))
+    })(),
+    leftOut: matching - chosen.length,
+  }
+}
+
+function endpointBody(
+  { endpoints, services, sites }: Configuration,
+  index: number,
+  report: EndpointReport,
+): EndpointBody {
+  const { endpoint, service, site, checkAddress } = endpoints[index]!
+  const { verdict, checks, cell, override, reason, latencyMs = null, disagreeing } = report
+  const isForced = (cell & FORCED) !== 0
+  const since = isForced ? override?.createdAt : report.since
+  const stability = cellStability(cell)
+  return {
+    id: endpoint.id,
+    service: services[service]!.name,
+    site: sites[site]!.name,
+    target: endpoint.label,
+    ...(checkAddress === undefined ? {} : { checkAddress }),
+    ...(endpoint.source === undefined ? {} : { source: endpoint.source }),
+    weight: endpoint.weight,
+    verdict: wordFor(verdict),
+    checks: wordFor(checks),
+    flags: [
+      ...(report.isDrained ? (['drained'] as const) : []),
+      ...(isForced ? (['forced'] as const) : []),
+      ...(report.isDegraded ? (['degraded'] as const) : []),
+    ],
+    since: since === undefined ? null : printTime(since),
+    reason,
+    latencyMs,
+    disagreeing: disagreeing.map((one) => ({ ...one, verdict: wordFor(one.verdict) })),
+    stabilitySeconds: Number.isFinite(stability) ? stability : null,
+    override: override?.id ?? null,
+  }
+}
+
+type EndpointCounts = SiteBody['endpoints']
+
+/** Counts the endpoints of each service or site. `cells` are those of the health table. */
+export function countEndpoints(
+  { endpoints, ...configuration }: Configuration,
+  cells: Uint32Array,
+  by: 'service' | 'site',
+): readonly EndpointCounts[] {
+  const counts = configuration[`${by}s`].map(() => ({ total: 0, up: 0, flapping: 0, unknown: 0, down: 0, drained: 0 }))
+  const groups = groupsOf(endpoints, by)
+  for (let row = 0; row < groups.length; row++) {
+    const cell = cells[row]!
+    const count = counts[groups[row]!]!
+    count.total++
+    count[wordFor(cellVerdict(cell))]++
+    if ((cell & DRAINED) !== 0) count.drained++
+  }
+  return counts
+}
+
+/**
+ * The number of each endpoint's service or site. It is kept, because reading it from a hundred thousand objects takes several times
+ * as long as counting them.
+ */
+function groupsOf(endpoints: Configuration['endpoints'], by: 'service' | 'site'): Uint32Array {
+  const groups = GROUPS[by].get(endpoints) ?? Uint32Array.from(endpoints, (endpoint) => endpoint[by])
+  GROUPS[by].set(endpoints, groups)
+  return groups
+}
+
+const GROUPS = {
+  service: new WeakMap<Configuration['endpoints'], Uint32Array>(),
+  site: new WeakMap<Configuration['endpoints'], Uint32Array>(),
+}
+
+/** `cells` are those of the health table. */
+export function serviceBodies(configuration: Configuration, cells: Uint32Array): StatusBody['services'] {
+  const counts = countEndpoints(configuration, cells, 'service')
+  return configuration.services.map(({ name, ttl, steps }, index) => ({
+    name,
+    ttl,
+    policy: steps.map(({ kind }) => kind),
+    endpoints: counts[index]!,
+  }))
+}
+
+function wordFor(verdict: Verdict): VerdictWord {
+  return VERDICT_WORDS[verdict]!
+}

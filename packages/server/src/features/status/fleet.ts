@@ -1,0 +1,118 @@
+import type { KnownAgentBody, KnownServerBody, StatusBody } from '@windrose/api'
+import { hasSameSettings } from '@windrose/config'
+import { foreseeLosses, type Peer, sourcesDiffer } from '@windrose/fleet'
+import { isUpState, TargetState } from '@windrose/health'
+import { printTime } from '../../control/print-values.ts'
+import type { RunningParts } from '../../running-parts.ts'
+import { BUILD } from '../../version.ts'
+import { dashboardOf, openDashboardUrl } from '../notices/dashboard-url.ts'
+
+export function problemBodies({ fleet }: Pick<RunningParts, 'fleet'>): StatusBody['problems'] {
+  return fleet.problems.all.map((problem) => ({ ...problem, since: printTime(problem.since) }))
+}
+
+/** What users would miss without each site, and without all stores, when servers use only their own checks. */
+export function lossBodies({
+  fleet,
+  self,
+  stores,
+}: Pick<RunningParts, 'fleet' | 'self' | 'stores'>): StatusBody['losses'] {
+  const { watched, peers } = fleet
+  const sites = foreseeLosses(fleet, self).map(({ site, ...loss }) => ({ of: site, ...loss }))
+  if (stores.length === 0) return sites
+  const hasOthers = peers.some(({ kind, isAlive }) => kind === 'server' && isAlive)
+  const canSee = watched.targets.length === 0 || fleet.prober.states(watched.list).some(isUpState)
+  return [
+    ...sites,
+    { of: 'all stores', missing: canSee ? [] : ['this server sees no endpoint up with its own checks'] },
+    ...(hasOthers ? [] : [{ of: 'this server', missing: ['no other name server shares its stores'] }]),
+  ]
+}
+
+export function storeBodies({ stores }: Pick<RunningParts, 'stores'>): StatusBody['stores'] {
+  return stores.map(({ label, link }) => ({
+    store: label,
+    up: link.up,
+    since: printTime(link.since),
+    reason: link.reason,
+  }))
+}
+
+/** This server first, then the others by name. */
+export function serverBodies({
+  fleet,
+  self,
+  served,
+  queryRates,
+}: Pick<RunningParts, 'fleet' | 'self' | 'served' | 'queryRates'>): readonly KnownServerBody[] {
+  const { revision } = fleet.watched.configuration
+  // Hashing all verdicts takes time: do it only if there is another server.
+  let digest: string | undefined
+  const answersAlike = ({ body }: Peer): boolean => {
+    if (!hasSameSettings(body, fleet.watched.configuration)) return false
+    digest ??= fleet.digest
+    return body.digest === digest && !sourcesDiffer(fleet.sourceDigest, body.sources)
+  }
+  const own: KnownServerBody = {
+    ...self,
+    state: fleet.prober.isCut ? 'cut off' : 'voting',
+    ...BUILD,
+    heardSecondsAgo: null,
+    ...findDissent(fleet, fleet.prober.states(fleet.watched.list)),
+    revision,
+    answersAlike: true,
+    queriesPerSecond: queryRates.read(),
+    dashboard: openDashboardUrl(served.current.compiled.configuration.control),
+  }
+  const others = byName(fleet.peers, 'server').map((peer) => ({
+    ...peerBody(fleet, peer),
+    revision: peer.body.revision,
+    answersAlike: peer.isAlive ? answersAlike(peer) : null,
+    queriesPerSecond: (peer.isAlive ? peer.body.queries : undefined) ?? null,
+    dashboard: dashboardOf(fleet, peer.key),
+  }))
+  return [own, ...others]
+}
+
+export function agentBodies({ fleet }: Pick<RunningParts, 'fleet'>): readonly KnownAgentBody[] {
+  return byName(fleet.peers, 'agent').map((peer) => ({
+    ...peerBody(fleet, peer),
+    targets: peer.states.reduce((sum, state) => sum + (state === TargetState.none ? 0 : 1), 0),
+    skipped: peer.body.skipped ?? null,
+  }))
+}
+
+export function peerState({ isAlive, body }: Peer): KnownAgentBody['state'] {
+  if (!isAlive) return 'silent'
+  return body.cut ? 'cut off' : 'voting'
+}
+
+function byName(peers: readonly Peer[], kind: Peer['kind']): readonly Peer[] {
+  return peers.filter((peer) => peer.kind === kind).sort((a, b) => (a.key < b.key ? -1 : 1))
+}
+
+function peerBody(fleet: RunningParts['fleet'], peer: Peer): Omit<KnownAgentBody, 'targets' | 'skipped'> {
+  const { vantage, name, body, ageMs, states } = peer
+  const heardSecondsAgo = Number.isFinite(ageMs) ? Math.round(ageMs / 100) / 10 : null
+  const state = peerState(peer)
+  const dissent = findDissent(fleet, state === 'voting' ? states : NO_STATES)
+  return { vantage, name, state, version: body.version, commit: body.commit, heardSecondsAgo, ...dissent }
+}
+
+const NO_STATES = new Uint8Array()
+
+/** The endpoints with a check whose result differs from the common one. */
+function findDissent(
+  { watched: { endpointsOf }, votes }: RunningParts['fleet'],
+  states: Uint8Array,
+): Pick<KnownAgentBody, 'disagreesOn' | 'disagreesOnMore'> {
+  const endpoints = new Set<string>()
+  for (const [i, state] of states.entries()) {
+    if (state === TargetState.none || isUpState(state) === isUpState(votes.global[i]!)) continue
+    for (const { id } of endpointsOf[i]!) endpoints.add(id)
+  }
+  const disagreesOn = [...endpoints].slice(0, DISSENT_SHOWN)
+  return { disagreesOn, disagreesOnMore: endpoints.size - disagreesOn.length }
+}
+
+const DISSENT_SHOWN = 5

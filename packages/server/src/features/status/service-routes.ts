@@ -1,0 +1,158 @@
+import { setImmediate } from 'node:timers/promises'
+import type { FoundBody, ServiceBody, ServicesBody } from '@windrose/api'
+import { createReporter, type Watched } from '@windrose/fleet'
+import { namesByService, steeredNames } from '@windrose/snapshot'
+import { cellVerdict, DRAINED, Verdict } from '@windrose/steering'
+import type { FastifyInstance } from 'fastify'
+import { addRoute } from '../../control/add-route.ts'
+import { ApiError } from '../../control/api-error.ts'
+import { VERDICT_WORDS } from '../../core/transition-log.ts'
+import type { RunningParts } from '../../running-parts.ts'
+import { listEndpoints } from './endpoints.ts'
+
+type Parts = Pick<RunningParts, 'served' | 'fleet' | 'beatLog' | 'answerRates'>
+
+/** Routes for one service in detail, for the list of services, and for the search. */
+export function addServiceRoutes(server: FastifyInstance, parts: Parts): void {
+  server.get('/api/v1/services', async (): Promise<ServicesBody> => listServices(parts))
+  addRoute(server, 'GET /api/v1/services/{service}', async (asked) => describeService(parts, asked))
+  addRoute(server, 'GET /api/v1/find', async ({ text }) => find(parts, text.toLowerCase()))
+}
+
+const SERVICES_SHOWN = 100
+const NAMES_SHOWN = 20
+const ENDPOINTS_SHOWN = 100
+
+/** Lists all services in a single pass over names and endpoints, because there may be many. */
+function listServices(parts: Parts): ServicesBody {
+  const { served, answerRates } = parts
+  const { configuration, zones } = served.current.compiled
+  const names = namesByService(zones, configuration.services.length, NAMES_SHOWN)
+  const sites = sitesByService(parts)
+  const lost = sites.map(severity)
+  const order = configuration.services.map(({ index }) => index).sort((a, b) => lost[b]! - lost[a]! || a - b)
+  return {
+    services: order.slice(0, SERVICES_SHOWN).map((index) => ({
+      service: configuration.services[index]!.name,
+      ...names[index]!,
+      sites: sites[index]!,
+      answersPerSecond: sumLast(
+        sites[index]!.map(({ site }) => answerRates.of(configuration.services[index]!.name, site)),
+      ),
+    })),
+    servicesLeftOut: Math.max(0, order.length - SERVICES_SHOWN),
+  }
+}
+
+/** The share of a service's endpoints that are not up; 2 if none is up and some are down. */
+function severity(pools: ServicesBody['services'][number]['sites']): number {
+  const sum = (key: 'endpoints' | 'up' | 'down'): number => pools.reduce((all, pool) => all + pool[key], 0)
+  if (sum('up') === 0 && sum('down') > 0) return 2
+  return (sum('endpoints') - sum('up')) / Math.max(1, sum('endpoints'))
+}
+
+/** The rates of the last minute together; null before the first minute is over. */
+function sumLast(rates: readonly (readonly number[])[]): number | null {
+  return rates.reduce<number | null>(
+    (sum, minutes) => (minutes.length === 0 ? sum : (sum ?? 0) + minutes.at(-1)!),
+    null,
+  )
+}
+
+/** The sites of each service, with the number of their endpoints. */
+function sitesByService({ served, fleet }: Parts): readonly ServicesBody['services'][number]['sites'][] {
+  const { services, sites, endpoints } = served.current.compiled.configuration
+  const { cells } = fleet.watched.table.health
+  const pools = services.map(() => new Map<number, { site: string; endpoints: number; up: number; down: number }>())
+  for (const { endpoint, service, site } of endpoints) {
+    const cell = cells[endpoint.index]!
+    const pool = pools[service]!.get(site) ?? { site: sites[site]!.name, endpoints: 0, up: 0, down: 0 }
+    pools[service]!.set(site, pool)
+    pool.endpoints++
+    if (cellVerdict(cell) === Verdict.up && (cell & DRAINED) === 0) pool.up++
+    if (cellVerdict(cell) === Verdict.down) pool.down++
+  }
+  return pools.map((pool) => [...pool.values()])
+}
+
+function describeService(
+  parts: Parts,
+  { service: name, endpoint: wanted }: { readonly service: string; readonly endpoint?: string | undefined },
+): ServiceBody {
+  const { served, fleet, beatLog, answerRates } = parts
+  const { configuration, zones } = served.current.compiled
+  const index = configuration.services.findIndex((service) => service.name === name)
+  const service = configuration.services[index]
+  if (service === undefined) throw new ApiError(404, `no service "${name.slice(0, 100)}"`)
+  const { listed, leftOut } = listEndpoints(parts, { service: name, limit: ENDPOINTS_SHOWN, wanted })
+  const shown = new Map([...listed].map((endpoint) => [endpoint.id, endpoint]))
+  const watched = new Map(fleet.watched.endpoints.filter(({ id }) => shown.has(id)).map((one) => [one.id, one]))
+  const report = createReporter(fleet)
+  const endpoints = [...shown.values()].map((endpoint) => {
+    const own = watched.get(endpoint.id)!
+    const seen = report(own)
+      .seen()
+      .map(({ verdict, latencyMs = null, ...sight }) => ({
+        ...sight,
+        verdict: VERDICT_WORDS[verdict]!,
+        latencyMs,
+        beats: beatLog.of(sight.vantage, sight.name, own),
+      }))
+    return { ...endpoint, seen }
+  })
+  return {
+    service: name,
+    ...namesByService(zones, configuration.services.length, NAMES_SHOWN)[index]!,
+    sites: sitesByService(parts)[index]!.map((one) => ({ ...one, answersPerSecond: answerRates.of(name, one.site) })),
+    answers: Number.isFinite(service.answers) ? service.answers : null,
+    checks: checksOf(fleet.watched, watched.values()),
+    endpoints,
+    endpointsLeftOut: leftOut,
+  }
+}
+
+function checksOf({ targets }: Watched, endpoints: Iterable<Watched['endpoints'][number]>): ServiceBody['checks'] {
+  const positions = [...endpoints].flatMap((endpoint) => [...endpoint.positions.values()])
+  const checks = new Map(positions.map((position) => [targets[position]!.check.name, targets[position]!.check]))
+  return [...checks.values()].map(({ name, type, intervalMs, fall, rise }) => ({
+    ...{ name, type, fall, rise },
+    intervalSeconds: intervalMs / 1000,
+  }))
+}
+
+const FOUND_SHOWN = 10
+
+/** Finds names that contain the text, which is in lower case. */
+async function find({ served, fleet }: Parts, text: string): Promise<FoundBody> {
+  const { configuration, zones } = served.current.compiled
+  const { sites, services, endpoints } = configuration
+  const { cells } = fleet.watched.table.health
+  const fits = ({ name }: { readonly name: string }): boolean => name.toLowerCase().includes(text)
+  // Built-in names, such as whoami and ACME challenges, belong to no configured service.
+  const names = await take(steeredNames(zones), (one) => one.service < services.length && fits(one))
+  return {
+    sites: (await take(sites, ({ name, title = '' }) => fits({ name: `${name} ${title}` }))).map(({ name }) => name),
+    services: (await take(services, fits)).map(({ name }) => name),
+    names: names.map(({ name, service }) => ({ name, service: services[service]!.name })),
+    endpoints: (await take(endpoints, ({ endpoint }) => fits({ name: endpoint.label }))).map(({ endpoint }) => ({
+      id: endpoint.id,
+      verdict: VERDICT_WORDS[cellVerdict(cells[endpoint.index]!)]!,
+    })),
+  }
+}
+
+/** The first matches. There may be a hundred thousand candidates, so other work can run in between. */
+async function take<T>(all: Iterable<T>, fits: (one: T) => boolean): Promise<readonly T[]> {
+  const found: T[] = []
+  let end = performance.now() + PIECE_MS
+  for (const one of all) {
+    if (fits(one)) found.push(one)
+    if (found.length === FOUND_SHOWN) break
+    if (performance.now() < end) continue
+    await setImmediate()
+    end = performance.now() + PIECE_MS
+  }
+  return found
+}
+
+const PIECE_MS = 5

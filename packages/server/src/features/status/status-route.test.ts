@@ -1,0 +1,51 @@
+import type { StatusBody } from '@windrose/api'
+import { Verdict } from '@windrose/steering'
+import { openApi, type TestApi } from '../../testing/control-api.ts'
+import { openFixture, type ServerFixture } from '../../testing/server.ts'
+import { listEndpoints } from './endpoints.ts'
+
+let server: ServerFixture
+let api: TestApi
+beforeEach(async () => {
+  server = await openFixture()
+  api = await openApi(server)
+})
+afterEach(async () => {
+  await api.close()
+  await server.close()
+})
+
+const targets = async (query: string): Promise<readonly string[]> =>
+  ((await api.get(`/api/v1/status${query}`)).json() as StatusBody).endpoints.map(({ target }) => target)
+
+test('the status lists all endpoints, those of a service, those with a verdict, or none', async () => {
+  await server.report('192.0.2.1', Verdict.up)
+  const all = await targets('')
+  expect(all).toHaveLength(5)
+  expect(await targets('?service=plain')).toEqual(['192.0.2.3', '192.0.2.4'])
+  expect(await targets('?service=web&verdict=up')).toEqual(['192.0.2.1'])
+  expect(await targets('?endpoints=off')).toEqual([])
+})
+
+test('if there are too many endpoints to list, those that are not up come first, and the rest are counted', async () => {
+  for (const address of ['192.0.2.1', '192.0.2.2', '192.0.2.3']) await server.report(address, Verdict.up)
+  const { listed, leftOut } = listEndpoints(server, { limit: 3 })
+  expect([...listed].map(({ target }) => target)).toEqual(['2001:db8::1', '192.0.2.1', '192.0.2.2'])
+  expect(leftOut).toBe(2)
+})
+
+test('the status of a service counts its endpoints even if none is listed', async () => {
+  const { services } = (await api.get('/api/v1/status?endpoints=off')).json() as StatusBody
+  expect(services.map(({ name, endpoints }) => [name, endpoints.total])).toEqual([
+    ['web', 3],
+    ['plain', 2],
+  ])
+})
+
+test('the status of an unknown service is refused with an explanation', async () => {
+  expect((await api.get('/api/v1/status?service=nope')).json()).toMatchObject({
+    status: 404,
+    detail: 'no service "nope"',
+  })
+  expect((await api.get('/api/v1/status?verdict=dead')).statusCode).toBe(400)
+})

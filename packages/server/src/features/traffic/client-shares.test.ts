@@ -1,0 +1,87 @@
+import { Verdict } from '@windrose/steering'
+import { type CountedClients, presentState } from '@windrose/what-if'
+import { CONFIG, openFixture, type ServerFixture } from '../../testing/server.ts'
+import { ClientShares } from './client-shares.ts'
+
+/** `outer` sends the clients of fra to `hall`. */
+const NESTED = `services:
+  hall:
+    policy: [{ failover: [fra, iad] }]
+    checks: [tcp]
+    pools: { fra: [192.0.2.11], iad: [192.0.2.12] }
+  outer:
+    policy: [{ failover: [fra, sin] }]
+    pools: { fra: { service: hall }, sin: [192.0.2.14] }`
+
+let server: ServerFixture
+beforeAll(async () => {
+  server = await openFixture(CONFIG.replace('services:', NESTED))
+})
+afterAll(() => server.close())
+
+test.each([
+  [{}, ['hall', 'web', 'plain']],
+  [{ only: 'service' }, ['web']],
+] as const)('the preview of a drain with %j moves the clients of %j', async (scope, services) => {
+  const { served, fleet, whatIf } = server
+  const present = presentState(served.current, fleet, 1_800_000_000_000)
+  const asked = { service: 'web', type: 'A', drain: 'fra', ...scope } as const
+  const { moved } = (await whatIf.run({ kind: 'clients', present, asked })) as CountedClients
+  expect(moved.filter(({ weighted }) => weighted.moved > 0).map(({ service }) => service)).toEqual(services)
+})
+
+test('the clients of each service are computed from its own part of the state, with the same result as from all of it', async () => {
+  const { served, fleet, whatIf } = server
+  for (const address of ['192.0.2.2', '192.0.2.12']) await server.report(address, Verdict.up)
+  for (const address of ['192.0.2.1', '2001:db8::1', '192.0.2.11']) await server.report(address, Verdict.down)
+  const now = () => 1_800_000_000_000
+  const endpoints: number[] = []
+  const run: typeof whatIf.run = async (task) => {
+    if ('present' in task) {
+      endpoints.push(new Set(task.present.compiled.configuration.endpoints.map(({ endpoint }) => endpoint)).size)
+    }
+    return whatIf.run(task)
+  }
+  const shares = new ClientShares({ served, fleet, whatIf: { run }, traffic: server.traffic, now })
+  const { services } = served.current.compiled.configuration
+  for (const { name: service } of services) {
+    const asked = { service, type: 'A' } as const
+    const present = presentState(served.current, fleet, now())
+    const { body } = (await whatIf.run({ kind: 'clients', present, asked })) as CountedClients
+    expect(body).toMatchObject({ service, moved: service === 'plain' ? 0 : 1 })
+    expect(await shares.of(asked)).toEqual({ ...body, loads: [] })
+  }
+  expect(endpoints).toEqual([2, 3, 3, 2])
+})
+
+test('shares are weighted by population until the service has queries, and follow the queries twice a minute', async () => {
+  const { served, fleet, whatIf } = server
+  let [time, queries] = [1_800_000_000_000, 0]
+  const traffic = { byClass: () => (queries === 0 ? undefined : { queries, counts: Float64Array.of(queries) }) }
+  const shares = new ClientShares({ served, fleet, whatIf, traffic, now: () => time })
+  const ask = () => shares.of({ service: 'hall', type: 'A' })
+  expect(await ask()).toMatchObject({ weighted: { by: 'population' } })
+  queries = 500
+  expect(await ask()).toMatchObject({ weighted: { by: 'queries', units: expect.closeTo(500) } })
+  queries = 900
+  expect(await ask()).toMatchObject({ weighted: { units: expect.closeTo(500) } })
+  time += 30_000
+  expect(await ask()).toMatchObject({ weighted: { units: expect.closeTo(900) } })
+  queries = 0
+  expect(await ask()).toMatchObject({ weighted: { by: 'population' } })
+})
+
+test('only the newest 128 results are kept, and a drain without loads is computed for its service alone', async () => {
+  const { served, fleet, traffic } = server
+  const tasks = []
+  const run = async (task) => tasks.push(task) && { body: {}, counted: [], moved: [] }
+  const shares = new ClientShares({ served, fleet, whatIf: { run }, traffic, now: () => 0 })
+  const ask = (i) =>
+    shares.of({ service: 'web', type: i % 2 ? 'A' : 'AAAA', drain: `fra=${1 + (i >> 1)}%` }, undefined, false)
+  for (let i = 0; i <= 128; i++) await ask(i)
+  await ask(1)
+  expect(tasks).toHaveLength(129)
+  await ask(0)
+  expect(tasks).toHaveLength(130)
+  expect(tasks[0].present.measured).toBeUndefined()
+})

@@ -1,0 +1,81 @@
+import { CLASS_COUNTS_MAX, type SharedClasses } from './class-counts.ts'
+import type { Counts, SharedTally } from './tally.ts'
+import { bySpan, KEYS_OPEN, LISTS, type SavedLedger, SPANS, type Span, type Steps } from './time-series.ts'
+
+/** What a server tells the others of its queries. Times are in epoch milliseconds. */
+export interface Report {
+  readonly at: number
+  /** When the server counted its first query. */
+  readonly firstAt: number
+  readonly spans: Readonly<
+    Record<Span, { readonly series: Steps; readonly since: number; readonly lists: SharedTally }>
+  >
+  readonly classes: readonly SharedClasses[]
+}
+
+/** Reads what another process or release wrote. Whatever is malformed or beyond a limit is left out. */
+export function readReport(body: unknown): Report | undefined {
+  const { at, firstAt, spans, classes } = fieldsOf(body)
+  if (!isAmount(at) || !isAmount(firstAt)) return undefined
+  const readSpan = (span: Span): Report['spans'][Span] => {
+    const { series, since, lists } = fieldsOf(fieldsOf(spans)[span])
+    return { series: readSteps(series, span), since: isAmount(since) ? since : at, lists: readTally(lists) }
+  }
+  return { at, firstAt, spans: bySpan(readSpan), classes: readClasses(classes) }
+}
+
+export function readLedger(body: unknown): SavedLedger {
+  return bySpan((span) => {
+    const { series, lists } = fieldsOf(fieldsOf(body)[span])
+    return { series: readSteps(series, span), lists: readSteps(lists, span) }
+  })
+}
+
+export function readClasses(body: unknown): readonly SharedClasses[] {
+  return listOf(body, CLASS_COUNTS_MAX).flatMap((one) => {
+    const { service, map, classes } = fieldsOf(one)
+    if (!isKey(service) || !isKey(map)) return []
+    const counts = pairsOf(classes, CLASS_COUNTS_MAX).filter(
+      (pair): pair is [number, number] => Number.isInteger(pair[0]) && isAmount(pair[0]) && isAmount(pair[1]),
+    )
+    return { service, map, classes: counts }
+  })
+}
+
+function readSteps(body: unknown, span: Span): Steps {
+  const { ms, stepMs } = SPANS[span]
+  return pairsOf(body, 2 * (ms / stepMs)).flatMap(([at, tally]) =>
+    isAmount(at) ? [[at, readTally(tally)] as const] : [],
+  )
+}
+
+function readTally(body: unknown): SharedTally {
+  const fields = fieldsOf(body)
+  const lists = [...LISTS, 'sites'].filter((list) => list in fields)
+  return Object.fromEntries(lists.map((list) => [list, readCounts(fields[list])]))
+}
+
+function readCounts(body: unknown): Counts {
+  return pairsOf(body, KEYS_OPEN).filter((pair): pair is [string, number] => isKey(pair[0]) && isAmount(pair[1]))
+}
+
+function fieldsOf(body: unknown): Readonly<Record<string, unknown>> {
+  return typeof body === 'object' && body !== null ? (body as Record<string, unknown>) : {}
+}
+
+function listOf(body: unknown, max: number): readonly unknown[] {
+  return Array.isArray(body) ? body.slice(0, max) : []
+}
+
+export function pairsOf(body: unknown, max: number): (readonly unknown[])[] {
+  return listOf(body, max).filter((pair): pair is unknown[] => Array.isArray(pair) && pair.length === 2)
+}
+
+export function isAmount(value: unknown): value is number {
+  return typeof value === 'number' && value >= 0 && value <= Number.MAX_SAFE_INTEGER
+}
+
+/** The longest key is a name of 255 octets, each escaped. */
+function isKey(value: unknown): value is string {
+  return typeof value === 'string' && value.length <= 1024
+}

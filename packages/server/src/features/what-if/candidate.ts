@@ -1,0 +1,106 @@
+import { realpathSync } from 'node:fs'
+import { readFile, stat } from 'node:fs/promises'
+import { basename, dirname, isAbsolute, resolve, sep } from 'node:path'
+import { readRevisionFiles, withRevisionUnpacked } from '@windrose/config'
+import type { Problem } from '@windrose/dns'
+import type { Compiled, ConfigurationFiles } from '@windrose/snapshot'
+import { decodeText } from '@windrose/system'
+import type { Caller } from '../../control/access/caller.ts'
+import { ApiError } from '../../control/api-error.ts'
+
+/** Another configuration that a caller wants to try. */
+export interface Candidate {
+  readonly files: ConfigurationFiles
+  /** Removes from a problem the text that this caller may not see. Its position stays. */
+  readonly conceal: (problem: Problem) => Problem
+}
+
+/**
+ * Decides whose files are read for a plan, simulation or replay. Throws an ApiError if the caller may not name this path.
+ *
+ *   sent texts   any role      nothing is read from the disk; errors quote what was sent
+ *   a path       administer    anywhere; errors quote it if it is named like YAML, but never the state directory
+ *                other roles   in the folder of the configuration; errors quote nothing
+ */
+export function admitCandidate(
+  config: string,
+  sent: Readonly<Record<string, string>> | undefined,
+  caller: Caller | undefined,
+  { configuration, contents }: Pick<Compiled, 'configuration' | 'contents'>,
+): Candidate {
+  const folder = dirname(resolve(configuration.file))
+  if (sent !== undefined) {
+    const own = new Map(Object.entries(sent).map(([path, text]) => [resolve(folder, path), ENCODER.encode(text)]))
+    // The results of patterns are among the contents, and would hide a new file.
+    const inForce = [...withRevisionUnpacked(contents, configuration.file)].filter(([path]) => !path.includes('*'))
+    const sandbox = { databases: configuration.geo.databases }
+    const files = { file: resolve(folder, config), contents: new Map([...inForce, ...own]), sandbox }
+    return { files, conceal: quoting((file) => own.has(resolve(file))) }
+  }
+  const files = { file: config }
+  if (caller?.role === 'administer') {
+    const isYaml = /\.ya?ml\b/i.test(basename(config))
+    return { files, conceal: quoting((file) => isYaml && !isWithin(file, configuration.stateDir)) }
+  }
+  if (isWithin(config, folder) && !isWithin(config, configuration.stateDir))
+    return { files, conceal: quoting(() => false) }
+  throw new ApiError(403, `this path needs the role administer: name a file in ${folder}, or send its text in "files"`)
+}
+
+/** A revision, for any role: it reads only what the server's own file names. Errors quote what was sent. */
+export function admitRevision(
+  sent: unknown,
+  caller: Caller | undefined,
+  { configuration: { file }, contents }: Pick<Compiled, 'configuration' | 'contents'>,
+): Candidate {
+  const revision = readRevisionFiles(sent)
+  if ('problem' in revision) throw new ApiError(400, revision.problem)
+  const isSent = (path: string): boolean => Object.hasOwn(revision.files, path)
+  return {
+    files: { file: resolve(file), contents, revision, isSent: true },
+    conceal: quoting((path) => caller?.role === 'administer' || isSent(path)),
+  }
+}
+
+/** Whether this machine has the same texts at the same paths. Only an administrator may learn that. */
+export async function isOnDisk(sent: Readonly<Record<string, string>>): Promise<boolean> {
+  try {
+    for (const [path, text] of Object.entries(sent)) {
+      // The results of patterns are not files.
+      if (path.includes('*')) continue
+      if (!isAbsolute(path)) return false
+      const found = await stat(path)
+      // No encoding has more than four octets for a character, or for its byte order mark.
+      if (!found.isFile() || found.size > 4 * (text.length + 1)) return false
+      if (decodeText(await readFile(path)) !== text) return false
+    }
+    return true
+  } catch {
+    return false
+  }
+}
+
+const ENCODER = new TextEncoder()
+
+function quoting(mayQuote: (file: string) => boolean): Candidate['conceal'] {
+  return (problem) => {
+    const { severity, position } = problem
+    if (mayQuote(position.file)) return problem
+    return {
+      severity,
+      position,
+      message: 'invalid; the text of this file is not shown',
+      hint: 'run "windrose check" on it',
+    }
+  }
+}
+
+/** With links followed. False if the file does not exist. */
+function isWithin(file: string, folder: string): boolean {
+  try {
+    const real = realpathSync(folder)
+    return realpathSync(file).startsWith(real.endsWith(sep) ? real : real + sep)
+  } catch {
+    return false
+  }
+}

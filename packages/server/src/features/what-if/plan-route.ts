@@ -1,0 +1,45 @@
+import type { Fleet } from '@windrose/fleet'
+import { countVotes } from '@windrose/health'
+import { presentState } from '@windrose/what-if'
+import type { FastifyInstance } from 'fastify'
+import { whoAsks } from '../../control/access/limit-callers.ts'
+import { addRoute } from '../../control/add-route.ts'
+import { flattenProblem } from '../../control/print-values.ts'
+import type { RunningParts } from '../../running-parts.ts'
+import { recentQueries } from '../traffic/recent-queries.ts'
+import { admitCandidate, admitRevision, isOnDisk } from './candidate.ts'
+import { orThrow } from './what-if-routes.ts'
+
+type Parts = Pick<RunningParts, 'whatIf' | 'served' | 'fleet' | 'traffic' | 'now'>
+
+/** The route that shows what a candidate would change. Only an administrator's request runs the candidate's checks. */
+export function addPlanRoute(server: FastifyInstance, { whatIf, served, fleet, traffic, now }: Parts): void {
+  addRoute(server, 'POST /api/v1/plan', async ({ config, files, revision }, { request }, caller) => {
+    const isAdministrator = caller?.role === 'administer'
+    // Read from the disk, a candidate has its keys and databases too.
+    const sent = isAdministrator && files !== undefined && (await isOnDisk(files)) ? undefined : files
+    const { compiled } = served.current
+    const candidate =
+      config === undefined ? admitRevision(revision, caller, compiled) : admitCandidate(config, sent, caller, compiled)
+    const present = {
+      ...presentState(served.current, fleet, now()),
+      added: fleet.sources.current,
+      recent: recentQueries(traffic, compiled.configuration.services),
+    }
+    // A check can send the secrets of this machine to any address, and start its programs.
+    const trial = { states: targetStates(fleet), ...(isAdministrator ? {} : { whyNotRun: NEEDS_ROLE }) }
+    const result = await whatIf.run({ kind: 'plan', present, candidate: candidate.files, trial }, whoAsks(request))
+    const plan = orThrow(result, candidate.conceal)
+    // A warning without its text would only alarm.
+    const warnings = plan.warnings.filter((warning) => candidate.conceal(warning) === warning).map(flattenProblem)
+    return { ...plan, warnings }
+  })
+}
+
+const NEEDS_ROLE = 'running checks needs the role administer'
+
+function targetStates(fleet: Fleet): ReadonlyMap<string, number> {
+  const { targets } = fleet.watched
+  const { global } = countVotes(fleet.voters(), new Uint8Array(targets.length))
+  return new Map(targets.map(({ id }, i) => [id, global[i]!]))
+}

@@ -1,0 +1,40 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import { Value } from '@windrose/system'
+import { SharedMemory } from '../../../../store/src/testing/memory-store.ts'
+import { CONFIG, openFixture, type ServerFixture } from '../../testing/server.ts'
+import { feedSecondaries } from './feed-secondaries.ts'
+import { sourceAddress } from './source-address.ts'
+
+const ZONE_WITH_COPY = `${CONFIG}    secondaries: { allow: [192.0.2.0/24] }\n`
+const CHANGED = ZONE_WITH_COPY.replace('192.0.2.4', '192.0.2.5')
+
+test('servers with a common store use the same serial for the same content, however often each has changed', async () => {
+  const memory = new SharedMemory()
+  const one = await openFixture(ZONE_WITH_COPY, { memory })
+  const other = await openFixture(ZONE_WITH_COPY, { memory, name: 'ns2' })
+  const stops = [one, other].map((server) => feedSecondaries({ ...server, answering: new Value(undefined) }))
+  const serialOf = ({ served }: ServerFixture): number => served.current.compiled.copies[0]!.serial
+  const serials = [serialOf(one)]
+  for (const config of [CHANGED, ZONE_WITH_COPY]) {
+    one.writeConfig(config)
+    await one.reloader.reload('api')
+    serials.push(serialOf(one))
+  }
+  expect(serials).toEqual([...new Set(serials)].toSorted())
+  while (serialOf(other) !== serialOf(one)) {
+    await Promise.all([one.fleet.beat(), other.fleet.beat()])
+    await sleep(5)
+  }
+  expect(serialOf(one)).toBeGreaterThanOrEqual(serials.at(-1)!)
+  for (const stop of stops) stop()
+  await one.close()
+  await other.close()
+})
+
+test('NOTIFY leaves from the first address that reaches the secondary: a loopback address reaches only its own machine', () => {
+  const at = (address: string) => ({ address, family: 4, port: 53 }) as const
+  const listen = [at('0.0.0.0'), at('127.0.0.1')]
+  expect(sourceAddress([...listen, at('192.0.2.53')], at('198.51.100.7'))).toBe('192.0.2.53')
+  expect(sourceAddress(listen, at('198.51.100.7'))).toBeUndefined()
+  expect(sourceAddress(listen, at('127.0.0.2'))).toBe('127.0.0.1')
+})

@@ -1,0 +1,183 @@
+import { chmodSync, closeSync, renameSync, rmSync } from 'node:fs'
+import { createServer, type Socket } from 'node:net'
+import { descriptorOf, descriptorsOf, FDS_MAX, sendWithSockets, type XdpAttachment } from '@windrose/answering'
+import { type Build, printBuild } from '@windrose/api'
+import type { SavedFleet } from '@windrose/fleet'
+import { type Libc, putBehind } from '@windrose/system'
+import { BUILD, COMMIT, VERSION } from '../../version.ts'
+import type { Logger } from '../log/log.ts'
+import { readLines } from './lines.ts'
+import {
+  HAND_OVER_FORMAT,
+  type HandOverRequest,
+  type HandOverState,
+  handOverPath,
+  type UpgradeOutcome,
+} from './messages.ts'
+import { type StartedProgram, startProgram } from './start-program.ts'
+
+interface Offer {
+  readonly libc: Libc
+  readonly stateDir: string
+  readonly log: Logger
+  /** Descriptors of all sockets that this process listens on. */
+  readonly sockets: () => readonly number[]
+  readonly xdp?: readonly XdpAttachment[]
+  readonly state: () => SavedFleet
+  /** Called when the process `pid` answers queries. Returns the last state; then this process stops by itself. */
+  readonly leaveTo: (pid: number) => SavedFleet
+  /** The arguments of this process, for a program that replaces it; undefined if it cannot be replaced. */
+  readonly args: readonly string[] | undefined
+  /** How long an upgrade may take until the new process answers. */
+  readonly upgradeMs: number
+}
+
+/** Lets another process of the same user take over from this one, one at a time. Returns a function that ends the offer. */
+export async function offerHandOver(offer: Offer): Promise<() => void> {
+  const { libc, stateDir, log } = offer
+  /** The process that has the sockets, but does not answer yet. */
+  let next: ({ readonly pid: number; readonly socket: Socket } & Build) | undefined
+  let upgrade: { readonly reply: (outcome: UpgradeOutcome) => void; readonly fail: (why: string) => void } | undefined
+  let isReplaced = false
+
+  const answer = (socket: Socket, request: HandOverRequest): void => {
+    if (request.ask === 'upgrade') startUpgrade(socket, request.command, request.of)
+    else if (request.ask === 'end') end(socket)
+    else if (request.ask === 'refuse') upgrade?.fail(request.problem)
+    else if (next !== undefined) refuse(socket, `process ${next.pid} is already taking over`)
+    else {
+      const { pid, version, commit } = request
+      next = { pid, version, commit, socket }
+      log.info(
+        { event: 'takeover_begun', pid, version, commit },
+        `windrose ${printBuild(next)} (pid ${pid}) is taking over`,
+      )
+      give(offer, socket, knownTo(request, offer.xdp ?? []))
+    }
+  }
+
+  function end(socket: Socket): void {
+    if (next?.socket !== socket) return
+    const { pid, version, commit } = next
+    isReplaced = true
+    tell(socket, offer.leaveTo(pid))
+    upgrade?.reply({ pid, before: VERSION, commitBefore: COMMIT, version, commit })
+    log.info(
+      { event: 'taken_over', pid, version, commit },
+      `windrose ${printBuild(next)} (pid ${pid}) has taken over; this process exits`,
+    )
+  }
+
+  function startUpgrade(socket: Socket, command: readonly string[], of: number): void {
+    const reply = (outcome: UpgradeOutcome): void => {
+      socket.end(`${JSON.stringify(outcome)}\n`)
+    }
+    if (of !== process.pid) {
+      reply({ problem: 'that server runs elsewhere: run "windrose upgrade" on its own machine' })
+      return
+    }
+    if (offer.args === undefined || upgrade !== undefined) {
+      reply({ problem: upgrade ? 'an upgrade is in progress' : 'it was not started by "windrose serve"' })
+      return
+    }
+    const fail = (why: string): void => {
+      if (isReplaced || upgrade !== own) return
+      upgrade = undefined
+      reply({ problem: `${why}; the old server keeps running; see its log` })
+    }
+    const own = { reply, fail }
+    upgrade = own
+    let program: StartedProgram
+    try {
+      program = startProgram(libc, [...command, ...offer.args])
+    } catch (error) {
+      fail(`the new version does not start: ${(error as Error).message}`)
+      return
+    }
+    putBehind(program.pid)
+    const latest = performance.now() + offer.upgradeMs
+    const watch = setInterval(() => {
+      const end = program.end()
+      if (end !== undefined) {
+        clearInterval(watch)
+        fail(`the new version exited with ${end}`)
+      } else if (performance.now() > latest && !isReplaced) {
+        fail(`the new version did not answer within ${offer.upgradeMs / 1000} s`)
+        process.kill(program.pid, 'SIGKILL')
+      }
+    }, POLL_MS).unref()
+  }
+
+  const server = createServer((socket) => {
+    socket.on('close', () => {
+      if (next?.socket !== socket || isReplaced) return
+      const { pid } = next
+      next = undefined
+      log.warn(
+        { event: 'takeover_failed', pid },
+        `process ${pid} exited before it answered; this process keeps running`,
+      )
+    })
+    readLines(socket, (line) => {
+      try {
+        answer(socket, JSON.parse(line))
+      } catch (error) {
+        log.error({ event: 'takeover_failed', err: error }, 'takeover failed; this process keeps running')
+        socket.destroy()
+      }
+    })
+  })
+  const path = handOverPath(stateDir)
+  await new Promise<void>((resolve, reject) => {
+    server.once('error', reject)
+    // Create the socket under another name and move it: closing then removes only this socket, not the one of the next process.
+    server.listen(`${path}.${process.pid}`, resolve)
+  })
+  chmodSync(`${path}.${process.pid}`, 0o600)
+  renameSync(`${path}.${process.pid}`, path)
+  return () => {
+    server.close()
+    if (!isReplaced) rmSync(path, { force: true })
+    closeSync(Number(path.split('/')[4]))
+  }
+}
+
+/** A release would keep descriptors that it does not know open for ever, or take them for others. */
+function knownTo(
+  request: Extract<HandOverRequest, { ask: 'sockets' }>,
+  xdp: readonly XdpAttachment[],
+): readonly XdpAttachment[] {
+  if (request.xdp !== true) return []
+  return request.xdpRouting === true ? xdp : xdp.map(({ routing: _, ...known }) => known)
+}
+
+function give({ libc, sockets, state }: Offer, socket: Socket, xdp: readonly XdpAttachment[]): void {
+  const fds = [...sockets(), ...xdp.flatMap(descriptorsOf)]
+  if (fds.length === 0) {
+    sendWithSockets(libc, descriptorOf(socket)!, Uint8Array.of(0), [])
+    refuse(socket, 'its UDP transport (node:dgram) cannot be handed over')
+    return
+  }
+  for (let i = 0; i < fds.length; i += FDS_MAX) {
+    const isMore = i + FDS_MAX < fds.length
+    sendWithSockets(libc, descriptorOf(socket)!, Uint8Array.of(isMore ? 1 : 0), fds.slice(i, i + FDS_MAX))
+  }
+  tell(socket, state(), xdp)
+}
+
+function tell(socket: Socket, state: SavedFleet, xdp: readonly XdpAttachment[] = []): void {
+  const told: HandOverState = {
+    format: HAND_OVER_FORMAT,
+    pid: process.pid,
+    ...BUILD,
+    state,
+    ...(xdp.length > 0 && { xdp }),
+  }
+  socket.write(`${JSON.stringify(told)}\n`)
+}
+
+function refuse(socket: Socket, problem: string): void {
+  socket.end(`${JSON.stringify({ problem } satisfies HandOverState)}\n`)
+}
+
+const POLL_MS = 50
