@@ -149,9 +149,6 @@ importers:
       '@windrose/system':
         specifier: workspace:*
         version: link:../system
-      '@windrose/transfer':
-        specifier: workspace:*
-        version: link:../transfer
       '@windrose/zone':
         specifier: workspace:*
         version: link:../zone
@@ -287,9 +284,6 @@ importers:
       '@windrose/system':
         specifier: workspace:*
         version: link:../system
-      '@windrose/transfer':
-        specifier: workspace:*
-        version: link:../transfer
       '@windrose/zone':
         specifier: workspace:*
         version: link:../zone
@@ -514,9 +508,6 @@ importers:
       '@windrose/system':
         specifier: workspace:*
         version: link:../system
-      '@windrose/transfer':
-        specifier: workspace:*
-        version: link:../transfer
       '@windrose/what-if':
         specifier: workspace:*
         version: link:../what-if
@@ -571,9 +562,6 @@ importers:
       '@windrose/system':
         specifier: workspace:*
         version: link:../system
-      '@windrose/transfer':
-        specifier: workspace:*
-        version: link:../transfer
       '@windrose/zone':
         specifier: workspace:*
         version: link:../zone
@@ -600,24 +588,6 @@ importers:
       koffi:
         specifier: 3.3.4
         version: 3.3.4
-
-  packages/transfer:
-    dependencies:
-      '@windrose/dns':
-        specifier: workspace:*
-        version: link:../dns
-      '@windrose/dns-client':
-        specifier: workspace:*
-        version: link:../dns-client
-      '@windrose/ip':
-        specifier: workspace:*
-        version: link:../ip
-      '@windrose/nameserver':
-        specifier: workspace:*
-        version: link:../nameserver
-      '@windrose/zone':
-        specifier: workspace:*
-        version: link:../zone
 
   packages/what-if:
     dependencies:

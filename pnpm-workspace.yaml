@@ -12,7 +12,6 @@ packages:
   - packages/store
   - packages/compat
   - packages/agent
-  - packages/transfer
   - packages/config
   - packages/api
   - packages/importers

@@ -1,5 +1,5 @@
+import { readTsigKey } from '@windrose/config'
 import { Algorithm, type Name, readName } from '@windrose/dns'
-import { readTsigKey } from '@windrose/transfer'
 import { makeZoneKey, printZoneKey, readZoneKey } from '../../packages/config/src/dnssec/zone-key.ts'
 import { signingOf } from '../../packages/config/src/dnssec/zone-signing.ts'
 import { mutated, seededRandom } from '../support/mutations.ts'

@@ -1,10 +1,12 @@
 import { createServer } from 'node:net'
+import { sendZone } from '@windrose/answering/transfer/send-zone'
+import { checkTsig, TsigSession } from '@windrose/answering/transfer/tsig'
+import { readTsigKey } from '@windrose/config'
 import { composeMessage, type Name, parseMessage, queryMessage, Rtype, readMasterFile, readName } from '@windrose/dns'
 import { frameMessage } from '@windrose/dns-client'
 import type { TsigKey, ZoneCopy } from '@windrose/nameserver'
-import { checkTsig, readTsigKey, sendZone, TsigSession } from '@windrose/transfer'
 import { buildZone } from '@windrose/zone'
-import { receiveZone } from '../../packages/transfer/src/receive-zone.ts'
+import { receiveZone } from '../../packages/answering/src/transfer/receive-zone.ts'
 import { hostilePacket, seededRandom } from '../support/mutations.ts'
 
 /** As in inputs.test.ts. */

@@ -1,5 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { checkTsig, TsigSession } from '@windrose/answering/transfer/tsig'
+import { readTsigKey } from '@windrose/config'
 import {
   composeMessage,
   EdnsOption,
@@ -12,7 +14,6 @@ import {
   readName,
 } from '@windrose/dns'
 import { ambientFrom, createGains, Exchange, Runtime, respond, SILENCE, type TsigKey } from '@windrose/nameserver'
-import { checkTsig, readTsigKey, TsigSession } from '@windrose/transfer'
 import fc from 'fast-check'
 import { Http1Response } from '../../packages/agent/src/probes/http/http1-response.ts'
 import { listProblems } from '../../packages/config/src/testing/written-configuration.ts'

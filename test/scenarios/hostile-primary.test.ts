@@ -1,4 +1,6 @@
 import { createServer, type Server } from 'node:net'
+import { sendNotify } from '@windrose/answering'
+import { readTsigKey } from '@windrose/config'
 import {
   composeMessage,
   type Message,
@@ -11,8 +13,7 @@ import {
 } from '@windrose/dns'
 import { frameMessage } from '@windrose/dns-client'
 import type { TsigKey } from '@windrose/nameserver'
-import { readTsigKey, sendNotify } from '@windrose/transfer'
-import { openQuery } from '../../packages/transfer/src/tsig.ts'
+import { openQuery } from '../../packages/answering/src/transfer/tsig.ts'
 import { addresses, dig } from '../support/dig.ts'
 import { eventually } from '../support/processes.ts'
 import { startServer, type TestServer } from '../support/server.ts'

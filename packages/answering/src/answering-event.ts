@@ -1,4 +1,4 @@
-import type { TransferEvent } from '@windrose/transfer'
+import type { TransferEvent } from './transfer/send-zone.ts'
 
 /** An event for the operator's log. */
 export interface AnsweringEvent {

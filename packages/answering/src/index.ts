@@ -1,8 +1,9 @@
 /**
- * The sockets and threads that answer queries, and their supervision.
+ * The sockets and threads that answer queries, their supervision, and zone transfers.
  *
  * Read `answering.ts` first. `threads/` runs and replaces the threads, `transport/` moves the packets of UDP and `tcp/` those
  * of TCP, `sockets/` has the system calls for both, and `relay/` passes NOTIFY and UPDATE to the main thread.
+ * `transfer/` fetches zones from primaries and sends them to secondaries, with TSIG.
  */
 
 export {
@@ -30,6 +31,12 @@ export {
 export { descriptorOf } from './tcp/bound-client-memory.ts'
 export type { CountedLoad } from './threads/thread-load.ts'
 export type { QuerySample } from './traffic/thread-samples.ts'
+export { copyRecords } from './transfer/copy-records.ts'
+export type { ZoneNews } from './transfer/secondary-zone.ts'
+export { SecondaryZone } from './transfer/secondary-zone.ts'
+export { sendNotify } from './transfer/send-notify.ts'
+export type { Tsig } from './transfer/tsig.ts'
+export { openQuery } from './transfer/tsig.ts'
 export { chooseTransport, type TransportWish } from './transport/choose-transport.ts'
 export { packetRoom } from './transport/mmsg/arena.ts'
 export type { Transport } from './transport/transport.ts'

@@ -80,4 +80,6 @@ export {
 } from './yaml/document.ts'
 export { readChallengeName } from './zones/compile-challenges.ts'
 export type { Secondaries } from './zones/compile-secondaries.ts'
+export type { Primary } from './zones/compile-transfer.ts'
 export type { UpdateRule } from './zones/compile-updates.ts'
+export { readTsigKey } from './zones/tsig-key.ts'

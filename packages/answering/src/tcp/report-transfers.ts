@@ -1,5 +1,5 @@
 import { Counter } from '@windrose/nameserver'
-import type { TransferEvent } from '@windrose/transfer'
+import type { TransferEvent } from '../transfer/send-zone.ts'
 
 /**
  * Returns a function that counts the zone transfers of a thread and passes them to the log. Anybody can cause refusals, so at

@@ -10,7 +10,6 @@ import {
   Runtime,
   respond,
 } from '@windrose/nameserver'
-import { checkTsig } from '@windrose/transfer'
 import { QueryRecorder } from '../query-log/query-recorder.ts'
 import { QueryRing } from '../query-log/query-ring.ts'
 import { createRandom } from '../threads/random.ts'
@@ -20,6 +19,7 @@ import type { ThreadData } from '../threads/thread-data.ts'
 import { WorkerCell } from '../threads/worker-cells.ts'
 import { QuerySampler } from '../traffic/sample-queries.ts'
 import { SampleRing } from '../traffic/sample-ring.ts'
+import { checkTsig } from '../transfer/tsig.ts'
 
 /** The name server, as a loop over batches of packets uses it. */
 export interface BatchAnswering {

@@ -1,7 +1,6 @@
 import { join } from 'node:path'
 import { type Name, nameKey, type Problem, printName, type Rr, Rtype } from '@windrose/dns'
 import type { TsigKey } from '@windrose/nameserver'
-import type { Primary } from '@windrose/transfer'
 import { isChallenge, type SteeredName } from '@windrose/zone'
 import { type Compilation, report, reportError } from '../compilation.ts'
 import { stateDirOf } from '../process/state-dir.ts'
@@ -9,6 +8,13 @@ import type { ZoneSettings } from '../schema/zone.ts'
 import { readServerAddress, SERVER_EXAMPLE } from '../values/socket-address.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { readTsig } from './read-tsig.ts'
+
+/** A server that a zone is transferred from. */
+export interface Primary {
+  /** An IP address. */
+  readonly address: string
+  readonly port: number
+}
 
 /** A zone that is transferred from a primary. */
 export interface TransferredZone {

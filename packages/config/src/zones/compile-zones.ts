@@ -1,6 +1,5 @@
-import { type Name, nameKey, printName, readName } from '@windrose/dns'
+import { type Name, nameKey, printName, readName, readSoaTimes } from '@windrose/dns'
 import type { Service } from '@windrose/steering'
-import { readSoaTimes } from '@windrose/transfer'
 import { checkZones, childApexes, dropHints } from '@windrose/zone'
 import { type Compilation, reportAtKey, reportError } from '../compilation.ts'
 import { type ConfiguredZone, signZone } from '../dnssec/sign-zone.ts'

@@ -1,8 +1,8 @@
 import type { TsigKey } from '@windrose/nameserver'
-import { readTsigKey } from '@windrose/transfer'
 import { type Compilation, report, reportError } from '../compilation.ts'
 import { readSecretFile } from '../files/own-file.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
+import { readTsigKey } from './tsig-key.ts'
 
 /** Reads the TSIG key file that the configuration names. Returns its absolute path and the key; problems are reported. */
 export function readTsig(

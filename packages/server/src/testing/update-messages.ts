@@ -1,7 +1,8 @@
+import { TsigSession } from '@windrose/answering/transfer/tsig'
+import { readTsigKey } from '@windrose/config'
 import { composeMessage, type Name, Opcode, queryMessage, Rclass, type Rr, Rtype, readName } from '@windrose/dns'
 import { readAddress } from '@windrose/ip'
 import { type TsigKey, textRdata } from '@windrose/nameserver'
-import { readTsigKey, TsigSession } from '@windrose/transfer'
 
 /** A key file as tsig-keygen prints it. */
 export function keyFile(name: string, secret = `secret of ${name}`): string {

@@ -1,6 +1,5 @@
 import { parentPort } from 'node:worker_threads'
 import { Runtime } from '@windrose/nameserver'
-import { checkTsig } from '@windrose/transfer'
 import { QueryRecorder } from '../../query-log/query-recorder.ts'
 import { QueryRing } from '../../query-log/query-ring.ts'
 import { ThreadRelay } from '../../relay/thread-relay.ts'
@@ -14,6 +13,7 @@ import type { ListeningThreadData } from '../../threads/thread-data.ts'
 import { WorkerCell } from '../../threads/worker-cells.ts'
 import { QuerySampler } from '../../traffic/sample-queries.ts'
 import { SampleRing } from '../../traffic/sample-ring.ts'
+import { checkTsig } from '../../transfer/tsig.ts'
 import { DgramListener } from './dgram-listener.ts'
 
 /** Entry point of the UDP thread on node:dgram, for systems without recvmmsg. */

@@ -1,6 +1,6 @@
+import type { Tsig } from '@windrose/answering'
 import { composeMessage, EdnsOption, type Message, Opcode, queryMessage, Rcode, ROOT, Rtype } from '@windrose/dns'
 import { UDP_PAYLOAD } from '@windrose/nameserver'
-import type { Tsig } from '@windrose/transfer'
 import type { UpdateOutcome } from './update-outcome.ts'
 
 /**

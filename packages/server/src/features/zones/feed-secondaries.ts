@@ -2,6 +2,7 @@ import { mkdirSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import type { Answering } from '@windrose/answering'
+import { sendNotify } from '@windrose/answering'
 import { type Name, readName } from '@windrose/dns'
 import { type Fleet, partOf } from '@windrose/fleet'
 import {
@@ -17,7 +18,6 @@ import {
 } from '@windrose/snapshot'
 import type { Source } from '@windrose/system'
 import { replaceFileSync } from '@windrose/system'
-import { sendNotify } from '@windrose/transfer'
 import type { Logger } from '../../host/log/log.ts'
 import { sourceAddress } from './source-address.ts'
 

@@ -11,10 +11,10 @@ import {
 } from '@windrose/dns'
 import { frameMessage } from '@windrose/dns-client'
 import type { TsigKey } from '@windrose/nameserver'
+import { readTsigKey } from '../../../config/src/zones/tsig-key.ts'
+import { readSoaTimes } from '../../../dns/src/soa-times.ts'
 import { type ReceivedZone, receiveZone, type ZoneRequest } from './receive-zone.ts'
-import { readSoaTimes } from './soa-times.ts'
 import { openQuery, TsigSession } from './tsig.ts'
-import { readTsigKey } from './tsig-key.ts'
 
 const nameOf = (text: string): Name => readName(text) as Name
 const APEX = nameOf('example.org.')

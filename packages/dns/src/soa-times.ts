@@ -1,4 +1,4 @@
-import type { Rr } from '@windrose/dns'
+import type { Rr } from './rr.ts'
 
 /** The numbers of an SOA for secondaries; times are in seconds: RFC 1035 3.3.13. */
 export interface SoaTimes {
@@ -8,15 +8,12 @@ export interface SoaTimes {
   readonly expire: number
 }
 
+type Numbers = [serial: number, refresh: number, retry: number, expire: number]
+
 /** The five numbers are the last 20 octets of the rdata. In a dynamic update the rdata may be empty: then they are 0. */
 export function readSoa({ rdata }: Rr): SoaTimes {
-  const numbers = Buffer.concat([Buffer.alloc(20), rdata]).subarray(-20)
-  const [serial, refresh, retry, expire] = [0, 4, 8, 12].map((at) => numbers.readUInt32BE(at)) as [
-    number,
-    number,
-    number,
-    number,
-  ]
+  const numbers = new DataView(Uint8Array.from([...new Uint8Array(20), ...rdata.slice(-20)].slice(-20)).buffer)
+  const [serial, refresh, retry, expire] = [0, 4, 8, 12].map((at) => numbers.getUint32(at)) as Numbers
   return { serial, refresh, retry, expire }
 }
 
@@ -24,7 +21,7 @@ export function readSoa({ rdata }: Rr): SoaTimes {
 export function readSoaTimes(text: string): SoaTimes | undefined {
   const [, ...numbers] = /^\S+ \d+ IN SOA \S+ \S+ (\d+) (\d+) (\d+) (\d+) \d+\n/.exec(text) ?? []
   if (numbers.length === 0) return undefined
-  const [serial, refresh, retry, expire] = numbers.map(Number) as [number, number, number, number]
+  const [serial, refresh, retry, expire] = numbers.map(Number) as Numbers
   return { serial, refresh, retry, expire }
 }
 

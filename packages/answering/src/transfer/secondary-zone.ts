@@ -1,6 +1,7 @@
+import type { Primary } from '@windrose/config'
+import { isNewer, type SoaTimes } from '@windrose/dns'
 import type { TsigKey } from '@windrose/nameserver'
-import { type Primary, type ReceivedZone, receiveZone, type ZoneRequest } from './receive-zone.ts'
-import { isNewer, type SoaTimes } from './soa-times.ts'
+import { type ReceivedZone, receiveZone, type ZoneRequest } from './receive-zone.ts'
 
 export interface SecondaryOptions extends Omit<ZoneRequest, 'serial' | 'refused' | 'key' | 'from'> {
   /** All are asked, in this order: any of them may have the newest copy. */

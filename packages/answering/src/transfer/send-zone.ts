@@ -1,6 +1,7 @@
 import {
   composeMessage,
   equalNames,
+  isNewer,
   type Message,
   parseMessage,
   printName,
@@ -8,12 +9,12 @@ import {
   Reader,
   type Rr,
   Rtype,
+  readSoa,
 } from '@windrose/dns'
 import { isListed, printAddress } from '@windrose/ip'
 import type { Sign, TsigKey, ZoneCopy } from '@windrose/nameserver'
 import { rrsetRecords, zoneSoa } from '@windrose/zone'
 import { copyRecords } from './copy-records.ts'
-import { isNewer, readSoa } from './soa-times.ts'
 import { type OpenedQuery, openQuery, printTsigError, type TsigSession } from './tsig.ts'
 
 /** The data for answering zone transfers. */

@@ -1,7 +1,7 @@
 import { composeMessage, type Message, type Name, parseMessage, queryMessage, Rtype, readName } from '@windrose/dns'
 import type { TsigKey } from '@windrose/nameserver'
+import { readTsigKey } from '../../../config/src/zones/tsig-key.ts'
 import { checkTsig, TsigSession } from './tsig.ts'
-import { readTsigKey } from './tsig-key.ts'
 
 const NOW = 1_800_000_000
 const keyOf = (name: string, secret = 'c2VjcmV0'): TsigKey =>

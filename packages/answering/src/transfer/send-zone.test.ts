@@ -13,9 +13,9 @@ import {
 import { buildPrefixList, readPrefix } from '@windrose/ip'
 import type { TsigKey, ZoneCopy } from '@windrose/nameserver'
 import { buildZone } from '@windrose/zone'
+import { readTsigKey } from '../../../config/src/zones/tsig-key.ts'
 import { sendZone, type TransferEvent } from './send-zone.ts'
 import { TsigSession } from './tsig.ts'
-import { readTsigKey } from './tsig-key.ts'
 
 const APEX = readName('example.org.') as Name
 const NOW = 1_800_000_000_000

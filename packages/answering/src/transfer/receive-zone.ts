@@ -1,8 +1,10 @@
 import { randomInt } from 'node:crypto'
 import { connect, type Socket } from 'node:net'
+import type { Primary } from '@windrose/config'
 import {
   composeMessage,
   equalNames,
+  isNewer,
   type Name,
   parseMessage,
   printRcode,
@@ -10,17 +12,12 @@ import {
   queryMessage,
   type Rr,
   Rtype,
+  readSoa,
+  type SoaTimes,
 } from '@windrose/dns'
 import { FrameReader, frameMessage } from '@windrose/dns-client'
 import type { TsigKey } from '@windrose/nameserver'
-import { isNewer, readSoa, type SoaTimes } from './soa-times.ts'
 import { TsigSession } from './tsig.ts'
-
-export interface Primary {
-  /** An IP address. */
-  readonly address: string
-  readonly port: number
-}
 
 export interface ZoneRequest {
   readonly apex: Name
