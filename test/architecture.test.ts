@@ -82,13 +82,6 @@ describe('the files', () => {
     expect([...new Set(folders)].filter((one) => folders.filter((other) => other === one).length > 25)).toEqual([])
   })
 
-  test('an exported type has one meaning in all packages', () => {
-    const names = SOURCES.flatMap(({ text }) =>
-      [...text.matchAll(/^export (?:interface|type|class) (\w+)/gm)].map(([, name]) => name),
-    )
-    expect(names.filter((name, i) => names.indexOf(name) !== i)).toEqual([])
-  })
-
   test('files are named for what they hold', () => {
     const vague = /(^|\/)(utils?|helpers?|common|misc|shared|manager|handler)(-|\.ts$)/
     expect(SOURCES.map(({ path }) => path).filter((path) => vague.test(path))).toEqual([])

@@ -332,13 +332,13 @@ test('the service account has exactly the rights that the controller uses, and w
     const rights = await rightsOf(cluster, 'gslb-windrose-controller', namespace)
     return rights.filter((line) => !ofAnybody.includes(line)).sort()
   }
-  const watched = [
+  const endpointIndex = [
     'gateways.gateway.networking.k8s.io',
     'httproutes.gateway.networking.k8s.io',
     'ingresses.networking.k8s.io',
     'services',
   ]
-  const rights = ['events [] [] [create]', ...watched.map((resource) => `${resource} [] [] [list watch]`)]
+  const rights = ['events [] [] [create]', ...endpointIndex.map((resource) => `${resource} [] [] [list watch]`)]
   expect(await granted(fra, 'kube-system')).toEqual(rights)
   expect(await granted(iad, 'default')).toEqual(rights)
   expect(await granted(iad, 'kube-system')).toEqual([])

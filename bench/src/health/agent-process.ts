@@ -33,7 +33,7 @@ function begin({ kind, port, targets, intervalMs }: AgentOrder): void {
     https: { ...common, ...HTTP_DEFAULTS, port, type: 'https', headers: {}, verify: false },
   }[kind] as unknown as Check
   const addresses = Array.from({ length: targets }, (_, i) => `127.${20 + (i >> 16)}.${(i >> 8) & 255}.${i & 255}`)
-  const prober = startProber({ name: 'bench', random: Math.random, now: Date.now, onTurn: () => undefined })
+  const prober = startProber({ name: 'bench', random: Math.random, now: Date.now, onStateChange: () => undefined })
   prober.setTargets(
     addresses.map((address) => makeProbeTarget(address, 'ipv4', check)),
     [],

@@ -103,7 +103,7 @@ class BenchFleet {
     const replicator = this.#join({ kind: 'server', vantage: 'bench', name: 'watcher' })
     for (;;) {
       await replicator.beat()
-      const checks = [...replicator.heard.values()][0]?.parts.get('checks')?.body as
+      const checks = [...replicator.received.values()][0]?.parts.get('checks')?.body as
         | { readonly list: string }
         | undefined
       if (checks !== undefined) {
@@ -130,7 +130,8 @@ class BenchFleet {
     const start = performance.now()
     const reader = this.#join({ kind: 'server', vantage: 'bench', name })
     const isWhole = (): boolean =>
-      [...reader.heard.values()].filter(({ kind, parts }) => kind === 'agent' && parts.has('detail')).length === AGENTS
+      [...reader.received.values()].filter(({ kind, parts }) => kind === 'agent' && parts.has('detail')).length ===
+      AGENTS
     while (!isWhole()) {
       await reader.beat()
       await pause(1)

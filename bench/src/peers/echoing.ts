@@ -9,6 +9,6 @@ export const ECHOING: Omit<BatchAnswering, 'cells'> = {
     return length
   },
   prefetch: nothing,
-  takeNews: nothing,
+  takeUpdates: nothing,
   goesOn: () => true,
 }

@@ -25,7 +25,13 @@ function endControls(): void {
 }
 
 function start(options: Partial<ProberOptions> = {}): Prober {
-  const prober = startProber({ name: 'here', random: () => 0, now: Date.now, onTurn: () => undefined, ...options })
+  const prober = startProber({
+    name: 'here',
+    random: () => 0,
+    now: Date.now,
+    onStateChange: () => undefined,
+    ...options,
+  })
   probers.add(prober)
   return prober
 }
@@ -70,7 +76,7 @@ describe('a prober', () => {
   test('notices when a server is up, dies and comes back, and reports each change', async () => {
     const one = target(await serve(() => undefined))
     const turns: string[] = []
-    const prober = start({ onTurn: () => turns.push(say(prober, one)) })
+    const prober = start({ onStateChange: () => turns.push(say(prober, one)) })
     prober.setTargets([one], [await control()])
     await until(() => say(prober, one) === 'up: connected')
     await close()

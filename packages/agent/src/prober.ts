@@ -69,7 +69,7 @@ export interface ProberOptions {
   /** Epoch milliseconds, to check the dates of certificates. */
   readonly now: () => number
   /** Called when a state or `isCut` changes, possibly many times in one turn of the event loop. */
-  readonly onTurn: () => void
+  readonly onStateChange: () => void
   /** Called for every change of a target's state or details. */
   readonly onObservation?: (id: string, observation: Observation) => void
   /** Called for every result. */
@@ -83,7 +83,7 @@ export interface ProberStats extends SchedulerStats {
 }
 
 export function startProber(options: ProberOptions): Prober {
-  const { name, localDir, maxRunning = MAX_RUNNING, random, now, onTurn, onObservation, onResult } = options
+  const { name, localDir, maxRunning = MAX_RUNNING, random, now, onStateChange, onObservation, onResult } = options
   const reporter = new Reporter(options.memory)
   const observations = new Observations()
   const lost = new LostTime()
@@ -111,19 +111,19 @@ export function startProber(options: ProberOptions): Prober {
     const known = details.get(id)
     const updated = known && reportDetail(known, state, check, performance.now())
     if (updated !== undefined) details.set(id, updated)
-    if (before === undefined || (before.state === state && before.detail === updated?.told)) return
-    const observation = { state, detail: updated?.told }
+    if (before === undefined || (before.state === state && before.detail === updated?.reported)) return
+    const observation = { state, detail: updated?.reported }
     observations.set(id, observation)
     onObservation?.(id, observation)
     // The first answers of a server wait for the first results.
-    if (before.state !== state || before.detail === undefined) onTurn()
+    if (before.state !== state || before.detail === undefined) onStateChange()
   }
 
   const showAll = () => {
     for (const target of targets.values()) show(target)
     if (observations.isCut === reporter.isCut) return
     observations.isCut = reporter.isCut
-    onTurn()
+    onStateChange()
   }
 
   /** Runs a round of queries to the control servers, if one is due. */

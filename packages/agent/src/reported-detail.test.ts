@@ -19,13 +19,13 @@ function tell(...results: readonly (Partial<ProbeResult> & { readonly state?: Ta
   return results.map(({ state = TargetState.up, ...result }, i) => {
     const complete = { outcome: 'success', reason: 'status 200', degraded: false, durationMs: 10, ...result } as const
     known = reportDetail(addResult(known, complete, i * 1000), state, CHECK, i * 1000)
-    return known.told!
+    return known.reported!
   })
 }
 
 test('a new reason is reported at once, and is that of the latest result that agrees with the state', () => {
   const failure = { outcome: 'failure', reason: 'connection refused' } as const
-  const told = tell(
+  const reported = tell(
     {},
     { ...failure, state: TargetState.failing },
     { ...failure, state: TargetState.down },
@@ -33,7 +33,7 @@ test('a new reason is reported at once, and is that of the latest result that ag
     { outcome: 'inconclusive', reason: 'no descriptors', state: TargetState.down },
     { outcome: 'inconclusive', reason: 'no descriptors', state: TargetState.none },
   )
-  expect(told.map(({ reason }) => reason)).toEqual([
+  expect(reported.map(({ reason }) => reason)).toEqual([
     'status 200',
     'status 200',
     'connection refused',
@@ -45,21 +45,21 @@ test('a new reason is reported at once, and is that of the latest result that ag
 
 test('a target without a state has failed if its latest probe did, but not if that was inconclusive', () => {
   const reason = 'no address'
-  const told = tell(
+  const reported = tell(
     { outcome: 'inconclusive', reason, state: TargetState.none },
     { outcome: 'failure', reason, state: TargetState.none },
     { outcome: 'inconclusive', reason, state: TargetState.none },
   )
-  expect(told.map(({ hasFailed = false }) => hasFailed)).toEqual([false, true, false])
+  expect(reported.map(({ hasFailed = false }) => hasFailed)).toEqual([false, true, false])
 })
 
 test('a target is degraded if its latest success was, and only while it is up', () => {
-  const told = tell(
+  const reported = tell(
     { degraded: true },
     { outcome: 'failure', state: TargetState.failing },
     { outcome: 'failure', state: TargetState.down },
   )
-  expect(told.map(({ degraded = false }) => degraded)).toEqual([true, true, false])
+  expect(reported.map(({ degraded = false }) => degraded)).toEqual([true, true, false])
 })
 
 test('a latency that differs by a quarter is reported after 30 s, a smaller change never', () => {
@@ -80,8 +80,8 @@ test('a load that differs by 2 % is reported every 5 s', () => {
 test('a load is valid for three intervals without a new one; then the reason why there is none is reported', () => {
   const silent = { load: { problem: 'there is no header X-Load' } }
   const refused = { outcome: 'failure', reason: 'connection refused', state: TargetState.failing } as const
-  const told = tell({ load: { figure: 7 } }, ...Array(31).fill(silent), ...Array(6).fill(refused))
-  expect(told[30]!.load).toEqual({ figure: 7 })
-  expect(told[31]!.load).toEqual(silent.load)
-  expect(told[37]!.load).toEqual({ problem: 'connection refused' })
+  const reported = tell({ load: { figure: 7 } }, ...Array(31).fill(silent), ...Array(6).fill(refused))
+  expect(reported[30]!.load).toEqual({ figure: 7 })
+  expect(reported[31]!.load).toEqual(silent.load)
+  expect(reported[37]!.load).toEqual({ problem: 'connection refused' })
 })

@@ -16,8 +16,8 @@ export interface DetailState {
   readonly latencyMs: number | undefined
   /** The last load that was a number. */
   readonly figure: { readonly load: LoadFigure; readonly at: number } | undefined
-  readonly told: TargetDetail | undefined
-  readonly toldAt: number
+  readonly reported: TargetDetail | undefined
+  readonly reportedAt: number
 }
 
 export function addResult(before: DetailState | undefined, latest: ProbeResult, now: number): DetailState {
@@ -29,8 +29,8 @@ export function addResult(before: DetailState | undefined, latest: ProbeResult, 
     // Each success moves the average by a quarter of the difference.
     latencyMs: outcome === 'success' ? known + (durationMs - known) / 4 : before?.latencyMs,
     figure: load !== undefined && 'figure' in load ? { load, at: now } : before?.figure,
-    told: before?.told,
-    toldAt: before?.toldAt ?? 0,
+    reported: before?.reported,
+    reportedAt: before?.reportedAt ?? 0,
   }
 }
 
@@ -39,7 +39,7 @@ export function addResult(before: DetailState | undefined, latest: ProbeResult, 
  * 30 s, a load that differs by 2 % after 5 s.
  */
 export function reportDetail(known: DetailState, state: TargetState, check: Check, now: number): DetailState {
-  const { results, latest, latencyMs, told, toldAt } = known
+  const { results, latest, latencyMs, reported, reportedAt } = known
   const isUp = isUpState(state)
   // The latest result that agrees with the state.
   const { reason, degraded } =
@@ -54,8 +54,8 @@ export function reportDetail(known: DetailState, state: TargetState, check: Chec
     ...(latencyMs === undefined ? {} : { latencyMs }),
     ...(load === undefined ? {} : { load }),
   }
-  return told === undefined || isWorthTelling(told, detail, now - toldAt)
-    ? { ...known, told: detail, toldAt: now }
+  return reported === undefined || isWorthReporting(reported, detail, now - reportedAt)
+    ? { ...known, reported: detail, reportedAt: now }
     : known
 }
 
@@ -66,11 +66,12 @@ function loadOf({ figure, latest }: DetailState, check: Check, now: number): Loa
   return latest.load ?? { problem: latest.reason }
 }
 
-function isWorthTelling(told: TargetDetail, detail: TargetDetail, agoMs: number): boolean {
-  if (told.isUp !== detail.isUp || told.reason !== detail.reason || told.degraded !== detail.degraded) return true
-  if (told.hasFailed !== detail.hasFailed || told.isBlind !== detail.isBlind) return true
-  if (agoMs >= LOAD_MS && isOtherLoad(told.load, detail.load)) return true
-  const { latencyMs: before = 0 } = told
+function isWorthReporting(reported: TargetDetail, detail: TargetDetail, agoMs: number): boolean {
+  if (reported.isUp !== detail.isUp || reported.reason !== detail.reason || reported.degraded !== detail.degraded)
+    return true
+  if (reported.hasFailed !== detail.hasFailed || reported.isBlind !== detail.isBlind) return true
+  if (agoMs >= LOAD_MS && isOtherLoad(reported.load, detail.load)) return true
+  const { latencyMs: before = 0 } = reported
   return agoMs >= LATENCY_MS && Math.abs((detail.latencyMs ?? 0) - before) > Math.max(before / 4, 1)
 }
 

@@ -34,7 +34,7 @@ class Place {
     this.reporter.setTargets(targets, control, this.now)
   }
 
-  look(times = 1): void {
+  review(times = 1): void {
     for (let i = 0; i < times; i++) {
       this.now += INTERVAL_MS
       for (const one of this.targets) {
@@ -63,36 +63,36 @@ class Place {
 describe('a witness', () => {
   test('reports an endpoint as down if it fails while a control server answers', () => {
     const place = new Place()
-    place.look()
+    place.review()
     place.dead.add(a.address)
-    place.look(2)
+    place.review(2)
     expect(place.states).toBe('fU')
-    place.look()
+    place.review()
     expect(place.states).toBe('DU')
     place.dead.clear()
-    place.look(2)
+    place.review(2)
     expect(place.states).toBe('UU')
   })
 
   test('a reporter is cut off when no control server answers, and must see every failure again when one does', () => {
     const place = new Place()
-    place.look()
+    place.review()
     place.dead.add(a.address)
-    place.look(3)
+    place.review(3)
     place.isOnline = false
-    place.look(12)
+    place.review(12)
     expect(place.states).toBe('(DD)')
     place.isOnline = true
-    place.look(14)
+    place.review(14)
     expect(place.states).toBe('DU')
     expect(place.reporter.isCut).toBe(false)
   })
 
   test('forgets what it saw while it was cut off as soon as the network works again', () => {
     const place = new Place()
-    place.look()
+    place.review()
     place.isOnline = false
-    place.look(3)
+    place.review(3)
     expect(place.states).toBe('(DD)')
     place.now += 10_000
     place.isOnline = true
@@ -120,23 +120,23 @@ describe('a witness', () => {
 
   test('queries control servers at once when a target starts to fail, then every 20 s while it is down, and otherwise not at all', () => {
     const place = new Place()
-    place.look(100)
+    place.review(100)
     // The first query shows which control servers answer.
     expect(place.rounds).toEqual([{ at: 0, asked: CONTROL.slice(0, 3) }])
     place.dead.add(a.address)
-    place.look(31)
+    place.review(31)
     expect(place.rounds.slice(1).map(({ at }) => at)).toEqual([101_000, 121_000])
     place.dead.clear()
-    place.look(100)
+    place.review(100)
     expect(place.rounds).toHaveLength(3)
   })
 
   test('queries control servers once in 10 s on average, however often endpoints fail', () => {
     const place = new Place()
     for (let i = 0; i < 1000; i++) {
-      place.look()
+      place.review()
       place.dead.add(a.address)
-      place.look()
+      place.review()
       place.dead.clear()
     }
     expect(place.rounds.length).toBeGreaterThan(250)
@@ -145,46 +145,46 @@ describe('a witness', () => {
 
   test('queries first the control servers that answer, and tries others when one is silent', () => {
     const place = new Place()
-    place.look()
+    place.review()
     place.dead.add(a.address)
     place.answering = CONTROL.slice(1)
-    place.look(25)
+    place.review(25)
     expect(place.rounds.map(({ asked }) => asked[0])).toEqual([CONTROL[0], CONTROL[0], CONTROL[1]])
     expect(place.states).toBe('DU')
   })
 
   test('assumes that its network works if no control server has ever answered, as behind a firewall that blocks DNS', () => {
     const place = new Place(CONTROL, [])
-    place.look()
+    place.review()
     place.dead.add(a.address)
-    place.look(3)
+    place.review(3)
     expect(place.states).toBe('DU')
   })
 
   test('never reports an endpoint as down that it has not seen up, and queries no control server about it', () => {
     const place = new Place()
     place.dead.add(a.address)
-    place.look(50)
+    place.review(50)
     expect(place.states).toBe('.U')
     expect(place.rounds).toHaveLength(1)
   })
 
   test('reports an endpoint as down that was up before its check was changed to one that never succeeds', () => {
     const place = new Place()
-    place.look()
+    place.review()
     const edited = target(a.address, { port: 81 } as Partial<Check>)
     place.probe([edited, b])
     place.dead.add(a.address)
     expect(place.states).toBe('.U')
-    place.look(3)
+    place.review(3)
     expect(place.states).toBe('DU')
   })
 
   test('trusts no "up" from before a restart, and reports "down" again when a control server has answered', () => {
     const place = new Place()
-    place.look()
+    place.review()
     place.dead.add(a.address)
-    place.look(3)
+    place.review(3)
     const memory = JSON.parse(JSON.stringify(place.reporter.memory()))
     const again = new Reporter(memory)
     again.setTargets([b, a], CONTROL, 0)
@@ -200,15 +200,15 @@ describe('a witness', () => {
 
   test('a reporter without control servers assumes that its network works, also if they are removed while it is cut off', () => {
     const place = new Place([])
-    place.look()
+    place.review()
     place.isOnline = false
-    place.look(3)
+    place.review(3)
     expect(place.states).toBe('DD')
     expect(place.rounds).toEqual([])
     const cut = new Place()
-    cut.look()
+    cut.review()
     cut.isOnline = false
-    cut.look(12)
+    cut.review(12)
     expect(cut.states).toBe('(DD)')
     cut.probe([a, b], [])
     expect(cut.states).toBe('..')
@@ -216,9 +216,9 @@ describe('a witness', () => {
 
   test('keeps the state of targets when control servers are configured', () => {
     const place = new Place([])
-    place.look()
+    place.review()
     place.dead.add(a.address)
-    place.look(3)
+    place.review(3)
     place.probe([a, b])
     expect(place.states).toBe('DU')
   })
@@ -228,11 +228,11 @@ describe('a witness', () => {
     fc.assert(
       fc.property(spans, (history) => {
         const place = new Place()
-        place.look()
+        place.review()
         for (const [away, back] of history) {
           for (let second = 0; second < away + back; second++) {
             place.isOnline = second >= away
-            place.look()
+            place.review()
             if (!place.reporter.isCut && place.states.includes('D')) return false
           }
         }
@@ -247,7 +247,7 @@ describe('a witness that is cut off', () => {
   function cutOff(targets: readonly ProbeTarget[]) {
     const place = new Place()
     place.probe(targets)
-    place.look(2)
+    place.review(2)
     place.isOnline = false
     const take = (one: ProbeTarget, outcome: 'success' | 'failure', times = 1) => {
       for (let i = 0; i < times; i++) {

@@ -24,7 +24,7 @@ import { ControlRounds, type Need } from './control-rounds.ts'
  * shows "up" only for those that have answered since the cut, and "down" only when it knows about all of them.
  */
 export class Reporter {
-  readonly #watched = new Map<string, Watched>()
+  readonly #tracked = new Map<string, Tracked>()
   /** Addresses that were ever up, with any check. */
   readonly #seenUp: Set<string>
   /** Targets that are down or failing. While there are any, control servers are queried. */
@@ -32,7 +32,7 @@ export class Reporter {
   readonly #controls: ControlRounds
   #memory: ReporterMemory | undefined
   /** When the last run of failures started, and when the network was last known to work. */
-  #newsAt = Number.NEGATIVE_INFINITY
+  #changedAt = Number.NEGATIVE_INFINITY
   #clearedAt = Number.NEGATIVE_INFINITY
   #healedAt = Number.NEGATIVE_INFINITY
   #isCut = false
@@ -58,12 +58,12 @@ export class Reporter {
 
   /** The state of a target, even while cut off. */
   stateOf(id: string): TargetState {
-    return this.#watched.get(id)?.shown ?? TargetState.none
+    return this.#tracked.get(id)?.shown ?? TargetState.none
   }
 
   /** Whether the latest results contradict the state of a target. */
   isInTransition(id: string): boolean {
-    const { riseFall = UNSEEN, address = '' } = this.#watched.get(id) ?? {}
+    const { riseFall = UNSEEN, address = '' } = this.#tracked.get(id) ?? {}
     // After a start, a target that was up has no state until it answers or has failed `fall` times.
     return (
       isInTransition(riseFall) ||
@@ -75,7 +75,7 @@ export class Reporter {
   setTargets(targets: readonly ProbeTarget[], control: readonly string[], now: number): void {
     this.#controls.set(control)
     const wanted = new Map(targets.map(({ id, address }) => [id, address]))
-    for (const id of this.#watched.keys()) if (!wanted.has(id)) this.#remove(id)
+    for (const id of this.#tracked.keys()) if (!wanted.has(id)) this.#remove(id)
     const remembered = this.#recall([...wanted.keys()])
     for (const [id, address] of wanted) this.#add(id, address, remembered.has(id), now)
     if (control.length === 0 && this.#isCut) this.#clear(now)
@@ -87,66 +87,66 @@ export class Reporter {
     const wasWaiting = this.#undecided.size > 0
     for (const id of gone) this.#remove(id)
     for (const { id, address } of added) this.#add(id, address, false, now)
-    if (wasWaiting && this.#undecided.size === 0) this.#lookAgain()
+    if (wasWaiting && this.#undecided.size === 0) this.#reviewAll()
     // All addresses are saved every few seconds, so those that come and go must not pile up.
-    if (this.#seenUp.size > 2 * this.#watched.size + GONE_MAX) this.#forgetUnwatched()
+    if (this.#seenUp.size > 2 * this.#tracked.size + GONE_MAX) this.#forgetUnwatched()
   }
 
   #add(id: string, address: string, wasDown: boolean, now: number): void {
-    if (this.#watched.has(id)) return
+    if (this.#tracked.has(id)) return
     const riseFall = wasDown ? { ...UNSEEN, state: TargetState.down } : UNSEEN
-    this.#look(id, { address, riseFall, failedAt: now, isBorneOut: false, shown: TargetState.none })
+    this.#review(id, { address, riseFall, failedAt: now, isBorneOut: false, shown: TargetState.none })
   }
 
   #remove(id: string): void {
-    this.#watched.delete(id)
+    this.#tracked.delete(id)
     this.#troubled.delete(id)
     this.#undecided.delete(id)
   }
 
   #forgetUnwatched(): void {
-    const addresses = new Set([...this.#watched.values()].map(({ address }) => address))
+    const addresses = new Set([...this.#tracked.values()].map(({ address }) => address))
     for (const address of this.#seenUp) if (!addresses.has(address)) this.#seenUp.delete(address)
   }
 
   /** Adds the result of a probe that has just ended. */
   take({ id, check }: ProbeTarget, { outcome, durationMs }: TakenResult, now: number): void {
-    const watched = this.#watched.get(id)
-    if (watched === undefined) return
-    const { address } = watched
+    const tracked = this.#tracked.get(id)
+    if (tracked === undefined) return
+    const { address } = tracked
     if (outcome === 'success') {
       this.#seenUp.add(address)
       // A target answers again, so the network works. No need to wait for the next query to a control server.
       if (this.#isCut && this.#troubled.has(id)) this.#clear(now)
       // "Down" was never reported, so one success is enough.
-      if (this.#isDoubted(watched)) watched.riseFall = UNSEEN
+      if (this.#isDoubted(tracked)) tracked.riseFall = UNSEEN
     }
     if (outcome === 'failure') {
       // The probe started while the network was down, so its failure says nothing.
       if (now - durationMs < this.#healedAt) return
-      const isFirst = watched.riseFall.failures === 0 && watched.riseFall.state !== TargetState.down
-      if (isFirst) watched.failedAt = now
-      if (isFirst && this.#seenUp.has(address)) this.#newsAt = now
+      const isFirst = tracked.riseFall.failures === 0 && tracked.riseFall.state !== TargetState.down
+      if (isFirst) tracked.failedAt = now
+      if (isFirst && this.#seenUp.has(address)) this.#changedAt = now
       // A probe that began before the control server answered may have been lost in this side's own network.
-      const isConfirmed = watched.failedAt <= this.#clearedAt && now - durationMs >= this.#clearedAt
-      watched.isBorneOut = this.#controls.isEmpty || (!isFirst && (watched.isBorneOut || isConfirmed))
+      const isConfirmed = tracked.failedAt <= this.#clearedAt && now - durationMs >= this.#clearedAt
+      tracked.isBorneOut = this.#controls.isEmpty || (!isFirst && (tracked.isBorneOut || isConfirmed))
     }
-    watched.riseFall = applyResult(watched.riseFall, outcome, check, this.#seenUp.has(address))
+    tracked.riseFall = applyResult(tracked.riseFall, outcome, check, this.#seenUp.has(address))
     const wasWaiting = this.#undecided.size > 0
-    if (outcome === 'success' || !isUpState(watched.riseFall.state)) this.#undecided.delete(id)
-    this.#look(id, watched)
+    if (outcome === 'success' || !isUpState(tracked.riseFall.state)) this.#undecided.delete(id)
+    this.#review(id, tracked)
     // A much slower check must not hold back the others.
-    const isLate = watched.riseFall.state === TargetState.down && now - this.#cutAt >= detectionMs(check)
-    if (isLate) watched.shown = this.#isCut ? TargetState.down : watched.shown
-    if (wasWaiting && this.#undecided.size === 0) this.#lookAgain()
+    const isLate = tracked.riseFall.state === TargetState.down && now - this.#cutAt >= detectionMs(check)
+    if (isLate) tracked.shown = this.#isCut ? TargetState.down : tracked.shown
+    if (wasWaiting && this.#undecided.size === 0) this.#reviewAll()
   }
 
   /** Starts a round if one is due. Returns the control servers to query, one after another until one answers. */
   beginRound(now: number): readonly string[] {
-    const isNews = this.#newsAt > this.#clearedAt
+    const hasChanged = this.#changedAt > this.#clearedAt
     const need: Need | undefined = this.#isCut
       ? 'cut'
-      : isNews
+      : hasChanged
         ? 'news'
         : this.#troubled.size > 0
           ? 'trouble'
@@ -163,12 +163,12 @@ export class Reporter {
     if (this.#isCut) return
     this.#isCut = true
     this.#cutAt = now
-    for (const [id, { riseFall }] of this.#watched) if (isUpState(riseFall.state)) this.#undecided.add(id)
-    this.#lookAgain(this.#watched.keys())
+    for (const [id, { riseFall }] of this.#tracked) if (isUpState(riseFall.state)) this.#undecided.add(id)
+    this.#reviewAll(this.#tracked.keys())
   }
 
   memory(): ReporterMemory {
-    const { hash, ids } = listTargets(this.#watched.keys())
+    const { hash, ids } = listTargets(this.#tracked.keys())
     // While cut off, targets that seem down must be checked again after a restart.
     const stateOf = (state: TargetState): TargetState =>
       this.#isCut && state === TargetState.down ? TargetState.none : state
@@ -187,36 +187,36 @@ export class Reporter {
   #clear(now: number): void {
     this.#clearedAt = now
     for (const id of this.#troubled) {
-      const watched = this.#watched.get(id)!
+      const tracked = this.#tracked.get(id)!
       // A late answer may mean that the network was down during the failure. In that case another failure is needed.
-      if (now - watched.failedAt <= PROMPT_MS) watched.isBorneOut = true
+      if (now - tracked.failedAt <= PROMPT_MS) tracked.isBorneOut = true
       if (this.#isCut)
-        watched.riseFall =
-          watched.riseFall.state === TargetState.failing ? { ...UNSEEN, state: TargetState.up } : UNSEEN
+        tracked.riseFall =
+          tracked.riseFall.state === TargetState.failing ? { ...UNSEEN, state: TargetState.up } : UNSEEN
     }
     if (this.#isCut) this.#healedAt = now
     this.#isCut = false
     const hidden = [...this.#undecided]
     this.#undecided.clear()
-    this.#lookAgain([...hidden, ...this.#troubled])
+    this.#reviewAll([...hidden, ...this.#troubled])
   }
 
-  #lookAgain(ids: Iterable<string> = this.#troubled): void {
+  #reviewAll(ids: Iterable<string> = this.#troubled): void {
     this.#sweeps++
-    for (const id of [...ids]) this.#look(id, this.#watched.get(id)!)
+    for (const id of [...ids]) this.#review(id, this.#tracked.get(id)!)
   }
 
-  #look(id: string, watched: Watched): void {
-    const { riseFall, address, shown } = watched
+  #review(id: string, tracked: Tracked): void {
+    const { riseFall, address, shown } = tracked
     const isHidden = this.#undecided.has(id) || (riseFall.state === TargetState.down && this.#undecided.size > 0)
-    watched.shown = isHidden
+    tracked.shown = isHidden
       ? TargetState.none
-      : this.#isDoubted(watched)
+      : this.#isDoubted(tracked)
         ? isUpState(shown)
           ? TargetState.failing
           : TargetState.none
         : riseFall.state
-    this.#watched.set(id, watched)
+    this.#tracked.set(id, tracked)
     if (
       riseFall.state !== TargetState.up &&
       (riseFall.state !== TargetState.none || riseFall.failures > 0) &&
@@ -227,7 +227,7 @@ export class Reporter {
   }
 
   /** Whether the target looks down, but the network itself may have failed. */
-  #isDoubted({ riseFall, isBorneOut }: Watched): boolean {
+  #isDoubted({ riseFall, isBorneOut }: Tracked): boolean {
     return riseFall.state === TargetState.down && !isBorneOut && !this.#isCut && !this.#controls.isEmpty
   }
 
@@ -261,7 +261,7 @@ export interface ReporterMemory {
 
 export type TakenResult = Pick<ProbeResult, 'outcome' | 'durationMs'>
 
-interface Watched {
+interface Tracked {
   readonly address: string
   riseFall: RiseFall
   /** Time of the first failure in the present run. */

@@ -15,7 +15,7 @@ import { ThreadSupervisor } from './threads/thread-supervisor.ts'
 import { WorkerCell } from './threads/worker-cells.ts'
 import { type CountedQuestions, nameQuestions } from './traffic/counted-questions.ts'
 import type { QuerySample } from './traffic/thread-samples.ts'
-import { likelyThread, type TransportWish } from './transport/choose-transport.ts'
+import { likelyThread, type TransportChoice } from './transport/choose-transport.ts'
 import type { Transport, TransportStatus } from './transport/transport.ts'
 
 /** Options of `startAnswering`. */
@@ -146,8 +146,8 @@ export async function startAnswering(options: AnsweringOptions): Promise<Answeri
 }
 
 /** Lets the first threads load their code, long before `startAnswering` needs them. */
-export function loadSpareThreads(wish: TransportWish): SpareThreads {
-  return new SpareThreads([TCP_THREAD, likelyThread(wish)])
+export function loadSpareThreads(choice: TransportChoice): SpareThreads {
+  return new SpareThreads([TCP_THREAD, likelyThread(choice)])
 }
 
 /** Short enough that no client notices. */

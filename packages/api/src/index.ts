@@ -81,7 +81,7 @@ export type { RetransferBody, ZoneBody, ZonesBody } from './bodies/zones.ts'
 export { type Build, printBuild } from './build.ts'
 export { NEEDED_ROLES } from './needed-roles.ts'
 export { composeOpenApi } from './openapi.ts'
-export { foreseeLoads } from './predict-loads.ts'
+export { predictLoads } from './predict-loads.ts'
 export { readPercent } from './read-percent.ts'
 export {
   type ChallengeRequest,

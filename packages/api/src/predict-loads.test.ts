@@ -1,4 +1,4 @@
-import { foreseeLoads, type LoadedSite } from './predict-loads.ts'
+import { type LoadedSite, predictLoads } from './predict-loads.ts'
 
 const site = (name: string, value: number | null, unit = 'queries'): LoadedSite => ({ name, load: { value, unit } })
 const web = {
@@ -14,7 +14,7 @@ const web = {
 }
 
 test('clients take the load of their site along', () => {
-  const loads = foreseeLoads([site('fra', 400), site('iad', 100), site('sin', 50)], [web])
+  const loads = predictLoads([site('fra', 400), site('iad', 100), site('sin', 50)], [web])
   expect([...loads]).toEqual([
     ['fra', 0],
     ['iad', 400],
@@ -24,7 +24,7 @@ test('clients take the load of their site along', () => {
 
 test('a service moves only its own part of the load', () => {
   const api = { before: [{ site: 'fra', share: 1 }], moves: [{ from: 'fra', to: null, share: 1 }], partOf: () => 0.25 }
-  const loads = foreseeLoads([site('fra', 400), site('iad', 100)], [{ ...web, partOf: () => 0.5 }, api])
+  const loads = predictLoads([site('fra', 400), site('iad', 100)], [{ ...web, partOf: () => 0.5 }, api])
   expect([...loads]).toEqual([
     ['fra', 100],
     ['iad', 250],
@@ -32,7 +32,7 @@ test('a service moves only its own part of the load', () => {
 })
 
 test('nothing is foreseen for a site that gets clients with an unknown load, or with one in another unit', () => {
-  const loads = foreseeLoads([site('fra', 400), site('iad', 100, 'sessions'), site('sin', 50)], [web])
+  const loads = predictLoads([site('fra', 400), site('iad', 100, 'sessions'), site('sin', 50)], [web])
   expect([...loads.keys()]).toEqual(['fra', 'sin'])
-  expect([...foreseeLoads([site('fra', null), site('iad', 100), site('ams', 7)], [web])]).toEqual([['ams', 7]])
+  expect([...predictLoads([site('fra', null), site('iad', 100), site('ams', 7)], [web])]).toEqual([['ams', 7]])
 })

@@ -18,7 +18,7 @@ export interface MovingClients {
  * The load of each site after a change, in the unit of its capacity: clients take their load along. Sites are left out if their
  * load is unknown, or if clients come from a site whose load is unknown or has another unit.
  */
-export function foreseeLoads(
+export function predictLoads(
   sites: readonly LoadedSite[],
   services: readonly MovingClients[],
 ): ReadonlyMap<string, number> {

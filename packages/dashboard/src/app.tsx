@@ -39,7 +39,7 @@ const VIEWS: Readonly<Record<string, View>> = {
 export function App(): JSX.Element {
   const session = useOwnSession()
   const isStranger = session.known?.role === null
-  const live = useLive(!isStranger, session.look)
+  const live = useLive(!isStranger, session.refresh)
   const { view, asked } = useRoute()
   const View = VIEWS[view]?.View ?? NowView
   const { status } = live

@@ -7,9 +7,9 @@ import type { CountedAnswers } from './capacity/load-sharing.ts'
 import type { QueryRates } from './entries/server-body.ts'
 import type { SavedInstructions } from './instructions/instructions.ts'
 import type { SavedPushes } from './instructions/pushes.ts'
-import type { SourceBook } from './sources/source-registry.ts'
+import type { SourceRegistry } from './sources/source-registry.ts'
 import type { RestoredFleet } from './state/read-saved-fleet.ts'
-import type { SavedVerdicts, Turn } from './verdicts/verdicts.ts'
+import type { SavedVerdicts, VerdictChange } from './verdicts/verdicts.ts'
 
 /** State that survives a restart, in one file. */
 export interface SavedFleet extends SavedInstructions {
@@ -36,8 +36,8 @@ export interface FleetOptions {
   readonly sign?: () => KeyObject | undefined
   /** Undefined: entries need no signature. */
   readonly trust?: () => FleetKeys | undefined
-  /** Starts the prober of this server. It calls `onTurn` when a check result changes. */
-  readonly startProber: (memory: ProberMemory | undefined, onTurn: () => void) => FleetProber
+  /** Starts the prober of this server. It calls `onStateChange` when a check result changes. */
+  readonly startProber: (memory: ProberMemory | undefined, onStateChange: () => void) => FleetProber
   readonly clock: LivedClock
   /** Epoch milliseconds. */
   readonly timeMs: () => number
@@ -45,11 +45,11 @@ export interface FleetOptions {
   readonly notBefore?: number
   readonly saved: RestoredFleet | undefined
   /** The lists of sources from before the start. Default: none. */
-  readonly sources?: SourceBook
+  readonly sources?: SourceRegistry
   /** Writes the state file; never called while a write is running. Rejects if the file cannot be written. */
   readonly save: (state: SavedFleet) => Promise<void>
   readonly log: Log
-  readonly onTurns?: (turns: readonly Turn[]) => void
+  readonly onVerdictChanges?: (changes: readonly VerdictChange[]) => void
   /** Called when an entry in a store is invalid, or when others ignore this server. */
   readonly onStoreProblem?: (problem: StoreProblem) => void
   /** The answers that this server has given since its start. */

@@ -1,6 +1,6 @@
 import type { Override } from '@windrose/health'
 import { SharedMemory } from '../../store/src/testing/memory-store.ts'
-import { foreseeLosses } from './problems/survival.ts'
+import { predictLosses } from './problems/survival.ts'
 import { EPOCH, passTogether, TCP, TestServer } from './testing/fleet.ts'
 import { createReporter } from './verdicts/endpoint-report.ts'
 
@@ -21,15 +21,15 @@ describe('a server by itself', () => {
     const sites = Array.from({ length: 4000 }, (_, i) => `site${i}`)
     const server = new TestServer('ns1', [], { sites })
     server.see(...sites.map((_, i) => (i % 2 === 0 ? 'up' : 'down')))
-    let turns = 0
+    let changes = 0
     const count = (): void => {
-      turns++
+      changes++
       next = setImmediate(count)
     }
     let next = setImmediate(count)
     await server.fleet.save()
     clearImmediate(next)
-    expect(turns).toBeGreaterThan(2)
+    expect(changes).toBeGreaterThan(2)
     expect(server.saved).toEqual(JSON.parse(JSON.stringify(server.fleet.state)))
     expect(Object.keys(server.saved!.verdicts['']!)).toHaveLength(4000)
   })
@@ -42,7 +42,7 @@ describe('a server by itself', () => {
     server.see('down', 'up')
     expect(server.verdicts()).toBe('down up')
     server.reload({ revision: 'r2' })
-    expect(server.turns.map(({ endpoint, from, to }) => `${endpoint.index} ${from}-${to}`).sort()).toEqual([
+    expect(server.changes.map(({ endpoint, from, to }) => `${endpoint.index} ${from}-${to}`).sort()).toEqual([
       '0 0-1',
       '0 1-2',
       '1 0-1',
@@ -135,7 +135,7 @@ describe('a server by itself', () => {
 
   test('lets clients return in steps where a ramp is set', async () => {
     const server = new TestServer('ns1', [], { rampMs: 60_000 })
-    const ramp = (): number => (server.fleet.watched.table.health.cells[0]! >>> 6) & 3
+    const ramp = (): number => (server.fleet.endpointIndex.table.health.cells[0]! >>> 6) & 3
     server.see('up', 'up')
     await server.pass(10)
     expect(ramp()).toBe(0)
@@ -214,7 +214,7 @@ describe('servers that share a store', () => {
     one.see('down', 'up')
     await passTogether(4, one, two)
     expect([one.verdicts(), two.verdicts()]).toEqual(['down up', 'down up'])
-    const { reason, disagreeing } = createReporter(two.fleet)(two.fleet.watched.endpoints[0]!)
+    const { reason, disagreeing } = createReporter(two.fleet)(two.fleet.endpointIndex.endpoints[0]!)
     expect([reason, disagreeing.map((one) => `${one.name}: ${one.reason}`)]).toEqual([
       'connection refused',
       ['ord: connected'],
@@ -233,7 +233,7 @@ describe('servers that share a store', () => {
     const [one, two] = await meet()
     one.see('down', 'up')
     await new Promise(setImmediate)
-    const { endpoint, to } = two.turns.at(-1)!
+    const { endpoint, to } = two.changes.at(-1)!
     expect([to, createReporter(two.fleet)(endpoint).reason]).toEqual([2, 'seen by ams/ams'])
   })
 
@@ -277,7 +277,7 @@ describe('servers that share a store', () => {
 
   test('servers that share a store warn when one of them is lost, and report what the loss of a site would cost', async () => {
     const [one, two] = await meet({ sites: ['ams', 'ord'] })
-    expect(foreseeLosses(one.fleet, { vantage: 'ams', name: 'ams' })).toEqual([
+    expect(predictLosses(one.fleet, { vantage: 'ams', name: 'ams' })).toEqual([
       { site: 'ams', missing: [] },
       { site: 'ord', missing: [] },
     ])
@@ -285,17 +285,17 @@ describe('servers that share a store', () => {
     expect(one.lines).toContain('warn: server ord/ord lost: last heartbeat 8 s ago')
     await one.pass(60)
     expect(one.fleet.problems.all).toMatchObject([{ message: expect.stringMatching(/last heartbeat 7\d s ago$/) }])
-    expect(foreseeLosses(one.fleet, { vantage: 'ams', name: 'ams' })[0]!.missing).toEqual([
+    expect(predictLosses(one.fleet, { vantage: 'ams', name: 'ams' })[0]!.missing).toEqual([
       'no other site has a name server',
     ])
     expect(two.verdicts()).toBe('up up')
   })
   test('servers that share a store do not claim that a site could be lost while it is not known where name servers stand', async () => {
     const [{ fleet }] = await meet({ sites: ['fra', 'iad'] })
-    const losses = foreseeLosses(fleet, { vantage: 'ams', name: 'ams' })
+    const losses = predictLosses(fleet, { vantage: 'ams', name: 'ams' })
     const unknown = 'set health.vantage to the site of each name server; it is missing on ams, ord'
     expect(losses).toEqual(['fra', 'iad'].map((site) => ({ site, missing: [], unknown })))
-    const placed = foreseeLosses(fleet, { vantage: 'fra', name: 'ams' })
+    const placed = predictLosses(fleet, { vantage: 'fra', name: 'ams' })
     expect(placed.map((loss) => loss.unknown !== undefined)).toEqual([true, false])
   })
 })

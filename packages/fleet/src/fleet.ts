@@ -20,19 +20,19 @@ import type { FleetSet, SavedSet } from './instructions/fleet-set.ts'
 import { Instructions } from './instructions/instructions.ts'
 import { PushSharing } from './instructions/push-sharing.ts'
 import { Pushes } from './instructions/pushes.ts'
-import { WantsWriter } from './keyed/wanted-targets.ts'
+import { TargetPublisher } from './keyed/wanted-targets.ts'
 import { findProblems } from './problems/find-problems.ts'
 import { findServiceProblems } from './problems/fleet-problems.ts'
 import { type ProblemClock, Problems } from './problems/problems.ts'
 import { countTargets } from './problems/unseen-targets.ts'
-import { SourceBook } from './sources/source-registry.ts'
+import { SourceRegistry } from './sources/source-registry.ts'
 import { SourceSharing } from './sources/source-sharing.ts'
 import { StateSaver } from './state/state-saver.ts'
 import { TableUpdater } from './table/table-updater.ts'
-import { targetsBetween, type Watched } from './verdicts/endpoint-index.ts'
+import { type EndpointIndex, targetsBetween } from './verdicts/endpoint-index.ts'
 import { type Peer, Peers } from './verdicts/peers.ts'
 import { Verdicts } from './verdicts/verdicts.ts'
-import { Ballot, type Voter } from './verdicts/vote-counter.ts'
+import { VoteCounter, type Voter } from './verdicts/vote-counter.ts'
 
 /**
  * The health of everything that this server answers with, from its own checks and those of others. There is no leader: all
@@ -48,28 +48,28 @@ export class Fleet {
   readonly #instructions: Instructions
   readonly #pushSharing: PushSharing
   readonly #sourceSharing: SourceSharing
-  readonly #wants: WantsWriter
+  readonly #wants: TargetPublisher
   readonly #peers: Peers
-  readonly #ballot: Ballot
+  readonly #voteCounter: VoteCounter
   readonly #table: TableUpdater
   readonly #saver: StateSaver
   readonly #stepAfterPush: () => void
   readonly overrides: FleetSet<Override>
   readonly challenges: FleetSet<Challenge>
   readonly revoked: FleetSet<Revocation>
-  readonly sources: SourceBook
+  readonly sources: SourceRegistry
   readonly pushes: Pushes = new Pushes()
   readonly verdicts: Verdicts
   readonly problems: Problems
   readonly capacity: LoadSharing
-  #watched: Watched
+  #endpointIndex: EndpointIndex
   #beats = 0
   #refused = 0
 
-  constructor(options: FleetOptions, watched: Watched) {
+  constructor(options: FleetOptions, endpointIndex: EndpointIndex) {
     const { saved, clock, log, timeMs, self, namespace, stores, sign, trust, onStoreProblem, later } = options
     this.#options = options
-    this.#watched = watched
+    this.#endpointIndex = endpointIndex
     this.problems = new Problems(log, this.clock)
     this.capacity = new LoadSharing(options.counted ?? (() => NOTHING_COUNTED), saved?.shares)
     this.#saver = new StateSaver({ ...options, problems: this.problems, state: () => this.#saveInSteps() })
@@ -77,11 +77,11 @@ export class Fleet {
     // When a site with thousands of endpoints fails, its results arrive one after the other, and a step looks at all of them.
     const soon = (run: () => void): (() => void) => {
       const throttle = new Throttle(run, STEP_MS, this.clock.now, later)
-      return () => (this.#watched.targets.length < MANY_TARGETS ? run() : throttle.ask())
+      return () => (this.#endpointIndex.targets.length < MANY_TARGETS ? run() : throttle.ask())
     }
     const stepSoon = soon(() => this.step())
     this.#stepAfterPush = soon(() => {
-      this.#pushSharing.publish(this.#watched, true)
+      this.#pushSharing.publish(this.#endpointIndex, true)
       this.step()
     })
     this.#replicator = new Replicator({
@@ -107,36 +107,36 @@ export class Fleet {
     })
     this.#prober = options.startProber(saved?.prober, stepSoon)
     this.#announcer = new Announcer(this.#replicator, this.#prober, options)
-    this.#wants = new WantsWriter(this.#replicator)
-    this.#peers = new Peers(() => this.#replicator.heard)
-    this.#ballot = new Ballot(self, this.#prober, this.#peers, this.#replicator)
+    this.#wants = new TargetPublisher(this.#replicator)
+    this.#peers = new Peers(() => this.#replicator.received)
+    this.#voteCounter = new VoteCounter(self, this.#prober, this.#peers, this.#replicator)
     this.#instructions = new Instructions(this.#replicator, saved, timeMs())
     this.overrides = this.#instructions.overrides
     this.challenges = this.#instructions.challenges
     this.revoked = this.#instructions.revoked
-    this.sources = options.sources ?? new SourceBook()
+    this.sources = options.sources ?? new SourceRegistry()
     this.#sourceSharing = new SourceSharing(this.sources, this.#replicator)
     this.pushes.merge(saved?.pushes, clock.now())
     this.#pushSharing = new PushSharing(this.pushes, this.#replicator, this.clock)
-    this.#pushSharing.publish(watched, false)
+    this.#pushSharing.publish(endpointIndex, false)
     const { verdicts, overrides, capacity } = this
-    this.#table = new TableUpdater({ self, ballot: this.#ballot, verdicts, overrides, capacity, log })
-    this.adopt(watched)
+    this.#table = new TableUpdater({ self, voteCounter: this.#voteCounter, verdicts, overrides, capacity, log })
+    this.adopt(endpointIndex)
   }
 
   /** Switches to another configuration, or to other endpoints in `changed` rows. Fills the table; known verdicts stay. */
-  adopt(watched: Watched, changed?: readonly number[]): void {
-    const before = this.#watched
-    this.#watched = watched
-    if (changed === undefined) this.#table.reset(watched, before)
-    else this.#table.replaceRows(watched, before, changed)
-    if (changed !== undefined && watched.list === before.list) return
-    this.pushes.forgetGone(before, watched)
-    this.#peers.setList(watched.list, watched.common)
-    const { common, targets, configuration } = watched
+  adopt(endpointIndex: EndpointIndex, changed?: readonly number[]): void {
+    const before = this.#endpointIndex
+    this.#endpointIndex = endpointIndex
+    if (changed === undefined) this.#table.reset(endpointIndex, before)
+    else this.#table.replaceRows(endpointIndex, before, changed)
+    if (changed !== undefined && endpointIndex.list === before.list) return
+    this.pushes.forgetGone(before, endpointIndex)
+    this.#peers.setList(endpointIndex.list, endpointIndex.common)
+    const { common, targets, configuration } = endpointIndex
     const control = configuration.health.control ?? []
     if (changed !== undefined && common === before.common) {
-      const { added, gone } = targetsBetween(before, watched)
+      const { added, gone } = targetsBetween(before, endpointIndex)
       if (this.#prober.changeTargets === undefined) this.#prober.setTargets(targets, control)
       else this.#prober.changeTargets(added, gone)
       this.#wants.change(added, gone)
@@ -150,13 +150,13 @@ export class Fleet {
 
   /** Call it every BEAT_MS: writes what this server knows, reads the others, and decides. */
   async beat(): Promise<void> {
-    this.capacity.measure(this.#watched, this.#options.clock.now())
-    if (this.#pushSharing.hasUnsent) this.#pushSharing.publish(this.#watched, false)
+    this.capacity.measure(this.#endpointIndex, this.#options.clock.now())
+    if (this.#pushSharing.hasUnsent) this.#pushSharing.publish(this.#endpointIndex, false)
     // Endpoints that have never worked change no verdict: from time to time, look at all services without news.
-    if (this.#beats % 5 === 0) this.#table.expectNews()
-    this.#announcer.sourceDigest.update(this.#watched, this.#options.clock.now())
+    if (this.#beats % 5 === 0) this.#table.expectChange()
+    this.#announcer.sourceDigest.update(this.#endpointIndex, this.#options.clock.now())
     this.step()
-    this.#announcer.publishDetails(this.#watched, this.#options.clock.now())
+    this.#announcer.publishDetails(this.#endpointIndex, this.#options.clock.now())
     this.#sourceSharing.publish()
     await this.#replicator.beat()
     this.#beats++
@@ -166,19 +166,23 @@ export class Fleet {
   /** Computes the verdicts from everything that is known now. Cheap if nothing has changed. */
   step(): void {
     const [now, timeMs] = [this.clock.now(), this.clock.timeMs()]
-    const watched = this.#watched
+    const endpointIndex = this.#endpointIndex
     const { isCut } = this.#prober
     this.#receiveFromServers(timeMs)
     this.#instructions.passTime(timeMs, this.#options.log)
     this.sources.passTime(timeMs)
-    const situation = { ...this.#ballot.count(watched, this.pushes, this.verdicts, now), isCut, now, timeMs }
-    const { turns, mustSave, isNews } = this.#table.update(this, situation)
+    const situation = { ...this.#voteCounter.count(endpointIndex, this.pushes, this.verdicts, now), isCut, now, timeMs }
+    const { changes, mustSave, hasChanged } = this.#table.update(this, situation)
     // Answers follow the new table from here on. The rest tells the disk, the operators and the other servers.
-    if (mustSave) this.#saver.noteTurn()
-    else if (turns.length > 0) this.#saver.noteNews()
-    if (turns.length > 0) this.#options.onTurns?.(turns)
-    if (isNews) this.problems.setAll(findServiceProblems(watched, this.details(), isCut))
-    const body = this.#announcer.publish(watched, { ...this.capacity.said, steady: this.#table.steadyMs }, situation)
+    if (mustSave) this.#saver.noteVerdictChange()
+    else if (changes.length > 0) this.#saver.noteChange()
+    if (changes.length > 0) this.#options.onVerdictChanges?.(changes)
+    if (hasChanged) this.problems.setAll(findServiceProblems(endpointIndex, this.details(), isCut))
+    const body = this.#announcer.publish(
+      endpointIndex,
+      { ...this.capacity.published, steady: this.#table.steadyMs },
+      situation,
+    )
     const found = findProblems(this, this.#options, body)
     this.problems.setAll(found)
     this.#prober.doubtClock?.(found.get('clock_wrong')!.some(({ subject }) => subject === ''))
@@ -216,27 +220,27 @@ export class Fleet {
   }
 
   /** Data of other processes. */
-  get replicator(): Pick<Replicator, 'heard' | 'hasReadStores' | 'isDisplaced'> {
+  get replicator(): Pick<Replicator, 'received' | 'hasReadStores' | 'isDisplaced'> {
     return this.#replicator
   }
-  get watched(): Watched {
-    return this.#watched
+  get endpointIndex(): EndpointIndex {
+    return this.#endpointIndex
   }
   get votes(): Votes {
-    return this.#ballot.votes
+    return this.#voteCounter.votes
   }
   /** All other processes that are known from the stores. */
   get peers(): readonly Peer[] {
-    return this.#ballot.peers
+    return this.#voteCounter.peers
   }
   /** All processes that vote now, this server first. */
   voters(): readonly Voter[] {
-    return this.#ballot.voters(this.#watched)
+    return this.#voteCounter.voters(this.#endpointIndex)
   }
   /** The details of the targets that a peer has, by position; without a key those of this server. */
   details(key?: string): DetailLookup {
     if (key !== undefined) return this.#peers.details(key)
-    const { ids } = this.#watched.list
+    const { ids } = this.#endpointIndex.list
     return (position) => this.#prober.detail(ids[position]!)
   }
   get clock(): ProblemClock {
@@ -257,21 +261,21 @@ export class Fleet {
   }
   /** Whether any health was ever known. Before that, answers mean nothing. */
   get hasSeenHealth(): boolean {
-    return this.#ballot.hasSeenHealth
+    return this.#voteCounter.hasSeenHealth
   }
   /** Whether the first answers should wait a moment: somebody who was not heard yet disagrees with this server's checks. */
   get awaitsPeers(): boolean {
-    return this.#ballot.awaitsPeers(this.#watched)
+    return this.#voteCounter.awaitsPeers(this.#endpointIndex)
   }
 
   /** Number of targets without any result, which this server has not probed yet either. Targets that push are not counted. */
   countUnseen(): number {
-    return countTargets(this.#watched, this.votes.global, this.details()).unseen
+    return countTargets(this.#endpointIndex, this.votes.global, this.details()).unseen
   }
 
   /** A digest of all verdicts that this server steers by. */
   get digest(): string {
-    return digestOf(this.#watched)
+    return digestOf(this.#endpointIndex)
   }
 
   /** A digest of the endpoints of sources, for `sourcesDiffer`. */
@@ -290,7 +294,7 @@ export class Fleet {
     return {
       verdicts,
       ...this.#instructions.saved,
-      pushes: this.pushes.save(this.#watched, now),
+      pushes: this.pushes.save(this.#endpointIndex, now),
       shares: this.capacity.state,
       prober: this.#prober.memory(),
       exchange: this.#replicator.memory(),
@@ -317,11 +321,11 @@ export class Fleet {
 
   /** Instructions, pushes and sources count only from servers: agents only vote. */
   #receiveFromServers(timeMs: number): void {
-    for (const heard of this.#replicator.heard.values()) {
-      if (heard.kind !== 'server') continue
-      if (this.#instructions.receive(heard, timeMs)) this.#saver.noteNews()
-      if (this.#pushSharing.receive(heard)) this.#saver.noteNews()
-      this.#sourceSharing.receive(heard, timeMs)
+    for (const received of this.#replicator.received.values()) {
+      if (received.kind !== 'server') continue
+      if (this.#instructions.receive(received, timeMs)) this.#saver.noteChange()
+      if (this.#pushSharing.receive(received)) this.#saver.noteChange()
+      this.#sourceSharing.receive(received, timeMs)
     }
   }
 }

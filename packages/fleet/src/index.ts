@@ -14,16 +14,16 @@ export {
   stepCapacity,
 } from './capacity/step-capacity.ts'
 export { BEAT_LOG_MS, BeatLog } from './entries/beat-log.ts'
-export { PARTS, partOf, type Told, WRITTEN_BY_AGENTS } from './entries/parts.ts'
+export { PARTS, partOf, type SentNotices, WRITTEN_BY_AGENTS } from './entries/parts.ts'
 export { AGENT_PARTS, readPublished } from './entries/published-checks.ts'
 export { SelfReport } from './entries/self-report.ts'
 export type { QueryRates, ServerBody } from './entries/server-body.ts'
 export { Fleet } from './fleet.ts'
 export type { FleetOptions, FleetProber, SavedFleet } from './fleet-options.ts'
-export { findIsolatedPlaces, findSighting, RepairWatch } from './incidents/evidence.ts'
+export { findEvidence, findIsolatedPlaces, RepairWatch } from './incidents/evidence.ts'
 export type { Incident } from './incidents/incident.ts'
-export { SceneWatch } from './incidents/incident-inputs.ts'
-export { type Scene, stepIncidents } from './incidents/step-incidents.ts'
+export { IncidentInputsReader } from './incidents/incident-inputs.ts'
+export { type IncidentInputs, stepIncidents } from './incidents/step-incidents.ts'
 export {
   ALERT_ENDS,
   alertEndOf,
@@ -35,11 +35,11 @@ export {
 export type { FleetSet } from './instructions/fleet-set.ts'
 export { VotesWriter } from './keyed/keyed-votes.ts'
 export { sourcesDiffer } from './keyed/source-digest.ts'
-export { WantsReader } from './keyed/wanted-targets.ts'
+export { TargetSubscriber } from './keyed/wanted-targets.ts'
 export { printSpan } from './print-span.ts'
 export { blindProblem } from './problems/blind-spots.ts'
 export { type FleetProblem, type FoundProblem, PROBLEM_KINDS, type ProblemKind, Problems } from './problems/problems.ts'
-export { foreseeLosses, listDependants } from './problems/survival.ts'
+export { listDependants, predictLosses } from './problems/survival.ts'
 export {
   doneRollouts,
   headOf,
@@ -65,12 +65,12 @@ export {
   type SourceList,
   WHOLE_SITE,
 } from './sources/source-list.ts'
-export { type ListChange, SourceBook } from './sources/source-registry.ts'
+export { type ListChange, SourceRegistry } from './sources/source-registry.ts'
 export { knowsSources } from './sources/source-sharing.ts'
 export { type RestoredFleet, readSavedFleet } from './state/read-saved-fleet.ts'
 export { createTable, type Table, viewsOf } from './table/table.ts'
 export { underOverride } from './verdicts/endpoint-cell.ts'
-export { type Watched, watchChanged, watchEndpoints } from './verdicts/endpoint-index.ts'
+export { type EndpointIndex, indexEndpoints, watchChanged } from './verdicts/endpoint-index.ts'
 export { createReporter, type EndpointReport } from './verdicts/endpoint-report.ts'
 export type { Peer } from './verdicts/peers.ts'
-export type { Turn } from './verdicts/verdicts.ts'
+export type { VerdictChange } from './verdicts/verdicts.ts'

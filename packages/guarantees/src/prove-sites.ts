@@ -1,7 +1,7 @@
 import type { Guarantee } from '@windrose/config'
 import { type Coordinates, greatCircleKm } from '@windrose/geo'
 import type { Group, Member } from './clients.ts'
-import { type Breach, type Judge, searchLosses, shrink } from './search.ts'
+import { type Breach, type Evaluate, searchLosses, shrink } from './search.ts'
 import { type Fullness, TooLarge, type Trial, type TrialAnswer } from './trial.ts'
 
 type Claim = Exclude<Guarantee['claim'], { kind: 'survives' }>
@@ -35,7 +35,7 @@ export function proveSites(
   const [first] = exposed
   if (first === undefined) return 'always'
 
-  const judge: Judge = (group, down) => {
+  const evaluate: Evaluate = (group, down) => {
     const calm = trial.ask(group.client, down)
     const breach = breachIn(group, calm, { down, full: [] })
     if (breach !== undefined) return breach
@@ -50,15 +50,15 @@ export function proveSites(
     }
     return { consulted }
   }
-  if (lost !== undefined) return searchLosses(exposed, lost, judge) ?? 'holds'
+  if (lost !== undefined) return searchLosses(exposed, lost, evaluate) ?? 'holds'
 
   // It is broken. What remains is to find a small counterexample, which is not worth many steps.
   const known = shrink(worst(first)!, 'down', (down) => breachAt(first, down))
   let tries = exposed.length * TRIES_PER_GROUP + TRIES_MIN
   try {
-    const bounded: Judge = (group, down) => {
+    const bounded: Evaluate = (group, down) => {
       if (tries-- === 0) throw new TooLarge()
-      return judge(group, down)
+      return evaluate(group, down)
     }
     return searchLosses(exposed, known.down.length - 1, bounded) ?? known
   } catch (error) {

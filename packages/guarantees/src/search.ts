@@ -12,7 +12,7 @@ export interface Breach {
 }
 
 /** Judges one group after one loss. If all is well, returns the sites whose loss can change the group's answers. */
-export type Judge = (group: Group, down: readonly number[]) => Breach | { readonly consulted: readonly number[] }
+export type Evaluate = (group: Group, down: readonly number[]) => Breach | { readonly consulted: readonly number[] }
 
 /**
  * Finds a breach with the fewest lost sites, among all losses of up to `most`.
@@ -20,14 +20,14 @@ export type Judge = (group: Group, down: readonly number[]) => Breach | { readon
  * The loss of a site that a decision did not consult leaves its answers as they are. So every loss has the answers of a loss that
  * is reached by taking away consulted sites one by one, and only those are tried: with `nearest` that is one of each size.
  */
-export function searchLosses(groups: readonly Group[], most: number, judge: Judge): Breach | undefined {
+export function searchLosses(groups: readonly Group[], most: number, evaluate: Evaluate): Breach | undefined {
   let open = groups.map((group) => ({ group, losses: [[]] as readonly (readonly number[])[] }))
   for (let size = 0; size <= most && open.length > 0; size++) {
     const next: typeof open = []
     for (const { group, losses } of open) {
       const larger = new Map<string, readonly number[]>()
       for (const down of losses) {
-        const found = judge(group, down)
+        const found = evaluate(group, down)
         if (!('consulted' in found)) return found
         for (const site of size === most ? [] : found.consulted) {
           if (down.includes(site)) continue

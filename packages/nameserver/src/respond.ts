@@ -29,7 +29,7 @@ export function respond(exchange: Exchange, runtime: Runtime): number {
   const { query, reply } = exchange
   const { protection } = runtime
   const { settings } = runtime.snapshot
-  const rcode = parseQuery(exchange, settings.clientSubnet && isHeard(exchange, settings))
+  const rcode = parseQuery(exchange, settings.clientSubnet && isTrusted(exchange, settings))
   if (protection === undefined) query.cookieLength = 0
   else if (query.cookieLength > 0) checkCookie(exchange, protection, settings)
   reply.scope = 0
@@ -155,7 +155,7 @@ function answerClass(exchange: Exchange, runtime: Runtime): number {
 }
 
 /** Whether client subnets from this sender are used. */
-function isHeard({ source, family }: Exchange, { subnetResolvers }: ResponseSettings): boolean {
+function isTrusted({ source, family }: Exchange, { subnetResolvers }: ResponseSettings): boolean {
   return subnetResolvers === undefined || isListed(subnetResolvers, source, family)
 }
 

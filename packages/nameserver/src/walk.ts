@@ -284,11 +284,11 @@ function followChain(exchange: Exchange, runtime: Runtime, qname: Name): Answer 
   for (let owner = qname; ; ) {
     const here = answerOf(runtime, owner)
     // A record may be in an answer only once (RFC 2181 5), but a DNAME may apply to several names of the chain.
-    const news = here.answers.filter((record) => !chain.some((known) => isSameDname(known, record)))
-    chain.push(...news)
+    const added = here.answers.filter((record) => !chain.some((known) => isSameDname(known, record)))
+    chain.push(...added)
     if (isSigned) {
       const dnssecRecords = dnssecRecordsFor(runtime, owner, exchange.query.qtype, here)
-      if (news.length === here.answers.length) signatures.push(...dnssecRecords.answers)
+      if (added.length === here.answers.length) signatures.push(...dnssecRecords.answers)
       proofs = mergeProofs(proofs, dnssecRecords.authorities)
     }
     if (!part.leadsOn) {

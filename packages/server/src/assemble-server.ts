@@ -46,7 +46,7 @@ export async function assembleServer(options: AssemblyOptions): Promise<RunningS
     const { readiness, fleet } = parts
     closers.add(surviveErrors(log, fleet.problems))
     // After a takeover the verdicts of the previous server are used, so there is no wait.
-    if (predecessor === undefined) readiness.waitFor('health', () => sayHealth(fleet))
+    if (predecessor === undefined) readiness.waitFor('health', () => describeMissingHealth(fleet))
     waitForZones(parts)
     readiness.waitFor('answering', () => 'DNS: not answering queries yet')
     const grants = followGrants(ownToken, parts)
@@ -110,7 +110,7 @@ function reportXdp(problems: Problems, unused: readonly XdpRefusal[]): void {
 }
 
 /** The server is not ready until it knows the health of at least one endpoint. */
-function sayHealth(fleet: Fleet): string | undefined {
+function describeMissingHealth(fleet: Fleet): string | undefined {
   if (fleet.hasSeenHealth) return undefined
   const lost = fleet.problems.all.find(({ kind }) => kind === 'stores_lost')
   return `health: no verdict yet, ${lost?.message ?? `${fleet.countUnseen()} targets not probed`}`

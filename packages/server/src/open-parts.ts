@@ -1,5 +1,12 @@
 import type { Answering, CountedLoad } from '@windrose/answering'
-import { BEAT_LOG_MS, BeatLog, type SavedFleet, SourceBook, type Watched, watchEndpoints } from '@windrose/fleet'
+import {
+  BEAT_LOG_MS,
+  BeatLog,
+  type EndpointIndex,
+  indexEndpoints,
+  type SavedFleet,
+  SourceRegistry,
+} from '@windrose/fleet'
 import { type Compiled, createGeneration, type Generation, openServed } from '@windrose/snapshot'
 import type { Source } from '@windrose/system'
 import { WhatIfThread } from '@windrose/what-if'
@@ -13,14 +20,14 @@ import { readSavedAliases, saveAliases } from './features/aliases/saved-aliases.
 import { watchDelegations } from './features/delegation/watch-delegations.ts'
 import { GuaranteeWatch } from './features/guarantees/guarantee-watch.ts'
 import { History } from './features/history/history.ts'
-import { IncidentBook } from './features/incidents/incident-tracker.ts'
+import { IncidentTracker } from './features/incidents/incident-tracker.ts'
 import { shareDashboardUrl } from './features/notices/dashboard-url.ts'
 import { openNotifier } from './features/notices/open-notifier.ts'
 import { followLearntMap } from './features/reload/follow-learnt-map.ts'
 import { Rollouts } from './features/rollouts/rollouts.ts'
 import { DeclaredSources } from './features/sources/declared/declared-sources.ts'
 import { SourceJournal } from './features/sources/source-journal.ts'
-import { SourceDesk } from './features/sources/source-writer.ts'
+import { SourceWriter } from './features/sources/source-writer.ts'
 import { watchHosts } from './features/sources/watch-hosts.ts'
 import { watchSources } from './features/sources/watch-sources.ts'
 import { buildSummary } from './features/status/summary.ts'
@@ -28,7 +35,7 @@ import { ANSWER_RATES_MS, AnswerRates } from './features/traffic/answer-rates.ts
 import { ClientShares } from './features/traffic/client-shares.ts'
 import { QueryRateMeter } from './features/traffic/query-rates.ts'
 import { TRAFFIC_POLL_MS, Traffic } from './features/traffic/traffic.ts'
-import { UpdateDesk } from './features/updates/update-handler.ts'
+import { UpdateHandler } from './features/updates/update-handler.ts'
 import { feedSecondaries } from './features/zones/feed-secondaries.ts'
 import { FollowedZones } from './features/zones/follow-primaries.ts'
 import type { Closers } from './host/closers.ts'
@@ -49,11 +56,11 @@ export function openParts(
   const now = Date.now
   const transitions = new TransitionLog()
   const savedAliases = readSavedAliases(configuration.stateDir, log)
-  const book = new SourceBook()
-  const journal = new SourceJournal(configuration.stateDir, book, log, now)
+  const registry = new SourceRegistry()
+  const journal = new SourceJournal(configuration.stateDir, registry, log, now)
   if (saved === undefined) journal.own()
   closers.add(() => journal.leave())
-  const first = createGeneration(compiled, savedAliases, book.current)
+  const first = createGeneration(compiled, savedAliases, registry.current)
   const counted = () => answering.current?.load() ?? NOTHING_COUNTED
   const queryRates = new QueryRateMeter(
     () => answering.current,
@@ -62,9 +69,9 @@ export function openParts(
   const opened = openFleet(
     configuration,
     saved,
-    watchedOf(first),
+    endpointIndexOf(first),
     log,
-    { counted, queryRates: () => queryRates.read(), sources: book },
+    { counted, queryRates: () => queryRates.read(), sources: registry },
     transitions,
   )
   const { fleet } = opened
@@ -84,8 +91,8 @@ export function openParts(
       listen: options.listen,
       resolvers: configuration.server.resolvers,
       savedAliases,
-      endpoints: book,
-      drafts: [followed],
+      endpoints: registry,
+      pendingZones: [followed],
       expired: followed.expired,
       fleet,
       log,
@@ -95,14 +102,14 @@ export function openParts(
     first,
   )
   closers.add(() => serving.stop())
-  const { served, aliases, reloader, draftCompiler, zoneRenewer, loadStatus } = serving
+  const { served, aliases, reloader, pendingZoneCompiler, zoneRenewer, loadStatus } = serving
   closers.add(saveAliases(aliases, configuration.stateDir, log))
-  followed.open(served, draftCompiler, answering, fleet.problems)
+  followed.open(served, pendingZoneCompiler, answering, fleet.problems)
   closers.add(feedSecondaries({ served, zoneRenewer, fleet, answering, log, now }))
   followServed({ served, answering, fleet, log })
   closers.add(watchDelegations(served, fleet.problems))
   closers.add(watchAliases({ aliases, served, fleet }))
-  const sources = new SourceDesk({ fleet, served, self: opened.self, now }, journal)
+  const sources = new SourceWriter({ fleet, served, self: opened.self, now }, journal)
   closers.add(watchSources({ fleet, sources, log, now }, journal))
   closers.add(watchAlertDrains({ fleet, log, now }))
   closers.add(watchHosts(served, serving.hostCompiler, fleet))
@@ -121,7 +128,7 @@ export function openParts(
   const { stateDir } = configuration
   const traffic = new Traffic({ served, fleet, server, counting: () => answering.current, stateDir, log, now })
   closers.add(() => traffic.stop())
-  const sampling = setInterval(() => traffic.look(), TRAFFIC_POLL_MS).unref()
+  const sampling = setInterval(() => traffic.poll(), TRAFFIC_POLL_MS).unref()
   closers.add(() => clearInterval(sampling))
   const clientShares = new ClientShares({ served, fleet, whatIf, traffic, now })
   const history = new History({ stateDir: configuration.stateDir, fleet, server, counted, log, now })
@@ -130,11 +137,11 @@ export function openParts(
   reloader.follow((reload) => history.addReload(reload))
   closers.add(followLearntMap(served, reloader))
   const notifier = openNotifier({ served, fleet, server, history, summary: () => buildSummary(parts, ''), log, now })
-  const incidents = new IncidentBook({ fleet, server, clientShares, history, notifier, log })
+  const incidents = new IncidentTracker({ fleet, server, clientShares, history, notifier, log })
   closers.add(() => incidents.stop())
   transitions.follow((transition) => {
     history.addTransition(transition)
-    incidents.lookSoon()
+    incidents.pollSoon()
   })
   const rollouts = new Rollouts({ fleet, served, reloader, server, log })
   closers.add(() => rollouts.stop())
@@ -147,12 +154,12 @@ export function openParts(
     reloader,
     rollouts,
     followedZones: followed,
-    draftCompiler,
+    pendingZoneCompiler,
     loadStatus,
     aliases,
     fleet,
     sources,
-    updates: new UpdateDesk({ fleet, served, sources, self: opened.self, log, now }),
+    updates: new UpdateHandler({ fleet, served, sources, self: opened.self, log, now }),
     own: () => {
       opened.own()
       journal.own()
@@ -183,6 +190,6 @@ export function openParts(
 
 const NOTHING_COUNTED: CountedLoad = { pools: [], moved: [] }
 
-export function watchedOf({ compiled, table }: Pick<Generation, 'compiled' | 'table'>): Watched {
-  return watchEndpoints(compiled.configuration, table)
+export function endpointIndexOf({ compiled, table }: Pick<Generation, 'compiled' | 'table'>): EndpointIndex {
+  return indexEndpoints(compiled.configuration, table)
 }

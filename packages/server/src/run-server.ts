@@ -53,14 +53,14 @@ export function runServer(parts: RunningParts, run: RunOptions): RunningServer {
   const supervisor = findSupervisor()
   let isStopping = false
   let stopped: Promise<void> | undefined
-  let tellReplaced: () => void
+  let resolveReplaced: () => void
   const replaced = new Promise<void>((resolve) => {
-    tellReplaced = resolve
+    resolveReplaced = resolve
   })
 
   async function answer(): Promise<void> {
     await Promise.all([
-      predecessor === undefined && firstVerdicts(fleet, firstVerdictsMs(fleet.watched.targets), () => isStopping),
+      predecessor === undefined && firstVerdicts(fleet, firstVerdictsMs(fleet.endpointIndex.targets), () => isStopping),
       // A drain in a store must hold from the first answer on.
       predecessor === undefined && Promise.race([migrate(), sleep(FIRST_READ_MS, undefined, { ref: false })]),
       // Wait only briefly: a resolver that does not answer must not delay the start.
@@ -141,7 +141,7 @@ export function runServer(parts: RunningParts, run: RunOptions): RunningServer {
       void control.close()
       const last = leave()
       stopped ??= stop(0)
-      void stopped.then(tellReplaced)
+      void stopped.then(resolveReplaced)
       return last
     }
     const { args } = options
@@ -213,7 +213,7 @@ const FIRST_SPREAD_MS = 1250
 /** How long the first answers wait at least for stores that do not answer. */
 const FIRST_READ_MS = 2000
 
-function firstVerdictsMs(probeTargets: Fleet['watched']['targets']): number {
+function firstVerdictsMs(probeTargets: Fleet['endpointIndex']['targets']): number {
   return Math.max(
     FIRST_READ_MS,
     probeTargets.reduce((max, { check }) => Math.max(max, check.timeoutMs + FIRST_SPREAD_MS), 0),

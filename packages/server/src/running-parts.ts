@@ -1,15 +1,15 @@
 import type { Answering, AnswerUpdate } from '@windrose/answering'
 import type { BeatLog, Fleet } from '@windrose/fleet'
-import type { AliasResolver, DraftCompiler, LoadStatus, Reloader, Served } from '@windrose/snapshot'
+import type { AliasResolver, LoadStatus, PendingZoneCompiler, Reloader, Served } from '@windrose/snapshot'
 import type { Store } from '@windrose/store'
 import type { WhatIfRunner } from '@windrose/what-if'
 import type { Readiness } from './core/readiness.ts'
 import type { TransitionLog } from './core/transition-log.ts'
 import type { History } from './features/history/history.ts'
-import type { IncidentBook } from './features/incidents/incident-tracker.ts'
+import type { IncidentTracker } from './features/incidents/incident-tracker.ts'
 import type { Notifier } from './features/notices/notifier.ts'
 import type { Rollouts } from './features/rollouts/rollouts.ts'
-import type { SourceDesk } from './features/sources/source-writer.ts'
+import type { SourceWriter } from './features/sources/source-writer.ts'
 import type { AnswerRates } from './features/traffic/answer-rates.ts'
 import type { ClientShares } from './features/traffic/client-shares.ts'
 import type { QueryRateMeter } from './features/traffic/query-rates.ts'
@@ -31,12 +31,12 @@ export interface RunningParts {
   readonly reloader: Reloader
   readonly rollouts: Rollouts
   readonly followedZones: FollowedZones
-  readonly draftCompiler: DraftCompiler
+  readonly pendingZoneCompiler: PendingZoneCompiler
   readonly loadStatus: LoadStatus
   readonly aliases: AliasResolver
   /** Takes the lists of sources. `fleet.sources` has them. */
-  readonly sources: SourceDesk
-  /** Answers DNS UPDATE: see `UpdateDesk`. */
+  readonly sources: SourceWriter
+  /** Answers DNS UPDATE: see `UpdateHandler`. */
   readonly updates: { readonly answer: AnswerUpdate; readonly counts: Readonly<Record<string, number>> }
   /** Health and overrides, from this server and the others. */
   readonly fleet: Fleet
@@ -48,7 +48,7 @@ export interface RunningParts {
   readonly answerRates: AnswerRates
   readonly queryRates: QueryRateMeter
   readonly traffic: Traffic
-  readonly incidents: IncidentBook
+  readonly incidents: IncidentTracker
   readonly notifier: Notifier
   readonly history: History
   readonly log: Logger

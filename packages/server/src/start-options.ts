@@ -1,4 +1,4 @@
-import type { Answering, AnsweringOptions, TransportWish } from '@windrose/answering'
+import type { Answering, AnsweringOptions, TransportChoice } from '@windrose/answering'
 import type { Compiler } from '@windrose/snapshot'
 import type { Logger } from './host/log/log.ts'
 
@@ -9,7 +9,7 @@ export interface StartOptions {
   readonly listen?: readonly string[]
   readonly log: Logger
   /** The UDP transport. Default: the fastest one that works on this machine. */
-  readonly transport?: TransportWish
+  readonly transport?: TransportChoice
   /** Whether to take over from a server that uses the same state directory, if there is one. */
   readonly takeover?: boolean
   /** Command-line arguments that start another process like this one, for upgrades. */

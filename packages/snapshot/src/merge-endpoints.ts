@@ -15,10 +15,10 @@ export interface MergedEndpoints {
   /** Why some of the added endpoints are ignored, one message each. */
   readonly refused: readonly string[]
   /** Passes to the next merge, which changes it. */
-  readonly ledger: Ledger
+  readonly placement: Placement
 }
 
-interface Ledger {
+interface Placement {
   readonly placer: AddedPlacer
   /** The rows of added endpoints and of addresses of aliases, by id. */
   readonly rows: Map<string, number>
@@ -39,16 +39,16 @@ export function mergeEndpoints(
 ): MergedEndpoints {
   const before = last?.configuration ?? configuration
   const aliasesBefore: MergedEndpoints['aliases'] = last?.aliases ?? new Map()
-  const ledger = last?.ledger ?? { placer: new AddedPlacer(configuration), rows: new Map() }
+  const placement = last?.placement ?? { placer: new AddedPlacer(configuration), rows: new Map() }
   const endpoints = before.endpoints.slice()
   for (const row of aliasesBefore.keys()) endpoints[row] = configuration.endpoints[row]!
   for (const [row, { alias }] of aliases) endpoints[row] = alias
-  const changes = ledger.placer.place(added)
+  const changes = placement.placer.place(added)
   for (const [id, address] of changedAddresses(aliases, aliasesBefore)) changes.set(id, address)
   const touched = new Set([
     ...aliases.keys(),
     ...aliasesBefore.keys(),
-    ...applyChanges(endpoints, changes, ledger.rows),
+    ...applyChanges(endpoints, changes, placement.rows),
   ])
   const changed = [...touched].filter((row) => endpoints[row] !== before.endpoints[row]).sort((a, b) => a - b)
   const areProbed = changed.some((row) =>
@@ -63,8 +63,8 @@ export function mergeEndpoints(
     },
     aliases,
     changed,
-    refused: ledger.placer.refused,
-    ledger,
+    refused: placement.placer.refused,
+    placement,
   }
 }
 
@@ -82,7 +82,7 @@ function changedAddresses(aliases: MergedEndpoints['aliases'], before: MergedEnd
 }
 
 /** New endpoints take the rows of those that are gone, and the last ones fill the rest. Returns the rows that it has changed. */
-function applyChanges(endpoints: CompiledEndpoint[], changes: Changes, rows: Ledger['rows']): readonly number[] {
+function applyChanges(endpoints: CompiledEndpoint[], changes: Changes, rows: Placement['rows']): readonly number[] {
   const touched: number[] = []
   const put = (one: CompiledEndpoint, index: number): void => {
     endpoints[index] = { ...one, endpoint: { ...one.endpoint, index } }

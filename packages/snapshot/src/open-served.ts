@@ -9,8 +9,8 @@ import { CompileQueue } from './reload/compile-queue.ts'
 import { GeoUpdater } from './reload/geo-updater.ts'
 import { HostCompiler, namesOf } from './reload/host-compiler.ts'
 import { LoadStatus } from './reload/load-status.ts'
-import { DraftCompiler } from './reload/pending-zone-compiler.ts'
-import { DraftFiles } from './reload/pending-zones.ts'
+import { PendingZoneCompiler } from './reload/pending-zone-compiler.ts'
+import { PendingZones } from './reload/pending-zones.ts'
 import { Reloader } from './reload/reloader.ts'
 import { ZoneRenewer } from './reload/zone-renewer.ts'
 import { type FirstGeneration, Served } from './served.ts'
@@ -20,7 +20,7 @@ export interface ServedOptions extends FileSourceOptions {
    * New contents for files of the configuration, such as a transferred zone. They are saved to the file after they have compiled.
    * If they have errors they are refused, and the file stays as it was.
    */
-  readonly drafts: readonly Source<FileContents>[]
+  readonly pendingZones: readonly Source<FileContents>[]
   /** `ADDRESS:PORT` of the resolvers for aliases; if empty, those of the system. */
   readonly resolvers: readonly string[]
   /** The addresses of aliases from before a restart. */
@@ -29,7 +29,7 @@ export interface ServedOptions extends FileSourceOptions {
   readonly endpoints: Source<readonly AddedEndpoint[]>
   /** Transferred zones that are older than their SOA allows. */
   readonly expired: Source<readonly string[]>
-  readonly fleet: Pick<Fleet, 'adopt' | 'watched' | 'challenges'>
+  readonly fleet: Pick<Fleet, 'adopt' | 'endpointIndex' | 'challenges'>
   /** Tells the answering threads that compiling starts (true) or has ended (false). */
   readonly yieldCpu: (isBusy: boolean) => void
   readonly log: Log
@@ -42,7 +42,7 @@ export interface OpenedSources {
   readonly served: Served
   readonly aliases: AliasResolver
   readonly reloader: Reloader
-  readonly draftCompiler: DraftCompiler
+  readonly pendingZoneCompiler: PendingZoneCompiler
   readonly zoneRenewer: ZoneRenewer
   readonly geoUpdater: GeoUpdater
   readonly hostCompiler: HostCompiler
@@ -70,10 +70,10 @@ export function openServed(options: ServedOptions, first: FirstGeneration): Open
   const followNames = (): void => aliases.setNames(aliasNames(files.current.configuration, files.current.zones))
   files.follow(followNames)
   followNames()
-  const drafts = new DraftFiles(options.drafts, log)
-  const loadStatus = new LoadStatus(files, drafts, now)
+  const pendingZones = new PendingZones(options.pendingZones, log)
+  const loadStatus = new LoadStatus(files, pendingZones, now)
   const context = { files, queue: new CompileQueue(options.yieldCpu), status: loadStatus, log, now }
-  const draftCompiler = new DraftCompiler(context, drafts)
+  const pendingZoneCompiler = new PendingZoneCompiler(context, pendingZones)
   const zoneRenewer = new ZoneRenewer(context)
   const stopCopies = followCopies(served, [challenges, aliases], () => void zoneRenewer.renewZones())
   const hostCompiler = new HostCompiler(context, endpoints)
@@ -81,8 +81,8 @@ export function openServed(options: ServedOptions, first: FirstGeneration): Open
   return {
     served,
     aliases,
-    reloader: new Reloader(context, options.file, draftCompiler),
-    draftCompiler,
+    reloader: new Reloader(context, options.file, pendingZoneCompiler),
+    pendingZoneCompiler,
     zoneRenewer,
     geoUpdater,
     hostCompiler,
@@ -93,7 +93,7 @@ export function openServed(options: ServedOptions, first: FirstGeneration): Open
       stopCopies()
       zoneRenewer.stop()
       aliases.stop()
-      await draftCompiler.stop()
+      await pendingZoneCompiler.stop()
       served.stop()
     },
   }

@@ -1,5 +1,5 @@
 import { nameKey, readName } from '@windrose/dns'
-import { type AddedEndpoint, createTable, type Fleet, type Table, watchChanged, watchEndpoints } from '@windrose/fleet'
+import { type AddedEndpoint, createTable, type Fleet, indexEndpoints, type Table, watchChanged } from '@windrose/fleet'
 import type { Challenge } from '@windrose/health'
 import { type Snapshot, textRdata } from '@windrose/nameserver'
 import { cellVerdict, Verdict } from '@windrose/steering'
@@ -71,7 +71,7 @@ export interface Sources {
  */
 export class Served extends Value<Generation> {
   readonly #sources: Sources
-  readonly #fleet: Pick<Fleet, 'adopt' | 'watched'>
+  readonly #fleet: Pick<Fleet, 'adopt' | 'endpointIndex'>
   readonly #log: Log
   /** Lists of sources may change many times a second, also in the middle of a step of the fleet. */
   readonly #joining = new TimeShare(() => this.#makeNext(), JOINING_SHARE)
@@ -80,7 +80,7 @@ export class Served extends Value<Generation> {
   #merged: MergedEndpoints
   #runTime: { readonly snapshot: Snapshot; readonly records: RunTimeRecords } | undefined
 
-  constructor(sources: Sources, first: FirstGeneration, fleet: Pick<Fleet, 'adopt' | 'watched'>, log: Log) {
+  constructor(sources: Sources, first: FirstGeneration, fleet: Pick<Fleet, 'adopt' | 'endpointIndex'>, log: Log) {
     super({ compiled: first.compiled, table: first.table, snapshot: first.snapshot })
     this.#sources = sources
     this.#fleet = fleet
@@ -91,8 +91,8 @@ export class Served extends Value<Generation> {
     for (const source of [files, aliases]) source.follow(() => this.#makeNext())
     endpoints.follow(() => this.#joining.ask())
     for (const problem of first.merged.refused) log.warn({ event: 'endpoint_ignored' }, problem)
-    for (const source of [challenges, expired]) source.follow(() => this.#makeNews())
-    if (challenges.current.length > 0) this.#makeNews()
+    for (const source of [challenges, expired]) source.follow(() => this.#refreshRecords())
+    if (challenges.current.length > 0) this.#refreshRecords()
   }
 
   /** What is answered to everybody, but is in no file. */
@@ -138,29 +138,29 @@ export class Served extends Value<Generation> {
     for (const problem of refused) {
       if (!logged.has(problem)) this.#log.warn({ event: 'endpoint_ignored' }, problem)
     }
-    if (isSame) this.#fleet.adopt(watchChanged(this.#fleet.watched, configuration, changed), changed)
-    else this.#fleet.adopt(watchEndpoints(configuration, createTable(configuration)))
-    const { table } = this.#fleet.watched
+    if (isSame) this.#fleet.adopt(watchChanged(this.#fleet.endpointIndex, configuration, changed), changed)
+    else this.#fleet.adopt(indexEndpoints(configuration, createTable(configuration)))
+    const { table } = this.#fleet.endpointIndex
     const compiled = { ...files.current, configuration }
     const signing = continueSigning(compiled, this.current.snapshot.signing)
     const snapshot = buildSnapshot(compiled, table, aliases.current, signing)
-    this.set({ compiled, table, snapshot: this.#withNews(snapshot, configuration) })
+    this.set({ compiled, table, snapshot: this.#withRunTimeRecords(snapshot, configuration) })
   }
 
   #verdictsOfAddresses(): VerdictOf {
-    const { table } = this.#fleet.watched
-    const { rows } = this.#merged.ledger
+    const { table } = this.#fleet.endpointIndex
+    const { rows } = this.#merged.placement
     return (id) => (rows.has(id) ? cellVerdict(table.health.cells[rows.get(id)!]!) : Verdict.unknown)
   }
 
   /** Updates only challenges and expired zones, and keeps everything that is expensive to make. */
-  #makeNews(): void {
+  #refreshRecords(): void {
     const { snapshot, compiled } = this.current
-    this.set({ ...this.current, snapshot: this.#withNews(snapshot, compiled.configuration) })
+    this.set({ ...this.current, snapshot: this.#withRunTimeRecords(snapshot, compiled.configuration) })
   }
 
   /** The same snapshot with the present challenges and expired zones. */
-  #withNews(snapshot: Snapshot, { zones }: Pick<Compiled['configuration'], 'zones'>): Snapshot {
+  #withRunTimeRecords(snapshot: Snapshot, { zones }: Pick<Compiled['configuration'], 'zones'>): Snapshot {
     const { challenges: _, expired: __, ...rest } = snapshot
     const [challenges, expired] = [this.#sources.challenges.current, this.#sources.expired.current]
     return {

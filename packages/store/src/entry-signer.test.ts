@@ -25,7 +25,8 @@ function start(key: string, signer = key): Process {
   return world.start(key, { trust, sign: () => privateKeys.get(signer) })
 }
 
-const isAlive = (process: Process, key: string) => world.now - (process.hears(key)?.heardAt ?? -Infinity) < SILENCE_MS
+const isAlive = (process: Process, key: string) =>
+  world.now - (process.hears(key)?.receivedAt ?? -Infinity) < SILENCE_MS
 
 describe('with keys', () => {
   test('members accept the entries of each other, parts included', async () => {
@@ -33,7 +34,7 @@ describe('with keys', () => {
     a.replicator.publish({ who: 'a' })
     a.replicator.publishPart('checks', { list: 'one' })
     await world.beats(3, a, b, probe)
-    expect([...b.replicator.heard.keys()].sort()).toEqual([PROBE, AMS])
+    expect([...b.replicator.received.keys()].sort()).toEqual([PROBE, AMS])
     for (const process of [b, probe]) {
       expect(process.hears(AMS)?.body).toEqual({ who: 'a' })
       expect(process.hears(AMS)?.parts.get('checks')?.body).toEqual({ list: 'one' })
@@ -99,7 +100,7 @@ describe('with keys', () => {
     await world.beats(5, a, b)
     expect(isAlive(b, AMS)).toBe(false)
     await world.beats(30, a, b)
-    expect(b.replicator.heard.has(AMS)).toBe(false)
+    expect(b.replicator.received.has(AMS)).toBe(false)
   })
 
   test('a key can be changed while everything runs, without a gap in the entries of any member', async () => {

@@ -32,11 +32,11 @@ export interface EntryPart extends Body {
 
 /** Reads a beat, or returns a sentence that says why it is not one. `like` are known beats whose body this one may repeat. */
 export function readBeat(json: Buffer, like: readonly Body[]): Beat | string {
-  return readEntry(json, like, ({ life: incarnation, beat, start, parts, more }, said) => {
+  return readEntry(json, like, ({ life: incarnation, beat, start, parts, more }, published) => {
     if (!isCount(incarnation) || !isCount(beat) || typeof start !== 'number' || !isObject(parts)) return undefined
     const listed = [...Object.entries(parts), ...Object.entries(isObject(more) ? more : {})]
     const versions = listed.filter(isPartVersion).slice(0, PARTS_MAX)
-    return { incarnation, beat, start, versions: new Map(versions), ...said }
+    return { incarnation, beat, start, versions: new Map(versions), ...published }
   })
 }
 
@@ -60,8 +60,8 @@ const FIRST_PARTS = new Set(['checks', 'detail', 'overrides', 'challenges', 'pus
 type PartVersion = readonly [name: string, version: number]
 
 export function readPart(json: Buffer, like: readonly Body[]): EntryPart | string {
-  return readEntry(json, like, ({ life: incarnation, part }, said) =>
-    isCount(incarnation) && isCount(part) ? { incarnation, part, ...said } : undefined,
+  return readEntry(json, like, ({ life: incarnation, part }, published) =>
+    isCount(incarnation) && isCount(part) ? { incarnation, part, ...published } : undefined,
   )
 }
 
@@ -74,7 +74,7 @@ type Fields = Readonly<Record<string, unknown>>
 function readEntry<T extends Body>(
   json: Buffer,
   like: readonly Body[],
-  read: (fields: Fields, said: Body) => T | undefined,
+  read: (fields: Fields, published: Body) => T | undefined,
 ): T | string {
   const at = json.indexOf(BODY)
   const tail = at < 0 ? undefined : json.subarray(at)

@@ -31,7 +31,7 @@ class History {
   readonly running = new Map<number, Process>()
   /** When each process last ran, in milliseconds of LivedClock. */
   readonly ranAt = KEYS.map(() => 0)
-  readonly said = KEYS.map(() => 0)
+  readonly published = KEYS.map(() => 0)
   thawedAt = 0
   readonly #versions = new WeakMap<Process, Map<string, readonly [number, number]>>()
 
@@ -47,9 +47,9 @@ class History {
   }
 
   publish(i: number): void {
-    const said = ++this.said[i]!
-    this.running.get(i)?.replicator.publish({ said })
-    this.running.get(i)?.replicator.publishPart('checks', { said })
+    const published = ++this.published[i]!
+    this.running.get(i)?.replicator.publish({ published })
+    this.running.get(i)?.replicator.publishPart('checks', { published })
   }
 
   async run([what, i, k, beats]: Step): Promise<void> {
@@ -92,13 +92,13 @@ class History {
   #check(process: Process, isServer: boolean): void {
     const versions = this.#versions.get(process) ?? new Map<string, readonly [number, number]>()
     this.#versions.set(process, versions)
-    for (const { key, incarnation, beat, heardAt } of process.replicator.heard.values()) {
+    for (const { key, incarnation, beat, receivedAt } of process.replicator.received.values()) {
       const [incarnationBefore, beatBefore] = versions.get(key) ?? [0, 0]
       if (incarnation < incarnationBefore || (incarnation === incarnationBefore && beat < beatBefore))
         throw new Error(`${key} went back`)
       versions.set(key, [incarnation, beat])
       // A last write may take two beats to be copied to the store where it is read, and agents read rarely.
-      const silentFor = heardAt - Math.max(this.ranAt[KEYS.indexOf(key)]!, this.thawedAt)
+      const silentFor = receivedAt - Math.max(this.ranAt[KEYS.indexOf(key)]!, this.thawedAt)
       if (isServer && silentFor > SILENCE_MS) throw new Error(`${key} is heard long after its end`)
     }
   }
@@ -111,13 +111,13 @@ test('after any faults, versions never go back, dead writers expire, and finally
       for (const step of steps) await history.run(step)
       await history.heal()
       for (const [i, process] of history.running) {
-        const heard = [...process.replicator.heard.values()]
+        const received = [...process.replicator.received.values()]
         const others = KEYS.filter((key, j) => j !== i && (i !== 3 || key !== PROBE))
-        expect(heard.map(({ key }) => key).sort()).toEqual([...others].sort())
-        for (const { key, body, parts, heardAt } of heard) {
-          const said = history.said[KEYS.indexOf(key)]
-          expect([key, body, parts.get('checks')?.body]).toEqual([key, { said }, { said }])
-          expect(history.world.now - heardAt).toBeLessThan(i === 3 ? 6 * 2000 : SILENCE_MS)
+        expect(received.map(({ key }) => key).sort()).toEqual([...others].sort())
+        for (const { key, body, parts, receivedAt } of received) {
+          const published = history.published[KEYS.indexOf(key)]
+          expect([key, body, parts.get('checks')?.body]).toEqual([key, { published }, { published }])
+          expect(history.world.now - receivedAt).toBeLessThan(i === 3 ? 6 * 2000 : SILENCE_MS)
         }
       }
     }),

@@ -54,7 +54,7 @@ export class OwnEntry {
     return this.#hasName
   }
 
-  /** Takes the name if no other process writes under it. Call it after `look`. */
+  /** Takes the name if no other process writes under it. Call it after `poll`. */
   claimName(now: number): boolean {
     const other = this.#other
     this.#hasName ||= other === undefined || now - other.at >= (other.isAlive ? SILENCE_MS : FIRST_WAIT_MS)
@@ -96,7 +96,7 @@ export class OwnEntry {
   }
 
   /** Checks what a store has under this name. `asked` is the version that this process had written when the read began. */
-  look(place: OwnPlace, asked: Version, value: ReadValue, now: number): void {
+  poll(place: OwnPlace, asked: Version, value: ReadValue, now: number): void {
     const octets = value instanceof Uint8Array ? value : undefined
     if (octets !== undefined && place.octets?.equals(octets)) return
     const json = octets === undefined ? '' : this.#signer.open(this.#key, this.#key, octets)

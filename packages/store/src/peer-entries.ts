@@ -13,7 +13,7 @@ interface Sight {
   /** Undefined if there is no entry, or no valid one. */
   readonly beat: Beat | undefined
   /** Milliseconds of LivedClock. */
-  lookedAt: number
+  polledAt: number
   readonly changedAt: number
   /** By name: do not read a part from this store before this time, because it was missing. */
   readonly missingUntil: Map<string, number>
@@ -55,7 +55,7 @@ export class PeerEntries {
   }
 
   /** By writer key. */
-  get heard(): ReadonlyMap<string, PeerEntry> {
+  get received(): ReadonlyMap<string, PeerEntry> {
     return this.#known
   }
 
@@ -65,7 +65,7 @@ export class PeerEntries {
     const before = cache.get(key)
     const found = this.#octetsOf(key, value)
     if (before !== undefined && isSame(before.octets, found)) {
-      before.lookedAt = now
+      before.polledAt = now
       return undefined
     }
     const isKnown = known !== undefined && isSame(known.octets, found)
@@ -73,12 +73,12 @@ export class PeerEntries {
     const octets = isKnown ? known.octets : found && Buffer.from(found)
     const like = known === undefined ? [] : [known]
     const beat = isKnown ? known : octets && this.#open(key, key, octets, (json) => readBeat(json, like))
-    cache.set(key, { octets, beat, lookedAt: now, changedAt: now, missingUntil: before?.missingUntil ?? new Map() })
+    cache.set(key, { octets, beat, polledAt: now, changedAt: now, missingUntil: before?.missingUntil ?? new Map() })
     if (octets === undefined || beat === undefined || (known !== undefined && !isNewer(beat, known))) return undefined
     // An entry that is seen for the first time may be old, from a process that is gone.
-    const isRecent = before?.beat !== undefined && now - before.lookedAt <= this.#options.recentMs
-    const heardAt = isRecent && isNewer(beat, before.beat) ? now : (known?.heardAt ?? Number.NEGATIVE_INFINITY)
-    return this.#learn(key, octets, beat, heardAt, now)
+    const isRecent = before?.beat !== undefined && now - before.polledAt <= this.#options.recentMs
+    const receivedAt = isRecent && isNewer(beat, before.beat) ? now : (known?.receivedAt ?? Number.NEGATIVE_INFINITY)
+    return this.#learn(key, octets, beat, receivedAt, now)
   }
 
   /** The parts that are newer in this store than here and may be read now, with the keys of their writers. */
@@ -135,7 +135,7 @@ export class PeerEntries {
       // Writers that reach the store write there within a beat.
       if (sight === undefined || now - sight.changedAt < BEAT_MS / 2) continue
       const found = sight.beat
-      const isMissing = found === undefined && now - known.heardAt < CARRY_MS
+      const isMissing = found === undefined && now - known.receivedAt < CARRY_MS
       const isBehind = found !== undefined && isNewer(known, { incarnation: found.incarnation, beat: found.beat + 1 })
       // Write parts before the beat that names them.
       if ((!isMissing && !isBehind) || this.#awaitsParts(known, now)) continue
@@ -145,17 +145,17 @@ export class PeerEntries {
       }
       entries.push([key, known.octets])
       if (found === undefined) unknown.push(key)
-      cache.set(key, { octets: known.octets, beat: known, lookedAt: now, changedAt: now, missingUntil: new Map() })
+      cache.set(key, { octets: known.octets, beat: known, polledAt: now, changedAt: now, missingUntil: new Map() })
     }
     return { entries, unknown }
   }
 
   /** Forgets writers that are in no store any more. */
   tidy(caches: readonly StoreCache[], isMember: (key: string) => boolean, now: number): void {
-    for (const [key, { heardAt }] of this.#known) {
+    for (const [key, { receivedAt }] of this.#known) {
       const isGone =
         caches.length > 0 && caches.every((cache) => cache.has(key) && cache.get(key)!.octets === undefined)
-      if (!isMember(key) || (isGone && now - heardAt > GONE_MS)) this.#known.delete(key)
+      if (!isMember(key) || (isGone && now - receivedAt > GONE_MS)) this.#known.delete(key)
     }
     for (const cache of caches) for (const key of cache.keys()) if (!this.#known.has(key)) cache.delete(key)
   }
@@ -182,7 +182,7 @@ export class PeerEntries {
     }
   }
 
-  #learn(key: string, octets: Uint8Array, beat: Beat, heardAt: number, now: number): PeerEntry | undefined {
+  #learn(key: string, octets: Uint8Array, beat: Beat, receivedAt: number, now: number): PeerEntry | undefined {
     const known = this.#known.get(key)
     const writer = known ?? readWriterKey(key)
     if (writer === undefined || (known === undefined && !this.#makeRoom(now))) {
@@ -195,17 +195,26 @@ export class PeerEntries {
     // Assign field by field: this runs for every writer at every beat, and spreading takes ten times as long.
     const { kind, vantage, name } = writer
     const { incarnation, beat: number, start, versions, body, tail } = beat
-    const said = { incarnation, beat: number, start, versions, body, tail, octets, heardAt }
-    const heard: Known = Object.assign(said, { kind, vantage, name, key, since, parts, readAgainAt, leftBehind })
-    this.#known.set(key, heard)
-    return heard
+    const published = { incarnation, beat: number, start, versions, body, tail, octets, receivedAt }
+    const received: Known = Object.assign(published, {
+      kind,
+      vantage,
+      name,
+      key,
+      since,
+      parts,
+      readAgainAt,
+      leftBehind,
+    })
+    this.#known.set(key, received)
+    return received
   }
 
   /** Makes room for a new writer: if there are too many, forgets one that was never seen to write. False if there is none. */
   #makeRoom(now: number): boolean {
     if (this.#known.size < WRITERS_MAX) return true
-    for (const [key, { heardAt, since }] of this.#known) {
-      if (Number.isFinite(heardAt) || now - since < GONE_MS) continue
+    for (const [key, { receivedAt, since }] of this.#known) {
+      if (Number.isFinite(receivedAt) || now - since < GONE_MS) continue
       this.#known.delete(key)
       return true
     }

@@ -10,7 +10,7 @@ export interface PeerEntry extends EntryWriter {
   readonly start: number
   readonly body: unknown
   /** When it was last seen to write, in milliseconds of LivedClock. -Infinity if never: an entry in a store may be old. */
-  readonly heardAt: number
+  readonly receivedAt: number
   /** When its entry was first seen, in milliseconds of LivedClock. */
   readonly since: number
   readonly parts: ReadonlyMap<string, PeerPart>

@@ -8,7 +8,8 @@ beforeEach(() => {
 
 const body = (process: Process, key: string) => process.hears(key)?.body
 const part = (process: Process, key: string, name: string) => process.hears(key)?.parts.get(name)?.body
-const isAlive = (process: Process, key: string) => world.now - (process.hears(key)?.heardAt ?? -Infinity) < SILENCE_MS
+const isAlive = (process: Process, key: string) =>
+  world.now - (process.hears(key)?.receivedAt ?? -Infinity) < SILENCE_MS
 
 describe('an entry', () => {
   test('reaches all other processes, with its parts, through any one store', async () => {
@@ -19,7 +20,7 @@ describe('an entry', () => {
     await world.beats(2, a, b)
     expect(b.hears(AMS)).toMatchObject({ kind: 'server', vantage: 'ams', name: 'ns1', body: { cut: false } })
     expect(part(b, AMS, 'checks')).toEqual({ list: 'one' })
-    expect([...a.replicator.heard.keys()]).toEqual([ORD])
+    expect([...a.replicator.received.keys()]).toEqual([ORD])
   })
 
   test('arrives at once when it is urgent', async () => {
@@ -57,7 +58,7 @@ describe('an entry', () => {
     await world.beats(2, a)
     const b = world.start(ORD)
     await world.beats(1, b)
-    expect(b.hears(AMS)?.heardAt).toBe(Number.NEGATIVE_INFINITY)
+    expect(b.hears(AMS)?.receivedAt).toBe(Number.NEGATIVE_INFINITY)
     await world.beats(3, b)
     expect(isAlive(b, AMS)).toBe(false)
     await world.beats(1, a, b)
@@ -167,7 +168,7 @@ describe('a server copies entries to stores that their writers cannot reach', ()
     for (const memory of world.memories) memory.empty()
     await world.beats(40, b)
     expect(world.memories[0]!.values.has(AMS)).toBe(false)
-    expect(b.replicator.heard.has(AMS)).toBe(false)
+    expect(b.replicator.received.has(AMS)).toBe(false)
   })
 
   test('and an agent copies nothing', async () => {
@@ -186,7 +187,7 @@ test('a process that missed the hint of a new writer finds the writer as soon as
   await world.beats(4, a, b)
   a.reach(0)
   await world.beats(1, a, b)
-  expect(a.replicator.heard.has(ORD)).toBe(true)
+  expect(a.replicator.received.has(ORD)).toBe(true)
 })
 
 describe('a frozen store', () => {
@@ -272,8 +273,8 @@ describe('a quiet agent', () => {
     servers[0]!.replicator.publishPart('checks', { list: 'new' })
     await world.beats(6, ...servers, agent)
     expect(part(agent, AMS, 'checks')).toEqual({ list: 'new' })
-    expect(agent.replicator.heard.size).toBe(3)
-    expect(world.now - agent.hears(AMS)!.heardAt).toBeLessThanOrEqual(5 * BEAT_MS)
+    expect(agent.replicator.received.size).toBe(3)
+    expect(world.now - agent.hears(AMS)!.receivedAt).toBeLessThanOrEqual(5 * BEAT_MS)
   })
 })
 

@@ -100,8 +100,8 @@ export class Replicator {
   }
 
   /** All other writers, by key. */
-  get heard(): ReadonlyMap<string, PeerEntry> {
-    return this.#entries.heard
+  get received(): ReadonlyMap<string, PeerEntry> {
+    return this.#entries.received
   }
 
   /** True while another process uses this name, so that others ignore this process. */
@@ -174,9 +174,9 @@ export class Replicator {
 
   /** Agents read servers only. */
   #isMember(key: string): boolean {
-    const isHeard = this.#options.self.kind === 'server' || key.startsWith('server:')
+    const isRead = this.#options.self.kind === 'server' || key.startsWith('server:')
     const trusted = this.#options.trust?.()
-    return isHeard && key !== this.#key && (trusted?.has(key) ?? readWriterKey(key) !== undefined)
+    return isRead && key !== this.#key && (trusted?.has(key) ?? readWriterKey(key) !== undefined)
   }
 
   #members(): readonly string[] | undefined {

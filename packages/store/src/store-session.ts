@@ -35,7 +35,7 @@ export class StoreSession {
   readonly cache: StoreCache = new Map()
   readonly #place = newOwnPlace()
   readonly #hinted = new Set<string>()
-  readonly #lookAtHinted: Throttle
+  readonly #pollHinted: Throttle
   /** Number of beats for which hints may have been missed, because this process or the connection is new. */
   #newFor = NEW_TURNS
   #isRead = false
@@ -46,7 +46,7 @@ export class StoreSession {
   constructor(store: Store, context: SessionContext) {
     this.#store = store
     this.#context = context
-    this.#lookAtHinted = new Throttle(() => void this.#followHints(), HINT_MS, context.clock, context.later)
+    this.#pollHinted = new Throttle(() => void this.#followHints(), HINT_MS, context.clock, context.later)
     store.listen((key) => this.#onHint(key))
   }
 
@@ -57,15 +57,15 @@ export class StoreSession {
     let parts: Promise<void> | undefined
     try {
       const { own, isAgent, clock } = this.#context
-      const isThere = await this.#look(await this.#findWriters(turn))
+      const isThere = await this.#poll(await this.#findWriters(turn))
       this.#newFor = isThere ? this.#newFor - 1 : NEW_TURNS
       if (!isThere) return
       parts = this.#readParts()
       // An agent needs none of its earlier parts, and may not read them.
       if (!isAgent && this.#place.written.incarnation === 0) await this.#readOwnParts()
       // Send a hint at the first write and once a minute, for processes that missed the first hint.
-      const isNews = this.#place.written.incarnation === 0 || turn % LIST_TURNS === 0
-      await Promise.all([own.claimName(clock()) && this.#write(isNews), isAgent || this.#carry()])
+      const hasChanged = this.#place.written.incarnation === 0 || turn % LIST_TURNS === 0
+      await Promise.all([own.claimName(clock()) && this.#write(hasChanged), isAgent || this.#carry()])
     } finally {
       this.#isBusy = false
     }
@@ -90,7 +90,7 @@ export class StoreSession {
   async #findWriters(turn: number): Promise<readonly string[]> {
     const { isAgent, entries, members, isMember } = this.#context
     const trusted = members()
-    const known = trusted ?? [...entries.heard.keys()]
+    const known = trusted ?? [...entries.received.keys()]
     if (this.#newFor <= 0 && turn % LIST_TURNS > 0)
       return isAgent ? known.slice(turn % known.length).slice(0, 1) : known
     if (trusted !== undefined) return trusted
@@ -99,15 +99,15 @@ export class StoreSession {
   }
 
   /** Reads the entries of these writers. False if the store does not answer. */
-  async #look(writers: readonly string[]): Promise<boolean> {
+  async #poll(writers: readonly string[]): Promise<boolean> {
     const { key, own, entries, clock, onReceived } = this.#context
     const asked = this.#place.written
     const max = Math.min(BEAT_OCTETS, Math.floor(ALL_OCTETS / (writers.length + 1)))
     const values = await this.#store.read([key, ...writers], max).catch(() => undefined)
     if (values === undefined) return false
-    own.look(this.#place, asked, values[0], clock())
-    const news = writers.flatMap((writer, i) => entries.take(this.cache, writer, values[i + 1], clock()) ?? [])
-    if (news.length > 0) onReceived(news)
+    own.poll(this.#place, asked, values[0], clock())
+    const changed = writers.flatMap((writer, i) => entries.take(this.cache, writer, values[i + 1], clock()) ?? [])
+    if (changed.length > 0) onReceived(changed)
     return true
   }
 
@@ -127,10 +127,10 @@ export class StoreSession {
     }
   }
 
-  async #write(isNews: boolean): Promise<void> {
+  async #write(hasChanged: boolean): Promise<void> {
     const { own, clock, key } = this.#context
     const written = this.#store.write(own.write(this.#place, clock()))
-    if (isNews) this.#store.hint(key)
+    if (hasChanged) this.#store.hint(key)
     // Later beats name the parts that this failed write contained, so write them again.
     await written.catch(() => this.#place.parts.clear())
   }
@@ -184,20 +184,20 @@ export class StoreSession {
   async #readPart(writer: string, name: string): Promise<void> {
     const { entries, clock, onReceived, maxOctets } = this.#context
     const values = await this.#store.read([`${writer}:${name}`], maxOctets(name)).catch(() => [])
-    const heard = entries.takePart(this.cache, writer, name, values[0], clock())
-    if (heard !== undefined) onReceived([heard])
+    const received = entries.takePart(this.cache, writer, name, values[0], clock())
+    if (received !== undefined) onReceived([received])
   }
 
   #onHint(key: string): void {
     if (this.#hinted.size >= HINTS_MAX || !this.#context.isMember(key)) return
     this.#hinted.add(key)
-    this.#lookAtHinted.ask()
+    this.#pollHinted.ask()
   }
 
   async #followHints(): Promise<void> {
     const writers = [...this.#hinted]
     this.#hinted.clear()
-    if (await this.#look(writers)) await this.#readParts()
+    if (await this.#poll(writers)) await this.#readParts()
   }
 }
 

@@ -13,9 +13,9 @@ export function followFile<T extends object>(
 ): () => T {
   let known: T | undefined
   let stamp = ''
-  let lookedAt = Number.NEGATIVE_INFINITY
-  let told = ''
-  const look = (): void => {
+  let polledAt = Number.NEGATIVE_INFINITY
+  let reported = ''
+  const poll = (): void => {
     const found = statSync(file)
     const { mtimeMs, size, ino } = found
     if (`${mtimeMs} ${size} ${ino}` === stamp) return
@@ -29,16 +29,16 @@ export function followFile<T extends object>(
   }
   const current = (): T => {
     const now = performance.now()
-    if (now - lookedAt < POLL_MS) return known!
-    lookedAt = now
+    if (now - polledAt < POLL_MS) return known!
+    polledAt = now
     try {
-      look()
-      told = ''
+      poll()
+      reported = ''
     } catch (error) {
       const problem = `${file}: ${(error as Error).message}`
       if (known === undefined) throw new Error(problem)
-      if (problem !== told) onProblem(problem)
-      told = problem
+      if (problem !== reported) onProblem(problem)
+      reported = problem
     }
     return known!
   }

@@ -12,7 +12,7 @@ export function watchFiles(options: WatchOptions): () => void {
   let timer: NodeJS.Timeout | undefined
   let stopped = false
 
-  async function look(): Promise<void> {
+  async function poll(): Promise<void> {
     let changed = false
     const files = options.files()
     for (const file of taken.keys()) if (!files.includes(file)) taken.delete(file)
@@ -30,12 +30,12 @@ export function watchFiles(options: WatchOptions): () => void {
     if (changed && !stopped) options.onChange()
   }
 
-  async function lookAgain(): Promise<void> {
-    await look()
-    if (!stopped) timer = setTimeout(lookAgain, options.intervalMs).unref()
+  async function pollAgain(): Promise<void> {
+    await poll()
+    if (!stopped) timer = setTimeout(pollAgain, options.intervalMs).unref()
   }
 
-  lookAgain()
+  pollAgain()
   return () => {
     stopped = true
     clearTimeout(timer)

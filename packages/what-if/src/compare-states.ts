@@ -9,7 +9,7 @@ import { createSiteShares, type HealthTable, type SiteShares } from '@windrose/s
 import { newTargets } from './plan/try-checks.ts'
 import type { Side } from './side.ts'
 import type { MeasuredLoads } from './simulate/measured-loads.ts'
-import { NO_CHANGES, readChanges, type TriedChanges, type WishedChanges } from './tried-changes.ts'
+import { NO_CHANGES, type RequestedChanges, readChanges, type TriedChanges } from './tried-changes.ts'
 import { allUp, assume, type CheckedEndpoints, carryOver, forcedAmong, underOverrides } from './verdict-tables.ts'
 
 type ServedParts = Omit<Compiled, 'warnings' | 'contents' | 'kept' | 'copies'>
@@ -64,14 +64,14 @@ export async function presentFromFile(
 
 /**
  * Creates the two states: the present one, and one with the requested changes, in the candidate's configuration if there is one.
- * Endpoints keep their overrides, and their verdicts unless `judge` replaces them.
+ * Endpoints keep their overrides, and their verdicts unless `evaluate` replaces them.
  */
 export async function compareStates(
   present: PresentState,
   candidate: ConfigurationFiles | undefined,
-  wished: WishedChanges | undefined,
+  requested: RequestedChanges | undefined,
   geographies: Geographies,
-  judge?: (candidate: Configuration, carried: CheckedEndpoints) => Promise<CheckedEndpoints>,
+  evaluate?: (candidate: Configuration, carried: CheckedEndpoints) => Promise<CheckedEndpoints>,
 ): Promise<ComparedStates | WhatIfRefusal> {
   const { compiled, overrides, added, nowMs } = present
   geographies.know(compiled.configuration.geo, compiled.geography.maps)
@@ -84,13 +84,13 @@ export async function compareStates(
         )
   if ('refusal' in read) return read
   const other = candidate === undefined ? read : withAliases(read, present.aliases, added)
-  const tried = wished === undefined ? NO_CHANGES : readChanges(wished, other.configuration)
+  const tried = requested === undefined ? NO_CHANGES : readChanges(requested, other.configuration)
   if ('problem' in tried) return tried
   const known = checkedOf(present)
   const carried = other === compiled ? { ...known, unknown: [] } : carryOver(known, other.configuration)
   const before = sideOf(present, compiled, underOverrides(known, overrides, nowMs))
-  const judged = (await judge?.(other.configuration, carried)) ?? carried
-  const changed = underOverrides(assume(judged, tried.assumed), [...overrides, ...tried.drains], nowMs)
+  const evaluated = (await evaluate?.(other.configuration, carried)) ?? carried
+  const changed = underOverrides(assume(evaluated, tried.assumed), [...overrides, ...tried.drains], nowMs)
   const after = sideOf(present, other, changed)
   return {
     before,

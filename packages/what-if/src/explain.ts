@@ -57,7 +57,7 @@ export function explainQuestion(
   readers: DatabaseReaders,
   nowMs: number = Date.now(),
 ): ExplanationBody | undefined {
-  const explanation = explain(question, heardBy(question.resolver, state.snapshot))
+  const explanation = explain(question, trusting(question.resolver, state.snapshot))
   if (explanation === undefined) return undefined
   const { qname, qtype, client, resolver } = question
   const { response, names } = explanation
@@ -83,7 +83,7 @@ export function explainQuestion(
 }
 
 /** Accepts client subnets from loopback addresses, which stand for the resolver if the question names none. */
-function heardBy(resolver: Address, snapshot: Snapshot): Snapshot {
+function trusting(resolver: Address, snapshot: Snapshot): Snapshot {
   const { subnetResolvers, ...settings } = snapshot.settings
   return subnetResolvers === undefined || resolver[0] !== 127 ? snapshot : { ...snapshot, settings }
 }

@@ -10,7 +10,7 @@ import type { PresentState } from './compare-states.ts'
  */
 export function presentState(
   { compiled, table, snapshot }: Generation,
-  fleet: Pick<Fleet, 'verdicts' | 'overrides' | 'capacity' | 'watched'>,
+  fleet: Pick<Fleet, 'verdicts' | 'overrides' | 'capacity' | 'endpointIndex'>,
   nowMs: number,
   service?: string,
 ): PresentState {
@@ -18,13 +18,13 @@ export function presentState(
   const configuration = service === undefined ? compiled.configuration : partFor(service, compiled.configuration)
   const checked = { ...createTable(configuration).health, roundTrips: table.health.roundTrips.slice() }
   const indexes = new Set(configuration.endpoints.map(({ endpoint }) => endpoint.index))
-  fleet.verdicts.writeChecked(fleet.watched, indexes, checked)
+  fleet.verdicts.writeChecked(fleet.endpointIndex, indexes, checked)
   return {
     compiled: { configuration, zones, bodies, geography },
     health: checked,
     overrides: fleet.overrides.inForce,
     shares: table.shares,
-    measured: { sites: fleet.capacity.sites(fleet.watched), answers: fleet.capacity.answers },
+    measured: { sites: fleet.capacity.sites(fleet.endpointIndex), answers: fleet.capacity.answers },
     aliases: snapshot.aliases,
     nowMs,
   }

@@ -18,11 +18,11 @@ export interface TriedChanges {
 export const NO_CHANGES: TriedChanges = { assumed: [], drains: [], changes: [], warnings: [] }
 
 /** The changes as requested. */
-export type WishedChanges = Pick<WhatIf, 'kill' | 'drain' | 'set'>
+export type RequestedChanges = Pick<WhatIf, 'kill' | 'drain' | 'set'>
 
 /** Reads targets with the names of the configuration after the change. An invalid one gives a sentence. */
 export function readChanges(
-  { kill, drain, set }: WishedChanges,
+  { kill, drain, set }: RequestedChanges,
   configuration: Configuration,
 ): TriedChanges | { readonly problem: string } {
   const known = knownNames(configuration)
@@ -30,12 +30,12 @@ export function readChanges(
   const drains: Override[] = []
   const changes: string[] = []
   const warnings: string[] = []
-  const wishes: readonly Wish[] = [
+  const requests: readonly Change[] = [
     ...kill.map((site) => ({ target: `site:${site}`, state: 'down' as const, change: `kill ${site}` })),
     ...drain.map(readDrain),
     ...set.map(({ target, state }) => ({ target, state, change: `set ${target}=${state}` })),
   ]
-  for (const { target: text, state, change, share = '100%' } of wishes) {
+  for (const { target: text, state, change, share = '100%' } of requests) {
     const percent = readPercent(share)
     if (percent === undefined)
       return { problem: `invalid share "${share}": expected a whole percentage from 1% to 100%` }
@@ -49,7 +49,7 @@ export function readChanges(
   return { assumed, drains, changes, warnings }
 }
 
-interface Wish {
+interface Change {
   readonly target: string
   readonly state: 'up' | 'down' | 'drained'
   readonly change: string
@@ -57,7 +57,7 @@ interface Wish {
 }
 
 /** `fra`, or `fra=25%` for a share of its clients. */
-function readDrain(text: string): Wish {
+function readDrain(text: string): Change {
   const [, site = text, share] = /^([^=]*)=(.*)$/.exec(text) ?? []
   return { target: `site:${site}`, state: 'drained', change: `drain ${text}`, share }
 }

@@ -11,7 +11,7 @@ import {
 } from './verdict-tables.ts'
 
 /** Endpoints by id, in the order of the table; the vantages have views. */
-function judged(ids: readonly string[], vantages: readonly string[] = []): VerdictTable {
+function evaluated(ids: readonly string[], vantages: readonly string[] = []): VerdictTable {
   return {
     services: [],
     sites: [],
@@ -55,21 +55,21 @@ const override = (action: Override['action'], target: Override['target']): Overr
 })
 
 test('an assumed verdict applies to every view, and the last one wins', () => {
-  const table = allUp(judged([FRA, IAD], ['eu', 'us']))
+  const table = allUp(evaluated([FRA, IAD], ['eu', 'us']))
   expect(words(table)).toEqual(['up, up', 'up, up', 'up, up'])
   expect(words(assume(table, [site('fra', Verdict.down)]))).toEqual(['down, up', 'down, up', 'down, up'])
   expect(words(assume(table, [site('fra', Verdict.down), site('*', Verdict.up)]))).toEqual(words(table))
 })
 
 test('assumptions do not change the table that they start from', () => {
-  const table = allUp(judged([FRA, IAD]))
+  const table = allUp(evaluated([FRA, IAD]))
   assume(table, [site('fra', Verdict.down)])
   underOverrides(table, [override('down', { kind: 'site', site: 'fra' })], 5)
   expect(words(table)).toEqual(['up, up'])
 })
 
 test('overrides replace verdicts: the most specific one counts, and of equal ones the strongest', () => {
-  const configuration = judged([FRA, IAD])
+  const configuration = evaluated([FRA, IAD])
   const table = assume(allUp(configuration), [site('fra', Verdict.down)])
   const under = (...overrides: Override[]): string[] =>
     words({ configuration, health: underOverrides(table, overrides, 5) })
@@ -84,18 +84,18 @@ test('overrides replace verdicts: the most specific one counts, and of equal one
 })
 
 test('endpoints of one id keep their verdicts in another configuration, new ones are up and listed', () => {
-  const table = assume(allUp(judged([FRA, IAD], ['eu'])), [site('iad', Verdict.down)])
+  const table = assume(allUp(evaluated([FRA, IAD], ['eu'])), [site('iad', Verdict.down)])
   table.health.cells[2] = table.health.cells[1]!
   table.health.roundTrips[2] = 1500
   expect(words(table)).toEqual(['up, down', 'down, down'])
-  const other = carryOver(table, judged([SIN, IAD, FRA], ['us', 'eu']))
+  const other = carryOver(table, evaluated([SIN, IAD, FRA], ['us', 'eu']))
   expect(words(other)).toEqual(['up, down, up', 'up, down, up', 'up, down, down'])
   expect([...other.health.roundTrips]).toEqual([0, 0, 0, 0, 0, 0, 0, 0, 1500])
   expect(other.unknown).toEqual([SIN])
 })
 
 test('endpoints that an override forces are listed', () => {
-  const configuration = judged([FRA, IAD])
+  const configuration = evaluated([FRA, IAD])
   const health = underOverrides(allUp(configuration), [override('up', { kind: 'service', service: 'web' })], 5)
   expect(forcedAmong(configuration, health, [{ kind: 'site', site: 'fra' }])).toEqual([FRA])
   expect(forcedAmong(configuration, allUp(configuration).health, [{ kind: 'site', site: 'fra' }])).toEqual([])

@@ -3,11 +3,11 @@ import type { CheckCommon, PortCheck } from '@windrose/health'
 import type { Attempt } from './attempt.ts'
 import { endWithError } from './error-reason.ts'
 import type { Probing } from './probing.ts'
-import { type Connection, startTls, type TlsWish } from './tls/connection.ts'
+import { type Connection, startTls, type TlsRequest } from './tls/connection.ts'
 
-interface ConnectionWish {
+interface ConnectionOptions {
   /** If undefined, the connection does not use TLS. */
-  readonly tls?: TlsWish | undefined
+  readonly tls?: TlsRequest | undefined
 }
 
 /**
@@ -17,7 +17,7 @@ interface ConnectionWish {
 export function openConnection(
   probing: Probing,
   check: PortCheck,
-  { tls }: ConnectionWish,
+  { tls }: ConnectionOptions,
   onOpen: (connection: Connection) => void,
 ): void {
   const { attempt, address } = probing

@@ -7,7 +7,7 @@ import { hasUsableSource, openConnection, succeedWith } from './connection.ts'
 import { checkResponse, composeQuestion } from './dns-question.ts'
 import { endWithError } from './error-reason.ts'
 import type { Probing } from './probing.ts'
-import { type Connection, wishTls } from './tls/connection.ts'
+import { type Connection, tlsRequestOf } from './tls/connection.ts'
 
 /** Sends one query without retries. A lost datagram counts as a failure; the check's `fall` decides how many are tolerated. */
 export function probeDns(probing: Probing, check: DnsCheck): void {
@@ -15,7 +15,7 @@ export function probeDns(probing: Probing, check: DnsCheck): void {
   const question = composeQuestion(check, id)
   if (check.transport === 'udp') askOverUdp(probing, check, question, id)
   else {
-    const tls = check.tls === undefined ? undefined : wishTls(check.tls, undefined, probing)
+    const tls = check.tls === undefined ? undefined : tlsRequestOf(check.tls, undefined, probing)
     openConnection(probing, check, { tls }, (connection) => {
       const { socket } = connection
       probing.attempt.waitingFor = 'no answer'

@@ -12,7 +12,7 @@ import {
 } from './mysql-packets.ts'
 import type { Probing } from './probing.ts'
 import { readStream } from './read-stream.ts'
-import { type Connection, startTls, wishTls } from './tls/connection.ts'
+import { type Connection, startTls, tlsRequestOf } from './tls/connection.ts'
 
 /**
  * Waits for the greeting, and then finishes the handshake with a login that may be refused. A server blocks a host after
@@ -34,8 +34,8 @@ export function probeMysql(probing: Probing, check: MysqlCheck): void {
       else if (!greeting.offersTls) logIn(attempt, plain, check, false, () => attempt.fail(NO_TLS))
       else {
         socket.pause().write(TLS_REQUEST)
-        const wish = wishTls(check.tls, undefined, probing)
-        startTls(probing, socket, wish, (secure) => logIn(attempt, secure, check, true, succeed))
+        const request = tlsRequestOf(check.tls, undefined, probing)
+        startTls(probing, socket, request, (secure) => logIn(attempt, secure, check, true, succeed))
       }
     })
   })

@@ -4,7 +4,7 @@ import type { Attempt } from './attempt.ts'
 import { openConnection, succeedWith } from './connection.ts'
 import type { Probing } from './probing.ts'
 import { readStream } from './read-stream.ts'
-import { type Connection, startTls, wishTls } from './tls/connection.ts'
+import { type Connection, startTls, tlsRequestOf } from './tls/connection.ts'
 
 /** Starts a session, and closes it after the server's first answer. */
 export function probePostgres(probing: Probing, check: PostgresCheck): void {
@@ -13,7 +13,7 @@ export function probePostgres(probing: Probing, check: PostgresCheck): void {
     if (tls === undefined) startUp(probing, connection, check)
     else
       requestTls(probing.attempt, connection.socket, () =>
-        startTls(probing, connection.socket, wishTls(tls, undefined, probing), (secured) =>
+        startTls(probing, connection.socket, tlsRequestOf(tls, undefined, probing), (secured) =>
           startUp(probing, secured, check),
         ),
       )

@@ -11,7 +11,7 @@ import { probePostgres } from './postgres.ts'
 import type { ProbeSurroundings, Probing } from './probing.ts'
 import { probeRedis } from './redis.ts'
 import { probeTcp } from './tcp.ts'
-import { wishTls } from './tls/connection.ts'
+import { tlsRequestOf } from './tls/connection.ts'
 
 /**
  * Probes a target once, on a new connection to exactly its address. Never rejects, and takes no longer than the check's timeout,
@@ -68,7 +68,7 @@ async function ask(probing: Probing, check: ProbedCheck): Promise<void> {
       probeTcp(probing, check)
       break
     case 'tls':
-      openConnection(probing, check, { tls: wishTls(check, undefined, probing) }, (connection) =>
+      openConnection(probing, check, { tls: tlsRequestOf(check, undefined, probing) }, (connection) =>
         succeedWith(probing.attempt, 'TLS handshake completed', connection),
       )
       break

@@ -4,13 +4,13 @@ import { openConnection, succeedWith } from './connection.ts'
 import { readSecret } from './local-files.ts'
 import type { Probing } from './probing.ts'
 import { readStream } from './read-stream.ts'
-import { type Connection, wishTls } from './tls/connection.ts'
+import { type Connection, tlsRequestOf } from './tls/connection.ts'
 
 /** Sends AUTH if there is a password, PING, and EXISTS for the key that must not exist, all at once. */
 export function probeRedis(probing: Probing, check: RedisCheck): void {
   const { attempt } = probing
   const questions = questionsOf(probing, check)
-  const tls = check.tls === undefined ? undefined : wishTls(check.tls, undefined, probing)
+  const tls = check.tls === undefined ? undefined : tlsRequestOf(check.tls, undefined, probing)
   openConnection(probing, check, { tls }, (connection) => {
     attempt.waitingFor = 'no answer'
     readStream(attempt, connection.socket, (received) =>

@@ -2,14 +2,14 @@ import type { Octets, TcpCheck } from '@windrose/health'
 import { openConnection, succeedWith } from './connection.ts'
 import { matchPattern } from './match-pattern.ts'
 import type { Probing } from './probing.ts'
-import { type Connection, wishTls } from './tls/connection.ts'
+import { type Connection, tlsRequestOf } from './tls/connection.ts'
 
 /** Connects, sends the check's text and waits for the expected response. */
 export function probeTcp(probing: Probing, check: TcpCheck): void {
   const { attempt } = probing
   const { send, expect, expectMatches, tls } = check
-  const wish = { tls: tls === undefined ? undefined : wishTls(tls, undefined, probing) }
-  openConnection(probing, check, wish, (connection) => {
+  const request = { tls: tls === undefined ? undefined : tlsRequestOf(tls, undefined, probing) }
+  openConnection(probing, check, request, (connection) => {
     if (expect === undefined && expectMatches === undefined) {
       succeedAfterSending(probing, connection, check)
       return

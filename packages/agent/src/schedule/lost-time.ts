@@ -4,18 +4,18 @@
 export class LostTime {
   readonly #timer: NodeJS.Timeout
   #lostMs = 0
-  #lookedAt = performance.now()
+  #polledAt = performance.now()
 
   constructor() {
     this.#timer = setInterval(() => {
       this.#lostMs = this.ms
-      this.#lookedAt = performance.now()
+      this.#polledAt = performance.now()
     }, POLL_MS).unref()
   }
 
   /** Milliseconds since the start. */
   get ms(): number {
-    const lateMs = Math.max(0, performance.now() - this.#lookedAt - POLL_MS)
+    const lateMs = Math.max(0, performance.now() - this.#polledAt - POLL_MS)
     // A pause may have begun right after the last look.
     return this.#lostMs + lateMs + (lateMs > POLL_MS ? POLL_MS - MIN_RUN_MS : 0)
   }

@@ -17,14 +17,14 @@ export class RunningLimit {
     this.#max = max
     this.#onMore = onMore
     this.#value = Math.min(max, WHILE_BUSY)
-    this.#timer = setInterval(() => this.#look(), POLL_MS).unref()
+    this.#timer = setInterval(() => this.#poll(), POLL_MS).unref()
   }
 
   get value(): number {
     return this.#value
   }
 
-  #look(): void {
+  #poll(): void {
     const before = this.#seen
     this.#seen = performance.eventLoopUtilization()
     const { utilization } = performance.eventLoopUtilization(this.#seen, before)

@@ -89,8 +89,9 @@ export function kernelDrops(libc: Libc, socket: UdpSocket): number {
   const length = octets.length - 4
   view.setUint32(length, length, true)
   const address = libc.addressOf(octets)
-  const isTold = libc.getsockopt(socket.fd, linux.SOL_SOCKET, linux.SO_MEMINFO, address, address + BigInt(length)) === 0
-  return isTold ? view.getUint32(4 * linux.SK_MEMINFO_DROPS, true) : 0
+  const isKnown =
+    libc.getsockopt(socket.fd, linux.SOL_SOCKET, linux.SO_MEMINFO, address, address + BigInt(length)) === 0
+  return isKnown ? view.getUint32(4 * linux.SK_MEMINFO_DROPS, true) : 0
 }
 
 /** How long a thread waits for a packet before it looks for a new snapshot or the order to stop. */

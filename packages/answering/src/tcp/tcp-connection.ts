@@ -10,7 +10,7 @@ export type BeginTransfer = (exchange: Exchange) => Iterator<Uint8Array, undefin
 /** Events of a connection. */
 export interface ConnectionEvents {
   /** Data has arrived, and none of it is answered yet. */
-  readonly heard: () => void
+  readonly onReceived: () => void
   /** A complete query has arrived. */
   readonly active: (connection: TcpConnection) => void
   /** There are more queries than one turn answers: call `takeTurn` again after the other connections. */
@@ -64,7 +64,7 @@ export class TcpConnection {
     this.#exchange.source.set(this.source)
     socket.on('data', (octets) => {
       if (!socket.writable) return
-      events.heard()
+      events.onReceived()
       this.#rest = this.#rest.length === 0 ? octets : Buffer.concat([this.#rest, octets])
       this.takeTurn()
     })

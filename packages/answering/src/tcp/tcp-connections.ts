@@ -15,7 +15,7 @@ export class TcpConnections {
   readonly #beginTransfer: BeginTransfer | undefined
   readonly #relay: RelayUpdate | undefined
   readonly #limits: TcpLimits
-  readonly #takeNews: () => void
+  readonly #takeUpdates: () => void
   /** Ordered by time of the last complete query, because a Set keeps insertion order. */
   readonly #open = new Set<TcpConnection>()
   readonly #networks = new ClientNetworks<TcpConnection>()
@@ -25,19 +25,19 @@ export class TcpConnections {
   readonly #timer: NodeJS.Timeout
 
   /**
-   * `takeNews` is called before queries are answered, so that a new snapshot applies to every query that arrives after it was
+   * `takeUpdates` is called before queries are answered, so that a new snapshot applies to every query that arrives after it was
    * published.
    */
   constructor(
     respond: (exchange: Exchange) => number,
     limits: TcpLimits,
-    takeNews: () => void,
+    takeUpdates: () => void,
     beginTransfer?: BeginTransfer,
     relay?: RelayUpdate,
   ) {
     this.#relay = relay
     this.#beginTransfer = beginTransfer
-    this.#takeNews = takeNews
+    this.#takeUpdates = takeUpdates
     this.#respond = respond
     this.#limits = limits
     this.#timer = setInterval(() => this.#closeIdle(), Math.max(50, limits.idleTimeoutMs / 10))
@@ -52,7 +52,7 @@ export class TcpConnections {
       socket,
       this.#respond,
       {
-        heard: this.#takeNews,
+        onReceived: this.#takeUpdates,
         active: (active) => this.#moveLast(active),
         waiting: (waiting) => this.#queue(waiting),
         closed: (closed) => this.#forget(closed),
@@ -100,7 +100,7 @@ export class TcpConnections {
 
   /** Gives each waiting connection one turn, for up to a few milliseconds. Then the event loop reads new data. */
   #takeTurns(): void {
-    this.#takeNews()
+    this.#takeUpdates()
     const end = performance.now() + TURNS_MS
     const turns = [...this.#waiting]
     for (const connection of turns) {

@@ -29,7 +29,7 @@ const relay = new ThreadRelay(parentPort!, data.cells)
 const runtime = new Runtime({ ...ambient, relay }, data.snapshot, data.load, data.questions)
 const recorder = new QueryRecorder(runtime, data.cells, new QueryRing(data.queries))
 const intake = new SnapshotIntake(runtime, data.port, data.cells)
-const takeNews = (): void => intake.keepUp()
+const takeUpdates = (): void => intake.keepUp()
 const onTransfer = reportTransfers(counters, (event) => parentPort!.postMessage(event))
 const transfer = (exchange: Exchange): Iterator<Uint8Array, undefined> | undefined => {
   const { copies = [], settings } = runtime.snapshot
@@ -38,7 +38,7 @@ const transfer = (exchange: Exchange): Iterator<Uint8Array, undefined> | undefin
 }
 const sampler = new QuerySampler(new SampleRing(data.samples), data.cells, runtime.random())
 const answer = sampler.around((exchange) => recorder.answer(exchange))
-const connections = new TcpConnections(answer, data.tcp, takeNews, transfer, relay.listen())
+const connections = new TcpConnections(answer, data.tcp, takeUpdates, transfer, relay.listen())
 const listeners = data.listen.map((address) => new TcpListener(address, connections))
 if (data.warmUp) {
   // Not counted.

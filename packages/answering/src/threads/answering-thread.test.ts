@@ -23,7 +23,7 @@ describe('answering threads', () => {
       file: pathToFileURL(file),
       own: {},
       protection,
-      events: { died, told: () => undefined },
+      events: { died, onTransfer: () => undefined },
     })
   }
 

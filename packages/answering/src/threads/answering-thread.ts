@@ -19,7 +19,7 @@ export interface ThreadEvents {
   /** The thread has ended without being told to. `message` is its last error. */
   readonly died: (message: string) => void
   /** The thread reports something for the log. */
-  readonly told: (event: TransferEvent) => void
+  readonly onTransfer: (event: TransferEvent) => void
   /** The thread passes on a NOTIFY or an UPDATE. */
   readonly relayed: (message: Relayed, from: RelayingThread) => void
 }
@@ -91,7 +91,7 @@ export class AnsweringThread {
         if (message.kind === 'listening' || message.kind === 'refused') resolve(message)
         else if (message.kind === 'notify' || message.kind === 'update') {
           this.#events.relayed(message, { cells, post: (response) => worker.postMessage(response) })
-        } else this.#events.told(message)
+        } else this.#events.onTransfer(message)
       })
       worker.once('exit', () => reject(new Error(`thread ${name} did not start: ${this.#lastWord}`)))
     })

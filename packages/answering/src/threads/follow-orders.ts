@@ -8,7 +8,7 @@ import { WorkerCell } from './worker-cells.ts'
  */
 export function followOrders(data: ThreadData, intake: SnapshotIntake, close: () => void): void {
   const { cells, port } = data
-  const look = (): void => {
+  const poll = (): void => {
     intake.keepUp()
     if (Atomics.load(cells, WorkerCell.stop) === 0) return
     clearInterval(heartbeat)
@@ -17,11 +17,11 @@ export function followOrders(data: ThreadData, intake: SnapshotIntake, close: ()
   }
   const heartbeat = setInterval(() => {
     cells[WorkerCell.heartbeat]!++
-    look()
+    poll()
   }, HEARTBEAT_MS)
   port.on('message', (message: SnapshotMessage | undefined) => {
     intake.take([message])
-    look()
+    poll()
   })
 }
 

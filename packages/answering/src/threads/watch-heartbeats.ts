@@ -7,17 +7,17 @@ import { WorkerCell } from './worker-cells.ts'
  * It counts checks instead of time, so that threads are not ended after the whole process was paused.
  */
 export function watchHeartbeats(threads: readonly AnsweringThread[]): () => void {
-  const seen = new Map<AnsweringThread, { beat: number; looks: number }>()
+  const seen = new Map<AnsweringThread, { beat: number; polls: number }>()
   const timer = setInterval(() => {
     for (const thread of threads) {
       const beat = thread.cells[WorkerCell.heartbeat]!
       const last = seen.get(thread)
       const isHanging = thread.cells[WorkerCell.ready] === 1 && last?.beat === beat
-      const looks = isHanging ? last.looks + 1 : 0
-      seen.set(thread, { beat, looks })
-      if (looks < LOOKS) continue
+      const polls = isHanging ? last.polls + 1 : 0
+      seen.set(thread, { beat, polls })
+      if (polls < POLLS) continue
       seen.delete(thread)
-      thread.abandon(`did not respond for ${(LOOKS * POLL_MS) / 1000} s`)
+      thread.abandon(`did not respond for ${(POLLS * POLL_MS) / 1000} s`)
     }
   }, POLL_MS)
   timer.unref()
@@ -26,4 +26,4 @@ export function watchHeartbeats(threads: readonly AnsweringThread[]): () => void
 
 /** Heartbeats change every 100 ms, even if there are no queries. */
 const POLL_MS = 150
-const LOOKS = 10
+const POLLS = 10

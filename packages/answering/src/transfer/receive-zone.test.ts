@@ -12,7 +12,7 @@ import {
 import { frameMessage } from '@windrose/dns-client'
 import type { TsigKey } from '@windrose/nameserver'
 import { readTsigKey } from '../../../config/src/zones/tsig-key.ts'
-import { readSoaTimes } from '../../../dns/src/soa-times.ts'
+import { readSoaTimes } from '../../../dns/src/rdata/soa-times.ts'
 import { type ReceivedZone, receiveZone, type ZoneRequest } from './receive-zone.ts'
 import { openQuery, TsigSession } from './tsig.ts'
 

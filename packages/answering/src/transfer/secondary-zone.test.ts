@@ -56,7 +56,7 @@ test('a zone is transferred from the second primary when the first one does not 
       served: () => ({ serial: 1, refresh: 3600, retry: 3600, expire: 3600 }),
       isRefused: () => false,
       confirmedAt: NOW,
-      onZone: (news) => resolve(news.serial),
+      onZone: (update) => resolve(update.serial),
       onConfirmed: () => undefined,
     })
   })

@@ -16,13 +16,13 @@ export interface SecondaryOptions extends Omit<ZoneRequest, 'serial' | 'refused'
   readonly isRefused: () => boolean
   /** When a primary last confirmed that copy, in milliseconds since 1970. */
   readonly confirmedAt: number
-  readonly onZone: (zone: ZoneNews) => void
+  readonly onZone: (zone: ZoneUpdate) => void
   /** A primary has confirmed the present copy. */
   readonly onConfirmed: () => void
 }
 
 /** A zone that was transferred. */
-export interface ZoneNews {
+export interface ZoneUpdate {
   readonly from: Primary
   readonly serial: number
   /** A master file. */
@@ -107,7 +107,7 @@ export class SecondaryZone {
   }
 
   /** Takes the copy of the first primary that sends one, whatever its serial. Undefined if none does: see `failure`. */
-  async retransfer(): Promise<Omit<ZoneNews, 'text'> | undefined> {
+  async retransfer(): Promise<Omit<ZoneUpdate, 'text'> | undefined> {
     for (const from of this.#options.primaries) {
       const times = await this.#take(from, true)
       if (times !== undefined) return { from, serial: times.serial }

@@ -34,7 +34,7 @@ export interface BatchAnswering {
    * Takes a newer snapshot. Call it after a batch is received and before it is answered, so that a new snapshot applies to every
    * query that arrives after it was published.
    */
-  readonly takeNews: () => void
+  readonly takeUpdates: () => void
   /** Returns false to end the loop. */
   readonly goesOn: () => boolean
 }
@@ -74,7 +74,7 @@ export function answerInBatches(data: ThreadData, relay?: Relay): BatchAnswering
       return length
     },
     answerAndLog: sampler.around((exchange) => recorder.answer(exchange)),
-    takeNews: () => intake.keepUp(),
+    takeUpdates: () => intake.keepUp(),
     goesOn: () => {
       // Also while there are no queries: otherwise an old snapshot would stay in memory. `keepUp` alone would read the clock.
       if (Atomics.load(cells, WorkerCell.snapshotVersion) !== cells[WorkerCell.takenVersion]) intake.keepUp()

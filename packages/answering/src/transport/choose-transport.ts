@@ -5,24 +5,24 @@ import { selfTest } from './mmsg/self-test.ts'
 import type { Transport } from './transport.ts'
 
 /** The value of `--transport`. */
-export type TransportWish = 'auto' | 'mmsg' | 'dgram'
+export type TransportChoice = 'auto' | 'mmsg' | 'dgram'
 
 /**
  * Chooses the batched transport if a test datagram gets through it, otherwise node:dgram. Throws if `mmsg` was requested
  * explicitly and does not work.
  */
-export async function chooseTransport(wish: TransportWish): Promise<Transport> {
-  if (wish === 'dgram') return dgramTransport('set by --transport')
+export async function chooseTransport(choice: TransportChoice): Promise<Transport> {
+  if (choice === 'dgram') return dgramTransport('set by --transport')
   const libc = await loadLibc()
   const problem = 'problem' in libc ? libc.problem : selfTest(libc)
   if (problem === undefined && !('problem' in libc)) {
-    return mmsgTransport(libc, wish === 'mmsg' ? 'set by --transport' : 'self-test passed')
+    return mmsgTransport(libc, choice === 'mmsg' ? 'set by --transport' : 'self-test passed')
   }
-  if (wish === 'mmsg') throw new Error(`batched UDP (--transport mmsg) does not work here: ${problem}`)
+  if (choice === 'mmsg') throw new Error(`batched UDP (--transport mmsg) does not work here: ${problem}`)
   return dgramTransport(problem ?? 'batched UDP does not work here')
 }
 
 /** The entry file of the UDP threads that a wish most likely leads to. */
-export function likelyThread(wish: TransportWish): URL {
-  return wish === 'dgram' ? DGRAM_THREAD : MMSG_THREAD
+export function likelyThread(choice: TransportChoice): URL {
+  return choice === 'dgram' ? DGRAM_THREAD : MMSG_THREAD
 }

@@ -1,6 +1,6 @@
 import { countWords } from '@windrose/api'
 import { packRevision } from '@windrose/config'
-import { sayProblems } from '../check/print-problems.ts'
+import { reportProblems } from '../check/report-problems.ts'
 import type { ControlClient } from '../client/control-client.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, printJson, say } from '../output.ts'
@@ -47,6 +47,6 @@ const PLAN_MAX = 4000
 async function pack(file: string): Promise<object> {
   const revision = await packRevision(file)
   if (!('problems' in revision)) return revision
-  sayProblems(revision.problems)
+  reportProblems(revision.problems)
   throw new CommandFailure(`not applied: ${countWords(revision.problems.length, 'error')}`)
 }

@@ -5,7 +5,7 @@ import { count } from '../count.ts'
 import { ExitCode } from '../exit-code.ts'
 import { print, printJson } from '../output.ts'
 import { checkGuarantees, printProven, proofAsJson } from './check-guarantees.ts'
-import { sayProblems } from './print-problems.ts'
+import { reportProblems } from './report-problems.ts'
 
 /** `windrose check FILE`: reports exactly what a reload would refuse, with the same code. Returns the exit code. */
 export async function check(file: string, json: boolean): Promise<ExitCode> {
@@ -21,7 +21,7 @@ export async function check(file: string, json: boolean): Promise<ExitCode> {
   const guarantees = proofs.length === 0 ? {} : { guarantees: proofs.map(proofAsJson) }
   if (json) printJson({ ok, errors, warnings, problems: problems.map(withPlace), ...guarantees })
   else {
-    sayProblems(problems)
+    reportProblems(problems)
     for (const line of printProven(proofs)) print(line)
     const warned = count(warnings, 'warning')
     print(`${file}: ${ok ? 'valid' : `refused, ${count(errors, 'error')}`}, ${warned}`)

@@ -3,7 +3,7 @@ import { basename, dirname, join } from 'node:path'
 import { includedAmong, readConfiguration, updatedFiles } from '@windrose/config'
 import { type Database, missingFamilies, openDatabase, openDatabaseOctets, reduceDatabases } from '@windrose/geo'
 import { simulateDatabase } from '@windrose/what-if'
-import { sayProblems } from '../check/print-problems.ts'
+import { reportProblems } from '../check/report-problems.ts'
 import type { ControlClient } from '../client/control-client.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, say } from '../output.ts'
@@ -31,7 +31,7 @@ export async function updateGeo(client: ControlClient, wish: GeoUpdateWish): Pro
   }
   const { configuration, problems } = await readConfiguration(wish.config)
   if (configuration === undefined) {
-    sayProblems(problems)
+    reportProblems(problems)
     throw new CommandFailure(`cannot read ${wish.config}: name your configuration with --config, or a file with --to`)
   }
   const { updated, databases } = configuration.geo

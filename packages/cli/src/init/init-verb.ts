@@ -1,7 +1,7 @@
 import { join, resolve } from 'node:path'
 import { createInterface } from 'node:readline'
 import { readConfiguration } from '@windrose/config'
-import { sayProblems } from '../check/print-problems.ts'
+import { reportProblems } from '../check/report-problems.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, printJson, say } from '../output.ts'
 import { askQuestions } from './ask-questions.ts'
@@ -33,7 +33,7 @@ export async function init({ dir, json = false, ...flags }: InitWish): Promise<v
   const { configuration, problems } = await readConfiguration(join(dir, first.path))
   if (configuration === undefined) {
     undo()
-    sayProblems(problems)
+    reportProblems(problems)
     throw new CommandFailure('nothing written: these answers do not make a valid configuration')
   }
   const assumptions = [...designed.assumptions, ...(servers.length === 0 || isTrial ? [] : OF_MACHINES)]

@@ -13,7 +13,7 @@ import {
 } from '@windrose/geo'
 import { isSpecialPurpose } from '@windrose/ip'
 import { replaceFileSync, streamLines } from '@windrose/system'
-import { sayProblems } from '../check/print-problems.ts'
+import { reportProblems } from '../check/report-problems.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, printJson, say } from '../output.ts'
 import { SampleReader } from './read-sample.ts'
@@ -32,7 +32,7 @@ export async function learn(
 ): Promise<ExitCode> {
   const { configuration, problems } = await readConfiguration(config)
   if (configuration === undefined) {
-    sayProblems(problems)
+    reportProblems(problems)
     throw new CommandFailure(`${config} has errors`)
   }
   const file = out ?? configuration.geo.learnt?.file

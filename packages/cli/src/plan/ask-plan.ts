@@ -2,7 +2,7 @@ import { resolve } from 'node:path'
 import type { PlanBody, PlanRequest } from '@windrose/api'
 import { mainFileBeside, packRevision } from '@windrose/config'
 import { ConfigurationRefused } from '@windrose/snapshot'
-import { sayProblems } from '../check/print-problems.ts'
+import { reportProblems } from '../check/report-problems.ts'
 import { type ControlClient, FilesRefused } from '../client/control-client.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { readTexts, WHAT_IF_TIMEOUT_MS } from '../what-if/from-configuration.ts'
@@ -33,7 +33,7 @@ async function revisionOf(file: string): Promise<PlanRequest> {
   const revision = await packRevision(file)
   if (!('problems' in revision)) return { revision }
   const { problems } = revision
-  sayProblems(problems)
+  reportProblems(problems)
   const flat = problems.map(({ position, ...problem }) => ({ ...problem, ...position }))
   throw new FilesRefused(new ConfigurationRefused(problems).message, flat)
 }

@@ -47,8 +47,8 @@ export async function serve(wish: ServeWish): Promise<RunningServer> {
 
 async function startFailure(error: unknown): Promise<unknown> {
   if (error instanceof ConfigurationRefused) {
-    const { sayProblems } = await import('../check/print-problems.ts')
-    sayProblems(error.problems)
+    const { reportProblems } = await import('../check/report-problems.ts')
+    reportProblems(error.problems)
     return new CommandFailure(`not started: ${error.message}`, ExitCode.refused)
   }
   if (error instanceof ListenError) return new CommandFailure(`not started: ${error.message}`, ExitCode.unreachable)

@@ -1,7 +1,7 @@
 import { readConfiguration } from '@windrose/config'
 import { ConfigurationRefused } from '@windrose/snapshot'
 import { decodeText } from '@windrose/system'
-import { sayProblems } from '../check/print-problems.ts'
+import { reportProblems } from '../check/report-problems.ts'
 import { type ControlClient, Forbidden } from '../client/control-client.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { withForeignTexts } from '../output.ts'
@@ -14,7 +14,7 @@ export async function fromConfiguration<Body>(compute: () => Promise<Body>): Pro
     return withForeignTexts(await compute())
   } catch (error) {
     if (error instanceof CommandFailure) throw error
-    if (error instanceof ConfigurationRefused) sayProblems(error.problems)
+    if (error instanceof ConfigurationRefused) reportProblems(error.problems)
     throw new CommandFailure(error instanceof Error ? error.message : String(error), ExitCode.refused)
   }
 }

@@ -5,7 +5,7 @@ import { pipeline } from 'node:stream/promises'
 import { signWithKey } from '@windrose/config'
 import { readSavedEndpoints, readSavedRevision } from '@windrose/server'
 import { exportZone } from '@windrose/snapshot'
-import { sayProblems } from '../check/print-problems.ts'
+import { reportProblems } from '../check/report-problems.ts'
 import { endProgress } from '../progress/progress.ts'
 import { fromConfiguration } from '../what-if/from-configuration.ts'
 
@@ -16,7 +16,7 @@ export async function printZone(file: string, zone: string): Promise<void> {
       file,
       zone,
       (handle, data, algorithm) => signWithKey(handle as KeyObject, data, algorithm),
-      sayProblems,
+      reportProblems,
       (stateDir) => readSavedEndpoints(stateDir, { info: warn, warn, error: warn }),
       (stateDir) => {
         const saved = readSavedRevision(stateDir)

@@ -32,7 +32,7 @@ export function findInlineSecrets(file: string, text: string): readonly Problem[
     else if (isMap(node)) {
       for (const pair of node.items) search(pair.value, isMerge(pair.key) ? path : [...path, keyText(pair)])
     } else if (isScalar(node)) {
-      const severity = judge(path.slice(2), node.source ?? String(node.value))
+      const severity = rate(path.slice(2), node.source ?? String(node.value))
       report(node, path.join('.'), severity, path[2] === 'headers' ? HEADER_HINT : HINT)
     }
   }
@@ -50,21 +50,21 @@ function isMerge(key: unknown): boolean {
 }
 
 /** Judges what a check sends, by the keys that lead to the value within the check. */
-function judge([key, header = '']: readonly string[], value: string): Severity {
-  if (key === 'headers') return SECRET_HEADER.test(header) ? 'error' : judgeText(`${header}: ${value}`)
-  if (key === 'send_hex') return judgeText(Buffer.from(value.replace(/[^\da-f]/gi, ''), 'hex').toString('latin1'))
-  return ['path', 'body', 'send', 'command'].includes(key!) ? judgeText(value) : undefined
+function rate([key, header = '']: readonly string[], value: string): Severity {
+  if (key === 'headers') return SECRET_HEADER.test(header) ? 'error' : rateText(`${header}: ${value}`)
+  if (key === 'send_hex') return rateText(Buffer.from(value.replace(/[^\da-f]/gi, ''), 'hex').toString('latin1'))
+  return ['path', 'body', 'send', 'command'].includes(key!) ? rateText(value) : undefined
 }
 
-function judgeText(text: string): Severity {
-  const assigned = [...text.replace(ELEMENT, '$& $1=').matchAll(ASSIGNED)].map(judgeAssigned)
+function rateText(text: string): Severity {
+  const assigned = [...text.replace(ELEMENT, '$& $1=').matchAll(ASSIGNED)].map(rateAssigned)
   if (assigned.includes('error') || CREDENTIALS.test(text)) return 'error'
   const isRandom = (word: string): boolean => word.length >= 20 && /\d/.test(word) && /[a-z]/i.test(word)
   const isSuspect = assigned.includes('warning') || SUSPECT.test(text) || text.split(/[^\w+-]/).some(isRandom)
   return isSuspect ? 'warning' : undefined
 }
 
-function judgeAssigned([, slash, name = '', sign, value = '']: RegExpMatchArray): Severity {
+function rateAssigned([, slash, name = '', sign, value = '']: RegExpMatchArray): Severity {
   if (!SECRET_NAME.test(name) || /^(?:null|true|false)?$/i.test(value)) return undefined
   // As in /v1/token:health.
   const isMethod = slash === '/' && sign === ':'

@@ -95,7 +95,7 @@ function join(joined: Joined, part: SourceDocument, problems: Compilation['probl
       continue
     }
     const section = sectionOf(joined, name)
-    const news = pair.value.items.filter((entry) => {
+    const added = pair.value.items.filter((entry) => {
       const path = [name, keyText(entry)]
       const owner = section.owners.get(path[1]!)
       if (owner === undefined) return true
@@ -104,10 +104,10 @@ function join(joined: Joined, part: SourceDocument, problems: Compilation['probl
       refuse({ path, at: { path, part: 'key' }, message: 'defined twice', hint })
       return false
     })
-    for (const entry of news) joined.sources.set(`${name}/${keyText(entry)}`, part.source)
+    for (const entry of added) joined.sources.set(`${name}/${keyText(entry)}`, part.source)
     addMapping(section, entries as Mapping, part)
     const target = root.items.find((one) => keyText(one) === name)
-    if (isMap(target?.value)) for (const entry of news) target.value.items.push(entry)
+    if (isMap(target?.value)) for (const entry of added) target.value.items.push(entry)
     else {
       joined.sources.set(name, part.source)
       if (target === undefined) root.items.push(pair)

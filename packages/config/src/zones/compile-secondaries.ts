@@ -31,11 +31,11 @@ export function compileSecondaries(
   }
   const list = listAny(readPrefixes(compilation, [...at, 'allow'], allow))
   const key = tsig === undefined ? undefined : readTsig(compilation, [...at, 'tsig'], tsig, 'error').key
-  const told = notify.flatMap((text, i) => {
+  const notified = notify.flatMap((text, i) => {
     const read = readServerAddress(text)
     if (read !== undefined) return [read]
     reportError(compilation, [...at, 'notify', i], `"${text}" is not the address of a name server`, SERVER_EXAMPLE)
     return []
   })
-  return { notify: told, ...(list && { allow: list }), ...(key && { key }) }
+  return { notify: notified, ...(list && { allow: list }), ...(key && { key }) }
 }

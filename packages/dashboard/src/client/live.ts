@@ -18,14 +18,14 @@ const LOST_MS = 10_000
 /** Receives the status while that is allowed, and reconnects as long as the page is open. */
 export function useLive(isAllowed: boolean, onFailure: () => void): Live {
   const [status, setStatus] = useState<StatusBody>()
-  const [heardAt, setHeardAt] = useState(Date.now)
+  const [receivedAt, setReceivedAt] = useState(Date.now)
   const [now, setNow] = useState(Date.now)
   const [gaps, setGaps] = useState(0)
   useEffect(() => {
     if (!isAllowed) return setStatus(undefined)
     return follow((next, isAfterGap) => {
       setStatus(next)
-      setHeardAt(Date.now())
+      setReceivedAt(Date.now())
       setNow(Date.now())
       if (isAfterGap) setGaps((count) => count + 1)
     }, onFailure)
@@ -34,11 +34,11 @@ export function useLive(isAllowed: boolean, onFailure: () => void): Live {
     const timer = setInterval(() => {
       setNow(Date.now())
       // The connection is not lost while the sign-in is shown.
-      if (!isAllowed) setHeardAt(Date.now())
+      if (!isAllowed) setReceivedAt(Date.now())
     }, 1000)
     return () => clearInterval(timer)
   }, [isAllowed])
-  const ageMs = Math.max(0, now - heardAt)
+  const ageMs = Math.max(0, now - receivedAt)
   const link = ageMs >= LOST_MS ? 'lost' : status === undefined ? 'loading' : ageMs >= STALE_MS ? 'stale' : 'live'
   return { status, ageMs, link, gaps }
 }

@@ -8,7 +8,7 @@ export interface Session {
   /** Undefined until the server has answered. */
   readonly known: SessionBody | undefined
   /** Asks the server again, because sessions end and tokens are revoked. */
-  readonly look: () => void
+  readonly refresh: () => void
   /** Throws a Refused if the token is wrong. */
   readonly signIn: (token: string) => Promise<void>
   readonly signOut: () => Promise<void>
@@ -25,12 +25,12 @@ const PATH = '/api/v1/session'
 export function useOwnSession(): Session {
   const [known, setKnown] = useState<SessionBody>()
   const [waiting, setWaiting] = useState<Session['waiting']>()
-  const look = useCallback(() => void ask<SessionBody>(PATH).then(setKnown, () => {}), [])
-  useEffect(look, [])
+  const refresh = useCallback(() => void ask<SessionBody>(PATH).then(setKnown, () => {}), [])
+  useEffect(refresh, [])
   return useMemo(
     () => ({
       known,
-      look,
+      refresh,
       signIn: async (token) => {
         const next = await ask<SessionBody>(PATH, { method: 'POST', token })
         setKnown(next)
@@ -40,7 +40,7 @@ export function useOwnSession(): Session {
       },
       signOut: async () => {
         await ask(PATH, { method: 'DELETE' })
-        look()
+        refresh()
       },
       operate: (act) => (mayOperate(known) ? act() : setWaiting({ act })),
       waiting,

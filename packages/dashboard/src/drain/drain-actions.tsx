@@ -12,15 +12,15 @@ interface DrainActionsProps {
 
 /** Buttons to drain now, or at a time when the other sites have room. */
 export function DrainActions({ target, title, fitsAt }: DrainActionsProps): JSX.Element {
-  const wish = { target, title, action: 'drain' } as const
+  const request = { target, title, action: 'drain' } as const
   return (
     <div class="actions">
       {fitsAt === undefined ? (
-        <OverrideButton {...wish} />
+        <OverrideButton {...request} />
       ) : (
         <>
-          <OverrideButton {...wish} from={fitsAt} label={`${title} at ${hourMinute(fitsAt, 60_000)} UTC`} />
-          <OverrideButton {...wish} isLink label="Drain now anyway" />
+          <OverrideButton {...request} from={fitsAt} label={`${title} at ${hourMinute(fitsAt, 60_000)} UTC`} />
+          <OverrideButton {...request} isLink label="Drain now anyway" />
         </>
       )}
       <span class="faint">You can undo a drain at any time.</span>

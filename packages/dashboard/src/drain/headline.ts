@@ -1,7 +1,7 @@
 import type { ClientsBody, PreviewBody, SiteBody } from '@windrose/api'
 import { listWords, partWords, titlesOf, WEIGHT_WORDS } from '@windrose/api'
 
-interface Foreseen {
+interface Predicted {
   readonly site: string
   readonly sites: readonly SiteBody[]
   readonly clients: ClientsBody
@@ -21,7 +21,7 @@ export function overfilled(loads: ClientsBody['loads']): { readonly site: string
 }
 
 /** Describes the effect of a drain on users, the worst first. */
-export function drainHeadline({ site, sites, clients, isOneService, preview }: Foreseen): {
+export function drainHeadline({ site, sites, clients, isOneService, preview }: Predicted): {
   heading: string
   lead: string
 } {

@@ -8,7 +8,7 @@ import { type Fetched, useAnswer } from '../client/use-answer.ts'
 import { Dialog } from '../common/dialog.tsx'
 
 /** An override that a button offers. */
-export interface OverrideWish {
+export interface OverrideOptions {
   /** The target in the format of the API, such as `site:fra`. */
   readonly target: string
   readonly action: OverrideBody['action']
@@ -39,7 +39,7 @@ export function OverrideDialog({
   title,
   from,
   onClose,
-}: OverrideWish & { readonly onClose: () => void }): JSX.Element {
+}: OverrideOptions & { readonly onClose: () => void }): JSX.Element {
   const { operate } = useSession()
   const { body: effect, error: previewError } = usePreview(target, action)
   const [error, setError] = useState<string>()

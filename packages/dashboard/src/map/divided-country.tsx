@@ -7,13 +7,13 @@ interface DividedCountryProps {
   /** The SVG path of the country. */
   readonly outline: string
   readonly regions: readonly RegionBody[]
-  readonly looks: (region: RegionBody) => { readonly class: string; readonly fill?: string }
+  readonly styleOf: (region: RegionBody) => { readonly class: string; readonly fill?: string }
   /** The tooltip. */
   readonly children: ComponentChildren
 }
 
 /** A country whose regions get different sites. */
-export function DividedCountry({ outline, regions, looks, children }: DividedCountryProps): JSX.Element {
+export function DividedCountry({ outline, regions, styleOf, children }: DividedCountryProps): JSX.Element {
   const id = useId()
   const shapes = useMemo(
     () => regionShapes(regions, ({ before, after }) => `${before} ${after}`, WORLD_WIDTH),
@@ -26,7 +26,7 @@ export function DividedCountry({ outline, regions, looks, children }: DividedCou
       </clipPath>
       <g class="regions" clip-path={`url(#${id})`}>
         {shapes.map(({ region, path }) => (
-          <path key={`${region.before} ${region.after}`} d={path} {...looks(region)} />
+          <path key={`${region.before} ${region.after}`} d={path} {...styleOf(region)} />
         ))}
       </g>
       <path d={outline} fill="transparent">

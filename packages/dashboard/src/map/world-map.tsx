@@ -80,16 +80,16 @@ interface MapPictureProps extends WorldMapProps {
 
 function MapPicture({ sites, colours, clients, moment, only, showsMoves, frame, spots }: MapPictureProps): JSX.Element {
   const hasMoved = showsMoves || movedCountries(clients).length > 0
-  const looksOf = (part: Pick<RegionBody, 'before' | 'after'>): { class: string; fill?: string } => {
+  const styleOfPart = (part: Pick<RegionBody, 'before' | 'after'>): { class: string; fill?: string } => {
     const site = part[moment]
     if (site === null) return { class: 'none' }
     const stays = hasMoved && part.before === part.after
     const isOff = only !== undefined && only !== site
     return { class: `${stays ? 'stays' : ''} ${isOff ? 'off' : ''}`, fill: colours.get(site) ?? '' }
   }
-  const looks = (code: string): ReturnType<typeof looksOf> => {
+  const styleOf = (code: string): ReturnType<typeof styleOfPart> => {
     const country = clients?.countries[code]
-    return looksOf({ before: country?.before[0]?.site ?? null, after: country?.after[0]?.site ?? null })
+    return styleOfPart({ before: country?.before[0]?.site ?? null, after: country?.after[0]?.site ?? null })
   }
   const small = Object.keys(clients?.countries ?? {}).filter((code) => !(code in WORLD_SHAPES))
   const { left, top, width, height } = frame
@@ -109,11 +109,11 @@ function MapPicture({ sites, colours, clients, moment, only, showsMoves, frame, 
           const regions = clients?.countries[code]?.regions ?? []
           const title = <title>{tell(code, clients)}</title>
           return regions.length > 0 ? (
-            <DividedCountry key={code} outline={path} regions={regions} looks={looksOf}>
+            <DividedCountry key={code} outline={path} regions={regions} styleOf={styleOfPart}>
               {title}
             </DividedCountry>
           ) : (
-            <path key={code} d={path} {...looks(code)}>
+            <path key={code} d={path} {...styleOf(code)}>
               {title}
             </path>
           )
@@ -123,9 +123,9 @@ function MapPicture({ sites, colours, clients, moment, only, showsMoves, frame, 
         const point = countryCoordinates(code)
         if (point === undefined) return undefined
         const [cx, cy] = equalEarth(point.latitude, point.longitude, WIDTH)
-        const { class: look, ...fill } = looks(code)
+        const { class: className, ...fill } = styleOf(code)
         return (
-          <circle key={code} class={`tiny ${look}`} cx={cx} cy={cy} {...fill}>
+          <circle key={code} class={`tiny ${className}`} cx={cx} cy={cy} {...fill}>
             <title>{tell(code, clients)}</title>
           </circle>
         )

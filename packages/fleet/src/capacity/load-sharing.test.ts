@@ -31,7 +31,7 @@ test('one server decides on the load, even if two vantages have servers of the s
   const memory = new SharedMemory()
   const servers = ['ord', 'ams'].map((vantage) => new TestServer('ns1', [memory], { ...LIMITED, vantage }))
   await passTogether(20, ...servers)
-  expect(servers.map(({ fleet }) => fleet.capacity.said.shares !== undefined)).toEqual([false, true])
+  expect(servers.map(({ fleet }) => fleet.capacity.published.shares !== undefined)).toEqual([false, true])
 })
 
 test('a server that takes over from another one, or restarts, does not send clients back to a full site', async () => {
@@ -55,7 +55,7 @@ test('a full site refuses guests at once when the site of the deciding server fa
   await passTogether(10, first, second)
   await answerTogether(40, 120, first, second)
   second.see('down', 'up')
-  const isDeciding = () => second.fleet.capacity.said.shares !== undefined
+  const isDeciding = () => second.fleet.capacity.published.shares !== undefined
   while (!isDeciding()) await second.answer(80, 2)
   expect(second.fleet.capacity.state.sites['fra']!.isUp).toBe(false)
 })
@@ -84,7 +84,7 @@ test('a server that starts continues with the shares in force, even if it is the
     expect(old.kept).toBeCloseTo(kept, 1)
   }
   expect(first.kept).toBe(old.kept)
-  expect([first, old].map(({ fleet }) => fleet.capacity.said.shares !== undefined)).toEqual([true, false])
+  expect([first, old].map(({ fleet }) => fleet.capacity.published.shares !== undefined)).toEqual([true, false])
 })
 
 test('a server that takes over does not count the time in which it followed as the age of a missing load report', async () => {
@@ -98,7 +98,7 @@ test('a server that takes over does not count the time in which it followed as t
   const [, second] = servers
   second!.loads = {}
   await second!.answer(10, 20)
-  const [fra] = second!.fleet.capacity.sites(second!.fleet.watched)
+  const [fra] = second!.fleet.capacity.sites(second!.fleet.endpointIndex)
   expect(fra).toMatchObject({ source: 'last', load: 40 })
   expect(fra!.ageMs).toBeLessThanOrEqual(20_000)
 })
@@ -142,12 +142,12 @@ test('a site keeps clients according to its reported load, and the status says w
     server.loads = { fra: 25 * server.kept * 4, iad: 0 }
     await server.answer(25, 2)
   }
-  const [fra] = server.fleet.capacity.sites(server.fleet.watched)
+  const [fra] = server.fleet.capacity.sites(server.fleet.endpointIndex)
   expect(fra).toMatchObject({ source: 'reported', unit: 'sessions' })
   expect(fra!.load).toBeLessThanOrEqual(50 * 1.05)
   server.loads = {}
   await server.answer(25, 20)
-  expect(server.fleet.capacity.sites(server.fleet.watched)[0]).toMatchObject({
+  expect(server.fleet.capacity.sites(server.fleet.endpointIndex)[0]).toMatchObject({
     source: 'last',
     problem: 'no header X-Load',
   })
@@ -155,7 +155,7 @@ test('a site keeps clients according to its reported load, and the status says w
 
 test('a site is too full by its last reported load while it is up, for at most five minutes', async () => {
   const server = new TestServer('ams', [], { ...LIMITED, isReported: true })
-  const excess = (): number => server.fleet.capacity.sites(server.fleet.watched)[0]!.excess
+  const excess = (): number => server.fleet.capacity.sites(server.fleet.endpointIndex)[0]!.excess
   server.see('up', 'up')
   server.loads = { fra: 70, iad: 70 }
   await server.answer(25, 30)

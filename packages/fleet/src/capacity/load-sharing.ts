@@ -1,7 +1,7 @@
 import { type DetailLookup, positionsIn, TargetState, type Vote } from '@windrose/health'
 import { cellVerdict, DRAINED, Verdict, WHOLE } from '@windrose/steering'
 import type { ServerBody } from '../entries/server-body.ts'
-import type { Watched } from '../verdicts/endpoint-index.ts'
+import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
 import type { Peer } from '../verdicts/peers.ts'
 import { loadTargetsOf } from './load-targets.ts'
 import { isCapacityState } from './read-shares.ts'
@@ -44,7 +44,7 @@ export interface SiteUse {
 
 /** The peers that vote now, with their details of targets. */
 export interface LoadPeers {
-  readonly watched: Watched
+  readonly endpointIndex: EndpointIndex
   voters(): readonly (Vote & { readonly key: string | undefined })[]
   details(key?: string): DetailLookup
 }
@@ -80,7 +80,7 @@ export class LoadSharing {
   }
 
   /** Sites with a capacity, in the order of the configuration. */
-  sites({ configuration }: Watched): readonly SiteUse[] {
+  sites({ configuration }: EndpointIndex): readonly SiteUse[] {
     return configuration.sites.flatMap(({ name, capacity }, site): SiteUse[] => {
       if (capacity === undefined) return []
       const limit = capacity.value * capacity.maxUtilization
@@ -101,15 +101,15 @@ export class LoadSharing {
   }
 
   /** What this server sends to the others. */
-  get said(): Pick<ServerBody, 'load' | 'shares'> {
+  get published(): Pick<ServerBody, 'load' | 'shares'> {
     return { load: this.#own, ...(this.#isLeading ? { shares: this.#state } : {}) }
   }
 
   /** Call it at every beat. `now` is in milliseconds of LivedClock. */
-  measure(watched: Watched, now: number): void {
-    if (!isLimited(watched)) return
+  measure(endpointIndex: EndpointIndex, now: number): void {
+    if (!isLimited(endpointIndex)) return
     const counts = this.#counted()
-    this.#own = flowsBetween(this.#before.counts, counts, (now - this.#before.at) / 1000, watched)
+    this.#own = flowsBetween(this.#before.counts, counts, (now - this.#before.at) / 1000, endpointIndex)
     this.#before = { counts, at: now }
   }
 
@@ -119,16 +119,16 @@ export class LoadSharing {
    * whose answers may have changed.
    */
   step(peers: LoadPeers, self: ServerName, servers: readonly Peer[], now: number): readonly number[] {
-    const { watched } = peers
-    if (!isLimited(watched)) return []
+    const { endpointIndex } = peers
+    if (!isLimited(endpointIndex)) return []
     // A server that has just started publishes no shares: its own may be old, and the others would follow them.
     const [leader] = servers
       .flatMap(({ vantage, name, body: { shares } }) => (isCapacityState(shares) ? [{ vantage, name, shares }] : []))
       .sort((a, b) => (isBefore(a, b) ? -1 : 1))
     this.#isLeading = now >= COUNTED_MS && (leader === undefined || isBefore(self, leader))
-    const upSites = findUpSites(watched)
+    const upSites = findUpSites(endpointIndex)
     const flows = [this.#own, ...servers.map(({ body }) => body.load)]
-    this.#measured = watched.configuration.sites.map(({ name, capacity }, site) => ({
+    this.#measured = endpointIndex.configuration.sites.map(({ name, capacity }, site) => ({
       name,
       flow: flows.reduce<SiteFlow>((sum, load) => addFlow(sum, load[name]), NO_FLOW),
       isUp: upSites.has(name),
@@ -136,24 +136,24 @@ export class LoadSharing {
       ...(capacity?.reported === undefined
         ? {}
         : {
-            reported: figureOfSite(capacity.reported.combine, loadTargetsOf(watched, site), (target) =>
+            reported: figureOfSite(capacity.reported.combine, loadTargetsOf(endpointIndex, site), (target) =>
               loadReports(target, peers),
             ),
           }),
     }))
     // A server that takes over may have seen the site go down earlier, so compare with the shares that it continues.
-    const isTurned = this.#measured.some(({ name, isUp }) => (this.#state.sites[name]?.isUp ?? isUp) !== isUp)
+    const hasFlipped = this.#measured.some(({ name, isUp }) => (this.#state.sites[name]?.isUp ?? isUp) !== isUp)
     if (!this.#isLeading) {
       if (leader !== undefined) this.#state = leader.shares
       this.#steppedAt = now
-    } else if (isTurned || now - this.#steppedAt >= INTERVAL_MS) {
+    } else if (hasFlipped || now - this.#steppedAt >= INTERVAL_MS) {
       this.#state = stepCapacity(this.#state, this.#measured, now - this.#steppedAt)
       this.#steppedAt = now
     }
-    return this.#writeShares(watched)
+    return this.#writeShares(endpointIndex)
   }
 
-  #writeShares({ configuration, table }: Watched): readonly number[] {
+  #writeShares({ configuration, table }: EndpointIndex): readonly number[] {
     let isNew = false
     for (const [site, { name }] of configuration.sites.entries()) {
       const { keeps, takes } = this.#state.sites[name] ?? { keeps: 1, takes: 1 }
@@ -174,7 +174,7 @@ function isBefore(a: ServerName, b: ServerName): boolean {
   return a.name === b.name ? a.vantage < b.vantage : a.name < b.name
 }
 
-function isLimited({ configuration }: Watched): boolean {
+function isLimited({ configuration }: EndpointIndex): boolean {
   return configuration.sites.some(({ capacity }) => capacity !== undefined)
 }
 
@@ -183,7 +183,7 @@ function flowsBetween(
   before: CountedAnswers,
   after: CountedAnswers,
   seconds: number,
-  { configuration }: Watched,
+  { configuration }: EndpointIndex,
 ): ServerBody['load'] {
   const flows = new Map(configuration.sites.map(({ name }) => [name, { ...NO_FLOW }]))
   const taking = new Set(configuration.services.flatMap(({ name, capacity }) => (capacity === true ? [name] : [])))
@@ -236,7 +236,7 @@ function addFlow(sum: SiteFlow, flow: SiteFlow | undefined): SiteFlow {
 }
 
 /** Sites with an endpoint that is up and not drained. */
-function findUpSites({ configuration, table }: Watched): ReadonlySet<string> {
+function findUpSites({ configuration, table }: EndpointIndex): ReadonlySet<string> {
   const up = new Set<string>()
   for (const { endpoint, site } of configuration.endpoints) {
     const cell = table.health.cells[endpoint.index]!
@@ -250,7 +250,7 @@ const COUNTED_MS = 10_000
 
 /** The load of a target as reported by peers. */
 function loadReports(target: string, peers: LoadPeers): readonly LoadReport[] {
-  const position = positionsIn(peers.watched.list).get(target) ?? -1
+  const position = positionsIn(peers.endpointIndex.list).get(target) ?? -1
   return peers.voters().flatMap(({ key, states }): LoadReport[] => {
     const state = states[position] ?? TargetState.none
     return state === TargetState.none

@@ -1,14 +1,14 @@
-import type { Watched, WatchedConfiguration } from '../verdicts/endpoint-index.ts'
+import type { EndpointIndex, IndexedConfiguration } from '../verdicts/endpoint-index.ts'
 import type { LoadTarget } from './site-figure.ts'
 
 /** The targets that report the load of a site: those of the configuration, and those that sources have added. */
-export function loadTargetsOf({ configuration }: Watched, site: number): readonly LoadTarget[] {
+export function loadTargetsOf({ configuration }: EndpointIndex, site: number): readonly LoadTarget[] {
   const bySite = TARGETS.get(configuration) ?? findLoadTargets(configuration)
   TARGETS.set(configuration, bySite)
   return bySite[site]!
 }
 
-function findLoadTargets({ sites, endpoints }: WatchedConfiguration): readonly (readonly LoadTarget[])[] {
+function findLoadTargets({ sites, endpoints }: IndexedConfiguration): readonly (readonly LoadTarget[])[] {
   const found = sites.map(
     ({ capacity }) => new Map<string, LoadTarget>(capacity?.reported?.targets.map((one) => [one.id, one])),
   )
@@ -20,4 +20,4 @@ function findLoadTargets({ sites, endpoints }: WatchedConfiguration): readonly (
   return found.map((targets) => [...targets.values()])
 }
 
-const TARGETS = new WeakMap<WatchedConfiguration, readonly (readonly LoadTarget[])[]>()
+const TARGETS = new WeakMap<IndexedConfiguration, readonly (readonly LoadTarget[])[]>()

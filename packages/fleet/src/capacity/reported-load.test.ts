@@ -9,8 +9,8 @@ function learn(
   let known = before
   for (let step = 0; step < steps; step++) {
     const { answers, figure } = at(step)
-    const said = figure === undefined ? { problem: 'no header X-Load' } : { figure }
-    known = learnLoad(known, said, { answers, most: 1000, elapsedMs: 5000 })
+    const reading = figure === undefined ? { problem: 'no header X-Load' } : { figure }
+    known = learnLoad(known, reading, { answers, most: 1000, elapsedMs: 5000 })
   }
   return known
 }

@@ -34,7 +34,7 @@ export const NOTHING_REPORTED: ReportedLoad = {
  */
 export function learnLoad(
   before: ReportedLoad,
-  said: LoadFigure,
+  reading: LoadFigure,
   { answers, most, elapsedMs }: { readonly answers: number; readonly most: number; readonly elapsedMs: number },
 ): ReportedLoad {
   const countedMs = before.countedMs + elapsedMs
@@ -44,8 +44,8 @@ export function learnLoad(
   const sent = follow(before.sent, SENT_HALF_LIFE_MS)
   const sentLong = follow(before.sentLong, SENT_LONG_HALF_LIFE_MS)
   const counted = { ...before, sent, sentLong, countedMs }
-  if ('problem' in said) return { ...counted, ageMs: before.ageMs + elapsedMs, problem: said.problem }
-  const { figure } = said
+  if ('problem' in reading) return { ...counted, ageMs: before.ageMs + elapsedMs, problem: reading.problem }
+  const { figure } = reading
   const known = { ...counted, figure, ageMs: 0, problem: undefined }
   // The load of an idle site is mostly not caused by answers.
   if (countedMs < SETTLED_MS || sent < SENT_MIN || figure < most * IDLE_PART) return known

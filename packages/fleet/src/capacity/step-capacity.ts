@@ -72,17 +72,17 @@ export function stepCapacity(
 ): CapacityState {
   const weight = 1 - 2 ** (-elapsedMs / HALF_LIFE_MS)
   const step = MOVED_MAX * Math.min(1, elapsedMs / INTERVAL_MS)
-  const looked = measured.map((site) => {
+  const compared = measured.map((site) => {
     const was = state.sites[site.name] ?? firstState(site)
     const mean = blend(was.mean, { ...site.flow, keeps: was.keeps, takes: was.takes }, weight)
-    const { reported, most } = lookAtLimit(site, was, elapsedMs)
+    const { reported, most } = compareWithLimit(site, was, elapsedMs)
     const keeps = most === undefined ? was.keeps : nextKeeps(was.keeps, { most, mean, isUp: site.isUp, step })
     return { was, next: { isUp: site.isUp, mean, reported, most, keeps }, name: site.name }
   })
-  const isLost = looked.some(({ was, next }) => was.isUp && !next.isUp)
-  const sought = looked.reduce((sum, { next }) => sum + demandOf(next.mean) * (next.isUp ? 1 - next.keeps : 1), 0)
+  const isLost = compared.some(({ was, next }) => was.isUp && !next.isUp)
+  const sought = compared.reduce((sum, { next }) => sum + demandOf(next.mean) * (next.isUp ? 1 - next.keeps : 1), 0)
   const soughtMean = state.sought + (sought - state.sought) * weight
-  const sites = looked.map(({ name, was, next }): [string, SiteState] => {
+  const sites = compared.map(({ name, was, next }): [string, SiteState] => {
     const { most, mean, keeps } = next
     const came = mean.takes > SHARE_MIN ? mean.taken / mean.takes : sought
     const offered = Math.min(sought, came + Math.max(0, sought - soughtMean))
@@ -98,14 +98,14 @@ function firstState({ flow, isUp }: MeasuredSite): SiteState {
   return { ...share, isUp, mean: { ...flow, ...share }, reported: NOTHING_REPORTED, most: undefined }
 }
 
-function lookAtLimit(
-  { flow, most, reported: said }: MeasuredSite,
+function compareWithLimit(
+  { flow, most, reported: reading }: MeasuredSite,
   was: SiteState,
   elapsedMs: number,
 ): Pick<SiteState, 'reported' | 'most'> {
-  if (said === undefined) return { reported: NOTHING_REPORTED, most }
+  if (reading === undefined) return { reported: NOTHING_REPORTED, most }
   const answers = flow.fixed + flow.own + flow.taken
-  const reported = learnLoad(was.reported, said, { answers, most, elapsedMs })
+  const reported = learnLoad(was.reported, reading, { answers, most, elapsedMs })
   return { reported, most: answersFor(most, reported) }
 }
 

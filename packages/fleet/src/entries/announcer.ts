@@ -6,7 +6,7 @@ import type { FleetOptions } from '../fleet-options.ts'
 import { VotesWriter } from '../keyed/keyed-votes.ts'
 import { SourceDigest } from '../keyed/source-digest.ts'
 import { ANSWER_BITS, comparableCells } from '../table/comparable-cells.ts'
-import type { Watched } from '../verdicts/endpoint-index.ts'
+import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
 import { packedStates } from '../verdicts/peers.ts'
 import { SelfReport } from './self-report.ts'
 import type { ServerBody } from './server-body.ts'
@@ -23,7 +23,7 @@ export class Announcer {
   readonly #report: SelfReport
   readonly #votes: VotesWriter
   readonly sourceDigest: SourceDigest = new SourceDigest()
-  #said = ''
+  #published = ''
   #digest = { text: '', at: 0 }
   #detailed = { revision: -1, hash: '', at: Number.NEGATIVE_INFINITY }
 
@@ -37,11 +37,11 @@ export class Announcer {
 
   /** Call it at every beat, and at once when a check result changes. Returns what was sent. */
   publish(
-    watched: Watched,
+    endpointIndex: EndpointIndex,
     more: Pick<ServerBody, 'load' | 'shares' | 'steady'>,
     { now, timeMs }: { readonly now: number; readonly timeMs: number },
   ): ServerBody {
-    const { list, common, targets, configuration } = watched
+    const { list, common, targets, configuration } = endpointIndex
     const { isCut } = this.#prober
     this.#votes.publish(list, common.ids.length)
     const states = isCut ? {} : packedStates(common, this.#prober.states(list).subarray(0, common.ids.length))
@@ -49,7 +49,7 @@ export class Announcer {
     const { version, commit, queryRates } = this.#about
     const queries = queryRates === undefined ? {} : { queries: queryRates() }
     const { revision, bareRevision } = configuration
-    const digest = digestOf(watched)
+    const digest = digestOf(endpointIndex)
     if (digest !== this.#digest.text) this.#digest = { text: digest, at: timeMs }
     const lived = Math.round(now)
     const report = this.#report.make(targets, now, timeMs)
@@ -68,13 +68,13 @@ export class Announcer {
       ...queries,
       ...more,
     }
-    this.#replicator.publish(body, text !== this.#said)
-    this.#said = text
+    this.#replicator.publish(body, text !== this.#published)
+    this.#published = text
     return body
   }
 
   /** Sends reasons and latencies less often, because they are large and not urgent. `now` is in milliseconds of LivedClock. */
-  publishDetails({ common: list }: Watched, now: number): void {
+  publishDetails({ common: list }: EndpointIndex, now: number): void {
     this.#votes.publishDetails(now)
     const { revision, hash, at } = this.#detailed
     const isKnown = this.#prober.revision === revision && list.hash === hash
@@ -85,8 +85,8 @@ export class Announcer {
 }
 
 /** A digest of all verdicts that a server steers by. Servers with the same revision and digest give the same answers. */
-export function digestOf(watched: Watched): string {
-  const verdicts = new Uint8Array(comparableCells(watched)).map((cell) => cell & ANSWER_BITS)
+export function digestOf(endpointIndex: EndpointIndex): string {
+  const verdicts = new Uint8Array(comparableCells(endpointIndex)).map((cell) => cell & ANSWER_BITS)
   return createHash('sha1').update(verdicts).digest('hex').slice(0, 12)
 }
 

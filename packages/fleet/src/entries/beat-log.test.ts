@@ -1,16 +1,16 @@
 import { listTargets, TargetState } from '@windrose/health'
-import type { WatchedEndpoint } from '../verdicts/endpoint-index.ts'
+import type { IndexedEndpoint } from '../verdicts/endpoint-index.ts'
 import { BeatLog } from './beat-log.ts'
 
 const rule = { kind: 'check', check: 'tcp', target: 'a', critical: false, observe: false } as const
-const endpoint = { rule, positions: new Map([['a', 0]]) } as unknown as WatchedEndpoint
+const endpoint = { rule, positions: new Map([['a', 0]]) } as unknown as IndexedEndpoint
 
 test('the beat log has the last forty results of each process, and starts again when the targets change', () => {
   const states = new Uint8Array(1)
   let list = listTargets(['a'])
   const log = new BeatLog({
     voters: () => [{ vantage: 'fra', name: 'ns1', key: undefined, states }],
-    get watched() {
+    get endpointIndex() {
       return { list, common: list } as never
     },
   })
@@ -29,7 +29,7 @@ test('the beat log has the last forty results of each process, and starts again 
 
 test('the beat log follows a target of a source that comes and moves', () => {
   const now = { states: Uint8Array.of(TargetState.up), list: { ids: ['b'] }, common: listTargets([]) }
-  const log = new BeatLog({ voters: () => [{ vantage: 'fra', name: 'ns1', states: now.states }], watched: now })
+  const log = new BeatLog({ voters: () => [{ vantage: 'fra', name: 'ns1', states: now.states }], endpointIndex: now })
   log.take()
   Object.assign(now, { states: Uint8Array.of(TargetState.up, TargetState.down), list: { ids: ['b', 'a'] } })
   log.take()

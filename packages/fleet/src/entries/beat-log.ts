@@ -1,6 +1,6 @@
 import { isUpState, TargetState } from '@windrose/health'
 import type { Fleet } from '../fleet.ts'
-import type { WatchedEndpoint } from '../verdicts/endpoint-index.ts'
+import type { IndexedEndpoint } from '../verdicts/endpoint-index.ts'
 import { stateOn } from '../verdicts/endpoint-index.ts'
 
 /** Time between two entries of the log. */
@@ -17,10 +17,10 @@ interface Beat {
 
 /** How each voting process saw the targets in the last ten minutes. People see patterns in it that a single verdict hides. */
 export class BeatLog {
-  readonly #fleet: Pick<Fleet, 'voters' | 'watched'>
+  readonly #fleet: Pick<Fleet, 'voters' | 'endpointIndex'>
   readonly #beats: Beat[] = []
 
-  constructor(fleet: Pick<Fleet, 'voters' | 'watched'>) {
+  constructor(fleet: Pick<Fleet, 'voters' | 'endpointIndex'>) {
     this.#fleet = fleet
   }
 
@@ -28,12 +28,12 @@ export class BeatLog {
   take(): void {
     const last = this.#beats.at(-1)?.states
     const states = new Map<string, Uint8Array>()
-    for (const { vantage, name, states: said } of this.#fleet.voters()) {
+    for (const { vantage, name, states: published } of this.#fleet.voters()) {
       const key = `${vantage}/${name}`
       const before = last?.get(key)
-      states.set(key, before !== undefined && Buffer.compare(before, said) === 0 ? before : said.slice())
+      states.set(key, before !== undefined && Buffer.compare(before, published) === 0 ? before : published.slice())
     }
-    const { common, list } = this.#fleet.watched
+    const { common, list } = this.#fleet.endpointIndex
     this.#beats.push({ list: common.hash, ids: list.ids, states })
     if (this.#beats.length > KEPT) this.#beats.shift()
   }
@@ -42,14 +42,14 @@ export class BeatLog {
    * One character for each moment, oldest first: `+` for a good probe, `-` for a failed one, `.` for no result. It starts again
    * when a reload changes the list of targets.
    */
-  of(vantage: string, name: string, endpoint: WatchedEndpoint): string {
-    const { hash } = this.#fleet.watched.common
+  of(vantage: string, name: string, endpoint: IndexedEndpoint): string {
+    const { hash } = this.#fleet.endpointIndex.common
     return this.#beats
       .map(({ list, ids, states }) => {
-        const said = list === hash ? states.get(`${vantage}/${name}`) : undefined
+        const published = list === hash ? states.get(`${vantage}/${name}`) : undefined
         const placed = placedIn(ids, endpoint)
-        const isKnown = said !== undefined && ![...placed.positions.values()].includes(-1)
-        const state = isKnown ? stateOn(placed, said) : TargetState.none
+        const isKnown = published !== undefined && ![...placed.positions.values()].includes(-1)
+        const state = isKnown ? stateOn(placed, published) : TargetState.none
         if (state === TargetState.none) return '.'
         return isUpState(state) && state !== TargetState.failing ? '+' : '-'
       })
@@ -58,7 +58,7 @@ export class BeatLog {
 }
 
 /** The targets of sources come, go and move. */
-function placedIn(ids: readonly string[], endpoint: WatchedEndpoint): WatchedEndpoint {
+function placedIn(ids: readonly string[], endpoint: IndexedEndpoint): IndexedEndpoint {
   const positions = [...endpoint.positions].map(([id, now]) => [id, ids[now] === id ? now : ids.indexOf(id)] as const)
   return { ...endpoint, positions: new Map(positions) }
 }

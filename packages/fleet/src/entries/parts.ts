@@ -21,7 +21,7 @@ export const PARTS: { readonly [Name in PartName]: PartKind<PartBodies[Name]> } 
   overrides: { writers: 'servers', maxOctets: 4 * MIB, read: fieldsOf },
   challenges: { writers: 'servers', maxOctets: 4 * MIB, read: fieldsOf },
   pushes: { writers: 'servers', maxOctets: 4 * MIB, read: fieldsOf },
-  told: { writers: 'servers', maxOctets: 4 * MIB, read: readTold },
+  told: { writers: 'servers', maxOctets: 4 * MIB, read: readSentNotices },
   page: { writers: 'servers', maxOctets: 4096, read: readPage },
   serials: { writers: 'servers', maxOctets: 4 * MIB, read: fieldsOf },
   traffic: { writers: 'servers', maxOctets: 8 * MIB, read: fieldsOf },
@@ -58,7 +58,7 @@ interface PartBodies extends ListLevels {
   readonly challenges: ForeignFields
   /** The states that targets have pushed. */
   readonly pushes: ForeignFields
-  readonly told: Told
+  readonly told: SentNotices
   /** Where people open the dashboard of the server. */
   readonly page: { readonly url: string | null }
   /** The serials of zones that have secondaries. */
@@ -75,7 +75,7 @@ interface PartBodies extends ListLevels {
 export type PartName = keyof PartBodies
 
 /** The last notice that was sent, by receiver and topic. */
-export type Told = Readonly<Record<string, SentNotice>>
+export type SentNotices = Readonly<Record<string, SentNotice>>
 
 interface SentNotice {
   readonly status: 'down' | 'up'
@@ -88,8 +88,8 @@ interface SentNotice {
 }
 
 /** Reads a part of another process. A part that it has not published reads as an empty one. */
-export function partOf<Name extends PartName>(heard: PeerEntry | undefined, name: Name): PartBodies[Name] {
-  return PARTS[name].read(heard?.parts.get(name)?.body)
+export function partOf<Name extends PartName>(received: PeerEntry | undefined, name: Name): PartBodies[Name] {
+  return PARTS[name].read(received?.parts.get(name)?.body)
 }
 
 function readLevel(body: unknown): readonly unknown[] {
@@ -108,7 +108,7 @@ const isSentNotice = guardOf<SentNotice>(
   }),
 )
 
-function readTold(body: unknown): Told {
+function readSentNotices(body: unknown): SentNotices {
   const entries = Object.entries(fieldsOf(body))
   return Object.fromEntries(entries.flatMap(([key, notice]) => (isSentNotice(notice) ? [[key, notice]] : [])))
 }

@@ -44,7 +44,8 @@ async function startWorld() {
     /** Writes to the store like another process. */
     write: (name: string, { body, ...parts }: Readonly<Record<string, unknown>>): void => {
       beat++
-      for (const [part, said] of Object.entries(parts)) put(`${name}:${part}`, { life: 1, part: beat, body: said })
+      for (const [part, published] of Object.entries(parts))
+        put(`${name}:${part}`, { life: 1, part: beat, body: published })
       const versions = Object.fromEntries(Object.keys(parts).map((part) => [part, beat]))
       put(name, { life: 1, beat, start: 5, parts: versions, body })
       store.hint(name)
@@ -54,7 +55,7 @@ async function startWorld() {
 
 test('a server still decides and reports, whatever the entry of another process contains', async () => {
   const { server, read, write } = await startWorld()
-  const { list } = server.fleet.watched
+  const { list } = server.fleet.endpointIndex
   const details = list.ids.map(() => ({ isUp: true, reason: 'connected', latencyMs: 5, load: { figure: 10 } }))
   const agent = { cut: false, words: packedStates(list, Uint8Array.of(1, 1)), version: '1' }
   const override = {
@@ -67,10 +68,10 @@ test('a server still decides and reports, whatever the entry of another process 
   }
   const parts = ['checks', 'detail', 'overrides', 'pushes'].map((part) => [part, read(`server:ord/ord:${part}`)])
   const entries = [
-    { name: 'agent:sin/rogue', said: { body: agent, detail: { [list.hash]: packDetails(details) } } },
+    { name: 'agent:sin/rogue', published: { body: agent, detail: { [list.hash]: packDetails(details) } } },
     {
       name: 'server:sin/rogue',
-      said: {
+      published: {
         body: read('server:ams/ams'),
         ...Object.fromEntries(parts),
         overrides: { made: [override], cleared: [{ id: 'p', by: '', at: 0 }] },
@@ -79,11 +80,13 @@ test('a server still decides and reports, whatever the entry of another process 
   ]
   const turn = fc.record({ entry: fc.constantFrom(...entries), place: fc.nat(), by: garbage })
   await fc.assert(
-    fc.asyncProperty(turn, async ({ entry: { name, said }, place, by }) => {
-      const ways = waysIn(said).filter(({ length }) => length > 0)
-      write(name, replaced(said, ways[place % ways.length]!, by) as Readonly<Record<string, unknown>>)
+    fc.asyncProperty(turn, async ({ entry: { name, published }, place, by }) => {
+      const ways = waysIn(published).filter(({ length }) => length > 0)
+      write(name, replaced(published, ways[place % ways.length]!, by) as Readonly<Record<string, unknown>>)
       await server.pass(2)
-      const reasons = server.fleet.watched.endpoints.map((endpoint) => createReporter(server.fleet)(endpoint).reason)
+      const reasons = server.fleet.endpointIndex.endpoints.map(
+        (endpoint) => createReporter(server.fleet)(endpoint).reason,
+      )
       expect(reasons).toEqual([expect.any(String), expect.any(String)])
       expect(server.verdicts()).toMatch(/^up\S* up\S*$/)
     }),
@@ -96,18 +99,18 @@ test('a server ignores invalid shares of the server that decides on load, and ta
   const body = read('server:ams/ams') as object
   const { shares } = body as { readonly shares: { readonly sites: { readonly ams: object } } }
   const sharesOf = (ams: object) => ({ ...shares, sites: { ...shares.sites, ams } })
-  const decide = async (said: object) => {
-    write('server:sin/aaa', { body: { ...body, shares: said } })
+  const decide = async (published: object) => {
+    write('server:sin/aaa', { body: { ...body, shares: published } })
     await server.pass(2)
   }
   await decide(shares)
   await decide(sharesOf({ ...shares.sites.ams, keeps: 0.75 }))
   expect(server.kept).toBeCloseTo(0.75, 4)
-  expect(server.fleet.capacity.said.shares).toBeUndefined()
+  expect(server.fleet.capacity.published.shares).toBeUndefined()
   for (const keeps of [1.5, -0.5, '0.5', null]) await decide(sharesOf({ ...shares.sites.ams, keeps }))
   await decide(sharesOf({ keeps: 0.5, takes: 1 }))
   expect(server.kept).toBeCloseTo(0.75, 4)
-  expect(server.fleet.capacity.said.shares).toBeDefined()
+  expect(server.fleet.capacity.published.shares).toBeDefined()
 })
 
 test('a server takes overrides and ACME records from other servers, but not from agents', async () => {
@@ -120,7 +123,10 @@ test('a server takes overrides and ACME records from other servers, but not from
   write('agent:sin/probe', { body: { cut: false, words: {}, version: '1' }, ...partsOf('agent') })
   write('server:sin/ns', { body: read('server:ord/ord'), ...partsOf('server') })
   await server.pass(4)
-  expect([...server.fleet.replicator.heard.get('agent:sin/probe')!.parts.keys()]).toEqual(['overrides', 'challenges'])
+  expect([...server.fleet.replicator.received.get('agent:sin/probe')!.parts.keys()]).toEqual([
+    'overrides',
+    'challenges',
+  ])
   expect(server.fleet.overrides.inForce.map(({ id }) => id)).toEqual(['server'])
   expect(server.fleet.challenges.inForce.map(({ id }) => id)).toEqual(['server'])
 })

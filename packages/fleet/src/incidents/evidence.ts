@@ -4,7 +4,7 @@ import { isVoting } from '../verdicts/is-voting.ts'
 import type { Incident } from './incident.ts'
 
 /** The present evidence for an open incident. */
-export interface Sighting {
+export interface Evidence {
   /** The places that see the failure, if they are half of the known places or fewer; otherwise empty. */
   readonly seenFrom: readonly string[]
   /** Another place sees the same endpoint up. */
@@ -12,17 +12,17 @@ export interface Sighting {
 }
 
 /** Returns the best evidence; undefined if no endpoint of the incident is down now, as when it flaps or is unknown. */
-export function findSighting(fleet: Fleet, { site, services }: Incident): Sighting | undefined {
-  const { watched, votes, verdicts } = fleet
+export function findEvidence(fleet: Fleet, { site, services }: Incident): Evidence | undefined {
+  const { endpointIndex, votes, verdicts } = fleet
   const hurt = new Set(services.map(({ service }) => service))
-  const down = watched.configuration.services
+  const down = endpointIndex.configuration.services
     .flatMap(({ name, pools }) => (hurt.has(name) ? pools.filter(({ siteName }) => siteName === site) : []))
     .flatMap(({ endpoints }) => endpoints.filter(({ id }) => verdicts.memoryOf(id).verdict === TargetState.down))
   if (down.length === 0) return undefined
   const places = [...votes.vantages]
   const known = countKnownPlaces(fleet)
-  let best: Sighting = { seenFrom: [], isDisputed: false }
-  for (const position of down.flatMap(({ index }) => watched.endpoints[index]!.counting)) {
+  let best: Evidence = { seenFrom: [], isDisputed: false }
+  for (const position of down.flatMap(({ index }) => endpointIndex.endpoints[index]!.counting)) {
     if (votes.global[position] !== TargetState.down) continue
     const seenFrom = places.flatMap(([place, states]) => (states[position] === TargetState.down ? [place] : [])).sort()
     if (2 * seenFrom.length > known) return { seenFrom: [], isDisputed: false }
@@ -34,8 +34,8 @@ export function findSighting(fleet: Fleet, { site, services }: Incident): Sighti
 
 /** The places that vote, if they are half of the known places or fewer; otherwise empty. */
 export function findIsolatedPlaces(fleet: Fleet): readonly string[] {
-  const heard = [...fleet.votes.vantages.keys()].sort()
-  return 2 * heard.length > countKnownPlaces(fleet) ? [] : heard
+  const places = [...fleet.votes.vantages.keys()].sort()
+  return 2 * places.length > countKnownPlaces(fleet) ? [] : places
 }
 
 function countKnownPlaces({ votes, peers }: Fleet): number {
@@ -59,7 +59,7 @@ export class RepairWatch {
   }
 
   /** Call it at every beat. Returns what has happened so recently that checks may not have followed. */
-  look(): { readonly hasStarted: boolean; readonly wasCut: boolean; readonly hasJoined: boolean } {
+  poll(): { readonly hasStarted: boolean; readonly wasCut: boolean; readonly hasJoined: boolean } {
     const { peers, prober, clock } = this.#fleet
     const now = clock.now()
     const voting = peers.filter(isVoting).map(({ key }) => key)
@@ -72,11 +72,11 @@ export class RepairWatch {
 
   /** How long the slowest check takes to turn either way, and others to hear of it. */
   #recoveryMs(): number {
-    const { targets } = this.#fleet.watched
+    const { targets } = this.#fleet.endpointIndex
     if (this.#recovery?.of !== targets) {
       const slowest = targets.reduce((most, { check }) => {
-        const turnMs = (Math.max(check.rise, check.fall) + 1) * check.intervalMs + check.timeoutMs
-        return check.type === 'push' ? most : Math.max(most, turnMs)
+        const changeMs = (Math.max(check.rise, check.fall) + 1) * check.intervalMs + check.timeoutMs
+        return check.type === 'push' ? most : Math.max(most, changeMs)
       }, 0)
       this.#recovery = { of: targets, ms: Math.min(slowest, LONGEST_MS) + SILENCE_MS + BEAT_MS }
     }

@@ -1,24 +1,24 @@
 import type { Override } from '@windrose/health'
 import { EPOCH, TestServer } from '../testing/fleet.ts'
 import type { Incident } from './incident.ts'
-import { SceneWatch } from './incident-inputs.ts'
+import { IncidentInputsReader } from './incident-inputs.ts'
 import { stepIncidents } from './step-incidents.ts'
 
 /** fra is down; the function returns the incidents at the moment. */
-async function loseFra(): Promise<{ readonly server: TestServer; readonly look: () => readonly Incident[] }> {
+async function loseFra(): Promise<{ readonly server: TestServer; readonly poll: () => readonly Incident[] }> {
   const server = new TestServer('ns1', [])
-  const scenes = new SceneWatch(server.fleet, 'ns1/ns1')
+  const scenes = new IncidentInputsReader(server.fleet, 'ns1/ns1')
   let incidents: readonly Incident[] = []
-  const look = () => {
-    incidents = stepIncidents(incidents, { ...scenes.look(), moves: new Map() })
+  const poll = () => {
+    incidents = stepIncidents(incidents, { ...scenes.poll(), moves: new Map() })
     return incidents
   }
   server.see('up', 'up')
   await server.pass(10)
-  expect(look()).toEqual([])
+  expect(poll()).toEqual([])
   server.see('down', 'up')
-  expect(look()).toMatchObject([{ site: 'fra', upAt: undefined }])
-  return { server, look }
+  expect(poll()).toMatchObject([{ site: 'fra', upAt: undefined }])
+  return { server, poll }
 }
 
 const FORCED: Override = {
@@ -31,38 +31,38 @@ const FORCED: Override = {
 }
 
 test('a site that is down is not up again because an operator forces it down', async () => {
-  const { server, look } = await loseFra()
+  const { server, poll } = await loseFra()
   await server.fleet.override(FORCED)
-  expect(look()).toMatchObject([{ upAt: undefined }])
+  expect(poll()).toMatchObject([{ upAt: undefined }])
   server.see('up', 'up')
   await server.fleet.clear({ id: 'o1', by: 'alice', at: EPOCH })
-  expect(look()).toMatchObject([{ upAt: expect.any(Number), isRemoved: false }])
+  expect(poll()).toMatchObject([{ upAt: expect.any(Number), isRemoved: false }])
 })
 
 test('a site that is forced down starts no incident', async () => {
-  const { server, look } = await loseFra()
+  const { server, poll } = await loseFra()
   server.see('up', 'up')
-  expect(look()).toMatchObject([{ upAt: expect.any(Number) }])
+  expect(poll()).toMatchObject([{ upAt: expect.any(Number) }])
   await server.fleet.override(FORCED)
-  expect(look()).toHaveLength(1)
+  expect(poll()).toHaveLength(1)
 })
 
 test('a site that is down and leaves the configuration was removed, not up again', async () => {
-  const { server, look } = await loseFra()
+  const { server, poll } = await loseFra()
   server.reload({ sites: ['ord', 'iad'] })
-  expect(look().at(-1)).toMatchObject({ site: 'fra', upAt: expect.any(Number), isRemoved: true })
+  expect(poll().at(-1)).toMatchObject({ site: 'fra', upAt: expect.any(Number), isRemoved: true })
 })
 
 test('an incident lists a site as full when that is reported, and since it began', async () => {
   const server = new TestServer('ns1', [], { capacity: 50, isReported: true })
-  const scenes = new SceneWatch(server.fleet, 'ns1/ns1')
+  const scenes = new IncidentInputsReader(server.fleet, 'ns1/ns1')
   server.see('up', 'up')
   server.loads = { fra: 70, iad: 70 }
   await server.answer(25, 60)
-  const { at, full } = scenes.look()
+  const { at, full } = scenes.poll()
   expect(full).toEqual([])
   await server.answer(25, 180)
-  expect(scenes.look().full.map(({ site, since }) => [site, since <= at])).toEqual([
+  expect(scenes.poll().full.map(({ site, since }) => [site, since <= at])).toEqual([
     ['fra', true],
     ['iad', true],
   ])

@@ -11,19 +11,19 @@ import {
 } from '@windrose/steering'
 import { minOf } from '@windrose/system'
 import type { Fleet } from '../fleet.ts'
-import type { WatchedEndpoint } from '../verdicts/endpoint-index.ts'
+import type { IndexedEndpoint } from '../verdicts/endpoint-index.ts'
 import { createReporter } from '../verdicts/endpoint-report.ts'
 import type { ChangedServer } from './incident.ts'
-import type { AvoidedPool, Scene } from './step-incidents.ts'
+import type { AvoidedPool, IncidentInputs } from './step-incidents.ts'
 
 /**
  * Collects the data that incidents are derived from. There may be thousands of services, so pools are judged only when a verdict
  * has changed.
  */
-export class SceneWatch {
+export class IncidentInputsReader {
   readonly #fleet: Fleet
   readonly #server: string
-  #judged: { readonly table: unknown; readonly mark: string; readonly avoided: readonly AvoidedPool[] } | undefined
+  #evaluated: { readonly table: unknown; readonly mark: string; readonly avoided: readonly AvoidedPool[] } | undefined
 
   /** `server` is the name of this one: `vantage/name`. */
   constructor(fleet: Fleet, server: string) {
@@ -31,24 +31,24 @@ export class SceneWatch {
     this.#server = server
   }
 
-  look(): Omit<Scene, 'moves'> {
+  poll(): Omit<IncidentInputs, 'moves'> {
     const fleet = this.#fleet
     const at = fleet.clock.timeMs()
     const { digest } = fleet
-    const { table } = fleet.watched
+    const { table } = fleet.endpointIndex
     // The digest leaves out the addresses of aliases; the epochs move with them.
     const mark = `${digest} ${table.epochs.reduce((sum, epoch) => sum + epoch, 0)}`
-    if (this.#judged?.mark !== mark || this.#judged.table !== table) {
-      this.#judged = { table, mark, avoided: findAvoided(fleet, at) }
+    if (this.#evaluated?.mark !== mark || this.#evaluated.table !== table) {
+      this.#evaluated = { table, mark, avoided: findAvoided(fleet, at) }
     }
     let services: ReadonlyMap<string, Service> | undefined
     const poolsOf = (service: string, site: string): Service['pools'] => {
-      services ??= new Map(fleet.watched.configuration.services.map((one) => [one.name, one]))
+      services ??= new Map(fleet.endpointIndex.configuration.services.map((one) => [one.name, one]))
       return services.get(service)?.pools.filter(({ siteName }) => siteName === site) ?? []
     }
     return {
       at,
-      avoided: this.#judged.avoided,
+      avoided: this.#evaluated.avoided,
       servers: [{ server: this.#server, answersChangedAt: at }, ...otherServers(fleet, digest, at)],
       isServed: (service, site) => poolsOf(service, site).length > 0,
       isUnknown: (service, site) => {
@@ -65,16 +65,16 @@ export class SceneWatch {
   }
 }
 
-function otherServers({ watched, peers }: Fleet, digest: string, at: number): readonly ChangedServer[] {
+function otherServers({ endpointIndex, peers }: Fleet, digest: string, at: number): readonly ChangedServer[] {
   return peers.flatMap(({ kind, vantage, name, isAlive, body }): ChangedServer[] => {
     if (kind !== 'server' || !isAlive) return []
-    const isAlike = hasSameSettings(body, watched.configuration) && body.digest === digest
+    const isAlike = hasSameSettings(body, endpointIndex.configuration) && body.digest === digest
     return [{ server: `${vantage}/${name}`, answersChangedAt: isAlike ? (body.digestAt ?? at) : undefined }]
   })
 }
 
 function findAvoided(fleet: Fleet, at: number): readonly AvoidedPool[] {
-  const { configuration, endpoints, table } = fleet.watched
+  const { configuration, endpoints, table } = fleet.endpointIndex
   const { health } = table
   const ill = new Set<Service>()
   // Reads only endpoints that are not well: this follows every change.
@@ -123,7 +123,7 @@ function isInService(cell: number): boolean {
 
 const TOGETHER_MS = 300_000
 
-function firstFailure({ verdicts, watched }: Fleet, { counting }: WatchedEndpoint): number | undefined {
-  const times = counting.flatMap((position) => verdicts.failures.of(watched.list.ids[position]!) ?? [])
+function firstFailure({ verdicts, endpointIndex }: Fleet, { counting }: IndexedEndpoint): number | undefined {
+  const times = counting.flatMap((position) => verdicts.failures.of(endpointIndex.list.ids[position]!) ?? [])
   return times.length === 0 ? undefined : minOf(times)
 }

@@ -1,5 +1,5 @@
 import type { Incident } from './incident.ts'
-import { type AvoidedPool, type Scene, stepIncidents } from './step-incidents.ts'
+import { type AvoidedPool, type IncidentInputs, stepIncidents } from './step-incidents.ts'
 
 const T = Date.parse('2026-12-17T11:12:14Z')
 const SELF = 'fra/ns1'
@@ -9,10 +9,10 @@ const pool = (site: string, service = 'web', more: Partial<AvoidedPool> = {}): A
 }
 
 /** One step after this many seconds, with the given data. */
-type Look = readonly [seconds: number, scene: Partial<Omit<Scene, 'at'>>]
+type Look = readonly [seconds: number, inputs: Partial<Omit<IncidentInputs, 'at'>>]
 
 function play(looks: readonly Look[]): readonly Incident[] {
-  return looks.reduce<readonly Incident[]>((known, [seconds, scene]) => {
+  return looks.reduce<readonly Incident[]>((known, [seconds, inputs]) => {
     const at = T + seconds * 1000
     const servers = [{ server: SELF, answersChangedAt: at }]
     const nothing = {
@@ -23,7 +23,7 @@ function play(looks: readonly Look[]): readonly Incident[] {
       isUnknown: () => false,
       isBlind: false,
     }
-    return stepIncidents(known, { at, servers, ...nothing, ...scene })
+    return stepIncidents(known, { at, servers, ...nothing, ...inputs })
   }, [])
 }
 
@@ -180,6 +180,6 @@ test('an incident keeps its moved clients and full sites after it is over', () =
 test('a step without news returns the same list', () => {
   const known = play([[0, FRA]])
   const servers = [{ server: SELF, answersChangedAt: after(2) }]
-  const scene = { at: after(2), servers, full: [], moves: new Map(), isServed: () => true }
-  expect(stepIncidents(known, { ...scene, ...FRA })).toBe(known)
+  const inputs = { at: after(2), servers, full: [], moves: new Map(), isServed: () => true }
+  expect(stepIncidents(known, { ...inputs, ...FRA })).toBe(known)
 })

@@ -2,7 +2,7 @@ import { maxOf } from '@windrose/system'
 import type { ChangedServer, ClientWeight, FullSite, HurtService, Incident, MovedClients } from './incident.ts'
 
 /** What a server knows at one moment. Times are epoch milliseconds. */
-export interface Scene {
+export interface IncidentInputs {
   readonly at: number
   /** Pools whose clients are sent elsewhere because of checks. */
   readonly avoided: readonly AvoidedPool[]
@@ -46,10 +46,10 @@ export interface AvoidedPool {
  * Updates the list of incidents, newest first; returns the same list if nothing has changed. An incident begins when the first
  * pool of a site is avoided, and ends when all are seen up again.
  */
-export function stepIncidents(known: readonly Incident[], scene: Scene): readonly Incident[] {
-  if (scene.isBlind) return known
+export function stepIncidents(known: readonly Incident[], inputs: IncidentInputs): readonly Incident[] {
+  if (inputs.isBlind) return known
   const bySite = new Map<string, AvoidedPool[]>()
-  for (const pool of scene.avoided) {
+  for (const pool of inputs.avoided) {
     const pools = bySite.get(pool.site)
     if (pools === undefined) bySite.set(pool.site, [pool])
     else pools.push(pool)
@@ -57,14 +57,14 @@ export function stepIncidents(known: readonly Incident[], scene: Scene): readonl
   const open = new Set(known.flatMap(({ site, upAt }) => (upAt === undefined ? [site] : [])))
   const begun = [...bySite].flatMap(([site, pools]) => {
     const first = pools.filter(({ isKeptOut }) => !isKeptOut)
-    return open.has(site) || first.length === 0 ? [] : [goOn(begin(site, first, scene.at), first, scene)]
+    return open.has(site) || first.length === 0 ? [] : [goOn(begin(site, first, inputs.at), first, inputs)]
   })
   const next = known.map((incident) => {
     if (incident.upAt !== undefined) return incident
     const hurt = new Set(incident.services.map(({ service }) => service))
     const pools = bySite.get(incident.site)?.filter(({ isKeptOut, service }) => !isKeptOut || hurt.has(service)) ?? []
-    if (pools.length > 0) return goOn(incident, pools, scene)
-    return [...hurt].some((service) => scene.isUnknown(service, incident.site)) ? incident : end(incident, scene)
+    if (pools.length > 0) return goOn(incident, pools, inputs)
+    return [...hurt].some((service) => inputs.isUnknown(service, incident.site)) ? incident : end(incident, inputs)
   })
   return begun.length === 0 && next.every((incident, i) => incident === known[i]) ? known : [...begun, ...next]
 }
@@ -78,23 +78,23 @@ function begin(site: string, pools: readonly AvoidedPool[], at: number): Inciden
   return { id: `${site}-${time}`, site, reason, ...times, ...nothing }
 }
 
-function end(incident: Incident, { at, isServed }: Scene): Incident {
+function end(incident: Incident, { at, isServed }: IncidentInputs): Incident {
   const isRemoved = !incident.services.some(({ service }) => isServed(service, incident.site))
   return { ...incident, upAt: Math.max(at, incident.worseAt), isRemoved, full: followFull(incident.full, [], at) }
 }
 
-function goOn(incident: Incident, pools: readonly AvoidedPool[], scene: Scene): Incident {
-  const { at } = scene
+function goOn(incident: Incident, pools: readonly AvoidedPool[], inputs: IncidentInputs): Incident {
+  const { at } = inputs
   const known = new Set(incident.services.map(({ service }) => service))
   const added = pools.filter(({ service }) => !known.has(service))
-  const servers = followServers(incident, scene.servers)
+  const servers = followServers(incident, inputs.servers)
   const changes = servers.flatMap(({ answersChangedAt }) => answersChangedAt ?? [])
   const ttlMs = maxOf(pools.map((pool) => pool.ttlMs))
   const next: Incident = {
     ...incident,
     worseAt: added.length > 0 && Math.abs(at - incident.worseAt) > TOGETHER_MS ? at : incident.worseAt,
     services: [...incident.services, ...added.map(({ service }) => ({ service, moved: undefined }))].map((service) =>
-      followMoves(service, incident.site, scene.moves),
+      followMoves(service, incident.site, inputs.moves),
     ),
     servers,
     cachesExpireAt: Math.max(
@@ -102,7 +102,7 @@ function goOn(incident: Incident, pools: readonly AvoidedPool[], scene: Scene): 
       maxOf(added.map((pool) => at + pool.ttlMs)),
       maxOf(servers === incident.servers ? [] : changes.map((changedAt) => changedAt + ttlMs)),
     ),
-    full: followFull(incident.full, scene.full, at),
+    full: followFull(incident.full, inputs.full, at),
   }
   return JSON.stringify(next) === JSON.stringify(incident) ? incident : next
 }
@@ -113,11 +113,11 @@ const TOGETHER_MS = 60_000
 /** The first change of each server counts: later ones have other reasons. This server changed when the incident began. */
 function followServers({ servers, downAt }: Incident, present: readonly ChangedServer[]): readonly ChangedServer[] {
   const known = new Map(servers.map((one) => [one.server, one.answersChangedAt]))
-  const news = present.filter(({ server, answersChangedAt }) => {
+  const fresh = present.filter(({ server, answersChangedAt }) => {
     return !known.has(server) || (known.get(server) === undefined && answersChangedAt !== undefined)
   })
-  if (news.length === 0) return servers
-  for (const { server, answersChangedAt } of news) {
+  if (fresh.length === 0) return servers
+  for (const { server, answersChangedAt } of fresh) {
     // A server that was away may come back with older verdicts; its answers are the same from then on.
     known.set(server, answersChangedAt === undefined ? undefined : Math.max(answersChangedAt, downAt - EARLIER_MS))
   }
@@ -127,7 +127,7 @@ function followServers({ servers, downAt }: Incident, present: readonly ChangedS
 /** Other servers may notice the failure sooner, and clocks differ a little. */
 const EARLIER_MS = 10_000
 
-function followMoves(known: HurtService, site: string, moves: Scene['moves']): HurtService {
+function followMoves(known: HurtService, site: string, moves: IncidentInputs['moves']): HurtService {
   const present = moves.get(known.service)
   if (present === undefined) return known
   const leaving = (all: Moves): MovedClients[] =>
@@ -140,7 +140,7 @@ function followMoves(known: HurtService, site: string, moves: Scene['moves']): H
   }
 }
 
-function followFull(known: readonly FullSite[], present: Scene['full'], at: number): readonly FullSite[] {
+function followFull(known: readonly FullSite[], present: IncidentInputs['full'], at: number): readonly FullSite[] {
   const isOver = ({ site, until }: FullSite): boolean =>
     until === undefined && !present.some((one) => one.site === site)
   const lasting = new Set(known.flatMap(({ site, until }) => (until === undefined ? [site] : [])))

@@ -13,21 +13,21 @@ const drain: Override = {
 }
 
 /** A set, and what it has sent to others. */
-function open(): { readonly set: FleetSet<Override>; readonly said: unknown[] } {
-  const said: unknown[] = []
-  const replicator = { heard: new Map(), publishPart: (_: string, body: object) => void said.push(body) }
-  return { set: new FleetSet(replicator, 'overrides', isOverride), said }
+function open(): { readonly set: FleetSet<Override>; readonly published: unknown[] } {
+  const published: unknown[] = []
+  const replicator = { received: new Map(), publishPart: (_: string, body: object) => void published.push(body) }
+  return { set: new FleetSet(replicator, 'overrides', isOverride), published }
 }
 
 test('a planned override is sent in a separate field until it begins, because older servers would apply it at once', () => {
-  const { set, said } = open()
+  const { set, published } = open()
   set.merge({ made: [drain] }, 10)
-  expect(said).toEqual([{ made: [], planned: [drain], cleared: [] }])
+  expect(published).toEqual([{ made: [], planned: [drain], cleared: [] }])
   const other = open().set
-  other.merge(JSON.parse(JSON.stringify(said[0])), 10)
+  other.merge(JSON.parse(JSON.stringify(published[0])), 10)
   expect(other.planned).toEqual([drain])
   expect([99, 100, 101].map((at) => set.passTime(at))).toEqual([[], [['began', drain]], []])
-  expect(said.slice(1)).toEqual([{ made: [drain], cleared: [] }])
+  expect(published.slice(1)).toEqual([{ made: [drain], cleared: [] }])
   expect(set.inForce).toEqual([drain])
 })
 
@@ -48,13 +48,13 @@ test('malformed entries are ignored, and the others are used', () => {
 })
 
 test('100,000 cleared drains fit into the part that other servers read, together with a new drain', () => {
-  const { set, said } = open()
+  const { set, published } = open()
   const ids = Array.from({ length: 100_000 }, (_, i) => i.toString(16).padStart(10, '0'))
   const { startsAt: _, ...made } = drain
   set.merge({ made: ids.map((id) => ({ ...made, id })), cleared: ids.map((id) => ({ id, by: 'me', at: 5 })) }, 10)
   set.merge({ made: [made] }, 20)
-  expect(JSON.stringify(said.at(-1)).length).toBeLessThan(4 * 1024 * 1024)
+  expect(JSON.stringify(published.at(-1)).length).toBeLessThan(4 * 1024 * 1024)
   const other = open().set
-  other.merge(said.at(-1), 20)
+  other.merge(published.at(-1), 20)
   expect(other.inForce).toEqual([made])
 })

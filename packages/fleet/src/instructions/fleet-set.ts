@@ -37,7 +37,7 @@ export interface SavedSet<T extends Instruction> {
  * it knows, so an instruction survives the loss of the server that received it.
  */
 export class FleetSet<T extends Instruction> {
-  readonly #replicator: Pick<Replicator, 'publishPart' | 'heard'>
+  readonly #replicator: Pick<Replicator, 'publishPart' | 'received'>
   readonly #part: PartName
   readonly #isOne: TypeGuard<T>
   readonly #tidy: typeof tidySet<T>
@@ -48,11 +48,11 @@ export class FleetSet<T extends Instruction> {
   #inForce: readonly T[] = []
   #planned: readonly T[] = []
   /** The time for which these two lists were made. */
-  #lookedAt = 0
+  #refreshedAt = 0
 
   /** `part` is the name under which servers exchange the set. Malformed entries are ignored. */
   constructor(
-    replicator: Pick<Replicator, 'publishPart' | 'heard'>,
+    replicator: Pick<Replicator, 'publishPart' | 'received'>,
     part: PartName,
     isOne: TypeGuard<T>,
     tidy: typeof tidySet<T> = tidySet,
@@ -93,12 +93,12 @@ export class FleetSet<T extends Instruction> {
   /** This server's tentative entries, or those of another one, by id. */
   tentative(key?: string): ReadonlyMap<string, T> {
     if (key === undefined) return this.#tentative
-    return byId(listsOf(this.#replicator.heard.get(key)?.parts.get(this.#part)?.body).tentative, this.#isOne)
+    return byId(listsOf(this.#replicator.received.get(key)?.parts.get(this.#part)?.body).tentative, this.#isOne)
   }
 
   setTentative(tentative: readonly T[], timeMs: number): void {
     this.#tentative = byId(tentative, this.#isOne)
-    this.#look(timeMs)
+    this.#refresh(timeMs)
     this.#replicator.publishPart(this.#part, this.saved, true)
   }
 
@@ -111,16 +111,16 @@ export class FleetSet<T extends Instruction> {
   begin(saved: unknown, timeMs: number): void {
     this.#tentative = byId(listsOf(saved).tentative, this.#isOne)
     this.#take(saved, timeMs)
-    this.#look(timeMs)
+    this.#refresh(timeMs)
     // Send it before the first beat: otherwise others would take the entries for withdrawn.
     this.#replicator.publishPart(this.#part, this.saved)
   }
 
   /** Adds entries from an operator or another process, and sends them to all. True if any entry is new. */
-  merge(said: unknown, timeMs: number): boolean {
-    const isNews = this.#take(said, timeMs)
-    if (isNews) this.#replicator.publishPart(this.#part, this.saved, true)
-    return isNews
+  merge(published: unknown, timeMs: number): boolean {
+    const hasChanged = this.#take(published, timeMs)
+    if (hasChanged) this.#replicator.publishPart(this.#part, this.saved, true)
+    return hasChanged
   }
 
   /** Adds the entries that another server has sent. True if any entry is new. */
@@ -131,7 +131,7 @@ export class FleetSet<T extends Instruction> {
 
   /** All entries that another server has, by its key. */
   at(key: string): GrowingSet<T> {
-    return this.#read(this.#replicator.heard.get(key)?.parts.get(this.#part)?.body)
+    return this.#read(this.#replicator.received.get(key)?.parts.get(this.#part)?.body)
   }
 
   /** Begins and ends the entries whose time has come, and returns them. The clock may also have been set back. */
@@ -139,8 +139,8 @@ export class FleetSet<T extends Instruction> {
     const before = this.#inForce
     const ended = before.filter((one) => isExpired(one, timeMs))
     const isDue = ended.length > 0 || this.#planned.some(({ startsAt }) => startsAt! <= timeMs)
-    if (!isDue && timeMs >= this.#lookedAt) return []
-    this.#look(timeMs)
+    if (!isDue && timeMs >= this.#refreshedAt) return []
+    this.#refresh(timeMs)
     const begun = this.#inForce.filter((one) => !before.includes(one))
     if (begun.length > 0) this.#replicator.publishPart(this.#part, this.saved, true)
     return [...ended.map((one) => ['expired', one] as const), ...begun.map((one) => ['began', one] as const)]
@@ -154,19 +154,19 @@ export class FleetSet<T extends Instruction> {
     }
   }
 
-  #take(said: unknown, timeMs: number): boolean {
+  #take(published: unknown, timeMs: number): boolean {
     const before = this.#set
-    this.#set = this.#tidy(mergeSets(before, this.#read(said)), timeMs)
+    this.#set = this.#tidy(mergeSets(before, this.#read(published)), timeMs)
     // What is forgotten at once is not news: two servers that forget different entries would answer each other for ever.
-    const isNews =
+    const hasChanged =
       mergeSets(before, this.#set) !== before ||
       this.#inForce.some(({ id }) => before.made.has(id) && !this.#set.made.has(id))
-    if (isNews) this.#look(timeMs)
-    return isNews
+    if (hasChanged) this.#refresh(timeMs)
+    return hasChanged
   }
 
-  #look(timeMs: number): void {
-    this.#lookedAt = timeMs
+  #refresh(timeMs: number): void {
+    this.#refreshedAt = timeMs
     this.#inForce = listInForce(mergeSets(this.#set, { ...EMPTY_SET, made: this.#tentative }), timeMs)
     this.#planned = listPlanned(this.#set, timeMs)
     for (const onChange of this.#followers) onChange()

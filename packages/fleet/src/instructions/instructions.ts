@@ -24,7 +24,11 @@ export class Instructions {
   readonly challenges: FleetSet<Challenge>
   readonly revoked: FleetSet<Revocation>
 
-  constructor(replicator: Pick<Replicator, 'publishPart' | 'heard'>, saved: UncheckedSets | undefined, timeMs: number) {
+  constructor(
+    replicator: Pick<Replicator, 'publishPart' | 'received'>,
+    saved: UncheckedSets | undefined,
+    timeMs: number,
+  ) {
     this.overrides = new FleetSet(replicator, 'overrides', isOverride, tidyOverrides)
     this.challenges = new FleetSet(replicator, 'challenges', isChallenge)
     this.revoked = new FleetSet(replicator, 'revoked', isRevocation)

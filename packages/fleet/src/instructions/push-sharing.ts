@@ -3,7 +3,7 @@ import type { PeerEntry, Replicator } from '@windrose/store'
 import { readServerBody } from '../entries/server-body.ts'
 import { onceEach } from '../once-each.ts'
 import type { ProblemClock } from '../problems/problems.ts'
-import type { Watched } from '../verdicts/endpoint-index.ts'
+import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
 import type { Pushes } from './pushes.ts'
 
 /** Exchanges the states that targets have pushed with the other servers. */
@@ -34,16 +34,16 @@ export class PushSharing {
     return !(before?.status === push.status && check.type === 'push' && now - before.takenAt < check.ttlMs)
   }
 
-  publish(watched: Watched, isUrgent: boolean): void {
+  publish(endpointIndex: EndpointIndex, isUrgent: boolean): void {
     this.#hasUnsent = false
-    this.#replicator.publishPart('pushes', this.#pushes.said(watched, this.#clock.now()), isUrgent)
+    this.#replicator.publishPart('pushes', this.#pushes.published(endpointIndex, this.#clock.now()), isUrgent)
   }
 
   /** Adds the pushes that another server has sent. True if any push is new. */
-  receive({ parts, body, heardAt }: PeerEntry): boolean {
+  receive({ parts, body, receivedAt }: PeerEntry): boolean {
     const part = parts.get('pushes')
     // The age of an entry is known only after its writer was seen to write again.
-    if (part === undefined || !Number.isFinite(heardAt) || !this.#isUnread(part)) return false
-    return this.#pushes.receive(part.body, readServerBody(body).lived, heardAt)
+    if (part === undefined || !Number.isFinite(receivedAt) || !this.#isUnread(part)) return false
+    return this.#pushes.receive(part.body, readServerBody(body).lived, receivedAt)
   }
 }

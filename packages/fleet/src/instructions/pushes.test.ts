@@ -3,19 +3,19 @@ import fc from 'fast-check'
 import { SharedMemory } from '../../../store/src/testing/memory-store.ts'
 import { createTable } from '../table/table.ts'
 import { configurationFor, passTogether, TestServer } from '../testing/fleet.ts'
-import { watchEndpoints } from '../verdicts/endpoint-index.ts'
+import { indexEndpoints } from '../verdicts/endpoint-index.ts'
 import { Verdicts } from '../verdicts/verdicts.ts'
 import { Pushes } from './pushes.ts'
 
 const TTL_MS = 30_000
 const PUSH = { name: 'push', type: 'push', ttlMs: TTL_MS, intervalMs: 0, timeoutMs: 0, rise: 1, fall: 1, jitter: 0 }
 const configuration = configurationFor({ sites: ['fra'], check: PUSH as Check })
-const watched = watchEndpoints(configuration, createTable(configuration))
-const { id } = watched.targets[0]!
+const endpointIndex = indexEndpoints(configuration, createTable(configuration))
+const { id } = endpointIndex.targets[0]!
 
 /** The result of the target: 0 none, 1 up, 2 down. */
 const stateAt = (pushes: Pushes, now: number): number =>
-  pushes.overlay(watched, new Uint8Array(1), now, new Verdicts({}, 0))[0]!
+  pushes.overlay(endpointIndex, new Uint8Array(1), now, new Verdicts({}, 0))[0]!
 
 test('a target that pushes has the state that it pushed last, and is down when that expires', () => {
   const pushes = new Pushes()
@@ -30,7 +30,7 @@ test('a target that pushes has the state that it pushed last, and is down when t
 
 test('an endpoint that was up when it got another push check is down if nobody pushes to that within its ttl', async () => {
   const server = new TestServer('ams', [], { sites: ['fra', 'iad'], check: PUSH as Check })
-  server.fleet.push(server.fleet.watched.targets[0]!, { status: 'ok', reason: '' })
+  server.fleet.push(server.fleet.endpointIndex.targets[0]!, { status: 'ok', reason: '' })
   const before = server.verdicts()
   server.reload({ sites: ['fra', 'iad'], check: { ...PUSH, name: 'renamed' } as Check })
   await server.pass(TTL_MS / 1000 - 2)
@@ -45,7 +45,7 @@ test.each([[false], [true]])(
     const server = new TestServer('ams', [], { sites: ['fra'] })
     server.see('up')
     server.reload({ sites: ['fra'], check: PUSH as Check })
-    if (hasPushed) server.fleet.push(server.fleet.watched.targets[0]!, { status: 'ok', reason: '' })
+    if (hasPushed) server.fleet.push(server.fleet.endpointIndex.targets[0]!, { status: 'ok', reason: '' })
     await server.pass(4)
     server.reload({ sites: ['fra'] })
     await server.pass(100)
@@ -62,14 +62,14 @@ test('the first push is due within the ttl after another check gave the endpoint
   expect([stateAt(pushes, 0), stateAt(pushes, 50_000)]).toEqual([0, 0])
   const verdicts = { memoryOf: () => ({ ...NO_MEMORY, verdict: TargetState.up }) }
   const times = [50_000, 50_000 + TTL_MS - 1, 50_000 + TTL_MS]
-  expect(times.map((now) => pushes.overlay(watched, new Uint8Array(1), now, verdicts)[0])).toEqual([0, 0, 2])
+  expect(times.map((now) => pushes.overlay(endpointIndex, new Uint8Array(1), now, verdicts)[0])).toEqual([0, 0, 2])
 })
 
 test('another server uses a push for the rest of its time, whatever its own clock says', () => {
   const [taker, other] = [new Pushes(), new Pushes()]
   taker.push(id, { status: 'ok', reason: '', takenAt: 1000 }, 1000)
-  expect(other.merge(taker.save(watched, 11_000), 500_000)).toBe(true)
-  expect(other.merge(taker.save(watched, 12_000), 501_000)).toBe(false)
+  expect(other.merge(taker.save(endpointIndex, 11_000), 500_000)).toBe(true)
+  expect(other.merge(taker.save(endpointIndex, 12_000), 501_000)).toBe(false)
   expect([stateAt(other, 500_000 + 19_999), stateAt(other, 500_000 + 20_000)]).toEqual([1, 2])
 })
 
@@ -89,9 +89,9 @@ test('a server that starts later does not take an old push for a new one', async
   const memory = new SharedMemory()
   const settings = { sites: ['fra', 'iad'], check: PUSH as Check }
   const first = new TestServer('ams', [memory], settings)
-  for (const target of first.fleet.watched.targets) first.fleet.push(target, { status: 'ok', reason: '' })
+  for (const target of first.fleet.endpointIndex.targets) first.fleet.push(target, { status: 'ok', reason: '' })
   await first.pass(20)
-  first.fleet.push(first.fleet.watched.targets[0]!, { status: 'ok', reason: '' })
+  first.fleet.push(first.fleet.endpointIndex.targets[0]!, { status: 'ok', reason: '' })
   await first.pass(20)
   const later = new TestServer('ord', [memory], settings)
   await passTogether(4, first, later)
@@ -103,7 +103,7 @@ test('after an outage of the store the latest push counts, even if another serve
   const memory = new SharedMemory()
   const servers = ['ams', 'ord'].map((name) => new TestServer(name, [memory], { sites: ['fra'], check: PUSH as Check }))
   const [first, second] = servers
-  const [target] = first!.fleet.watched.targets
+  const [target] = first!.fleet.endpointIndex.targets
   await passTogether(10, ...servers)
   memory.isLost = true
   for (let i = 0; i < 3; i++) first!.fleet.push(target!, { status: 'warning', reason: 'older' })
@@ -116,12 +116,12 @@ test('after an outage of the store the latest push counts, even if another serve
 
 test.each([['nothing'], [null], [{ x: 1 }], [{ x: ['ok', 'a', -1, 1] }], [{ x: ['well', 'a', 1, 1] }]])(
   '%j of another server is ignored',
-  (said) => expect(new Pushes().merge(said, 0)).toBe(false),
+  (published) => expect(new Pushes().merge(published, 0)).toBe(false),
 )
 
 test('a state that is pushed again costs no step, but is news when the last one has expired', async () => {
   const server = new TestServer('ams', [], { sites: ['fra'], check: PUSH as Check })
-  const [target] = server.fleet.watched.targets
+  const [target] = server.fleet.endpointIndex.targets
   const push = (status: 'ok' | 'critical'): void => server.fleet.push(target!, { status, reason: '' })
   const step = jest.spyOn(server.fleet, 'step')
   push('ok')

@@ -2,7 +2,7 @@ import { goneFrom, PUSH_STATUSES, type Push, type PushStatus, stateOfPush, Targe
 import * as z from 'zod'
 import { fieldsOf } from '../entries/fields-of.ts'
 import { AMOUNT } from '../entries/foreign-data.ts'
-import type { Watched } from '../verdicts/endpoint-index.ts'
+import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
 import type { Verdicts } from '../verdicts/verdicts.ts'
 
 /** The form in which servers exchange pushes and keep them on disk; ages are in milliseconds. */
@@ -32,7 +32,7 @@ export class Pushes {
    * any push is new.
    */
   merge(saved: unknown, readAt: number): boolean {
-    let isNews = false
+    let hasChanged = false
     // Without zod: each server may send thousands at every beat, and a schema takes several times as long.
     for (const [target, one] of Object.entries(fieldsOf(saved))) {
       const [word, reason, ageMs, count] = Array.isArray(one) ? (one as unknown[]) : []
@@ -41,23 +41,23 @@ export class Pushes {
       const known = this.#last.get(target)
       if (known !== undefined && (known.count > count || (known.count === count && known.status <= status))) continue
       this.#last.set(target, { status, reason, takenAt: readAt - ageMs, count })
-      isNews = true
+      hasChanged = true
     }
-    return isNews
+    return hasChanged
   }
 
   /** The pushes in the form for other servers, with the time of this server's LivedClock. */
-  said(watched: Watched, now: number): object {
-    return { lived: Math.round(now), last: this.save(watched, now) }
+  published(endpointIndex: EndpointIndex, now: number): object {
+    return { lived: Math.round(now), last: this.save(endpointIndex, now) }
   }
 
   /**
-   * Adds the pushes of another server. `livedMs` is the time of that server's LivedClock in its beat, and `heardAt` when this
+   * Adds the pushes of another server. `livedMs` is the time of that server's LivedClock in its beat, and `receivedAt` when this
    * server read that beat: together they give the age of the pushes.
    */
-  receive(said: unknown, livedMs: number, heardAt: number): boolean {
-    const { lived, last } = SENT_PUSHES.parse(fieldsOf(said))
-    return this.merge(last, heardAt - Math.max(0, livedMs - lived))
+  receive(published: unknown, livedMs: number, receivedAt: number): boolean {
+    const { lived, last } = SENT_PUSHES.parse(fieldsOf(published))
+    return this.merge(last, receivedAt - Math.max(0, livedMs - lived))
   }
 
   of(target: string): Push | undefined {
@@ -65,8 +65,8 @@ export class Pushes {
   }
 
   /** Forgets the targets that are no longer watched. If one comes back, it has its whole ttl for the first push again. */
-  forgetGone(before: Watched, watched: Watched): void {
-    for (const id of goneFrom(before.list, watched.list)) {
+  forgetGone(before: EndpointIndex, endpointIndex: EndpointIndex): void {
+    for (const id of goneFrom(before.list, endpointIndex.list)) {
       this.#last.delete(id)
       this.#awaitedSince.delete(id)
     }
@@ -77,7 +77,7 @@ export class Pushes {
    * verdict without a push, the first push has to come within the ttl: otherwise the verdict could stay for ever.
    */
   overlay(
-    { pushing, endpointsOf }: Watched,
+    { pushing, endpointsOf }: EndpointIndex,
     states: Uint8Array,
     now: number,
     verdicts: Pick<Verdicts, 'memoryOf'>,
@@ -98,7 +98,7 @@ export class Pushes {
     return laid
   }
 
-  save({ targets }: Watched, now: number): SavedPushes {
+  save({ targets }: EndpointIndex, now: number): SavedPushes {
     return Object.fromEntries(
       targets.flatMap(({ id }) => {
         const push = this.#last.get(id)

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { KeyedReader } from './keyed-reader.ts'
 import { VotesReader } from './keyed-votes.ts'
 import { KeyedWriter } from './keyed-writer.ts'
-import { WantsReader } from './wanted-targets.ts'
+import { TargetSubscriber } from './wanted-targets.ts'
 
 /** A writer, and its entry as a reader would have it. */
 function openWriter(map = 'votes', start = 1) {
@@ -75,7 +75,7 @@ test('what a writer had before its restart stays until all its new levels are he
 test('votes stop being current when beats come without them for long, and when their writer returns without them', () => {
   const { writer, entry } = openWriter()
   const reader = new VotesReader()
-  const isCurrent = (heard, isVoting, now) => reader.read(heard, isVoting, now) && reader.isCurrent
+  const isCurrent = (received, isVoting, now) => reader.read(received, isVoting, now) && reader.isCurrent
   const vote = (state) => {
     const parts = new Map(entry.parts)
     writer.set('target', [state])
@@ -101,7 +101,7 @@ test('no part of another process makes a reader throw', () => {
       const names = ['votesa', 'wantsa']
       const parts = new Map(names.map((name) => [name, { incarnation: 1, part: 1, body }]))
       const entry = { start: 1, incarnation: 1, parts, versions: new Map(names.map((name) => [name, 1])) }
-      const [votes, wants] = [new VotesReader(), new WantsReader()]
+      const [votes, wants] = [new VotesReader(), new TargetSubscriber()]
       votes.read(entry, true, 0)
       for (const id of wants.read(entry)) wants.get(id)
       expect([0, 1, 2, 3]).toContain(votes.state('t'))

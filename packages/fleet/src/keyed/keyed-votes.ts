@@ -23,13 +23,13 @@ export class VotesWriter {
   readonly #prober: Results
   /** The details that were sent, by target. */
   readonly #details = new Map<string, TargetDetail | undefined>()
-  #said: { readonly list: TargetIds; readonly first: number; readonly states: Uint8Array }
+  #published: { readonly list: TargetIds; readonly first: number; readonly states: Uint8Array }
   #detailed = { revision: -1, at: Number.NEGATIVE_INFINITY }
 
   constructor(replicator: Pick<Replicator, 'publishPart'>, prober: Results) {
     this.#writer = new KeyedWriter('votes', replicator)
     this.#prober = prober
-    this.#said = { list: { ids: [] }, first: 0, states: new Uint8Array() }
+    this.#published = { list: { ids: [] }, first: 0, states: new Uint8Array() }
   }
 
   /** Sends the states that have changed, at once. The targets are those of the list from position `first` on. */
@@ -37,15 +37,15 @@ export class VotesWriter {
     const { ids } = list
     if (ids.length === first && this.#details.size === 0) return
     const states = this.#prober.states(list)
-    const said = this.#said
-    if (said.list === list && said.states === states) return
-    this.#said = { list, first, states }
-    for (const id of goneFrom(said.list, list)) this.#withdraw(id)
-    const known = said.first === first ? said.list.ids : []
+    const published = this.#published
+    if (published.list === list && published.states === states) return
+    this.#published = { list, first, states }
+    for (const id of goneFrom(published.list, list)) this.#withdraw(id)
+    const known = published.first === first ? published.list.ids : []
     for (let i = 0; i < ids.length; i++) {
-      if (ids[i] === known[i] && (i < first || states[i] === said.states[i])) continue
+      if (ids[i] === known[i] && (i < first || states[i] === published.states[i])) continue
       if (i < first) this.#withdraw(ids[i]!)
-      else this.#say(ids[i]!, states[i]!)
+      else this.#publishVote(ids[i]!, states[i]!)
     }
     this.#writer.flush(true)
   }
@@ -55,15 +55,15 @@ export class VotesWriter {
     const { revision } = this.#prober
     if (revision === this.#detailed.revision || now - this.#detailed.at < DETAIL_MS) return
     this.#detailed = { revision, at: now }
-    const { list, first, states } = this.#said
+    const { list, first, states } = this.#published
     for (let i = first; i < list.ids.length; i++) {
       const id = list.ids[i]!
-      if (this.#prober.detail(id) !== this.#details.get(id)) this.#say(id, states[i]!)
+      if (this.#prober.detail(id) !== this.#details.get(id)) this.#publishVote(id, states[i]!)
     }
     this.#writer.flush(false)
   }
 
-  #say(id: string, state: number): void {
+  #publishVote(id: string, state: number): void {
     const detail = this.#prober.detail(id)
     if (detail === undefined && state === TargetState.none) {
       this.#withdraw(id)
@@ -71,8 +71,8 @@ export class VotesWriter {
     }
     this.#details.set(id, detail)
     const { reasons, latency, loads } = packDetails([detail])
-    const told = reasons.flatMap(([reason, upState]) => [reason, upState, latency[0]])
-    this.#writer.set(id, [state, ...told, ...loads.map(([, load]) => load)])
+    const fields = reasons.flatMap(([reason, upState]) => [reason, upState, latency[0]])
+    this.#writer.set(id, [state, ...fields, ...loads.map(([, load]) => load)])
   }
 
   #withdraw(id: string): void {

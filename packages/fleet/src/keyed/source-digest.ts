@@ -1,7 +1,7 @@
 import { BEAT_MS } from '@windrose/health'
 import type { Endpoint } from '@windrose/steering'
 import { ANSWER_BITS, comparableCells } from '../table/comparable-cells.ts'
-import type { Watched } from '../verdicts/endpoint-index.ts'
+import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
 
 /**
  * A digest of the endpoints of sources with their weights and verdicts, whatever their rows.
@@ -20,10 +20,10 @@ export class SourceDigest {
   }
 
   /** Call it at every beat. `now` is in milliseconds of LivedClock. */
-  update(watched: Watched, now: number): void {
-    const { configuration, table } = watched
+  update(endpointIndex: EndpointIndex, now: number): void {
+    const { configuration, table } = endpointIndex
     const sums = new Int32Array(GROUPS)
-    for (let row = comparableCells(watched).length; row < configuration.endpoints.length; row++) {
+    for (let row = comparableCells(endpointIndex).length; row < configuration.endpoints.length; row++) {
       const { endpoint, service } = configuration.endpoints[row]!
       if (endpoint.source === undefined) continue
       sums[service % GROUPS]! += mix(hashOf(endpoint), table.health.cells[row]! & ANSWER_BITS)

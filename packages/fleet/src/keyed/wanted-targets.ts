@@ -8,7 +8,7 @@ import { KeyedWriter } from './keyed-writer.ts'
  * Tells agents the targets that only endpoints of sources have. The id of a target has `[address, family, key of the check]`, and
  * each check stands once under its key.
  */
-export class WantsWriter {
+export class TargetPublisher {
   readonly #writer: KeyedWriter
   /** The key of its check, by target. */
   readonly #checkOf = new Map<string, string>()
@@ -58,8 +58,8 @@ export class WantsWriter {
   }
 }
 
-/** Reads what the `WantsWriter` of one server has published. */
-export class WantsReader {
+/** Reads what the `TargetPublisher` of one server has published. */
+export class TargetSubscriber {
   readonly #reader = new KeyedReader('wants')
 
   /** The ids of its targets, and of some that it no longer wants. */

@@ -1,11 +1,11 @@
 import { decide, UNPLACED } from '@windrose/steering'
 import { SharedMemory } from '../../../store/src/testing/memory-store.ts'
 import { EPOCH, passTogether, TCP, TestServer } from '../testing/fleet.ts'
-import { foreseeLosses } from './survival.ts'
+import { predictLosses } from './survival.ts'
 
 const problems = ({ fleet }: TestServer, kind: string) => fleet.problems.all.filter((one) => one.kind === kind)
-const decided = ({ fleet: { watched } }: TestServer, more = {}) =>
-  decide({ ...watched.configuration.services[0]!, ...more }, 'ipv4', UNPLACED, watched.table.health)
+const decided = ({ fleet: { endpointIndex } }: TestServer, more = {}) =>
+  decide({ ...endpointIndex.configuration.services[0]!, ...more }, 'ipv4', UNPLACED, endpointIndex.table.health)
 const answered = (server: TestServer) =>
   decided(server).variants.flatMap(({ endpoints }) => endpoints.map(({ id }) => id.split('/')[1]))
 
@@ -137,7 +137,7 @@ test('the TTL shrinks by one interval with each failure', async () => {
 
 describe('the loss of a site is not called survivable', () => {
   const missing = ({ fleet }: TestServer) =>
-    foreseeLosses(fleet, { vantage: 'iad', name: 'iad' }).map((loss) => loss.missing)
+    predictLosses(fleet, { vantage: 'iad', name: 'iad' }).map((loss) => loss.missing)
 
   test('if it has the only endpoints of a service, drained or not', async () => {
     const [, iad] = await meet({ sites: ['fra'] })

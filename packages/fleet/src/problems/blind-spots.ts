@@ -1,13 +1,13 @@
 import { type DetailLookup, TargetState } from '@windrose/health'
 import type { BlindChecks } from '../entries/server-body.ts'
-import type { Watched, WatchedEndpoint } from '../verdicts/endpoint-index.ts'
+import type { EndpointIndex, IndexedEndpoint } from '../verdicts/endpoint-index.ts'
 import { isVoting } from '../verdicts/is-voting.ts'
 import type { Peer } from '../verdicts/peers.ts'
 import type { FoundProblem } from './problems.ts'
 
 /** What this server knows about endpoints without a vote. */
 export interface Unconfirmed {
-  readonly stale: readonly WatchedEndpoint[]
+  readonly stale: readonly IndexedEndpoint[]
   /** The common results, by position of the target. */
   readonly states: Uint8Array
   readonly hasVerdict: (endpoint: string) => boolean
@@ -17,7 +17,10 @@ export interface Unconfirmed {
 }
 
 /** One problem for each site with endpoints on which nobody votes. An endpoint that has never worked is a different problem. */
-export function findUnconfirmed({ configuration, targets }: Watched, found: Unconfirmed): readonly FoundProblem[] {
+export function findUnconfirmed(
+  { configuration, targets }: EndpointIndex,
+  found: Unconfirmed,
+): readonly FoundProblem[] {
   const { stale, states, hasVerdict, detailOf, peers } = found
   const bySite = new Map<number, { readonly id: string; readonly position: number; count: number }>()
   for (const { index, id, counting } of stale) {

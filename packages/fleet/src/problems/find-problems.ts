@@ -2,7 +2,7 @@ import { type DetailLookup, TargetState, type Votes } from '@windrose/health'
 import type { LoadSharing } from '../capacity/load-sharing.ts'
 import type { ServerBody } from '../entries/server-body.ts'
 import type { FleetOptions } from '../fleet-options.ts'
-import type { Watched } from '../verdicts/endpoint-index.ts'
+import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
 import type { Peer } from '../verdicts/peers.ts'
 import type { Verdicts } from '../verdicts/verdicts.ts'
 import { findBlindPeers, findUnconfirmed } from './blind-spots.ts'
@@ -11,7 +11,7 @@ import type { FoundProblem, ProblemClock, ProblemKind } from './problems.ts'
 import { findWrongClocks } from './wrong-clocks.ts'
 
 interface FleetState {
-  readonly watched: Watched
+  readonly endpointIndex: EndpointIndex
   readonly peers: readonly Peer[]
   readonly verdicts: Verdicts
   readonly votes: Votes
@@ -27,10 +27,10 @@ export function findProblems(
   { stores, namespace, notBefore = 0 }: Pick<FleetOptions, 'stores' | 'namespace' | 'notBefore'>,
   own: ServerBody,
 ): ReadonlyMap<ProblemKind, readonly FoundProblem[]> {
-  const { watched, peers, verdicts, votes, clock } = fleet
+  const { endpointIndex, peers, verdicts, votes, clock } = fleet
   const { isDisplaced } = fleet.replicator
-  const unconfirmed = findUnconfirmed(watched, {
-    stale: verdicts.stale(watched),
+  const unconfirmed = findUnconfirmed(endpointIndex, {
+    stale: verdicts.stale(endpointIndex),
     states: votes.global,
     hasVerdict: (id) => verdicts.memoryOf(id).verdict !== TargetState.none,
     detailOf: fleet.details(),
@@ -49,7 +49,7 @@ export function findProblems(
     ['endpoints_unconfirmed', unconfirmed],
     ['checks_not_running', findBlindPeers(own.blind, peers)],
     ['clock_wrong', findWrongClocks(peers, clock.timeMs(), notBefore)],
-    ['site_full', findFullSites(fleet.capacity.sites(watched))],
+    ['site_full', findFullSites(fleet.capacity.sites(endpointIndex))],
     ['servers_differ', findDifferences(own, peers)],
   ])
 }

@@ -4,7 +4,7 @@ import type { SiteUse } from '../capacity/load-sharing.ts'
 import { readServerBody } from '../entries/server-body.ts'
 import { createTable } from '../table/table.ts'
 import { configurationFor, EPOCH } from '../testing/fleet.ts'
-import { type Watched, watchEndpoints } from '../verdicts/endpoint-index.ts'
+import { type EndpointIndex, indexEndpoints } from '../verdicts/endpoint-index.ts'
 import type { Peer } from '../verdicts/peers.ts'
 import { findDifferences, findFullSites, findServiceProblems } from './fleet-problems.ts'
 import { type FoundProblem, Problems } from './problems.ts'
@@ -68,8 +68,10 @@ test('a service is unhealthy for clients behind a fence if all their sites are d
   const services = [{ ...service!, steps: [{ kind: 'geo', table: 0, areas }] as const }]
   const find = (...verdicts: readonly Verdict[]) => {
     const cells = Uint32Array.from(verdicts, (verdict) => healthCell(verdict, 0, 0))
-    const watched = { configuration: { ...configuration, services }, table: { health: { cells } } }
-    return findServiceProblems(watched as unknown as Watched, () => undefined, false).get('service_unhealthy')
+    const endpointIndex = { configuration: { ...configuration, services }, table: { health: { cells } } }
+    return findServiceProblems(endpointIndex as unknown as EndpointIndex, () => undefined, false).get(
+      'service_unhealthy',
+    )
   }
   expect(find(Verdict.down, Verdict.up, Verdict.up)).toEqual([])
   expect(find(Verdict.down, Verdict.down, Verdict.up)).toMatchObject([
@@ -79,11 +81,11 @@ test('a service is unhealthy for clients behind a fence if all their sites are d
 
 test('a service that never worked is unhealthy only if probes fail, not if they are inconclusive or the server is cut off', () => {
   const configuration = configurationFor()
-  const watched = watchEndpoints(configuration, createTable(configuration))
+  const endpointIndex = indexEndpoints(configuration, createTable(configuration))
   const inconclusive = { isUp: false, reason: 'no descriptors' }
   const failed = { isUp: false, reason: 'connection refused', hasFailed: true } as const
   const find = (detail: TargetDetail, isCut: boolean) =>
-    findServiceProblems(watched, () => detail, isCut).get('service_unhealthy')
+    findServiceProblems(endpointIndex, () => detail, isCut).get('service_unhealthy')
   expect(find(failed, false)).toMatchObject([{ subject: 'web' }])
   expect([find(inconclusive, false), find(failed, true)]).toEqual([[], []])
 })

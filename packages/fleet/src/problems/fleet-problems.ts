@@ -16,7 +16,7 @@ import type { SiteUse } from '../capacity/load-sharing.ts'
 import type { ServerBody } from '../entries/server-body.ts'
 import { sourcesDiffer } from '../keyed/source-digest.ts'
 import { printSpan } from '../print-span.ts'
-import type { Watched } from '../verdicts/endpoint-index.ts'
+import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
 import type { Peer } from '../verdicts/peers.ts'
 import { findDeniedAgents } from './denied-agents.ts'
 import type { FoundProblem, ProblemKind } from './problems.ts'
@@ -29,7 +29,7 @@ import type { FoundProblem, ProblemKind } from './problems.ts'
  * this server sees while it is cut off does not count.
  */
 export function findServiceProblems(
-  { configuration, table: { health }, endpoints, targets }: Watched,
+  { configuration, table: { health }, endpoints, targets }: EndpointIndex,
   detailOf: DetailLookup,
   isCut: boolean,
 ): ReadonlyMap<ProblemKind, readonly FoundProblem[]> {
@@ -110,7 +110,7 @@ function findDeadFences(service: Service, dead: ReadonlySet<number>): readonly F
   })
 }
 
-function sitesAnswered(service: Service, health: Watched['table']['health']): string {
+function sitesAnswered(service: Service, health: EndpointIndex['table']['health']): string {
   const answers = (['ipv4', 'ipv6'] as const).flatMap((family) => decide(service, family, UNPLACED, health).variants)
   const sites = answers.flatMap(({ endpoints }) => endpoints.map(({ id }) => id.split('/')[1]!))
   return [...new Set(sites)].join(', ')

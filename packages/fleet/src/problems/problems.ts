@@ -63,7 +63,7 @@ interface Known {
   readonly since: number
   /** Milliseconds of LivedClock, so that a change of the machine's time does not make a problem look old. */
   readonly foundAt: number
-  readonly isTold: boolean
+  readonly isReported: boolean
   readonly cause: string | undefined
 }
 
@@ -89,10 +89,10 @@ export class Problems {
   set(kind: ProblemKind, found: readonly FoundProblem[]): void {
     const now = this.#clock.now()
     const subjects = new Set(found.map(({ subject }) => subject))
-    for (const [key, { problem, foundAt, isTold }] of this.#known) {
+    for (const [key, { problem, foundAt, isReported }] of this.#known) {
       if (problem.kind !== kind || subjects.has(problem.subject)) continue
       this.#known.delete(key)
-      if (!isTold) continue
+      if (!isReported) continue
       const seconds = Math.round((now - foundAt) / 1000)
       this.#log.info(
         { event: `${kind}_resolved`, subject: problem.subject, seconds },
@@ -102,11 +102,12 @@ export class Problems {
     for (const { afterMs = 0, cause, ...one } of found) {
       const key = `${kind} ${one.subject}`
       const before = this.#known.get(key)
-      const known = before?.isTold === true || before?.cause === cause ? before : undefined
+      const known = before?.isReported === true || before?.cause === cause ? before : undefined
       const { since, foundAt } = known ?? { since: this.#clock.timeMs(), foundAt: now }
-      const isTold = now - foundAt >= afterMs
-      this.#known.set(key, { problem: { ...one, kind }, since, foundAt, isTold, cause })
-      if (isTold && known?.isTold !== true) this.#log[one.level]({ event: kind, subject: one.subject }, one.message)
+      const isReported = now - foundAt >= afterMs
+      this.#known.set(key, { problem: { ...one, kind }, since, foundAt, isReported, cause })
+      if (isReported && known?.isReported !== true)
+        this.#log[one.level]({ event: kind, subject: one.subject }, one.message)
     }
   }
 
@@ -116,8 +117,8 @@ export class Problems {
 
   /** The worst problems first; `since` is in epoch milliseconds. */
   get all(): readonly (FleetProblem & { readonly since: number })[] {
-    const listed = [...this.#known.values()].flatMap(({ problem, since, isTold }) =>
-      isTold ? [{ ...problem, since }] : [],
+    const listed = [...this.#known.values()].flatMap(({ problem, since, isReported }) =>
+      isReported ? [{ ...problem, since }] : [],
     )
     return listed.sort((a, b) => (a.level === b.level ? a.since - b.since : a.level === 'error' ? -1 : 1))
   }

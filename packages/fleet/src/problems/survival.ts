@@ -17,9 +17,9 @@ export interface SiteLoss {
 type Standing = Pick<Peer, 'vantage' | 'name'>
 
 /** Finds what the present fleet can lose. A server stands at the site that has the name of its vantage, else outside all sites. */
-export function foreseeLosses(fleet: Fleet, self: Standing): readonly SiteLoss[] {
+export function predictLosses(fleet: Fleet, self: Standing): readonly SiteLoss[] {
   const { peers } = fleet
-  const { configuration } = fleet.watched
+  const { configuration } = fleet.endpointIndex
   const servers: readonly Standing[] = [self, ...peers.filter(({ kind, isAlive }) => kind === 'server' && isAlive)]
   const siteNames = new Set(configuration.sites.map(({ name }) => name))
   // Without `health.vantage` the vantage is the server's name, which does not say where it stands.
@@ -52,7 +52,7 @@ interface Dependants {
 
 /** Returns a function that says which clients would get no healthy endpoint without a site, and without its votes. */
 function prepareLosses(fleet: Fleet): (site: number) => readonly string[] {
-  const { configuration, table, endpoints } = fleet.watched
+  const { configuration, table, endpoints } = fleet.endpointIndex
   const isInService = (index: number): boolean => {
     const cell = table.health.cells[index]!
     return cellVerdict(cell) === Verdict.up && (cell & DRAINED) === 0
@@ -126,7 +126,7 @@ function withoutVotesOf(
   fleet: Fleet,
   site: number,
 ): { readonly lost: ReadonlySet<number>; readonly stuck: readonly number[] } {
-  const { configuration, endpointsOf, targets, table } = fleet.watched
+  const { configuration, endpointsOf, targets, table } = fleet.endpointIndex
   const voters = fleet.voters()
   const left = voters.filter(({ vantage }) => vantage !== configuration.sites[site]!.name)
   const lost = new Set<number>()

@@ -1,28 +1,28 @@
 import { TargetState } from '@windrose/health'
-import { watchEndpoints } from '../verdicts/endpoint-index.ts'
+import { indexEndpoints } from '../verdicts/endpoint-index.ts'
 import { RevisionTrial } from './revision-trial.ts'
 
 const CHECK = { type: 'http', intervalMs: 5000, timeoutMs: 1000 }
 
 /** A fleet with one service, whose endpoints are given as `{ id: target }`, and results that the test sets. */
 function openWorld(endpoints, results) {
-  const world = { now: 0, results, isCut: false, serve: (next) => Object.assign(fleet, { watched: watch(next) }) }
-  const resultAt = (position) => world.results[fleet.watched.list.ids[position]]
+  const world = { now: 0, results, isCut: false, serve: (next) => Object.assign(fleet, { endpointIndex: watch(next) }) }
+  const resultAt = (position) => world.results[fleet.endpointIndex.list.ids[position]]
   const fleet = {
-    watched: watch(endpoints),
+    endpointIndex: watch(endpoints),
     prober: world,
     clock: { now: () => world.now },
     pushes: { overlay: (_watched, states) => states },
     get votes() {
-      return { global: Uint8Array.from(fleet.watched.targets, (_, i) => resultAt(i)?.state ?? TargetState.none) }
+      return { global: Uint8Array.from(fleet.endpointIndex.targets, (_, i) => resultAt(i)?.state ?? TargetState.none) }
     },
     details: () => resultAt,
-    countUnseen: () => fleet.watched.targets.filter((_, i) => resultAt(i) === undefined).length,
+    countUnseen: () => fleet.endpointIndex.targets.filter((_, i) => resultAt(i) === undefined).length,
   }
   const trial = new RevisionTrial(fleet)
   const lookAt = (now) => {
     world.now = now
-    return trial.look()
+    return trial.poll()
   }
   return Object.assign(world, { lookAt })
 }
@@ -37,7 +37,7 @@ function watch(targets) {
     id,
     check: id === 'fast' ? { ...CHECK, fastIntervalMs: 1000 } : CHECK,
   }))
-  return watchEndpoints({ endpoints, probeTargets, services: [{ index: 0, name: 'web' }] }, undefined)
+  return indexEndpoints({ endpoints, probeTargets, services: [{ index: 0, name: 'web' }] }, undefined)
 }
 
 const UP = { state: TargetState.up, isUp: true }

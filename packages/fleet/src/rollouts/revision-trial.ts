@@ -1,7 +1,7 @@
 import { type DetailLookup, isUpState, TargetState } from '@windrose/health'
 import { maxOf } from '@windrose/system'
 import type { Fleet } from '../fleet.ts'
-import { stateOn, type WatchedEndpoint } from '../verdicts/endpoint-index.ts'
+import { type IndexedEndpoint, stateOn } from '../verdicts/endpoint-index.ts'
 import type { RevisionFinding } from './step-rollouts.ts'
 
 /**
@@ -26,7 +26,7 @@ export class RevisionTrial {
 
   constructor(fleet: Fleet) {
     this.#fleet = fleet
-    const { endpoints, configuration } = fleet.watched
+    const { endpoints, configuration } = fleet.endpointIndex
     const [states, details] = [statesOf(fleet), ownDetails(fleet)]
     for (const endpoint of endpoints) {
       // What this server cannot reach would fail here with any check. Others judge it.
@@ -38,7 +38,7 @@ export class RevisionTrial {
   }
 
   /** Call it from time to time while the revision is served. */
-  look(): RevisionFinding {
+  poll(): RevisionFinding {
     const fleet = this.#fleet
     if (isBlind(fleet)) {
       this.#faultsSince = new Map()
@@ -63,9 +63,9 @@ export class RevisionTrial {
     const states = statesOf(fleet)
     const faults: Fault[] = []
     const [sound, undecided] = [new Set<number>(), new Set<number>()]
-    const failing = new Map<number, WatchedEndpoint>()
+    const failing = new Map<number, IndexedEndpoint>()
     let isWaiting = false
-    for (const endpoint of fleet.watched.endpoints) {
+    for (const endpoint of fleet.endpointIndex.endpoints) {
       const state = stateOn(endpoint, states)
       const ruleBefore = this.#healthy.get(endpoint.id)
       // With the same checks it fails under the revision before, too.
@@ -79,7 +79,7 @@ export class RevisionTrial {
       if (state === TargetState.none) isWaiting = true
       else faults.push({ text: `${endpoint.id} was healthy, and fails its changed check`, endpoint })
     }
-    for (const { index, name } of fleet.watched.configuration.services) {
+    for (const { index, name } of fleet.endpointIndex.configuration.services) {
       if (!this.#served.has(name) || sound.has(index)) continue
       if (undecided.has(index)) isWaiting = true
       else faults.push({ text: `service ${name} has no healthy endpoint left`, endpoint: failing.get(index) })
@@ -90,7 +90,7 @@ export class RevisionTrial {
 
 interface Fault {
   readonly text: string
-  readonly endpoint: WatchedEndpoint | undefined
+  readonly endpoint: IndexedEndpoint | undefined
 }
 
 function isBlind({ prober, votes }: Fleet): boolean {
@@ -104,20 +104,20 @@ function ownDetails(fleet: Fleet): DetailLookup {
 
 /** The common results. A target without a vote counts as down if its probe here has failed. */
 function statesOf(fleet: Fleet): Uint8Array {
-  const { watched, votes, pushes, verdicts, clock } = fleet
+  const { endpointIndex, votes, pushes, verdicts, clock } = fleet
   const details = ownDetails(fleet)
   return pushes
-    .overlay(watched, votes.global, clock.now(), verdicts)
+    .overlay(endpointIndex, votes.global, clock.now(), verdicts)
     .map((state, i) => (state === TargetState.none && details(i)?.isUp === false ? TargetState.down : state))
 }
 
-function servicesOf({ watched }: Fleet, { index }: WatchedEndpoint): readonly number[] {
-  const { endpoint, servedBy } = watched.configuration.endpoints[index]!
+function servicesOf({ endpointIndex }: Fleet, { index }: IndexedEndpoint): readonly number[] {
+  const { endpoint, servedBy } = endpointIndex.configuration.endpoints[index]!
   return endpoint.weight === 0 ? [] : servedBy
 }
 
 /** Time for a second probe, because one lost packet must not abort a rollout; but not for a third, which takes the endpoint down. */
-function confirmMs({ watched: { targets } }: Fleet, endpoint: WatchedEndpoint | undefined): number {
+function confirmMs({ endpointIndex: { targets } }: Fleet, endpoint: IndexedEndpoint | undefined): number {
   const checks = endpoint?.counting.map((position) => targets[position]!.check) ?? []
   const probeMs = checks.map(({ type, intervalMs, fastIntervalMs = intervalMs, timeoutMs }) =>
     type === 'push' ? SETTLE_MS : fastIntervalMs + Math.min(timeoutMs, fastIntervalMs / 2),

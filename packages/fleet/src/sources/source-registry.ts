@@ -26,7 +26,7 @@ export interface ListChange {
 }
 
 /** A list that has endpoints. */
-interface Page {
+interface Entry {
   readonly list: SourceList
   readonly endpoints: readonly AddedEndpoint[]
   /** When time alone next changes the endpoints. */
@@ -37,9 +37,9 @@ interface Page {
  * The latest list of every source, and the endpoints that they add. Servers that have seen the same lists, in any order, have the
  * same book. Times are in epoch milliseconds.
  */
-export class SourceBook implements Source<readonly AddedEndpoint[]> {
+export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
   readonly usage: SourceUsage = new SourceUsage()
-  readonly #pages = new Map<string, Page>()
+  readonly #entries = new Map<string, Entry>()
   readonly #ended = new EndedLists()
   readonly #followers: (() => void)[] = []
   readonly #listeners: ((changes: readonly ListChange[], forgotten: readonly string[]) => void)[] = []
@@ -52,7 +52,7 @@ export class SourceBook implements Source<readonly AddedEndpoint[]> {
   get current(): readonly AddedEndpoint[] {
     if (this.#current !== undefined) return this.#current
     const all: AddedEndpoint[] = []
-    for (const { endpoints } of this.#pages.values()) for (const endpoint of endpoints) all.push(endpoint)
+    for (const { endpoints } of this.#entries.values()) for (const endpoint of endpoints) all.push(endpoint)
     this.#current = all
     return all
   }
@@ -64,7 +64,7 @@ export class SourceBook implements Source<readonly AddedEndpoint[]> {
 
   /** The lists that have endpoints. */
   get inForce(): readonly SourceList[] {
-    return [...this.#pages.values()].map(({ list }) => list)
+    return [...this.#entries.values()].map(({ list }) => list)
   }
 
   /** With those that have ended lately. There may be tens of thousands of those: what runs often reads `inForce`. */
@@ -73,7 +73,7 @@ export class SourceBook implements Source<readonly AddedEndpoint[]> {
   }
 
   get(key: string): SourceList | undefined {
-    return this.#pages.get(key)?.list ?? this.#ended.get(key)
+    return this.#entries.get(key)?.list ?? this.#ended.get(key)
   }
 
   /**
@@ -81,7 +81,7 @@ export class SourceBook implements Source<readonly AddedEndpoint[]> {
    * only between listings that did not know of each other.
    */
   sinceOf(key: string, endpoints: readonly ListedEndpoint[], timeMs: number): readonly number[] {
-    const known = new Map(this.#pages.get(key)?.endpoints.map(({ address, since }) => [address, since]))
+    const known = new Map(this.#entries.get(key)?.endpoints.map(({ address, since }) => [address, since]))
     return endpoints.map(({ address }) => known.get(address) ?? Math.max(timeMs, this.#latestSince + 1))
   }
 
@@ -105,11 +105,11 @@ export class SourceBook implements Source<readonly AddedEndpoint[]> {
       const isCopy = known !== undefined && unchecked.at === known.at && unchecked.server === known.server
       if ((isCopy && !mayHaveEarlierSince(unchecked, known)) || !isSourceList(list)) continue
       if (known === undefined ? EndedLists.isForgotten(list, timeMs) : !isCopy && !isLaterList(list, known)) continue
-      const inForce = this.#pages.get(listKey(list))?.list
+      const inForce = this.#entries.get(listKey(list))?.list
       const next = isCopy ? withEarlierSince(known, list) : inheritSince(list, inForce)
       if (next !== known) changes.push(this.#put(next, cause, timeMs))
     }
-    this.#tell(changes, timeMs)
+    this.#notify(changes, timeMs)
     return changes
   }
 
@@ -118,12 +118,12 @@ export class SourceBook implements Source<readonly AddedEndpoint[]> {
     const changes: ListChange[] = []
     if (timeMs >= this.#dueAt) {
       this.#dueAt = Number.POSITIVE_INFINITY
-      for (const { list, dueAt } of this.#pages.values()) {
+      for (const { list, dueAt } of this.#entries.values()) {
         if (dueAt > timeMs) this.#dueAt = Math.min(this.#dueAt, dueAt)
         else changes.push(this.#put(list, 'expired', timeMs))
       }
     }
-    this.#tell(changes, timeMs)
+    this.#notify(changes, timeMs)
   }
 
   #find({ service, site, source }: SourceList): SourceList | undefined {
@@ -133,19 +133,19 @@ export class SourceBook implements Source<readonly AddedEndpoint[]> {
 
   #put(list: SourceList, cause: ListChange['cause'], timeMs: number): ListChange {
     const key = listKey(list)
-    const known = this.#pages.get(key)
+    const known = this.#entries.get(key)
     const before = known?.endpoints ?? NONE
-    const page = pageOf(list, before, timeMs)
-    const after = page?.endpoints ?? NONE
+    const entry = entryOf(list, before, timeMs)
+    const after = entry?.endpoints ?? NONE
     if (known !== undefined) this.usage.remove(known.list, before.length)
-    if (page === undefined) {
-      this.#pages.delete(key)
+    if (entry === undefined) {
+      this.#entries.delete(key)
       this.#ended.set(key, list)
     } else {
       this.#ended.delete(key)
-      this.#pages.set(key, page)
+      this.#entries.set(key, entry)
       this.usage.add(list, after.length)
-      this.#dueAt = Math.min(this.#dueAt, page.dueAt)
+      this.#dueAt = Math.min(this.#dueAt, entry.dueAt)
     }
     this.#count += after.length - before.length
     for (const { since = 0 } of after) this.#latestSince = Math.max(this.#latestSince, since)
@@ -153,7 +153,7 @@ export class SourceBook implements Source<readonly AddedEndpoint[]> {
     return { list, cause, before, after, added, removed }
   }
 
-  #tell(changes: readonly ListChange[], timeMs: number): void {
+  #notify(changes: readonly ListChange[], timeMs: number): void {
     const forgotten = this.#ended.forget(timeMs)
     const isOther = changes.some(({ before, after }) => before !== after)
     if (isOther) this.#current = undefined
@@ -165,7 +165,7 @@ export class SourceBook implements Source<readonly AddedEndpoint[]> {
 const NONE: readonly AddedEndpoint[] = []
 
 /** Undefined if the list has no endpoints at this time. */
-function pageOf(list: SourceList, known: readonly AddedEndpoint[], timeMs: number): Page | undefined {
+function entryOf(list: SourceList, known: readonly AddedEndpoint[], timeMs: number): Entry | undefined {
   const { service, site, source, expiresAt = Number.POSITIVE_INFINITY } = list
   const present = presentEndpoints(list, timeMs)
   if (present.length === 0) return undefined

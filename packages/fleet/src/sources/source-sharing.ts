@@ -3,7 +3,7 @@ import { Levels, levelNames } from '../entries/levels.ts'
 import { PARTS } from '../entries/parts.ts'
 import { onceEach } from '../once-each.ts'
 import { listKey, type SourceList } from './source-list.ts'
-import type { SourceBook } from './source-registry.ts'
+import type { SourceRegistry } from './source-registry.ts'
 
 const NAMES = levelNames('lists')
 
@@ -12,16 +12,16 @@ const NAMES = levelNames('lists')
  * took it. That server writes it at once, the others with their next beat.
  */
 export class SourceSharing {
-  readonly #book: SourceBook
+  readonly #registry: SourceRegistry
   readonly #levels: Levels<SourceList>
   readonly #isUnread = onceEach()
 
-  constructor(book: SourceBook, replicator: Pick<Replicator, 'publishPart'>) {
-    this.#book = book
+  constructor(registry: SourceRegistry, replicator: Pick<Replicator, 'publishPart'>) {
+    this.#registry = registry
     this.#levels = new Levels((level, lists, isUrgent) => replicator.publishPart(NAMES[level]!, lists, isUrgent))
-    for (const list of book.lists) this.#levels.set(listKey(list), list)
+    for (const list of registry.lists) this.#levels.set(listKey(list), list)
     this.#levels.flush(false)
-    book.followLists((changes, forgotten) => {
+    registry.followLists((changes, forgotten) => {
       for (const { list, cause } of changes) if (cause !== 'expired') this.#levels.set(listKey(list), list)
       for (const key of forgotten) this.#levels.forget(key)
       if (changes.some(({ cause }) => cause === 'taken')) this.#levels.flush(true)
@@ -37,7 +37,8 @@ export class SourceSharing {
   receive({ parts }: PeerEntry, timeMs: number): void {
     for (const name of NAMES) {
       const part = parts.get(name)
-      if (part !== undefined && this.#isUnread(part)) this.#book.merge(PARTS[name].read(part.body), 'received', timeMs)
+      if (part !== undefined && this.#isUnread(part))
+        this.#registry.merge(PARTS[name].read(part.body), 'received', timeMs)
     }
   }
 
@@ -45,7 +46,7 @@ export class SourceSharing {
   recall(part: string, body: unknown, timeMs: number): void {
     const name = NAMES.find((one) => one === part)
     if (name === undefined) return
-    this.#book.merge(PARTS[name].read(body), 'received', timeMs)
+    this.#registry.merge(PARTS[name].read(body), 'received', timeMs)
     // The first write follows, and replaces that part.
     this.publish()
   }

@@ -2,14 +2,14 @@ import fc from 'fast-check'
 import { SharedMemory } from '../../../store/src/testing/memory-store.ts'
 import { EPOCH, passTogether, TestServer } from '../testing/fleet.ts'
 import { SOURCE_LIMITS } from './source-list.ts'
-import { SourceBook } from './source-registry.ts'
+import { SourceRegistry } from './source-registry.ts'
 
 const DAY = 86_400_000
 const listOf = (source: string, at: number, hosts: number[], more = {}) => {
   const endpoints = hosts.map((host) => ({ address: `192.0.2.${host}` }))
   return { service: 'web', site: 'fra', source, endpoints, at: EPOCH + at, server: 'a/a', author: 'me', ...more }
 }
-const shown = ({ current }: SourceBook) => current.map(({ source, address }) => `${source} ${address}`).sort()
+const shown = ({ current }: SourceRegistry) => current.map(({ source, address }) => `${source} ${address}`).sort()
 
 test('books that get the same lists in any order are equal', () => {
   const version = fc.record({ source: fc.constantFrom('a', 'b'), at: fc.nat(3), server: fc.constantFrom('x/1', 'y/1') })
@@ -17,7 +17,7 @@ test('books that get the same lists in any order are equal', () => {
   fc.assert(
     fc.property(versions, (made) => {
       const lists = made.map(({ source, at, server }, i) => listOf(source, at, i % 3 === 0 ? [] : [i], { server }))
-      const [one, other] = [new SourceBook(), new SourceBook()]
+      const [one, other] = [new SourceRegistry(), new SourceRegistry()]
       one.merge(lists, 'received', EPOCH)
       for (const list of lists.toReversed()) other.merge([list, list], 'received', EPOCH)
       expect(shown(one)).toEqual(shown(other))
@@ -32,7 +32,7 @@ test('a list with any wrong field is skipped or well-formed, and the others coun
   const value = fc.oneof(fc.jsonValue(), fc.array(fc.record({ address: fc.jsonValue(), weight: fc.jsonValue() })))
   fc.assert(
     fc.property(field, value, (key, wrong) => {
-      const book = new SourceBook()
+      const book = new SourceRegistry()
       book.merge(
         [listOf('a', 0, [1]), listOf('a', 1, [1], { [key]: wrong }), wrong, listOf('z', 0, [9])],
         'received',
@@ -46,7 +46,7 @@ test('a list with any wrong field is skipped or well-formed, and the others coun
 })
 
 test('a list expires, held endpoints go at their time, and a renewal changes no endpoint', () => {
-  const book = new SourceBook()
+  const book = new SourceRegistry()
   const held = [{ address: '192.0.2.2' }, { address: '192.0.2.3', heldUntil: EPOCH + 5 }]
   book.merge([listOf('a', 0, [1], { expiresAt: EPOCH + 10 }), listOf('b', 0, [], { endpoints: held })], 'taken', EPOCH)
   const before = book.current
@@ -59,7 +59,7 @@ test('a list expires, held endpoints go at their time, and a renewal changes no 
 })
 
 test('an emptied list keeps an older one out for 30 days, and is then forgotten', () => {
-  const book = new SourceBook()
+  const book = new SourceRegistry()
   book.merge([listOf('a', 1, [])], 'taken', EPOCH)
   book.passTime(EPOCH + 30 * DAY)
   book.merge([listOf('a', 0, [1])], 'received', EPOCH + 30 * DAY)
@@ -70,7 +70,7 @@ test('an emptied list keeps an older one out for 30 days, and is then forgotten'
 })
 
 test('past the limit of ended lists, the oldest ones of the author that has the most are forgotten', () => {
-  const book = new SourceBook()
+  const book = new SourceRegistry()
   const hosts = Array.from({ length: 200 }, (_, i) => i)
   const expired = Array.from({ length: 2500 }, (_, i) => listOf(`gone${i}`, i, hosts, { expiresAt: EPOCH }))
   book.merge([listOf('a', 0, [1]), listOf('b', -1, [], { author: 'other' }), ...expired], 'received', EPOCH)
@@ -82,7 +82,7 @@ test('past the limit of ended lists, the oldest ones of the author that has the 
 })
 
 test('a new address is later than all known ones, also if their clocks were ahead, and a listed one keeps its time', () => {
-  const book = new SourceBook()
+  const book = new SourceRegistry()
   book.merge([listOf('a', 0, [1], { since: [EPOCH + DAY] }), listOf('old', 0, [2])], 'received', EPOCH)
   const { endpoints } = listOf('a', 0, [1, 2])
   expect(book.sinceOf('web/fra/a', endpoints, EPOCH)).toEqual([EPOCH + DAY, EPOCH + DAY + 1])
@@ -92,7 +92,7 @@ test('a new address is later than all known ones, also if their clocks were ahea
 describe('the time since which a source has had an address', () => {
   const first = listOf('a', 10, [1], { since: [10] })
   function sinceAfter(...lists) {
-    const book = new SourceBook()
+    const book = new SourceRegistry()
     for (const list of lists) book.merge([list], 'received', EPOCH)
     return [book.current.map(({ since }) => since), book.lists[0]]
   }

@@ -12,8 +12,8 @@ interface Sources extends Pick<FleetOptions, 'save' | 'clock'> {
 export class StateSaver {
   readonly #sources: Sources
   #savedAt = 0
-  #hasNews = false
-  #hasTurn = false
+  #hasMinorChange = false
+  #hasVerdictChange = false
   #savedShares: unknown
   #last: Promise<void> = Promise.resolve()
   /** The next write, which starts after `#last`. */
@@ -33,21 +33,21 @@ export class StateSaver {
   }
 
   /** Notes a change that a restart must not lose. */
-  noteNews(): void {
-    this.#hasNews = true
+  noteChange(): void {
+    this.#hasMinorChange = true
   }
 
   /** Notes a change that not even a crash may lose. If very many come in a row, the next beat writes them. */
-  noteTurn(): void {
-    this.#hasTurn = true
-    if (this.#sources.clock.now() - this.#savedAt >= TURN_MS) void this.save()
+  noteVerdictChange(): void {
+    this.#hasVerdictChange = true
+    if (this.#sources.clock.now() - this.#savedAt >= VERDICT_CHANGE_MS) void this.save()
   }
 
   /** Call it at every beat, with the present shares of full sites. */
   beat(shares: unknown): void {
     const agoMs = this.#sources.clock.now() - this.#savedAt
-    const isNews = this.#hasNews || shares !== this.#savedShares
-    if (this.#hasTurn || agoMs >= (isNews ? SAVE_MS : IDLE_SAVE_MS)) void this.save()
+    const hasChanged = this.#hasMinorChange || shares !== this.#savedShares
+    if (this.#hasVerdictChange || agoMs >= (hasChanged ? SAVE_MS : IDLE_SAVE_MS)) void this.save()
   }
 
   /**
@@ -67,8 +67,8 @@ export class StateSaver {
     const { clock, problems, save, state: read } = this.#sources
     this.#savedAt = clock.now()
     // Changes from here on belong to the next write.
-    this.#hasNews = false
-    this.#hasTurn = false
+    this.#hasMinorChange = false
+    this.#hasVerdictChange = false
     const steps = read()
     let step = steps.next()
     while (!step.done) {
@@ -81,13 +81,13 @@ export class StateSaver {
       this.#savedShares = state.shares
       problems.set('state_not_saved', [])
     } catch (error) {
-      this.#hasNews = true
+      this.#hasMinorChange = true
       const message = `state file not written: ${(error as Error).message}; overrides and verdicts would not survive a restart`
       problems.set('state_not_saved', [{ level: 'error', subject: '', message }])
     }
   }
 }
 
-const TURN_MS = 100
+const VERDICT_CHANGE_MS = 100
 const SAVE_MS = 10_000
 const IDLE_SAVE_MS = 300_000

@@ -1,13 +1,13 @@
-import type { Watched } from '../verdicts/endpoint-index.ts'
+import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
 
-type Endpoints = Watched['configuration']['endpoints']
+type Endpoints = EndpointIndex['configuration']['endpoints']
 
 /**
  * The cells that all servers of one revision have in common: those of the global view without the addresses of aliases. Resolvers
  * give each server other addresses, which is no disagreement. The verdict of the alias itself is among the cells.
  * Endpoints of sources are left out too: their rows depend on the order in which they came.
  */
-export function comparableCells({ configuration: { endpoints }, table: { health } }: Watched): Uint32Array {
+export function comparableCells({ configuration: { endpoints }, table: { health } }: EndpointIndex): Uint32Array {
   return health.cells.subarray(0, countConfigured(endpoints))
 }
 

@@ -5,14 +5,14 @@ import type { LoadPeers, LoadSharing } from '../capacity/load-sharing.ts'
 import type { FleetOptions } from '../fleet-options.ts'
 import type { FleetSet } from '../instructions/fleet-set.ts'
 import type { Situation } from '../problems/situation.ts'
-import type { Watched } from '../verdicts/endpoint-index.ts'
+import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
 import { ManualFailback } from '../verdicts/manual-failback.ts'
-import type { Turn, Verdicts } from '../verdicts/verdicts.ts'
-import type { Ballot } from '../verdicts/vote-counter.ts'
+import type { VerdictChange, Verdicts } from '../verdicts/verdicts.ts'
+import type { VoteCounter } from '../verdicts/vote-counter.ts'
 
 interface Sources {
   readonly self: FleetOptions['self']
-  readonly ballot: Ballot
+  readonly voteCounter: VoteCounter
   readonly verdicts: Verdicts
   readonly overrides: FleetSet<Override>
   readonly capacity: LoadSharing
@@ -20,11 +20,11 @@ interface Sources {
 }
 
 interface TableUpdate {
-  readonly turns: readonly Turn[]
+  readonly changes: readonly VerdictChange[]
   /** Whether verdicts or drains have changed: not even a crash may lose that. */
   readonly mustSave: boolean
   /** Whether services may have other problems than before. */
-  readonly isNews: boolean
+  readonly hasChanged: boolean
 }
 
 /** Writes everything that answers depend on into the health table: verdicts, overrides and shares, then new epochs. */
@@ -47,54 +47,58 @@ export class TableUpdater {
   }
 
   /** Switches to another configuration. The next update fills its table. */
-  reset(watched: Watched, before: Watched): void {
-    this.#sources.verdicts.reset(watched, before)
+  reset(endpointIndex: EndpointIndex, before: EndpointIndex): void {
+    this.#sources.verdicts.reset(endpointIndex, before)
     this.#failback.reset()
-    this.expectNews()
+    this.expectChange()
   }
 
   /** Fills the `changed` rows, which now have other endpoints. */
-  replaceRows(watched: Watched, before: Watched, changed: readonly number[]): void {
-    this.#sources.verdicts.follow(watched, before, changed, this.#moved)
-    this.#moveEpochs(watched)
+  replaceRows(endpointIndex: EndpointIndex, before: EndpointIndex, changed: readonly number[]): void {
+    this.#sources.verdicts.follow(endpointIndex, before, changed, this.#moved)
+    this.#moveEpochs(endpointIndex)
   }
 
   /** Makes the next update look at all services, even if nothing has changed. */
-  expectNews(): void {
+  expectChange(): void {
     this.#knownOverrides = undefined
   }
 
   /** `situation` has the votes that the ballot has just counted. */
   update(fleet: LoadPeers, situation: Omit<Situation, 'overrides' | 'planned'>): TableUpdate {
-    const { self, ballot, verdicts, overrides, capacity } = this.#sources
-    const { watched } = fleet
-    const { peers } = ballot
+    const { self, voteCounter, verdicts, overrides, capacity } = this.#sources
+    const { endpointIndex } = fleet
+    const { peers } = voteCounter
     const { now } = situation
-    const writeVerdicts = (): readonly Turn[] =>
-      verdicts.step(watched, { ...situation, overrides: overrides.inForce, planned: overrides.planned }, this.#moved)
+    const writeVerdicts = (): readonly VerdictChange[] =>
+      verdicts.step(
+        endpointIndex,
+        { ...situation, overrides: overrides.inForce, planned: overrides.planned },
+        this.#moved,
+      )
 
-    const turns = writeVerdicts()
-    const isNews = turns.length > 0 || verdicts.changesWithTime || overrides.inForce !== this.#knownOverrides
+    const changes = writeVerdicts()
+    const hasChanged = changes.length > 0 || verdicts.changesWithTime || overrides.inForce !== this.#knownOverrides
     // A pool with manual failback is drained in the same update in which it fails.
-    const votingMs = (key: string): number => ballot.votingMs(key, now)
+    const votingMs = (key: string): number => voteCounter.votingMs(key, now)
     const { vantage } = self
-    const drainsChanged = this.#failback.step({ ...situation, watched, vantage, peers, votingMs, isNews })
+    const drainsChanged = this.#failback.step({ ...situation, endpointIndex, vantage, peers, votingMs, hasChanged })
     if (drainsChanged) writeVerdicts()
     const servers = peers.filter(({ kind, isAlive }) => kind === 'server' && isAlive)
     for (const service of capacity.step(fleet, self, servers, now)) this.#moved.add(service)
-    this.#moveEpochs(watched)
-    if (isNews || drainsChanged) this.#knownOverrides = overrides.inForce
+    this.#moveEpochs(endpointIndex)
+    if (hasChanged || drainsChanged) this.#knownOverrides = overrides.inForce
     // A hundred endpoints may join in a second. After a crash they are probed at once, so their first verdicts can wait.
-    const isFirst = ({ endpoint, from }: Turn): boolean =>
-      from === Verdict.unknown && watched.configuration.endpoints[endpoint.index]!.endpoint.source !== undefined
-    return { turns, mustSave: !turns.every(isFirst) || drainsChanged, isNews: isNews || drainsChanged }
+    const isFirst = ({ endpoint, from }: VerdictChange): boolean =>
+      from === Verdict.unknown && endpointIndex.configuration.endpoints[endpoint.index]!.endpoint.source !== undefined
+    return { changes, mustSave: !changes.every(isFirst) || drainsChanged, hasChanged: hasChanged || drainsChanged }
   }
 
   /**
    * Moves the epochs once for all consequences of a change: verdicts, shares, a drain. It runs after the table is written: a
    * thread that decides in between stores its answer under the old epoch, so it is soon replaced.
    */
-  #moveEpochs({ table }: Watched): void {
+  #moveEpochs({ table }: EndpointIndex): void {
     for (const service of this.#moved) Atomics.add(table.epochs, service, 1)
     this.#moved.clear()
   }

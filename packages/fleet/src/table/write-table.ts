@@ -4,7 +4,7 @@ import { minOf } from '@windrose/system'
 import type { FirstFailures } from '../incidents/first-failures.ts'
 import type { Situation } from '../problems/situation.ts'
 import { endpointCell } from '../verdicts/endpoint-cell.ts'
-import { stateOn, type Watched, type WatchedEndpoint } from '../verdicts/endpoint-index.ts'
+import { type EndpointIndex, type IndexedEndpoint, stateOn } from '../verdicts/endpoint-index.ts'
 
 /** What is known of one endpoint besides the present votes. */
 export interface EndpointFacts {
@@ -17,8 +17,8 @@ export interface EndpointFacts {
 
 /** Writes all views of an endpoint. */
 export function writeEndpoint(
-  { table: { health }, configuration, targets }: Watched,
-  endpoint: WatchedEndpoint,
+  { table: { health }, configuration, targets }: EndpointIndex,
+  endpoint: IndexedEndpoint,
   { states, seenUp, hasFailed, isCut, now, timeMs }: Situation,
   { memories, override, planned, failures }: EndpointFacts,
 ): { readonly isNew: boolean; readonly changesWithTime: boolean } {
@@ -68,7 +68,7 @@ function steadySeconds(check: Check, state: number, failingMs: number): number {
 }
 
 /** Runs at most twice a second. Services with a planned change get new answers, whose TTL ends before the change. */
-export function watchPlannedChanges({ table, configuration }: Watched, timeMs: number, moved: Set<number>): void {
+export function watchPlannedChanges({ table, configuration }: EndpointIndex, timeMs: number, moved: Set<number>): void {
   const { changesAt, seenAt } = table.health
   if (seenAt === undefined || Math.abs(timeMs - seenAt[0]!) < 500) return
   seenAt[0] = timeMs

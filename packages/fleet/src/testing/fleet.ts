@@ -14,8 +14,8 @@ import type { CountedAnswers } from '../capacity/load-sharing.ts'
 import { Fleet } from '../fleet.ts'
 import type { FleetOptions, FleetProber, SavedFleet } from '../fleet-options.ts'
 import { createTable } from '../table/table.ts'
-import { type WatchedConfiguration, watchEndpoints } from '../verdicts/endpoint-index.ts'
-import type { Turn } from '../verdicts/verdicts.ts'
+import { type IndexedConfiguration, indexEndpoints } from '../verdicts/endpoint-index.ts'
+import type { VerdictChange } from '../verdicts/verdicts.ts'
 
 export const TCP: Check = {
   type: 'tcp',
@@ -55,7 +55,7 @@ export function configurationFor({
   views = [],
   capacity,
   isReported = false,
-}: FixtureSettings = {}): WatchedConfiguration {
+}: FixtureSettings = {}): IndexedConfiguration {
   const targets = sites.map((_, i) => makeProbeTarget(`192.0.2.${i + 1}`, 'ipv4', check))
   const pools = sites.map((siteName, site) => {
     const { address } = targets[site]!
@@ -98,7 +98,7 @@ export function configurationFor({
       ...(manualFailback && { manualFailback }),
     }
   })
-  const limitOf = (site: number): Pick<WatchedConfiguration['sites'][number], 'capacity'> => {
+  const limitOf = (site: number): Pick<IndexedConfiguration['sites'][number], 'capacity'> => {
     if (capacity === undefined) return {}
     const limit = { value: capacity, maxUtilization: 1, unit: isReported ? 'sessions' : 'queries' }
     if (!isReported) return { capacity: limit }
@@ -132,7 +132,7 @@ export function configurationFor({
 export class TestServer {
   readonly fleet: Fleet
   readonly lines: string[] = []
-  readonly turns: Turn[] = []
+  readonly changes: VerdictChange[] = []
   saved: SavedFleet | undefined
   isCut = false
   /** How far the time of day is ahead of the other clock. */
@@ -143,7 +143,7 @@ export class TestServer {
   turn: () => void = () => undefined
   /** Check results by address; an address that is missing here was never probed. */
   readonly sees = new Map<string, TargetState>()
-  #configuration: WatchedConfiguration
+  #configuration: IndexedConfiguration
   readonly #answers = [0, 0]
   #time = 0
   #revision = 0
@@ -167,8 +167,8 @@ export class TestServer {
         startedAt: 1 + name.charCodeAt(0) / 1000,
         namespace: 'test',
         stores: memories.map((memory) => new MemoryStore(memory)),
-        startProber: (_, onTurn) => {
-          this.turn = onTurn
+        startProber: (_, onStateChange) => {
+          this.turn = onStateChange
           return this.#prober()
         },
         clock: new LivedClock(() => this.#time),
@@ -179,10 +179,10 @@ export class TestServer {
         },
         log: { info: log('info'), warn: log('warn'), error: log('error') },
         counted: () => this.#counted,
-        onTurns: (turns) => this.turns.push(...turns),
+        onVerdictChanges: (changes) => this.changes.push(...changes),
         later,
       },
-      watchEndpoints(this.#configuration, createTable(this.#configuration)),
+      indexEndpoints(this.#configuration, createTable(this.#configuration)),
     )
   }
 
@@ -192,7 +192,7 @@ export class TestServer {
    */
   async answer(perSecond: number, seconds: number): Promise<void> {
     for (let i = 0; i < seconds; i += 2) {
-      const { keeps, takes } = this.fleet.watched.table.shares
+      const { keeps, takes } = this.fleet.endpointIndex.table.shares
       const away = ((1 - keeps[0]! / WHOLE) * takes[1]!) / WHOLE
       this.#answers[0]! += perSecond * 2 * (1 - away)
       this.#answers[1]! += perSecond * 2 * away
@@ -202,7 +202,7 @@ export class TestServer {
 
   /** The share of clients that the first site keeps. */
   get kept(): number {
-    return this.fleet.watched.table.shares.keeps[0]! / WHOLE
+    return this.fleet.endpointIndex.table.shares.keeps[0]! / WHOLE
   }
 
   get #counted(): CountedAnswers {
@@ -225,7 +225,7 @@ export class TestServer {
 
   reload(settings: FixtureSettings): void {
     this.#configuration = configurationFor(settings)
-    this.fleet.adopt(watchEndpoints(this.#configuration, createTable(this.#configuration)))
+    this.fleet.adopt(indexEndpoints(this.#configuration, createTable(this.#configuration)))
   }
 
   /** Advances the time beat by beat. */
@@ -238,7 +238,7 @@ export class TestServer {
 
   /** The verdicts of all endpoints in a view, such as `up down`. */
   verdicts(view = 0): string {
-    const { cells, endpoints } = this.fleet.watched.table.health
+    const { cells, endpoints } = this.fleet.endpointIndex.table.health
     return Array.from({ length: endpoints }, (_, i) => {
       const cell = cells[view * endpoints + i]!
       return `${['unknown', 'up', 'down', 'flapping'][cell & 3]}${cell & 4 ? '/drained' : ''}`

@@ -15,15 +15,15 @@ import {
 } from '@windrose/health'
 import { renewRows, type Table } from '../table/table.ts'
 
-export type WatchedConfiguration = Pick<
+export type IndexedConfiguration = Pick<
   Configuration,
   'endpoints' | 'services' | 'sites' | 'probeTargets' | 'health' | 'revision' | 'bareRevision'
 > &
   Partial<Pick<Configuration, 'templates'>>
 
 /** The endpoints of one configuration, with the table that holds their verdicts. */
-export interface Watched {
-  readonly configuration: WatchedConfiguration
+export interface EndpointIndex {
+  readonly configuration: IndexedConfiguration
   readonly table: Table
   /** All targets: first those of `common`, then those that only endpoints of sources have, in no order. */
   readonly list: TargetIds
@@ -34,14 +34,14 @@ export interface Watched {
   /** The targets that push their state, with their positions. */
   readonly pushing: readonly { readonly position: number; readonly id: string; readonly ttlMs: number }[]
   /** The endpoints by row of the table. */
-  readonly endpoints: readonly WatchedEndpoint[]
+  readonly endpoints: readonly IndexedEndpoint[]
   /** The endpoints whose verdict depends on a target, by the target's position. */
-  readonly endpointsOf: readonly (readonly WatchedEndpoint[])[]
+  readonly endpointsOf: readonly (readonly IndexedEndpoint[])[]
   /** The same with those that only observe it. */
-  readonly usersOf: readonly (readonly WatchedEndpoint[])[]
+  readonly usersOf: readonly (readonly IndexedEndpoint[])[]
 }
 
-export interface WatchedEndpoint {
+export interface IndexedEndpoint {
   readonly index: number
   /** `service/site/target` */
   readonly id: string
@@ -57,19 +57,19 @@ export interface WatchedEndpoint {
  * weights differ.
  */
 export function watchChanged(
-  before: Watched,
-  configuration: WatchedConfiguration,
+  before: EndpointIndex,
+  configuration: IndexedConfiguration,
   changed: readonly number[],
-): Watched {
+): EndpointIndex {
   const table = tableFor(before, configuration, changed)
-  if (configuration.probeTargets !== before.configuration.probeTargets) return watchEndpoints(configuration, table)
+  if (configuration.probeTargets !== before.configuration.probeTargets) return indexEndpoints(configuration, table)
   const { list, targets } = renewTargets(before, configuration, changed)
   const rows = new Set(changed)
   const moved = changedPositions(before.list.ids, list.ids)
   for (const position of moved) for (const { index } of before.usersOf[position] ?? []) rows.add(index)
   const endpoints = before.endpoints.slice(0, configuration.endpoints.length)
   /** By position of a target that gains or loses endpoints: the ones that it gains. */
-  const joined = new Map<number, WatchedEndpoint[]>()
+  const joined = new Map<number, IndexedEndpoint[]>()
   for (const row of rows) {
     for (const position of before.endpoints[row]?.positions.values() ?? [])
       joined.set(position, joined.get(position) ?? [])
@@ -95,10 +95,10 @@ export function watchChanged(
 
 /** Adds the targets that the `changed` rows bring along, and removes those that only their former endpoints had. */
 function renewTargets(
-  before: Watched,
-  { endpoints }: WatchedConfiguration,
+  before: EndpointIndex,
+  { endpoints }: IndexedConfiguration,
   changed: readonly number[],
-): Pick<Watched, 'list' | 'targets'> {
+): Pick<EndpointIndex, 'list' | 'targets'> {
   const rows = new Set(changed)
   const brought = new Map(changed.flatMap((row) => endpoints[row]?.probes ?? []).map((one) => [one.id, one]))
   const left = new Map(changed.flatMap((row) => [...(before.endpoints[row]?.positions ?? [])]))
@@ -121,8 +121,8 @@ function renewTargets(
 
 /** The targets that have come and gone. */
 export function targetsBetween(
-  before: Watched,
-  { list, targets }: Watched,
+  before: EndpointIndex,
+  { list, targets }: EndpointIndex,
 ): { readonly added: readonly ProbeTarget[]; readonly gone: readonly string[] } {
   const positions = changedPositions(before.list.ids, list.ids)
   const known = new Set(positions.map((position) => before.list.ids[position]))
@@ -131,8 +131,8 @@ export function targetsBetween(
 }
 
 function tableFor(
-  { table, endpoints }: Watched,
-  configuration: WatchedConfiguration,
+  { table, endpoints }: EndpointIndex,
+  configuration: IndexedConfiguration,
   changed: readonly number[],
 ): Table {
   const others = changed.filter((row) => configuration.endpoints[row]?.endpoint.id !== endpoints[row]?.id)
@@ -141,7 +141,7 @@ function tableFor(
   return renewRows(table, configuration, present)
 }
 
-export function watchEndpoints(configuration: WatchedConfiguration, table: Table): Watched {
+export function indexEndpoints(configuration: IndexedConfiguration, table: Table): EndpointIndex {
   const byId = new Map(configuration.probeTargets.map((target) => [target.id, target]))
   const common = listTargets(byId.keys())
   for (const { probes = [] } of configuration.endpoints) {
@@ -150,28 +150,28 @@ export function watchEndpoints(configuration: WatchedConfiguration, table: Table
   const list = { ids: [...common.ids, ...[...byId.keys()].slice(common.ids.length)] }
   const endpoints = configuration.endpoints.map((one) => watchOne(one, list))
   const targets = list.ids.map((id) => byId.get(id)!)
-  const usersOf: WatchedEndpoint[][] = targets.map(() => [])
+  const usersOf: IndexedEndpoint[][] = targets.map(() => [])
   for (const endpoint of endpoints)
     for (const position of endpoint.positions.values()) usersOf[position]!.push(endpoint)
   const endpointsOf = usersOf.map((users, position) => countingOn(position, users))
   return { configuration, table, list, common, targets, pushing: findPushing(targets), endpoints, usersOf, endpointsOf }
 }
 
-function findPushing(targets: readonly ProbeTarget[]): Watched['pushing'] {
+function findPushing(targets: readonly ProbeTarget[]): EndpointIndex['pushing'] {
   return targets.flatMap(({ id, check }, position) =>
     check.type === 'push' ? [{ position, id, ttlMs: check.ttlMs }] : [],
   )
 }
 
-function countingOn(position: number, users: readonly WatchedEndpoint[]): readonly WatchedEndpoint[] {
-  const counts = ({ counting }: WatchedEndpoint): boolean => counting.includes(position)
+function countingOn(position: number, users: readonly IndexedEndpoint[]): readonly IndexedEndpoint[] {
+  const counts = ({ counting }: IndexedEndpoint): boolean => counting.includes(position)
   return users.every(counts) ? users : users.filter(counts)
 }
 
 function watchOne(
-  { endpoint: { index, id }, rule }: WatchedConfiguration['endpoints'][number],
+  { endpoint: { index, id }, rule }: IndexedConfiguration['endpoints'][number],
   list: TargetIds,
-): WatchedEndpoint {
+): IndexedEndpoint {
   const leaves = leavesOf(rule)
   const positions = new Map(leaves.map(({ target }) => [target, positionsIn(list).get(target)!]))
   const counting = [...new Set(leaves.filter(({ observe }) => !observe).map(({ target }) => positions.get(target)!))]
@@ -179,6 +179,6 @@ function watchOne(
 }
 
 /** The state of an endpoint by one row of results. */
-export function stateOn({ rule, positions }: WatchedEndpoint, states: Uint8Array): TargetState {
+export function stateOn({ rule, positions }: IndexedEndpoint, states: Uint8Array): TargetState {
   return evaluateRule(rule, ({ target }) => states[positions.get(target)!] as TargetState)
 }

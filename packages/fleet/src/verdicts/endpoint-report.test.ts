@@ -1,7 +1,7 @@
 import { TestServer } from '../testing/fleet.ts'
 import { createReporter } from './endpoint-report.ts'
 
-const reasonOf = ({ fleet }: TestServer) => createReporter(fleet)(fleet.watched.endpoints[0]!).reason
+const reasonOf = ({ fleet }: TestServer) => createReporter(fleet)(fleet.endpointIndex.endpoints[0]!).reason
 
 test.each([false, true])('a verdict without data says for how long, and counts on (cut off: %s)', async (isCut) => {
   const server = new TestServer('ns1', [])

@@ -12,7 +12,7 @@ import { cellVerdict, DRAINED, Verdict } from '@windrose/steering'
 import type { Fleet } from '../fleet.ts'
 import { printSpan } from '../print-span.ts'
 import { verdictOfState } from './endpoint-cell.ts'
-import { stateOn, type WatchedEndpoint } from './endpoint-index.ts'
+import { type IndexedEndpoint, stateOn } from './endpoint-index.ts'
 
 /** The state of an endpoint, for people. */
 export interface EndpointReport {
@@ -49,9 +49,9 @@ export interface ReportedState extends Disagreement {
 }
 
 /** Creates a function that reports on endpoints. The data of peers is read once for all endpoints. */
-export function createReporter(fleet: Fleet): (endpoint: WatchedEndpoint) => EndpointReport {
-  const { watched, overrides, verdicts, votes, pushes, clock } = fleet
-  const { health } = watched.table
+export function createReporter(fleet: Fleet): (endpoint: IndexedEndpoint) => EndpointReport {
+  const { endpointIndex, overrides, verdicts, votes, pushes, clock } = fleet
+  const { health } = endpointIndex.table
   const now = clock.now()
   const overrideOf = rankOverrides(overrides.inForce, clock.timeMs())
   const voters = fleet.voters().map((voter) => {
@@ -63,10 +63,10 @@ export function createReporter(fleet: Fleet): (endpoint: WatchedEndpoint) => End
     }
     return { ...voter, detailOf }
   })
-  const states = pushes.overlay(watched, votes.global, now, verdicts)
+  const states = pushes.overlay(endpointIndex, votes.global, now, verdicts)
 
   const explain = (
-    endpoint: WatchedEndpoint,
+    endpoint: IndexedEndpoint,
     detailOf: (position: number) => string | undefined,
     row: Uint8Array,
   ): string => {
@@ -81,27 +81,27 @@ export function createReporter(fleet: Fleet): (endpoint: WatchedEndpoint) => End
     return leaves.length === 1 ? reason : `${leaf.check}: ${reason}`
   }
 
-  const findDisagreeing = (endpoint: WatchedEndpoint): readonly Disagreement[] => {
+  const findDisagreeing = (endpoint: IndexedEndpoint): readonly Disagreement[] => {
     const { counting } = endpoint
     // There may be half a million results. Most agree with the common one and need no closer look.
-    const doubters = voters.filter(({ states: said }) =>
-      counting.some((i) => (said[i]! ^ states[i]!) & 1 && said[i] !== TargetState.none),
+    const doubters = voters.filter(({ states: published }) =>
+      counting.some((i) => (published[i]! ^ states[i]!) & 1 && published[i] !== TargetState.none),
     )
     const together = stateOn(endpoint, states)
-    return doubters.flatMap(({ vantage, name, states: said, detailOf }) => {
-      const state = stateOn(endpoint, said)
+    return doubters.flatMap(({ vantage, name, states: published, detailOf }) => {
+      const state = stateOn(endpoint, published)
       if (state === TargetState.none || verdictOfState(state) === verdictOfState(together)) return []
-      const reason = explain(endpoint, (position) => detailOf(position)?.reason, said)
+      const reason = explain(endpoint, (position) => detailOf(position)?.reason, published)
       return [{ vantage, name, verdict: verdictOfState(state), reason }]
     })
   }
 
-  const seeAll = (endpoint: WatchedEndpoint): readonly ReportedState[] =>
-    voters.map(({ vantage, name, states: said, detailOf }) => ({
+  const seeAll = (endpoint: IndexedEndpoint): readonly ReportedState[] =>
+    voters.map(({ vantage, name, states: published, detailOf }) => ({
       vantage,
       name,
-      verdict: verdictOfState(stateOn(endpoint, said)),
-      reason: explain(endpoint, (position) => detailOf(position)?.reason, said),
+      verdict: verdictOfState(stateOn(endpoint, published)),
+      reason: explain(endpoint, (position) => detailOf(position)?.reason, published),
       latencyMs: latencyOf(endpoint, detailOf),
     }))
 
@@ -112,14 +112,16 @@ export function createReporter(fleet: Fleet): (endpoint: WatchedEndpoint) => End
     const isForced = override !== undefined && override.action !== 'drain'
     /** The detail of a target, from a peer that agrees with the common verdict, or from the target itself if it pushes. */
     const detailAt = (position: number): TargetDetail | undefined => {
-      const { id, check } = watched.targets[position]!
+      const { id, check } = endpointIndex.targets[position]!
       const isUp = isUpState(states[position]!)
       if (check.type === 'push') {
         const push = pushes.of(id)
         return { isUp, reason: explainPush(push, check.ttlMs, now), degraded: push?.status === 'warning' }
       }
       const verdict = verdictOfState(states[position] as TargetState)
-      const agreeing = voters.filter(({ states: said }) => verdictOfState(said[position] as TargetState) === verdict)
+      const agreeing = voters.filter(
+        ({ states: published }) => verdictOfState(published[position] as TargetState) === verdict,
+      )
       for (const { detailOf } of agreeing) {
         const detail = detailOf(position)
         if (detail !== undefined) return detail
@@ -127,14 +129,14 @@ export function createReporter(fleet: Fleet): (endpoint: WatchedEndpoint) => End
       const [first] = states[position] === TargetState.none ? [] : agreeing
       return first && { isUp, reason: `seen by ${first.vantage}/${first.name}` }
     }
-    const said = verdictOfState(stateOn(endpoint, states))
+    const published = verdictOfState(stateOn(endpoint, states))
     const reason = explain(endpoint, (position) => detailAt(position)?.reason, states)
     const observed = leavesOf(endpoint.rule).flatMap(({ check, target, observe }) => {
       const position = endpoint.positions.get(target)!
       if (!observe || verdictOfState(states[position] as TargetState) !== Verdict.down) return []
       return `; observed check ${check} fails: ${detailAt(position)?.reason ?? NO_RESULT}`
     })
-    const isKept = said !== verdictOfState(memory.verdict) && endpoint.counting.length > 0
+    const isKept = published !== verdictOfState(memory.verdict) && endpoint.counting.length > 0
     return {
       id: endpoint.id,
       verdict: cellVerdict(cell),
@@ -171,7 +173,7 @@ function explainKept(reason: string, noDataSince: number | undefined, now: numbe
 
 /** The latency of the first target that has one. */
 function latencyOf(
-  { counting }: WatchedEndpoint,
+  { counting }: IndexedEndpoint,
   detailOf: (position: number) => TargetDetail | undefined,
 ): number | undefined {
   return counting.map((position) => detailOf(position)?.latencyMs).find((ms) => ms !== undefined)

@@ -2,7 +2,7 @@ import { BEAT_MS, drainAfterFall, type Override, printOverrideTarget, SILENCE_MS
 import { DISPUTED, DRAINED, failedPools, VERDICT_MASK, Verdict } from '@windrose/steering'
 import type { Log } from '@windrose/system'
 import type { FleetSet } from '../instructions/fleet-set.ts'
-import type { Watched } from './endpoint-index.ts'
+import type { EndpointIndex } from './endpoint-index.ts'
 import { isVoting } from './is-voting.ts'
 import type { Peer } from './peers.ts'
 
@@ -15,14 +15,14 @@ export interface FailedPool {
 
 /** What this server knows of the others at one step. */
 export interface FailbackSituation {
-  readonly watched: Watched
+  readonly endpointIndex: EndpointIndex
   readonly vantage: string
   readonly peers: readonly Peer[]
   /** For how many milliseconds a peer has voted without a break. */
   readonly votingMs: (key: string) => number
   readonly isCut: boolean
   /** Whether verdicts or overrides have changed. */
-  readonly isNews: boolean
+  readonly hasChanged: boolean
   /** Milliseconds of LivedClock. */
   readonly now: number
   /** Epoch milliseconds. */
@@ -63,12 +63,12 @@ export class ManualFailback {
 
   /** Returns whether overrides have changed. */
   step(situation: FailbackSituation): boolean {
-    const { now, timeMs, isCut, isNews } = situation
+    const { now, timeMs, isCut, hasChanged } = situation
     if (isCut || Math.abs(timeMs - this.#lastStep.timeMs) > SILENCE_MS) this.#steadySince = now
     this.#lastStep = { now, timeMs }
     const overrides = this.#overrides
     const before = overrides.tentative()
-    const fresh = isNews ? this.#drainFallen(situation) : []
+    const fresh = hasChanged ? this.#drainFallen(situation) : []
     const shared = fresh.flatMap(({ drain, isDisputed }) => (!isDisputed && hearsMost(situation) ? [drain] : []))
     const doubtful = fresh.flatMap(({ drain }) => (shared.includes(drain) ? [] : [drain]))
     const candidates = [...this.#adopted(situation), ...doubtful, ...before.values()]
@@ -92,8 +92,12 @@ export class ManualFailback {
     return true
   }
 
-  #drainFallen({ watched, isCut, timeMs }: FailbackSituation): readonly { drain: Override; isDisputed: boolean }[] {
-    const failed = findFailedPools(watched)
+  #drainFallen({
+    endpointIndex,
+    isCut,
+    timeMs,
+  }: FailbackSituation): readonly { drain: Override; isDisputed: boolean }[] {
+    const failed = findFailedPools(endpointIndex)
     const fallen = [...failed].filter(([name]) => this.#failed?.has(name) === false)
     this.#failed = new Set(failed.keys())
     if (isCut) return []
@@ -132,7 +136,7 @@ function hearsMost({ vantage, peers }: FailbackSituation): boolean {
  * Finds the pools with `failback: manual` that have failed, by `service/site`. Drains are ignored: a pool that is still down when
  * its drain is cleared has not failed again.
  */
-function findFailedPools({ configuration, table }: Watched): ReadonlyMap<string, FailedPool> {
+function findFailedPools({ configuration, table }: EndpointIndex): ReadonlyMap<string, FailedPool> {
   const services = new Set(configuration.endpoints.filter((one) => one.manualFailback).map(({ service }) => service))
   if (services.size === 0) return new Map()
   const health = { ...table.health, cells: table.health.cells.map((cell) => cell & ~DRAINED) }

@@ -37,7 +37,7 @@ export interface Peer {
 }
 
 /** The results in a beat. */
-interface Said {
+interface Declared {
   /** By position in this server's common list. */
   readonly states: Uint8Array
   /** By id, if they were sent for other lists. */
@@ -49,7 +49,7 @@ interface Votes {
   readonly start: number
   readonly keyed: VotesReader
   readonly row: StateRow
-  said: Said
+  declared: Declared
   isBehind: boolean
 }
 
@@ -59,7 +59,7 @@ interface Votes {
  * endpoints of sources have come by id.
  */
 export class Peers {
-  readonly #heard: () => ReadonlyMap<string, PeerEntry>
+  readonly #received: () => ReadonlyMap<string, PeerEntry>
   /** This server's target lists, the present one first. For a moment after a change, peers still use an old one. */
   #lists: readonly [TargetList, ...TargetList[]] = [listTargets([])]
   /** The present list with the targets of sources. */
@@ -68,11 +68,11 @@ export class Peers {
   /** Target lists of other servers, by the object that they were read from. */
   #published: ReadonlyMap<unknown, TargetList> = new Map()
   /** What was last read, by writer: most writers send the same at every beat. */
-  readonly #read = new Map<string, { readonly from: unknown; readonly body: ServerBody; readonly said: Said }>()
+  readonly #read = new Map<string, { readonly from: unknown; readonly body: ServerBody; readonly declared: Declared }>()
   readonly #details = new Map<string, { readonly from: unknown; readonly lookup: DetailLookup }>()
 
-  constructor(heard: () => ReadonlyMap<string, PeerEntry>) {
-    this.#heard = heard
+  constructor(received: () => ReadonlyMap<string, PeerEntry>) {
+    this.#received = received
   }
 
   /** Sets this server's targets. `all` begins with those of `list`. */
@@ -85,15 +85,15 @@ export class Peers {
 
   /** All known processes, except those that were stopped. */
   all(now: number): readonly Peer[] {
-    const heard = this.#heard()
-    this.#learnLists(heard)
-    for (const key of this.#votes.keys()) if (!heard.has(key)) this.#votes.delete(key)
-    return [...heard.values()].flatMap((one) => {
+    const received = this.#received()
+    this.#learnLists(received)
+    for (const key of this.#votes.keys()) if (!received.has(key)) this.#votes.delete(key)
+    return [...received.values()].flatMap((one) => {
       const key = writerKey(one)
-      const ageMs = now - one.heardAt
-      const { body, said } = this.#readBody(key, one.body)
+      const ageMs = now - one.receivedAt
+      const { body, declared } = this.#readBody(key, one.body)
       if (body.left) return []
-      const { row, isBehind } = this.#readVotes(one, said, ageMs < SILENCE_MS && !body.cut, now)
+      const { row, isBehind } = this.#readVotes(one, declared, ageMs < SILENCE_MS && !body.cut, now)
       return {
         key,
         kind: one.kind,
@@ -116,20 +116,20 @@ export class Peers {
     return (position) => (position < length ? common(position) : undefined) ?? keyed?.detail(ids[position]!)
   }
 
-  #readVotes(writer: PeerEntry, said: Said, isVoting: boolean, now: number): Votes {
+  #readVotes(writer: PeerEntry, declared: Declared, isVoting: boolean, now: number): Votes {
     const known = this.#votes.get(writer.key)
-    const votes = known?.start === writer.start ? known : openVotes(writer.start, said)
+    const votes = known?.start === writer.start ? known : openVotes(writer.start, declared)
     this.#votes.set(writer.key, votes)
     for (const id of votes.keyed.read(writer, isVoting, now)) votes.row.touch(id)
     const isBehind = isVoting && !votes.keyed.isCurrent
-    if (said !== votes.said || isBehind !== votes.isBehind) votes.row.touchAll()
-    votes.said = said
+    if (declared !== votes.declared || isBehind !== votes.isBehind) votes.row.touchAll()
+    votes.declared = declared
     votes.isBehind = isBehind
     return votes
   }
 
   #commonDetails(key: string): DetailLookup {
-    const body = this.#heard().get(key)?.parts.get('detail')?.body
+    const body = this.#received().get(key)?.parts.get('detail')?.body
     const known = this.#details.get(key)
     if (known !== undefined && known.from === body) return known.lookup
     const lookup = this.#readDetails(body)
@@ -148,17 +148,17 @@ export class Peers {
     return (position) => (placed[position] === undefined ? undefined : lookup(placed[position]))
   }
 
-  #readBody(key: string, from: unknown): { readonly body: ServerBody; readonly said: Said } {
+  #readBody(key: string, from: unknown): { readonly body: ServerBody; readonly declared: Declared } {
     const known = this.#read.get(key)
     if (known !== undefined && known.from === from) return known
     const body = readServerBody(from)
     const isSame = known !== undefined && JSON.stringify(known.body.words) === JSON.stringify(body.words)
-    const read = { from, body, said: isSame ? known.said : this.#unpack(body) }
+    const read = { from, body, declared: isSame ? known.declared : this.#unpack(body) }
     this.#read.set(key, read)
     return read
   }
 
-  #unpack({ words }: ServerBody): Said {
+  #unpack({ words }: ServerBody): Declared {
     const [{ hash: own, ids }] = this.#lists
     if (words[own] !== undefined) return { states: unpackStates(words[own], ids.length) ?? new Uint8Array(ids.length) }
     const byId = new Map<string, number>()
@@ -184,9 +184,9 @@ export class Peers {
   }
 
   /** Reads the target lists of other servers, which may run another configuration. */
-  #learnLists(heard: ReadonlyMap<string, PeerEntry>): void {
+  #learnLists(received: ReadonlyMap<string, PeerEntry>): void {
     const published = new Map<unknown, TargetList>()
-    for (const { kind, parts } of heard.values()) {
+    for (const { kind, parts } of received.values()) {
       const body = parts.get('checks')?.body
       if (kind === 'server' && body !== undefined)
         published.set(body, this.#published.get(body) ?? readPublished(body).list)
@@ -194,7 +194,7 @@ export class Peers {
     const isNew = [...published.keys()].some((body) => !this.#published.has(body))
     this.#published = published
     // Forget the data of processes that are gone.
-    if (isNew || this.#read.size > heard.size) this.#readAgain()
+    if (isNew || this.#read.size > received.size) this.#readAgain()
   }
 
   #readAgain(): void {
@@ -204,13 +204,13 @@ export class Peers {
 }
 
 /** While a new configuration is rolled out, a target may be in the common list of one process and not in that of another. */
-function openVotes(start: number, said: Said): Votes {
+function openVotes(start: number, declared: Declared): Votes {
   const keyed = new VotesReader()
   const row = new StateRow((id, position) => {
-    const state = votes.said.states[position] ?? votes.said.byId?.get(id) ?? TargetState.none
+    const state = votes.declared.states[position] ?? votes.declared.byId?.get(id) ?? TargetState.none
     return state !== TargetState.none || votes.isBehind ? (state as TargetState) : keyed.state(id)
   })
-  const votes: Votes = { start, keyed, row, said, isBehind: false }
+  const votes: Votes = { start, keyed, row, declared, isBehind: false }
   return votes
 }
 

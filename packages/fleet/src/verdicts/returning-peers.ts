@@ -1,5 +1,5 @@
 import { isUpState, SILENCE_MS, TargetState, type Vote } from '@windrose/health'
-import type { Watched } from './endpoint-index.ts'
+import type { EndpointIndex } from './endpoint-index.ts'
 import { isVoting } from './is-voting.ts'
 import type { Peer } from './peers.ts'
 
@@ -20,7 +20,7 @@ export class ReturningPeers {
   #presences: ReadonlyMap<string, Presence> = new Map()
 
   /** Call it at every step. `now` is in milliseconds of LivedClock. */
-  see(peers: readonly Peer[], { targets }: Watched, now: number): void {
+  see(peers: readonly Peer[], { targets }: EndpointIndex, now: number): void {
     const presenceOf = (peer: Peer): Presence => {
       const known = this.#presences.get(peer.key)
       if (!isVoting(peer)) return { since: undefined, outdated: new Map() }
@@ -44,7 +44,7 @@ export class ReturningPeers {
   /** The same voters, without the votes that do not count yet. */
   withhold<T extends Vote & { readonly key: string | undefined }>(
     voters: readonly T[],
-    { list }: Watched,
+    { list }: EndpointIndex,
     now: number,
   ): readonly T[] {
     return voters.map((voter) => {

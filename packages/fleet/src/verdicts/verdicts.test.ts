@@ -13,7 +13,7 @@ const force = (action: Override['action'], site: string, expiresAt?: number): Ov
   ...(expiresAt === undefined ? {} : { expiresAt }),
 })
 
-const epochOf = ({ fleet }: TestServer): number => fleet.watched.table.epochs[0]!
+const epochOf = ({ fleet }: TestServer): number => fleet.endpointIndex.table.epochs[0]!
 
 test('the epoch of a service moves when a verdict changes, and not when the same results arrive again', async () => {
   const server = new TestServer('ns1', [])
@@ -47,7 +47,7 @@ test('the loss of two sites moves the epoch once, although it also changes share
   const server = new TestServer('ns1', [], { sites: ['fra', 'iad', 'ams', 'sin'], capacity: 50, manualFailback: true })
   server.see('up', 'up', 'up', 'up')
   await server.answer(100, 120)
-  const { keeps, takes } = server.fleet.watched.table.shares
+  const { keeps, takes } = server.fleet.endpointIndex.table.shares
   const shares = (): string => `${keeps} ${takes}`
   const [before, full] = [epochOf(server), shares()]
   server.see('down', 'down', 'up', 'up')
@@ -93,7 +93,7 @@ test('an override forces a state whatever the checks say, and expires without an
   server.fleet.override(force('down', 'fra', EPOCH + 20_000))
   server.fleet.override(force('up', 'iad'))
   expect(server.verdicts()).toBe('down up')
-  const { cells, changesAt } = server.fleet.watched.table.health
+  const { cells, changesAt } = server.fleet.endpointIndex.table.health
   expect([...cells].map((cell) => cell & FORCED)).toEqual([FORCED, FORCED])
   expect([...changesAt]).toEqual([EPOCH + 20_000, Number.POSITIVE_INFINITY])
   const before = epochOf(server)
@@ -107,7 +107,7 @@ test('the TTL counts down to the end of a drain, even below its configured minim
   const server = new TestServer('ns1', [])
   server.see('up', 'up')
   await server.pass(10)
-  const { configuration, table } = server.fleet.watched
+  const { configuration, table } = server.fleet.endpointIndex
   const ttl = (): number => decide(configuration.services[0]!, 'ipv4', UNPLACED, table.health).ttl
   expect(ttl()).toBeGreaterThanOrEqual(15)
   const end = EPOCH + 40_000
@@ -128,7 +128,7 @@ test('the TTL ends before a planned drain begins', async () => {
   const server = new TestServer('ns1', [])
   server.see('up', 'up')
   await server.pass(10)
-  const { configuration, table } = server.fleet.watched
+  const { configuration, table } = server.fleet.endpointIndex
   const ttl = (): number => decide(configuration.services[0]!, 'ipv4', UNPLACED, table.health).ttl
   const before = ttl()
   const drain = { ...force('drain', 'fra'), startsAt: EPOCH + 20_000 }

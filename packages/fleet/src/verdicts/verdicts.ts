@@ -20,12 +20,12 @@ import { maxOf, minOf } from '@windrose/system'
 import { FirstFailures } from '../incidents/first-failures.ts'
 import type { Situation } from '../problems/situation.ts'
 import { watchPlannedChanges, writeEndpoint } from '../table/write-table.ts'
-import { stateOn, type Watched, type WatchedEndpoint } from './endpoint-index.ts'
+import { type EndpointIndex, type IndexedEndpoint, stateOn } from './endpoint-index.ts'
 import { findFormerIds } from './former-ids.ts'
 
 /** A change of an endpoint's global verdict. */
-export interface Turn {
-  readonly endpoint: WatchedEndpoint
+export interface VerdictChange {
+  readonly endpoint: IndexedEndpoint
   readonly from: Verdict
   readonly to: Verdict
 }
@@ -42,7 +42,7 @@ export class Verdicts {
   readonly #memories = new Map<string, Map<string, EndpointMemory>>()
   #before: Situation | undefined
   /** Endpoints whose verdict can change with time alone. */
-  #timed: ReadonlySet<WatchedEndpoint> = new Set()
+  #timed: ReadonlySet<IndexedEndpoint> = new Set()
   /** The ids of endpoints on which nobody has voted for too long, by index. */
   readonly #stale = new Map<number, string>()
   /** By id: since when nobody votes on an endpoint that has a verdict. Unlike `#stale`, this also counts while cut off. */
@@ -61,33 +61,37 @@ export class Verdicts {
    * Updates the endpoints that may have changed since the last step. After `reset` it fills the whole table and returns no turns.
    * Adds the services whose answers may have changed to `moved`.
    */
-  step(watched: Watched, situation: Situation, moved: Set<number>): readonly Turn[] {
-    this.failures.see(watched.list, situation.states[0]!, situation)
-    const { cells } = watched.table.health
+  step(endpointIndex: EndpointIndex, situation: Situation, moved: Set<number>): readonly VerdictChange[] {
+    this.failures.see(endpointIndex.list, situation.states[0]!, situation)
+    const { cells } = endpointIndex.table.health
     const isFirst = this.#before === undefined
-    const turns: Turn[] = []
-    const timed = new Set<WatchedEndpoint>()
+    const changes: VerdictChange[] = []
+    const timed = new Set<IndexedEndpoint>()
     const overrideOf = rankOverrides(situation.overrides, situation.timeMs)
     const plannedOf = matchOverrides(situation.planned)
-    for (const endpoint of this.#due(watched, situation)) {
+    for (const endpoint of this.#due(endpointIndex, situation)) {
       const from = (cells[endpoint.index]! & VERDICT_BITS) as Verdict
-      const memories = this.#learn(endpoint, watched, situation)
+      const memories = this.#learn(endpoint, endpointIndex, situation)
       const overrides = { override: overrideOf(endpoint.id), planned: plannedOf(endpoint.id) }
-      const written = writeEndpoint(watched, endpoint, situation, { memories, failures: this.failures, ...overrides })
+      const written = writeEndpoint(endpointIndex, endpoint, situation, {
+        memories,
+        failures: this.failures,
+        ...overrides,
+      })
       this.#noteVotes(endpoint, memories[0]!, situation)
       if (written.isNew)
-        for (const service of watched.configuration.endpoints[endpoint.index]!.servedBy) moved.add(service)
+        for (const service of endpointIndex.configuration.endpoints[endpoint.index]!.servedBy) moved.add(service)
       if (written.changesWithTime) timed.add(endpoint)
       const to = (cells[endpoint.index]! & VERDICT_BITS) as Verdict
-      if (from !== to) turns.push({ endpoint, from, to })
+      if (from !== to) changes.push({ endpoint, from, to })
     }
-    watchPlannedChanges(watched, situation.timeMs, moved)
+    watchPlannedChanges(endpointIndex, situation.timeMs, moved)
     this.#before = situation
     this.#timed = timed
-    return isFirst ? [] : turns
+    return isFirst ? [] : changes
   }
 
-  #noteVotes(endpoint: WatchedEndpoint, memory: EndpointMemory, { states, now }: Situation): void {
+  #noteVotes(endpoint: IndexedEndpoint, memory: EndpointMemory, { states, now }: Situation): void {
     const { index, id } = endpoint
     const hasVote = stateOn(endpoint, states[0]!) !== TargetState.none
     if (!hasVote && isStale(memory, now)) this.#stale.set(index, id)
@@ -106,21 +110,26 @@ export class Verdicts {
    * remembered, but only a limited number of them: in some networks addresses change every minute. If an address only has another
    * service or site than `before`, because one of these was renamed, its verdicts stay.
    */
-  reset(watched: Watched, before: Watched): void {
-    const { endpoints } = watched
+  reset(endpointIndex: EndpointIndex, before: EndpointIndex): void {
+    const { endpoints } = endpointIndex
     this.#before = undefined
     this.#stale.clear()
     this.#followRenamed(endpoints, before.endpoints)
     this.#forgetGone(endpoints)
-    this.#forgetUnlisted(watched, before, [...before.endpoints.keys()], [...endpoints.keys()])
+    this.#forgetUnlisted(endpointIndex, before, [...before.endpoints.keys()], [...endpoints.keys()])
   }
 
   /**
    * An address that a source lists again is most often another machine, so it starts without a verdict. Endpoints are forgotten
    * when they come, too: the state file may have some that went while this server did not run.
    */
-  #forgetUnlisted(watched: Watched, before: Watched, rowsBefore: readonly number[], rows: readonly number[]): void {
-    const [were, are] = [endpointsAt(before, rowsBefore), endpointsAt(watched, rows)]
+  #forgetUnlisted(
+    endpointIndex: EndpointIndex,
+    before: EndpointIndex,
+    rowsBefore: readonly number[],
+    rows: readonly number[],
+  ): void {
+    const [were, are] = [endpointsAt(before, rowsBefore), endpointsAt(endpointIndex, rows)]
     for (const [these, others] of [[were, are] as const, [are, were] as const]) {
       for (const [id, source] of these) {
         if (source === undefined || others.has(id)) continue
@@ -129,7 +138,7 @@ export class Verdicts {
     }
   }
 
-  #forgetGone(endpoints: readonly WatchedEndpoint[]): void {
+  #forgetGone(endpoints: readonly IndexedEndpoint[]): void {
     for (const memories of [...this.#memories.values(), this.#noDataSince]) {
       if (memories.size <= 2 * endpoints.length + GONE_MAX) continue
       const ids = new Set(endpoints.map(({ id }) => id))
@@ -137,7 +146,7 @@ export class Verdicts {
     }
   }
 
-  #followRenamed(endpoints: readonly WatchedEndpoint[], before: readonly WatchedEndpoint[]): void {
+  #followRenamed(endpoints: readonly IndexedEndpoint[], before: readonly IndexedEndpoint[]): void {
     const former = findFormerIds(
       endpoints.map(({ id }) => id),
       before.map(({ id }) => id),
@@ -151,38 +160,38 @@ export class Verdicts {
   }
 
   /** Switches to other endpoints of the same configuration in the `rows`. When this returns, new rows are filled. */
-  follow(watched: Watched, before: Watched, rows: readonly number[], moved: Set<number>): void {
-    this.#forgetUnlisted(watched, before, rows, rows)
+  follow(endpointIndex: EndpointIndex, before: EndpointIndex, rows: readonly number[], moved: Set<number>): void {
+    this.#forgetUnlisted(endpointIndex, before, rows, rows)
     if (this.#before === undefined) return
     const changed = rows.flatMap((row) => {
-      const endpoint = watched.endpoints[row]
+      const endpoint = endpointIndex.endpoints[row]
       return endpoint === undefined || endpoint.id === before.endpoints[row]?.id ? [] : [endpoint]
     })
     const timed = [...this.#timed].flatMap(({ index, id }) => {
-      const endpoint = watched.endpoints[index]
+      const endpoint = endpointIndex.endpoints[index]
       return endpoint?.id === id ? [endpoint] : []
     })
     this.#timed = new Set([...timed, ...changed])
-    const states = this.#before.states.map((row) => placeStates(row, before.list, watched.list))
-    const seenUp = placeStates(this.#before.seenUp, before.list, watched.list)
+    const states = this.#before.states.map((row) => placeStates(row, before.list, endpointIndex.list))
+    const seenUp = placeStates(this.#before.seenUp, before.list, endpointIndex.list)
     this.#before = { ...this.#before, states, seenUp, hasFailed: () => false }
-    this.step(watched, this.#before, moved)
+    this.step(endpointIndex, this.#before, moved)
     // The rule of an alias changes with its addresses. The next step reports the turn, if there is one.
     const ruled = rows.flatMap((row) =>
-      watched.endpoints[row]?.rule === before.endpoints[row]?.rule ? [] : (watched.endpoints[row] ?? []),
+      endpointIndex.endpoints[row]?.rule === before.endpoints[row]?.rule ? [] : (endpointIndex.endpoints[row] ?? []),
     )
     this.#timed = new Set([...this.#timed, ...ruled])
-    this.#forgetGone(watched.endpoints)
+    this.#forgetGone(endpointIndex.endpoints)
   }
 
   /** Writes the verdicts of the checks on some endpoints into another table, without overrides. */
-  writeChecked(watched: Watched, indexes: Iterable<number>, health: HealthTable): void {
+  writeChecked(endpointIndex: EndpointIndex, indexes: Iterable<number>, health: HealthTable): void {
     if (this.#before === undefined) return
-    const other = { ...watched, table: { ...watched.table, health } }
+    const other = { ...endpointIndex, table: { ...endpointIndex.table, health } }
     const plannedOf = matchOverrides(this.#before.planned)
     for (const index of indexes) {
-      const endpoint = watched.endpoints[index]!
-      const facts = { memories: this.#recall(endpoint.id, watched), failures: this.failures, override: undefined }
+      const endpoint = endpointIndex.endpoints[index]!
+      const facts = { memories: this.#recall(endpoint.id, endpointIndex), failures: this.failures, override: undefined }
       writeEndpoint(other, endpoint, this.#before, { ...facts, planned: plannedOf(endpoint.id) })
     }
   }
@@ -193,7 +202,7 @@ export class Verdicts {
   }
 
   /** The endpoints on which nobody has voted for too long. */
-  stale({ endpoints }: Watched): readonly WatchedEndpoint[] {
+  stale({ endpoints }: EndpointIndex): readonly IndexedEndpoint[] {
     return [...this.#stale].flatMap(([index, id]) => (endpoints[index]?.id === id ? [endpoints[index]] : []))
   }
 
@@ -217,7 +226,7 @@ export class Verdicts {
     return Object.fromEntries(views)
   }
 
-  #due({ endpoints, endpointsOf }: Watched, situation: Situation): Iterable<WatchedEndpoint> {
+  #due({ endpoints, endpointsOf }: EndpointIndex, situation: Situation): Iterable<IndexedEndpoint> {
     const before = this.#before
     const isOther =
       before === undefined ||
@@ -237,30 +246,30 @@ export class Verdicts {
     return due
   }
 
-  #recall(id: string, { table }: Watched): readonly EndpointMemory[] {
+  #recall(id: string, { table }: EndpointIndex): readonly EndpointMemory[] {
     return [GLOBAL, ...table.health.vantages].map((view) => this.#memories.get(view)?.get(id) ?? NO_MEMORY)
   }
 
   #learn(
-    endpoint: WatchedEndpoint,
-    watched: Watched,
+    endpoint: IndexedEndpoint,
+    endpointIndex: EndpointIndex,
     { states, seenUp, isCut, isBlind, isStarting, now }: Situation,
   ): readonly EndpointMemory[] {
-    const memories = this.#recall(endpoint.id, watched)
+    const memories = this.#recall(endpoint.id, endpointIndex)
     // A server that is cut off and sees nothing learns nothing, not even that votes are missing.
     if (isCut && isBlind) return memories
     return memories.map((memory, view) => {
       const state = stateOn(endpoint, states[view]!)
       if (isCut && state !== TargetState.none) return memory
       // Those who were not heard yet may outvote what the first ones say.
-      const isTurn =
+      const isChange =
         state !== TargetState.none &&
         memory.verdict !== TargetState.none &&
         isUpState(state) !== isUpState(memory.verdict)
-      if (isStarting && isTurn && isUpState(stateOn(endpoint, seenUp))) return memory
-      const learnt = remember(memory, state, now, () => this.#staleAt(endpoint, watched, now))
+      if (isStarting && isChange && isUpState(stateOn(endpoint, seenUp))) return memory
+      const learnt = remember(memory, state, now, () => this.#staleAt(endpoint, endpointIndex, now))
       if (learnt === memory) return memory
-      const name = view === 0 ? GLOBAL : watched.table.health.vantages[view - 1]!
+      const name = view === 0 ? GLOBAL : endpointIndex.table.health.vantages[view - 1]!
       const known = this.#memories.get(name) ?? new Map<string, EndpointMemory>()
       this.#memories.set(name, known.set(endpoint.id, learnt))
       return learnt
@@ -271,7 +280,7 @@ export class Verdicts {
    * When the verdict of an endpoint without a vote becomes stale. After a start, a reload or a cut, a vote takes a whole check. A
    * vote that has just ended took long to do so: a peer must be silent, or fail to run the check `fall` times.
    */
-  #staleAt(endpoint: WatchedEndpoint, { targets }: Watched, now: number): number {
+  #staleAt(endpoint: IndexedEndpoint, { targets }: EndpointIndex, now: number): number {
     const checks = endpoint.counting.map((i) => targets[i]!.check).filter(({ type }) => type !== 'push')
     // A push that does not come takes its endpoint down.
     if (checks.length === 0) return Number.POSITIVE_INFINITY
@@ -302,7 +311,10 @@ function placeStates(states: Uint8Array, { ids }: TargetIds, to: TargetIds): Uin
 }
 
 /** The endpoints in some rows: their sources by their ids. */
-function endpointsAt({ configuration }: Watched, rows: readonly number[]): ReadonlyMap<string, string | undefined> {
+function endpointsAt(
+  { configuration }: EndpointIndex,
+  rows: readonly number[],
+): ReadonlyMap<string, string | undefined> {
   const endpoints = rows.flatMap((row) => configuration.endpoints[row]?.endpoint ?? [])
   return new Map(endpoints.map(({ id, source }) => [id, source]))
 }

@@ -14,7 +14,7 @@ import type { FleetOptions, FleetProber } from '../fleet-options.ts'
 import type { Pushes } from '../instructions/pushes.ts'
 import type { Situation } from '../problems/situation.ts'
 import { countTargets } from '../problems/unseen-targets.ts'
-import type { Watched } from './endpoint-index.ts'
+import type { EndpointIndex } from './endpoint-index.ts'
 import { isVoting } from './is-voting.ts'
 import type { Peer, Peers } from './peers.ts'
 import { ReturningPeers } from './returning-peers.ts'
@@ -27,7 +27,7 @@ export interface Voter extends Vote {
 }
 
 /** Finds out who votes, and counts the votes on every target. */
-export class Ballot {
+export class VoteCounter {
   readonly #self: FleetOptions['self']
   readonly #prober: FleetProber
   readonly #reader: Peers
@@ -63,20 +63,23 @@ export class Ballot {
 
   /** `now` is in milliseconds of LivedClock. */
   count(
-    watched: Watched,
+    endpointIndex: EndpointIndex,
     pushes: Pushes,
     verdicts: Verdicts,
     now: number,
   ): Pick<Situation, 'states' | 'seenUp' | 'hasFailed' | 'isBlind' | 'isStarting'> {
-    const { list, table } = watched
+    const { list, table } = endpointIndex
     this.#peers = this.#reader.all(now)
-    this.#returning.see(this.#peers, watched, now)
-    const votes = countVotes(this.#returning.withhold(this.voters(watched), watched, now), this.#prober.states(list))
+    this.#returning.see(this.#peers, endpointIndex, now)
+    const votes = countVotes(
+      this.#returning.withhold(this.voters(endpointIndex), endpointIndex, now),
+      this.#prober.states(list),
+    )
     this.#votes = votes
-    const global = pushes.overlay(watched, votes.global, now, verdicts)
+    const global = pushes.overlay(endpointIndex, votes.global, now, verdicts)
     const detailOf = (position: number) => this.#prober.detail(list.ids[position]!)
     if (!this.#hasSeenHealth) {
-      const { probed, unseen } = countTargets(watched, global, detailOf)
+      const { probed, unseen } = countTargets(endpointIndex, global, detailOf)
       this.#hasSeenHealth = probed === 0 || unseen < probed
     }
     return {
@@ -89,7 +92,7 @@ export class Ballot {
   }
 
   /** All processes that vote now, this server first. */
-  voters({ list }: Watched): readonly Voter[] {
+  voters({ list }: EndpointIndex): readonly Voter[] {
     const own = { ...this.#self, key: undefined, states: this.#prober.states(list) }
     return [...(this.#prober.isCut ? [] : [own]), ...this.#peers.filter(isVoting)]
   }
@@ -100,7 +103,7 @@ export class Ballot {
   }
 
   /** An entry counts when its writer is seen to write again, which a living one does within a beat. */
-  awaitsPeers({ list }: Watched): boolean {
+  awaitsPeers({ list }: EndpointIndex): boolean {
     const own = this.#prober.states(list)
     const differs = (state: number, i: number): boolean =>
       state !== TargetState.none && isUpState(state) !== isUpState(own[i]!)

@@ -57,18 +57,18 @@ export function packDetails(details: readonly (TargetDetail | undefined)[]): Pac
  */
 export function readDetails(packed: unknown, count: number): DetailLookup {
   const { reasons, latency, loads } = (packed ?? {}) as Readonly<Record<string, unknown>>
-  const said: Pick<TargetDetail, 'isUp' | 'reason' | 'degraded'>[] = []
+  const published: Pick<TargetDetail, 'isUp' | 'reason' | 'degraded'>[] = []
   const reasonOf = new Uint32Array(count)
   for (const [reason, state, positions] of listOf(reasons).map(listOf)) {
     if (typeof reason !== 'string') continue
     const isUp = state === 1 || state === 2
-    said.push({ isUp, reason: printableText(reason, REASON_MAX), ...(state === 2 ? { degraded: true } : {}) })
-    for (const position of listOf(positions)) if (typeof position === 'number') reasonOf[position] = said.length
+    published.push({ isUp, reason: printableText(reason, REASON_MAX), ...(state === 2 ? { degraded: true } : {}) })
+    for (const position of listOf(positions)) if (typeof position === 'number') reasonOf[position] = published.length
   }
   const latencies = listOf(latency)
   const loadOf = new Map(listOf(loads).map((one) => [listOf(one)[0], readLoad(listOf(one)[1])]))
   return (position) => {
-    const known = said[(reasonOf[position] ?? 0) - 1]
+    const known = published[(reasonOf[position] ?? 0) - 1]
     if (known === undefined) return undefined
     const latencyMs = latencies[position]
     const load = loadOf.get(position)

@@ -191,8 +191,8 @@ function planOfSet(question: Question, set: RecordSet): Plan | undefined {
   if ('problem' in target) return draft.leaveOut(alias.position, `${title(set)}: the alias has no valid target`)
   if (!zone.owners.has(nameKey(target))) {
     const outside = outsideAlias({ draft, position, name: title(set) }, target, as)
-    const isJudged = alias.flagAt('EvaluateTargetHealth') === true && view.at('SetIdentifier') !== undefined
-    if (isJudged && id === undefined) {
+    const isEvaluated = alias.flagAt('EvaluateTargetHealth') === true && view.at('SetIdentifier') !== undefined
+    if (isEvaluated && id === undefined) {
       const what = `Route 53 knows whether ${printName(target)} is healthy, and windrose does not`
       draft.change(position, `${title(set)}: ${what}`, 'add a check to the endpoint, or it always serves')
     }

@@ -80,8 +80,8 @@ class Fleet {
 
   /** The check results that a server gets from the agent. */
   heardBy(server: string): { readonly body: unknown; readonly detail: unknown } {
-    const heard = this.servers.get(server)!.heard.get('agent:here/probe')
-    return { body: heard?.body, detail: heard?.parts.get('detail')?.body }
+    const received = this.servers.get(server)!.received.get('agent:here/probe')
+    return { body: received?.body, detail: received?.parts.get('detail')?.body }
   }
 
   #join(kind: 'agent' | 'server', name: string): Replicator {
@@ -155,10 +155,10 @@ test('invalid targets are left out, and the rest of the list is probed', async (
 })
 
 test('a server that publishes garbage under the hash of another list does not change that list', () => {
-  const heard = (targets: unknown, { hash }: TargetList): PeerEntry =>
+  const received = (targets: unknown, { hash }: TargetList): PeerEntry =>
     ({ parts: new Map([['checks', { part: 1, body: { list: hash, targets } }]]) }) as unknown as PeerEntry
   const list = listTargets([a.id, b.id])
-  const { lists } = joinCheckLists([heard([c, { id: { toString: 1 } }, null], list), heard([a, b], list)])
+  const { lists } = joinCheckLists([received([c, { id: { toString: 1 } }, null], list), received([a, b], list)])
   expect(lists).toEqual([listTargets([c.id]), list])
 })
 

@@ -7,7 +7,7 @@ import { type CheckLists, joinCheckLists, serversWithChecks } from './check-list
 import { SourceTargets } from './source-targets.ts'
 
 interface AgentLoopOptions {
-  readonly replicator: Pick<Replicator, 'heard' | 'publish' | 'publishPart' | 'beat'>
+  readonly replicator: Pick<Replicator, 'received' | 'publish' | 'publishPart' | 'beat'>
   readonly stores: readonly Pick<Store, 'label' | 'deniedUser'>[]
   readonly prober: Pick<Prober, 'setTargets' | 'changeTargets' | 'states' | 'detail' | 'isCut' | 'revision' | 'stats'>
   /** External DNS servers that show whether this agent is cut off. */
@@ -31,7 +31,7 @@ export class AgentLoop {
   #lists: CheckLists | undefined
   /** Versions of the check lists that are probed. */
   #versions = ''
-  #said = ''
+  #published = ''
   #detail = { revision: -1, at: Number.NEGATIVE_INFINITY }
   /** The number of probes skipped since the start, as it was in each minute of the last hour. The oldest is first. */
   #skipped = [{ at: 0, total: 0 }]
@@ -56,7 +56,7 @@ export class AgentLoop {
   async beat(): Promise<void> {
     this.receive()
     this.speak()
-    this.#tellDetails()
+    this.#sendDetails()
     this.#votes.publishDetails(this.#options.clock())
     await this.#options.replicator.beat()
   }
@@ -64,7 +64,7 @@ export class AgentLoop {
   /** Reads the check lists of servers, and changes the probed targets if a list is new. */
   receive(): void {
     const { replicator, prober, control, clock, onLists } = this.#options
-    const servers = serversWithChecks(replicator.heard.values(), clock())
+    const servers = serversWithChecks(replicator.received.values(), clock())
     const versions = servers
       .map(({ key, incarnation, parts }) => `${key} ${incarnation} ${parts.get('checks')!.part}`)
       .join()
@@ -101,8 +101,11 @@ export class AgentLoop {
     const text = JSON.stringify(body)
     const report = this.#report.make(this.#allTargets(), this.#options.clock(), Date.now())
     this.#blind = report.blind
-    replicator.publish({ ...body, ...report, skipped: this.#countSkipped(), ...this.#denials() }, text !== this.#said)
-    this.#said = text
+    replicator.publish(
+      { ...body, ...report, skipped: this.#countSkipped(), ...this.#denials() },
+      text !== this.#published,
+    )
+    this.#published = text
   }
 
   /** Servers show these in their status, with the command that repairs the rules. */
@@ -123,7 +126,7 @@ export class AgentLoop {
   }
 
   /** Sends reasons, latencies and loads less often, because they are large and not urgent. */
-  #tellDetails(): void {
+  #sendDetails(): void {
     const { replicator, prober, clock } = this.#options
     const { revision, at } = this.#detail
     if (this.#lists === undefined || prober.revision === revision || clock() - at < DETAIL_MS) return

@@ -14,10 +14,10 @@ export interface CheckLists {
  * Returns the servers whose check lists count: those that have written within the last 10 minutes. If there are none, all known
  * servers count, because then this process is probably cut off. `now` is in milliseconds of LivedClock.
  */
-export function serversWithChecks(heard: Iterable<PeerEntry>, now: number): readonly PeerEntry[] {
-  const servers = [...heard].filter(({ kind, parts }) => kind === 'server' && parts.has('checks'))
+export function serversWithChecks(received: Iterable<PeerEntry>, now: number): readonly PeerEntry[] {
+  const servers = [...received].filter(({ kind, parts }) => kind === 'server' && parts.has('checks'))
   // An entry that was already there at the start may be recent.
-  const alive = servers.filter(({ heardAt }) => now - Math.max(heardAt, 0) < FORGET_MS)
+  const alive = servers.filter(({ receivedAt }) => now - Math.max(receivedAt, 0) < FORGET_MS)
   return alive.length > 0 ? alive : servers
 }
 

@@ -103,17 +103,17 @@ test('an agent reports its results to servers, and continues after a restart wit
   const server = serve()
   server.publish({})
   server.publishPart('checks', { list: hash, targets: [target] }, true)
-  const said = () =>
-    (server.heard.get('agent:eu/probe')?.body as { words: Record<string, string> } | undefined)?.words[hash]
-  await until(() => said() === packStates(Uint8Array.of(1)))
+  const published = () =>
+    (server.received.get('agent:eu/probe')?.body as { words: Record<string, string> } | undefined)?.words[hash]
+  await until(() => published() === packStates(Uint8Array.of(1)))
   expect((await get('/readyz')).status).toBe(200)
   expect(await (await get('/metrics')).text()).toContain('windrose_agent_targets{check="c"} 1')
   await new Promise((resolve) => origin.close(resolve))
-  await until(() => said() === packStates(Uint8Array.of(2)))
+  await until(() => published() === packStates(Uint8Array.of(2)))
 
   await agent.stop()
   running.delete(agent)
-  await until(() => isDeepStrictEqual(server.heard.get('agent:eu/probe')?.body, { left: true }))
+  await until(() => isDeepStrictEqual(server.received.get('agent:eu/probe')?.body, { left: true }))
   lines.length = 0
   await start({ stores: [{ url: 'redis://127.0.0.1:1' }] })
   await until(() => lines.some(({ msg }) => msg === 'probing 1 targets'))

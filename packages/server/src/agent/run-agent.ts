@@ -82,7 +82,7 @@ export async function runAgent(options: AgentOptions): Promise<RunningAgent> {
   const lived = new LivedClock(() => performance.now())
   const clock = () => lived.now()
   const problems = new Problems(log, { now: clock, timeMs: Date.now })
-  let isTurned = false
+  let hasChanged = false
   const prober = startProber({
     name,
     resolvers,
@@ -91,9 +91,9 @@ export async function runAgent(options: AgentOptions): Promise<RunningAgent> {
     memory: state.saved.prober,
     random: Math.random,
     now: Date.now,
-    onTurn: () => {
-      if (!isTurned) setImmediate(speak)
-      isTurned = true
+    onStateChange: () => {
+      if (!hasChanged) setImmediate(speak)
+      hasChanged = true
     },
   })
   const replicator = new Replicator({
@@ -119,7 +119,7 @@ export async function runAgent(options: AgentOptions): Promise<RunningAgent> {
       log.info({ event: 'checks_taken', targets: targets.length }, `probing ${targets.length} targets`),
   })
   const speak = () => {
-    isTurned = false
+    hasChanged = false
     loop.speak()
   }
   let saved = Promise.resolve()

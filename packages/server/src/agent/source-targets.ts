@@ -1,4 +1,4 @@
-import { WantsReader } from '@windrose/fleet'
+import { TargetSubscriber } from '@windrose/fleet'
 import { type ProbeTarget, renewList, type TargetIds } from '@windrose/health'
 import type { PeerEntry } from '@windrose/store'
 import { isProbeTarget } from './check-lists.ts'
@@ -13,7 +13,7 @@ export interface TargetChanges {
 
 /** The targets that any server wants for endpoints of sources. */
 export class SourceTargets {
-  readonly #readers = new Map<string, WantsReader>()
+  readonly #readers = new Map<string, TargetSubscriber>()
   readonly #targets = new Map<string, ProbeTarget>()
   #list: TargetIds = { ids: [] }
 
@@ -57,7 +57,7 @@ export class SourceTargets {
       for (const id of reader.ids) changed.add(id)
     }
     for (const server of servers) {
-      if (!this.#readers.has(server.key)) this.#readers.set(server.key, new WantsReader())
+      if (!this.#readers.has(server.key)) this.#readers.set(server.key, new TargetSubscriber())
       for (const id of this.#readers.get(server.key)!.read(server)) changed.add(id)
     }
     return changed

@@ -70,7 +70,7 @@ export function createControl(
         0,
         listen.findIndex(({ address }) => isLoopback(address)),
       )
-      tellCommands(parts.stateDir, `${isLoopback(listen[local]!.address) ? 'http' : 'https'}://${bound[local]}`)
+      writeApiFile(parts.stateDir, `${isLoopback(listen[local]!.address) ? 'http' : 'https'}://${bound[local]}`)
       return bound
     },
     sockets: () => all.flatMap(({ server }) => descriptorOf(server.server) ?? []),
@@ -87,7 +87,7 @@ export function createControl(
 }
 
 /** Writes the address for commands on this machine, such as the one that systemd runs for a reload. */
-function tellCommands(stateDir: string, url: string): void {
+function writeApiFile(stateDir: string, url: string): void {
   try {
     writeFileSync(join(stateDir, 'api'), `${process.pid} ${url}\n`, { mode: 0o600 })
   } catch {

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { createGeneration } from '@windrose/snapshot'
-import { watchedOf } from '../open-parts.ts'
+import { endpointIndexOf } from '../open-parts.ts'
 import { makeStateDir } from '../state/state-dir.ts'
 import { openFixture } from '../testing/server.ts'
 import { openFleet, STATE_FILE } from './open-fleet.ts'
@@ -12,8 +12,8 @@ test('during a takeover only the old server writes the state file, so a failed t
   const { configuration } = served.current.compiled
   makeStateDir(configuration.stateDir)
   const file = join(configuration.stateDir, STATE_FILE)
-  const watched = watchedOf(createGeneration(served.current.compiled))
-  const successor = openFleet(configuration, old.state, watched, log, {}, new TransitionLog())
+  const endpointIndex = endpointIndexOf(createGeneration(served.current.compiled))
+  const successor = openFleet(configuration, old.state, endpointIndex, log, {}, new TransitionLog())
   await successor.fleet.save()
   expect(existsSync(file)).toBe(false)
   successor.own()

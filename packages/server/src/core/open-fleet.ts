@@ -3,13 +3,13 @@ import { readEarlierVerdicts } from '@windrose/compat'
 import type { Configuration } from '@windrose/config'
 import {
   createReporter,
+  type EndpointIndex,
   Fleet,
   type FleetOptions,
   type RestoredFleet,
   readSavedFleet,
   type SavedFleet,
-  type Turn,
-  type Watched,
+  type VerdictChange,
 } from '@windrose/fleet'
 import { BEAT_MS, evaluateRule, LivedClock, NO_MEMORY, NOT_BEFORE_MS, saveMemory, TargetState } from '@windrose/health'
 import { openRedis, type Store } from '@windrose/store'
@@ -42,7 +42,7 @@ export interface OpenedFleet {
 export function openFleet(
   { stateDir, health, server: { resolvers } }: Configuration,
   saved: SavedFleet | undefined,
-  watched: Watched,
+  endpointIndex: EndpointIndex,
   log: Logger,
   counts: Pick<FleetOptions, 'counted' | 'queryRates' | 'sources'>,
   transitions: TransitionLog,
@@ -65,23 +65,23 @@ export function openFleet(
       namespace: health.namespace,
       stores,
       ...followKeys(health, log),
-      startProber: (memory, onTurn) =>
-        startProberThread({ name, resolvers, localDir: health.localDir, memory, onTurn, log }),
+      startProber: (memory, onStateChange) =>
+        startProberThread({ name, resolvers, localDir: health.localDir, memory, onStateChange, log }),
       clock,
       timeMs: Date.now,
       notBefore: NOT_BEFORE_MS,
-      saved: saved ?? readState(file, log) ?? earlierState(stateDir, watched),
+      saved: saved ?? readState(file, log) ?? earlierState(stateDir, endpointIndex),
       save: async (state) => {
         if (isOwn) await writeCheckedFile(file, STATE_FORMAT, state)
         if (isOwn) await spare.save(state)
       },
       log,
       ...counts,
-      onTurns: (turns) => logTurns(fleet, turns, log, transitions),
+      onVerdictChanges: (changes) => logVerdictChanges(fleet, changes, log, transitions),
       onStoreProblem: ({ event, key, message }) =>
         log[event === 'name_in_use' ? 'error' : 'warn']({ event, key }, message),
     },
-    watched,
+    endpointIndex,
   )
   spare.restore(fleet, log)
   const timer = setInterval(() => void fleet.beat(), BEAT_MS).unref()
@@ -110,17 +110,17 @@ export function openFleet(
 }
 
 /** Writes each change of a verdict to the log of the server and to that of the API. */
-export function logTurns(
+export function logVerdictChanges(
   fleet: Fleet,
-  turns: readonly Turn[],
+  changes: readonly VerdictChange[],
   log: Pick<Logger, 'info'>,
   transitions: TransitionLog,
 ): void {
   const report = createReporter(fleet)
-  for (const turn of turns) {
-    const { id: endpoint } = turn.endpoint
-    const { reason } = report(turn.endpoint)
-    const [from, to] = [VERDICT_WORDS[turn.from]!, VERDICT_WORDS[turn.to]!]
+  for (const change of changes) {
+    const { id: endpoint } = change.endpoint
+    const { reason } = report(change.endpoint)
+    const [from, to] = [VERDICT_WORDS[change.from]!, VERDICT_WORDS[change.to]!]
     transitions.add({ endpoint, from, to, at: Date.now(), reason })
     log.info({ event: `endpoint_${to}`, endpoint, from, to, reason }, `endpoint ${to}: ${endpoint}: ${reason}`)
   }
@@ -140,7 +140,7 @@ function readState(file: string, log: Logger): RestoredFleet | undefined {
 }
 
 /** The verdicts that release 8ff3baa saved, for the first start without a state file. */
-export function earlierState(stateDir: string, { endpoints }: Watched): RestoredFleet | undefined {
+export function earlierState(stateDir: string, { endpoints }: EndpointIndex): RestoredFleet | undefined {
   const words = readEarlierVerdicts(stateDir)
   if (words.size === 0) return undefined
   const memories = endpoints.map(({ id, rule }) => {

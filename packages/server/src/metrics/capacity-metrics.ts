@@ -19,7 +19,7 @@ function perSite(name: string, help: string, pick: (use: SiteUse) => number | un
     type: 'gauge',
     help,
     collect: ({ fleet }) =>
-      fleet.capacity.sites(fleet.watched).flatMap((use) => {
+      fleet.capacity.sites(fleet.endpointIndex).flatMap((use) => {
         const value = pick(use)
         return value === undefined ? [] : [{ labels: { site: use.site, unit: use.unit }, value }]
       }),

@@ -1,4 +1,4 @@
-import type { Watched } from '@windrose/fleet'
+import type { EndpointIndex } from '@windrose/fleet'
 import { cellVerdict, DRAINED, FORCED, VERDICT_MASK, Verdict } from '@windrose/steering'
 import { VERDICT_WORDS } from '../core/transition-log.ts'
 import type { Metric } from './metric.ts'
@@ -30,16 +30,16 @@ export const ENDPOINT_METRICS: readonly Metric[] = [
 
 /** `print` returns the lines of an endpoint from its labels and its cell. Only the bits in SHOWN may matter. */
 function perEndpoint(name: string, help: string, print: (labels: string, cell: number) => string): Metric {
-  const kept = new WeakMap<Watched, Block[]>()
+  const kept = new WeakMap<EndpointIndex, Block[]>()
   return {
     name,
     type: 'gauge',
     help,
     isPerEndpoint: true,
-    *collect({ fleet: { watched } }) {
-      const { configuration, endpoints, table } = watched
-      const blocks = kept.get(watched) ?? []
-      kept.set(watched, blocks)
+    *collect({ fleet: { endpointIndex } }) {
+      const { configuration, endpoints, table } = endpointIndex
+      const blocks = kept.get(endpointIndex) ?? []
+      kept.set(endpointIndex, blocks)
       for (let start = 0, i = 0; start < endpoints.length; start += BLOCK, i++) {
         const present = table.health.cells.subarray(start, Math.min(start + BLOCK, endpoints.length))
         if (blocks[i] === undefined || !looksSame(blocks[i]!.cells, present)) {
@@ -67,7 +67,7 @@ function looksSame(before: Uint32Array, present: Uint32Array): boolean {
   return true
 }
 
-function labelsOf({ services, sites, endpoints }: Watched['configuration'], index: number): string {
+function labelsOf({ services, sites, endpoints }: EndpointIndex['configuration'], index: number): string {
   const { endpoint, service, site } = endpoints[index]!
   return printLabels({ service: services[service]!.name, site: sites[site]!.name, endpoint: endpoint.label })
 }

@@ -42,9 +42,12 @@ export const HEALTH_METRICS: readonly Metric[] = [
   ),
 ]
 
-function countByVerdict({ fleet: { watched }, served }: RunningParts, by: 'service' | 'site'): readonly MetricSample[] {
+function countByVerdict(
+  { fleet: { endpointIndex }, served }: RunningParts,
+  by: 'service' | 'site',
+): readonly MetricSample[] {
   const { configuration } = served.current.compiled
-  const counts = countEndpoints(configuration, watched.table.health.cells, by)
+  const counts = countEndpoints(configuration, endpointIndex.table.health.cells, by)
   return configuration[`${by}s`].flatMap(({ name }, i) =>
     VERDICT_WORDS.map((verdict) => ({ labels: { [by]: name, verdict }, value: counts[i]![verdict] })),
   )

@@ -136,11 +136,11 @@ test.each([
 
 test('an endpoint that was down in health.json of the first release starts as down', async () => {
   const server = await open()
-  const { watched } = server.fleet
-  const { id } = watched.targets.find(({ address }) => address === '192.0.2.2')!
+  const { endpointIndex } = server.fleet
+  const { id } = endpointIndex.targets.find(({ address }) => address === '192.0.2.2')!
   const down = 'AefEq/aqNAESY29ubmVjdGlvbiByZWZ1c2VkAQoBBQEAAAFhCgEFAQAA'
   writeHealth(server, [], [[id, down]])
-  const verdicts = earlierState(server.stateDir, watched)!.verdicts['']!
+  const verdicts = earlierState(server.stateDir, endpointIndex)!.verdicts['']!
   expect([verdicts['web/iad/192.0.2.2']![0], verdicts['web/fra/192.0.2.1']![0]]).toEqual([
     TargetState.down,
     TargetState.none,

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { createGeneration } from '@windrose/snapshot'
 import { openFleet, STATE_FILE } from '../core/open-fleet.ts'
 import { TransitionLog } from '../core/transition-log.ts'
-import { watchedOf } from '../open-parts.ts'
+import { endpointIndexOf } from '../open-parts.ts'
 import { CONFIG, openFixture, type ServerFixture } from '../testing/server.ts'
 import { readCheckedFile, writeCheckedFile } from './checked-file.ts'
 import { makeStateDir } from './state-dir.ts'
@@ -37,8 +37,15 @@ afterEach(() => fixture.close())
 /** Starts and stops a server. Returns the ids of what was in force at its start. */
 async function run(change = async () => {}, handedOver = undefined) {
   const { compiled } = fixture.served.current
-  const watched = watchedOf(createGeneration(compiled))
-  const { fleet, stop } = openFleet(compiled.configuration, handedOver, watched, fixture.log, {}, new TransitionLog())
+  const endpointIndex = endpointIndexOf(createGeneration(compiled))
+  const { fleet, stop } = openFleet(
+    compiled.configuration,
+    handedOver,
+    endpointIndex,
+    fixture.log,
+    {},
+    new TransitionLog(),
+  )
   const ids = [...fleet.overrides.inForce, ...fleet.revoked.inForce].map(({ id }) => id)
   await change(fleet)
   await stop()

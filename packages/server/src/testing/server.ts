@@ -16,22 +16,22 @@ import { runWhatIf } from '@windrose/what-if/run-what-if'
 import type { WhatIfResult, WhatIfRunner, WhatIfTask } from '@windrose/what-if/what-if-task'
 import { pino } from 'pino'
 import { MemoryStore, type SharedMemory } from '../../../store/src/testing/memory-store.ts'
-import { logTurns } from '../core/open-fleet.ts'
+import { logVerdictChanges } from '../core/open-fleet.ts'
 import { Readiness } from '../core/readiness.ts'
 import { TransitionLog } from '../core/transition-log.ts'
 import { History } from '../features/history/history.ts'
-import { IncidentBook } from '../features/incidents/incident-tracker.ts'
+import { IncidentTracker } from '../features/incidents/incident-tracker.ts'
 import { openNotifier } from '../features/notices/open-notifier.ts'
 import { Rollouts } from '../features/rollouts/rollouts.ts'
 import { SourceJournal } from '../features/sources/source-journal.ts'
-import { SourceDesk } from '../features/sources/source-writer.ts'
+import { SourceWriter } from '../features/sources/source-writer.ts'
 import { buildSummary } from '../features/status/summary.ts'
 import { AnswerRates } from '../features/traffic/answer-rates.ts'
 import { ClientShares } from '../features/traffic/client-shares.ts'
 import { QueryRateMeter } from '../features/traffic/query-rates.ts'
 import { Traffic } from '../features/traffic/traffic.ts'
-import { UpdateDesk } from '../features/updates/update-handler.ts'
-import { watchedOf } from '../open-parts.ts'
+import { UpdateHandler } from '../features/updates/update-handler.ts'
+import { endpointIndexOf } from '../open-parts.ts'
 import type { RunningParts } from '../running-parts.ts'
 
 /** The parts of a server with real files, but without threads and sockets. Tests can read what was published and logged. */
@@ -40,7 +40,7 @@ export interface ServerFixture extends RunningParts, OpenedSources {
   readonly configFile: string
   readonly published: Snapshot[]
   /** New contents of files, before they are saved. */
-  readonly drafts: Value<FileContents>
+  readonly pendingZones: Value<FileContents>
   /** Each time the threads were told to leave CPU for a compilation (true), or that it is over (false). */
   readonly yielded: boolean[]
   readonly lines: Record<string, unknown>[]
@@ -110,7 +110,7 @@ zones:
 `
 
 /** A prober whose results the test sets. */
-class ToldProber {
+class ScriptedProber {
   /** The results by address. */
   readonly seen = new Map<string, Verdict>()
   #addresses: ReadonlyMap<string, string> = new Map()
@@ -163,7 +163,7 @@ export async function openFixture(config: string = CONFIG, options: FixtureOptio
   const { memory, name = 'ns1' } = options
   const stores = memory === undefined ? [] : [new MemoryStore(memory, 'store')]
   const self = { vantage: name === 'ns1' ? 'fra' : 'iad', name }
-  const prober = new ToldProber()
+  const prober = new ScriptedProber()
   const fleet: Fleet = new Fleet(
     {
       self,
@@ -177,20 +177,20 @@ export async function openFixture(config: string = CONFIG, options: FixtureOptio
       saved: undefined,
       save: async () => undefined,
       log,
-      onTurns: (turns) => logTurns(fleet, turns, log, transitions),
+      onVerdictChanges: (changes) => logVerdictChanges(fleet, changes, log, transitions),
     },
-    watchedOf(first),
+    endpointIndexOf(first),
   )
   const published: Snapshot[] = []
   const yielded: boolean[] = []
-  const drafts = new Value<FileContents>(new Map())
+  const pendingZones = new Value<FileContents>(new Map())
   const sources = openServed(
     {
       compiler: inlineCompiler,
       file: configFile,
       listen: undefined,
       resolvers: ['127.0.0.1:1'],
-      drafts: [drafts],
+      pendingZones: [pendingZones],
       endpoints: fleet.sources,
       expired: new Value([]),
       fleet,
@@ -229,16 +229,16 @@ export async function openFixture(config: string = CONFIG, options: FixtureOptio
     log,
     now,
   })
-  const incidents = new IncidentBook({ fleet, server: identity, clientShares, history, notifier, log })
+  const incidents = new IncidentTracker({ fleet, server: identity, clientShares, history, notifier, log })
   transitions.follow((transition) => {
     history.addTransition(transition)
-    incidents.lookSoon()
+    incidents.pollSoon()
   })
   sources.reloader.follow((reload) => history.addReload(reload))
   sources.served.follow(() => published.push(sources.served.current.snapshot))
   const journal = new SourceJournal(directory, fleet.sources, log, now)
   journal.own()
-  const desk = new SourceDesk({ fleet, served: sources.served, self, now: () => fixture.now() }, journal)
+  const writer = new SourceWriter({ fleet, served: sources.served, self, now: () => fixture.now() }, journal)
   const fixture: ServerFixture = {
     startedAt: 1_700_000_000_000,
     now: () => Date.now(),
@@ -246,9 +246,9 @@ export async function openFixture(config: string = CONFIG, options: FixtureOptio
     readiness: new Readiness(),
     ...sources,
     rollouts: new Rollouts({ ...sources, fleet, server: identity, log }),
-    sources: desk,
-    updates: new UpdateDesk({ fleet, served: sources.served, sources: desk, self, log, now: () => fixture.now() }),
-    drafts,
+    sources: writer,
+    updates: new UpdateHandler({ fleet, served: sources.served, sources: writer, self, log, now: () => fixture.now() }),
+    pendingZones,
     fleet,
     self,
     stores,

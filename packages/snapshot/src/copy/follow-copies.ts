@@ -14,23 +14,23 @@ export function followCopies(
   let resting: NodeJS.Timeout | undefined
   let hasChanged = false
 
-  function look(): void {
+  function poll(): void {
     if (served.current.compiled.copies.some((copy) => isOutdated(copy, served.runTimeRecords))) renew()
   }
 
-  function lookAndRest(): void {
+  function pollAndRest(): void {
     hasChanged = resting !== undefined
     if (hasChanged || served.current.compiled.copies.length === 0) return
     resting = setTimeout(() => {
       resting = undefined
-      if (hasChanged) lookAndRest()
+      if (hasChanged) pollAndRest()
     }, COPIES_REST_MS).unref()
-    look()
+    poll()
   }
 
-  served.follow(lookAndRest)
-  for (const source of urgent) source.follow(look)
-  look()
+  served.follow(pollAndRest)
+  for (const source of urgent) source.follow(poll)
+  poll()
   return () => clearTimeout(resting)
 }
 

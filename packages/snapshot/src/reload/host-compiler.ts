@@ -18,7 +18,7 @@ export function namesOf(added: readonly AddedEndpoint[]): readonly string[] {
 export class HostCompiler {
   readonly #context: LoadContext
   readonly #endpoints: Source<readonly AddedEndpoint[]>
-  readonly #looking = new TimeShare(() => this.#look(), LOOKING_SHARE)
+  readonly #polling = new TimeShare(() => this.#poll(), POLLING_SHARE)
   #compiling: Promise<void> | undefined
   #isStopped = false
   /** Why the hosts are not those that sources list. */
@@ -28,7 +28,7 @@ export class HostCompiler {
     this.#context = context
     this.#endpoints = endpoints
     const ask = (): void => {
-      if (context.files.current.configuration.templates.length > 0) this.#looking.ask()
+      if (context.files.current.configuration.templates.length > 0) this.#polling.ask()
     }
     for (const source of [endpoints, context.files]) source.follow(ask)
     ask()
@@ -36,16 +36,16 @@ export class HostCompiler {
 
   /** Resolves when the hosts that are listed now are served, or have failed and been tried again. */
   async settled(): Promise<void> {
-    await this.#looking.settled()
+    await this.#polling.settled()
     await this.#compiling
   }
 
   stop(): void {
     this.#isStopped = true
-    this.#looking.stop()
+    this.#polling.stop()
   }
 
-  #look(): void {
+  #poll(): void {
     if (this.#compiling !== undefined || !this.#isOutdated()) return
     this.#compiling = this.#catchUp().finally(() => {
       this.#compiling = undefined
@@ -92,6 +92,6 @@ export class HostCompiler {
 }
 
 /** The share of the main thread's time for comparing the hosts with the lists. */
-const LOOKING_SHARE = 0.01
+const POLLING_SHARE = 0.01
 const REST_MAX_MS = 5000
 const RETRY_MS = 30_000

@@ -1,6 +1,6 @@
 import type { Source } from '@windrose/system'
 import type { Compiled } from '../compile/compiled.ts'
-import type { DraftFiles } from './pending-zones.ts'
+import type { PendingZones } from './pending-zones.ts'
 import type { ReloadFailure } from './reload-outcome.ts'
 import { changedAtStart } from './restart-needed.ts'
 
@@ -12,7 +12,7 @@ export interface ReloadCounts {
 /** The outcomes of loading files, for the status and the metrics. */
 export class LoadStatus {
   readonly #files: Source<Compiled>
-  readonly #drafts: Pick<DraftFiles, 'failure'>
+  readonly #pendingZones: Pick<PendingZones, 'failure'>
   readonly #now: () => number
   /** The configuration at the start of the process. */
   readonly #started: Compiled['configuration']
@@ -23,9 +23,9 @@ export class LoadStatus {
   #geoFailure: ReloadFailure | undefined
 
   /** `now` gives epoch milliseconds. */
-  constructor(files: Source<Compiled>, drafts: Pick<DraftFiles, 'failure'>, now: () => number) {
+  constructor(files: Source<Compiled>, pendingZones: Pick<PendingZones, 'failure'>, now: () => number) {
     this.#files = files
-    this.#drafts = drafts
+    this.#pendingZones = pendingZones
     this.#now = now
     this.#started = files.current.configuration
     this.#loadedAt = now()
@@ -40,7 +40,7 @@ export class LoadStatus {
 
   /** Set if the last reload failed, the last renewal of keys and serials, or the newest transfer of a zone. */
   get lastFailure(): ReloadFailure | undefined {
-    return this.#reloadFailure ?? this.#renewalFailure ?? this.#drafts.failure
+    return this.#reloadFailure ?? this.#renewalFailure ?? this.#pendingZones.failure
   }
 
   /** Set if the present databases cannot be used. */

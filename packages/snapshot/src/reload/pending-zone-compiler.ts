@@ -1,58 +1,58 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { FileContents } from '@windrose/config'
 import type { LoadContext } from './load-context.ts'
-import type { DraftFiles } from './pending-zones.ts'
+import type { PendingZones } from './pending-zones.ts'
 import { logProblems } from './reload-outcome.ts'
 
 /** Serves drafts, which are new contents for zone files from other sources, and tries refused ones again. */
-export class DraftCompiler {
+export class PendingZoneCompiler {
   readonly #context: LoadContext
-  readonly #drafts: DraftFiles
+  readonly #pendingZones: PendingZones
   #timer: NodeJS.Timeout | undefined
   /** The most drafts that are compiled together. */
   #maxAtOnce = Number.POSITIVE_INFINITY
 
-  constructor(context: LoadContext, drafts: DraftFiles) {
+  constructor(context: LoadContext, pendingZones: PendingZones) {
     this.#context = context
-    this.#drafts = drafts
-    drafts.follow(() => void this.compileDrafts())
+    this.#pendingZones = pendingZones
+    pendingZones.follow(() => void this.compilePending())
   }
 
   /** Drafts that are served, but are not on the disk. */
   get unsaved(): FileContents {
-    return this.#drafts.unsaved
+    return this.#pendingZones.unsaved
   }
 
   /** Whether this draft was refused. */
   isRefused(file: string, text: Uint8Array): boolean {
-    return this.#drafts.isRefused(file, text)
+    return this.#pendingZones.isRefused(file, text)
   }
 
   /** Compiles the zones with all new drafts. Resolves when each is served and saved, or refused. */
-  async compileDrafts(): Promise<void> {
+  async compilePending(): Promise<void> {
     // Each compilation takes its own turn, so that a reload waits for one at most.
-    while (this.#drafts.pending.size > 0) await this.#context.queue.inTurn('drafts', () => this.#compileSome())
-    await this.#drafts.saved
+    while (this.#pendingZones.pending.size > 0) await this.#context.queue.inTurn('drafts', () => this.#compileSome())
+    await this.#pendingZones.saved
   }
 
   /** Saves the `restored` zones again. The new configuration may also accept drafts that the old one refused. */
   afterReload(restored: FileContents): void {
-    this.#drafts.accept(restored)
+    this.#pendingZones.accept(restored)
     this.#retry()
   }
 
   /** Resolves when the served drafts are saved. Does not wait for a disk that hangs. */
   async stop(): Promise<void> {
     clearTimeout(this.#timer)
-    await Promise.race([this.#drafts.saved, sleep(SAVING_MS, undefined, { ref: false })])
+    await Promise.race([this.#pendingZones.saved, sleep(SAVING_MS, undefined, { ref: false })])
   }
 
   /** A draft can end the compile thread, for example because it is too large. It is then searched by halves. */
   async #compileSome(): Promise<void> {
     const { files, log, now } = this.#context
-    const news = new Map([...this.#drafts.pending].slice(0, this.#maxAtOnce))
-    if (news.size === 0) return
-    const prepared = await files.prepareZones(news)
+    const batch = new Map([...this.#pendingZones.pending].slice(0, this.#maxAtOnce))
+    if (batch.size === 0) return
+    const prepared = await files.prepareZones(batch)
     if (!('refusal' in prepared)) {
       this.#maxAtOnce = Number.POSITIVE_INFINITY
       const known = new Set(files.current.warnings.map(({ message }) => message))
@@ -61,16 +61,16 @@ export class DraftCompiler {
         prepared.warnings.filter(({ message }) => !known.has(message)),
       )
       files.serveZones(prepared)
-      this.#drafts.accept(news)
-      log.info({ component: 'config', event: 'zones_updated', files: [...news.keys()] }, 'zones updated')
-    } else if (prepared.thread === 'ended' && news.size > 1) {
-      this.#maxAtOnce = news.size >> 1
+      this.#pendingZones.accept(batch)
+      log.info({ component: 'config', event: 'zones_updated', files: [...batch.keys()] }, 'zones updated')
+    } else if (prepared.thread === 'ended' && batch.size > 1) {
+      this.#maxAtOnce = batch.size >> 1
     } else if (prepared.thread === undefined) {
-      this.#drafts.refuse(news, prepared, files.current.contents, now())
+      this.#pendingZones.refuse(batch, prepared, files.current.contents, now())
     } else {
       const [afterMs, time] = prepared.thread === 'ended' ? [HOUR_MS, 'an hour'] : [MINUTE_MS, 'a minute']
       const refusal = `${prepared.refusal}; trying again in ${time}`
-      this.#drafts.refuse(news, { refusal, problems: [] }, files.current.contents, now())
+      this.#pendingZones.refuse(batch, { refusal, problems: [] }, files.current.contents, now())
       this.#retryAfter(afterMs)
     }
   }
@@ -86,8 +86,8 @@ export class DraftCompiler {
   }
 
   #retry(): void {
-    this.#drafts.retry()
-    void this.compileDrafts()
+    this.#pendingZones.retry()
+    void this.compilePending()
   }
 }
 

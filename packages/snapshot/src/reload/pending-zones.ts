@@ -7,7 +7,7 @@ import type { CompileRefusal } from '../compile/compiled.ts'
 import { logProblems, type ReloadFailure } from './reload-outcome.ts'
 
 /** New contents for files, from several sources, until each is compiled or refused. */
-export class DraftFiles {
+export class PendingZones {
   readonly #sources: readonly Source<FileContents>[]
   readonly #log: Log
   readonly #accepted = new Map<string, Uint8Array>()
@@ -54,17 +54,17 @@ export class DraftFiles {
   }
 
   /** Begins to save accepted drafts to their files. Nothing else waits for the disk, which may hang. */
-  accept(drafts: FileContents): void {
-    for (const [file, text] of drafts) {
+  accept(pendingZones: FileContents): void {
+    for (const [file, text] of pendingZones) {
       this.#accepted.set(file, text)
       this.#refused.delete(file)
       this.#unsaved.set(file, text)
     }
-    this.#saved = this.#saved.then(() => this.#save(drafts))
+    this.#saved = this.#saved.then(() => this.#save(pendingZones))
   }
 
-  async #save(drafts: FileContents): Promise<void> {
-    for (const [file, text] of drafts) {
+  async #save(pendingZones: FileContents): Promise<void> {
+    for (const [file, text] of pendingZones) {
       try {
         await mkdir(dirname(file), { recursive: true })
         await replaceFile(file, (draft) => draft.writeFile(text))
@@ -81,16 +81,17 @@ export class DraftFiles {
    * Marks the drafts with errors as refused. If the errors are in none of them, marks all. `served` has the files that are in use,
    * `at` is in epoch milliseconds.
    */
-  refuse(drafts: FileContents, { refusal, problems }: CompileRefusal, served: FileContents, at: number): void {
+  refuse(pendingZones: FileContents, { refusal, problems }: CompileRefusal, served: FileContents, at: number): void {
     const faulty = new Set(problems.filter(({ severity }) => severity === 'error').map(({ position }) => position.file))
-    const isKnown = [...drafts.keys()].some((file) => faulty.has(file))
-    const refused = [...drafts.keys()].filter((file) => !isKnown || faulty.has(file))
+    const isKnown = [...pendingZones.keys()].some((file) => faulty.has(file))
+    const refused = [...pendingZones.keys()].filter((file) => !isKnown || faulty.has(file))
     for (const hasOld of [true, false]) {
       const files = refused.filter((file) => served.has(file) === hasOld)
       if (files.length === 0) continue
       const instead = hasOld ? 'still serving the old one' : 'and there is no old one to serve'
       const message = `new text for ${files.join(', ')} refused, ${instead}: ${refusal}`
-      for (const file of files) this.#refused.set(file, { text: drafts.get(file)!, failure: { at, message, problems } })
+      for (const file of files)
+        this.#refused.set(file, { text: pendingZones.get(file)!, failure: { at, message, problems } })
       this.#log.error({ component: 'config', event: 'drafts_refused', files }, message)
     }
     logProblems(this.#log, problems)

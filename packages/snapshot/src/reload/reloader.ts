@@ -3,7 +3,7 @@ import type { Problem } from '@windrose/dns'
 import type { Compiled, CompileRefusal } from '../compile/compiled.ts'
 import type { Inputs, Prepared } from '../file-source.ts'
 import type { LoadContext } from './load-context.ts'
-import type { DraftCompiler } from './pending-zone-compiler.ts'
+import type { PendingZoneCompiler } from './pending-zone-compiler.ts'
 import { logProblems, type ReloadOutcome, type ReloadTrigger } from './reload-outcome.ts'
 
 /** A reload that has ended. Its configurations are those of the files, without endpoints from other sources. */
@@ -20,16 +20,16 @@ export interface FinishedReload {
 export class Reloader {
   readonly #context: LoadContext
   readonly #file: string
-  readonly #drafts: DraftCompiler
+  readonly #pendingZones: PendingZoneCompiler
   readonly #followers: ((reload: FinishedReload) => void)[] = []
   /** The hash of the server's own file when it was last served, or at the start. */
   #ownRevision: string
 
   /** `file` is the path of `windrose.yaml`. */
-  constructor(context: LoadContext, file: string, drafts: DraftCompiler) {
+  constructor(context: LoadContext, file: string, pendingZones: PendingZoneCompiler) {
     this.#context = context
     this.#file = file
-    this.#drafts = drafts
+    this.#pendingZones = pendingZones
     const { start, configuration } = context.files.current
     this.#ownRevision = start?.ownRevision ?? configuration.revision
   }
@@ -86,7 +86,7 @@ export class Reloader {
 
   /** The files on the disk, except those `kept`, and the drafts that are not there yet. */
   #inputs(kept: Iterable<[string, Uint8Array]>, revision?: RevisionFiles): Inputs {
-    return { file: this.#file, contents: new Map([...kept, ...this.#drafts.unsaved]), revision }
+    return { file: this.#file, contents: new Map([...kept, ...this.#pendingZones.unsaved]), revision }
   }
 
   /** What is not read again. A new learnt map is read alone: other files may be half edited. */
@@ -134,7 +134,7 @@ export class Reloader {
       const message = `needs a restart to change: ${restartNeeded.join(', ')}`
       log.warn({ component: 'config', event: 'restart_needed', keys: restartNeeded }, message)
     }
-    this.#drafts.afterReload(prepared.restored)
+    this.#pendingZones.afterReload(prepared.restored)
     return { reloaded: true, changed: revision !== before, warnings }
   }
 

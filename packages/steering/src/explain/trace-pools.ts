@@ -24,12 +24,12 @@ export function traceCandidates(service: Service, family: Family): readonly Trac
     }
     const endpoints = pool.endpoints.filter((endpoint) => servesFamily(endpoint, family))
     const text = endpoints.length === 0 ? `no ${FAMILIES[family]} endpoint` : listLabels(endpoints)
-    return [text, ...saySources(endpoints)].map((one) => ({ stage: 'candidates', text: `${pool.siteName}: ${one}` }))
+    return [text, ...printSources(endpoints)].map((one) => ({ stage: 'candidates', text: `${pool.siteName}: ${one}` }))
   })
 }
 
 /** Where the endpoints come from that are not in the configuration. */
-function saySources(endpoints: readonly Endpoint[]): readonly string[] {
+function printSources(endpoints: readonly Endpoint[]): readonly string[] {
   const bySource = new Map<string, Endpoint[]>()
   for (const endpoint of endpoints) {
     const { source } = endpoint
@@ -113,8 +113,8 @@ export function describeCell(cell: number): string {
   const isForced = (cell & FORCED) !== 0
   const word = `${isForced ? 'forced ' : ''}${WORDS[verdict]}`
   const flags = [(cell & LAPSED) !== 0 ? QUALIFIERS[verdict] : '', (cell & DEGRADED) !== 0 ? 'degraded' : '']
-  const said = flags.filter((flag) => flag !== '')
-  const state = said.length > 0 ? `${word} (${said.join(', ')})` : word
+  const shown = flags.filter((flag) => flag !== '')
+  const state = shown.length > 0 ? `${word} (${shown.join(', ')})` : word
   const isDrained = (cell & DRAINED) !== 0 && !(isForced && verdict === Verdict.down)
   const percent = cellDrainedPercent(cell)
   if (percent === 0) return isDrained ? `drained, ${state}` : state

@@ -94,13 +94,13 @@ function traceClient({ service, client, health }: SteeringQuestion, { plan }: Fi
   }
   return [
     ...(service.byResolver ? [byResolver] : []),
-    { stage: 'client', text: sayView(client.view, health.vantages) },
+    { stage: 'client', text: printView(client.view, health.vantages) },
     { stage: 'client', text: `${area}; sites: ${order}` },
     ...areas.map((text): TraceLine => ({ stage: 'client', text })),
   ]
 }
 
-function sayView(view: number, vantages: readonly string[]): string {
+function printView(view: number, vantages: readonly string[]): string {
   if (view === 0) return 'the global view applies'
   const vantage = vantages[view - 1]
   return vantage === undefined

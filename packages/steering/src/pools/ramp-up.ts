@@ -9,14 +9,14 @@ import { type Ramping, rampPercent } from './ramp.ts'
  * Lets clients return step by step to endpoints that came back, whatever the policy: clients whose bucket is not yet in the share
  * are answered as if the endpoint were still down. If nothing else is up, nobody waits.
  */
-export function rampUp(question: SteeringQuestion, judge: (question: SteeringQuestion) => Findings): Findings {
-  const whole = judge(question)
+export function rampUp(question: SteeringQuestion, evaluate: (question: SteeringQuestion) => Findings): Findings {
+  const whole = evaluate(question)
   if (findRamping(whole, question).length === 0) return whole
   const parts = [whole.outcome]
   /** For each part except the last: the percentage of clients at which it ends. */
   const ends: number[] = []
   const ramping = new Map<number, Ramping>()
-  const judged = [whole.outcome]
+  const evaluated = [whole.outcome]
   let waiting = question
   let found = findRamping(whole, waiting)
   while (found.length > 0) {
@@ -26,20 +26,20 @@ export function rampUp(question: SteeringQuestion, judge: (question: SteeringQue
       ramped: found.reduce((min, { percent }) => Math.min(min, percent), Number.POSITIVE_INFINITY),
     }
     const { ramped } = waiting
-    const findings = judge(waiting)
+    const findings = evaluate(waiting)
     const { outcome } = findings
     found = findRamping(findings, waiting)
     // Kept even if it is not used now: it will be as soon as something else is up.
-    judged.push(outcome)
+    evaluated.push(outcome)
     const isWell = [outcome.basis, findings.basisOfIpv4 ?? 'up'].every((basis) => basis === 'up' || basis === 'panic')
     if (outcome.variants.length === 0 || !isWell) break
     parts.push(outcome)
     ends.push(ramped)
   }
   const lifetime = {
-    ttl: Math.min(...judged.map(({ ttl }) => ttl)),
-    validUntil: Math.min(...judged.map(({ validUntil }) => validUntil)),
-    dependsOnClient: judged.some(({ dependsOnClient }) => dependsOnClient),
+    ttl: Math.min(...evaluated.map(({ ttl }) => ttl)),
+    validUntil: Math.min(...evaluated.map(({ validUntil }) => validUntil)),
+    dependsOnClient: evaluated.some(({ dependsOnClient }) => dependsOnClient),
   }
   if (ends.length === 0) return { ...whole, outcome: { ...whole.outcome, ...lifetime } }
   const shares = parts.map((spread, i) => ({ spread, share: ((ends[i] ?? 100) - (ends[i - 1] ?? 0)) / 100 }))

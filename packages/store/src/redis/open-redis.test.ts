@@ -72,17 +72,17 @@ describe('a store in Redis', () => {
 
   test('delivers hints, also after its connection was lost', async () => {
     const [a, b] = [await opened(), await opened()]
-    const heard: string[] = []
-    b.listen((key) => heard.push(key))
-    const isHeard = () => {
+    const received: string[] = []
+    b.listen((key) => received.push(key))
+    const isRead = () => {
       a.hint(AMS)
-      return heard.length > 0
+      return received.length > 0
     }
-    await until(isHeard)
+    await until(isRead)
     await admin.client('KILL', 'TYPE', 'PUBSUB')
-    heard.length = 0
-    await until(isHeard)
-    expect(new Set(heard)).toEqual(new Set([AMS]))
+    received.length = 0
+    await until(isRead)
+    expect(new Set(received)).toEqual(new Set([AMS]))
   })
 })
 

@@ -69,13 +69,15 @@ test('the printed rules allow everything that a server and an agent do', async (
     await server.replicator.beat()
     await agent.replicator.beat()
   }
-  expect(server.replicator.heard.get(AGENT)?.parts.size).toBe(1)
-  expect(agent.replicator.heard.get(SERVER)?.parts.get('checks')?.body).toEqual({ list: 'one' })
+  expect(server.replicator.received.get(AGENT)?.parts.size).toBe(1)
+  expect(agent.replicator.received.get(SERVER)?.parts.get('checks')?.body).toEqual({ list: 'one' })
   // Hints pass in both directions.
   agent.replicator.publish({ turned: 1 }, true)
-  await until(() => JSON.stringify(server.replicator.heard.get(AGENT)?.body) === '{"turned":1}')
+  await until(() => JSON.stringify(server.replicator.received.get(AGENT)?.body) === '{"turned":1}')
   server.replicator.publishPart('checks', { list: 'two' }, true)
-  await until(() => JSON.stringify(agent.replicator.heard.get(SERVER)?.parts.get('checks')?.body) === '{"list":"two"}')
+  await until(
+    () => JSON.stringify(agent.replicator.received.get(SERVER)?.parts.get('checks')?.body) === '{"list":"two"}',
+  )
   expect([server, agent].map(({ store }) => store.link.reason)).toEqual(['', ''])
 })
 

@@ -42,8 +42,8 @@ function open(access: StoreAccess): Store {
 async function passes(access: StoreAccess): Promise<void> {
   const [a, b] = [open(access), open(access)]
   await until(() => a.link.up && b.link.up)
-  const heard: string[] = []
-  b.listen((key) => heard.push(key))
+  const received: string[] = []
+  b.listen((key) => received.push(key))
   await a.write([
     [`${AMS}:checks`, Buffer.from('checks')],
     [AMS, Buffer.from('beat')],
@@ -52,7 +52,7 @@ async function passes(access: StoreAccess): Promise<void> {
   expect([...(await b.list())].sort()).toEqual([AMS, `${AMS}:checks`])
   await until(() => {
     a.hint(AMS)
-    return heard.length > 0
+    return received.length > 0
   })
 }
 

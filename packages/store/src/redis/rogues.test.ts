@@ -54,8 +54,8 @@ async function hearEachOther(): Promise<void> {
   for (let turn = 0; turn < 5; turn++) {
     ams.publish({ turn })
     await beats(1)
-    expect(ord.heard.get(AMS)?.body).toEqual({ turn })
-    expect(now - ams.heard.get(ORD)!.heardAt).toBeLessThan(SILENCE_MS)
+    expect(ord.received.get(AMS)?.body).toEqual({ turn })
+    expect(now - ams.received.get(ORD)!.receivedAt).toBeLessThan(SILENCE_MS)
   }
 }
 
@@ -86,7 +86,7 @@ test.each<[string, () => Promise<unknown>]>([
   await write()
   await beats(30)
   await hearEachOther()
-  expect(ams.heard.has(ROGUE)).toBe(false)
+  expect(ams.received.has(ROGUE)).toBe(false)
   expect(problems).toContainEqual({
     event: 'entry_refused',
     key: ROGUE,
@@ -103,14 +103,14 @@ test('12,000 foreign keys hide neither present nor new servers and agents', asyn
   now += 20_000
   await beats(2)
   await hearEachOther()
-  expect(ams.heard.size).toBeGreaterThan(1900)
-  expect(ams.heard.size).toBeLessThanOrEqual(2000)
+  expect(ams.received.size).toBeGreaterThan(1900)
+  expect(ams.received.size).toBeLessThanOrEqual(2000)
   const probe = await start('agent:fra/probe-1')
   await until(async () => {
     now += BEAT_MS
     await probe.beat()
     await beats(1)
-    return ams.heard.has('agent:fra/probe-1')
+    return ams.received.has('agent:fra/probe-1')
   }, 25_000)
 })
 

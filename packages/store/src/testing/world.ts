@@ -60,7 +60,7 @@ export class Process {
   readonly stores: readonly MemoryStore[]
   readonly replicator: Replicator
   readonly problems: StoreProblem[] = []
-  readonly news: string[] = []
+  readonly changed: string[] = []
 
   constructor(world: World, key: string, change: Partial<ReplicatorOptions>) {
     this.stores = world.memories.map((memory) => new MemoryStore(memory))
@@ -72,14 +72,14 @@ export class Process {
       clock: () => world.now,
       startedAt: 1_000_000 + world.now,
       later: (run, ms) => world.later(run, ms),
-      onReceived: (writers) => this.news.push(...writers.map((writer) => writer.key)),
+      onReceived: (writers) => this.changed.push(...writers.map((writer) => writer.key)),
       onProblem: (problem) => this.problems.push(problem),
       ...change,
     })
   }
 
   hears(key: string): PeerEntry | undefined {
-    return this.replicator.heard.get(key)
+    return this.replicator.received.get(key)
   }
 
   /** From now on this process reaches only these stores. */

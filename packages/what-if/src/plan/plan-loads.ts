@@ -1,4 +1,4 @@
-import { foreseeLoads, type PlannedLoadBody } from '@windrose/api'
+import { type PlannedLoadBody, predictLoads } from '@windrose/api'
 import type { Configuration } from '@windrose/config'
 import type { MeasuredLoads } from '../simulate/measured-loads.ts'
 import type { ServiceMovement } from './plan-moves.ts'
@@ -48,7 +48,7 @@ export function planLoads(
     name,
     load: { unit: 'share', value: total === 0 ? null : (answers.get(name) ?? 0) / total },
   }))
-  const [loads, shares] = [foreseeLoads(inUnits, moving), foreseeLoads(inShares, moving)]
+  const [loads, shares] = [predictLoads(inUnits, moving), predictLoads(inShares, moving)]
   const touched = new Set(moving.flatMap(({ moves }) => moves.flatMap(({ from, to }) => [from, to])))
   return names.map((site, i) => {
     const { load } = inUnits[i]!

@@ -33,7 +33,7 @@ export function compareServices(
   // `web`.
   const wanted = new Set(service === undefined ? names.filter((known) => !known.includes('/')) : [service])
   const [were, are] = [byName(before.side), byName(after.side)]
-  return [...wanted].map((wish) => pair(were.get(wish), are.get(wish)))
+  return [...wanted].map((request) => pair(were.get(request), are.get(request)))
 }
 
 function byName(side: Side): ReadonlyMap<string, Service> {

@@ -295,8 +295,8 @@ test('where the clients of a service go equals the answers to every client, also
       const asked = { service: 'web', type: 'A', ...(drain === undefined ? {} : { drain }) } as const
       const clients = (await runClients(present, asked)) as CountedClients
       expect(await runClients(present, asked, clients.counted)).toEqual(clients)
-      const wished = { kill: [], drain: drain === undefined ? [] : [drain], set: [] }
-      const now = await compareStates(present, undefined, wished, geographies)
+      const requested = { kill: [], drain: drain === undefined ? [] : [drain], set: [] }
+      const now = await compareStates(present, undefined, requested, geographies)
       const well = await compareStates(usual, undefined, undefined, geographies)
       if (!('before' in now && 'before' in well)) throw new Error('the states cannot be compared')
       const answers = askEveryClient(drain === undefined ? well.before : now.before, now.after)

@@ -1,5 +1,5 @@
 import type { SimulatedServiceBody, SimulationBody } from '@windrose/api'
-import { foreseeLoads } from '@windrose/api'
+import { predictLoads } from '@windrose/api'
 import type { CountedAnswers, SiteUse } from '@windrose/fleet'
 
 /** The load of a running server. */
@@ -27,7 +27,7 @@ export function loadsAfter(
     ...weighted,
     partOf: (site: string) => partOf(service, site),
   }))
-  const after = foreseeLoads(
+  const after = predictLoads(
     sites.map(({ name, load, unit }) => ({ name, load: { value: load, unit } })),
     moving,
   )

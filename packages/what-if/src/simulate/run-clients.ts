@@ -38,8 +38,8 @@ export async function runClients(
   const geographies = new Geographies()
   const sites = drain === undefined ? [] : [drain]
   const pools = sites.map((site) => ({ target: `${name}/${site}`, state: 'drained' as const }))
-  const wished = only === undefined ? { kill: [], drain: sites, set: [] } : { kill: [], drain: [], set: pools }
-  const now = await compareStates(present, undefined, wished, geographies)
+  const requested = only === undefined ? { kill: [], drain: sites, set: [] } : { kill: [], drain: [], set: pools }
+  const now = await compareStates(present, undefined, requested, geographies)
   if (!('before' in now)) return now
   const { compiled, aliases, nowMs } = present
   const allWell: PresentState = { compiled, nowMs, overrides: [], ...(aliases === undefined ? {} : { aliases }) }

@@ -2,7 +2,7 @@ import type { IncomingHttpHeaders } from 'node:http2'
 import { type GrpcCheck, printableText } from '@windrose/health'
 import { openConnection, succeedWith } from '../connection.ts'
 import type { Probing } from '../probing.ts'
-import { wishTls } from '../tls/connection.ts'
+import { tlsRequestOf } from '../tls/connection.ts'
 import { hostOf } from './exchange.ts'
 import { composeHealthRequest, HEALTH_CHECK_PATH, HEALTH_RESPONSE_LIMIT, parseHealthResponse } from './grpc-health.ts'
 import { openHttp2Stream } from './http2-stream.ts'
@@ -10,7 +10,7 @@ import { openHttp2Stream } from './http2-stream.ts'
 /** One call of the health service, by gRPC over HTTP/2 (PROTOCOL-HTTP2.md). */
 export function probeGrpc(probing: Probing, check: GrpcCheck): void {
   const { attempt } = probing
-  const tls = check.tls === undefined ? undefined : wishTls(check.tls, check.host, probing, 'h2')
+  const tls = check.tls === undefined ? undefined : tlsRequestOf(check.tls, check.host, probing, 'h2')
   openConnection(probing, check, { tls }, (connection) => {
     const opened = openHttp2Stream(attempt, connection.socket, {
       method: 'POST',

@@ -3,7 +3,7 @@ import { readLoadFigure } from '../../load/read-load-figure.ts'
 import { openConnection } from '../connection.ts'
 import { readSecret } from '../local-files.ts'
 import type { Probing } from '../probing.ts'
-import { acceptDates, wishTls } from '../tls/connection.ts'
+import { acceptDates, tlsRequestOf } from '../tls/connection.ts'
 import { type HttpHead, type HttpRequest, hostOf } from './exchange.ts'
 import { missedExpectation } from './expectation.ts'
 import { exchangeHttp1 } from './http1-exchange.ts'
@@ -19,7 +19,8 @@ export function probeHttp(probing: Probing, check: HttpCheck | HttpsCheck): void
 function ask(probing: Probing, check: HttpCheck | HttpsCheck, request: HttpRequest, redirectsLeft: number): void {
   const { attempt } = probing
   const alpn = check.version === '2' ? 'h2' : undefined
-  const tls = check.type === 'https' ? { ...wishTls(check, request.host, probing, alpn), readsDate: true } : undefined
+  const tls =
+    check.type === 'https' ? { ...tlsRequestOf(check, request.host, probing, alpn), readsDate: true } : undefined
   openConnection(probing, check, { tls }, (connection) => {
     const { socket, dates } = connection
     let { concern } = connection

@@ -10,7 +10,7 @@ export const exchangeHttp1: HttpExchange = (attempt, socket, request, listener) 
   }
   attempt.waitingFor = 'no answer'
   const response = new Http1Response(request.method)
-  let isHeadTold = false
+  let isHeadReported = false
   let over = false
   const hangUp = () => {
     over = true
@@ -28,8 +28,8 @@ export const exchangeHttp1: HttpExchange = (attempt, socket, request, listener) 
       return
     }
     if (response.head === undefined) return
-    if (!isHeadTold) {
-      isHeadTold = true
+    if (!isHeadReported) {
+      isHeadReported = true
       attempt.waitingFor = 'response not complete'
       if (!listener.onHead(response.head)) {
         hangUp()
@@ -42,7 +42,7 @@ export const exchangeHttp1: HttpExchange = (attempt, socket, request, listener) 
     if (!over && response.endsWithConnection) finish()
   })
   socket.on('close', () => {
-    if (!over) attempt.fail(`connection closed before ${isHeadTold ? 'the response was complete' : 'a response'}`)
+    if (!over) attempt.fail(`connection closed before ${isHeadReported ? 'the response was complete' : 'a response'}`)
   })
   socket.write(octets)
 }

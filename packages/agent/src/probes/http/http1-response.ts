@@ -159,11 +159,11 @@ function framingOf(
   isHttp10: boolean,
 ): Framing | { readonly problem: string } {
   if (method === 'HEAD' || status === 101 || status === 204 || status === 304) return { kind: 'length', left: 0 }
-  const said = (name: string): string => String(headers[name] ?? '').toLowerCase()
-  if (!isHttp10 && /(^|,)\s*chunked\s*$/.test(said('transfer-encoding')))
+  const headerOf = (name: string): string => String(headers[name] ?? '').toLowerCase()
+  if (!isHttp10 && /(^|,)\s*chunked\s*$/.test(headerOf('transfer-encoding')))
     return { kind: 'chunked', left: 0, isAfterData: false }
   const lengths = new Set(
-    said('content-length')
+    headerOf('content-length')
       .split(',')
       .filter((length) => /^\s*\+?\d+\s*$/.test(length))
       .map(Number),

@@ -18,7 +18,7 @@ export interface Connection {
 }
 
 /** The TLS settings of a probe. */
-export interface TlsWish {
+export interface TlsRequest {
   readonly options: TlsOptions
   /** The name that the certificate must be valid for, also sent as SNI. */
   readonly name: string
@@ -32,7 +32,12 @@ export interface TlsWish {
  * The TLS settings of a check. The name is the configured server name, otherwise that of the Host header, otherwise the
  * endpoint's.
  */
-export function wishTls(options: TlsOptions, host: string | undefined, probing: Probing, alpn?: string): TlsWish {
+export function tlsRequestOf(
+  options: TlsOptions,
+  host: string | undefined,
+  probing: Probing,
+  alpn?: string,
+): TlsRequest {
   return { options, name: options.serverName ?? (host === undefined ? probing.name : withoutPort(host)), alpn }
 }
 
@@ -43,12 +48,12 @@ export function wishTls(options: TlsOptions, host: string | undefined, probing: 
 export function startTls(
   probing: Probing,
   lower: Socket,
-  wish: TlsWish,
+  request: TlsRequest,
   onOpen: (connection: Connection) => void,
 ): void {
   const { attempt, surroundings } = probing
-  const { name, alpn } = wish
-  const trusted = surroundings.trust(wish.options)
+  const { name, alpn } = request
+  const trusted = surroundings.trust(request.options)
   if ('problem' in trusted) {
     attempt.giveUp(trusted.problem)
     return
@@ -76,13 +81,13 @@ export function startTls(
   }
   const finish = () => {
     if (attempt.isOver) return
-    const demand = { name, minDaysLeft: wish.options.minDaysLeft, authorities: trusted.authorities }
+    const demand = { name, minDaysLeft: request.options.minDaysLeft, authorities: trusted.authorities }
     const clock = { timeMs: surroundings.now(), isDoubted: surroundings.isClockDoubted?.() ?? false }
-    const result = wish.options.verify ? checkPeer(socket, demand, clock) : NOT_VERIFIED
+    const result = request.options.verify ? checkPeer(socket, demand, clock) : NOT_VERIFIED
     if ('problem' in result) {
       if (result.problem === undefined) open({ concern: result.concern })
       else attempt.fail(result.problem)
-    } else if (wish.readsDate && result.isExcusable) open({ concern: undefined, dates: result })
+    } else if (request.readsDate && result.isExcusable) open({ concern: undefined, dates: result })
     else {
       const dates = result.checkAgainst(Number.NaN)
       if (acceptDates(attempt, dates)) open({ concern: dates.reason })

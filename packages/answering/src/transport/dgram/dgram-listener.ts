@@ -13,22 +13,22 @@ export class DgramListener {
   readonly #answer: (exchange: Exchange) => number
   readonly #relay: RelayUpdate
   readonly #cells: Int32Array
-  readonly #takeNews: () => void
+  readonly #takeUpdates: () => void
   readonly #exchange = new Exchange(new Uint8Array(0), new Uint8Array(RESPONSE_OCTETS))
   #isClosed = false
 
   /**
-   * `takeNews` is called before each answer, so that a new snapshot applies to every query that arrives after it was published.
+   * `takeUpdates` is called before each answer, so that a new snapshot applies to every query that arrives after it was published.
    */
   constructor(
     wanted: ListenAddress,
-    parts: { answer: (exchange: Exchange) => number; relay: RelayUpdate; cells: Int32Array; takeNews: () => void },
+    parts: { answer: (exchange: Exchange) => number; relay: RelayUpdate; cells: Int32Array; takeUpdates: () => void },
   ) {
     this.wanted = wanted
     this.#answer = parts.answer
     this.#relay = parts.relay
     this.#cells = parts.cells
-    this.#takeNews = parts.takeNews
+    this.#takeUpdates = parts.takeUpdates
     this.#exchange.family = wanted.family
     this.#socket = createSocket({ type: wanted.family === 4 ? 'udp4' : 'udp6', ipv6Only: wanted.family === 6 })
   }
@@ -61,7 +61,7 @@ export class DgramListener {
     exchange.take(packet)
     // A link-local source address ends with a percent sign and its interface.
     exchange.source.set(readAddress(from.address.split('%', 1)[0]!) ?? NO_ADDRESS)
-    this.#takeNews()
+    this.#takeUpdates()
     const length = this.#answer(exchange)
     if (length === RELAYED) this.#relay(exchange, (response) => this.#send(response, from))
     // dgram sends later, so copy the response out of the buffer that the next one will use.

@@ -30,8 +30,8 @@ const recorder = new QueryRecorder(runtime, data.cells, new QueryRing(data.queri
 const sampler = new QuerySampler(new SampleRing(data.samples), data.cells, runtime.random())
 const answer = sampler.around((exchange) => recorder.answer(exchange))
 const intake = new SnapshotIntake(runtime, data.port, data.cells)
-const takeNews = (): void => intake.keepUp()
-const parts = { answer, relay: relay.listen(), cells: data.cells, takeNews }
+const takeUpdates = (): void => intake.keepUp()
+const parts = { answer, relay: relay.listen(), cells: data.cells, takeUpdates }
 const listeners = data.listen.map((address) => new DgramListener(address, parts))
 parentPort!.postMessage(await listenAll(listeners))
 Atomics.store(data.cells, WorkerCell.ready, 1)

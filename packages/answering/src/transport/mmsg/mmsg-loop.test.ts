@@ -45,14 +45,14 @@ class Kernel {
         return packets.length > 0 ? packets.length : -1
       },
       sendmmsg: (_fd: number, messages: bigint, count: number) => {
-        const told = this.sends.shift() ?? count
-        if (told < 0) {
-          this.errno = -told
+        const onTransfer = this.sends.shift() ?? count
+        if (onTransfer < 0) {
+          this.errno = -onTransfer
           return -1
         }
         const first = (Number(messages) - this.arena.header(0)) / 64
-        for (let slot = first; slot < first + told; slot++) this.#collect(slot)
-        return told
+        for (let slot = first; slot < first + onTransfer; slot++) this.#collect(slot)
+        return onTransfer
       },
       usleep: (microseconds: number) => this.rests.push(microseconds),
       errno: () => this.errno,
@@ -100,7 +100,7 @@ function run(
     prefetch: () => undefined,
     answer,
     cells,
-    takeNews: () => undefined,
+    takeUpdates: () => undefined,
     goesOn: () => turns++ < 200 && [...kernel.waiting.values()].some((packets) => packets.length > 0),
   }).run()
   return cells
@@ -211,7 +211,7 @@ test('a warm-up answers copies of waiting queries many times, sends nothing, and
       return length
     },
     cells: new Int32Array(WORKER_CELLS),
-    takeNews: () => undefined,
+    takeUpdates: () => undefined,
     goesOn: () => kernel.waiting.get(3)!.length > 0,
   }
   let batches = 0
@@ -242,7 +242,7 @@ test('after a thread has failed, its batch can still be read, from the packet th
       return length
     },
     cells,
-    takeNews: () => undefined,
+    takeUpdates: () => undefined,
     goesOn: () => true,
   })
   expect(() => loop.run()).toThrow('too strange')

@@ -80,12 +80,12 @@ export class MmsgLoop {
 
   /** Receives, answers and sends one batch from one socket. Returns the number of datagrams received. */
   #answerBatch(index: number, flags: number): number {
-    const { libc, arena, sockets, cells, takeNews, prefetch, answerAndLog } = this.#parts
+    const { libc, arena, sockets, cells, takeUpdates, prefetch, answerAndLog } = this.#parts
     const socket = sockets[index]!
     const received = libc.recvmmsg(socket.fd, this.#headers[0]!, BATCH, flags, 0n)
     cells[WorkerCell.heartbeat]!++
     if (received <= 0) return 0
-    takeNews()
+    takeUpdates()
     cells[WorkerCell.held] = received
     cells[WorkerCell.atHand] = 0
     this.#batch.takeIn(received, socket.family)

@@ -96,11 +96,11 @@ export class XdpLoop {
 
   /** Returns the number of frames that it has taken. */
   #answerBatch(): number {
-    const { cells, takeNews, answer, answerAndLog } = this.#parts
+    const { cells, takeUpdates, answer, answerAndLog } = this.#parts
     const received = this.#received
     const count = Math.min(received.waiting, BATCH_MAX)
     if (count === 0) return 0
-    takeNews()
+    takeUpdates()
     this.#prefetch(received.next, count)
     this.#read(received.next, count)
     received.take(count)

@@ -1,5 +1,5 @@
 import { SILENCE_MS } from '@windrose/health'
-import { foreseeLosses } from '../../problems/survival.ts'
+import { predictLosses } from '../../problems/survival.ts'
 import { type FaultKind, Network } from './faults.ts'
 import { playHistory, type SimulatedServer } from './fleet-world.ts'
 import type { History } from './histories.ts'
@@ -27,7 +27,7 @@ export interface HistoryResult {
   /** Whether a server answered wrongly because nobody that it could hear saw better, or differently because it heard others. No rule can prevent that. */
   readonly wasUninformed: boolean
   /** The largest number of times that the answers of one server changed. */
-  readonly turns: number
+  readonly flips: number
 }
 
 /** What the judge remembers of one server. */
@@ -36,7 +36,7 @@ interface Past {
   answer: readonly number[]
   asked: string | undefined
   turnedAt: number
-  turns: number
+  flips: number
   /** The healthy sites that it answered just before the last fault ended. */
   beforeRepair: readonly number[]
   /** The endpoints that it, or a server that it can hear, called dead before its start. Cleared as they come back. */
@@ -51,7 +51,7 @@ export async function checkHistory(history: History): Promise<HistoryResult> {
   const sites = Array.from({ length: world.sites }, (_, site) => site)
   const wellSince = sites.map(() => 0)
   const pasts = sites.map((): Past => {
-    return { answer: [], asked: undefined, turnedAt: 0, turns: 0, beforeRepair: [], knownDead: [], survivable: [] }
+    return { answer: [], asked: undefined, turnedAt: 0, flips: 0, beforeRepair: [], knownDead: [], survivable: [] }
   })
   let wasUninformed = false
   const isSingle = episodes.length === 1
@@ -66,7 +66,7 @@ export async function checkHistory(history: History): Promise<HistoryResult> {
   }
   const changes = [...episodes.flatMap(({ from, to }) => [from, to]), restartAt ?? 0, kill?.beat ?? 0]
 
-  const look = (beat: number, servers: readonly SimulatedServer[], now: Network): void => {
+  const inspect = (beat: number, servers: readonly SimulatedServer[], now: Network): void => {
     const changedAt = Math.max(...changes.filter((at) => at <= beat))
     for (const site of sites) if (!now.isUp(site)) wellSince[site] = beat + 1
     const isRunning = ({ site }: SimulatedServer) =>
@@ -74,8 +74,8 @@ export async function checkHistory(history: History): Promise<HistoryResult> {
     const reach = (from: number): string => world.stores.map((_, store) => now.reachesStore(from, store)).join()
     const running = servers.filter((server) => isRunning(server) && server.isAnswering)
     for (const { site } of servers.filter((server) => restartsAt(beat, server.site) !== undefined)) {
-      const heard = running.filter((other) => reach(site).includes('true') && reach(other.site) === reach(site))
-      const knowers = [...(networkAt(beat - 1).has('burn', site) ? [] : [site]), ...heard.map((other) => other.site)]
+      const received = running.filter((other) => reach(site).includes('true') && reach(other.site) === reach(site))
+      const knowers = [...(networkAt(beat - 1).has('burn', site) ? [] : [site]), ...received.map((other) => other.site)]
       pasts[site]!.knownDead = sites.filter((one) => knowers.some((other) => !pasts[other]!.answer.includes(one)))
       pasts[site]!.beforeRepair = []
     }
@@ -100,11 +100,11 @@ export async function checkHistory(history: History): Promise<HistoryResult> {
       const text = answer.join()
       past.answer = answer
       if (beat > WARM && isAsked) {
-        if (past.asked !== undefined && past.asked !== text) [past.turnedAt, past.turns] = [beat, past.turns + 1]
+        if (past.asked !== undefined && past.asked !== text) [past.turnedAt, past.flips] = [beat, past.flips + 1]
         past.asked = text
       }
       if (beat === WARM) {
-        const losses = foreseeLosses(fleet, { vantage: `site${site}`, name: `ns${site}` })
+        const losses = predictLosses(fleet, { vantage: `site${site}`, name: `ns${site}` })
         past.survivable = sites.filter((other) => losses[other]!.missing.length === 0)
       }
       const canBeSeen = (other: number): boolean => !now.has('unprobed', other)
@@ -128,9 +128,9 @@ export async function checkHistory(history: History): Promise<HistoryResult> {
         if (well.length > 0 && dead.some((other) => past.knownDead.includes(other))) breaks('start')
       }
       if (beat - changedAt < BOUND) continue
-      const heard = [site, ...fleet.voters().map(({ name }) => Number(name.slice(2)))]
+      const received = [site, ...fleet.voters().map(({ name }) => Number(name.slice(2)))]
       const isSeen = (other: number, isUp: boolean): boolean =>
-        heard.some((from) => !now.isBlind(from, other) && now.probes(from, other) === isUp)
+        received.some((from) => !now.isBlind(from, other) && now.probes(from, other) === isUp)
       const check = (promise: Promised, isKnown: boolean): void => {
         if (isKnown || isSingle) breaks(promise)
         else wasUninformed = true
@@ -154,8 +154,8 @@ export async function checkHistory(history: History): Promise<HistoryResult> {
       }
     }
   }
-  await playHistory(world, beats, networkAt, restartsAt, look)
-  return { broken, wasUninformed, turns: Math.max(...pasts.map(({ turns }) => turns)) }
+  await playHistory(world, beats, networkAt, restartsAt, inspect)
+  return { broken, wasUninformed, flips: Math.max(...pasts.map(({ flips }) => flips)) }
 }
 
 function votersOf({ fleet }: SimulatedServer): string {

@@ -5,7 +5,7 @@ import { MemoryStore, SharedMemory } from '../../../../store/src/testing/memory-
 import { Fleet } from '../../fleet.ts'
 import type { FleetProber, SavedFleet } from '../../fleet-options.ts'
 import { createTable } from '../../table/table.ts'
-import { type Watched, type WatchedConfiguration, watchEndpoints } from '../../verdicts/endpoint-index.ts'
+import { type EndpointIndex, type IndexedConfiguration, indexEndpoints } from '../../verdicts/endpoint-index.ts'
 import type { Network, World } from './faults.ts'
 
 /** One simulated name server: the real code, with probes and stores that follow the faults of the network. */
@@ -14,7 +14,7 @@ export class SimulatedServer {
   readonly #memories: readonly SharedMemory[]
   readonly #links: MemoryStore[] = []
   readonly #targets: readonly ProbeTarget[]
-  #watched!: Watched
+  #endpointIndex!: EndpointIndex
   #fleet!: Fleet
   #reporter!: Reporter
   #clock!: LivedClock
@@ -63,7 +63,7 @@ export class SimulatedServer {
     for (const store of this.#links.splice(0)) void store.close()
     this.#links.push(...this.#memories.map((memory, i) => new MemoryStore(memory, `store ${i}`)))
     const configuration = configurationOf(this.#targets, this.#world)
-    this.#watched = watchEndpoints(configuration, createTable(configuration))
+    this.#endpointIndex = indexEndpoints(configuration, createTable(configuration))
     const name = `ns${this.site}`
     this.#fleet = new Fleet(
       {
@@ -82,7 +82,7 @@ export class SimulatedServer {
         log: { info: () => undefined, warn: () => undefined, error: () => undefined },
         later: (run) => void this.#later.push(run),
       },
-      this.#watched,
+      this.#endpointIndex,
     )
   }
 
@@ -121,7 +121,7 @@ export class SimulatedServer {
 
   /** The sites that a client gets, in ascending order. As on a thread that answers, a decision holds for one epoch. */
   answer(): readonly number[] {
-    const { table, configuration } = this.#watched
+    const { table, configuration } = this.#endpointIndex
     const [epoch] = table.epochs
     if (this.#answered?.epoch !== epoch) {
       const { variants } = decide(configuration.services[0]!, 'ipv4', UNPLACED, table.health)
@@ -164,7 +164,7 @@ export class SimulatedServer {
   }
 }
 
-function configurationOf(targets: readonly ProbeTarget[], { manualFailback }: World): WatchedConfiguration {
+function configurationOf(targets: readonly ProbeTarget[], { manualFailback }: World): IndexedConfiguration {
   const pools = targets.map(({ address }, site) => {
     const target = Uint8Array.of(192, 0, 2, site)
     const endpoint = {
@@ -205,7 +205,7 @@ function configurationOf(targets: readonly ProbeTarget[], { manualFailback }: Wo
     sites,
     probeTargets: targets,
     health,
-  } as unknown as WatchedConfiguration
+  } as unknown as IndexedConfiguration
 }
 
 /** Plays a history beat by beat, with all servers in the same order. */
@@ -214,7 +214,7 @@ export async function playHistory(
   beats: number,
   networkAt: (beat: number) => Network,
   restartsAt: (beat: number, site: number) => 'stop' | 'kill' | undefined,
-  look: (beat: number, servers: readonly SimulatedServer[], network: Network) => void,
+  inspect: (beat: number, servers: readonly SimulatedServer[], network: Network) => void,
 ): Promise<void> {
   const memories = world.stores.map(() => new SharedMemory())
   const servers = Array.from(
@@ -237,6 +237,6 @@ export async function playHistory(
       const isRunning = !network.has('burn', server.site) && (!network.has('starve', server.site) || beat % 6 === 0)
       if (isRunning) await server.beat(beat * BEAT_MS, network)
     }
-    look(beat, servers, network)
+    inspect(beat, servers, network)
   }
 }

@@ -20,13 +20,13 @@ async function open(options = {}) {
   writeFileSync(file, textOf('alice', 'bob'))
   server.writeConfig(`${CONFIG}\ncontrol: { tokens: tokens.yaml }`)
   await server.reloader.reload('api')
-  let look = () => {}
+  let poll = () => {}
   const served = {
     get current() {
       return server.served.current
     },
     followFiles: (onChange) => {
-      look = onChange
+      poll = onChange
     },
   }
   const start = () => followGrants(() => OWN, { ...server, served })
@@ -43,14 +43,14 @@ async function open(options = {}) {
     write(text?: string) {
       if (text === undefined) rmSync(file)
       else writeFileSync(file, text)
-      look()
+      poll()
     },
     async restart(text?: string) {
       await grants.stop()
       if (text !== undefined) writeFileSync(file, text)
       grants = start()
     },
-    look: () => look(),
+    poll: () => poll(),
     working: () => ['alice', 'bob'].filter((token) => grants.ofToken(token, server.now()) !== undefined),
     problems: () => server.fleet.problems.all.filter(({ kind }) => kind === 'tokens_unusable'),
   }
@@ -123,7 +123,7 @@ test('tokens end with the reload that removes control.tokens, and are not revoke
   const a = await open()
   a.server.writeConfig(CONFIG)
   await a.server.reloader.reload('api')
-  a.look()
+  a.poll()
   expect([a.working(), a.server.fleet.revoked.inForce, a.server.loadStatus.restartNeeded]).toEqual([[], [], []])
 })
 

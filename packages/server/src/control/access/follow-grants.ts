@@ -49,7 +49,7 @@ export function followGrants(
     })
   }
 
-  function look(): void {
+  function poll(): void {
     const { tokensFile: file } = served.current.compiled.configuration.control
     const before = current
     current = file === undefined ? NO_TOKENS : readTokenFile(file, before)
@@ -73,9 +73,9 @@ export function followGrants(
   }
 
   fleet.revoked.follow(leaveOutRevoked)
-  served.followFiles(look)
-  look()
-  const timer = setInterval(look, POLL_MS).unref()
+  served.followFiles(poll)
+  poll()
+  const timer = setInterval(poll, POLL_MS).unref()
   return {
     ...createGrants(own, () => usable, signOuts),
     stop: () => {

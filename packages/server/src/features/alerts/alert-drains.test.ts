@@ -227,8 +227,8 @@ describe('a caller that fills its part', () => {
     const { set, made } = notifyPools(full, 2 * HOUR, 4000)
     expect(made).toHaveLength(count)
     expect(set.cleared.size).toBeLessThan(count)
-    const heard = merge(full, set, 2 * HOUR)
-    expect([ends(heard, 2 * HOUR), reconcileDrains(heard, 2 * HOUR).made]).toEqual([Array(count).fill(6), []])
+    const received = merge(full, set, 2 * HOUR)
+    expect([ends(received, 2 * HOUR), reconcileDrains(received, 2 * HOUR).made]).toEqual([Array(count).fill(6), []])
   })
 
   test('another alert of a group takes the place of a resolved one', () => {

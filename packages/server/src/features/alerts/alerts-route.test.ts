@@ -133,7 +133,7 @@ describe('the webhook', () => {
     })
     expect((await send([alert('firing', 'A', 'web/iad')], 'web')).made).toHaveLength(1)
     expect((await send([alert('firing', 'A', 'plain/fra/192.0.2.3')], 'fra')).made).toHaveLength(1)
-    server.history.look()
+    server.history.poll()
     const recorded = []
     for await (const { override } of server.history.files.read('override', server.history.week)) recorded.push(override)
     expect(recorded.filter(({ author }) => author === 'web')).toHaveLength(1000)
@@ -144,9 +144,9 @@ describe('the webhook', () => {
   test('the history has the end of a drain that was replaced many times in a row', async () => {
     const all = Array.from({ length: 20 }, (_, i) => alert('firing', `A${i}`, 'fra'))
     await send([all[0]])
-    server.history.look()
+    server.history.poll()
     for (const next of all) await send([next])
-    server.history.look()
+    server.history.poll()
     const { made, cleared } = await server.history.overrides()
     expect([...made.keys()].filter((id) => !cleared.has(id))).toEqual([server.fleet.overrides.inForce[0].id])
   })

@@ -5,8 +5,8 @@ import type { RunningParts } from '../../running-parts.ts'
 
 /** Lists aliases that cannot be resolved as problems while they last. Returns a function that stops it. */
 export function watchAliases(parts: Pick<RunningParts, 'aliases' | 'served' | 'fleet'>): () => void {
-  const look = setInterval(() => parts.fleet.problems.setAll(findAliasProblems(parts)), POLL_MS).unref()
-  return () => clearInterval(look)
+  const poll = setInterval(() => parts.fleet.problems.setAll(findAliasProblems(parts)), POLL_MS).unref()
+  return () => clearInterval(poll)
 }
 
 const POLL_MS = 1000

@@ -10,7 +10,7 @@ import { awaitServers } from '../../control/await-servers.ts'
 import { printOverride, printTime } from '../../control/print-values.ts'
 import type { RunningParts } from '../../running-parts.ts'
 import { logMade, warnOfDisk } from '../overrides/override-routes.ts'
-import { judgeDrill } from './evaluate-drill.ts'
+import { evaluateDrill } from './evaluate-drill.ts'
 
 /** Routes to start and follow a drill. A drill is a drain with an expiry and a mark, and is cleared like any override. */
 export function addDrillRoutes(server: FastifyInstance, parts: RunningParts): void {
@@ -19,8 +19,9 @@ export function addDrillRoutes(server: FastifyInstance, parts: RunningParts): vo
   addRoute(server, 'POST /api/v1/drills', async ({ site, for: durationMs, reason, author, dryRun }, reply, caller) => {
     // A drill that has just expired stays in force until the next step.
     fleet.step()
-    const judged = await judgeDrill(parts, site, durationMs)
-    if (dryRun || judged.refusals.length > 0) return { ...judged, override: null, servers: { have: [], missing: [] } }
+    const evaluation = await evaluateDrill(parts, site, durationMs)
+    if (dryRun || evaluation.refusals.length > 0)
+      return { ...evaluation, override: null, servers: { have: [], missing: [] } }
     const id = randomBytes(5).toString('hex')
     const createdAt = parts.now()
     const drill: Override = {
@@ -37,7 +38,12 @@ export function addDrillRoutes(server: FastifyInstance, parts: RunningParts): vo
     logMade(log, drill)
     reply.code(201)
     const [servers] = await Promise.all([awaitServers(parts, fleet.overrides, ({ made }) => made.has(id)), isKept])
-    return { ...judged, warnings: [...judged.warnings, ...warnOfDisk(parts)], override: printOverride(drill), servers }
+    return {
+      ...evaluation,
+      warnings: [...evaluation.warnings, ...warnOfDisk(parts)],
+      override: printOverride(drill),
+      servers,
+    }
   })
 
   addRoute(server, 'GET /api/v1/drills/{id}', async ({ id }) => {
@@ -56,11 +62,11 @@ function endOf({ overrides }: Fleet, drill: Override, now: number): DrillBody['e
 }
 
 /** Servers exchange their answer rates only if some site has a capacity. */
-function measureSites({ capacity, watched, peers }: Fleet): DrillBody['sites'] {
-  const uses = new Map(capacity.sites(watched).map((use) => [use.site, use]))
+function measureSites({ capacity, endpointIndex, peers }: Fleet): DrillBody['sites'] {
+  const uses = new Map(capacity.sites(endpointIndex).map((use) => [use.site, use]))
   const others = peers.filter(({ kind, isAlive }) => kind === 'server' && isAlive)
-  const rates = [capacity.said.load, ...others.map(({ body }) => body.load)]
-  return watched.configuration.sites.map(({ name, capacity: configured }) => {
+  const rates = [capacity.published.load, ...others.map(({ body }) => body.load)]
+  return endpointIndex.configuration.sites.map(({ name, capacity: configured }) => {
     const flows = rates.flatMap((rate) => rate[name] ?? [])
     const answers = flows.reduce((sum, { fixed, own, taken }) => sum + fixed + own + taken, 0)
     const isReported = configured?.reported !== undefined

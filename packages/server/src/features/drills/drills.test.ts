@@ -31,9 +31,9 @@ const override = (target: string, action: string, more = {}) =>
   api.post('/api/v1/overrides', { target, action, reason: 'work', ...more })
 
 function setLoads(loads: Record<string, number>): void {
-  const { capacity, watched } = server.fleet
+  const { capacity, endpointIndex } = server.fleet
   const uses = capacity
-    .sites(watched)
+    .sites(endpointIndex)
     .map((use) => ({ ...use, load: loads[use.site], excess: Math.max(0, loads[use.site]! - use.limit) }))
   jest.spyOn(capacity, 'sites').mockReturnValue(uses)
 }

@@ -7,10 +7,10 @@ import { preview } from '../overrides/override-routes.ts'
 import { orThrow } from '../what-if/what-if-routes.ts'
 import { findTroubles, printUse } from './find-troubles.ts'
 
-type Judgement = Pick<DrillMadeBody, 'refusals' | 'warnings' | 'predicted'>
+type Evaluation = Pick<DrillMadeBody, 'refusals' | 'warnings' | 'predicted'>
 
 /** Predicts the drain of a site, and says why it must not be tried. Throws an ApiError for an unknown site. */
-export async function judgeDrill(parts: RunningParts, site: string, durationMs: number): Promise<Judgement> {
+export async function evaluateDrill(parts: RunningParts, site: string, durationMs: number): Promise<Evaluation> {
   const { fleet, clientShares } = parts
   if (site.includes('*')) throw new ApiError(400, `invalid site "${site}": a drill takes one site, not a pattern`)
   const { affected, ttlSeconds } = preview(parts, `site:${site}`, 'drain').effect
@@ -57,7 +57,7 @@ const SERVICES_PREDICTED = 5
 function warnOfUnknownRoom({ fleet }: RunningParts, site: string, loads: ClientsBody['loads']): readonly string[] {
   const known = new Set(loads.flatMap((one) => (one.before === null || one.after === null ? [] : one.site)))
   if (!known.has(site)) return [`room is unknown: ${site} has no capacity or no measured load`]
-  const { sites, endpoints } = fleet.watched.configuration
+  const { sites, endpoints } = fleet.endpointIndex.configuration
   const used = new Set(endpoints.map((one) => one.site))
   const unknown = sites.flatMap(({ name }, index) => (used.has(index) && !known.has(name) ? name : []))
   return unknown.length === 0 ? [] : [`room is unknown at ${listWords(unknown, 5)}: no capacity, or no comparable load`]

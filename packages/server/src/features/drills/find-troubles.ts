@@ -4,13 +4,13 @@ import { cellVerdict, DRAINED, troubledPools, Verdict } from '@windrose/steering
 
 /** Why a site cannot be spared now, in sentences: pools of other sites that are down or drained, and other sites that are full. */
 export function findTroubles(
-  { watched, capacity }: Pick<Fleet, 'watched' | 'capacity'>,
+  { endpointIndex, capacity }: Pick<Fleet, 'endpointIndex' | 'capacity'>,
   site: string,
 ): readonly string[] {
-  const { health } = watched.table
+  const { health } = endpointIndex.table
   const down: string[] = []
   const drained: string[] = []
-  for (const service of watched.configuration.services) {
+  for (const service of endpointIndex.configuration.services) {
     const troubled = troubledPools(service, health)
     for (const [position, { siteName, endpoints, nested }] of service.pools.entries()) {
       if (siteName === site || nested !== undefined) continue
@@ -22,10 +22,10 @@ export function findTroubles(
       else if (cells.every((cell) => (cell & DRAINED) !== 0)) drained.push(`${service.name}/${siteName}`)
     }
   }
-  const full = capacity.sites(watched).filter((use) => use.site !== site && use.excess > 0)
+  const full = capacity.sites(endpointIndex).filter((use) => use.site !== site && use.excess > 0)
   return [
-    ...sayPools(down, 'down'),
-    ...sayPools(drained, 'drained'),
+    ...printPools(down, 'down'),
+    ...printPools(drained, 'drained'),
     ...full.map(({ site: name, load = 0, limit, unit }) => `${name} is over its limit: ${printUse(load, limit, unit)}`),
   ]
 }
@@ -35,6 +35,6 @@ export function printUse(load: number, limit: number, unit: string): string {
   return `${Number(load.toFixed(2))} of ${Number(limit.toFixed(2))} ${unit}`
 }
 
-function sayPools(pools: readonly string[], state: string): string[] {
+function printPools(pools: readonly string[], state: string): string[] {
   return pools.length === 0 ? [] : [`${listWords(pools, 5)} ${pools.length === 1 ? 'is' : 'are'} ${state}`]
 }

@@ -22,7 +22,7 @@ export class GuaranteeWatch {
 
   start(): void {
     const began = performance.now()
-    void this.look().then(() => {
+    void this.poll().then(() => {
       const restMs = Math.max(POLL_MS, REST_FACTOR * (performance.now() - began))
       if (!this.#isStopped) this.#timer = setTimeout(() => this.start(), restMs).unref()
     })
@@ -34,7 +34,7 @@ export class GuaranteeWatch {
   }
 
   /** Brings the problems up to date. */
-  async look(): Promise<void> {
+  async poll(): Promise<void> {
     const { served, fleet } = this.#parts
     const { configuration, geography } = served.current.compiled
     const { inForce } = fleet.overrides

@@ -9,7 +9,7 @@ async function withServer(config, use) {
   const server = await openFixture(config)
   const watch = new GuaranteeWatch(server)
   const problems = async () => {
-    await watch.look()
+    await watch.poll()
     return server.fleet.problems.all.filter(({ kind }) => kind.startsWith('guarantee')).map(({ message }) => message)
   }
   try {

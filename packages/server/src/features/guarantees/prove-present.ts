@@ -26,7 +26,7 @@ export function underPresentLoad(
   proofs: readonly GuaranteeProof[],
 ): readonly GuaranteeProof[] {
   if (proofs.every(({ rooms }) => rooms.length === 0)) return proofs
-  const loads = new Map(fleet.capacity.sites(fleet.watched).map(({ site, load }) => [site, load ?? 0]))
+  const loads = new Map(fleet.capacity.sites(fleet.endpointIndex).map(({ site, load }) => [site, load ?? 0]))
   return proofs.map((proof) =>
     underLoad(proof, ({ sites }) => sites.reduce((sum, site) => sum + (loads.get(site) ?? 0), 0)),
   )

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { SourceBook } from '@windrose/fleet'
+import { SourceRegistry } from '@windrose/fleet'
 import { EMPTY_SET, type GrowingSet, type Override } from '@windrose/health'
 import { History } from './history.ts'
 
@@ -14,7 +14,7 @@ test('an override from a server whose clock is a year ahead is listed, and does 
     stateDir,
     fleet: {
       overrides,
-      sources: new SourceBook(),
+      sources: new SourceRegistry(),
       peers: [],
       capacity: { sites: () => [] },
       problems: { all: [] },

@@ -78,15 +78,15 @@ export class History {
     this.#joinings = new HistoryFiles(join(sources.stateDir, 'history/first-verdicts'), sources.log)
     this.#configurations = new KeptConfigurations(join(sources.stateDir, 'history/configurations'))
     this.#overrides = new OverrideHistory(this.files, sources.fleet.overrides)
-    this.#timer = setInterval(() => this.look(), POLL_MS).unref()
+    this.#timer = setInterval(() => this.poll(), POLL_MS).unref()
   }
 
   /** Records what no other code reports: configurations of other servers, problems, loads, and the shares of full sites. */
-  look(): void {
+  poll(): void {
     const { fleet, counted, now } = this.#sources
-    this.#overrides.look(this.week)
-    this.#lookAtShares()
-    this.#lookAtProblems()
+    this.#overrides.poll(this.week)
+    this.#pollShares()
+    this.#pollProblems()
     if (this.#served !== undefined && dayOf(now()) !== dayOf(this.#servedAt)) {
       this.#addServed(this.#served)
       // Receivers of a "down" must hear of the end, even if the outage lasts for more than a week.
@@ -100,7 +100,7 @@ export class History {
       if (before !== undefined)
         this.#addConfiguration({ server, by: '', revision: body.revision, changes: [], error: null })
     }
-    const load = this.#loads.look(counted, fleet, now())
+    const load = this.#loads.poll(counted, fleet, now())
     if (load !== undefined) this.files.add(load)
   }
 
@@ -211,7 +211,7 @@ export class History {
 
   async stop(): Promise<void> {
     clearInterval(this.#timer)
-    this.#overrides.look(this.week)
+    this.#overrides.poll(this.week)
     await this.flush()
   }
 
@@ -232,10 +232,10 @@ export class History {
     this.#keeping = this.#keeping.then(keep).catch(() => undefined)
   }
 
-  #lookAtShares(): void {
+  #pollShares(): void {
     const { fleet, now } = this.#sources
     const shares = fleet.capacity
-      .sites(fleet.watched)
+      .sites(fleet.endpointIndex)
       .flatMap(({ site, keeps, takes }) =>
         keeps < 1 || takes < 1 ? [[site, roundShare(keeps), roundShare(takes)] as const] : [],
       )
@@ -246,7 +246,7 @@ export class History {
     this.files.add({ kind: 'shares', at, shares } satisfies SharesLine)
   }
 
-  #lookAtProblems(): void {
+  #pollProblems(): void {
     const { fleet, now } = this.#sources
     const before = this.#problems
     this.#problems = new Map(fleet.problems.all.map((problem) => [`${problem.kind} ${problem.subject}`, problem]))

@@ -20,7 +20,7 @@ interface Step {
   readonly startedAt: number
   /** Answers since the start of the process, by site. */
   readonly counted: ReadonlyMap<string, number>
-  readonly loads: Map<string, { sum: number; looks: number }>
+  readonly loads: Map<string, { sum: number; samples: number }>
 }
 
 /** Collects the load of sites, and returns a line at the end of each step. */
@@ -28,7 +28,11 @@ export class LoadGatherer {
   #step: Step | undefined
 
   /** Call it often; `timeMs` is in epoch milliseconds. Counts answers only between two steps: there may be many pools. */
-  look(count: () => CountedAnswers, fleet: Pick<Fleet, 'capacity' | 'watched'>, timeMs: number): LoadLine | undefined {
+  poll(
+    count: () => CountedAnswers,
+    fleet: Pick<Fleet, 'capacity' | 'endpointIndex'>,
+    timeMs: number,
+  ): LoadLine | undefined {
     const number = Math.floor(timeMs / STEP_MS)
     const before = this.#step
     let line: LoadLine | undefined
@@ -38,10 +42,10 @@ export class LoadGatherer {
       this.#step = { step: number, startedAt: timeMs, counted: bySite, loads: new Map() }
     }
     const { loads } = this.#step!
-    for (const { site, load } of fleet.capacity.sites(fleet.watched)) {
+    for (const { site, load } of fleet.capacity.sites(fleet.endpointIndex)) {
       if (load === undefined) continue
-      const { sum, looks } = loads.get(site) ?? { sum: 0, looks: 0 }
-      loads.set(site, { sum: sum + load, looks: looks + 1 })
+      const { sum, samples } = loads.get(site) ?? { sum: 0, samples: 0 }
+      loads.set(site, { sum: sum + load, samples: samples + 1 })
     }
     return line
   }
@@ -63,7 +67,7 @@ function closeStep(
     site,
     roundRate(Math.max(0, sum - (counted.get(site) ?? 0)) / seconds),
   ])
-  const load = [...loads].map(([site, { sum, looks }]) => [site, roundRate(sum / looks)])
+  const load = [...loads].map(([site, { sum, samples }]) => [site, roundRate(sum / samples)])
   return { kind: 'load', at: step * STEP_MS, answers: Object.fromEntries(answers), load: Object.fromEntries(load) }
 }
 

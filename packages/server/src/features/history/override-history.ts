@@ -23,7 +23,7 @@ export class OverrideHistory {
   }
 
   /** Records what has changed since the last call. `week` ends now. */
-  look(week: TimeRange): void {
+  poll(week: TimeRange): void {
     const [before, { set }] = [this.#known, this.#overrides]
     if (set === before) return
     this.#known = set

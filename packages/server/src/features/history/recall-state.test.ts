@@ -103,7 +103,7 @@ test('an explanation of the past names the round trips, alias and geo database t
 test('a server that was not reloaded for weeks knows its configuration at every time of the last week', async () => {
   for (let day = 0; day < 20; day++) {
     time += 86_400_000
-    server.history.look()
+    server.history.poll()
   }
   const earlier = new Date(time - 6 * 86_400_000).toISOString()
   expect((await answeredAt(`at=${earlier}`)).past!.notes).toEqual([])

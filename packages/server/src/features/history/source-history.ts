@@ -1,4 +1,4 @@
-import { type AddedEndpoint, type ListChange, listKey, type SourceBook } from '@windrose/fleet'
+import { type AddedEndpoint, type ListChange, listKey, type SourceRegistry } from '@windrose/fleet'
 import type { HistoryFiles, HistoryLine, TimeRange } from './history-files.ts'
 import { Quota } from './quota.ts'
 
@@ -23,18 +23,18 @@ type Weighted = readonly [address: string, weight: number, since?: number]
  */
 export class SourceHistory {
   readonly files: HistoryFiles
-  readonly #book: SourceBook
+  readonly #registry: SourceRegistry
   readonly #now: () => number
   /** The ids of added endpoints that have no verdict yet. */
   readonly #joining = new Set<string>()
   readonly #hourly = new Quota(HOUR_MS)
   readonly #daily = new Quota(24 * HOUR_MS)
 
-  constructor(files: HistoryFiles, book: SourceBook, now: () => number) {
+  constructor(files: HistoryFiles, registry: SourceRegistry, now: () => number) {
     this.files = files
-    this.#book = book
+    this.#registry = registry
     this.#now = now
-    book.followLists((changes) => {
+    registry.followLists((changes) => {
       for (const change of changes) this.#add(change)
     })
   }
@@ -52,7 +52,7 @@ export class SourceHistory {
   /** The endpoints of sources at an earlier time, found by undoing the later changes. */
   async endpointsAt(at: number): Promise<PastEndpoints> {
     const idOf = (list: Parameters<typeof listKey>[0], address: string): string => `${listKey(list)} ${address}`
-    const endpoints = new Map(this.#book.current.map((one) => [idOf(one, one.address), one]))
+    const endpoints = new Map(this.#registry.current.map((one) => [idOf(one, one.address), one]))
     let isPresent = true
     let isComplete = !(await this.files.isFullSince(at))
     for await (const line of this.changes({ from: at - (at % HOUR_MS), to: this.#now() })) {

@@ -4,7 +4,7 @@ import { Verdict } from '@windrose/steering'
 import { SharedMemory } from '../../../../store/src/testing/memory-store.ts'
 import { openApi } from '../../testing/control-api.ts'
 import { CONFIG, openFixture, type ServerFixture } from '../../testing/server.ts'
-import { IncidentBook } from './incident-tracker.ts'
+import { IncidentTracker } from './incident-tracker.ts'
 
 const closing: (() => Promise<void>)[] = []
 afterEach(async () => {
@@ -73,8 +73,8 @@ test('an outage of more than a week is the same incident after a restart and a h
   notifier.learn(told)
   for (let day = 0; day < 8; day++) {
     time += 86_400_000
-    history.look()
-    incidents.lookSoon()
+    history.poll()
+    incidents.pollSoon()
     await setImmediate()
   }
   const other = { ...outage, site: 'iad', downAt: time - 8_000_000 }
@@ -82,7 +82,7 @@ test('an outage of more than a week is the same incident after a restart and a h
   // It ends at the restart, and the list is cut.
   history.addIncident({ ...other, id: 'iad-last', downAt: time })
 
-  const restarted = new IncidentBook({ ...server, server: 'fra/ns1' })
+  const restarted = new IncidentTracker({ ...server, server: 'fra/ns1' })
   closing.push(async () => restarted.stop())
   while (restarted.changes === 0) await setImmediate()
   expect(restarted.open.map(({ id }) => id)).toEqual([outage.id])
@@ -90,7 +90,7 @@ test('an outage of more than a week is the same incident after a restart and a h
   expect(await history.told()).toEqual(told)
 
   await server.report('192.0.2.1', Verdict.up)
-  restarted.lookSoon()
+  restarted.pollSoon()
   while (restarted.open.length > 0) await setImmediate()
   expect(restarted.all.at(-1)).toMatchObject({ id: outage.id, upAt: time })
 })
@@ -99,14 +99,14 @@ test('where clients go is not known at first in any incident, so its message wai
   const server = await open('ns1', new SharedMemory())
   const { incidents, notifier } = server
   for (const address of ['192.0.2.1', '2001:db8::1', '192.0.2.2']) await server.report(address, Verdict.up)
-  const look = jest.spyOn(notifier, 'look')
+  const poll = jest.spyOn(notifier, 'poll')
   for (const count of [1, 2]) {
     await server.report('192.0.2.1', Verdict.up)
     while (incidents.open.length > 0) await setImmediate()
-    look.mockClear()
+    poll.mockClear()
     await server.report('192.0.2.1', Verdict.down)
     while (incidents.open[0]?.services[0]?.moved === undefined) await setImmediate()
-    const seen = look.mock.calls.flatMap(([all]) => (all.length === count ? [all[0]!.services[0]!.moved] : []))
+    const seen = poll.mock.calls.flatMap(([all]) => (all.length === count ? [all[0]!.services[0]!.moved] : []))
     expect([seen[0], seen.at(-1)]).toEqual([undefined, [{ to: 'iad', share: 1 }]])
   }
 })
@@ -144,7 +144,7 @@ test('a restart during an incident does not add the services that joined it agai
 
   const time = Date.now() + 3_600_000
   jest.spyOn(Date, 'now').mockImplementation(() => time)
-  const restarted = new IncidentBook({ ...server, server: 'fra/ns1' })
+  const restarted = new IncidentTracker({ ...server, server: 'fra/ns1' })
   closing.push(async () => restarted.stop())
   while (restarted.all.length === 0) await setImmediate()
   expect(restarted.open).toMatchObject([{ services: [{ service: 'web' }, { service: 'api' }], cachesExpireAt }])

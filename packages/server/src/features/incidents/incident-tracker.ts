@@ -1,6 +1,6 @@
 import type { ClientsBody } from '@windrose/api'
 import { incidentText } from '@windrose/api'
-import { type Fleet, type Incident, type Scene, SceneWatch, stepIncidents } from '@windrose/fleet'
+import { type Fleet, type Incident, type IncidentInputs, IncidentInputsReader, stepIncidents } from '@windrose/fleet'
 import { BEAT_MS } from '@windrose/health'
 import { printIncident } from '../../control/print-values.ts'
 import type { Logger } from '../../host/log/log.ts'
@@ -20,17 +20,17 @@ interface Sources {
 }
 
 /** The incidents that this server saw in the last week, and all that last, newest first. */
-export class IncidentBook {
+export class IncidentTracker {
   readonly #sources: Sources
   readonly #timer: NodeJS.Timeout
-  readonly #scenes: SceneWatch
+  readonly #scenes: IncidentInputsReader
   #all: readonly Incident[] = []
   #changes = 0
   /** When open incidents were last written, in epoch milliseconds. */
   #writtenAt = 0
   /** Whether services have joined an incident since then. */
   #hasJoined = false
-  #moves: Scene['moves'] = new Map()
+  #moves: IncidentInputs['moves'] = new Map()
   /** The digest for which `#moves` was computed. */
   #movesDigest = ''
   /** The digest and the services of the last computation. */
@@ -43,8 +43,8 @@ export class IncidentBook {
 
   constructor(sources: Sources) {
     this.#sources = sources
-    this.#scenes = new SceneWatch(sources.fleet, sources.server)
-    this.#timer = setInterval(() => this.#look(), BEAT_MS).unref()
+    this.#scenes = new IncidentInputsReader(sources.fleet, sources.server)
+    this.#timer = setInterval(() => this.#poll(), BEAT_MS).unref()
     void this.#recall()
   }
 
@@ -62,12 +62,12 @@ export class IncidentBook {
   }
 
   /** Call it when a verdict changes. Many changes in a row are handled together. */
-  lookSoon(): void {
+  pollSoon(): void {
     if (this.#isDue) return
     this.#isDue = true
     setImmediate(() => {
       this.#isDue = false
-      this.#look()
+      this.#poll()
     })
   }
 
@@ -80,22 +80,22 @@ export class IncidentBook {
   async #recall(): Promise<void> {
     this.#all = await this.#sources.history.incidents()
     this.#isStarting = false
-    this.#look()
+    this.#poll()
   }
 
-  #look(): void {
+  #poll(): void {
     if (this.#isStarting || this.#isStopped) return
     const { fleet, history, notifier, log } = this.#sources
     const before = this.#all
     // Older ones lack the clients of a new incident, as if none had moved.
-    const moves: Scene['moves'] = this.#movesDigest === fleet.digest ? this.#moves : new Map()
-    const scene = { ...this.#scenes.look(), moves }
+    const moves: IncidentInputs['moves'] = this.#movesDigest === fleet.digest ? this.#moves : new Map()
+    const inputs = { ...this.#scenes.poll(), moves }
     // The history goes back a week. An outage may last longer, and must not look new after a restart.
-    const isNewDay = dayOf(scene.at) !== dayOf(this.#writtenAt)
-    if (isNewDay || (this.#hasJoined && scene.at - this.#writtenAt >= WRITE_MS)) this.#writeOpen(scene.at)
-    const next = stepIncidents(before, scene)
+    const isNewDay = dayOf(inputs.at) !== dayOf(this.#writtenAt)
+    if (isNewDay || (this.#hasJoined && inputs.at - this.#writtenAt >= WRITE_MS)) this.#writeOpen(inputs.at)
+    const next = stepIncidents(before, inputs)
     if (next !== before) {
-      this.#all = next.filter(({ upAt = scene.at }, i) => i < KEPT || scene.at - upAt < ENDED_MS)
+      this.#all = next.filter(({ upAt = inputs.at }, i) => i < KEPT || inputs.at - upAt < ENDED_MS)
       this.#changes++
       // Not every change is written: with thousands of services, each line is long.
       for (const incident of this.#all) {
@@ -104,12 +104,12 @@ export class IncidentBook {
           this.#hasJoined ||= known.services.length < incident.services.length
           continue
         }
-        this.#writtenAt = scene.at
+        this.#writtenAt = inputs.at
         history.addIncident(incident)
         logIncident(log, incident, known === undefined ? 'incident_began' : 'incident_grew')
       }
     }
-    notifier.look(this.#all)
+    notifier.poll(this.#all)
     void this.#computeMoves()
   }
 
@@ -146,7 +146,7 @@ export class IncidentBook {
     this.#moves = moves
     this.#movesDigest = digest
     this.#isComputing = false
-    this.#look()
+    this.#poll()
   }
 }
 

@@ -1,21 +1,21 @@
 import {
   type Fleet,
   type FleetProblem,
+  findEvidence,
   findIsolatedPlaces,
-  findSighting,
   type Incident,
   partOf,
   RepairWatch,
-  type Told,
+  type SentNotices,
 } from '@windrose/fleet'
 import { SILENCE_MS } from '@windrose/health'
 
 const NOTIFIED = ['endpoints_unconfirmed', 'cut_off'] as const
-export type MatterKind = 'site_down' | (typeof NOTIFIED)[number]
+export type AlertKind = 'site_down' | (typeof NOTIFIED)[number]
 
 /** Something that people are notified of: an incident, or a problem in the form of one. */
-export interface Matter {
-  readonly kind: MatterKind
+export interface Alert {
+  readonly kind: AlertKind
   /** The site; for `cut_off` the server. */
   readonly subject: string
   readonly incident: Incident
@@ -23,30 +23,30 @@ export interface Matter {
    * Returns the places that the notice speaks for, none if it speaks for the fleet; undefined while this server cannot vouch for
    * the notice. An alert that already fires needs less evidence: without repetition, Alertmanager would call it resolved.
    */
-  readonly vouch: (isRepetition: boolean) => readonly string[] | undefined
+  readonly canConfirm: (isRepetition: boolean) => readonly string[] | undefined
 }
 
 /** What a server knows at one moment. */
 export interface ServerKnowledge {
   /** The latest of each topic. */
-  readonly matters: readonly Matter[]
+  readonly alerts: readonly Alert[]
   /** Number of servers that try to send before this one. */
   readonly rank: number
   /** The notices that each other server knows to be sent. */
-  readonly told: readonly Told[]
+  readonly told: readonly SentNotices[]
   /** Whether a server of release b7b9a8c8 is known, whose alerts have fewer labels. */
   readonly hasOldServer: boolean
 }
 
 /** The name of a matter in the part `told`. Release b7b9a8c8 uses the same for incidents. */
-export function topicOf({ kind, subject }: Pick<Matter, 'kind' | 'subject'>): string {
+export function topicOf({ kind, subject }: Pick<Alert, 'kind' | 'subject'>): string {
   return kind === 'site_down' ? subject : `${kind}:${subject}`
 }
 
-type Followed = Omit<Matter, 'vouch'>
+type Followed = Omit<Alert, 'canConfirm'>
 
 /** Decides what this server knows well enough to tell people. */
-export class MatterWatch {
+export class AlertWatch {
   readonly #fleet: Fleet
   readonly #server: string
   readonly #repairs: RepairWatch
@@ -67,10 +67,10 @@ export class MatterWatch {
   }
 
   /** `incidents` are newest first; `openTopics` are those that some receiver takes for open. */
-  look(incidents: readonly Incident[], openTopics: readonly string[]): ServerKnowledge {
+  poll(incidents: readonly Incident[], openTopics: readonly string[]): ServerKnowledge {
     const fleet = this.#fleet
     const { peers, prober, replicator, clock } = fleet
-    const { hasStarted, wasCut, hasJoined } = this.#repairs.look()
+    const { hasStarted, wasCut, hasJoined } = this.#repairs.poll()
     this.#recalled ??= new Set(incidents.flatMap(({ id, downAt }) => (downAt < this.#startedAt ? [id] : [])))
     this.#followProblems()
     this.#openSince = new Map(openTopics.map((topic) => [topic, this.#openSince.get(topic) ?? clock.now()]))
@@ -79,27 +79,27 @@ export class MatterWatch {
     // Until the others are heard, this server knows neither its turn nor what they have sent.
     const isListening =
       clock.now() < SILENCE_MS && (!replicator.hasReadStores || others.some(({ isAlive }) => !isAlive))
-    const vouch = ({ kind, incident }: Followed, isRepetition: boolean): readonly string[] | undefined => {
+    const canConfirm = ({ kind, incident }: Followed, isRepetition: boolean): readonly string[] | undefined => {
       if (kind === 'cut_off') return []
       if (isListening || (prober.isCut && !(isRepetition && others.length === 0))) return undefined
       if (incident.upAt !== undefined) return findIsolatedPlaces(fleet)
       if (kind !== 'site_down') return wasCut && !isRepetition ? undefined : findIsolatedPlaces(fleet)
-      const sighting = findSighting(fleet, incident)
-      if (isRepetition) return sighting?.seenFrom ?? findIsolatedPlaces(fleet)
-      if (sighting === undefined || (hasStarted && this.#recalled!.has(incident.id))) return undefined
-      return sighting.isDisputed && (hasJoined || wasCut) ? undefined : sighting.seenFrom
+      const evidence = findEvidence(fleet, incident)
+      if (isRepetition) return evidence?.seenFrom ?? findIsolatedPlaces(fleet)
+      if (evidence === undefined || (hasStarted && this.#recalled!.has(incident.id))) return undefined
+      return evidence.isDisputed && (hasJoined || wasCut) ? undefined : evidence.seenFrom
     }
     const latest = new Map<string, Followed>()
     for (const incident of incidents) {
       if (!latest.has(incident.site)) latest.set(incident.site, { kind: 'site_down', subject: incident.site, incident })
     }
     return {
-      matters: [...latest.values(), ...this.#problems.values()].map((one) => ({
+      alerts: [...latest.values(), ...this.#problems.values()].map((one) => ({
         ...one,
-        vouch: (again) => vouch(one, again),
+        canConfirm: (again) => canConfirm(one, again),
       })),
       rank: others.filter((one) => one.isAlive && !one.body.cut && `${one.vantage}/${one.name}` < this.#server).length,
-      told: others.map(({ key }) => partOf(replicator.heard.get(key), 'told')),
+      told: others.map(({ key }) => partOf(replicator.received.get(key), 'told')),
       hasOldServer: others.some(({ body }) => body.time === undefined),
     }
   }
@@ -127,16 +127,16 @@ export class MatterWatch {
 
   /** A restart is a common repair, and problems do not outlive it. Receivers must still hear of the end. */
   #endForgotten(): void {
-    const { watched, verdicts, clock } = this.#fleet
+    const { endpointIndex, verdicts, clock } = this.#fleet
     for (const [topic, since] of this.#openSince) {
       const kind = NOTIFIED.find((one) => topic.startsWith(`${one}:`))
       if (kind === undefined || this.#problems.has(topic) || clock.now() - since < AGREE_MS) continue
       const subject = topic.slice(kind.length + 1)
-      const { sites, endpoints } = watched.configuration
+      const { sites, endpoints } = endpointIndex.configuration
       const isOver =
         kind === 'cut_off'
           ? subject === this.#server
-          : !verdicts.stale(watched).some(({ index }) => sites[endpoints[index]!.site]!.name === subject)
+          : !verdicts.stale(endpointIndex).some(({ index }) => sites[endpoints[index]!.site]!.name === subject)
       if (!isOver) continue
       const at = clock.timeMs()
       const incident = { ...asIncident(topic, { message: '', since: at }), upAt: at }

@@ -1,12 +1,12 @@
 import type { IncidentBody } from '@windrose/api'
 import { incidentText } from '@windrose/api'
 import { printIncident } from '../../control/print-values.ts'
-import type { Matter, MatterKind } from './alerts.ts'
+import type { Alert, AlertKind } from './alerts.ts'
 
 /** A message to people: an incident or a problem has begun, or it is over. Commands and URLs get it as JSON. */
 export interface Notice {
   readonly status: 'down' | 'up'
-  readonly kind: MatterKind
+  readonly kind: AlertKind
   /** The site; for `cut_off` the server. */
   readonly subject: string
   /** The places that it speaks for, if they are half of all places or fewer; otherwise empty. */
@@ -25,10 +25,10 @@ export interface NoticeContext extends Pick<Notice, 'seenFrom' | 'link'> {
 }
 
 /** The heading ends the notice of an incident. It speaks of all users, so a minority of the places leaves it out. */
-export function composeNotice(matter: Omit<Matter, 'vouch'>, context: NoticeContext): Notice {
+export function composeNotice(alert: Omit<Alert, 'canConfirm'>, context: NoticeContext): Notice {
   const { seenFrom, link, heading, titleOf } = context
-  const { kind, subject } = matter
-  const incident = printIncident(matter.incident)
+  const { kind, subject } = alert
+  const incident = printIncident(alert.incident)
   const status = incident.upAt === null ? 'down' : 'up'
   const what = TEXTS[kind][status]({ incident, subject, titleOf })
   const text =
@@ -42,7 +42,7 @@ type Text = (about: Pick<Notice, 'incident' | 'subject'> & Pick<NoticeContext, '
 
 const siteText: Text = ({ incident, titleOf }) => incidentText(incident, titleOf)
 
-const TEXTS: Readonly<Record<MatterKind, Readonly<Record<Notice['status'], Text>>>> = {
+const TEXTS: Readonly<Record<AlertKind, Readonly<Record<Notice['status'], Text>>>> = {
   site_down: { down: siteText, up: siteText },
   endpoints_unconfirmed: {
     down: ({ incident, subject, titleOf }) => `site ${titleOf(subject)} lacks health data: ${incident.reason}`,

@@ -29,5 +29,5 @@ export function shareDashboardUrl(served: Served, fleet: Fleet): void {
 
 /** The dashboard of another server; null if it has told none. */
 export function dashboardOf(fleet: Fleet, key: string): string | null {
-  return partOf(fleet.replicator.heard.get(key), 'page').url
+  return partOf(fleet.replicator.received.get(key), 'page').url
 }

@@ -1,4 +1,4 @@
-import { type Fleet, type Incident, SceneWatch, stepIncidents, type Told } from '@windrose/fleet'
+import { type Fleet, type Incident, IncidentInputsReader, type SentNotices, stepIncidents } from '@windrose/fleet'
 import { FAULTS, Network, worldsOf } from '../../../../fleet/src/testing/promises/faults.ts'
 import { playHistory } from '../../../../fleet/src/testing/promises/fleet-world.ts'
 import {
@@ -7,7 +7,7 @@ import {
   printHistory,
   singleFaults,
 } from '../../../../fleet/src/testing/promises/histories.ts'
-import { MatterWatch } from './alerts.ts'
+import { AlertWatch } from './alerts.ts'
 import type { Notice } from './compose-notice.ts'
 import { Notifier } from './notifier.ts'
 
@@ -21,7 +21,7 @@ const LAG = 6
 
 interface Disk {
   incidents: readonly Incident[]
-  told: Told
+  told: SentNotices
 }
 
 interface Sent extends Notice {
@@ -33,10 +33,10 @@ interface Sent extends Notice {
 /** Returns what the process does at each beat. */
 function startProcess(fleet: Fleet, site: number, disk: Disk, send: (notice: Notice) => void): () => void {
   const name = `site${site}/ns${site}`
-  const [scenes, matters] = [new SceneWatch(fleet, name), new MatterWatch(fleet, name)]
+  const [scenes, alerts] = [new IncidentInputsReader(fleet, name), new AlertWatch(fleet, name)]
   const notifier = new Notifier({
     settings: () => ({ targets: [{ kind: 'command', command: 'page' }], namespace: 'test', link: '', titleOf: String }),
-    outlook: (incidents, topics) => matters.look(incidents, topics),
+    outlook: (incidents, topics) => alerts.poll(incidents, topics),
     heading: () => '',
     publish: (told) => {
       disk.told = told
@@ -49,10 +49,10 @@ function startProcess(fleet: Fleet, site: number, disk: Disk, send: (notice: Not
   notifier.learn(disk.told)
   return () => {
     disk.incidents = stepIncidents(disk.incidents, {
-      ...scenes.look(),
+      ...scenes.poll(),
       moves: new Map([['web', { moves: [], weighted: { by: 'population', units: 0, moves: [] } }]]),
     })
-    notifier.look(disk.incidents)
+    notifier.poll(disk.incidents)
   }
 }
 

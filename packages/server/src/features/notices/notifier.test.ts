@@ -1,5 +1,5 @@
 import type { NotifyTarget } from '@windrose/config'
-import type { Incident, Told } from '@windrose/fleet'
+import type { Incident, SentNotices } from '@windrose/fleet'
 import type { Notice } from './compose-notice.ts'
 import { Notifier } from './notifier.ts'
 
@@ -21,12 +21,12 @@ class World {
   readonly own = new Map<string, readonly Incident[]>()
   readonly received: string[] = []
   readonly notices: Notice[] = []
-  readonly alerts: { labels: object; startsAt?: string; endsAt?: string; from: string; at: number }[] = []
+  readonly posted: { labels: object; startsAt?: string; endsAt?: string; from: string; at: number }[] = []
   readonly lines: string[] = []
   /** Names of the servers that can reach the receiver. */
   readonly online = new Set(['ns1', 'ns2', 'ns3'])
   readonly alive = ['ns1', 'ns2', 'ns3']
-  readonly told = new Map<string, Told>()
+  readonly told = new Map<string, SentNotices>()
   readonly notifiers = new Map(this.alive.map((name) => [name, this.start(name)]))
 
   start(name: string): Notifier {
@@ -34,11 +34,11 @@ class World {
     return new Notifier({
       settings: () => ({ targets: [this.target], namespace: 'prod', link: '', titleOf: String }),
       outlook: (incidents) => ({
-        matters: incidents.map((incident) => ({
+        alerts: incidents.map((incident) => ({
           kind: 'site_down',
           subject: incident.site,
           incident,
-          vouch: () => [],
+          canConfirm: () => [],
         })),
         rank: this.alive.indexOf(name),
         told: [...this.told].flatMap(([other, told]) => (other === name ? [] : [told])),
@@ -48,7 +48,7 @@ class World {
       publish: (told) => void this.told.set(name, told),
       send: async (_, body) => {
         if (!this.online.has(name)) throw new Error('no route')
-        if (Array.isArray(body)) this.alerts.push({ ...body[0], from: name, at: this.time })
+        if (Array.isArray(body)) this.posted.push({ ...body[0], from: name, at: this.time })
         else {
           const notice = body as Notice
           this.notices.push(notice)
@@ -87,7 +87,7 @@ class World {
   async pass(seconds: number): Promise<void> {
     for (const end = this.time + seconds * SECOND; this.time < end; this.time += 2 * SECOND) {
       for (const name of this.alive) {
-        this.notifiers.get(name)!.look(this.own.get(name) ?? this.incidents)
+        this.notifiers.get(name)!.poll(this.own.get(name) ?? this.incidents)
         await new Promise(setImmediate)
       }
     }
@@ -269,16 +269,16 @@ describe('with Alertmanager', () => {
   test('every server repeats an alert while it lasts, and its end for five minutes', async () => {
     world.down()
     await world.pass(900)
-    const firing = world.alerts.splice(0)
+    const firing = world.posted.splice(0)
     world.up()
     const upAt = world.time
     await world.pass(900)
     const labels = { alertname: 'WindroseIncident', site: 'fra', namespace: 'prod', severity: 'page', team: 'dns' }
-    for (const alert of [...firing, ...world.alerts]) expect(alert.labels).toEqual(labels)
+    for (const alert of [...firing, ...world.posted]) expect(alert.labels).toEqual(labels)
     expect(firing.filter(({ at }) => at > upAt - 17 * SECOND).map(({ from }) => from)).toEqual(world.alive)
     expect(firing.filter((alert) => 'endsAt' in alert)).toEqual([])
-    expect(new Set(world.alerts.map(({ endsAt }) => endsAt))).toEqual(new Set([new Date(upAt).toISOString()]))
-    expect(Math.ceil((world.alerts.at(-1)!.at - upAt) / 60_000)).toBe(5)
+    expect(new Set(world.posted.map(({ endsAt }) => endsAt))).toEqual(new Set([new Date(upAt).toISOString()]))
+    expect(Math.ceil((world.posted.at(-1)!.at - upAt) / 60_000)).toBe(5)
     expect(world.lines).toHaveLength(2)
   })
 
@@ -288,7 +288,7 @@ describe('with Alertmanager', () => {
     await world.pass(3600)
     world.online.add('ns3')
     await world.pass(18)
-    expect(world.alerts[0]).toMatchObject({ from: 'ns3' })
+    expect(world.posted[0]).toMatchObject({ from: 'ns3' })
   })
 
   test('a server that is late does not fire an alert that another has ended', async () => {
@@ -296,9 +296,9 @@ describe('with Alertmanager', () => {
     await world.pass(60)
     world.own.set('ns2', world.incidents)
     world.up()
-    world.alerts.splice(0)
+    world.posted.splice(0)
     await world.pass(60)
-    expect(new Set(world.alerts.map(({ endsAt }) => typeof endsAt))).toEqual(new Set(['string']))
+    expect(new Set(world.posted.map(({ endsAt }) => typeof endsAt))).toEqual(new Set(['string']))
   })
 
   test.each([-48 * HOUR, 48 * HOUR])('alerts have the time of Alertmanager if ours is %i ms ahead', async (aheadMs) => {
@@ -308,8 +308,8 @@ describe('with Alertmanager', () => {
     await world.pass(60)
     world.up()
     await world.pass(2)
-    expect(world.alerts[0]).not.toHaveProperty('startsAt')
-    expect(world.alerts.at(-1)).toMatchObject({ startsAt: downAt, endsAt: new Date(world.time - 2000).toISOString() })
+    expect(world.posted[0]).not.toHaveProperty('startsAt')
+    expect(world.posted.at(-1)).toMatchObject({ startsAt: downAt, endsAt: new Date(world.time - 2000).toISOString() })
   })
 
   test('an alert that began beside release b7b9a8c8 keeps the labels of that release', async () => {
@@ -320,9 +320,9 @@ describe('with Alertmanager', () => {
     await world.pass(60)
     world.up()
     await world.pass(60)
-    for (const { labels } of world.alerts) expect(labels).toEqual({ alertname: 'WindroseIncident', site: 'fra' })
+    for (const { labels } of world.posted) expect(labels).toEqual({ alertname: 'WindroseIncident', site: 'fra' })
     world.down()
     await world.pass(2)
-    expect(world.alerts.at(-1)!.labels).toHaveProperty('namespace')
+    expect(world.posted.at(-1)!.labels).toHaveProperty('namespace')
   })
 })

@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto'
 import type { NotifyTarget } from '@windrose/config'
-import type { Incident, Told } from '@windrose/fleet'
+import type { Incident, SentNotices } from '@windrose/fleet'
 import type { Logger } from '../../host/log/log.ts'
-import { type Matter, type ServerKnowledge, topicOf } from './alerts.ts'
+import { type Alert, type ServerKnowledge, topicOf } from './alerts.ts'
 import { composeNotice, type Notice, printForSlack } from './compose-notice.ts'
 import { printAlert } from './print-alert.ts'
 import { statusOf, Topic } from './topic.ts'
@@ -20,7 +20,7 @@ interface Sources {
   /** The present answer of the dashboard to whether users are hurt. */
   readonly heading: () => string
   /** Saves the sent notices for the next start, and sends the list to the other servers. */
-  readonly publish: (told: Told) => void
+  readonly publish: (told: SentNotices) => void
   /** Resolves to the receiver's time in epoch milliseconds, if it tells it. */
   readonly send: (target: NotifyTarget, body: object) => Promise<number | undefined>
   readonly log: Logger
@@ -33,7 +33,7 @@ interface Delivery {
   readonly target: NotifyTarget
   readonly key: string
   readonly topic: Topic
-  readonly matter: Matter
+  readonly alert: Alert
   readonly seenFrom: readonly string[]
   readonly hasOldServer: boolean
 }
@@ -51,7 +51,7 @@ export class Notifier {
   /** By receiver: its time minus that of the monotonic clock. */
   readonly #clocks = new Map<string, number>()
   readonly counts: { sent: number; failed: number } = { sent: 0, failed: 0 }
-  #told: Told = {}
+  #told: SentNotices = {}
   #isRecalling = false
 
   constructor(sources: Sources) {
@@ -59,30 +59,30 @@ export class Notifier {
   }
 
   /** Sends nothing until the notices of the previous process are known. */
-  async recall(told: Promise<Told>): Promise<void> {
+  async recall(told: Promise<SentNotices>): Promise<void> {
     this.#isRecalling = true
     this.learn(await told)
     this.#isRecalling = false
   }
 
   /** Adds notices that were sent before a restart, or by another server. */
-  learn(told: Told): void {
-    const news = Object.entries(told).filter(([key, { at }]) => at > (this.#told[key]?.at ?? 0))
-    if (news.length === 0) return
-    this.#told = { ...this.#told, ...Object.fromEntries(news) }
+  learn(told: SentNotices): void {
+    const newer = Object.entries(told).filter(([key, { at }]) => at > (this.#told[key]?.at ?? 0))
+    if (newer.length === 0) return
+    this.#told = { ...this.#told, ...Object.fromEntries(newer) }
     this.#sources.publish(this.#told)
   }
 
   /** Call it at every beat. The newest incident of each site must come first. */
-  look(incidents: readonly Incident[]): void {
+  poll(incidents: readonly Incident[]): void {
     const { settings, outlook, clock } = this.#sources
     const { targets } = settings()
     if (targets.length === 0 || this.#isRecalling) return
     const open = Object.keys(this.#told).filter((key) => this.#told[key]!.status === 'down')
     const openTopics = [...new Set(open.map((key) => key.slice(NAME_LENGTH + 1)))]
-    const { matters, rank, told, hasOldServer } = outlook(incidents, openTopics)
+    const { alerts, rank, told, hasOldServer } = outlook(incidents, openTopics)
     for (const one of told) this.learn(one)
-    const byTopic = new Map(matters.map((matter) => [topicOf(matter), matter]))
+    const byTopic = new Map(alerts.map((alert) => [topicOf(alert), alert]))
     const now = clock.now()
     for (const target of targets) {
       for (const name of new Set([...byTopic.keys(), ...openTopics])) {
@@ -90,42 +90,42 @@ export class Notifier {
         const topic = this.#topics.get(key) ?? new Topic()
         this.#topics.set(key, topic)
         if (topic.isSending) continue
-        const matter = byTopic.get(name)
-        const upAt = matter?.incident.upAt
-        topic.see(matter?.incident, this.#told[key], now, upAt !== undefined && clock.timeMs() - upAt > NEWS_MS)
-        if (matter === undefined || now < topic.nextAt) continue
-        const isDue = topic.isNews
-          ? isTurn(target, matter, now - topic.changedAt, rank)
-          : this.#repeats(target, key, matter)
-        const seenFrom = isDue ? matter.vouch(!topic.isNews) : undefined
-        if (seenFrom !== undefined) void this.#deliver({ target, key, topic, matter, seenFrom, hasOldServer })
+        const alert = byTopic.get(name)
+        const upAt = alert?.incident.upAt
+        topic.see(alert?.incident, this.#told[key], now, upAt !== undefined && clock.timeMs() - upAt > RECENT_MS)
+        if (alert === undefined || now < topic.nextAt) continue
+        const isDue = topic.isRecent
+          ? isTurn(target, alert, now - topic.changedAt, rank)
+          : this.#repeats(target, key, alert)
+        const seenFrom = isDue ? alert.canConfirm(!topic.isRecent) : undefined
+        if (seenFrom !== undefined) void this.#deliver({ target, key, topic, alert, seenFrom, hasOldServer })
       }
     }
   }
 
   /** A server repeats only what it agrees with: otherwise one would fire the alert that another has just ended. */
-  #repeats(target: NotifyTarget, key: string, { incident }: Matter): boolean {
+  #repeats(target: NotifyTarget, key: string, { incident }: Alert): boolean {
     if (!isAlertmanager(target) || this.#told[key]?.status !== statusOf(incident)) return false
     return incident.upAt === undefined || this.#sources.clock.now() - this.#topics.get(key)!.changedAt < REPEAT_END_MS
   }
 
   async #deliver(delivery: Delivery): Promise<void> {
-    const { target, key, topic, matter, seenFrom, hasOldServer } = delivery
+    const { target, key, topic, alert, seenFrom, hasOldServer } = delivery
     const { settings, heading, send, log, clock } = this.#sources
-    const { isNews } = topic
+    const { isRecent } = topic
     const told = this.#told[key]
     // An incident keeps the id of its first notice, whichever server sends the next.
     const first =
-      told !== undefined && (!isNews || matter.incident.upAt !== undefined || topic.isOpen(told)) ? told : undefined
-    const incident = { ...matter.incident, id: first?.id ?? matter.incident.id }
+      told !== undefined && (!isRecent || alert.incident.upAt !== undefined || topic.isOpen(told)) ? told : undefined
+    const incident = { ...alert.incident, id: first?.id ?? alert.incident.id }
     // Other labels would make a second alert of the same incident.
     const hasOldLabels =
       isAlertmanager(target) &&
-      matter.kind === 'site_down' &&
+      alert.kind === 'site_down' &&
       (first === undefined ? hasOldServer : first.id === undefined)
     const { link, titleOf } = settings()
     const context = { seenFrom, link, titleOf, heading: isAlertmanager(target) ? undefined : heading }
-    const notice = composeNotice({ ...matter, incident }, context)
+    const notice = composeNotice({ ...alert, incident }, context)
     const { status, text } = notice
     const fields = { target: printTarget(target), incident: incident.id, status }
     topic.isSending = true
@@ -133,7 +133,7 @@ export class Notifier {
       const theirTime = await send(target, this.#print(target, notice, hasOldLabels))
       if (theirTime !== undefined) this.#clocks.set(nameOf(target), theirTime - clock.now())
       topic.nextAt = clock.now() + REPEAT_MS
-      if (!isNews) return
+      if (!isRecent) return
       topic.settle()
       // `at` is also the version of the entry: it must grow even if the clock of another server is ahead.
       const at = Math.max(clock.timeMs(), (this.#told[key]?.at ?? 0) + 1)
@@ -143,7 +143,7 @@ export class Notifier {
       this.counts.sent++
       log.info({ event: 'notification_sent', ...fields }, `notification sent to ${fields.target}: ${text}`)
     } catch (error) {
-      const delayMs = retryDelay(delivery, isNews)
+      const delayMs = retryDelay(delivery, isRecent)
       topic.failures++
       topic.nextAt = clock.now() + delayMs
       this.counts.failed++
@@ -169,7 +169,7 @@ export class Notifier {
   }
 }
 
-function isTurn(target: NotifyTarget, { kind, incident }: Matter, waitedMs: number, rank: number): boolean {
+function isTurn(target: NotifyTarget, { kind, incident }: Alert, waitedMs: number, rank: number): boolean {
   // Where the clients went is known a moment after a site goes down.
   const isComputed = incident.upAt !== undefined || incident.services.every(({ moved }) => moved !== undefined)
   const turns = isAlertmanager(target) || kind === 'cut_off' ? 0 : rank
@@ -177,11 +177,11 @@ function isTurn(target: NotifyTarget, { kind, incident }: Matter, waitedMs: numb
 }
 
 /** Milliseconds until the next attempt; Infinity to give up. */
-function retryDelay({ target, topic, matter }: Delivery, isNews: boolean): number {
+function retryDelay({ target, topic, alert }: Delivery, isRecent: boolean): number {
   // A later attempt would get through just when the network is repaired.
-  if (isNews && matter.kind === 'cut_off' && matter.incident.upAt === undefined) return Number.POSITIVE_INFINITY
+  if (isRecent && alert.kind === 'cut_off' && alert.incident.upAt === undefined) return Number.POSITIVE_INFINITY
   const delayMs = FIRST_DELAY_MS * 2 ** topic.failures
-  if (isAlertmanager(target) && (!isNews || matter.incident.upAt === undefined)) return Math.min(delayMs, REPEAT_MS)
+  if (isAlertmanager(target) && (!isRecent || alert.incident.upAt === undefined)) return Math.min(delayMs, REPEAT_MS)
   return topic.failures + 1 < FAILURES_MAX ? delayMs : Number.POSITIVE_INFINITY
 }
 
@@ -203,7 +203,7 @@ function printTarget(target: NotifyTarget): string {
 
 const NAME_LENGTH = 8
 /** A server that was away does not report an end that is older. */
-const NEWS_MS = 600_000
+const RECENT_MS = 600_000
 const TURN_MS = 30_000
 const COMPUTING_MS = 5000
 const FIRST_DELAY_MS = 5000

@@ -3,7 +3,7 @@ import { type Fleet, PARTS } from '@windrose/fleet'
 import type { Served } from '@windrose/snapshot'
 import type { Logger } from '../../host/log/log.ts'
 import type { History } from '../history/history.ts'
-import { MatterWatch } from './alerts.ts'
+import { AlertWatch } from './alerts.ts'
 import { dashboardUrl } from './dashboard-url.ts'
 import { Notifier } from './notifier.ts'
 import { sendNotice } from './send-notice.ts'
@@ -23,14 +23,14 @@ interface Sources {
 
 /** Notifies the targets in the configuration of incidents and problems. */
 export function openNotifier({ served, fleet, server, history, summary, log, now }: Sources): Notifier {
-  const matters = new MatterWatch(fleet, server)
+  const alerts = new AlertWatch(fleet, server)
   const notifier = new Notifier({
     settings: () => {
       const { notify, health, control, sites } = served.current.compiled.configuration
       const titleOf = (site: string): string => sites.find(({ name }) => name === site)?.title ?? site
       return { targets: notify, namespace: health.namespace, link: `${dashboardUrl(control)}/#now`, titleOf }
     },
-    outlook: (incidents, openTopics) => matters.look(incidents, openTopics),
+    outlook: (incidents, openTopics) => alerts.poll(incidents, openTopics),
     heading: () => statusHeadline(summary()).heading,
     publish: (told) => {
       fleet.publish('told', told, true)

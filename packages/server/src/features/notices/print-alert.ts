@@ -1,4 +1,4 @@
-import type { MatterKind } from './alerts.ts'
+import type { AlertKind } from './alerts.ts'
 import type { Notice } from './compose-notice.ts'
 
 export interface AlertContext {
@@ -31,7 +31,7 @@ export function printAlert(notice: Notice, { labels, ourTime, theirTime }: Alert
   ]
 }
 
-const ALERTS: Readonly<Record<MatterKind, { alertname: string; about: string; severity: string }>> = {
+const ALERTS: Readonly<Record<AlertKind, { alertname: string; about: string; severity: string }>> = {
   site_down: { alertname: 'WindroseIncident', about: 'site', severity: 'page' },
   endpoints_unconfirmed: { alertname: 'WindroseEndpointsUnconfirmed', about: 'site', severity: 'page' },
   cut_off: { alertname: 'WindroseServerCutOff', about: 'server', severity: 'ticket' },

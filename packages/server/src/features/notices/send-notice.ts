@@ -46,9 +46,9 @@ function runCommand(command: string, input: string): Promise<void> {
     const child = spawn(command, { stdio: ['pipe', 'ignore', 'pipe'] })
     // The timer of spawn's own `timeout` stays if the command does not start.
     const late = setTimeout(() => child.kill('SIGKILL'), PATIENCE_MS)
-    let said = ''
+    let output = ''
     child.stderr.on('data', (chunk: Buffer) => {
-      said = `${said}${chunk}`.slice(0, 200)
+      output = `${output}${chunk}`.slice(0, 200)
     })
     child.once('error', reject)
     // A program that the command left in the background may hold stderr open for ever.
@@ -58,7 +58,9 @@ function runCommand(command: string, input: string): Promise<void> {
       if (code === 0) resolve()
       else
         reject(
-          new Error(`${signal === null ? `exit code ${code}` : `ended after ${PATIENCE_MS / 1000} s`} ${said}`.trim()),
+          new Error(
+            `${signal === null ? `exit code ${code}` : `ended after ${PATIENCE_MS / 1000} s`} ${output}`.trim(),
+          ),
         )
     })
     // A command that does not read its input may have ended.

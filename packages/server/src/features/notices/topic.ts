@@ -1,7 +1,7 @@
-import type { Incident, Told } from '@windrose/fleet'
+import type { Incident, SentNotices } from '@windrose/fleet'
 import type { Notice } from './compose-notice.ts'
 
-export type ToldEntry = Told[string]
+export type SentEntry = SentNotices[string]
 
 export function statusOf({ upAt }: Incident): Notice['status'] {
   return upAt === undefined ? 'down' : 'up'
@@ -21,7 +21,7 @@ export class Topic {
   nextAt = 0
   isSending = false
   #incident: Incident | undefined
-  #isNews = false
+  #isRecent = false
   /** If the change is that more services failed: how many had failed before. */
   #grewFrom: number | undefined
   /** Since when this server sees nothing wrong, although the entry of this version says "down". */
@@ -29,12 +29,12 @@ export class Topic {
   /** The version of a "down" whose end was never delivered. It does not stand for the next incident. */
   #outdated: number | undefined
 
-  get isNews(): boolean {
-    return this.#isNews
+  get isRecent(): boolean {
+    return this.#isRecent
   }
 
   /** `isOld`: the incident ended long before this process saw it. */
-  see(incident: Incident | undefined, told: ToldEntry | undefined, now: number, isOld: boolean): void {
+  see(incident: Incident | undefined, told: SentEntry | undefined, now: number, isOld: boolean): void {
     this.#followUnended(incident, told, now)
     if (incident === undefined) return
     const before = this.#incident
@@ -42,32 +42,32 @@ export class Topic {
     const isSame = before?.id === incident.id && statusOf(before) === statusOf(incident)
     if (!isSame || before.worseAt !== incident.worseAt) {
       this.#grewFrom = isSame ? before.services.length : undefined
-      this.#isNews = before !== undefined || !isOld
+      this.#isRecent = before !== undefined || !isOld
       this.changedAt = now
       this.failures = 0
       this.nextAt = 0
     }
-    if (this.#isNews && this.#covers(told, incident)) this.#isNews = false
+    if (this.#isRecent && this.#covers(told, incident)) this.#isRecent = false
   }
 
   /** The receiver has accepted the notice of the last change. */
   settle(): void {
-    this.#isNews = false
+    this.#isRecent = false
   }
 
   /** Whether the entry is about the incident that this server follows. */
-  isOpen(told: ToldEntry | undefined): told is ToldEntry {
+  isOpen(told: SentEntry | undefined): told is SentEntry {
     return told?.status === 'down' && told.at !== this.#outdated
   }
 
-  #covers(told: ToldEntry | undefined, { upAt, worseAt }: Incident): boolean {
+  #covers(told: SentEntry | undefined, { upAt, worseAt }: Incident): boolean {
     if (upAt !== undefined) return told?.status !== 'down'
     if (!this.isOpen(told)) return false
     if (this.#grewFrom === undefined) return true
     return told.services === undefined ? told.at >= worseAt - CLOCKS_MS : told.services > this.#grewFrom
   }
 
-  #followUnended(incident: Incident | undefined, told: ToldEntry | undefined, now: number): void {
+  #followUnended(incident: Incident | undefined, told: SentEntry | undefined, now: number): void {
     if (told?.status !== 'down' || (incident !== undefined && incident.upAt === undefined)) this.#unended = undefined
     else if (this.#unended?.version !== told.at) this.#unended = { version: told.at, since: now }
     else if (now - this.#unended.since >= UNENDED_MS) this.#outdated = told.at

@@ -1,6 +1,6 @@
 import type { Configuration } from '@windrose/config'
 import { DRAINED, type Endpoint, healthCell, Verdict } from '@windrose/steering'
-import { foreseeOverride } from './override-effect.ts'
+import { predictOverride } from './override-effect.ts'
 
 interface Drawn {
   /** `web/fra/192.0.2.1`; with a colon in the address it is IPv6. */
@@ -54,7 +54,7 @@ function foresee(
   const cells = Uint32Array.from(drawn, ({ verdict = Verdict.up, drained = false }) =>
     healthCell(verdict, drained ? DRAINED : 0, 0),
   )
-  return foreseeOverride([{ target: { kind: 'site', site }, action: 'drain' }], configuration, cells)
+  return predictOverride([{ target: { kind: 'site', site }, action: 'drain' }], configuration, cells)
 }
 
 const FRA = 'web/fra/192.0.2.1'

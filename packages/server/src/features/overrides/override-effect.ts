@@ -12,7 +12,7 @@ type Served = Pick<Configuration, 'services' | 'sites' | 'endpoints'>
  * Warns in two cases when endpoints are taken out: nothing else is up for an address family of a service, or of an area with a
  * fence, or the remaining sites have less capacity than those that leave. How much of the capacity is in use is unknown here.
  */
-export function foreseeOverride(
+export function predictOverride(
   overrides: readonly Pick<Override, 'target' | 'action'>[],
   { services, sites, endpoints }: Served,
   cells: Uint32Array,

@@ -10,7 +10,7 @@ import { awaitServers } from '../../control/await-servers.ts'
 import { printOverride } from '../../control/print-values.ts'
 import type { RunningParts } from '../../running-parts.ts'
 import { warnOfGuarantees } from '../guarantees/warn-of-guarantees.ts'
-import { foreseeOverride } from './override-effect.ts'
+import { predictOverride } from './override-effect.ts'
 
 type Parts = Pick<RunningParts, 'fleet' | 'self' | 'served' | 'log' | 'now' | 'whatIf'>
 
@@ -157,7 +157,7 @@ export function preview(
 
 function effectOf({ fleet, served }: Parts, overrides: readonly Pick<Override, 'target' | 'action'>[]): PreviewBody {
   const { configuration } = served.current.compiled
-  return foreseeOverride(overrides, configuration, fleet.watched.table.health.cells)
+  return predictOverride(overrides, configuration, fleet.endpointIndex.table.health.cells)
 }
 
 /** Two drains of one site can be in force. After one is cleared, warns that the other remains. */

@@ -21,8 +21,8 @@ const drain = (more: object) =>
   api.post('/api/v1/overrides', { target: 'fra', action: 'drain', reason: 'load', author: 'alice', ...more })
 
 /** The share of the clients of `plain` that Frankfurt gets. */
-function kept({ fleet: { watched } } = server): number {
-  const { variants } = decide(watched.configuration.services[1]!, 'ipv4', UNPLACED, watched.table.health)
+function kept({ fleet: { endpointIndex } } = server): number {
+  const { variants } = decide(endpointIndex.configuration.services[1]!, 'ipv4', UNPLACED, endpointIndex.table.health)
   return variants.find(({ endpoints }) => endpoints[0]!.id.includes('/fra/'))?.share ?? 0
 }
 

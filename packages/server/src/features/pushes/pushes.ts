@@ -11,7 +11,7 @@ export function addPushRoute(server: FastifyInstance, { fleet }: Parts): void {
   addRoute(server, 'PUT /api/v1/push/{check}/{endpoint}', async ({ check, endpoint, ...pushed }, reply) => {
     const octets = readAddress(endpoint)
     const address = octets === undefined ? endpoint : printAddress(octets)
-    const target = fleet.watched.targets.find((one) => one.check.name === check && one.address === address)
+    const target = fleet.endpointIndex.targets.find((one) => one.check.name === check && one.address === address)
     if (target === undefined || target.check.type !== 'push') {
       throw new ApiError(404, `no push check "${check.slice(0, 100)}" with an endpoint "${endpoint.slice(0, 100)}"`)
     }

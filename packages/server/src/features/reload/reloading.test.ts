@@ -50,13 +50,13 @@ describe('a reload', () => {
   })
 
   test('followers hear of each request for a reload, also of merged and refused ones', async () => {
-    const heard: unknown[] = []
-    server.reloader.follow(({ by, outcome, before, after }) => heard.push([by, outcome.reloaded, after !== before]))
+    const received: unknown[] = []
+    server.reloader.follow(({ by, outcome, before, after }) => received.push([by, outcome.reloaded, after !== before]))
     await Promise.all([server.reloader.reload('api', 'alice'), server.reloader.reload('SIGHUP')])
     server.writeConfig('nonsense')
     await server.reloader.reload('api', 'bob')
     expect(server.loadStatus.counts.config).toEqual({ success: 1, failure: 1 })
-    expect(heard).toEqual([
+    expect(received).toEqual([
       ['alice', true, true],
       ['SIGHUP', true, true],
       ['bob', false, false],

@@ -21,10 +21,14 @@ export function describeRollouts(
   timeMs: number,
 ): RolloutsBody {
   const servers = all.map((peer) => {
-    const { server, said } = peer
-    const isCurrent = said?.serving === (wantedBy(ledger, server)?.content ?? null)
+    const { server, reported } = peer
+    const isCurrent = reported?.serving === (wantedBy(ledger, server)?.content ?? null)
     const state = absenceOf(peer) ?? (isCurrent ? ('current' as const) : ('behind' as const))
-    return { server, state, ...(state === 'behind' && said?.problem !== undefined && { problem: said.problem }) }
+    return {
+      server,
+      state,
+      ...(state === 'behind' && reported?.problem !== undefined && { problem: reported.problem }),
+    }
   })
   return {
     now: printTime(timeMs),
@@ -49,7 +53,7 @@ function describeRollout(ledger: RolloutLedger, rollout: Rollout, all: readonly 
   const isRunning = rollout === runningOf(ledger)
   for (const peer of isRunning || rollout === headOf(ledger) ? all : []) {
     const present = isRunning ? 'checking' : 'agrees'
-    states.set(peer.server, absenceOf(peer) ?? (peer.said?.serving === content ? present : 'waiting'))
+    states.set(peer.server, absenceOf(peer) ?? (peer.reported?.serving === content ? present : 'waiting'))
   }
   for (const server of agreed) states.set(server, 'agrees')
   if (rollout.aborted !== undefined) states.set(rollout.aborted.by, 'refused')

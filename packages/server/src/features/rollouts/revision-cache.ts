@@ -47,7 +47,7 @@ export async function unpackRevision(hash: string, gzipped: Buffer): Promise<Pac
 }
 
 /** The contents of the last few revisions, one file each. Those in use are in memory too, so a full disk stops no rollout. */
-export class RevisionShelf {
+export class RevisionCache {
   readonly #directory: string
   readonly #inUse = new Map<string, PackedRevision>()
 

@@ -77,12 +77,12 @@ export class RevisionFollower {
   }
 
   /** What this server makes of the running rollout. */
-  judge({ id, content, agreed }: Rollout): RevisionFinding {
+  evaluate({ id, content, agreed }: Rollout): RevisionFinding {
     const refusal = this.#refusals.get(id)
     if (refusal !== undefined) return { fault: `refused: ${refusal.why}` }
     if (this.#trial?.id !== id || this.serving !== content) return 'pending'
     // Until all have agreed, a fault that shows late still counts.
-    const finding = this.#trial.trial.look()
+    const finding = this.#trial.trial.poll()
     if (typeof finding === 'object') return { fault: printableText(finding.fault, WHY_MAX) }
     return agreed.includes(this.#parts.server) ? 'agrees' : finding
   }

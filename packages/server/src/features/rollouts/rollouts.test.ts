@@ -167,7 +167,7 @@ test('only servers count, and only content with the right hash', async () => {
       ['rollouts', { body: {} }],
     ])
     const peer = { key: 'key', kind, vantage: 'fra', name: 'ns2', isAlive: true, parts, versions: parts }
-    return new RolloutPeers({ peers: [peer], replicator: { heard: new Map([['key', peer]]) } })
+    return new RolloutPeers({ peers: [peer], replicator: { received: new Map([['key', peer]]) } })
   }
   expect((await peersOf('server', good).fetch(good.hash)).revision).toEqual(good.revision)
   expect(await peersOf('server', other).fetch(good.hash)).toBeUndefined()

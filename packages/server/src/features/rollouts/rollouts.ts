@@ -19,7 +19,7 @@ import type { Reloader, Served } from '@windrose/snapshot'
 import type { Log } from '@windrose/system'
 import { readCheckedFile, writeCheckedFile } from '../../state/checked-file.ts'
 import { describeRollouts, logPhases } from './describe-rollouts.ts'
-import { compressRevision, type PackedRevision, RevisionShelf } from './revision-cache.ts'
+import { compressRevision, type PackedRevision, RevisionCache } from './revision-cache.ts'
 import { RevisionFollower } from './revision-follower.ts'
 import { type RolloutPeer, RolloutPeers } from './rollout-peers.ts'
 import { saveRevision } from './saved-revision.ts'
@@ -43,7 +43,7 @@ export class Rollouts {
   /** Whoever can write to a store could then change every answer. Stores and keys change only with a restart. */
   readonly #isUnsigned: boolean
   readonly #peers: RolloutPeers
-  readonly #shelf: RevisionShelf
+  readonly #cache: RevisionCache
   readonly #follower: RevisionFollower
   readonly #merged = new WeakSet<RolloutsPart>()
   #ledger: RolloutLedger = []
@@ -64,7 +64,7 @@ export class Rollouts {
     this.#isUnsigned =
       health.stores.length > 0 && (health.keysFile === undefined || health.signingKeyFile === undefined)
     this.#peers = new RolloutPeers(parts.fleet)
-    this.#shelf = new RevisionShelf(join(stateDir, 'rollouts'))
+    this.#cache = new RevisionCache(join(stateDir, 'rollouts'))
     this.#follower = new RevisionFollower({ ...parts, obtain: (hash) => this.#obtain(hash) })
     this.#load()
     // The others wait for this server from its first beat on.
@@ -107,7 +107,7 @@ export class Rollouts {
   list(): RolloutsBody {
     const { fleet, server } = this.#parts
     const { unavailable } = this
-    const self = { server, takesPart: unavailable === undefined, isLost: false, said: this.#ownPart() }
+    const self = { server, takesPart: unavailable === undefined, isLost: false, reported: this.#ownPart() }
     return describeRollouts(this.#ledger, [self, ...this.#peers.all], unavailable, fleet.clock.timeMs())
   }
 
@@ -123,7 +123,7 @@ export class Rollouts {
   ): Promise<string> {
     const { fleet, server: first } = this.#parts
     const id = randomBytes(5).toString('hex')
-    if (packed !== undefined) this.#shelf.add(packed)
+    if (packed !== undefined) this.#cache.add(packed)
     this.#merge([nextRollout(this.#ledger, { ...asked, id, first, at: fleet.clock.timeMs() })])
     await this.flush()
     return id
@@ -141,10 +141,10 @@ export class Rollouts {
     if (this.#timer === undefined) return
     const isOn = this.unavailable === undefined
     const peers = isOn ? this.#peers.all.filter(({ takesPart }) => takesPart) : []
-    for (const { said } of peers) {
-      if (said === undefined || this.#merged.has(said)) continue
-      this.#merged.add(said)
-      this.#merge(said.ledger)
+    for (const { reported } of peers) {
+      if (reported === undefined || this.#merged.has(reported)) continue
+      this.#merged.add(reported)
+      this.#merge(reported.ledger)
     }
     if (isOn && this.isInformed) {
       this.#addFacts(peers)
@@ -164,7 +164,7 @@ export class Rollouts {
     const [running, now] = [runningOf(this.#ledger), fleet.clock.now()]
     if (running !== undefined && running.id !== this.#running.id) this.#running = { id: running.id, since: now }
     const members = [self, ...peers.filter(({ isLost }) => !isLost).map(({ server }) => server)]
-    const finding = running === undefined ? 'pending' : this.#follower.judge(running)
+    const finding = running === undefined ? 'pending' : this.#follower.evaluate(running)
     const view = { self, members, finding, knownMs: now - this.#running.since, timeMs: fleet.clock.timeMs() }
     const next = stepRollouts(this.#ledger, view)
     if (next !== this.#ledger) this.#merge(next)
@@ -188,14 +188,14 @@ export class Rollouts {
   }
 
   async #obtain(hash: string): Promise<PackedRevision | undefined> {
-    const known = this.#shelf.peek(hash)
+    const known = this.#cache.peek(hash)
     if (known !== undefined) return known
     const { applied } = this.#parts.reloader
     const packed =
       applied !== undefined && this.#follower.serving === hash
         ? await compressRevision(applied)
-        : ((await this.#shelf.get(hash)) ?? (await this.#peers.fetch(hash)))
-    if (packed !== undefined) this.#shelf.add(packed)
+        : ((await this.#cache.get(hash)) ?? (await this.#peers.fetch(hash)))
+    if (packed !== undefined) this.#cache.add(packed)
     return packed
   }
 
@@ -207,7 +207,7 @@ export class Rollouts {
   #publish(): void {
     const [part, before] = [this.#ownPart(), this.#published]
     if (part.isOff && before === undefined) return
-    const offered = part.isOff ? [] : this.#inUse().flatMap((hash) => this.#shelf.peek(hash) ?? [])
+    const offered = part.isOff ? [] : this.#inUse().flatMap((hash) => this.#cache.peek(hash) ?? [])
     const offers = [...new Set(offered.map(({ hash }) => hash))].sort().join()
     const { fleet } = this.#parts
     if (offers !== before?.offers) {
@@ -220,10 +220,10 @@ export class Rollouts {
   }
 
   #findProblems(peers: readonly RolloutPeer[]): readonly FoundProblem[] {
-    const self = { server: this.#parts.server, isLost: false, said: this.#ownPart() }
-    return [self, ...peers].flatMap(({ server, isLost, said }): FoundProblem[] => {
-      if (isLost || said?.problem === undefined) return []
-      return [{ level: 'error', subject: server, message: `server ${server} ${said.problem}`, afterMs: PROBLEM_MS }]
+    const self = { server: this.#parts.server, isLost: false, reported: this.#ownPart() }
+    return [self, ...peers].flatMap(({ server, isLost, reported }): FoundProblem[] => {
+      if (isLost || reported?.problem === undefined) return []
+      return [{ level: 'error', subject: server, message: `server ${server} ${reported.problem}`, afterMs: PROBLEM_MS }]
     })
   }
 
@@ -244,12 +244,12 @@ export class Rollouts {
     // The next start must get a revision that this server is known to accept.
     const isGood = serving === this.#follower.goodIn(ledger)
     const good = isGood ? serving : before?.good
-    const offers = inUse.filter((hash) => this.#shelf.peek(hash) !== undefined).join()
+    const offers = inUse.filter((hash) => this.#cache.peek(hash) !== undefined).join()
     const isSaved = ledger === before?.ledger && good === before.good && offers === before.offers
     if (isSaved || ledger.length === 0 || fleet.clock.now() < this.#saveAgainAt) return
     try {
       const done = doneRollouts(ledger).slice(0, LEDGER_LIMITS.done)
-      await this.#shelf.keep(new Set([...inUse, ...done.map(({ content }) => content)]), new Set(inUse))
+      await this.#cache.keep(new Set([...inUse, ...done.map(({ content }) => content)]), new Set(inUse))
       await writeCheckedFile(join(this.#stateDir, LEDGER_FILE), LEDGER_FORMAT, { ledger })
       if (isGood && good !== before?.good) await saveRevision(this.#stateDir, applied)
       this.#saved = { ledger, good, offers }

@@ -1,5 +1,5 @@
 import { chooseHosts, HOSTS_MAX } from '@windrose/config'
-import type { SourceBook } from '@windrose/fleet'
+import type { SourceRegistry } from '@windrose/fleet'
 import { findOpenPool, type Served } from '@windrose/snapshot'
 import { findOveruse } from '@windrose/system'
 import { serviceOfHost } from './service-of-host.ts'
@@ -10,7 +10,7 @@ import { serviceOfHost } from './service-of-host.ts'
  */
 export function admitLists(
   served: Served,
-  book: SourceBook,
+  registry: SourceRegistry,
   author: string,
 ): (name: string, site: string) => { readonly problem: string } | undefined {
   const { configuration } = served.current.compiled
@@ -25,7 +25,7 @@ export function admitLists(
     if (found.service !== name) return { problem: `${name} is steered to the service ${found.service}` }
     if (!pool.isOfTemplate) return undefined
     if (hosts === undefined) {
-      const lists = book.inForce
+      const lists = registry.inForce
       const hostsOf = (some: typeof lists): Set<string> =>
         new Set(
           chooseHosts(

@@ -1,5 +1,5 @@
 import type { Configuration } from '@windrose/config'
-import { createTable, Fleet, PARTS, sourcesDiffer, watchChanged, watchEndpoints } from '@windrose/fleet'
+import { createTable, Fleet, indexEndpoints, PARTS, sourcesDiffer, watchChanged } from '@windrose/fleet'
 import { BEAT_MS, LivedClock, TargetState } from '@windrose/health'
 import { cellVerdict, decide, UNPLACED, Verdict } from '@windrose/steering'
 import { Replicator } from '@windrose/store'
@@ -71,9 +71,9 @@ function openServer(name, added = [], saved = undefined) {
       log: { info: quiet, warn: quiet, error: quiet },
       later: (run) => run(),
     },
-    watchEndpoints(merged.configuration, createTable(merged.configuration)),
+    indexEndpoints(merged.configuration, createTable(merged.configuration)),
   )
-  const rowOf = (address) => fleet.watched.endpoints.find(({ id }) => id.endsWith(`/${address}`))
+  const rowOf = (address) => fleet.endpointIndex.endpoints.find(({ id }) => id.endsWith(`/${address}`))
   return {
     fleet,
     prober,
@@ -81,9 +81,9 @@ function openServer(name, added = [], saved = undefined) {
     beat: () => fleet.beat(),
     list: (endpoints) => {
       merged = mergeEndpoints(configuration, endpoints, new Map(), merged)
-      fleet.adopt(watchChanged(fleet.watched, merged.configuration, merged.changed), merged.changed)
+      fleet.adopt(watchChanged(fleet.endpointIndex, merged.configuration, merged.changed), merged.changed)
     },
-    verdict: (address) => cellVerdict(fleet.watched.table.health.cells[rowOf(address).index]),
+    verdict: (address) => cellVerdict(fleet.endpointIndex.table.health.cells[rowOf(address).index]),
   }
 }
 
@@ -181,7 +181,7 @@ test('the vote of a peer does not flicker while both change their lists, each in
 test('a new endpoint is answered from its first good result, and one that comes back starts without a verdict', async () => {
   const one = openServer('one')
   const answered = () => {
-    const { configuration, table } = one.fleet.watched
+    const { configuration, table } = one.fleet.endpointIndex
     const web = configuration.services.find(({ name }) => name === 'web')
     return decide(web, 'ipv4', UNPLACED, table.health).variants.flatMap(({ endpoints }) =>
       endpoints.map(({ label }) => label),
@@ -215,8 +215,12 @@ test('endpoints of sources report the load of a site whose pool is empty in the 
   one.list(added)
   for (const { address } of added) one.prober.sees.set(address, TargetState.up)
   await pass(15, one)
-  expect(loadTargetsOf(one.fleet.watched, 0)).toHaveLength(2)
-  expect(one.fleet.capacity.sites(one.fleet.watched)[0]).toMatchObject({ site: 'fra', load: 4, source: 'reported' })
+  expect(loadTargetsOf(one.fleet.endpointIndex, 0)).toHaveLength(2)
+  expect(one.fleet.capacity.sites(one.fleet.endpointIndex)[0]).toMatchObject({
+    site: 'fra',
+    load: 4,
+    source: 'reported',
+  })
 })
 
 test('servers differ if they keep other endpoints for long, but not because a list keeps changing', async () => {
@@ -247,8 +251,8 @@ test('after any changes, a server watches and serves the same as one that starts
   ]
   const all = pools.flatMap(([service, site]) => [1, 2, 3].map((host) => at(host, service, site)))
   all.push({ ...A, source: 'a', weight: 2 }, { ...at(0, 'new'), address: '192.0.2.1' })
-  const describe = ({ fleet: { watched }, prober }) => {
-    const { list, targets, endpoints, endpointsOf, configuration } = watched
+  const describe = ({ fleet: { endpointIndex }, prober }) => {
+    const { list, targets, endpoints, endpointsOf, configuration } = endpointIndex
     expect(targets.map(({ id }) => id)).toEqual(list.ids)
     return {
       probed: [...prober.targets.keys()].sort(),

@@ -46,8 +46,8 @@ test('an endpoint of a source is served without reading the endpoints of other s
 test('an endpoint of a source gets the checks of its service', async () => {
   await setAll([{ service: 'web', site: 'iad', address: '192.0.2.31' }])
   const { configuration } = server.served.current.compiled
-  expect(configuration.endpoints[5]!.targets).toEqual([server.fleet.watched.targets.at(-1)!.id])
-  expect(server.fleet.watched.targets.at(-1)).toMatchObject({ address: '192.0.2.31', check: { name: 'tcp' } })
+  expect(configuration.endpoints[5]!.targets).toEqual([server.fleet.endpointIndex.targets.at(-1)!.id])
+  expect(server.fleet.endpointIndex.targets.at(-1)).toMatchObject({ address: '192.0.2.31', check: { name: 'tcp' } })
   await server.report('192.0.2.31', Verdict.up)
   expect(cellVerdict(server.published.at(-1)!.health.cells[5]!)).toBe(Verdict.up)
 })

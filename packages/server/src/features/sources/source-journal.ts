@@ -1,7 +1,7 @@
 import { closeSync, fsync, openSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
-import type { SourceBook, SourceList } from '@windrose/fleet'
+import type { SourceList, SourceRegistry } from '@windrose/fleet'
 import { type Log, replaceFileSync } from '@windrose/system'
 
 /**
@@ -10,7 +10,7 @@ import { type Log, replaceFileSync } from '@windrose/system'
  */
 export class SourceJournal {
   readonly #file: string
-  readonly #book: SourceBook
+  readonly #registry: SourceRegistry
   readonly #log: Log
   readonly #now: () => number
   #isOwn = false
@@ -24,20 +24,22 @@ export class SourceJournal {
   failure: string | undefined
 
   /** Reads the file into the book. */
-  constructor(stateDir: string, book: SourceBook, log: Log, now: () => number) {
+  constructor(stateDir: string, registry: SourceRegistry, log: Log, now: () => number) {
     this.#file = join(stateDir, SOURCES_FILE)
-    this.#book = book
+    this.#registry = registry
     this.#log = log
     this.#now = now
     this.#read()
-    book.followLists((changes) => this.#append(changes.flatMap(({ list, cause }) => (cause === 'expired' ? [] : list))))
+    registry.followLists((changes) =>
+      this.#append(changes.flatMap(({ list, cause }) => (cause === 'expired' ? [] : list))),
+    )
   }
 
   /** Lets this process write the file. The process that it has replaced may have added lists until now. */
   own(): void {
     this.#read()
     this.#isOwn = true
-    if (this.#book.lists.length > 0) this.#rewrite()
+    if (this.#registry.lists.length > 0) this.#rewrite()
   }
 
   /** Ends all writing. */
@@ -71,7 +73,7 @@ export class SourceJournal {
       this.#log.error({ event: 'sources_unreadable', file: this.#file }, message)
       return
     }
-    this.#book.merge(text.split('\n').map(parseLine), 'received', this.#now())
+    this.#registry.merge(text.split('\n').map(parseLine), 'received', this.#now())
   }
 
   /** Writes at once, so that neither kill -9 nor the next process can miss a change. */
@@ -90,7 +92,7 @@ export class SourceJournal {
   #rewrite(): void {
     this.#close()
     try {
-      const text = printLines(this.#book.lists)
+      const text = printLines(this.#registry.lists)
       replaceFileSync(this.#file, text, { mode: 0o600 })
       this.#descriptor = openSync(this.#file, 'a')
       this.#room = text.length + ROOM_OCTETS

@@ -68,8 +68,8 @@ function printKept(list: SourceList | undefined, timeMs: number): string {
 function findLacking({ fleet }: Parts): readonly FoundProblem[] {
   const count = fleet.sources.endpointCount
   return fleet.peers.flatMap(({ key, kind, isAlive, vantage, name }): FoundProblem[] => {
-    const heard = fleet.replicator.heard.get(key)
-    if (count === 0 || kind !== 'server' || !isAlive || heard === undefined || knowsSources(heard)) return []
+    const received = fleet.replicator.received.get(key)
+    if (count === 0 || kind !== 'server' || !isAlive || received === undefined || knowsSources(received)) return []
     const subject = `${vantage}/${name}`
     const lacks = count === 1 ? '1 endpoint' : `${count} endpoints`
     const message = `server ${subject} lacks ${lacks} from sources, because its release does not know them: upgrade it`

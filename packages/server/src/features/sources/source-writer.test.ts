@@ -1,6 +1,6 @@
 import { appendFileSync, mkdirSync, rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import { SOURCE_LIMITS, SourceBook } from '@windrose/fleet'
+import { SOURCE_LIMITS, SourceRegistry } from '@windrose/fleet'
 import { Verdict } from '@windrose/steering'
 import { CONFIG, openFixture, type ServerFixture } from '../../testing/server.ts'
 import { SourceJournal } from './source-journal.ts'
@@ -206,8 +206,8 @@ test('a silent or failing source keeps its list, with its age as a problem', asy
 
 describe('the lists on disk', () => {
   const reopen = () => {
-    const book = new SourceBook()
-    return { book, journal: new SourceJournal(server.directory, book, server.log, Date.now) }
+    const registry = new SourceRegistry()
+    return { registry, journal: new SourceJournal(server.directory, registry, server.log, Date.now) }
   }
   const file = () => join(server.directory, 'sources.jsonl')
 
@@ -215,15 +215,15 @@ describe('the lists on disk', () => {
     await list({ plain: [1, 2] })
     await list({ plain: [2, 3] })
     appendFileSync(file(), '{"service":"pl')
-    expect(reopen().book.current.map(({ address }) => address)).toEqual(['198.51.100.2', '198.51.100.3'])
+    expect(reopen().registry.current.map(({ address }) => address)).toEqual(['198.51.100.2', '198.51.100.3'])
   })
 
   test('a process that takes over finds what the old one took meanwhile', async () => {
-    const { book, journal } = reopen()
+    const { registry, journal } = reopen()
     await list({ plain: [1] })
     journal.own()
     journal.leave()
-    expect(book.endpointCount).toBe(1)
+    expect(registry.endpointCount).toBe(1)
   })
 
   test('the file does not grow without end', async () => {
@@ -232,7 +232,7 @@ describe('the lists on disk', () => {
   })
 
   test('a file that cannot be written is a failure until it is repaired', () => {
-    const { book, journal } = reopen()
+    const { registry, journal } = reopen()
     journal.own()
     mkdirSync(file())
     const made = {
@@ -244,11 +244,11 @@ describe('the lists on disk', () => {
       server: '',
       author: '',
     }
-    book.merge([made], 'taken', 1)
+    registry.merge([made], 'taken', 1)
     expect(journal.failure).toContain('not written')
     rmSync(file(), { recursive: true })
     journal.repair()
     journal.leave()
-    expect([journal.failure, reopen().book.lists]).toEqual([undefined, [made]])
+    expect([journal.failure, reopen().registry.lists]).toEqual([undefined, [made]])
   })
 })

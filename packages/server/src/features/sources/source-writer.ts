@@ -61,7 +61,7 @@ interface Parts {
 }
 
 /** The one way by which the API, files, SRV names, DNS UPDATE and Kubernetes change endpoints. */
-export class SourceDesk {
+export class SourceWriter {
   readonly #parts: Parts
   readonly #journal: SourceJournal
   readonly #failures = new Map<string, SourceFailure>()
@@ -88,8 +88,8 @@ export class SourceDesk {
     const next = [...after].flatMap(([service, endpoints]) => this.#next(listing, service, endpoints, timeMs) ?? [])
     const overuse = this.#findOveruse(listing, next, timeMs)
     if (overuse !== undefined) return { kind: 'limit', problem: overuse }
-    const heard = isWhole ? this.#next(listing, WHOLE_SITE, [], timeMs) : undefined
-    const changes = fleet.sources.merge(heard === undefined ? next : [...next, heard], 'taken', timeMs)
+    const whole = isWhole ? this.#next(listing, WHOLE_SITE, [], timeMs) : undefined
+    const changes = fleet.sources.merge(whole === undefined ? next : [...next, whole], 'taken', timeMs)
     for (const service of isWhole ? [WHOLE_SITE] : lists.keys()) this.#failures.delete(keyOf(service))
     await Promise.all([served.joined(), this.#journal.flush()])
     return {
@@ -169,7 +169,7 @@ export class SourceDesk {
    * for a while. Those that are held already keep their time: a broken source repeats itself.
    */
   #hold(site: string, before: Lists, after: Lists, timeMs: number): Lists {
-    const { configuration, table } = this.#parts.fleet.watched
+    const { configuration, table } = this.#parts.fleet.endpointIndex
     const { graceMs } = this.#parts.served.current.compiled.configuration.sources
     const listedBefore = [...before.values()].flat().filter(({ heldUntil }) => heldUntil === undefined).length
     const isSudden = graceMs > 0 && sizeOf(after) < listedBefore / 2

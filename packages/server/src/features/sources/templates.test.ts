@@ -61,7 +61,9 @@ test('HTTP checks without a host ask for the host name, and the last resort serv
   const { endpoints, services } = configuration()
   for (const id of filled(SHOP)) {
     const { targets } = endpoints.find(({ endpoint }) => endpoint.id === id)
-    const hosts = targets.map((target) => server.fleet.watched.targets.find((one) => one.id === target).check.host)
+    const hosts = targets.map(
+      (target) => server.fleet.endpointIndex.targets.find((one) => one.id === target).check.host,
+    )
     expect(hosts).toEqual([SHOP, 'fixed.example', undefined])
   }
   const lastResort = endpoints.find(({ endpoint }) => endpoint.id === 'plain/fra/192.0.2.3')
@@ -72,8 +74,10 @@ test('hosts survive a reload and new zone contents, but give way to a name of th
   await list([SHOP, BLOG])
   expect(await server.reloader.reload('api')).toMatchObject({ reloaded: true, changed: false })
   expect(endpointsOf(BLOG)).toEqual(filled(BLOG))
-  server.drafts.set(new Map([[join(server.directory, 'gslb.zone'), Buffer.from(`${ZONE}blog.apps CNAME static\n`)]]))
-  await server.draftCompiler.compileDrafts()
+  server.pendingZones.set(
+    new Map([[join(server.directory, 'gslb.zone'), Buffer.from(`${ZONE}blog.apps CNAME static\n`)]]),
+  )
+  await server.pendingZoneCompiler.compilePending()
   expect([endpointsOf(SHOP), endpointsOf(BLOG)]).toEqual([filled(SHOP), undefined])
   expect(findHostProblems(server.served, server.hostCompiler)).toMatchObject([
     { subject: BLOG, message: expect.stringContaining(`${BLOG} has records in the zone gslb.example.com.`) },

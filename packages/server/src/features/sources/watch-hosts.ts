@@ -3,8 +3,8 @@ import type { HostCompiler, Served } from '@windrose/snapshot'
 
 /** Lists the hosts of templates that are not served as problems. Returns a function that stops it. */
 export function watchHosts(served: Served, compiler: HostCompiler, { problems }: Fleet): () => void {
-  const look = setInterval(() => problems.set('host_left_out', findHostProblems(served, compiler)), POLL_MS).unref()
-  return () => clearInterval(look)
+  const poll = setInterval(() => problems.set('host_left_out', findHostProblems(served, compiler)), POLL_MS).unref()
+  return () => clearInterval(poll)
 }
 
 export function findHostProblems(served: Served, { failure }: Pick<HostCompiler, 'failure'>): readonly FoundProblem[] {

@@ -25,7 +25,7 @@ export function watchSources(parts: Parts, journal: SourceJournal): () => void {
       log.info(fields, describeListChange(change))
     }
   })
-  const look = setInterval(() => {
+  const poll = setInterval(() => {
     journal.repair()
     fleet.problems.setAll(findSourceProblems(parts))
     const message = `${journal.failure}; endpoints of sources would survive a restart only in the stores`
@@ -34,7 +34,7 @@ export function watchSources(parts: Parts, journal: SourceJournal): () => void {
       journal.failure === undefined ? [] : [{ level: 'error', subject: '', message }],
     )
   }, POLL_MS).unref()
-  return () => clearInterval(look)
+  return () => clearInterval(poll)
 }
 
 const POLL_MS = 1000

@@ -22,7 +22,7 @@ export function listEndpoints(
   { service, verdict, limit = Number.POSITIVE_INFINITY, wanted: id }: EndpointChoice,
 ): { readonly listed: Iterable<EndpointBody>; readonly leftOut: number } {
   const { configuration } = served.current.compiled
-  const { endpoints, table } = fleet.watched
+  const { endpoints, table } = fleet.endpointIndex
   const { cells } = table.health
   const serviceIndex = configuration.services.findIndex(({ name }) => name === service)
   const wanted = verdict === undefined ? -1 : VERDICT_WORDS.indexOf(verdict)

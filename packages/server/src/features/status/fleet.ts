@@ -1,6 +1,6 @@
 import type { KnownAgentBody, KnownServerBody, StatusBody } from '@windrose/api'
 import { hasSameSettings } from '@windrose/config'
-import { foreseeLosses, type Peer, sourcesDiffer } from '@windrose/fleet'
+import { type Peer, predictLosses, sourcesDiffer } from '@windrose/fleet'
 import { isUpState, TargetState } from '@windrose/health'
 import { printTime } from '../../control/print-values.ts'
 import type { RunningParts } from '../../running-parts.ts'
@@ -17,11 +17,11 @@ export function lossBodies({
   self,
   stores,
 }: Pick<RunningParts, 'fleet' | 'self' | 'stores'>): StatusBody['losses'] {
-  const { watched, peers } = fleet
-  const sites = foreseeLosses(fleet, self).map(({ site, ...loss }) => ({ of: site, ...loss }))
+  const { endpointIndex, peers } = fleet
+  const sites = predictLosses(fleet, self).map(({ site, ...loss }) => ({ of: site, ...loss }))
   if (stores.length === 0) return sites
   const hasOthers = peers.some(({ kind, isAlive }) => kind === 'server' && isAlive)
-  const canSee = watched.targets.length === 0 || fleet.prober.states(watched.list).some(isUpState)
+  const canSee = endpointIndex.targets.length === 0 || fleet.prober.states(endpointIndex.list).some(isUpState)
   return [
     ...sites,
     { of: 'all stores', missing: canSee ? [] : ['this server sees no endpoint up with its own checks'] },
@@ -45,11 +45,11 @@ export function serverBodies({
   served,
   queryRates,
 }: Pick<RunningParts, 'fleet' | 'self' | 'served' | 'queryRates'>): readonly KnownServerBody[] {
-  const { revision } = fleet.watched.configuration
+  const { revision } = fleet.endpointIndex.configuration
   // Hashing all verdicts takes time: do it only if there is another server.
   let digest: string | undefined
   const answersAlike = ({ body }: Peer): boolean => {
-    if (!hasSameSettings(body, fleet.watched.configuration)) return false
+    if (!hasSameSettings(body, fleet.endpointIndex.configuration)) return false
     digest ??= fleet.digest
     return body.digest === digest && !sourcesDiffer(fleet.sourceDigest, body.sources)
   }
@@ -58,7 +58,7 @@ export function serverBodies({
     state: fleet.prober.isCut ? 'cut off' : 'voting',
     ...BUILD,
     heardSecondsAgo: null,
-    ...findDissent(fleet, fleet.prober.states(fleet.watched.list)),
+    ...findDissent(fleet, fleet.prober.states(fleet.endpointIndex.list)),
     revision,
     answersAlike: true,
     queriesPerSecond: queryRates.read(),
@@ -103,7 +103,7 @@ const NO_STATES = new Uint8Array()
 
 /** The endpoints with a check whose result differs from the common one. */
 function findDissent(
-  { watched: { endpointsOf }, votes }: RunningParts['fleet'],
+  { endpointIndex: { endpointsOf }, votes }: RunningParts['fleet'],
   states: Uint8Array,
 ): Pick<KnownAgentBody, 'disagreesOn' | 'disagreesOnMore'> {
   const endpoints = new Set<string>()

@@ -1,6 +1,6 @@
 import { setImmediate } from 'node:timers/promises'
 import type { FoundBody, ServiceBody, ServicesBody } from '@windrose/api'
-import { createReporter, type Watched } from '@windrose/fleet'
+import { createReporter, type EndpointIndex } from '@windrose/fleet'
 import { namesByService, steeredNames } from '@windrose/snapshot'
 import { cellVerdict, DRAINED, Verdict } from '@windrose/steering'
 import type { FastifyInstance } from 'fastify'
@@ -62,7 +62,7 @@ function sumLast(rates: readonly (readonly number[])[]): number | null {
 /** The sites of each service, with the number of their endpoints. */
 function sitesByService({ served, fleet }: Parts): readonly ServicesBody['services'][number]['sites'][] {
   const { services, sites, endpoints } = served.current.compiled.configuration
-  const { cells } = fleet.watched.table.health
+  const { cells } = fleet.endpointIndex.table.health
   const pools = services.map(() => new Map<number, { site: string; endpoints: number; up: number; down: number }>())
   for (const { endpoint, service, site } of endpoints) {
     const cell = cells[endpoint.index]!
@@ -86,10 +86,12 @@ function describeService(
   if (service === undefined) throw new ApiError(404, `no service "${name.slice(0, 100)}"`)
   const { listed, leftOut } = listEndpoints(parts, { service: name, limit: ENDPOINTS_SHOWN, wanted })
   const shown = new Map([...listed].map((endpoint) => [endpoint.id, endpoint]))
-  const watched = new Map(fleet.watched.endpoints.filter(({ id }) => shown.has(id)).map((one) => [one.id, one]))
+  const endpointIndex = new Map(
+    fleet.endpointIndex.endpoints.filter(({ id }) => shown.has(id)).map((one) => [one.id, one]),
+  )
   const report = createReporter(fleet)
   const endpoints = [...shown.values()].map((endpoint) => {
-    const own = watched.get(endpoint.id)!
+    const own = endpointIndex.get(endpoint.id)!
     const seen = report(own)
       .seen()
       .map(({ verdict, latencyMs = null, ...sight }) => ({
@@ -105,13 +107,16 @@ function describeService(
     ...namesByService(zones, configuration.services.length, NAMES_SHOWN)[index]!,
     sites: sitesByService(parts)[index]!.map((one) => ({ ...one, answersPerSecond: answerRates.of(name, one.site) })),
     answers: Number.isFinite(service.answers) ? service.answers : null,
-    checks: checksOf(fleet.watched, watched.values()),
+    checks: checksOf(fleet.endpointIndex, endpointIndex.values()),
     endpoints,
     endpointsLeftOut: leftOut,
   }
 }
 
-function checksOf({ targets }: Watched, endpoints: Iterable<Watched['endpoints'][number]>): ServiceBody['checks'] {
+function checksOf(
+  { targets }: EndpointIndex,
+  endpoints: Iterable<EndpointIndex['endpoints'][number]>,
+): ServiceBody['checks'] {
   const positions = [...endpoints].flatMap((endpoint) => [...endpoint.positions.values()])
   const checks = new Map(positions.map((position) => [targets[position]!.check.name, targets[position]!.check]))
   return [...checks.values()].map(({ name, type, intervalMs, fall, rise }) => ({
@@ -126,7 +131,7 @@ const FOUND_SHOWN = 10
 async function find({ served, fleet }: Parts, text: string): Promise<FoundBody> {
   const { configuration, zones } = served.current.compiled
   const { sites, services, endpoints } = configuration
-  const { cells } = fleet.watched.table.health
+  const { cells } = fleet.endpointIndex.table.health
   const fits = ({ name }: { readonly name: string }): boolean => name.toLowerCase().includes(text)
   // Built-in names, such as whoami and ACME challenges, belong to no configured service.
   const names = await take(steeredNames(zones), (one) => one.service < services.length && fits(one))

@@ -59,7 +59,7 @@ export function buildSummary(parts: StatusParts, control: string): Omit<StatusBo
     basis: fleet.votes.basis,
     overrides: fleet.overrides.inForce.map(printOverride),
     planned: fleet.overrides.planned.map(printOverride),
-    services: serviceBodies(configuration, fleet.watched.table.health.cells),
+    services: serviceBodies(configuration, fleet.endpointIndex.table.health.cells),
     zones: configuration.zones,
     version: VERSION,
     commit: COMMIT,
@@ -79,7 +79,7 @@ export function buildSummary(parts: StatusParts, control: string): Omit<StatusBo
       ...(loadStatus.lastGeoFailure === undefined ? {} : { lastError: failureBody(loadStatus.lastGeoFailure) }),
     },
     // The prober counts in a thread of its own, and its first numbers come two seconds after the start.
-    prober: { targets: fleet.watched.targets.length, running, results, skipped, checks },
+    prober: { targets: fleet.endpointIndex.targets.length, running, results, skipped, checks },
   }
 }
 
@@ -103,9 +103,9 @@ const NETWORKS_SHOWN = 20
 
 /** Only sites with a capacity have a load. */
 function siteBodies({ served, fleet }: StatusParts): readonly SiteBody[] {
-  const loads = new Map(fleet.capacity.sites(fleet.watched).map((use) => [use.site, loadBody(use)]))
+  const loads = new Map(fleet.capacity.sites(fleet.endpointIndex).map((use) => [use.site, loadBody(use)]))
   const { configuration } = served.current.compiled
-  const endpoints = countEndpoints(configuration, fleet.watched.table.health.cells, 'site')
+  const endpoints = countEndpoints(configuration, fleet.endpointIndex.table.health.cells, 'site')
   return configuration.sites.map(({ name, title, country, latitude, longitude, capacity }, index) => ({
     name,
     title: title ?? name,

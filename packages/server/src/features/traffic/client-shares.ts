@@ -59,9 +59,9 @@ export class ClientShares {
   async of(asked: ClientsRequest, caller?: string, withLoads: boolean = asked.drain !== undefined): Promise<Answer> {
     const result = await this.#recall(asked, caller, withLoads)
     if (!('counted' in result)) return result
-    const { capacity, watched } = this.#sources.fleet
+    const { capacity, endpointIndex } = this.#sources.fleet
     // Clients move in the same way until a state changes, but the load changes all the time.
-    const measured = { sites: capacity.sites(watched), answers: capacity.answers }
+    const measured = { sites: capacity.sites(endpointIndex), answers: capacity.answers }
     return { ...result.body, loads: withLoads ? loadsAfter(measured, result.moved) : [] }
   }
 
@@ -93,7 +93,7 @@ export class ClientShares {
     const service = configuration.services.find(({ name }) => name === asked.service)
     const key = `${service?.clientMap} ${asked.type}`
     // A drain moves the load of all services, if it is measured.
-    const isWhole = withLoads && fleet.capacity.sites(fleet.watched).length > 0
+    const isWhole = withLoads && fleet.capacity.sites(fleet.endpointIndex).length > 0
     const recent = recentQueries(traffic, isWhole ? configuration.services : [{ name: asked.service }])
     const { measured, ...state } = presentState(served.current, fleet, now(), isWhole ? undefined : asked.service)
     const present = { ...state, ...(isWhole && measured && { measured }), recent }

@@ -20,12 +20,12 @@ export class OtherReports {
 
   /** By server. `now` is in epoch milliseconds. */
   at(now: number): ReadonlyMap<string, Report> {
-    for (const heard of this.#fleet.replicator.heard.values()) {
-      const part = heard.parts.get('traffic')
-      if (heard.kind !== 'server' || part === undefined || this.#read.has(part)) continue
+    for (const received of this.#fleet.replicator.received.values()) {
+      const part = received.parts.get('traffic')
+      if (received.kind !== 'server' || part === undefined || this.#read.has(part)) continue
       this.#read.add(part)
-      const report = readReport(partOf(heard, 'traffic'))
-      if (report !== undefined) this.#reports.set(`${heard.vantage}/${heard.name}`, report)
+      const report = readReport(partOf(received, 'traffic'))
+      if (report !== undefined) this.#reports.set(`${received.vantage}/${received.name}`, report)
     }
     const kept = [...this.#reports].filter(
       ([server, { at }]) => server !== this.#self && Math.abs(now - at) < SPANS.week.ms,

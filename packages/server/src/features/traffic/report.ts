@@ -1,6 +1,6 @@
 import { CLASS_COUNTS_MAX, type SharedClasses } from './class-counts.ts'
 import type { Counts, SharedTally } from './tally.ts'
-import { bySpan, KEYS_OPEN, LISTS, type SavedLedger, SPANS, type Span, type Steps } from './time-series.ts'
+import { bySpan, KEYS_OPEN, LISTS, type SavedSeries, SPANS, type Span, type Steps } from './time-series.ts'
 
 /** What a server tells the others of its queries. Times are in epoch milliseconds. */
 export interface Report {
@@ -24,7 +24,7 @@ export function readReport(body: unknown): Report | undefined {
   return { at, firstAt, spans: bySpan(readSpan), classes: readClasses(classes) }
 }
 
-export function readLedger(body: unknown): SavedLedger {
+export function readSeries(body: unknown): SavedSeries {
   return bySpan((span) => {
     const { series, lists } = fieldsOf(fieldsOf(body)[span])
     return { series: readSteps(series, span), lists: readSteps(lists, span) }

@@ -2,14 +2,14 @@ import { join } from 'node:path'
 import type { Log } from '@windrose/system'
 import { readCheckedFile, writeCheckedFile } from '../../state/checked-file.ts'
 import type { SharedClasses } from './class-counts.ts'
-import { isAmount, pairsOf, type Report, readClasses, readLedger, readReport } from './report.ts'
-import type { SavedLedger } from './time-series.ts'
+import { isAmount, pairsOf, type Report, readClasses, readReport, readSeries } from './report.ts'
+import type { SavedSeries } from './time-series.ts'
 
 /** Times are in epoch milliseconds. */
 export interface SavedTraffic {
   readonly at: number
   readonly firstAt: number | undefined
-  readonly ledger: SavedLedger
+  readonly ledger: SavedSeries
   readonly classes: readonly SharedClasses[]
   readonly others: readonly (readonly [server: string, report: Report])[]
 }
@@ -44,7 +44,7 @@ export class TrafficFile {
     return {
       at: isAmount(at) ? at : 0,
       firstAt: isAmount(firstAt) ? firstAt : undefined,
-      ledger: readLedger(ledger),
+      ledger: readSeries(ledger),
       classes: readClasses(classes),
       others: pairsOf(others, SERVERS_MAX).flatMap(([server, body]) => {
         const report = readReport(body)

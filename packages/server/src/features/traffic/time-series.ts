@@ -21,7 +21,7 @@ export function bySpan<T>(make: (span: Span) => T): Record<Span, T> {
 /** Tallies by the time at which their step begins, in epoch milliseconds. */
 export type Steps = readonly (readonly [at: number, tally: SharedTally])[]
 
-export type SavedLedger = Readonly<Record<Span, { readonly series: Steps; readonly lists: Steps }>>
+export type SavedSeries = Readonly<Record<Span, { readonly series: Steps; readonly lists: Steps }>>
 
 /** Keys of a list that are kept of a finished step, and shared. */
 export const KEYS_KEPT = 100
@@ -32,10 +32,10 @@ export const LISTS: readonly List[] = ['queries', ...TOPS]
 export const SERIES: readonly List[] = ['queries', 'sites']
 
 /** The queries of this server in the last hour, day and week, in bounded memory: rare keys make room for frequent ones. */
-export class Ledger {
+export class TimeSeries {
   readonly #spans: Record<Span, { series: Steps; lists: Steps }>
 
-  constructor(saved?: SavedLedger) {
+  constructor(saved?: SavedSeries) {
     this.#spans = bySpan((span) => ({ series: [], lists: [], ...saved?.[span] }))
   }
 
@@ -60,7 +60,7 @@ export class Ledger {
     return { series: within(this.#spans[span].series, now, ms), since, lists: sum.top(KEYS_KEPT) }
   }
 
-  get saved(): SavedLedger {
+  get saved(): SavedSeries {
     return { ...this.#spans }
   }
 }

@@ -22,12 +22,12 @@ const mapOf = (...sites: number[]) => ({
 let time: number
 let folder: string
 /** What the servers have published, by name. */
-let heard: Map<string, unknown>
+let received: Map<string, unknown>
 
 beforeEach(() => {
   time = Date.parse('2026-03-09T12:00:00Z')
   folder = mkdtempSync(join(tmpdir(), 'windrose-traffic-'))
-  heard = new Map()
+  received = new Map()
 })
 afterEach(() => rmSync(folder, { recursive: true, force: true, maxRetries: 5 }))
 
@@ -51,10 +51,10 @@ function openServer(name = 'ns1') {
   const traffic = new Traffic({
     served: { current: { snapshot, compiled: { geography: { databases: [DATABASE] } } } } as never,
     fleet: {
-      replicator: { heard },
+      replicator: { received },
       publish: (part: string, body: object) => {
         const parts = new Map([[part, { body: JSON.parse(JSON.stringify(body)) }]])
-        heard.set(name, { kind: 'server', vantage: 'eu', name, parts })
+        received.set(name, { kind: 'server', vantage: 'eu', name, parts })
       },
     } as never,
     server: `eu/${name}`,
@@ -75,7 +75,7 @@ function openServer(name = 'ns1') {
 
 function pass(ms: number, ...servers: ReturnType<typeof openServer>[]): void {
   time += ms
-  for (const { traffic } of servers) traffic.look()
+  for (const { traffic } of servers) traffic.poll()
 }
 
 test('adds up the queries of all servers, with names in lower case and resolvers by client subnet', () => {
@@ -113,7 +113,7 @@ test('queries leave each span when they are older than it, also those of a serve
   ns1.ask(10)
   ns2.ask(20)
   pass(REPORT_MS, ns2, ns1)
-  heard.clear()
+  received.clear()
   const after = (ms: number): number[] => {
     time += ms
     return [ns1.read('hour').queries, ns1.read('day').queries, ns1.read('week').queries]
@@ -134,7 +134,9 @@ test('a flood of random names neither grows the report nor hides a frequent name
   }
   const { names } = ns1.read()
   expect([names.length, names[0]]).toEqual([KEYS_KEPT, { key: '__proto__.', queries: 200 }])
-  expect(JSON.stringify([...(heard.get('ns1') as { parts: Map<string, unknown> }).parts]).length).toBeLessThan(15_000)
+  expect(JSON.stringify([...(received.get('ns1') as { parts: Map<string, unknown> }).parts]).length).toBeLessThan(
+    15_000,
+  )
 })
 
 test('the week and the counts by class outlive a restart, with the queries of a lost server', async () => {
@@ -143,7 +145,7 @@ test('the week and the counts by class outlive a restart, with the queries of a 
   pass(REPORT_MS, ns2, ns1)
   ns1.ask(400)
   await ns1.traffic.stop()
-  heard.clear()
+  received.clear()
   const restarted = openServer()
   expect(restarted.read('week')).toMatchObject({ queries: 450, servers: ['eu/ns1', 'eu/ns2'] })
   expect(restarted.traffic.byClass('web')?.queries).toBeCloseTo(450, 0)

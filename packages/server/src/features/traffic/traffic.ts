@@ -11,7 +11,7 @@ import type { Report } from './report.ts'
 import { TrafficFile } from './saved-traffic.ts'
 import { IDLE_REPORT_MS, REPORT_MS, sumReports } from './sum-reports.ts'
 import type { SharedTally } from './tally.ts'
-import { bySpan, KEYS_OPEN, Ledger, type Span } from './time-series.ts'
+import { bySpan, KEYS_OPEN, type Span, TimeSeries } from './time-series.ts'
 
 interface Sources {
   readonly served: Pick<Served, 'current'>
@@ -40,7 +40,7 @@ export class Traffic {
   readonly #gatherer: Gatherer
   readonly #classes = new ClassCounts()
   readonly #others: OtherReports
-  #ledger: Ledger
+  #ledger: TimeSeries
   /** What this process has booked before its first save. */
   #unsaved: (readonly [at: number, tally: SharedTally])[] | undefined = []
   #firstAt: number | undefined
@@ -59,7 +59,7 @@ export class Traffic {
     this.#gatherer = new Gatherer((address) => this.#countries.of(address))
     this.#bookedAt = this.#fadedAt = this.#savedAt = now()
     const saved = this.#file.read()
-    this.#ledger = new Ledger(saved?.ledger)
+    this.#ledger = new TimeSeries(saved?.ledger)
     this.#firstAt = saved?.firstAt
     this.#others = new OtherReports(fleet, server, saved?.others ?? [])
     for (const { service, map, classes } of saved?.classes ?? []) {
@@ -69,7 +69,7 @@ export class Traffic {
   }
 
   /** Call it every TRAFFIC_POLL_MS. */
-  look(): void {
+  poll(): void {
     const counting = this.#sources.counting()
     if (counting === undefined) return
     this.#takeSamples(counting)
@@ -78,7 +78,7 @@ export class Traffic {
     if (Math.floor(now / REPORT_MS) === Math.floor(this.#fadedAt / REPORT_MS)) return
     this.#classes.fade(now - this.#fadedAt)
     this.#fadedAt = now
-    this.#book(counting, now)
+    this.#record(counting, now)
     const others = this.#others.at(now)
     const isNew = [this.#changedAt, ...[...others.values()].map(({ at }) => at)].some((at) => at > this.#savedAt)
     if (isNew && Math.abs(now - this.#savedAt) >= SAVE_MS && !this.#file.isWriting) void this.#save(now)
@@ -92,7 +92,7 @@ export class Traffic {
   read(asked: { readonly span: Span; readonly limit: number }): TrafficBody {
     const now = this.#sources.now()
     const counting = this.#sources.counting()
-    if (counting !== undefined && now - this.#bookedAt >= TRAFFIC_POLL_MS) this.#book(counting, now)
+    if (counting !== undefined && now - this.#bookedAt >= TRAFFIC_POLL_MS) this.#record(counting, now)
     return sumReports(new Map([...this.#others.at(now), [this.#sources.server, this.#report(now)]]), asked, now)
   }
 
@@ -120,7 +120,7 @@ export class Traffic {
     const now = this.#sources.now()
     this.#takeSamples(counting)
     this.#countries.close()
-    this.#book(counting, now)
+    this.#record(counting, now)
     await (this.#changedAt > 0 ? this.#save(now) : this.#file.flush())
   }
 
@@ -134,7 +134,7 @@ export class Traffic {
   }
 
   /** Moves the queries since the last call into the ledger. */
-  #book(counting: Counting, now: number): void {
+  #record(counting: Counting, now: number): void {
     const at = Math.min(this.#bookedAt, now)
     this.#bookedAt = now
     const gathered = this.#gatherer.take(counting)
@@ -164,7 +164,7 @@ export class Traffic {
     this.#unsaved = undefined
     const saved = unsaved && this.#file.read()
     if (unsaved === undefined || saved === undefined) return
-    this.#ledger = new Ledger(saved.ledger)
+    this.#ledger = new TimeSeries(saved.ledger)
     this.#firstAt = saved.firstAt ?? this.#firstAt
     for (const [at, tally] of unsaved) this.#ledger.add(at, tally)
   }

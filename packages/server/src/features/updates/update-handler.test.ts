@@ -6,7 +6,7 @@ import { Verdict } from '@windrose/steering'
 import { CONFIG, openFixture } from '../../testing/server.ts'
 import { composeUpdate, keyFile } from '../../testing/update-messages.ts'
 import { ReplayGuard } from './replay-guard.ts'
-import { UpdateDesk } from './update-handler.ts'
+import { UpdateHandler } from './update-handler.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'windrose-keys-'))
 const KEYS = {
@@ -49,12 +49,12 @@ afterEach(async () => {
 /** Ahead of the server's, so that cleaning up after a test does not count as a later change. */
 const AHEAD_MS = 100_000
 
-async function deliver(packet, desk = server.updates) {
-  const octets = await desk.answer({ packet, source: Uint8Array.of(127, 0, 0, 1), isTcp: false })
+async function deliver(packet, writer = server.updates) {
+  const octets = await writer.answer({ packet, source: Uint8Array.of(127, 0, 0, 1), isTcp: false })
   const response = parseMessage(octets)
   const data = response.edns?.options[0]?.data
   const error = data === undefined ? '' : ` ${data[1]} ${Buffer.from(data.subarray(2))}`
-  return { octets, response, said: printRcode(response.rcode) + error }
+  return { octets, response, published: printRcode(response.rcode) + error }
 }
 
 const compose = (key, lines, options = {}) =>
@@ -63,9 +63,9 @@ const compose = (key, lines, options = {}) =>
 /** The rcode, and the code and text of the extended error. */
 async function send(key, lines, options = {}) {
   const { packet, session } = compose(key, lines, options)
-  const { octets, said } = await deliver(packet)
+  const { octets, published } = await deliver(packet)
   expect(session.check(octets)).toBeUndefined()
-  return said
+  return published
 }
 
 function listed(service = 'web', site = 'fra', source = `update:${site}`) {
@@ -175,9 +175,9 @@ test('a name without a pool at the site of the key, and a list above the limit, 
   )
   expect(listed('plain')).toEqual([])
   const other = await openFixture(UPDATED.replace('site: iad, names: [www]', 'site: iad'))
-  const { said } = await deliver(compose('iad', ['add plain A 192.0.2.9']).packet, other.updates)
+  const { published } = await deliver(compose('iad', ['add plain A 192.0.2.9']).packet, other.updates)
   await other.close()
-  expect(said).toBe('REFUSED 18 plain has no pool at "iad": add "iad: []" to its pools')
+  expect(published).toBe('REFUSED 18 plain has no pool at "iad": add "iad: []" to its pools')
 })
 
 test.each([
@@ -218,7 +218,7 @@ test('the limit on challenges holds for updates', async () => {
 test('a copy of a message gets the first outcome and changes nothing', async () => {
   const { packet } = compose('fra', ['nxrrset www A', 'add www A 192.0.2.10'])
   const copies = await Promise.all([deliver(packet), deliver(packet)])
-  expect(copies.map(({ said }) => said)).toEqual(['NOERROR', 'NOERROR'])
+  expect(copies.map(({ published }) => published)).toEqual(['NOERROR', 'NOERROR'])
   await send('fra', ['delete www A 192.0.2.10'])
   const renumbered = Uint8Array.from(packet).fill(0x55, 0, 2)
   expect((await deliver(renumbered)).response).toMatchObject({ id: 0x5555, rcode: 0 })
@@ -236,14 +236,14 @@ test('another process refuses a message that was signed before the last change',
     ['acme', 'add _acme-challenge TXT new'],
   ]
   const packets = lines.map(([key, line]) => compose(key, [line], { timeMs }).packet)
-  const saidBy = async (desk, some) => {
-    const said = []
-    for (const packet of some) said.push((await deliver(packet, desk)).said.slice(0, 7))
-    return said
+  const saidBy = async (writer, some) => {
+    const published = []
+    for (const packet of some) published.push((await deliver(packet, writer)).published.slice(0, 7))
+    return published
   }
   // A slow clock does no harm as long as one process gets all messages.
   expect(await saidBy(own.updates, packets)).toEqual(Array(5).fill('NOERROR'))
-  expect(await saidBy(new UpdateDesk(own), packets)).toEqual(['NOTAUTH', 'NOTAUTH', 'NOTAUTH', 'NOERROR', 'NOERROR'])
+  expect(await saidBy(new UpdateHandler(own), packets)).toEqual(['NOTAUTH', 'NOTAUTH', 'NOTAUTH', 'NOERROR', 'NOERROR'])
   expect(own.fleet.sources.endpointCount).toBe(0)
   expect(own.fleet.challenges.inForce.map(({ value }) => value)).toEqual(['new'])
   await own.close()
@@ -269,8 +269,11 @@ test('the messages of a busy key push out none of another key', async () => {
 test('a key with too many waiting updates gets SERVFAIL, and leaves room for other keys', async () => {
   const burst = Array.from({ length: 130 }, (_, i) => send('fra', [`add www A 192.0.2.${i + 10}`]))
   const other = send('iad', ['add www A 198.51.100.7'])
-  const said = await Promise.all(burst)
-  expect(said.slice(127)).toEqual(['NOERROR', ...Array(2).fill(expect.stringMatching(/^SERVFAIL .*too many updates/))])
+  const published = await Promise.all(burst)
+  expect(published.slice(127)).toEqual([
+    'NOERROR',
+    ...Array(2).fill(expect.stringMatching(/^SERVFAIL .*too many updates/)),
+  ])
   expect(await other).toBe('NOERROR')
   expect(await send('fra', ['add www A 192.0.2.200'])).toBe('NOERROR')
 })
@@ -285,7 +288,7 @@ test('a key does not take an address from a source of another site', async () =>
 test('the response has no OPT without EDNS, and a long reason is cut to the size that the client takes', async () => {
   const name = `${'\\001'.repeat(60)}.`.repeat(3)
   const plain = await deliver(compose('fra', [`delete ${name}`], { edns: false }).packet)
-  expect([plain.said, plain.response.edns]).toEqual(['NOTZONE', undefined])
+  expect([plain.published, plain.response.edns]).toEqual(['NOTZONE', undefined])
   const edns = { payloadSize: 512, version: 0, dnssecOk: false, options: [] }
   const { octets } = await deliver(compose('fra', [`delete ${name}`], { message: { edns } }).packet)
   expect(octets.length).toBeGreaterThan(500)

@@ -13,7 +13,7 @@ import type { SignedUpdate, UpdateParts } from './signed-update.ts'
 import { prohibited, refusal, type UpdateOutcome } from './update-outcome.ts'
 
 /** Answers DNS UPDATE (RFC 2136). The answering threads pass on only messages with a valid signature. */
-export class UpdateDesk {
+export class UpdateHandler {
   /** Messages since the start. Copies of a message do not count. */
   readonly counts = { applied: 0, refused: 0 }
   readonly #parts: UpdateParts

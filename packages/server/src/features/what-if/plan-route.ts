@@ -39,7 +39,7 @@ export function addPlanRoute(server: FastifyInstance, { whatIf, served, fleet, t
 const NEEDS_ROLE = 'running checks needs the role administer'
 
 function targetStates(fleet: Fleet): ReadonlyMap<string, number> {
-  const { targets } = fleet.watched
+  const { targets } = fleet.endpointIndex
   const { global } = countVotes(fleet.voters(), new Uint8Array(targets.length))
   return new Map(targets.map(({ id }, i) => [id, global[i]!]))
 }

@@ -38,22 +38,22 @@ interface Surroundings {
 export function feedSecondaries({ served, zoneRenewer, fleet, answering, log, now }: Surroundings): () => void {
   const { stateDir } = served.current.compiled.configuration
   let serials: ZoneSerials = readSerials(stateDir, now() / 1000)
-  let isSaid = false
-  const told = new Map<string, number>()
+  let isPublished = false
+  const notified = new Map<string, number>()
 
   function keepSerials(): void {
     const { copies } = served.current.compiled
     if (copies.length === 0) return
-    const bodies = [...fleet.replicator.heard.values()].map((heard) => partOf(heard, 'serials'))
+    const bodies = [...fleet.replicator.received.values()].map((received) => partOf(received, 'serials'))
     const next = Object.fromEntries(
       copies.map(({ apex, hash, serial }) => {
-        const heard = bodies.flatMap((body) => readContents(body, apex, now() / 1000))
+        const received = bodies.flatMap((body) => readContents(body, apex, now() / 1000))
         // Without other servers, keep using what they sent last.
-        return [apex, { own: { hash, serial }, others: heard.length > 0 ? heard : (serials[apex]?.others ?? []) }]
+        return [apex, { own: { hash, serial }, others: received.length > 0 ? received : (serials[apex]?.others ?? []) }]
       }),
     )
-    if (isSaid && isDeepStrictEqual(next, serials)) return
-    isSaid = true
+    if (isPublished && isDeepStrictEqual(next, serials)) return
+    isPublished = true
     serials = next
     save(next)
     fleet.publish('serials', Object.fromEntries(copies.map(({ apex, hash, serial }) => [apex, { hash, serial }])))
@@ -76,8 +76,8 @@ export function feedSecondaries({ served, zoneRenewer, fleet, answering, log, no
     if (answering.current === undefined) return
     for (const copy of served.current.compiled.copies) {
       // A copy that is being made again is not worth a transfer.
-      if (told.get(copy.apex) === copy.serial || isOutdated(copy, served.runTimeRecords)) continue
-      told.set(copy.apex, copy.serial)
+      if (notified.get(copy.apex) === copy.serial || isOutdated(copy, served.runTimeRecords)) continue
+      notified.set(copy.apex, copy.serial)
       for (const address of copy.notify) void tell(copy, address)
     }
   }
@@ -95,15 +95,15 @@ export function feedSecondaries({ served, zoneRenewer, fleet, answering, log, no
     }
   }
 
-  const look = setInterval(keepSerials, POLL_MS)
-  look.unref()
+  const poll = setInterval(keepSerials, POLL_MS)
+  poll.unref()
   served.followFiles(() => {
     keepSerials()
     notify()
   })
   answering.follow(notify)
   keepSerials()
-  return () => clearInterval(look)
+  return () => clearInterval(poll)
 }
 
 const POLL_MS = 500

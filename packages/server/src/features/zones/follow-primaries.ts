@@ -1,12 +1,12 @@
 import { statSync, utimes } from 'node:fs'
 import type { Answering } from '@windrose/answering'
-import { SecondaryZone, type ZoneNews } from '@windrose/answering'
+import { SecondaryZone, type ZoneUpdate } from '@windrose/answering'
 import type { FileContents } from '@windrose/config'
 import { readTsigKey } from '@windrose/config'
 import { nameKey, printName, readSoaTimes, type SoaTimes } from '@windrose/dns'
 import type { FoundProblem, Problems } from '@windrose/fleet'
 import type { TsigKey } from '@windrose/nameserver'
-import type { Compiled, DraftCompiler, Served } from '@windrose/snapshot'
+import type { Compiled, PendingZoneCompiler, Served } from '@windrose/snapshot'
 import { readText, type Source, Value } from '@windrose/system'
 import type { Logger } from '../../host/log/log.ts'
 import { sourceAddress } from './source-address.ts'
@@ -31,13 +31,18 @@ export class FollowedZones extends Value<FileContents> {
   }
 
   /** Follows the zones of the configuration. Their problems are listed in `problems` while they last. */
-  open(served: Served, drafts: DraftCompiler, answering: Source<Answering | undefined>, problems: Problems): void {
-    const applyConfiguration = (): void => this.#setZones(served.current.compiled, drafts)
+  open(
+    served: Served,
+    pendingZones: PendingZoneCompiler,
+    answering: Source<Answering | undefined>,
+    problems: Problems,
+  ): void {
+    const applyConfiguration = (): void => this.#setZones(served.current.compiled, pendingZones)
     served.followFiles(applyConfiguration)
     applyConfiguration()
     // The first look asks again: a NOTIFY may have gone to the process before this one.
     let isFirst = true
-    const look = setInterval(() => {
+    const poll = setInterval(() => {
       if (this.#zones.size > 0 && answering.current !== undefined) {
         const notified = answering.current.takeNotified()
         for (const { secondary, transfer } of this.#zones.values()) {
@@ -49,8 +54,8 @@ export class FollowedZones extends Value<FileContents> {
       problems.set('primary_failing', this.#findFailingPrimaries())
       this.#findExpired()
     }, POLL_MS)
-    look.unref()
-    this.#stopHearing = () => clearInterval(look)
+    poll.unref()
+    this.#stopHearing = () => clearInterval(poll)
   }
 
   /** The transferred zone with this apex, in lower case with a final dot. */
@@ -63,7 +68,7 @@ export class FollowedZones extends Value<FileContents> {
     for (const { secondary } of this.#zones.values()) secondary.stop()
   }
 
-  #setZones({ configuration, contents }: Compiled, drafts: DraftCompiler): void {
+  #setZones({ configuration, contents }: Compiled, pendingZones: PendingZoneCompiler): void {
     const { transfers } = configuration
     const zones = new Set(configuration.zones.map(({ apex }) => apex))
     // A copy with errors is not served, and has to be sent again.
@@ -87,18 +92,18 @@ export class FollowedZones extends Value<FileContents> {
         served: () => this.#served.get(file),
         isRefused: () => {
           const text = this.current.get(file)
-          return text !== undefined && drafts.isRefused(file, text)
+          return text !== undefined && pendingZones.isRefused(file, text)
         },
         // The file's time is when a primary last confirmed it, so a zone also expires across restarts.
         confirmedAt: statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? this.#now(),
         onConfirmed: () => touch(file, this.#now()),
-        onZone: (news) => this.#take(transfer, news),
+        onZone: (update) => this.#take(transfer, update),
       })
       this.#zones.set(file, { secondary, transfer })
     }
   }
 
-  #take({ apex, file }: Transfer, { from, serial, text }: ZoneNews): void {
+  #take({ apex, file }: Transfer, { from, serial, text }: ZoneUpdate): void {
     const zone = printName(apex)
     const message = `${zone} transferred from ${from.address} port ${from.port}: serial ${serial}`
     this.#log.info({ event: 'zone_transferred', zone, primary: from.address, serial }, message)

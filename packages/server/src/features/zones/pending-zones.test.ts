@@ -17,8 +17,8 @@ const records = (): number => server.served.current.compiled.configuration.zones
 test('a new text for a zone file is served without a reload and saved in the file; the configuration stays as it was loaded', async () => {
   const { snapshot } = server.served.current
   server.writeConfig('half of what somebody is wri')
-  server.drafts.set(draft('_acme-challenge IN TXT "token"'))
-  await server.draftCompiler.compileDrafts()
+  server.pendingZones.set(draft('_acme-challenge IN TXT "token"'))
+  await server.pendingZoneCompiler.compilePending()
   expect(records()).toBe(5)
   expect(server.published).toHaveLength(1)
   expect(server.published[0]!.services).toBe(snapshot.services)
@@ -32,13 +32,13 @@ test('a new text for a zone file is served without a reload and saved in the fil
 })
 
 test('a new text for a zone file is refused where it has errors, until another configuration takes it', async () => {
-  server.drafts.set(draft('www IN A 192.0.2.80'))
-  await server.draftCompiler.compileDrafts()
+  server.pendingZones.set(draft('www IN A 192.0.2.80'))
+  await server.pendingZoneCompiler.compilePending()
   expect([server.published, readFileSync(zoneFile(), 'utf8')]).toEqual([[], ZONE])
   expect(server.lines).toContainEqual(expect.objectContaining({ event: 'drafts_refused', files: [zoneFile()] }))
   server.writeConfig(CONFIG.replace('www: web, ', ''))
   await server.reloader.reload('api')
-  await server.draftCompiler.compileDrafts()
+  await server.pendingZoneCompiler.compilePending()
   expect(records()).toBe(5)
 })
 
@@ -46,8 +46,8 @@ test('when the first text of a transferred zone is refused, the message says tha
   server.writeConfig(`${CONFIG}  other.example: { records: { primaries: [192.0.2.10] } }\n`)
   await server.reloader.reload('api')
   const { file } = server.served.current.compiled.configuration.transfers[0]!
-  server.drafts.set(new Map([[file, Buffer.from('@ 60 IN SOA ns h 1 2 3 4 5\nx\n')]]))
-  await server.draftCompiler.compileDrafts()
+  server.pendingZones.set(new Map([[file, Buffer.from('@ 60 IN SOA ns h 1 2 3 4 5\nx\n')]]))
+  await server.pendingZoneCompiler.compilePending()
   expect(server.loadStatus.lastFailure?.message).toContain(`${file} refused, and there is no old one to serve: `)
 })
 
@@ -59,12 +59,12 @@ test.each([
   await server.reloader.reload('api')
   const { file } = server.served.current.compiled.configuration.transfers[0]!
   const copy = 'other.example. 60 IN SOA ns.example. h 1 2 3 4 5\nother.example. 60 IN NS ns.example.\n'
-  server.drafts.set(new Map([[file, Buffer.from(copy)]]))
-  await server.draftCompiler.compileDrafts()
+  server.pendingZones.set(new Map([[file, Buffer.from(copy)]]))
+  await server.pendingZoneCompiler.compilePending()
   writeFileSync(file, damage(copy))
   await server.reloader.reload('api')
   expect(server.served.current.compiled.configuration.zones.map(({ apex }) => apex)).toContain('other.example.')
-  await server.draftCompiler.compileDrafts()
+  await server.pendingZoneCompiler.compilePending()
   expect(readFileSync(file, 'utf8')).toBe(copy)
 })
 
@@ -75,15 +75,15 @@ test.each([
   jest.useFakeTimers({ doNotFake: ['performance', 'setImmediate', 'nextTick', 'queueMicrotask'] })
   const refusal = { refusal: 'out of memory', problems: [], thread }
   const zones = jest.spyOn(inlineCompiler, 'zones').mockResolvedValueOnce(refusal)
-  server.drafts.set(draft('more IN TXT "x"'))
-  await server.draftCompiler.compileDrafts()
+  server.pendingZones.set(draft('more IN TXT "x"'))
+  await server.pendingZoneCompiler.compilePending()
   expect(server.loadStatus.lastFailure?.message).toContain('out of memory; trying again in')
   jest.advanceTimersByTime(afterMs - 1)
-  await server.draftCompiler.compileDrafts()
+  await server.pendingZoneCompiler.compilePending()
   expect([records(), zones.mock.calls.length]).toEqual([4, 1])
   jest.advanceTimersByTime(1)
   jest.useRealTimers()
-  await server.draftCompiler.compileDrafts()
+  await server.pendingZoneCompiler.compilePending()
   expect([records(), server.loadStatus.lastFailure]).toEqual([5, undefined])
   zones.mockRestore()
 })
@@ -100,8 +100,8 @@ test('a new text that ends the compile thread is refused, and those for other fi
     return isFatal ? { refusal: 'out of memory', problems: [], thread: 'ended' } : compile(files, geography)
   })
   const texts = names.map((_, i) => `${ZONE}more IN TXT "${i % 4 === 1 ? 'fatal' : 'new'}"\n`)
-  server.drafts.set(new Map(names.map((name, i) => [path(name), Buffer.from(texts[i]!)])))
-  await server.draftCompiler.compileDrafts()
+  server.pendingZones.set(new Map(names.map((name, i) => [path(name), Buffer.from(texts[i]!)])))
+  await server.pendingZoneCompiler.compilePending()
   zones.mockRestore()
   expect(names.map((name) => readFileSync(path(name), 'utf8'))).toEqual(
     texts.map((t) => (t.includes('fatal') ? ZONE : t)),
@@ -111,10 +111,10 @@ test('a new text that ends the compile thread is refused, and those for other fi
 
 test('a disk that hangs delays neither new texts for a zone file nor a reload', async () => {
   const writeFile = jest.spyOn(fs.promises, 'writeFile').mockReturnValueOnce(new Promise(() => undefined))
-  server.drafts.set(draft('more IN TXT "x"'))
+  server.pendingZones.set(draft('more IN TXT "x"'))
   while (records() === 4) await new Promise((resolve) => setImmediate(resolve))
   expect(await server.reloader.reload('api')).toMatchObject({ reloaded: true })
-  server.drafts.set(draft('more IN TXT "x"\nsecond IN TXT "x"'))
+  server.pendingZones.set(draft('more IN TXT "x"\nsecond IN TXT "x"'))
   while (records() === 5) await new Promise((resolve) => setImmediate(resolve))
   expect(readFileSync(zoneFile(), 'utf8')).toBe(ZONE)
   writeFile.mockRestore()
@@ -125,7 +125,7 @@ test('a new text for a zone file is not blocked by another one that has errors',
   writeFileSync(other, ZONE)
   server.writeConfig(`${CONFIG}  other.example: { records: other.zone }\n`)
   await server.reloader.reload('api')
-  server.drafts.set(new Map([...draft('more IN TXT "x"'), [other, Buffer.from('nonsense')]]))
-  await server.draftCompiler.compileDrafts()
+  server.pendingZones.set(new Map([...draft('more IN TXT "x"'), [other, Buffer.from('nonsense')]]))
+  await server.pendingZoneCompiler.compilePending()
   expect([records(), readFileSync(other, 'utf8')]).toEqual([5, ZONE])
 })

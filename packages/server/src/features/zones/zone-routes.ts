@@ -5,7 +5,7 @@ import { ApiError } from '../../control/api-error.ts'
 import type { RunningParts } from '../../running-parts.ts'
 import { listZones } from './list-zones.ts'
 
-type Parts = Pick<RunningParts, 'followedZones' | 'draftCompiler' | 'log' | 'served' | 'fleet'>
+type Parts = Pick<RunningParts, 'followedZones' | 'pendingZoneCompiler' | 'log' | 'served' | 'fleet'>
 
 export function addZoneRoutes(server: FastifyInstance, parts: Parts): void {
   server.get('/api/v1/zones', async () => listZones(parts))
@@ -17,7 +17,7 @@ export function addZoneRoutes(server: FastifyInstance, parts: Parts): void {
     parts.log.info({ event: 'zone_retransfer', zone, by }, `transfer of ${zone} requested by ${by}`)
     const sent = await secondary.retransfer()
     if (sent === undefined) throw new ApiError(503, `no primary has sent ${zone}: ${secondary.failures.join('; ')}`)
-    await parts.draftCompiler.compileDrafts()
+    await parts.pendingZoneCompiler.compilePending()
     if (secondary.serial !== sent.serial) {
       throw new ApiError(422, `the copy of ${zone} with serial ${sent.serial} was refused: "windrose status" says why`)
     }

@@ -60,7 +60,7 @@ export async function offerHandOver(offer: Offer): Promise<() => void> {
     if (next?.socket !== socket) return
     const { pid, version, commit } = next
     isReplaced = true
-    tell(socket, offer.leaveTo(pid))
+    send(socket, offer.leaveTo(pid))
     upgrade?.reply({ pid, before: VERSION, commitBefore: COMMIT, version, commit })
     log.info(
       { event: 'taken_over', pid, version, commit },
@@ -162,18 +162,18 @@ function give({ libc, sockets, state }: Offer, socket: Socket, xdp: readonly Xdp
     const isMore = i + FDS_MAX < fds.length
     sendWithSockets(libc, descriptorOf(socket)!, Uint8Array.of(isMore ? 1 : 0), fds.slice(i, i + FDS_MAX))
   }
-  tell(socket, state(), xdp)
+  send(socket, state(), xdp)
 }
 
-function tell(socket: Socket, state: SavedFleet, xdp: readonly XdpAttachment[] = []): void {
-  const told: HandOverState = {
+function send(socket: Socket, state: SavedFleet, xdp: readonly XdpAttachment[] = []): void {
+  const sent: HandOverState = {
     format: HAND_OVER_FORMAT,
     pid: process.pid,
     ...BUILD,
     state,
     ...(xdp.length > 0 && { xdp }),
   }
-  socket.write(`${JSON.stringify(told)}\n`)
+  socket.write(`${JSON.stringify(sent)}\n`)
 }
 
 function refuse(socket: Socket, problem: string): void {

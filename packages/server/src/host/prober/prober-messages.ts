@@ -19,7 +19,7 @@ export type ProberOrder =
   | { readonly kind: 'stop' }
 
 /** Messages from the thread. */
-export type ProberNews =
+export type ProberMessage =
   | {
       readonly kind: 'observations'
       readonly isCut: boolean

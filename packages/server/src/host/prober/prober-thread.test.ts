@@ -41,7 +41,7 @@ afterEach(async () => {
 
 function start(entry: URL, logged: string[] = []): Prober {
   const log = { error: (_: object, message: string) => logged.push(message) } as unknown as Logger
-  const prober = startProberThread({ name: 'here', onTurn: () => undefined, log, entry })
+  const prober = startProberThread({ name: 'here', onStateChange: () => undefined, log, entry })
   probers.add(prober)
   return prober
 }
@@ -105,10 +105,10 @@ test('many messages that wait together cause one turn, not one each', async () =
       Atomics.store(sent, 0, 1)
       parentPort.once('message', () => parentPort.close())
     })`
-  const onTurn = jest.fn()
+  const onStateChange = jest.fn()
   const prober = startProberThread({
     name: 'here',
-    onTurn,
+    onStateChange,
     log: { error: jest.fn() },
     entry: new URL(`data:text/javascript,${encodeURIComponent(lines)}`),
   })
@@ -117,9 +117,9 @@ test('many messages that wait together cause one turn, not one each', async () =
   prober.setTargets([{ ...targetOf(1), sent }], [])
   // This thread is busy until all are sent.
   for (let i = 0; i < 10_000 && Atomics.wait(sent, 0, 0, 10) === 'timed-out'; i++);
-  await until(() => onTurn.mock.calls.length > 0)
+  await until(() => onStateChange.mock.calls.length > 0)
   expect(prober.revision).toBeGreaterThanOrEqual(200)
-  expect(onTurn).toHaveBeenCalledTimes(1)
+  expect(onStateChange).toHaveBeenCalledTimes(1)
 })
 
 test('a thread that hangs is replaced, and its last results are dropped', async () => {

@@ -3,7 +3,7 @@ import { Observations, type Prober, type ProberMemory, type ProberStats } from '
 import type { ProbeTarget, TargetDetail, TargetIds } from '@windrose/health'
 import { keptFile } from '@windrose/system'
 import type { Logger } from '../log/log.ts'
-import { type ProberNews, type ProberOrder, type ProberThreadData, STATE_MS } from './prober-messages.ts'
+import { type ProberMessage, type ProberOrder, type ProberThreadData, STATE_MS } from './prober-messages.ts'
 
 interface ProberThreadOptions extends Omit<ProberThreadData, 'localDir' | 'maxRunning' | 'memory'> {
   /** Directory with the secrets, certificates and commands that checks use. */
@@ -11,7 +11,7 @@ interface ProberThreadOptions extends Omit<ProberThreadData, 'localDir' | 'maxRu
   readonly maxRunning?: number | undefined
   readonly memory?: ProberMemory | undefined
   /** Called when a result or `isCut` has changed. */
-  readonly onTurn: () => void
+  readonly onStateChange: () => void
   readonly log: Logger
   /** The code of the thread. */
   readonly entry?: URL
@@ -39,8 +39,8 @@ class ProberThread implements Prober {
    * Number of consecutive checks without a message from the thread. It counts checks, not time, because after a pause of the
    * process all threads are late.
    */
-  #silentLooks = 0
-  #isTurnDue = false
+  #silentPolls = 0
+  #isNotifyDue = false
   #restUntil = 0
   #isClockDoubted = false
   #restartTimer: NodeJS.Timeout | undefined
@@ -156,7 +156,7 @@ class ProberThread implements Prober {
       name: 'prober',
     })
     let reason = 'it exited or hung without an error'
-    worker.on('message', (news: ProberNews) => this.#take(news))
+    worker.on('message', (report: ProberMessage) => this.#take(report))
     worker.on('error', (error) => {
       reason = error.stack ?? error.message
     })
@@ -172,15 +172,15 @@ class ProberThread implements Prober {
     this.#restartTimer = setTimeout(() => this.#run(), RESTART_MS)
   }
 
-  #take(news: ProberNews): void {
-    this.#silentLooks = 0
-    if (news.kind === 'observations') {
-      this.#observations.isCut = news.isCut
-      for (const [id, observation] of news.updates) this.#observations.set(id, observation)
-      this.#turnSoon()
+  #take(report: ProberMessage): void {
+    this.#silentPolls = 0
+    if (report.kind === 'observations') {
+      this.#observations.isCut = report.isCut
+      for (const [id, observation] of report.updates) this.#observations.set(id, observation)
+      this.#notifySoon()
     } else {
-      this.#stats = news.stats
-      this.#memory = news.memory ?? this.#memory
+      this.#stats = report.stats
+      this.#memory = report.memory ?? this.#memory
     }
   }
 
@@ -188,32 +188,32 @@ class ProberThread implements Prober {
    * Node hands over all waiting messages in a row, and a turn takes time for every target. With one turn for each message, a
    * hundred thousand targets would leave no time for timers and signals. So turns get at most half of this thread.
    */
-  #turnSoon(): void {
-    if (this.#isTurnDue) return
-    this.#isTurnDue = true
-    const turn = (): void => {
-      this.#isTurnDue = false
+  #notifySoon(): void {
+    if (this.#isNotifyDue) return
+    this.#isNotifyDue = true
+    const notify = (): void => {
+      this.#isNotifyDue = false
       if (this.#isStopping) return
       const start = performance.now()
-      this.#options.onTurn()
+      this.#options.onStateChange()
       this.#restUntil = 2 * performance.now() - start
     }
     const restMs = this.#restUntil - performance.now()
-    if (restMs > 1) setTimeout(turn, restMs).unref()
-    else setImmediate(turn)
+    if (restMs > 1) setTimeout(notify, restMs).unref()
+    else setImmediate(notify)
   }
 
   #watch(): void {
-    this.#silentLooks++
-    if (this.#silentLooks % SILENT_LOOKS_MAX !== 0) return
+    this.#silentPolls++
+    if (this.#silentPolls % SILENT_POLLS_MAX !== 0) return
     // Its last results are too old to use.
     this.#observations.forget()
-    this.#options.onTurn()
+    this.#options.onStateChange()
     void this.#worker?.terminate()
   }
 }
 
-const SILENT_LOOKS_MAX = 15
+const SILENT_POLLS_MAX = 15
 const RESTART_MS = 1000
 /** Longer than a second, which programs started by checks have to end by themselves. */
 const STOP_MS = 3000

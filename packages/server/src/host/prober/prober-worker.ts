@@ -1,18 +1,18 @@
 import { parentPort, workerData } from 'node:worker_threads'
 import { type Observation, startProber } from '@windrose/agent'
 import { shrinkHeapSoon } from '@windrose/system'
-import { type ProberNews, type ProberOrder, type ProberThreadData, STATE_MS } from './prober-messages.ts'
+import { type ProberMessage, type ProberOrder, type ProberThreadData, STATE_MS } from './prober-messages.ts'
 
 /** The entry point of the thread that probes for a server. */
 const port = parentPort!
-const tell = (news: ProberNews) => port.postMessage(news)
+const post = (report: ProberMessage) => port.postMessage(report)
 let updates = new Map<string, Observation>()
 let isTelling = false
-let toldRevision = -1
+let postedRevision = -1
 
 const postObservations = () => {
   isTelling = false
-  tell({ kind: 'observations', isCut: prober.isCut, updates: [...updates] })
+  post({ kind: 'observations', isCut: prober.isCut, updates: [...updates] })
   updates = new Map()
 }
 
@@ -21,7 +21,7 @@ const prober = startProber({
   random: Math.random,
   now: Date.now,
   // Sends all changes of one turn of the event loop in one message.
-  onTurn: () => {
+  onStateChange: () => {
     if (!isTelling) setImmediate(postObservations)
     isTelling = true
   },
@@ -32,9 +32,9 @@ void shrinkHeapSoon()
 
 const rhythm = setInterval(() => {
   if (updates.size > 0) postObservations()
-  const isNew = prober.revision !== toldRevision
-  toldRevision = prober.revision
-  tell({ kind: 'state', stats: prober.stats(), memory: isNew ? JSON.stringify(prober.memory()) : undefined })
+  const isNew = prober.revision !== postedRevision
+  postedRevision = prober.revision
+  post({ kind: 'state', stats: prober.stats(), memory: isNew ? JSON.stringify(prober.memory()) : undefined })
 }, STATE_MS)
 
 port.on('message', (order: ProberOrder) => {

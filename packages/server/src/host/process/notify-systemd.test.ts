@@ -17,8 +17,8 @@ test.each([
   process.env['NOTIFY_SOCKET'] = socketPath
   try {
     await notifySystemd('READY=1')
-    const heard = Buffer.alloc(100)
-    expect(heard.toString('utf8', 0, readSync(systemd, heard))).toBe('READY=1')
+    const received = Buffer.alloc(100)
+    expect(received.toString('utf8', 0, readSync(systemd, received))).toBe('READY=1')
   } finally {
     delete process.env['NOTIFY_SOCKET']
     libc.close(systemd)

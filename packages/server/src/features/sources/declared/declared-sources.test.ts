@@ -47,7 +47,7 @@ async function pass(ms = 1000, among = servers) {
   for (const step of [0, ms, 0]) {
     timeMs += step
     for (const server of among) {
-      await server.declared.look()
+      await server.declared.poll()
       for (const other of among) other.fleet.sources.merge(server.fleet.sources.lists, 'received', timeMs)
     }
   }

@@ -31,8 +31,8 @@ export class DeclaredSources {
   }
 
   start(): void {
-    this.#timer = setInterval(() => void this.look(), POLL_MS).unref()
-    void this.look()
+    this.#timer = setInterval(() => void this.poll(), POLL_MS).unref()
+    void this.poll()
   }
 
   stop(): void {
@@ -42,12 +42,12 @@ export class DeclaredSources {
   }
 
   /** Reads what is due, and publishes what is new. A source that hangs does not hold up the others. */
-  async look(): Promise<void> {
+  async poll(): Promise<void> {
     const idle = [...this.#followed].filter(([, { isBusy }]) => !isBusy)
-    await Promise.all([this.#sweep(), ...idle.map(([key, followed]) => this.#lookAt(key, followed))])
+    await Promise.all([this.#sweep(), ...idle.map(([key, followed]) => this.#pollOne(key, followed))])
   }
 
-  async #lookAt(key: string, followed: Followed): Promise<void> {
+  async #pollOne(key: string, followed: Followed): Promise<void> {
     const { now } = this.#parts
     followed.isBusy = true
     try {
@@ -84,7 +84,7 @@ export class DeclaredSources {
     }
     this.#followed = new Map([...declaredSources].map(([key, declared]) => [key, follow(key, declared)]))
     this.#sweptAt = Number.NEGATIVE_INFINITY
-    if (this.#timer !== undefined) void this.look()
+    if (this.#timer !== undefined) void this.poll()
   }
 
   /** While servers reload one after the other, those that still have a source, or have it already, need its list. */

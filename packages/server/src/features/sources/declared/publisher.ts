@@ -26,7 +26,7 @@ export class Publisher {
   #own: OwnReading | undefined
   #problem: string | undefined
   /** Whether the reading has changed, or has come back after a failure, since the last list from here. */
-  #news: 'changed' | 'recovered' | undefined
+  #change: 'changed' | 'recovered' | undefined
   /** The last comparison. Lists and readings change seldom, and are compared several times a second. */
   #compared: { readonly own: OwnReading; readonly list: SourceList; readonly isSame: boolean } | undefined
   #refusedAt = Number.NEGATIVE_INFINITY
@@ -43,14 +43,14 @@ export class Publisher {
       this.#fail(reading === endpoints ? endpoints.problem : `${this.#origin}: ${endpoints.problem}`)
       return
     }
-    if (this.#problem !== undefined) this.#news ??= 'recovered'
+    if (this.#problem !== undefined) this.#change ??= 'recovered'
     this.#problem = undefined
     const { modifiedAt } = reading as { readonly modifiedAt?: number }
     const [before, text] = [this.#own, JSON.stringify(endpoints)]
     let contentAt = modifiedAt
     if (before?.text === text) contentAt = before.contentAt
     else if (before !== undefined) {
-      this.#news = 'changed'
+      this.#change = 'changed'
       // An older file was put back.
       if (modifiedAt !== undefined && modifiedAt <= before.contentAt!) contentAt = timeMs
     }
@@ -63,14 +63,14 @@ export class Publisher {
     if (this.#problem !== undefined) sources.fail(this.#declared, this.#problem)
     if (own === undefined || this.#problem !== undefined || Math.abs(timeMs - this.#refusedAt) < RETRY_MS) return
     const author = this.#decide(own, fleet.sources.get(listKey(this.#declared)), timeMs)
-    const news = this.#news
-    this.#news = undefined
+    const change = this.#change
+    this.#change = undefined
     if (author === undefined) return
     const { service, site, source } = this.#declared
     const lists = new Map([[service, own.endpoints]])
     const effect = await sources.replace({ source, site, lists, author, staleAfterMs: STALE_MS, isDeclared: true })
     if (!('problem' in effect)) return
-    this.#news = news
+    this.#change = change
     this.#refusedAt = timeMs
     sources.fail(this.#declared, effect.problem)
   }
@@ -85,12 +85,12 @@ export class Publisher {
     const isDated = own.contentAt !== undefined && !Number.isNaN(listAt)
     if (this.#isSame(own, list)) {
       // The last writer renews first, so the others need not.
-      const isDue = this.#news === 'recovered' || leftMs < (isOwn ? 0.6 : 0.3) * STALE_MS
+      const isDue = this.#change === 'recovered' || leftMs < (isOwn ? 0.6 : 0.3) * STALE_MS
       // With an earlier time, the list could be undone by a file that is older than this one.
       if (isDated && own.contentAt! > listAt) return this.#authorOf(own.contentAt)
       return isDue ? this.#authorOf(isDated ? listAt : own.contentAt) : undefined
     }
-    if (!isDated) return this.#news === 'changed' || isOwn || leftMs <= 0 ? this.#authorOf(own.contentAt) : undefined
+    if (!isDated) return this.#change === 'changed' || isOwn || leftMs <= 0 ? this.#authorOf(own.contentAt) : undefined
     if (own.contentAt! > listAt) return this.#authorOf(own.contentAt)
     // The file was replaced while this server was down, or was touched to end a conflict.
     if (isOwn || (leftMs <= 0 && own.modifiedAt! > listAt)) {

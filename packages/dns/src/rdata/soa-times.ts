@@ -1,4 +1,4 @@
-import type { Rr } from './rr.ts'
+import type { Rr } from '../rr.ts'
 
 /** The numbers of an SOA for secondaries; times are in seconds: RFC 1035 3.3.13. */
 export interface SoaTimes {

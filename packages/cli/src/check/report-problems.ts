@@ -3,6 +3,6 @@ import type { Problem } from '@windrose/dns'
 import { ownStyles, say } from '../output.ts'
 
 /** Shows the problems of a configuration or zone file, in colour on a terminal. */
-export function sayProblems(problems: readonly Problem[]): void {
+export function reportProblems(problems: readonly Problem[]): void {
   if (problems.length > 0) say(ownStyles(printProblems(problems, { color: process.stderr.isTTY })))
 }
