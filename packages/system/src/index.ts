@@ -1,7 +1,8 @@
 /**
  * What a process needs from its machine, and what joins its parts: libc, threads, files, times, sources and the log. It knows no DNS.
  *
- * Read `source.ts` first: everything that changes answers without a restart is a source.
+ * Read `host/` first: clock, chance and disk, as a server gets them. In `source.ts`, everything that changes answers without a
+ * restart is a source.
  */
 
 export { findOverflow, findOveruse, Usage } from './caller-limits.ts'
@@ -9,6 +10,10 @@ export { Capability, dropCapabilities, hasCapability } from './capabilities.ts'
 export { binaryProblem, decodeText, encodingOf, hasMoreLines, plainSpaces } from './decode-text.ts'
 export { maxOf, minOf } from './extremes.ts'
 export { followFile } from './follow-file.ts'
+export { type Chance, realChance } from './host/chance.ts'
+export { type Cancel, type Clock, realClock, stoppable, within } from './host/clock.ts'
+export { type Disk, type FileInfo, realDisk } from './host/disk.ts'
+export { type Machine, realMachine } from './host/machine.ts'
 export { keepProgram, keptFile } from './kept-program.ts'
 export { type Libc, loadLibc } from './libc.ts'
 export type { Log } from './log.ts'
@@ -19,6 +24,7 @@ export { readTime } from './read-time.ts'
 export { replaceFile, replaceFileSync } from './replace-file.ts'
 export { holdMemory, returnMemory, shrinkHeap, shrinkHeapSoon } from './return-memory.ts'
 export { type Source, Value } from './source.ts'
+export { type SavedContent, StateFile } from './state-file.ts'
 export { preferThread, putBehind, standBeside, yieldHelpers, yieldThread } from './thread-priority.ts'
 export { TimeShare } from './time-share.ts'
 export { watchFiles } from './watch-files.ts'

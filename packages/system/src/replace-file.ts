@@ -9,9 +9,17 @@ import {
   statSync,
   writeFileSync,
 } from 'node:fs'
-import { type FileHandle, open, rename, rm } from 'node:fs/promises'
+import { open, rename, rm } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { threadId } from 'node:worker_threads'
+
+/** The new content of a file, while it is written. */
+export interface Draft {
+  /** Adds to the end. */
+  writeFile(content: string | Uint8Array): Promise<void>
+  /** Overwrites from this offset on. */
+  write(text: string, position: number): Promise<unknown>
+}
 
 /**
  * Replaces a file in one step: `write` fills a draft beside it, which is flushed and renamed. Readers, and the next start after a
@@ -20,11 +28,7 @@ import { threadId } from 'node:worker_threads'
  * Resolves when the data is on the disk, which may take long, and rejects with an error of node:fs. Call it for one write at a
  * time per file.
  */
-export async function replaceFile(
-  file: string,
-  write: (draft: FileHandle) => Promise<void>,
-  mode = 0o666,
-): Promise<void> {
+export async function replaceFile(file: string, write: (draft: Draft) => Promise<void>, mode = 0o666): Promise<void> {
   const draft = draftOf(file)
   await rm(draft, { force: true })
   const handle = await open(draft, NEW_FILE, mode)

@@ -1,6 +1,5 @@
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
-import type { FileHandle } from 'node:fs/promises'
 import { replaceFile } from '@windrose/system'
 
 /**
@@ -11,7 +10,10 @@ import { replaceFile } from '@windrose/system'
  * meanwhile. Resolves when the data is on the disk, which may take long. Call it for one write at a time per file.
  */
 export async function writeCheckedFile(file: string, format: number, content: object): Promise<void> {
-  const write = async (draft: FileHandle): Promise<void> => {
+  const write = async (draft: {
+    writeFile(t: string): Promise<void>
+    write(t: string, p: number): Promise<unknown>
+  }): Promise<void> => {
     const hash = createHash('sha256')
     await draft.writeFile(`${UNKNOWN_DIGEST}\n`)
     for (const piece of inPieces({ format, ...content })) {

@@ -28,7 +28,8 @@ export class KeptConfigurations {
     if (!isKnown && sizeOf(contents) <= LARGEST) {
       await mkdir(this.#folder, { recursive: true, mode: 0o700 })
       const packed = await promisify(gzip)(pack(contents))
-      await replaceFile(file, (draft) => draft.writeFile(packed).then(() => draft.utimes(now, now)), 0o600)
+      await replaceFile(file, (draft) => draft.writeFile(packed), 0o600)
+      await utimes(file, now, now)
     }
     await this.#prune(nowMs)
   }

@@ -1,0 +1,67 @@
+import { appendFileSync, mkdirSync, readFileSync, realpathSync, type Stats, statSync } from 'node:fs'
+import { appendFile, open, readdir, readFile, rm, stat, utimes } from 'node:fs/promises'
+import { readRegularFile } from '../read-regular-file.ts'
+import { readSecret, readText } from '../read-text.ts'
+import { type Draft, replaceFile, replaceFileSync } from '../replace-file.ts'
+
+/** What `stat` knows of a file. */
+export type FileInfo = Pick<Stats, 'ino' | 'size' | 'mtimeMs' | 'isFile'>
+
+/**
+ * The files of a host. Failures are errors of node:fs, with a `code` such as ENOENT or ENOSPC. The synchronous functions hold up
+ * the control API and the verdicts: they are for the start, and for small files.
+ */
+export interface Disk {
+  stat(path: string): Promise<FileInfo>
+  statSync(path: string): FileInfo
+  /** The path without symbolic links. */
+  realPath(path: string): string
+  /** The names in a folder. */
+  list(folder: string): Promise<string[]>
+
+  /** For files that windrose wrote. */
+  read(path: string): Promise<Buffer>
+  readSync(path: string): Buffer
+  /** For files that users wrote: see the functions of the same names. */
+  readonly readRegularFile: typeof readRegularFile
+  readonly readText: typeof readText
+  readonly readSecret: typeof readSecret
+
+  /** Creates a folder with its parents, if it is missing. */
+  makeFolder(path: string, mode?: number): void
+  /** Replaces a file in one step that outlasts a loss of power: see `replaceFile`. */
+  replace(path: string, content: string | Uint8Array | ((draft: Draft) => Promise<void>), mode?: number): Promise<void>
+  replaceSync(path: string, content: string | Uint8Array, mode?: number): void
+  /** The text outlasts the process, and after `flush` a loss of power. A new file is private to its owner. */
+  append(path: string, text: string): Promise<void>
+  appendSync(path: string, text: string): void
+  flush(path: string): Promise<void>
+  /** Sets the time of the last change, in epoch milliseconds. */
+  touch(path: string, timeMs: number): Promise<void>
+  /** A missing file is no error. */
+  remove(path: string): Promise<void>
+}
+
+export const realDisk: Disk = {
+  stat: (path) => stat(path),
+  statSync: (path) => statSync(path),
+  realPath: (path) => realpathSync(path),
+  list: (folder) => readdir(folder),
+  read: (path) => readFile(path),
+  readSync: (path) => readFileSync(path),
+  readRegularFile,
+  readText,
+  readSecret,
+  makeFolder: (path, mode) => void mkdirSync(path, { recursive: true, mode }),
+  replace: (path, content, mode) =>
+    replaceFile(path, typeof content === 'function' ? content : (draft) => draft.writeFile(content), mode),
+  replaceSync: (path, content, mode) => replaceFileSync(path, content, mode === undefined ? undefined : { mode }),
+  append: (path, text) => appendFile(path, text, { mode: 0o600 }),
+  appendSync: (path, text) => appendFileSync(path, text, { mode: 0o600 }),
+  flush: async (path) => {
+    const file = await open(path, 'r+')
+    await file.sync().finally(() => file.close())
+  },
+  touch: (path, timeMs) => utimes(path, timeMs / 1000, timeMs / 1000),
+  remove: (path) => rm(path, { force: true }),
+}
