@@ -122,6 +122,9 @@ importers:
       '@windrose/system':
         specifier: workspace:*
         version: link:../system
+      '@windrose/text':
+        specifier: workspace:*
+        version: link:../text
       koffi:
         specifier: 3.3.4
         version: 3.3.4
@@ -170,6 +173,9 @@ importers:
       '@windrose/ip':
         specifier: workspace:*
         version: link:../ip
+      '@windrose/text':
+        specifier: workspace:*
+        version: link:../text
       zod:
         specifier: 4.6.7
         version: 4.6.7
@@ -230,6 +236,9 @@ importers:
       '@windrose/system':
         specifier: workspace:*
         version: link:../system
+      '@windrose/text':
+        specifier: workspace:*
+        version: link:../text
       '@windrose/what-if':
         specifier: workspace:*
         version: link:../what-if
@@ -284,6 +293,9 @@ importers:
       '@windrose/system':
         specifier: workspace:*
         version: link:../system
+      '@windrose/text':
+        specifier: workspace:*
+        version: link:../text
       '@windrose/zone':
         specifier: workspace:*
         version: link:../zone
@@ -305,6 +317,9 @@ importers:
       '@windrose/geo':
         specifier: workspace:*
         version: link:../geo
+      '@windrose/text':
+        specifier: workspace:*
+        version: link:../text
       preact:
         specifier: 11.3.0
         version: 11.3.0
@@ -347,6 +362,9 @@ importers:
       '@windrose/system':
         specifier: workspace:*
         version: link:../system
+      '@windrose/text':
+        specifier: workspace:*
+        version: link:../text
       zod:
         specifier: 4.6.7
         version: 4.6.7
@@ -395,6 +413,9 @@ importers:
       '@windrose/steering':
         specifier: workspace:*
         version: link:../steering
+      '@windrose/text':
+        specifier: workspace:*
+        version: link:../text
 
   packages/importers:
     dependencies:
@@ -413,6 +434,9 @@ importers:
       '@windrose/system':
         specifier: workspace:*
         version: link:../system
+      '@windrose/text':
+        specifier: workspace:*
+        version: link:../text
       yaml:
         specifier: 2.9.1
         version: 2.9.1
@@ -430,15 +454,15 @@ importers:
       '@windrose/dns-client':
         specifier: workspace:*
         version: link:../dns-client
-      '@windrose/health':
-        specifier: workspace:*
-        version: link:../health
       '@windrose/ip':
         specifier: workspace:*
         version: link:../ip
       '@windrose/system':
         specifier: workspace:*
         version: link:../system
+      '@windrose/text':
+        specifier: workspace:*
+        version: link:../text
 
   packages/nameserver:
     dependencies:
@@ -508,6 +532,9 @@ importers:
       '@windrose/system':
         specifier: workspace:*
         version: link:../system
+      '@windrose/text':
+        specifier: workspace:*
+        version: link:../text
       '@windrose/what-if':
         specifier: workspace:*
         version: link:../what-if
@@ -562,11 +589,18 @@ importers:
       '@windrose/system':
         specifier: workspace:*
         version: link:../system
+      '@windrose/text':
+        specifier: workspace:*
+        version: link:../text
       '@windrose/zone':
         specifier: workspace:*
         version: link:../zone
 
-  packages/steering: {}
+  packages/steering:
+    dependencies:
+      '@windrose/text':
+        specifier: workspace:*
+        version: link:../text
 
   packages/store:
     dependencies:
@@ -588,6 +622,8 @@ importers:
       koffi:
         specifier: 3.3.4
         version: 3.3.4
+
+  packages/text: {}
 
   packages/what-if:
     dependencies:
@@ -630,6 +666,9 @@ importers:
       '@windrose/system':
         specifier: workspace:*
         version: link:../system
+      '@windrose/text':
+        specifier: workspace:*
+        version: link:../text
       '@windrose/zone':
         specifier: workspace:*
         version: link:../zone

@@ -1,5 +1,6 @@
 # In reading order: a package imports only packages above it.
 packages:
+  - packages/text
   - packages/ip
   - packages/dns
   - packages/zone

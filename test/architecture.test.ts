@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path'
 import { codeOf, packagesInOrder, ROOT, type SourceFile, sourcesOf } from './source-files.ts'
 
 const PACKAGES = packagesInOrder()
-const PATH_PACKAGES = ['ip', 'dns', 'zone', 'steering', 'nameserver']
+const PATH_PACKAGES = ['text', 'ip', 'dns', 'zone', 'steering', 'nameserver']
 const SOURCES = PACKAGES.flatMap(sourcesOf)
 
 describe('the packages', () => {

@@ -1,4 +1,4 @@
-import { readDuration } from '@windrose/config'
+import { readDuration } from '@windrose/text'
 import * as z from 'zod'
 import { textFor } from './request-fields.ts'
 

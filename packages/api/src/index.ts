@@ -82,7 +82,6 @@ export { type Build, printBuild } from './build.ts'
 export { NEEDED_ROLES } from './needed-roles.ts'
 export { composeOpenApi } from './openapi.ts'
 export { predictLoads } from './predict-loads.ts'
-export { readPercent } from './read-percent.ts'
 export {
   type ChallengeRequest,
   type ClientsRequest,
@@ -107,4 +106,4 @@ export { titlesOf } from './texts/site-titles.ts'
 export { splitLinks } from './texts/split-links.ts'
 export { queryCount, queryRate, trafficWords } from './texts/traffic-words.ts'
 export { WEIGHT_HEADINGS, WEIGHT_NOTES, WEIGHT_WORDS } from './texts/weights.ts'
-export { clock, countWords, duration, hourMinute, listLosses, listWords, partWords, percent } from './texts/words.ts'
+export { clock, hourMinute, listLosses } from './texts/words.ts'

@@ -1,4 +1,4 @@
-import { printableText } from '@windrose/health'
+import { printableText } from '@windrose/text'
 import * as z from 'zod'
 
 /** A text that a function parses. For an invalid text, it returns undefined or a `problem`. */

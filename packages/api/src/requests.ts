@@ -1,8 +1,9 @@
 import { isAbsolute } from 'node:path'
-import { readAreaKey, readDuration, timeSchema } from '@windrose/config'
+import { readAreaKey, timeSchema } from '@windrose/config'
 import { ROOT, readName, rtypeOf } from '@windrose/dns'
 import { PUSH_STATUSES } from '@windrose/health'
 import { readAddress, readClientCode } from '@windrose/ip'
+import { readDuration } from '@windrose/text'
 import * as z from 'zod'
 // With `z.core`, the bundle would have zod's messages in all languages.
 import { toDotPath } from 'zod/v4/core'

@@ -1,4 +1,5 @@
 import { styleText } from 'node:util'
+import { printAge } from '@windrose/text'
 import { aboveProgress, endProgress } from './progress/progress.ts'
 
 /*
@@ -91,8 +92,5 @@ function width(text: string): number {
 
 /** The time between two times of the API: `12 s`, `5 min`, `3 h`, `9 d`. */
 export function age(since: string, now: string): string {
-  const seconds = Math.max(0, Math.round((Date.parse(now) - Date.parse(since)) / 1000))
-  if (seconds < 120) return `${seconds} s`
-  if (seconds < 7200) return `${Math.floor(seconds / 60)} min`
-  return seconds < 172_800 ? `${Math.floor(seconds / 3600)} h` : `${Math.floor(seconds / 86_400)} d`
+  return printAge(Date.parse(now) - Date.parse(since))
 }

@@ -61,7 +61,6 @@ export { type DeclaredSource, isUndeclared } from './services/compile-sources.ts
 export { chooseHosts, withHost } from './templates/copy-services.ts'
 export { findHostClash, HOSTS_MAX, templateOf } from './templates/template.ts'
 export { asciiName } from './values/ascii-host.ts'
-export { printDuration, readDuration } from './values/duration.ts'
 export {
   isLoopback,
   readServerAddress,

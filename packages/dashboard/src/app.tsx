@@ -1,5 +1,6 @@
 import type { StatusBody } from '@windrose/api'
-import { clock, duration, printBuild } from '@windrose/api'
+import { clock, printBuild } from '@windrose/api'
+import { printRoughDuration } from '@windrose/text'
 import type { JSX } from 'preact'
 import { Answer } from './client/answer.tsx'
 import { type Live, useLive } from './client/live.ts'
@@ -109,7 +110,7 @@ function Lost({ ageMs, status }: Live): JSX.Element {
     <Answer
       isHurt={false}
       heading={`Status unknown: no connection to this server${since}.`}
-      lead={`No update for ${duration(ageMs)}. DNS may still be working.${below}`}
+      lead={`No update for ${printRoughDuration(ageMs)}. DNS may still be working.${below}`}
     >
       <div class="actions">
         {others.map(({ vantage, name, dashboard }) => (
@@ -124,7 +125,9 @@ function Lost({ ageMs, status }: Live): JSX.Element {
 }
 
 function LiveMark({ link, ageMs, status }: Live): JSX.Element {
-  const text = { loading: 'connecting', live: 'live', stale: `${duration(ageMs)} old`, lost: 'disconnected' }[link]
+  const text = { loading: 'connecting', live: 'live', stale: `${printRoughDuration(ageMs)} old`, lost: 'disconnected' }[
+    link
+  ]
   return (
     <div class={`live ${link}`}>
       <i />

@@ -69,7 +69,6 @@ export {
 } from './overrides/match.ts'
 export type { FiringAlert, Override, OverrideTarget } from './overrides/override.ts'
 export { type OverridableNames, readOverrideTarget } from './overrides/target.ts'
-export { printableText } from './printable-text.ts'
 export { explainPush, PUSH_STATUSES, type Push, type PushStatus, stateOfPush } from './push.ts'
 export type { Revocation } from './revocation.ts'
 export { applyResult, isInTransition, type RiseFall, UNSEEN } from './rise-fall.ts'

@@ -1,4 +1,4 @@
-import { printDuration } from '@windrose/config'
+import { printDuration } from '@windrose/text'
 import { type Draft, Noted, type Origin, type Section, section, valueKey, type YamlValue } from './draft.ts'
 import { groupBy } from './group-by.ts'
 import { entryName } from './names.ts'

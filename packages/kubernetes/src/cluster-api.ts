@@ -1,6 +1,6 @@
 import http, { type IncomingMessage } from 'node:http'
 import https, { type RequestOptions } from 'node:https'
-import { printableText } from '@windrose/health'
+import { printableText } from '@windrose/text'
 
 /** The API server has answered with an error. */
 export class ClusterRefusal extends Error {

@@ -1,7 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
-import { printableText } from '@windrose/health'
 import type { Log } from '@windrose/system'
+import { printableText } from '@windrose/text'
 import { type ClusterApi, ClusterRefusal } from './cluster-api.ts'
 import { type ClusterObject, KINDS, type Manifest, readObject, type WatchedKind } from './objects.ts'
 import type { ControllerTimes } from './times.ts'

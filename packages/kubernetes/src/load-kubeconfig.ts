@@ -3,8 +3,8 @@ import { homedir } from 'node:os'
 import { delimiter, dirname, join } from 'node:path'
 // The index would also load the clients for exec, attach and port forwarding.
 import { KubeConfig } from '@kubernetes/client-node/dist/config.js'
-import { printableText } from '@windrose/health'
 import { readText } from '@windrose/system'
+import { printableText } from '@windrose/text'
 import { ClusterApi } from './cluster-api.ts'
 
 /**

@@ -1,4 +1,4 @@
-import { printableText } from '@windrose/health'
+import { printableText } from '@windrose/text'
 
 /** The kinds that the controller watches. Optional ones are custom resources, which a cluster may lack. */
 export const KINDS = {

@@ -1,4 +1,4 @@
-import { printableText } from '@windrose/health'
+import { printableText } from '@windrose/text'
 import type { ObjectPlan } from './plan-lists.ts'
 
 /** What has become of an object: the content of its Event. */

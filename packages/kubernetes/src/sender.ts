@@ -1,5 +1,5 @@
-import { printableText } from '@windrose/health'
 import type { Log } from '@windrose/system'
+import { printableText } from '@windrose/text'
 import type { HostList } from './plan-lists.ts'
 
 /** The control API of one server. */

@@ -1,4 +1,5 @@
 import type { Problem } from '@windrose/dns'
+import { printPlainCount } from '@windrose/text'
 
 /** Why the server cannot start, in one line. */
 export class StartRefused extends Error {
@@ -22,5 +23,5 @@ export class ConfigurationRefused extends Error {
 /** `the configuration has 2 errors`. */
 export function countErrors(problems: readonly Problem[]): string {
   const errors = problems.filter((problem) => problem.severity === 'error').length
-  return `the configuration has ${errors === 1 ? '1 error' : `${errors} errors`}`
+  return `the configuration has ${printPlainCount(errors, 'error')}`
 }

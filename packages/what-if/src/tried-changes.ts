@@ -1,7 +1,8 @@
-import { readPercent, type WhatIf } from '@windrose/api'
+import type { WhatIf } from '@windrose/api'
 import type { Configuration } from '@windrose/config'
 import type { Override, OverrideTarget } from '@windrose/health'
 import { Verdict } from '@windrose/steering'
+import { readPercent } from '@windrose/text'
 import { knownNames, readKnownTarget } from './known-names.ts'
 import type { AssumedVerdict } from './verdict-tables.ts'
 

@@ -1,4 +1,5 @@
-import { type CommandCheck, printableText } from '@windrose/health'
+import type { CommandCheck } from '@windrose/health'
+import { printableText } from '@windrose/text'
 import type { Probing } from './probing.ts'
 import { type EndedProgram, runProgram } from './run-program.ts'
 

@@ -41,7 +41,10 @@ beforeAll(() => {
     format: 'cjs',
     external: ['koffi'],
     alias: Object.fromEntries(
-      ['system', 'ip', 'dns', 'dns-client', 'steering', 'health'].map((name) => [`@windrose/${name}`, sourceOf(name)]),
+      ['text', 'system', 'ip', 'dns', 'dns-client', 'steering', 'health'].map((name) => [
+        `@windrose/${name}`,
+        sourceOf(name),
+      ]),
     ),
   })
 })

@@ -1,4 +1,5 @@
-import { type MysqlCheck, printableText } from '@windrose/health'
+import type { MysqlCheck } from '@windrose/health'
+import { printableText } from '@windrose/text'
 import type { Attempt } from './attempt.ts'
 import { openConnection, succeedWith } from './connection.ts'
 import {

@@ -1,5 +1,6 @@
 import type { Socket } from 'node:net'
-import { type PostgresCheck, printableText } from '@windrose/health'
+import type { PostgresCheck } from '@windrose/health'
+import { printableText } from '@windrose/text'
 import type { Attempt } from './attempt.ts'
 import { openConnection, succeedWith } from './connection.ts'
 import type { Probing } from './probing.ts'

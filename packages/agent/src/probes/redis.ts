@@ -1,4 +1,5 @@
-import { printableText, type RedisCheck } from '@windrose/health'
+import type { RedisCheck } from '@windrose/health'
+import { printableText } from '@windrose/text'
 import type { Attempt } from './attempt.ts'
 import { openConnection, succeedWith } from './connection.ts'
 import { readSecret } from './local-files.ts'

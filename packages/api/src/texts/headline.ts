@@ -1,3 +1,4 @@
+import { printCount, printFraction, printList } from '@windrose/text'
 import type { IncidentBody } from '../bodies/incidents.ts'
 import type { OverrideBody } from '../bodies/overrides.ts'
 import type { SiteBody, StatusBody } from '../bodies/status.ts'
@@ -5,7 +6,7 @@ import { largestMove } from './incident-text.ts'
 import { drainedWords } from './override-words.ts'
 import { titlesOf } from './site-titles.ts'
 import { WEIGHT_WORDS } from './weights.ts'
-import { clock, countWords, listWords, partWords } from './words.ts'
+import { clock } from './words.ts'
 
 /** The answer to "are users affected?". */
 export interface Headline {
@@ -31,7 +32,7 @@ export function statusHeadline(status: Summary): Headline {
   if (sites.length === 0) {
     return calm('There are no sites yet.', `Add them to ${status.config.file}, then run: windrose reload`)
   }
-  if (!status.ready) return calm('This server is starting.', `It is waiting for ${listWords(status.waitingFor)}.`)
+  if (!status.ready) return calm('This server is starting.', `It is waiting for ${printList(status.waitingFor)}.`)
   const ofKind = (kind: string): StatusBody['problems'] => problems.filter((problem) => problem.kind === kind)
   if (ofKind('cut_off').length > 0 && status.basis !== 'witnesses') {
     return hurt(
@@ -48,7 +49,7 @@ export function statusHeadline(status: Summary): Headline {
   if (unhealthy.length > 0) {
     const subjects = new Set(unhealthy.map(({ subject }) => subject))
     const isAll = status.services.every(({ name }) => subjects.has(name))
-    const effect = `users${isAll ? '' : ` of ${listWords([...subjects])}`} reach no healthy site`
+    const effect = `users${isAll ? '' : ` of ${printList([...subjects])}`} reach no healthy site`
     const isCaused = incidents.some((incident) => strandedBy(incident, status).length > 0)
     return afterOutage(status, effect, describeProblem(unhealthy[0]!), isCaused)
   }
@@ -62,7 +63,7 @@ export function statusHeadline(status: Summary): Headline {
   const unconfirmed = ofKind('endpoints_unconfirmed')
   if (unconfirmed.length > 0 && (incidents.length === 0 || total.up === 0)) {
     const [cause] = causes
-    const places = listWords(unconfirmed.map(({ subject }) => titleOf(subject)))
+    const places = printList(unconfirmed.map(({ subject }) => titleOf(subject)))
     const heading =
       cause === undefined
         ? `Status unknown: endpoints at ${places} cannot be checked.`
@@ -76,7 +77,7 @@ export function statusHeadline(status: Summary): Headline {
     )
   }
   if (neverUp.length > 0) {
-    const effect = `users of ${listWords(neverUp.map(({ name }) => name))} may get errors: no endpoint has ever been up`
+    const effect = `users of ${printList(neverUp.map(({ name }) => name))} may get errors: no endpoint has ever been up`
     return afterOutage(status, effect, 'DNS answers with all of them. Make sure that the health checks are right.')
   }
   const [lostZone] = ofKind('zone_not_refreshed').filter(({ level }) => level === 'error')
@@ -84,7 +85,7 @@ export function statusHeadline(status: Summary): Headline {
     return afterOutage(status, `zone ${lostZone.subject} is missing or has expired`, describeProblem(lostZone))
   }
   const full = ofKind('site_full')
-  const overloaded = `${listWords(full.map(({ subject }) => titleOf(subject)))} ${full.length === 1 ? 'is' : 'are'} over capacity`
+  const overloaded = `${printList(full.map(({ subject }) => titleOf(subject)))} ${full.length === 1 ? 'is' : 'are'} over capacity`
   if (incidents.length > 0) {
     const { heading, lead } = incidentHeadline(status, full.length === 0 ? '' : `, and ${overloaded}`)
     return hurt(heading, unconfirmed.length === 0 ? lead : `${lead} ${describeProblem(unconfirmed[0]!)}`)
@@ -110,8 +111,8 @@ function calmHeadline({ sites, problems, overrides, config, now }: Summary): Hea
   const state =
     total.up === total.total
       ? (['There are no endpoints.', 'The only endpoint is up.', 'Both endpoints are up.'][total.total] ??
-        `All ${countWords(total.total, 'endpoint')} at ${countWords(sites.length, 'site')} are up.`)
-      : `${total.up.toLocaleString('en')} of ${countWords(total.total, 'endpoint')} are up, ${listWords(
+        `All ${printCount(total.total, 'endpoint')} at ${printCount(sites.length, 'site')} are up.`)
+      : `${total.up.toLocaleString('en')} of ${printCount(total.total, 'endpoint')} are up, ${printList(
           others.flatMap(([word, count]) => (count === 0 ? [] : `${count.toLocaleString('en')} ${word}`)),
         )}.`
   const drains = overrides.filter(({ action }) => action === 'drain').slice(0, 2)
@@ -121,7 +122,7 @@ function calmHeadline({ sites, problems, overrides, config, now }: Summary): Hea
     return calm(`Users reach a healthy site, but ${DOUBTS[doubt.kind]}.`, `${describeProblem(doubt)} ${lead}`)
   }
   const open = problems.length + (config.lastError === undefined ? 0 : 1)
-  const attention = open === 0 ? '' : ` ${countWords(open, 'problem')} ${open === 1 ? 'needs' : 'need'} attention.`
+  const attention = open === 0 ? '' : ` ${printCount(open, 'problem')} ${open === 1 ? 'needs' : 'need'} attention.`
   return {
     ...calm('All users reach a healthy site.', `${lead}${attention}`),
     isHealthy: open === 0 && total.up === total.total,
@@ -156,7 +157,9 @@ function incidentHeadline(status: Summary, andFull: string): Headline {
   }
   const move = largestMove(...incidents)
   const part =
-    move === undefined ? 'some clients' : `${move.share > 0 ? partWords(move.share) : 'no'} ${WEIGHT_WORDS[move.by]}`
+    move === undefined
+      ? 'some clients'
+      : `${move.share > 0 ? printFraction(move.share) : 'no'} ${WEIGHT_WORDS[move.by]}`
   return hurt(`${what}: ${part} go to other sites${andFull}.`, `${began}${moves}Cached answers have expired.`)
 }
 
@@ -173,11 +176,11 @@ function describeOutage({
   const isLost = (name: string): boolean =>
     causes.some(({ subject }) => subject === name) || sites.some((site) => site.name === name && isDown(site))
   const services = [...new Set(incidents.flatMap((one) => one.services.map(({ service }) => service)))]
-  const extent = names.every(isLost) ? '' : ` for ${listWords(services)}`
+  const extent = names.every(isLost) ? '' : ` for ${printList(services)}`
   const { site, downAt, reason } = incidents[0]!
   const lost = causes.slice(0, 2).map((cause) => `${describeProblem(cause)} `)
   return {
-    what: `${listWords(names.map(titleOf))} ${names.length === 1 ? 'is' : 'are'} down${extent}`,
+    what: `${printList(names.map(titleOf))} ${names.length === 1 ? 'is' : 'are'} down${extent}`,
     began: `${lost.join('')}${titleOf(site)} went down at ${clock(downAt, Date.parse(now))}: ${reason}. `,
     moves: describeMoves(
       incidents[0]!,
@@ -196,7 +199,7 @@ function describeMoves(
   const losers = services.filter(({ moved }) => moved !== null && moved.length > 0)
   const { service, moved } = losers.sort((a, b) => order.indexOf(a.service) - order.indexOf(b.service))[0] ?? {}
   const targets = moved?.flatMap(({ to }) => (to === null ? [] : titleOf(to))) ?? []
-  return targets.length === 0 ? '' : `DNS now sends its ${service} traffic to ${listWords(targets)}. `
+  return targets.length === 0 ? '' : `DNS now sends its ${service} traffic to ${printList(targets)}. `
 }
 
 /** Whether a site has endpoints, and all are down. */

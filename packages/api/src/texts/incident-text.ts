@@ -1,6 +1,6 @@
+import { printRoughDuration } from '@windrose/text'
 import type { IncidentBody } from '../bodies/incidents.ts'
 import { WEIGHT_WORDS } from './weights.ts'
-import { duration } from './words.ts'
 
 /**
  * `site fra is down for web, api: timeout; 25 % of the recent queries of web go to iad, sin`, or how that ended. Sites have their
@@ -14,7 +14,7 @@ export function incidentText(incident: IncidentBody, titleOf: (site: string) => 
   const names = `${listed.join(', ')}${more}`
   if (upAt !== null) {
     const end = isRemoved ? 'was removed from the configuration of' : 'is up again for'
-    return `site ${site} ${end} ${names}, after ${duration(Date.parse(upAt) - Date.parse(firstFailureAt))}`
+    return `site ${site} ${end} ${names}, after ${printRoughDuration(Date.parse(upAt) - Date.parse(firstFailureAt))}`
   }
   const moves = services.flatMap((one) => {
     const move = moveOf(one)

@@ -1,5 +1,5 @@
+import { printCount } from '@windrose/text'
 import type { TrafficBody } from '../bodies/traffic.ts'
-import { countWords } from './words.ts'
 
 /** A number of queries in one form for the dashboard and the command: `1,204,310`. */
 export function queryCount(queries: number): string {
@@ -15,5 +15,5 @@ export function queryRate(rate: number): string {
 export function trafficWords({ queries, span, servers }: TrafficBody): string {
   if (queries === 0) return `No queries in the last ${span}`
   const words = queries === 1 ? 'query' : 'queries'
-  return `${queryCount(queries)} ${words} in the last ${span}, on ${countWords(servers.length, 'server')}`
+  return `${queryCount(queries)} ${words} in the last ${span}, on ${printCount(servers.length, 'server')}`
 }

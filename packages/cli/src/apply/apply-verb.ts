@@ -1,5 +1,5 @@
-import { countWords } from '@windrose/api'
 import { packRevision } from '@windrose/config'
+import { printCount } from '@windrose/text'
 import { reportProblems } from '../check/report-problems.ts'
 import type { ControlClient } from '../client/control-client.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
@@ -31,7 +31,7 @@ export async function apply(client: ControlClient, file: string, wish: ApplyWish
     return ExitCode.done
   }
   if (plan.failingChecks > 0 && !wish.allowFailingChecks) {
-    const failed = `${countWords(plan.failingChecks, 'probe')} of new or changed checks failed`
+    const failed = `${printCount(plan.failingChecks, 'probe')} of new or changed checks failed`
     throw new CommandFailure(`not applied: ${failed}; correct them, or add --allow-failing-checks`)
   }
   if (JSON.stringify(await pack(file)) !== JSON.stringify(revision)) {
@@ -48,5 +48,5 @@ async function pack(file: string): Promise<object> {
   const revision = await packRevision(file)
   if (!('problems' in revision)) return revision
   reportProblems(revision.problems)
-  throw new CommandFailure(`not applied: ${countWords(revision.problems.length, 'error')}`)
+  throw new CommandFailure(`not applied: ${printCount(revision.problems.length, 'error')}`)
 }

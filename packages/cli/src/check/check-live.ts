@@ -10,8 +10,8 @@ import { equalNames, isWildcard, type Name, printName, Rtype, readName } from '@
 import { resolverAddresses } from '@windrose/dns-client'
 import { printAddress } from '@windrose/ip'
 import { checkDelegation, type DelegatedZone } from '@windrose/server'
+import { printPlainCount } from '@windrose/text'
 import { linkZones } from '@windrose/zone'
-import { count } from '../count.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, printJson, say } from '../output.ts'
 import { progress } from '../progress/progress.ts'
@@ -54,7 +54,9 @@ export async function checkLive(named: string | undefined, text: string, options
     for (const server of servers) print(`asked ${server}`)
     const warnings = findings.length - errors
     const fine = file === undefined ? 'the parent and the name servers agree' : 'delegated as configured'
-    print(`${text}: ${findings.length === 0 ? fine : `${count(errors, 'error')}, ${count(warnings, 'warning')}`}`)
+    print(
+      `${text}: ${findings.length === 0 ? fine : `${printPlainCount(errors, 'error')}, ${printPlainCount(warnings, 'warning')}`}`,
+    )
   }
   return errors === 0 ? ExitCode.done : ExitCode.refused
 }

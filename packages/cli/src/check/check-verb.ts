@@ -1,7 +1,7 @@
 import { withPlace } from '@windrose/compat'
 import { readConfiguration } from '@windrose/config'
 import { warnOfLostNames } from '@windrose/snapshot'
-import { count } from '../count.ts'
+import { printPlainCount } from '@windrose/text'
 import { ExitCode } from '../exit-code.ts'
 import { print, printJson } from '../output.ts'
 import { checkGuarantees, printProven, proofAsJson } from './check-guarantees.ts'
@@ -23,8 +23,8 @@ export async function check(file: string, json: boolean): Promise<ExitCode> {
   else {
     reportProblems(problems)
     for (const line of printProven(proofs)) print(line)
-    const warned = count(warnings, 'warning')
-    print(`${file}: ${ok ? 'valid' : `refused, ${count(errors, 'error')}`}, ${warned}`)
+    const warned = printPlainCount(warnings, 'warning')
+    print(`${file}: ${ok ? 'valid' : `refused, ${printPlainCount(errors, 'error')}`}, ${warned}`)
   }
   return ok ? ExitCode.done : ExitCode.refused
 }

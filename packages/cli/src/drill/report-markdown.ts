@@ -1,4 +1,4 @@
-import { percent } from '@windrose/api'
+import { printPercent } from '@windrose/text'
 import { printTime } from '../print-time.ts'
 import type { DrillReport } from './drill-report.ts'
 
@@ -16,8 +16,8 @@ export function reportMarkdown(report: DrillReport): string {
 
 function prediction({ predicted: { services, loads, ttlSeconds } }: DrillReport): readonly string[] {
   const moves = services.map(({ service, moved, moves: all }) => {
-    const targets = all.map(({ to, share }) => `${percent(share)} to ${to ?? 'no site'}`).join(', ')
-    return `${service}: ${percent(moved)} of the clients move${targets && `: ${targets}`}`
+    const targets = all.map(({ to, share }) => `${printPercent(share)} to ${to ?? 'no site'}`).join(', ')
+    return `${service}: ${printPercent(moved)} of the clients move${targets && `: ${targets}`}`
   })
   return [
     '## What was predicted',

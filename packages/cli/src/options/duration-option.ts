@@ -1,4 +1,4 @@
-import { readDuration } from '@windrose/config'
+import { readDuration } from '@windrose/text'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 
 /** Reads the value of an option such as `--for`. Returns milliseconds. */

@@ -8,11 +8,11 @@ import type {
   OverridesBody,
   OverridesClearedBody,
 } from '@windrose/api'
-import { actionWords, percent, readPercent, WEIGHT_WORDS } from '@windrose/api'
+import { actionWords, WEIGHT_WORDS } from '@windrose/api'
 import { heldPools } from '@windrose/compat'
+import { printPercent, printPlainCount, readPercent } from '@windrose/text'
 import type { ControlClient } from '../client/control-client.ts'
 import { userName } from '../client/user-name.ts'
-import { count } from '../count.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { readDurationOption } from '../options/duration-option.ts'
 import { print, printJson, say } from '../output.ts'
@@ -58,7 +58,7 @@ export async function setOverride(
   await sleep(ttlSeconds * 1000)
   if (!json) print('cached answers have expired')
   if (override.share !== undefined)
-    say(`do not shut ${override.target} down: it keeps ${percent(1 - override.share)} of its clients`)
+    say(`do not shut ${override.target} down: it keeps ${printPercent(1 - override.share)} of its clients`)
 }
 
 /** The preview of the drain of a site: who would move, for its first services. */
@@ -76,9 +76,9 @@ async function printMoves(client: ControlClient, { override, affected }: Overrid
         return {}
       })
     if (weighted === undefined) return
-    const targets = weighted.moves.map(({ to, share }) => `${percent(share)} to ${to ?? 'no site'}`).join(', ')
+    const targets = weighted.moves.map(({ to, share }) => `${printPercent(share)} to ${to ?? 'no site'}`).join(', ')
     print(
-      `${service}: ${percent(weighted.moved)} of ${WEIGHT_WORDS[weighted.by]} would move${targets && `: ${targets}`}`,
+      `${service}: ${printPercent(weighted.moved)} of ${WEIGHT_WORDS[weighted.by]} would move${targets && `: ${targets}`}`,
     )
   }
 }
@@ -100,7 +100,9 @@ function printEffect(
   print(`${dryRun ? 'would set' : 'set'}: ${actionWords(override)} ${override.target}${from} ${until}`)
   for (const one of replaced) print(`${dryRun ? 'would replace' : 'replaced'}: ${describe(one)}`)
   const [endpoints, services] = [affected.endpoints.length, affected.services.length]
-  print(`${count(endpoints, 'endpoint')} of ${count(services, 'service')}: ${affected.endpoints.join(', ')}`)
+  print(
+    `${printPlainCount(endpoints, 'endpoint')} of ${printPlainCount(services, 'service')}: ${affected.endpoints.join(', ')}`,
+  )
   if (dryRun) return
   printServers(isPlanned ? 'planned' : 'in force', servers)
   print(`cached answers expire within ${ttlSeconds} s${isPlanned ? ' after it starts' : ''}`)

@@ -7,8 +7,9 @@ import type {
   PlannedNameBody,
   PlannedRecordsBody,
 } from '@windrose/api'
-import { countWords, listWords, WEIGHT_WORDS } from '@windrose/api'
-import { printCount, printShare, printSite, shareAt } from '../what-if/print-shares.ts'
+import { WEIGHT_WORDS } from '@windrose/api'
+import { printAlignedPercent, printCount, printLargeNumber, printList } from '@windrose/text'
+import { printSite, shareAt } from '../what-if/print-shares.ts'
 
 /** One difference. `!` marks danger, `-` what goes, `+` what comes, `~` what changes, `?` what is unknown. */
 export interface PlanLine {
@@ -51,7 +52,7 @@ export function planHeadline({ changed, names, failingChecks, checks, moves, los
   if (!changed) return 'No changes.'
   const named = (change: PlannedNameBody['change']): number => names.filter((one) => one.change === change).length
   const counted = (count: number, word: string, rest: string): string[] =>
-    count === 0 ? [] : [`${countWords(count, word)} ${rest}`]
+    count === 0 ? [] : [`${printCount(count, word)} ${rest}`]
   const moved = moves[0]?.moved ?? 0
   const parts = [
     ...counted(named('unserved'), 'name', 'without a healthy endpoint'),
@@ -61,7 +62,7 @@ export function planHeadline({ changed, names, failingChecks, checks, moves, los
     ...counted(loads.filter(isOver).length, 'site', 'over capacity'),
     ...(losses.length > 0
       ? [
-          `the loss of ${listWords(
+          `the loss of ${printList(
             losses.map(({ of }) => of),
             4,
             'or',
@@ -70,7 +71,7 @@ export function planHeadline({ changed, names, failingChecks, checks, moves, los
       : []),
     moves.length === 0
       ? 'no clients move between sites'
-      : `${moved === 0 ? 'some' : `${printShare(moved)} of the`} clients of ${moves[0]!.service} move`,
+      : `${moved === 0 ? 'some' : `${printAlignedPercent(moved)} of the`} clients of ${moves[0]!.service} move`,
   ]
   return `Plan: ${parts.join('; ')}.`
 }
@@ -84,7 +85,7 @@ function nameLine({ name, change, service, serviceAfter, clients }: PlannedNameB
   switch (change) {
     case 'unserved': {
       const what = service === null ? 'is new, and has no healthy endpoint' : 'loses its last healthy endpoint'
-      return { mark: '!', text: `${name} ${what} (${clients.length === 0 ? serviceAfter : listWords(clients)})` }
+      return { mark: '!', text: `${name} ${what} (${clients.length === 0 ? serviceAfter : printList(clients)})` }
     }
     case 'removed':
       return { mark: '-', text: `${name} is no longer steered (was ${service})` }
@@ -97,16 +98,16 @@ function nameLine({ name, change, service, serviceAfter, clients }: PlannedNameB
 
 function checkLine({ check, passed, failed, notRun, whyNotRun, failures }: PlannedCheckBody): PlanLine {
   const results = [
-    ...(failed > 0 ? [`${printCount(failed)} failed`] : []),
-    ...(passed > 0 ? [`${printCount(passed)} passed`] : []),
-    ...(notRun > 0 ? [`${printCount(notRun)} not run (${listWords(whyNotRun)})`] : []),
+    ...(failed > 0 ? [`${printLargeNumber(failed)} failed`] : []),
+    ...(passed > 0 ? [`${printLargeNumber(passed)} passed`] : []),
+    ...(notRun > 0 ? [`${printLargeNumber(notRun)} not run (${printList(whyNotRun)})`] : []),
   ]
   const details = failures.map(
     ({ endpoint, reason, isDownNow }) => `${endpoint}: ${reason}${isDownNow ? ' (down already)' : ''}`,
   )
   return {
     mark: failed > 0 ? '!' : notRun > 0 ? '?' : '~',
-    text: `check ${check}, ${countWords(passed + failed + notRun, 'target')}: ${results.join(', ')}`,
+    text: `check ${check}, ${printCount(passed + failed + notRun, 'target')}: ${results.join(', ')}`,
     details: firstOf(details),
   }
 }
@@ -126,14 +127,16 @@ function moveLine({
   if (moved === 0) return { mark: '~', text: `${title}: only networks outside the ${WEIGHT_WORDS[by]} move` }
   const sites = [...new Set(moves.flatMap(({ from, to }) => [from, to]))]
   const shares = sites.map((site) => `${printSite(site)} ${shareAt(before, site)} -> ${shareAt(after, site)}`)
-  const from = countries.map(({ country, share }) => `${country} ${printShare(share)}`)
+  const from = countries.map(({ country, share }) => `${country} ${printAlignedPercent(share)}`)
   return {
     mark: moves.some(({ to }) => to === null) ? '!' : '~',
-    text: `${title}: ${printShare(moved)} of ${WEIGHT_WORDS[by]} move`,
+    text: `${title}: ${printAlignedPercent(moved)} of ${WEIGHT_WORDS[by]} move`,
     details: [
-      ...firstOf(moves.map((move) => `${printSite(move.from)} -> ${printSite(move.to)}: ${printShare(move.share)}`)),
+      ...firstOf(
+        moves.map((move) => `${printSite(move.from)} -> ${printSite(move.to)}: ${printAlignedPercent(move.share)}`),
+      ),
       ...(from.length > 0 ? [`most in ${from.join(', ')}`] : []),
-      `shares: ${listWords(shares, 8)}`,
+      `shares: ${printList(shares, 8)}`,
     ],
   }
 }
@@ -145,24 +148,24 @@ function isOver({ after, limit }: PlannedLoadBody): boolean {
 function loadLine(load: PlannedLoadBody): PlanLine {
   const { site, unit, before, after, limit } = load
   const print = (value: number | null): string =>
-    value === null ? 'unknown' : unit === 'share' ? printShare(value) : printCount(value)
+    value === null ? 'unknown' : unit === 'share' ? printAlignedPercent(value) : printLargeNumber(value)
   const words = unit === 'share' ? 'of all answers' : unit === 'queries' ? 'QPS' : unit
-  const bound = limit === null ? '' : `, ${isOver(load) ? 'over the limit of' : 'limit'} ${printCount(limit)}`
+  const bound = limit === null ? '' : `, ${isOver(load) ? 'over the limit of' : 'limit'} ${printLargeNumber(limit)}`
   return { mark: isOver(load) ? '!' : '~', text: `${site}: ${print(before)} -> ${print(after)} ${words}${bound}` }
 }
 
 function lossLine({ of, unserved, isOverCapacity }: PlannedLossBody): PlanLine {
   const effects = [
-    ...(unserved.length > 0 ? [`no healthy endpoint for ${listWords(unserved)}`] : []),
+    ...(unserved.length > 0 ? [`no healthy endpoint for ${printList(unserved)}`] : []),
     ...(isOverCapacity ? ['the other sites have too little capacity for the present load'] : []),
   ]
   return { mark: '!', text: `without ${of}: ${effects.join('; ')}` }
 }
 
 function recordsLine({ name, type, before, after }: PlannedRecordsBody): PlanLine {
-  if (after.length === 0) return { mark: '-', text: `${name} ${type} ${listWords(before)}` }
-  if (before.length === 0) return { mark: '+', text: `${name} ${type} ${listWords(after)}` }
-  return { mark: '~', text: `${name} ${type} ${listWords(before)} -> ${listWords(after)}` }
+  if (after.length === 0) return { mark: '-', text: `${name} ${type} ${printList(before)}` }
+  if (before.length === 0) return { mark: '+', text: `${name} ${type} ${printList(after)}` }
+  return { mark: '~', text: `${name} ${type} ${printList(before)} -> ${printList(after)}` }
 }
 
 function firstOf(details: readonly string[]): readonly string[] {

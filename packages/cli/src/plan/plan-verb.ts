@@ -1,12 +1,12 @@
-import { countWords, type PlanBody } from '@windrose/api'
+import type { PlanBody } from '@windrose/api'
 import { ConfigurationRefused } from '@windrose/snapshot'
+import { printAlignedPercent, printCount } from '@windrose/text'
 import { planFromFile } from '@windrose/what-if'
 import { type ControlClient, FilesRefused } from '../client/control-client.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, printJson, say, withForeignTexts } from '../output.ts'
 import { progress } from '../progress/progress.ts'
 import { fromConfiguration } from '../what-if/from-configuration.ts'
-import { printShare } from '../what-if/print-shares.ts'
 import { askPlan } from './ask-plan.ts'
 import { planMarkdown, refusalMarkdown } from './plan-markdown.ts'
 import { planText, problemText } from './plan-text.ts'
@@ -40,11 +40,11 @@ export function planFailures(
   { failIfMoved = 1, failIfChanged = false }: PlanWish = {},
 ): readonly string[] {
   return [
-    ...(failingChecks > 0 ? [`${countWords(failingChecks, 'probe')} of new or changed checks failed`] : []),
+    ...(failingChecks > 0 ? [`${printCount(failingChecks, 'probe')} of new or changed checks failed`] : []),
     // Sums of weights may be off in their last digits.
     ...(moved > failIfMoved * (1 + 1e-9)
       ? [
-          `${printShare(moved)} of a service's clients move or lose their name; --fail-if-moved allows ${printShare(failIfMoved)}`,
+          `${printAlignedPercent(moved)} of a service's clients move or lose their name; --fail-if-moved allows ${printAlignedPercent(failIfMoved)}`,
         ]
       : []),
     ...(changed && failIfChanged ? ['the configurations differ, and --fail-if-changed is set'] : []),

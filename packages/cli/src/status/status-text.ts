@@ -1,6 +1,6 @@
 import type { EndpointBody, StatusBody } from '@windrose/api'
 import { printBuild } from '@windrose/api'
-import { count } from '../count.ts'
+import { printPlainCount } from '@windrose/text'
 import { age, paint } from '../output.ts'
 import { printTime } from '../print-time.ts'
 import { endpointTable } from './endpoint-tables.ts'
@@ -62,7 +62,7 @@ function overrideTables({ overrides, planned }: StatusBody): readonly string[] {
 function totalsText({ services, servers, agents, stores, config, transport }: StatusBody): string {
   const counts = Object.entries({ service: services, server: servers, agent: agents, store: stores })
     .filter(([, list]) => list.length > 0)
-    .map(([word, list]) => count(list.length, word))
+    .map(([word, list]) => printPlainCount(list.length, word))
   const xdp = transport.name === 'xdp' ? [`AF_XDP ${transport.reason}`] : []
   return [...counts, `revision ${config.revision}`, ...xdp].join(', ')
 }

@@ -1,5 +1,6 @@
 import type { TrafficBody } from '@windrose/api'
-import { percent, queryCount, queryRate, trafficWords } from '@windrose/api'
+import { queryCount, queryRate, trafficWords } from '@windrose/api'
+import { printPercent } from '@windrose/text'
 import type { ControlClient } from '../client/control-client.ts'
 import { print, printJson, table } from '../output.ts'
 import { numberTable } from '../what-if/number-table.ts'
@@ -38,7 +39,7 @@ function topText(traffic: TrafficBody): string {
     table(
       [numbers('QUERIES', 'SHARE'), heading],
       traffic[list].map(({ key, queries }) => [
-        numbers(mark + queryCount(queries), percent(Math.min(1, queries / traffic.queries))),
+        numbers(mark + queryCount(queries), printPercent(Math.min(1, queries / traffic.queries))),
         key || 'unknown',
       ]),
     ),

@@ -1,7 +1,8 @@
 import type { DemandBody, SimulatedServiceBody, SimulationBody } from '@windrose/api'
 import { WEIGHT_HEADINGS } from '@windrose/api'
+import { printAlignedPercent, printLargeNumber } from '@windrose/text'
 import { numberTable } from './number-table.ts'
-import { printCount, printRate, printShare } from './print-shares.ts'
+import { printRate } from './print-shares.ts'
 
 /** Compares the capacities of sites with their shares of the clients; empty if no site has a capacity. */
 export function capacityText(
@@ -14,9 +15,9 @@ export function capacityText(
     const fullThen = one.holdsAfter === null ? '' : printRate(one.holdsAfter)
     return [
       one.site,
-      printCount(one.capacity),
-      one.capacityShare === null ? '?' : printShare(one.capacityShare),
-      printShare(one.after),
+      printLargeNumber(one.capacity),
+      one.capacityShare === null ? '?' : printAlignedPercent(one.capacityShare),
+      printAlignedPercent(one.after),
       ...(isChange ? [fullNow, fullThen] : [fullThen]),
       one.over === true ? 'more clients than capacity' : '',
     ]
@@ -34,9 +35,9 @@ export function capacityText(
 export function loadsText(loads: SimulationBody['loads']): string {
   const rows = loads.map(({ site, unit, before, after, limit }) => [
     site,
-    before === null ? '?' : printCount(before),
-    after === null ? '?' : printCount(after),
-    printCount(limit),
+    before === null ? '?' : printLargeNumber(before),
+    after === null ? '?' : printLargeNumber(after),
+    printLargeNumber(limit),
     unit === 'queries' ? 'QPS' : unit,
     after !== null && after > limit ? 'OVER CAPACITY' : '',
   ])
@@ -48,17 +49,19 @@ export function demandText(demand: DemandBody): string {
   const { queries, others, seconds, sites, badLines, badLinesLeftOut } = demand
   const serving = sites.filter(({ queriesBefore, queriesAfter }) => queriesBefore > 0 || queriesAfter > 0)
   const bad = badLines.length + badLinesLeftOut
-  const lines = [`Recorded queries: ${printCount(queries)}${seconds === null ? '' : ` in ${printCount(seconds)} s`}`]
-  if (others > 0) lines.push(`${printCount(others)} for names that are not steered`)
-  if (bad > 0) lines.push(`${printCount(bad)} unreadable lines`)
+  const lines = [
+    `Recorded queries: ${printLargeNumber(queries)}${seconds === null ? '' : ` in ${printLargeNumber(seconds)} s`}`,
+  ]
+  if (others > 0) lines.push(`${printLargeNumber(others)} for names that are not steered`)
+  if (bad > 0) lines.push(`${printLargeNumber(bad)} unreadable lines`)
   if (serving.length === 0) return lines.join(', ')
   const rate = (count: number, perSecond: number | null): string =>
-    perSecond === null ? printCount(count) : printRate(perSecond)
+    perSecond === null ? printLargeNumber(count) : printRate(perSecond)
   const rows = serving.map((site) => [
     site.site,
     rate(site.queriesBefore, site.rateBefore),
     rate(site.queriesAfter, site.rateAfter),
-    site.capacity === null ? '' : printCount(site.capacity),
+    site.capacity === null ? '' : printLargeNumber(site.capacity),
     site.exceeded === true ? 'OVER CAPACITY' : '',
   ])
   const text = numberTable(['SITE', 'QUERIES BEFORE', 'AFTER', 'CAPACITY', ''], rows, 3)

@@ -1,15 +1,15 @@
 import type { ChangedAspect, ReplayBody, ReplayedAnswerBody, ReplayedChangeBody, ReplayedNameBody } from '@windrose/api'
+import { printAlignedPercent, printLargeNumber } from '@windrose/text'
 import { paint } from '../output.ts'
-import { printCount, printShare } from './print-shares.ts'
 
 /** Prints a replay: how many answers change, and for each name from what to what. `file` is the path of the queries. */
 export function replayText(body: ReplayBody, file: string): string {
   const { before, after, queries, changed, aspects, names, notes, seconds } = body
   const changing = names.filter((name) => name.changed > 0)
   const what = ASPECTS.filter((aspect) => aspects[aspect] > 0).map(
-    (aspect) => `${aspect} ${printCount(aspects[aspect])}`,
+    (aspect) => `${aspect} ${printLargeNumber(aspects[aspect])}`,
   )
-  const head = `${printCount(changed)} of ${printCount(queries)} queries get a different answer`
+  const head = `${printLargeNumber(changed)} of ${printLargeNumber(queries)} queries get a different answer`
   return [
     `${before.file}, revision ${before.revision} -> ${after.file}, revision ${after.revision}`,
     `${paint('bold', head)}${what.length === 0 ? '' : `: ${what.join(', ')}`}`,
@@ -27,7 +27,7 @@ const CHANGES_SHOWN = 5
 function nameText({ name, type, queries, changed, changes, changesLeftOut }: ReplayedNameBody, file: string): string {
   const more = changes.length + changesLeftOut - CHANGES_SHOWN
   return [
-    `${paint('bold', `${name} ${type}`)}: ${printCount(changed)} of ${printCount(queries)} queries`,
+    `${paint('bold', `${name} ${type}`)}: ${printLargeNumber(changed)} of ${printLargeNumber(queries)} queries`,
     ...changes.slice(0, CHANGES_SHOWN).map((change) => changeText(change, file)),
     ...(more > 0 ? [`  and ${more} more kinds of change`] : []),
   ].join('\n')
@@ -36,7 +36,7 @@ function nameText({ name, type, queries, changed, changes, changesLeftOut }: Rep
 function changeText({ aspects, queries, from, to, examples }: ReplayedChangeBody, file: string): string {
   const shown = examples.map(({ line, client, resolver }) => `${client ?? `resolver ${resolver}`} (${file}:${line})`)
   return [
-    `  ${printCount(queries)} queries, for example from ${shown.join(', ')}`,
+    `  ${printLargeNumber(queries)} queries, for example from ${shown.join(', ')}`,
     ...aspects.map((aspect) => `    ${aspect.padEnd(8)} ${printAspect(aspect, from)} -> ${printAspect(aspect, to)}`),
   ].join('\n')
 }
@@ -56,5 +56,5 @@ function printAspect(aspect: ChangedAspect, answer: ReplayedAnswerBody): string 
 
 function printRecords({ share, set }: { readonly share: number; readonly set: readonly string[] }): string {
   const records = set.length === 0 ? 'no records' : set.join(', ')
-  return share === 1 ? records : `${printShare(share)} ${records}`
+  return share === 1 ? records : `${printAlignedPercent(share)} ${records}`
 }

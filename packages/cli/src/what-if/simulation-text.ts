@@ -1,9 +1,10 @@
 import type { FamiliesBody, MoveBody, PopulationBody, SimulatedServiceBody, SimulationBody } from '@windrose/api'
 import { WEIGHT_HEADINGS, WEIGHT_NOTES } from '@windrose/api'
+import { printAlignedPercent, printLargeNumber } from '@windrose/text'
 import { paint } from '../output.ts'
 import { capacityText, demandText, loadsText } from './capacity-text.ts'
 import { numberTable } from './number-table.ts'
-import { printCount, printShare, printSite, shareAt } from './print-shares.ts'
+import { printSite, shareAt } from './print-shares.ts'
 
 /** Prints a simulation: for each service where its clients go, which of them move, and the effect on the sites. */
 export function simulationText(body: SimulationBody): string {
@@ -59,7 +60,7 @@ function serviceText(
 
 function alikeText(names: readonly string[]): string {
   if (names.length === 0) return ''
-  const more = names.length > ALIKE_SHOWN ? ` and ${printCount(names.length - ALIKE_SHOWN)} more` : ''
+  const more = names.length > ALIKE_SHOWN ? ` and ${printLargeNumber(names.length - ALIKE_SHOWN)} more` : ''
   return `\nThe same for ${names.slice(0, ALIKE_SHOWN).join(', ')}${more}.`
 }
 
@@ -95,7 +96,10 @@ function sitesTable(populations: readonly NamedPopulation[], isChange: boolean):
     printSite(site),
     ...populations.flatMap(({ population }) => when.map((moment) => shareAt(population[moment], site))),
   ])
-  const totals = populations.flatMap(({ population }) => [printCount(population.units), ...(isChange ? [''] : [])])
+  const totals = populations.flatMap(({ population }) => [
+    printLargeNumber(population.units),
+    ...(isChange ? [''] : []),
+  ])
   return numberTable(['SITE', ...headings], [...rows, ['total', ...totals]])
 }
 
@@ -104,9 +108,9 @@ function movesTable(populations: readonly NamedPopulation[]): string {
   for (const { population } of populations) for (const move of population.moves) keys.set(printMove(move), move)
   if (keys.size === 0) return 'No clients move.'
   const share = ({ moves }: PopulationBody, key: string): string =>
-    printShare(moves.find((move) => printMove(move) === key)?.share ?? 0)
+    printAlignedPercent(moves.find((move) => printMove(move) === key)?.share ?? 0)
   const rows = [...keys.keys()].map((key) => [key, ...populations.map(({ population }) => share(population, key))])
-  const all = ['total', ...populations.map(({ population }) => printShare(population.moved))]
+  const all = ['total', ...populations.map(({ population }) => printAlignedPercent(population.moved))]
   return numberTable(['MOVES', ...populations.map(({ name }) => name)], [...rows, all])
 }
 
@@ -135,14 +139,14 @@ function areaTable<Area extends FamiliesBody>(
     const { ipv4, ipv6 } = area
     const [move] = ipv4.moves.length > 0 ? ipv4.moves : ipv6.moves
     const moved = [ipv4, ipv6].flatMap(({ units, moved }) => [
-      printCount(units * moved),
-      units > 0 ? printShare(moved) : '',
+      printLargeNumber(units * moved),
+      units > 0 ? printAlignedPercent(moved) : '',
     ])
     return [nameOf(area), ...moved, move === undefined ? '' : printMove(move)]
   })
   const more = moving.length + leftOut - rows.length
   const text = numberTable([heading, '/24s MOVED', 'SHARE', '/48s MOVED', 'SHARE', 'LARGEST MOVE'], rows, 4)
-  return more > 0 ? `${text}\nand ${printCount(more)} more` : text
+  return more > 0 ? `${text}\nand ${printLargeNumber(more)} more` : text
 }
 
 const AREAS_SHOWN = 10
@@ -161,8 +165,8 @@ function namedText({ ipv4, ipv6 }: FamiliesBody): string {
     { unit: '/48s', population: ipv6 },
   ].flatMap(({ unit, population: { units, moved, moves } }) => {
     if (units === 0) return []
-    const what = moves.map((move) => `${printShare(move.share)} ${printMove(move)}`).join(', ')
-    return [`${printCount(units)} ${unit}: ${moved === 0 ? 'no clients move' : what}`]
+    const what = moves.map((move) => `${printAlignedPercent(move.share)} ${printMove(move)}`).join(', ')
+    return [`${printLargeNumber(units)} ${unit}: ${moved === 0 ? 'no clients move' : what}`]
   })
   return lines.length === 0
     ? ''

@@ -8,11 +8,11 @@ import {
   PUSH_TIMING,
 } from '@windrose/health'
 import { readAddress } from '@windrose/ip'
+import { printDuration } from '@windrose/text'
 import { type Compilation, reportAtKey, reportError } from '../compilation.ts'
 import { localFile } from '../files/local-file.ts'
 import type { CheckSettings } from '../schema/check.ts'
 import { asciiHost } from '../values/ascii-host.ts'
-import { printDuration } from '../values/duration.ts'
 import { withoutUndefined } from '../values/without-undefined.ts'
 import { entriesInOrder } from '../yaml/entries-in-order.ts'
 import { compileDns } from './dns.ts'

@@ -1,6 +1,6 @@
 import { CHECK_DEFAULTS, type Check, DNS_CHECK_QTYPES } from '@windrose/health'
+import { printDuration } from '@windrose/text'
 import * as z from 'zod'
-import { printDuration } from '../values/duration.ts'
 import { expectSchema, headerNameSchema, statusesSchema } from './check-expect.ts'
 import { tlsSchema } from './check-tls.ts'
 import { durationBetween } from './duration.ts'

@@ -1,5 +1,5 @@
+import { DURATION_PATTERN, printDuration, readDuration } from '@windrose/text'
 import * as z from 'zod'
-import { DURATION_PATTERN, printDuration, readDuration } from '../values/duration.ts'
 
 /** The line after the first is the hint. */
 const NOT_A_DURATION = 'expected a duration\nwrite a number with its unit: 500ms, 5s, 2m, 1h30m, 1d'

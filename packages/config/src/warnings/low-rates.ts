@@ -1,6 +1,6 @@
 import type { Check, ProbeTarget } from '@windrose/health'
+import { printDuration } from '@windrose/text'
 import { type Compilation, report } from '../compilation.ts'
-import { printDuration } from '../values/duration.ts'
 
 /** Warns of checks whose `max_rate` is too low to probe all endpoints at their interval. */
 export function warnOfLowRates(

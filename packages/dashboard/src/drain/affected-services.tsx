@@ -1,5 +1,6 @@
 import type { IncidentsBody, PreviewBody, ServicesBody } from '@windrose/api'
-import { clock, countWords, duration, listWords } from '@windrose/api'
+import { clock } from '@windrose/api'
+import { printCount, printList, printRoughDuration } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useAnswer } from '../client/use-answer.ts'
 import { useFirstRows, worstFirst } from '../common/first-rows.tsx'
@@ -32,7 +33,7 @@ export function AffectedServices({ site, affected, stranded, isDrained, mark }: 
   const [shown, more] = useFirstRows(sorted, Math.max(6, stranded.length), 'services')
   return (
     <section class="first" aria-busy={isOld}>
-      <h2>{countWords(affected.length, 'affected service')}</h2>
+      <h2>{printCount(affected.length, 'affected service')}</h2>
       <table class="dense">
         <thead>
           <tr>
@@ -53,7 +54,7 @@ export function AffectedServices({ site, affected, stranded, isDrained, mark }: 
                 {own && (isDrained && own.down < own.endpoints ? 'drained' : `${own.up} of ${own.endpoints} up`)}
               </td>
               <td class={isStranded || others?.length === 0 ? 'harm' : ''}>
-                {others?.length === 0 ? 'none' : isStranded ? 'none for some clients' : listWords(others ?? [], 3)}
+                {others?.length === 0 ? 'none' : isStranded ? 'none for some clients' : printList(others ?? [], 3)}
               </td>
             </tr>
           ))}
@@ -63,7 +64,7 @@ export function AffectedServices({ site, affected, stranded, isDrained, mark }: 
       {last && (
         <p class="note">
           {site} last went down at {clock(last.downAt)}
-          {last.upAt !== null && `, for ${duration(Date.parse(last.upAt) - Date.parse(last.downAt))}`}.
+          {last.upAt !== null && `, for ${printRoughDuration(Date.parse(last.upAt) - Date.parse(last.downAt))}`}.
         </p>
       )}
     </section>

@@ -1,5 +1,6 @@
 import type { ClientsBody, PreviewBody, SiteBody } from '@windrose/api'
-import { listWords, partWords, titlesOf, WEIGHT_WORDS } from '@windrose/api'
+import { titlesOf, WEIGHT_WORDS } from '@windrose/api'
+import { printFraction, printList } from '@windrose/text'
 
 interface Predicted {
   readonly site: string
@@ -30,8 +31,8 @@ export function drainHeadline({ site, sites, clients, isOneService, preview }: P
   const { moves, moved, after } = clients
   const part = (ofWeight: number, ofNetworks: number): string =>
     ofWeight > 0 || ofNetworks === 0
-      ? `${partWords(ofWeight)} ${WEIGHT_WORDS[weighted.by]}`
-      : `${partWords(ofNetworks)} ${WEIGHT_WORDS.networks}`
+      ? `${printFraction(ofWeight)} ${WEIGHT_WORDS[weighted.by]}`
+      : `${printFraction(ofNetworks)} ${WEIGHT_WORDS.networks}`
   const titleOf = titlesOf(sites)
   const title = titleOf(site)
   const drained = isOneService ? `${service} at ${title}` : title
@@ -42,7 +43,7 @@ export function drainHeadline({ site, sites, clients, isOneService, preview }: P
   const isStill = moved === 0 && weighted.moved === 0
   if (left > 0 && isStill) return strandedHeadline(title, [service])
   const shown = weighted.moved > 0 ? weighted.moves : moves
-  const targets = listWords([...new Set(shown.map(({ to }) => (to === null ? 'nowhere' : titleOf(to))))])
+  const targets = printList([...new Set(shown.map(({ to }) => (to === null ? 'nowhere' : titleOf(to))))])
   const what = `${part(weighted.moved, moved)}${isOneOfMany ? ` of ${service}` : ''} to ${targets}`
   const stay = `Do not shut ${title} down: ${part(staying(weighted.after), staying(after))} have no other healthy site and stay there.`
   const full = overfilled(clients.loads)
@@ -67,7 +68,7 @@ export function drainHeadline({ site, sites, clients, isOneService, preview }: P
 /** Warns that a drained site keeps the traffic of some services. */
 export function strandedHeadline(title: string, services: readonly string[]): { heading: string; lead: string } {
   return {
-    heading: `Do not shut ${title} down: ${listWords(services)} ${services.length === 1 ? 'has' : 'have'} no other healthy site.`,
+    heading: `Do not shut ${title} down: ${printList(services)} ${services.length === 1 ? 'has' : 'have'} no other healthy site.`,
     lead: 'A drained site keeps getting the traffic that has nowhere else to go.',
   }
 }

@@ -1,5 +1,6 @@
 import type { OverrideBody, PreviewBody } from '@windrose/api'
-import { countWords, duration, hourMinute, listWords } from '@windrose/api'
+import { hourMinute } from '@windrose/api'
+import { printCount, printList, printRoughDuration } from '@windrose/text'
 import type { JSX, TargetedSubmitEvent } from 'preact'
 import { useState } from 'preact/hooks'
 import { ask } from '../client/ask.ts'
@@ -110,7 +111,7 @@ function nextTime(text: string): string {
 const DAY_MS = 86_400_000
 
 function describeEffect({ affected, ttlSeconds }: PreviewBody): string {
-  const endpoints = countWords(affected.endpoints.length, 'endpoint')
-  const services = `${countWords(affected.services.length, 'service')}: ${listWords(affected.services, 20)}`
-  return `Affects ${endpoints} of ${services}. Cached answers expire within ${duration(ttlSeconds * 1000)}; some browsers keep addresses for minutes.`
+  const endpoints = printCount(affected.endpoints.length, 'endpoint')
+  const services = `${printCount(affected.services.length, 'service')}: ${printList(affected.services, 20)}`
+  return `Affects ${endpoints} of ${services}. Cached answers expire within ${printRoughDuration(ttlSeconds * 1000)}; some browsers keep addresses for minutes.`
 }

@@ -1,5 +1,6 @@
 import type { OverrideBody, StatusBody } from '@windrose/api'
-import { clock, drainedWords, duration } from '@windrose/api'
+import { clock, drainedWords } from '@windrose/api'
+import { printRoughDuration } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { ask } from '../client/ask.ts'
@@ -53,7 +54,7 @@ function Override({ status, override }: { status: StatusBody; override: Override
       </p>
       {leftMs > 0 && action !== 'up' && (
         <>
-          <small>Traffic is draining: cached answers expire within {duration(leftMs)}.</small>
+          <small>Traffic is draining: cached answers expire within {printRoughDuration(leftMs)}.</small>
           <progress max={cachedMs} value={cachedMs - leftMs} aria-label="Cached answers that have expired" />
         </>
       )}

@@ -1,5 +1,6 @@
 import type { ClientsBody, SiteBody } from '@windrose/api'
-import { isDown, percent, WEIGHT_HEADINGS } from '@windrose/api'
+import { isDown, WEIGHT_HEADINGS } from '@windrose/api'
+import { printPercent } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useFirstRows, worstFirst } from '../common/first-rows.tsx'
 import { MANY_SITES } from '../map/order-sites.ts'
@@ -45,10 +46,10 @@ export function RoomTable({ sites, colours, clients, isDrained }: RoomTableProps
                   {isDown(site) && <small class="harm">down</small>}
                 </td>
                 <td class="n">
-                  {clients === undefined ? '…' : percent(shareOf('after', name))}
+                  {clients === undefined ? '…' : printPercent(shareOf('after', name))}
                   {clients && (
                     <small>
-                      {isDrained ? 'was' : 'now'} {percent(shareOf('before', name))}
+                      {isDrained ? 'was' : 'now'} {printPercent(shareOf('before', name))}
                     </small>
                   )}
                 </td>

@@ -1,5 +1,6 @@
 import type { AreaExplanationBody, ExplanationBody, ServicesBody, SiteBody, StatusBody } from '@windrose/api'
-import { countWords, learntText, percent, routeText, titlesOf } from '@windrose/api'
+import { learntText, routeText, titlesOf } from '@windrose/api'
+import { printCount, printPercent } from '@windrose/text'
 import type { JSX, TargetedSubmitEvent } from 'preact'
 import { Answer } from '../client/answer.tsx'
 import { useAnswer } from '../client/use-answer.ts'
@@ -219,7 +220,7 @@ function EndpointTable({ decision, clientClass, sites }: EndpointTableProps): JS
                 <td data-label="Distance">{routes.get(site)}</td>
                 <td data-label="Outcome" class={reason === 'down' ? 'harm' : ''}>
                   {share > 0 && <b>answered</b>}
-                  {share > 0 && share < 0.9995 && ` in ${percent(share)} of the answers`}
+                  {share > 0 && share < 0.9995 && ` in ${printPercent(share)} of the answers`}
                   {reason}
                 </td>
               </tr>
@@ -228,7 +229,7 @@ function EndpointTable({ decision, clientClass, sites }: EndpointTableProps): JS
         </tbody>
       </table>
       {more}
-      {rows.length > SHOWN && <p class="note">{countWords(rows.length - SHOWN, 'more endpoint')} not listed.</p>}
+      {rows.length > SHOWN && <p class="note">{printCount(rows.length - SHOWN, 'more endpoint')} not listed.</p>}
     </section>
   )
 }

@@ -1,5 +1,6 @@
 import type { DecisionBody, ExplanationBody } from '@windrose/api'
-import { clock, listWords } from '@windrose/api'
+import { clock } from '@windrose/api'
+import { printList } from '@windrose/text'
 import { nameCountry } from '../map/name-country.ts'
 
 /** Summarizes an explanation: where the client goes, and for how long. `whoGets` begins the heading about the present. */
@@ -21,7 +22,7 @@ export function explanationHeadline(
   const why =
     reason === '' ? '' : state ? `, because ${titleOf(first)} is ${state}` : `. Nearest is ${titleOf(first)}: ${reason}`
   const where = place?.country === undefined ? '' : ` The client is located in ${nameCountry(place.country)}.`
-  const what = `${listWords(sites.map(titleOf)) || 'no address'}${why}.`
+  const what = `${printList(sites.map(titleOf)) || 'no address'}${why}.`
   if (past !== undefined) {
     const lead = `Service ${service}, TTL ${decision.ttl} s.${where}`
     return { heading: `At ${clock(past.at)} this client got ${what}`, lead }

@@ -1,5 +1,6 @@
 import type { StatusBody } from '@windrose/api'
-import { countWords, duration, printBuild } from '@windrose/api'
+import { printBuild } from '@windrose/api'
+import { printCount, printRoughDuration } from '@windrose/text'
 import type { JSX } from 'preact'
 import { Answer } from '../client/answer.tsx'
 import { worstFirst } from '../common/first-rows.tsx'
@@ -123,7 +124,7 @@ export function FleetView({ status }: { readonly status: StatusBody }): JSX.Elem
               {worstFirst(stores, ({ up, reason }) => (up ? reason !== '' : 2)).map(({ store, up, since, reason }) => (
                 <li key={store}>
                   <b class={up ? '' : 'harm'}>{up ? 'up' : 'down'}</b> <span class="mono">{store}</span>{' '}
-                  <span class="faint">for {duration(Date.parse(now) - Date.parse(since))}</span>
+                  <span class="faint">for {printRoughDuration(Date.parse(now) - Date.parse(since))}</span>
                   <small>{reason}</small>
                 </li>
               ))}
@@ -161,7 +162,7 @@ function WitnessCells({ state, heardSecondsAgo, disagreesOn, disagreesOnMore }: 
         {disagreesOn.map((endpoint) => (
           <div key={endpoint}>{endpoint}</div>
         ))}
-        {disagreesOnMore > 0 && <small>and {countWords(disagreesOnMore, 'more endpoint')}</small>}
+        {disagreesOnMore > 0 && <small>and {printCount(disagreesOnMore, 'more endpoint')}</small>}
       </td>
     </>
   )
@@ -170,7 +171,7 @@ function WitnessCells({ state, heardSecondsAgo, disagreesOn, disagreesOnMore }: 
 function describeState(state: Witness['state'], heardSecondsAgo: number | null): string {
   if (state === 'voting') return 'voting'
   if (state === 'cut off') return 'isolated, not voting'
-  return heardSecondsAgo === null ? 'unreachable' : `last heartbeat ${duration(heardSecondsAgo * 1000)} ago`
+  return heardSecondsAgo === null ? 'unreachable' : `last heartbeat ${printRoughDuration(heardSecondsAgo * 1000)} ago`
 }
 
 function describeRefusal({ message, problems }: NonNullable<StatusBody['config']['lastError']>): string {
@@ -190,7 +191,7 @@ function Geography({ geo }: Pick<StatusBody, 'geo'>): JSX.Element {
       <ul class="problems">
         {geo.databases.map(({ file, precision, ageDays }) => (
           <li key={file}>
-            <b>{KNOWS[precision]} database</b>, {countWords(Math.floor(ageDays), 'day')} old
+            <b>{KNOWS[precision]} database</b>, {printCount(Math.floor(ageDays), 'day')} old
             <small>{file}</small>
           </li>
         ))}

@@ -1,5 +1,5 @@
 import type { StatusBody } from '@windrose/api'
-import { countWords, listWords } from '@windrose/api'
+import { printCount, printList } from '@windrose/text'
 
 /** Says whether all servers are reachable and give the same answers. */
 export function fleetHeadline({ servers, agents, stores }: Pick<StatusBody, 'servers' | 'agents' | 'stores'>): {
@@ -24,8 +24,8 @@ export function fleetHeadline({ servers, agents, stores }: Pick<StatusBody, 'ser
   const storesUp = stores.filter(({ up }) => up).length
   const agentsUp = agents.filter(({ state }) => state !== 'silent').length
   const shared = [
-    `${storesUp} of ${countWords(stores.length, 'store')} up`,
-    ...(agents.length > 0 ? [`${agentsUp} of ${countWords(agents.length, 'agent')} reporting`] : []),
+    `${storesUp} of ${printCount(stores.length, 'store')} up`,
+    ...(agents.length > 0 ? [`${agentsUp} of ${printCount(agents.length, 'agent')} reporting`] : []),
   ]
   const state = stores.length === 0 ? 'It runs its own health checks and has no store.' : `${shared.join(', ')}.`
   const isVoting = [...servers, ...agents].every((one) => one.state === 'voting')
@@ -34,5 +34,5 @@ export function fleetHeadline({ servers, agents, stores }: Pick<StatusBody, 'ser
 }
 
 function subject(names: readonly string[]): string {
-  return `${listWords(names)} ${names.length === 1 ? 'is' : 'are'}`
+  return `${printList(names)} ${names.length === 1 ? 'is' : 'are'}`
 }

@@ -1,5 +1,5 @@
 import type { AreaExplanationBody } from '@windrose/api'
-import { listWords, partWords } from '@windrose/api'
+import { printFraction, printList } from '@windrose/text'
 import { explanationHeadline, sitesOf } from '../explain/headline.ts'
 import { nameCountry } from './name-country.ts'
 
@@ -42,9 +42,9 @@ export function areaHeadline(
   }
   const all = explanationHeadline({ ...first.explanation, place: null }, titleOf, `Clients in ${area} get`)
   if (others.length === 0) return all
-  const part = partWords(most.share)
+  const part = printFraction(most.share)
   return {
-    heading: `${part[0]!.toUpperCase()}${part.slice(1)} client networks in ${area} get ${listWords(most.sites.map(titleOf)) || 'no address'}.`,
+    heading: `${part[0]!.toUpperCase()}${part.slice(1)} client networks in ${area} get ${printList(most.sites.map(titleOf)) || 'no address'}.`,
     lead: all.lead,
   }
 }

@@ -1,5 +1,5 @@
 import type { AreaExplanationBody } from '@windrose/api'
-import { countWords, percent } from '@windrose/api'
+import { printCount, printPercent } from '@windrose/text'
 import type { JSX } from 'preact'
 import { Chip } from '../now/site-table.tsx'
 import { linkTo } from '../route.ts'
@@ -37,7 +37,7 @@ export function AreaParts({ area, colours }: AreaPartsProps): JSX.Element | null
                   </span>
                 ))}
               </td>
-              <td class="n">{percent(share)}</td>
+              <td class="n">{printPercent(share)}</td>
               <td>
                 <a class="mono" href={linkTo('explain', { name: name.replace(/\.$/, ''), type, client: example })}>
                   {example}
@@ -48,7 +48,7 @@ export function AreaParts({ area, colours }: AreaPartsProps): JSX.Element | null
         </tbody>
       </table>
       <p class="note">
-        {area.classesLeftOut > 0 && `${countWords(area.classesLeftOut, 'smaller group')} of clients not listed. `}
+        {area.classesLeftOut > 0 && `${printCount(area.classesLeftOut, 'smaller group')} of clients not listed. `}
         The details below are for {parts[0]?.example}.
       </p>
     </>

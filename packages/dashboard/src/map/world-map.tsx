@@ -1,6 +1,7 @@
 import type { ClientsBody, RegionBody, SiteBody } from '@windrose/api'
-import { isDown, percent } from '@windrose/api'
+import { isDown } from '@windrose/api'
 import { countryCoordinates, equalEarth, WORLD_SHAPES, WORLD_WIDTH } from '@windrose/geo'
+import { printPercent } from '@windrose/text'
 import type { JSX } from 'preact'
 import { worstFirst } from '../common/first-rows.tsx'
 import { movedCountries } from '../drain/moved-countries.ts'
@@ -195,13 +196,13 @@ function tell(code: string, clients: ClientsBody | undefined): string {
   const country = clients?.countries[code]
   if (country === undefined) return name
   const list = (shares: ClientsBody['before']): string =>
-    shares.map(({ site, share }) => `${site ?? 'no address'}${share === 1 ? '' : ` ${percent(share)}`}`).join(', ')
+    shares.map(({ site, share }) => `${site ?? 'no address'}${share === 1 ? '' : ` ${printPercent(share)}`}`).join(', ')
   const [before, after] = [list(country.before), list(country.after)]
   const unit = country.before.length > 1 || country.after.length > 1 ? ' (of its networks)' : ''
   return `${name}: ${before === after ? after : `${before} → ${after}`}${unit}`
 }
 
 function describe(clients: ClientsBody | undefined, moment: 'before' | 'after'): string {
-  const shares = clients?.weighted[moment].map(({ site, share }) => `${percent(share)} to ${site ?? 'no address'}`)
+  const shares = clients?.weighted[moment].map(({ site, share }) => `${printPercent(share)} to ${site ?? 'no address'}`)
   return `World map: where the clients of each country are sent${shares === undefined ? '' : `, ${shares.join(', ')}`}`
 }

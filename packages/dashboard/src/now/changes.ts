@@ -1,5 +1,6 @@
 import type { AuditBody, IncidentBody, TransitionBody } from '@windrose/api'
-import { clock, countWords, drainedWords, largestMove, listWords, percent, WEIGHT_WORDS } from '@windrose/api'
+import { clock, drainedWords, largestMove, WEIGHT_WORDS } from '@windrose/api'
+import { printCount, printList, printPercent } from '@windrose/text'
 
 /** One line in the list of events. */
 export interface Change {
@@ -64,7 +65,7 @@ function groupTransitions(transitions: readonly TransitionBody[]): readonly Grou
 
 function describeGroup({ site, to, at, endpoints, reason }: Group): Change {
   const [first = ''] = endpoints
-  const subject = endpoints.size === 1 ? first : `${countWords(endpoints.size, 'endpoint')} at ${site}`
+  const subject = endpoints.size === 1 ? first : `${printCount(endpoints.size, 'endpoint')} at ${site}`
   const text = `${endpoints.size === 1 ? 'is' : 'are'} ${to}${reason === '' ? '' : `: ${reason}`}`
   return { at, kind: 'health', isHarm: to === 'down', subject, text }
 }
@@ -88,10 +89,10 @@ function describeIncident(incident: IncidentBody, actions: Happened['actions']):
   const detail =
     move === undefined || moved === undefined
       ? undefined
-      : `${percent(move.share)} of ${WEIGHT_WORDS[move.by]} rerouted, mostly to ${moved.to ?? 'nowhere'}`
+      : `${printPercent(move.share)} of ${WEIGHT_WORDS[move.by]} rerouted, mostly to ${moved.to ?? 'nowhere'}`
   return [
     tell(firstFailureAt, site, 'first failed a check'),
-    tell(downAt, site, `is down for ${listWords(down)}: ${reason}`, true, detail),
+    tell(downAt, site, `is down for ${printList(down)}: ${reason}`, true, detail),
     ...(Date.parse(cachesExpireAt) < Date.now()
       ? [tell(cachesExpireAt, 'Cached answers', `for ${site} have expired`)]
       : []),

@@ -1,5 +1,5 @@
 import type { ServicesBody, StatusBody } from '@windrose/api'
-import { countWords, listWords } from '@windrose/api'
+import { printCount, printList } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useAnswer } from '../client/use-answer.ts'
 import { useFirstRows } from '../common/first-rows.tsx'
@@ -80,7 +80,7 @@ export function ServiceTable({ status, mark, colours }: ServiceTableProps): JSX.
       {more}
       {body !== undefined && body.servicesLeftOut > 0 && (
         <p class="note">
-          {describeRest(countWords(body.servicesLeftOut, 'more service'), ill.length, 'with endpoints that are not up')}{' '}
+          {describeRest(printCount(body.servicesLeftOut, 'more service'), ill.length, 'with endpoints that are not up')}{' '}
           Use the search to find one.
         </p>
       )}
@@ -108,7 +108,7 @@ function Serving({ sites, colours, isInOrder, isDrained }: ServingProps): JSX.El
   return (
     <>
       {shown.length > MAX
-        ? countWords(shown.length, 'site')
+        ? printCount(shown.length, 'site')
         : shown.map(({ site }) => (
             <span key={site} class="goes">
               <Chip colour={colours.get(site)} />
@@ -116,8 +116,8 @@ function Serving({ sites, colours, isInOrder, isDrained }: ServingProps): JSX.El
             </span>
           ))}
       {serving.length === 0 && <span class="harm">{isDrained ? 'only drained endpoints' : 'no healthy endpoint'}</span>}
-      {later.length > 0 && <small>fallback: {listWords(later.map(({ site }) => site))}</small>}
-      {missing.length > 0 && <small>out of service: {listWords(missing)}</small>}
+      {later.length > 0 && <small>fallback: {printList(later.map(({ site }) => site))}</small>}
+      {missing.length > 0 && <small>out of service: {printList(missing)}</small>}
       {first !== undefined && later.length === 0 && <small class="harm">no fallback</small>}
     </>
   )
@@ -126,5 +126,5 @@ function Serving({ sites, colours, isInOrder, isDrained }: ServingProps): JSX.El
 function describeNames(names: readonly string[], leftOut: number): string {
   const first = names.slice(0, 3).map((name) => name.replace(/\.$/, ''))
   const more = names.length - first.length + leftOut
-  return more > 0 ? `${first.join(', ')} and ${more.toLocaleString('en')} more` : listWords(first)
+  return more > 0 ? `${first.join(', ')} and ${more.toLocaleString('en')} more` : printList(first)
 }

@@ -1,5 +1,6 @@
 import type { ClientsBody, SiteBody, StatusBody } from '@windrose/api'
-import { countWords, duration, isDown, percent, WEIGHT_HEADINGS } from '@windrose/api'
+import { isDown, WEIGHT_HEADINGS } from '@windrose/api'
+import { printCount, printPercent, printRoughDuration } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useFirstRows } from '../common/first-rows.tsx'
 import { MANY_SITES, orderSites } from '../map/order-sites.ts'
@@ -84,12 +85,12 @@ function SiteState({ site, status, since }: SiteStateProps): JSX.Element {
   if (isDown(site)) {
     return (
       <small class="harm whole">
-        down{since === undefined ? '' : ` for ${duration(Date.parse(status.now) - since)}`}
+        down{since === undefined ? '' : ` for ${printRoughDuration(Date.parse(status.now) - since)}`}
       </small>
     )
   }
   if (total > 0 && drained === total) return <small>drained</small>
-  if (up === total) return <small>{countWords(total, 'endpoint')} up</small>
+  if (up === total) return <small>{printCount(total, 'endpoint')} up</small>
   return (
     <small class={down > 0 ? 'harm' : ''}>
       {up} of {total} up
@@ -103,8 +104,8 @@ function ShareCell({ clients, site }: { clients: ClientsBody | undefined; site: 
   const [before, after] = [find(clients.weighted.before), find(clients.weighted.after)]
   return (
     <td class="n">
-      {percent(after)}
-      {Math.abs(before - after) > 0.0005 && <small>was {percent(before)}</small>}
+      {printPercent(after)}
+      {Math.abs(before - after) > 0.0005 && <small>was {printPercent(before)}</small>}
     </td>
   )
 }

@@ -1,14 +1,6 @@
 import type { IncidentBody, StatusBody } from '@windrose/api'
-import {
-  duration,
-  largestMove,
-  listWords,
-  percent,
-  queryCount,
-  strandedBy,
-  titlesOf,
-  WEIGHT_WORDS,
-} from '@windrose/api'
+import { largestMove, queryCount, strandedBy, titlesOf, WEIGHT_WORDS } from '@windrose/api'
+import { printList, printPercent, printRoughDuration } from '@windrose/text'
 
 /** A period of an incident, in epoch milliseconds. */
 interface Bar {
@@ -41,11 +33,11 @@ export function userImpact(
     Date.parse,
   ) as [number, number, number]
   const move = largestMove(incident)
-  const part = move === undefined ? 'Some clients' : `${percent(move.share)} of ${WEIGHT_WORDS[move.by]}`
+  const part = move === undefined ? 'Some clients' : `${printPercent(move.share)} of ${WEIGHT_WORDS[move.by]}`
   const extent = move?.share === 0 ? 'Few or no clients' : move ? `Up to ${part}` : part
   const isOver = expire <= now
   const titleOf = titlesOf(sites)
-  const ongoing = (from: number): string => `Ongoing for ${duration(now - from)}.`
+  const ongoing = (from: number): string => `Ongoing for ${printRoughDuration(now - from)}.`
   const full = [...new Set(incident.full.map(({ site }) => site))].map((site): UserImpact => {
     const periods = incident.full.filter((one) => one.site === site)
     const bars = periods.map(({ since, until }) => {
@@ -57,7 +49,7 @@ export function userImpact(
     return {
       name: `${titleOf(site)} over capacity`,
       bars,
-      verdict: present < 0 ? `Lasted ${duration(totalMs)}.` : ongoing(bars[present]!.from),
+      verdict: present < 0 ? `Lasted ${printRoughDuration(totalMs)}.` : ongoing(bars[present]!.from),
       detail: load && load.value !== null ? `${queryCount(load.value)} of ${queryCount(load.limit)}` : '',
     }
   })
@@ -78,8 +70,8 @@ export function userImpact(
     {
       name: 'Errors',
       bars: [{ from: failed, to: haveEnded ? expire : now, kind: 'bad' }],
-      verdict: haveEnded ? `Lasted ${duration(expire - failed)}.` : ongoing(failed),
-      detail: stranded.length > 0 ? `Users of ${listWords(stranded, 3)}` : extent,
+      verdict: haveEnded ? `Lasted ${printRoughDuration(expire - failed)}.` : ongoing(failed),
+      detail: stranded.length > 0 ? `Users of ${printList(stranded, 3)}` : extent,
     },
     ...(move?.share === 0 ? [] : [rerouted]),
     ...full,
@@ -89,13 +81,13 @@ export function userImpact(
         { from: failed, to: down, kind: 'waits' },
         { from: down, to: Math.min(expire, now), kind: 'cached' },
       ],
-      verdict: `Detected in ${duration(down - failed)},`,
+      verdict: `Detected in ${printRoughDuration(down - failed)},`,
       detail:
         waiting > 0
           ? `${waiting} of ${alive.length} servers pending`
           : isOver
-            ? `caches expired after ${duration(expire - failed)}`
-            : `caches expire in ${duration(expire - now)}`,
+            ? `caches expired after ${printRoughDuration(expire - failed)}`
+            : `caches expire in ${printRoughDuration(expire - now)}`,
     },
   ]
 }

@@ -1,5 +1,6 @@
 import type { ServiceBody } from '@windrose/api'
-import { countWords, hourMinute } from '@windrose/api'
+import { hourMinute } from '@windrose/api'
+import { printCount } from '@windrose/text'
 import type { JSX } from 'preact'
 import { spreadLabels } from '../common/spread-labels.ts'
 import { Chip } from '../now/site-table.tsx'
@@ -68,7 +69,7 @@ export function AnswersChart({ sites, colours, now }: AnswersChartProps): JSX.El
         </div>
       )}
       {lines.length > LABELS && (
-        <p class="note">{countWords(lines.length - LABELS, 'more site')} with fewer answers.</p>
+        <p class="note">{printCount(lines.length - LABELS, 'more site')} with fewer answers.</p>
       )}
     </section>
   )

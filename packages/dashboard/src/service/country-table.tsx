@@ -1,5 +1,6 @@
 import type { ClientsBody } from '@windrose/api'
-import { percent, WEIGHT_HEADINGS } from '@windrose/api'
+import { WEIGHT_HEADINGS } from '@windrose/api'
+import { printPercent } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { movedCountries, newSitesOf } from '../drain/moved-countries.ts'
@@ -40,7 +41,7 @@ export function CountryTable({ clients, colours }: CountryTableProps): JSX.Eleme
           {movers.slice(0, isOpen ? undefined : SHOWN).map(([code, country]) => (
             <tr key={code}>
               <td>{nameCountry(code)}</td>
-              <td class="n">{percent(country.movedWeight)}</td>
+              <td class="n">{printPercent(country.movedWeight)}</td>
               <td>
                 {newSitesOf(country).map((site) => (
                   <span key={site}>

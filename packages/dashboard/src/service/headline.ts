@@ -1,5 +1,5 @@
 import type { ServiceBody, ServicesBody } from '@windrose/api'
-import { countWords, listWords } from '@windrose/api'
+import { printCount, printList } from '@windrose/text'
 
 /** Says which sites serve a service, and what is unusual about its endpoints. */
 export function serviceHeadline(
@@ -21,9 +21,9 @@ export function serviceHeadline(
   const sentences = [
     down === 0
       ? 'No endpoint is down.'
-      : `${countWords(down, 'endpoint')} at ${listWords(places)} ${down === 1 ? 'is' : 'are'} down.`,
+      : `${printCount(down, 'endpoint')} at ${printList(places)} ${down === 1 ? 'is' : 'are'} down.`,
     ...doubted.slice(0, 2).map(({ site, target, disagreeing }) => {
-      const vantages = listWords([...new Set(disagreeing.map(({ vantage }) => vantage))])
+      const vantages = printList([...new Set(disagreeing.map(({ vantage }) => vantage))])
       return `${titleOf(site)} ${target} cannot be reached from ${vantages}, but still counts as up.`
     }),
   ]
@@ -31,7 +31,7 @@ export function serviceHeadline(
     heading:
       serving.length === 0
         ? `${service} has ${isDrained ? 'only drained endpoints' : 'no healthy endpoint'}.`
-        : `${service} is served from ${listWords(serving)}.`,
+        : `${service} is served from ${printList(serving)}.`,
     lead: sentences.join(' '),
   }
 }

@@ -1,4 +1,4 @@
-import { percent } from '@windrose/api'
+import { printPercent } from '@windrose/text'
 import type { JSX } from 'preact'
 
 interface HoursChartProps {
@@ -14,7 +14,7 @@ export function HoursChart({ hours, now }: HoursChartProps): JSX.Element {
     <ol class="hours">
       {hours.map((full, hour) => {
         const name = `${String(hour).padStart(2, '0')}:00`
-        const text = full === undefined ? 'no data' : `${percent(full)} of its limit`
+        const text = full === undefined ? 'no data' : `${printPercent(full)} of its limit`
         return (
           <li
             key={name}

@@ -1,5 +1,6 @@
 import type { ServiceBody, StatusBody } from '@windrose/api'
-import { clock, countWords, listWords, titlesOf } from '@windrose/api'
+import { clock, titlesOf } from '@windrose/api'
+import { printCount, printList } from '@windrose/text'
 import type { JSX } from 'preact'
 import { Answer } from '../client/answer.tsx'
 import { useAnswer } from '../client/use-answer.ts'
@@ -102,7 +103,7 @@ function Endpoints({ body, colours, notUp }: EndpointsProps): JSX.Element {
       {body.endpointsLeftOut > 0 && (
         <p class="note">
           {describeRest(
-            countWords(body.endpointsLeftOut, 'more endpoint'),
+            printCount(body.endpointsLeftOut, 'more endpoint'),
             notUp - body.endpoints.filter(({ verdict }) => verdict !== 'up').length,
             'not up',
           )}{' '}
@@ -174,14 +175,14 @@ function Rules({ body, status }: { readonly body: ServiceBody; readonly status: 
         <div>
           <dt>Names</dt>
           <dd>
-            {shown.length === 0 ? 'none: other services use it as a pool' : listWords(shown, 20)}
+            {shown.length === 0 ? 'none: other services use it as a pool' : printList(shown, 20)}
             {namesLeftOut > 0 && `, and ${namesLeftOut.toLocaleString('en')} more`}
           </dd>
         </div>
         <div>
           <dt>Policy</dt>
           <dd>
-            {policy.join(', then ')}; {answers === null ? 'all endpoints' : `up to ${countWords(answers, 'endpoint')}`}{' '}
+            {policy.join(', then ')}; {answers === null ? 'all endpoints' : `up to ${printCount(answers, 'endpoint')}`}{' '}
             per answer
           </dd>
         </div>
@@ -197,7 +198,7 @@ function Rules({ body, status }: { readonly body: ServiceBody; readonly status: 
           <div key={name}>
             <dt>Check</dt>
             <dd>
-              {name} ({type}) every {intervalSeconds} s; down after {countWords(fall, 'failure')}, up after {rise}{' '}
+              {name} ({type}) every {intervalSeconds} s; down after {printCount(fall, 'failure')}, up after {rise}{' '}
               {rise === 1 ? 'success' : 'successes'}
             </dd>
           </div>

@@ -1,5 +1,6 @@
 import type { AuditBody, IncidentBody, SourceChangeBody } from '@windrose/api'
-import { clock, duration } from '@windrose/api'
+import { clock } from '@windrose/api'
+import { printRoughDuration } from '@windrose/text'
 import { isScheduled } from '../now/changes.ts'
 
 interface Happened {
@@ -39,11 +40,12 @@ export function timelineHeadline(
   }
   const down = Date.parse(last.downAt)
   const before = changes.find(({ at }) => at < last.firstFailureAt)
-  const after = before === undefined ? '' : `, ${duration(down - Date.parse(before.at))} after the last change`
+  const after =
+    before === undefined ? '' : `, ${printRoughDuration(down - Date.parse(before.at))} after the last change`
   const end =
     last.upAt === null
       ? ''
-      : ` It ${last.isRemoved ? 'was removed' : 'recovered'} after ${duration(Date.parse(last.upAt) - down)}.`
+      : ` It ${last.isRemoved ? 'was removed' : 'recovered'} after ${printRoughDuration(Date.parse(last.upAt) - down)}.`
   return {
     heading: `${titleOf(last.site)} went down at ${clock(down, now)}${after}.`,
     lead: `${before === undefined ? `No change was recorded in the ${span} before.` : `That change was ${describeAction(before)}.`}${end}`,

@@ -1,5 +1,6 @@
 import type { TrafficBody } from '@windrose/api'
-import { percent, trafficWords } from '@windrose/api'
+import { trafficWords } from '@windrose/api'
+import { printPercent } from '@windrose/text'
 
 /** The heading and the lead of the view. `titleOf` names a site. */
 export function trafficHeadline(
@@ -18,7 +19,7 @@ export function trafficHeadline(
       : `${titleOf(sites[0].site)} got the most steered answers.`,
     failed === 0
       ? 'No query failed with SERVFAIL.'
-      : `${percent(failed / traffic.queries)} of queries failed with SERVFAIL.`,
+      : `${printPercent(failed / traffic.queries)} of queries failed with SERVFAIL.`,
   ]
   return { heading, lead: sentences.join(' ') }
 }

@@ -1,5 +1,6 @@
 import type { TrafficBody } from '@windrose/api'
-import { percent, queryCount } from '@windrose/api'
+import { queryCount } from '@windrose/api'
+import { printPercent } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 
@@ -48,7 +49,7 @@ export function TopTable({ title, column, rows, total, isEstimated, nameOf }: To
                   <td class={nameOf === undefined ? 'mono' : ''}>{nameOf?.(key) ?? key}</td>
                   <td class="n">{queryCount(queries)}</td>
                   <td class="n share" style={{ '--v': String(share) }}>
-                    {percent(share)}
+                    {printPercent(share)}
                   </td>
                 </tr>
               )

@@ -1,5 +1,6 @@
 import type { TrafficBody } from '@windrose/api'
-import { clock, duration, hourMinute, queryRate } from '@windrose/api'
+import { clock, hourMinute, queryRate } from '@windrose/api'
+import { printRoughDuration } from '@windrose/text'
 import type { JSX } from 'preact'
 import { scaleTime } from '../common/time-scale.ts'
 import { Chip } from '../now/site-table.tsx'
@@ -46,7 +47,7 @@ export function TrafficChart({ series, marks, colours, now }: TrafficChartProps)
           <li key={`${start} ${text}`} style={{ '--a': at(start), '--b': at(to) }}>
             <i class={kind} />
             <span class={share(start) > 1 - share(to) ? 'before' : ''}>
-              {text}, {duration(to - start)}
+              {text}, {printRoughDuration(to - start)}
             </span>
           </li>
         ))}

@@ -1,12 +1,12 @@
 import type { Headline, StatusBody, ZonesBody } from '@windrose/api'
-import { countWords, listWords } from '@windrose/api'
+import { printCount, printList } from '@windrose/text'
 
 /** Names the zones that have a problem, or says that all are served. */
 export function zonesHeadline({ zones, zonesLeftOut }: ZonesBody, status: Pick<StatusBody, 'problems'>): Headline {
   const troubled = zones.filter(({ serial, problems }) => serial === null || problems.length > 0)
   const delegation = status.problems.find(({ kind }) => kind === 'delegation')
   if (troubled.length > 0) {
-    const names = listWords(troubled.map(({ zone }) => zone.replace(/\.$/, '')))
+    const names = printList(troubled.map(({ zone }) => zone.replace(/\.$/, '')))
     return {
       isHurt: troubled.some(({ problems }) => problems.some(({ level }) => level === 'error')),
       heading: `${names} ${troubled.length === 1 ? 'needs' : 'need'} attention.`,
@@ -22,7 +22,7 @@ export function zonesHeadline({ zones, zonesLeftOut }: ZonesBody, status: Pick<S
   return {
     isHurt: false,
     isHealthy: true,
-    heading: `Serving ${countWords(zones.length + zonesLeftOut, 'zone')}.`,
+    heading: `Serving ${printCount(zones.length + zonesLeftOut, 'zone')}.`,
     lead: `${signed} signed with DNSSEC, ${transferred} transferred from a primary.`,
   }
 }

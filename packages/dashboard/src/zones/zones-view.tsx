@@ -1,5 +1,5 @@
 import type { StatusBody, ZoneBody, ZonesBody } from '@windrose/api'
-import { countWords, duration } from '@windrose/api'
+import { printCount, printRoughDuration } from '@windrose/text'
 import type { JSX } from 'preact'
 import { Answer } from '../client/answer.tsx'
 import { useAnswer } from '../client/use-answer.ts'
@@ -32,7 +32,7 @@ export function ZonesView({ status }: { readonly status: StatusBody }): JSX.Elem
               ))}
             </tbody>
           </table>
-          {body.zonesLeftOut > 0 && <p class="note">{countWords(body.zonesLeftOut, 'more zone')} not listed.</p>}
+          {body.zonesLeftOut > 0 && <p class="note">{printCount(body.zonesLeftOut, 'more zone')} not listed.</p>}
         </section>
       )}
     </>
@@ -46,7 +46,7 @@ function ZoneRow({ body, now }: { readonly body: ZoneBody; readonly now: number 
       <td>
         <b>{zone.replace(/(.)\.$/, '$1')}</b>
         <small>
-          {countWords(records, 'record')}, {countWords(steered, 'steered name')}
+          {printCount(records, 'record')}, {printCount(steered, 'steered name')}
         </small>
         {/* The errors of primaries stand next to their addresses. */}
         {!primaries.some(({ error }) => error) &&
@@ -58,7 +58,7 @@ function ZoneRow({ body, now }: { readonly body: ZoneBody; readonly now: number 
       </td>
       <td data-label="Serial" class={serial === null ? 'harm' : ''}>
         {serial ?? 'not served'}
-        {refreshedAt !== null && <small>refreshed {duration(now - Date.parse(refreshedAt))} ago</small>}
+        {refreshedAt !== null && <small>refreshed {printRoughDuration(now - Date.parse(refreshedAt))} ago</small>}
       </td>
       <td data-label="Source">
         {primaries.length === 0 && 'zone file'}

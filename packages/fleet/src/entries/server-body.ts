@@ -1,4 +1,4 @@
-import { printableText } from '@windrose/health'
+import { printableText } from '@windrose/text'
 import * as z from 'zod'
 import type { SiteFlow } from '../capacity/step-capacity.ts'
 import { fieldsOf } from './fields-of.ts'

@@ -1,4 +1,5 @@
 import { type DetailLookup, TargetState } from '@windrose/health'
+import { printPlainCount } from '@windrose/text'
 import type { BlindChecks } from '../entries/server-body.ts'
 import type { EndpointIndex, IndexedEndpoint } from '../verdicts/endpoint-index.ts'
 import { isVoting } from '../verdicts/is-voting.ts'
@@ -50,7 +51,7 @@ export function findUnconfirmed(
 /** The problem of a server or agent that cannot run some checks. `who` names it. */
 export function blindProblem(who: string, subject: string, blind: BlindChecks | undefined): readonly FoundProblem[] {
   if (blind === undefined) return []
-  const message = `${who} cannot run the checks of ${blind.count} ${blind.count === 1 ? 'target' : 'targets'}: ${blind.reason}`
+  const message = `${who} cannot run the checks of ${printPlainCount(blind.count, 'target')}: ${blind.reason}`
   return [{ level: 'warn', subject, message, afterMs: BLIND_MS }]
 }
 

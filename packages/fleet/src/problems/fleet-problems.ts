@@ -12,10 +12,10 @@ import {
   Verdict,
 } from '@windrose/steering'
 import type { Store } from '@windrose/store'
+import { printSpan } from '@windrose/text'
 import type { SiteUse } from '../capacity/load-sharing.ts'
 import type { ServerBody } from '../entries/server-body.ts'
 import { sourcesDiffer } from '../keyed/source-digest.ts'
-import { printSpan } from '../print-span.ts'
 import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
 import type { Peer } from '../verdicts/peers.ts'
 import { findDeniedAgents } from './denied-agents.ts'

@@ -1,6 +1,7 @@
 import type { Configuration } from '@windrose/config'
 import { countVotes, isUpState, TargetState } from '@windrose/health'
 import { cellVerdict, DRAINED, FORCED, listFences, type Service, Verdict } from '@windrose/steering'
+import { printFirst } from '@windrose/text'
 import type { Fleet } from '../fleet.ts'
 import { stateOn } from '../verdicts/endpoint-index.ts'
 import type { Peer } from '../verdicts/peers.ts'
@@ -149,8 +150,8 @@ function withoutVotesOf(
 }
 
 function printNames(all: readonly { readonly name: string }[]): string {
-  const names = all.slice(0, NAMED).map(({ name }) => name)
-  return `${names.join(', ')}${all.length > NAMED ? ` and ${all.length - NAMED} more` : ''}`
+  const names = all.map(({ name }) => name)
+  return printFirst(names, NAMED)
 }
 
 const NAMED = 5

@@ -1,4 +1,4 @@
-import { printSpan } from '../print-span.ts'
+import { printSpan } from '@windrose/text'
 import type { Peer } from '../verdicts/peers.ts'
 import type { FoundProblem } from './problems.ts'
 

@@ -1,5 +1,5 @@
 import { SILENCE_MS } from '@windrose/health'
-import { printSpan } from '../print-span.ts'
+import { printSpan } from '@windrose/text'
 import { headOf, mergeLedgers, openRollouts, type Rollout, type RolloutLedger, runningOf } from './ledger.ts'
 
 /** What a server makes of a revision that it should serve. */

@@ -9,8 +9,8 @@ import {
   TargetState,
 } from '@windrose/health'
 import { cellVerdict, DRAINED, Verdict } from '@windrose/steering'
+import { printSpan } from '@windrose/text'
 import type { Fleet } from '../fleet.ts'
-import { printSpan } from '../print-span.ts'
 import { verdictOfState } from './endpoint-cell.ts'
 import { type IndexedEndpoint, stateOn } from './endpoint-index.ts'
 

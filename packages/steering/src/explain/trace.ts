@@ -1,3 +1,4 @@
+import { printNumber, printPrecisePercent } from '@windrose/text'
 import type { Choice } from '../answers/choice.ts'
 import { BUCKETS } from '../answers/client-bucket.ts'
 import type { Filled } from '../answers/fill-up.ts'
@@ -15,7 +16,7 @@ import type { SiteShares } from '../pools/site-shares.ts'
 import type { Spill } from '../pools/spill.ts'
 import type { Endpoint, Family, Service } from '../service.ts'
 import { listSites, traceCandidates, traceEligible, traceNested, tracePanic, traceWeightless } from './trace-pools.ts'
-import { listLabels, listTexts, printCount, printShare } from './trace-text.ts'
+import { listLabels, listTexts } from './trace-text.ts'
 
 /** What `decide` was asked. */
 export interface SteeringQuestion {
@@ -168,12 +169,14 @@ function listConditions(tier: Tier): string {
 function traceSpill({ plan, backup, choice, spill }: Findings): TraceLine[] {
   const lines: string[] = []
   if (spill.taken.size > 0) {
-    const parts = [...spill.taken].map(([{ pool }, share]) => `${printShare(share)} to ${pool.siteName}`)
+    const parts = [...spill.taken].map(([{ pool }, share]) => `${printPrecisePercent(share)} to ${pool.siteName}`)
     lines.push(`sites are full: ${listTexts(parts)}`)
   }
   if (plan.trickle > 0 && choice.basis === 'up') {
     const tier = backup < 0 ? '' : `tier ${backup + 1} (${listSites(plan.tiers[backup]!)})`
-    lines.push(backup < 0 ? 'no healthy tier can take the trickle' : `${printShare(plan.trickle)} trickles to ${tier}`)
+    lines.push(
+      backup < 0 ? 'no healthy tier can take the trickle' : `${printPrecisePercent(plan.trickle)} trickles to ${tier}`,
+    )
   }
   if (lines.length === 0) lines.push('no load is moved to another site')
   return lines.map((text) => ({ stage: 'spill', text }))
@@ -192,7 +195,7 @@ function traceOrder({ name }: Service, { choice, plan, outcome, ramping }: Findi
       ? plan.draw === 'round_robin'
         ? 'picked at random'
         : 'picked at random by weight'
-      : `by the client's bucket of ${printCount(BUCKETS)}, filled by weight`
+      : `by the client's bucket of ${printNumber(BUCKETS)}, filled by weight`
   const back = ramping.map(({ endpoint, percent }) => `${endpoint.label} for ${percent} % of the clients`)
   return [
     { stage: 'order', text: `by hash: ${names}; ${how}` },
@@ -209,7 +212,7 @@ function traceAnswers(service: Service, { choice, outcome, filled }: Findings): 
   const name = choice.endpoints.some((endpoint) => endpoint.kind === 'name')
   const max = Number.isFinite(service.answers) ? service.answers : 'all'
   const why = name ? ' (a CNAME is answered alone)' : service.answers < size ? '' : ` (answers: ${max})`
-  const shares = variants.map(({ share, endpoints }) => `${printShare(share)} ${printAnswer(endpoints)}`)
+  const shares = variants.map(({ share, endpoints }) => `${printPrecisePercent(share)} ${printAnswer(endpoints)}`)
   const of = choice.nested.length === 0 ? ` of ${choice.endpoints.length + filled.added.length}` : ''
   const added = filled.added.length === 0 ? '' : `; topped up with ${listLabels(filled.added)}`
   return [{ stage: 'answers', text: `${size}${of}${why}: ${listTexts(shares)}${added}` }]

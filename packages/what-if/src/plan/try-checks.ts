@@ -1,7 +1,8 @@
 import type { PlannedCheckBody } from '@windrose/api'
 import type { Configuration } from '@windrose/config'
-import { evaluateRule, type ProbeResult, type ProbeTarget, printableText, TargetState } from '@windrose/health'
+import { evaluateRule, type ProbeResult, type ProbeTarget, TargetState } from '@windrose/health'
 import { cellVerdict, Verdict } from '@windrose/steering'
+import { printableText } from '@windrose/text'
 import { type CheckedEndpoints, withVerdicts } from '../verdict-tables.ts'
 
 /** What a plan knows about checks, and whether it may run them. */

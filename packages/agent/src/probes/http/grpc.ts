@@ -1,5 +1,6 @@
 import type { IncomingHttpHeaders } from 'node:http2'
-import { type GrpcCheck, printableText } from '@windrose/health'
+import type { GrpcCheck } from '@windrose/health'
+import { printableText } from '@windrose/text'
 import { openConnection, succeedWith } from '../connection.ts'
 import type { Probing } from '../probing.ts'
 import { tlsRequestOf } from '../tls/connection.ts'

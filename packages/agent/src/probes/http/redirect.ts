@@ -1,4 +1,4 @@
-import { printableText } from '@windrose/health'
+import { printableText } from '@windrose/text'
 import type { HttpRequest } from './exchange.ts'
 
 /** The request that follows a redirect, or why the redirect is not followed. */

@@ -1,6 +1,7 @@
 import type { PopulationBody, SimulatedServiceBody, SimulatedSiteBody } from '@windrose/api'
 import { WEIGHT_HEADINGS } from '@windrose/api'
-import { printCount, printShare, printSite, shareAt } from '../print-shares.ts'
+import { printAlignedPercent, printLargeNumber } from '@windrose/text'
+import { printSite, shareAt } from '../print-shares.ts'
 import { MAP_WIDTH } from './draw-countries.ts'
 import { escapeXml } from './escape-xml.ts'
 import type { SiteFills } from './site-fills.ts'
@@ -26,7 +27,7 @@ export function drawLegend(
     ...(service.queries === null ? [] : [{ name: 'Log', unit: 'queries', population: service.queries }]),
   ].filter(({ population }) => population.units > 0)
   const rows = populations.flatMap(({ name, unit, population }) => {
-    const of = `${printCount(population.units)} ${unit}`
+    const of = `${printLargeNumber(population.units)} ${unit}`
     const now = { label: `${name} ${isChange ? 'now' : ''}`, of, shares: population.before }
     return isChange ? [now, { label: `${name} then`, of: '', shares: population.after }] : [now]
   })
@@ -62,9 +63,9 @@ function drawBar(label: string, of: string, { shares, fills }: Bar, y: number): 
   let x = BAR_LEFT
   const parts = shares.map(({ site, share }) => {
     const width = share * BAR_WIDTH
-    const title = escapeXml(`${label.trim()}: ${printSite(site)} ${printShare(share)}`)
+    const title = escapeXml(`${label.trim()}: ${printSite(site)} ${printAlignedPercent(share)}`)
     const rect = `<rect class="part" x="${x.toFixed(2)}" y="${y}" width="${width.toFixed(2)}" height="${BAR_HEIGHT}" fill="${fills.fill(site)}"><title>${title}</title></rect>`
-    const words = `${printSite(site)} ${printShare(share)}`
+    const words = `${printSite(site)} ${printAlignedPercent(share)}`
     const fits = words.length * CHARACTER_WIDTH + 8 < width
     const text = `<text x="${(x + 6).toFixed(1)}" y="${y + 12}" class="on-bar" style="${fills.wordsOn(site)}">${escapeXml(words)}</text>`
     x += width

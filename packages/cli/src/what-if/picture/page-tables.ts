@@ -1,6 +1,7 @@
 import type { FamiliesBody, MoveBody, SimulatedServiceBody, SimulationBody } from '@windrose/api'
 import { WEIGHT_HEADINGS } from '@windrose/api'
-import { printCount, printRate, printShare, printSite } from '../print-shares.ts'
+import { printAlignedPercent, printLargeNumber } from '@windrose/text'
+import { printRate, printSite } from '../print-shares.ts'
 import { countryName } from './draw-countries.ts'
 import { escapeXml } from './escape-xml.ts'
 
@@ -10,7 +11,7 @@ export function movesTable({ weighted, ipv4, ipv6, queries }: SimulatedServiceBo
   const names = [...new Set(populations.flatMap(({ moves }) => moves.map(printMove)))]
   const rows = names.map((name) => [
     name,
-    ...populations.map(({ moves }) => printShare(moves.find((move) => printMove(move) === name)?.share ?? 0)),
+    ...populations.map(({ moves }) => printAlignedPercent(moves.find((move) => printMove(move) === name)?.share ?? 0)),
   ])
   return section(
     'Moves',
@@ -25,9 +26,9 @@ export function movesTable({ weighted, ipv4, ipv6, queries }: SimulatedServiceBo
 export function capacityTable({ weighted: { by, capacity } }: SimulatedServiceBody): string {
   const rows = capacity.map((one) => [
     one.site,
-    printCount(one.capacity),
-    one.capacityShare === null ? '?' : printShare(one.capacityShare),
-    one.over === true ? mark(printShare(one.after)) : printShare(one.after),
+    printLargeNumber(one.capacity),
+    one.capacityShare === null ? '?' : printAlignedPercent(one.capacityShare),
+    one.over === true ? mark(printAlignedPercent(one.after)) : printAlignedPercent(one.after),
     one.holdsBefore === null ? '' : printRate(one.holdsBefore),
     one.holdsAfter === null ? '' : printRate(one.holdsAfter),
   ])
@@ -66,7 +67,10 @@ function areaTable<Area extends FamiliesBody>(
     .map((area) => {
       const { ipv4, ipv6 } = area
       const [move] = ipv4.moves.length > 0 ? ipv4.moves : ipv6.moves
-      const units = [ipv4, ipv6].flatMap(({ units, moved }) => [printCount(units * moved), printShare(moved)])
+      const units = [ipv4, ipv6].flatMap(({ units, moved }) => [
+        printLargeNumber(units * moved),
+        printAlignedPercent(moved),
+      ])
       return [nameOf(area), ...units, move === undefined ? '' : printMove(move)]
     })
   const headings = ['', '/24s moved', 'share', '/48s moved', 'share', 'largest move']
@@ -82,7 +86,7 @@ export function demandSection({ demand }: SimulationBody): string {
   if (demand === null) return ''
   const { queries, others, seconds, sites } = demand
   const rate = (count: number, perSecond: number | null): string =>
-    perSecond === null ? printCount(count) : printRate(perSecond)
+    perSecond === null ? printLargeNumber(count) : printRate(perSecond)
   const rows = sites
     .filter(({ queriesBefore, queriesAfter }) => queriesBefore > 0 || queriesAfter > 0)
     .map((site) => {
@@ -91,12 +95,12 @@ export function demandSection({ demand }: SimulationBody): string {
         site.site,
         rate(site.queriesBefore, site.rateBefore),
         site.exceeded === true ? mark(after) : after,
-        site.capacity === null ? '' : printCount(site.capacity),
+        site.capacity === null ? '' : printLargeNumber(site.capacity),
       ]
     })
-  const span = seconds === null ? '' : ` in ${printCount(seconds)} s`
-  const rest = others === 0 ? '' : `, ${printCount(others)} of them for names that are not steered`
-  return `<h2>Recorded queries</h2><p>${printCount(queries)}${span}${rest}</p>${htmlTable(['', 'queries now', 'then', 'capacity'], rows)}`
+  const span = seconds === null ? '' : ` in ${printLargeNumber(seconds)} s`
+  const rest = others === 0 ? '' : `, ${printLargeNumber(others)} of them for names that are not steered`
+  return `<h2>Recorded queries</h2><p>${printLargeNumber(queries)}${span}${rest}</p>${htmlTable(['', 'queries now', 'then', 'capacity'], rows)}`
 }
 
 function printMove({ from, to }: MoveBody): string {

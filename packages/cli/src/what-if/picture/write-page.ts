@@ -1,6 +1,6 @@
 import type { SimulatedServiceBody, SimulationBody } from '@windrose/api'
 import { WEIGHT_NOTES, WEIGHT_WORDS } from '@windrose/api'
-import { printShare } from '../print-shares.ts'
+import { printAlignedPercent } from '@windrose/text'
 import { MAP_WIDTH, type Moment, shapeDefinitions } from './draw-countries.ts'
 import { drawLegend } from './draw-legend.ts'
 import { drawMap, MAP_HEIGHT } from './draw-map.ts'
@@ -56,7 +56,7 @@ function serviceSection(body: SimulationBody, service: SimulatedServiceBody, ind
   })
   const legend = drawLegend(body.sites, service, isChange, fills)
   const moved = isChange
-    ? `<p><b>${printShare(service.weighted.moved)}</b> of ${WEIGHT_WORDS[service.weighted.by]}, <b>${printShare(service.ipv4.moved)}</b> of the /24s and <b>${printShare(service.ipv6.moved)}</b> of the /48s move.</p>`
+    ? `<p><b>${printAlignedPercent(service.weighted.moved)}</b> of ${WEIGHT_WORDS[service.weighted.by]}, <b>${printAlignedPercent(service.ipv4.moved)}</b> of the /24s and <b>${printAlignedPercent(service.ipv6.moved)}</b> of the /48s move.</p>`
     : ''
   return [
     `<section><h2>${escapeXml(titleOf(body, service))}</h2>${moved}`,

@@ -1,4 +1,5 @@
-import { actionWords, type ClientsBody, type DrillMadeBody, listWords } from '@windrose/api'
+import { actionWords, type ClientsBody, type DrillMadeBody } from '@windrose/api'
+import { printList } from '@windrose/text'
 import { ApiError } from '../../control/api-error.ts'
 import { printOverride } from '../../control/print-values.ts'
 import type { RunningParts } from '../../running-parts.ts'
@@ -38,7 +39,7 @@ export async function evaluateDrill(parts: RunningParts, site: string, durationM
       .map(printOverride)
       .map((one) => `${actionWords(one)} of ${one.target} is in force or planned (${one.author}: ${one.reason})`),
     ...findTroubles(fleet, site),
-    ...(stranded.length === 0 ? [] : [`no other site can serve all clients of ${listWords(stranded, 5)}`]),
+    ...(stranded.length === 0 ? [] : [`no other site can serve all clients of ${printList(stranded, 5)}`]),
     ...loads.flatMap(({ site: other, after, limit, unit }) =>
       other !== site && after !== null && after > limit
         ? `${other} lacks room: its load would be ${printUse(after, limit, unit)}`
@@ -60,5 +61,5 @@ function warnOfUnknownRoom({ fleet }: RunningParts, site: string, loads: Clients
   const { sites, endpoints } = fleet.endpointIndex.configuration
   const used = new Set(endpoints.map((one) => one.site))
   const unknown = sites.flatMap(({ name }, index) => (used.has(index) && !known.has(name) ? name : []))
-  return unknown.length === 0 ? [] : [`room is unknown at ${listWords(unknown, 5)}: no capacity, or no comparable load`]
+  return unknown.length === 0 ? [] : [`room is unknown at ${printList(unknown, 5)}: no capacity, or no comparable load`]
 }

@@ -1,6 +1,6 @@
-import { listWords } from '@windrose/api'
 import type { Fleet } from '@windrose/fleet'
 import { cellVerdict, DRAINED, troubledPools, Verdict } from '@windrose/steering'
+import { printList } from '@windrose/text'
 
 /** Why a site cannot be spared now, in sentences: pools of other sites that are down or drained, and other sites that are full. */
 export function findTroubles(
@@ -36,5 +36,5 @@ export function printUse(load: number, limit: number, unit: string): string {
 }
 
 function printPools(pools: readonly string[], state: string): string[] {
-  return pools.length === 0 ? [] : [`${listWords(pools, 5)} ${pools.length === 1 ? 'is' : 'are'} ${state}`]
+  return pools.length === 0 ? [] : [`${printList(pools, 5)} ${pools.length === 1 ? 'is' : 'are'} ${state}`]
 }

@@ -1,5 +1,6 @@
-import { type ActionBody, listWords, type SourceChangeBody } from '@windrose/api'
+import type { ActionBody, SourceChangeBody } from '@windrose/api'
 import { type GrowingSet, isExpired, type Override } from '@windrose/health'
+import { printList } from '@windrose/text'
 import type { FastifyInstance } from 'fastify'
 import { addRoute } from '../../control/add-route.ts'
 import { printIncident, printOverride, printTime, printTransition } from '../../control/print-values.ts'
@@ -52,7 +53,7 @@ function printSourceChange({ isLast, ...line }: SourceLine): SourceChangeBody {
   const list = { service, site, source, at, author: by, server: '', endpoints: [] }
   const what =
     added.length + removed.length === 0
-      ? `source ${source} of ${service}/${site} changed the weight of ${listWords(reweighted, 5)} (${by})`
+      ? `source ${source} of ${service}/${site} changed the weight of ${printList(reweighted, 5)} (${by})`
       : describeListChange({ list, cause: by === '' ? 'expired' : 'taken', added, removed })
   const message = isLast ? `${what}; further changes by this author in this hour are not recorded` : what
   return { ...line, at: printTime(at), removed, reweighted, message }

@@ -8,8 +8,8 @@ import {
   runningOf,
   wantedBy,
 } from '@windrose/fleet'
-import { printableText } from '@windrose/health'
 import type { Reloader, ReloadOutcome } from '@windrose/snapshot'
+import { printableText } from '@windrose/text'
 import { hashOf, type PackedRevision } from './revision-cache.ts'
 
 interface FollowerParts {

@@ -4,11 +4,11 @@ import {
   listKey,
   type ProblemKind,
   presentEndpoints,
-  printSpan,
   type SourceList,
   WHOLE_SITE,
 } from '@windrose/fleet'
 import { findOverflow } from '@windrose/system'
+import { printSpan } from '@windrose/text'
 import type { RunningParts } from '../../running-parts.ts'
 
 type Parts = Pick<RunningParts, 'fleet' | 'sources' | 'now'>

@@ -1,6 +1,6 @@
 import type { CauseBody, StatusBody } from '@windrose/api'
-import { listWords } from '@windrose/api'
 import { maxOf } from '@windrose/system'
+import { printList } from '@windrose/text'
 
 type Facts = Pick<StatusBody, 'problems' | 'incidents' | 'sites' | 'servers' | 'agents'>
 type Problem = StatusBody['problems'][number]
@@ -59,7 +59,7 @@ export function findCauses({ problems, incidents, sites, servers, agents }: Fact
         level: following.some(({ level }) => level === 'error') ? 'error' : 'warn',
         kind: 'site_lost',
         subject: site,
-        message: `site ${site} is lost, with ${listWords(lost)}`,
+        message: `site ${site} is lost, with ${printList(lost)}`,
         since: new Date(Math.min(lostAt, incident === undefined ? lostAt : Date.parse(incident.downAt))).toISOString(),
         problems: following.map((problem) => problems.indexOf(problem)),
         incident: incident?.id ?? null,

@@ -1,5 +1,5 @@
 import { earlierLogFields } from '@windrose/compat'
-import { printableText } from '@windrose/health'
+import { printableText } from '@windrose/text'
 import type { Logger } from 'pino'
 import { createLogDestination } from './destination.ts'
 import { isJournal, withPriority } from './journal.ts'

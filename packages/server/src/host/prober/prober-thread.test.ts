@@ -24,7 +24,7 @@ beforeAll(() => {
     format: 'esm',
     external: ['koffi'],
     alias: Object.fromEntries(
-      ['system', 'ip', 'dns', 'dns-client', 'steering', 'health', 'agent'].map((name) => [
+      ['text', 'system', 'ip', 'dns', 'dns-client', 'steering', 'health', 'agent'].map((name) => [
         `@windrose/${name}`,
         sourceOf(name),
       ]),

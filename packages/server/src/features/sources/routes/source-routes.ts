@@ -1,7 +1,7 @@
 import { listKey, WHOLE_SITE } from '@windrose/fleet'
-import { printableText } from '@windrose/health'
 import { printAddress, readAddress } from '@windrose/ip'
 import { findOpenPool } from '@windrose/snapshot'
+import { printableText } from '@windrose/text'
 import type { FastifyError, FastifyInstance, FastifyRequest } from 'fastify'
 import { authorOf } from '../../../control/access/caller.ts'
 import { findExcess, refuseExcess } from '../../../control/access/token-limits.ts'

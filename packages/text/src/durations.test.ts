@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { printDuration, readDuration } from './duration.ts'
+import { printAge, printDuration, printRoughDuration, printSpan, readDuration } from './durations.ts'
 
 describe('a duration', () => {
   test.each([
@@ -31,4 +31,35 @@ describe('a duration', () => {
       { seed: 1 },
     )
   })
+})
+
+test.each([
+  [0, '0 s'],
+  [119_400, '119 s'],
+  [119_600, '2 min'],
+  [170_000, '3 min'],
+  [7_200_000, '2 h'],
+  [172_800_000, '2 d'],
+])('a span of %i ms is printed as %s', (ms, text) => {
+  expect(printSpan(ms)).toBe(text)
+})
+
+test.each([
+  [-5_000, '0 s'],
+  [11_600, '12 s'],
+  [119_600, '2 min'],
+  [170_000, '2 min'],
+  [172_799_000, '47 h'],
+])('an age of %i ms is printed as %s', (ms, text) => {
+  expect(printAge(ms)).toBe(text)
+})
+
+test.each([
+  [-5_000, '0 s'],
+  [89_000, '89 s'],
+  [90_000, '2 min'],
+  [5_400_000, '2 h'],
+  [172_800_000, '2 days'],
+])('a duration of %i ms is printed roughly as %s', (ms, text) => {
+  expect(printRoughDuration(ms)).toBe(text)
 })

@@ -1,0 +1,18 @@
+/**
+ * Prints durations, shares, numbers and lists for people, in English. No I/O, so it also runs in the browser.
+ *
+ * Read `lists.ts` first. Each file has the printers of one subject, with examples of what they print.
+ */
+
+export { DURATION_PATTERN, printAge, printDuration, printRoughDuration, printSpan, readDuration } from './durations.ts'
+export { printFirst, printList, printMore } from './lists.ts'
+export { printCount, printLargeNumber, printNumber, printPlainCount } from './numbers.ts'
+export { printableText } from './printable-text.ts'
+export {
+  printAlignedPercent,
+  printFraction,
+  printPercent,
+  printPrecisePercent,
+  printWholePercent,
+  readPercent,
+} from './shares.ts'
