@@ -263,9 +263,6 @@ importers:
 
   packages/config:
     dependencies:
-      '@windrose/agent':
-        specifier: workspace:*
-        version: link:../agent
       '@windrose/compat':
         specifier: workspace:*
         version: link:../compat
@@ -287,9 +284,6 @@ importers:
       '@windrose/steering':
         specifier: workspace:*
         version: link:../steering
-      '@windrose/store':
-        specifier: workspace:*
-        version: link:../store
       '@windrose/system':
         specifier: workspace:*
         version: link:../system
@@ -613,15 +607,15 @@ importers:
       ioredis:
         specifier: 6.0.0
         version: 6.0.0
-      yaml:
-        specifier: 2.9.1
-        version: 2.9.1
 
   packages/system:
     dependencies:
       koffi:
         specifier: 3.3.4
         version: 3.3.4
+      yaml:
+        specifier: 2.9.1
+        version: 2.9.1
 
   packages/text: {}
 

@@ -3,15 +3,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { WRITTEN_BY_AGENTS } from '@windrose/fleet'
-import {
-  agentAcl,
-  type EntryWriter,
-  printFleetKeys,
-  STORE_LIMITS,
-  STORE_MEMORY,
-  serverAcl,
-  writerKey,
-} from '@windrose/store'
+import { agentAcl, STORE_LIMITS, STORE_MEMORY, serverAcl } from '@windrose/store'
+import { type EntryWriter, printFleetKeys, writerKey } from '@windrose/system'
 import { RedisServer } from '../../packages/store/src/testing/redis-server.ts'
 import { Running, WINDROSE } from './processes.ts'
 

@@ -7,6 +7,5 @@
 export { type Observation, Observations } from './observations.ts'
 export { probeOnce } from './probe-once.ts'
 export { type Prober, type ProberMemory, type ProberStats, startProber } from './prober.ts'
-export { openLocalFiles } from './probes/local-files.ts'
 export { Reporter, type ReporterMemory } from './reporter.ts'
 export { DURATION_BOUNDS_MS, type DurationCounts } from './schedule/duration-histogram.ts'

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Check, ProbeResult, ProbeTarget } from '@windrose/health'
+import { openLocalFiles } from '@windrose/system'
 import type { ProberOptions } from './prober.ts'
-import { openLocalFiles } from './probes/local-files.ts'
 import { probe } from './probes/probe.ts'
 import type { ProbeSurroundings } from './probes/probing.ts'
 import { createNameResolver } from './probes/resolve-name.ts'

@@ -6,10 +6,10 @@ import {
   type TargetDetail,
   type TargetIds,
 } from '@windrose/health'
+import { openLocalFiles } from '@windrose/system'
 import { askControl } from './ask-control.ts'
 import { CounterRates } from './load/counter-rates.ts'
 import { type Observation, Observations } from './observations.ts'
-import { openLocalFiles } from './probes/local-files.ts'
 import { probe } from './probes/probe.ts'
 import type { ProbeSurroundings } from './probes/probing.ts'
 import { createNameResolver } from './probes/resolve-name.ts'

@@ -1,5 +1,5 @@
 import { type KeyObject, sign, verify } from 'node:crypto'
-import type { FleetKeys } from './fleet-keys.ts'
+import type { FleetKeys } from '@windrose/system'
 
 /**
  * The key that this process signs with, and the keys that it trusts. Both functions are called each time, so that keys can change

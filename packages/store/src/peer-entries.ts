@@ -1,9 +1,9 @@
 import { BEAT_MS } from '@windrose/health'
+import { readWriterKey } from '@windrose/system'
 import { type Beat, type EntryPart, isNewer, isReadByAllReleases, readBeat, readPart } from './entry.ts'
 import type { EntrySigner } from './entry-signer.ts'
 import type { PeerEntry } from './peer-entry.ts'
 import type { ReadValue, StoreEntry } from './store.ts'
-import { readWriterKey } from './writer.ts'
 
 /** What one store contained at the last read, by writer key. */
 export type StoreCache = Map<string, Sight>

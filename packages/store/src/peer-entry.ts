@@ -1,4 +1,4 @@
-import type { EntryWriter } from './writer.ts'
+import type { EntryWriter } from '@windrose/system'
 
 /** The newest entry of another process in any store. */
 export interface PeerEntry extends EntryWriter {

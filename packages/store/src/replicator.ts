@@ -1,15 +1,14 @@
 import type { KeyObject } from 'node:crypto'
 import { SILENCE_MS } from '@windrose/health'
+import type { FleetKeys } from '@windrose/system'
+import { type EntryWriter, printPublicKey, readWriterKey, writerKey } from '@windrose/system'
 import { EntrySigner } from './entry-signer.ts'
-import type { FleetKeys } from './fleet-keys.ts'
 import { OwnEntry } from './own-entry.ts'
 import { PeerEntries } from './peer-entries.ts'
 import type { PeerEntry } from './peer-entry.ts'
-import { printPublicKey } from './signing-key.ts'
 import type { Store } from './store.ts'
 import { type SessionContext, StoreSession } from './store-session.ts'
 import { type Later, laterByTimer, Throttle } from './throttle.ts'
-import { type EntryWriter, readWriterKey, writerKey } from './writer.ts'
 
 export interface ReplicatorOptions {
   readonly self: EntryWriter

@@ -2,11 +2,16 @@
  * What a process needs from its machine, and what joins its parts: libc, threads, files, times, sources and the log. It knows no DNS.
  *
  * Read `host/` first: clock, chance and disk, as a server gets them. In `source.ts`, everything that changes answers without a
- * restart is a source.
+ * restart is a source. `credentials/` reads what a process proves itself with: keys, logins of stores, secrets of checks.
  */
 
 export { findOverflow, findOveruse, Usage } from './caller-limits.ts'
 export { Capability, dropCapabilities, hasCapability } from './capabilities.ts'
+export { type FleetKeys, printFleetKeys, readFleetKeys } from './credentials/fleet-keys.ts'
+export { type LocalFiles, openLocalFiles, readLocalSecret } from './credentials/local-files.ts'
+export { printPublicKey, readPrivateKey } from './credentials/signing-key.ts'
+export { type RedisUrl, readRedisUrl, type StoreAccess, withoutPassword } from './credentials/store-access.ts'
+export { type EntryWriter, isName, nameProblem, readWriterKey, writerKey } from './credentials/writer.ts'
 export { binaryProblem, decodeText, encodingOf, hasMoreLines, plainSpaces } from './decode-text.ts'
 export { maxOf, minOf } from './extremes.ts'
 export { followFile } from './follow-file.ts'

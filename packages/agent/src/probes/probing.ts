@@ -1,5 +1,5 @@
+import type { LocalFiles } from '@windrose/system'
 import type { Attempt } from './attempt.ts'
-import type { LocalFiles } from './local-files.ts'
 import type { ResolveName } from './resolve-name.ts'
 import type { TrustStore } from './tls/trust-store.ts'
 

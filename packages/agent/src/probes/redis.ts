@@ -1,8 +1,8 @@
 import type { RedisCheck } from '@windrose/health'
+import { readLocalSecret } from '@windrose/system'
 import { printableText } from '@windrose/text'
 import type { Attempt } from './attempt.ts'
 import { openConnection, succeedWith } from './connection.ts'
-import { readSecret } from './local-files.ts'
 import type { Probing } from './probing.ts'
 import { readStream } from './read-stream.ts'
 import { type Connection, tlsRequestOf } from './tls/connection.ts'
@@ -42,7 +42,7 @@ function questionsOf({ surroundings }: Probing, check: RedisCheck): readonly Que
     })
   }
   if (passwordFile === undefined) return questions
-  const password = readSecret(surroundings.localFiles, passwordFile)
+  const password = readLocalSecret(surroundings.localFiles, passwordFile)
   const login = user === undefined ? composeCommand('AUTH', password) : composeCommand('AUTH', user, password)
   return [{ command: login, objection: wantStatus('OK') }, ...questions]
 }

@@ -7,7 +7,7 @@ import {
   type ProbedCheck,
   type ProbeResult,
 } from '@windrose/health'
-import type { LocalFiles } from '../probes/local-files.ts'
+import type { LocalFiles } from '@windrose/system'
 import { probe } from '../probes/probe.ts'
 import type { ProbeSurroundings } from '../probes/probing.ts'
 import { createTrustStore } from '../probes/tls/trust-store.ts'

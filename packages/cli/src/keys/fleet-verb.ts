@@ -1,8 +1,7 @@
 import { generateKeyPairSync, type KeyObject } from 'node:crypto'
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { printFleetKeys, readFleetKeys, readWriterKey } from '@windrose/store'
-import { readText, replaceFileSync } from '@windrose/system'
+import { printFleetKeys, readFleetKeys, readText, readWriterKey, replaceFileSync } from '@windrose/system'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { say } from '../output.ts'
 

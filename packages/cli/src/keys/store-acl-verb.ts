@@ -1,8 +1,8 @@
 import { createHash, randomBytes } from 'node:crypto'
 import { existsSync, writeFileSync } from 'node:fs'
 import { WRITTEN_BY_AGENTS } from '@windrose/fleet'
-import { agentAcl, isName, nameProblem, readWriterKey, STORE_LIMITS, STORE_MEMORY, serverAcl } from '@windrose/store'
-import { readSecret } from '@windrose/system'
+import { agentAcl, STORE_LIMITS, STORE_MEMORY, serverAcl } from '@windrose/store'
+import { isName, nameProblem, readSecret, readWriterKey } from '@windrose/system'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, say } from '../output.ts'
 

@@ -1,5 +1,5 @@
 import { resolve } from 'node:path'
-import { openLocalFiles } from '@windrose/agent'
+import { openLocalFiles } from '@windrose/system'
 import { type Compilation, report } from '../compilation.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { relativeFile } from './relative-file.ts'

@@ -1,4 +1,4 @@
-import { readFleetKeys, readPrivateKey } from '@windrose/store'
+import { readFleetKeys, readPrivateKey } from '@windrose/system'
 import { type Compilation, reportAtKey, reportError } from '../compilation.ts'
 import { localDirOf } from '../files/local-file.ts'
 import { readOwnFile, readSecretFile } from '../files/own-file.ts'

@@ -1,5 +1,5 @@
-import type { StoreAccess } from '@windrose/store'
-import { readRedisUrl } from '@windrose/store'
+import type { StoreAccess } from '@windrose/system'
+import { readRedisUrl } from '@windrose/system'
 import { type Compilation, report, reportAtKey, reportError } from '../compilation.ts'
 import { readOwnFile, readSecretFile } from '../files/own-file.ts'
 import type { StoreSettings } from '../schema/store.ts'

@@ -1,4 +1,4 @@
-import type { StoreAccess } from '@windrose/store'
+import type { StoreAccess } from '@windrose/system'
 
 /** How this server takes part in the fleet, and how health steers clients. All defaults are filled in. */
 export interface HealthConfiguration {

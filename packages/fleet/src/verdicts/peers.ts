@@ -10,7 +10,8 @@ import {
   TargetState,
   unpackStates,
 } from '@windrose/health'
-import { type PeerEntry, writerKey } from '@windrose/store'
+import type { PeerEntry } from '@windrose/store'
+import { writerKey } from '@windrose/system'
 import { fieldsOf } from '../entries/fields-of.ts'
 import { readPublished } from '../entries/published-checks.ts'
 import { readServerBody, type ServerBody } from '../entries/server-body.ts'

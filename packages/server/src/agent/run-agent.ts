@@ -10,15 +10,8 @@ import {
 import { AGENT_PARTS, Problems } from '@windrose/fleet'
 import { BEAT_MS, LivedClock } from '@windrose/health'
 import { StartRefused } from '@windrose/snapshot'
-import {
-  isName,
-  nameProblem,
-  openRedis,
-  Replicator,
-  readRedisUrl,
-  type StoreAccess,
-  storeAccessProblem,
-} from '@windrose/store'
+import { openRedis, Replicator, storeAccessProblem } from '@windrose/store'
+import { isName, nameProblem, readRedisUrl, type StoreAccess } from '@windrose/system'
 import { followKeys } from '../core/follow-keys.ts'
 import type { Logger } from '../host/log/log.ts'
 import { watchLoopLag } from '../host/metrics/loop-lag.ts'

@@ -1,7 +1,6 @@
 import type { KeyObject } from 'node:crypto'
 import { StartRefused } from '@windrose/snapshot'
-import { type FleetKeys, readFleetKeys, readPrivateKey } from '@windrose/store'
-import { followFile } from '@windrose/system'
+import { type FleetKeys, followFile, readFleetKeys, readPrivateKey } from '@windrose/system'
 import type { Logger } from '../host/log/log.ts'
 
 /** The signing key and the trusted public keys. Their files are read again when they change, so new keys need no restart. */

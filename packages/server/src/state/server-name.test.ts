@@ -1,7 +1,8 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { hostname, tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { isName } from '@windrose/store'
+
+import { isName } from '@windrose/system'
 import { obtainServerName } from './server-name.ts'
 
 let directory: string

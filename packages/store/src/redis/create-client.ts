@@ -1,5 +1,5 @@
 import { Cluster, type ClusterOptions, Redis, type RedisOptions } from 'ioredis'
-import type { RedisLogin } from './store-access.ts'
+import type { RedisLogin } from './redis-login.ts'
 
 export type RedisClient = Redis | Cluster
 

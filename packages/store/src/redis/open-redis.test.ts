@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import type { StoreAccess } from '@windrose/system'
 import { Redis } from 'ioredis'
 import type { Store } from '../store.ts'
 import { FakeRedis } from '../testing/fake-redis.ts'
@@ -8,7 +9,6 @@ import { RedisServer } from '../testing/redis-server.ts'
 import { TcpProxy } from '../testing/tcp-proxy.ts'
 import { until } from '../testing/until.ts'
 import { openRedis } from './open-redis.ts'
-import type { StoreAccess } from './store-access.ts'
 
 // These are real processes, and the machine may be busy.
 jest.setTimeout(60_000)

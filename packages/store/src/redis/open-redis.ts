@@ -1,12 +1,12 @@
+import { type StoreAccess, withoutPassword } from '@windrose/system'
 import type { Redis } from 'ioredis'
 import { CONNECTING, type ReadValue, type Store, type StoreEntry, type StoreLink } from '../store.ts'
 import type { RedisClient } from './create-client.ts'
 import { explainError } from './explain-error.ts'
 import { primariesOf } from './primaries.ts'
-import { withoutPassword } from './read-redis-url.ts'
 import { RedisConnection } from './redis-connection.ts'
+import { userOf } from './redis-login.ts'
 import { shareLookups } from './share-lookups.ts'
-import { type StoreAccess, userOf } from './store-access.ts'
 
 export interface RedisOptions {
   readonly namespace: string

@@ -1,11 +1,11 @@
 import { connect, type Socket } from 'node:net'
+import { readWriterKey } from '@windrose/system'
 import type { Redis } from 'ioredis'
 import { Replicator } from '../replicator.ts'
 import type { Store } from '../store.ts'
 import { RedisServer } from '../testing/redis-server.ts'
 import { until } from '../testing/until.ts'
 import { PARTS } from '../testing/world.ts'
-import { readWriterKey } from '../writer.ts'
 import { openRedis } from './open-redis.ts'
 import { agentAcl, ownKeysAcl, STORE_LIMITS, STORE_MEMORY, serverAcl } from './redis-acl.ts'
 

@@ -1,4 +1,4 @@
-import { type EntryWriter, writerKey } from '../writer.ts'
+import { type EntryWriter, writerKey } from '@windrose/system'
 
 /**
  * Rules for a Redis or Valkey ACL (`ACL SETUSER`, with the selectors of Redis 7) that give a server the least privilege it needs.

@@ -1,9 +1,10 @@
 import type { Socket } from 'node:net'
+import type { StoreAccess } from '@windrose/system'
 import type { Redis } from 'ioredis'
 import type { RedisClient } from './create-client.ts'
 import { explainError, isConsequence } from './explain-error.ts'
+import { readLogin } from './redis-login.ts'
 import { ReplyGuard } from './reply-guard.ts'
-import { readLogin, type StoreAccess } from './store-access.ts'
 
 export interface RedisEvents {
   readonly onReady: (client: RedisClient) => void

@@ -2,13 +2,13 @@ import { execFileSync } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import type { StoreAccess } from '@windrose/system'
 import type { Store } from '../store.ts'
 import { freePort } from '../testing/free-port.ts'
 import { PRIMARY_ARGS, RedisSentinel } from '../testing/redis-sentinel.ts'
 import { RedisServer } from '../testing/redis-server.ts'
 import { until } from '../testing/until.ts'
 import { openRedis } from './open-redis.ts'
-import type { StoreAccess } from './store-access.ts'
 
 // These are real processes, and the machine may be busy.
 jest.setTimeout(60_000)

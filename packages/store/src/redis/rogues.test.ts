@@ -1,12 +1,12 @@
 import { randomBytes } from 'node:crypto'
 import { BEAT_MS, SILENCE_MS } from '@windrose/health'
+import { readWriterKey } from '@windrose/system'
 import type { Redis } from 'ioredis'
 import { Replicator, type StoreProblem } from '../replicator.ts'
 import type { Store } from '../store.ts'
 import { RedisServer } from '../testing/redis-server.ts'
 import { until } from '../testing/until.ts'
 import { PARTS } from '../testing/world.ts'
-import { readWriterKey } from '../writer.ts'
 import { openRedis } from './open-redis.ts'
 
 // These are real processes, and the machine may be busy.

@@ -1,7 +1,7 @@
+import type { StoreAccess } from '@windrose/system'
 import type { RedisClient } from './create-client.ts'
 import { primariesOf } from './primaries.ts'
 import { RedisConnection } from './redis-connection.ts'
-import type { StoreAccess } from './store-access.ts'
 
 /** A Redis with all its keys, also those outside the namespace. */
 export interface Visit {

@@ -1,7 +1,7 @@
 import { BEAT_MS } from '@windrose/health'
+import { readWriterKey } from '@windrose/system'
 import type { PeerEntry } from '../peer-entry.ts'
 import { Replicator, type ReplicatorOptions, type StoreProblem } from '../replicator.ts'
-import { readWriterKey } from '../writer.ts'
 import { MemoryStore, SharedMemory } from './memory-store.ts'
 
 export const AMS = 'server:ams/ns1'

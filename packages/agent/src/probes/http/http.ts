@@ -1,7 +1,7 @@
 import { DEFAULT_PORTS, type HttpCheck, type HttpsCheck, type StatusRange } from '@windrose/health'
+import { readLocalSecret } from '@windrose/system'
 import { readLoadFigure } from '../../load/read-load-figure.ts'
 import { openConnection } from '../connection.ts'
-import { readSecret } from '../local-files.ts'
 import type { Probing } from '../probing.ts'
 import { acceptDates, tlsRequestOf } from '../tls/connection.ts'
 import { type HttpHead, type HttpRequest, hostOf } from './exchange.ts'
@@ -115,7 +115,7 @@ function firstRequest(probing: Probing, check: HttpCheck | HttpsCheck): HttpRequ
 /** RFC 7617 and RFC 6750. */
 function authorizationOf({ surroundings }: Probing, { auth }: HttpCheck | HttpsCheck): { authorization?: string } {
   if (auth === undefined) return {}
-  const secret = readSecret(surroundings.localFiles, auth.scheme === 'bearer' ? auth.tokenFile : auth.passwordFile)
+  const secret = readLocalSecret(surroundings.localFiles, auth.scheme === 'bearer' ? auth.tokenFile : auth.passwordFile)
   if (auth.scheme === 'bearer') return { authorization: `Bearer ${secret}` }
   return { authorization: `Basic ${Buffer.from(`${auth.user}:${secret}`).toString('base64')}` }
 }

@@ -2,8 +2,8 @@ import type { X509Certificate } from 'node:crypto'
 import { statSync } from 'node:fs'
 import { createSecureContext, rootCertificates, type SecureContext, type SecureContextOptions } from 'node:tls'
 import type { TlsOptions } from '@windrose/health'
+import type { LocalFiles } from '@windrose/system'
 import { readText } from '@windrose/system'
-import type { LocalFiles } from '../local-files.ts'
 import { parseCertificates } from './certificate-chain.ts'
 
 /**

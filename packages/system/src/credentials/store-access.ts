@@ -1,3 +1,24 @@
+/**
+ * Where a store is, and the login for it. Files are read again for every connection, so that secrets can change without a
+ * restart.
+ */
+export interface StoreAccess {
+  /** As readRedisUrl reads it. */
+  readonly url: string
+  readonly username?: string | undefined
+  readonly passwordFile?: string | undefined
+  /** PEM: the authorities that may sign the store's certificate; no others are trusted. */
+  readonly caFile?: string | undefined
+  /** PEM: the client certificate and its key. */
+  readonly certFile?: string | undefined
+  readonly keyFile?: string | undefined
+  /** The name in the store's certificate, if it is not the host of the URL. */
+  readonly serverName?: string | undefined
+  /** The login for Sentinels, which have their own users. */
+  readonly sentinelUsername?: string | undefined
+  readonly sentinelPasswordFile?: string | undefined
+}
+
 /** The parts of a store URL: addresses and login. */
 export interface RedisUrl {
   readonly kind: 'single' | 'sentinel' | 'cluster'

@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { readRedisUrl, withoutPassword } from './read-redis-url.ts'
+import { readRedisUrl, withoutPassword } from './store-access.ts'
 
 describe('the URL of a store', () => {
   test.each([

@@ -1,6 +1,6 @@
 import { realpathSync, statSync } from 'node:fs'
 import { join, sep } from 'node:path'
-import { readSecret as readSecretFile } from '@windrose/system'
+import { readSecret } from '../read-text.ts'
 
 /**
  * Returns the path of a file that a check names: a secret, a certificate or a command on this machine. Throws an error with a
@@ -31,9 +31,9 @@ export function openLocalFiles(directory: string | undefined): LocalFiles {
  * Reads the secret in a file, without the newline that editors add at the end. It is read for every probe, because secrets may be
  * replaced at any time. Throws an error with a readable message if it is not usable.
  */
-export function readSecret(localFiles: LocalFiles, name: string): string {
+export function readLocalSecret(localFiles: LocalFiles, name: string): string {
   const path = localFiles(name)
-  const secret = orExplain(name, () => readSecretFile(path))
+  const secret = orExplain(name, () => readSecret(path))
   if (secret !== '' && secret.length <= SECRET_LIMIT) return secret
   throw new Error(`the secret in ${name} is ${secret === '' ? 'empty' : 'too long'}`)
 }

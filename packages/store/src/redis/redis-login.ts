@@ -1,30 +1,8 @@
 import { statSync } from 'node:fs'
 import { isIP } from 'node:net'
-import { readSecret } from '@windrose/system'
-import { type RedisUrl, readRedisUrl } from './read-redis-url.ts'
+import { type RedisUrl, readRedisUrl, readSecret, type StoreAccess } from '@windrose/system'
 
-/**
- * Where a store is, and the login for it. Files are read again for every connection, so that secrets can change without a
- * restart.
- */
-export interface StoreAccess {
-  /** As readRedisUrl reads it. */
-  readonly url: string
-  readonly username?: string | undefined
-  readonly passwordFile?: string | undefined
-  /** PEM: the authorities that may sign the store's certificate; no others are trusted. */
-  readonly caFile?: string | undefined
-  /** PEM: the client certificate and its key. */
-  readonly certFile?: string | undefined
-  readonly keyFile?: string | undefined
-  /** The name in the store's certificate, if it is not the host of the URL. */
-  readonly serverName?: string | undefined
-  /** The login for Sentinels, which have their own users. */
-  readonly sentinelUsername?: string | undefined
-  readonly sentinelPasswordFile?: string | undefined
-}
-
-/** The same access, with the contents of its files. */
+/** A `StoreAccess` with the contents of its files. */
 export interface RedisLogin extends RedisUrl {
   readonly sentinelUsername: string | undefined
   readonly sentinelPassword: string | undefined

@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { openLocalFiles, readSecret } from './local-files.ts'
+import { openLocalFiles, readLocalSecret } from './local-files.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'windrose-local-'))
 const local = join(folder, 'local')
@@ -16,7 +16,7 @@ symlinkSync('../signing-key', join(local, 'stolen'))
 const find = openLocalFiles(local)
 
 test('a secret is found by its name, also through a link as in Kubernetes volumes', () => {
-  expect(readSecret(find, 'token')).toBe('mounted')
+  expect(readLocalSecret(find, 'token')).toBe('mounted')
 })
 
 test.each([
@@ -30,7 +30,7 @@ test.each([
   ['missing', 'cannot read missing: ENOENT'],
   ['empty', 'the secret in empty is empty'],
 ])('a check that names the file %j gets an error', (name, problem) => {
-  expect(() => readSecret(find, name)).toThrow(problem)
+  expect(() => readLocalSecret(find, name)).toThrow(problem)
 })
 
 test('without a local directory no check gets a file', () => {

@@ -1,4 +1,4 @@
-import { readLogin } from './store-access.ts'
+import { readLogin } from './redis-login.ts'
 
 test.each([
   [{ url: 'rediss://redis.example.com' }, { servername: 'redis.example.com' }],

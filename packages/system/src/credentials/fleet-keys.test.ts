@@ -2,10 +2,10 @@ import { generateKeyPairSync, type KeyObject } from 'node:crypto'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { followFile } from '@windrose/system'
+import { until } from '@windrose/store/testing/until'
+import { followFile } from '../follow-file.ts'
 import { printFleetKeys, readFleetKeys } from './fleet-keys.ts'
 import { printPublicKey, readPrivateKey } from './signing-key.ts'
-import { until } from './testing/until.ts'
 
 const [one, two, three] = [1, 2, 3].map(() => generateKeyPairSync('ed25519').publicKey) as [
   KeyObject,
