@@ -1,14 +1,34 @@
 /**
  * The control API as data: its routes, requests and bodies, and the texts that the command and the dashboard share. No server.
  *
- * Read `routes.ts` first. The OpenAPI document and the types of all clients are made from it.
+ * Read `route.ts` first, then a family such as `routes/drills.ts`. The guard of the server, the OpenAPI document and the typed client
+ * follow from the rows.
  */
 
-export type { AlertsBody } from './bodies/alerts.ts'
-export type { ChallengeBody, ChallengeSetBody, ChallengesBody, ChallengesClearedBody } from './bodies/challenges.ts'
-export type { ClientsBody } from './bodies/clients.ts'
-export type { DrillBody, DrillMadeBody } from './bodies/drills.ts'
-export type { ErrorBody, ProblemBody } from './bodies/errors.ts'
+export { type Build, printBuild } from './build.ts'
+export {
+  type ApiClient,
+  type ApiRequest,
+  type CallableKey,
+  type CallOptions,
+  createClient,
+  type Transport,
+} from './client.ts'
+export { composeOpenApi } from './openapi.ts'
+export { predictLoads } from './predict-loads.ts'
+export { readRequest } from './read-request.ts'
+export type { Route } from './route.ts'
+export type { AlertsBody } from './routes/alerts.ts'
+export type {
+  ChallengeBody,
+  ChallengeRequest,
+  ChallengeSetBody,
+  ChallengesBody,
+  ChallengesClearedBody,
+} from './routes/challenges.ts'
+export type { ClientsBody, ClientsRequest } from './routes/clients.ts'
+export type { DrillBody, DrillMadeBody } from './routes/drills.ts'
+export type { ErrorBody, ProblemBody } from './routes/errors.ts'
 export type {
   AreaExplanationBody,
   DecisionBody,
@@ -19,10 +39,18 @@ export type {
   PickBody,
   PlaceBody,
   UnitsBody,
-} from './bodies/explanation.ts'
-export type { BodyOf, Weight } from './bodies/fields.ts'
-export type { ActionBody, AuditBody, LoadHistoryBody, SourceChangeBody } from './bodies/history.ts'
-export type { IncidentBody, IncidentsBody } from './bodies/incidents.ts'
+} from './routes/explanation.ts'
+export { ExplainRequest } from './routes/explanation.ts'
+export type { Weight } from './routes/fields.ts'
+export type {
+  ActionBody,
+  AuditBody,
+  LoadHistoryBody,
+  SourceChangeBody,
+  TransitionBody,
+  TransitionsBody,
+} from './routes/history.ts'
+export type { IncidentBody, IncidentsBody } from './routes/incidents.ts'
 export type {
   EffectBody,
   OverrideBody,
@@ -30,7 +58,8 @@ export type {
   OverridesBody,
   OverridesClearedBody,
   PreviewBody,
-} from './bodies/overrides.ts'
+} from './routes/overrides.ts'
+export { OverrideRequest } from './routes/overrides.ts'
 export type {
   PlanBody,
   PlannedCheckBody,
@@ -39,17 +68,19 @@ export type {
   PlannedMoveBody,
   PlannedNameBody,
   PlannedRecordsBody,
-} from './bodies/plan.ts'
+  PlanRequest,
+} from './routes/plan.ts'
 export type {
   ChangedAspect,
   ReplayBody,
   ReplayedAnswerBody,
   ReplayedChangeBody,
   ReplayedNameBody,
-} from './bodies/replay.ts'
-export type { RolloutBody, RolloutsBody } from './bodies/rollouts.ts'
-export type { FoundBody, ServiceBody, ServicesBody } from './bodies/services.ts'
-export type { SessionBody } from './bodies/session.ts'
+} from './routes/replay.ts'
+export { ReplayRequest } from './routes/replay.ts'
+export type { RolloutBody, RolloutsBody } from './routes/rollouts.ts'
+export type { FoundBody, ServiceBody, ServicesBody } from './routes/services.ts'
+export type { SessionBody } from './routes/session.ts'
 export type {
   CapacityBody,
   DemandBody,
@@ -63,8 +94,9 @@ export type {
   SimulatedSiteBody,
   SimulationBody,
   SiteShareBody,
-} from './bodies/simulation.ts'
-export type { ListingBody, SourceListBody, SourcesBody } from './bodies/sources.ts'
+} from './routes/simulation.ts'
+export { SimulationRequest, type StateChange, type WhatIf } from './routes/simulation.ts'
+export type { ListingBody, SourceListBody, SourcesBody } from './routes/sources.ts'
 export type {
   CauseBody,
   EndpointBody,
@@ -74,29 +106,10 @@ export type {
   ReloadBody,
   SiteBody,
   StatusBody,
-} from './bodies/status.ts'
-export type { TrafficBody } from './bodies/traffic.ts'
-export type { TransitionBody, TransitionsBody } from './bodies/transitions.ts'
-export type { RetransferBody, ZoneBody, ZonesBody } from './bodies/zones.ts'
-export { type Build, printBuild } from './build.ts'
-export { NEEDED_ROLES } from './needed-roles.ts'
-export { composeOpenApi } from './openapi.ts'
-export { predictLoads } from './predict-loads.ts'
-export {
-  type ChallengeRequest,
-  type ClientsRequest,
-  ExplainRequest,
-  OverrideRequest,
-  type PlanRequest,
-  REQUESTS,
-  type Read,
-  ReplayRequest,
-  readRequest,
-  SimulationRequest,
-  type StateChange,
-  type WhatIf,
-} from './requests.ts'
-export type { Routes } from './routes.ts'
+} from './routes/status.ts'
+export type { TrafficBody } from './routes/traffic.ts'
+export type { RetransferBody, ZoneBody, ZonesBody } from './routes/zones.ts'
+export { type Input, type Output, type ParsedInput, ROUTES, type RouteKey } from './routes.ts'
 export { type Headline, isDown, statusHeadline, strandedBy } from './texts/headline.ts'
 export { incidentText, largestMove } from './texts/incident-text.ts'
 export { actionWords, drainedWords } from './texts/override-words.ts'

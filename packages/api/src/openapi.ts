@@ -1,52 +1,15 @@
 import { EARLIER_FIELDS, EARLIER_ROUTES, type EarlierRoute } from '@windrose/compat'
 import * as z from 'zod'
-import * as alerts from './bodies/alerts.ts'
-import * as challenges from './bodies/challenges.ts'
-import * as clients from './bodies/clients.ts'
-import * as errors from './bodies/errors.ts'
-import * as explanation from './bodies/explanation.ts'
-import * as history from './bodies/history.ts'
-import * as incidents from './bodies/incidents.ts'
-import * as overrides from './bodies/overrides.ts'
-import * as replay from './bodies/replay.ts'
-import * as services from './bodies/services.ts'
-import * as session from './bodies/session.ts'
-import * as simulation from './bodies/simulation.ts'
-import * as sources from './bodies/sources.ts'
-import * as status from './bodies/status.ts'
-import * as traffic from './bodies/traffic.ts'
-import * as transitions from './bodies/transitions.ts'
-import { ZoneBody, ZonesBody } from './bodies/zones.ts'
-import { NEEDED_ROLES } from './needed-roles.ts'
-import { REQUESTS } from './requests.ts'
-import { ROUTES, type Route } from './routes.ts'
+import { hasBody } from './client.ts'
+import { NAMED_SCHEMAS, type Route } from './route.ts'
+import { ROUTES } from './routes.ts'
 
 type Json = Readonly<Record<string, unknown>>
 
 /** The OpenAPI 3.1 document of the control API. */
 export function composeOpenApi(version: string): Json {
-  const modules = {
-    ...errors,
-    ...status,
-    ...transitions,
-    ...overrides,
-    ...alerts,
-    ...challenges,
-    ...explanation,
-    ...services,
-    ...session,
-    ...simulation,
-    ...sources,
-    ...clients,
-    ...incidents,
-    ...history,
-    ...traffic,
-    ...replay,
-    ZoneBody,
-    ZonesBody,
-  }
   const named = z.registry<{ id: string }>()
-  for (const [id, schema] of Object.entries(modules)) if (schema instanceof z.ZodType) named.add(schema, { id })
+  for (const [id, build] of NAMED_SCHEMAS) named.add(build(), { id })
   const { schemas } = z.toJSONSchema(named, { ...OPTIONS, uri: schemaUri })
   for (const schema of Object.values(schemas)) delete schema.$id
   for (const [id, fields] of Object.entries(EARLIER_FIELDS)) {
@@ -55,15 +18,15 @@ export function composeOpenApi(version: string): Json {
   const paths: Record<string, Json> = {}
   for (const [key, route] of Object.entries<Route>(ROUTES)) {
     const [method = '', path = ''] = key.split(' ')
-    const id = named.get(route.answer)?.id
-    const answer = id === undefined ? z.toJSONSchema(route.answer, OPTIONS) : { $ref: schemaUri(id) }
-    const needs = NEEDED_ROLES[key as keyof typeof NEEDED_ROLES]
-    const role = needs === undefined || method === 'GET' ? {} : { description: `Needs the role ${needs}.` }
+    const output = route.output()
+    const id = named.get(output)?.id
+    const answer = id === undefined ? z.toJSONSchema(output, OPTIONS) : { $ref: schemaUri(id) }
+    const role = route.role === undefined || method === 'GET' ? {} : { description: `Needs the role ${route.role}.` }
     const operation = {
       summary: route.summary,
       ...role,
-      ...describeRequest(key),
-      ...describeAnswers(method, route, answer, needs !== undefined),
+      ...describeRequest(method, path, route),
+      ...describeAnswers(method, route, answer),
     }
     paths[path] = { ...paths[path], [method.toLowerCase()]: operation }
   }
@@ -80,13 +43,13 @@ export function composeOpenApi(version: string): Json {
 function describeEarlier({ summary, today, fields, answer }: EarlierRoute, paths: Record<string, Json>): Json {
   const [method = '', path = ''] = today.split(' ')
   const { responses } = paths[path]![method.toLowerCase()] as { readonly responses: Json }
-  const described = describeAnswers('POST', ROUTES[today], answer?.schema ?? {}, true)
+  const described = describeAnswers('POST', ROUTES[today], answer?.schema ?? {})
   const done = answer === undefined ? { 200: responses[200] } : {}
   const properties = Object.fromEntries(fields.map((name) => [name, { type: 'string' }]))
   return {
     summary,
     deprecated: true,
-    description: `Use ${today}. Needs the role ${NEEDED_ROLES[today]}.`,
+    description: `Use ${today}. Needs the role ${ROUTES[today].role}.`,
     requestBody: { required: true, content: { 'application/json': { schema: { type: 'object', properties } } } },
     ...described,
     responses: { ...(described['responses'] as Json), ...done },
@@ -106,18 +69,11 @@ const OPTIONS: z.core.ToJSONSchemaParams = {
   },
 }
 
-function hasBody(method: string): boolean {
-  return method === 'POST' || method === 'PUT'
-}
-
-function describeRequest(key: string): Json {
-  const request = (REQUESTS as Readonly<Record<string, z.ZodType>>)[key]
-  if (request === undefined) return {}
-  const { properties = {}, required = [] } = z.toJSONSchema(request, { io: 'input' })
-  const isInPath = (name: string): boolean => key.includes(`{${name}}`)
-  // The body of a webhook is not the operator's to choose.
-  const isInQuery = (name: string): boolean => key === 'POST /api/v1/alerts' && ['target', 'for'].includes(name)
-  const isInBody = (name: string): boolean => hasBody(key.split(' ')[0]!) && !isInPath(name) && !isInQuery(name)
+function describeRequest(method: string, path: string, { input, inQuery = [] }: Route): Json {
+  if (input === undefined) return {}
+  const { properties = {}, required = [] } = z.toJSONSchema(input, { io: 'input' })
+  const isInPath = (name: string): boolean => path.includes(`{${name}}`)
+  const isInBody = (name: string): boolean => hasBody(method) && !isInPath(name) && !inQuery.includes(name)
   const parameters = Object.entries(properties).flatMap(([name, schema]) =>
     isInBody(name) ? [] : [{ name, in: isInPath(name) ? 'path' : 'query', required: required.includes(name), schema }],
   )
@@ -129,11 +85,11 @@ function describeRequest(key: string): Json {
 
 function describeAnswers(
   method: string,
-  { answer, type = 'application/json', statuses = [200], errors = [] }: Route,
+  { role, output, type = 'application/json', statuses = [200], errors = [] }: Route,
   schema: Json,
-  needsRole: boolean,
 ): Json {
-  const done = { description: 'Success', ...(answer instanceof z.ZodVoid ? {} : { content: { [type]: { schema } } }) }
+  const needsRole = role !== undefined
+  const done = { description: 'Success', ...(output() instanceof z.ZodVoid ? {} : { content: { [type]: { schema } } }) }
   const possible = [400, ...(needsRole ? [401] : []), 403, ...errors, ...(hasBody(method) ? [413, 415] : []), 500]
   const problem = { 'application/problem+json': { schema: { $ref: schemaUri('ErrorBody') } } }
   const responses = [

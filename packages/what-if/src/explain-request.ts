@@ -1,11 +1,11 @@
-import type { ExplainRequest, Read } from '@windrose/api'
+import type { ParsedInput } from '@windrose/api'
 import type { Name } from '@windrose/dns'
 import type { ClientQuestion } from './explain.ts'
 import type { AreaQuestion } from './explain-area/explain-area.ts'
 
 /** The question of a client, or of all clients of an area. `qname` is the requested name, or the default one. */
 export function questionOf(
-  { type: qtype, client, resolver, classes = 10, code }: Read<typeof ExplainRequest>,
+  { type: qtype, client, resolver, classes = 10, code }: ParsedInput<'GET /api/v1/explain'>,
   qname: Name,
 ): ClientQuestion | AreaQuestion {
   if (code !== undefined) {

@@ -1,4 +1,4 @@
-import type { IncidentBody } from '../bodies/incidents.ts'
+import type { IncidentBody } from '../routes/incidents.ts'
 
 /** A time this many seconds after 11:12, in ISO 8601. */
 export function second(after: number): string {

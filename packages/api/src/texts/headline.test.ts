@@ -1,4 +1,4 @@
-import type { SiteBody, StatusBody } from '../bodies/status.ts'
+import type { SiteBody, StatusBody } from '../routes/status.ts'
 import { incidentAt, second } from '../testing/incident.ts'
 import { type Headline, statusHeadline } from './headline.ts'
 

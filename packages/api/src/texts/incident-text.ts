@@ -1,5 +1,5 @@
 import { printRoughDuration } from '@windrose/text'
-import type { IncidentBody } from '../bodies/incidents.ts'
+import type { IncidentBody } from '../routes/incidents.ts'
 import { WEIGHT_WORDS } from './weights.ts'
 
 /**

@@ -1,4 +1,4 @@
-import type { OverrideBody } from '../bodies/overrides.ts'
+import type { OverrideBody } from '../routes/overrides.ts'
 
 /** The action of an override with its share: `down`, `drain`, `25 % drain`, `drill`. */
 export function actionWords({ action, share, drill }: Pick<OverrideBody, 'action' | 'share' | 'drill'>): string {

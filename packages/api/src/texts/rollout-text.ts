@@ -1,4 +1,4 @@
-import type { RolloutBody } from '../bodies/rollouts.ts'
+import type { RolloutBody } from '../routes/rollouts.ts'
 
 /** How a rollout has ended, or that it is running. */
 export function rolloutOutcome({ kind, phase, aborted, first }: RolloutBody): string {

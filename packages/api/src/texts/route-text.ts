@@ -1,4 +1,4 @@
-import type { ExplainedDecisionBody } from '../bodies/explanation.ts'
+import type { ExplainedDecisionBody } from '../routes/explanation.ts'
 
 type ClientClass = NonNullable<ExplainedDecisionBody['clientClass']>
 

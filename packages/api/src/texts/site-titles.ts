@@ -1,4 +1,4 @@
-import type { SiteBody } from '../bodies/status.ts'
+import type { SiteBody } from '../routes/status.ts'
 
 /** Returns a site's title for sentences. A site that is no longer configured has its name. */
 export function titlesOf(sites: readonly Pick<SiteBody, 'name' | 'title'>[]): (site: string) => string {

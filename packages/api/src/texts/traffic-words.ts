@@ -1,5 +1,5 @@
 import { printCount } from '@windrose/text'
-import type { TrafficBody } from '../bodies/traffic.ts'
+import type { TrafficBody } from '../routes/traffic.ts'
 
 /** A number of queries in one form for the dashboard and the command: `1,204,310`. */
 export function queryCount(queries: number): string {

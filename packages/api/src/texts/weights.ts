@@ -1,4 +1,4 @@
-import type { Weight } from '../bodies/fields.ts'
+import type { Weight } from '../routes/fields.ts'
 
 /** What a share is a share of, for sentences such as `a third of recent queries`. */
 export const WEIGHT_WORDS: Readonly<Record<Weight, string>> = {

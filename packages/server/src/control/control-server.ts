@@ -1,5 +1,4 @@
 import { connectionShares, descriptorLimit } from '@windrose/answering'
-import { NEEDED_ROLES } from '@windrose/api'
 import type { Role } from '@windrose/config'
 import {
   type FastifyError,
@@ -32,7 +31,7 @@ import type { Caller } from './access/caller.ts'
 import { type GuardRules, guard } from './access/guard.ts'
 import { limitBodies, USUAL_KIB } from './access/limit-bodies.ts'
 import { limitCallers } from './access/limit-callers.ts'
-import { urlOf } from './add-route.ts'
+import { findRoute } from './add-route.ts'
 import { ApiError, composeError } from './api-error.ts'
 import { explainError } from './explain-error.ts'
 import { HTTP_OPTIONS } from './http-options.ts'
@@ -61,9 +60,10 @@ export function createControlServer(
     tls === undefined ? fastify(options) : (fastify({ ...options, https: tls }) as unknown as FastifyInstance)
   server.decorateRequest('caller', undefined)
   const admit = ({ method, headers, routeOptions, params, socket }: FastifyRequest): Caller | undefined => {
-    const key = `${method === 'HEAD' ? 'GET' : method} ${routeOptions.url ?? ''}`
+    const route = findRoute(method, routeOptions.url)
     const { check } = params as { readonly check?: string }
-    const needs = NEEDS.has(key) ? NEEDS.get(key) : (routeOptions.config.needs ?? 'read')
+    const needs =
+      route !== undefined || PAGE_URLS.has(routeOptions.url) ? route?.role : (routeOptions.config.needs ?? 'read')
     return guard({ method, headers, remote: socket.remoteAddress ?? '', needs, check }, rules)
   }
   server.addHook('onRequest', async (request) => {
@@ -143,14 +143,7 @@ declare module 'fastify' {
   }
 }
 
-/** The role that each method and path needs. The dashboard page itself contains no data, so it needs none. */
-const NEEDS = new Map<string, Role | undefined>([
-  ...Object.entries(NEEDED_ROLES).map(([key, role]) => {
-    const [method = '', path = ''] = key.split(' ')
-    return [`${method} ${urlOf(path)}`, role] as const
-  }),
-  ['GET /', undefined],
-  ['GET /assets/:file', undefined],
-])
+/** The dashboard page itself contains no data, so it needs no role. */
+const PAGE_URLS = new Set<string | undefined>(['/', '/assets/:file'])
 
 const PROBLEM = 'application/problem+json; charset=utf-8'

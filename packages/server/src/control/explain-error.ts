@@ -9,7 +9,7 @@ export function explainError(
 ): { status: number; detail: string } {
   if (error instanceof ApiError) return { status: error.status, detail: error.message }
   if (error.code === 'FST_ERR_CTP_BODY_TOO_LARGE') {
-    return { status: 413, detail: `the body is larger than ${printBodyLimit(routeOptions.url ?? '')}` }
+    return { status: 413, detail: `the body is larger than ${printBodyLimit(routeOptions.bodyLimit)}` }
   }
   const detail = SENTENCES[error.code]
   if (detail !== undefined) return { status: error.statusCode ?? 400, detail }

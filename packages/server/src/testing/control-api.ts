@@ -1,8 +1,7 @@
 import { type IncomingHttpHeaders, request } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { composeOpenApi } from '@windrose/api'
-import { ErrorBody } from '@windrose/api/bodies/errors'
-import { ROUTES, type Route } from '@windrose/api/routes'
+import { composeOpenApi, ROUTES, type Route } from '@windrose/api'
+import { ErrorBody } from '@windrose/api/routes/errors'
 import { withEarlierFields } from '@windrose/compat'
 import { hashToken } from '@windrose/config'
 import { createGrants, type Grants } from '../control/access/grants.ts'
@@ -87,12 +86,13 @@ function checkReply(asked: string, { statusCode, body, json }: Reply): void {
   const pattern = (key: string): string => key.replace(/\{\w+\}$/, '.+').replace(/\{\w+\}/g, '[^/]+')
   const found = Object.entries<Route>(ROUTES).find(([key]) => new RegExp(`^${pattern(key)}$`).test(asked))
   if (found === undefined) return
-  const [key, { answer, type, statuses = [200] }] = found
+  const [key, { output, type, statuses = [200] }] = found
   const [method = '', path = ''] = key.split(' ')
   expect(Object.keys(paths[path]![method.toLowerCase()]!.responses)).toContain(String(statusCode))
-  const schema = statuses.includes(statusCode) ? answer : ErrorBody
+  const isSuccess = statuses.includes(statusCode)
+  const schema = isSuccess ? output() : ErrorBody()
   const value = type !== undefined ? body : body === '' ? undefined : json()
   // Parsing drops fields that the schema does not have.
   const parsed = schema.parse(value)
-  expect(schema === answer ? withEarlierFields(key, parsed) : parsed).toEqual(value)
+  expect(isSuccess ? withEarlierFields(key, parsed) : parsed).toEqual(value)
 }

@@ -1,6 +1,6 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
+import { findRoute } from '../add-route.ts'
 import { ApiError } from '../api-error.ts'
-import { isSiteListing, isUpload } from './limit-bodies.ts'
 
 /**
  * Keeps one caller from using up the `connections` that all share. Event streams last for minutes, and uploads take much memory, so
@@ -13,20 +13,20 @@ export function limitCallers(server: FastifyInstance, connections: number): void
   const part = (eighths: number): number => Math.max(1, Math.floor((connections * eighths) / 8))
 
   function limitsOf(request: FastifyRequest): readonly Limit[] {
-    const { url = '' } = request.routeOptions
+    const quota = findRoute(request.method, request.routeOptions.url)?.quota
     // A supervisor has no token, and may share its address with a caller that has used up its limit.
-    if (url === '/livez' || url === '/readyz') return []
+    if (quota === 'none') return []
     const who = whoAsks(request)
     const limits: Limit[] = [{ key: who, max: part(4), what: 'requests of one caller' }]
-    if (url === '/api/v1/events') {
+    if (quota === 'streams') {
       limits.push({ key: `streams of ${who}`, max: part(1), what: 'event streams of one caller' })
       limits.push({ key: 'streams', max: part(3), what: 'event streams' })
     }
-    if (isUpload(url)) {
+    if (quota === 'uploads') {
       limits.push({ key: `uploads of ${who}`, max: UPLOADS_MAX / 2, what: 'simulations and replays of one caller' })
       limits.push({ key: 'uploads', max: UPLOADS_MAX, what: 'simulations and replays' })
     }
-    if (isSiteListing(url)) {
+    if (quota === 'listings') {
       limits.push({ key: `listings of ${who}`, max: UPLOADS_MAX, what: 'listings of whole sites of one caller' })
     }
     return limits

@@ -1,4 +1,4 @@
-import { NEEDED_ROLES, type OverridesBody } from '@windrose/api'
+import { type OverridesBody, ROUTES } from '@windrose/api'
 import { EARLIER_ROUTES, ROUTES_WITH_EARLIER_FIELDS, readEarlierRequest, withEarlierFields } from '@windrose/compat'
 import type { FastifyInstance, FastifyReply, FastifyRequest, RouteHandlerMethod } from 'fastify'
 import { urlOf } from '../add-route.ts'
@@ -25,7 +25,7 @@ export function addEarlierRoutes(server: FastifyInstance): void {
   }
 
   for (const route of EARLIER_ROUTES) {
-    server.post(route.path, { config: { needs: NEEDED_ROLES[route.today] ?? 'read' } }, async (request, reply) => {
+    server.post(route.path, { config: { needs: ROUTES[route.today].role } }, async (request, reply) => {
       reply.header('deprecation', 'true')
       const read = readEarlierRequest(route, request.body)
       if ('problem' in read) throw new ApiError(400, read.problem)

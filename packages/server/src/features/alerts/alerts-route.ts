@@ -1,4 +1,4 @@
-import type { AlertsBody, REQUESTS, Read } from '@windrose/api'
+import type { AlertsBody, ParsedInput } from '@windrose/api'
 import type { Grant } from '@windrose/config'
 import type { FastifyInstance } from 'fastify'
 import { authorOf } from '../../control/access/caller.ts'
@@ -27,7 +27,7 @@ export function addAlertsRoute(server: FastifyInstance, parts: Parts): void {
 async function answer(
   parts: Parts,
   caller: Grant | undefined,
-  { target = '', for: forMs, groupKey }: Read<(typeof REQUESTS)['POST /api/v1/alerts']>,
+  { target = '', for: forMs, groupKey }: ParsedInput<'POST /api/v1/alerts'>,
   sent: readonly SentAlert[],
 ): Promise<AlertsBody> {
   const { fleet, served, log, now } = parts

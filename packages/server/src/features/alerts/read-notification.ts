@@ -1,6 +1,6 @@
 import type { Readable } from 'node:stream'
 import { setImmediate as turn } from 'node:timers/promises'
-import { REQUESTS, readRequest } from '@windrose/api'
+import { ROUTES, readRequest } from '@windrose/api'
 import { Usage } from '@windrose/system'
 import { printableText } from '@windrose/text'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
@@ -99,7 +99,7 @@ async function readNotification(
 }
 
 function readAlert(sent: unknown): SentAlert | { readonly problem: string } {
-  const read = readRequest(REQUESTS['POST /api/v1/alerts'].shape.alerts.element, sent as object)
+  const read = readRequest(ROUTES['POST /api/v1/alerts'].input.shape.alerts.element, sent as object)
   if ('problem' in read) return read
   const { status, labels, annotations, startsAt, endsAt } = read.value
   return {

@@ -1,6 +1,6 @@
 import { Readable } from 'node:stream'
 import { setImmediate } from 'node:timers/promises'
-import { REQUESTS, readRequest } from '@windrose/api'
+import { ROUTES, readRequest } from '@windrose/api'
 import { addEarlierFields, withEarlierFields } from '@windrose/compat'
 import type { FastifyInstance } from 'fastify'
 import { ApiError } from '../../control/api-error.ts'
@@ -10,7 +10,7 @@ import { buildSummary, type StatusParts } from './summary.ts'
 
 export function addStatusRoute(server: FastifyInstance, parts: StatusParts): void {
   server.get('/api/v1/status', async ({ query, socket }, reply) => {
-    const read = readRequest(REQUESTS['GET /api/v1/status'], query as object)
+    const read = readRequest(ROUTES['GET /api/v1/status'].input, query as object)
     if ('problem' in read) throw new ApiError(400, read.problem)
     const { endpoints, service, verdict } = read.value
     const { services } = parts.served.current.compiled.configuration

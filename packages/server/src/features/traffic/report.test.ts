@@ -1,4 +1,4 @@
-import { TrafficBody } from '@windrose/api/bodies/traffic'
+import { TrafficBody } from '@windrose/api/routes/traffic'
 import fc from 'fast-check'
 import { sumClasses } from './class-counts.ts'
 import { readReport } from './report.ts'
@@ -25,7 +25,7 @@ test('whatever another server reports, the sums are valid', () => {
       const report = readReport(body)
       fc.pre(report !== undefined)
       const sums = sumReports(new Map([['eu/ns2', report]]), { span: 'hour', limit: 10 }, NOW)
-      expect(TrafficBody.parse(sums)).toEqual(sums)
+      expect(TrafficBody().parse(sums)).toEqual(sums)
       expect(sumClasses(undefined, [[report.classes[0], 1]])?.queries ?? 0).toBeGreaterThanOrEqual(0)
     }),
     { numRuns: 400 },

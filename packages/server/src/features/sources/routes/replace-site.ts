@@ -1,4 +1,4 @@
-import type { ListingBody, REQUESTS, Read } from '@windrose/api'
+import type { ListingBody, ParsedInput } from '@windrose/api'
 import type { Grant } from '@windrose/config'
 import { listKey, presentEndpoints, type SourceList } from '@windrose/fleet'
 import { findExcess, refuseExcess } from '../../../control/access/token-limits.ts'
@@ -7,7 +7,7 @@ import type { GivenEndpoint } from '../read-endpoints.ts'
 import { serviceOfHost } from '../service-of-host.ts'
 import { addressesOf, givenEndpoints, replaceLists } from './replace-lists.ts'
 
-type SiteRequest = Read<(typeof REQUESTS)['PUT /api/v1/sites/{site}/sources/{source}']>
+type SiteRequest = ParsedInput<'PUT /api/v1/sites/{site}/sources/{source}'>
 type Entry = SiteRequest['lists'][number]
 type Owner = Pick<SiteRequest, 'site' | 'source'>
 

@@ -1,10 +1,10 @@
-import { REQUESTS, readRequest } from './requests.ts'
-
-type Key = keyof typeof REQUESTS
+import { readRequest } from './read-request.ts'
+import type { Route } from './route.ts'
+import { ROUTES, type RouteKey } from './routes.ts'
 
 const DRAIN = { target: 'fra', action: 'drain', reason: 'kernel update', author: 'alice' }
 
-const refusals: Readonly<Partial<Record<Key, readonly (readonly [sent: object, problem: string])[]>>> = {
+const refusals: Readonly<Partial<Record<RouteKey, readonly (readonly [sent: object, problem: string])[]>>> = {
   'POST /api/v1/overrides': [
     [{ ...DRAIN, target: undefined }, 'target missing: expected a site, a service, service/site'],
     [{ ...DRAIN, action: 'stop' }, 'invalid action "stop": expected drain, down or up'],
@@ -51,14 +51,14 @@ const refusals: Readonly<Partial<Record<Key, readonly (readonly [sent: object, p
 }
 
 const cases = Object.entries(refusals).flatMap(([key, list]) =>
-  list.map(([sent, problem]) => [key as Key, sent, problem] as const),
+  list.map(([sent, problem]) => [key as RouteKey, sent, problem] as const),
 )
 
 test.each(cases)('%s refuses %j and says what is expected', (key, sent, problem) => {
-  expect(readRequest(REQUESTS[key], sent)).toEqual({ problem: expect.stringContaining(problem) })
+  expect(readRequest((ROUTES[key] as Route).input!, sent)).toEqual({ problem: expect.stringContaining(problem) })
 })
 
 test('a reason cannot forge a line in logs and tables', () => {
-  const read = readRequest(REQUESTS['POST /api/v1/overrides'], { ...DRAIN, reason: ' a\nb\u001b[31m ' })
+  const read = readRequest(ROUTES['POST /api/v1/overrides'].input, { ...DRAIN, reason: ' a\nb\u001b[31m ' })
   expect(read).toEqual({ value: expect.objectContaining({ reason: 'a b [31m', dryRun: false }) })
 })

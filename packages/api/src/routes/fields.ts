@@ -1,0 +1,65 @@
+import { timeSchema } from '@windrose/config'
+import { printableText } from '@windrose/text'
+import * as z from 'zod'
+
+/* The fields that several families of routes share: first those of responses, then those of requests. */
+
+/** ISO 8601 in UTC. */
+export const time = z.string().meta({ format: 'date-time' })
+
+export const count = z.number()
+
+/** A fraction of clients or queries. */
+export const share = z.number().meta({ minimum: 0, maximum: 1 })
+
+/** What shares of clients are weighted by. */
+export type Weight = z.output<typeof Weight>
+export const Weight = z
+  .enum(['queries', 'population', 'networks'])
+  .describe(
+    'what shares are weighted by: recent queries; population if there are too few; networks if no country is known',
+  )
+
+/** A text that a function parses. For an invalid text, it returns undefined or a `problem`. */
+export function textFor<T>(read: (text: string) => T | InvalidText | undefined) {
+  return z.string().transform((text, context) => {
+    const value = read(text) ?? { problem: undefined }
+    if (!(value instanceof Object && 'problem' in value)) return value
+    context.addIssue({ code: 'custom', message: (value as InvalidText).problem })
+    return z.NEVER
+  })
+}
+
+/** Why a text is invalid. */
+export interface InvalidText {
+  readonly problem: string
+}
+
+/** One line of text for tables and logs, where a line break could forge a line. */
+export const line = z
+  .string()
+  .max(500)
+  .transform((text) => printableText(text, 500))
+
+export function wholeNumber(min: number, max: number) {
+  return z.coerce.number<string | number>().int().min(min).max(max)
+}
+
+export const target = z
+  .string()
+  .max(1000)
+  .refine((text) => !/[\p{Cc}\p{Bidi_Control}]/u.test(text))
+  .describe('a site, a service, service/site or service/site/endpoint; * stands for any characters')
+
+export const moment = z
+  .string()
+  .transform((text) => timeSchema.safeParse(text).data)
+  .pipe(z.number())
+  .optional()
+  .describe('a time such as 2026-03-01T12:00:00Z')
+
+export const limit = wholeNumber(1, 1000).default(100).describe('a number from 1 to 1000')
+
+export const author = line
+  .default('')
+  .describe('a name of at most 500 characters; used only with the token of state_dir')

@@ -1,0 +1,134 @@
+import * as z from 'zod'
+import { type BodyOf, named, type Routes } from '../route.ts'
+import { limit, moment, time, wholeNumber } from './fields.ts'
+import { OverrideBody } from './overrides.ts'
+
+const override = () =>
+  z.object({
+    kind: z.literal('override'),
+    at: time,
+    action: z.enum(['made', 'began', 'cleared', 'expired']).describe('began: a scheduled override started'),
+    by: z.string().describe('the user; empty if the override began or expired on schedule'),
+    override: OverrideBody(),
+  })
+
+const load = () =>
+  z.object({
+    kind: z.literal('configuration'),
+    at: time,
+    server: z.string(),
+    by: z.string().describe('start, SIGHUP, or the name of a token; empty for another server'),
+    revision: z.string().describe('the revision that is active after this event'),
+    changes: z.array(z.string()).describe('a summary of the changes; empty for another server'),
+    error: z.string().nullable().describe('why the new configuration was rejected'),
+  })
+
+const problem = () =>
+  z.object({
+    kind: z.literal('problem'),
+    at: time,
+    action: z.enum(['began', 'ended']),
+    level: z.enum(['error', 'warn']),
+    subject: z.string().describe('the service, store, server or agent; empty for this server'),
+    message: z.string(),
+  })
+
+export type ActionBody = BodyOf<typeof ActionBody>
+export const ActionBody = named('ActionBody', () =>
+  z
+    .discriminatedUnion('kind', [override(), load(), problem()])
+    .describe('An override or a problem that began or ended, or a configuration that was loaded or rejected.'),
+)
+
+export type SourceChangeBody = BodyOf<typeof SourceChangeBody>
+export const SourceChangeBody = named('SourceChangeBody', () =>
+  z
+    .object({
+      kind: z.literal('source'),
+      at: time,
+      service: z.string(),
+      site: z.string(),
+      source: z.string(),
+      by: z.string().describe('the author of the list; empty if endpoints expired'),
+      added: z.array(z.string()),
+      removed: z.array(z.string()),
+      reweighted: z.array(z.string()).describe('addresses that got another weight'),
+      message: z.string(),
+    })
+    .describe('A change of the endpoints that a source has in a pool.'),
+)
+
+export type AuditBody = BodyOf<typeof AuditBody>
+export const AuditBody = named('AuditBody', () =>
+  z.object({
+    actions: z.array(ActionBody()).describe('newest first'),
+    sources: z.array(SourceChangeBody()).describe('newest first; the limit applies to each list on its own'),
+  }),
+)
+
+const series = () => z.array(z.number().nullable()).describe('one value per step; null if there is no data')
+
+export type LoadHistoryBody = BodyOf<typeof LoadHistoryBody>
+export const LoadHistoryBody = named('LoadHistoryBody', () =>
+  z.object({
+    from: time.describe('start of the first step'),
+    stepSeconds: z.number(),
+    sites: z.array(
+      z.object({
+        site: z.string(),
+        answers: series().describe('answers per second from this server that point to the site'),
+        load: series().describe(
+          'load across all servers, in the unit of the capacity; null for a site without a capacity',
+        ),
+      }),
+    ),
+  }),
+)
+
+export type VerdictBody = BodyOf<typeof VerdictBody>
+export const VerdictBody = named('VerdictBody', () => z.enum(['unknown', 'up', 'down', 'flapping']))
+
+export type TransitionBody = BodyOf<typeof TransitionBody>
+export const TransitionBody = named('TransitionBody', () =>
+  z
+    .object({
+      sequence: z.number(),
+      at: time,
+      endpoint: z.string(),
+      from: VerdictBody(),
+      to: VerdictBody(),
+      reason: z.string(),
+    })
+    .describe('A change in the health of an endpoint.'),
+)
+
+export type TransitionsBody = BodyOf<typeof TransitionsBody>
+export const TransitionsBody = named('TransitionsBody', () => z.object({ transitions: z.array(TransitionBody()) }))
+
+const range = { from: moment, to: moment }
+
+/** Routes for the past: health, actions and load. */
+export const HISTORY_ROUTES = {
+  'GET /api/v1/transitions': {
+    summary: 'List changes in endpoint health, newest first',
+    role: 'read',
+    input: z.strictObject({
+      limit,
+      after: wholeNumber(0, 1e15).optional().describe('a sequence number: lists the later changes, oldest first'),
+      ...range,
+    }),
+    output: TransitionsBody,
+  },
+  'GET /api/v1/audit': {
+    summary: 'Get the audit log of overrides, configurations and problems',
+    role: 'read',
+    input: z.strictObject({ limit, ...range }),
+    output: AuditBody,
+  },
+  'GET /api/v1/history': {
+    summary: 'Get the load of each site over the last week',
+    role: 'read',
+    input: z.strictObject(range),
+    output: LoadHistoryBody,
+  },
+} as const satisfies Routes

@@ -1,0 +1,141 @@
+import { readDuration } from '@windrose/text'
+import * as z from 'zod'
+import { type BodyOf, named, type Routes, type Sent } from '../route.ts'
+import { line, moment, target, textFor, time } from './fields.ts'
+
+const ACTIONS = ['drain', 'down', 'up'] as const
+
+export type OverrideBody = BodyOf<typeof OverrideBody>
+export const OverrideBody = named('OverrideBody', () =>
+  z.object({
+    id: z.string(),
+    target: z.string().describe('the target in the form that requests accept, such as site:fra'),
+    kind: z.enum(['site', 'service', 'pool', 'endpoint']),
+    action: z.enum(ACTIONS),
+    share: z
+      .number()
+      .optional()
+      .describe('the share of the clients that a partial drain moves, 0.01 to 0.99; absent if it moves all'),
+    drill: z.boolean().optional().describe('true if the drain is a drill; otherwise absent'),
+    reason: z.string(),
+    author: z.string(),
+    createdAt: time,
+    startsAt: time,
+    expiresAt: time.nullable(),
+  }),
+)
+
+export const ReachedServers = named('ReachedServers', () =>
+  z
+    .object({ have: z.array(z.string()), missing: z.array(z.string()) })
+    .describe(
+      'have: servers that applied the change, this one first; missing: servers that get it once they are reachable',
+    ),
+)
+
+export type EffectBody = BodyOf<typeof EffectBody>
+export const EffectBody = named('EffectBody', () =>
+  z.object({
+    affected: z.object({ endpoints: z.array(z.string()), services: z.array(z.string()) }),
+    ttlSeconds: z.number().describe('time until cached answers of the affected services have expired'),
+    warnings: z.array(z.string()),
+    servers: ReachedServers(),
+  }),
+)
+
+export type PreviewBody = BodyOf<typeof PreviewBody>
+export const PreviewBody = named('PreviewBody', () =>
+  EffectBody()
+    .omit({ servers: true })
+    .extend({
+      stranded: z.array(z.string()).describe('services that would have no other healthy endpoint for some clients'),
+    }),
+)
+
+export type OverrideMadeBody = BodyOf<typeof OverrideMadeBody>
+export const OverrideMadeBody = named('OverrideMadeBody', () =>
+  EffectBody().extend({
+    override: OverrideBody(),
+    replaced: z
+      .array(OverrideBody())
+      .optional()
+      .describe('the drains of the target with another share that this one ends; absent if there are none'),
+  }),
+)
+
+export type OverridesClearedBody = BodyOf<typeof OverridesClearedBody>
+export const OverridesClearedBody = named('OverridesClearedBody', () =>
+  EffectBody().extend({ cleared: z.array(OverrideBody()) }),
+)
+
+export type OverridesBody = BodyOf<typeof OverridesBody>
+export const OverridesBody = named('OverridesBody', () =>
+  z.object({
+    overrides: z.array(OverrideBody()).describe('active overrides, oldest first'),
+    planned: z.array(OverrideBody()).describe('scheduled overrides'),
+  }),
+)
+
+const action = z.enum(ACTIONS).describe('drain, down or up')
+
+export type OverrideRequest = Sent<typeof OverrideRequest>
+export const OverrideRequest = z
+  .strictObject({
+    target,
+    action,
+    reason: line.pipe(z.string().min(1)).describe('a text of 1 to 500 characters for colleagues'),
+    author: line
+      .default('')
+      .describe(
+        'a name of at most 500 characters; used only with the token of state_dir, because other tokens have names',
+      ),
+    share: z
+      .number()
+      .min(0.01)
+      .max(1)
+      .multipleOf(0.01)
+      .optional()
+      .describe('the share of the clients that a drain moves: 0.01 to 1, in steps of 0.01'),
+    from: moment,
+    for: textFor(readDuration)
+      .pipe(z.number().min(1).max(1e14))
+      .optional()
+      .describe('a duration such as 30m, 2h or 1d'),
+    expires: moment,
+    dryRun: z.boolean().default(false).describe('true or false; true previews the effect and changes nothing'),
+  })
+  .refine((sent) => sent.for === undefined || sent.expires === undefined, 'send either "for" or "expires", not both')
+  .refine((sent) => sent.share === undefined || sent.action === 'drain', 'only a drain can have a "share"')
+
+/** Routes to force endpoints up or down, and to drain them. */
+export const OVERRIDE_ROUTES = {
+  'GET /api/v1/overrides': {
+    summary: 'List active and scheduled overrides',
+    role: 'read',
+    output: OverridesBody,
+  },
+  'GET /api/v1/overrides/preview': {
+    summary: 'Preview the effect of an override',
+    role: 'read',
+    input: z.strictObject({ target, action }),
+    output: PreviewBody,
+  },
+  'POST /api/v1/overrides': {
+    summary: 'Create an override; status 200 when dryRun is true',
+    role: 'operate',
+    input: OverrideRequest,
+    output: OverrideMadeBody,
+    statuses: [201, 200],
+  },
+  'DELETE /api/v1/overrides/{target}': {
+    summary: 'Clear an override, or all overrides of a target',
+    role: 'operate',
+    input: z.strictObject({
+      target: z.string().describe('the id of an override, or a target: all its overrides are cleared'),
+      author: z.string().optional().describe('an author: only overrides by this one are cleared'),
+      by: line.default('').describe('the name of the person who clears, at most 500 characters; used like author'),
+    }),
+    output: OverridesClearedBody,
+    errors: [404],
+  },
+} as const satisfies Routes

@@ -1,0 +1,124 @@
+import * as z from 'zod'
+import type { BodyOf, Routes, Sent } from '../route.ts'
+import { configuration, files, NO_CONFIGURATION, namesConfiguration, UPLOAD_KIB } from './candidate-fields.ts'
+import { ProblemBody } from './errors.ts'
+import { count, share, Weight } from './fields.ts'
+import { compared, PopulationBody } from './simulation.ts'
+
+export type PlannedNameBody = BodyOf<typeof PlannedNameBody>
+export const PlannedNameBody = () =>
+  z.object({
+    name: z.string(),
+    change: z
+      .enum(['unserved', 'removed', 'resteered', 'added'])
+      .describe('unserved: no healthy endpoint is left; removed: no longer steered; resteered: by another service'),
+    service: z.string().nullable().describe('the service before the change'),
+    serviceAfter: z.string().nullable(),
+    clients: z.array(z.string()).describe('if only some clients are unserved: which, such as "web over IPv6"'),
+  })
+
+export type PlannedCheckBody = BodyOf<typeof PlannedCheckBody>
+export const PlannedCheckBody = () =>
+  z
+    .object({
+      check: z.string(),
+      passed: count,
+      failed: count,
+      notRun: count,
+      whyNotRun: z.array(z.string()),
+      failures: z.array(
+        z.object({
+          endpoint: z.string(),
+          reason: z.string(),
+          isDownNow: z.boolean().describe('the endpoint is down before the change too'),
+        }),
+      ),
+    })
+    .describe('A check with new or changed targets, and the result of one probe of each.')
+
+export type PlannedMoveBody = BodyOf<typeof PlannedMoveBody>
+export const PlannedMoveBody = () =>
+  PopulationBody()
+    .omit({ units: true })
+    .extend({
+      service: z.string(),
+      serviceAfter: z.string(),
+      types: z.array(z.enum(['A', 'AAAA'])),
+      by: Weight,
+      moved: share.describe('0 if only clients without weight move, such as private networks'),
+      countries: z.array(z.object({ country: z.string(), share })).describe('where most of the moved clients are'),
+    })
+
+export type PlannedLoadBody = BodyOf<typeof PlannedLoadBody>
+export const PlannedLoadBody = () =>
+  z.object({
+    site: z.string(),
+    unit: z.string().describe('the unit of its capacity; "share" for its share of all answers, 0 to 1'),
+    before: z.number().nullable().describe('measured now; null when unknown'),
+    after: z.number().nullable().describe('null if it cannot be predicted'),
+    limit: z.number().nullable().describe('after the change, the load above which clients spill over'),
+  })
+
+export type PlannedLossBody = BodyOf<typeof PlannedLossBody>
+export const PlannedLossBody = () =>
+  z.object({
+    of: z.string().describe('a site or a risk group'),
+    unserved: z.array(z.string()).describe('services, or parts of their clients, that would have no healthy endpoint'),
+    isOverCapacity: z.boolean().describe('the other sites together would have too little capacity'),
+  })
+
+export type PlannedRecordsBody = BodyOf<typeof PlannedRecordsBody>
+export const PlannedRecordsBody = () =>
+  z.object({
+    name: z.string(),
+    type: z.string(),
+    before: z.array(z.string()).describe('TTL and data of the records that go'),
+    after: z.array(z.string()).describe('TTL and data of the records that come'),
+  })
+
+export type PlanBody = BodyOf<typeof PlanBody>
+export const PlanBody = () =>
+  z.object({
+    ...compared(),
+    changed: z.boolean().describe('whether anything differs'),
+    failingChecks: count.describe('failed probes, without those of endpoints that are down already'),
+    moved: share.describe("the largest share of one service's clients that moves; 1 if a name is removed or unserved"),
+    names: z.array(PlannedNameBody()).describe('steered names, the most dangerous change first'),
+    checks: z.array(PlannedCheckBody()).describe('most failures first'),
+    moves: z.array(PlannedMoveBody()).describe('largest first'),
+    loads: z.array(PlannedLoadBody()).describe('sites whose load or limit changes; empty without a running server'),
+    losses: z.array(PlannedLossBody()).describe('losses that are survived before the change, but not after it'),
+    records: z.array(PlannedRecordsBody()).describe('static records, removed ones first'),
+    settings: z.array(z.string()).describe('changed sites, checks, services, zones and other settings, in words'),
+    leftOut: z.object({ names: count, records: count, settings: count }).describe('entries beyond the first 1,000'),
+    warnings: z.array(ProblemBody()).describe('the warnings of the candidate'),
+  })
+
+export type PlanRequest = Sent<typeof PlanRequest>
+const PlanRequest = z
+  .strictObject({
+    config: configuration.optional().describe(configuration.description!),
+    files,
+    revision: z
+      .strictObject({ files: z.record(z.string(), z.string()) })
+      .optional()
+      .describe('{ files: { PATH: TEXT } }: a revision, which is compiled with the machine settings of the server'),
+  })
+  .refine(
+    ({ config, revision }) => (config === undefined) !== (revision === undefined),
+    'send either "config" or "revision"',
+  )
+  .refine(namesConfiguration, NO_CONFIGURATION)
+
+/** The route that shows what a candidate configuration changes. */
+export const PLAN_ROUTES = {
+  'POST /api/v1/plan': {
+    summary: 'Show what a candidate configuration changes; with the role administer, run its new checks once',
+    role: 'read',
+    input: PlanRequest,
+    output: PlanBody,
+    errors: [422, 503],
+    maxBodyKib: UPLOAD_KIB,
+    quota: 'uploads',
+  },
+} as const satisfies Routes

@@ -1,0 +1,104 @@
+import * as z from 'zod'
+import type { BodyOf, Routes } from '../route.ts'
+import { UPLOAD_KIB } from './candidate-fields.ts'
+import { ProblemBody } from './errors.ts'
+import { author, count, line, time } from './fields.ts'
+
+const server = () => z.string().describe('as vantage/name')
+const content = () => z.string().nullable().describe("the hash of a revision's files; null for each server's own files")
+
+export type RolloutBody = BodyOf<typeof RolloutBody>
+export const RolloutBody = () =>
+  z
+    .object({
+      id: z.string(),
+      parent: z.string().nullable().describe('the rollout that was in force when this one began'),
+      generation: count.describe("one more than its parent's"),
+      kind: z.enum(['apply', 'rollback']),
+      content: content(),
+      author: z.string(),
+      reason: z.string(),
+      plan: z.string().describe('the summary of the plan, as its author sent it'),
+      first: server().describe('the server that took the request, and serves the revision first'),
+      startedAt: time,
+      endedAt: time.exactOptional(),
+      phase: z
+        .enum(['first', 'rest', 'done', 'aborted', 'lost'])
+        .describe('first: only the first server serves it; rest: all do, and check it; lost: another rollout has won'),
+      aborted: z.object({ by: server(), why: z.string() }).exactOptional().describe('in the phases aborted and lost'),
+      servers: z
+        .array(
+          z.object({
+            server: server(),
+            state: z.enum(['waiting', 'checking', 'agrees', 'refused', 'lost', 'not_taking_part']),
+          }),
+        )
+        .describe('all servers while it runs or is in force; later those that have agreed or refused'),
+    })
+    .describe('One attempt to give a revision to all servers.')
+
+export type RolloutsBody = BodyOf<typeof RolloutsBody>
+export const RolloutsBody = () =>
+  z.object({
+    now: time,
+    unavailable: z.string().exactOptional().describe('why this server takes no revisions'),
+    head: z.string().nullable().describe('the rollout that is in force; null before the first one is done'),
+    settled: z.boolean().describe('no rollout runs, and every living server that takes part serves the head'),
+    servers: z.array(
+      z.object({
+        server: server(),
+        state: z.enum(['current', 'behind', 'lost', 'not_taking_part']).describe('current: it serves what it should'),
+        problem: z.string().exactOptional().describe('why it is behind'),
+      }),
+    ),
+    rollouts: z.array(RolloutBody()).describe('newest first'),
+  })
+
+const parent = z.string().max(64).nullable()
+const PARENT = 'the "head" of GET /api/v1/rollouts that the plan was made against: an id, or null'
+const reason = line.default('').describe('a text of at most 500 characters')
+
+/** Routes that change the configuration of all servers. */
+export const ROLLOUT_ROUTES = {
+  'GET /api/v1/rollouts': {
+    summary: 'List the rollouts of revisions, and the state of each server',
+    role: 'read',
+    input: z.strictObject({}),
+    output: RolloutsBody,
+  },
+  'POST /api/v1/rollouts': {
+    summary: 'Start to roll a revision out to all servers',
+    role: 'administer',
+    input: z.strictObject({
+      files: z.record(z.string(), z.string()).describe('the texts of the files of a revision, by relative path'),
+      parent: parent.describe(PARENT),
+      plan: z.string().max(4000).default('').describe('a summary of the plan, of at most 4000 characters'),
+      reason,
+      author,
+    }),
+    output: () =>
+      RolloutBody().extend({ warnings: z.array(ProblemBody()).optional().describe('such as of a possible secret') }),
+    statuses: [201],
+    errors: [409, 422, 503],
+    maxBodyKib: UPLOAD_KIB,
+  },
+  'POST /api/v1/rollbacks': {
+    summary: 'Start to roll an earlier revision out again',
+    role: 'administer',
+    input: z.strictObject({
+      to: z
+        .string()
+        .max(64)
+        .optional()
+        .describe(
+          'the id of a rollout that was done, or "files" for the own files (default: what was before the head)',
+        ),
+      parent: parent.optional().describe(PARENT),
+      reason,
+      author,
+    }),
+    output: RolloutBody,
+    statuses: [201],
+    errors: [404, 409, 422, 503],
+  },
+} as const satisfies Routes

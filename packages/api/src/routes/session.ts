@@ -1,0 +1,34 @@
+import * as z from 'zod'
+import { type BodyOf, named, type Routes } from '../route.ts'
+
+export type SessionBody = BodyOf<typeof SessionBody>
+export const SessionBody = named('SessionBody', () =>
+  z.object({
+    user: z.string().nullable().describe('the signed-in user; null if not signed in'),
+    role: z
+      .enum(['read', 'push', 'acme', 'register', 'alert', 'operate', 'administer'])
+      .nullable()
+      .describe('the role of the caller; null if the caller must sign in first'),
+    by: z.enum(['token', 'session', 'proxy']).nullable().describe('how the caller was authenticated'),
+  }),
+)
+
+/** Routes to sign in to the dashboard, and out. */
+export const SESSION_ROUTES = {
+  'GET /api/v1/session': {
+    summary: 'Get the current user and role',
+    role: undefined,
+    output: SessionBody,
+  },
+  'POST /api/v1/session': {
+    summary: 'Sign in and get a session cookie, valid for 12 hours',
+    role: 'read',
+    output: SessionBody,
+  },
+  'DELETE /api/v1/session': {
+    summary: 'Sign out',
+    role: undefined,
+    output: () => z.void(),
+    statuses: [204],
+  },
+} as const satisfies Routes

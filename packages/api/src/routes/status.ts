@@ -1,0 +1,307 @@
+import * as z from 'zod'
+import { type BodyOf, named, type Routes } from '../route.ts'
+import { ProblemBody } from './errors.ts'
+import { count, time } from './fields.ts'
+import { VerdictBody } from './history.ts'
+import { IncidentBody } from './incidents.ts'
+import { OverrideBody } from './overrides.ts'
+
+export type ReadyBody = BodyOf<typeof ReadyBody>
+export const ReadyBody = named('ReadyBody', () =>
+  z.object({
+    ready: z.boolean(),
+    waitingFor: z.array(z.string()).describe('what the server is waiting for; empty when ready'),
+  }),
+)
+
+const problem = () =>
+  z
+    .object({
+      level: z.enum(['error', 'warn']).describe('error: users are affected or about to be; warn: needs attention soon'),
+      kind: z.string().describe('as in the log and in the metric windrose_problems, such as service_unhealthy'),
+      subject: z.string().describe('the service, store, server or agent; empty for this server'),
+      message: z.string(),
+      since: time,
+    })
+    .describe('An ongoing problem.')
+
+export type CauseBody = BodyOf<typeof CauseBody>
+export const CauseBody = named('CauseBody', () =>
+  problem()
+    .extend({
+      kind: z.string().describe('site_lost: no endpoint of the site is up, and its servers and agents are unreachable'),
+      subject: z.string().describe('the site'),
+      problems: z.array(count).describe('its consequences, as indexes into "problems" of the status'),
+      incident: z.string().nullable().describe('the id of its incident; null if the site cannot be checked'),
+    })
+    .describe('One cause of several problems.'),
+)
+
+const loss = () =>
+  z.object({
+    of: z.string().describe('a site, "all stores" or "this server"'),
+    missing: z.array(z.string()).describe('the impact on users; empty if there is none'),
+    unknown: z.string().optional().describe('why the impact is unknown, and what to configure'),
+  })
+
+/** A server or agent that takes part in health checks. */
+const witness = () =>
+  z.object({
+    vantage: z.string(),
+    name: z.string(),
+    state: z
+      .enum(['voting', 'cut off', 'silent'])
+      .describe('"cut off": isolated from all control servers, so not voting; "silent": no heartbeat'),
+    version: z.string(),
+    commit: z.string().optional().describe('version 0.1.0 does not report it'),
+    heardSecondsAgo: z
+      .number()
+      .nullable()
+      .describe('age of its last heartbeat; null for this server, or if none has arrived since startup'),
+    disagreesOn: z.array(z.string()).describe('endpoints on which it disagrees with the majority, at most 5'),
+    disagreesOnMore: count.describe('number of further disagreements'),
+  })
+
+export type KnownServerBody = BodyOf<typeof KnownServerBody>
+export const KnownServerBody = named('KnownServerBody', () =>
+  witness().extend({
+    revision: z.string(),
+    answersAlike: z
+      .boolean()
+      .nullable()
+      .describe('in sync: same configuration and endpoint health as this server; null while unreachable'),
+    queriesPerSecond: z
+      .object({
+        answered: z.number(),
+        lost: z
+          .number()
+          .nullable()
+          .describe('queries dropped because a buffer was full or sending failed; null if unknown'),
+      })
+      .nullable()
+      .describe('one-minute average; null while the server is unreachable, or if its version does not report it'),
+    dashboard: z.string().nullable().describe('its URL; null if other machines cannot open it'),
+  }),
+)
+
+export type KnownAgentBody = BodyOf<typeof KnownAgentBody>
+export const KnownAgentBody = named('KnownAgentBody', () =>
+  witness().extend({
+    targets: z.number().describe('number of targets of this server that the agent has a result for'),
+    skipped: count
+      .nullable()
+      .describe('due probes that it skipped in the last hour; null if its version does not report them'),
+  }),
+)
+
+const store = () =>
+  z.object({
+    store: z.string().describe('its URL without the password'),
+    up: z.boolean(),
+    since: time,
+    reason: z.string().describe('the last error; empty if the store is healthy'),
+  })
+
+const failure = () => z.object({ at: time, message: z.string() })
+
+const config = () =>
+  z.object({
+    file: z.string(),
+    revision: z.string(),
+    loadedAt: time,
+    lastError: failure()
+      .extend({ problems: z.array(ProblemBody()) })
+      .exactOptional()
+      .describe('present if the last reload failed: the previous revision is still active'),
+    restartNeeded: z.array(z.string()).describe('keys whose new values need a restart'),
+  })
+
+export type ReloadBody = BodyOf<typeof ReloadBody>
+export const ReloadBody = named('ReloadBody', () =>
+  z.object({
+    revision: z.string(),
+    changed: z.boolean().describe('whether the revision changed'),
+    loadedAt: time,
+    restartNeeded: z.array(z.string()),
+    warnings: z.array(ProblemBody()),
+  }),
+)
+
+const thread = () =>
+  z.object({ name: z.string(), queries: count, restarts: count, kernelDrops: count, sendFailures: count })
+
+export const DatabaseBody = named('DatabaseBody', () =>
+  z.object({
+    file: z.string(),
+    type: z.string(),
+    precision: z.enum(['city', 'country', 'asn']),
+    built: time,
+    ageDays: z.number(),
+    attribution: z.string().exactOptional().describe('the attribution that its licence requires'),
+  }),
+)
+
+const load = () =>
+  z.object({
+    value: z.number().nullable().describe('null when unknown'),
+    unit: z.string(),
+    source: z.enum(['counted', 'reported', 'last', 'unknown']).describe('where the value comes from'),
+    limit: z
+      .number()
+      .describe('the load above which clients spill over to other sites: capacity times max_utilization'),
+    ageSeconds: z.number().nullable().describe('time since endpoints reported the load; null if they have not'),
+    problem: z.string().nullable().describe('why no endpoint reports it'),
+    excess: z.number().describe('the amount of load above the limit'),
+    keeps: z.number().describe('share of its own clients that the site keeps, 0 to 1'),
+    takes: z.number().describe('share of the available spillover from other sites that it accepts, 0 to 1'),
+  })
+
+const endpointCounts = () =>
+  z
+    .object({ total: count, up: count, flapping: count, unknown: count, down: count, drained: count })
+    .describe('endpoints by health; a drained endpoint also counts under its health')
+
+export type SiteBody = BodyOf<typeof SiteBody>
+export const SiteBody = named('SiteBody', () =>
+  z.object({
+    name: z.string(),
+    title: z.string().describe('the display name, such as Frankfurt; the name if the configuration has no title'),
+    country: z.string().nullable(),
+    latitude: z.number().nullable(),
+    longitude: z.number().nullable(),
+    capacity: z.number().nullable().describe('in the unit of the load'),
+    load: load().nullable().describe('null for a site without capacity'),
+    endpoints: endpointCounts(),
+  }),
+)
+
+const service = () =>
+  z.object({
+    name: z.string(),
+    ttl: z.object({ max: z.number(), min: z.number() }).describe('seconds'),
+    policy: z.array(z.string()).describe('the kinds of steps in its policy'),
+    endpoints: endpointCounts(),
+  })
+
+export type EndpointBody = BodyOf<typeof EndpointBody>
+export const EndpointBody = named('EndpointBody', () =>
+  z.object({
+    id: z.string().describe('service/site/target'),
+    service: z.string(),
+    site: z.string(),
+    target: z.string(),
+    checkAddress: z.string().optional().describe('the check_address of the endpoint, if it has one'),
+    source: z.string().optional().describe('the source that lists the endpoint; absent if it is in the configuration'),
+    weight: z.number(),
+    verdict: VerdictBody().describe('the health that steering uses, including overrides'),
+    checks: VerdictBody().describe('the health according to the checks alone'),
+    flags: z.array(z.enum(['drained', 'forced', 'degraded'])),
+    since: time.nullable(),
+    reason: z.string(),
+    latencyMs: z.number().nullable().describe('latency of successful probes'),
+    disagreeing: z
+      .array(z.object({ vantage: z.string(), name: z.string(), verdict: VerdictBody(), reason: z.string() }))
+      .describe('servers and agents that disagree'),
+    stabilitySeconds: z
+      .number()
+      .nullable()
+      .describe('minimum time before checks can change the verdict; null if they cannot'),
+    override: z.string().nullable().describe('id of the active override'),
+  }),
+)
+
+const probeCounts = () => ({
+  targets: count,
+  running: count,
+  results: z.object({ success: count, failure: count, inconclusive: count }),
+  skipped: z
+    .object({ still_running: count, too_many_running: count, max_concurrent: count, max_rate: count })
+    .describe('skipped probes'),
+})
+
+const prober = () =>
+  z.object({
+    ...probeCounts(),
+    checks: z.array(z.object({ ...probeCounts(), name: z.string(), type: z.string() })),
+  })
+
+export type StatusBody = BodyOf<typeof StatusBody>
+export const StatusBody = named('StatusBody', () =>
+  ReadyBody().extend({
+    causes: z.array(CauseBody()),
+    problems: z.array(problem()).describe('the worst first'),
+    incidents: z.array(IncidentBody()).describe('ongoing incidents, newest first'),
+    losses: z.array(loss()).describe('the impact of losing each site, and of losing all stores'),
+    servers: z.array(KnownServerBody()).describe('all known servers, this one first'),
+    agents: z.array(KnownAgentBody()),
+    stores: z.array(store()),
+    basis: z
+      .enum(['witnesses', 'own', 'nobody'])
+      .describe(
+        'the source of endpoint health: all servers and agents, this server alone, or none (the last known health applies)',
+      ),
+    version: z.string(),
+    commit: z.string().describe('git commit of the build: 12 hex digits, perhaps with "-dirty"; or "unknown"'),
+    pid: z.number(),
+    startedAt: time,
+    now: time,
+    config: config(),
+    stateDir: z.string(),
+    tokenFile: z.string().describe("path of the server's own token"),
+    listen: z.array(z.string()),
+    control: z.string(),
+    transport: z.object({ name: z.enum(['mmsg', 'dgram', 'xdp', 'none']), reason: z.string() }),
+    threads: z.array(thread()),
+    geo: z.object({
+      databases: z.array(DatabaseBody()),
+      networks: z
+        .array(z.object({ prefix: z.string(), sites: z.array(z.string()), until: time, comment: z.string() }))
+        .describe('the next 20 entries of geo.networks to expire'),
+      lastError: failure().exactOptional(),
+    }),
+    sites: z.array(SiteBody()),
+    zones: z.array(z.object({ apex: z.string(), records: z.number(), steered: z.number() })),
+    services: z.array(service()),
+    endpoints: z.array(EndpointBody()),
+    endpointsLeftOut: count.describe('matching endpoints that are not listed: endpoints=all lists them'),
+    overrides: z.array(OverrideBody()).describe('active overrides'),
+    planned: z.array(OverrideBody()).describe('scheduled overrides'),
+    prober: prober().describe('probe statistics of this server'),
+  }),
+)
+
+const StatusRequest = z.strictObject({
+  service: z.string().exactOptional().describe('the name of a service: only its endpoints are listed'),
+  verdict: z
+    .enum(['up', 'flapping', 'unknown', 'down'])
+    .exactOptional()
+    .describe('up, flapping, unknown or down: only endpoints with this health are listed'),
+  endpoints: z
+    .enum(['some', 'all', 'off'])
+    .default('some')
+    .describe('some, all or off; some lists at most 1000 endpoints, unhealthy ones first'),
+})
+
+/** Routes for the state of one server, and to reload it. */
+export const STATUS_ROUTES = {
+  'GET /api/v1/status': {
+    summary: 'Get the status of the server',
+    role: 'read',
+    input: StatusRequest,
+    output: StatusBody,
+    errors: [404],
+  },
+  'GET /api/v1/events': {
+    summary: 'Stream the status, without endpoints, as server-sent events: on every change, and every 2 s',
+    role: 'read',
+    output: () => z.string(),
+    type: 'text/event-stream',
+    quota: 'streams',
+  },
+  'POST /api/v1/reload': {
+    summary: 'Reload the configuration',
+    role: 'administer',
+    output: ReloadBody,
+    errors: [422],
+  },
+} as const satisfies Routes
