@@ -332,6 +332,9 @@ importers:
       '@windrose/ip':
         specifier: workspace:*
         version: link:../ip
+      '@windrose/system':
+        specifier: workspace:*
+        version: link:../system
 
   packages/fleet:
     dependencies:

@@ -3,6 +3,7 @@ import { once } from 'node:events'
 import { createServer } from 'node:net'
 import { composeMessage, parseMessage, printName, Rcode, ROOT, Rtype, readMasterFile, readName } from '@windrose/dns'
 import { printAddress, readPrefix } from '@windrose/ip'
+import { realDnsClient } from './dns-client.ts'
 import { FrameReader, frameMessage, lookUpAddresses, Resolvers } from './index.ts'
 
 const closers = []
@@ -38,7 +39,7 @@ async function serve(respond) {
 }
 
 async function lookUp(servers, { client, timeoutMs = 60_000, signal } = {}) {
-  const resolvers = new Resolvers(await Promise.all(servers), { timeoutMs, signal })
+  const resolvers = new Resolvers(realDnsClient, await Promise.all(servers), { timeoutMs, signal })
   const { addresses, ttl } = await lookUpAddresses(resolvers, readName('www.example.'), Rtype.A, client)
   return `${addresses.map((address) => printAddress(address))} ${ttl}`
 }

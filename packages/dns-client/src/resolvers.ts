@@ -1,5 +1,6 @@
 import { type Message, type Name, printName, printRcode, Rcode, Rtype } from '@windrose/dns'
-import { type Ask, askServer } from './ask-server.ts'
+import type { Ask } from './ask-server.ts'
+import type { DnsClient } from './dns-client.ts'
 import { NoResponse } from './no-response.ts'
 import type { ServerAddress } from './server-address.ts'
 
@@ -16,11 +17,13 @@ export class ResolverFailure extends Error {
 
 /** A stub resolver: asks recursive resolvers one after the other, in two rounds, until one answers. */
 export class Resolvers {
+  readonly #dns: DnsClient
   readonly #servers: readonly ServerAddress[]
   readonly #options: Pick<Ask, 'timeoutMs' | 'signal'>
 
   /** `timeoutMs` is the wait for one resolver in one round. */
-  constructor(servers: readonly ServerAddress[], options: Pick<Ask, 'timeoutMs' | 'signal'>) {
+  constructor(dns: DnsClient, servers: readonly ServerAddress[], options: Pick<Ask, 'timeoutMs' | 'signal'>) {
+    this.#dns = dns
     this.#servers = servers
     this.#options = options
   }
@@ -31,10 +34,10 @@ export class Resolvers {
     let silent: ResolverFailure | undefined
     let unreachable = new ResolverFailure('this machine has no resolver: name one', 'unreachable')
     const queue = [...this.#servers]
-    for (const [turn, server] of queue.entries()) {
+    for (const [attempt, server] of queue.entries()) {
       try {
         const question = { ...server, ...this.#options, qname, qtype, client, tcp, isRecursive: true, tries: 1 }
-        const response = await askResolver(question)
+        const response = await askResolver(this.#dns, question)
         if (isAnswer(response)) return response
         const code = printRcode(response.rcode === Rcode.NOERROR ? Rcode.REFUSED : response.rcode)
         rejected = new ResolverFailure(`the resolver ${server.address} cannot resolve ${printName(qname)}`, code)
@@ -44,7 +47,7 @@ export class Resolvers {
         else {
           silent = new ResolverFailure(error.message, 'silent')
           // The packet may have been lost.
-          if (turn < this.#servers.length) queue.push(server)
+          if (attempt < this.#servers.length) queue.push(server)
         }
       }
     }
@@ -53,11 +56,11 @@ export class Resolvers {
 }
 
 /** Asks again without what the resolver rejects: EDNS (RFC 6891 section 7), or the client subnet (RFC 7871 section 7.3). */
-async function askResolver(question: Ask): Promise<Message> {
-  const response = await askServer(question)
-  if (response.rcode === Rcode.FORMERR) return askServer({ ...question, hasEdns: false })
+async function askResolver(dns: DnsClient, question: Ask): Promise<Message> {
+  const response = await dns.ask(question)
+  if (response.rcode === Rcode.FORMERR) return dns.ask({ ...question, hasEdns: false })
   const isSubnetRefused = response.rcode === Rcode.REFUSED && question.client !== undefined
-  return isSubnetRefused ? askServer({ ...question, client: undefined }) : response
+  return isSubnetRefused ? dns.ask({ ...question, client: undefined }) : response
 }
 
 /** A server that does not recurse sends a referral, which must not be taken for "no such record" (RFC 2308 section 2.2). */

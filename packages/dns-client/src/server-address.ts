@@ -1,4 +1,3 @@
-import { Resolver } from 'node:dns'
 import { isIP } from 'node:net'
 
 export interface ServerAddress {
@@ -12,10 +11,4 @@ export function splitServerAddress(text: string): ServerAddress {
   if (isIP(text) > 0) return { address: text, port: 53 }
   const end = text.lastIndexOf(':')
   return { address: text.slice(0, end).replace(/^\[|\]$/g, ''), port: Number(text.slice(end + 1)) }
-}
-
-/** The configured resolvers; without any, those that the machine has now. */
-export function resolverAddresses(configured: readonly string[]): readonly ServerAddress[] {
-  // A new Resolver reads resolv.conf again, which the `getServers` of the module does not.
-  return (configured.length > 0 ? configured : new Resolver().getServers()).map(splitServerAddress)
 }

@@ -15,6 +15,7 @@ import { type CountedAnswers, LoadSharing } from './capacity/load-sharing.ts'
 import { Announcer, digestOf } from './entries/announcer.ts'
 import { PARTS, type PartName } from './entries/parts.ts'
 import { printPublished } from './entries/published-checks.ts'
+import { SharedParts, type Sharing } from './entries/shared-parts.ts'
 import type { FleetOptions, FleetProber, SavedFleet } from './fleet-options.ts'
 import type { FleetSet, SavedSet } from './instructions/fleet-set.ts'
 import { Instructions } from './instructions/instructions.ts'
@@ -26,7 +27,7 @@ import { findServiceProblems } from './problems/fleet-problems.ts'
 import { type ProblemClock, Problems } from './problems/problems.ts'
 import { countTargets } from './problems/unseen-targets.ts'
 import { SourceRegistry } from './sources/source-registry.ts'
-import { SourceSharing } from './sources/source-sharing.ts'
+import { shareSources } from './sources/source-sharing.ts'
 import { StateSaver } from './state/state-saver.ts'
 import { TableUpdater } from './table/table-updater.ts'
 import { type EndpointIndex, targetsBetween } from './verdicts/endpoint-index.ts'
@@ -47,7 +48,7 @@ export class Fleet {
   readonly #announcer: Announcer
   readonly #instructions: Instructions
   readonly #pushSharing: PushSharing
-  readonly #sourceSharing: SourceSharing
+  readonly #parts: SharedParts
   readonly #wants: TargetPublisher
   readonly #peers: Peers
   readonly #voteCounter: VoteCounter
@@ -93,10 +94,7 @@ export class Fleet {
       startedAt: options.startedAt,
       remembered: saved?.exchange,
       onReceived: stepSoon,
-      onOwnPart: (part, body) => {
-        this.#instructions.merge({ [part]: body }, timeMs())
-        this.#sourceSharing.recall(part, body, timeMs())
-      },
+      onOwnPart: (part, body) => this.#parts.recall(part, body),
       onProblem: (problem) => {
         if (problem.event === 'entry_refused') this.#refused++
         onStoreProblem?.(problem)
@@ -110,14 +108,16 @@ export class Fleet {
     this.#wants = new TargetPublisher(this.#replicator)
     this.#peers = new Peers(() => this.#replicator.received)
     this.#voteCounter = new VoteCounter(self, this.#prober, this.#peers, this.#replicator)
-    this.#instructions = new Instructions(this.#replicator, saved, timeMs())
+    this.#parts = new SharedParts(this.#replicator)
+    const onReceived = (): void => this.#saver.noteChange()
+    this.#instructions = new Instructions({ parts: this.#parts, timeMs, onReceived }, saved)
     this.overrides = this.#instructions.overrides
     this.challenges = this.#instructions.challenges
     this.revoked = this.#instructions.revoked
     this.sources = options.sources ?? new SourceRegistry()
-    this.#sourceSharing = new SourceSharing(this.sources, this.#replicator)
+    shareSources(this.sources, this.#parts, timeMs)
     this.pushes.merge(saved?.pushes, clock.now())
-    this.#pushSharing = new PushSharing(this.pushes, this.#replicator, this.clock)
+    this.#pushSharing = new PushSharing(this.pushes, this.#parts, this.clock, onReceived)
     this.#pushSharing.publish(endpointIndex, false)
     const { verdicts, overrides, capacity } = this
     this.#table = new TableUpdater({ self, voteCounter: this.#voteCounter, verdicts, overrides, capacity, log })
@@ -157,7 +157,7 @@ export class Fleet {
     this.#announcer.sourceDigest.update(this.#endpointIndex, this.#options.clock.now())
     this.step()
     this.#announcer.publishDetails(this.#endpointIndex, this.#options.clock.now())
-    this.#sourceSharing.publish()
+    this.#parts.prepareBeat()
     await this.#replicator.beat()
     this.#beats++
     this.#saver.beat(this.capacity.state)
@@ -168,9 +168,8 @@ export class Fleet {
     const [now, timeMs] = [this.clock.now(), this.clock.timeMs()]
     const endpointIndex = this.#endpointIndex
     const { isCut } = this.#prober
-    this.#receiveFromServers(timeMs)
+    this.#parts.step()
     this.#instructions.passTime(timeMs, this.#options.log)
-    this.sources.passTime(timeMs)
     const situation = { ...this.#voteCounter.count(endpointIndex, this.pushes, this.verdicts, now), isCut, now, timeMs }
     const { changes, mustSave, hasChanged } = this.#table.update(this, situation)
     // Answers follow the new table from here on. The rest tells the disk, the operators and the other servers.
@@ -219,6 +218,10 @@ export class Fleet {
     this.#replicator.publishPart(part, body, isUrgent)
   }
 
+  /** A feature shares its data with the other servers through this. */
+  get parts(): Sharing {
+    return this.#parts
+  }
   /** Data of other processes. */
   get replicator(): Pick<Replicator, 'received' | 'hasReadStores' | 'isDisplaced'> {
     return this.#replicator
@@ -317,16 +320,6 @@ export class Fleet {
   async stop(): Promise<void> {
     await this.save()
     await Promise.all([this.#replicator.stop(), this.#prober.stop()])
-  }
-
-  /** Instructions, pushes and sources count only from servers: agents only vote. */
-  #receiveFromServers(timeMs: number): void {
-    for (const received of this.#replicator.received.values()) {
-      if (received.kind !== 'server') continue
-      if (this.#instructions.receive(received, timeMs)) this.#saver.noteChange()
-      if (this.#pushSharing.receive(received)) this.#saver.noteChange()
-      this.#sourceSharing.receive(received, timeMs)
-    }
   }
 }
 

@@ -18,6 +18,7 @@ export { PARTS, partOf, type SentNotices, WRITTEN_BY_AGENTS } from './entries/pa
 export { AGENT_PARTS, readPublished } from './entries/published-checks.ts'
 export { SelfReport } from './entries/self-report.ts'
 export type { QueryRates, ServerBody } from './entries/server-body.ts'
+export type { SharedPart, Sharing } from './entries/shared-parts.ts'
 export { Fleet } from './fleet.ts'
 export type { FleetOptions, FleetProber, SavedFleet } from './fleet-options.ts'
 export { findEvidence, findIsolatedPlaces, RepairWatch } from './incidents/evidence.ts'

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import { Rtype, readName } from '@windrose/dns'
-import { lookUpAddresses, Resolvers, resolverAddresses } from '@windrose/dns-client'
+import { lookUpAddresses, Resolvers, realDnsClient, resolverAddresses } from '@windrose/dns-client'
 import { printAddress } from '@windrose/ip'
 import type { Log } from '@windrose/system'
 import type { ResolvedName } from './plan-lists.ts'
@@ -14,7 +14,10 @@ export function resolveWith(servers: readonly string[]): NameLookup {
   return async (text, signal) => {
     const name = readName(text.replace(/\.?$/, '.'))
     if ('problem' in name) throw new Error(name.problem)
-    const resolvers = new Resolvers(resolverAddresses(servers), { timeoutMs: 2000, signal })
+    const resolvers = new Resolvers(realDnsClient, resolverAddresses(realDnsClient, servers), {
+      timeoutMs: 2000,
+      signal,
+    })
     const found = await Promise.all([Rtype.A, Rtype.AAAA].map((type) => lookUpAddresses(resolvers, name, type)))
     return {
       addresses: found.flatMap(({ addresses }) => addresses.map((octets) => printAddress(octets))),

@@ -1,5 +1,11 @@
 import { type Name, ROOT, Rtype, readName } from '@windrose/dns'
-import { lookUpAddresses, type ResolverFailure, Resolvers, resolverAddresses } from '@windrose/dns-client'
+import {
+  lookUpAddresses,
+  type ResolverFailure,
+  Resolvers,
+  realDnsClient,
+  resolverAddresses,
+} from '@windrose/dns-client'
 import { printAddress } from '@windrose/ip'
 import type { Attempt } from './attempt.ts'
 
@@ -23,7 +29,10 @@ export function createNameResolver(servers: readonly string[] = []): ResolveName
     const ended = new AbortController()
     // Leaves time to ask another resolver if the first one is silent.
     const timeoutMs = Math.ceil(attempt.timeoutMs / 4)
-    const resolvers = new Resolvers(resolverAddresses(servers), { timeoutMs, signal: ended.signal })
+    const resolvers = new Resolvers(realDnsClient, resolverAddresses(realDnsClient, servers), {
+      timeoutMs,
+      signal: ended.signal,
+    })
     let isWell: Promise<boolean> | undefined
     /** Whether the resolver answers for the root, which it always knows. Then it waits for the servers of the name. */
     const askRoot = (): Promise<boolean> => {

@@ -7,7 +7,7 @@ import {
   SERVER_EXAMPLE,
 } from '@windrose/config'
 import { equalNames, isWildcard, type Name, printName, Rtype, readName } from '@windrose/dns'
-import { resolverAddresses } from '@windrose/dns-client'
+import { realDnsClient, resolverAddresses } from '@windrose/dns-client'
 import { printAddress } from '@windrose/ip'
 import { checkDelegation, type DelegatedZone } from '@windrose/server'
 import { printPlainCount } from '@windrose/text'
@@ -37,7 +37,8 @@ export async function checkLive(named: string | undefined, text: string, options
   const configured = file === undefined ? undefined : await readConfigured(file, apex, text)
   const { resolver, parent, json } = options
   const surroundings = {
-    resolvers: resolver === undefined ? resolverAddresses(configured?.resolvers ?? []) : [readServer(resolver)],
+    resolvers:
+      resolver === undefined ? resolverAddresses(realDnsClient, configured?.resolvers ?? []) : [readServer(resolver)],
     parent: parent === undefined ? undefined : readServer(parent),
   }
   if (file === undefined) say('note: no windrose.yaml here: comparing the parent with what the name servers answer')

@@ -1,4 +1,5 @@
 import type { Override } from '@windrose/health'
+import { SharedParts } from '../entries/shared-parts.ts'
 import { FleetSet } from './fleet-set.ts'
 import { isOverride } from './read-instruction.ts'
 
@@ -16,7 +17,8 @@ const drain: Override = {
 function open(): { readonly set: FleetSet<Override>; readonly published: unknown[] } {
   const published: unknown[] = []
   const replicator = { received: new Map(), publishPart: (_: string, body: object) => void published.push(body) }
-  return { set: new FleetSet(replicator, 'overrides', isOverride), published }
+  const context = { parts: new SharedParts(replicator), timeMs: () => 0, onReceived: () => undefined }
+  return { set: new FleetSet(context, 'overrides', isOverride), published }
 }
 
 test('a planned override is sent in a separate field until it begins, because older servers would apply it at once', () => {

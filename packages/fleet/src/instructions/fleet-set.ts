@@ -9,12 +9,11 @@ import {
   mergeSets,
   tidySet,
 } from '@windrose/health'
-import type { PeerEntry, Replicator } from '@windrose/store'
 import * as z from 'zod'
 import { fieldsOf } from '../entries/fields-of.ts'
 import type { TypeGuard } from '../entries/foreign-data.ts'
 import type { PartName } from '../entries/parts.ts'
-import { onceEach } from '../once-each.ts'
+import type { SharedPart, Sharing } from '../entries/shared-parts.ts'
 import { isClearing } from './read-instruction.ts'
 
 /** The form in which servers exchange a set and keep it on disk. */
@@ -32,16 +31,29 @@ export interface SavedSet<T extends Instruction> {
   readonly cleared: readonly Clearing[]
 }
 
+/** What all sets of a server need. */
+export interface SetContext {
+  readonly parts: Pick<Sharing, 'share'>
+  /** Epoch milliseconds. */
+  readonly timeMs: () => number
+  /** Called when another server has sent a new entry. */
+  readonly onReceived: () => void
+}
+
+/** The valid entries of a SavedSet. */
+interface ReadSet<T extends Instruction> {
+  readonly set: GrowingSet<T>
+  readonly tentative: ReadonlyMap<string, T>
+}
+
 /**
  * The instructions of operators to all servers, such as overrides, and which of them are in force. Each server sends everything
  * it knows, so an instruction survives the loss of the server that received it.
  */
 export class FleetSet<T extends Instruction> {
-  readonly #replicator: Pick<Replicator, 'publishPart' | 'received'>
-  readonly #part: PartName
+  readonly #part: SharedPart<ReadSet<T>>
   readonly #isOne: TypeGuard<T>
   readonly #tidy: typeof tidySet<T>
-  readonly #isUnread = onceEach()
   readonly #followers: (() => void)[] = []
   #set: GrowingSet<T> = EMPTY_SET
   #tentative: ReadonlyMap<string, T> = new Map()
@@ -50,17 +62,17 @@ export class FleetSet<T extends Instruction> {
   /** The time for which these two lists were made. */
   #refreshedAt = 0
 
-  /** `part` is the name under which servers exchange the set. Malformed entries are ignored. */
-  constructor(
-    replicator: Pick<Replicator, 'publishPart' | 'received'>,
-    part: PartName,
-    isOne: TypeGuard<T>,
-    tidy: typeof tidySet<T> = tidySet,
-  ) {
+  /** `name` is that of the part in which servers exchange the set. Malformed entries are ignored. */
+  constructor(context: SetContext, name: PartName, isOne: TypeGuard<T>, tidy: typeof tidySet<T> = tidySet) {
     this.#tidy = tidy
-    this.#replicator = replicator
-    this.#part = part
     this.#isOne = isOne
+    this.#part = context.parts.share(name, {
+      read: (body) => this.#read(body),
+      onReceived: ({ set }) => {
+        if (this.#merge(set, context.timeMs())) context.onReceived()
+      },
+      onRecalled: ({ set }) => this.#merge(set, context.timeMs()),
+    })
   }
 
   get inForce(): readonly T[] {
@@ -93,13 +105,13 @@ export class FleetSet<T extends Instruction> {
   /** This server's tentative entries, or those of another one, by id. */
   tentative(key?: string): ReadonlyMap<string, T> {
     if (key === undefined) return this.#tentative
-    return byId(listsOf(this.#replicator.received.get(key)?.parts.get(this.#part)?.body).tentative, this.#isOne)
+    return this.#part.of(key)?.tentative ?? new Map()
   }
 
   setTentative(tentative: readonly T[], timeMs: number): void {
     this.#tentative = byId(tentative, this.#isOne)
     this.#refresh(timeMs)
-    this.#replicator.publishPart(this.#part, this.saved, true)
+    this.#part.publish(this.saved, true)
   }
 
   /** Calls `onChange` after each change of `inForce`. */
@@ -109,29 +121,22 @@ export class FleetSet<T extends Instruction> {
 
   /** Loads what this server knew before its restart. */
   begin(saved: unknown, timeMs: number): void {
-    this.#tentative = byId(listsOf(saved).tentative, this.#isOne)
-    this.#take(saved, timeMs)
+    const { set, tentative } = this.#read(saved)
+    this.#tentative = tentative
+    this.#take(set, timeMs)
     this.#refresh(timeMs)
     // Send it before the first beat: otherwise others would take the entries for withdrawn.
-    this.#replicator.publishPart(this.#part, this.saved)
+    this.#part.publish(this.saved)
   }
 
   /** Adds entries from an operator or another process, and sends them to all. True if any entry is new. */
   merge(published: unknown, timeMs: number): boolean {
-    const hasChanged = this.#take(published, timeMs)
-    if (hasChanged) this.#replicator.publishPart(this.#part, this.saved, true)
-    return hasChanged
-  }
-
-  /** Adds the entries that another server has sent. True if any entry is new. */
-  receive({ parts }: PeerEntry, timeMs: number): boolean {
-    const part = parts.get(this.#part)
-    return part !== undefined && this.#isUnread(part) && this.merge(part.body, timeMs)
+    return this.#merge(this.#read(published).set, timeMs)
   }
 
   /** All entries that another server has, by its key. */
   at(key: string): GrowingSet<T> {
-    return this.#read(this.#replicator.received.get(key)?.parts.get(this.#part)?.body)
+    return this.#part.of(key)?.set ?? EMPTY_SET
   }
 
   /** Begins and ends the entries whose time has come, and returns them. The clock may also have been set back. */
@@ -142,21 +147,27 @@ export class FleetSet<T extends Instruction> {
     if (!isDue && timeMs >= this.#refreshedAt) return []
     this.#refresh(timeMs)
     const begun = this.#inForce.filter((one) => !before.includes(one))
-    if (begun.length > 0) this.#replicator.publishPart(this.#part, this.saved, true)
+    if (begun.length > 0) this.#part.publish(this.saved, true)
     return [...ended.map((one) => ['expired', one] as const), ...begun.map((one) => ['began', one] as const)]
   }
 
-  #read(saved: unknown): GrowingSet<T> {
-    const { made, planned, partial, cleared } = listsOf(saved)
+  #read(saved: unknown): ReadSet<T> {
+    const { made, planned, partial, tentative, cleared } = LISTS.parse(fieldsOf(saved))
     return {
-      made: byId([...made, ...planned, ...partial], this.#isOne),
-      cleared: byId(cleared, isClearing),
+      set: { made: byId([...made, ...planned, ...partial], this.#isOne), cleared: byId(cleared, isClearing) },
+      tentative: byId(tentative, this.#isOne),
     }
   }
 
-  #take(published: unknown, timeMs: number): boolean {
+  #merge(set: GrowingSet<T>, timeMs: number): boolean {
+    const hasChanged = this.#take(set, timeMs)
+    if (hasChanged) this.#part.publish(this.saved, true)
+    return hasChanged
+  }
+
+  #take(set: GrowingSet<T>, timeMs: number): boolean {
     const before = this.#set
-    this.#set = this.#tidy(mergeSets(before, this.#read(published)), timeMs)
+    this.#set = this.#tidy(mergeSets(before, set), timeMs)
     // What is forgotten at once is not news: two servers that forget different entries would answer each other for ever.
     const hasChanged =
       mergeSets(before, this.#set) !== before ||
@@ -178,12 +189,8 @@ function isPartial(one: Instruction): boolean {
 }
 
 const LIST = z.array(z.unknown()).catch([])
-const LISTS = z.object({ made: LIST, planned: LIST, partial: LIST, tentative: LIST, cleared: LIST })
-
 /** The lists of a SavedSet, whose entries are not checked yet. */
-function listsOf(saved: unknown): z.infer<typeof LISTS> {
-  return LISTS.parse(fieldsOf(saved))
-}
+const LISTS = z.object({ made: LIST, planned: LIST, partial: LIST, tentative: LIST, cleared: LIST })
 
 function byId<T extends { readonly id: string }>(
   list: readonly unknown[],

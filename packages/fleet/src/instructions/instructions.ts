@@ -1,8 +1,7 @@
 import type { Challenge, Override, Revocation } from '@windrose/health'
-import type { PeerEntry, Replicator } from '@windrose/store'
 import type { Log } from '@windrose/system'
 import { tidyOverrides } from './alert-versions.ts'
-import { FleetSet, type SavedSet } from './fleet-set.ts'
+import { FleetSet, type SavedSet, type SetContext } from './fleet-set.ts'
 import { isChallenge, isOverride, isRevocation, logOverride } from './read-instruction.ts'
 
 /** Each name is also that of a part, and of a field of the state file. */
@@ -24,15 +23,11 @@ export class Instructions {
   readonly challenges: FleetSet<Challenge>
   readonly revoked: FleetSet<Revocation>
 
-  constructor(
-    replicator: Pick<Replicator, 'publishPart' | 'received'>,
-    saved: UncheckedSets | undefined,
-    timeMs: number,
-  ) {
-    this.overrides = new FleetSet(replicator, 'overrides', isOverride, tidyOverrides)
-    this.challenges = new FleetSet(replicator, 'challenges', isChallenge)
-    this.revoked = new FleetSet(replicator, 'revoked', isRevocation)
-    for (const name of NAMES) this[name].begin(saved?.[name], timeMs)
+  constructor(context: SetContext, saved: UncheckedSets | undefined) {
+    this.overrides = new FleetSet(context, 'overrides', isOverride, tidyOverrides)
+    this.challenges = new FleetSet(context, 'challenges', isChallenge)
+    this.revoked = new FleetSet(context, 'revoked', isRevocation)
+    for (const name of NAMES) this[name].begin(saved?.[name], context.timeMs())
   }
 
   get saved(): SavedInstructions {
@@ -42,11 +37,6 @@ export class Instructions {
   /** Adds the entries of an earlier process of this server. True if any entry is new. */
   merge(sets: UncheckedSets, timeMs: number): boolean {
     return NAMES.map((name) => this[name].merge(sets[name], timeMs)).includes(true)
-  }
-
-  /** Adds the entries that another server has sent. True if any entry is new. */
-  receive(server: PeerEntry, timeMs: number): boolean {
-    return NAMES.map((name) => this[name].receive(server, timeMs)).includes(true)
   }
 
   /** Begins and ends the entries whose time has come. */

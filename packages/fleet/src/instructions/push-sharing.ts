@@ -1,7 +1,6 @@
 import type { ProbeTarget, Push } from '@windrose/health'
-import type { PeerEntry, Replicator } from '@windrose/store'
 import { readServerBody } from '../entries/server-body.ts'
-import { onceEach } from '../once-each.ts'
+import type { SharedPart, Sharing } from '../entries/shared-parts.ts'
 import type { ProblemClock } from '../problems/problems.ts'
 import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
 import type { Pushes } from './pushes.ts'
@@ -9,15 +8,22 @@ import type { Pushes } from './pushes.ts'
 /** Exchanges the states that targets have pushed with the other servers. */
 export class PushSharing {
   readonly #pushes: Pushes
-  readonly #replicator: Pick<Replicator, 'publishPart'>
+  readonly #part: SharedPart<unknown>
   readonly #clock: ProblemClock
-  readonly #isUnread = onceEach()
   #hasUnsent = false
 
-  constructor(pushes: Pushes, replicator: Pick<Replicator, 'publishPart'>, clock: ProblemClock) {
+  /** `onReceived` is called when another server has sent a new push. */
+  constructor(pushes: Pushes, parts: Sharing, clock: ProblemClock, onReceived: () => void) {
     this.#pushes = pushes
-    this.#replicator = replicator
     this.#clock = clock
+    this.#part = parts.share('pushes', {
+      read: (body) => body,
+      // The age of an entry is known only after its writer was seen to write again.
+      isReady: ({ receivedAt }) => Number.isFinite(receivedAt),
+      onReceived: (published, { body, receivedAt }) => {
+        if (pushes.receive(published, readServerBody(body).lived, receivedAt)) onReceived()
+      },
+    })
   }
 
   /** Whether a target has pushed since the last `publish`. */
@@ -36,14 +42,6 @@ export class PushSharing {
 
   publish(endpointIndex: EndpointIndex, isUrgent: boolean): void {
     this.#hasUnsent = false
-    this.#replicator.publishPart('pushes', this.#pushes.published(endpointIndex, this.#clock.now()), isUrgent)
-  }
-
-  /** Adds the pushes that another server has sent. True if any push is new. */
-  receive({ parts, body, receivedAt }: PeerEntry): boolean {
-    const part = parts.get('pushes')
-    // The age of an entry is known only after its writer was seen to write again.
-    if (part === undefined || !Number.isFinite(receivedAt) || !this.#isUnread(part)) return false
-    return this.#pushes.receive(part.body, readServerBody(body).lived, receivedAt)
+    this.#part.publish(this.#pushes.published(endpointIndex, this.#clock.now()), isUrgent)
   }
 }

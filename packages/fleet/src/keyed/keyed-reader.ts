@@ -1,7 +1,6 @@
 import type { PeerEntry } from '@windrose/store'
 import { minOf } from '@windrose/system'
 import { levelNames } from '../entries/levels.ts'
-import { onceEach } from '../once-each.ts'
 
 /** What a reader needs of a writer's entry. */
 export type KeyedEntries = Pick<PeerEntry, 'start' | 'incarnation' | 'parts' | 'versions'>
@@ -10,7 +9,7 @@ export type KeyedEntries = Pick<PeerEntry, 'start' | 'incarnation' | 'parts' | '
 export class KeyedReader {
   readonly #names: readonly string[]
   readonly #entries = new Map<string, { sequence: number; readonly value: unknown }>()
-  readonly #isUnread = onceEach()
+  readonly #taken = new WeakSet<object>()
   #start: number | undefined
   #floor = 0
 
@@ -44,7 +43,8 @@ export class KeyedReader {
       if (!versions.has(name)) return 0
       const part = parts.get(name)
       if (part?.incarnation !== incarnation || !Array.isArray(part.body)) return EARLIER
-      if (this.#isUnread(part)) for (const entry of part.body) this.#take(entry, changed)
+      if (!this.#taken.has(part)) for (const entry of part.body) this.#take(entry, changed)
+      this.#taken.add(part)
       return isSequence(part.body[0]) ? part.body[0] : EARLIER
     })
     this.#raiseFloor(minOf(floors), changed)

@@ -1,5 +1,11 @@
 import { type Name, Rtype } from '@windrose/dns'
-import { lookUpAddresses, type ResolverFailure, Resolvers, resolverAddresses } from '@windrose/dns-client'
+import {
+  lookUpAddresses,
+  type ResolverFailure,
+  Resolvers,
+  realDnsClient,
+  resolverAddresses,
+} from '@windrose/dns-client'
 import { type Prefix, printAddress } from '@windrose/ip'
 import type { AliasAddresses, Snapshot } from '@windrose/nameserver'
 import { type Log, Value } from '@windrose/system'
@@ -122,7 +128,9 @@ export class AliasResolver extends Value<Snapshot['aliases']> {
   }
 
   #ask(name: AliasName): Promise<readonly [LookUp, LookUp]> {
-    const resolvers = new Resolvers(resolverAddresses(this.#options.servers), { timeoutMs: ANSWER_MS })
+    const resolvers = new Resolvers(realDnsClient, resolverAddresses(realDnsClient, this.#options.servers), {
+      timeoutMs: ANSWER_MS,
+    })
     return Promise.all([lookUp(resolvers, name, Rtype.A), lookUp(resolvers, name, Rtype.AAAA)])
   }
 }

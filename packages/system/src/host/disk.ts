@@ -5,7 +5,7 @@ import { readSecret, readText } from '../read-text.ts'
 import { type Draft, replaceFile, replaceFileSync } from '../replace-file.ts'
 
 /** What `stat` knows of a file. */
-export type FileInfo = Pick<Stats, 'ino' | 'size' | 'mtimeMs' | 'isFile'>
+export type FileInfo = Pick<Stats, 'dev' | 'ino' | 'size' | 'mtimeMs' | 'ctimeMs' | 'isFile'>
 
 /**
  * The files of a host. Failures are errors of node:fs, with a `code` such as ENOENT or ENOSPC. The synchronous functions hold up

@@ -1,5 +1,5 @@
 import { equalNames, isWithin, type Name, nameInRdata, nameKey, printName, type Rr, Rtype } from '@windrose/dns'
-import { Resolvers, type ServerAddress } from '@windrose/dns-client'
+import { Resolvers, realDnsClient, type ServerAddress } from '@windrose/dns-client'
 import { recordsAt } from '@windrose/zone'
 import { askNameServer, type NameServerState } from './ask-name-server.ts'
 import { checkDs } from './check-ds.ts'
@@ -29,7 +29,7 @@ export async function checkDelegation(
   { resolvers: servers, parent, port = 53 }: DelegationSurroundings,
 ): Promise<{ readonly findings: readonly DelegationFinding[]; readonly servers: readonly string[] }> {
   const { apex, zones, sample } = zone
-  const resolvers = new Resolvers(servers, { timeoutMs: RESOLVER_MS })
+  const resolvers = new Resolvers(realDnsClient, servers, { timeoutMs: RESOLVER_MS })
   const parents = parent ? [parent] : (await findParent(apex, resolvers)).map((address) => ({ address, port }))
   const delegation = await readDelegation(apex, parents)
   const own = recordsAt(zones, apex, Rtype.NS)

@@ -1,5 +1,5 @@
 import { type Name, readName } from '@windrose/dns'
-import { resolverAddresses } from '@windrose/dns-client'
+import { realDnsClient, resolverAddresses } from '@windrose/dns-client'
 import type { FoundProblem, Problems } from '@windrose/fleet'
 import type { Served } from '@windrose/snapshot'
 import { checkDelegation, type DelegationSurroundings } from './check-delegation.ts'
@@ -19,7 +19,7 @@ export function watchDelegations(
   let known: ReadonlyMap<string, readonly FoundProblem[]> = new Map()
   const check = async (): Promise<void> => {
     const { zones, keys, configuration } = served.current.compiled
-    const servers = resolverAddresses(configuration.server.resolvers)
+    const servers = resolverAddresses(realDnsClient, configuration.server.resolvers)
     const found = new Map<string, readonly FoundProblem[]>()
     const failures: FoundProblem[] = []
     for (const [i, { apex }] of configuration.zones.entries()) {

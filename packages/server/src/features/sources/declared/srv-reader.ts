@@ -1,5 +1,5 @@
 import { type Name, readName } from '@windrose/dns'
-import { lookUpSrv, ResolverFailure, Resolvers, resolverAddresses } from '@windrose/dns-client'
+import { lookUpSrv, ResolverFailure, Resolvers, realDnsClient, resolverAddresses } from '@windrose/dns-client'
 import { SOURCE_LIMITS } from '@windrose/fleet'
 import { printAddress } from '@windrose/ip'
 import type { SourceReader } from './reading.ts'
@@ -13,7 +13,9 @@ export function srvReader(name: string, servers: readonly string[]): SourceReade
     askedAt = timeMs
     waitMs = RETRY_MS
     try {
-      const resolvers = new Resolvers(resolverAddresses(servers), { timeoutMs: TIMEOUT_MS })
+      const resolvers = new Resolvers(realDnsClient, resolverAddresses(realDnsClient, servers), {
+        timeoutMs: TIMEOUT_MS,
+      })
       const { targets, ttl } = await lookUpSrv(resolvers, qname, SOURCE_LIMITS.endpoints)
       if (targets.length > 0) waitMs = Math.min(REFRESH_MAX_MS, Math.max(REFRESH_MIN_MS, 1000 * ttl))
       const weights = new Map<string, number>()
