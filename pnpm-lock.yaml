@@ -161,18 +161,21 @@ importers:
       '@windrose/compat':
         specifier: workspace:*
         version: link:../compat
-      '@windrose/config':
-        specifier: workspace:*
-        version: link:../config
       '@windrose/dns':
         specifier: workspace:*
         version: link:../dns
+      '@windrose/geo':
+        specifier: workspace:*
+        version: link:../geo
       '@windrose/health':
         specifier: workspace:*
         version: link:../health
       '@windrose/ip':
         specifier: workspace:*
         version: link:../ip
+      '@windrose/system':
+        specifier: workspace:*
+        version: link:../system
       '@windrose/text':
         specifier: workspace:*
         version: link:../text
@@ -263,6 +266,9 @@ importers:
 
   packages/config:
     dependencies:
+      '@windrose/api':
+        specifier: workspace:*
+        version: link:../api
       '@windrose/compat':
         specifier: workspace:*
         version: link:../compat
@@ -368,6 +374,9 @@ importers:
 
   packages/geo:
     dependencies:
+      '@windrose/dns':
+        specifier: workspace:*
+        version: link:../dns
       '@windrose/ip':
         specifier: workspace:*
         version: link:../ip

@@ -13,8 +13,8 @@ packages:
   - packages/store
   - packages/compat
   - packages/agent
-  - packages/config
   - packages/api
+  - packages/config
   - packages/importers
   - packages/fleet
   - packages/answering

@@ -15,8 +15,8 @@ export {
   type Transport,
 } from './client.ts'
 export { composeOpenApi } from './openapi.ts'
-export { predictLoads } from './predict-loads.ts'
 export { readRequest } from './read-request.ts'
+export { ROLES, type Role } from './roles.ts'
 export type { Route } from './route.ts'
 export type { AlertsBody } from './routes/alerts.ts'
 export type {

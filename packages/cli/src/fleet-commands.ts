@@ -1,4 +1,4 @@
-import type { Role } from '@windrose/config'
+import type { Role } from '@windrose/api'
 import { type Command, Option } from 'commander'
 import { addZoneKeys } from './keys/dnssec-commands.ts'
 import type { AclWish } from './keys/store-acl-verb.ts'

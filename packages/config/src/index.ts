@@ -24,7 +24,6 @@ export { findExposure } from './files/exposed-secret.ts'
 export { stampOf } from './files/file-content.ts'
 export type { FileContents, KnownFiles, Sandbox } from './files/file-reader.ts'
 export { includedAmong, updatedFiles } from './geo/compile-databases.ts'
-export { readAreaKey } from './geo/read-area-key.ts'
 export type { Guarantee } from './guarantees/guarantee.ts'
 export { printProblem, printProblems } from './problems/print-problem.ts'
 export {
@@ -35,7 +34,6 @@ export {
   hashToken,
   type KeptToken,
   printTokens,
-  type Role,
   readTokens,
   type TokenLimits,
 } from './process/control-tokens.ts'
@@ -55,7 +53,6 @@ export {
 } from './revision/revision-files.ts'
 export { hasSameSettings } from './revision/same-settings.ts'
 export { configurationJsonSchema } from './schema/json-schema.ts'
-export { timeSchema } from './schema/time.ts'
 export { withLoadField } from './services/compile-pools.ts'
 export { type DeclaredSource, isUndeclared } from './services/compile-sources.ts'
 export { chooseHosts, withHost } from './templates/copy-services.ts'

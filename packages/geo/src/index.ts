@@ -18,6 +18,7 @@ export {
 export { matchArea, namesPrefixOf } from './areas/match-area.ts'
 export { matchRule } from './areas/match-rule.ts'
 export { nameAreas, namedAreas } from './areas/named-areas.ts'
+export { countryHint, readAreaKey } from './areas/read-area-key.ts'
 export { compileClientMap, compileClientMaps } from './compile-client-map.ts'
 export { Distances } from './distance/distances.ts'
 export { explainOrder } from './distance/explain-order.ts'

@@ -1,5 +1,5 @@
-import { readAreaKey } from '@windrose/config'
 import { ROOT, readName, rtypeOf } from '@windrose/dns'
+import { readAreaKey } from '@windrose/geo'
 import { readAddress, readClientCode } from '@windrose/ip'
 import * as z from 'zod'
 import { type BodyOf, named, type Routes, type Sent } from '../route.ts'

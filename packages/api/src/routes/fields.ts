@@ -1,4 +1,4 @@
-import { timeSchema } from '@windrose/config'
+import { readTime } from '@windrose/system'
 import { printableText } from '@windrose/text'
 import * as z from 'zod'
 
@@ -53,7 +53,7 @@ export const target = z
 
 export const moment = z
   .string()
-  .transform((text) => timeSchema.safeParse(text).data)
+  .transform((text) => readTime(text, { zone: 'required' }))
   .pipe(z.number())
   .optional()
   .describe('a time such as 2026-03-01T12:00:00Z')

@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { existsSync } from 'node:fs'
-import type { Role, TokenLimits } from '@windrose/config'
+import type { Role } from '@windrose/api'
+import type { TokenLimits } from '@windrose/config'
 import { findLimitProblem, hasExpired, hashToken, type KeptToken, printTokens, readTokens } from '@windrose/config'
 import { readText, replaceFileSync } from '@windrose/system'
 import { CommandFailure, ExitCode } from '../exit-code.ts'

@@ -1,7 +1,6 @@
-import { type AreaMatcher, CONTINENTS, countryCodes } from '@windrose/geo'
+import { type AreaMatcher, CONTINENTS, countryCodes, readAreaKey } from '@windrose/geo'
 import { type Compilation, reportAtKey, reportError } from '../compilation.ts'
 import type { Settings } from '../schema/settings.ts'
-import { readAreaKey } from './read-area-key.ts'
 
 /** The members of an area in `geo.areas`; undefined if there is no such name. `refuseBadAreas` reports invalid members. */
 export function membersOfArea({ geo }: Pick<Settings, 'geo'>, name: string): readonly AreaMatcher[] | undefined {

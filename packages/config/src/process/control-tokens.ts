@@ -1,16 +1,9 @@
 import { createHash, timingSafeEqual } from 'node:crypto'
+import { ROLES, type Role } from '@windrose/api'
 import { readPrefix } from '@windrose/ip'
 import { parse, stringify } from 'yaml'
 import * as z from 'zod'
 import { timeSchema } from '../schema/time.ts'
-
-/**
- * What a token allows: `read` changes nothing, `push` only reports results of one check, `acme` only sets the records that get
- * certificates, `register` only lists endpoints, `alert` only drains for Alertmanager, `operate` does all of this and makes
- * overrides, and `administer` may do everything.
- */
-export const ROLES = ['read', 'push', 'acme', 'register', 'alert', 'operate', 'administer'] as const
-export type Role = (typeof ROLES)[number]
 
 /** What a token may touch. Names may be patterns with `*`. A missing list allows everything. */
 export interface TokenLimits {

@@ -6,12 +6,12 @@ import {
   type Database,
   matcherKey,
   printMatcher,
+  readAreaKey,
 } from '@windrose/geo'
 import type { GeoArea, Step } from '@windrose/steering'
 import { type Compilation, report, reportAtKey } from '../compilation.ts'
 import { embeddingProblem } from '../geo/embedding-prefix.ts'
 import { membersOfArea } from '../geo/named-areas.ts'
-import { readAreaKey } from '../geo/read-area-key.ts'
 import type { GeoAreaSettings, GeoStepSettings } from '../schema/geo-step.ts'
 import type { StepSettings } from '../schema/policy.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'

@@ -1,7 +1,6 @@
-import { countryCoordinates } from '@windrose/geo'
+import { countryCoordinates, countryHint } from '@windrose/geo'
 import { type Compilation, reportError } from '../compilation.ts'
 import type { Site } from '../configuration.ts'
-import { countryHint } from '../geo/read-area-key.ts'
 import { readPrefixAt } from '../geo/read-prefixes.ts'
 import { entriesInOrder } from '../yaml/entries-in-order.ts'
 import { compileCapacity } from './compile-capacity.ts'

@@ -1,5 +1,5 @@
 import { connectionShares, descriptorLimit } from '@windrose/answering'
-import type { Role } from '@windrose/config'
+import type { Role } from '@windrose/api'
 import {
   type FastifyError,
   type FastifyInstance,

@@ -1,5 +1,6 @@
-import { type PlannedLoadBody, predictLoads } from '@windrose/api'
+import type { PlannedLoadBody } from '@windrose/api'
 import type { Configuration } from '@windrose/config'
+import { predictLoads } from '../predict-loads.ts'
 import type { MeasuredLoads } from '../simulate/measured-loads.ts'
 import type { ServiceMovement } from './plan-moves.ts'
 

@@ -1,6 +1,6 @@
 import type { SimulatedServiceBody, SimulationBody } from '@windrose/api'
-import { predictLoads } from '@windrose/api'
 import type { CountedAnswers, SiteUse } from '@windrose/fleet'
+import { predictLoads } from '../predict-loads.ts'
 
 /** The load of a running server. */
 export interface MeasuredLoads {

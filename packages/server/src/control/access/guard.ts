@@ -1,4 +1,5 @@
-import type { ControlConfiguration, Grant, Role } from '@windrose/config'
+import type { Role } from '@windrose/api'
+import type { ControlConfiguration, Grant } from '@windrose/config'
 import { readAddress } from '@windrose/ip'
 import { ApiError } from '../api-error.ts'
 import { type Caller, findCaller, isAmong, type Shown } from './caller.ts'

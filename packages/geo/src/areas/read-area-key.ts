@@ -1,6 +1,8 @@
 import { suggestName } from '@windrose/dns'
-import { type AreaMatcher, CONTINENT_CODES, CONTINENTS, countryCodes } from '@windrose/geo'
 import { readPrefix } from '@windrose/ip'
+import { CONTINENT_CODES, CONTINENTS } from '../places/continents.ts'
+import { countryCodes } from '../places/country-coordinates.ts'
+import type { AreaMatcher } from './area-table.ts'
 
 /** The meaning of a key of `areas`, or the problem with it. */
 export type AreaKey =
@@ -76,6 +78,7 @@ function noCountry(code: string): AreaKey {
   }
 }
 
+/** Advice for a code that is not a country. */
 export function countryHint(code: string): string {
   const meant = USUAL_CODES[code.toUpperCase()]
   return meant === undefined ? 'two letters as in ISO 3166-1: DE, US, SG' : `did you mean ${meant}?`

@@ -1,4 +1,4 @@
-import type { MoveBody, SiteShareBody } from './routes/simulation.ts'
+import type { MoveBody, SiteShareBody } from '@windrose/api'
 
 /** A site with its measured load; null if it is unknown. */
 export interface LoadedSite {
