@@ -54,7 +54,7 @@ describe('the commit of a build', () => {
 })
 
 test('every verb shows the version and the commit with --version', async () => {
-  const verbs = createProgram(() => undefined).commands.map((verb) => [verb.name()])
+  const verbs = createProgram().commands.map((verb) => [verb.name()])
   const { output } = await windrose('--version')
   expect(output).toMatch(/^\d+\.\d+\.\d+ \(([\da-f]{12}(-dirty)?|unknown)\)\n$/)
   for (const words of [...verbs, ['override', 'set'], ['drain', 'fra']]) {

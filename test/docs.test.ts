@@ -6,7 +6,7 @@ import { composeMmdb } from '@windrose/geo'
 import { readPrefix } from '@windrose/ip'
 import { planFromFile } from '@windrose/what-if'
 import { parse, stringify } from 'yaml'
-import { createProgram } from '../packages/cli/src/program.ts'
+import { allCommands, createProgram } from '../packages/cli/src/program.ts'
 import { ROOT } from './source-files.ts'
 
 type Command = ReturnType<typeof createProgram>
@@ -176,7 +176,7 @@ test('the README names every Debian package that the tests install', () => {
 })
 
 describe('the command', () => {
-  const program = createProgram(() => undefined)
+  const program = createProgram()
   const documented = [...readFileSync(join(ROOT, 'docs/cli.md'), 'utf8').matchAll(/^## windrose (.+)$/gm)].map(
     ([, verb]) => verb!,
   )
@@ -225,10 +225,6 @@ function verbsOf(program: Command): string[] {
     const inner = command.commands.map((verb) => `${command.name()} ${verb.name()}`)
     return inner.length > 0 && command.name() !== 'demo' ? inner : [command.name(), ...inner]
   })
-}
-
-function allCommands(command: Command): Command[] {
-  return [command, ...command.commands.flatMap(allCommands)]
 }
 
 function blocksOf(document: string): Block[] {

@@ -14,10 +14,10 @@ import { bundleHotThreads } from './bundle-hot-threads.mjs'
 import { directImports } from './direct-imports.mjs'
 import { readCommit } from './read-commit.mjs'
 
-/** What a process or thread begins with, and the list of commands; by these names each is found beside what uses it. */
+/** What a process or thread begins with, and the command as a function; by these names each is found beside what uses it. */
 const ENTRIES = {
   main: 'cli/src/main.ts',
-  program: 'cli/src/program.ts',
+  run: 'cli/src/run.ts',
   'progress-thread': 'cli/src/progress/progress-thread.ts',
   origin: 'cli/src/demo/origin.ts',
   'dgram-thread': 'answering/src/transport/dgram/dgram-thread.ts',

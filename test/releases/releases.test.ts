@@ -11,7 +11,7 @@ import { addRecordingRules, addUnlisted } from './unlisted-facts.ts'
 
 /** As `--help` prints it, without a process for each verb. */
 function help(words: readonly string[]): string {
-  const program = createProgram(() => undefined)
+  const program = createProgram()
   return words.reduce((verb, word) => verb.commands.find((one) => one.name() === word)!, program).helpInformation()
 }
 

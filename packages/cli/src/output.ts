@@ -1,6 +1,7 @@
 import { styleText } from 'node:util'
 import { printAge } from '@windrose/text'
 import { aboveProgress, endProgress } from './progress/progress.ts'
+import { surroundings } from './surroundings.ts'
 
 /*
  * All output of the command leaves through this file, which shows control characters as text: names, reasons and lines of files
@@ -11,7 +12,7 @@ import { aboveProgress, endProgress } from './progress/progress.ts'
 export function print(text: string): void {
   // The result may reach the terminal later, through a pager or a filter.
   endProgress()
-  process.stdout.write(`${visible(text)}\n`)
+  surroundings().stdout.write(`${visible(text)}\n`)
 }
 
 /** The escapes are those of JSON, so a program reads the original text. */
@@ -20,7 +21,7 @@ export function printJson(value: unknown): void {
 }
 
 export function say(text: string): void {
-  aboveProgress(() => process.stderr.write(`${visible(text)}\n`))
+  aboveProgress(() => surroundings().stderr.write(`${visible(text)}\n`))
 }
 
 /** Marks the line breaks in all texts of a JSON value, so that they are shown as `\n` in whatever line they become a part of. */
@@ -49,7 +50,7 @@ type Style = Parameters<typeof styleText>[0]
 
 /** Colours the text if standard output is a terminal with colours. */
 export function paint(style: Style, text: string): string {
-  return process.stdout.isTTY ? ownStyles(styleText(style, '\0')).replace('\0', () => text) : text
+  return surroundings().stdout.isTTY ? ownStyles(styleText(style, '\0')).replace('\0', () => text) : text
 }
 
 /** The text as it is shown. */

@@ -1,5 +1,6 @@
 import { readText, reasonOf, streamText } from '@windrose/system'
 import { CommandFailure, type ExitCode } from './exit-code.ts'
+import { surroundings } from './surroundings.ts'
 
 /** Reads a file that the user named. */
 export function readTextFile(file: string): string {
@@ -13,7 +14,7 @@ export function readTextFile(file: string): string {
 /** The same in pieces, for a file of any size. `code` is the exit code if it cannot be read. */
 export async function* streamTextFile(file: string, code: ExitCode): AsyncGenerator<string> {
   try {
-    yield* streamText(file)
+    yield* streamText(file, surroundings())
   } catch (error) {
     throw new CommandFailure(`cannot read ${file} (${(error as NodeJS.ErrnoException).code ?? reasonOf(error)})`, code)
   }

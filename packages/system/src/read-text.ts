@@ -32,8 +32,8 @@ function readDecoded(path: string, octetsMax: number): string {
 }
 
 /** The text of a file of any size, in pieces, as `readText` would give it. `-` is standard input, and `.gz` is unpacked. */
-export async function* streamText(path: string): AsyncGenerator<string> {
-  const raw: Readable = path === '-' ? process.stdin : createReadStream(path)
+export async function* streamText(path: string, from: { readonly stdin: Readable } = process): AsyncGenerator<string> {
+  const raw: Readable = path === '-' ? from.stdin : createReadStream(path)
   const stream = path.endsWith('.gz') ? pipeline(raw, createGunzip(), () => undefined) : raw
   let decoder: TextDecoder | undefined
   let isAfterReturn = false
@@ -52,9 +52,12 @@ export async function* streamText(path: string): AsyncGenerator<string> {
 }
 
 /** The lines of such a file, in batches. A line is cut at LINE_MAX. */
-export async function* streamLines(path: string): AsyncGenerator<readonly string[]> {
+export async function* streamLines(
+  path: string,
+  from?: { readonly stdin: Readable },
+): AsyncGenerator<readonly string[]> {
   let rest = ''
-  for await (const text of streamText(path)) {
+  for await (const text of streamText(path, from)) {
     const lines = (rest + text).split('\n').map((line) => line.slice(0, LINE_MAX))
     rest = lines.pop()!
     yield lines

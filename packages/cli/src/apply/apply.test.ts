@@ -1,11 +1,13 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { clientOf } from '../client/api-options.ts'
 import { askPlan } from '../plan/ask-plan.ts'
 import { apply } from './apply-verb.ts'
 import { rollback } from './rollback-verb.ts'
 import { followRollout } from './run-rollout.ts'
 
+jest.mock('../client/api-options.ts', () => ({ clientOf: jest.fn() }))
 jest.mock('../plan/ask-plan.ts', () => ({ askPlan: jest.fn() }))
 jest.mock('../plan/plan-text.ts', () => ({ planText: () => 'the plan', planSummary: () => ['one', 'two'] }))
 jest.mock('../progress/progress.ts', () => ({ progress() {}, endProgress() {}, aboveProgress: (print) => print() }))
@@ -37,10 +39,12 @@ afterAll(() => {
   rmSync(folder, { recursive: true })
 })
 
-function clientOf(before = {}, ending = {}) {
+function useServer(before = {}, ending = {}) {
   const get = jest.fn().mockResolvedValueOnce({ ...FLEET, ...before })
   get.mockResolvedValue({ ...FLEET, rollouts: [{ ...NEW, ...ending }, OLD] })
-  return { get, send: jest.fn().mockResolvedValue(NEW) }
+  const client = { get, send: jest.fn().mockResolvedValue(NEW) }
+  jest.mocked(clientOf).mockReturnValue(client)
+  return client
 }
 
 test.each([
@@ -48,8 +52,8 @@ test.each([
   [{ phase: 'aborted', aborted: { by: 'iad/ns2', why: 'down' } }, 1, 'rolled back, because iad/ns2 reports: down'],
   [{ phase: 'lost', aborted: { by: 'iad/ns2', why: 'r3' } }, 1, 'another apply won: r3'],
 ])('apply sends the fleet settings with the plan, and reports the end %j', async (ending, code, text) => {
-  const client = clientOf({}, ending)
-  expect(await apply(client, file, { yes: true, reason: 'why' })).toBe(code)
+  const client = useServer({}, ending)
+  expect(await apply({ file, yes: true, reason: 'why' })).toBe(code)
   const files = { 'windrose.yaml': '\nsites: { fra: {} }\n' }
   expect(client.send.mock.calls[0][2]).toMatchObject({ files, parent: 'r1', plan: 'one\ntwo', reason: 'why' })
   expect(output).toContain(text)
@@ -62,27 +66,31 @@ test.each([
   ['another apply won', { rollouts: [{ ...NEW, phase: 'rest' }] }, () => PLAN, { yes: true }],
   ['the files changed', {}, () => writeFileSync(file, 'sites: { iad: {} }') ?? PLAN, { yes: true }],
   ['1 error', {}, () => writeFileSync(file, 'sites: 1') ?? PLAN, { yes: true }],
-])('apply starts nothing, and says "%s"', async (message, before, plan, wish) => {
+])('apply starts nothing, and says "%s"', async (message, before, plan, options) => {
   jest.mocked(askPlan).mockImplementation(plan)
-  const client = clientOf(before)
-  await expect(apply(client, file, wish)).rejects.toThrow(message)
+  const client = useServer(before)
+  await expect(apply({ file, ...options })).rejects.toThrow(message)
   expect(client.send).not.toHaveBeenCalled()
 })
 
 test('apply goes on with a failing check if it is allowed, and does nothing for the revision in force', async () => {
   jest.mocked(askPlan).mockResolvedValue({ ...PLAN, failingChecks: 1 })
-  expect(await apply(clientOf(), file, { yes: true, allowFailingChecks: true })).toBe(0)
+  useServer()
+  expect(await apply({ file, yes: true, allowFailingChecks: true })).toBe(0)
   jest.mocked(askPlan).mockResolvedValue({ ...PLAN, after: PLAN.before })
-  expect(await apply(clientOf(), file, {})).toBe(0)
+  useServer()
+  expect(await apply({ file })).toBe(0)
   expect(output).toContain('nothing to apply')
 })
 
 test('rollback names what it returns to, and refuses what was never applied', async () => {
-  const client = clientOf()
-  expect(await rollback(client, { yes: true })).toBe(0)
+  const client = useServer()
+  expect(await rollback({ yes: true })).toBe(0)
   expect(client.send.mock.calls[0][2]).toMatchObject({ to: 'files', parent: 'r1' })
-  await expect(rollback(clientOf(), { to: 'r9' })).rejects.toThrow('no rollout "r9"')
-  await expect(rollback(clientOf({ head: null }), {})).rejects.toThrow('nothing to roll back')
+  useServer()
+  await expect(rollback({ to: 'r9' })).rejects.toThrow('no rollout "r9"')
+  useServer({ head: null })
+  await expect(rollback({})).rejects.toThrow('nothing to roll back')
 })
 
 test('following outlasts a restart of the server, and gives up with exit code 3', async () => {

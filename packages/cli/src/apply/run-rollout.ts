@@ -5,20 +5,15 @@ import { userName } from '../client/user-name.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, printJson, say } from '../output.ts'
 import { endProgress, progress } from '../progress/progress.ts'
+import type { ROLLBACK } from '../verbs/change.ts'
+import type { InputOf } from '../verbs/define-verb.ts'
 import { rolloutTitle } from './rollout-lines.ts'
-
-/** Options that `apply` and `rollback` share. */
-export interface RolloutWish {
-  readonly reason?: string
-  readonly yes?: boolean
-  readonly json?: boolean
-}
 
 const ROLLOUTS = '/api/v1/rollouts'
 const GOES_ON = 'the servers go on by themselves; "windrose history" shows the outcome'
 
 /** The rollouts before a new one. Throws a CommandFailure if none can start, and warns of servers that will not follow it. */
-export async function lookAtFleet(client: ControlClient): Promise<RolloutsBody> {
+export async function checkFleet(client: ControlClient): Promise<RolloutsBody> {
   const fleet = await client.get<RolloutsBody>(ROLLOUTS)
   if (fleet.unavailable !== undefined) throw new CommandFailure(fleet.unavailable)
   const running = fleet.rollouts.find(isRunning)
@@ -34,7 +29,7 @@ export async function runRollout(
   client: ControlClient,
   path: string,
   request: object,
-  { reason = '', json = false }: RolloutWish,
+  { reason = '', json = false }: Pick<InputOf<typeof ROLLBACK>, 'reason' | 'json'>,
   more: object = {},
 ): Promise<ExitCode> {
   const leave = (signal: NodeJS.Signals): void => {

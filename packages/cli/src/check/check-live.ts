@@ -15,13 +15,9 @@ import { linkZones } from '@windrose/zone'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, printJson, say } from '../output.ts'
 import { progress } from '../progress/progress.ts'
+import type { InputOf } from '../verbs/define-verb.ts'
+import type { CHECK } from '../verbs/start.ts'
 import { readServedZone } from './served-zone.ts'
-
-interface LiveOptions {
-  readonly resolver?: string
-  readonly parent?: string
-  readonly json: boolean
-}
 
 type Surroundings = Parameters<typeof checkDelegation>[1]
 type Report = Awaited<ReturnType<typeof checkDelegation>>
@@ -30,12 +26,12 @@ type Report = Awaited<ReturnType<typeof checkDelegation>>
  * `windrose check --live ZONE`: compares the zone's delegation on the Internet with the configuration. If no file is named and there
  * is no `windrose.yaml`, it compares it with what the zone's name servers say. Returns the exit code.
  */
-export async function checkLive(named: string | undefined, text: string, options: LiveOptions): Promise<ExitCode> {
+export async function checkLive(input: InputOf<typeof CHECK>): Promise<ExitCode> {
+  const { file: named, live: text = '', resolver, parent, json } = input
   const apex = readName(text.endsWith('.') ? text : `${text}.`)
   if ('problem' in apex) throw new CommandFailure(`invalid zone "${text}": ${apex.problem}`)
   const file = named ?? (existsSync('windrose.yaml') ? 'windrose.yaml' : undefined)
   const configured = file === undefined ? undefined : await readConfigured(file, apex, text)
-  const { resolver, parent, json } = options
   const surroundings = {
     resolvers:
       resolver === undefined ? resolverAddresses(realDnsClient, configured?.resolvers ?? []) : [readServer(resolver)],

@@ -18,7 +18,7 @@ zones:
   )
   writeFileSync(join(folder, 'zone'), '$TTL 60\n@ SOA ns1 h 1 2h 15m 1w 30\n@ NS ns1\nns1 A 192.0.2.53\n')
   try {
-    await check(file, false)
+    await check({ file })
     expect(written.mock.calls.join('')).toContain('secondaries have no address for example.org.')
     expect(printed.mock.calls.join('')).toContain('valid, 1 warning')
   } finally {
@@ -41,10 +41,10 @@ guarantees: [{ service: web, survives: ${survives} }]`,
     )
   try {
     write(1)
-    expect(await check(file, false)).toBe(0)
+    expect(await check({ file })).toBe(0)
     expect(printed.mock.calls.join('')).toContain('proven: all clients of web served with up to 1 site down')
     write(2)
-    expect(await check(file, true)).toBe(1)
+    expect(await check({ file, json: true })).toBe(1)
     expect(JSON.parse(printed.mock.calls.at(-1)[0])).toMatchObject({
       ok: false,
       guarantees: [{ result: 'broken', counterexample: { down: ['fra', 'ams'], site: null } }],

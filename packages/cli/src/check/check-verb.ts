@@ -4,11 +4,13 @@ import { warnOfLostNames } from '@windrose/snapshot'
 import { printPlainCount } from '@windrose/text'
 import { ExitCode } from '../exit-code.ts'
 import { print, printJson } from '../output.ts'
+import type { InputOf } from '../verbs/define-verb.ts'
+import type { CHECK } from '../verbs/start.ts'
 import { checkGuarantees, printProven, proofAsJson } from './check-guarantees.ts'
 import { reportProblems } from './report-problems.ts'
 
 /** `windrose check FILE`: reports exactly what a reload would refuse, with the same code. Returns the exit code. */
-export async function check(file: string, json: boolean): Promise<ExitCode> {
+export async function check({ file = 'windrose.yaml', json }: InputOf<typeof CHECK>): Promise<ExitCode> {
   const { configuration, zones, problems: ofFiles } = await readConfiguration(file)
   const { proofs, problems: ofGuarantees } = checkGuarantees(configuration)
   const problems =

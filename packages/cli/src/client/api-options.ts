@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { defaultStateDir } from '@windrose/config'
-import { type Command, Option } from 'commander'
 import { ControlClient } from './control-client.ts'
 
 /** Options of the commands that talk to a running server. */
@@ -9,19 +8,6 @@ export interface ApiOptions {
   readonly api?: string
   readonly tokenFile?: string
   readonly caFile?: string
-}
-
-export function withApi(command: Command): Command {
-  return command
-    .addOption(
-      new Option('--api <url>', 'control API of the server (default: the server on this machine)').env('WINDROSE_API'),
-    )
-    .addOption(
-      new Option('--token-file <file>', 'API token file (default: the path that the server reports)').env(
-        'WINDROSE_TOKEN_FILE',
-      ),
-    )
-    .addOption(new Option('--ca-file <file>', 'CA certificates (PEM) to verify the server').env('WINDROSE_CA_FILE'))
 }
 
 export function clientOf({ api = localApi(), tokenFile, caFile }: ApiOptions): ControlClient {

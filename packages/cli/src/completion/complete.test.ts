@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { createProgram } from '../program.ts'
 import { complete } from './complete.ts'
 
-const program = createProgram(() => undefined)
+const program = createProgram()
 
 test.each([
   ['un', 'words undrain'],

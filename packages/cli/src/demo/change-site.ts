@@ -1,12 +1,26 @@
 import { readConfiguration } from '@windrose/config'
+import { localApi } from '../client/api-options.ts'
 import { ControlClient } from '../client/control-client.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print } from '../output.ts'
+import type { InputOf } from '../verbs/define-verb.ts'
+import type { DEMO_KILL } from '../verbs/start.ts'
+import { chooseStateDir } from './choose-state-dir.ts'
 import { demoFile } from './demo-file.ts'
 import { readDownSites, writeDownSites } from './down-sites.ts'
 
-/** `windrose demo kill SITE` and `demo heal SITE`: stop or start the origins of a site in the running demo. */
-export async function changeSite(site: string, down: boolean, api: string): Promise<void> {
+/** `windrose demo kill SITE`: stops the origins of a site in the running demo. */
+export function killSite(input: InputOf<typeof DEMO_KILL>): Promise<void> {
+  return changeSite(input, true)
+}
+
+/** `windrose demo heal SITE`: starts them again. */
+export function healSite(input: InputOf<typeof DEMO_KILL>): Promise<void> {
+  return changeSite(input, false)
+}
+
+async function changeSite({ site, api }: InputOf<typeof DEMO_KILL>, down: boolean): Promise<void> {
+  chooseStateDir()
   const { configuration } = await readConfiguration(demoFile('windrose.yaml'))
   if (configuration === undefined) throw new CommandFailure('the demo configuration is damaged')
   const names = configuration.sites.map(({ name }) => name)
@@ -14,7 +28,7 @@ export async function changeSite(site: string, down: boolean, api: string): Prom
     throw new CommandFailure(`the demo has no site "${site}"; it has ${names.join(', ')}`, ExitCode.refused)
   }
   // Only a running demo reads the file.
-  await new ControlClient({ api }).get('/livez')
+  await new ControlClient({ api: api ?? localApi() }).get('/livez')
   const sites = readDownSites(configuration.stateDir)
   if (down) sites.add(site)
   else sites.delete(site)

@@ -5,6 +5,7 @@ import { STATE_FILE } from '@windrose/server'
 import { CommandFailure } from '../exit-code.ts'
 import { print, say } from '../output.ts'
 import { serve } from '../serve/serve-verb.ts'
+import { chooseStateDir } from './choose-state-dir.ts'
 import { demoFile } from './demo-file.ts'
 import { startDemoTraffic } from './demo-traffic.ts'
 import { readDownSites, writeDownSites } from './down-sites.ts'
@@ -15,6 +16,7 @@ import { Origins, planOrigins } from './origins.ts'
  * clients of the whole Internet to them, with made-up traffic. Runs until it is stopped.
  */
 export async function runDemo(): Promise<void> {
+  chooseStateDir()
   const file = demoFile('windrose.yaml')
   const { configuration } = await readConfiguration(file)
   if (configuration === undefined) throw new CommandFailure('the demo configuration is damaged')
@@ -25,7 +27,7 @@ export async function runDemo(): Promise<void> {
   const origins = new Origins(planOrigins(configuration))
   origins.follow(new Set())
   process.on('exit', () => origins.stop())
-  await serve({ configFile: file })
+  await serve({ config: file, transport: 'auto' })
   startDemoTraffic(configuration.listen[0]!.port)
   const follow = setInterval(() => {
     const down = readDownSites(stateDir)

@@ -4,6 +4,8 @@ import type { ServerAddress } from '@windrose/dns-client'
 import { readQueryLog } from '@windrose/what-if'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, printJson } from '../output.ts'
+import type { InputOf } from '../verbs/define-verb.ts'
+import type { DIFF_ANSWERS } from '../verbs/inspect.ts'
 import { readQueries, saySampled } from '../what-if/read-queries.ts'
 import { type AskedQuery, Asker } from './asker.ts'
 import { compareServers } from './compare-servers.ts'
@@ -11,36 +13,18 @@ import { diffText } from './diff-text.ts'
 import { randomClients } from './random-clients.ts'
 import type { DifferenceKind } from './seen-answers.ts'
 
-/** Options of `windrose diff-answers`. */
-interface DiffWish {
-  readonly current: string
-  readonly candidate: string
-  readonly queries?: string | undefined
-  readonly names?: readonly string[] | undefined
-  readonly types: readonly string[]
-  readonly clients: number
-  readonly seed: number
-  readonly asks: number
-  readonly rate: number
-  readonly concurrency: number
-  readonly timeoutMs: number
-  readonly ignored: readonly DifferenceKind[]
-  readonly examples: number
-  readonly json: boolean
-}
-
 /** Compares the answers of two servers. Returns the exit code: 0 equal, 1 different, 3 a server cannot be reached. */
-export async function diffAnswers(wish: DiffWish): Promise<ExitCode> {
-  const queries = await queriesOf(wish)
-  const manner = { timeoutMs: wish.timeoutMs, tries: TRIES }
+export async function diffAnswers(input: InputOf<typeof DIFF_ANSWERS>): Promise<ExitCode> {
+  const queries = await queriesOf(input)
+  const manner = { timeoutMs: input.timeout, tries: TRIES }
   // The JSON of the report calls the candidate "server", and the current one "against".
-  const server = new Asker(serverOf(wish.candidate), manner)
-  const against = new Asker(serverOf(wish.current), manner)
-  await refuseSilent(server, wish.candidate, queries[0]!)
-  await refuseSilent(against, wish.current, queries[0]!)
-  const ignored = new Set(wish.ignored)
-  const report = await compareServers(queries, { server, against }, { ...wish, ignored })
-  if (wish.json) printJson(report)
+  const server = new Asker(serverOf(input.candidate), manner)
+  const against = new Asker(serverOf(input.current), manner)
+  await refuseSilent(server, input.candidate, queries[0]!)
+  await refuseSilent(against, input.current, queries[0]!)
+  const ignored = new Set<DifferenceKind>(input.ignore)
+  const report = await compareServers(queries, { server, against }, { ...input, ignored })
+  if (input.json) printJson(report)
   else print(diffText(report, ignored))
   const isDifferent = report.different > 0 || (report.byKind.ttl > 0 && !ignored.has('ttl'))
   return isDifferent ? ExitCode.refused : ExitCode.done
@@ -61,7 +45,13 @@ function serverOf(text: string): ServerAddress {
 }
 
 /** The questions in the file, or every combination of the names, types and clients. */
-async function queriesOf({ queries, names, types, clients, seed }: DiffWish): Promise<AskedQuery[]> {
+async function queriesOf({
+  queries,
+  names,
+  types,
+  clients,
+  seed,
+}: InputOf<typeof DIFF_ANSWERS>): Promise<AskedQuery[]> {
   if ((queries === undefined) === (names === undefined)) {
     throw new CommandFailure(
       'no queries given: use --queries FILE, or --names NAME... with --clients N',

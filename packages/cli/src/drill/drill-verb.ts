@@ -1,6 +1,7 @@
 import { appendFileSync, writeFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { DrillBody, DrillMadeBody, OverrideBody } from '@windrose/api'
+import { clientOf } from '../client/api-options.ts'
 import type { ControlClient } from '../client/control-client.ts'
 import { userName } from '../client/user-name.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
@@ -8,23 +9,16 @@ import { readDurationOption } from '../options/duration-option.ts'
 import { print, printJson, say, visible } from '../output.ts'
 import { printTimeHere } from '../print-time.ts'
 import { progress } from '../progress/progress.ts'
+import type { DRILL } from '../verbs/change.ts'
+import type { InputOf } from '../verbs/define-verb.ts'
 import { beginReport, type DrillReport, observe } from './drill-report.ts'
 import { reportMarkdown } from './report-markdown.ts'
 
-/** Options of `windrose drill`. */
-export interface DrillWish {
-  readonly for: string
-  readonly reason?: string
-  readonly author?: string
-  readonly report?: string
-  readonly dryRun?: boolean
-  readonly json?: boolean
-}
-
 /** `windrose drill`: starts a drill, follows it to its end, and reports. The servers end it; this only watches. */
-export async function drill(client: ControlClient, site: string, wish: DrillWish): Promise<ExitCode> {
-  const { reason, author = userName(), dryRun = false, report: file } = wish
-  readDurationOption('--for', wish.for)
+export async function drill(input: InputOf<typeof DRILL>): Promise<ExitCode> {
+  const client = clientOf(input)
+  const { site, reason, author = userName(), dryRun = false, report: file } = input
+  readDurationOption('--for', input.for)
   // A wrong path must show before the drill, not after it.
   if (file !== undefined) write(appendFileSync, file, '')
   const stop = new AbortController()
@@ -32,13 +26,13 @@ export async function drill(client: ControlClient, site: string, wish: DrillWish
   for (const signal of SIGNALS) process.once(signal, interrupt)
   try {
     progress('predicting the drill')
-    const request = { site, for: wish.for, reason, author, dryRun }
+    const request = { site, for: input.for, reason, author, dryRun }
     const made = await client.send<DrillMadeBody>('POST', '/api/v1/drills', request, PREDICTION_TIMEOUT_MS)
     for (const warning of made.warnings) say(`warning: ${warning}`)
     for (const refusal of made.refusals) say(`refused: ${refusal}`)
     const begun = beginReport(site, made)
     const report = made.override === null ? begun : await follow(client, begun, made.override, stop.signal)
-    if (wish.json === true) printJson(report)
+    if (input.json === true) printJson(report)
     else print(reportMarkdown(report))
     if (file !== undefined) write(writeFileSync, file, `${visible(reportMarkdown(report))}\n`)
     return report.outcome === 'completed' || report.outcome === 'possible' ? ExitCode.done : ExitCode.refused
@@ -56,7 +50,7 @@ async function follow(
   const until = printTimeHere(expiresAt!)
   say(`${begun.site} is drained until ${until}; end the drill with Ctrl-C or: windrose override clear ${id}`)
   let report = begun
-  let heardAt = performance.now()
+  let answeredAt = performance.now()
   while (report.end === null) {
     progress(`following the drill of ${begun.site}`)
     try {
@@ -64,16 +58,16 @@ async function follow(
       if (report.end !== null) break
       if (stop.aborted)
         await client.send('DELETE', `/api/v1/overrides/${id}?${new URLSearchParams({ by: userName() })}`)
-      heardAt = performance.now()
+      answeredAt = performance.now()
     } catch (error) {
       if (!(error instanceof CommandFailure)) throw error
       // The server may be restarting, and the drill goes on without it.
-      if (stop.aborted || performance.now() - heardAt > SILENCE_MS) {
+      if (stop.aborted || performance.now() - answeredAt > SILENCE_MS) {
         const advice = `the drill ends by itself, at ${until} at the latest; to end it now, run on any server: windrose override clear ${id}`
         throw new CommandFailure(`${error.message}; ${advice}`, error.code)
       }
     }
-    await sleep(LOOK_MS, undefined, { signal: stop }).catch(() => undefined)
+    await sleep(POLL_MS, undefined, { signal: stop }).catch(() => undefined)
   }
   return report
 }
@@ -88,7 +82,7 @@ function write(how: (file: string, text: string) => void, file: string, text: st
 }
 
 const SIGNALS = ['SIGINT', 'SIGTERM'] as const
-const LOOK_MS = 1000
+const POLL_MS = 1000
 const SILENCE_MS = 60_000
 /** The server goes through all client networks, in a thread that yields to answering. */
 const PREDICTION_TIMEOUT_MS = 300_000

@@ -1,12 +1,8 @@
-import type { ExplainRequest } from '@windrose/api'
+import type { AreaExplanationBody, ExplainRequest, ExplanationBody } from '@windrose/api'
 import { explainFromFile } from '@windrose/what-if'
-import { print, printJson } from '../output.ts'
 import { fromConfiguration } from '../what-if/from-configuration.ts'
-import { explanationText } from './show-explanation.ts'
 
-/** `windrose explain --current FILE`: explains an answer of a configuration with every endpoint up. */
-export async function explainFile(file: string, question: ExplainRequest, json: boolean): Promise<void> {
-  const explanation = await fromConfiguration(() => explainFromFile(file, question))
-  if (json) printJson(explanation)
-  else print(explanationText(explanation))
+/** `windrose explain --current FILE`. It is loaded only then, because it needs all the code that answers a query. */
+export function explainFile(file: string, question: ExplainRequest): Promise<ExplanationBody | AreaExplanationBody> {
+  return fromConfiguration(() => explainFromFile(file, question))
 }

@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { composeMmdb, openDatabase } from '@windrose/geo'
 import { readPrefix } from '@windrose/ip'
-import { ControlClient } from '../client/control-client.ts'
+import { interruptible } from '../surroundings.ts'
 import { readBody } from './download.ts'
 import { registryOf } from './npm-registry.ts'
 import { repeat } from './repeat.ts'
@@ -29,7 +29,7 @@ let server: Server
 let asked: string[]
 /** The next bodies; null is status 404. */
 let bodies: unknown[]
-let said: string[]
+let written: string[]
 
 beforeEach(async () => {
   folder = mkdtempSync(join(tmpdir(), 'windrose-geo-'))
@@ -46,7 +46,7 @@ zones: { gslb.example: { records: z.zone, steer: { www: web } } }`,
     '@ 300 IN SOA ns1 h 1 1h 15m 1w 30s\n@ 300 IN NS ns1\nns1 300 IN A 192.0.2.53\n',
   )
   asked = []
-  said = []
+  written = []
   server = createServer(({ url }, response) => {
     asked.push(url)
     const body = bodies.shift()
@@ -56,7 +56,7 @@ zones: { gslb.example: { records: z.zone, steer: { www: web } } }`,
   origin = `http://127.0.0.1:${server.address().port}`
   process.env.npm_config_registry = origin
   for (const stream of [process.stdout, process.stderr]) {
-    jest.spyOn(stream, 'write').mockImplementation((text) => said.push(text) > 0)
+    jest.spyOn(stream, 'write').mockImplementation((text) => written.push(text) > 0)
   }
 })
 
@@ -67,11 +67,7 @@ afterEach(() => {
   rmSync(folder, { recursive: true })
 })
 
-const update = (wish) =>
-  updateGeo(new ControlClient({ api: 'http://127.0.0.1:1', tokenFile: undefined }), {
-    config: join(folder, 'windrose.yaml'),
-    ...wish,
-  })
+const update = (options) => updateGeo({ api: 'http://127.0.0.1:1', config: join(folder, 'windrose.yaml'), ...options })
 
 test("last month's file is reduced if this month has none, and it replaces a newer country file", async () => {
   writeFileSync(join(folder, 'state/countries.mmdb'), compose(2041, COUNTRY))
@@ -89,9 +85,9 @@ test.each([
   ['countries to be reduced', compose(2040, COUNTRY), { reduce: true }, 'it has no coordinates'],
   ['a geofeed in place of the whole database', '5.0.0.0/24,DE\n2a00::/32,DE', {}, 'cannot locate all clients'],
   ['a login page of the registry', '<html>', { url: undefined, package: 'p' }, 'has no latest version of p'],
-])('%s is refused and leaves no file', async (_, body, wish, message) => {
+])('%s is refused and leaves no file', async (_, body, options, message) => {
   bodies = [body]
-  await expect(update({ url: origin, ...wish })).rejects.toThrow(message)
+  await expect(update({ url: origin, ...options })).rejects.toThrow(message)
   expect(readdirSync(join(folder, 'state'))).toEqual([])
 })
 
@@ -116,10 +112,10 @@ test.each([
 })
 
 test('a repeated update survives any error, tries again sooner, and ends at SIGTERM', async () => {
-  const on = jest.spyOn(process, 'on')
-  const repeating = repeat('7d', () => Promise.reject(new TypeError('broken')))
+  const on = jest.spyOn(process, 'once')
+  const repeating = interruptible((signal) => repeat('7d', () => Promise.reject(new TypeError('broken')), signal))
   await new Promise(setImmediate)
-  expect(said).toEqual(['windrose: broken; trying again in 1h\n'])
+  expect(written).toEqual(['windrose: broken; trying again in 1h\n'])
   on.mock.calls.find(([name]) => name === 'SIGTERM')[1]()
   await repeating
 })

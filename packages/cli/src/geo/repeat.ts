@@ -3,21 +3,29 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { readDurationOption } from '../options/duration-option.ts'
 import { say } from '../output.ts'
+import { interruptible } from '../surroundings.ts'
+import type { InputOf } from '../verbs/define-verb.ts'
+import type { GEO_UPDATE } from '../verbs/manage.ts'
+
+/** `windrose geo update --every DURATION`. */
+export function repeatUpdate({ every = '' }: InputOf<typeof GEO_UPDATE>): Promise<void> {
+  // Process 1 of a container gets only the signals that it handles.
+  return interruptible((signal) => repeat(every, runOnce, signal))
+}
 
 /**
- * Runs `work` at an interval such as `7d`, until SIGTERM or SIGINT. A failure is only logged, and tried again within an hour: if
+ * Runs `work` at an interval such as `7d`, until `signal` aborts. A failure is only logged, and tried again within an hour: if
  * this process ended, Kubernetes would take the name server beside it out of service.
  */
-export async function repeat(every: string, work: (stopped: AbortSignal) => Promise<void>): Promise<void> {
+export async function repeat(
+  every: string,
+  work: (stopped: AbortSignal) => Promise<void>,
+  signal: AbortSignal,
+): Promise<void> {
   const milliseconds = readDurationOption('--every', every)
   if (milliseconds < MINUTE_MS) {
     throw new CommandFailure(`--every ${every}: expected a minute or more, such as 7d`, ExitCode.usage)
   }
-  const stop = new AbortController()
-  const { signal } = stop
-  const abort = (): void => stop.abort()
-  // Process 1 of a container gets only the signals that it handles.
-  process.on('SIGTERM', abort).on('SIGINT', abort)
   while (!signal.aborted) {
     let pause = milliseconds
     try {
@@ -33,14 +41,13 @@ export async function repeat(every: string, work: (stopped: AbortSignal) => Prom
       await wait(Math.min(until - Date.now(), DAY_MS), undefined, { signal }).catch(() => undefined)
     }
   }
-  process.off('SIGTERM', abort).off('SIGINT', abort)
 }
 
 /**
  * Runs this command once, without `--every`, in a process of its own. No crash of that process ends this one, a signal stops it
  * in the middle of a long computation, and its memory is free again between updates.
  */
-export function runOnce(stopped: AbortSignal): Promise<void> {
+function runOnce(stopped: AbortSignal): Promise<void> {
   const args = process.argv.slice(1).filter((word, i, all) => !/^--every(=|$)/.test(word) && all[i - 1] !== '--every')
   return new Promise((resolve, reject) => {
     spawn(process.execPath, [...process.execArgv, ...args], { stdio: 'inherit', signal: stopped })

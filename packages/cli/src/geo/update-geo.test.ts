@@ -7,7 +7,6 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { composeMmdb, locate, openDatabase } from '@windrose/geo'
 import { readAddress, readPrefix } from '@windrose/ip'
-import { ControlClient } from '../client/control-client.ts'
 import { composeGeoipCountry } from './geoip-country.ts'
 import { registryOf } from './npm-registry.ts'
 import { repeat } from './repeat.ts'
@@ -62,10 +61,7 @@ afterEach(() => {
 })
 
 const update = (): Promise<void> =>
-  updateGeo(new ControlClient({ api: 'http://127.0.0.1:1', tokenFile: undefined }), {
-    config: join(folder, 'windrose.yaml'),
-    package: '@free/countries',
-  })
+  updateGeo({ api: 'http://127.0.0.1:1', config: join(folder, 'windrose.yaml'), package: '@free/countries' })
 
 /** A package with one file. */
 function pack(octets: Uint8Array): void {

@@ -4,48 +4,43 @@ import { includedAmong, readConfiguration, updatedFiles } from '@windrose/config
 import { type Database, missingFamilies, openDatabase, openDatabaseOctets, reduceDatabases } from '@windrose/geo'
 import { simulateDatabase } from '@windrose/what-if'
 import { reportProblems } from '../check/report-problems.ts'
-import type { ControlClient } from '../client/control-client.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, say } from '../output.ts'
 import { progress } from '../progress/progress.ts'
 import { reload } from '../serve/reload-verb.ts'
-import { downloadDatabase, type GeoSource, isDefaultSource } from './download.ts'
+import type { InputOf } from '../verbs/define-verb.ts'
+import type { GEO_UPDATE } from '../verbs/manage.ts'
+import { downloadDatabase, isDefaultSource } from './download.ts'
 
-interface GeoUpdateWish extends GeoSource {
-  /** Default: the database that is used if the configuration names none. */
-  readonly to?: string | undefined
-  readonly config: string
-  /** Whether to reduce the download to cells. The default source is always reduced. */
-  readonly reduce?: boolean | undefined
-}
+type Input = InputOf<typeof GEO_UPDATE>
 
 /**
  * `windrose geo update`: downloads a database, checks it, and then replaces the old file by a single rename. A running server
  * loads it. If anything fails, the old file stays.
  */
-export async function updateGeo(client: ControlClient, wish: GeoUpdateWish): Promise<void> {
+export async function updateGeo(input: Input): Promise<void> {
   progress('downloading and verifying the database')
-  if (wish.to !== undefined) {
-    install(await fetchNext(wish, wish.to), wish.to)
+  if (input.to !== undefined) {
+    install(await fetchNext(input, input.to), input.to)
     return
   }
-  const { configuration, problems } = await readConfiguration(wish.config)
+  const { configuration, problems } = await readConfiguration(input.config)
   if (configuration === undefined) {
     reportProblems(problems)
-    throw new CommandFailure(`cannot read ${wish.config}: name your configuration with --config, or a file with --to`)
+    throw new CommandFailure(`cannot read ${input.config}: name your configuration with --config, or a file with --to`)
   }
   const { updated, databases } = configuration.geo
   if (updated === undefined) {
-    print(`nothing to update: ${wish.config} names its own geo databases; update one with --to FILE`)
+    print(`nothing to update: ${input.config} names its own geo databases; update one with --to FILE`)
     return
   }
   const inUse = includedAmong(databases, updated)!
   const present = openDatabase(inUse)
-  const source = wish.package ?? wish.edition ?? (wish.url === undefined ? 'DB-IP' : 'the URL')
+  const source = input.package ?? input.edition ?? (input.url === undefined ? 'DB-IP' : 'the URL')
   const sayCurrent = (database: Database): void =>
     print(`${source} has nothing newer than the database in use, built ${builtOn(database)}`)
-  if (isDefaultSource(wish) && !('problem' in present) && isOfThisMonth(present)) return sayCurrent(present)
-  const next = await fetchNext(wish, updated)
+  if (isDefaultSource(input) && !('problem' in present) && isOfThisMonth(present)) return sayCurrent(present)
+  const next = await fetchNext(input, updated)
   if (missingFamilies([next]).length > 0 || next.feedProblems !== undefined) {
     rmSync(next.path)
     throw new CommandFailure(
@@ -64,7 +59,7 @@ export async function updateGeo(client: ControlClient, wish: GeoUpdateWish): Pro
   }
   progress('computing which clients move')
   const moves = await simulateDatabase(
-    wish.config,
+    input.config,
     databases.map((file) => (file === inUse ? next.path : file)),
   ).catch((error: Error) => {
     rmSync(next.path)
@@ -79,7 +74,7 @@ export async function updateGeo(client: ControlClient, wish: GeoUpdateWish): Pro
   rmSync(hasRegions ? countries : regions, { force: true })
   if (!hasRegions) say('warning: this database has only countries, and replaces the included one, which knows regions')
   try {
-    await reload(client, false)
+    await reload(input)
   } catch (error) {
     if (!(error instanceof CommandFailure)) throw error
     say(`a running server uses it after "windrose reload": ${error.message}`)
@@ -87,9 +82,10 @@ export async function updateGeo(client: ControlClient, wish: GeoUpdateWish): Pro
 }
 
 /** Downloads into a file next to `to`, and opens it. */
-async function fetchNext(wish: GeoUpdateWish, to: string): Promise<Database> {
-  const files = await downloadDatabase(wish)
-  const octets = wish.reduce === true || isDefaultSource(wish) ? reduce(files, wish, to) : files[0]!
+async function fetchNext(input: Input, to: string): Promise<Database> {
+  // On the command line, the key would be visible in the list of processes.
+  const files = await downloadDatabase({ ...input, key: process.env['MAXMIND_LICENSE_KEY'] })
+  const octets = input.reduce === true || isDefaultSource(input) ? reduce(files, input, to) : files[0]!
   const next = join(dirname(to), `.${basename(to)}.next`)
   try {
     mkdirSync(dirname(to), { recursive: true })
@@ -103,7 +99,7 @@ async function fetchNext(wish: GeoUpdateWish, to: string): Promise<Database> {
   throw unusable(to, database.problem)
 }
 
-function reduce(files: readonly Uint8Array[], wish: GeoUpdateWish, to: string): Uint8Array {
+function reduce(files: readonly Uint8Array[], input: Input, to: string): Uint8Array {
   const databases = files.map(({ buffer, byteOffset, length }) => {
     const database = openDatabaseOctets('download', Buffer.from(buffer, byteOffset, length))
     if ('problem' in database) throw unusable(to, database.problem)
@@ -111,7 +107,7 @@ function reduce(files: readonly Uint8Array[], wish: GeoUpdateWish, to: string): 
     return database
   })
   // The files of ip-location-db do not name their vendor, whose licence asks for attribution.
-  const type = wish.package?.includes('dbip-city') ? 'DBIP-City-Lite' : databases[0]!.metadata.databaseType
+  const type = input.package?.includes('dbip-city') ? 'DBIP-City-Lite' : databases[0]!.metadata.databaseType
   try {
     return reduceDatabases(databases, type)
   } catch (error) {

@@ -12,31 +12,27 @@ import {
 } from '@windrose/importers'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { ownStyles, print, printJson, say } from '../output.ts'
-import type { ImportedProgram } from './import-sources.ts'
-
-/** Options of `windrose import`. */
-interface ImportWish {
-  readonly source: ImportedProgram
-  readonly input: string
-  /** The folder for the files. Without it windrose.yaml is printed. */
-  readonly out?: string | undefined
-  readonly json: boolean
-  readonly healthChecks?: string | undefined
-  readonly cidrBlocks?: string | undefined
-  /** The MMDB with the locations of clients. */
-  readonly database?: string | undefined
-}
+import { surroundings } from '../surroundings.ts'
+import type { InputOf } from '../verbs/define-verb.ts'
+import type { IMPORT } from '../verbs/manage.ts'
 
 /**
  * `windrose import SOURCE INPUT`: converts the configuration of another DNS server to one that `windrose check` accepts. Returns
  * the exit code: 1 if something was left out or changed.
  */
-export async function importFrom({ source, input, out, json, database, ...files }: ImportWish): Promise<ExitCode> {
+export async function importFrom({
+  source,
+  path,
+  out,
+  json,
+  database,
+  ...files
+}: InputOf<typeof IMPORT>): Promise<ExitCode> {
   if (source !== 'route53' && (files.healthChecks ?? files.cidrBlocks) !== undefined) {
     throw new CommandFailure('--health-checks and --cidr-blocks are for "windrose import route53"', ExitCode.usage)
   }
   const databases = database === undefined ? [] : [resolve(database)]
-  const result = await importConfiguration(source, input, { ...files, databases })
+  const result = await importConfiguration(source, path, { ...files, databases })
   const isWritten = out !== undefined && result.files.length > 0
   if (isWritten) writeFiles(result, out)
   const isWhole = result.files.length > 0 && !result.findings.some(isLoss)
@@ -87,7 +83,7 @@ function printFindings(findings: readonly Finding[]): string {
       sourceLine: linesOf(position.file)[position.line - 1] ?? '',
     }
   })
-  return ownStyles(printProblems(problems, { color: process.stderr.isTTY }))
+  return ownStyles(printProblems(problems, { color: surroundings().stderr.isTTY === true }))
 }
 
 /** How often a cause was found, and the first few other places. */

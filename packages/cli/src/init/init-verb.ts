@@ -4,6 +4,9 @@ import { readConfiguration } from '@windrose/config'
 import { reportProblems } from '../check/report-problems.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, printJson, say } from '../output.ts'
+import { surroundings } from '../surroundings.ts'
+import type { InputOf } from '../verbs/define-verb.ts'
+import type { INIT } from '../verbs/start.ts'
 import { askQuestions } from './ask-questions.ts'
 import { CERTIFICATE_YEARS, createPrivateAuthority } from './authority.ts'
 import { design, type InitAnswers } from './design.ts'
@@ -12,13 +15,8 @@ import { nextSteps } from './next-steps.ts'
 import { parentRecords } from './print-configuration.ts'
 import { writeNewFiles } from './write-new-files.ts'
 
-export interface InitWish extends Partial<InitAnswers> {
-  readonly dir: string
-  readonly json?: boolean
-}
-
 /** `windrose init`: writes a new installation, and proves it with the code of `windrose check`. */
-export async function init({ dir, json = false, ...flags }: InitWish): Promise<void> {
+export async function init({ dir, json = false, ...flags }: InputOf<typeof INIT>): Promise<void> {
   const designed = design(await answersOf(flags))
   const { servers, isTrial } = designed
   const steps = nextSteps(designed)
@@ -57,11 +55,12 @@ const OF_MACHINES = [
 async function answersOf(flags: Partial<InitAnswers>): Promise<InitAnswers> {
   const { zone, site } = flags
   if (zone !== undefined && site !== undefined) return { ...flags, zone, site }
-  if (!process.stdin.isTTY) {
+  const { stdin, stderr } = surroundings()
+  if (!stdin.isTTY) {
     const example = 'windrose init --zone gslb.example.com --site fra=192.0.2.10 --site iad=198.51.100.10'
     throw new CommandFailure(`without a terminal, init needs --zone and --site: ${example}`, ExitCode.usage)
   }
-  const terminal = createInterface({ input: process.stdin, output: process.stderr })
+  const terminal = createInterface({ input: stdin, output: stderr })
   // Unlike `question`, the iterator keeps lines that are pasted ahead, and ends at Ctrl-C and Ctrl-D.
   const lines = terminal[Symbol.asyncIterator]()
   const ask = async (question: string): Promise<string> => {

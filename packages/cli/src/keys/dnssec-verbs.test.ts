@@ -3,7 +3,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { makeZoneKey, printZoneKey } from '@windrose/config'
 import { Algorithm, type Name, readName } from '@windrose/dns'
-import { finishRollover, generateKey, importKey, listKeys, printDs, startRollover } from './dnssec-verbs.ts'
+import { generateKey, importKey, listKeys, printDs, rollOver } from './dnssec-verbs.ts'
+
+const zone = 'example.org'
 
 let folder: string
 const printed: string[] = []
@@ -28,43 +30,46 @@ function outputOf(verb: () => void): string {
 test('a key can be made, replaced step by step, and copied to another folder', () => {
   const keys = join(folder, 'keys')
   const states = (dir = keys): string[] =>
-    outputOf(() => listKeys('example.org', dir)).match(/active|not yet published|published|retired|deleted/g) ?? []
+    outputOf(() => listKeys({ zone, dir })).match(/active|not yet published|published|retired|deleted/g) ?? []
   const days = (count: number): void => void jest.setSystemTime(Date.now() + count * 86_400_000)
 
-  const first = outputOf(() => generateKey('example.org', keys, 'ecdsa'))
+  const first = outputOf(() => generateKey({ zone, dir: keys, algorithm: 'ecdsa' }))
   expect(first).toMatch(/^example\.org\. IN DS \d+ 13 2 [0-9A-F]{64}\n$/)
   const secret = readdirSync(keys).find((file) => file.endsWith('.private'))!
   expect(statSync(join(keys, secret)).mode & 0o777).toBe(0o600)
-  expect(() => generateKey('example.org', keys, 'ecdsa')).toThrow(/has a key/)
-  expect(() => finishRollover('example.org', keys)).toThrow(/no rollover is in progress/)
+  expect(() => generateKey({ zone, dir: keys, algorithm: 'ecdsa' })).toThrow(/has a key/)
+  expect(() => rollOver({ zone, dir: keys, finish: true })).toThrow(/no rollover is in progress/)
 
-  const second = outputOf(() => startRollover('example.org', keys))
+  const second = outputOf(() => rollOver({ zone, dir: keys }))
   expect(second).not.toBe(first)
-  expect(outputOf(() => printDs('example.org', keys))).toBe(first)
+  expect(outputOf(() => printDs({ zone, dir: keys }))).toBe(first)
   expect(states().sort()).toEqual(['active', 'published'])
-  expect(() => finishRollover('example.org', keys)).toThrow(/the new key signs from 2027-01-02 00:00 UTC/)
+  expect(() => rollOver({ zone, dir: keys, finish: true })).toThrow(/the new key signs from 2027-01-02 00:00 UTC/)
 
   days(1)
-  expect(outputOf(() => printDs('example.org', keys))).toBe(second)
+  expect(outputOf(() => printDs({ zone, dir: keys }))).toBe(second)
   expect(states().sort()).toEqual(['active', 'retired'])
-  expect(() => startRollover('example.org', keys)).toThrow(/--finish/)
-  finishRollover('example.org', keys)
-  expect(() => finishRollover('example.org', keys)).toThrow(/the old key leaves the zone on 2027-01-04 00:00 UTC/)
-  expect(() => startRollover('example.org', keys)).toThrow(/the old key .* on 2027-01-04 00:00 UTC/)
+  expect(() => rollOver({ zone, dir: keys })).toThrow(/--finish/)
+  rollOver({ zone, dir: keys, finish: true })
+  expect(() => rollOver({ zone, dir: keys, finish: true })).toThrow(
+    /the old key leaves the zone on 2027-01-04 00:00 UTC/,
+  )
+  expect(() => rollOver({ zone, dir: keys })).toThrow(/the old key .* on 2027-01-04 00:00 UTC/)
   days(1)
   expect(states().sort()).toEqual(['active', 'retired'])
   days(1)
   expect(states().sort()).toEqual(['active', 'deleted'])
 
   const copy = join(folder, 'copy')
-  for (const file of readdirSync(keys).filter((name) => name.endsWith('.key'))) importKey(join(keys, file), copy)
+  for (const file of readdirSync(keys).filter((name) => name.endsWith('.key')))
+    importKey({ file: join(keys, file), dir: copy })
   expect(states(copy)).toEqual(states())
 })
 
 test('the first key of a zone signs at once, also on servers whose clocks are behind', () => {
-  generateKey('example.org', folder, 'ecdsa')
+  generateKey({ zone, dir: folder, algorithm: 'ecdsa' })
   jest.setSystemTime(Date.now() - 3_600_000)
-  expect(outputOf(() => listKeys('example.org', folder))).toMatch(/ active /)
+  expect(outputOf(() => listKeys({ zone, dir: folder }))).toMatch(/ active /)
 })
 
 test('root leaves all keys to the owner of the folder, then to that of the old key: the server can read them', () => {
@@ -74,27 +79,27 @@ test('root leaves all keys to the owner of the folder, then to that of the old k
   const keys = join(folder, 'keys')
   mkdirSync(keys)
   chownSync(keys, server, rootGroup)
-  generateKey('example.org', keys, 'ecdsa')
+  generateKey({ zone, dir: keys, algorithm: 'ecdsa' })
   chownSync(keys, root, rootGroup)
-  startRollover('example.org', keys)
+  rollOver({ zone, dir: keys })
   expect(readdirSync(keys).map((file) => statSync(join(keys, file)).uid)).toEqual([server, server, server, server])
 })
 
 test('a rollover names the standby key that it cannot replace', () => {
-  generateKey('example.org', folder, 'ecdsa')
+  generateKey({ zone, dir: folder, algorithm: 'ecdsa' })
   const apex = readName('example.org.') as Name
   const standby = makeZoneKey(apex, Algorithm.ECDSAP256SHA256, { Publish: 1 })
   const { publicText, privateText } = printZoneKey(standby)
   writeFileSync(join(folder, `${standby.name}.private`), privateText, { mode: 0o600 })
   writeFileSync(join(folder, `${standby.name}.key`), publicText)
-  expect(() => startRollover('example.org', folder)).toThrow(`also has the key ${standby.name}`)
-  expect(() => finishRollover('example.org', folder)).toThrow(/no rollover is in progress/)
+  expect(() => rollOver({ zone, dir: folder })).toThrow(`also has the key ${standby.name}`)
+  expect(() => rollOver({ zone, dir: folder, finish: true })).toThrow(/no rollover is in progress/)
 })
 
 test('a rollover asks for the copies two hours before the new key signs, so that no resolver misses it', () => {
-  generateKey('example.org', folder, 'ecdsa')
-  startRollover('example.org', folder)
-  expect(() => finishRollover('example.org', folder)).toThrow(/the new key signs from 2027-01-02 00:00 UTC/)
+  generateKey({ zone, dir: folder, algorithm: 'ecdsa' })
+  rollOver({ zone, dir: folder })
+  expect(() => rollOver({ zone, dir: folder, finish: true })).toThrow(/the new key signs from 2027-01-02 00:00 UTC/)
   const steps = jest.mocked(process.stderr.write).mock.calls.join('')
   expect(steps).toContain(`1. before 2027-01-01 22:00 UTC: copy ${folder} to every server and reload`)
 })

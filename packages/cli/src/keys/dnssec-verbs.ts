@@ -17,11 +17,13 @@ import { replaceFileSync } from '@windrose/system'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, say, table } from '../output.ts'
 import { readTextFile } from '../read-text-file.ts'
+import type { InputOf } from '../verbs/define-verb.ts'
+import type { DNSSEC_DS, DNSSEC_GENERATE, DNSSEC_IMPORT, DNSSEC_LIST, DNSSEC_ROLLOVER } from '../verbs/manage.ts'
 
 const DAY_SECONDS = 86_400
 
 /** Creates the first key of a zone. It signs after the next reload. */
-export function generateKey(zone: string, dir: string, algorithm: keyof typeof ALGORITHMS): void {
+export function generateKey({ zone, dir, algorithm }: InputOf<typeof DNSSEC_GENERATE>): void {
   const apex = apexOf(zone)
   if (existsSync(dir) && inUse(keysOf(apex, dir)).length > 0) {
     throw new CommandFailure(`${printName(apex)} has a key in ${dir}: replace it with "windrose keys dnssec rollover"`)
@@ -37,7 +39,7 @@ export function generateKey(zone: string, dir: string, algorithm: keyof typeof A
 }
 
 /** Copies a key with its dates from files of BIND. */
-export function importKey(file: string, dir: string): void {
+export function importKey({ file, dir }: InputOf<typeof DNSSEC_IMPORT>): void {
   const path = file.replace(/\.(key|private)$/, '')
   const texts = { publicText: readTextFile(`${path}.key`), privateText: readTextFile(`${path}.private`) }
   const key = readZoneKey(basename(path), texts.publicText, texts.privateText)
@@ -45,7 +47,7 @@ export function importKey(file: string, dir: string): void {
   writeKey(key, dir, { texts })
 }
 
-export function listKeys(zone: string, dir: string): void {
+export function listKeys({ zone, dir }: InputOf<typeof DNSSEC_LIST>): void {
   const now = nowSeconds()
   const rows = keysOf(apexOf(zone), dir).map(({ name, isEntry, times }) => [
     name,
@@ -57,11 +59,17 @@ export function listKeys(zone: string, dir: string): void {
 }
 
 /** Prints the DS records that CDS records offer to the parent (RFC 7344). */
-export function printDs(zone: string, dir: string): void {
+export function printDs({ zone, dir }: InputOf<typeof DNSSEC_DS>): void {
   const now = nowSeconds()
   const keys = keysOf(apexOf(zone), dir).filter(({ isEntry, times }) => isEntry && keyState(times, now) === 'active')
   if (keys.length === 0) throw new CommandFailure(`${dir} has no active key for ${zone}`)
   for (const key of keys) print(dsLine(key))
+}
+
+/** `windrose keys dnssec rollover`. */
+export function rollOver({ zone, dir, algorithm, finish }: InputOf<typeof DNSSEC_ROLLOVER>): void {
+  if (finish) finishRollover(zone, dir)
+  else startRollover(zone, dir, algorithm)
 }
 
 /**
@@ -69,7 +77,7 @@ export function printDs(zone: string, dir: string): void {
  * algorithm, both sign all the time. All keys stay in the zone until finishRollover, so the DS record can be changed at any time
  * in between.
  */
-export function startRollover(zone: string, dir: string, algorithm?: keyof typeof ALGORITHMS): void {
+function startRollover(zone: string, dir: string, algorithm?: keyof typeof ALGORITHMS): void {
   const apex = apexOf(zone)
   const now = nowSeconds()
   const keys = inUse(keysOf(apex, dir))
@@ -105,7 +113,7 @@ export function startRollover(zone: string, dir: string, algorithm?: keyof typeo
 }
 
 /** Withdraws the old key when the old DS record has expired in all resolvers. */
-export function finishRollover(zone: string, dir: string): void {
+function finishRollover(zone: string, dir: string): void {
   const now = nowSeconds()
   const keys = inUse(keysOf(apexOf(zone), dir))
   const { next, retired, leaving } = rolloverOf(keys, now)

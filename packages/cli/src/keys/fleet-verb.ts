@@ -4,18 +4,11 @@ import { join } from 'node:path'
 import { printFleetKeys, readFleetKeys, readText, readWriterKey, replaceFileSync } from '@windrose/system'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { say } from '../output.ts'
-
-interface FleetKeysWish {
-  /** `VANTAGE/NAME` of each member. */
-  readonly servers: readonly string[]
-  readonly agents: readonly string[]
-  readonly dir: string
-  /** Adds another key for members that already have one. */
-  readonly isRotation: boolean
-}
+import type { InputOf } from '../verbs/define-verb.ts'
+import type { KEYS_FLEET } from '../verbs/manage.ts'
 
 /** Creates an Ed25519 key for every named member without one, and adds the public keys to fleet.yaml in the same directory. */
-export function makeFleetKeys({ servers, agents, dir, isRotation }: FleetKeysWish): void {
+export function makeFleetKeys({ servers, agent: agents, dir, rotate }: InputOf<typeof KEYS_FLEET>): void {
   const members = [...servers.map((name) => `server:${name}`), ...agents.map((name) => `agent:${name}`)]
   if (members.length === 0)
     throw new CommandFailure('no member given: name a server or --agent as VANTAGE/NAME', ExitCode.usage)
@@ -36,7 +29,7 @@ export function makeFleetKeys({ servers, agents, dir, isRotation }: FleetKeysWis
     mkdirSync(dir, { recursive: true })
     for (const member of new Set(members)) {
       const known = keys.get(member) ?? []
-      if (known.length > 0 && !isRotation) say(`${member} already has a key: use --rotate to add another`)
+      if (known.length > 0 && !rotate) say(`${member} already has a key: use --rotate to add another`)
       else keys.set(member, [...known, makeKey(dir, member)])
     }
     replaceFileSync(fleetFile, `# Public keys of the fleet, made by "windrose keys fleet"\n${printFleetKeys(keys)}`)
@@ -46,7 +39,7 @@ export function makeFleetKeys({ servers, agents, dir, isRotation }: FleetKeysWis
   say(`wrote ${fleetFile}: copy it to every server (health.keys) and agent (--keys)`)
   say('move each private key to its own machine (health.signing_key, --signing-key)')
   say('and give it to the user that runs the server or agent there, such as: chown windrose FILE')
-  if (isRotation)
+  if (rotate)
     say('sign with a new key only when every machine has the new fleet.yaml, then remove the old public key from it')
 }
 

@@ -5,23 +5,18 @@ import { agentAcl, STORE_LIMITS, STORE_MEMORY, serverAcl } from '@windrose/store
 import { isName, nameProblem, readSecret, readWriterKey } from '@windrose/system'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, say } from '../output.ts'
-
-export interface AclWish {
-  readonly namespace: string
-  /** `VANTAGE/NAME` */
-  readonly agent?: string
-  readonly passwordFile?: string
-}
+import type { InputOf } from '../verbs/define-verb.ts'
+import type { STORE_ACL } from '../verbs/manage.ts'
 
 /**
  * Prints the Redis ACL rules for servers, or for one agent, and the limits that keep an agent from filling the memory. The rules
  * have only the hash of the password, so they may stand in a terminal or a log.
  */
-export function showAcl(wish: AclWish): void {
-  if (!isName(wish.namespace)) throw new CommandFailure(nameProblem(wish.namespace), ExitCode.usage)
-  const { user, rules } = userOf(wish)
-  const file = wish.passwordFile ?? `${user}.password`
-  const passwords = wish.passwordFile === undefined ? defaultPasswords(file) : `#${hashOf(obtainPassword(file))}`
+export function showAcl(input: InputOf<typeof STORE_ACL>): void {
+  if (!isName(input.namespace)) throw new CommandFailure(nameProblem(input.namespace), ExitCode.usage)
+  const { user, rules } = userOf(input)
+  const file = input.passwordFile ?? `${user}.password`
+  const passwords = input.passwordFile === undefined ? defaultPasswords(file) : `#${hashOf(obtainPassword(file))}`
   // Each selector is one argument.
   print(`ACL SETUSER ${user} ${passwords} ${rules.replaceAll(/\([^)]*\)/g, (selector) => `"${selector}"`)}`)
   print(`CONFIG SET ${STORE_LIMITS}`)
@@ -31,7 +26,7 @@ export function showAcl(wish: AclWish): void {
   say(`# CONFIG SET keeps an agent from filling the memory, if maxmemory is at least ${STORE_MEMORY}.`)
   say('# Without "aclfile" in redis.conf ACL SAVE fails, and CONFIG REWRITE keeps the rules too.')
   say('# Without redis.conf a restart of Redis loses everything here.')
-  if (wish.agent === undefined) say('# For an agent: windrose store acl --agent VANTAGE/NAME')
+  if (input.agent === undefined) say('# For an agent: windrose store acl --agent VANTAGE/NAME')
 }
 
 /**
@@ -52,7 +47,7 @@ function hashOf(password: string): string {
   return createHash('sha256').update(password).digest('hex')
 }
 
-function userOf({ namespace, agent }: AclWish): { readonly user: string; readonly rules: string } {
+function userOf({ namespace, agent }: InputOf<typeof STORE_ACL>): { readonly user: string; readonly rules: string } {
   if (agent === undefined) return { user: 'windrose-server', rules: serverAcl(namespace) }
   // A pattern in the name would give access to the keys of others.
   const writer = readWriterKey(`agent:${agent}`)

@@ -1,25 +1,23 @@
 import { randomBytes } from 'node:crypto'
 import { existsSync } from 'node:fs'
-import type { Role } from '@windrose/api'
 import type { TokenLimits } from '@windrose/config'
 import { findLimitProblem, hasExpired, hashToken, type KeptToken, printTokens, readTokens } from '@windrose/config'
 import { readText, replaceFileSync } from '@windrose/system'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { readDurationOption } from '../options/duration-option.ts'
 import { print, say, table } from '../output.ts'
-
-interface TokenWish {
-  readonly name: string
-  readonly role: Role
-  readonly check: string | undefined
-  readonly file: string
-  readonly limits?: TokenLimits
-  /** How long the token works, such as `90d`. Default: until it is revoked. */
-  readonly for?: string | undefined
-}
+import type { InputOf } from '../verbs/define-verb.ts'
+import type { KEYS_REVOKE, KEYS_TOKEN, KEYS_TOKENS } from '../verbs/manage.ts'
 
 /** `windrose keys token`: creates a token, shows it once, and stores its hash. */
-export function makeToken({ name, role, check, file, limits, for: duration }: TokenWish): void {
+export function makeToken(input: InputOf<typeof KEYS_TOKEN>): void {
+  const { name, role, check, file, for: duration, site, service, source, network } = input
+  const limits = {
+    ...(site && { sites: site }),
+    ...(service && { services: service }),
+    ...(source && { sources: source }),
+    ...(network && { networks: network }),
+  }
   if (!NAME.test(name)) {
     const message = `invalid name ${JSON.stringify(name)}: expected 1 to 200 visible characters, such as alice or grafana`
     throw new CommandFailure(message, ExitCode.usage)
@@ -43,9 +41,9 @@ export function makeToken({ name, role, check, file, limits, for: duration }: To
   print(token)
 }
 
-function warnOfChecks(limits: TokenLimits | undefined): string {
+function warnOfChecks(limits: TokenLimits): string {
   const warning = "warning: anyone who registers an address receives its check, with the check's secret"
-  return limits?.networks === undefined ? `${warning}; limit the addresses with --network` : warning
+  return limits.networks === undefined ? `${warning}; limit the addresses with --network` : warning
 }
 
 const NAME = /^(?!\s|__proto__$)[^\p{C}\p{Zl}\p{Zp}]{1,200}$/u
@@ -59,7 +57,7 @@ function expiryAfter(duration: string): string {
 }
 
 /** `windrose keys tokens` */
-export function listTokens(file: string): void {
+export function listTokens({ file }: InputOf<typeof KEYS_TOKENS>): void {
   const rows = readKept(file).map((token) => {
     const { name, role, check = '', expires = '' } = token
     return [name, role, check, hasExpired(token, Date.now()) ? `${expires} (expired)` : expires, printLimits(token)]
@@ -75,7 +73,7 @@ function printLimits({ sites: site, services: service, sources: source, networks
 }
 
 /** `windrose keys revoke` */
-export function revokeToken(name: string, file: string): void {
+export function revokeToken({ name, file }: InputOf<typeof KEYS_REVOKE>): void {
   const kept = readKept(file)
   const left = kept.filter((one) => one.name !== name)
   if (left.length === kept.length) throw new CommandFailure(`${file} has no token "${name}"`)

@@ -1,3 +1,4 @@
+import { once } from 'node:events'
 import { printBuild } from '@windrose/api'
 import { readServerAddress, readSocketAddress, SERVER_EXAMPLE, type SocketAddress } from '@windrose/config'
 import { Controller, loadKubeconfig, type Recipient, resolveWith } from '@windrose/kubernetes'
@@ -6,33 +7,20 @@ import { readText } from '@windrose/system'
 import { localApi } from '../client/api-options.ts'
 import { ControlClient } from '../client/control-client.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
+import { interruptible } from '../surroundings.ts'
+import type { InputOf } from '../verbs/define-verb.ts'
+import type { KUBERNETES } from '../verbs/start.ts'
 import { controllerMetrics } from './controller-metrics.ts'
 
-/** Options of `windrose kubernetes`. */
-export interface KubernetesWish {
-  readonly site: string
-  readonly source: string
-  readonly namespace?: readonly string[]
-  readonly kubeconfig?: string
-  readonly context?: string
-  readonly api?: readonly string[]
-  readonly tokenFile?: string
-  readonly caFile?: string
-  readonly resolver?: readonly string[]
-  readonly metrics?: string
-}
-
 /** Runs the controller until a signal ends it. */
-export async function runController(wish: KubernetesWish): Promise<void> {
-  const { site, source, namespace: namespaces = [], resolver = [] } = wish
-  checkOptions(wish)
-  const listen = wish.metrics === undefined ? undefined : readListen(wish.metrics)
-  const recipients = (wish.api ?? [localApi()]).map((url) => recipientAt(url, wish))
-  const api = orRefuse('not started', () => loadKubeconfig(wish.kubeconfig, wish.context))
+export async function runController(input: InputOf<typeof KUBERNETES>): Promise<void> {
+  const { site, source, namespace: namespaces = [], resolver = [] } = input
+  checkOptions(input)
+  const listen = input.metrics === undefined ? undefined : readListen(input.metrics)
+  const recipients = (input.api ?? [localApi()]).map((url) => recipientAt(url, input))
+  const api = orRefuse('not started', () => loadKubeconfig(input.kubeconfig, input.context))
   const log = (await createLog()).child({ component: 'kubernetes', site, source })
-  const signalled = new Promise((resolve) => {
-    for (const name of ['SIGTERM', 'SIGINT'] as const) process.once(name, resolve)
-  })
+  const signalled = interruptible((signal) => once(signal, 'abort'))
   const controller = new Controller({ api, namespaces, site, recipients, resolve: resolveWith(resolver), log })
   try {
     const watched = {
@@ -58,7 +46,14 @@ export async function runController(wish: KubernetesWish): Promise<void> {
   log.info({ event: 'stopped' }, 'stopped')
 }
 
-function checkOptions({ site, source, namespace = [], resolver = [], tokenFile, caFile }: KubernetesWish): void {
+function checkOptions({
+  site,
+  source,
+  namespace = [],
+  resolver = [],
+  tokenFile,
+  caFile,
+}: InputOf<typeof KUBERNETES>): void {
   const check = (option: string, text: string, isValid: boolean, expected: string): void => {
     if (!isValid) throw new CommandFailure(`invalid ${option} ${JSON.stringify(text)}: expected ${expected}`)
   }
@@ -79,7 +74,7 @@ function readListen(text: string): SocketAddress {
 }
 
 /** The client reads the token and the CA for each request, so a rotated Secret needs no restart. */
-function recipientAt(api: string, { site, source, tokenFile, caFile }: KubernetesWish): Recipient {
+function recipientAt(api: string, { site, source, tokenFile, caFile }: InputOf<typeof KUBERNETES>): Recipient {
   const client = new ControlClient({ api, tokenFile, caFile })
   return {
     label: new URL(api).host,

@@ -16,20 +16,20 @@ import { replaceFileSync, streamLines } from '@windrose/system'
 import { reportProblems } from '../check/report-problems.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, printJson, say } from '../output.ts'
+import { surroundings } from '../surroundings.ts'
+import type { InputOf } from '../verbs/define-verb.ts'
+import type { LEARN } from '../verbs/manage.ts'
+import { PAGE_SCRIPT } from './page-script.ts'
 import { SampleReader } from './read-sample.ts'
 
-export interface LearnWish {
-  readonly config: string
-  readonly out?: string
-  readonly dryRun?: boolean
-  readonly json?: boolean
-}
-
 /** `windrose learn`. Returns the exit code: `refused` if no map was made. The file of the last map then stays. */
-export async function learn(
-  files: readonly string[],
-  { config, out, dryRun = false, json = false }: LearnWish,
-): Promise<ExitCode> {
+export async function learn(input: InputOf<typeof LEARN>): Promise<ExitCode> {
+  const { files, config, out, dryRun, json } = input
+  if (input.script) {
+    print(PAGE_SCRIPT)
+    return ExitCode.done
+  }
+  if (files.length === 0) throw new CommandFailure('no file given: name an access log or a CSV file', ExitCode.usage)
   const { configuration, problems } = await readConfiguration(config)
   if (configuration === undefined) {
     reportProblems(problems)
@@ -106,7 +106,7 @@ async function readSamples(
     const reader = new SampleReader()
     let number = 0
     try {
-      for await (const lines of streamLines(file)) {
+      for await (const lines of streamLines(file, surroundings())) {
         for (const line of lines) {
           number++
           const read = reader.read(line)

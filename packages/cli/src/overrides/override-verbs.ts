@@ -4,45 +4,50 @@ import type {
   EffectBody,
   OverrideBody,
   OverrideMadeBody,
-  OverrideRequest,
   OverridesBody,
   OverridesClearedBody,
 } from '@windrose/api'
 import { actionWords, WEIGHT_WORDS } from '@windrose/api'
 import { heldPools } from '@windrose/compat'
 import { printPercent, printPlainCount, readPercent } from '@windrose/text'
+import { clientOf } from '../client/api-options.ts'
 import type { ControlClient } from '../client/control-client.ts'
 import { userName } from '../client/user-name.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { readDurationOption } from '../options/duration-option.ts'
+import { readMoment } from '../options/read-moment.ts'
 import { print, printJson, say } from '../output.ts'
 import { printTime, printTimeHere } from '../print-time.ts'
 import { progress } from '../progress/progress.ts'
 import { overrideTable } from '../status/status-tables.ts'
-
-/** Options for making an override. */
-export interface OverrideManner {
-  /** Whether to return only when cached answers have expired. */
-  readonly wait: boolean
-  readonly dryRun: boolean
-  readonly json: boolean
-}
+import type { DRAIN, FAILBACK, OVERRIDE_CLEAR, OVERRIDE_LIST, OVERRIDE_SET } from '../verbs/change.ts'
+import type { InputOf } from '../verbs/define-verb.ts'
 
 /** Reads the value of `--share`. Returns a share from 0.01 to 1. */
-export function readShareOption(text: string): number {
+function readShareOption(text: string): number {
   const read = readPercent(text)
   if (read !== undefined) return read / 100
   throw new CommandFailure(`--share ${text}: expected a whole percentage from 1% to 100%, such as 25%`, ExitCode.usage)
 }
 
-/** `windrose drain` and `windrose override set`. */
-export async function setOverride(
-  client: ControlClient,
-  { author = userName(), ...wish }: Omit<OverrideRequest, 'author'> & { readonly author?: string },
-  { wait, dryRun, json }: OverrideManner,
-): Promise<void> {
-  if (wish.for !== undefined) readDurationOption('--for', wish.for)
-  const effect = await client.send<OverrideMadeBody>('POST', '/api/v1/overrides', { ...wish, author, dryRun })
+/** `windrose drain`. */
+export function drain(input: InputOf<typeof DRAIN>): Promise<void> {
+  return setOverride({ ...input, action: 'drain' })
+}
+
+/** `windrose override set`, which also takes the options of a drain. */
+export async function setOverride(input: InputOf<typeof OVERRIDE_SET> & InputOf<typeof DRAIN>): Promise<void> {
+  const { target, action, from, for: span, wait = false, dryRun = false, json = false } = input
+  const reason = input.reason ?? (dryRun ? 'dry run' : undefined)
+  if (reason === undefined) {
+    throw new CommandFailure('--reason is required: add --reason "TEXT", or preview with --dry-run', ExitCode.usage)
+  }
+  const times = { ...(from && { from: readMoment(from, new Date()) }), ...(span && { for: span }) }
+  const share = input.share === undefined ? {} : { share: readShareOption(input.share) }
+  const client = clientOf(input)
+  if (span) readDurationOption('--for', span)
+  const request = { target, action, reason, author: input.author || userName(), ...times, ...share, dryRun }
+  const effect = await client.send<OverrideMadeBody>('POST', '/api/v1/overrides', request)
   const { override, ttlSeconds, warnings } = effect
   for (const warning of warnings) say(`warning: ${warning}`)
   if (json) printJson(effect)
@@ -109,15 +114,18 @@ function printEffect(
   print(`undo with: windrose override clear ${override.id}`)
 }
 
+/** `windrose failback`: clears the override by which the servers hold a pool back. */
+export function failback({ pool, ...options }: InputOf<typeof FAILBACK>): Promise<void> {
+  return clearOverrides({ ...options, which: pool }, 'windrose')
+}
+
 /**
  * `windrose override clear`: clears an override by its id, or all overrides of a target; with an author only those of this
  * author.
  */
-export async function clearOverrides(
-  client: ControlClient,
-  which: string,
-  { author, json }: { readonly author?: string; readonly json: boolean },
-): Promise<void> {
+export async function clearOverrides(input: InputOf<typeof OVERRIDE_CLEAR>, author?: string): Promise<void> {
+  const client = clientOf(input)
+  const { which, json } = input
   const query = new URLSearchParams({ by: userName(), ...(author === undefined ? {} : { author }) })
   const path = `/api/v1/overrides/${encodeURIComponent(which)}?${query}`
   const effect = await client.send<OverridesClearedBody>('DELETE', path)
@@ -138,10 +146,11 @@ export function printCleared({ cleared, servers }: OverridesClearedBody): void {
 }
 
 /** `windrose override list`: lists overrides in force, then planned ones. */
-export async function listOverrides(client: ControlClient, json: boolean): Promise<void> {
+export async function listOverrides(input: InputOf<typeof OVERRIDE_LIST>): Promise<void> {
+  const client = clientOf(input)
   const { overrides, planned } = await client.get<OverridesBody>('/api/v1/overrides')
   const all = [...overrides, ...planned]
-  if (json) printJson(all)
+  if (input.json) printJson(all)
   else print(all.length === 0 ? 'no overrides' : overrideTable('ID', all))
 }
 

@@ -1,9 +1,12 @@
 import type { OverrideMadeBody, OverridesBody, OverridesClearedBody } from '@windrose/api'
+import { clientOf } from '../client/api-options.ts'
 import type { ControlClient } from '../client/control-client.ts'
 import { userName } from '../client/user-name.ts'
 import { CommandFailure } from '../exit-code.ts'
 import { printJson, say } from '../output.ts'
 import { printTime } from '../print-time.ts'
+import type { UNDRAIN } from '../verbs/change.ts'
+import type { InputOf } from '../verbs/define-verb.ts'
 import { printCleared } from './override-verbs.ts'
 
 type Override = OverridesBody['overrides'][number]
@@ -12,10 +15,11 @@ type Override = OverridesBody['overrides'][number]
  * `windrose undrain TARGET`: ends the active drains of exactly this target. It clears them by id, because clearing by target would
  * also lift a forced `down` and cancel planned maintenance.
  */
-export async function undrain(client: ControlClient, text: string, json: boolean): Promise<void> {
+export async function undrain(input: InputOf<typeof UNDRAIN>): Promise<void> {
+  const client = clientOf(input)
   const { overrides, planned } = await client.get<OverridesBody>('/api/v1/overrides')
   const active = overrides.filter(({ action }) => action === 'drain')
-  const target = await findTarget(client, text, active)
+  const target = await findTarget(client, input.target, active)
   const drains = active.filter((one) => one.target === target)
   const notes = planned
     .filter((one) => one.action === 'drain' && one.target === target)
@@ -37,7 +41,7 @@ export async function undrain(client: ControlClient, text: string, json: boolean
   const last = effects.at(-1)!
   const effect = { ...last, cleared: effects.flatMap(({ cleared }) => cleared), warnings: [...last.warnings, ...notes] }
   for (const warning of effect.warnings) say(`warning: ${warning}`)
-  if (json) printJson(effect)
+  if (input.json) printJson(effect)
   else printCleared(effect)
 }
 

@@ -2,34 +2,26 @@ import type { PlanBody } from '@windrose/api'
 import { ConfigurationRefused } from '@windrose/snapshot'
 import { printAlignedPercent, printCount } from '@windrose/text'
 import { planFromFile } from '@windrose/what-if'
+import { clientOf } from '../client/api-options.ts'
 import { type ControlClient, FilesRefused } from '../client/control-client.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, printJson, say, withForeignTexts } from '../output.ts'
 import { progress } from '../progress/progress.ts'
+import type { InputOf } from '../verbs/define-verb.ts'
+import type { PLAN } from '../verbs/inspect.ts'
 import { fromConfiguration } from '../what-if/from-configuration.ts'
 import { askPlan } from './ask-plan.ts'
 import { planMarkdown, refusalMarkdown } from './plan-markdown.ts'
 import { planText, problemText } from './plan-text.ts'
 
-/** Options of `windrose plan`. */
-export interface PlanWish {
-  /** The configuration to compare with, instead of the running server. */
-  readonly current?: string
-  readonly against?: string
-  readonly json?: boolean
-  readonly markdown?: boolean
-  /** A share, 0 to 1. */
-  readonly failIfMoved?: number
-  readonly failIfChanged?: boolean
-}
-
 /** `windrose plan FILE`. Returns the exit code: `refused` if a check would fail, or the plan is over a limit of the options. */
-export async function plan(client: ControlClient, file: string, wish: PlanWish): Promise<ExitCode> {
+export async function plan(input: InputOf<typeof PLAN>): Promise<ExitCode> {
+  const client = clientOf(input)
   progress('planning')
-  const body = await makePlan(client, file, wish)
-  if (wish.json === true) printJson(body)
-  else print(wish.markdown === true ? planMarkdown(body) : planText(body))
-  const failures = planFailures(body, wish)
+  const body = await makePlan(client, input)
+  if (input.json === true) printJson(body)
+  else print(input.markdown === true ? planMarkdown(body) : planText(body))
+  const failures = planFailures(body, input)
   for (const failure of failures) say(failure)
   return failures.length === 0 ? ExitCode.done : ExitCode.refused
 }
@@ -37,7 +29,7 @@ export async function plan(client: ControlClient, file: string, wish: PlanWish):
 /** Why a plan must stop a pipeline; empty if it may go on. */
 export function planFailures(
   { failingChecks, moved, changed }: PlanBody,
-  { failIfMoved = 1, failIfChanged = false }: PlanWish = {},
+  { failIfMoved = 1, failIfChanged = false }: Partial<InputOf<typeof PLAN>> = {},
 ): readonly string[] {
   return [
     ...(failingChecks > 0 ? [`${printCount(failingChecks, 'probe')} of new or changed checks failed`] : []),
@@ -51,11 +43,12 @@ export function planFailures(
   ]
 }
 
-async function makePlan(client: ControlClient, file: string, wish: PlanWish): Promise<PlanBody> {
-  const current = wish.current ?? wish.against
+async function makePlan(client: ControlClient, input: InputOf<typeof PLAN>): Promise<PlanBody> {
+  const { file } = input
+  const current = input.current ?? input.against
   // A pull request gets its comment even if there is no plan.
   const report = (error: Error): never => {
-    if (wish.markdown === true) print(refusalMarkdown(reasonsOf(error)))
+    if (input.markdown === true) print(refusalMarkdown(reasonsOf(error)))
     throw error
   }
   if (current !== undefined) return fromConfiguration(() => planFromFile(current, file).catch(report))

@@ -1,4 +1,5 @@
 import { Worker } from 'node:worker_threads'
+import { surroundings } from '../surroundings.ts'
 import { ProgressLine } from './progress-line.ts'
 
 /*
@@ -11,7 +12,7 @@ let shown: { readonly line: ProgressLine; readonly thread: Worker } | undefined
 
 /** Turns progress on for this process, if standard error is a terminal that can erase a line. */
 export function allowProgress(): void {
-  isWanted = process.stderr.isTTY === true && process.env['TERM'] !== 'dumb'
+  isWanted = surroundings() === process && process.stderr.isTTY === true && process.env['TERM'] !== 'dumb'
   if (isWanted) process.once('exit', endProgress)
 }
 

@@ -1,42 +1,35 @@
 import { EdnsOption, type Message, parseClientSubnet, printRcode, printRr, readName, rtypeOf } from '@windrose/dns'
 import { askServer } from '@windrose/dns-client'
 import { printAddress, readPrefix } from '@windrose/ip'
-import type { ApiOptions } from '../client/api-options.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, printJson } from '../output.ts'
+import type { InputOf } from '../verbs/define-verb.ts'
+import type { QUERY } from '../verbs/inspect.ts'
 import { findNameServer, readServer } from './find-name-server.ts'
 
-/** Options of `windrose query`. */
-export interface QueryWish extends ApiOptions {
-  /** `127.0.0.1:5300`, `[::1]:53`. Default: the server that the control API belongs to. */
-  readonly server?: string
-  readonly client?: string
-  readonly tcp?: boolean
-  readonly json?: boolean
-}
-
 /** `windrose query`: a small dig. Asks one question and prints the answer, with the scope of the client subnet. */
-export async function query(name: string, type: string, wish: QueryWish): Promise<void> {
+export async function query(input: InputOf<typeof QUERY>): Promise<void> {
+  const { name, type } = input
   const qname = readName(name.endsWith('.') ? name : `${name}.`)
   if ('problem' in qname) throw new CommandFailure(`invalid name "${name}": ${qname.problem}`, ExitCode.usage)
   const qtype = rtypeOf(type)
   if (qtype === undefined) throw new CommandFailure(`unknown record type "${type}"`, ExitCode.usage)
-  const client = wish.client === undefined ? undefined : readPrefix(wish.client)?.prefix
-  if (wish.client !== undefined && client === undefined) {
-    const advice = /^[a-z]{2}$|^[a-z]{3,}:/i.test(wish.client)
+  const client = input.client === undefined ? undefined : readPrefix(input.client)?.prefix
+  if (input.client !== undefined && client === undefined) {
+    const advice = /^[a-z]{2}$|^[a-z]{3,}:/i.test(input.client)
       ? '; for a country or an area, use "windrose explain"'
       : ''
     throw new CommandFailure(
-      `invalid client "${wish.client}": expected an address or a prefix${advice}`,
+      `invalid client "${input.client}": expected an address or a prefix${advice}`,
       ExitCode.usage,
     )
   }
-  const { doubt, ...server } = wish.server === undefined ? await findNameServer(wish) : readServer(wish.server)
-  const question = { ...server, qname, qtype, tcp: wish.tcp ?? false, client, timeoutMs: 5000 }
+  const { doubt, ...server } = input.server === undefined ? await findNameServer(input) : readServer(input.server)
+  const question = { ...server, qname, qtype, tcp: input.tcp ?? false, client, timeoutMs: 5000 }
   const message = await askServer(question).catch((error: Error) => {
     throw new CommandFailure([error.message, ...(doubt === undefined ? [] : [doubt])].join('; '), ExitCode.unreachable)
   })
-  if (wish.json) printJson(jsonOf(message))
+  if (input.json) printJson(jsonOf(message))
   else print(textOf(message))
 }
 

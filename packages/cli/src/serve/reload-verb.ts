@@ -1,13 +1,16 @@
 import type { ReloadBody } from '@windrose/api'
-import type { ControlClient } from '../client/control-client.ts'
+import { clientOf } from '../client/api-options.ts'
 import { print, printJson, say } from '../output.ts'
 import { progress } from '../progress/progress.ts'
+import type { InputOf } from '../verbs/define-verb.ts'
+import type { RELOAD } from '../verbs/start.ts'
 
 /** `windrose reload`: reloads like SIGHUP, and prints the result. */
-export async function reload(client: ControlClient, json: boolean): Promise<void> {
+export async function reload(input: InputOf<typeof RELOAD>): Promise<void> {
+  const client = clientOf(input)
   progress('waiting for the server to load the configuration')
   const outcome = await client.send<ReloadBody>('POST', '/api/v1/reload', undefined, RELOAD_MS)
-  if (json) {
+  if (input.json) {
     printJson(outcome)
     return
   }

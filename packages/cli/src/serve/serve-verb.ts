@@ -3,24 +3,17 @@ import { createLog, handleSignals, type RunningServer, startServer } from '@wind
 import { ConfigurationRefused, StartRefused } from '@windrose/snapshot'
 import { returnMemory, shrinkHeapSoon, yieldHelpers } from '@windrose/system'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
-import type { ServeTransport } from './serve-transports.ts'
-
-/** Options of `windrose serve`. */
-interface ServeWish {
-  readonly configFile: string
-  readonly listen?: readonly string[] | undefined
-  readonly transport?: ServeTransport | undefined
-  readonly takeover?: boolean
-}
+import type { InputOf } from '../verbs/define-verb.ts'
+import type { SERVE } from '../verbs/start.ts'
 
 /**
  * Starts the server and resolves when it answers. From then on it is controlled by signals. If it cannot start, throws a
  * CommandFailure with the documented exit code.
  */
-export async function serve(wish: ServeWish): Promise<RunningServer> {
+export async function serve(input: InputOf<typeof SERVE>): Promise<void> {
   yieldHelpers()
   const log = createLog()
-  const { configFile, listen, transport = 'auto', takeover = false } = wish
+  const { config: configFile, listen, transport, takeover = false } = input
   const args = takeover ? process.argv.slice(2) : [...process.argv.slice(2), '--takeover']
   let server: RunningServer | undefined
   // The configuration may change after it was read, and by default the signal ends the process.
@@ -38,7 +31,6 @@ export async function serve(wish: ServeWish): Promise<RunningServer> {
     await server.ready
     void shrinkHeapSoon().then(returnMemory)
     if (isChanged) void server.reload('SIGHUP')
-    return server
   } catch (error) {
     await server?.stop()
     throw await startFailure(error)

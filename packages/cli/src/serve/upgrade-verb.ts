@@ -2,13 +2,16 @@ import { resolve } from 'node:path'
 import type { StatusBody } from '@windrose/api'
 import { printBuild } from '@windrose/api'
 import { requestUpgrade } from '@windrose/server'
-import type { ControlClient } from '../client/control-client.ts'
+import { clientOf } from '../client/api-options.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print } from '../output.ts'
 import { progress } from '../progress/progress.ts'
+import type { InputOf } from '../verbs/define-verb.ts'
+import type { UPGRADE } from '../verbs/start.ts'
 
 /** `windrose upgrade`: replaces the running server by this installation of windrose. */
-export async function upgrade(client: ControlClient): Promise<void> {
+export async function upgrade(input: InputOf<typeof UPGRADE>): Promise<void> {
+  const client = clientOf(input)
   const { stateDir, pid: running } = await client.get<StatusBody>('/api/v1/status?endpoints=off')
   const command = [process.execPath, ...process.execArgv, resolve(process.argv[1]!)]
   progress('waiting for the new server to take over')

@@ -1,21 +1,17 @@
 import type { ListingBody, SourcesBody, StatusBody } from '@windrose/api'
-import type { ControlClient } from '../client/control-client.ts'
+import { clientOf } from '../client/api-options.ts'
 import { userName } from '../client/user-name.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { readDurationOption } from '../options/duration-option.ts'
 import { print, printJson, say, table } from '../output.ts'
 import { printTime } from '../print-time.ts'
-
-/** Options of `windrose endpoint add`. */
-export interface AddOptions {
-  readonly weight?: string
-  readonly for?: string
-  readonly json?: boolean
-}
+import type { ENDPOINT_ADD, ENDPOINT_LIST, ENDPOINT_REMOVE } from '../verbs/change.ts'
+import type { InputOf } from '../verbs/define-verb.ts'
 
 /** `windrose endpoint add` */
-export async function addEndpoint(client: ControlClient, id: string, options: AddOptions): Promise<void> {
-  const { weight = '1', for: span, json } = options
+export async function addEndpoint(input: InputOf<typeof ENDPOINT_ADD>): Promise<void> {
+  const client = clientOf(input)
+  const { id, weight = '1', for: span, json } = input
   if (span !== undefined) readDurationOption('--for', span)
   if (!/^\d+$/.test(weight) || Number(weight) > 65_535) {
     throw new CommandFailure(`--weight ${weight}: expected a whole number from 0 to 65535`, ExitCode.usage)
@@ -28,7 +24,9 @@ export async function addEndpoint(client: ControlClient, id: string, options: Ad
 }
 
 /** `windrose endpoint remove`. A missing endpoint is no error, because endpoints also expire; one of another source is. */
-export async function removeEndpoint(client: ControlClient, id: string, json: boolean): Promise<void> {
+export async function removeEndpoint(input: InputOf<typeof ENDPOINT_REMOVE>): Promise<void> {
+  const client = clientOf(input)
+  const { id, json } = input
   const body = await client.send<ListingBody>('DELETE', `${pathOf(id)}?${new URLSearchParams({ author: userName() })}`)
   const { removed, warnings } = body
   if (json) printJson(body)
@@ -60,7 +58,9 @@ interface ListedEndpoint {
 }
 
 /** `windrose endpoint list`: the endpoints of the configuration and of all sources. */
-export async function listEndpoints(client: ControlClient, pool: string | undefined, json: boolean): Promise<void> {
+export async function listEndpoints(input: InputOf<typeof ENDPOINT_LIST>): Promise<void> {
+  const client = clientOf(input)
+  const { pool, json } = input
   const only = pool === undefined ? '' : new URLSearchParams({ service: pool.split('/')[0]! })
   const [{ endpoints }, { lists }] = await Promise.all([
     client.get<StatusBody>(`/api/v1/status?endpoints=all&${only}`),

@@ -1,18 +1,21 @@
 import type { ListingBody, SourceListBody, SourcesBody } from '@windrose/api'
-import type { ControlClient } from '../client/control-client.ts'
+import { clientOf } from '../client/api-options.ts'
 import { userName } from '../client/user-name.ts'
 import { CommandFailure } from '../exit-code.ts'
 import { age, print, printJson, say, table } from '../output.ts'
 import { printTime } from '../print-time.ts'
+import type { SOURCE_LIST, SOURCE_RETIRE } from '../verbs/change.ts'
+import type { InputOf } from '../verbs/define-verb.ts'
 
 /** `windrose source list` */
-export async function listSources(client: ControlClient, json: boolean): Promise<void> {
+export async function listSources(input: InputOf<typeof SOURCE_LIST>): Promise<void> {
+  const client = clientOf(input)
   const { lists, now } = await client.get<SourcesBody>('/api/v1/sources')
   const rows = lists.map((list) => {
     const { service, site, source, endpoints, listedAt, author } = list
     return [`${service}/${site}`, source, String(endpoints.length), age(listedAt, now), author, noteOn(list, now)]
   })
-  if (json) printJson(lists)
+  if (input.json) printJson(lists)
   else print(rows.length === 0 ? 'no sources' : table(['POOL', 'SOURCE', 'ENDPOINTS', 'AGE', 'AUTHOR', 'NOTE'], rows))
 }
 
@@ -27,7 +30,9 @@ function noteOn({ endpoints, expiresAt, staleAt, failure }: SourceListBody, now:
 }
 
 /** `windrose source retire` */
-export async function retireSource(client: ControlClient, site: string, source: string, json: boolean): Promise<void> {
+export async function retireSource(input: InputOf<typeof SOURCE_RETIRE>): Promise<void> {
+  const client = clientOf(input)
+  const { site, source, json } = input
   const path = `/api/v1/sites/${encodeURIComponent(site)}/sources/${encodeURIComponent(source)}`
   const body = await client.send<ListingBody>('DELETE', `${path}?${new URLSearchParams({ author: userName() })}`)
   if (json) printJson(body)

@@ -9,28 +9,24 @@ import {
   rolloutOutcome,
   type TransitionsBody,
 } from '@windrose/api'
+import { OVERRIDE_HISTORY as DEPRECATION, earlierAuditRows } from '@windrose/compat'
 import { planLines, rolloutTitle } from '../apply/rollout-lines.ts'
+import { clientOf } from '../client/api-options.ts'
 import type { ControlClient } from '../client/control-client.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { readDurationOption } from '../options/duration-option.ts'
-import { paint, print, printJson, table } from '../output.ts'
+import { paint, print, printJson, say, table } from '../output.ts'
 import { printTime } from '../print-time.ts'
+import type { OVERRIDE_HISTORY } from '../verbs/change.ts'
+import type { InputOf } from '../verbs/define-verb.ts'
+import type { HISTORY } from '../verbs/inspect.ts'
 import { numberTable } from '../what-if/number-table.ts'
 import { incidentRows } from './incident-rows.ts'
 
-/** Options of `windrose history`. */
-export interface HistoryWish {
-  /** A duration such as `2h`. */
-  readonly since: string
-  /** Whether to include changes of single endpoints. */
-  readonly verdicts?: boolean | undefined
-  /** Whether to list the load of sites instead. */
-  readonly loads?: boolean | undefined
-  readonly json?: boolean | undefined
-}
-
 /** `windrose history`: lists outages and the actions of operators, newest first. */
-export async function showHistory(client: ControlClient, { since, verdicts, loads, json }: HistoryWish): Promise<void> {
+export async function showHistory(input: InputOf<typeof HISTORY>): Promise<void> {
+  const client = clientOf(input)
+  const { since, verdicts, loads, json } = input
   const start = new Date(Date.now() - readDurationOption('--since', since)).toISOString()
   if (loads) {
     const history = await client.get<LoadHistoryBody>(`/api/v1/history?from=${start}`)
@@ -73,6 +69,14 @@ export async function showHistory(client: ControlClient, { since, verdicts, load
           ]),
         ),
   )
+}
+
+/** `windrose override history`, an earlier name of `windrose history` with another JSON. */
+export async function showOverrideHistory(input: InputOf<typeof OVERRIDE_HISTORY>): Promise<void> {
+  say(`warning: ${DEPRECATION}`)
+  if (!input.json) return showHistory({ ...input, since: '7d' })
+  const { actions } = await clientOf(input).get<AuditBody>('/api/v1/audit?limit=1000')
+  printJson(earlierAuditRows(actions))
 }
 
 /** The rollouts since `start`. A server of an earlier release refuses the request, and has none. */

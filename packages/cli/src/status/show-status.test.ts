@@ -3,6 +3,7 @@ import { ControlClient } from '../client/control-client.ts'
 import { showStatus } from './show-status.ts'
 import { shortStatusText, statusText } from './status-text.ts'
 
+const API = 'http://127.0.0.1:1'
 const NOW = '2026-03-01T10:00:00.000Z'
 const ENDPOINT: EndpointBody = {
   id: 'web/fra/192.0.2.10',
@@ -180,15 +181,14 @@ const SEEN = [{ vantage: 'fra', name: 'ns1', beats: '+--' }]
 test('with a service or --down only such endpoints are asked for and shown', async () => {
   const asked: string[] = []
   const written = jest.spyOn(process.stdout, 'write').mockReturnValue(true)
-  const client = new ControlClient({ api: 'http://127.0.0.1:1' })
-  jest.spyOn(client, 'get').mockImplementation(async (path) => {
+  jest.spyOn(ControlClient.prototype, 'get').mockImplementation(async (path) => {
     if (path === '/api/v1/services/web') return { endpoints: [{ ...ENDPOINT, seen: SEEN }], sites: SITES }
     if (path.endsWith('endpoints=off')) return { ...HEALTHY, services: [{ name: 'web' }] }
     asked.push(path)
     return { ...HEALTHY, endpoints: path.includes('down') ? [] : [ENDPOINT] }
   })
-  await showStatus(client, { name: 'web' })
-  await showStatus(client, { name: 'web', down: true })
+  await showStatus({ api: API, name: 'web' })
+  await showStatus({ api: API, name: 'web', down: true })
   const text = written.mock.calls.join('')
   written.mockRestore()
   expect(text.match(/.*fra\/ns1 .*/g)).toEqual(Array(2).fill(`web/fra/192.0.2.10  fra/ns1       ${'.'.repeat(37)}+--`))
@@ -242,12 +242,11 @@ test('the short status lists servers and stores only if one of them needs attent
   expect(lost).not.toContain('STORE')
 })
 
-async function run(status, wish) {
+async function run(status, options) {
   const written = jest.spyOn(process.stdout, 'write').mockReturnValue(true)
-  const client = new ControlClient({ api: 'http://127.0.0.1:1' })
-  jest.spyOn(client, 'get').mockResolvedValue(status)
+  jest.spyOn(ControlClient.prototype, 'get').mockResolvedValue(status)
   try {
-    return { code: await showStatus(client, wish), text: written.mock.calls.join('') }
+    return { code: await showStatus({ api: API, ...options }), text: written.mock.calls.join('') }
   } finally {
     written.mockRestore()
   }
@@ -261,8 +260,8 @@ test.each([
   [1, { check: true }, { ...HEALTHY, ready: false }],
   [0, { check: true, name: 'fra' }, OUTAGE],
   [1, { check: true, name: 'iad' }, OUTAGE],
-])('status exits with %i for %j', async (code, wish, status) => {
-  expect((await run(status, wish)).code).toBe(code)
+])('status exits with %i for %j', async (code, options, status) => {
+  expect((await run(status, options)).code).toBe(code)
 })
 
 test('status of a site shows only that site, and "site:" tells it from a service of the same name', async () => {

@@ -1,29 +1,22 @@
 import type { ServiceBody, StatusBody } from '@windrose/api'
+import { clientOf } from '../client/api-options.ts'
 import type { ControlClient } from '../client/control-client.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, printJson } from '../output.ts'
+import type { InputOf } from '../verbs/define-verb.ts'
+import type { STATUS } from '../verbs/inspect.ts'
 import { beatTable, endpointTable, rateTable } from './endpoint-tables.ts'
+import { followStatus } from './follow-status.ts'
 import { incidentLine } from './incident-rows.ts'
 import { lossLines, wrongLines } from './status-summary.ts'
 import { loadTable, overrideTable, siteTable } from './status-tables.ts'
 import { shortStatusText, statusText } from './status-text.ts'
 
-/** Options of `windrose status`. */
-export interface StatusWish {
-  /** Show only this service or site; `site:NAME` and `service:NAME` say which. */
-  readonly name?: string | undefined
-  /** Show only endpoints that are down. */
-  readonly down?: boolean | undefined
-  /** Also show what is healthy. */
-  readonly all?: boolean | undefined
-  /** Whether the exit code tells of problems. */
-  readonly check?: boolean | undefined
-  readonly json?: boolean | undefined
-}
-
 /** `windrose status`. Returns the exit code: `refused` only with `check`, if what was asked about is not healthy. */
-export async function showStatus(client: ControlClient, wish: StatusWish): Promise<ExitCode> {
-  const { name, down = false, all = false, check = false, json = false } = wish
+export async function showStatus(input: InputOf<typeof STATUS>): Promise<ExitCode> {
+  const client = clientOf(input)
+  if (input.follow) await followStatus(client)
+  const { name, down = false, all = false, check = false, json = false } = input
   const { service, site } = name === undefined ? {} : await findSubject(client, name)
   const choice = new URLSearchParams({
     ...(service === undefined ? {} : { service }),

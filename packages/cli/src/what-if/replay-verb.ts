@@ -1,32 +1,24 @@
 import { resolve } from 'node:path'
 import type { ReplayBody, ReplayRequest } from '@windrose/api'
 import { DIFFERENT_QUERIES_MAX, replayFromFile } from '@windrose/what-if'
+import { clientOf } from '../client/api-options.ts'
 import type { ControlClient } from '../client/control-client.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, printJson, say } from '../output.ts'
 import { progress } from '../progress/progress.ts'
 import { streamTextFile } from '../read-text-file.ts'
+import type { InputOf } from '../verbs/define-verb.ts'
+import type { REPLAY } from '../verbs/inspect.ts'
 import { fromConfiguration, fromServer } from './from-configuration.ts'
 import { badLinesOf, readQueries } from './read-queries.ts'
 import { replayText } from './replay-text.ts'
 
-/** Options of `windrose replay`. */
-export interface ReplayWish {
-  /** The proposed configuration. */
-  readonly candidate: string
-  /** The configuration to compare it with, instead of the running server. */
-  readonly current?: string
-  readonly json?: boolean
-}
-
 /** `windrose replay`. Returns the exit code: `refused` if any answer changes. Without a usable query it fails. */
-export async function replay(
-  client: ControlClient,
-  file: string,
-  { candidate: path, current, json = false }: ReplayWish,
-): Promise<ExitCode> {
+export async function replay(input: InputOf<typeof REPLAY>): Promise<ExitCode> {
+  const client = clientOf(input)
+  const { file, current, json } = input
   progress('replaying the queries')
-  const candidate = resolve(path)
+  const candidate = resolve(input.candidate)
   const body =
     current === undefined
       ? await replayAtServer(client, file, candidate)

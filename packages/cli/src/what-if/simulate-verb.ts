@@ -2,39 +2,23 @@ import { writeFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import type { SimulationBody, SimulationRequest, StateChange } from '@windrose/api'
 import { simulateFromFile } from '@windrose/what-if'
-import type { ControlClient } from '../client/control-client.ts'
+import { clientOf } from '../client/api-options.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, printJson, say, visible } from '../output.ts'
 import { progress } from '../progress/progress.ts'
+import type { InputOf } from '../verbs/define-verb.ts'
+import type { SIMULATE } from '../verbs/inspect.ts'
 import { fromConfiguration, fromServer } from './from-configuration.ts'
 import { badLinesOf, readQueries, saySampled } from './read-queries.ts'
 import { simulationText } from './simulation-text.ts'
 
-/** Options of `windrose simulate`. */
-export interface SimulationWish {
-  readonly service?: string
-  readonly name?: string
-  readonly type: 'A' | 'AAAA'
-  readonly kill: readonly string[]
-  readonly drain: readonly string[]
-  /** `PATTERN=STATE`. */
-  readonly set: readonly string[]
-  /** The proposed configuration. */
-  readonly candidate?: string
-  /** The configuration to start from, instead of the running server. */
-  readonly current?: string
-  readonly queries?: string
-  readonly json?: boolean
-  readonly html?: string
-  readonly svg?: string
-}
-
 /** `windrose simulate`. */
-export async function simulate(client: ControlClient, wish: SimulationWish): Promise<void> {
-  const log = wish.queries === undefined ? undefined : await readQueries(wish.queries)
-  if (log !== undefined) saySampled(wish.queries!, log)
-  const request = { ...requestOf(wish), queries: log?.text }
-  const { current } = wish
+export async function simulate(input: InputOf<typeof SIMULATE>): Promise<void> {
+  const client = clientOf(input)
+  const log = input.queries === undefined ? undefined : await readQueries(input.queries)
+  if (log !== undefined) saySampled(input.queries!, log)
+  const request = { ...requestOf(input), queries: log?.text }
+  const { current } = input
   progress('simulating all client networks')
   const simulated =
     current === undefined
@@ -49,9 +33,9 @@ export async function simulate(client: ControlClient, wish: SimulationWish): Pro
       : await fromConfiguration(() => simulateFromFile(current, request))
   const { demand } = simulated
   const body = demand && log ? { ...simulated, demand: { ...demand, ...badLinesOf(log) } } : simulated
-  for (const { line, reason } of body.demand?.badLines ?? []) say(`${wish.queries}:${line}: ${reason}`)
-  if (wish.svg !== undefined || wish.html !== undefined) await writePictures(body, wish)
-  if (wish.json === true) printJson(body)
+  for (const { line, reason } of body.demand?.badLines ?? []) say(`${input.queries}:${line}: ${reason}`)
+  if (input.svg !== undefined || input.html !== undefined) await writePictures(body, input)
+  if (input.json === true) printJson(body)
   else print(simulationText(body))
 }
 
@@ -70,7 +54,7 @@ function withWeights(body: SimulationBody): SimulationBody {
   return { ...body, services }
 }
 
-function requestOf({ service, name, type, kill, drain, set, candidate }: SimulationWish): SimulationRequest {
+function requestOf({ service, name, type, kill, drain, set, candidate }: InputOf<typeof SIMULATE>): SimulationRequest {
   return {
     type,
     kill,
@@ -93,7 +77,7 @@ function readChange(text: string): StateChange {
   return { target, state: state as StateChange['state'] }
 }
 
-async function writePictures(body: SimulationBody, { html, svg }: SimulationWish): Promise<void> {
+async function writePictures(body: SimulationBody, { html, svg }: InputOf<typeof SIMULATE>): Promise<void> {
   const [service, ...others] = body.services
   if (svg !== undefined) {
     if (service === undefined || others.length > 0) {

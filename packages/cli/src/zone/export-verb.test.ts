@@ -20,7 +20,7 @@ zones: { example.org: { records: zone, steer: { "@": cdn } } }
   )
   writeFileSync(join(folder, 'zone'), '$TTL 60\n@ SOA ns1 h 1 2h 15m 1w 30\n@ NS ns1\nns1 A 192.0.2.53\n')
   try {
-    await printZone(join(folder, 'windrose.yaml'), 'example.org')
+    await printZone({ config: join(folder, 'windrose.yaml'), zone: 'example.org' })
     expect(written.mock.calls.join('')).toContain('secondaries have no address for example.org.')
   } finally {
     jest.restoreAllMocks()

@@ -7,10 +7,13 @@ import { readSavedEndpoints, readSavedRevision } from '@windrose/server'
 import { exportZone } from '@windrose/snapshot'
 import { reportProblems } from '../check/report-problems.ts'
 import { endProgress } from '../progress/progress.ts'
+import { surroundings } from '../surroundings.ts'
+import type { InputOf } from '../verbs/define-verb.ts'
+import type { ZONE_EXPORT } from '../verbs/manage.ts'
 import { fromConfiguration } from '../what-if/from-configuration.ts'
 
 /** `windrose zone export ZONE`: writes as fast as the output is read. */
-export async function printZone(file: string, zone: string): Promise<void> {
+export async function printZone({ config: file, zone }: InputOf<typeof ZONE_EXPORT>): Promise<void> {
   await fromConfiguration(async () => {
     const lines = exportZone(
       file,
@@ -27,13 +30,15 @@ export async function printZone(file: string, zone: string): Promise<void> {
     )
     // The zone itself may go to the terminal.
     if (!fstatSync(1).isFile()) endProgress()
-    await pipeline(Readable.from(lines), process.stdout, { end: false }).catch((error: NodeJS.ErrnoException) => {
-      // The reader has closed the pipe, as `head` does.
-      if (error.code !== 'EPIPE') throw error
-    })
+    await pipeline(Readable.from(lines), surroundings().stdout, { end: false }).catch(
+      (error: NodeJS.ErrnoException) => {
+        // The reader has closed the pipe, as `head` does.
+        if (error.code !== 'EPIPE') throw error
+      },
+    )
   })
 }
 
 function warn(_fields: object, message: string): void {
-  process.stderr.write(`warning: ${message}\n`)
+  surroundings().stderr.write(`warning: ${message}\n`)
 }

@@ -1,9 +1,13 @@
 import type { RetransferBody } from '@windrose/api'
-import type { ControlClient } from '../client/control-client.ts'
+import { clientOf } from '../client/api-options.ts'
 import { print, printJson } from '../output.ts'
+import type { InputOf } from '../verbs/define-verb.ts'
+import type { ZONE_RETRANSFER } from '../verbs/manage.ts'
 
 /** `windrose zone retransfer`: returns when the new copy is served. */
-export async function retransfer(client: ControlClient, zone: string, json: boolean): Promise<void> {
+export async function retransfer(input: InputOf<typeof ZONE_RETRANSFER>): Promise<void> {
+  const client = clientOf(input)
+  const { zone, json } = input
   const body = await client.send<RetransferBody>(
     'POST',
     `/api/v1/zones/${encodeURIComponent(zone)}/retransfer`,

@@ -1,14 +1,17 @@
-import type { ChallengeRequest, ChallengeSetBody, ChallengesBody, ChallengesClearedBody } from '@windrose/api'
-import type { ControlClient } from '../client/control-client.ts'
+import type { ChallengeSetBody, ChallengesBody, ChallengesClearedBody } from '@windrose/api'
+import { clientOf } from '../client/api-options.ts'
 import { userName } from '../client/user-name.ts'
 import { readDurationOption } from '../options/duration-option.ts'
 import { print, printJson, say, table } from '../output.ts'
 import { printTime } from '../print-time.ts'
+import type { InputOf } from '../verbs/define-verb.ts'
+import type { ACME_CLEANUP, ACME_LIST, ACME_PRESENT } from '../verbs/manage.ts'
 
 /** `windrose acme present`: returns when all reachable servers have the record. */
-export async function presentChallenge(client: ControlClient, wish: Omit<ChallengeRequest, 'author'>): Promise<void> {
-  if (wish.for !== undefined) readDurationOption('--for', wish.for)
-  const body = { ...wish, author: userName() }
+export async function presentChallenge(input: InputOf<typeof ACME_PRESENT>): Promise<void> {
+  const client = clientOf(input)
+  readDurationOption('--for', input.for)
+  const body = { name: input.name, value: input.value, for: input.for, author: userName() }
   const { challenge, servers, secondaries } = await client.send<ChallengeSetBody>('POST', '/api/v1/acme', body)
   print(`set until ${challenge.expiresAt}: ${challenge.name} TXT ${challenge.value}`)
   const named = (addresses: readonly string[] = []): string[] => addresses.map((address) => `secondary ${address}`)
@@ -24,7 +27,9 @@ export async function presentChallenge(client: ControlClient, wish: Omit<Challen
  * `windrose acme cleanup`: without a value it removes all records of the name. If there are none, that is no error, because
  * records also expire.
  */
-export async function cleanUpChallenge(client: ControlClient, name: string, value: string | undefined): Promise<void> {
+export async function cleanUpChallenge(input: InputOf<typeof ACME_CLEANUP>): Promise<void> {
+  const client = clientOf(input)
+  const { name, value } = input
   const query = new URLSearchParams({ by: userName(), ...(value === undefined ? {} : { value }) })
   const { cleared } = await client.send<ChallengesClearedBody>(
     'DELETE',
@@ -38,9 +43,10 @@ export async function cleanUpChallenge(client: ControlClient, name: string, valu
 }
 
 /** `windrose acme list`. */
-export async function listChallenges(client: ControlClient, json: boolean): Promise<void> {
+export async function listChallenges(input: InputOf<typeof ACME_LIST>): Promise<void> {
+  const client = clientOf(input)
   const { challenges } = await client.get<ChallengesBody>('/api/v1/acme')
   const rows = challenges.map(({ name, value, expiresAt, author }) => [name, value, printTime(expiresAt), author])
-  if (json) printJson(challenges)
+  if (input.json) printJson(challenges)
   else print(rows.length === 0 ? 'no records' : table(['NAME', 'VALUE', 'EXPIRES', 'AUTHOR'], rows))
 }

@@ -1,10 +1,9 @@
-import { createProgram } from '../program.ts'
-import { allCommands, pathOf } from './arrange-help.ts'
-import { EXAMPLES } from './examples.ts'
-import { GROUPS } from './groups.ts'
+import { allCommands, createProgram, GROUPS } from './program.ts'
+import { pathOf } from './verbs/define-verb.ts'
 
-const commands = () => allCommands(createProgram(() => undefined))
-const VERBS = commands().map((command) => pathOf(command).join(' '))
+const commands = () => allCommands(createProgram())
+const nameOf = (command) => pathOf(command).slice(1).join(' ')
+const VERBS = commands().map(nameOf)
 
 function helpOf(verb: string): string {
   const parts: string[] = []
@@ -19,12 +18,10 @@ function parse(line: string): string | undefined {
   const ran: string[] = []
   const all = commands()
   for (const command of all) {
-    const verb = pathOf(command).join(' ')
+    const verb = nameOf(command)
     command.exitOverride().configureOutput({ writeErr: () => undefined })
-    if (verb in EXAMPLES) command.action(() => void ran.push(verb))
+    if (command.commands.length === 0 || verb === 'demo') command.action(() => void ran.push(verb))
   }
-  // The hooks of the real program prepare for the real actions.
-  for (const command of all) Object.assign(command, { _lifeCycleHooks: {} })
   all[0]!.parse(words.slice(1), { from: 'user' })
   return ran[0]
 }
@@ -40,16 +37,23 @@ test('an example with an unknown option or without an argument would not pass', 
   expect(() => parse('windrose undrain')).toThrow('missing required argument')
 })
 
-test('every verb is in one group, and groups and examples name only verbs that exist', () => {
-  expect(Object.values(GROUPS).flat().sort()).toEqual(VERBS.filter((verb) => /^\S+$/.test(verb)).sort())
-  expect(Object.keys(EXAMPLES).filter((verb) => !VERBS.includes(verb))).toEqual([])
+test('every verb is in one group', () => {
+  const grouped = GROUPS.flatMap(({ verbs }) => verbs.map(({ name }) => name))
+  expect([...new Set(grouped)]).toEqual(VERBS.filter((verb) => /^\S+$/.test(verb)))
+})
+
+test('no option of a verb hides an argument of the same name in its input', () => {
+  const hidden = commands().flatMap(({ registeredArguments, options }) =>
+    registeredArguments.filter((argument) => options.some((option) => option.attributeName() === argument.name())),
+  )
+  expect(hidden).toEqual([])
 })
 
 test('the first help lists the verbs under their headings, each in one line of 80 columns', () => {
   const sections = helpOf('').split('\n\n')
-  for (const [heading, verbs] of Object.entries(GROUPS)) {
+  for (const { heading, verbs } of GROUPS) {
     const rows = sections.find((section) => section.startsWith(heading))!.split('\n')
-    expect(rows.slice(1).map((row) => row.trim().split(' ')[0])).toEqual(verbs)
+    expect(rows.slice(1).map((row) => row.trim().split(' ')[0])).toEqual(verbs.map(({ name }) => name))
   }
 })
 
@@ -57,7 +61,7 @@ test('every argument and option of every verb is explained', () => {
   const bare = commands().flatMap((command) =>
     [...command.registeredArguments, ...command.options]
       .filter(({ description }) => description === '')
-      .map((one) => `${pathOf(command).join(' ')}: ${one.name()}`),
+      .map((one) => `${nameOf(command)}: ${one.name()}`),
   )
   expect(bare).toEqual([])
 })

@@ -6,10 +6,10 @@ import type { Role } from '@windrose/api'
 import { findToken, type KeptToken, readTokens } from '@windrose/config'
 import { readFleetKeys } from '@windrose/system/credentials/fleet-keys'
 import { printPublicKey, readPrivateKey } from '@windrose/system/credentials/signing-key'
-import { RedisServer } from '../../store/src/testing/redis-server.ts'
-import { makeFleetKeys } from './keys/fleet-verb.ts'
-import { showAcl } from './keys/store-acl-verb.ts'
-import { listTokens, makeToken, revokeToken } from './keys/token-verbs.ts'
+import { RedisServer } from '../../../store/src/testing/redis-server.ts'
+import { makeFleetKeys } from './fleet-verb.ts'
+import { showAcl } from './store-acl-verb.ts'
+import { listTokens, makeToken, revokeToken } from './token-verbs.ts'
 
 let folder: string
 const printed: string[] = []
@@ -25,8 +25,8 @@ afterEach(() => {
 })
 
 describe('windrose keys fleet', () => {
-  const make = (servers: string[], agents: string[], isRotation = false) =>
-    makeFleetKeys({ servers, agents, dir: join(folder, 'keys'), isRotation })
+  const make = (servers: string[], agents: string[], rotate = false) =>
+    makeFleetKeys({ servers, agent: agents, dir: join(folder, 'keys'), rotate })
   const fleet = () => {
     const keys = readFleetKeys(readFileSync(join(folder, 'keys/fleet.yaml'), 'utf8')) as ReadonlyMap<string, never[]>
     return new Map([...keys].map(([member, own]) => [member, own.map(printPublicKey)]))
@@ -67,14 +67,14 @@ describe('windrose keys token', () => {
   const holderOf = (token: string) => findToken(readTokens(readFileSync(file(), 'utf8')) as KeptToken[], token)
 
   test('warns that a registered address receives the secret of its check, and names --network if it is missing', () => {
-    const said = (name: string, role: Role, limits = {}): string => {
+    const warningOf = (name: string, role: Role, limits = {}): string => {
       const write = jest.mocked(process.stderr.write).mockClear()
-      makeToken({ name, role, check: undefined, file: file(), limits })
+      makeToken({ name, role, check: undefined, file: file(), ...limits })
       return write.mock.calls.join()
     }
-    expect(said('a', 'register')).toMatch(/the check's secret; .*--network/)
-    expect(said('b', 'register', { networks: ['192.0.2.0/24'] })).toMatch(/the check's secret\n/)
-    expect(said('c', 'read')).not.toContain('warning')
+    expect(warningOf('a', 'register')).toMatch(/the check's secret; .*--network/)
+    expect(warningOf('b', 'register', { network: ['192.0.2.0/24'] })).toMatch(/the check's secret\n/)
+    expect(warningOf('c', 'read')).not.toContain('warning')
   })
 
   test('shows a token once and keeps its hash; several are valid until each is revoked', () => {
@@ -83,10 +83,10 @@ describe('windrose keys token', () => {
     expect(holderOf(grafana)).toMatchObject({ name: 'grafana', role: 'read' })
     expect(holderOf(batch)).toMatchObject({ name: 'batch', role: 'push', check: 'heartbeat' })
     expect(holderOf(`${batch}x`)).toBeUndefined()
-    revokeToken('grafana', file())
+    revokeToken({ name: 'grafana', file: file() })
     expect(holderOf(grafana)).toBeUndefined()
     expect(holderOf(batch)).toBeDefined()
-    listTokens(file())
+    listTokens({ file: file() })
     expect(printed.at(-1)).toBe('NAME   ROLE  CHECK      EXPIRES  LIMITS\nbatch  push  heartbeat\n')
   })
 
@@ -98,7 +98,7 @@ describe('windrose keys token', () => {
       const [uid, gid] = process.getuid!() === 0 ? [12_345, 12_346] : [process.getuid!(), process.getgid!()]
       chownSync(file(), uid, gid)
       chmodSync(file(), 0o604)
-      revokeToken('a', file())
+      revokeToken({ name: 'a', file: file() })
       expect(statSync(file())).toMatchObject({ uid, gid, mode: 0o100604 })
     } finally {
       process.umask(umask)
@@ -110,7 +110,7 @@ describe('windrose keys token', () => {
     expect(() => make('a', 'read')).toThrow('has a token "a": choose another name')
     expect(() => make('b', 'push')).toThrow('the role push needs --check NAME')
     expect(() => make('b', 'read', 'web')).toThrow('--check is for the role push, not read')
-    expect(() => revokeToken('b', file())).toThrow('has no token "b"')
+    expect(() => revokeToken({ name: 'b', file: file() })).toThrow('has no token "b"')
     writeFileSync(file(), 'a: { role: king }')
     expect(() => make('b', 'read')).toThrow(`${file()}: invalid token "a": expected a role`)
   })

@@ -9,22 +9,46 @@ import type {
   UnitsBody,
 } from '@windrose/api'
 import { learntText, routeText } from '@windrose/api'
+import { clientOf } from '../client/api-options.ts'
 import type { ControlClient } from '../client/control-client.ts'
+import { readMoment } from '../options/read-moment.ts'
 import { paint, print, printJson } from '../output.ts'
 import { printTime } from '../print-time.ts'
+import type { InputOf } from '../verbs/define-verb.ts'
+import type { EXPLAIN } from '../verbs/inspect.ts'
 import { WHAT_IF_TIMEOUT_MS } from '../what-if/from-configuration.ts'
 
-/** `windrose explain` with the running server. */
-export async function showExplanation(client: ControlClient, question: ExplainRequest, json: boolean): Promise<void> {
-  const given = Object.entries(question).filter((entry): entry is [string, string] => entry[1] !== undefined)
-  const path = `/api/v1/explain?${new URLSearchParams(given)}`
-  const explanation = await client.get<ExplanationBody | AreaExplanationBody>(path, WHAT_IF_TIMEOUT_MS)
-  if (json) printJson(explanation)
+/** `windrose explain`: asks the running server, or with `--current` a configuration with every endpoint up. */
+export async function explain(input: InputOf<typeof EXPLAIN>): Promise<void> {
+  const { name, type, client, classes, resolver, at, code, current } = input
+  const time = at === undefined ? undefined : readMoment(at, new Date(), 'past')
+  const about = isClientCode(name) ? { code: name } : { name, code }
+  const question = { ...about, type, client: client && withCountry(client), classes, resolver, at: time }
+  const explanation =
+    current === undefined
+      ? await askServer(clientOf(input), question)
+      : await (await import('./explain-file.ts')).explainFile(current, question)
+  if (input.json) printJson(explanation)
   else print(explanationText(explanation))
 }
 
+function askServer(client: ControlClient, question: ExplainRequest): Promise<ExplanationBody | AreaExplanationBody> {
+  const given = Object.entries(question).filter((entry): entry is [string, string] => entry[1] !== undefined)
+  return client.get(`/api/v1/explain?${new URLSearchParams(given)}`, WHAT_IF_TIMEOUT_MS)
+}
+
+/** Whether the text has the form of a code for the support ticket. No name in a zone looks like it, because it has no dot. */
+function isClientCode(text: string): boolean {
+  return /^(?:[\da-z]{12}|[\da-z]{19})$/i.test(text.replace(/[\s-]/g, ''))
+}
+
+/** `DE` is short for `country:DE`, as in the dashboard. */
+function withCountry(client: string): string {
+  return /^[a-z]{2}$/i.test(client) ? `country:${client.toUpperCase()}` : client
+}
+
 /** Prints the decision and the trace of each name; for an area, those of each client class. */
-export function explanationText(explanation: ExplanationBody | AreaExplanationBody): string {
+function explanationText(explanation: ExplanationBody | AreaExplanationBody): string {
   return 'classes' in explanation ? areaExplanationText(explanation) : clientText(explanation)
 }
 

@@ -1,19 +1,16 @@
 import type { TrafficBody } from '@windrose/api'
 import { queryCount, queryRate, trafficWords } from '@windrose/api'
 import { printPercent } from '@windrose/text'
-import type { ControlClient } from '../client/control-client.ts'
+import { clientOf } from '../client/api-options.ts'
 import { print, printJson, table } from '../output.ts'
+import type { InputOf } from '../verbs/define-verb.ts'
+import type { TOP } from '../verbs/inspect.ts'
 import { numberTable } from '../what-if/number-table.ts'
 
-/** Options of `windrose top`. */
-export interface TopWish {
-  readonly span: TrafficBody['span']
-  readonly limit: number
-  readonly json?: boolean | undefined
-}
-
 /** `windrose top`: shows the queries of all servers. */
-export async function showTop(client: ControlClient, { span, limit, json }: TopWish): Promise<void> {
+export async function showTop(input: InputOf<typeof TOP>): Promise<void> {
+  const client = clientOf(input)
+  const { span, limit, json } = input
   const traffic = await client.get<TrafficBody>(`/api/v1/traffic?span=${span}&limit=${limit}`)
   if (json) printJson(traffic)
   else print(topText(traffic))

@@ -1,0 +1,196 @@
+import { OVERRIDE_HISTORY as OVERRIDE_HISTORY_NOTICE } from '@windrose/compat'
+import { defineVerb, type Verb, type VerbGroup } from './define-verb.ts'
+import { API_OPTIONS, JSON_AND_API } from './parameters.ts'
+
+/* The verbs that change what running servers answer. */
+
+const TARGET_ARGUMENT = {
+  '<target>': 'site (fra), service (web), pool (web/fra) or endpoint (web/fra/192.0.2.10); * is a wildcard',
+}
+
+const AUTHOR_OPTION = { '--author <name>': 'name to record (default: the current user)' }
+
+const OVERRIDE_OPTIONS = {
+  '--reason <text>': 'reason, shown in status and history (required, except with --dry-run)',
+  ...AUTHOR_OPTION,
+  '--from <time>': 'start time: 22:30 or 2026-03-01T22:30 in local time, 22:30Z in UTC (default: now)',
+  '--for <duration>': 'duration from the start, such as 2h (default: until cleared)',
+  '--dry-run': 'show the effect without changing anything',
+}
+
+export const DRAIN = defineVerb({
+  name: 'drain',
+  summary: 'stop sending new users to a site, service or endpoint',
+  description: 'stop sending new users to a site, service, pool or endpoint, unless nothing else is up',
+  arguments: TARGET_ARGUMENT,
+  options: {
+    ...OVERRIDE_OPTIONS,
+    '--share <percent>': 'move only this share of the clients, such as 25%; always the same ones',
+    '--wait': 'wait until cached answers have expired',
+    ...JSON_AND_API,
+  },
+  examples: [
+    'fra --dry-run',
+    'fra --reason "kernel update" --for 4h --wait',
+    'fra --share 25% --reason "too much load"',
+    'web/fra --reason "new release" --from 22:30Z',
+  ],
+}).runs(async () => (await import('../overrides/override-verbs.ts')).drain)
+
+export const UNDRAIN = defineVerb({
+  name: 'undrain',
+  summary: 'end a drain',
+  description: 'end the drains of a site, service, pool or endpoint; other overrides and planned drains stay',
+  arguments: { '<target>': 'the target that was drained, such as fra or web/fra' },
+  options: JSON_AND_API,
+  examples: ['fra', 'web/fra'],
+}).runs(async () => (await import('../overrides/undrain-verb.ts')).undrain)
+
+export const DRILL = defineVerb({
+  name: 'drill',
+  summary: 'rehearse the loss of a site, and write a report',
+  description: 'drain a site for a while if the others have room; it ends early when another site fails or is full',
+  arguments: { '<site>': 'site to drain' },
+  options: {
+    '--for <duration>': { help: 'duration, such as 30m; at most 1d', required: true },
+    '--reason <text>': 'reason, shown in status and history (default: drill)',
+    ...AUTHOR_OPTION,
+    '--report <file>': 'also write the report to this file, as Markdown',
+    '--dry-run': 'check and predict without changing anything',
+    ...JSON_AND_API,
+  },
+  examples: ['fra --for 30m --dry-run', 'fra --for 30m --report drill.md'],
+}).runs(async () => (await import('../drill/drill-verb.ts')).drill)
+
+export const FAILBACK = defineVerb({
+  name: 'failback',
+  description: 'return traffic to a pool with manual failback',
+  arguments: { '<service/site>': { help: 'pool that waits for its failback', as: 'pool' } },
+  options: JSON_AND_API,
+  examples: ['web/fra'],
+}).runs(async () => (await import('../overrides/override-verbs.ts')).failback)
+
+export const OVERRIDE_SET = defineVerb({
+  name: 'set',
+  description: 'force a target up or down, or drain it',
+  arguments: { ...TARGET_ARGUMENT, '<action>': { help: 'state to force', choices: ['up', 'down', 'drain'] } },
+  options: { ...OVERRIDE_OPTIONS, ...JSON_AND_API },
+  examples: ['web/fra/192.0.2.10 down --reason "serves stale data" --for 1h'],
+}).runs(async () => (await import('../overrides/override-verbs.ts')).setOverride)
+
+export const OVERRIDE_LIST = defineVerb({
+  name: 'list',
+  description: 'list active and planned overrides',
+  options: JSON_AND_API,
+  examples: [''],
+}).runs(async () => (await import('../overrides/override-verbs.ts')).listOverrides)
+
+export const OVERRIDE_CLEAR = defineVerb({
+  name: 'clear',
+  description: 'end an override by its id, or all overrides of a target',
+  arguments: { '<id|target>': { help: 'as shown by "windrose override list"', as: 'which' } },
+  options: JSON_AND_API,
+  examples: ['9f3c01d2ab', 'web/fra/192.0.2.10'],
+}).runs(async () => (await import('../overrides/override-verbs.ts')).clearOverrides)
+
+/** No help lists it. Scripts written for release 8ff3baa call it, so it stays as long as that release is supported. */
+export const OVERRIDE_HISTORY = defineVerb({
+  name: 'history',
+  description: OVERRIDE_HISTORY_NOTICE,
+  options: { ...API_OPTIONS, '--json': { help: 'as JSON', progress: false } },
+}).runs(async () => (await import('../status/show-history.ts')).showOverrideHistory)
+
+const OVERRIDE: Verb = {
+  name: 'override',
+  description: 'force endpoints up or down, and list or clear overrides',
+  verbs: [OVERRIDE_SET, OVERRIDE_LIST, OVERRIDE_CLEAR],
+}
+
+export const MOVE_TRAFFIC: VerbGroup = { heading: 'Move traffic:', verbs: [DRAIN, UNDRAIN, DRILL, FAILBACK, OVERRIDE] }
+
+const ENDPOINT_ARGUMENT = { '<service/site/address>': { help: 'such as web/fra/192.0.2.12', as: 'id' } } as const
+
+export const ENDPOINT_ADD = defineVerb({
+  name: 'add',
+  description: 'add an endpoint on all servers, or renew it',
+  arguments: ENDPOINT_ARGUMENT,
+  options: {
+    '--weight <number>': 'weight in its pool, 0 to 65535 (default: 1)',
+    '--for <duration>': 'remove it after this time unless it is added again, such as 10m (default: never)',
+    ...JSON_AND_API,
+  },
+  examples: ['web/fra/192.0.2.12 --weight 2 --for 10m'],
+}).runs(async () => (await import('../sources/endpoint-verbs.ts')).addEndpoint)
+
+export const ENDPOINT_REMOVE = defineVerb({
+  name: 'remove',
+  description: 'remove an endpoint that "endpoint add" has added',
+  arguments: ENDPOINT_ARGUMENT,
+  options: JSON_AND_API,
+  examples: ['web/fra/192.0.2.12'],
+}).runs(async () => (await import('../sources/endpoint-verbs.ts')).removeEndpoint)
+
+export const ENDPOINT_LIST = defineVerb({
+  name: 'list',
+  description: 'list endpoints with their sources',
+  arguments: { '[service[/site]]': { help: 'only this service or pool', as: 'pool' } },
+  options: JSON_AND_API,
+  examples: ['', 'web/fra'],
+}).runs(async () => (await import('../sources/endpoint-verbs.ts')).listEndpoints)
+
+const ENDPOINT: Verb = {
+  name: 'endpoint',
+  description: 'add, remove and list endpoints without a reload',
+  verbs: [ENDPOINT_ADD, ENDPOINT_REMOVE, ENDPOINT_LIST],
+}
+
+export const SOURCE_LIST = defineVerb({
+  name: 'list',
+  description: 'list the sources of each pool, with the age of their lists',
+  options: JSON_AND_API,
+  examples: [''],
+}).runs(async () => (await import('../sources/source-verbs.ts')).listSources)
+
+export const SOURCE_RETIRE = defineVerb({
+  name: 'retire',
+  description: 'remove all endpoints of a source at a site, without a grace period',
+  arguments: { '<site>': 'site of the source', '<source>': 'as shown by "windrose source list"' },
+  options: JSON_AND_API,
+  examples: ['fra asg'],
+}).runs(async () => (await import('../sources/source-verbs.ts')).retireSource)
+
+const SOURCE: Verb = {
+  name: 'source',
+  description: 'list and retire the sources of endpoints',
+  verbs: [SOURCE_LIST, SOURCE_RETIRE],
+}
+
+export const CHANGE_ENDPOINTS: VerbGroup = { heading: 'Change endpoints:', verbs: [ENDPOINT, SOURCE] }
+
+const ROLLOUT_OPTIONS = { '--reason <text>': 'why, for the history', '--yes': 'do not ask; needed without a terminal' }
+
+export const APPLY = defineVerb({
+  name: 'apply',
+  summary: 'give a new configuration to all servers',
+  description: 'show the plan, ask, and give a new configuration to one server, then to the rest',
+  arguments: { '<file>': 'new configuration; its machine settings are not sent' },
+  options: {
+    ...ROLLOUT_OPTIONS,
+    '--allow-failing-checks': 'go on even if a new or changed check fails in the plan',
+    ...JSON_AND_API,
+  },
+  examples: ['windrose.yaml --reason "add sin"', 'windrose.yaml --yes --json'],
+}).runs(async () => (await import('../apply/apply-verb.ts')).apply)
+
+export const ROLLBACK = defineVerb({
+  name: 'rollback',
+  description: 'return all servers to an earlier revision',
+  options: {
+    '--to <id>': 'a rollout in "windrose history", or "files" for the own files (default: the one before)',
+    ...ROLLOUT_OPTIONS,
+    ...JSON_AND_API,
+  },
+  examples: ['--reason "sin is too slow"', '--to files'],
+}).runs(async () => (await import('../apply/rollback-verb.ts')).rollback)
+
+export const CHANGE_SERVERS: VerbGroup = { heading: 'Change all servers:', verbs: [APPLY, ROLLBACK] }

@@ -1,0 +1,159 @@
+import { Argument, type Command, Option } from 'commander'
+import { ExitCode } from '../exit-code.ts'
+import { allowProgress, endProgress, progress } from '../progress/progress.ts'
+
+/** An argument or an option. One that has only a help text is written as that text. */
+export interface Parameter {
+  readonly help: string
+  /** The name of an argument in the input, if its placeholder is no identifier. */
+  readonly as?: string
+  readonly choices?: readonly string[]
+  readonly default?: unknown
+  /** Reads a value, or throws an InvalidArgumentError. A repeated option gets the result so far as `before`. */
+  readonly parse?: (text: string, before: never) => unknown
+  readonly required?: true
+  /** The environment variable that has the value if the option is not given. */
+  readonly env?: string
+  /** The options that must not be given with this one, by their names in the input. */
+  readonly conflicts?: readonly string[]
+  /** With this option the verb shows no line of progress. */
+  readonly progress?: false
+}
+
+/** By their form in the help, and in its order: `<site>`, `[file...]`, `--dry-run`, `-c, --config <file>`. */
+type Parameters = Readonly<Record<string, string | Parameter>>
+
+interface Declaration {
+  readonly name: string
+  /** The line in a list of verbs. Default: the description. */
+  readonly summary?: string
+  readonly description: string
+  readonly arguments?: Parameters
+  readonly options?: Parameters
+  /** The words after the verb. The help also shows the first example of each of `verbs`. A test parses all of them. */
+  readonly examples?: readonly string[]
+  /** The verbs below this one: `list` in `windrose override list`. */
+  readonly verbs?: readonly Verb[]
+  /** For a verb that asks questions, or runs until it is stopped. */
+  readonly progress?: false
+}
+
+/** Does the work of a verb. Returns the exit code, or nothing for success; throws a CommandFailure. */
+// biome-ignore lint/suspicious/noConfusingVoidType: most verbs return nothing
+type Action<Input> = (input: Input) => ExitCode | void | Promise<ExitCode | void>
+
+/** Imports the code of a verb when the verb is called, so that no command waits for the code of another. */
+type Loader<Input> = (input: Input) => Promise<Action<Input>>
+
+/** A verb of the command. One without a loader only holds other verbs. */
+export interface Verb extends Declaration {
+  readonly load?: Loader<never>
+}
+
+/** A heading of `windrose --help`, and its verbs in their order. */
+export interface VerbGroup {
+  readonly heading: string
+  readonly verbs: readonly Verb[]
+}
+
+/** What the action of a verb gets: the arguments and options, with `--dry-run` as `dryRun`. */
+export type InputOf<V extends Declaration> = Values<V['arguments'] & {}> & Values<V['options'] & {}>
+
+/**
+ * Declares a verb: `defineVerb({ ... }).runs(async () => (await import('./drill-verb.ts')).drill)`. The action takes
+ * `InputOf<typeof THE_VERB>`. The loader is given in a second step, because that type must not depend on the action.
+ */
+export function defineVerb<const V extends Declaration>(declaration: V): { runs(load: Loader<InputOf<V>>): V } {
+  return { runs: (load) => ({ ...declaration, load }) }
+}
+
+type Values<P> = string extends keyof P
+  ? unknown
+  : {
+      readonly [Form in keyof P as IsSet<Form, P[Form]> extends true ? NameOf<Form, P[Form]> : never]: ValueOf<P, Form>
+    } & {
+      readonly [Form in keyof P as IsSet<Form, P[Form]> extends true ? never : NameOf<Form, P[Form]>]?: ValueOf<P, Form>
+    }
+
+type IsSet<Form, P> = Form extends `<${string}` | `[${string}...]`
+  ? true
+  : P extends { required: true } | { default: NonNullable<unknown> }
+    ? true
+    : false
+
+type NameOf<Form, P> = P extends { as: infer Name extends string }
+  ? Name
+  : Form extends `--no-${string}`
+    ? never
+    : `${Form & string} ` extends `${string}--${infer Name} ${string}` | `<${infer Name}> ` | `[${infer Name}] `
+      ? CamelCase<Name>
+      : never
+
+type CamelCase<Text> = Text extends `${infer Head}-${infer Rest}`
+  ? `${Head}${Capitalize<CamelCase<Rest>>}`
+  : Text & string
+
+/** An option that has a twin `--no-NAME` may also be false. */
+type ValueOf<P, Form extends keyof P> =
+  | Parsed<Form, P[Form]>
+  | (`--no-${NameOf<Form, P[Form]>}` extends keyof P ? false : never)
+
+type Parsed<Form, P> = P extends { parse: (...args: never) => infer Value }
+  ? Value
+  : Form extends `${string}...${string}`
+    ? readonly Word<P>[]
+    : Form extends `${string}${'>' | ']'}`
+      ? Word<P>
+      : boolean
+
+type Word<P> = P extends { choices: readonly (infer Choice)[] } ? Choice : string
+
+/** Adds a verb and those below it to a command. The exit code of an action is passed to `exit`. */
+export function addVerb(parent: Command, verb: Verb, exit: (code: ExitCode) => void, { hidden = false } = {}): Command {
+  const command = parent.command(verb.name, { hidden }).description(verb.description)
+  if (verb.summary !== undefined) command.summary(verb.summary)
+  for (const inner of verb.verbs ?? []) addVerb(command, inner, exit)
+  const argumentNames = entriesOf(verb.arguments).map(([form, parameter]) => {
+    const argument = withValues(new Argument(form, parameter.help), parameter)
+    command.addArgument(argument)
+    return parameter.as ?? argument.name()
+  })
+  const withoutProgress = entriesOf(verb.options).flatMap(([form, parameter]) => {
+    const option = withValues(new Option(form, parameter.help), parameter)
+    if (parameter.env !== undefined) option.env(parameter.env)
+    command.addOption(
+      option.makeOptionMandatory(parameter.required ?? false).conflicts([...(parameter.conflicts ?? [])]),
+    )
+    return parameter.progress === false ? option.attributeName() : []
+  })
+  const { load } = verb
+  if (load === undefined) return command
+  return command.action(async () => {
+    const options = command.opts()
+    const operands = Object.fromEntries(argumentNames.map((name, i) => [name, command.processedArgs[i]]))
+    const input = { ...options, ...operands } as never
+    if (verb.progress !== false && !withoutProgress.some((name) => options[name])) {
+      allowProgress()
+      progress(`running ${pathOf(command).join(' ')}`)
+    }
+    const action = await load(input)
+    exit((await action(input)) ?? ExitCode.done)
+    endProgress()
+  })
+}
+
+function entriesOf(parameters: Parameters = {}): readonly (readonly [string, Parameter])[] {
+  return Object.entries(parameters).map(([form, one]) => [form, typeof one === 'string' ? { help: one } : one])
+}
+
+function withValues<T extends Argument | Option>(taker: T, { choices, default: value, parse }: Parameter): T {
+  if (choices !== undefined) taker.choices(choices)
+  if (value !== undefined) taker.default(value)
+  if (parse !== undefined) taker.parseArg = parse as NonNullable<T['parseArg']>
+  return taker
+}
+
+/** The words before the arguments, such as `windrose keys dnssec list`. */
+export function pathOf(command: Command): readonly string[] {
+  return [...(command.parent === null ? [] : pathOf(command.parent)), command.name()]
+}

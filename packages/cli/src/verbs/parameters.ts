@@ -1,0 +1,46 @@
+import { InvalidArgumentError } from 'commander'
+
+/* The options and the readers of values that several verbs have. */
+
+export const JSON_OPTION = { '--json': { help: 'print JSON', progress: false } } as const
+
+/** For `clientOf`. They come last in a verb's options, after `--json`. */
+export const API_OPTIONS = {
+  '--api <url>': { help: 'control API of the server (default: the server on this machine)', env: 'WINDROSE_API' },
+  '--token-file <file>': {
+    help: 'API token file (default: the path that the server reports)',
+    env: 'WINDROSE_TOKEN_FILE',
+  },
+  '--ca-file <file>': { help: 'CA certificates (PEM) to verify the server', env: 'WINDROSE_CA_FILE' },
+} as const
+
+export const JSON_AND_API = { ...JSON_OPTION, ...API_OPTIONS }
+
+export const CONFIG_OPTION = { '-c, --config <file>': { help: 'configuration file', default: 'windrose.yaml' } }
+
+export const NAMESPACE_OPTION = {
+  '--namespace <name>': { help: 'health.namespace of the servers', default: 'default' },
+}
+
+/** Reads the value of an option, from 0 to 999,999,999. */
+export function wholeNumber(text: string): number {
+  if (!/^\d{1,9}$/.test(text)) throw new InvalidArgumentError('Expected a whole number.')
+  return Number(text)
+}
+
+/** The same for options where 0 makes no sense. */
+export function numberAboveZero(text: string): number {
+  const value = wholeNumber(text)
+  if (value === 0) throw new InvalidArgumentError('Expected a whole number above 0.')
+  return value
+}
+
+/** Reads an option that may be repeated. An empty value stays, so that it is refused instead of lifting a limit. */
+export function addValue(text: string, before: readonly string[] = []): readonly string[] {
+  return [...before, text]
+}
+
+/** Reads an option that may be repeated; in an environment variable the values are separated by spaces. */
+export function addWords(text: string, before: readonly string[] | false = []): readonly string[] {
+  return [...(before || []), ...text.split(/\s+/).filter((word) => word !== '')]
+}

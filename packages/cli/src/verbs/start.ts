@@ -1,0 +1,208 @@
+import { SHELL_SCRIPTS } from '../completion/shell-scripts.ts'
+import { print } from '../output.ts'
+import { defineVerb, type VerbGroup } from './define-verb.ts'
+import {
+  API_OPTIONS,
+  addValue,
+  addWords,
+  CONFIG_OPTION,
+  JSON_AND_API,
+  JSON_OPTION,
+  NAMESPACE_OPTION,
+  numberAboveZero,
+} from './parameters.ts'
+
+/* The verbs for the first steps, and those that run a server. */
+
+const OF_DEMO_SITE = {
+  arguments: { '<site>': 'site of the demo, such as fra' },
+  options: API_OPTIONS,
+  examples: ['fra'],
+}
+
+export const DEMO_KILL = defineVerb({
+  name: 'kill',
+  description: "stop a site's origins in the running demo",
+  ...OF_DEMO_SITE,
+}).runs(async () => (await import('../demo/change-site.ts')).killSite)
+
+const DEMO_HEAL = defineVerb({
+  name: 'heal',
+  description: "start a site's origins again in the running demo",
+  ...OF_DEMO_SITE,
+}).runs(async () => (await import('../demo/change-site.ts')).healSite)
+
+const DEMO = defineVerb({
+  name: 'demo',
+  description: 'try windrose with example data centres on this machine',
+  examples: [''],
+  verbs: [DEMO_KILL, DEMO_HEAL],
+  progress: false,
+}).runs(async () => (await import('../demo/run-demo.ts')).runDemo)
+
+export const INIT = defineVerb({
+  name: 'init',
+  summary: 'write a first configuration, or a folder for each machine',
+  description: 'write a configuration, a zone file and the next steps; asks unless --zone and --site are given',
+  options: {
+    '--zone <name>': 'zone that windrose answers for, such as gslb.example.com',
+    '--site <name=addresses...>':
+      'a site and its endpoints: fra=192.0.2.10,192.0.2.11. The location comes from the name (airport code or city) ' +
+      'or the address, or from NAME@CITY=ADDRESSES',
+    '--check <check>': 'health check: a URL, tcp:PORT or none (default: tcp:443)',
+    '--servers <site=address...>':
+      'name servers: fra=192.0.2.53,iad=198.51.100.53. Each gets a folder with its keys, Redis configuration and tokens',
+    '--agent <place...>': 'with --servers: also write a folder for an agent at this place',
+    '--dir <dir>': { help: 'where to write; no file is ever overwritten', default: '.' },
+    ...JSON_OPTION,
+  },
+  examples: [
+    '',
+    '--zone gslb.example.com --site fra=192.0.2.10 --site iad=198.51.100.10',
+    '--zone gslb.example.com --site fra=192.0.2.10 --servers fra=192.0.2.53',
+  ],
+  progress: false,
+}).runs(async () => (await import('../init/init-verb.ts')).init)
+
+export const CHECK = defineVerb({
+  name: 'check',
+  summary: 'validate a configuration, or the delegation of a zone',
+  description: 'validate a configuration, and show every error with its file, line and column',
+  arguments: { '[file]': 'configuration file (default: windrose.yaml; --live also works without one)' },
+  options: {
+    '--live <zone>': 'test the delegation of this zone: query its parent and all its name servers',
+    '--resolver <address:port>': 'with --live: resolver to use (default: the system resolver)',
+    '--parent <address:port>': 'with --live: name server of the parent zone (default: found by the resolver)',
+    ...JSON_OPTION,
+  },
+  examples: ['/etc/windrose/windrose.yaml', '--live gslb.example.com'],
+}).runs(async ({ live }) =>
+  live === undefined
+    ? (await import('../check/check-verb.ts')).check
+    : (await import('../check/check-live.ts')).checkLive,
+)
+
+const COMPLETION = defineVerb({
+  name: 'completion',
+  description: 'print the tab completion for bash, zsh or fish',
+  arguments: { '<shell>': { help: 'your shell', choices: ['bash', 'zsh', 'fish'] } },
+  examples: [
+    'bash > ~/.local/share/bash-completion/completions/windrose',
+    'zsh > "$fpath[1]/_windrose"',
+    'fish > ~/.config/fish/completions/windrose.fish',
+  ],
+}).runs(
+  async () =>
+    ({ shell }) =>
+      print(SHELL_SCRIPTS[shell]),
+)
+
+export const GET_STARTED: VerbGroup = { heading: 'Get started:', verbs: [DEMO, INIT, CHECK, COMPLETION] }
+
+export const SERVE = defineVerb({
+  name: 'serve',
+  description: 'run the name server; SIGHUP reloads, SIGTERM stops',
+  options: {
+    ...CONFIG_OPTION,
+    '--listen <address:port...>': 'listen on these addresses instead of those in the configuration',
+    '--transport <name>': {
+      help: 'UDP transport: mmsg handles packets in batches (Linux), dgram one by one',
+      choices: ['auto', 'mmsg', 'dgram'],
+      default: 'auto',
+    },
+    '--takeover': 'take over from the server that uses the same state_dir, if one runs; no query is lost',
+  },
+  examples: ['-c /etc/windrose/windrose.yaml', '--listen 127.0.0.1:5300'],
+  progress: false,
+}).runs(async () => (await import('../serve/serve-verb.ts')).serve)
+
+const METRICS_OPTION = { '--metrics <address:port>': 'serve /metrics, /livez and /readyz here (default: off)' }
+
+export const AGENT = defineVerb({
+  name: 'agent',
+  description: 'run health checks from one more location',
+  options: {
+    '--vantage <name>': {
+      help: 'location of this agent; all agents and servers of a vantage share one vote',
+      required: true,
+    },
+    '--name <name>': 'agent name, unique in its vantage (default: the host name)',
+    '--store <url>': {
+      help: 'redis://, rediss://, redis+sentinel:// or redis+cluster://; repeat for each store',
+      env: 'WINDROSE_STORE',
+      parse: addWords,
+      required: true,
+    },
+    ...NAMESPACE_OPTION,
+    '--username <name>': 'user name for the stores',
+    '--password-file <file>': 'file with the password for the stores',
+    '--sentinel-username <name>': 'user name for Sentinels',
+    '--sentinel-password-file <file>': 'file with the password for Sentinels',
+    '--cert-file <file>': 'client certificate (PEM)',
+    '--key-file <file>': 'private key (PEM) of the client certificate',
+    '--server-name <name>': 'name in the certificates of the stores (default: the host in the URL)',
+    '--keys <file>': 'fleet.yaml with the keys of trusted servers',
+    '--signing-key <file>': 'private key of this agent, from "windrose keys fleet"',
+    '--local-dir <dir>': 'directory with the secrets and commands that checks use',
+    '--state-dir <dir>': 'directory for state that survives restarts',
+    '--control <address:port>': {
+      help: 'external DNS server to probe, to detect that this agent is cut off; repeat for several',
+      parse: addWords,
+    },
+    '--no-control': 'never treat this agent as cut off',
+    '--resolver <address>': {
+      help: 'resolver for host names, ADDRESS or ADDRESS:PORT; repeat for several (default: the system resolvers)',
+      parse: addWords,
+    },
+    '--max-running <count>': { help: 'maximum number of concurrent probes', parse: numberAboveZero },
+    ...METRICS_OPTION,
+    '--ca-file <file>': 'CA certificates (PEM) to verify the stores',
+  },
+  examples: ['--vantage sin --store rediss://redis.example.com --password-file redis.password'],
+  progress: false,
+}).runs(async () => (await import('../serve/agent-verb.ts')).agent)
+
+export const KUBERNETES = defineVerb({
+  name: 'kubernetes',
+  summary: 'publish the load balancers of a Kubernetes cluster',
+  description: 'watch a Kubernetes cluster, and make its annotated Services, Ingresses and HTTPRoutes endpoints',
+  options: {
+    '--site <name>': { help: 'site of this cluster', required: true },
+    '--source <name>': { help: 'owner of the endpoints; each cluster of a site needs its own', default: 'kubernetes' },
+    '--namespace <name>': { help: 'watch only this namespace; repeat for several (default: all)', parse: addValue },
+    '--kubeconfig <file>': "kubeconfig (default: KUBECONFIG, ~/.kube/config, or the pod's service account)",
+    '--context <name>': 'context in the kubeconfig (default: the current one)',
+    '--resolver <address>': {
+      help: 'resolver for host names of load balancers, ADDRESS or ADDRESS:PORT; repeat for several (default: the system resolvers)',
+      parse: addValue,
+    },
+    ...METRICS_OPTION,
+    '--api <url>': {
+      help: 'control API of a server; repeat for several (default: the server on this machine)',
+      env: 'WINDROSE_API',
+      parse: addValue,
+    },
+    '--token-file <file>': { help: 'file with a token of the role register', env: 'WINDROSE_TOKEN_FILE' },
+    '--ca-file <file>': { help: 'CA certificates (PEM) to verify the servers', env: 'WINDROSE_CA_FILE' },
+  },
+  examples: ['--site fra --api https://ns1.example.com:8053 --token-file fra.token'],
+  progress: false,
+}).runs(async () => (await import('../kubernetes/kubernetes-verb.ts')).runController)
+
+export const RELOAD = defineVerb({
+  name: 'reload',
+  summary: 'reload the configuration',
+  description: 'reload the configuration; if it has errors, the current one stays',
+  options: JSON_AND_API,
+  examples: [''],
+}).runs(async () => (await import('../serve/reload-verb.ts')).reload)
+
+export const UPGRADE = defineVerb({
+  name: 'upgrade',
+  summary: 'switch the running server to this version',
+  description: 'replace the running server with this version of windrose; no query is lost',
+  options: API_OPTIONS,
+  examples: [''],
+}).runs(async () => (await import('../serve/upgrade-verb.ts')).upgrade)
+
+export const RUN_SERVER: VerbGroup = { heading: 'Run a server:', verbs: [SERVE, AGENT, KUBERNETES, RELOAD, UPGRADE] }
