@@ -1,7 +1,8 @@
 /**
  * The process: it joins all other packages, and has the state directory, the control API, metrics, notices and the history.
  *
- * Read `run-server.ts` first. `open-parts.ts` opens what it needs, and `control/routes/` has one file for each family of routes.
+ * Read `features.ts` first: it lists what a server does. `core/` answers queries by health, `features/` has all the rest,
+ * `control/` guards and serves their routes, and `host/` is the only way to the machine.
  */
 
 export { type RunningAgent, runAgent } from './agent/run-agent.ts'
@@ -16,8 +17,8 @@ export { isJournal } from './host/log/journal.ts'
 export { createLog } from './host/log/log.ts'
 export { notifySystemd } from './host/process/notify-systemd.ts'
 export { isRunning } from './host/process/process-identity.ts'
+export type { RunningServer } from './host/process/run-process.ts'
 export { handleSignals } from './host/process/signals.ts'
 export type { MetricFamily } from './metrics/print-metrics.ts'
-export type { RunningServer } from './running-server.ts'
 export { type ServeOptions, startServer } from './serve.ts'
 export { BUILD, COMMIT, VERSION } from './version.ts'

@@ -2,8 +2,7 @@ import { loadSpareThreads } from '@windrose/answering'
 import type { Compiler } from '@windrose/snapshot'
 import { beginEverything, compileThread } from '@windrose/snapshot'
 import type { Logger } from './host/log/log.ts'
-import type { RunningServer } from './running-server.ts'
-import type { StartOptions } from './start-options.ts'
+import type { RunningServer, StartOptions } from './host/process/run-process.ts'
 
 /**
  * Starts a server: reads the configuration, creates the state directory, opens the control API, waits for the first verdicts and
@@ -19,14 +18,14 @@ export async function startServer(options: ServeOptions): Promise<RunningServer>
   )
   // The first answer depends on the compile thread, so this thread loads its own modules while that one works.
   await loaded
-  const [log, { assembleServer }, { startAnswering }] = await Promise.all([
+  const [log, { startProcess }, { startAnswering }] = await Promise.all([
     options.log,
-    import('./assemble-server.ts'),
+    import('./host/process/start-process.ts'),
     import('@windrose/answering'),
   ])
   const spare = loadSpareThreads(options.transport ?? 'auto')
   try {
-    return await assembleServer({
+    return await startProcess({
       ...options,
       log,
       compiler: firstFrom(result),

@@ -5,6 +5,7 @@ import { pipeline } from 'node:stream/promises'
 import { signWithKey } from '@windrose/config'
 import { readSavedEndpoints, readSavedRevision } from '@windrose/server'
 import { exportZone } from '@windrose/snapshot'
+import { realDisk } from '@windrose/system'
 import { reportProblems } from '../check/report-problems.ts'
 import { endProgress } from '../progress/progress.ts'
 import { surroundings } from '../surroundings.ts'
@@ -22,7 +23,7 @@ export async function printZone({ config: file, zone }: InputOf<typeof ZONE_EXPO
       reportProblems,
       (stateDir) => readSavedEndpoints(stateDir, { info: warn, warn, error: warn }),
       (stateDir) => {
-        const saved = readSavedRevision(stateDir)
+        const saved = readSavedRevision(realDisk, stateDir)
         if (saved !== undefined && 'problem' in saved)
           throw new Error(`cannot read the applied revision: ${saved.problem}`)
         return saved

@@ -2,10 +2,10 @@ import { join } from 'node:path'
 import type { ProberMemory } from '@windrose/agent'
 import { defaultStateDir } from '@windrose/config'
 import type { ReplicatorMemory } from '@windrose/store'
+import { realDisk, StateFile } from '@windrose/system'
 import type { Logger } from '../host/log/log.ts'
-import { lockStateDir } from '../host/process/state-lock.ts'
-import { readCheckedFile, writeCheckedFile } from '../state/checked-file.ts'
-import { makeStateDir } from '../state/state-dir.ts'
+import { makeStateDir } from '../host/state-dir/state-dir.ts'
+import { lockStateDir } from '../host/state-dir/state-lock.ts'
 
 /** What an agent keeps over a restart. */
 interface SavedAgent {
@@ -37,16 +37,16 @@ export function openAgentState(wanted: string | undefined, name: string | undefi
     return { directory: undefined, saved: {}, save: async () => undefined, release: () => undefined }
   }
   const release = lockStateDir(directory)
-  const file = join(directory, 'agent.json')
-  const read = readCheckedFile(file, FORMAT)
-  if (read !== undefined && 'problem' in read) warn(log, `${file}: ${read.problem}`)
+  const file = new StateFile(realDisk, join(directory, 'agent.json'), FORMAT)
+  const read = file.read()
+  if (read !== undefined && 'problem' in read) warn(log, `${file.path}: ${read.problem}`)
   let isFailing = false
   return {
     directory,
     saved: read !== undefined && 'content' in read ? read.content : {},
     async save(state) {
       try {
-        await writeCheckedFile(file, FORMAT, state)
+        await file.save(() => state)
         isFailing = false
       } catch (error) {
         if (!isFailing) warn(log, (error as Error).message)

@@ -15,7 +15,7 @@ import { isName, nameProblem, readRedisUrl, type StoreAccess } from '@windrose/s
 import { followKeys } from '../core/follow-keys.ts'
 import type { Logger } from '../host/log/log.ts'
 import { watchLoopLag } from '../host/metrics/loop-lag.ts'
-import { obtainServerName } from '../state/server-name.ts'
+import { obtainServerName } from '../host/state-dir/server-name.ts'
 import { BUILD, VERSION } from '../version.ts'
 import { type AgentEndpoint, openAgentEndpoint, type WatchedAgent } from './agent-endpoint.ts'
 import { AgentLoop } from './agent-loop.ts'

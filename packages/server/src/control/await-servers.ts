@@ -1,23 +1,22 @@
-import { setTimeout as sleep } from 'node:timers/promises'
 import type { EffectBody } from '@windrose/api'
 import type { FleetSet } from '@windrose/fleet'
 import type { GrowingSet, Instruction } from '@windrose/health'
-import type { RunningParts } from '../running-parts.ts'
+import type { Server } from '../core/server.ts'
 
 /**
  * Returns which servers have a change of a set, this one first. Waits for the live ones, by default half a second at most.
  * Unreachable servers do not delay a change; they get it when they are back.
  */
 export async function awaitServers<T extends Instruction>(
-  { fleet, self }: Pick<RunningParts, 'fleet' | 'self'>,
+  { host, fleet, id }: Pick<Server, 'host' | 'fleet' | 'id'>,
   set: FleetSet<T>,
   hasIt: (known: GrowingSet<T>) => boolean,
   maxMs = 500,
 ): Promise<EffectBody['servers']> {
   const others = () => fleet.peers.filter(({ kind }) => kind === 'server')
   const isWaitedFor = () => others().some(({ key, isAlive }) => isAlive && !hasIt(set.at(key)))
-  for (let waitedMs = 0; waitedMs < maxMs && isWaitedFor(); waitedMs += POLL_MS) await sleep(POLL_MS)
-  const have = [`${self.vantage}/${self.name}`]
+  for (let waitedMs = 0; waitedMs < maxMs && isWaitedFor(); waitedMs += POLL_MS) await host.clock.sleep(POLL_MS)
+  const have = [id]
   const missing: string[] = []
   for (const { key, vantage, name } of others()) {
     const names = hasIt(set.at(key)) ? have : missing

@@ -8,41 +8,23 @@ import {
   type FastifyServerOptions,
   fastify,
 } from 'fastify'
-import { addChallengeRoutes } from '../features/acme/acme.ts'
-import { addAlertsRoute } from '../features/alerts/alerts-route.ts'
-import { addDrillRoutes } from '../features/drills/drill-routes.ts'
-import { addHistoryRoutes } from '../features/history/history-routes.ts'
-import { addOverrideRoutes } from '../features/overrides/override-routes.ts'
-import { addPushRoute } from '../features/pushes/pushes.ts'
-import { addReloadRoute } from '../features/reload/reload.ts'
-import { addRolloutRoutes } from '../features/rollouts/rollout-routes.ts'
-import { addSourceRoutes } from '../features/sources/routes/source-routes.ts'
-import { addEventsRoute } from '../features/status/events-route.ts'
-import { addServiceRoutes } from '../features/status/service-routes.ts'
-import { addStatusRoute } from '../features/status/status-route.ts'
-import { addClientsRoute } from '../features/traffic/clients-route.ts'
-import { addTrafficRoute } from '../features/traffic/traffic-route.ts'
-import { addPlanRoute } from '../features/what-if/plan-route.ts'
-import { addWhatIfRoutes } from '../features/what-if/what-if-routes.ts'
-import { addZoneRoutes } from '../features/zones/zone-routes.ts'
-import { collectMetrics } from '../metrics/collect-metrics.ts'
-import type { RunningParts } from '../running-parts.ts'
+import type { Server } from '../core/server.ts'
 import type { Caller } from './access/caller.ts'
 import { type GuardRules, guard } from './access/guard.ts'
 import { limitBodies, USUAL_KIB } from './access/limit-bodies.ts'
 import { limitCallers } from './access/limit-callers.ts'
-import { findRoute } from './add-route.ts'
+import { addSessionRoutes } from './access/session-routes.ts'
 import { ApiError, composeError } from './api-error.ts'
+import { addEarlierRoutes } from './earlier-routes.ts'
 import { explainError } from './explain-error.ts'
 import { HTTP_OPTIONS } from './http-options.ts'
-import { addEarlierRoutes } from './routes/earlier.ts'
-import { addPageRoutes } from './routes/page.ts'
-import { addSessionRoutes } from './routes/session.ts'
-import { addWatchRoutes } from './routes/watch.ts'
+import { addPageRoutes } from './page-routes.ts'
+import { findRoute } from './routes.ts'
+import { addWatchRoutes } from './watch-routes.ts'
 
 /** Creates the control API (docs/control-api.md). It does not listen yet. */
 export function createControlServer(
-  parts: RunningParts,
+  server: Server,
   rules: GuardRules,
   tls?: { readonly cert: Buffer; readonly key: Buffer },
 ): FastifyInstance {
@@ -56,9 +38,9 @@ export function createControlServer(
       reply.code(400).type(PROBLEM).send(composeError(400, error.message))
     },
   } satisfies FastifyServerOptions
-  const server =
+  const http =
     tls === undefined ? fastify(options) : (fastify({ ...options, https: tls }) as unknown as FastifyInstance)
-  server.decorateRequest('caller', undefined)
+  http.decorateRequest('caller', undefined)
   const admit = ({ method, headers, routeOptions, params, socket }: FastifyRequest): Caller | undefined => {
     const route = findRoute(method, routeOptions.url)
     const { check } = params as { readonly check?: string }
@@ -66,23 +48,24 @@ export function createControlServer(
       route !== undefined || PAGE_URLS.has(routeOptions.url) ? route?.role : (routeOptions.config.needs ?? 'read')
     return guard({ method, headers, remote: socket.remoteAddress ?? '', needs, check }, rules)
   }
-  server.addHook('onRequest', async (request) => {
+  http.decorate('admit', admit)
+  http.addHook('onRequest', async (request) => {
     request.caller = admit(request)
   })
   // A body may take half a minute to arrive, and the token may end meanwhile.
-  server.addHook('preHandler', async (request) => {
+  http.addHook('preHandler', async (request) => {
     if (request.body !== undefined) admit(request)
   })
-  limitCallers(server, connectionShares(descriptorLimit()).control)
-  limitBodies(server)
-  server.addHook('onSend', async (_request, reply) => {
+  limitCallers(http, connectionShares(descriptorLimit()).control)
+  limitBodies(http)
+  http.addHook('onSend', async (_request, reply) => {
     if (!reply.hasHeader('cache-control')) reply.header('cache-control', 'no-store')
     reply.header('x-content-type-options', 'nosniff')
   })
-  server.setErrorHandler<FastifyError>((error, request, reply) => {
+  http.setErrorHandler<FastifyError>((error, request, reply) => {
     const { status, detail } = explainError(error, request)
     if (status >= 500 && !(error instanceof ApiError))
-      parts.log.error(
+      server.log.error(
         { event: 'request_failed', err: error, path: request.url },
         `request failed: ${request.method} ${request.url}`,
       )
@@ -93,49 +76,37 @@ export function createControlServer(
       .type(PROBLEM)
       .send(composeError(status, detail, problems))
   })
-  server.setNotFoundHandler((request, reply) => {
+  http.setNotFoundHandler((request, reply) => {
     reply
       .code(404)
       .type(PROBLEM)
       .send(composeError(404, `no such path: ${request.method} ${request.url.slice(0, 200)}`))
   })
 
-  addEarlierRoutes(server)
-  addWatchRoutes(server, {
-    readiness: () => parts.readiness.waitingFor(),
-    metrics: () => collectMetrics(parts),
+  addEarlierRoutes(http)
+  addWatchRoutes(http, {
+    readiness: () => server.readiness.waitingFor(),
+    metrics: () => server.metrics.collect(),
   })
-  server.get('/api/v1/openapi.json', async () => {
+  http.get('/api/v1/openapi.json', async () => {
     // Loaded on the first request, so that the server starts faster.
     const { describeApi } = await import('./describe-api.ts')
     return describeApi()
   })
-  addPageRoutes(server)
-  addSessionRoutes(server, parts, rules)
-  addStatusRoute(server, parts)
-  addEventsRoute(server, parts, admit)
-  addClientsRoute(server, parts)
-  addServiceRoutes(server, parts)
-  addHistoryRoutes(server, parts)
-  addTrafficRoute(server, parts)
-  addOverrideRoutes(server, parts)
-  addDrillRoutes(server, parts)
-  addPushRoute(server, parts)
-  addAlertsRoute(server, parts)
-  addSourceRoutes(server, parts)
-  addChallengeRoutes(server, parts)
-  addReloadRoute(server, parts)
-  addRolloutRoutes(server, parts)
-  addZoneRoutes(server, parts)
-  addWhatIfRoutes(server, parts)
-  addPlanRoute(server, parts)
-  return server
+  addPageRoutes(http)
+  addSessionRoutes(http, server, rules)
+  server.routes.install(http)
+  return http
 }
 
 declare module 'fastify' {
   interface FastifyContextConfig {
     /** The role that a route needs, if it is not one of today's API. */
     needs?: Role
+  }
+  interface FastifyInstance {
+    /** Throws an ApiError if the request is not allowed, or no longer. */
+    admit(request: FastifyRequest): Caller | undefined
   }
   interface FastifyRequest {
     /** The authenticated caller, if any. */

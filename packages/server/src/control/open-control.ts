@@ -1,14 +1,13 @@
 import { writeFileSync } from 'node:fs'
-import type { Server } from 'node:https'
+import type { Server as HttpsServer } from 'node:https'
 import { join } from 'node:path'
 import { descriptorOf, type HeldSockets } from '@windrose/answering'
 import type { Configuration } from '@windrose/config'
 import { StartRefused } from '@windrose/snapshot'
 import { readText, watchFiles } from '@windrose/system'
 import type { FastifyInstance } from 'fastify'
+import type { Server } from '../core/server.ts'
 import type { Logger } from '../host/log/log.ts'
-import { collectMetrics } from '../metrics/collect-metrics.ts'
-import type { RunningParts } from '../running-parts.ts'
 import { type GuardRules, isLoopback } from './access/guard.ts'
 import { createControlServer } from './control-server.ts'
 import { listenHttp } from './http/listen-http.ts'
@@ -27,11 +26,7 @@ export interface Control {
 }
 
 /** Uses HTTP on loopback addresses, and HTTPS on others. Throws a StartRefused if the certificate is unusable. */
-export function createControl(
-  parts: RunningParts,
-  { listen, tls, metrics }: Wanted,
-  grants: GuardRules['grants'],
-): Control {
+export function createControl(parts: Server, { listen, tls, metrics }: Wanted, grants: GuardRules['grants']): Control {
   const pair = tls && readPair(tls)
   const present = (): Wanted => parts.served.current.compiled.configuration.control
   const apis = listen.map((place) => {
@@ -40,7 +35,7 @@ export function createControl(
       address: place.address,
       isLocal,
       grants,
-      now: parts.now,
+      now: parts.host.clock.wallMs,
       get readers() {
         return present().readers
       },
@@ -51,7 +46,7 @@ export function createControl(
     const server = createControlServer(parts, rules, isLocal ? undefined : pair)
     return { server, place, what: 'the control API', setting: '"control.listen"' }
   })
-  const watched = { readiness: () => parts.readiness.waitingFor(), metrics: () => collectMetrics(parts) }
+  const watched = { readiness: () => parts.readiness.waitingFor(), metrics: () => parts.metrics.collect() }
   const all = metrics
     ? [
         ...apis,
@@ -116,7 +111,7 @@ function followPair(tls: Files, servers: readonly FastifyInstance[], log: Logger
     onChange: () => {
       try {
         const pair = readPair(tls)
-        for (const { server } of servers) (server as unknown as Server).setSecureContext(pair)
+        for (const { server } of servers) (server as unknown as HttpsServer).setSecureContext(pair)
         log.info({ event: 'certificate_renewed', file: certFile }, `using the renewed certificate ${certFile}`)
       } catch (error) {
         const { message } = error as Error

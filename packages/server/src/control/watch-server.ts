@@ -1,7 +1,7 @@
 import { type FastifyInstance, fastify } from 'fastify'
 import { composeError } from './api-error.ts'
 import { HTTP_OPTIONS } from './http-options.ts'
-import { addWatchRoutes, type WatchParts } from './routes/watch.ts'
+import { addWatchRoutes, type WatchParts } from './watch-routes.ts'
 
 /** A public read-only HTTP server for /metrics, /livez and /readyz. It does not listen yet. */
 export function createWatchServer(watched: WatchParts): FastifyInstance {

@@ -1,17 +1,19 @@
 import type { Compiled, CompileRefusal } from '@windrose/snapshot'
 import { ConfigurationRefused, logProblems, StartRefused } from '@windrose/snapshot'
-import { followFile } from '@windrose/system'
+import type { Machine } from '@windrose/system'
 import { readSavedRevision } from '../features/rollouts/saved-revision.ts'
 import { readSavedEndpoints } from '../features/sources/saved-endpoints.ts'
-import type { Closers } from '../host/closers.ts'
-import type { Logger } from '../host/log/log.ts'
-import type { AssemblyOptions } from '../start-options.ts'
-import { keepToken, obtainToken, readToken, tokenFile } from '../state/token.ts'
+import type { Host } from '../host/host.ts'
+import type { ServerOptions } from './server.ts'
+
+type LoadOptions = Pick<ServerOptions, 'configFile' | 'listen' | 'log'> & {
+  readonly host: Pick<Host, 'compiler' | keyof Machine>
+}
 
 /** Compiles the configuration file at the start of the server. Throws a ConfigurationRefused or a StartRefused. */
-export async function compileFirst(options: AssemblyOptions): Promise<Compiled> {
-  const { compiler, configFile, listen, log } = options
-  const compiled = await compiler.everything({ file: configFile, listen })
+export async function compileFirst(options: LoadOptions): Promise<Compiled> {
+  const { host, configFile, listen, log } = options
+  const compiled = await host.compiler.everything({ file: configFile, listen })
   if ('refusal' in compiled) {
     throw compiled.problems.length > 0
       ? new ConfigurationRefused(compiled.problems, compiled.refusal)
@@ -22,7 +24,7 @@ export async function compileFirst(options: AssemblyOptions): Promise<Compiled> 
 }
 
 /** Adds what the state directory has: a saved revision, and the endpoints of sources. */
-export async function withSavedState(compiled: Compiled, options: AssemblyOptions): Promise<Compiled> {
+export async function withSavedState(compiled: Compiled, options: LoadOptions): Promise<Compiled> {
   const { configFile, log } = options
   const saved = await compileSavedRevision(compiled, options)
   const served = saved === undefined || 'refusal' in saved ? compiled : saved
@@ -39,12 +41,12 @@ export async function withSavedState(compiled: Compiled, options: AssemblyOption
 
 async function compileSavedRevision(
   { configuration, contents, kept, geography }: Compiled,
-  { compiler, configFile: file, listen }: AssemblyOptions,
+  { host, configFile: file, listen }: LoadOptions,
 ): Promise<Compiled | CompileRefusal | undefined> {
-  const revision = configuration.takesRevisions ? readSavedRevision(configuration.stateDir) : undefined
+  const revision = configuration.takesRevisions ? readSavedRevision(host.disk, configuration.stateDir) : undefined
   if (revision === undefined) return undefined
   if ('problem' in revision) return { refusal: revision.problem, problems: [] }
-  return compiler.everything({ file, listen, contents, revision, before: { ...kept, geography } })
+  return host.compiler.everything({ file, listen, contents, revision, before: { ...kept, geography } })
 }
 
 /**
@@ -53,37 +55,12 @@ async function compileSavedRevision(
  */
 async function withSavedEndpoints(
   compiled: Compiled,
-  { compiler, configFile: file, listen, log }: Pick<AssemblyOptions, 'compiler' | 'configFile' | 'listen' | 'log'>,
+  { host, configFile: file, listen, log }: LoadOptions,
 ): Promise<Compiled> {
   const { configuration, copies, contents, kept, geography } = compiled
   if (configuration.templates.length + copies.length === 0) return compiled
   const added = readSavedEndpoints(configuration.stateDir, log)
   if (added.length === 0) return compiled
-  const again = await compiler.everything({ file, listen, contents, added, before: { ...kept, geography } })
+  const again = await host.compiler.everything({ file, listen, contents, added, before: { ...kept, geography } })
   return 'refusal' in again ? compiled : again
 }
-
-/**
- * Returns a function that gives the present token in the state directory. Creates the token if there is none. Throws a
- * StartRefused.
- */
-export function followToken(stateDir: string, log: Logger, closers: Closers): () => string {
-  const { token, warning, isKept } = obtainToken(stateDir)
-  const event = isKept ? 'token_exposed' : 'token_not_saved'
-  if (warning !== undefined) log.warn({ component: 'server', event }, warning)
-  if (isKept) {
-    const warn = (problem: string): void =>
-      log.warn({ event: 'token_unusable' }, `token file not usable, using the last token: ${problem}`)
-    const current = followFile(tokenFile(stateDir), readToken, warn)
-    return () => current().token
-  }
-  const timer = setInterval(() => {
-    if (!keepToken(stateDir, token)) return
-    clearInterval(timer)
-    log.info({ component: 'server', event: 'token_saved' }, `token file ${tokenFile(stateDir)} written`)
-  }, TOKEN_RETRY_MS).unref()
-  closers.add(() => clearInterval(timer))
-  return () => token
-}
-
-const TOKEN_RETRY_MS = 10_000

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
+import { indexEndpoints } from '@windrose/fleet'
 import { createGeneration } from '@windrose/snapshot'
-import { endpointIndexOf } from '../open-parts.ts'
-import { makeStateDir } from '../state/state-dir.ts'
+import { makeStateDir } from '../host/state-dir/state-dir.ts'
 import { openFixture } from '../testing/server.ts'
 import { openFleet, STATE_FILE } from './open-fleet.ts'
 import { TransitionLog } from './transition-log.ts'
@@ -12,7 +12,8 @@ test('during a takeover only the old server writes the state file, so a failed t
   const { configuration } = served.current.compiled
   makeStateDir(configuration.stateDir)
   const file = join(configuration.stateDir, STATE_FILE)
-  const endpointIndex = endpointIndexOf(createGeneration(served.current.compiled))
+  const { compiled, table } = createGeneration(served.current.compiled)
+  const endpointIndex = indexEndpoints(compiled.configuration, table)
   const successor = openFleet(configuration, old.state, endpointIndex, log, {}, new TransitionLog())
   await successor.fleet.save()
   expect(existsSync(file)).toBe(false)

@@ -1,6 +1,4 @@
-import { join } from 'node:path'
 import { readEarlierVerdicts } from '@windrose/compat'
-import type { Configuration } from '@windrose/config'
 import {
   createReporter,
   type EndpointIndex,
@@ -8,112 +6,82 @@ import {
   type FleetOptions,
   type RestoredFleet,
   readSavedFleet,
-  type SavedFleet,
   type VerdictChange,
 } from '@windrose/fleet'
 import { BEAT_MS, evaluateRule, LivedClock, NO_MEMORY, NOT_BEFORE_MS, saveMemory, TargetState } from '@windrose/health'
-import { openRedis, type Store } from '@windrose/store'
+import type { Store } from '@windrose/store'
+import type { StateFile } from '@windrose/system'
 import type { Logger } from '../host/log/log.ts'
-import { startProberThread } from '../host/prober/prober-thread.ts'
-import { readCheckedFile, writeCheckedFile } from '../state/checked-file.ts'
-import { obtainServerName } from '../state/server-name.ts'
-import { SpareInstructions } from '../state/spare-instructions.ts'
-import { COMMIT, VERSION } from '../version.ts'
 import { followKeys } from './follow-keys.ts'
+import type { ServerBase, ServerOptions } from './server.ts'
+import { SpareInstructions } from './spare-instructions.ts'
 import { type TransitionLog, VERDICT_WORDS } from './transition-log.ts'
 
-export interface OpenedFleet {
-  readonly fleet: Fleet
-  readonly stores: readonly Store[]
-  readonly self: { readonly vantage: string; readonly name: string }
-  /** Lets this process save its state, after a takeover. Until then the state file belongs to the process that it replaces. */
-  own(): void
-  /**
-   * Returns the last state for the process that takes over. After that this process no longer writes, reads or saves anything.
-   */
-  leave(): SavedFleet
-  stop(): Promise<void>
-}
-
-/**
- * Joins the fleet: opens the stores, starts this server's prober, and loads the saved state. `saved` is the state of the process
- * that this one replaces; by default it is read from the state directory. Throws a StartRefused.
- */
+/** Joins the fleet: opens the stores, starts this server's prober, and loads the saved state. Throws a StartRefused. */
 export function openFleet(
-  { stateDir, health, server: { resolvers } }: Configuration,
-  saved: SavedFleet | undefined,
+  base: ServerBase,
+  { self, compiled, inherited }: Pick<ServerOptions, 'self' | 'compiled' | 'inherited'>,
   endpointIndex: EndpointIndex,
-  log: Logger,
-  counts: Pick<FleetOptions, 'counted' | 'queryRates' | 'sources'>,
   transitions: TransitionLog,
-): OpenedFleet {
-  const name = health.name ?? obtainServerName(stateDir)
-  const self = { vantage: health.vantage ?? name, name }
-  const stores = health.stores.map((access) =>
-    openRedis(access, { namespace: health.namespace, name: `server ${name}` }),
-  )
-  const clock = new LivedClock(() => performance.now())
-  const file = join(stateDir, STATE_FILE)
-  const spare = new SpareInstructions(stateDir)
-  let isOwn = saved === undefined
+  counts: Pick<FleetOptions, 'counted' | 'queryRates' | 'sources'>,
+): { readonly fleet: Fleet; readonly stores: readonly Store[] } {
+  const { host, lifecycle, log, stateDir } = base
+  const {
+    health,
+    server: { resolvers },
+  } = compiled.configuration
+  const { version, commit, startedAt } = host.process
+  const { name } = self
+  const { ownsState } = lifecycle
+  const stores = host.openStores(health, `server ${name}`)
+  const file = base.stateFile(STATE_FILE, STATE_FORMAT)
+  const spare = new SpareInstructions(base)
   const fleet: Fleet = new Fleet(
     {
       self,
-      version: VERSION,
-      commit: COMMIT,
-      startedAt: performance.timeOrigin,
+      version,
+      commit,
+      startedAt,
       namespace: health.namespace,
       stores,
       ...followKeys(health, log),
       startProber: (memory, onStateChange) =>
-        startProberThread({ name, resolvers, localDir: health.localDir, memory, onStateChange, log }),
-      clock,
-      timeMs: Date.now,
+        host.startProber({ name, resolvers, localDir: health.localDir, memory, onStateChange, log }),
+      clock: new LivedClock(host.clock.monotonicMs),
+      timeMs: host.clock.wallMs,
       notBefore: NOT_BEFORE_MS,
-      saved: saved ?? readState(file, log) ?? earlierState(stateDir, endpointIndex),
+      saved: inherited ?? loadState(file, log) ?? earlierState(stateDir, endpointIndex),
       save: async (state) => {
-        if (isOwn) await writeCheckedFile(file, STATE_FORMAT, state)
-        if (isOwn) await spare.save(state)
+        if (ownsState.current) await file.save(() => state)
+        if (ownsState.current) await spare.save(state)
       },
       log,
       ...counts,
-      onVerdictChanges: (changes) => logVerdictChanges(fleet, changes, log, transitions),
+      onVerdictChanges: (changes) => logVerdictChanges(fleet, changes, base, transitions),
       onStoreProblem: ({ event, key, message }) =>
         log[event === 'name_in_use' ? 'error' : 'warn']({ event, key }, message),
     },
     endpointIndex,
   )
   spare.restore(fleet, log)
-  const timer = setInterval(() => void fleet.beat(), BEAT_MS).unref()
+  host.clock.every(BEAT_MS, () => fleet.beat())
   void fleet.beat()
   let stopped: Promise<void> | undefined
   const stop = (): Promise<void> => {
-    clearInterval(timer)
     stopped ??= fleet.stop()
     return stopped
   }
-  return {
-    fleet,
-    stores,
-    self,
-    own: () => {
-      isOwn = true
-    },
-    leave: () => {
-      const { state } = fleet
-      isOwn = false
-      void stop()
-      return state
-    },
-    stop,
-  }
+  lifecycle.onStop(stop)
+  // The process that takes over has the same name in the stores.
+  ownsState.follow(() => ownsState.current || stop())
+  return { fleet, stores }
 }
 
 /** Writes each change of a verdict to the log of the server and to that of the API. */
-export function logVerdictChanges(
+function logVerdictChanges(
   fleet: Fleet,
   changes: readonly VerdictChange[],
-  log: Pick<Logger, 'info'>,
+  { log, host }: ServerBase,
   transitions: TransitionLog,
 ): void {
   const report = createReporter(fleet)
@@ -121,22 +89,14 @@ export function logVerdictChanges(
     const { id: endpoint } = change.endpoint
     const { reason } = report(change.endpoint)
     const [from, to] = [VERDICT_WORDS[change.from]!, VERDICT_WORDS[change.to]!]
-    transitions.add({ endpoint, from, to, at: Date.now(), reason })
+    transitions.add({ endpoint, from, to, at: host.clock.wallMs(), reason })
     log.info({ event: `endpoint_${to}`, endpoint, from, to, reason }, `endpoint ${to}: ${endpoint}: ${reason}`)
   }
 }
 
-function readState(file: string, log: Logger): RestoredFleet | undefined {
-  const read = readCheckedFile(file, STATE_FORMAT)
-  if (read === undefined) return undefined
-  if ('problem' in read) {
-    log.error(
-      { event: 'state_unreadable', file },
-      `state file ${file} ignored: ${read.problem}; overrides in it are lost unless a store has them`,
-    )
-    return undefined
-  }
-  return readSavedFleet(read.content)
+function loadState(file: StateFile, log: Logger): RestoredFleet | undefined {
+  const content = file.load(log, { level: 'error', loss: 'overrides in it are lost unless a store has them' })
+  return content && readSavedFleet(content)
 }
 
 /** The verdicts that release 8ff3baa saved, for the first start without a state file. */

@@ -6,7 +6,6 @@ import { text as readText } from 'node:stream/consumers'
 import { PROBLEM_KINDS } from '@windrose/fleet'
 import { Verdict } from '@windrose/steering'
 import { openFixture } from '../testing/server.ts'
-import { collectMetrics } from './collect-metrics.ts'
 import { ENDPOINT_METRICS } from './endpoint-metrics.ts'
 import { streamMetrics } from './print-metrics.ts'
 
@@ -167,7 +166,7 @@ interface RuleTest {
 async function freshSeries(): Promise<Series> {
   const server = await openFixture()
   for (const address of ['192.0.2.1', '2001:db8::1', '192.0.2.2']) await server.report(address, Verdict.up)
-  const lines = (await readText(streamMetrics(collectMetrics(server)))).split('\n')
+  const lines = (await readText(streamMetrics(server.metrics.collect()))).split('\n')
   await server.close()
   const samples = lines.filter((line) => line !== '' && !line.startsWith('#'))
   const series = samples.map((line) => {

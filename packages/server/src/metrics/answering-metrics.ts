@@ -1,24 +1,24 @@
 import type { ThreadStatus } from '@windrose/answering'
 import { printRcode } from '@windrose/dns'
 import { Counter } from '@windrose/nameserver'
-import type { RunningParts } from '../running-parts.ts'
+import type { Server } from '../core/server.ts'
 import type { Metric } from './metric.ts'
 import type { MetricSample } from './print-metrics.ts'
 
 /** Metrics from the counters of the answering threads. */
-export const ANSWERING_METRICS: readonly Metric[] = [
+export const ANSWERING_METRICS: readonly Metric<Server>[] = [
   {
     name: 'windrose_dns_queries_total',
     type: 'counter',
     help: 'Received packets by transport and address family, dropped ones included.',
-    collect: (parts) =>
-      QUERIES.map(({ cell, ...labels }) => ({ labels, value: sum(parts, (thread) => thread.counters[cell]!) })),
+    collect: (server) =>
+      QUERIES.map(({ cell, ...labels }) => ({ labels, value: sum(server, (thread) => thread.counters[cell]!) })),
   },
   {
     name: 'windrose_dns_responses_total',
     type: 'counter',
     help: 'Responses by response code.',
-    collect: (parts) => responses(parts),
+    collect: (server) => responses(server),
   },
   count(
     'windrose_dns_dropped_total',
@@ -51,9 +51,9 @@ export const ANSWERING_METRICS: readonly Metric[] = [
     name: 'windrose_zone_transfers_total',
     type: 'counter',
     help: 'Outgoing zone transfers, by result: sent or refused.',
-    collect: (parts) => [
-      { labels: { result: 'sent' }, value: sum(parts, ({ counters }) => counters[Counter.zonesSent]!) },
-      { labels: { result: 'refused' }, value: sum(parts, ({ counters }) => counters[Counter.zonesRefused]!) },
+    collect: (server) => [
+      { labels: { result: 'sent' }, value: sum(server, ({ counters }) => counters[Counter.zonesSent]!) },
+      { labels: { result: 'refused' }, value: sum(server, ({ counters }) => counters[Counter.zonesRefused]!) },
     ],
   },
   count('windrose_dns_steered_queries_total', 'Queries answered by steering.', 'steered'),
@@ -61,8 +61,8 @@ export const ANSWERING_METRICS: readonly Metric[] = [
     name: 'windrose_steered_answers_total',
     type: 'counter',
     help: 'Steered answers by service and site; an answer with several sites is split by their share of the records.',
-    collect: (parts) =>
-      (parts.answering()?.load().pools ?? []).map(({ service, site, answers }) => ({
+    collect: (server) =>
+      (server.answering.current?.load().pools ?? []).map(({ service, site, answers }) => ({
         labels: { service, site },
         value: answers,
       })),
@@ -74,8 +74,8 @@ export const ANSWERING_METRICS: readonly Metric[] = [
     name: 'windrose_udp_transport_info',
     type: 'gauge',
     help: 'Always 1; labelled with the UDP transport in use and why it was chosen.',
-    collect: (parts) => {
-      const transport = parts.answering()?.transport
+    collect: (server) => {
+      const transport = server.answering.current?.transport
       return transport === undefined
         ? []
         : [{ labels: { transport: transport.name, reason: transport.reason }, value: 1 }]
@@ -111,14 +111,14 @@ const RCODES = 16
 /** Response codes that are always exported; others appear when they first occur. */
 const ALWAYS: ReadonlySet<string> = new Set(['NOERROR', 'FORMERR', 'SERVFAIL', 'NXDOMAIN', 'NOTIMP', 'REFUSED'])
 
-function responses(parts: RunningParts): readonly MetricSample[] {
+function responses(server: Server): readonly MetricSample[] {
   const byRcode = Array.from({ length: RCODES }, (_, rcode) => ({
     labels: { rcode: printRcode(rcode) },
-    value: sum(parts, ({ counters }) => counters[Counter.rcodes + rcode]!),
+    value: sum(server, ({ counters }) => counters[Counter.rcodes + rcode]!),
   }))
   const extended = Object.entries({ BADVERS: Counter.badvers, BADCOOKIE: Counter.badcookie }).map(([rcode, cell]) => ({
     labels: { rcode },
-    value: sum(parts, ({ counters }) => counters[cell]!),
+    value: sum(server, ({ counters }) => counters[cell]!),
   }))
   return [...byRcode, ...extended].filter(({ labels, value }) => value > 0 || ALWAYS.has(labels.rcode))
 }
@@ -138,28 +138,28 @@ function count(
     | 'cacheHits'
     | 'cacheMisses'
     | 'chains',
-): Metric {
+): Metric<Server> {
   return {
     name,
     type: 'counter',
     help,
-    collect: (parts) => [{ value: sum(parts, ({ counters }) => counters[Counter[cell]]!) }],
+    collect: (server) => [{ value: sum(server, ({ counters }) => counters[Counter[cell]]!) }],
   }
 }
 
-function perThread(name: string, help: string, value: (thread: ThreadStatus) => number): Metric {
+function perThread(name: string, help: string, value: (thread: ThreadStatus) => number): Metric<Server> {
   return {
     name,
     type: 'counter',
     help,
-    collect: (parts) => threadsOf(parts).map((thread) => ({ labels: { thread: thread.name }, value: value(thread) })),
+    collect: (server) => threadsOf(server).map((thread) => ({ labels: { thread: thread.name }, value: value(thread) })),
   }
 }
 
-function sum(parts: RunningParts, value: (thread: ThreadStatus) => number): number {
-  return threadsOf(parts).reduce((total, thread) => total + value(thread), 0)
+function sum(server: Server, value: (thread: ThreadStatus) => number): number {
+  return threadsOf(server).reduce((total, thread) => total + value(thread), 0)
 }
 
-function threadsOf(parts: RunningParts): readonly ThreadStatus[] {
-  return parts.answering()?.threads() ?? []
+function threadsOf(server: Server): readonly ThreadStatus[] {
+  return server.answering.current?.threads() ?? []
 }

@@ -1,8 +1,9 @@
 import type { SiteUse } from '@windrose/fleet'
+import type { Server } from '../core/server.ts'
 import type { Metric } from './metric.ts'
 
 /** Metrics of sites with a capacity. */
-export const CAPACITY_METRICS: readonly Metric[] = [
+export const CAPACITY_METRICS: readonly Metric<Server>[] = [
   perSite('windrose_site_load', 'Load of a site in the unit of its capacity.', ({ load }) => load),
   perSite('windrose_site_capacity', 'Load at which a site is full.', ({ capacity }) => capacity),
   perSite('windrose_site_excess', 'Load of a site above its limit.', ({ excess }) => excess),
@@ -13,7 +14,7 @@ export const CAPACITY_METRICS: readonly Metric[] = [
   ),
 ]
 
-function perSite(name: string, help: string, pick: (use: SiteUse) => number | undefined): Metric {
+function perSite(name: string, help: string, pick: (use: SiteUse) => number | undefined): Metric<Server> {
   return {
     name,
     type: 'gauge',

@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { METRICS } from './collect-metrics.ts'
+import { listMetrics } from '../testing/server.ts'
 
-test('every panel of the Grafana dashboard shows existing metrics with their present help text', () => {
+test('every panel of the Grafana dashboard shows existing metrics with their present help text', async () => {
   const file = join(__dirname, '../../../../deploy/grafana/windrose.json')
   const { panels } = JSON.parse(readFileSync(file, 'utf8')) as {
     panels: { title: string; description?: string; targets?: { expr: string }[] }[]
   }
-  const help = new Map(METRICS.map((metric) => [metric.name, metric.help]))
+  const help = new Map((await listMetrics()).map((metric) => [metric.name, metric.help]))
   const graphs = panels.filter(({ targets }) => targets !== undefined)
   expect(graphs.length).toBeGreaterThan(10)
   for (const { title, description, targets } of graphs) {

@@ -1,5 +1,6 @@
 import type { EndpointIndex } from '@windrose/fleet'
 import { cellVerdict, DRAINED, FORCED, VERDICT_MASK, Verdict } from '@windrose/steering'
+import type { Server } from '../core/server.ts'
 import { VERDICT_WORDS } from '../core/transition-log.ts'
 import type { Metric } from './metric.ts'
 import { printLabels } from './print-metrics.ts'
@@ -8,7 +9,7 @@ import { printLabels } from './print-metrics.ts'
  * Metrics of single endpoints. There may be a hundred thousand, and few change between two scrapes. So their lines are cached in
  * blocks of endpoints, until the verdict or the override of an endpoint in the block changes.
  */
-export const ENDPOINT_METRICS: readonly Metric[] = [
+export const ENDPOINT_METRICS: readonly Metric<Server>[] = [
   perEndpoint(
     'windrose_endpoint_up',
     '1 while steering treats an endpoint as up, overrides included; 0 while it is flapping or down.',
@@ -29,7 +30,7 @@ export const ENDPOINT_METRICS: readonly Metric[] = [
 ]
 
 /** `print` returns the lines of an endpoint from its labels and its cell. Only the bits in SHOWN may matter. */
-function perEndpoint(name: string, help: string, print: (labels: string, cell: number) => string): Metric {
+function perEndpoint(name: string, help: string, print: (labels: string, cell: number) => string): Metric<Server> {
   const kept = new WeakMap<EndpointIndex, Block[]>()
   return {
     name,

@@ -1,12 +1,13 @@
 import { PROBLEM_KINDS } from '@windrose/fleet'
 import { TargetState } from '@windrose/health'
+import type { Server } from '../core/server.ts'
 import { peerState, serverBodies } from '../features/status/fleet.ts'
 import type { Metric } from './metric.ts'
 import type { MetricSample } from './print-metrics.ts'
 import { STORE_UP } from './store-metrics.ts'
 
 /** Metrics of problems, and of the servers, agents and stores that health comes from. */
-export const FLEET_METRICS: readonly Metric[] = [
+export const FLEET_METRICS: readonly Metric<Server>[] = [
   {
     name: 'windrose_problems',
     type: 'gauge',

@@ -1,24 +1,24 @@
+import type { Server } from '../core/server.ts'
 import { VERDICT_WORDS } from '../core/transition-log.ts'
 import { countEndpoints } from '../features/status/endpoints.ts'
-import type { RunningParts } from '../running-parts.ts'
 import { AGENT_METRICS } from './agent-metrics.ts'
 import { ENDPOINT_METRICS } from './endpoint-metrics.ts'
 import type { Metric } from './metric.ts'
 import type { MetricSample } from './print-metrics.ts'
 
 /** Metrics of endpoint health, and of this server's own prober. */
-export const HEALTH_METRICS: readonly Metric[] = [
+export const HEALTH_METRICS: readonly Metric<Server>[] = [
   {
     name: 'windrose_service_endpoints',
     type: 'gauge',
     help: 'Endpoints of a service by the verdict that steering uses, overrides included.',
-    collect: (parts) => countByVerdict(parts, 'service'),
+    collect: (server) => countByVerdict(server, 'service'),
   },
   {
     name: 'windrose_site_endpoints',
     type: 'gauge',
     help: 'Endpoints at a site by the verdict that steering uses, overrides included.',
-    collect: (parts) => countByVerdict(parts, 'site'),
+    collect: (server) => countByVerdict(server, 'site'),
   },
   ...ENDPOINT_METRICS,
   {
@@ -38,14 +38,11 @@ export const HEALTH_METRICS: readonly Metric[] = [
       })),
   },
   ...AGENT_METRICS.map(
-    ({ collect, ...metric }): Metric => ({ ...metric, collect: ({ fleet }) => collect(fleet.prober.stats()) }),
+    ({ collect, ...metric }): Metric<Server> => ({ ...metric, collect: ({ fleet }) => collect(fleet.prober.stats()) }),
   ),
 ]
 
-function countByVerdict(
-  { fleet: { endpointIndex }, served }: RunningParts,
-  by: 'service' | 'site',
-): readonly MetricSample[] {
+function countByVerdict({ fleet: { endpointIndex }, served }: Server, by: 'service' | 'site'): readonly MetricSample[] {
   const { configuration } = served.current.compiled
   const counts = countEndpoints(configuration, endpointIndex.table.health.cells, by)
   return configuration[`${by}s`].flatMap(({ name }, i) =>

@@ -5,10 +5,9 @@ import { PROBLEM_KINDS } from '@windrose/fleet'
 import { COUNTER_CELLS, Counter } from '@windrose/nameserver'
 import { Verdict } from '@windrose/steering'
 import { SharedMemory } from '../../../store/src/testing/memory-store.ts'
+import type { Server } from '../core/server.ts'
 import { parseSnmp, parseSnmp6 } from '../host/metrics/kernel-counters.ts'
-import type { RunningParts } from '../running-parts.ts'
-import { CONFIG, openFixture, type ServerFixture } from '../testing/server.ts'
-import { collectMetrics, METRICS } from './collect-metrics.ts'
+import { CONFIG, listMetrics, openFixture, type ServerFixture } from '../testing/server.ts'
 import { type MetricSample, streamMetrics } from './print-metrics.ts'
 import { STANDALONE_AGENT_METRICS } from './standalone-agent-metrics.ts'
 
@@ -79,7 +78,12 @@ describe('every metric', () => {
     return new Map([...text.matchAll(/^\| `(\w+)` \| (\w+) \|/gm)].map(([, name, type]) => [name!, type!]))
   }
 
-  const all = [...new Map([...METRICS, ...STANDALONE_AGENT_METRICS].map((metric) => [metric.name, metric])).values()]
+  let ofServer: readonly MetricFamily[]
+  let all: readonly Omit<MetricFamily, 'samples'>[]
+  beforeAll(async () => {
+    ofServer = await listMetrics()
+    all = [...new Map([...ofServer, ...STANDALONE_AGENT_METRICS].map((metric) => [metric.name, metric])).values()]
+  })
 
   test('every metric is in docs/metrics.md with its type, and the page has no others', () => {
     expect(documented()).toEqual(new Map(all.map(({ name, type }) => [name, type])))
@@ -91,7 +95,7 @@ describe('every metric', () => {
       expect([name, name.endsWith('_total')]).toEqual([name, type === 'counter'])
       expect(help).toMatch(/^\S.*\.$/)
     }
-    for (const metrics of [METRICS, STANDALONE_AGENT_METRICS])
+    for (const metrics of [ofServer, STANDALONE_AGENT_METRICS])
       expect(new Set(metrics.map(({ name }) => name)).size).toBe(metrics.length)
   })
 })
@@ -104,7 +108,7 @@ test('docs/metrics.md explains each kind of problem', () => {
 
 describe('the numbers', () => {
   let server: ServerFixture
-  const lines = async (parts: RunningParts) => (await printMetrics(collectMetrics(parts))).split('\n')
+  const lines = async (parts: Server) => (await printMetrics(parts.metrics.collect())).split('\n')
 
   beforeEach(async () => {
     server = await openFixture()

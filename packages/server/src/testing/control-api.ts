@@ -1,5 +1,7 @@
 import { type IncomingHttpHeaders, request } from 'node:http'
 import type { AddressInfo } from 'node:net'
+import { setImmediate } from 'node:timers/promises'
+import { promisify } from 'node:util'
 import { composeOpenApi, ROUTES, type Route } from '@windrose/api'
 import { ErrorBody } from '@windrose/api/routes/errors'
 import { withEarlierFields } from '@windrose/compat'
@@ -7,7 +9,7 @@ import { hashToken } from '@windrose/config'
 import { createGrants, type Grants } from '../control/access/grants.ts'
 import type { GuardRules } from '../control/access/guard.ts'
 import { createControlServer } from '../control/control-server.ts'
-import type { RunningParts } from '../running-parts.ts'
+import type { Server } from '../core/server.ts'
 
 export const TOKEN = 'a-token-of-sixteen-characters-or-more'
 export const AUTHORIZED: Readonly<Record<string, string>> = {
@@ -36,23 +38,31 @@ export interface Reply {
 
 /** The control API of a listening server. */
 export interface TestApi {
-  call(method: string, path: string, headers: Readonly<Record<string, string>>, body?: string): Promise<Reply>
+  call(
+    method: string,
+    path: string,
+    headers: Readonly<Record<string, string>>,
+    body?: string,
+    signal?: AbortSignal,
+  ): Promise<Reply>
   get(path: string, headers?: Readonly<Record<string, string>>): Promise<Reply>
   /** Sends the token. */
   post(path: string, payload?: unknown): Promise<Reply>
   clear(which: string): Promise<Reply>
+  /** Resolves when the server has noticed that all connections are closed. */
+  idle(): Promise<void>
   close(): Promise<void>
 }
 
-export async function openApi(parts: RunningParts, rules: Partial<GuardRules> = {}): Promise<TestApi> {
-  const usual = { grants: GRANTS, address: '127.0.0.1', isLocal: true, readers: [], now: parts.now }
+export async function openApi(parts: Server, rules: Partial<GuardRules> = {}): Promise<TestApi> {
+  const usual = { grants: GRANTS, address: '127.0.0.1', isLocal: true, readers: [], now: parts.host.clock.wallMs }
   const server = createControlServer(parts, { ...usual, ...rules })
   await server.listen({ host: '127.0.0.1', port: 0 })
   const { port } = server.server.address() as AddressInfo
   /** Uses a plain request, because `fetch` does not allow another Host header. */
-  const call: TestApi['call'] = async (method, path, headers, body) => {
+  const call: TestApi['call'] = async (method, path, headers, body, signal) => {
     const reply = await new Promise<Reply>((resolve, reject) => {
-      const sent = request({ host: '127.0.0.1', port, method, path, headers, setHost: false }, (response) => {
+      const sent = request({ host: '127.0.0.1', port, method, path, headers, setHost: false, signal }, (response) => {
         const chunks: Buffer[] = []
         response.on('data', (chunk: Buffer) => chunks.push(chunk))
         response.on('end', () => {
@@ -75,6 +85,11 @@ export async function openApi(parts: RunningParts, rules: Partial<GuardRules> = 
         ? call('POST', path, AUTHORIZED)
         : call('POST', path, { ...AUTHORIZED, 'content-type': 'application/json' }, JSON.stringify(payload)),
     clear: (which) => call('DELETE', `/api/v1/overrides/${which}`, AUTHORIZED),
+    idle: async () => {
+      while ((await promisify((done) => server.server.getConnections(done))()) > 0) await setImmediate()
+      await setImmediate()
+      await setImmediate()
+    },
     close: () => server.close(),
   }
 }

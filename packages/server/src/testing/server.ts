@@ -1,48 +1,33 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import type { FileContents } from '@windrose/config'
-import { BeatLog, Fleet, type FleetProber } from '@windrose/fleet'
-import { BEAT_MS, LivedClock, type ProbeTarget, SILENCE_MS, type TargetDetail, type TargetList } from '@windrose/health'
+import type { FleetProber } from '@windrose/fleet'
+import { BEAT_MS, type ProbeTarget, SILENCE_MS, type TargetDetail, type TargetList } from '@windrose/health'
 import type { Snapshot } from '@windrose/nameserver'
 import type { Compiler } from '@windrose/snapshot'
-import { createGeneration } from '@windrose/snapshot'
 import { compileEverything, compileZonesAgain } from '@windrose/snapshot/compile/compile-everything'
 import { compileGeography } from '@windrose/snapshot/compile/compile-geography'
-import { type OpenedSources, openServed } from '@windrose/snapshot/open-served'
 import { Verdict } from '@windrose/steering'
-import { Value } from '@windrose/system'
+import { type Clock, realClock, realMachine } from '@windrose/system'
 import { runWhatIf } from '@windrose/what-if/run-what-if'
 import type { WhatIfResult, WhatIfRunner, WhatIfTask } from '@windrose/what-if/what-if-task'
 import { pino } from 'pino'
 import { MemoryStore, type SharedMemory } from '../../../store/src/testing/memory-store.ts'
-import { logVerdictChanges } from '../core/open-fleet.ts'
-import { Readiness } from '../core/readiness.ts'
-import { TransitionLog } from '../core/transition-log.ts'
-import { History } from '../features/history/history.ts'
-import { IncidentTracker } from '../features/incidents/incident-tracker.ts'
-import { openNotifier } from '../features/notices/open-notifier.ts'
-import { Rollouts } from '../features/rollouts/rollouts.ts'
-import { SourceJournal } from '../features/sources/source-journal.ts'
-import { SourceWriter } from '../features/sources/source-writer.ts'
-import { buildSummary } from '../features/status/summary.ts'
-import { AnswerRates } from '../features/traffic/answer-rates.ts'
-import { ClientShares } from '../features/traffic/client-shares.ts'
-import { QueryRateMeter } from '../features/traffic/query-rates.ts'
-import { Traffic } from '../features/traffic/traffic.ts'
-import { UpdateHandler } from '../features/updates/update-handler.ts'
-import { endpointIndexOf } from '../open-parts.ts'
-import type { RunningParts } from '../running-parts.ts'
+import { Lifecycle } from '../core/lifecycle.ts'
+import type { Loader, Server } from '../core/server.ts'
+import { startFeatures } from '../features.ts'
+import type { Host } from '../host/host.ts'
+import { KERNEL_METRICS } from '../host/metrics/kernel-metrics.ts'
+import { PROCESS_METRICS } from '../host/metrics/process-metrics.ts'
 
-/** The parts of a server with real files, but without threads and sockets. Tests can read what was published and logged. */
-export interface ServerFixture extends RunningParts, OpenedSources {
+/**
+ * A server with all its features and real files, but without threads and sockets. It also has the fields of its loader, and what
+ * its features returned. `lifecycle.run()` starts what waits for the first answers.
+ */
+export interface ServerFixture extends Server, Loader {
   readonly directory: string
   readonly configFile: string
   readonly published: Snapshot[]
-  /** New contents of files, before they are saved. */
-  readonly pendingZones: Value<FileContents>
-  /** Each time the threads were told to leave CPU for a compilation (true), or that it is over (false). */
-  readonly yielded: boolean[]
   readonly lines: Record<string, unknown>[]
   /** Replaces windrose.yaml; the next reload uses it. */
   writeConfig(text: string): void
@@ -55,6 +40,10 @@ interface FixtureOptions {
   /** Servers with the same memory share a store; without one a server has no store. */
   readonly memory?: SharedMemory
   readonly name?: string
+  /** With a TestClock, periodic work runs as the test lets time pass. By default time is real, and no periodic work runs. */
+  readonly clock?: Clock
+  /** Other parts of the host. */
+  readonly host?: Partial<Host>
 }
 
 /** Answers in the thread of the test. */
@@ -141,137 +130,47 @@ class ScriptedProber {
   async stop(): Promise<void> {}
 }
 
-/** The clock of a process that has run long enough to have heard all others. */
-function settledClock(): LivedClock {
-  let ahead = 0
-  const clock = new LivedClock(() => ahead + performance.now())
-  for (; ahead <= SILENCE_MS; ahead += BEAT_MS) clock.now()
-  return clock
-}
-
 export async function openFixture(config: string = CONFIG, options: FixtureOptions = {}): Promise<ServerFixture> {
+  const { memory, name = 'ns1', clock = { ...realClock, every: () => () => undefined } } = options
   const directory = mkdtempSync(join(tmpdir(), 'windrose-server-'))
   const configFile = join(directory, 'windrose.yaml')
   writeFileSync(configFile, config)
   writeFileSync(join(directory, 'gslb.zone'), ZONE)
-  const compiled = await compileEverything({ file: configFile })
+  const compiled = await inlineCompiler.everything({ file: configFile })
   if ('refusal' in compiled) throw new Error(`${compiled.refusal}: ${JSON.stringify(compiled.problems)}`)
+  mkdirSync(compiled.configuration.stateDir, { recursive: true })
   const lines: Record<string, unknown>[] = []
-  const log = pino({ level: 'debug' }, { write: (line: string) => void lines.push(JSON.parse(line)) })
-  const transitions = new TransitionLog(100)
-  const first = createGeneration(compiled)
-  const { memory, name = 'ns1' } = options
-  const stores = memory === undefined ? [] : [new MemoryStore(memory, 'store')]
-  const self = { vantage: name === 'ns1' ? 'fra' : 'iad', name }
+  const log = pino({}, { write: (line: string) => void lines.push(JSON.parse(line)) })
   const prober = new ScriptedProber()
-  const fleet: Fleet = new Fleet(
-    {
-      self,
-      version: '1.2.3',
-      startedAt: Date.now(),
-      namespace: 'default',
-      stores,
-      startProber: () => prober,
-      clock: settledClock(),
-      timeMs: () => Date.now(),
-      saved: undefined,
-      save: async () => undefined,
-      log,
-      onVerdictChanges: (changes) => logVerdictChanges(fleet, changes, log, transitions),
-    },
-    endpointIndexOf(first),
-  )
+  let uptimeMs = 0
+  const host: Host = {
+    ...realMachine,
+    clock: { ...clock, monotonicMs: () => uptimeMs + clock.monotonicMs() },
+    process: { version: '1.2.3', commit: 'unknown', pid: process.pid, startedAt: clock.wallMs() },
+    openStores: () => (memory === undefined ? [] : [new MemoryStore(memory, 'store')]),
+    startProber: () => prober,
+    compiler: inlineCompiler,
+    whatIf: inlineWhatIf,
+    startAnswering: () => Promise.reject(new Error('this server has no sockets')),
+    ...options.host,
+  }
+  const lifecycle = new Lifecycle(host.clock, true)
+  const self = { vantage: name === 'ns1' ? 'fra' : 'iad', name }
+  const { server, features } = startFeatures({ host, lifecycle, log, self, compiled, configFile })
+  const { served, fleet } = server
+  const loopLag = { maxSeconds: () => 0.25 }
+  server.metrics.add([...PROCESS_METRICS, ...KERNEL_METRICS], { startedAt: 1_700_000_000_000, loopLag })
+  // The process has run long enough to have heard all others.
+  for (; uptimeMs <= SILENCE_MS; uptimeMs += BEAT_MS) fleet.clock.now()
   const published: Snapshot[] = []
-  const yielded: boolean[] = []
-  const pendingZones = new Value<FileContents>(new Map())
-  const sources = openServed(
-    {
-      compiler: inlineCompiler,
-      file: configFile,
-      listen: undefined,
-      resolvers: ['127.0.0.1:1'],
-      pendingZones: [pendingZones],
-      endpoints: fleet.sources,
-      expired: new Value([]),
-      fleet,
-      yieldCpu: (isBusy) => yielded.push(isBusy),
-      log,
-      now: () => Date.now(),
-    },
-    first,
-  )
-  const identity = `${self.vantage}/${self.name}`
-  const traffic = new Traffic({
-    served: sources.served,
-    fleet,
-    server: identity,
-    counting: () => undefined,
-    stateDir: directory,
-    log,
-    now: () => Date.now(),
-  })
-  const clientShares = new ClientShares({
-    served: sources.served,
-    fleet,
-    whatIf: inlineWhatIf,
-    traffic,
-    now: () => Date.now(),
-  })
-  const counted = () => ({ pools: [], moved: [] })
-  const history = new History({ stateDir: directory, fleet, server: identity, counted, log, now: () => Date.now() })
-  const now = () => Date.now()
-  const notifier = openNotifier({
-    served: sources.served,
-    fleet,
-    server: identity,
-    history,
-    summary: () => buildSummary(fixture, ''),
-    log,
-    now,
-  })
-  const incidents = new IncidentTracker({ fleet, server: identity, clientShares, history, notifier, log })
-  transitions.follow((transition) => {
-    history.addTransition(transition)
-    incidents.pollSoon()
-  })
-  sources.reloader.follow((reload) => history.addReload(reload))
-  sources.served.follow(() => published.push(sources.served.current.snapshot))
-  const journal = new SourceJournal(directory, fleet.sources, log, now)
-  journal.own()
-  const writer = new SourceWriter({ fleet, served: sources.served, self, now: () => fixture.now() }, journal)
-  const fixture: ServerFixture = {
-    startedAt: 1_700_000_000_000,
-    now: () => Date.now(),
-    stateDir: directory,
-    readiness: new Readiness(),
-    ...sources,
-    rollouts: new Rollouts({ ...sources, fleet, server: identity, log }),
-    sources: writer,
-    updates: new UpdateHandler({ fleet, served: sources.served, sources: writer, self, log, now: () => fixture.now() }),
-    pendingZones,
-    fleet,
-    self,
-    stores,
-    transitions,
-    beatLog: new BeatLog(fleet),
-    answerRates: new AnswerRates(0),
-    queryRates: new QueryRateMeter(
-      () => undefined,
-      () => performance.now(),
-    ),
-    incidents,
-    notifier,
-    history,
-    log,
-    whatIf: inlineWhatIf,
-    clientShares,
-    traffic,
-    loopLag: { maxSeconds: () => 0.25, stop: () => undefined },
-    answering: () => undefined,
+  served.follow(() => published.push(served.current.snapshot))
+  return {
+    ...server,
+    ...server.loader,
+    ...features,
     directory,
     configFile,
     published,
-    yielded,
     lines,
     writeConfig: (text) => writeFileSync(configFile, text),
     report: async (address, verdict) => {
@@ -279,14 +178,16 @@ export async function openFixture(config: string = CONFIG, options: FixtureOptio
       fleet.step()
     },
     close: async () => {
-      await fixture.rollouts.stop()
-      journal.leave()
-      incidents.stop()
-      await history.stop()
-      sources.stop()
-      await fleet.stop()
+      await lifecycle.stop()
       rmSync(directory, { recursive: true, force: true })
     },
   }
-  return fixture
+}
+
+/** The metrics that a server has. */
+export async function listMetrics() {
+  const server = await openFixture()
+  const metrics = server.metrics.collect()
+  await server.close()
+  return metrics
 }

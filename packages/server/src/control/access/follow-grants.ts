@@ -1,8 +1,6 @@
-import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import type { KeptToken } from '@windrose/config'
-import type { RunningParts } from '../../running-parts.ts'
-import { readCheckedFile, writeCheckedFile } from '../../state/checked-file.ts'
+import type { Server } from '../../core/server.ts'
 import { createGrants, type Grants } from './grants.ts'
 import { revokeRemoved, type TokenMemory } from './revocations.ts'
 import { type SavedSignOuts, SignOuts } from './sign-outs.ts'
@@ -18,17 +16,10 @@ interface SavedAccess {
  * Keeps the grants up to date with the file of `control.tokens`, and with the revocations of all servers. `own` gives the server's
  * own token, which allows everything and which nobody else can revoke.
  */
-export function followGrants(
-  own: () => string,
-  parts: Pick<RunningParts, 'served' | 'fleet' | 'stateDir' | 'log' | 'now'>,
-): Grants & { stop(): Promise<void> } {
-  const { served, fleet, stateDir, log } = parts
-  const stateFile = join(stateDir, 'access.json')
-  const read = readCheckedFile(stateFile, FORMAT)
-  if (read !== undefined && 'problem' in read) {
-    log.warn({ event: 'state_unreadable', file: stateFile }, `state file ${stateFile} ignored: ${read.problem}`)
-  }
-  const saved: SavedAccess = read !== undefined && 'content' in read ? read.content : {}
+export function followGrants(own: () => string, server: Server): Grants {
+  const { host, lifecycle, served, fleet, log } = server
+  const stateFile = server.stateFile('access.json', FORMAT)
+  const saved: SavedAccess = stateFile.load(log) ?? {}
   const signOuts = new SignOuts(saved.signOuts, save)
   let memory = saved.tokens
   let current = NO_TOKENS
@@ -43,9 +34,14 @@ export function followGrants(
       isSaveDue = false
       // The revocations first: after a crash in between, they are made again.
       await fleet.save()
-      await writeCheckedFile(stateFile, FORMAT, { tokens: memory, signOuts: signOuts.saved }).catch((err: Error) =>
-        log.warn({ event: 'access_not_saved', err }, `${stateFile} not written: sign-outs would not survive a restart`),
-      )
+      await stateFile
+        .save(() => ({ tokens: memory, signOuts: signOuts.saved }))
+        .catch((err: Error) =>
+          log.warn(
+            { event: 'access_not_saved', err },
+            `${stateFile.path} not written: sign-outs would not survive a restart`,
+          ),
+        )
     })
   }
 
@@ -60,7 +56,7 @@ export function followGrants(
       // Another file is another list: the tokens of the former one were not revoked.
       const known = memory?.file === file ? memory : { file, names: {}, revocations: memory?.revocations ?? {} }
       const names = Object.fromEntries(tokens.map(({ sha256, name }) => [sha256, name]))
-      const next = revokeRemoved(known, hashesIn(text), names, parts)
+      const next = revokeRemoved(known, hashesIn(text), names, server)
       if (!isDeepStrictEqual(next, memory)) save()
       memory = next
     }
@@ -75,14 +71,9 @@ export function followGrants(
   fleet.revoked.follow(leaveOutRevoked)
   served.followFiles(poll)
   poll()
-  const timer = setInterval(poll, POLL_MS).unref()
-  return {
-    ...createGrants(own, () => usable, signOuts),
-    stop: () => {
-      clearInterval(timer)
-      return saving
-    },
-  }
+  host.clock.every(POLL_MS, poll)
+  lifecycle.onStop(() => saving)
+  return createGrants(own, () => usable, signOuts)
 }
 
 const FORMAT = 1

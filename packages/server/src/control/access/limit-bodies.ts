@@ -1,6 +1,6 @@
 import type { FastifyInstance } from 'fastify'
-import { findRoute } from '../add-route.ts'
 import { ApiError } from '../api-error.ts'
+import { findRoute } from '../routes.ts'
 
 /** A body limit in words. */
 export function printBodyLimit(octets: number): string {

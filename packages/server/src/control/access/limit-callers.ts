@@ -1,6 +1,6 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
-import { findRoute } from '../add-route.ts'
 import { ApiError } from '../api-error.ts'
+import { findRoute } from '../routes.ts'
 
 /**
  * Keeps one caller from using up the `connections` that all share. Event streams last for minutes, and uploads take much memory, so

@@ -1,6 +1,4 @@
-import { randomBytes } from 'node:crypto'
-import type { Fleet } from '@windrose/fleet'
-import type { Logger } from '../../host/log/log.ts'
+import type { Server } from '../../core/server.ts'
 
 /** What a server remembers of its token file, so that it notices a token that was removed while it did not run. */
 export interface TokenMemory {
@@ -9,13 +7,6 @@ export interface TokenMemory {
   readonly names: Readonly<Record<string, string>>
   /** The ids of the revocations that this server made, by the hash of the token. */
   readonly revocations: Readonly<Record<string, string>>
-}
-
-interface Surroundings {
-  readonly fleet: Pick<Fleet, 'revoked' | 'change'>
-  readonly log: Logger
-  /** Epoch milliseconds. */
-  readonly now: () => number
 }
 
 /**
@@ -29,12 +20,13 @@ export function revokeRemoved(
   memory: TokenMemory,
   present: ReadonlySet<string>,
   names: TokenMemory['names'],
-  { fleet, log, now }: Surroundings,
+  { host, fleet, log }: Pick<Server, 'host' | 'fleet' | 'log'>,
 ): TokenMemory {
+  const now = host.clock.wallMs()
   const removed = Object.keys(memory.names).filter((sha256) => !present.has(sha256))
-  const made = removed.map((sha256) => ({ id: randomBytes(8).toString('hex'), sha256, createdAt: now() }))
+  const made = removed.map((sha256) => ({ id: host.chance.hex(8), sha256, createdAt: now }))
   const before = Object.entries(memory.revocations)
-  const cleared = before.filter(([sha256]) => present.has(sha256)).map(([, id]) => ({ id, by: '', at: now() }))
+  const cleared = before.filter(([sha256]) => present.has(sha256)).map(([, id]) => ({ id, by: '', at: now }))
   void fleet.change(fleet.revoked, { made, cleared })
   for (const sha256 of removed) {
     const token = memory.names[sha256]

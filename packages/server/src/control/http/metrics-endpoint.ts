@@ -2,7 +2,7 @@ import type { SocketAddress } from '@windrose/config'
 import { watchLoopLag } from '../../host/metrics/loop-lag.ts'
 import { BUILD_INFO, PROCESS_METRICS } from '../../host/metrics/process-metrics.ts'
 import { collect } from '../../metrics/metric.ts'
-import type { WatchParts } from '../routes/watch.ts'
+import type { WatchParts } from '../watch-routes.ts'
 import { createWatchServer } from '../watch-server.ts'
 import { listenHttp } from './listen-http.ts'
 

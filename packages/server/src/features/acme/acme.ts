@@ -4,61 +4,53 @@ import { readChallengeName } from '@windrose/config'
 import { foldName, type Name, printName, ROOT } from '@windrose/dns'
 import type { Challenge } from '@windrose/health'
 import { hasChallenges } from '@windrose/nameserver'
-import type { FastifyInstance } from 'fastify'
 import { authorOf } from '../../control/access/caller.ts'
-import { addRoute } from '../../control/add-route.ts'
 import { ApiError } from '../../control/api-error.ts'
 import { printTime } from '../../control/print-values.ts'
-import type { RunningParts } from '../../running-parts.ts'
+import type { Server } from '../../core/server.ts'
 import { changeChallenges, findChallengeLimit } from './change-challenges.ts'
-
-type Parts = Pick<RunningParts, 'fleet' | 'self' | 'served' | 'log' | 'now'>
 
 /**
  * The TXT records for ACME DNS-01 challenges, with which a certificate authority checks who controls a name. Each change is
  * logged.
  */
-export function addChallengeRoutes(server: FastifyInstance, parts: Parts): void {
-  const { fleet, served, now } = parts
+export function startAcme(server: Server): void {
+  const { routes, fleet, served, now } = server
   const { challenges } = fleet
 
-  server.get('/api/v1/acme', async (): Promise<ChallengesBody> => {
+  routes.add('GET /api/v1/acme', async (): Promise<ChallengesBody> => {
     return { challenges: challenges.inForce.map(printChallenge) }
   })
 
-  addRoute(
-    server,
-    'POST /api/v1/acme',
-    async ({ name: text, value, author: named, for: durationMs }, reply, caller) => {
-      const author = authorOf(caller, named)
-      const owner = readOwner(text)
-      const name = printName(owner)
-      if (!hasChallenges(served.current.snapshot.zones, owner)) {
-        throw new ApiError(404, `${name} is not listed under "acme" of any zone: add it in the configuration`)
-      }
-      const limit = findChallengeLimit(parts, author, 1)
-      if (limit !== undefined) throw new ApiError(429, limit)
-      const createdAt = now()
-      const id = randomBytes(5).toString('hex')
-      const challenge = { id, name, value, author, createdAt, expiresAt: createdAt + durationMs }
-      const reached = await changeChallenges(parts, {
-        made: [challenge],
-        author,
-        serversMs: MAX_MS,
-        secondariesMs: SECONDARIES_MS,
-      })
-      reply.code(201)
-      return { challenge: printChallenge(challenge), ...reached }
-    },
-  )
+  routes.add('POST /api/v1/acme', async ({ name: text, value, author: named, for: durationMs }, { caller, reply }) => {
+    const author = authorOf(caller, named)
+    const owner = readOwner(text)
+    const name = printName(owner)
+    if (!hasChallenges(served.current.snapshot.zones, owner)) {
+      throw new ApiError(404, `${name} is not listed under "acme" of any zone: add it in the configuration`)
+    }
+    const limit = findChallengeLimit(server, author, 1)
+    if (limit !== undefined) throw new ApiError(429, limit)
+    const createdAt = now()
+    const id = randomBytes(5).toString('hex')
+    const challenge = { id, name, value, author, createdAt, expiresAt: createdAt + durationMs }
+    const reached = await changeChallenges(server, {
+      made: [challenge],
+      author,
+      serversMs: MAX_MS,
+      secondariesMs: SECONDARIES_MS,
+    })
+    reply.code(201)
+    return { challenge: printChallenge(challenge), ...reached }
+  })
 
-  addRoute(server, 'DELETE /api/v1/acme/{name}', async ({ name: text, value, by: named }, _reply, caller) => {
+  routes.add('DELETE /api/v1/acme/{name}', async ({ name: text, value, by: named }, { caller }) => {
     const by = authorOf(caller, named)
     const name = printName(readOwner(text))
     const cleared = challenges.inForce.filter((one) => one.name === name && (value ?? one.value) === one.value)
     // It may have expired.
     if (cleared.length === 0) return { cleared: [], servers: { have: [], missing: [] } }
-    const { servers } = await changeChallenges(parts, { cleared, author: by })
+    const { servers } = await changeChallenges(server, { cleared, author: by })
     return { cleared: cleared.map(printChallenge), servers }
   })
 }

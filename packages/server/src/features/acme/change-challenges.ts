@@ -2,10 +2,10 @@ import type { EffectBody } from '@windrose/api'
 import { type Name, readName } from '@windrose/dns'
 import type { Challenge } from '@windrose/health'
 import { awaitServers } from '../../control/await-servers.ts'
-import type { RunningParts } from '../../running-parts.ts'
+import type { Server } from '../../core/server.ts'
 import { awaitSecondaries } from './await-secondaries.ts'
 
-type Parts = Pick<RunningParts, 'fleet' | 'self' | 'served' | 'log' | 'now'>
+type Parts = Pick<Server, 'fleet' | 'self' | 'host' | 'id' | 'served' | 'log' | 'now'>
 
 /** A change of `_acme-challenge` records, and how long to wait for the other name servers. */
 export interface ChallengeChange {
@@ -21,10 +21,10 @@ export interface ChallengeChange {
  * servers have the change and the secondaries have the new records, or when the time is over. It says which ones do.
  */
 export async function changeChallenges(
-  parts: Parts,
+  server: Parts,
   { made = [], cleared = [], author, serversMs, secondariesMs = 0 }: ChallengeChange,
 ): Promise<{ readonly servers: EffectBody['servers']; readonly secondaries?: { have: string[]; missing: string[] } }> {
-  const { fleet, served, log, now } = parts
+  const { fleet, served, log, now } = server
   const { challenges } = fleet
   const isKept = fleet.change(challenges, { made, cleared: cleared.map(({ id }) => ({ id, by: author, at: now() })) })
   for (const name of new Set(cleared.map(({ name }) => name))) {
@@ -35,7 +35,7 @@ export async function changeChallenges(
   const last = made.at(-1)
   const [servers, secondaries] = await Promise.all([
     awaitServers(
-      parts,
+      server,
       challenges,
       (known) => made.every(({ id }) => known.made.has(id)) && cleared.every(({ id }) => known.cleared.has(id)),
       serversMs,

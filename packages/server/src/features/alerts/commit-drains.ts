@@ -1,9 +1,9 @@
-import type { RunningParts } from '../../running-parts.ts'
-import { logCleared, logMade } from '../overrides/override-routes.ts'
+import type { Server } from '../../core/server.ts'
+import { logCleared, logMade } from '../overrides/overrides.ts'
 import { reconcileDrains } from './alert-drains.ts'
 import type { DrainChange } from './target-drain.ts'
 
-type Parts = Pick<RunningParts, 'fleet' | 'log' | 'now'>
+type Parts = Pick<Server, 'fleet' | 'log' | 'now'>
 
 /** Puts a change into force as a whole, so that no server is without the drain for a moment. Resolves when it is on disk. */
 export async function commitDrains({ fleet, log }: Parts, { made, cleared }: DrainChange): Promise<void> {
@@ -14,10 +14,10 @@ export async function commitDrains({ fleet, log }: Parts, { made, cleared }: Dra
 }
 
 /** Reconciles the drains of alerts after each change of the overrides. Returns a function that stops it. */
-export function watchAlertDrains(parts: Parts): () => void {
-  const { overrides } = parts.fleet
+export function watchAlertDrains(server: Parts): () => void {
+  const { overrides } = server.fleet
   // Not at once: a change arrives in the middle of a step of the fleet.
-  const timer = setTimeout(() => void commitDrains(parts, reconcileDrains(overrides.set, parts.now())), 0).unref()
+  const timer = setTimeout(() => void commitDrains(server, reconcileDrains(overrides.set, server.now())), 0).unref()
   overrides.follow(() => timer.refresh())
   return () => clearTimeout(timer)
 }

@@ -1,20 +1,24 @@
 import { type Name, nameKey } from '@windrose/dns'
 import type { FoundProblem, ProblemKind } from '@windrose/fleet'
+import type { AliasResolver, Served } from '@windrose/snapshot'
 import { traceAlias } from '@windrose/snapshot'
-import type { RunningParts } from '../../running-parts.ts'
+import type { Server } from '../../core/server.ts'
+import { ALIAS_METRICS } from './alias-metrics.ts'
+import { type RestoredAliases, saveAliases } from './saved-aliases.ts'
 
-/** Lists aliases that cannot be resolved as problems while they last. Returns a function that stops it. */
-export function watchAliases(parts: Pick<RunningParts, 'aliases' | 'served' | 'fleet'>): () => void {
-  const poll = setInterval(() => parts.fleet.problems.setAll(findAliasProblems(parts)), POLL_MS).unref()
-  return () => clearInterval(poll)
+/** Saves the addresses of aliases, and lists those that cannot be resolved as problems while they last. */
+export function startAliases(server: Server, { file }: RestoredAliases): void {
+  const { host, lifecycle, served, fleet, metrics, log } = server
+  const { aliases } = server.loader
+  lifecycle.beforeFirstAnswer(() => aliases.settled())
+  saveAliases(aliases, file, log)
+  metrics.add(ALIAS_METRICS, aliases)
+  host.clock.every(POLL_MS, () => fleet.problems.setAll(findAliasProblems(aliases, served)))
 }
 
 const POLL_MS = 1000
 
-function findAliasProblems({
-  aliases,
-  served,
-}: Pick<RunningParts, 'aliases' | 'served'>): ReadonlyMap<ProblemKind, readonly FoundProblem[]> {
+function findAliasProblems(aliases: AliasResolver, served: Served): ReadonlyMap<ProblemKind, readonly FoundProblem[]> {
   const unresolved: FoundProblem[] = []
   const failing: FoundProblem[] = []
   const states = aliases.states.filter(({ failure }) => failure !== '')

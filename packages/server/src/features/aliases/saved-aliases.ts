@@ -1,8 +1,7 @@
-import { join } from 'node:path'
 import { printAddress, readAddress } from '@windrose/ip'
 import type { AliasResolver, SavedAliases } from '@windrose/snapshot'
-import type { Log } from '@windrose/system'
-import { readCheckedFile, writeCheckedFile } from '../../state/checked-file.ts'
+import type { Log, StateFile } from '@windrose/system'
+import type { ServerBase } from '../../core/server.ts'
 
 interface StoredAlias {
   readonly key: string
@@ -11,49 +10,41 @@ interface StoredAlias {
   readonly resolvedAt: number
 }
 
+export interface RestoredAliases {
+  readonly file: StateFile
+  readonly addresses: SavedAliases
+}
+
 /** The addresses that aliases had when the last process ended. */
-export function readSavedAliases(stateDir: string, log: Log): SavedAliases {
-  const file = join(stateDir, ALIASES_FILE)
-  const read = readCheckedFile(file, FORMAT)
-  if (read === undefined) return new Map()
-  if ('problem' in read) {
-    const message = `state file ${file} ignored: ${read.problem}; aliases have no addresses until a resolver answers`
-    log.warn({ event: 'aliases_unreadable', file }, message)
-    return new Map()
-  }
-  return new Map(
-    (read.content['aliases'] as readonly StoredAlias[]).map(({ key, addresses, ttl, resolvedAt }) => {
-      const octets = addresses.flatMap((text) => readAddress(text) ?? [])
-      const ofLength = (length: number): readonly Uint8Array[] => octets.filter((one) => one.length === length)
-      return [key, { ipv4: ofLength(4), ipv6: ofLength(16), ttl, resolvedAt }]
-    }),
-  )
-}
-
-/** Saves the addresses at each change, so that they outlive kill -9 too. Returns a function that waits for the last write. */
-export function saveAliases(resolver: AliasResolver, stateDir: string, log: Log): () => Promise<void> {
-  const file = join(stateDir, ALIASES_FILE)
-  let written = Promise.resolve()
-  /** The latest states, while they wait for their write. */
-  let queued: AliasResolver['states'] | undefined
-  const write = async (): Promise<void> => {
-    const states = queued!
-    queued = undefined
-    const aliases = states.flatMap(({ key, addresses: known, resolvedAt }): StoredAlias[] => {
-      if (known === undefined) return []
-      const addresses = [...known.ipv4, ...known.ipv6].map((address) => printAddress(address))
-      return [{ key, addresses, ttl: known.ttl, resolvedAt }]
-    })
-    await writeCheckedFile(file, FORMAT, { aliases }).catch((error: Error) => {
-      log.warn({ event: 'aliases_not_saved', file }, `addresses of aliases not saved: ${error.message}`)
-    })
-  }
-  resolver.follow(() => {
-    if (queued === undefined) written = written.then(write)
-    queued = resolver.states
+export function restoreAliases({ stateFile, log }: Pick<ServerBase, 'stateFile' | 'log'>): RestoredAliases {
+  const file = stateFile('aliases.json', 1)
+  const loss = 'aliases have no addresses until a resolver answers'
+  const stored = (file.load(log, { event: 'aliases_unreadable', loss })?.['aliases'] ?? []) as readonly StoredAlias[]
+  const entries = stored.map(({ key, addresses, ttl, resolvedAt }) => {
+    const octets = addresses.flatMap((text) => readAddress(text) ?? [])
+    const ofLength = (length: number): readonly Uint8Array[] => octets.filter((one) => one.length === length)
+    return [key, { ipv4: ofLength(4), ipv6: ofLength(16), ttl, resolvedAt }] as const
   })
-  return () => written
+  return { file, addresses: new Map(entries) }
 }
 
-const ALIASES_FILE = 'aliases.json'
-const FORMAT = 1
+/** Saves the addresses at each change, so that they outlive kill -9 too. */
+export function saveAliases(resolver: AliasResolver, file: StateFile, log: Log): void {
+  let last: Promise<void> | undefined
+  resolver.follow(() => {
+    // Taken now: a resolver that has stopped has no states.
+    const { states } = resolver
+    const written = file.save(() => ({ aliases: states.flatMap(toStored) }))
+    if (written === last) return
+    last = written
+    written.catch((error: Error) => {
+      log.warn({ event: 'aliases_not_saved', file: file.path }, `addresses of aliases not saved: ${error.message}`)
+    })
+  })
+}
+
+function toStored({ key, addresses: known, resolvedAt }: AliasResolver['states'][number]): StoredAlias[] {
+  if (known === undefined) return []
+  const addresses = [...known.ipv4, ...known.ipv6].map((address) => printAddress(address))
+  return [{ key, addresses, ttl: known.ttl, resolvedAt }]
+}

@@ -1,16 +1,19 @@
 import { Verdict } from '@windrose/steering'
 import { SharedMemory } from '../../../../store/src/testing/memory-store.ts'
-import { openApi, type TestApi } from '../../testing/control-api.ts'
+import { TestClock } from '../../../../system/src/testing/test-clock.ts'
+import { AUTHORIZED, openApi, type TestApi } from '../../testing/control-api.ts'
 import { CONFIG, openFixture, type ServerFixture } from '../../testing/server.ts'
-import { endRiskyDrills } from './watch-drills.ts'
 
+let clock: TestClock
 let memory: SharedMemory
 let server: ServerFixture
 let api: TestApi
 
 async function open(config = CONFIG): Promise<void> {
   memory = new SharedMemory()
-  server = await openFixture(config, { memory })
+  clock = new TestClock()
+  server = await openFixture(config, { memory, clock })
+  server.lifecycle.run()
   api = await openApi(server)
   for (const address of ['192.0.2.1', '192.0.2.2']) await server.report(address, Verdict.up)
 }
@@ -52,9 +55,9 @@ test('a drill predicts the loads and drains with an expiry; a dry run changes no
     { site: 'iad', after: 1500 },
   ])
   expect(drain).toMatchObject({ target: 'site:fra', action: 'drain', drill: true })
-  endRiskyDrills(server)
+  await clock.advance(500)
   expect((await stateOf(drain.id)).end).toBeNull()
-  jest.spyOn(server, 'now').mockReturnValue(Date.parse(drain.startsAt) + 1_800_000)
+  clock.setWall(Date.parse(drain.startsAt) + 1_800_000)
   expect((await stateOf(drain.id)).end).toEqual({ at: drain.expiresAt, clearedBy: null })
 })
 
@@ -130,8 +133,27 @@ test.each<[string, () => unknown]>([
   await open(TWO_SITES)
   const { id } = (await start()).override
   await cause()
-  endRiskyDrills(server)
+  await clock.advance(500)
   expect((await stateOf(id)).end.clearedBy).toContain(`windrose, because ${reason}`)
+})
+
+test('a caller that leaves during the prediction stops it, and starts no drain', async () => {
+  await open(TWO_SITES)
+  const leave = new AbortController()
+  const predict = server.clientShares.of.bind(server.clientShares)
+  const predictions = jest.spyOn(server.clientShares, 'of').mockImplementation(async (...asked) => {
+    leave.abort()
+    await api.idle()
+    return predict(...asked)
+  })
+  const body = JSON.stringify({ site: 'fra', for: '30m' })
+  const headers = { ...AUTHORIZED, 'content-type': 'application/json' }
+  await expect(api.call('POST', '/api/v1/drills', headers, body, leave.signal)).rejects.toThrow('aborted')
+  await predictions.mock.results[0].value
+  await clock.advance(500)
+  expect(predictions).toHaveBeenCalledTimes(1)
+  expect(server.fleet.overrides.inForce).toEqual([])
+  expect(server.lines.filter(({ event }) => event === 'request_failed')).toEqual([])
 })
 
 test('a drill warns of a guarantee that it breaks', async () => {
@@ -141,7 +163,9 @@ test('a drill warns of a guarantee that it breaks', async () => {
 
 test('another server ends the drill when a pool of another site goes down, and the history has the reason', async () => {
   await open(TWO_SITES)
-  const other = await openFixture(TWO_SITES, { memory, name: 'ns2' })
+  const otherClock = new TestClock()
+  const other = await openFixture(TWO_SITES, { memory, name: 'ns2', clock: otherClock })
+  other.lifecycle.run()
   const exchange = async () => {
     for (const { fleet } of [server, other, server, other]) await fleet.beat()
     for (const { fleet } of [server, other]) fleet.step()
@@ -149,7 +173,7 @@ test('another server ends the drill when a pool of another site goes down, and t
   const fail = async (address: string) => {
     for (const one of [server, other]) await one.report(address, Verdict.down)
     await exchange()
-    endRiskyDrills(other)
+    await otherClock.advance(500)
     await exchange()
   }
   try {

@@ -2,32 +2,47 @@ import { actionWords, type ClientsBody, type DrillMadeBody } from '@windrose/api
 import { printList } from '@windrose/text'
 import { ApiError } from '../../control/api-error.ts'
 import { printOverride } from '../../control/print-values.ts'
-import type { RunningParts } from '../../running-parts.ts'
+import type { Server } from '../../core/server.ts'
 import { warnOfGuarantees } from '../guarantees/warn-of-guarantees.ts'
-import { preview } from '../overrides/override-routes.ts'
-import { orThrow } from '../what-if/what-if-routes.ts'
+import { preview } from '../overrides/overrides.ts'
+import type { ClientShares } from '../traffic/client-shares.ts'
+import { orThrow } from '../what-if/or-throw.ts'
 import { findTroubles, printUse } from './find-troubles.ts'
 
 type Evaluation = Pick<DrillMadeBody, 'refusals' | 'warnings' | 'predicted'>
 
+interface Asked {
+  readonly site: string
+  readonly durationMs: number
+  readonly signal: AbortSignal
+}
+
 /** Predicts the drain of a site, and says why it must not be tried. Throws an ApiError for an unknown site. */
-export async function evaluateDrill(parts: RunningParts, site: string, durationMs: number): Promise<Evaluation> {
-  const { fleet, clientShares } = parts
+export async function evaluateDrill(
+  server: Server,
+  clientShares: ClientShares,
+  { site, durationMs, signal }: Asked,
+): Promise<Evaluation> {
+  const {
+    fleet,
+    host: { clock },
+  } = server
   if (site.includes('*')) throw new ApiError(400, `invalid site "${site}": a drill takes one site, not a pattern`)
-  const { affected, ttlSeconds } = preview(parts, `site:${site}`, 'drain').effect
+  const { affected, ttlSeconds } = preview(server, `site:${site}`, 'drain').effect
   const clients: ClientsBody[] = []
   for (const service of affected.services.slice(0, SERVICES_PREDICTED)) {
+    signal.throwIfAborted()
     clients.push(orThrow(await clientShares.of({ service, type: 'A', drain: site }, undefined, clients.length === 0)))
   }
   // The first has the loads that all services cause together.
   const loads = clients[0]?.loads ?? []
   const services = clients.map(({ service, weighted: { moved, moves } }) => ({ service, moved, moves }))
-  const drain = { id: 'drill', action: 'drain', reason: '', author: '', createdAt: parts.now() } as const
-  const broken = await warnOfGuarantees(parts, { ...drain, target: { kind: 'site', site } })
+  const drain = { id: 'drill', action: 'drain', reason: '', author: '', createdAt: clock.wallMs() } as const
+  const broken = await warnOfGuarantees(server, { ...drain, target: { kind: 'site', site } })
 
   // The prediction may have taken a while: everything from here on reads the present state.
-  const { stranded, warnings } = preview(parts, `site:${site}`, 'drain').effect
-  const endsAt = parts.now() + durationMs
+  const { stranded, warnings } = preview(server, `site:${site}`, 'drain').effect
+  const endsAt = clock.wallMs() + durationMs
   const overrides = [
     ...fleet.overrides.inForce,
     ...fleet.overrides.planned.filter(({ startsAt }) => startsAt! < endsAt),
@@ -48,14 +63,14 @@ export async function evaluateDrill(parts: RunningParts, site: string, durationM
   ]
   return {
     refusals,
-    warnings: [...warnings, ...broken, ...warnOfUnknownRoom(parts, site, loads)],
+    warnings: [...warnings, ...broken, ...warnOfUnknownRoom(server, site, loads)],
     predicted: { services, loads, ttlSeconds },
   }
 }
 
 const SERVICES_PREDICTED = 5
 
-function warnOfUnknownRoom({ fleet }: RunningParts, site: string, loads: ClientsBody['loads']): readonly string[] {
+function warnOfUnknownRoom({ fleet }: Server, site: string, loads: ClientsBody['loads']): readonly string[] {
   const known = new Set(loads.flatMap((one) => (one.before === null || one.after === null ? [] : one.site)))
   if (!known.has(site)) return [`room is unknown: ${site} has no capacity or no measured load`]
   const { sites, endpoints } = fleet.endpointIndex.configuration

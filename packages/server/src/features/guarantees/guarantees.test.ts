@@ -1,6 +1,6 @@
 import { openApi } from '../../testing/control-api.ts'
 import { CONFIG, openFixture } from '../../testing/server.ts'
-import { GuaranteeWatch } from './guarantee-watch.ts'
+import { GuaranteeWatch } from './guarantees.ts'
 
 const HOLDS = `${CONFIG}guarantees: [{ service: plain, survives: 1 }]\n`
 const BROKEN = `${CONFIG}guarantees: [{ service: web, served_by: [fra] }]\n`
@@ -67,7 +67,7 @@ test('the present load breaks a guarantee without a new proof', () =>
   withServer(
     `${CONFIG.replace('iad: [192.0.2.2]', 'iad: [192.0.2.2, "2001:db8::2"]')}guarantees: [{ service: web, survives: 1 }]`,
     async (server, problems) => {
-      const run = jest.spyOn(server.whatIf, 'run')
+      const run = jest.spyOn(server.host.whatIf, 'run')
       expect(await problems()).toEqual([])
       jest.spyOn(server.fleet.capacity, 'sites').mockReturnValue([{ site: 'fra', load: 3500 }])
       expect(await problems()).toEqual([
@@ -80,7 +80,7 @@ test('the present load breaks a guarantee without a new proof', () =>
 
 test('a proof that cannot run is a problem, and is tried again', () =>
   withServer(HOLDS, async (server, problems) => {
-    jest.spyOn(server.whatIf, 'run').mockResolvedValueOnce({ unavailable: 'stopped after 60 s' })
+    jest.spyOn(server.host.whatIf, 'run').mockResolvedValueOnce({ unavailable: 'stopped after 60 s' })
     expect(await problems()).toEqual(['guarantees not proven: stopped after 60 s'])
     expect(await problems()).toEqual([])
     jest.restoreAllMocks()

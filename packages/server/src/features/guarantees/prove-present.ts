@@ -1,18 +1,18 @@
 import { type GuaranteeProof, underLoad } from '@windrose/guarantees'
 import type { Override } from '@windrose/health'
-import type { RunningParts } from '../../running-parts.ts'
+import type { Server } from '../../core/server.ts'
 
-export type ProvingParts = Pick<RunningParts, 'served' | 'fleet' | 'whatIf'>
+export type ProvingParts = Pick<Server, 'served' | 'fleet' | 'host'>
 
 /** Proves the guarantees for what is served now, in the what-if thread. Returns the reason if that fails. */
 export async function provePresent(
-  { served, whatIf }: ProvingParts,
+  { served, host }: ProvingParts,
   overrides: readonly Override[],
 ): Promise<readonly GuaranteeProof[] | string> {
   const { configuration, geography } = served.current.compiled
   if (configuration.guarantees === undefined) return []
   try {
-    const result = await whatIf.run({ kind: 'prove', configuration, maps: geography.maps, overrides })
+    const result = await host.whatIf.run({ kind: 'prove', configuration, maps: geography.maps, overrides })
     if ('proofs' in result) return result.proofs
     return 'unavailable' in result ? result.unavailable : 'problem' in result ? result.problem : result.refusal
   } catch (error) {

@@ -1,36 +1,63 @@
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { SourceRegistry } from '@windrose/fleet'
-import { EMPTY_SET, type GrowingSet, type Override } from '@windrose/health'
-import { History } from './history.ts'
+import type { AuditBody, LoadHistoryBody, TransitionsBody } from '@windrose/api'
+import { Verdict } from '@windrose/steering'
+import { openApi, type TestApi } from '../../testing/control-api.ts'
+import { CONFIG, openFixture, type ServerFixture } from '../../testing/server.ts'
 
-const NOW = Date.parse('2026-03-09T12:00:00Z')
+let server: ServerFixture
+let api: TestApi
+beforeEach(async () => {
+  server = await openFixture()
+  api = await openApi(server)
+})
+afterEach(async () => {
+  await api.close()
+  await server.close()
+})
 
-test('an override from a server whose clock is a year ahead is listed, and does not hide the last week', async () => {
-  const stateDir = mkdtempSync(join(tmpdir(), 'windrose-history-'))
-  const overrides: { set: GrowingSet<Override> } = { set: EMPTY_SET }
-  const history = new History({
-    stateDir,
-    fleet: {
-      overrides,
-      sources: new SourceRegistry(),
-      peers: [],
-      capacity: { sites: () => [] },
-      problems: { all: [] },
-    } as never,
-    server: 'fra/ns1',
-    counted: () => ({ pools: [], moved: [] }),
-    log: {} as never,
-    now: () => NOW,
+test('the audit shows who made and cleared overrides, and who loaded which configuration with which changes', async () => {
+  await api.post('/api/v1/overrides', { target: 'fra', action: 'drain', reason: 'update', author: 'alice' })
+  await api.clear('fra?by=bob')
+  server.writeConfig(CONFIG.replace('ttl: 60s', 'ttl: 20s'))
+  await api.post('/api/v1/reload')
+  server.writeConfig('listen: nowhere')
+  await api.post('/api/v1/reload')
+  const { actions } = (await api.get('/api/v1/audit')).json() as AuditBody
+  expect(actions).toMatchObject([
+    { kind: 'configuration', by: 'administrator', error: expect.stringContaining('error') },
+    {
+      kind: 'configuration',
+      server: 'fra/ns1',
+      by: 'administrator',
+      changes: ['service plain: ttl is 20 s, was 60 s'],
+      error: null,
+    },
+    { kind: 'override', action: 'cleared', by: 'bob', override: { target: 'site:fra' } },
+    { kind: 'override', action: 'made', by: 'alice', override: { reason: 'update' } },
+  ])
+  const [, second] = actions
+  const later = (await api.get(`/api/v1/audit?from=${second!.at}`)).json() as AuditBody
+  expect(later.actions).toEqual(actions.slice(0, 2))
+  expect((await api.get('/api/v1/audit?from=yesterday')).json()).toMatchObject({ status: 400 })
+})
+
+test('transitions of a past period come from the history, with their original sequence numbers', async () => {
+  for (const verdict of [Verdict.up, Verdict.down]) await server.report('192.0.2.1', verdict)
+  const latest = (await api.get('/api/v1/transitions')).json() as TransitionsBody
+  expect(latest.transitions.map(({ to }) => to)).toEqual(['down', 'up'])
+  expect((await api.get('/api/v1/transitions?from=2020-01-01T00:00:00Z')).json()).toEqual(latest)
+  expect((await api.get('/api/v1/transitions?to=2020-01-01T00:00:00Z')).json()).toEqual({ transitions: [] })
+})
+
+test('loads are listed in steps of five minutes, with gaps for times when the server did not run', async () => {
+  const at = Math.floor(Date.now() / 300_000) * 300_000 - 1_200_000
+  const load = (step: number, answers: number) => ({
+    kind: 'load',
+    at: at + step * 300_000,
+    answers: { fra: answers },
+    load: {},
   })
-  history.addTold({ slack: 'down' })
-  await history.files.flush()
-  const override = { id: 'a', createdAt: NOW + 365 * 86_400_000 } as Override
-  overrides.set = { made: new Map([['a', override]]), cleared: new Map() }
-  await history.stop()
-  overrides.set = EMPTY_SET
-  expect([...(await history.overrides()).made.keys()]).toEqual(['a'])
-  expect(await history.told()).toEqual({ slack: 'down' })
-  rmSync(stateDir, { recursive: true })
+  for (const line of [load(0, 12), load(2, 14)]) server.history.files.add(line)
+  const body = (await api.get('/api/v1/history')).json() as LoadHistoryBody
+  expect(body).toMatchObject({ from: new Date(at).toISOString(), stepSeconds: 300 })
+  expect(body.sites[0]).toEqual({ site: 'fra', answers: [12, null, 14], load: [null, null, null] })
 })

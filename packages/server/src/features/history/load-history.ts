@@ -2,7 +2,7 @@ import type { LoadHistoryBody } from '@windrose/api'
 import type { CountedAnswers, Fleet } from '@windrose/fleet'
 import { maxOf, minOf } from '@windrose/system'
 import { printTime } from '../../control/print-values.ts'
-import { roundRate } from '../traffic/answer-rates.ts'
+import { roundRate } from '../status/answer-rates.ts'
 import type { HistoryFiles, HistoryLine, TimeRange } from './history-files.ts'
 
 /** The means of one step, by site. */

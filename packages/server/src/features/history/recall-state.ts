@@ -1,10 +1,11 @@
 import { listInForce } from '@windrose/health'
 import type { Verdict } from '@windrose/steering'
 import { type PastState, presentState } from '@windrose/what-if'
+import type { Server } from '../../core/server.ts'
 import { VERDICT_WORDS } from '../../core/transition-log.ts'
-import type { RunningParts } from '../../running-parts.ts'
+import type { History } from './recorder.ts'
 
-type Sources = Pick<RunningParts, 'served' | 'fleet' | 'history'>
+type Sources = Pick<Server, 'served' | 'fleet'> & { readonly history: History }
 
 /** Finds what is known of an earlier time of the last week: the configuration, endpoints, verdicts, overrides, and shares of sites. */
 export async function recallState({ served, fleet, history }: Sources, at: number): Promise<PastState> {

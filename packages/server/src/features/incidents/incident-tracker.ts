@@ -3,10 +3,10 @@ import { incidentText } from '@windrose/api'
 import { type Fleet, type Incident, type IncidentInputs, IncidentInputsReader, stepIncidents } from '@windrose/fleet'
 import { BEAT_MS } from '@windrose/health'
 import { printIncident } from '../../control/print-values.ts'
+import type { Server } from '../../core/server.ts'
 import type { Logger } from '../../host/log/log.ts'
-import type { History } from '../history/history.ts'
 import { dayOf } from '../history/history-files.ts'
-import type { Notifier } from '../notices/notifier.ts'
+import type { History } from '../history/recorder.ts'
 import { type ClientShares, isComputed } from '../traffic/client-shares.ts'
 
 interface Sources {
@@ -15,8 +15,17 @@ interface Sources {
   readonly server: string
   readonly clientShares: ClientShares
   readonly history: History
-  readonly notifier: Notifier
   readonly log: Logger
+}
+
+export function startIncidents(server: Server, needs: Pick<Sources, 'history' | 'clientShares'>): IncidentTracker {
+  const incidents = new IncidentTracker({ ...server, ...needs, server: server.id })
+  server.lifecycle.onStop(() => incidents.stop())
+  server.transitions.follow(() => incidents.pollSoon())
+  server.routes.add('GET /api/v1/incidents', async ({ limit }) => ({
+    incidents: incidents.all.slice(0, limit).map(printIncident),
+  }))
+  return incidents
 }
 
 /** The incidents that this server saw in the last week, and all that last, newest first. */
@@ -24,6 +33,7 @@ export class IncidentTracker {
   readonly #sources: Sources
   readonly #timer: NodeJS.Timeout
   readonly #scenes: IncidentInputsReader
+  readonly #followers: ((all: readonly Incident[]) => void)[] = []
   #all: readonly Incident[] = []
   #changes = 0
   /** When open incidents were last written, in epoch milliseconds. */
@@ -61,6 +71,11 @@ export class IncidentTracker {
     return this.#all.filter(({ upAt }) => upAt === undefined)
   }
 
+  /** Calls `onPoll` whenever the incidents have been brought up to date. */
+  follow(onPoll: (all: readonly Incident[]) => void): void {
+    this.#followers.push(onPoll)
+  }
+
   /** Call it when a verdict changes. Many changes in a row are handled together. */
   pollSoon(): void {
     if (this.#isDue) return
@@ -85,7 +100,7 @@ export class IncidentTracker {
 
   #poll(): void {
     if (this.#isStarting || this.#isStopped) return
-    const { fleet, history, notifier, log } = this.#sources
+    const { fleet, history, log } = this.#sources
     const before = this.#all
     // Older ones lack the clients of a new incident, as if none had moved.
     const moves: IncidentInputs['moves'] = this.#movesDigest === fleet.digest ? this.#moves : new Map()
@@ -109,7 +124,7 @@ export class IncidentTracker {
         logIncident(log, incident, known === undefined ? 'incident_began' : 'incident_grew')
       }
     }
-    notifier.poll(this.#all)
+    for (const onPoll of this.#followers) onPoll(this.#all)
     void this.#computeMoves()
   }
 

@@ -1,7 +1,7 @@
 import type { IncidentBody } from '@windrose/api'
 import { incidentText } from '@windrose/api'
 import { printIncident } from '../../control/print-values.ts'
-import type { Alert, AlertKind } from './alerts.ts'
+import type { Alert, AlertKind } from './alert-watch.ts'
 
 /** A message to people: an incident or a problem has begun, or it is over. Commands and URLs get it as JSON. */
 export interface Notice {

@@ -7,7 +7,7 @@ import {
   printHistory,
   singleFaults,
 } from '../../../../fleet/src/testing/promises/histories.ts'
-import { AlertWatch } from './alerts.ts'
+import { AlertWatch } from './alert-watch.ts'
 import type { Notice } from './compose-notice.ts'
 import { Notifier } from './notifier.ts'
 

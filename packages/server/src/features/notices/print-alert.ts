@@ -1,4 +1,4 @@
-import type { AlertKind } from './alerts.ts'
+import type { AlertKind } from './alert-watch.ts'
 import type { Notice } from './compose-notice.ts'
 
 export interface AlertContext {

@@ -1,14 +1,10 @@
 import { printAddress, readAddress } from '@windrose/ip'
-import type { FastifyInstance } from 'fastify'
-import { addRoute } from '../../control/add-route.ts'
 import { ApiError } from '../../control/api-error.ts'
-import type { RunningParts } from '../../running-parts.ts'
-
-type Parts = Pick<RunningParts, 'fleet'>
+import type { Server } from '../../core/server.ts'
 
 /** The route to which endpoints push their state. */
-export function addPushRoute(server: FastifyInstance, { fleet }: Parts): void {
-  addRoute(server, 'PUT /api/v1/push/{check}/{endpoint}', async ({ check, endpoint, ...pushed }, reply) => {
+export function startPushes({ routes, fleet }: Server): void {
+  routes.add('PUT /api/v1/push/{check}/{endpoint}', async ({ check, endpoint, ...pushed }, { reply }) => {
     const octets = readAddress(endpoint)
     const address = octets === undefined ? endpoint : printAddress(octets)
     const target = fleet.endpointIndex.targets.find((one) => one.check.name === check && one.address === address)

@@ -1,15 +1,20 @@
-import type { ProblemBody, ReloadBody } from '@windrose/api'
-import type { FastifyInstance } from 'fastify'
+import type { ProblemBody } from '@windrose/api'
 import { authorOf } from '../../control/access/caller.ts'
 import { ApiError } from '../../control/api-error.ts'
 import { flattenProblem, printTime } from '../../control/print-values.ts'
-import type { RunningParts } from '../../running-parts.ts'
+import type { Server } from '../../core/server.ts'
 import { warnOfOverrides } from '../overrides/warn-of-overrides.ts'
+import { followLearntMap } from './follow-learnt-map.ts'
+import { RELOAD_METRICS } from './reload-metrics.ts'
 
-type Parts = Pick<RunningParts, 'reloader' | 'loadStatus' | 'served' | 'fleet'>
+/** Reads the configuration again on request, and a learnt map when its file changes. */
+export function startReload(server: Server): void {
+  const { routes, metrics, lifecycle, served, fleet } = server
+  const { reloader, loadStatus } = server.loader
+  metrics.add(RELOAD_METRICS, { served, loadStatus })
+  lifecycle.onStop(followLearntMap(served, reloader))
 
-export function addReloadRoute(server: FastifyInstance, { reloader, loadStatus, served, fleet }: Parts): void {
-  server.post('/api/v1/reload', async ({ caller }): Promise<ReloadBody> => {
+  routes.add('POST /api/v1/reload', async (_, { caller }) => {
     const outcome = await reloader.reload('api', authorOf(caller, undefined))
     const { loadedAt, restartNeeded } = loadStatus
     const { configuration } = served.current.compiled

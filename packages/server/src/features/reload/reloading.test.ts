@@ -27,11 +27,13 @@ describe('a reload', () => {
   })
 
   test('tells answering threads to leave room while it compiles, and no longer, whether it succeeds or fails', async () => {
+    const yielded = []
+    server.answering.set({ yieldCpu: (isBusy) => yielded.push(isBusy), publish: jest.fn(), logQueries: jest.fn() })
     await server.reloader.reload('SIGHUP')
     server.writeConfig('nonsense')
     await server.reloader.reload('SIGHUP')
     await server.geoUpdater.compileDatabases()
-    expect(server.yielded).toEqual([true, false, true, false, true, false])
+    expect(yielded).toEqual([true, false, true, false, true, false])
   })
 
   test('keeps the client maps if the new ones would be equal', async () => {

@@ -3,9 +3,10 @@ import { join } from 'node:path'
 import { packRevision, type RevisionFiles } from '@windrose/config'
 import { exportZone } from '@windrose/snapshot'
 import { compileEverything } from '@windrose/snapshot/compile/compile-everything'
+import { realDisk } from '@windrose/system'
 import { compileFirst, withSavedState } from '../../core/first-load.ts'
-import { CONFIG, inlineCompiler, openFixture, type ServerFixture, ZONE } from '../../testing/server.ts'
-import { readSavedRevision, saveRevision } from './saved-revision.ts'
+import { CONFIG, openFixture, type ServerFixture, ZONE } from '../../testing/server.ts'
+import { REVISION_FILE, readSavedRevision } from './saved-revision.ts'
 
 const OWN = `${CONFIG}revisions: on\n`
 let server: ServerFixture
@@ -25,9 +26,10 @@ beforeEach(async () => {
 afterEach(() => server.close())
 
 const isApplied = ({ configuration }) => configuration.endpoints.some(({ endpoint }) => endpoint.id.includes('2.33'))
+const saveRevision = (content) => server.stateFile(REVISION_FILE, 1).save(() => content && { files: content.files })
 const served = () => server.served.current.compiled
 async function start() {
-  const options = { compiler: inlineCompiler, configFile: server.configFile, log: server.log }
+  const options = { host: server.host, configFile: server.configFile, log: server.log }
   return withSavedState(await compileFirst(options), options)
 }
 
@@ -70,20 +72,22 @@ test('applies are never merged, and a refused one changes nothing', async () => 
 })
 
 test('a server starts with its saved revision, and zone export prints it', async () => {
-  await saveRevision(stateDir, revision)
+  await saveRevision(revision)
   expect(isApplied(await start())).toBe(true)
   let text = ''
   const none = () => []
-  for await (const lines of exportZone(server.configFile, 'gslb.example.com', none, none, none, readSavedRevision))
+  for await (const lines of exportZone(server.configFile, 'gslb.example.com', none, none, none, (dir) =>
+    readSavedRevision(realDisk, dir),
+  ))
     text += lines
   expect(text).toContain('applied.gslb.example.com')
-  await saveRevision(stateDir, undefined)
+  await saveRevision(undefined)
   expect(isApplied(await start())).toBe(false)
 })
 
 test.each([
   ['is damaged', () => writeFileSync(join(stateDir, 'revision.json'), 'x')],
-  ['does not compile', () => saveRevision(stateDir, { files: { 'windrose.yaml': 'sites: 1' } })],
+  ['does not compile', () => saveRevision({ files: { 'windrose.yaml': 'sites: 1' } })],
 ])('a server starts with its own file if the saved revision %s', async (_, save) => {
   await save()
   const compiled = await start()

@@ -1,22 +1,18 @@
-import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { type RevisionFiles, readRevisionFiles } from '@windrose/config'
-import { readCheckedFile, writeCheckedFile } from '../../state/checked-file.ts'
+import { type Disk, StateFile } from '@windrose/system'
 
-/** Sets the revision that the next start serves; with undefined, that is the server's own file. Call it for one write at a time. */
-export async function saveRevision(stateDir: string, revision: RevisionFiles | undefined): Promise<void> {
-  const file = join(stateDir, REVISION_FILE)
-  if (revision === undefined) await rm(file, { force: true })
-  else await writeCheckedFile(file, FORMAT, { files: revision.files })
-}
+/** The revision that the next start serves. Without this file, that is the server's own. */
+export const REVISION_FILE = 'revision.json'
+export const REVISION_FORMAT = 1
 
 /** Undefined if none is saved; `problem` says why an existing file is not usable. */
-export function readSavedRevision(stateDir: string): RevisionFiles | { readonly problem: string } | undefined {
-  const file = join(stateDir, REVISION_FILE)
-  const read = readCheckedFile(file, FORMAT)
+export function readSavedRevision(
+  disk: Disk,
+  stateDir: string,
+): RevisionFiles | { readonly problem: string } | undefined {
+  const file = new StateFile(disk, join(stateDir, REVISION_FILE), REVISION_FORMAT)
+  const read = file.read()
   const revision = read === undefined || 'problem' in read ? read : readRevisionFiles(read.content)
-  return revision !== undefined && 'problem' in revision ? { problem: `${file}: ${revision.problem}` } : revision
+  return revision !== undefined && 'problem' in revision ? { problem: `${file.path}: ${revision.problem}` } : revision
 }
-
-const REVISION_FILE = 'revision.json'
-const FORMAT = 1

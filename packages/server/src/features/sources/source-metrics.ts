@@ -1,30 +1,30 @@
 import { presentEndpoints, type SourceList } from '@windrose/fleet'
+import type { Server } from '../../core/server.ts'
 import type { Metric } from '../../metrics/metric.ts'
-import type { RunningParts } from '../../running-parts.ts'
 
 /** Metrics of sources. Callers choose the names of sources, so the series are by site and kind. */
-export const SOURCE_METRICS: readonly Metric[] = [
+export const SOURCE_METRICS: readonly Metric<Server>[] = [
   {
     name: 'windrose_source_endpoints',
     type: 'gauge',
     help: 'Endpoints that sources list, including held ones.',
-    collect: (parts) => sumLists(parts, (list, timeMs) => presentEndpoints(list, timeMs).length),
+    collect: (server) => sumLists(server, (list, timeMs) => presentEndpoints(list, timeMs).length),
   },
   {
     name: 'windrose_source_held_endpoints',
     type: 'gauge',
     help: 'Healthy endpoints that their source no longer lists, kept until the grace period ends.',
-    collect: (parts) =>
-      sumLists(parts, (list, timeMs) => presentEndpoints(list, timeMs).filter((one) => 'heldUntil' in one).length),
+    collect: (server) =>
+      sumLists(server, (list, timeMs) => presentEndpoints(list, timeMs).filter((one) => 'heldUntil' in one).length),
   },
 ]
 
 const KINDS = ['endpoint', 'file', 'srv', 'update']
 
 function sumLists(
-  { fleet, served, now }: RunningParts,
+  { fleet, served, now }: Server,
   count: (list: SourceList, timeMs: number) => number,
-): ReturnType<Metric['collect']> {
+): ReturnType<Metric<Server>['collect']> {
   const timeMs = now()
   const sums = new Map(served.current.compiled.configuration.sites.map(({ name }) => [name, new Map<string, number>()]))
   for (const list of fleet.sources.lists) {

@@ -9,13 +9,13 @@ import {
 } from '@windrose/fleet'
 import { findOverflow } from '@windrose/system'
 import { printSpan } from '@windrose/text'
-import type { RunningParts } from '../../running-parts.ts'
+import type { WithSources } from './source-writer.ts'
 
-type Parts = Pick<RunningParts, 'fleet' | 'sources' | 'now'>
+type Parts = Pick<WithSources, 'fleet' | 'sources' | 'now'>
 
 /** Finds sources that fail or have dropped most of their endpoints, and servers whose release knows no sources. */
-export function findSourceProblems(parts: Parts): ReadonlyMap<ProblemKind, readonly FoundProblem[]> {
-  const { fleet, sources, now } = parts
+export function findSourceProblems(server: Parts): ReadonlyMap<ProblemKind, readonly FoundProblem[]> {
+  const { fleet, sources, now } = server
   const timeMs = now()
   const found = new Map<string, { readonly author: string; readonly message: string }>()
   const noteIfStale = (list: SourceList | undefined): void => {
@@ -38,7 +38,7 @@ export function findSourceProblems(parts: Parts): ReadonlyMap<ProblemKind, reado
     const list = fleet.sources.get(key)
     // Other servers can read it.
     const isFresh =
-      list?.staleAt !== undefined && list.staleAt > timeMs && list.source.includes(':') && !isOwn(list, parts)
+      list?.staleAt !== undefined && list.staleAt > timeMs && list.source.includes(':') && !isOwn(list, server)
     if (!isFresh) found.set(key, { author, message: `failed: ${reason}; ${printKept(list, timeMs)}` })
   }
   for (const [key] of findOverflow([...found], LISTED_MAX, ([, { author }]) => author)) found.delete(key)
@@ -49,7 +49,7 @@ export function findSourceProblems(parts: Parts): ReadonlyMap<ProblemKind, reado
   })
   return new Map([
     ['source_failing', failing],
-    ['server_lacks_endpoints', findLacking(parts)],
+    ['server_lacks_endpoints', findLacking(server)],
   ])
 }
 

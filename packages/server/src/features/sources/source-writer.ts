@@ -11,6 +11,7 @@ import {
 import type { Served } from '@windrose/snapshot'
 import { cellVerdict, Verdict } from '@windrose/steering'
 import { findOverflow } from '@windrose/system'
+import type { Server } from '../../core/server.ts'
 import { admitLists } from './admit-hosts.ts'
 import { type GivenEndpoint, readEndpoints } from './read-endpoints.ts'
 import type { SourceJournal } from './source-journal.ts'
@@ -267,3 +268,6 @@ const FAILURE_MS = 600_000
 function sizeOf(lists: Lists): number {
   return [...lists.values()].reduce((sum, { length }) => sum + length, 0)
 }
+
+/** A server with the writer of its lists. */
+export type WithSources = Server & { readonly sources: SourceWriter }

@@ -3,8 +3,8 @@ import type { Configuration } from '@windrose/config'
 import { createReporter, type EndpointReport } from '@windrose/fleet'
 import { cellStability, cellVerdict, DRAINED, FORCED, Verdict } from '@windrose/steering'
 import { printTime } from '../../control/print-values.ts'
+import type { Server } from '../../core/server.ts'
 import { VERDICT_WORDS, type VerdictWord } from '../../core/transition-log.ts'
-import type { RunningParts } from '../../running-parts.ts'
 
 /** Selects the endpoints of a status; by default all. */
 export interface EndpointChoice {
@@ -18,7 +18,7 @@ export interface EndpointChoice {
 
 /** The present state of the selected endpoints. Each one is computed only when it is read. */
 export function listEndpoints(
-  { fleet, served }: Pick<RunningParts, 'fleet' | 'served'>,
+  { fleet, served }: Pick<Server, 'fleet' | 'served'>,
   { service, verdict, limit = Number.POSITIVE_INFINITY, wanted: id }: EndpointChoice,
 ): { readonly listed: Iterable<EndpointBody>; readonly leftOut: number } {
   const { configuration } = served.current.compiled

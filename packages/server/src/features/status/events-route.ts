@@ -1,21 +1,18 @@
 import { Readable } from 'node:stream'
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { FastifyInstance, FastifyRequest } from 'fastify'
+import type { FastifyRequest } from 'fastify'
 import { printControl } from '../../control/print-values.ts'
-import type { RunningParts } from '../../running-parts.ts'
 import { buildSummary, type StatusParts } from './summary.ts'
-
-type Parts = StatusParts & Pick<RunningParts, 'transitions'>
 
 /**
  * Sends the status as server-sent events, for pages that stay open. Every event contains the whole status, so a client that was
  * disconnected has missed nothing. A stream ends as soon as `admit` throws for its request: sessions end and tokens are revoked.
  */
-export function addEventsRoute(server: FastifyInstance, parts: Parts, admit: (request: FastifyRequest) => void): void {
+export function addEventsRoute(parts: StatusParts): void {
   // All clients get the same text.
   let last = { mark: '', at: Number.NEGATIVE_INFINITY, text: '' }
 
-  server.get('/api/v1/events', async (request, reply) => {
+  parts.routes.add('GET /api/v1/events', async (_, { request, reply }) => {
     // Without this header, nginx would buffer several kilobytes of events.
     reply.type('text/event-stream').header('x-accel-buffering', 'no')
     return Readable.from(follow(request))
@@ -23,7 +20,7 @@ export function addEventsRoute(server: FastifyInstance, parts: Parts, admit: (re
 
   function isAllowed(request: FastifyRequest): boolean {
     try {
-      admit(request)
+      request.server.admit(request)
       return true
     } catch {
       return false
@@ -47,7 +44,7 @@ export function addEventsRoute(server: FastifyInstance, parts: Parts, admit: (re
 }
 
 /** A key that changes when answers may have changed, or when the problems have. */
-export function markOf({ served, fleet, transitions, incidents, readiness }: Parts): string {
+export function markOf({ served, fleet, transitions, incidents, readiness }: StatusParts): string {
   const { revision } = served.current.compiled.configuration
   const overrides = [fleet.overrides.inForce, fleet.overrides.planned].map((list) => list.map(({ id }) => id))
   const problems = fleet.problems.all.map(({ kind, subject }) => `${kind} ${subject}`)

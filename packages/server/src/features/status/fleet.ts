@@ -3,20 +3,16 @@ import { hasSameSettings } from '@windrose/config'
 import { type Peer, predictLosses, sourcesDiffer } from '@windrose/fleet'
 import { isUpState, TargetState } from '@windrose/health'
 import { printTime } from '../../control/print-values.ts'
-import type { RunningParts } from '../../running-parts.ts'
+import type { Server } from '../../core/server.ts'
 import { BUILD } from '../../version.ts'
 import { dashboardOf, openDashboardUrl } from '../notices/dashboard-url.ts'
 
-export function problemBodies({ fleet }: Pick<RunningParts, 'fleet'>): StatusBody['problems'] {
+export function problemBodies({ fleet }: Pick<Server, 'fleet'>): StatusBody['problems'] {
   return fleet.problems.all.map((problem) => ({ ...problem, since: printTime(problem.since) }))
 }
 
 /** What users would miss without each site, and without all stores, when servers use only their own checks. */
-export function lossBodies({
-  fleet,
-  self,
-  stores,
-}: Pick<RunningParts, 'fleet' | 'self' | 'stores'>): StatusBody['losses'] {
+export function lossBodies({ fleet, self, stores }: Pick<Server, 'fleet' | 'self' | 'stores'>): StatusBody['losses'] {
   const { endpointIndex, peers } = fleet
   const sites = predictLosses(fleet, self).map(({ site, ...loss }) => ({ of: site, ...loss }))
   if (stores.length === 0) return sites
@@ -29,7 +25,7 @@ export function lossBodies({
   ]
 }
 
-export function storeBodies({ stores }: Pick<RunningParts, 'stores'>): StatusBody['stores'] {
+export function storeBodies({ stores }: Pick<Server, 'stores'>): StatusBody['stores'] {
   return stores.map(({ label, link }) => ({
     store: label,
     up: link.up,
@@ -44,7 +40,7 @@ export function serverBodies({
   self,
   served,
   queryRates,
-}: Pick<RunningParts, 'fleet' | 'self' | 'served' | 'queryRates'>): readonly KnownServerBody[] {
+}: Pick<Server, 'fleet' | 'self' | 'served' | 'queryRates'>): readonly KnownServerBody[] {
   const { revision } = fleet.endpointIndex.configuration
   // Hashing all verdicts takes time: do it only if there is another server.
   let digest: string | undefined
@@ -74,7 +70,7 @@ export function serverBodies({
   return [own, ...others]
 }
 
-export function agentBodies({ fleet }: Pick<RunningParts, 'fleet'>): readonly KnownAgentBody[] {
+export function agentBodies({ fleet }: Pick<Server, 'fleet'>): readonly KnownAgentBody[] {
   return byName(fleet.peers, 'agent').map((peer) => ({
     ...peerBody(fleet, peer),
     targets: peer.states.reduce((sum, state) => sum + (state === TargetState.none ? 0 : 1), 0),
@@ -91,7 +87,7 @@ function byName(peers: readonly Peer[], kind: Peer['kind']): readonly Peer[] {
   return peers.filter((peer) => peer.kind === kind).sort((a, b) => (a.key < b.key ? -1 : 1))
 }
 
-function peerBody(fleet: RunningParts['fleet'], peer: Peer): Omit<KnownAgentBody, 'targets' | 'skipped'> {
+function peerBody(fleet: Server['fleet'], peer: Peer): Omit<KnownAgentBody, 'targets' | 'skipped'> {
   const { vantage, name, body, ageMs, states } = peer
   const heardSecondsAgo = Number.isFinite(ageMs) ? Math.round(ageMs / 100) / 10 : null
   const state = peerState(peer)
@@ -103,7 +99,7 @@ const NO_STATES = new Uint8Array()
 
 /** The endpoints with a check whose result differs from the common one. */
 function findDissent(
-  { endpointIndex: { endpointsOf }, votes }: RunningParts['fleet'],
+  { endpointIndex: { endpointsOf }, votes }: Server['fleet'],
   states: Uint8Array,
 ): Pick<KnownAgentBody, 'disagreesOn' | 'disagreesOnMore'> {
   const endpoints = new Set<string>()

@@ -1,4 +1,5 @@
 import { Verdict } from '@windrose/steering'
+import { TestClock } from '../../../../system/src/testing/test-clock.ts'
 import { openApi, type TestApi } from '../../testing/control-api.ts'
 import { CONFIG, openFixture, type ServerFixture } from '../../testing/server.ts'
 
@@ -6,7 +7,8 @@ let server: ServerFixture
 let api: TestApi
 
 beforeAll(async () => {
-  server = await openFixture()
+  const clock = new TestClock()
+  server = await openFixture(CONFIG, { clock })
   api = await openApi(server)
   await server.report('192.0.2.1', Verdict.up)
   await server.report('192.0.2.2', Verdict.down)

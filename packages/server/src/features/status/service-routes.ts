@@ -1,22 +1,26 @@
 import { setImmediate } from 'node:timers/promises'
 import type { FoundBody, ServiceBody, ServicesBody } from '@windrose/api'
+import type { BeatLog } from '@windrose/fleet'
 import { createReporter, type EndpointIndex } from '@windrose/fleet'
 import { namesByService, steeredNames } from '@windrose/snapshot'
 import { cellVerdict, DRAINED, Verdict } from '@windrose/steering'
-import type { FastifyInstance } from 'fastify'
-import { addRoute } from '../../control/add-route.ts'
 import { ApiError } from '../../control/api-error.ts'
+import type { Server } from '../../core/server.ts'
 import { VERDICT_WORDS } from '../../core/transition-log.ts'
-import type { RunningParts } from '../../running-parts.ts'
+import type { AnswerRates } from './answer-rates.ts'
 import { listEndpoints } from './endpoints.ts'
 
-type Parts = Pick<RunningParts, 'served' | 'fleet' | 'beatLog' | 'answerRates'>
+type Parts = Pick<Server, 'served' | 'fleet' | 'routes'> & {
+  readonly beatLog: BeatLog
+  readonly answerRates: AnswerRates
+}
 
 /** Routes for one service in detail, for the list of services, and for the search. */
-export function addServiceRoutes(server: FastifyInstance, parts: Parts): void {
-  server.get('/api/v1/services', async (): Promise<ServicesBody> => listServices(parts))
-  addRoute(server, 'GET /api/v1/services/{service}', async (asked) => describeService(parts, asked))
-  addRoute(server, 'GET /api/v1/find', async ({ text }) => find(parts, text.toLowerCase()))
+export function addServiceRoutes(server: Parts): void {
+  const { routes } = server
+  routes.add('GET /api/v1/services', async (): Promise<ServicesBody> => listServices(server))
+  routes.add('GET /api/v1/services/{service}', async (asked) => describeService(server, asked))
+  routes.add('GET /api/v1/find', async ({ text }) => find(server, text.toLowerCase()))
 }
 
 const SERVICES_SHOWN = 100
@@ -24,11 +28,11 @@ const NAMES_SHOWN = 20
 const ENDPOINTS_SHOWN = 100
 
 /** Lists all services in a single pass over names and endpoints, because there may be many. */
-function listServices(parts: Parts): ServicesBody {
-  const { served, answerRates } = parts
+function listServices(server: Parts): ServicesBody {
+  const { served, answerRates } = server
   const { configuration, zones } = served.current.compiled
   const names = namesByService(zones, configuration.services.length, NAMES_SHOWN)
-  const sites = sitesByService(parts)
+  const sites = sitesByService(server)
   const lost = sites.map(severity)
   const order = configuration.services.map(({ index }) => index).sort((a, b) => lost[b]! - lost[a]! || a - b)
   return {
@@ -76,15 +80,15 @@ function sitesByService({ served, fleet }: Parts): readonly ServicesBody['servic
 }
 
 function describeService(
-  parts: Parts,
+  server: Parts,
   { service: name, endpoint: wanted }: { readonly service: string; readonly endpoint?: string | undefined },
 ): ServiceBody {
-  const { served, fleet, beatLog, answerRates } = parts
+  const { served, fleet, beatLog, answerRates } = server
   const { configuration, zones } = served.current.compiled
   const index = configuration.services.findIndex((service) => service.name === name)
   const service = configuration.services[index]
   if (service === undefined) throw new ApiError(404, `no service "${name.slice(0, 100)}"`)
-  const { listed, leftOut } = listEndpoints(parts, { service: name, limit: ENDPOINTS_SHOWN, wanted })
+  const { listed, leftOut } = listEndpoints(server, { service: name, limit: ENDPOINTS_SHOWN, wanted })
   const shown = new Map([...listed].map((endpoint) => [endpoint.id, endpoint]))
   const endpointIndex = new Map(
     fleet.endpointIndex.endpoints.filter(({ id }) => shown.has(id)).map((one) => [one.id, one]),
@@ -105,7 +109,7 @@ function describeService(
   return {
     service: name,
     ...namesByService(zones, configuration.services.length, NAMES_SHOWN)[index]!,
-    sites: sitesByService(parts)[index]!.map((one) => ({ ...one, answersPerSecond: answerRates.of(name, one.site) })),
+    sites: sitesByService(server)[index]!.map((one) => ({ ...one, answersPerSecond: answerRates.of(name, one.site) })),
     answers: Number.isFinite(service.answers) ? service.answers : null,
     checks: checksOf(fleet.endpointIndex, endpointIndex.values()),
     endpoints,

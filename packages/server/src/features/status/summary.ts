@@ -7,64 +7,51 @@ import { printPrefix } from '@windrose/ip'
 import { Counter } from '@windrose/nameserver'
 import type { DatabaseSummary, LoadStatus, ReloadFailure } from '@windrose/snapshot'
 import { printIncident, printOverride, printTime, publicProblem } from '../../control/print-values.ts'
-import type { RunningParts } from '../../running-parts.ts'
-import { tokenFile } from '../../state/token.ts'
-import { COMMIT, VERSION } from '../../version.ts'
+import type { Server } from '../../core/server.ts'
+import { tokenFile } from '../../host/state-dir/token.ts'
+import type { IncidentTracker } from '../incidents/incident-tracker.ts'
 import { countEndpoints, serviceBodies } from './endpoints.ts'
 import { findCauses } from './find-causes.ts'
 import { agentBodies, lossBodies, problemBodies, serverBodies, storeBodies } from './fleet.ts'
 
-/** The parts that the status tells of. */
-export type StatusParts = Pick<
-  RunningParts,
-  | 'served'
-  | 'loadStatus'
-  | 'fleet'
-  | 'self'
-  | 'stores'
-  | 'incidents'
-  | 'queryRates'
-  | 'readiness'
-  | 'answering'
-  | 'stateDir'
-  | 'startedAt'
-  | 'now'
->
+/** What the status reports on. */
+export type StatusParts = Server & { readonly incidents: IncidentTracker }
 
 /**
  * The status of the running server without its endpoints, for `windrose status` and the dashboard. `control` is the address that
  * the request came to.
  */
-export function buildSummary(parts: StatusParts, control: string): Omit<StatusBody, 'endpoints' | 'endpointsLeftOut'> {
-  const { readiness, served, loadStatus, fleet, stateDir } = parts
+export function buildSummary(server: StatusParts, control: string): Omit<StatusBody, 'endpoints' | 'endpointsLeftOut'> {
+  const { readiness, served, fleet, stateDir, host } = server
+  const { loadStatus } = server.loader
   const { configuration, geography } = served.current.compiled
-  const nowMs = parts.now()
-  const answering = parts.answering()
+  const nowMs = server.now()
+  const answering = server.answering.current
   const transport = answering?.transport
   const { running, results, skipped, checks } = fleet.prober.stats()
   const facts = {
-    problems: problemBodies(parts),
-    incidents: parts.incidents.open.map(printIncident),
-    servers: serverBodies(parts),
-    agents: agentBodies(parts),
-    sites: siteBodies(parts),
+    problems: problemBodies(server),
+    incidents: server.incidents.open.map(printIncident),
+    servers: serverBodies(server),
+    agents: agentBodies(server),
+    sites: siteBodies(server),
   }
   return {
     ready: readiness.ready,
     waitingFor: readiness.waitingFor(),
     causes: findCauses(facts),
     ...facts,
-    losses: lossBodies(parts),
-    stores: storeBodies(parts),
+    losses: lossBodies(server),
+    stores: storeBodies(server),
     basis: fleet.votes.basis,
     overrides: fleet.overrides.inForce.map(printOverride),
     planned: fleet.overrides.planned.map(printOverride),
     services: serviceBodies(configuration, fleet.endpointIndex.table.health.cells),
     zones: configuration.zones,
-    version: VERSION,
-    commit: COMMIT,
-    pid: process.pid,
-    startedAt: printTime(parts.startedAt),
+    version: host.process.version,
+    commit: host.process.commit,
+    pid: host.process.pid,
+    startedAt: printTime(server.lifecycle.startedAt),
     now: printTime(nowMs),
     config: configBody(configuration, loadStatus),
     stateDir,

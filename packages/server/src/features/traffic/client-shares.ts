@@ -10,7 +10,7 @@ import {
   type WhatIfRunner,
 } from '@windrose/what-if'
 import { recentQueries } from './recent-queries.ts'
-import type { Traffic } from './traffic.ts'
+import type { Traffic } from './traffic-meter.ts'
 
 type Computed = WhatIfResult<ClientsTask>
 type Answer = ClientsBody | Exclude<Computed, CountedClients>

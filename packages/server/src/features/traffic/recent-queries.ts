@@ -1,5 +1,5 @@
 import type { RecentByService } from '@windrose/what-if'
-import type { Traffic } from './traffic.ts'
+import type { Traffic } from './traffic-meter.ts'
 
 /** The recent queries of those services that have enough of them to weigh clients by. */
 export function recentQueries(

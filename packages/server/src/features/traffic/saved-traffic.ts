@@ -1,6 +1,5 @@
-import { join } from 'node:path'
-import type { Log } from '@windrose/system'
-import { readCheckedFile, writeCheckedFile } from '../../state/checked-file.ts'
+import type { Log, StateFile } from '@windrose/system'
+import type { ServerBase } from '../../core/server.ts'
 import type { SharedClasses } from './class-counts.ts'
 import { isAmount, pairsOf, type Report, readClasses, readReport, readSeries } from './report.ts'
 import type { SavedSeries } from './time-series.ts'
@@ -19,20 +18,20 @@ export const SERVERS_MAX = 256
 
 /** The file in the state directory that keeps the week. */
 export class TrafficFile {
-  readonly #file: string
+  readonly #file: StateFile
   readonly #log: Log
   #written: Promise<void> = Promise.resolve()
   #isWriting = false
   #isFailing = false
 
-  constructor(stateDir: string, log: Log) {
-    this.#file = join(stateDir, 'traffic.json')
+  constructor({ stateFile, log }: Pick<ServerBase, 'stateFile'> & { readonly log: Log }) {
+    this.#file = stateFile('traffic.json', FORMAT)
     this.#log = log
   }
 
   read(): SavedTraffic | undefined {
-    const file = this.#file
-    const read = readCheckedFile(file, FORMAT)
+    const file = this.#file.path
+    const read = this.#file.read()
     if (read === undefined) return undefined
     if ('problem' in read) {
       const message = `state file ${file} ignored: ${read.problem}; traffic statistics start from zero`
@@ -60,11 +59,11 @@ export class TrafficFile {
 
   /** Writes after the write before. Never rejects. */
   write(traffic: SavedTraffic): Promise<void> {
-    const file = this.#file
+    const file = this.#file.path
     this.#isWriting = true
     this.#written = this.#written.then(async () => {
       try {
-        await writeCheckedFile(file, FORMAT, traffic)
+        await this.#file.save(() => traffic)
         this.#isFailing = false
       } catch (error) {
         const message = `traffic statistics not saved: ${(error as Error).message}; a restart would lose them`

@@ -1,8 +1,12 @@
+import type { Server } from '../../core/server.ts'
 import type { Metric } from '../../metrics/metric.ts'
 import { ANSWER_BOUNDS_US } from './answer-times.ts'
+import type { Traffic } from './traffic-meter.ts'
+
+type TrafficMetric = Metric<Pick<Server, 'answering'> & { readonly traffic: Traffic }>
 
 /** Queries by what they ask for, and the time to answer them. */
-export const TRAFFIC_METRICS: readonly Metric[] = [
+export const TRAFFIC_METRICS: readonly TrafficMetric[] = [
   byLabel('zone', 'zones', 'Queries by zone; a zone appears with its first query.'),
   byLabel('service', 'services', 'Queries by the service that steered them; a service appears with its first query.'),
   byLabel('type', 'types', 'Queries by record type; types without a name count as "other".'),
@@ -21,12 +25,15 @@ export const TRAFFIC_METRICS: readonly Metric[] = [
   },
 ]
 
-function byLabel(label: string, list: 'zones' | 'services' | 'types', help: string): Metric {
+function byLabel(label: string, list: 'zones' | 'services' | 'types', help: string): TrafficMetric {
   return {
     name: `windrose_dns_${label}_queries_total`,
     type: 'counter',
     help,
     collect: (parts) =>
-      [...(parts.answering()?.questions()[list] ?? [])].map(([key, value]) => ({ labels: { [label]: key }, value })),
+      [...(parts.answering.current?.questions()[list] ?? [])].map(([key, value]) => ({
+        labels: { [label]: key },
+        value,
+      })),
   }
 }

@@ -1,20 +1,24 @@
 import type { Fleet } from '@windrose/fleet'
 import { countVotes } from '@windrose/health'
 import { presentState } from '@windrose/what-if'
-import type { FastifyInstance } from 'fastify'
 import { whoAsks } from '../../control/access/limit-callers.ts'
-import { addRoute } from '../../control/add-route.ts'
 import { flattenProblem } from '../../control/print-values.ts'
-import type { RunningParts } from '../../running-parts.ts'
+import type { Server } from '../../core/server.ts'
 import { recentQueries } from '../traffic/recent-queries.ts'
+import type { Traffic } from '../traffic/traffic-meter.ts'
 import { admitCandidate, admitRevision, isOnDisk } from './candidate.ts'
-import { orThrow } from './what-if-routes.ts'
-
-type Parts = Pick<RunningParts, 'whatIf' | 'served' | 'fleet' | 'traffic' | 'now'>
+import { orThrow } from './or-throw.ts'
 
 /** The route that shows what a candidate would change. Only an administrator's request runs the candidate's checks. */
-export function addPlanRoute(server: FastifyInstance, { whatIf, served, fleet, traffic, now }: Parts): void {
-  addRoute(server, 'POST /api/v1/plan', async ({ config, files, revision }, { request }, caller) => {
+export function addPlanRoute({
+  host: { whatIf },
+  routes,
+  served,
+  fleet,
+  traffic,
+  now,
+}: Server & { readonly traffic: Traffic }): void {
+  routes.add('POST /api/v1/plan', async ({ config, files, revision }, { caller, request }) => {
     const isAdministrator = caller?.role === 'administer'
     // Read from the disk, a candidate has its keys and databases too.
     const sent = isAdministrator && files !== undefined && (await isOnDisk(files)) ? undefined : files

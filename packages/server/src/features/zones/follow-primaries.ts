@@ -7,16 +7,17 @@ import { nameKey, printName, readSoaTimes, type SoaTimes } from '@windrose/dns'
 import type { FoundProblem, Problems } from '@windrose/fleet'
 import type { TsigKey } from '@windrose/nameserver'
 import type { Compiled, PendingZoneCompiler, Served } from '@windrose/snapshot'
-import { readText, type Source, Value } from '@windrose/system'
+import { readText, type Source, type Value } from '@windrose/system'
+import type { Loader } from '../../core/server.ts'
 import type { Logger } from '../../host/log/log.ts'
 import { sourceAddress } from './source-address.ts'
 
 type Transfer = Compiled['configuration']['transfers'][number]
 
-/** Follows the zones that are transferred from primaries. Its value is the content of their files, which the compiler reads. */
-export class FollowedZones extends Value<FileContents> {
-  /** Zones that are still served although they have expired. */
-  readonly expired: Value<readonly string[]> = new Value<readonly string[]>([])
+/** Follows the zones that are transferred from primaries. */
+export class FollowedZones {
+  readonly #contents: Value<FileContents>
+  readonly #expired: Value<readonly string[]>
   readonly #log: Logger
   readonly #now: () => number
   readonly #zones = new Map<string, { readonly secondary: SecondaryZone; readonly transfer: Transfer }>()
@@ -24,8 +25,9 @@ export class FollowedZones extends Value<FileContents> {
   #served: ReadonlyMap<string, SoaTimes | undefined> = new Map()
   #stopHearing = (): void => undefined
 
-  constructor(log: Logger, now: () => number) {
-    super(new Map())
+  constructor(loader: Pick<Loader, 'pendingZones' | 'expiredZones'>, log: Logger, now: () => number) {
+    this.#contents = loader.pendingZones
+    this.#expired = loader.expiredZones
     this.#log = log
     this.#now = now
   }
@@ -91,7 +93,7 @@ export class FollowedZones extends Value<FileContents> {
         now: this.#now,
         served: () => this.#served.get(file),
         isRefused: () => {
-          const text = this.current.get(file)
+          const text = this.#contents.current.get(file)
           return text !== undefined && pendingZones.isRefused(file, text)
         },
         // The file's time is when a primary last confirmed it, so a zone also expires across restarts.
@@ -107,14 +109,14 @@ export class FollowedZones extends Value<FileContents> {
     const zone = printName(apex)
     const message = `${zone} transferred from ${from.address} port ${from.port}: serial ${serial}`
     this.#log.info({ event: 'zone_transferred', zone, primary: from.address, serial }, message)
-    this.set(new Map([...this.current, [file, new TextEncoder().encode(text)]]))
+    this.#contents.set(new Map([...this.#contents.current, [file, new TextEncoder().encode(text)]]))
   }
 
   #findExpired(): void {
     const expired = [...this.#zones.values()]
       .filter(({ secondary }) => secondary.isExpired)
       .map(({ transfer }) => printName(transfer.apex))
-    if (expired.join() !== this.expired.current.join()) this.expired.set(expired)
+    if (expired.join() !== this.#expired.current.join()) this.#expired.set(expired)
   }
 
   #findFailingPrimaries(): readonly FoundProblem[] {

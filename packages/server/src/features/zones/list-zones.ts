@@ -5,9 +5,10 @@ import type { ZoneSigner } from '@windrose/nameserver'
 import { maxOf } from '@windrose/system'
 import { nodeRrset, openZones, ownerName, rrsetNode, rrsetRecords, type ZoneImage, zoneSoa } from '@windrose/zone'
 import { printTime } from '../../control/print-values.ts'
-import type { RunningParts } from '../../running-parts.ts'
+import type { Server } from '../../core/server.ts'
+import type { FollowedZones } from './follow-primaries.ts'
 
-type Parts = Pick<RunningParts, 'served' | 'fleet' | 'followedZones'>
+type Parts = Pick<Server, 'served' | 'fleet'> & { readonly followedZones: FollowedZones }
 
 const ZONES_SHOWN = 1000
 

@@ -1,11 +1,11 @@
 import { printName } from '@windrose/dns'
-import type { RunningParts } from '../../running-parts.ts'
+import type { Server } from '../../core/server.ts'
 
 /**
  * A server is not ready while it lacks a zone that it was started with. A zone that a reload adds does not count: all servers
  * would become unready at once.
  */
-export function waitForZones({ readiness, served }: Pick<RunningParts, 'readiness' | 'served'>): void {
+export function waitForZones({ readiness, served }: Pick<Server, 'readiness' | 'served'>): void {
   const missing = (): readonly string[] => served.current.snapshot.awaited?.map((apex) => printName(apex)) ?? []
   let awaited = missing()
   readiness.waitFor('zones', () => {

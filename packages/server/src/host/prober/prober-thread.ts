@@ -5,7 +5,7 @@ import { keptFile } from '@windrose/system'
 import type { Logger } from '../log/log.ts'
 import { type ProberMessage, type ProberOrder, type ProberThreadData, STATE_MS } from './prober-messages.ts'
 
-interface ProberThreadOptions extends Omit<ProberThreadData, 'localDir' | 'maxRunning' | 'memory'> {
+export interface ProberThreadOptions extends Omit<ProberThreadData, 'localDir' | 'maxRunning' | 'memory'> {
   /** Directory with the secrets, certificates and commands that checks use. */
   readonly localDir?: string | undefined
   readonly maxRunning?: number | undefined

@@ -1,5 +1,5 @@
-import type { RunningServer } from '../../running-server.ts'
 import type { Logger } from '../log/log.ts'
+import type { RunningServer } from './run-process.ts'
 
 /**
  * SIGHUP reloads the configuration. SIGTERM and SIGINT stop the server: it answers the queries that have arrived, closes

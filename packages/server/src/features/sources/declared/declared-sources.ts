@@ -1,12 +1,12 @@
 import { type DeclaredSource, hasSameSettings, isUndeclared } from '@windrose/config'
 import type { SourceList } from '@windrose/fleet'
-import type { RunningParts } from '../../../running-parts.ts'
+import type { WithSources } from '../source-writer.ts'
 import { fileReader } from './file-reader.ts'
 import { Publisher, type PublisherParts, REMOVED } from './publisher.ts'
 import type { SourceReader } from './reading.ts'
 import { srvReader } from './srv-reader.ts'
 
-type Parts = PublisherParts & Pick<RunningParts, 'served' | 'stores' | 'now'>
+type Parts = PublisherParts & Pick<WithSources, 'served' | 'stores' | 'now'>
 
 interface Followed {
   /** The declaration as JSON. */
@@ -18,15 +18,15 @@ interface Followed {
 
 /** Follows the files and SRV names that pools declare, and empties the lists of those that have left the configuration. */
 export class DeclaredSources {
-  readonly #parts: Parts
+  readonly #server: Parts
   #followed = new Map<string, Followed>()
   #timer: NodeJS.Timeout | undefined
   #sweptAt = Number.NEGATIVE_INFINITY
   #quietUntil = performance.now() + STORES_MS
 
-  constructor(parts: Parts) {
-    this.#parts = parts
-    parts.served.followFiles(() => this.#adopt())
+  constructor(server: Parts) {
+    this.#server = server
+    server.served.followFiles(() => this.#adopt())
     this.#adopt()
   }
 
@@ -48,7 +48,7 @@ export class DeclaredSources {
   }
 
   async #pollOne(key: string, followed: Followed): Promise<void> {
-    const { now } = this.#parts
+    const { now } = this.#server
     followed.isBusy = true
     try {
       const reading = await followed.read(now())
@@ -62,14 +62,14 @@ export class DeclaredSources {
 
   /** A server that has just started must not overwrite lists that it has not read yet, nor wait for lost stores for ever. */
   #knowsLists(): boolean {
-    const { stores, fleet } = this.#parts
+    const { stores, fleet } = this.#server
     const time = performance.now()
     if (fleet.replicator.hasReadStores) this.#quietUntil = Math.min(this.#quietUntil, time + READING_MS)
     return stores.length === 0 || time >= this.#quietUntil
   }
 
   #adopt(): void {
-    const { declaredSources, server } = this.#parts.served.current.compiled.configuration
+    const { declaredSources, server } = this.#server.served.current.compiled.configuration
     const follow = (key: string, given: DeclaredSource): Followed => {
       const declared =
         given.kind === 'srv' && given.resolvers.length === 0 ? { ...given, resolvers: server.resolvers } : given
@@ -80,7 +80,7 @@ export class DeclaredSources {
         declared.kind === 'file'
           ? fileReader(declared.file, declared.labels)
           : srvReader(declared.name, declared.resolvers)
-      return { text, read, publisher: new Publisher(this.#parts, declared), isBusy: false }
+      return { text, read, publisher: new Publisher(this.#server, declared), isBusy: false }
     }
     this.#followed = new Map([...declaredSources].map(([key, declared]) => [key, follow(key, declared)]))
     this.#sweptAt = Number.NEGATIVE_INFINITY
@@ -89,7 +89,7 @@ export class DeclaredSources {
 
   /** While servers reload one after the other, those that still have a source, or have it already, need its list. */
   async #sweep(): Promise<void> {
-    const { served, fleet, sources, self, now } = this.#parts
+    const { served, fleet, sources, self, now } = this.#server
     const timeMs = now()
     if (!this.#knowsLists() || Math.abs(timeMs - this.#sweptAt) < SWEEP_MS) return
     this.#sweptAt = timeMs

@@ -1,10 +1,10 @@
 import type { DeclaredSource } from '@windrose/config'
 import { type ListedEndpoint, listKey, type SourceList } from '@windrose/fleet'
-import type { RunningParts } from '../../../running-parts.ts'
 import { readEndpoints } from '../read-endpoints.ts'
+import type { WithSources } from '../source-writer.ts'
 import type { SourceReading } from './reading.ts'
 
-export type PublisherParts = Pick<RunningParts, 'fleet' | 'sources' | 'self' | 'log'>
+export type PublisherParts = Pick<WithSources, 'fleet' | 'sources' | 'self' | 'log'>
 
 /** A list that no server has renewed for so long counts as failing. */
 export const STALE_MS = 300_000
@@ -20,7 +20,7 @@ export const REMOVED = 'removed from the configuration'
  * one counts, whichever server wrote last.
  */
 export class Publisher {
-  readonly #parts: PublisherParts
+  readonly #server: PublisherParts
   readonly #declared: DeclaredSource
   readonly #origin: string
   #own: OwnReading | undefined
@@ -31,8 +31,8 @@ export class Publisher {
   #compared: { readonly own: OwnReading; readonly list: SourceList; readonly isSame: boolean } | undefined
   #refusedAt = Number.NEGATIVE_INFINITY
 
-  constructor(parts: PublisherParts, declared: DeclaredSource) {
-    this.#parts = parts
+  constructor(server: PublisherParts, declared: DeclaredSource) {
+    this.#server = server
     this.#declared = declared
     this.#origin = declared.origin.slice(-150)
   }
@@ -58,7 +58,7 @@ export class Publisher {
   }
 
   async publish(timeMs: number): Promise<void> {
-    const { fleet, sources } = this.#parts
+    const { fleet, sources } = this.#server
     const own = this.#own
     if (this.#problem !== undefined) sources.fail(this.#declared, this.#problem)
     if (own === undefined || this.#problem !== undefined || Math.abs(timeMs - this.#refusedAt) < RETRY_MS) return
@@ -77,7 +77,7 @@ export class Publisher {
 
   /** The author of the list to write; undefined if the present one stays. */
   #decide(own: OwnReading, list: SourceList | undefined, timeMs: number): string | undefined {
-    const { self, sources } = this.#parts
+    const { self, sources } = this.#server
     if (list === undefined || list.author === REMOVED) return this.#authorOf(own.contentAt)
     const isOwn = list.server === `${self.vantage}/${self.name}`
     const leftMs = (list.staleAt ?? 0) - timeMs
@@ -119,7 +119,7 @@ export class Publisher {
     const { service, site, source } = this.#declared
     if (problem !== this.#problem) {
       const message = `source ${source} of ${service}/${site} failed, its last list stays: ${problem}`
-      this.#parts.log.warn({ event: 'source_failed', service, site, source }, message)
+      this.#server.log.warn({ event: 'source_failed', service, site, source }, message)
     }
     this.#problem = problem
   }

@@ -1,11 +1,11 @@
 import type { SourceListBody, SourcesBody } from '@windrose/api'
 import { listKey, presentEndpoints, WHOLE_SITE } from '@windrose/fleet'
 import { printTime } from '../../../control/print-values.ts'
-import type { RunningParts } from '../../../running-parts.ts'
+import type { WithSources } from '../source-writer.ts'
 
 /** The lists that have endpoints, by service, site and source. */
 export function listSources(
-  { fleet, sources, now }: Pick<RunningParts, 'fleet' | 'sources' | 'now'>,
+  { fleet, sources, now }: Pick<WithSources, 'fleet' | 'sources' | 'now'>,
   only: { readonly service?: string | undefined; readonly site?: string | undefined },
 ): SourcesBody {
   const timeMs = now()

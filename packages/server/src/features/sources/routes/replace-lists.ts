@@ -7,11 +7,10 @@ import { authorOf } from '../../../control/access/caller.ts'
 import { refuseExcess } from '../../../control/access/token-limits.ts'
 import { ApiError } from '../../../control/api-error.ts'
 import { printTime } from '../../../control/print-values.ts'
-import type { RunningParts } from '../../../running-parts.ts'
 import type { GivenEndpoint } from '../read-endpoints.ts'
-import type { Listing } from '../source-writer.ts'
+import type { Listing, WithSources } from '../source-writer.ts'
 
-type Parts = Pick<RunningParts, 'sources' | 'fleet' | 'served' | 'now'>
+type Parts = Pick<WithSources, 'sources' | 'fleet' | 'served' | 'now'>
 
 interface PoolListing extends Omit<Listing, 'lists'> {
   readonly service: string
@@ -20,30 +19,30 @@ interface PoolListing extends Omit<Listing, 'lists'> {
 
 /** Replaces the list of a source in one pool. The caller wants the address `unwanted` gone, even if this source does not have it. */
 export async function replacePool(
-  parts: Parts,
+  server: Parts,
   caller: Grant | undefined,
   { service, endpoints, ...listing }: PoolListing,
   unwanted?: string,
 ): Promise<ListingBody> {
   const { site, source } = listing
   const key = listKey({ service, site, source })
-  const before = addressesOf(parts.fleet.sources.get(key), parts.now())
+  const before = addressesOf(server.fleet.sources.get(key), server.now())
   // A token must not remove what it could not have added.
   refuseExcess(caller, { service, site, source, addresses: [...endpoints.map(({ address }) => address), ...before] })
-  const body = await replaceLists(parts, caller, { ...listing, lists: new Map([[service, endpoints]]) })
-  const list = parts.fleet.sources.get(key)
-  const kept = addressesOf(list, parts.now())
+  const body = await replaceLists(server, caller, { ...listing, lists: new Map([[service, endpoints]]) })
+  const list = server.fleet.sources.get(key)
+  const kept = addressesOf(list, server.now())
   const gone = unwanted === undefined ? before.filter((address) => !kept.includes(address)) : [unwanted]
   return {
     ...body,
     ...(list?.expiresAt === undefined ? {} : { expiresAt: printTime(list.expiresAt) }),
-    warnings: [...body.warnings, ...warnOfKept(parts, { service, site }, gone)],
+    warnings: [...body.warnings, ...warnOfKept(server, { service, site }, gone)],
   }
 }
 
 /** Passes a listing to the sources. Throws an ApiError if it is refused as a whole. */
-export async function replaceLists(parts: Parts, caller: Grant | undefined, listing: Listing): Promise<ListingBody> {
-  const effect = await parts.sources.replace({ ...listing, author: authorOf(caller, listing.author) })
+export async function replaceLists(server: Parts, caller: Grant | undefined, listing: Listing): Promise<ListingBody> {
+  const effect = await server.sources.replace({ ...listing, author: authorOf(caller, listing.author) })
   if ('problem' in effect) throw new ApiError(STATUSES[effect.kind], effect.problem)
   const { added, removed, held, refused } = effect
   return {
@@ -52,9 +51,9 @@ export async function replaceLists(parts: Parts, caller: Grant | undefined, list
     held: held.map(({ endpoint, until }) => ({ endpoint, until: printTime(until) })),
     refused,
     warnings: [
-      ...parts.fleet.problems.all.flatMap(({ kind, message }) => (kind === 'sources_not_saved' ? message : [])),
+      ...server.fleet.problems.all.flatMap(({ kind, message }) => (kind === 'sources_not_saved' ? message : [])),
       ...[...listing.lists.keys()]
-        .flatMap((service) => warnOfIgnored(parts, { ...listing, service }))
+        .flatMap((service) => warnOfIgnored(server, { ...listing, service }))
         .slice(0, SOURCE_LIMITS.endpoints),
     ],
   }
@@ -73,10 +72,10 @@ export function addressesOf(list: SourceList | undefined, timeMs: number): reado
 }
 
 /** An address is in a service only once, so a listed one may be ignored. */
-function warnOfIgnored(parts: Parts, list: Pick<SourceList, 'service' | 'site' | 'source'>): readonly string[] {
-  const listed = presentEndpoints(parts.fleet.sources.get(listKey(list)), parts.now())
+function warnOfIgnored(server: Parts, list: Pick<SourceList, 'service' | 'site' | 'source'>): readonly string[] {
+  const listed = presentEndpoints(server.fleet.sources.get(listKey(list)), server.now())
   const weights = new Map(listed.map(({ address, weight = 1 }) => [address, weight]))
-  return poolsOf(parts, list.service).flatMap(({ siteName, endpoints }) =>
+  return poolsOf(server, list.service).flatMap(({ siteName, endpoints }) =>
     endpoints.flatMap((holder) => {
       const weight = weights.get(holder.label)
       if (weight === undefined) return []
@@ -90,12 +89,12 @@ function warnOfIgnored(parts: Parts, list: Pick<SourceList, 'service' | 'site' |
 
 /** A removed address stays if somebody else has it too. */
 function warnOfKept(
-  parts: Parts,
+  server: Parts,
   { service, site }: Pick<SourceList, 'service' | 'site'>,
   gone: readonly string[],
 ): readonly string[] {
   const removed = new Set(gone)
-  return poolsOf(parts, service)
+  return poolsOf(server, service)
     .flatMap(({ siteName, endpoints }) => (siteName === site ? endpoints : []))
     .flatMap((holder) => (removed.has(holder.label) ? `${holder.id} stays: ${ownerOf(holder)} has it` : []))
 }

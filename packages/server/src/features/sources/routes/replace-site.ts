@@ -2,9 +2,9 @@ import type { ListingBody, ParsedInput } from '@windrose/api'
 import type { Grant } from '@windrose/config'
 import { listKey, presentEndpoints, type SourceList } from '@windrose/fleet'
 import { findExcess, refuseExcess } from '../../../control/access/token-limits.ts'
-import type { RunningParts } from '../../../running-parts.ts'
 import type { GivenEndpoint } from '../read-endpoints.ts'
 import { serviceOfHost } from '../service-of-host.ts'
+import type { WithSources } from '../source-writer.ts'
 import { addressesOf, givenEndpoints, replaceLists } from './replace-lists.ts'
 
 type SiteRequest = ParsedInput<'PUT /api/v1/sites/{site}/sources/{source}'>
@@ -13,13 +13,13 @@ type Owner = Pick<SiteRequest, 'site' | 'source'>
 
 /** Replaces all lists of a source at a site. A refused entry keeps the last list of its service, and does not stop the others. */
 export async function replaceSite(
-  parts: RunningParts,
+  server: WithSources,
   caller: Grant | undefined,
   { site, source, author, lists: entries, staleAfter: staleAfterMs, force: isForced }: SiteRequest,
 ): Promise<ListingBody> {
-  admitLists(parts, caller, { site, source })
+  admitLists(server, caller, { site, source })
   const problems = new Map<Entry, string>()
-  const byService = groupByService(parts, entries, problems)
+  const byService = groupByService(server, entries, problems)
   const refuse = (service: string, problem: string): void => {
     for (const entry of byService.get(service) ?? []) if (!problems.has(entry)) problems.set(entry, problem)
   }
@@ -32,31 +32,39 @@ export async function replaceSite(
       continue
     }
     refuse(service, excess)
-    const last = presentEndpoints(parts.fleet.sources.get(listKey({ service, site, source })), parts.now())
+    const last = presentEndpoints(server.fleet.sources.get(listKey({ service, site, source })), server.now())
     const listed = last.filter(({ heldUntil }) => heldUntil === undefined)
     if (listed.length > 0) lists.set(service, listed)
   }
-  const body = await replaceLists(parts, caller, { site, source, author, lists, isWhole: true, staleAfterMs, isForced })
+  const body = await replaceLists(server, caller, {
+    site,
+    source,
+    author,
+    lists,
+    isWhole: true,
+    staleAfterMs,
+    isForced,
+  })
   for (const { service, problem } of body.refused) refuse(service!, problem)
   return { ...body, refused: [...problems].map(([{ endpoints: _, ...name }, problem]) => ({ ...name, problem })) }
 }
 
 /** Removes all endpoints of a source at a site, at once. */
 export async function retireSource(
-  parts: RunningParts,
+  server: WithSources,
   caller: Grant | undefined,
   asked: Owner & Pick<SiteRequest, 'author'>,
 ): Promise<ListingBody> {
-  const own = admitLists(parts, caller, asked)
-  const isConfigured = parts.served.current.compiled.configuration.sites.some(({ name }) => name === asked.site)
+  const own = admitLists(server, caller, asked)
+  const isConfigured = server.served.current.compiled.configuration.sites.some(({ name }) => name === asked.site)
   // The lists of a site that has left the configuration can only be emptied by name.
-  const isWhole = isConfigured || !parts.fleet.sources.lists.some(({ site }) => site === asked.site)
+  const isWhole = isConfigured || !server.fleet.sources.lists.some(({ site }) => site === asked.site)
   const lists = new Map(own.map(({ service }) => [service, []]))
-  return replaceLists(parts, caller, { ...asked, lists, isWhole, isForced: true })
+  return replaceLists(server, caller, { ...asked, lists, isWhole, isForced: true })
 }
 
 /** The present lists of a source at a site. The request may empty each of them, so the token must be allowed to. */
-function admitLists({ fleet, now }: RunningParts, caller: Grant | undefined, { site, source }: Owner): SourceList[] {
+function admitLists({ fleet, now }: WithSources, caller: Grant | undefined, { site, source }: Owner): SourceList[] {
   refuseExcess(caller, { site, source })
   const own = fleet.sources.inForce.filter((list) => list.source === source && list.site === site)
   for (const list of own) {
@@ -68,13 +76,13 @@ function admitLists({ fleet, now }: RunningParts, caller: Grant | undefined, { s
 
 /** Several host names may lead to one service. Those that lead to none are added to `problems`. */
 function groupByService(
-  parts: RunningParts,
+  server: WithSources,
   entries: readonly Entry[],
   problems: Map<Entry, string>,
 ): ReadonlyMap<string, readonly Entry[]> {
   const byService = new Map<string, Entry[]>()
   for (const entry of entries) {
-    const found = entry.service === undefined ? serviceOfHost(parts, entry.host!) : { service: entry.service }
+    const found = entry.service === undefined ? serviceOfHost(server, entry.host!) : { service: entry.service }
     if ('problem' in found) problems.set(entry, found.problem)
     else if (byService.has(found.service)) byService.get(found.service)!.push(entry)
     else byService.set(found.service, [entry])

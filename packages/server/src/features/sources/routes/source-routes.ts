@@ -2,13 +2,13 @@ import { listKey, WHOLE_SITE } from '@windrose/fleet'
 import { printAddress, readAddress } from '@windrose/ip'
 import { findOpenPool } from '@windrose/snapshot'
 import { printableText } from '@windrose/text'
-import type { FastifyError, FastifyInstance, FastifyRequest } from 'fastify'
+import type { FastifyError, FastifyRequest } from 'fastify'
 import { authorOf } from '../../../control/access/caller.ts'
 import { findExcess, refuseExcess } from '../../../control/access/token-limits.ts'
-import { addRoute, urlOf } from '../../../control/add-route.ts'
 import { ApiError } from '../../../control/api-error.ts'
 import { explainError } from '../../../control/explain-error.ts'
-import type { RunningParts } from '../../../running-parts.ts'
+import { urlOf } from '../../../control/routes.ts'
+import type { WithSources } from '../source-writer.ts'
 import { listSources } from './list-sources.ts'
 import { givenEndpoints, replacePool } from './replace-lists.ts'
 import { replaceSite, retireSource } from './replace-site.ts'
@@ -19,40 +19,43 @@ const ENDPOINT = `${POOL}/endpoints/{address}` as const
 const SITE = '/api/v1/sites/{site}/sources/{source}'
 
 /** The routes by which callers list endpoints. */
-export function addSourceRoutes(server: FastifyInstance, parts: RunningParts): void {
+export function addSourceRoutes(server: WithSources): void {
+  const { routes } = server
   const urls = new Set([LIST, ENDPOINT, SITE].map(urlOf))
-  server.addHook('onRequest', async (request) => {
-    if (urls.has(request.routeOptions.url ?? '')) assumeJson(request)
+  routes.addHttp((http) => {
+    http.addHook('onRequest', async (request) => {
+      if (urls.has(request.routeOptions.url ?? '')) assumeJson(request)
+    })
+    http.addHook('onError', async (request, _reply, error) => noteGarbage(server, request, error))
   })
-  server.addHook('onError', async (request, _reply, error) => noteGarbage(parts, request, error))
 
-  addRoute(server, 'GET /api/v1/sources', async (asked) => listSources(parts, asked))
+  routes.add('GET /api/v1/sources', async (asked) => listSources(server, asked))
 
-  addRoute(server, `PUT ${LIST}`, async ({ endpoints, for: forMs, force: isForced, ...list }, _reply, caller) =>
-    replacePool(parts, caller, { ...list, endpoints: givenEndpoints(endpoints), forMs, isForced }),
+  routes.add(`PUT ${LIST}`, async ({ endpoints, for: forMs, force: isForced, ...list }, { caller }) =>
+    replacePool(server, caller, { ...list, endpoints: givenEndpoints(endpoints), forMs, isForced }),
   )
 
-  addRoute(server, `DELETE ${LIST}`, async (list, _reply, caller) => {
+  routes.add(`DELETE ${LIST}`, async (list, { caller }) => {
     refuseReserved(caller, list.source)
-    return replacePool(parts, caller, { ...list, endpoints: [], isForced: true })
+    return replacePool(server, caller, { ...list, endpoints: [], isForced: true })
   })
 
-  addRoute(server, `PUT ${ENDPOINT}`, async ({ address: text, weight, for: forMs, ...pool }, _reply, caller) => {
+  routes.add(`PUT ${ENDPOINT}`, async ({ address: text, weight, for: forMs, ...pool }, { caller }) => {
     const { address, source } = readEndpoint(text)
-    return replacePool(parts, caller, { ...pool, source, endpoints: [{ address, weight }], forMs })
+    return replacePool(server, caller, { ...pool, source, endpoints: [{ address, weight }], forMs })
   })
 
-  addRoute(server, `DELETE ${ENDPOINT}`, async ({ address: text, ...pool }, _reply, caller) => {
+  routes.add(`DELETE ${ENDPOINT}`, async ({ address: text, ...pool }, { caller }) => {
     const { address, source } = readEndpoint(text)
     refuseExcess(caller, { addresses: [address] })
-    return replacePool(parts, caller, { ...pool, source, endpoints: [], isForced: true }, address)
+    return replacePool(server, caller, { ...pool, source, endpoints: [], isForced: true }, address)
   })
 
-  addRoute(server, `PUT ${SITE}`, async (asked, _reply, caller) => replaceSite(parts, caller, asked))
+  routes.add(`PUT ${SITE}`, async (asked, { caller }) => replaceSite(server, caller, asked))
 
-  addRoute(server, `DELETE ${SITE}`, async (asked, _reply, caller) => {
+  routes.add(`DELETE ${SITE}`, async (asked, { caller }) => {
     refuseReserved(caller, asked.source)
-    return retireSource(parts, caller, asked)
+    return retireSource(server, caller, asked)
   })
 }
 
@@ -80,7 +83,7 @@ function assumeJson({ caller, raw: { headers } }: FastifyRequest): void {
 }
 
 /** A source that sends garbage keeps its last list. Its operator may not read the response, so it becomes a problem too. */
-function noteGarbage({ sources, served, fleet }: RunningParts, request: FastifyRequest, error: FastifyError): void {
+function noteGarbage({ sources, served, fleet }: WithSources, request: FastifyRequest, error: FastifyError): void {
   const { method, routeOptions, params, caller } = request
   if (method !== 'PUT' || caller === undefined || !routeOptions.url?.endsWith('/sources/*')) return
   const { status, detail } = explainError(error, request)

@@ -1,0 +1,22 @@
+import fc from 'fast-check'
+import { acceptsGzip } from './page-routes.ts'
+
+test.each([
+  [undefined, false],
+  ['', false],
+  ['identity', false],
+  ['br, deflate', false],
+  ['gzip;q=0', false],
+  ['*, gzip; q=0.000', false],
+  ['*;q=0', false],
+  ['gzip, deflate, br', true],
+  ['br, GZip;q=0.5', true],
+  ['*', true],
+])('whether a client with Accept-Encoding %j gets gzip: %s', (header, accepts) => {
+  expect(acceptsGzip(header)).toBe(accepts)
+})
+
+test('a client that names neither gzip nor * never gets gzip', () => {
+  const headers = fc.string().filter((header) => !/gzip|\*/i.test(header))
+  fc.assert(fc.property(headers, (header) => !acceptsGzip(header)))
+})

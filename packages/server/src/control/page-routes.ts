@@ -1,0 +1,71 @@
+import { readdir, readFile } from 'node:fs/promises'
+import { extname, join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { promisify } from 'node:util'
+import { gzip } from 'node:zlib'
+import { keptFile } from '@windrose/system'
+import type { FastifyInstance, FastifyReply } from 'fastify'
+import { ApiError } from './api-error.ts'
+
+/** The dashboard, as static files of the package. The names of files below /assets/ contain a hash of their content. */
+export function addPageRoutes(server: FastifyInstance): void {
+  let files: Promise<ReadonlyMap<string, PageFile>> | undefined
+
+  server.get('/', (_request, reply) => send('index.html', 'no-cache', reply))
+  server.get<{ Params: { file: string } }>('/assets/:file', ({ params }, reply) =>
+    send(params.file, 'max-age=31536000, immutable', reply),
+  )
+
+  async function send(name: string, cache: string, reply: FastifyReply): Promise<Buffer> {
+    files ??= readFiles()
+    const content = (await files).get(name)
+    if (content === undefined) throw new ApiError(404, `no such file: ${name.slice(0, 100)}`)
+    const isPacked = acceptsGzip(reply.request.headers['accept-encoding'])
+    if (isPacked) reply.header('content-encoding', 'gzip')
+    reply
+      .type(TYPES[extname(name)]!)
+      .header('cache-control', cache)
+      .header('vary', 'accept-encoding')
+      .header('content-security-policy', POLICY)
+      .header('referrer-policy', 'no-referrer')
+    return isPacked ? content.packed : content.plain
+  }
+}
+
+interface PageFile {
+  readonly plain: Buffer
+  readonly packed: Buffer
+}
+
+/** Whether an Accept-Encoding header allows gzip, by name or by `*`, with a weight above 0 (RFC 9110 section 12.5.3). */
+export function acceptsGzip(header = ''): boolean {
+  const codings = header
+    .toLowerCase()
+    .split(',')
+    .map((coding) => coding.split(';').map((part) => part.trim()))
+  const coding =
+    codings.find(([name]) => name === 'gzip' || name === 'x-gzip') ?? codings.find(([name]) => name === '*')
+  return coding !== undefined && !coding.some((part) => /^q=0(?:\.0*)?$/.test(part))
+}
+
+/** The page may run only its own script, talk only to this server, and not be framed. */
+const POLICY =
+  "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; img-src data:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
+
+const TYPES: Readonly<Record<string, string>> = {
+  '.html': 'text/html; charset=utf-8',
+  '.js': 'text/javascript; charset=utf-8',
+  '.css': 'text/css; charset=utf-8',
+}
+
+/** All files by name. Empty if windrose runs from its sources. */
+async function readFiles(): Promise<ReadonlyMap<string, PageFile>> {
+  const folder = fileURLToPath(keptFile(new URL('./dashboard', import.meta.url)))
+  const names = await readdir(folder).catch(() => [])
+  const compress = promisify(gzip)
+  const read = async (name: string): Promise<readonly [string, PageFile]> => {
+    const plain = await readFile(join(folder, name))
+    return [name, { plain, packed: await compress(plain) }]
+  }
+  return new Map(await Promise.all(names.map(read)))
+}

@@ -1,0 +1,118 @@
+import { join } from 'node:path'
+import type { Answering, AnswerUpdate } from '@windrose/answering'
+import type { FileContents } from '@windrose/config'
+import { type Fleet, indexEndpoints, type SourceRegistry } from '@windrose/fleet'
+import { createGeneration, openServed, type SavedAliases } from '@windrose/snapshot'
+import { StateFile, Value } from '@windrose/system'
+import { Routes } from '../control/routes.ts'
+import { addCoreMetrics } from '../metrics/core-metrics.ts'
+import { Metrics } from '../metrics/metric.ts'
+import { followServed } from './follow-served.ts'
+import { openFleet } from './open-fleet.ts'
+import { countedLoad, QueryRateMeter } from './query-rates.ts'
+import { Readiness } from './readiness.ts'
+import type { Server, ServerBase, ServerOptions } from './server.ts'
+import { startAnswering } from './start-answering.ts'
+import { TransitionLog } from './transition-log.ts'
+
+export function openBase({ host, lifecycle, log, compiled }: ServerOptions): ServerBase {
+  const { stateDir } = compiled.configuration
+  return {
+    host: { ...host, clock: lifecycle.clock },
+    lifecycle,
+    log,
+    stateDir,
+    stateFile: (name, format) => {
+      const file = new StateFile(host.disk, join(stateDir, name), format)
+      lifecycle.onStop(() => file.settled())
+      return file
+    },
+    now: host.clock.wallMs,
+  }
+}
+
+/** What features have saved, and the first snapshot must have. */
+interface Restored {
+  readonly aliases: SavedAliases
+  readonly sources: SourceRegistry
+}
+
+export interface Core {
+  readonly server: Server
+  /** Waits for the first verdicts, then answers queries. Does nothing if `isStopping` becomes true before. */
+  answer(onUpdate: AnswerUpdate, isStopping: () => boolean): Promise<void>
+}
+
+/** Joins the fleet and makes the first snapshot. Throws a StartRefused. */
+export function openCore(base: ServerBase, options: ServerOptions, restored: Restored): Core {
+  const { host, lifecycle, log } = base
+  const { self, compiled } = options
+  const answering = new Value<Answering | undefined>(undefined)
+  const queryRates = new QueryRateMeter(() => answering.current, host.clock.monotonicMs)
+  const transitions = new TransitionLog()
+  const first = createGeneration(compiled, restored.aliases, restored.sources.current)
+  const { fleet, stores } = openFleet(
+    base,
+    options,
+    indexEndpoints(first.compiled.configuration, first.table),
+    transitions,
+    {
+      counted: () => countedLoad(answering),
+      queryRates: () => queryRates.read(),
+      sources: restored.sources,
+    },
+  )
+
+  const pendingZones = new Value<FileContents>(new Map())
+  const expiredZones = new Value<readonly string[]>([])
+  const { served, stop, ...loader } = openServed(
+    {
+      compiler: host.compiler,
+      file: options.configFile,
+      listen: options.listen,
+      resolvers: compiled.configuration.server.resolvers,
+      savedAliases: restored.aliases,
+      endpoints: restored.sources,
+      pendingZones: [pendingZones],
+      expired: expiredZones,
+      fleet,
+      log,
+      now: host.clock.wallMs,
+      yieldCpu: (isBusy) => answering.current?.yieldCpu(isBusy),
+    },
+    first,
+  )
+  lifecycle.onStop(stop)
+
+  const server: Server = {
+    ...base,
+    self,
+    id: `${self.vantage}/${self.name}`,
+    served,
+    loader: { ...loader, pendingZones, expiredZones },
+    fleet,
+    stores,
+    transitions,
+    answering,
+    queryRates,
+    readiness: new Readiness(),
+    routes: new Routes(),
+    metrics: new Metrics(),
+  }
+  // After a takeover the verdicts of the previous process are used, so there is no wait.
+  if (lifecycle.ownsState.current) server.readiness.waitFor('health', () => describeMissingHealth(fleet))
+  followServed(server)
+  addCoreMetrics(server)
+  return {
+    server,
+    answer: (onUpdate, isStopping) =>
+      startAnswering(server, compiled.configuration, { answering, onUpdate, isStopping }),
+  }
+}
+
+/** The server is not ready until it knows the health of at least one endpoint. */
+function describeMissingHealth(fleet: Fleet): string | undefined {
+  if (fleet.hasSeenHealth) return undefined
+  const lost = fleet.problems.all.find(({ kind }) => kind === 'stores_lost')
+  return `health: no verdict yet, ${lost?.message ?? `${fleet.countUnseen()} targets not probed`}`
+}

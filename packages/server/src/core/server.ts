@@ -1,0 +1,69 @@
+import type { Answering } from '@windrose/answering'
+import type { FileContents } from '@windrose/config'
+import type { Fleet, SavedFleet } from '@windrose/fleet'
+import type { Compiled, OpenedSources, Served } from '@windrose/snapshot'
+import type { Store } from '@windrose/store'
+import type { Source, StateFile, Value } from '@windrose/system'
+import type { Routes } from '../control/routes.ts'
+import type { Host } from '../host/host.ts'
+import type { Logger } from '../host/log/log.ts'
+import type { Metrics } from '../metrics/metric.ts'
+import type { Lifecycle } from './lifecycle.ts'
+import type { QueryRateMeter } from './query-rates.ts'
+import type { Readiness } from './readiness.ts'
+import type { TransitionLog } from './transition-log.ts'
+
+/** What a server starts from. */
+export interface ServerOptions {
+  readonly host: Host
+  readonly lifecycle: Lifecycle
+  readonly log: Logger
+  readonly self: Server['self']
+  readonly compiled: Compiled
+  readonly configFile: string
+  /** `ADDRESS:PORT`, instead of the addresses in the configuration. */
+  readonly listen?: readonly string[] | undefined
+  /** The state of the process that this one replaces. By default it is read from the state directory. */
+  readonly inherited?: SavedFleet | undefined
+}
+
+/** What a server has before its first snapshot: enough for a feature to read its saved state. */
+export interface ServerBase {
+  /** Its timers end with the server. */
+  readonly host: Host
+  readonly lifecycle: Lifecycle
+  readonly log: Logger
+  readonly stateDir: string
+  /** A file in the state directory. The server does not stop in the middle of a write. */
+  stateFile(name: string, format: number): StateFile
+  /** Epoch milliseconds. TRANSITIONAL: use host.clock.wallMs. */
+  readonly now: () => number
+}
+
+/** The core of a server, which answers queries by health. Each feature gets it, and adds its routes, metrics and timers. */
+export interface Server extends ServerBase {
+  /** The name of this server in the fleet, and both parts as `vantage/name`. */
+  readonly self: { readonly vantage: string; readonly name: string }
+  readonly id: string
+  /** The configuration with all other sources, and the snapshot that queries are answered from. */
+  readonly served: Served
+  /** The ways in which `served` changes. */
+  readonly loader: Loader
+  /** Health, instructions, problems and shared parts, from this server and the others. */
+  readonly fleet: Fleet
+  readonly stores: readonly Store[]
+  readonly transitions: TransitionLog
+  /** Undefined until queries are answered. */
+  readonly answering: Source<Answering | undefined>
+  readonly queryRates: QueryRateMeter
+  readonly readiness: Readiness
+  readonly routes: Routes
+  readonly metrics: Metrics
+}
+
+export interface Loader extends Omit<OpenedSources, 'served' | 'stop'> {
+  /** New contents for zone files, by path. They are compiled, served and saved there. */
+  readonly pendingZones: Value<FileContents>
+  /** Transferred zones that are older than their SOA allows. */
+  readonly expiredZones: Value<readonly string[]>
+}

@@ -1,0 +1,76 @@
+import { openBase, openCore } from './core/open-core.ts'
+import type { Server, ServerOptions } from './core/server.ts'
+import { startAcme } from './features/acme/acme.ts'
+import { startAlerts } from './features/alerts/alerts.ts'
+import { startAliases } from './features/aliases/aliases.ts'
+import { restoreAliases } from './features/aliases/saved-aliases.ts'
+import { startDelegation } from './features/delegation/delegation.ts'
+import { startDrills } from './features/drills/drills.ts'
+import { startGuarantees } from './features/guarantees/guarantees.ts'
+import { startHistory } from './features/history/history.ts'
+import { startIncidents } from './features/incidents/incident-tracker.ts'
+import { startMigration } from './features/migration/migration.ts'
+import { startNotices } from './features/notices/notices.ts'
+import { startOverrides } from './features/overrides/overrides.ts'
+import { startPushes } from './features/pushes/pushes.ts'
+import { startReload } from './features/reload/reload.ts'
+import { startRollouts } from './features/rollouts/rollouts.ts'
+import { restoreSources, startSources } from './features/sources/sources.ts'
+import { startStatus } from './features/status/status.ts'
+import { startTraffic } from './features/traffic/traffic.ts'
+import { startUpdates } from './features/updates/updates.ts'
+import { startWhatIf } from './features/what-if/what-if.ts'
+import { startZones } from './features/zones/zones.ts'
+
+/**
+ * All that a server does, in the order of the start. Each feature is a folder in `features/`, gets what it needs of earlier ones as
+ * arguments, and stops before them. Throws a StartRefused.
+ */
+export function startFeatures(options: ServerOptions): StartedServer {
+  const base = openBase(options)
+  const savedAliases = restoreAliases(base)
+  const savedSources = restoreSources(base)
+  // The core: health from probes and stores, and snapshots of the configuration.
+  const core = openCore(base, options, { aliases: savedAliases.addresses, sources: savedSources.registry })
+  const { server } = core
+
+  // What is answered.
+  startReload(server) // reads the configuration again
+  startZones(server) // transfers zones from primaries, and notifies secondaries
+  startAliases(server, savedAliases) // keeps the addresses of names in other zones
+  const sources = startSources(server, savedSources) // endpoints from the API, files and SRV records, with their leases
+  startAcme(server) // _acme-challenge records
+  const updates = startUpdates(server, sources) // DNS UPDATE, for endpoints and challenges
+  startPushes(server) // health that endpoints report themselves
+  startOverrides(server) // drains, and forced up or down
+  startAlerts(server) // drains by Alertmanager
+
+  // What is watched and remembered.
+  startDelegation(server) // compares the NS and DS records of the parent zone
+  startGuarantees(server) // proves the guarantees again after each change
+  const { traffic, clientShares } = startTraffic(server) // query statistics, and where clients go
+  const history = startHistory(server) // a week of verdicts, changes and loads
+  const incidents = startIncidents(server, { history, clientShares }) // outages of sites
+  const status = startStatus(server, incidents) // the status, and the views of the dashboard
+  const notifier = startNotices(server, { incidents, history, status }) // pages and webhooks
+
+  // What operators try and change.
+  startWhatIf(server, { history, traffic }) // explain, simulate, replay and plan
+  startDrills(server, clientShares) // a drain that ends at the first trouble
+  const rollouts = startRollouts(server) // apply and rollback, on all servers
+  startMigration(server, history) // overrides of release 8ff3baa
+
+  return {
+    server,
+    answer: (isStopping) => core.answer((update) => updates.answer(update), isStopping),
+    features: { sources, updates, traffic, clientShares, history, incidents, notifier, rollouts },
+  }
+}
+
+export interface StartedServer {
+  readonly server: Server
+  /** Waits for the first verdicts, then answers queries. Does nothing if `isStopping` becomes true before. */
+  readonly answer: (isStopping: () => boolean) => Promise<void>
+  /** What the features returned, for tests. */
+  readonly features: object
+}

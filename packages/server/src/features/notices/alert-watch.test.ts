@@ -1,0 +1,24 @@
+import { TestServer } from '../../../../fleet/src/testing/fleet.ts'
+import { AlertWatch } from './alert-watch.ts'
+
+test('a problem that a restart has repaired gets its end, but not before the checks have had time to fail', async () => {
+  const server = new TestServer('ns1', [])
+  const watch = new AlertWatch(server.fleet, 'ns1/ns1')
+  const poll = () => watch.poll([], ['endpoints_unconfirmed:fra', 'cut_off:ns1/ns1', 'cut_off:ns2/ns2']).alerts
+  server.see('up', 'up')
+  await server.pass(10)
+  expect(poll()).toEqual([])
+  await server.pass(140)
+  expect(poll()).toMatchObject([
+    { kind: 'endpoints_unconfirmed', subject: 'fra', incident: { site: '', upAt: expect.any(Number) } },
+    { kind: 'cut_off', subject: 'ns1/ns1', incident: { site: '', upAt: expect.any(Number) } },
+  ])
+})
+
+test('a server does not end a problem that another one has just found', async () => {
+  const server = new TestServer('ns1', [])
+  const watch = new AlertWatch(server.fleet, 'ns1/ns1')
+  server.see('up', 'up')
+  await server.pass(150)
+  expect(watch.poll([], ['endpoints_unconfirmed:fra']).alerts).toEqual([])
+})

@@ -1,0 +1,197 @@
+import { randomBytes } from 'node:crypto'
+import { actionWords, type OverridesBody, type PreviewBody } from '@windrose/api'
+import { differInShare, type GrowingSet, matchesOverride, type Override, printOverrideTarget } from '@windrose/health'
+import { knownNames, readKnownTarget } from '@windrose/what-if'
+import { authorOf } from '../../control/access/caller.ts'
+import { ApiError } from '../../control/api-error.ts'
+import { awaitServers } from '../../control/await-servers.ts'
+import { printOverride } from '../../control/print-values.ts'
+import type { Server } from '../../core/server.ts'
+import { warnOfGuarantees } from '../guarantees/warn-of-guarantees.ts'
+import { predictOverride } from './override-effect.ts'
+import { warnOfOverrides } from './warn-of-overrides.ts'
+
+type Parts = Pick<Server, 'fleet' | 'self' | 'host' | 'id' | 'served' | 'log' | 'now'>
+
+/** Routes for overrides. Each change is logged. */
+export function startOverrides(server: Server): void {
+  const { routes, fleet, served, log } = server
+  const warnUnmatched = (): void => {
+    const { configuration } = served.current.compiled
+    for (const warning of warnOfOverrides(fleet, configuration)) log.warn({ event: 'override_unmatched' }, warning)
+  }
+  served.followFiles(warnUnmatched)
+  warnUnmatched()
+
+  routes.add('GET /api/v1/overrides', async (): Promise<OverridesBody> => {
+    const { inForce, planned } = fleet.overrides
+    return { overrides: inForce.map(printOverride), planned: planned.map(printOverride) }
+  })
+
+  routes.add('GET /api/v1/overrides/preview', async ({ target, action }) => preview(server, target, action).effect)
+
+  routes.add('POST /api/v1/overrides', async (asked, { caller, reply }) => {
+    const { action, reason, from, for: durationMs, share = 1, dryRun } = asked
+    const author = authorOf(caller, asked.author)
+    const createdAt = server.now()
+    // Compute the effect before the override is in force, to compare with the present state.
+    const { target, effect } = preview(server, asked.target, action)
+    if (from !== undefined && from <= createdAt)
+      throw new ApiError(400, 'from is in the past: leave it out to begin now')
+    const startsAt = from ?? createdAt
+    const expiresAt = durationMs === undefined ? asked.expires : startsAt + durationMs
+    if (expiresAt !== undefined && expiresAt <= startsAt) {
+      throw new ApiError(400, from === undefined ? 'expires is in the past' : 'expires is before from')
+    }
+    const id = randomBytes(5).toString('hex')
+    const times = { ...(from === undefined ? {} : { startsAt }), ...(expiresAt === undefined ? {} : { expiresAt }) }
+    const percent = Math.round(share * 100)
+    const override: Override = {
+      id,
+      target,
+      action,
+      ...(percent < 100 && { percent }),
+      reason,
+      author,
+      createdAt,
+      ...times,
+    }
+    const { replaced, notes } = findReplaced(override, fleet.overrides.inForce)
+    const { affected, ttlSeconds } = effect
+    const warnings = [...effect.warnings.map((text) => (percent < 100 ? `for a full drain: ${text}` : text)), ...notes]
+    const body = {
+      override: printOverride(override),
+      ...(replaced.length > 0 && { replaced: replaced.map(printOverride) }),
+      affected,
+      ttlSeconds,
+      warnings,
+    }
+    const broken = warnOfGuarantees(server, override)
+    if (dryRun) return { ...body, warnings: [...warnings, ...(await broken)], servers: { have: [], missing: [] } }
+    // One change, so that no server has neither drain for a moment.
+    const cleared = replaced.map((one) => ({ id: one.id, by: author, at: createdAt }))
+    const isKept = fleet.change(fleet.overrides, { made: [override], cleared })
+    logMade(log, override)
+    for (const one of replaced) logCleared(log, one, author)
+    reply.code(201)
+    const [servers] = await Promise.all([awaitServers(server, fleet.overrides, ({ made }) => made.has(id)), isKept])
+    return {
+      ...body,
+      warnings: [
+        ...warnings,
+        ...(await broken),
+        ...warnOfEarlierReleases(server, override, servers.missing),
+        ...warnOfDisk(server),
+      ],
+      servers,
+    }
+  })
+
+  routes.add('DELETE /api/v1/overrides/{target}', async ({ target, author, by: named }, { caller }) => {
+    const by = authorOf(caller, named)
+    const read = readKnownTarget(target, knownNames(served.current.compiled.configuration))
+    const resolved = 'problem' in read ? target : printOverrideTarget(read.target)
+    const cleared = [...fleet.overrides.inForce, ...fleet.overrides.planned].filter(
+      (override) =>
+        (isMeant(override, target) || isMeant(override, resolved)) &&
+        (author === undefined || override.author === author),
+    )
+    if (cleared.length === 0) {
+      const whose = author === undefined ? '' : ` by ${author.slice(0, 100)}`
+      throw new ApiError(404, `no override${whose} with the id or target "${target.slice(0, 100)}"`)
+    }
+    const { affected, ttlSeconds } = effectOf(server, cleared)
+    const areKept = cleared.map((override) => {
+      const isKept = fleet.clear({ id: override.id, by, at: server.now() })
+      logCleared(log, override, by)
+      return isKept
+    })
+    const hasThem = (known: GrowingSet<Override>) => cleared.every(({ id }) => known.cleared.has(id))
+    const [servers] = await Promise.all([awaitServers(server, fleet.overrides, hasThem), ...areKept])
+    const warnings = [...warnOfRemaining(server, affected.endpoints), ...warnOfDisk(server)]
+    return { cleared: cleared.map(printOverride), affected, ttlSeconds, warnings, servers }
+  })
+}
+
+/**
+ * The drains that a new one replaces: those of its target with another share. A full drain of another author stays, because the
+ * site may be switched off; so does a drill. A planned drain replaces nothing.
+ */
+function findReplaced(
+  made: Override,
+  inForce: readonly Override[],
+): { readonly replaced: readonly Override[]; readonly notes: readonly string[] } {
+  const others = inForce.filter((one) => differInShare(one, made))
+  const mayEnd = ({ percent, author, drill }: Override): boolean =>
+    made.startsAt === undefined && (percent !== undefined || (author === made.author && drill !== true))
+  const notes = others
+    .filter((one) => !mayEnd(one))
+    .map((one) => `still in force, and the larger share applies: ${say(one)} (${one.author}, ${one.id})`)
+  return { replaced: others.filter(mayEnd), notes }
+}
+
+/** Release b7b9a8c8, the one that sends no commit, ignores partial drains. */
+function warnOfEarlierReleases({ fleet }: Parts, { percent }: Override, missing: readonly string[]): readonly string[] {
+  if (percent === undefined) return []
+  return fleet.peers
+    .filter(({ vantage, name, body }) => body.commit === undefined && missing.includes(`${vantage}/${name}`))
+    .map(
+      ({ vantage, name, body }) =>
+        `server ${vantage}/${name} runs ${body.version}, which ignores a drain with a share: upgrade it`,
+    )
+}
+
+/** Whether an operator's input means this override: its id, or its target with or without `site:`. */
+function isMeant({ id, target }: Override, which: string): boolean {
+  const text = printOverrideTarget(target)
+  return id === which || text === which || text === `site:${which}` || text === `service:${which}`
+}
+
+/** Resolves a target, and computes the effect of an action on it. Throws an ApiError for an unknown target. */
+export function preview(
+  server: Parts,
+  text: string,
+  action: Override['action'],
+): Pick<Override, 'target'> & { effect: PreviewBody } {
+  const read = readKnownTarget(text, knownNames(server.served.current.compiled.configuration))
+  if ('problem' in read) throw new ApiError(400, read.problem)
+  const effect = effectOf(server, [{ target: read.target, action }])
+  const warnings = [...(read.warning === undefined ? [] : [read.warning]), ...effect.warnings]
+  return { target: read.target, effect: { ...effect, warnings } }
+}
+
+function effectOf({ fleet, served }: Parts, overrides: readonly Pick<Override, 'target' | 'action'>[]): PreviewBody {
+  const { configuration } = served.current.compiled
+  return predictOverride(overrides, configuration, fleet.endpointIndex.table.health.cells)
+}
+
+/** Two drains of one site can be in force. After one is cleared, warns that the other remains. */
+function warnOfRemaining({ fleet }: Parts, endpoints: readonly string[]): readonly string[] {
+  const { inForce } = fleet.overrides
+  return inForce
+    .filter(({ target }) => endpoints.some((id) => matchesOverride(target, id)))
+    .map((override) => `still in force: ${say(override)} (${override.author}, ${override.id})`)
+}
+
+/** Warns if the override could not be saved: it is in force, but would be lost in a restart. */
+export function warnOfDisk({ fleet }: Parts): readonly string[] {
+  return fleet.problems.all.flatMap(({ kind, message }) => (kind === 'state_not_saved' ? [message] : []))
+}
+
+/** Logs a new override. */
+export function logMade(log: Parts['log'], override: Override): void {
+  log.info({ event: 'override_made', ...fieldsOf(override) }, `override made by ${override.author}: ${say(override)}`)
+}
+
+/** Logs the end of an override before its time. */
+export function logCleared(log: Parts['log'], override: Override, by: string): void {
+  log.info({ event: 'override_cleared', ...fieldsOf(override), by }, `override cleared by ${by}: ${say(override)}`)
+}
+
+function fieldsOf({ id, target, action, author, reason }: Override): Readonly<Record<string, string>> {
+  return { override: id, target: printOverrideTarget(target), action, author, reason }
+}
+
+function say(override: Override): string {
+  return `${actionWords(printOverride(override))} ${printOverrideTarget(override.target)}: ${override.reason}`
+}

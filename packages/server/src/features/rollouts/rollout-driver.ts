@@ -1,0 +1,269 @@
+import { randomBytes } from 'node:crypto'
+import { join } from 'node:path'
+import type { RolloutsBody } from '@windrose/api'
+import {
+  doneRollouts,
+  type Fleet,
+  type FoundProblem,
+  LEDGER_LIMITS,
+  mergeLedgers,
+  nextRollout,
+  type Rollout,
+  type RolloutLedger,
+  type RolloutsPart,
+  readLedger,
+  runningOf,
+  stepRollouts,
+} from '@windrose/fleet'
+import type { Reloader, Served } from '@windrose/snapshot'
+import type { Log, StateFile } from '@windrose/system'
+import type { Server } from '../../core/server.ts'
+import { describeRollouts, logPhases } from './describe-rollouts.ts'
+import { compressRevision, type PackedRevision, RevisionCache } from './revision-cache.ts'
+import { RevisionFollower } from './revision-follower.ts'
+import { type RolloutPeer, RolloutPeers } from './rollout-peers.ts'
+import { REVISION_FILE, REVISION_FORMAT } from './saved-revision.ts'
+
+interface RolloutParts {
+  readonly fleet: Fleet
+  readonly served: Served
+  readonly reloader: Reloader
+  /** `vantage/name` */
+  readonly server: string
+  readonly log: Log
+  readonly stateFile: Server['stateFile']
+}
+
+/**
+ * This server's share in rollouts (docs/decisions/servers-drive-a-rollout.md). It merges the ledgers of the others, adds its own
+ * facts, and publishes and saves the result. The rules are in `rollouts/` of the fleet package.
+ */
+export class Rollouts {
+  readonly #parts: RolloutParts
+  readonly #ledgerFile: StateFile
+  readonly #revisionFile: StateFile
+  /** Whoever can write to a store could then change every answer. Stores and keys change only with a restart. */
+  readonly #isUnsigned: boolean
+  readonly #peers: RolloutPeers
+  readonly #cache: RevisionCache
+  readonly #follower: RevisionFollower
+  readonly #merged = new WeakSet<RolloutsPart>()
+  #ledger: RolloutLedger = []
+  #running = { id: '', since: 0 }
+  #published: { readonly part: RolloutsPart; readonly offers: string } | undefined
+  #saved:
+    | { readonly ledger: RolloutLedger; readonly good: string | null | undefined; readonly offers: string }
+    | undefined
+  #saveAgainAt = 0
+  #following: Promise<void> | undefined
+  #saving: Promise<void> | undefined
+  #timer: NodeJS.Timeout | undefined
+
+  constructor(parts: RolloutParts) {
+    const { stateDir, health } = parts.served.current.compiled.configuration
+    this.#parts = parts
+    this.#ledgerFile = parts.stateFile('rollouts.json', 1)
+    this.#revisionFile = parts.stateFile(REVISION_FILE, REVISION_FORMAT)
+    this.#isUnsigned =
+      health.stores.length > 0 && (health.keysFile === undefined || health.signingKeyFile === undefined)
+    this.#peers = new RolloutPeers(parts.fleet)
+    this.#cache = new RevisionCache(join(stateDir, 'rollouts'))
+    this.#follower = new RevisionFollower({ ...parts, obtain: (hash) => this.#obtain(hash) })
+    this.#load()
+    // The others wait for this server from its first beat on.
+    this.#publish()
+  }
+
+  /** Call it when this process answers queries and owns the state directory. */
+  start(): void {
+    // The process that this one replaces may have gone on.
+    this.#load()
+    this.#timer = setInterval(() => this.#step(), STEP_MS).unref()
+  }
+
+  /** Nothing begins after this call. Resolves when nothing is being written. */
+  async stop(): Promise<void> {
+    clearInterval(this.#timer)
+    this.#timer = undefined
+    await this.#saving
+  }
+
+  get ledger(): RolloutLedger {
+    return this.#ledger
+  }
+
+  /** Why this server takes no revisions, if it does not. */
+  get unavailable(): string | undefined {
+    if (!this.#parts.served.current.compiled.configuration.takesRevisions) {
+      return 'this server takes no revisions: set "revisions: on" in its own file, and reload'
+    }
+    if (!this.#isUnsigned) return undefined
+    return 'revisions travel only signed: run "windrose keys fleet", set health.keys and health.signing_key, and restart'
+  }
+
+  /** Before this, its ledger may be days old. */
+  get isInformed(): boolean {
+    return this.#timer !== undefined && this.#parts.fleet.replicator.hasReadStores
+  }
+
+  /** All rollouts and servers, as the control API shows them. */
+  list(): RolloutsBody {
+    const { fleet, server } = this.#parts
+    const { unavailable } = this
+    const self = { server, takesPart: unavailable === undefined, isLost: false, reported: this.#ownPart() }
+    return describeRollouts(this.#ledger, [self, ...this.#peers.all], unavailable, fleet.clock.timeMs())
+  }
+
+  /** A revision that this server has kept. */
+  kept(hash: string): Promise<PackedRevision | undefined> {
+    return this.#obtain(hash)
+  }
+
+  /** Begins a rollout that follows the head, with this server as the first. Resolves with its id when it is on the disk. */
+  async begin(
+    asked: Pick<Rollout, 'kind' | 'content' | 'author' | 'reason' | 'plan'>,
+    packed: PackedRevision | undefined,
+  ): Promise<string> {
+    const { fleet, server: first } = this.#parts
+    const id = randomBytes(5).toString('hex')
+    if (packed !== undefined) this.#cache.add(packed)
+    this.#merge([nextRollout(this.#ledger, { ...asked, id, first, at: fleet.clock.timeMs() })])
+    await this.flush()
+    return id
+  }
+
+  /** Resolves when the present ledger and its revision are on the disk, or cannot be written. */
+  async flush(): Promise<void> {
+    if (this.#ledger.length === 0 || this.#ledger === this.#saved?.ledger) return
+    await this.#saving
+    this.#step()
+    await this.#saving
+  }
+
+  #step(): void {
+    if (this.#timer === undefined) return
+    const isOn = this.unavailable === undefined
+    const peers = isOn ? this.#peers.all.filter(({ takesPart }) => takesPart) : []
+    for (const { reported } of peers) {
+      if (reported === undefined || this.#merged.has(reported)) continue
+      this.#merged.add(reported)
+      this.#merge(reported.ledger)
+    }
+    if (isOn && this.isInformed) {
+      this.#addFacts(peers)
+      this.#following ??= this.#follow().finally(() => {
+        this.#following = undefined
+      })
+      this.#saving ??= this.#save().finally(() => {
+        this.#saving = undefined
+      })
+    }
+    this.#publish()
+    this.#parts.fleet.problems.set('revision_not_served', isOn ? this.#findProblems(peers) : [])
+  }
+
+  #addFacts(peers: readonly RolloutPeer[]): void {
+    const { fleet, server: self } = this.#parts
+    const [running, now] = [runningOf(this.#ledger), fleet.clock.now()]
+    if (running !== undefined && running.id !== this.#running.id) this.#running = { id: running.id, since: now }
+    const members = [self, ...peers.filter(({ isLost }) => !isLost).map(({ server }) => server)]
+    const finding = running === undefined ? 'pending' : this.#follower.evaluate(running)
+    const view = { self, members, finding, knownMs: now - this.#running.since, timeMs: fleet.clock.timeMs() }
+    const next = stepRollouts(this.#ledger, view)
+    if (next !== this.#ledger) this.#merge(next)
+  }
+
+  #merge(other: RolloutLedger): void {
+    const before = this.#ledger
+    this.#ledger = mergeLedgers(before, other)
+    if (this.#ledger !== before) logPhases(before, this.#ledger, this.#parts.log)
+  }
+
+  async #follow(): Promise<void> {
+    // Also what it serves already, or not yet: this server offers both to the others.
+    for (const hash of this.#inUse()) await this.#obtain(hash)
+    if (this.#timer !== undefined) await this.#follower.follow(this.#ledger)
+  }
+
+  /** The hashes of the running rollout and of the last good revision. */
+  #inUse(): readonly string[] {
+    return [runningOf(this.#ledger)?.content, this.#follower.goodIn(this.#ledger)].filter((hash) => hash != null)
+  }
+
+  async #obtain(hash: string): Promise<PackedRevision | undefined> {
+    const known = this.#cache.peek(hash)
+    if (known !== undefined) return known
+    const { applied } = this.#parts.reloader
+    const packed =
+      applied !== undefined && this.#follower.serving === hash
+        ? await compressRevision(applied)
+        : ((await this.#cache.get(hash)) ?? (await this.#peers.fetch(hash)))
+    if (packed !== undefined) this.#cache.add(packed)
+    return packed
+  }
+
+  #ownPart(): RolloutsPart {
+    if (this.unavailable !== undefined) return { isOff: true, ledger: NO_ROLLOUTS, serving: null }
+    return { ledger: this.#ledger, serving: this.#follower.serving, problem: this.#follower.problem }
+  }
+
+  #publish(): void {
+    const [part, before] = [this.#ownPart(), this.#published]
+    if (part.isOff && before === undefined) return
+    const offered = part.isOff ? [] : this.#inUse().flatMap((hash) => this.#cache.peek(hash) ?? [])
+    const offers = [...new Set(offered.map(({ hash }) => hash))].sort().join()
+    const { fleet } = this.#parts
+    if (offers !== before?.offers) {
+      const contents = offered.map(({ hash, gzipped }) => [hash, gzipped.toString('base64')])
+      fleet.publish('revisions', Object.fromEntries(contents), before !== undefined)
+    }
+    const isSame = (['isOff', 'ledger', 'serving', 'problem'] as const).every((key) => part[key] === before?.part[key])
+    if (!isSame) fleet.publish('rollouts', part, before !== undefined)
+    this.#published = { part, offers }
+  }
+
+  #findProblems(peers: readonly RolloutPeer[]): readonly FoundProblem[] {
+    const self = { server: this.#parts.server, isLost: false, reported: this.#ownPart() }
+    return [self, ...peers].flatMap(({ server, isLost, reported }): FoundProblem[] => {
+      if (isLost || reported?.problem === undefined) return []
+      return [{ level: 'error', subject: server, message: `server ${server} ${reported.problem}`, afterMs: PROBLEM_MS }]
+    })
+  }
+
+  #load(): void {
+    const content = this.#ledgerFile.load(this.#parts.log, { level: 'error' })
+    if (content !== undefined) this.#ledger = mergeLedgers(this.#ledger, readLedger(content['ledger']))
+  }
+
+  /** Contents are written before the ledger that names them, and the ledger before the revision for the next start. */
+  async #save(): Promise<void> {
+    const { fleet, reloader } = this.#parts
+    const [ledger, before, inUse] = [this.#ledger, this.#saved, this.#inUse()]
+    const { serving } = this.#follower
+    const { applied } = reloader
+    // The next start must get a revision that this server is known to accept.
+    const isGood = serving === this.#follower.goodIn(ledger)
+    const good = isGood ? serving : before?.good
+    const offers = inUse.filter((hash) => this.#cache.peek(hash) !== undefined).join()
+    const isSaved = ledger === before?.ledger && good === before.good && offers === before.offers
+    if (isSaved || ledger.length === 0 || fleet.clock.now() < this.#saveAgainAt) return
+    try {
+      const done = doneRollouts(ledger).slice(0, LEDGER_LIMITS.done)
+      await this.#cache.keep(new Set([...inUse, ...done.map(({ content }) => content)]), new Set(inUse))
+      await this.#ledgerFile.save(() => ({ ledger }))
+      if (isGood && good !== before?.good) await this.#revisionFile.save(() => applied && { files: applied.files })
+      this.#saved = { ledger, good, offers }
+      fleet.problems.set('revision_not_saved', [])
+    } catch (error) {
+      this.#saveAgainAt = fleet.clock.now() + SAVE_AGAIN_MS
+      const message = `cannot save rollouts, so a restart would begin with an older revision: ${(error as Error).message}`
+      fleet.problems.set('revision_not_saved', [{ level: 'warn', subject: '', message }])
+    }
+  }
+}
+
+const NO_ROLLOUTS: RolloutLedger = []
+const STEP_MS = 100
+/** A revision may take some beats longer to arrive than its rollout. */
+const PROBLEM_MS = 10_000
+const SAVE_AGAIN_MS = 10_000

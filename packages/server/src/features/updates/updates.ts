@@ -1,0 +1,24 @@
+import { Counter } from '@windrose/nameserver'
+import type { Server } from '../../core/server.ts'
+import type { Metric } from '../../metrics/metric.ts'
+import type { SourceWriter } from '../sources/source-writer.ts'
+import { UpdateHandler } from './update-handler.ts'
+
+export function startUpdates(server: Server, sources: SourceWriter): UpdateHandler {
+  const updates = new UpdateHandler({ ...server, sources })
+  server.metrics.add(UPDATE_METRICS, { updates, answering: server.answering })
+  return updates
+}
+
+const UPDATE_METRICS: readonly Metric<Pick<Server, 'answering'> & { readonly updates: UpdateHandler }>[] = [
+  {
+    name: 'windrose_dns_updates_total',
+    type: 'counter',
+    help: 'DNS UPDATE messages by result: applied, refused, or rejected unread (no valid TSIG, or too many at once).',
+    collect: ({ updates, answering }) => {
+      const threads = answering.current?.threads() ?? []
+      const rejected = threads.reduce((sum, { counters }) => sum + counters[Counter.updatesRejected]!, 0)
+      return Object.entries({ ...updates.counts, rejected }).map(([result, value]) => ({ labels: { result }, value }))
+    },
+  },
+]

@@ -1,0 +1,189 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import { type HeldSockets, printListenAddress, type TransportChoice, type XdpAttachment } from '@windrose/answering'
+import { printBuild } from '@windrose/api'
+import type { SocketAddress } from '@windrose/config'
+import type { SavedFleet } from '@windrose/fleet'
+import type { ReloadOutcome, ReloadTrigger } from '@windrose/snapshot'
+import { loadLibc, standBeside } from '@windrose/system'
+import type { Control } from '../../control/open-control.ts'
+import type { StartedServer } from '../../features.ts'
+import { changedSince } from '../hand-over/changed-since.ts'
+import { offerHandOver } from '../hand-over/offer.ts'
+import type { Predecessor } from '../hand-over/take-over.ts'
+import type { Logger } from '../log/log.ts'
+import { keepOwnProgram } from '../state-dir/own-program.ts'
+import { passLock, takePassedLock } from '../state-dir/state-lock.ts'
+import { findSupervisor } from './supervisor.ts'
+
+/** Options for the start of a server. */
+export interface StartOptions {
+  readonly configFile: string
+  /** `ADDRESS:PORT`, instead of the addresses in the configuration. */
+  readonly listen?: readonly string[]
+  readonly log: Logger
+  /** The UDP transport. Default: the fastest one that works on this machine. */
+  readonly transport?: TransportChoice
+  /** Whether to take over from a server that uses the same state directory, if there is one. */
+  readonly takeover?: boolean
+  /** Command-line arguments that start another process like this one, for upgrades. */
+  readonly args?: readonly string[]
+  /** The folder of the installed program. The server copies it, so that another version can be installed while it runs. */
+  readonly program?: URL
+}
+
+/** A started server. */
+export interface RunningServer {
+  /**
+   * Resolves when queries are answered, or if the server was stopped before. Rejects with a ListenError if an address cannot be
+   * used.
+   */
+  readonly ready: Promise<void>
+  /** The addresses that it answers on; empty before `ready`. */
+  addresses(): readonly SocketAddress[]
+  /** The address of the control API, such as `127.0.0.1:8053`. */
+  readonly control: string
+  readonly stateDir: string
+  /** Reloads the configuration. The outcome is also in the log and the status. */
+  reload(trigger: ReloadTrigger): Promise<ReloadOutcome>
+  /** Resolves when another process has taken over and this one has stopped. */
+  readonly replaced: Promise<void>
+  /** Answers the queries that have arrived, then closes everything. */
+  stop(): Promise<void>
+}
+
+/** What the process has claimed or inherited at its start. */
+interface Claimed {
+  readonly control: Control
+  /** The address of the control API. */
+  readonly address: string
+  readonly predecessor: Predecessor | undefined
+  readonly held: HeldSockets
+  /** Handed to a successor, but not to systemd: they must end with the process. */
+  readonly xdp: readonly XdpAttachment[]
+}
+
+/** Runs a started server: it answers queries until it is stopped or replaced by another process. */
+export function runProcess({ server, answer }: StartedServer, options: StartOptions, claimed: Claimed): RunningServer {
+  const { lifecycle, readiness, served, loader, answering, fleet, log, stateDir } = server
+  const { control, predecessor, held } = claimed
+  const supervisor = findSupervisor()
+  let isStopping = false
+  let stopped: Promise<void> | undefined
+  let resolveReplaced: () => void
+  const replaced = new Promise<void>((resolve) => {
+    resolveReplaced = resolve
+  })
+
+  async function begin(): Promise<void> {
+    await answer(() => isStopping)
+    const started = answering.current
+    if (started === undefined) return
+    if (predecessor !== undefined) await replace(predecessor)
+    lifecycle.run()
+    held.closeExcept([])
+    const sockets = (): readonly number[] => {
+      const ofDns = started.sockets()
+      return ofDns.length === 0 ? [] : [...ofDns, ...control.sockets()]
+    }
+    await offer(sockets)
+    const { ready } = await supervisor
+    ready(sockets())
+    const addresses = started.addresses.map(printListenAddress)
+    const { name, reason } = started.transport
+    log.info(
+      { component: 'server', event: 'answering', addresses, transport: name, reason },
+      `answering on ${addresses.join(', ')}`,
+    )
+    if (options.program === undefined) return
+    const kept = keepOwnProgram(options.program, stateDir, log, predecessor?.pid)
+    lifecycle.onStop(async () => (await kept)())
+  }
+
+  /** Both processes answer now. The old one ends, and this one adds its latest changes. */
+  async function replace(before: Predecessor): Promise<void> {
+    await control.listen(held)
+    const last = await before.end()
+    standBeside()
+    lifecycle.onStop(takePassedLock(stateDir))
+    lifecycle.ownsState.set(true)
+    if (last !== undefined) await fleet.recall(last)
+    await fleet.save()
+    const { pid, version, commit } = before
+    log.info({ event: 'took_over', pid, version, commit }, `took over from windrose ${printBuild(before)} (pid ${pid})`)
+    // It may have reloaded, or transferred a zone, after this process read the files.
+    // DNSSEC keys are not among the files.
+    const { configuration: read, keys } = served.current.compiled
+    const isOld = keys !== undefined || (await changedSince(read.files, performance.timeOrigin))
+    if (isOld) void loader.reloader.reload('takeover')
+  }
+
+  async function offer(sockets: () => readonly number[]): Promise<void> {
+    const libc = await loadLibc()
+    if ('problem' in libc) return
+    const { replacedBy } = await supervisor
+    const leaveTo = (pid: number): SavedFleet => {
+      replacedBy(pid)
+      passLock(stateDir, pid)
+      // What comes from now on is for the next process, which has the same sockets: a drain that came here would be lost.
+      void control.close()
+      const last = fleet.state
+      lifecycle.leave()
+      stopped ??= stop(0)
+      void stopped.then(resolveReplaced)
+      return last
+    }
+    const { args } = options
+    try {
+      lifecycle.onStop(
+        await offerHandOver({
+          libc,
+          stateDir,
+          log,
+          sockets,
+          xdp: claimed.xdp,
+          state: () => fleet.state,
+          leaveTo,
+          args,
+          upgradeMs: UPGRADE_MS,
+        }),
+      )
+    } catch (error) {
+      log.warn({ event: 'takeover_impossible', err: error }, 'no other process can take over from this one')
+    }
+  }
+
+  async function stop(delayMs: number): Promise<void> {
+    isStopping = true
+    readiness.waitFor('stopping', () => 'stopping')
+    await ready.catch(() => undefined)
+    // Load balancers and other senders of queries need time to notice that the server is not ready.
+    if (answering.current !== undefined) await sleep(delayMs)
+    await lifecycle.stop()
+    log.info({ component: 'server', event: 'stopped' }, 'stopped')
+  }
+
+  const ready = begin()
+  // The caller may await this promise later.
+  ready.catch(() => undefined)
+  return {
+    ready,
+    replaced,
+    addresses: () => answering.current?.addresses ?? [],
+    control: claimed.address,
+    stateDir,
+    reload: async (trigger) => {
+      const { reloading, reloaded } = await supervisor
+      reloading()
+      return loader.reloader.reload(trigger).finally(reloaded)
+    },
+    stop: () => {
+      // A process that never answered may have been about to replace another one, which keeps running.
+      if (answering.current !== undefined) void supervisor.then(({ stopping }) => stopping())
+      stopped ??= stop(served.current.compiled.configuration.server.stopDelayMs)
+      return stopped
+    },
+  }
+}
+
+/** The package manager waits for an upgrade. The largest configurations compile within a minute. */
+const UPGRADE_MS = 180_000

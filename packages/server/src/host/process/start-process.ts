@@ -1,0 +1,126 @@
+import type { Answering, AnsweringOptions, XdpRefusal } from '@windrose/answering'
+import { attachmentsOf, checkListen, chooseTransport, printListenAddress, xdpTransport } from '@windrose/answering'
+import { printBuild } from '@windrose/api'
+import type { Problems } from '@windrose/fleet'
+import type { Compiler } from '@windrose/snapshot'
+import { realClock, realMachine } from '@windrose/system'
+import { WhatIfThread } from '@windrose/what-if'
+import { followGrants } from '../../control/access/follow-grants.ts'
+import { createControl } from '../../control/open-control.ts'
+import { compileFirst, withSavedState } from '../../core/first-load.ts'
+import { Lifecycle } from '../../core/lifecycle.ts'
+import type { Server } from '../../core/server.ts'
+import { startFeatures } from '../../features.ts'
+import { BUILD } from '../../version.ts'
+import { findBeginning, refuseSecond } from '../hand-over/begin.ts'
+import { KERNEL_METRICS } from '../metrics/kernel-metrics.ts'
+import { watchLoopLag } from '../metrics/loop-lag.ts'
+import { PROCESS_METRICS } from '../metrics/process-metrics.ts'
+import { realHost } from '../real-host.ts'
+import { obtainServerName } from '../state-dir/server-name.ts'
+import { makeStateDir } from '../state-dir/state-dir.ts'
+import { lockStateDir } from '../state-dir/state-lock.ts'
+import { followToken } from '../state-dir/token.ts'
+import { inheritXdp, openXdp } from '../xdp/open-xdp.ts'
+import { type RunningServer, runProcess, type StartOptions } from './run-process.ts'
+
+/** With the threads that `serve.ts` has begun to load. */
+export interface ProcessOptions extends StartOptions {
+  readonly compiler: Compiler
+  readonly startAnswering: (options: AnsweringOptions) => Promise<Answering>
+}
+
+/**
+ * Starts a server in this process: claims the state directory and the addresses, or takes them over from a running server, and
+ * starts the features on the real host. If a step fails, the steps before it are undone.
+ */
+export async function startProcess(options: ProcessOptions): Promise<RunningServer> {
+  const { log, compiler, configFile, listen, takeover = false } = options
+  const loading = { host: { ...realMachine, compiler }, configFile, listen, log }
+  const first = await compileFirst(loading)
+  const sockets = await chooseTransport(options.transport ?? 'auto')
+  const opened = await openXdp(first.configuration.server.xdp, sockets, {
+    log,
+    mayStartAgain: options.args !== undefined,
+  })
+  const compiled = await withSavedState(first, loading)
+  const { stateDir, control: wanted, health, revision } = compiled.configuration
+  makeStateDir(stateDir)
+  const addresses = [...compiled.configuration.listen, ...wanted.listen, ...(wanted.metrics ? [wanted.metrics] : [])]
+  const { predecessor, held, patienceMs } = await findBeginning(stateDir, takeover, addresses, sockets)
+  const isSuccessor = predecessor !== undefined
+  const xdp = isSuccessor ? inheritXdp(sockets.libc!, opened, predecessor.xdp) : opened
+  const lifecycle = new Lifecycle(realClock, !isSuccessor)
+  try {
+    if (!isSuccessor) {
+      await refuseSecond(stateDir)
+      lifecycle.onStop(lockStateDir(stateDir))
+    }
+    const ownToken = followToken(stateDir, log, lifecycle.clock)
+    await checkListen(compiled.configuration.listen, held, patienceMs)
+
+    const whatIf = new WhatIfThread()
+    lifecycle.onStop(() => whatIf.stop())
+    const host = realHost({
+      compiler,
+      whatIf,
+      startAnswering: (answering) => {
+        const report = (unused: readonly XdpRefusal[]): void => reportXdp(server.fleet.problems, unused)
+        const transport = xdp.length === 0 ? sockets : xdpTransport(sockets, xdp, report)
+        return options.startAnswering({ ...answering, transport, held, isSuccessor })
+      },
+    })
+    const name = health.name ?? obtainServerName(stateDir)
+    const self = { vantage: health.vantage ?? name, name }
+    const started = startFeatures({ ...loading, host, lifecycle, self, compiled, inherited: predecessor?.state })
+    const server: Server = started.server
+    watchProcess(server)
+
+    const control = createControl(server, wanted, followGrants(ownToken, server))
+    lifecycle.onStop(() => control.close())
+    // While another server still answers, it keeps the control API.
+    const [address] = isSuccessor ? wanted.listen.map(printListenAddress) : await control.listen(held)
+    log.info(
+      { component: 'server', event: 'starting', ...BUILD, revision, stateDir },
+      `windrose ${printBuild(BUILD)} starting`,
+    )
+    return runProcess(started, options, { control, address: address!, predecessor, held, xdp: attachmentsOf(xdp) })
+  } catch (error) {
+    await lifecycle.stop()
+    throw error
+  }
+}
+
+/**
+ * Adds the metrics of the process. Logs and reports unhandled rejections instead of ending it: all servers read the same entries
+ * from the stores, so an error in reading one would end them all at once, and again after each restart.
+ */
+function watchProcess({ lifecycle, metrics, fleet, log }: Server): void {
+  const loopLag = watchLoopLag()
+  lifecycle.onStop(() => loopLag.stop())
+  metrics.add([...PROCESS_METRICS, ...KERNEL_METRICS], { startedAt: lifecycle.startedAt, loopLag })
+
+  const report = (err: unknown): void => {
+    log.error({ component: 'server', event: 'unhandled_rejection', err }, `unhandled rejection: ${err}`)
+    const message = `internal error (a bug in windrose), still answering: ${err}; details are in the log`
+    fleet.problems.set('unexpected_error', [{ level: 'error', subject: '', message }])
+  }
+  process.on('unhandledRejection', report)
+  lifecycle.onStop(() => process.off('unhandledRejection', report))
+}
+
+function reportXdp(problems: Problems, unused: readonly XdpRefusal[]): void {
+  const effectOf = ({ name, isPartial, isGuess }: XdpRefusal): string => {
+    if (isGuess) return `AF_XDP may lose answers on ${name}`
+    const sockets = isPartial
+      ? `takes only some queries on ${name}, sockets answer the others`
+      : `is not in use on ${name}, sockets answer instead`
+    return `AF_XDP ${sockets} if the firewall and rp_filter allow it`
+  }
+  const found = unused.map((one) => ({
+    level: 'warn' as const,
+    subject: one.name,
+    message: `${effectOf(one)}: ${one.problem}`,
+  }))
+  problems.set('xdp_unused', found)
+}

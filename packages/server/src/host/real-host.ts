@@ -1,0 +1,16 @@
+import { openRedis } from '@windrose/store'
+import { realMachine } from '@windrose/system'
+import { COMMIT, VERSION } from '../version.ts'
+import type { Host } from './host.ts'
+import { startProberThread } from './prober/prober-thread.ts'
+
+/** The machine that this process runs on. The threads that compile and answer depend on how the process was started. */
+export function realHost(threads: Pick<Host, 'compiler' | 'whatIf' | 'startAnswering'>): Host {
+  return {
+    ...realMachine,
+    process: { version: VERSION, commit: COMMIT, pid: process.pid, startedAt: performance.timeOrigin },
+    openStores: ({ stores, namespace }, name) => stores.map((access) => openRedis(access, { namespace, name })),
+    startProber: startProberThread,
+    ...threads,
+  }
+}

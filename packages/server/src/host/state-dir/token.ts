@@ -1,0 +1,91 @@
+import { randomBytes } from 'node:crypto'
+import { join } from 'node:path'
+import { StartRefused } from '@windrose/snapshot'
+import { type Clock, followFile } from '@windrose/system'
+import type { Logger } from '../log/log.ts'
+import { isNotKept } from './no-room.ts'
+import { obtainPrivateFile, type PrivateFile } from './private-file.ts'
+import { makeStateDir } from './state-dir.ts'
+
+/** The path of the token in a state directory. */
+export function tokenFile(stateDir: string): string {
+  return join(stateDir, 'token')
+}
+
+interface ObtainedToken {
+  readonly token: string
+  /** Set if other users could read the file, or if there is no file. */
+  readonly warning?: string
+  /** Whether the token is in its file, where the command line tool finds it. */
+  readonly isKept: boolean
+}
+
+/**
+ * The token for the control API. It is created at the first start and kept in the state directory: 256 random bits in base64url,
+ * readable only by the owner. On a full disk the server uses a token that nobody knows.
+ *
+ * Throws a StartRefused if the file cannot be created, or contains no token.
+ */
+export function obtainToken(stateDir: string): ObtainedToken {
+  const file = tokenFile(stateDir)
+  let found: PrivateFile
+  const made = randomBytes(32).toString('base64url')
+  try {
+    found = obtainPrivateFile(file, () => `${made}\n`)
+  } catch (error) {
+    if (isNotKept(error)) {
+      const warning = `no disk space for the token file ${file}: the control API is read-only until it can be written`
+      return { token: made, warning, isKept: false }
+    }
+    throw new StartRefused(`cannot use the token file ${file}: ${(error as Error).message}`, { cause: error })
+  }
+  const read = readToken(found.content)
+  if ('problem' in read) throw new StartRefused(`${file}: ${read.problem}; remove it to get a new one`)
+  const { token } = read
+  if (found.openedWith === undefined) return { token, isKept: true }
+  return {
+    token,
+    warning: `${file} was accessible to other users (mode ${found.openedWith}) and is now private; remove it to get a new token`,
+    isKept: true,
+  }
+}
+
+/** Reads the token from the text of its file. */
+export function readToken(text: string): { readonly token: string } | { readonly problem: string } {
+  const token = text.trim()
+  return /^[\x21-\x7e]{16,}$/.test(token) ? { token } : { problem: 'no token of 16 characters or more' }
+}
+
+/** Writes a token that could not be saved before. Returns whether it is in its file now. */
+export function keepToken(stateDir: string, token: string): boolean {
+  try {
+    makeStateDir(stateDir)
+    return obtainPrivateFile(tokenFile(stateDir), () => `${token}\n`).content.trim() === token
+  } catch {
+    return false
+  }
+}
+
+/**
+ * Returns a function that gives the present token in the state directory. Creates the token if there is none. Throws a
+ * StartRefused.
+ */
+export function followToken(stateDir: string, log: Logger, clock: Clock): () => string {
+  const { token, warning, isKept } = obtainToken(stateDir)
+  const event = isKept ? 'token_exposed' : 'token_not_saved'
+  if (warning !== undefined) log.warn({ component: 'server', event }, warning)
+  if (isKept) {
+    const warn = (problem: string): void =>
+      log.warn({ event: 'token_unusable' }, `token file not usable, using the last token: ${problem}`)
+    const current = followFile(tokenFile(stateDir), readToken, warn)
+    return () => current().token
+  }
+  const cancel = clock.every(TOKEN_RETRY_MS, () => {
+    if (!keepToken(stateDir, token)) return
+    cancel()
+    log.info({ component: 'server', event: 'token_saved' }, `token file ${tokenFile(stateDir)} written`)
+  })
+  return () => token
+}
+
+const TOKEN_RETRY_MS = 10_000
