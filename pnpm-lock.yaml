@@ -314,6 +314,9 @@ importers:
       '@windrose/api':
         specifier: workspace:*
         version: link:../api
+      '@windrose/compat':
+        specifier: workspace:*
+        version: link:../compat
       '@windrose/geo':
         specifier: workspace:*
         version: link:../geo
@@ -454,6 +457,9 @@ importers:
       '@kubernetes/client-node':
         specifier: 1.4.0
         version: 1.4.0(bare-buffer@3.7.4)
+      '@windrose/api':
+        specifier: workspace:*
+        version: link:../api
       '@windrose/dns':
         specifier: workspace:*
         version: link:../dns

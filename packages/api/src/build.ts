@@ -1,4 +1,4 @@
-/** Which program a process runs. Release b7b9a8c8 reports no commit. */
+/** Which program a process runs. `commit` is optional as long as a fleet may have release b7b9a8c8, which reports none. */
 export interface Build {
   readonly version: string
   readonly commit?: string | undefined

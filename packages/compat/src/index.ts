@@ -16,6 +16,7 @@ export {
 export { earlierAuditRows, heldPools, OVERRIDE_HISTORY, translateArguments, withPlace } from './command-line.ts'
 export { translateConfiguration } from './configuration.ts'
 export { earlierLogFields } from './log-components.ts'
+export { isSiteFullEntry, serviceOfSubject } from './problems.ts'
 export { readEarlierOverrides, readEarlierVerdicts } from './state/earlier-files.ts'
 export { type AuditEntry, earlierAcl, readEarlierStore } from './state/earlier-store.ts'
 export { withOwnId } from './state/stored-overrides.ts'

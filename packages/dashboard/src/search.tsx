@@ -1,7 +1,7 @@
 import type { FoundBody } from '@windrose/api'
 import type { JSX } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { useAnswer } from './client/use-answer.ts'
+import { useResponse } from './client/use-response.ts'
 import { linkTo } from './route.ts'
 
 /** A search result. */
@@ -19,9 +19,7 @@ export function Search(): JSX.Element {
   const input = useRef<HTMLInputElement>(null)
   const [typed, setText] = useState('')
   const text = typed.trim()
-  const { body, error } = useAnswer<FoundBody>(
-    text === '' ? undefined : `/api/v1/find?text=${encodeURIComponent(text)}`,
-  )
+  const { body, error } = useResponse('GET /api/v1/find', text === '' ? undefined : { text })
   useEffect(() => {
     const focus = (event: KeyboardEvent): void => {
       if (event.key !== '/' || event.ctrlKey || event.metaKey || isTyping(event.target)) return

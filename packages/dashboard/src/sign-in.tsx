@@ -1,7 +1,7 @@
 import type { JSX, TargetedSubmitEvent } from 'preact'
 import { useState } from 'preact/hooks'
-import { Answer } from './client/answer.tsx'
 import { useSession } from './client/session.ts'
+import { Answer } from './common/answer.tsx'
 import { Dialog } from './common/dialog.tsx'
 
 /** Replaces the view if reading needs a role. */

@@ -2,6 +2,7 @@ import { once } from 'node:events'
 import { createServer } from 'node:http'
 import { text } from 'node:stream/consumers'
 import { setTimeout as pause } from 'node:timers/promises'
+import { createClient } from '@windrose/api'
 import { ClusterApi } from './cluster-api.ts'
 import { Controller } from './controller.ts'
 import { service } from './testing/manifests.ts'
@@ -48,10 +49,13 @@ async function openCluster(services) {
   return Object.assign(cluster, { emit })
 }
 
-function start(cluster, { times = {}, before = [], resolve = undefined } = {}) {
+/** `respond` runs when the good server has taken the lists. */
+function start(cluster, { times = {}, before = [], resolve = undefined, respond = undefined } = {}) {
   const [sent, logged] = [[], []]
-  const put = async ({ lists }) => {
-    sent.push(lists.map(({ host, endpoints }) => `${host} ${endpoints}`).join('; '))
+  const put = async ({ path, body }, { signal }) => {
+    expect(path).toBe('/api/v1/sites/fra/sources/k8s')
+    sent.push(body.lists.map(({ host, endpoints }) => `${host} ${endpoints}`).join('; '))
+    await respond?.(signal)
     return { refused: [] }
   }
   const note = ({ event }) => logged.push(event)
@@ -59,7 +63,8 @@ function start(cluster, { times = {}, before = [], resolve = undefined } = {}) {
     api: new ClusterApi(cluster.url, async () => undefined),
     namespaces: [],
     site: 'fra',
-    recipients: [...before, { label: 'good', put }],
+    source: 'k8s',
+    recipients: [...before, { label: 'good', client: createClient(put) }],
     resolve,
     log: { info: note, warn: note, error: note },
     times: { ...QUICK, renewMs: 3_600_000, ...times },
@@ -125,9 +130,36 @@ test('continues a watch that the server has ended at its last bookmark, without 
 test('moves on from servers that fail, and stays with the one that answers', async () => {
   const cluster = await openCluster([service('a', 'a', [A])])
   const puts = [jest.fn().mockRejectedValue(new Error('down')), jest.fn().mockResolvedValue({})]
-  const { sent } = start(cluster, { before: puts.map((put) => ({ label: 'bad', put })), times: { renewMs: 2 } })
+  const { sent } = start(cluster, {
+    before: puts.map((put) => ({ label: 'bad', client: createClient(put) })),
+    times: { renewMs: 2 },
+  })
   await until(() => sent.length > 2)
   expect(puts.map(({ mock }) => mock.calls.length)).toEqual([1, 1])
+})
+
+test('treats a return to the old lists as a change after a request that failed but may have arrived', async () => {
+  const cluster = await openCluster([service('a', 'a', [A])])
+  const respond = jest.fn()
+  const { controller, sent } = start(cluster, { respond })
+  await until(() => sent.length > 0)
+  // A mere repetition would first ask the cluster for a sign of life.
+  cluster.fault = (url) => (url === '/version' ? 503 : undefined)
+  respond.mockRejectedValue(new Error('the response was lost'))
+  cluster.emit('MODIFIED', service('a', 'a', [B]))
+  await until(() => controller.stats().requests.failure > 0)
+  cluster.emit('MODIFIED', service('a', 'a', [A]))
+  await until(() => sent.at(-1) === `a ${A}` || cluster.asked.includes('/version'))
+  expect(sent.at(-1)).toBe(`a ${A}`)
+})
+
+test('cancels its request when it stops, and reports no failure', async () => {
+  const cluster = await openCluster([service('a', 'a', [A])])
+  const respond = (signal) => once(signal, 'abort').then(() => signal.throwIfAborted())
+  const { controller, sent, logged } = start(cluster, { respond })
+  await until(() => sent.length > 0)
+  await controller.stop()
+  expect(logged).not.toContain('lists_not_sent')
 })
 
 test('follows the name of a load balancer, keeps its addresses after a failure, and forgets it with its Service', async () => {

@@ -16,6 +16,7 @@ interface Parts {
   /** All namespaces, if empty. */
   readonly namespaces: readonly string[]
   readonly site: string
+  readonly source: string
   readonly recipients: readonly Recipient[]
   readonly resolve: NameLookup
   readonly log: Log
@@ -63,7 +64,7 @@ export class Controller {
     const kinds = Object.keys(KINDS) as WatchedKind[]
     this.#informers = kinds.flatMap((kind) => namespaces.map((namespace) => new Informer(kind, namespace, parts)))
     this.#names = new LoadBalancerNames(parts)
-    this.#sender = new Sender(given.recipients, given.log)
+    this.#sender = new Sender(given)
     this.#recorder = new EventRecorder(parts)
     this.#ended = Promise.all([this.#run(), ...this.#informers.map((informer) => informer.run())])
   }

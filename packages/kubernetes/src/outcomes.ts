@@ -1,4 +1,4 @@
-import { printableText } from '@windrose/text'
+import { printableText, printFirst } from '@windrose/text'
 import type { ObjectPlan } from './plan-lists.ts'
 
 /** What has become of an object: the content of its Event. */
@@ -23,7 +23,9 @@ export function outcomeOf(
     ...object.problems,
     ...refusals,
     ...(lack === undefined ? [] : [lack]),
-    ...(published.length === 0 ? [] : [`${some(published)} published at site ${site}${weight}: ${some(addresses)}`]),
+    ...(published.length === 0
+      ? []
+      : [`${printFirst(published, NAMED)} published at site ${site}${weight}: ${printFirst(addresses, NAMED)}`]),
   ]
   const failure = object.problems.length > 0 ? 'Invalid' : refusals.length > 0 ? 'Refused' : undefined
   return {
@@ -32,6 +34,4 @@ export function outcomeOf(
   }
 }
 
-function some(items: readonly string[]): string {
-  return items.slice(0, 8).join(', ') + (items.length > 8 ? ` and ${items.length - 8} more` : '')
-}
+const NAMED = 8

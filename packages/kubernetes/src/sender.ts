@@ -1,3 +1,4 @@
+import type { ApiClient } from '@windrose/api'
 import type { Log } from '@windrose/system'
 import { printableText } from '@windrose/text'
 import type { HostList } from './plan-lists.ts'
@@ -5,14 +6,15 @@ import type { HostList } from './plan-lists.ts'
 /** The control API of one server. */
 export interface Recipient {
   readonly label: string
-  /** Replaces all lists of the source. Resolves with the body of the answer; rejects with a message for people. */
-  readonly put: (body: { readonly lists: readonly HostList[]; readonly staleAfter: string }) => Promise<unknown>
+  /** Rejects with a message for people. */
+  readonly client: ApiClient
 }
 
-interface Answer {
-  readonly added?: readonly string[]
-  readonly removed?: readonly string[]
-  readonly refused?: readonly { readonly host: string; readonly problem: string }[]
+interface SenderParts {
+  readonly site: string
+  readonly source: string
+  readonly recipients: readonly Recipient[]
+  readonly log: Log
 }
 
 /** Sends lists to one server, which shares them with the others. It stays with a server until that one fails. */
@@ -25,37 +27,41 @@ export class Sender {
   /** Epoch milliseconds. */
   sentAt = 0
   readonly #recipients: Recipient[]
-  readonly #log: Log
+  readonly #parts: SenderParts
   readonly #failures = new Map<Recipient, string>()
 
-  constructor(recipients: readonly Recipient[], log: Log) {
-    this.#recipients = [...recipients]
-    this.#log = log
+  constructor(parts: SenderParts) {
+    this.#parts = parts
+    this.#recipients = [...parts.recipients]
   }
 
   /** Resolves with whether a server has taken the lists. */
   async send(lists: readonly HostList[], signal: AbortSignal): Promise<boolean> {
+    const { site, source, log } = this.#parts
+    const input = { site, source, lists, staleAfter: '3m' }
     for (const recipient of [...this.#recipients]) {
       if (signal.aborted) return false
-      const { label: server } = recipient
+      const { label: server, client } = recipient
       try {
-        const { added = [], removed = [], refused } = (await recipient.put({ lists, staleAfter: '3m' })) as Answer
+        const listing = await client.call('PUT /api/v1/sites/{site}/sources/{source}', input, { signal })
+        const { added = [], removed = [], refused } = listing
         if (!Array.isArray(refused)) throw new Error('the answer is not from windrose: check --api')
-        this.refused = new Map(refused.map(({ host, problem }) => [host, problem]))
+        this.refused = new Map(refused.map(({ host = '', problem }) => [host, problem]))
         const hasFailed = this.#failures.delete(recipient)
         if (added.length + removed.length > 0 || hasFailed || this.problem !== undefined) {
           const counts = { hosts: lists.length, added: added.length, removed: removed.length }
           const message = `lists sent to ${server}: ${counts.added} endpoints added, ${counts.removed} removed`
-          this.#log.info({ event: 'lists_sent', server, ...counts }, message)
+          log.info({ event: 'lists_sent', server, ...counts }, message)
         }
         this.requests.success++
         this.sentAt = Date.now()
         this.problem = undefined
         return true
       } catch (error) {
+        if (signal.aborted) return false
         const reason = printableText((error as Error).message, 500)
         if (this.#failures.get(recipient) !== reason) {
-          this.#log.warn({ event: 'lists_not_sent', server, reason }, `lists not sent to ${server}: ${reason}`)
+          log.warn({ event: 'lists_not_sent', server, reason }, `lists not sent to ${server}: ${reason}`)
         }
         this.#failures.set(recipient, reason)
         this.requests.failure++

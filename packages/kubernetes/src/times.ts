@@ -11,7 +11,7 @@ export interface ControllerTimes {
   readonly requestMs: number
   /** The length of one watch. */
   readonly watchMs: number
-  /** Between two looks for a custom resource that the cluster lacks. */
+  /** Between two checks for a custom resource that the cluster lacks. */
   readonly absentMs: number
   /** Between two Events. */
   readonly eventMs: number

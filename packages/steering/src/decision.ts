@@ -24,6 +24,8 @@ export interface LeftOut {
   readonly endpoint: Endpoint
   readonly stage: Stage
   readonly reason: string
+  /** Present if the reason is one of these states. */
+  readonly state?: 'down' | 'forced-down' | 'drained'
 }
 
 /**

@@ -238,6 +238,6 @@ function printDecision(decision: Decision): DecisionBody {
     dependsOnClient,
     validUntil: Number.isFinite(validUntil) ? new Date(validUntil).toISOString() : null,
     trace,
-    leftOut: leftOut.map(({ endpoint, stage, reason }) => ({ endpoint: endpoint.id, stage, reason })),
+    leftOut: leftOut.map(({ endpoint, ...why }) => ({ endpoint: endpoint.id, ...why })),
   }
 }

@@ -68,7 +68,17 @@ export const DecisionBody = named('DecisionBody', () =>
     validUntil: time.nullable().describe('when the decision changes on its own; null if never'),
     trace: z.array(z.object({ stage: z.string(), text: z.string() })),
     leftOut: z
-      .array(z.object({ endpoint: z.string(), stage: z.string(), reason: z.string() }))
+      .array(
+        z.object({
+          endpoint: z.string(),
+          stage: z.string(),
+          reason: z.string(),
+          state: z
+            .enum(['down', 'forced-down', 'drained'])
+            .exactOptional()
+            .describe('present if the reason is one of these states'),
+        }),
+      )
       .describe('endpoints of this address family that are not in any answer'),
   }),
 )

@@ -20,6 +20,7 @@ const problem = () =>
       level: z.enum(['error', 'warn']).describe('error: users are affected or about to be; warn: needs attention soon'),
       kind: z.string().describe('as in the log and in the metric windrose_problems, such as service_unhealthy'),
       subject: z.string().describe('the service, store, server or agent; empty for this server'),
+      service: z.string().exactOptional().describe('the service, if the subject is one of its fenced areas'),
       message: z.string(),
       since: time,
     })
@@ -28,6 +29,7 @@ const problem = () =>
 export type CauseBody = BodyOf<typeof CauseBody>
 export const CauseBody = named('CauseBody', () =>
   problem()
+    .omit({ service: true })
     .extend({
       kind: z.string().describe('site_lost: no endpoint of the site is up, and its servers and agents are unreachable'),
       subject: z.string().describe('the site'),

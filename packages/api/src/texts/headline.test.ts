@@ -1,6 +1,6 @@
 import type { SiteBody, StatusBody } from '../routes/status.ts'
 import { incidentAt, second } from '../testing/incident.ts'
-import { type Headline, statusHeadline } from './headline.ts'
+import { type Headline, statusHeadline, strandedBy } from './headline.ts'
 
 /** A site with two endpoints. */
 function site(name: string, down = 0, title: string = name): SiteBody {
@@ -40,6 +40,12 @@ const drain = { target: 'site:fra', action: 'drain', author: 'alice', reason: 'n
 function problem(kind: string, subject: string): StatusBody['problems'] {
   return [{ level: 'error', kind, subject, message: `${subject} is ill`, since: second(0) }]
 }
+
+test('a fenced area belongs to the service that its problem names', () => {
+  const [ill] = problem('service_unhealthy', 'Europe')
+  const problems = ['web', 'other'].map((service) => ({ ...ill!, service }))
+  expect(strandedBy(incidentAt(), { problems })).toEqual([{ subject: 'Europe', service: 'web' }])
+})
 
 test.each<[string, Headline, boolean, string, string]>([
   ['all is well', answer({ sites }), false, 'All users reach a healthy site.', 'All 4 endpoints at 2 sites are up.'],

@@ -1,4 +1,5 @@
-import { printCount, printFraction, printList } from '@windrose/text'
+import { serviceOfSubject } from '@windrose/compat'
+import { printCount, printFraction, printList, printNumber } from '@windrose/text'
 import type { IncidentBody } from '../routes/incidents.ts'
 import type { OverrideBody } from '../routes/overrides.ts'
 import type { SiteBody, StatusBody } from '../routes/status.ts'
@@ -95,9 +96,12 @@ export function statusHeadline(status: Summary): Headline {
 }
 
 /** The services of an incident, or their fenced areas, that have no healthy endpoint now. */
-export function strandedBy({ services }: IncidentBody, { problems }: Pick<StatusBody, 'problems'>): readonly string[] {
-  return problems.flatMap(({ kind, subject }) =>
-    kind === 'service_unhealthy' && services.some(({ service }) => service === subject.split(' ')[0]) ? subject : [],
+export function strandedBy(
+  { services }: IncidentBody,
+  { problems }: Pick<StatusBody, 'problems'>,
+): readonly { readonly subject: string; readonly service: string }[] {
+  return problems.flatMap(({ kind, subject, service = serviceOfSubject(subject) }) =>
+    kind === 'service_unhealthy' && services.some((one) => one.service === service) ? { subject, service } : [],
   )
 }
 
@@ -112,8 +116,8 @@ function calmHeadline({ sites, problems, overrides, config, now }: Summary): Hea
     total.up === total.total
       ? (['There are no endpoints.', 'The only endpoint is up.', 'Both endpoints are up.'][total.total] ??
         `All ${printCount(total.total, 'endpoint')} at ${printCount(sites.length, 'site')} are up.`)
-      : `${total.up.toLocaleString('en')} of ${printCount(total.total, 'endpoint')} are up, ${printList(
-          others.flatMap(([word, count]) => (count === 0 ? [] : `${count.toLocaleString('en')} ${word}`)),
+      : `${printNumber(total.up)} of ${printCount(total.total, 'endpoint')} are up, ${printList(
+          others.flatMap(([word, count]) => (count === 0 ? [] : `${printNumber(count)} ${word}`)),
         )}.`
   const drains = overrides.filter(({ action }) => action === 'drain').slice(0, 2)
   const lead = [state, ...drains.map((one) => describeDrain(one, titlesOf(sites), Date.parse(now)))].join(' ')

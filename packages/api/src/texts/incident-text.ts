@@ -1,4 +1,4 @@
-import { printRoughDuration } from '@windrose/text'
+import { printFirst, printRoughDuration, printWholePercent } from '@windrose/text'
 import type { IncidentBody } from '../routes/incidents.ts'
 import { WEIGHT_WORDS } from './weights.ts'
 
@@ -9,9 +9,10 @@ import { WEIGHT_WORDS } from './weights.ts'
 export function incidentText(incident: IncidentBody, titleOf: (site: string) => string = (site) => site): string {
   const { services, reason, firstFailureAt, upAt, isRemoved } = incident
   const site = titleOf(incident.site)
-  const more = services.length > NAMED ? ` and ${services.length - NAMED} more` : ''
-  const listed = services.slice(0, NAMED).map(({ service }) => service)
-  const names = `${listed.join(', ')}${more}`
+  const names = printFirst(
+    services.map(({ service }) => service),
+    NAMED,
+  )
   if (upAt !== null) {
     const end = isRemoved ? 'was removed from the configuration of' : 'is up again for'
     return `site ${site} ${end} ${names}, after ${printRoughDuration(Date.parse(upAt) - Date.parse(firstFailureAt))}`
@@ -21,7 +22,7 @@ export function incidentText(incident: IncidentBody, titleOf: (site: string) => 
     if (move === undefined || move.moved.length === 0) return []
     const sites = move.moved.flatMap(({ to }) => to ?? []).map(titleOf)
     const go = sites.length > 0 ? `go to ${sites.join(', ')}` : 'get no answer'
-    return [`${Math.round(move.share * 100)} % of the ${WEIGHT_WORDS[move.by]} of ${one.service} ${go}`]
+    return [`${printWholePercent(move.share)} of the ${WEIGHT_WORDS[move.by]} of ${one.service} ${go}`]
   })
   return `site ${site} is down for ${names}: ${[reason, ...moves].join('; ')}`
 }
@@ -33,7 +34,10 @@ interface IncidentMove extends NonNullable<IncidentBody['services'][number]['wei
   readonly share: number
 }
 
-/** Undefined until it is computed. Incidents that release b7b9a8c8 recorded have only networks. */
+/**
+ * Undefined until it is computed. Incidents that release b7b9a8c8 recorded lack `weighted`; the fallback to networks can go when
+ * upgrades from that release end.
+ */
 export function moveOf({ moved, weighted }: IncidentBody['services'][number]): IncidentMove | undefined {
   const known = weighted ?? (moved === null ? undefined : { by: 'networks' as const, units: 0, moved })
   return known && { ...known, share: known.moved.reduce((sum, { share }) => sum + share, 0) }

@@ -1,10 +1,11 @@
+import { printList } from '@windrose/text'
 import type { ExplainedDecisionBody } from '../routes/explanation.ts'
 
 type ClientClass = NonNullable<ExplainedDecisionBody['clientClass']>
 
 /** `10,012 km via Tokyo and Los Angeles` */
 export function routeText({ km, via }: NonNullable<ClientClass['routes']>[number]): string {
-  const hubs = via.length < 2 ? via.join() : `${via.slice(0, -1).join(', ')} and ${via.at(-1)}`
+  const hubs = printList(via, via.length)
   return `${km.toLocaleString('en-US')} km${hubs === '' ? '' : ` via ${hubs}`}`
 }
 

@@ -1,5 +1,5 @@
 import { once } from 'node:events'
-import { printBuild } from '@windrose/api'
+import { createClient, printBuild } from '@windrose/api'
 import { readServerAddress, readSocketAddress, SERVER_EXAMPLE, type SocketAddress } from '@windrose/config'
 import { Controller, loadKubeconfig, type Recipient, resolveWith } from '@windrose/kubernetes'
 import { BUILD, createLog, ListenRefused, notifySystemd, openMetricsEndpoint } from '@windrose/server'
@@ -21,7 +21,7 @@ export async function runController(input: InputOf<typeof KUBERNETES>): Promise<
   const api = orRefuse('not started', () => loadKubeconfig(input.kubeconfig, input.context))
   const log = (await createLog()).child({ component: 'kubernetes', site, source })
   const signalled = interruptible((signal) => once(signal, 'abort'))
-  const controller = new Controller({ api, namespaces, site, recipients, resolve: resolveWith(resolver), log })
+  const controller = new Controller({ api, namespaces, site, source, recipients, resolve: resolveWith(resolver), log })
   try {
     const watched = {
       readiness: () => controller.whatIsMissing(),
@@ -74,11 +74,11 @@ function readListen(text: string): SocketAddress {
 }
 
 /** The client reads the token and the CA for each request, so a rotated Secret needs no restart. */
-function recipientAt(api: string, { site, source, tokenFile, caFile }: InputOf<typeof KUBERNETES>): Recipient {
+function recipientAt(api: string, { tokenFile, caFile }: InputOf<typeof KUBERNETES>): Recipient {
   const client = new ControlClient({ api, tokenFile, caFile })
   return {
     label: new URL(api).host,
-    put: (body) => client.send('PUT', `/api/v1/sites/${site}/sources/${source}`, body),
+    client: createClient(({ path, body }) => client.send('PUT', path, body)),
   }
 }
 

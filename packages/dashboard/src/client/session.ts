@@ -1,7 +1,7 @@
 import type { SessionBody } from '@windrose/api'
 import { type Context, createContext } from 'preact'
 import { useCallback, useContext, useEffect, useMemo, useState } from 'preact/hooks'
-import { ask } from './ask.ts'
+import { api } from './api.ts'
 
 /** The user of the page, and what they may do. */
 export interface Session {
@@ -19,27 +19,25 @@ export interface Session {
   readonly cancel: () => void
 }
 
-const PATH = '/api/v1/session'
-
 /** Used once, for the whole page; components use `useSession`. */
 export function useOwnSession(): Session {
   const [known, setKnown] = useState<SessionBody>()
   const [waiting, setWaiting] = useState<Session['waiting']>()
-  const refresh = useCallback(() => void ask<SessionBody>(PATH).then(setKnown, () => {}), [])
+  const refresh = useCallback(() => void api.call('GET /api/v1/session').then(setKnown, () => {}), [])
   useEffect(refresh, [])
   return useMemo(
     () => ({
       known,
       refresh,
       signIn: async (token) => {
-        const next = await ask<SessionBody>(PATH, { method: 'POST', token })
+        const next = await api.call('POST /api/v1/session', {}, { token })
         setKnown(next)
         if (!mayOperate(next)) return
         setWaiting(undefined)
         waiting?.act()
       },
       signOut: async () => {
-        await ask(PATH, { method: 'DELETE' })
+        await api.call('DELETE /api/v1/session')
         refresh()
       },
       operate: (act) => (mayOperate(known) ? act() : setWaiting({ act })),

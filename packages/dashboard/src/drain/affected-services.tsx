@@ -1,8 +1,8 @@
-import type { IncidentsBody, PreviewBody, ServicesBody } from '@windrose/api'
+import type { PreviewBody } from '@windrose/api'
 import { clock } from '@windrose/api'
 import { printCount, printList, printRoughDuration } from '@windrose/text'
 import type { JSX } from 'preact'
-import { useAnswer } from '../client/use-answer.ts'
+import { useResponse } from '../client/use-response.ts'
 import { useFirstRows, worstFirst } from '../common/first-rows.tsx'
 import { linkTo } from '../route.ts'
 
@@ -19,8 +19,8 @@ interface AffectedServicesProps {
 
 /** Every service that a drain covers, with the sites that it has left, and when the site was last down. */
 export function AffectedServices({ site, affected, stranded, isDrained, mark }: AffectedServicesProps): JSX.Element {
-  const { body: all, isOld } = useAnswer<ServicesBody>('/api/v1/services', mark)
-  const { body: past } = useAnswer<IncidentsBody>('/api/v1/incidents?limit=100', mark)
+  const { body: all, isOld } = useResponse('GET /api/v1/services', {}, mark)
+  const { body: past } = useResponse('GET /api/v1/incidents', { limit: 100 }, mark)
   const last = past?.incidents.find((incident) => incident.site === site)
   const rows = affected.map((service) => {
     const pools = all?.services.find((one) => one.service === service)?.sites

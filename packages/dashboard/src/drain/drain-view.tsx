@@ -1,22 +1,21 @@
-import type { ClientsBody, LoadHistoryBody, StatusBody } from '@windrose/api'
+import type { StatusBody } from '@windrose/api'
 import { titlesOf } from '@windrose/api'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { Answer } from '../client/answer.tsx'
-import { useAnswer } from '../client/use-answer.ts'
+import { markOf, useResponse } from '../client/use-response.ts'
+import { Answer } from '../common/answer.tsx'
 import { FAMILIES, type ShownFamily, Switch } from '../common/switch.tsx'
 import { MapNote } from '../map/map-note.tsx'
 import { MapTitle } from '../map/map-title.tsx'
 import { colourSites } from '../map/site-colours.ts'
 import { WorldMap } from '../map/world-map.tsx'
-import { markOf } from '../now/now-view.tsx'
 import { linkTo } from '../route.ts'
 import { CountryTable } from '../service/country-table.tsx'
 import { fittingHours, nextFit } from '../service/fitting-hours.ts'
 import { HoursChart } from '../service/hours-chart.tsx'
 import { AffectedServices } from './affected-services.tsx'
 import { DrainActions } from './drain-actions.tsx'
-import { drainHeadline, overfilled, strandedHeadline } from './headline.ts'
+import { drainHeadline, keepsAllClients, overfilled, strandedHeadline } from './headline.ts'
 import { usePreview } from './override-dialog.tsx'
 import { OverrideList } from './override-list.tsx'
 import { RoomTable } from './room-table.tsx'
@@ -80,20 +79,21 @@ function DrainPreview({ status, site, service }: DrainPreviewProps): JSX.Element
   const shown = chosen ?? [...mapped].sort((a, b) => b.endpoints.total - a.endpoints.total)[0]?.name
   const [type, setType] = useState<ShownFamily>('A')
   // If the drain is in force, the map shows its effect.
-  const drain = isDrained ? {} : { drain: site, ...(isOneService && { only: 'service' }) }
+  const drain = isDrained ? {} : { drain: site, ...(isOneService && { only: 'service' as const }) }
   // The load changes all the time: it is asked for every minute, and when it becomes known after a start.
   const known = sites.filter(({ load }) => typeof load?.value === 'number').length
   const {
     body: clients,
     error,
     isOld,
-  } = useAnswer<ClientsBody>(
-    preview && shown && `/api/v1/clients?${new URLSearchParams({ service: shown, type, ...drain })}`,
+  } = useResponse(
+    'GET /api/v1/clients',
+    preview && shown ? { service: shown, type, ...drain } : undefined,
     `${markOf(status)} ${status.now.slice(0, 16)} ${known}`,
   )
   const colours = colourSites(sites)
   const loads = clients?.loads ?? []
-  const { body: history } = useAnswer<LoadHistoryBody>(loads.length > 0 ? '/api/v1/history' : undefined)
+  const { body: history } = useResponse('GET /api/v1/history', loads.length > 0 ? {} : undefined)
   const hours = history ? fittingHours(history, loads, site) : []
   const now = Date.parse(status.now)
   if (preview === undefined || affected.length === 0) {
@@ -113,7 +113,7 @@ function DrainPreview({ status, site, service }: DrainPreviewProps): JSX.Element
       : drainHeadline({ site, sites, clients, isOneService, preview })
   const warning = stranded.length === 0 ? undefined : strandedHeadline(title, stranded)
   const all = affected.length === 2 ? 'both' : `all ${affected.length}`
-  const also = isDrained || (clients && effect.heading.startsWith('Draining')) ? ` ${effect.heading}` : ''
+  const also = isDrained || (clients && !keepsAllClients(site, clients)) ? ` ${effect.heading}` : ''
   return (
     <>
       <Answer

@@ -1,6 +1,6 @@
 import type { ClientsBody, PreviewBody, SiteBody } from '@windrose/api'
 import { titlesOf, WEIGHT_WORDS } from '@windrose/api'
-import { printFraction, printList } from '@windrose/text'
+import { printFraction, printList, printWholePercent } from '@windrose/text'
 
 interface Predicted {
   readonly site: string
@@ -27,7 +27,7 @@ export function drainHeadline({ site, sites, clients, isOneService, preview }: P
   lead: string
 } {
   const { service, weighted } = clients
-  // A site without recent queries may still be the only one for some networks, so their numbers decide what is said.
+  // A site without recent queries may still be the only one for some networks, so their numbers decide what is shown.
   const { moves, moved, after } = clients
   const part = (ofWeight: number, ofNetworks: number): string =>
     ofWeight > 0 || ofNetworks === 0
@@ -38,31 +38,46 @@ export function drainHeadline({ site, sites, clients, isOneService, preview }: P
   const drained = isOneService ? `${service} at ${title}` : title
   // The numbers are those of one service, but a drain of the site affects all.
   const isOneOfMany = preview.affected.services.length > 1
-  const staying = (shares: ClientsBody['after']): number => shares.find((one) => one.site === site)?.share ?? 0
-  const left = Math.max(staying(after), staying(weighted.after))
-  const isStill = moved === 0 && weighted.moved === 0
-  if (left > 0 && isStill) return strandedHeadline(title, [service])
+  if (keepsAllClients(site, clients)) return strandedHeadline(title, [service])
+  const isStaying = hasClientsAfter(site, clients)
   const shown = weighted.moved > 0 ? weighted.moves : moves
   const targets = printList([...new Set(shown.map(({ to }) => (to === null ? 'nowhere' : titleOf(to))))])
   const what = `${part(weighted.moved, moved)}${isOneOfMany ? ` of ${service}` : ''} to ${targets}`
-  const stay = `Do not shut ${title} down: ${part(staying(weighted.after), staying(after))} have no other healthy site and stay there.`
+  const stay = `Do not shut ${title} down: ${part(shareOf(site, weighted.after), shareOf(site, after))} have no other healthy site and stay there.`
   const full = overfilled(clients.loads)
   if (full !== undefined) {
     return {
-      heading: `Draining ${drained} would put ${titleOf(full.site)} ${Math.round(full.over * 100)} % over its limit.`,
+      heading: `Draining ${drained} would put ${titleOf(full.site)} ${printWholePercent(full.over)} over its limit.`,
       lead: shown.some(({ to }) => to === full.site)
-        ? `A drain would send ${what}.${left > 0 ? ` ${stay}` : ''}`
+        ? `A drain would send ${what}.${isStaying ? ` ${stay}` : ''}`
         : `The extra load comes from services other than ${service}.`,
     }
   }
-  if (isStill) {
+  if (isStill(clients)) {
     const lead = `No clients of ${service} go there now.${isOneOfMany ? ' Other services may still move.' : ''}`
     return { heading: `Draining ${drained} moves no ${isOneOfMany ? `${service} ` : ''}traffic.`, lead }
   }
   return {
     heading: `Draining ${drained} sends ${what}.`,
-    lead: left > 0 ? stay : 'Users get no errors if the site keeps running until cached answers expire.',
+    lead: isStaying ? stay : 'Users get no errors if the site keeps running until cached answers expire.',
   }
+}
+
+/** Whether the site has clients, and a drain moves none of them. */
+export function keepsAllClients(site: string, clients: ClientsBody): boolean {
+  return hasClientsAfter(site, clients) && isStill(clients)
+}
+
+function hasClientsAfter(site: string, { after, weighted }: ClientsBody): boolean {
+  return shareOf(site, after) > 0 || shareOf(site, weighted.after) > 0
+}
+
+function isStill({ moved, weighted }: ClientsBody): boolean {
+  return moved === 0 && weighted.moved === 0
+}
+
+function shareOf(site: string, shares: ClientsBody['after']): number {
+  return shares.find((one) => one.site === site)?.share ?? 0
 }
 
 /** Warns that a drained site keeps the traffic of some services. */

@@ -10,14 +10,14 @@ interface OverrideButtonProps extends OverrideOptions {
 
 /** Opens the preview of an override. Everybody may see that: the sign-in comes when it is confirmed. */
 export function OverrideButton({ label, isLink, ...request }: OverrideButtonProps): JSX.Element {
-  // The wish is copied, so that the dialog keeps its action when the health of the target changes.
-  const [asked, ask] = useState<OverrideOptions>()
+  // The options are copied, so that the dialog keeps its action when the health of the target changes.
+  const [opened, setOpened] = useState<OverrideOptions>()
   return (
     <>
-      <button type="button" class={isLink ? 'link' : 'main'} onClick={() => ask(request)}>
+      <button type="button" class={isLink ? 'link' : 'main'} onClick={() => setOpened(request)}>
         {label ?? request.title} …
       </button>
-      {asked && <OverrideDialog {...asked} onClose={() => ask(undefined)} />}
+      {opened && <OverrideDialog {...opened} onClose={() => setOpened(undefined)} />}
     </>
   )
 }

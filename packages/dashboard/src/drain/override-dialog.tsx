@@ -3,9 +3,9 @@ import { hourMinute } from '@windrose/api'
 import { printCount, printList, printRoughDuration } from '@windrose/text'
 import type { JSX, TargetedSubmitEvent } from 'preact'
 import { useState } from 'preact/hooks'
-import { ask } from '../client/ask.ts'
+import { api } from '../client/api.ts'
 import { useSession } from '../client/session.ts'
-import { type Fetched, useAnswer } from '../client/use-answer.ts'
+import { type Fetched, useResponse } from '../client/use-response.ts'
 import { Dialog } from '../common/dialog.tsx'
 
 /** An override that a button offers. */
@@ -21,7 +21,7 @@ export interface OverrideOptions {
 
 /** What an override would affect. It is requested again when `mark` changes. */
 export function usePreview(target: string, action: OverrideBody['action'], mark?: string): Fetched<PreviewBody> {
-  return useAnswer<PreviewBody>(`/api/v1/overrides/preview?${new URLSearchParams({ target, action })}`, mark)
+  return useResponse('GET /api/v1/overrides/preview', { target, action }, mark)
 }
 
 const MEANINGS: Readonly<Record<OverrideBody['action'], string>> = {
@@ -48,9 +48,10 @@ export function OverrideDialog({
     event.preventDefault()
     const { reason, start, span } = Object.fromEntries(new FormData(event.currentTarget))
     const begins = start === '' ? {} : { from: nextTime(String(start)) }
-    const body = { target, action, reason, ...begins, ...(span === '' ? {} : { for: span }) }
+    const input = { target, action, reason: String(reason), ...begins, ...(span === '' ? {} : { for: String(span) }) }
     operate(() => {
-      ask('/api/v1/overrides', { method: 'POST', body }).then(onClose, ({ message }: Error) => setError(message))
+      // Without a signal: a change that was confirmed must be made even if its dialog closes.
+      api.call('POST /api/v1/overrides', input).then(onClose, ({ message }: Error) => setError(message))
     })
   }
   return (

@@ -1,9 +1,9 @@
 import type { OverrideBody, StatusBody } from '@windrose/api'
-import { clock, drainedWords } from '@windrose/api'
+import { clock, drainedWords, targetName } from '@windrose/api'
 import { printRoughDuration } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { ask } from '../client/ask.ts'
+import { api } from '../client/api.ts'
 import { useSession } from '../client/session.ts'
 
 interface OverrideListProps {
@@ -35,9 +35,9 @@ function Override({ status, override }: { status: StatusBody; override: Override
   const { operate } = useSession()
   const [error, setError] = useState<string>()
   const end = (): void => {
-    ask(`/api/v1/overrides/${id}`, { method: 'DELETE' }).catch(({ message }: Error) => setError(message))
+    api.call('DELETE /api/v1/overrides/{target}', { target: id }).catch(({ message }: Error) => setError(message))
   }
-  const name = target.replace(/^\w+:/, '')
+  const name = targetName(target)
   const now = Date.parse(status.now)
   const cachedMs = 1000 * status.services.reduce((max, { ttl }) => Math.max(max, ttl.max), 0)
   const start = Date.parse(startsAt)

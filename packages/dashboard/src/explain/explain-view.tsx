@@ -1,9 +1,9 @@
-import type { AreaExplanationBody, ExplanationBody, ServicesBody, SiteBody, StatusBody } from '@windrose/api'
+import type { ExplanationBody, Input, SiteBody, StatusBody } from '@windrose/api'
 import { learntText, routeText, titlesOf } from '@windrose/api'
 import { printCount, printPercent } from '@windrose/text'
 import type { JSX, TargetedSubmitEvent } from 'preact'
-import { Answer } from '../client/answer.tsx'
-import { useAnswer } from '../client/use-answer.ts'
+import { markOf, useResponse } from '../client/use-response.ts'
+import { Answer } from '../common/answer.tsx'
 import { useFirstRows, worstFirst } from '../common/first-rows.tsx'
 import { areaHeadline } from '../map/area-headline.ts'
 import { AreaParts } from '../map/area-parts.tsx'
@@ -11,7 +11,6 @@ import { ClientMap } from '../map/client-map.tsx'
 import { MapNote } from '../map/map-note.tsx'
 import { nameCountry } from '../map/name-country.ts'
 import { colourSites } from '../map/site-colours.ts'
-import { markOf } from '../now/now-view.tsx'
 import { Chip } from '../now/site-table.tsx'
 import { linkTo } from '../route.ts'
 import { CopyAsDig } from './copy-as-dig.tsx'
@@ -24,15 +23,16 @@ interface ExplainViewProps {
 
 /** Explains why a client gets its answer, or why it got one earlier. */
 export function ExplainView({ status, asked }: ExplainViewProps): JSX.Element {
-  const path = asked.size > 0 ? `/api/v1/explain?${questionOf(asked)}` : undefined
-  const { body, error, isOld } = useAnswer<ExplanationBody | AreaExplanationBody>(path, markOf(status))
-  const { body: known } = useAnswer<ServicesBody>(path === undefined ? '/api/v1/services' : undefined)
+  const question = asked.size > 0 ? questionOf(asked) : undefined
+  const { body, error, isOld } = useResponse('GET /api/v1/explain', question, markOf(status))
+  const { body: known } = useResponse('GET /api/v1/services', question === undefined ? {} : undefined)
   const name = asked.get('name') ?? body?.question.name ?? known?.services.flatMap(({ names }) => names)[0] ?? ''
   const area = body && 'classes' in body ? body : undefined
   const explanation = body && 'classes' in body ? body.classes[0]?.explanation : body
   const titleOf = titlesOf(status.sites)
   const headline = area ? areaHeadline(area, titleOf) : explanation && explanationHeadline(explanation, titleOf)
-  const waiting = path === undefined ? 'Enter a name, and the address, network or country of a client.' : 'Loading …'
+  const waiting =
+    question === undefined ? 'Enter a name, and the address, network or country of a client.' : 'Loading …'
   return (
     <>
       <QuestionForm key={`${name} ${asked}`} name={name.replace(/\.$/, '')} asked={asked} />
@@ -50,11 +50,11 @@ export function ExplainView({ status, asked }: ExplainViewProps): JSX.Element {
 }
 
 /** The question for the server. `DE` is a country. A code from a support ticket stands for the client and the time. */
-function questionOf(asked: URLSearchParams): URLSearchParams {
+function questionOf(asked: URLSearchParams): Input<'GET /api/v1/explain'> {
   const { client: text = '', ...question } = Object.fromEntries(asked)
   const client = /^[a-z]{2}$/i.test(text) ? `country:${text.toUpperCase()}` : text
   const kind = /[.:]/.test(client) ? 'client' : 'code'
-  return new URLSearchParams(client === '' ? question : { ...question, [kind]: client })
+  return client === '' ? question : { ...question, [kind]: client }
 }
 
 interface QuestionFormProps {
@@ -188,11 +188,13 @@ function EndpointTable({ decision, clientClass, sites }: EndpointTableProps): JS
   const colours = colourSites(sites)
   const rows = [
     ...[...sharesOf(decision)].map(([id, share]) => ({ id, share, reason: '' })),
-    ...worstFirst(decision.leftOut, ({ reason }) => /\bdown\b/.test(reason)).map(({ endpoint, reason }) => ({
-      id: endpoint,
-      share: 0,
-      reason,
-    })),
+    ...worstFirst(decision.leftOut, ({ state }) => state === 'down' || state === 'forced-down').map(
+      ({ endpoint, reason }) => ({
+        id: endpoint,
+        share: 0,
+        reason,
+      }),
+    ),
   ]
   const [shown, more] = useFirstRows(rows.slice(0, SHOWN), 6, 'endpoints')
   const routes = new Map(clientClass?.routes?.map((route) => [route.site, routeText(route)]))

@@ -16,9 +16,11 @@ export function explanationHeadline(
   }
   const sites = sitesOf(decision)
   const [first = ''] = clientClass?.sites ?? []
-  const reasons = decision.leftOut.filter(({ endpoint }) => siteOf(endpoint) === first).map(({ reason }) => reason)
-  const [reason = ''] = sites.includes(first) ? [] : reasons
-  const [state] = /^(?:down|drained)\b/.exec(reason) ?? []
+  const leftOut = sites.includes(first)
+    ? undefined
+    : decision.leftOut.find(({ endpoint }) => siteOf(endpoint) === first)
+  const reason = leftOut?.reason ?? ''
+  const state = shownState(leftOut?.state)
   const why =
     reason === '' ? '' : state ? `, because ${titleOf(first)} is ${state}` : `. Nearest is ${titleOf(first)}: ${reason}`
   const where = place?.country === undefined ? '' : ` The client is located in ${nameCountry(place.country)}.`
@@ -40,9 +42,14 @@ export function sitesOf({ variants }: Pick<DecisionBody, 'variants'>): readonly 
 
 /** `down` or `drained` if that is why no endpoint of a site is answered, otherwise empty. */
 export function stateOf({ variants, leftOut }: DecisionBody, site: string): string {
-  const reasons = leftOut.filter(({ endpoint }) => siteOf(endpoint) === site).map(({ reason }) => reason)
-  const [state = '', ...others] = new Set(reasons.map((reason) => /(?:^|: )(down|drained)\b/.exec(reason)?.[1] ?? ''))
+  const atSite = leftOut.filter(({ endpoint }) => siteOf(endpoint) === site)
+  const [state = '', ...others] = new Set(atSite.map((one) => shownState(one.state)))
   return others.length > 0 || sitesOf({ variants }).includes(site) ? '' : state
+}
+
+/** An endpoint that is forced down may work, so its site is not called down. */
+function shownState(state: DecisionBody['leftOut'][number]['state']): string {
+  return state === 'down' || state === 'drained' ? state : ''
 }
 
 function siteOf(endpoint: string): string {

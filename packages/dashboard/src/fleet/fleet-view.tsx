@@ -1,8 +1,8 @@
 import type { StatusBody } from '@windrose/api'
 import { printBuild } from '@windrose/api'
-import { printCount, printRoughDuration } from '@windrose/text'
+import { printCount, printNumber, printRoughDuration } from '@windrose/text'
 import type { JSX } from 'preact'
-import { Answer } from '../client/answer.tsx'
+import { Answer } from '../common/answer.tsx'
 import { worstFirst } from '../common/first-rows.tsx'
 import { describeRate } from '../service/answers-chart.tsx'
 import { fleetHeadline } from './headline.ts'
@@ -103,10 +103,10 @@ export function FleetView({ status }: { readonly status: StatusBody }): JSX.Elem
                       <small>{vantage}</small>
                     </td>
                     <td class="n" data-label="Targets">
-                      {targets.toLocaleString('en')}
+                      {printNumber(targets)}
                     </td>
                     <td class="n" data-label="Skipped">
-                      {skipped?.toLocaleString('en') ?? 'unknown'}
+                      {skipped == null ? 'unknown' : printNumber(skipped)}
                     </td>
                     <WitnessCells {...agent} />
                     <td data-label="Version">{printBuild(agent)}</td>

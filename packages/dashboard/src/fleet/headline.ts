@@ -1,7 +1,7 @@
 import type { StatusBody } from '@windrose/api'
 import { printCount, printList } from '@windrose/text'
 
-/** Says whether all servers are reachable and give the same answers. */
+/** Reports whether all servers are reachable and give the same answers. */
 export function fleetHeadline({ servers, agents, stores }: Pick<StatusBody, 'servers' | 'agents' | 'stores'>): {
   heading: string
   lead: string

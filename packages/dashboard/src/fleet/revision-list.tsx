@@ -1,12 +1,12 @@
-import { clock, type RolloutsBody, rolloutOutcome, type StatusBody } from '@windrose/api'
+import { clock, rolloutOutcome, type StatusBody } from '@windrose/api'
 import type { JSX } from 'preact'
-import { useAnswer } from '../client/use-answer.ts'
+import { useResponse } from '../client/use-response.ts'
 import { useFirstRows } from '../common/first-rows.tsx'
 
 /** What was applied and rolled back, newest first. Nothing is shown where `windrose apply` was never used. */
 export function RevisionList({ now }: Pick<StatusBody, 'now'>): JSX.Element | null {
   // Asks again every ten seconds: a rollout that is refused changes nothing in the status.
-  const { body } = useAnswer<RolloutsBody>('/api/v1/rollouts', `${Math.floor(Date.parse(now) / 10_000)}`)
+  const { body } = useResponse('GET /api/v1/rollouts', {}, `${Math.floor(Date.parse(now) / 10_000)}`)
   const [rollouts, more] = useFirstRows(body?.rollouts ?? [], 5, 'revisions')
   if (rollouts.length === 0) return null
   return (

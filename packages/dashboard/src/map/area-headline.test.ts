@@ -12,7 +12,7 @@ const part = (site: string, ipv4: number, client: string) => ({
         decision: {
           ttl: 30,
           variants: [{ share: 1, endpoints: [`web/${site}/192.0.2.1`] }],
-          leftOut: site === 'fra' ? [] : [{ endpoint: 'web/fra/192.0.2.2', reason: 'down' }],
+          leftOut: site === 'fra' ? [] : [{ endpoint: 'web/fra/192.0.2.2', reason: 'down', state: 'down' }],
         },
       },
     ],

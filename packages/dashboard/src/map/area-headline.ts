@@ -25,7 +25,7 @@ export function partsOf({ question, classes }: AreaExplanationBody): readonly Ar
   return [...parts.values()].sort((a, b) => b.share - a.share)
 }
 
-/** Says where most clients of an area go; if all get the same sites, also why. */
+/** Describes where most clients of an area go; if all get the same sites, also why. */
 export function areaHeadline(
   body: AreaExplanationBody,
   titleOf: (site: string) => string,

@@ -65,21 +65,25 @@ function frameAround({ left, right, top, bottom }: NonNullable<ReturnType<typeof
   return { left: (left + right - width) / 2, top: (top + bottom - height) / 2, width, height }
 }
 
-export function spotOf(site: SiteBody): MapSpot | readonly [] {
+interface SpotOfSite extends MapSpot {
+  readonly site: SiteBody
+}
+
+export function spotOf(site: SiteBody): SpotOfSite | readonly [] {
   const { name, latitude, longitude } = site
   if (latitude === null || longitude === null) return []
   const [x, y] = equalEarth(latitude, longitude, WIDTH)
   const { total, drained } = site.endpoints
   const state = isDown(site) ? ' down' : total > 0 && drained === total ? ' drained' : ''
-  return { name: `${name}${state}`, x, y, isUrgent: state !== '' }
+  return { site, name: `${name}${state}`, x, y, isUrgent: state !== '' }
 }
 
 interface MapPictureProps extends WorldMapProps {
   readonly frame: Frame
-  readonly spots: readonly MapSpot[]
+  readonly spots: readonly SpotOfSite[]
 }
 
-function MapPicture({ sites, colours, clients, moment, only, showsMoves, frame, spots }: MapPictureProps): JSX.Element {
+function MapPicture({ colours, clients, moment, only, showsMoves, frame, spots }: MapPictureProps): JSX.Element {
   const hasMoved = showsMoves || movedCountries(clients).length > 0
   const styleOfPart = (part: Pick<RegionBody, 'before' | 'after'>): { class: string; fill?: string } => {
     const site = part[moment]
@@ -108,7 +112,7 @@ function MapPicture({ sites, colours, clients, moment, only, showsMoves, frame, 
       <g transform={`scale(${WIDTH / WORLD_WIDTH})`}>
         {Object.entries(WORLD_SHAPES).map(([code, path]) => {
           const regions = clients?.countries[code]?.regions ?? []
-          const title = <title>{tell(code, clients)}</title>
+          const title = <title>{describeCountry(code, clients)}</title>
           return regions.length > 0 ? (
             <DividedCountry key={code} outline={path} regions={regions} styleOf={styleOfPart}>
               {title}
@@ -127,23 +131,20 @@ function MapPicture({ sites, colours, clients, moment, only, showsMoves, frame, 
         const { class: className, ...fill } = styleOf(code)
         return (
           <circle key={code} class={`tiny ${className}`} cx={cx} cy={cy} {...fill}>
-            <title>{tell(code, clients)}</title>
+            <title>{describeCountry(code, clients)}</title>
           </circle>
         )
       })}
       {/* What is drawn last is on top. */}
-      {worstFirst(inside, ({ isUrgent }) => !isUrgent).map((spot) => {
-        const site = sites.find(({ name }) => spot.name.split(' ')[0] === name)!
-        return (
-          <SiteSpot
-            key={spot.name}
-            spot={spot}
-            colour={colours.get(site.name)}
-            isLost={isDown(site)}
-            side={sides.get(spot.name)}
-          />
-        )
-      })}
+      {worstFirst(inside, ({ isUrgent }) => !isUrgent).map((spot) => (
+        <SiteSpot
+          key={spot.name}
+          spot={spot}
+          colour={colours.get(spot.site.name)}
+          isLost={isDown(spot.site)}
+          side={sides.get(spot.name)}
+        />
+      ))}
     </svg>
   )
 }
@@ -191,7 +192,7 @@ const OUTLINE: string = (() => {
   return `M${[...east, ...west].map(([x, y]) => `${x.toFixed(1)} ${y.toFixed(1)}`).join('L')}Z`
 })()
 
-function tell(code: string, clients: ClientsBody | undefined): string {
+function describeCountry(code: string, clients: ClientsBody | undefined): string {
   const name = nameCountry(code)
   const country = clients?.countries[code]
   if (country === undefined) return name

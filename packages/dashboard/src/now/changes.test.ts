@@ -2,22 +2,22 @@ import type { TransitionBody } from '@windrose/api'
 import { incidentAt, second } from '../../../api/src/testing/incident.ts'
 import { listChanges } from './changes.ts'
 
-function turn(sequence: number, endpoint: string, to: 'up' | 'down', at: number): TransitionBody {
+function transition(sequence: number, endpoint: string, to: 'up' | 'down', at: number): TransitionBody {
   return { sequence, endpoint, from: to === 'up' ? 'down' : 'up', to, at: second(at), reason: 'refused' }
 }
 
-const tell = (...[happened]: Parameters<typeof listChanges>): readonly string[] =>
+const linesOf = (...[happened]: Parameters<typeof listChanges>): readonly string[] =>
   listChanges(happened).map(({ subject, text }) => `${subject} ${text}`)
 
 test('endpoints of a site that change together are one line, and a later change is another', () => {
   const transitions = [
-    turn(4, 'web/fra/1', 'up', 40),
-    turn(3, 'web/iad/3', 'down', 15),
-    turn(2, 'web/fra/2', 'down', 15),
-    turn(1, 'web/fra/1', 'down', 14),
-    { ...turn(0, 'web/fra/1', 'up', 1), from: 'unknown' as const },
+    transition(4, 'web/fra/1', 'up', 40),
+    transition(3, 'web/iad/3', 'down', 15),
+    transition(2, 'web/fra/2', 'down', 15),
+    transition(1, 'web/fra/1', 'down', 14),
+    { ...transition(0, 'web/fra/1', 'up', 1), from: 'unknown' as const },
   ]
-  expect(tell({ transitions, actions: [], incidents: [] })).toEqual([
+  expect(linesOf({ transitions, actions: [], incidents: [] })).toEqual([
     'web/fra/1 is up: refused',
     'web/iad/3 is down: refused',
     '2 endpoints at fra are down: refused',
@@ -25,15 +25,15 @@ test('endpoints of a site that change together are one line, and a later change 
 })
 
 test('an outage of a site is listed once, from the first failed check until the site is back', () => {
-  const transitions = [turn(1, 'web/fra/1', 'down', 14)]
-  expect(tell({ transitions, actions: [], incidents: [incidentAt('fra', { upAt: second(90) })] })).toEqual([
+  const transitions = [transition(1, 'web/fra/1', 'down', 14)]
+  expect(linesOf({ transitions, actions: [], incidents: [incidentAt('fra', { upAt: second(90) })] })).toEqual([
     'fra recovered',
     'Cached answers for fra have expired',
     'fra is down for web: no answer in 2 s',
     'fra first failed a check',
   ])
   const removed = incidentAt('fra', { upAt: second(90), isRemoved: true })
-  expect(tell({ transitions, actions: [], incidents: [removed] })[0]).toBe('fra was removed from the configuration')
+  expect(linesOf({ transitions, actions: [], incidents: [removed] })[0]).toBe('fra was removed from the configuration')
 })
 
 const made = (target, by, startsAt = second(13)) => {
@@ -48,7 +48,7 @@ const made = (target, by, startsAt = second(13)) => {
 
 test('a drain that begins later is listed as scheduled, not as done', () => {
   const actions = [made('site:fra', 'alice', second(3600)), made('site:iad', 'bob')]
-  expect(tell({ transitions: [], actions, incidents: [] })).toEqual([
+  expect(linesOf({ transitions: [], actions, incidents: [] })).toEqual([
     'fra drain scheduled for 12:12:00 by alice: why',
     'iad drained by bob: why',
   ])
@@ -56,13 +56,13 @@ test('a drain that begins later is listed as scheduled, not as done', () => {
 
 test('an outage counts a service that manual failback drained when the site failed', () => {
   const actions = [made('billing/fra', 'windrose'), made('api/fra', 'alice'), made('shop/iad', 'windrose')]
-  expect(tell({ transitions: [], actions, incidents: [incidentAt()] })).toContain(
+  expect(linesOf({ transitions: [], actions, incidents: [incidentAt()] })).toContain(
     'fra is down for web and billing: no answer in 2 s',
   )
 })
 
 test('a second outage of a site does not list its endpoints again', () => {
   const incidents = [incidentAt('fra', { downAt: second(300) }), incidentAt('fra', { upAt: second(90) })]
-  const transitions = [turn(2, 'web/fra/1', 'down', 300), turn(1, 'web/fra/1', 'down', 14)]
-  expect(tell({ transitions, actions: [], incidents }).filter((line) => line.startsWith('web/fra/1'))).toEqual([])
+  const transitions = [transition(2, 'web/fra/1', 'down', 300), transition(1, 'web/fra/1', 'down', 14)]
+  expect(linesOf({ transitions, actions: [], incidents }).filter((line) => line.startsWith('web/fra/1'))).toEqual([])
 })

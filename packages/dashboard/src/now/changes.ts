@@ -1,5 +1,5 @@
 import type { AuditBody, IncidentBody, TransitionBody } from '@windrose/api'
-import { clock, drainedWords, largestMove, WEIGHT_WORDS } from '@windrose/api'
+import { clock, drainedWords, largestMove, targetName, WEIGHT_WORDS } from '@windrose/api'
 import { printCount, printList, printPercent } from '@windrose/text'
 
 /** One line in the list of events. */
@@ -24,6 +24,9 @@ export interface Happened {
 
 /** Verdicts that change within this time are taken to have one cause. */
 const TOGETHER_MS = 15_000
+
+/** The author of the drain that keeps a pool with manual failback out of service. */
+const FAILBACK_AUTHOR = 'windrose'
 
 /**
  * Lists events newest first. Endpoints of a site that change together are one line. The first verdict of an endpoint is not an
@@ -73,13 +76,13 @@ function describeGroup({ site, to, at, endpoints, reason }: Group): Change {
 /** The events of one outage: its start, its effects and its end. */
 function describeIncident(incident: IncidentBody, actions: Happened['actions']): readonly Change[] {
   const { site, services, reason, firstFailureAt, downAt, cachesExpireAt, full, upAt, isRemoved } = incident
-  const tell = (at: string, subject: string, text: string, isHarm = false, detail?: string): Change => ({
+  const change = (at: string, subject: string, text: string, isHarm = false, detail?: string): Change => ({
     ...{ at: Date.parse(at), kind: 'health', isHarm, subject, text },
     ...(detail === undefined ? {} : { detail }),
   })
   // A pool with manual failback may be drained before the incident sees it, but it went down with the others.
   const drained = actions.flatMap((action) => {
-    if (action.kind !== 'override' || action.action !== 'made' || action.by !== 'windrose') return []
+    if (action.kind !== 'override' || action.action !== 'made' || action.by !== FAILBACK_AUTHOR) return []
     const [service = '', where] = action.override.target.split('/')
     return where === site && Math.abs(Date.parse(action.at) - Date.parse(downAt)) < TOGETHER_MS ? service : []
   })
@@ -91,16 +94,16 @@ function describeIncident(incident: IncidentBody, actions: Happened['actions']):
       ? undefined
       : `${printPercent(move.share)} of ${WEIGHT_WORDS[move.by]} rerouted, mostly to ${moved.to ?? 'nowhere'}`
   return [
-    tell(firstFailureAt, site, 'first failed a check'),
-    tell(downAt, site, `is down for ${printList(down)}: ${reason}`, true, detail),
+    change(firstFailureAt, site, 'first failed a check'),
+    change(downAt, site, `is down for ${printList(down)}: ${reason}`, true, detail),
     ...(Date.parse(cachesExpireAt) < Date.now()
-      ? [tell(cachesExpireAt, 'Cached answers', `for ${site} have expired`)]
+      ? [change(cachesExpireAt, 'Cached answers', `for ${site} have expired`)]
       : []),
     // A site at its limit may be full many times in a minute.
     ...full
       .filter(({ site: name }, i) => full.findIndex((one) => one.site === name) === i)
-      .map((one) => tell(one.since, one.site, 'is over capacity', true)),
-    ...(upAt === null ? [] : [tell(upAt, site, isRemoved ? 'was removed from the configuration' : 'recovered')]),
+      .map((one) => change(one.since, one.site, 'is over capacity', true)),
+    ...(upAt === null ? [] : [change(upAt, site, isRemoved ? 'was removed from the configuration' : 'recovered')]),
   ]
 }
 
@@ -143,7 +146,7 @@ function describeAction(action: AuditBody['actions'][number]): Change {
     action.action === 'made'
       ? `${made} by ${action.by}: ${reason}`
       : `${what} ${action.action}${action.by === '' ? '' : ` by ${action.by}`}`
-  return { at, kind: 'override', isHarm: false, subject: target.replace(/^\w+:/, ''), text }
+  return { at, kind: 'override', isHarm: false, subject: targetName(target), text }
 }
 
 /** Whether the action made an override that begins later. */

@@ -1,9 +1,9 @@
-import type { AuditBody, ClientsBody, IncidentsBody, StatusBody, TransitionsBody } from '@windrose/api'
+import type { ClientsBody, StatusBody } from '@windrose/api'
 import { statusHeadline, strandedBy, titlesOf } from '@windrose/api'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { Answer } from '../client/answer.tsx'
-import { useAnswer } from '../client/use-answer.ts'
+import { markOf, useResponse } from '../client/use-response.ts'
+import { Answer } from '../common/answer.tsx'
 import { FAMILIES, type ShownFamily, Switch } from '../common/switch.tsx'
 import { KeepOut } from '../drain/keep-out.tsx'
 import { movedCountries } from '../drain/moved-countries.ts'
@@ -34,24 +34,21 @@ function Sites({ status }: { readonly status: StatusBody }): JSX.Element {
   const [only, setOnly] = useState<string>()
   const mark = markOf(status)
   // The first request must equal the one that index.html preloads.
-  const query = new URLSearchParams({ ...(chosen && { service: chosen }), ...(type === 'A' ? {} : { type }) })
+  const query = { service: chosen || undefined, type: type === 'A' ? undefined : type }
   // Recent queries change without an event, so the shares are asked for every ten seconds.
   const {
     body: clients,
     error,
     isOld,
-  } = useAnswer<ClientsBody>(
-    `/api/v1/clients${query.size === 0 ? '' : `?${query}`}`,
-    `${mark} ${status.now.slice(0, 18)}`,
-  )
+  } = useResponse('GET /api/v1/clients', query, `${mark} ${status.now.slice(0, 18)}`)
   // Without a choice, the server takes the service with most endpoints.
   const [largest] = [...services].sort((a, b) => b.endpoints.total - a.endpoints.total)
   const service = chosen ?? largest?.name
-  const { body: turns } = useAnswer<TransitionsBody>('/api/v1/transitions?limit=200', mark)
-  const { body: audit } = useAnswer<AuditBody>('/api/v1/audit?limit=20', mark)
-  const { body: past } = useAnswer<IncidentsBody>('/api/v1/incidents?limit=20', mark)
+  const { body: health } = useResponse('GET /api/v1/transitions', { limit: 200 }, mark)
+  const { body: audit } = useResponse('GET /api/v1/audit', { limit: 20 }, mark)
+  const { body: past } = useResponse('GET /api/v1/incidents', { limit: 20 }, mark)
   const changes = listChanges({
-    transitions: turns?.transitions ?? [],
+    transitions: health?.transitions ?? [],
     actions: audit?.actions ?? [],
     // Ongoing incidents come with the status, which is updated more often.
     incidents: [...incidents, ...(past?.incidents ?? []).filter(({ upAt }) => upAt !== null)],
@@ -74,7 +71,7 @@ function Sites({ status }: { readonly status: StatusBody }): JSX.Element {
               <KeepOut
                 site={incident.site}
                 title={titleOf(incident.site)}
-                service={strandedBy(incident, status)[0]?.split(' ')[0] ?? incident.services[0]?.service}
+                service={strandedBy(incident, status)[0]?.service ?? incident.services[0]?.service}
               />
             )}
           </section>
@@ -144,14 +141,6 @@ function Sites({ status }: { readonly status: StatusBody }): JSX.Element {
       </div>
     </>
   )
-}
-
-/** A key that changes when clients may get other sites, and when the history has a new entry. */
-export function markOf({ config, services, sites, overrides, planned, incidents, problems }: StatusBody): string {
-  const shares = sites.map(({ load }) => [load?.keeps.toFixed(1), load?.takes.toFixed(1)])
-  const counts = services.map(({ endpoints }) => endpoints)
-  const since = problems.map((problem) => problem.since)
-  return JSON.stringify([config.revision, counts, shares, overrides, planned, incidents, since])
 }
 
 /** The heading names all sites that are down; more charts than this would push the tables off the screen. */

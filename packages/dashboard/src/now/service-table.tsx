@@ -1,7 +1,7 @@
 import type { ServicesBody, StatusBody } from '@windrose/api'
-import { printCount, printList } from '@windrose/text'
+import { printCount, printList, printNumber } from '@windrose/text'
 import type { JSX } from 'preact'
-import { useAnswer } from '../client/use-answer.ts'
+import { useResponse } from '../client/use-response.ts'
 import { useFirstRows } from '../common/first-rows.tsx'
 import { linkTo } from '../route.ts'
 import { describeRate } from '../service/answers-chart.tsx'
@@ -19,7 +19,7 @@ const SHOWN = 5
 
 /** Services without a healthy endpoint come first and are never hidden; then come those with something down. */
 export function ServiceTable({ status, mark, colours }: ServiceTableProps): JSX.Element {
-  const { body, error, isOld } = useAnswer<ServicesBody>('/api/v1/services', `${mark} ${status.now.slice(0, 16)}`)
+  const { body, error, isOld } = useResponse('GET /api/v1/services', {}, `${mark} ${status.now.slice(0, 16)}`)
   const services = new Map(status.services.map((service) => [service.name, service]))
   const listed = new Set(body?.services.map(({ service }) => service))
   const ill = status.services.filter(({ name, endpoints }) => endpoints.up < endpoints.total && !listed.has(name))
@@ -70,7 +70,7 @@ export function ServiceTable({ status, mark, colours }: ServiceTableProps): JSX.
                   {answersPerSecond === null ? '…' : describeRate(answersPerSecond)}
                 </td>
                 <td class={endpoints !== undefined && endpoints.down > 0 ? 'n harm' : 'n'} data-label="Endpoints up">
-                  {endpoints?.up.toLocaleString('en')} of {endpoints?.total.toLocaleString('en')}
+                  {endpoints && printNumber(endpoints.up)} of {endpoints && printNumber(endpoints.total)}
                 </td>
               </tr>
             )
@@ -126,5 +126,5 @@ function Serving({ sites, colours, isInOrder, isDrained }: ServingProps): JSX.El
 function describeNames(names: readonly string[], leftOut: number): string {
   const first = names.slice(0, 3).map((name) => name.replace(/\.$/, ''))
   const more = names.length - first.length + leftOut
-  return more > 0 ? `${first.join(', ')} and ${more.toLocaleString('en')} more` : printList(first)
+  return more > 0 ? `${first.join(', ')} and ${printNumber(more)} more` : printList(first)
 }

@@ -1,6 +1,6 @@
 import type { ClientsBody, SiteBody, StatusBody } from '@windrose/api'
 import { isDown, WEIGHT_HEADINGS } from '@windrose/api'
-import { printCount, printPercent, printRoughDuration } from '@windrose/text'
+import { printCount, printNumber, printPercent, printRoughDuration, printWholePercent } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useFirstRows } from '../common/first-rows.tsx'
 import { MANY_SITES, orderSites } from '../map/order-sites.ts'
@@ -77,7 +77,7 @@ interface SiteStateProps {
 }
 
 function describeUse({ load }: SiteBody): string {
-  return load?.value == null ? '' : `${Math.round((100 * load.value) / load.limit)} %`
+  return load?.value == null ? '' : printWholePercent(load.value / load.limit)
 }
 
 function SiteState({ site, status, since }: SiteStateProps): JSX.Element {
@@ -136,7 +136,7 @@ export function LoadBar({
       {before != null && <i class="load was" style={bar(before)} />}
       <i class="load" style={bar(value)} />
       <small class={isBare ? 'hidden' : isFull ? 'harm' : ''}>
-        {Math.round(value).toLocaleString('en')} of {Math.round(limit).toLocaleString('en')}
+        {printNumber(value)} of {printNumber(limit)}
         {unit === 'queries' ? '/s' : ` ${unit}`}
         {isOver && (isFull ? ': over capacity' : ': spilling over')}
       </small>

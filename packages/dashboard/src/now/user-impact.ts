@@ -58,7 +58,7 @@ export function userImpact(
     ({ server }) => !servers.some(({ vantage, name, state }) => state === 'silent' && server === `${vantage}/${name}`),
   )
   const waiting = alive.filter(({ answersChangedAt }) => answersChangedAt === null).length
-  const stranded = strandedBy(incident, status)
+  const stranded = strandedBy(incident, status).map(({ subject }) => subject)
   const haveEnded = isOver && waiting === 0 && stranded.length === 0
   const rerouted: UserImpact = {
     name: 'Rerouted',

@@ -1,7 +1,7 @@
 import type { ServiceBody, ServicesBody } from '@windrose/api'
-import { printCount, printList } from '@windrose/text'
+import { printCount, printList, printNumber } from '@windrose/text'
 
-/** Says which sites serve a service, and what is unusual about its endpoints. */
+/** Describes which sites serve a service, and what is unusual about its endpoints. */
 export function serviceHeadline(
   {
     service,
@@ -38,5 +38,5 @@ export function serviceHeadline(
 
 /** Describes what a table leaves out: `ill` of it is not well, in the way that `how` says. */
 export function describeRest(leftOut: string, ill: number, how: string): string {
-  return `${leftOut}, ${ill > 0 ? `${ill.toLocaleString('en')} of them ${how}` : 'all up'}.`
+  return `${leftOut}, ${ill > 0 ? `${printNumber(ill)} of them ${how}` : 'all up'}.`
 }

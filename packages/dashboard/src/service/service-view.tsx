@@ -1,15 +1,14 @@
 import type { ServiceBody, StatusBody } from '@windrose/api'
 import { clock, titlesOf } from '@windrose/api'
-import { printCount, printList } from '@windrose/text'
+import { printCount, printList, printNumber } from '@windrose/text'
 import type { JSX } from 'preact'
-import { Answer } from '../client/answer.tsx'
-import { useAnswer } from '../client/use-answer.ts'
+import { markOf, useResponse } from '../client/use-response.ts'
+import { Answer } from '../common/answer.tsx'
 import { worstFirst } from '../common/first-rows.tsx'
 import { OverrideButton } from '../drain/override-button.tsx'
 import { OverrideList } from '../drain/override-list.tsx'
 import { Beats } from '../fleet/beats.tsx'
 import { colourSites } from '../map/site-colours.ts'
-import { markOf } from '../now/now-view.tsx'
 import { Chip } from '../now/site-table.tsx'
 import { linkTo } from '../route.ts'
 import { AnswersChart } from './answers-chart.tsx'
@@ -26,8 +25,11 @@ export function ServiceView({ status, asked }: ServiceViewProps): JSX.Element {
   // The server records results every 15 s.
   const mark = `${markOf(status)} ${Math.floor(Date.parse(status.now) / 15_000)}`
   const endpoint = asked.get('endpoint')
-  const query = endpoint === null ? '' : `?${new URLSearchParams({ endpoint })}`
-  const { body, error, isOld } = useAnswer<ServiceBody>(`/api/v1/services/${encodeURIComponent(name)}${query}`, mark)
+  const { body, error, isOld } = useResponse(
+    'GET /api/v1/services/{service}',
+    { service: name, endpoint: endpoint ?? undefined },
+    mark,
+  )
   const headline =
     body === undefined
       ? { heading: `Service ${name}`, lead: error ?? 'Loading …' }
@@ -176,7 +178,7 @@ function Rules({ body, status }: { readonly body: ServiceBody; readonly status: 
           <dt>Names</dt>
           <dd>
             {shown.length === 0 ? 'none: other services use it as a pool' : printList(shown, 20)}
-            {namesLeftOut > 0 && `, and ${namesLeftOut.toLocaleString('en')} more`}
+            {namesLeftOut > 0 && `, and ${printNumber(namesLeftOut)} more`}
           </dd>
         </div>
         <div>

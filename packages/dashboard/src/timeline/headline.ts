@@ -1,5 +1,5 @@
 import type { AuditBody, IncidentBody, SourceChangeBody } from '@windrose/api'
-import { clock } from '@windrose/api'
+import { clock, targetName } from '@windrose/api'
 import { printRoughDuration } from '@windrose/text'
 import { isScheduled } from '../now/changes.ts'
 
@@ -59,7 +59,7 @@ function describeAction(action: Exclude<AuditBody['actions'][number], { kind: 'p
     return action.error === null ? `the configuration ${action.revision}` : 'a rejected configuration'
   }
   const { target, action: what } = action.override
-  const thing = `${what === 'drain' ? 'drain' : `override "${what}"`} of ${target.replace(/^\w+:/, '')}`
+  const thing = `${what === 'drain' ? 'drain' : `override "${what}"`} of ${targetName(target)}`
   if (action.by === '') return `the ${action.action === 'expired' ? 'end' : 'start'} of the ${thing}`
   return `the ${thing}, ${isScheduled(action) ? 'scheduled' : action.action === 'made' ? 'set' : action.action} by ${action.by}`
 }

@@ -1,4 +1,6 @@
 import type { AuditBody, IncidentBody, StatusBody, TransitionBody } from '@windrose/api'
+import { targetName } from '@windrose/api'
+import { isSiteFullEntry } from '@windrose/compat'
 
 /** A period on the timeline, in epoch milliseconds; a moment has the same start and end. */
 export interface Mark {
@@ -34,7 +36,7 @@ export function layLanes(
   const add = (site: string, mark: Mark): void => {
     if (mark.to >= start && mark.from <= end) sites.set(site, [...(sites.get(site) ?? []), mark])
   }
-  // An incident, a problem and its end may tell of the same period.
+  // An incident, a problem and its end may cover the same period.
   const addFull = (site: string, from: number, to: number): void => {
     const isKnown = sites.get(site)?.some((one) => one.kind === 'full' && one.from <= to && one.to >= from)
     if (!isKnown) add(site, { from, to, kind: 'full', text: 'over capacity' })
@@ -52,7 +54,7 @@ export function layLanes(
   for (const [i, action] of actions.entries()) {
     if (action.kind !== 'problem' || action.action !== 'ended') continue
     const { subject, message, at } = action
-    if (!/^site \S+ is (?:too full|over capacity)/.test(message)) continue
+    if (!isSiteFullEntry(message)) continue
     const began = actions.slice(i + 1).find((one) => one.kind === 'problem' && one.subject === subject)
     addFull(subject, began === undefined ? start : Date.parse(began.at), Date.parse(at))
   }
@@ -88,7 +90,7 @@ function layOverrides(actions: AuditBody['actions'], now: number): readonly Mark
     const from = Date.parse(startsAt)
     const isOver = action.action === 'cleared' || action.action === 'expired'
     const to = isOver ? Date.parse(action.at) : now
-    if (from <= to) marks.set(id, { from, to, kind: 'set', text: `${target.replace(/^\w+:/, '')}, ${author}` })
+    if (from <= to) marks.set(id, { from, to, kind: 'set', text: `${targetName(target)}, ${author}` })
     // It was cancelled before it began.
     else marks.delete(id)
   }

@@ -1,16 +1,15 @@
-import type { AuditBody, IncidentsBody, StatusBody, TransitionsBody } from '@windrose/api'
+import type { StatusBody } from '@windrose/api'
 import { clock, hourMinute, titlesOf } from '@windrose/api'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { Answer } from '../client/answer.tsx'
-import { useAnswer } from '../client/use-answer.ts'
+import { markOf, useResponse } from '../client/use-response.ts'
+import { Answer } from '../common/answer.tsx'
 import { worstFirst } from '../common/first-rows.tsx'
 import { Switch } from '../common/switch.tsx'
 import { scaleTime, type TimeScale } from '../common/time-scale.ts'
 import { colourSites } from '../map/site-colours.ts'
 import { ChangeList } from '../now/change-list.tsx'
 import { type Change, listChanges } from '../now/changes.ts'
-import { markOf } from '../now/now-view.tsx'
 import { Chip } from '../now/site-table.tsx'
 import { linkTo } from '../route.ts'
 import { beforeOutages, timelineHeadline } from './headline.ts'
@@ -40,13 +39,13 @@ export function TimelineView({ status, asked }: TimelineViewProps): JSX.Element 
   // The request changes every minute; in between, it is repeated when the status changes.
   const from = new Date(Math.floor(now / 60_000) * 60_000 - SPANS[span]).toISOString()
   const mark = markOf(status)
-  const { body: turns } = useAnswer<TransitionsBody>(`/api/v1/transitions?limit=1000&from=${from}`, mark)
-  const { body: past } = useAnswer<IncidentsBody>('/api/v1/incidents?limit=100', mark)
+  const { body: health } = useResponse('GET /api/v1/transitions', { limit: 1000, from }, mark)
+  const { body: past } = useResponse('GET /api/v1/incidents', { limit: 100 }, mark)
   const incidents = (past?.incidents ?? []).filter(({ upAt }) => upAt === null || upAt > from)
   const auditFrom = beforeOutages(incidents, from, SPANS[span])
-  const { body: audit, error, isOld } = useAnswer<AuditBody>(`/api/v1/audit?limit=1000&from=${auditFrom}`, mark)
+  const { body: audit, error, isOld } = useResponse('GET /api/v1/audit', { limit: 1000, from: auditFrom }, mark)
   const happened = {
-    transitions: turns?.transitions ?? [],
+    transitions: health?.transitions ?? [],
     actions: (audit?.actions ?? []).filter(({ at }) => at >= from),
     sources: (audit?.sources ?? []).filter(({ at }) => at >= from),
     incidents,

@@ -53,12 +53,12 @@ test('what lasted is a bar in the lane of its site, of overrides or of configura
 
 test('a site that was or is too full has a bar, although no other site was down', () => {
   const message = 'site iad is too full: 9 of 8 queries'
-  const turn = (action: string, at: number) => ({ kind: 'problem', at: second(at), action, subject: 'iad', message })
+  const problem = (action: string, at: number) => ({ kind: 'problem', at: second(at), action, subject: 'iad', message })
   const { sites } = layLanes(
     {
       incidents: [incidentAt('fra', { full: [{ site: 'sin', since: second(90), until: null }] })],
       transitions: [],
-      actions: [turn('ended', 80), turn('began', 50), turn('ended', 20)] as unknown as AuditBody['actions'],
+      actions: [problem('ended', 80), problem('began', 50), problem('ended', 20)] as unknown as AuditBody['actions'],
       problems: ['iad', 'sin'].map((subject) => {
         return { level: 'error', kind: 'site_full', subject, message, since: second(100) }
       }),

@@ -1,13 +1,12 @@
-import type { AuditBody, IncidentsBody, StatusBody, TrafficBody } from '@windrose/api'
+import type { StatusBody, TrafficBody } from '@windrose/api'
 import { titlesOf } from '@windrose/api'
 import type { JSX } from 'preact'
-import { Answer } from '../client/answer.tsx'
-import { useAnswer } from '../client/use-answer.ts'
+import { markOf, useResponse } from '../client/use-response.ts'
+import { Answer } from '../common/answer.tsx'
 import { worstFirst } from '../common/first-rows.tsx'
 import { Switch } from '../common/switch.tsx'
 import { nameCountry } from '../map/name-country.ts'
 import { colourSites } from '../map/site-colours.ts'
-import { markOf } from '../now/now-view.tsx'
 import { linkTo } from '../route.ts'
 import { trafficHeadline } from './headline.ts'
 import { TopTable } from './top-table.tsx'
@@ -27,10 +26,10 @@ export function TrafficView({ status, asked }: TrafficViewProps): JSX.Element {
   const span = (['day', 'week'] as const).find((one) => one === asked.get('span')) ?? 'hour'
   const now = Date.parse(status.now)
   const tick = String(Math.floor(now / REFRESH_MS))
-  const { body: traffic, error, isOld } = useAnswer<TrafficBody>(`/api/v1/traffic?span=${span}&limit=50`, tick)
-  const { body: past } = useAnswer<IncidentsBody>('/api/v1/incidents?limit=100', markOf(status))
+  const { body: traffic, error, isOld } = useResponse('GET /api/v1/traffic', { span, limit: 50 }, tick)
+  const { body: past } = useResponse('GET /api/v1/incidents', { limit: 100 }, markOf(status))
   // The whole week: a drain may have begun before the span.
-  const { body: audit } = useAnswer<AuditBody>('/api/v1/audit?limit=1000', markOf(status))
+  const { body: audit } = useResponse('GET /api/v1/audit', { limit: 1000 }, markOf(status))
   const heading =
     traffic === undefined
       ? { heading: 'Traffic', lead: error ?? 'Loading …' }

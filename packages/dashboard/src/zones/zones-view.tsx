@@ -1,15 +1,14 @@
-import type { StatusBody, ZoneBody, ZonesBody } from '@windrose/api'
+import type { StatusBody, ZoneBody } from '@windrose/api'
 import { printCount, printRoughDuration } from '@windrose/text'
 import type { JSX } from 'preact'
-import { Answer } from '../client/answer.tsx'
-import { useAnswer } from '../client/use-answer.ts'
-import { markOf } from '../now/now-view.tsx'
+import { markOf, useResponse } from '../client/use-response.ts'
+import { Answer } from '../common/answer.tsx'
 import { zonesHeadline } from './headline.ts'
 
 /** Shows each zone with its serial, its transfers and its DNSSEC keys. */
 export function ZonesView({ status }: { readonly status: StatusBody }): JSX.Element {
   // A transfer changes the serial without an event, so the zones are requested every ten seconds.
-  const { body, error, isOld } = useAnswer<ZonesBody>('/api/v1/zones', `${markOf(status)} ${status.now.slice(0, 18)}`)
+  const { body, error, isOld } = useResponse('GET /api/v1/zones', {}, `${markOf(status)} ${status.now.slice(0, 18)}`)
   if (body === undefined) return <Answer isHurt={false} heading="Zones" lead={error ?? 'Loading …'} />
   return (
     <>

@@ -75,7 +75,11 @@ test('a service is unhealthy for clients behind a fence if all their sites are d
   }
   expect(find(Verdict.down, Verdict.up, Verdict.up)).toEqual([])
   expect(find(Verdict.down, Verdict.down, Verdict.up)).toMatchObject([
-    { subject: 'web in continent:EU', message: expect.stringContaining('its fence allows only fra, ams') },
+    {
+      subject: 'web in continent:EU',
+      service: 'web',
+      message: expect.stringContaining('its fence allows only fra, ams'),
+    },
   ])
 })
 

@@ -106,7 +106,7 @@ function findDeadFences(service: Service, dead: ReadonlySet<number>): readonly F
     const subject = `${service.name} in ${label}`
     const sites = pools.map(({ siteName }) => siteName).join(', ')
     const message = `service ${subject} has no healthy endpoints: its fence allows only ${sites}`
-    return [{ level: 'error', subject, message }]
+    return [{ level: 'error', subject, service: service.name, message }]
   })
 }
 

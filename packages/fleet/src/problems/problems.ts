@@ -8,6 +8,8 @@ export interface FleetProblem {
   readonly kind: ProblemKind
   /** The name of the service, store or peer that has the problem. */
   readonly subject: string
+  /** The service, if the subject is one of its fenced areas. */
+  readonly service?: string
   readonly message: string
 }
 

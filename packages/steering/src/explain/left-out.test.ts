@@ -62,6 +62,18 @@ function told({ service, health }: Scene, client = UNPLACED, family: Family = 'i
 
 const NEAREST: readonly Step[] = [{ kind: 'nearest' }]
 
+test.each([
+  ['D', 'down'],
+  ['!D', 'forced-down'],
+  ['~U', 'drained'],
+  ['~D', 'drained'],
+  ['?', undefined],
+  ['D w0', undefined],
+])('the endpoint %s is left out with the state %s', (text, state) => {
+  const { service, health } = scene({ a: [text, 'U'] }, { panic: 0 })
+  expect(decide(service, 'ipv4', UNPLACED, health).leftOut.map((one) => one.state)).toEqual([state])
+})
+
 describe('what is left out', () => {
   test.each<[string, string]>([
     ['D', 'a1 eligible: down'],

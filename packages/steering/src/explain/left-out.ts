@@ -1,7 +1,7 @@
 import { serveAlike } from '../answers/choice.ts'
 import { targetKey } from '../answers/variants.ts'
 import type { Decision, LeftOut } from '../decision.ts'
-import { cellAt } from '../health-table.ts'
+import { cellAt, cellVerdict, DRAINED, FORCED, Verdict } from '../health-table.ts'
 import { getsNothing } from '../policies/geo.ts'
 import { type PoolState, servesFamily } from '../pools/pool-state.ts'
 import type { Endpoint, Family, Pool, Service } from '../service.ts'
@@ -9,7 +9,7 @@ import type { Findings, SteeringQuestion } from './trace.ts'
 import { describeCell, listSites } from './trace-pools.ts'
 import { listTexts } from './trace-text.ts'
 
-type Reason = Pick<LeftOut, 'stage' | 'reason'>
+type Reason = Omit<LeftOut, 'endpoint'>
 
 /**
  * Lists every endpoint of the family that is in no answer, in file order, each once, with the first reason in the order of
@@ -40,8 +40,8 @@ export function listLeftOut(
       for (const endpoint of endpointsWithin(pool, question.family)) leaveOut(endpoint, reason)
     } else {
       const decision = state?.nested?.decision ?? decideNested(nested.service)
-      for (const { endpoint, stage, reason } of decision.leftOut) {
-        leaveOut(endpoint, { stage, reason: `${nested.service.name}: ${reason}` })
+      for (const { endpoint, ...why } of decision.leftOut) {
+        leaveOut(endpoint, { ...why, reason: `${nested.service.name}: ${why.reason}` })
       }
       for (const endpoint of decision.variants.flatMap(({ endpoints }) => endpoints)) {
         if (!answered.has(endpoint.index)) leaveOut(endpoint, reasons.ofNested(state, nested.service.name, endpoint))
@@ -95,7 +95,7 @@ class Reasons {
   /** Why an endpoint of the service itself is left out. */
   of(endpoint: Endpoint, state: PoolState | undefined): Reason {
     if (endpoint.weight <= 0 || state === undefined) return NO_WEIGHT
-    if (this.#isIn(state.forcedDown, endpoint)) return { stage: 'eligible', reason: this.#health(endpoint) }
+    if (this.#isIn(state.forcedDown, endpoint)) return this.#health(endpoint)
     return this.#ofPlace(state, endpoint, endpoint) ?? this.#ofHealth(endpoint, state)
   }
 
@@ -112,7 +112,7 @@ class Reasons {
     if (tier === undefined) return { stage: 'tier', reason: this.#outside() }
     if (!this.#eligible[tier]!.has(member)) return undefined
     const { choice, plan, backup, spill, outcome, failing, lead, standIn } = this.#findings
-    if (standIn !== undefined) return { stage: 'tier', reason: `down: ${standIn.name} answers instead` }
+    if (standIn !== undefined) return { stage: 'tier', reason: `down: ${standIn.name} answers instead`, state: 'down' }
     if (lead === undefined && failing.has(state.position)) {
       return { stage: 'tier', reason: `the IPv6 of ${state.pool.siteName} fails, and another site has both families` }
     }
@@ -155,10 +155,10 @@ class Reasons {
     const health = this.#health(endpoint)
     const isConsidered = this.#isIn(state.considered, endpoint)
     if (isConsidered && this.#isIn(state.inService.up, endpoint)) {
-      return { stage: 'panic', reason: `its pool is below the panic threshold (${health})` }
+      return { stage: 'panic', reason: `its pool is below the panic threshold (${health.reason})` }
     }
-    const isStandby = endpoint.standby === true && !isConsidered && !health.startsWith('drained')
-    return { stage: 'eligible', reason: isStandby ? `on standby, ${health}` : health }
+    const isStandby = endpoint.standby === true && !isConsidered && health.state !== 'drained'
+    return isStandby ? { ...health, reason: `on standby, ${health.reason}` } : health
   }
 
   /** Each endpoint of a pool asks the same lists, and a pool may have thousands. */
@@ -167,8 +167,17 @@ class Reasons {
     return this.#sets.get(list)!.has(endpoint)
   }
 
-  #health({ index }: Endpoint): string {
+  #health({ index }: Endpoint): Reason {
     const { health, client } = this.#question
-    return describeCell(cellAt(health, client.view, index))
+    const cell = cellAt(health, client.view, index)
+    const state = stateOfCell(cell)
+    return { stage: 'eligible', reason: describeCell(cell), ...(state && { state }) }
   }
+}
+
+function stateOfCell(cell: number): LeftOut['state'] {
+  const isDown = cellVerdict(cell) === Verdict.down
+  if (isDown && (cell & FORCED) !== 0) return 'forced-down'
+  if ((cell & DRAINED) !== 0) return 'drained'
+  return isDown ? 'down' : undefined
 }

@@ -1,0 +1,14 @@
+/** Fields of problems that earlier servers, and the history on disk, have only in a text. */
+
+/** The service of a `service_unhealthy` that has no field `service`. Up to release 3ca5e60c, `web in continent:EU` had none. */
+export function serviceOfSubject(subject: string): string {
+  return subject.split(' ')[0]!
+}
+
+/**
+ * Whether a problem in the audit log is a `site_full`. The history on disk keeps the message of a problem but not its kind, and
+ * earlier releases wrote "too full".
+ */
+export function isSiteFullEntry(message: string): boolean {
+  return /^site \S+ is (?:too full|over capacity)/.test(message)
+}
