@@ -110,13 +110,16 @@ export type {
 export type { TrafficBody } from './routes/traffic.ts'
 export type { RetransferBody, ZoneBody, ZonesBody } from './routes/zones.ts'
 export { type Input, type Output, type ParsedInput, ROUTES, type RouteKey } from './routes.ts'
+export { clock, hourMinute } from './texts/clock.ts'
 export { type Headline, isDown, statusHeadline, strandedBy } from './texts/headline.ts'
 export { incidentText, largestMove } from './texts/incident-text.ts'
-export { actionWords, drainedWords, targetName } from './texts/override-words.ts'
-export { rolloutOutcome } from './texts/rollout-text.ts'
-export { learntText, routeText } from './texts/route-text.ts'
-export { titlesOf } from './texts/site-titles.ts'
-export { splitLinks } from './texts/split-links.ts'
-export { queryCount, queryRate, trafficWords } from './texts/traffic-words.ts'
-export { WEIGHT_HEADINGS, WEIGHT_NOTES, WEIGHT_WORDS } from './texts/weights.ts'
-export { clock, hourMinute, listLosses } from './texts/words.ts'
+export { learntText, routeText, splitLinks } from './texts/map-words.ts'
+export { actionWords, drainedWords, listLosses, rolloutOutcome, targetName, titlesOf } from './texts/status-words.ts'
+export {
+  queryCount,
+  queryRate,
+  trafficWords,
+  WEIGHT_HEADINGS,
+  WEIGHT_NOTES,
+  WEIGHT_WORDS,
+} from './texts/traffic-words.ts'

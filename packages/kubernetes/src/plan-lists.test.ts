@@ -1,6 +1,6 @@
 import fc from 'fast-check'
+import { outcomeOf } from './event-recorder.ts'
 import { readObject } from './objects.ts'
-import { outcomeOf } from './outcomes.ts'
 import { planLists } from './plan-lists.ts'
 import { gateway, ingress, route, service } from './testing/manifests.ts'
 

@@ -3,11 +3,10 @@ import { printCount, printFraction, printList, printNumber } from '@windrose/tex
 import type { IncidentBody } from '../routes/incidents.ts'
 import type { OverrideBody } from '../routes/overrides.ts'
 import type { SiteBody, StatusBody } from '../routes/status.ts'
+import { clock } from './clock.ts'
 import { largestMove } from './incident-text.ts'
-import { drainedWords } from './override-words.ts'
-import { titlesOf } from './site-titles.ts'
-import { WEIGHT_WORDS } from './weights.ts'
-import { clock } from './words.ts'
+import { drainedWords, titlesOf } from './status-words.ts'
+import { WEIGHT_WORDS } from './traffic-words.ts'
 
 /** The answer to "are users affected?". */
 export interface Headline {

@@ -1,6 +1,6 @@
 import { printFirst, printRoughDuration, printWholePercent } from '@windrose/text'
 import type { IncidentBody } from '../routes/incidents.ts'
-import { WEIGHT_WORDS } from './weights.ts'
+import { WEIGHT_WORDS } from './traffic-words.ts'
 
 /**
  * `site fra is down for web, api: timeout; 25 % of the recent queries of web go to iad, sin`, or how that ended. Sites have their

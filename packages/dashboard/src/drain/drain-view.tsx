@@ -1,22 +1,20 @@
 import type { StatusBody } from '@windrose/api'
-import { titlesOf } from '@windrose/api'
+import { hourMinute, titlesOf } from '@windrose/api'
+import { printPercent } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { markOf, useResponse } from '../client/use-response.ts'
 import { Answer } from '../common/answer.tsx'
 import { FAMILIES, type ShownFamily, Switch } from '../common/switch.tsx'
-import { MapNote } from '../map/map-note.tsx'
-import { MapTitle } from '../map/map-title.tsx'
+import { MapNote, MapTitle } from '../map/map-captions.tsx'
 import { colourSites } from '../map/site-colours.ts'
 import { WorldMap } from '../map/world-map.tsx'
 import { linkTo } from '../route.ts'
-import { CountryTable } from '../service/country-table.tsx'
-import { fittingHours, nextFit } from '../service/fitting-hours.ts'
-import { HoursChart } from '../service/hours-chart.tsx'
 import { AffectedServices } from './affected-services.tsx'
-import { DrainActions } from './drain-actions.tsx'
+import { CountryTable } from './country-table.tsx'
+import { fittingHours, nextFit } from './fitting-hours.ts'
 import { drainHeadline, keepsAllClients, overfilled, strandedHeadline } from './headline.ts'
-import { usePreview } from './override-dialog.tsx'
+import { OverrideButton, usePreview } from './override-dialog.tsx'
 import { OverrideList } from './override-list.tsx'
 import { RoomTable } from './room-table.tsx'
 
@@ -196,5 +194,63 @@ function Choice({ label, value, among, onChoice }: ChoiceProps): JSX.Element {
         ))}
       </select>
     </label>
+  )
+}
+
+interface DrainActionsProps {
+  readonly target: string
+  /** The action with its target: `Drain api at Frankfurt`. */
+  readonly title: string
+  /** When the other sites will have room, in epoch milliseconds; undefined if they have room now, or if it is unknown. */
+  readonly fitsAt: number | undefined
+}
+
+/** Buttons to drain now, or at a time when the other sites have room. */
+function DrainActions({ target, title, fitsAt }: DrainActionsProps): JSX.Element {
+  const request = { target, title, action: 'drain' } as const
+  return (
+    <div class="actions">
+      {fitsAt === undefined ? (
+        <OverrideButton {...request} />
+      ) : (
+        <>
+          <OverrideButton {...request} from={fitsAt} label={`${title} at ${hourMinute(fitsAt, 60_000)} UTC`} />
+          <OverrideButton {...request} isLink label="Drain now anyway" />
+        </>
+      )}
+      <span class="faint">You can undo a drain at any time.</span>
+    </div>
+  )
+}
+
+interface HoursChartProps {
+  /** The use in each hour of the day; 1 is the limit. */
+  readonly hours: readonly (number | undefined)[]
+  readonly now: number
+}
+
+/** Shows when the other sites would have room: a bar for each hour, and a line for the limit. */
+function HoursChart({ hours, now }: HoursChartProps): JSX.Element {
+  const present = new Date(now).getUTCHours()
+  return (
+    <ol class="hours">
+      {hours.map((full, hour) => {
+        const name = `${String(hour).padStart(2, '0')}:00`
+        const text = full === undefined ? 'no data' : `${printPercent(full)} of its limit`
+        return (
+          <li
+            key={name}
+            class={`${(full ?? 0) > 1 ? 'over' : ''} ${hour === present ? 'present' : ''}`}
+            title={`${name}: ${text}`}
+          >
+            <i style={{ '--v': String(Math.min(full ?? 0, 1.25)) }} />
+            <span class={hour % 6 === 0 ? '' : 'hidden'}>
+              {name}
+              <span class="hidden">: {text}</span>
+            </span>
+          </li>
+        )
+      })}
+    </ol>
   )
 }

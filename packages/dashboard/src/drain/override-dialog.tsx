@@ -116,3 +116,23 @@ function describeEffect({ affected, ttlSeconds }: PreviewBody): string {
   const services = `${printCount(affected.services.length, 'service')}: ${printList(affected.services, 20)}`
   return `Affects ${endpoints} of ${services}. Cached answers expire within ${printRoughDuration(ttlSeconds * 1000)}; some browsers keep addresses for minutes.`
 }
+
+interface OverrideButtonProps extends OverrideOptions {
+  /** The text of the button, if its place already names the target; default: the title. */
+  readonly label?: string
+  readonly isLink?: boolean
+}
+
+/** Opens the preview of an override. Everybody may see that: the sign-in comes when it is confirmed. */
+export function OverrideButton({ label, isLink, ...request }: OverrideButtonProps): JSX.Element {
+  // The options are copied, so that the dialog keeps its action when the health of the target changes.
+  const [opened, setOpened] = useState<OverrideOptions>()
+  return (
+    <>
+      <button type="button" class={isLink ? 'link' : 'main'} onClick={() => setOpened(request)}>
+        {label ?? request.title} …
+      </button>
+      {opened && <OverrideDialog {...opened} onClose={() => setOpened(undefined)} />}
+    </>
+  )
+}

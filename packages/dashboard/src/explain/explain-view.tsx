@@ -2,18 +2,18 @@ import type { ExplanationBody, Input, SiteBody, StatusBody } from '@windrose/api
 import { learntText, routeText, titlesOf } from '@windrose/api'
 import { printCount, printPercent } from '@windrose/text'
 import type { JSX, TargetedSubmitEvent } from 'preact'
+import { useState } from 'preact/hooks'
 import { markOf, useResponse } from '../client/use-response.ts'
 import { Answer } from '../common/answer.tsx'
 import { useFirstRows, worstFirst } from '../common/first-rows.tsx'
 import { areaHeadline } from '../map/area-headline.ts'
 import { AreaParts } from '../map/area-parts.tsx'
 import { ClientMap } from '../map/client-map.tsx'
-import { MapNote } from '../map/map-note.tsx'
-import { nameCountry } from '../map/name-country.ts'
+import { nameCountry } from '../map/countries.ts'
+import { MapNote } from '../map/map-captions.tsx'
 import { colourSites } from '../map/site-colours.ts'
 import { Chip } from '../now/site-table.tsx'
 import { linkTo } from '../route.ts'
-import { CopyAsDig } from './copy-as-dig.tsx'
 import { explanationHeadline, sitesOf } from './headline.ts'
 
 interface ExplainViewProps {
@@ -243,4 +243,23 @@ function sharesOf({ variants }: Decision): ReadonlyMap<string, number> {
     for (const id of endpoints) shares.set(id, (shares.get(id) ?? 0) + share)
   }
   return shares
+}
+
+interface CopyAsDigProps {
+  readonly question: ExplanationBody['question']
+  readonly listen: StatusBody['listen']
+}
+
+/** Copies the command that asks this server the same question. */
+function CopyAsDig({ question: { name, type, client }, listen }: CopyAsDigProps): JSX.Element {
+  const [isCopied, setCopied] = useState(false)
+  const host = location.hostname.replace(/[[\]]/g, '')
+  const port = /\d+$/.exec(listen[0] ?? '')?.[0] ?? '53'
+  const command = `dig @${host} -p ${port} ${name} ${type}${client === undefined ? '' : ` +subnet=${client}`}`
+  const copy = (): void => void navigator.clipboard.writeText(command).then(() => setCopied(true))
+  return (
+    <button type="button" class="link" title={command} onClick={copy}>
+      {isCopied ? 'Copied' : 'Copy as dig'}
+    </button>
+  )
 }

@@ -1,7 +1,7 @@
 import type { DecisionBody, ExplanationBody } from '@windrose/api'
 import { clock } from '@windrose/api'
 import { printList } from '@windrose/text'
-import { nameCountry } from '../map/name-country.ts'
+import { nameCountry } from '../map/countries.ts'
 
 /** Summarizes an explanation: where the client goes, and for how long. `whoGets` begins the heading about the present. */
 export function explanationHeadline(

@@ -1,7 +1,7 @@
 import type { AreaExplanationBody } from '@windrose/api'
 import { printFraction, printList } from '@windrose/text'
 import { explanationHeadline, sitesOf } from '../explain/headline.ts'
-import { nameCountry } from './name-country.ts'
+import { nameCountry } from './countries.ts'
 
 /** A part of an area whose clients get the same sites. */
 export interface AreaPart {

@@ -1,12 +1,11 @@
 import type { ClientsBody, RegionBody, SiteBody } from '@windrose/api'
 import { isDown } from '@windrose/api'
-import { countryCoordinates, equalEarth, WORLD_SHAPES, WORLD_WIDTH } from '@windrose/geo'
+import { countryCoordinates, equalEarth, regionShapes, WORLD_SHAPES, WORLD_WIDTH } from '@windrose/geo'
 import { printPercent } from '@windrose/text'
-import type { JSX } from 'preact'
+import type { ComponentChildren, JSX } from 'preact'
+import { useId, useMemo } from 'preact/hooks'
 import { worstFirst } from '../common/first-rows.tsx'
-import { movedCountries } from '../drain/moved-countries.ts'
-import { DividedCountry } from './divided-country.tsx'
-import { nameCountry } from './name-country.ts'
+import { movedCountries, nameCountry } from './countries.ts'
 import { findCrowd, type LabelSide, type MapSpot, placeLabels } from './place-labels.ts'
 
 interface WorldMapProps {
@@ -206,4 +205,37 @@ function describeCountry(code: string, clients: ClientsBody | undefined): string
 function describe(clients: ClientsBody | undefined, moment: 'before' | 'after'): string {
   const shares = clients?.weighted[moment].map(({ site, share }) => `${printPercent(share)} to ${site ?? 'no address'}`)
   return `World map: where the clients of each country are sent${shares === undefined ? '' : `, ${shares.join(', ')}`}`
+}
+
+interface DividedCountryProps {
+  /** The SVG path of the country. */
+  readonly outline: string
+  readonly regions: readonly RegionBody[]
+  readonly styleOf: (region: RegionBody) => { readonly class: string; readonly fill?: string }
+  /** The tooltip. */
+  readonly children: ComponentChildren
+}
+
+/** A country whose regions get different sites. */
+function DividedCountry({ outline, regions, styleOf, children }: DividedCountryProps): JSX.Element {
+  const id = useId()
+  const shapes = useMemo(
+    () => regionShapes(regions, ({ before, after }) => `${before} ${after}`, WORLD_WIDTH),
+    [regions],
+  )
+  return (
+    <>
+      <clipPath id={id}>
+        <path d={outline} />
+      </clipPath>
+      <g class="regions" clip-path={`url(#${id})`}>
+        {shapes.map(({ region, path }) => (
+          <path key={`${region.before} ${region.after}`} d={path} {...styleOf(region)} />
+        ))}
+      </g>
+      <path d={outline} fill="transparent">
+        {children}
+      </path>
+    </>
+  )
 }

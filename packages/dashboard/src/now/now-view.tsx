@@ -1,25 +1,25 @@
-import type { ClientsBody, StatusBody } from '@windrose/api'
-import { statusHeadline, strandedBy, titlesOf } from '@windrose/api'
+import type { ClientsBody, IncidentBody, StatusBody } from '@windrose/api'
+import { hourMinute, statusHeadline, strandedBy, titlesOf } from '@windrose/api'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { markOf, useResponse } from '../client/use-response.ts'
 import { Answer } from '../common/answer.tsx'
 import { FAMILIES, type ShownFamily, Switch } from '../common/switch.tsx'
-import { KeepOut } from '../drain/keep-out.tsx'
-import { movedCountries } from '../drain/moved-countries.ts'
+import { scaleTime } from '../common/time-scale.ts'
+import { OverrideButton } from '../drain/override-dialog.tsx'
 import { OverrideList } from '../drain/override-list.tsx'
 import { fleetHeadline } from '../fleet/headline.ts'
-import { MapNote } from '../map/map-note.tsx'
-import { MapTitle } from '../map/map-title.tsx'
+import { movedCountries } from '../map/countries.ts'
+import { MapNote, MapTitle } from '../map/map-captions.tsx'
 import { colourSites } from '../map/site-colours.ts'
 import { WorldMap } from '../map/world-map.tsx'
 import { linkTo } from '../route.ts'
-import { IncidentChart } from '../timeline/incident-chart.tsx'
 import { ChangeList } from './change-list.tsx'
 import { listChanges } from './changes.ts'
 import { NextLoss, ProblemList } from './problem-list.tsx'
 import { ServiceTable } from './service-table.tsx'
 import { SiteTable } from './site-table.tsx'
+import { userImpact } from './user-impact.ts'
 
 /** Shows whether users are affected, how DNS reacted, and where clients go. */
 export function NowView({ status }: { readonly status: StatusBody }): JSX.Element {
@@ -153,4 +153,60 @@ function describeMap(clients: ClientsBody | undefined, hasMoved: boolean): strin
   return hasMoved
     ? 'Strong colours: rerouted clients. Pale: unchanged.'
     : 'Each country or region has the colour of the site that serves it.'
+}
+
+interface KeepOutProps {
+  readonly site: string
+  readonly title: string
+  /** A service that has lost the site. */
+  readonly service: string | undefined
+}
+
+/** Offers to drain a site that is down, because it may come back by itself and fail again. */
+function KeepOut({ site, title, service }: KeepOutProps): JSX.Element {
+  return (
+    <div class="actions">
+      <OverrideButton target={`site:${site}`} action="drain" title={`Drain all services at ${title}`} />
+      {service !== undefined && <a href={linkTo('service', { name: service })}>Show health checks</a>}
+      <span class="faint">Without a drain, it gets traffic again when its checks pass.</span>
+    </div>
+  )
+}
+
+interface IncidentChartProps {
+  readonly incident: IncidentBody
+  readonly status: StatusBody
+}
+
+/** The effects on users and the reaction of DNS on a time scale. */
+function IncidentChart({ incident, status }: IncidentChartProps): JSX.Element {
+  const scale = scaleTime(Date.parse(incident.firstFailureAt) - 10_000, Date.parse(status.now))
+  return (
+    <ul class="felt" style={{ '--step': scale.at(scale.start + scale.stepMs) }}>
+      {userImpact(incident, status).map(({ name, bars, verdict, detail }) => (
+        <li key={name}>
+          <b>{name}</b>
+          <span class="track">
+            {bars.map(({ from, to, kind }) => (
+              <i key={`${kind} ${from}`} class={`bar ${kind}`} style={{ '--a': scale.at(from), '--b': scale.at(to) }} />
+            ))}
+          </span>
+          <span>
+            <b>{verdict}</b> {detail}
+          </span>
+        </li>
+      ))}
+      <li class="axis" aria-hidden="true">
+        <span />
+        <span class="track">
+          {scale.ticks.map((tick) => (
+            <span key={tick} style={{ '--a': scale.at(tick) }}>
+              {hourMinute(tick, scale.stepMs)}
+            </span>
+          ))}
+          <span style={{ '--a': '100%' }}>now</span>
+        </span>
+      </li>
+    </ul>
+  )
 }

@@ -2,8 +2,8 @@ import type { ServiceBody } from '@windrose/api'
 import { hourMinute } from '@windrose/api'
 import { printCount } from '@windrose/text'
 import type { JSX } from 'preact'
-import { spreadLabels } from '../common/spread-labels.ts'
 import { Chip } from '../now/site-table.tsx'
+import { spreadLabels } from './spread-labels.ts'
 
 interface AnswersChartProps {
   readonly sites: ServiceBody['sites']

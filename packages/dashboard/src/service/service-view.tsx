@@ -5,9 +5,8 @@ import type { JSX } from 'preact'
 import { markOf, useResponse } from '../client/use-response.ts'
 import { Answer } from '../common/answer.tsx'
 import { worstFirst } from '../common/first-rows.tsx'
-import { OverrideButton } from '../drain/override-button.tsx'
+import { OverrideButton } from '../drain/override-dialog.tsx'
 import { OverrideList } from '../drain/override-list.tsx'
-import { Beats } from '../fleet/beats.tsx'
 import { colourSites } from '../map/site-colours.ts'
 import { Chip } from '../now/site-table.tsx'
 import { linkTo } from '../route.ts'
@@ -210,5 +209,22 @@ function Rules({ body, status }: { readonly body: ServiceBody; readonly status: 
         <a href={linkTo('explain', { name: shown[0] ?? '' })}>Explain the answer for a client</a>
       </p>
     </section>
+  )
+}
+
+const MAX = 40
+const STEP = 5
+
+/** One bar for each moment, newest on the right: low for a good probe, high for a failed one. */
+function Beats({ beats }: { readonly beats: string }): JSX.Element {
+  const first = MAX - beats.length
+  const draw = (letter: string, height: number): string =>
+    [...beats].map((one, i) => (one === letter ? `M${(first + i) * STEP} 22v-${height}h4v${height}z` : '')).join('')
+  return (
+    <svg class="beats" viewBox={`0 0 ${MAX * STEP} 22`} preserveAspectRatio="none" aria-hidden="true">
+      <path class="unknown" d={Array.from({ length: MAX }, (_, i) => `M${i * STEP} 22v-1h4v1z`).join('')} />
+      <path class="good" d={draw('+', 7)} />
+      <path class="bad" d={draw('-', 22)} />
+    </svg>
   )
 }

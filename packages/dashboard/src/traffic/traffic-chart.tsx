@@ -1,11 +1,11 @@
-import type { TrafficBody } from '@windrose/api'
+import type { AuditBody, IncidentBody, TrafficBody } from '@windrose/api'
 import { clock, hourMinute, queryRate } from '@windrose/api'
 import { printRoughDuration } from '@windrose/text'
 import type { JSX } from 'preact'
 import { scaleTime } from '../common/time-scale.ts'
 import { Chip } from '../now/site-table.tsx'
+import { layLanes } from '../timeline/lanes.ts'
 import { type Band, rateTicks, stackRates } from './stack-rates.ts'
-import type { TrafficMark } from './traffic-marks.ts'
 
 interface TrafficChartProps {
   readonly series: TrafficBody['series']
@@ -104,4 +104,32 @@ function nameOf({ site }: Band): string {
 /** The area below a row of steps, each one unit wide, in a box that is 100 high. */
 function outline(tops: readonly number[], max: number): string {
   return `M0 100${tops.map((top) => `V${(100 - (100 * top) / max).toFixed(2)}h1`).join('')}V100Z`
+}
+
+/** An incident or a drain, in epoch milliseconds. */
+interface TrafficMark {
+  readonly kind: 'down' | 'drain'
+  readonly from: number
+  readonly to: number
+  readonly text: string
+}
+
+/** The incidents and drains that touch a time range, oldest first. */
+export function trafficMarks(
+  incidents: readonly IncidentBody[],
+  actions: AuditBody['actions'],
+  start: number,
+  end: number,
+): readonly TrafficMark[] {
+  const drains = actions.filter((action) => action.kind === 'override' && action.override.action === 'drain')
+  const { sites, overrides } = layLanes({ incidents, actions: drains, transitions: [], problems: [] }, start, end)
+  const down = [...sites].flatMap(([site, marks]) =>
+    marks
+      .filter(({ kind }) => kind === 'down')
+      .map(({ from, to }): TrafficMark => ({ kind: 'down', from, to, text: `${site} down` })),
+  )
+  const drained = overrides
+    .filter(({ to }) => to >= start)
+    .map(({ from, to, text }): TrafficMark => ({ kind: 'drain', from, to, text: `drain of ${text}` }))
+  return [...down, ...drained].sort((a, b) => a.from - b.from)
 }

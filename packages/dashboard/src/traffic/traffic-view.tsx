@@ -1,17 +1,16 @@
 import type { StatusBody, TrafficBody } from '@windrose/api'
-import { titlesOf } from '@windrose/api'
+import { queryCount, titlesOf, trafficWords } from '@windrose/api'
+import { printPercent } from '@windrose/text'
 import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
 import { markOf, useResponse } from '../client/use-response.ts'
 import { Answer } from '../common/answer.tsx'
 import { worstFirst } from '../common/first-rows.tsx'
 import { Switch } from '../common/switch.tsx'
-import { nameCountry } from '../map/name-country.ts'
+import { nameCountry } from '../map/countries.ts'
 import { colourSites } from '../map/site-colours.ts'
 import { linkTo } from '../route.ts'
-import { trafficHeadline } from './headline.ts'
-import { TopTable } from './top-table.tsx'
-import { TrafficChart } from './traffic-chart.tsx'
-import { trafficMarks } from './traffic-marks.ts'
+import { TrafficChart, trafficMarks } from './traffic-chart.tsx'
 
 interface TrafficViewProps {
   readonly status: StatusBody
@@ -84,5 +83,84 @@ function Tops({ traffic }: { readonly traffic: TrafficBody }): JSX.Element {
       <TopTable title="Services" column="Service" rows={traffic.services} {...exact} />
       <TopTable title="Zones" column="Zone" rows={traffic.zones} {...exact} />
     </div>
+  )
+}
+
+/** The heading and the lead of the view. `titleOf` names a site. */
+function trafficHeadline(
+  traffic: TrafficBody,
+  titleOf: (site: string) => string,
+): { readonly heading: string; readonly lead: string } {
+  const heading = `${trafficWords(traffic)}.`
+  if (traffic.queries === 0) return { heading, lead: 'Queries appear here within seconds, from every server.' }
+  const sites = traffic.series.sites
+    .map(({ site, answers }) => ({ site, sum: answers.reduce<number>((sum, rate) => sum + (rate ?? 0), 0) }))
+    .sort((a, b) => b.sum - a.sum)
+  const failed = traffic.rcodes.find(({ key }) => key === 'SERVFAIL')?.queries ?? 0
+  const sentences = [
+    sites[0] === undefined
+      ? 'No answer was steered to a site.'
+      : `${titleOf(sites[0].site)} got the most steered answers.`,
+    failed === 0
+      ? 'No query failed with SERVFAIL.'
+      : `${printPercent(failed / traffic.queries)} of queries failed with SERVFAIL.`,
+  ]
+  return { heading, lead: sentences.join(' ') }
+}
+
+interface TopTableProps {
+  readonly title: string
+  readonly column: string
+  readonly rows: TrafficBody['names']
+  /** All queries of the span. */
+  readonly total: number
+  readonly isEstimated?: boolean
+  /** For keys that are codes; others are shown as they are. */
+  readonly nameOf?: (key: string) => string
+}
+
+const SHOWN = 8
+
+/** The most frequent keys of one list, with their share of all queries. */
+function TopTable({ title, column, rows, total, isEstimated, nameOf }: TopTableProps): JSX.Element {
+  const [isOpen, open] = useState(false)
+  return (
+    <section>
+      <div class="head">
+        <h2>{title}</h2>
+        {rows.length > SHOWN && (
+          <button type="button" class="link" onClick={() => open(!isOpen)}>
+            {isOpen ? `Top ${SHOWN}` : `Top ${rows.length}`}
+          </button>
+        )}
+      </div>
+      {rows.length === 0 ? (
+        <p class="faint">No queries.</p>
+      ) : (
+        <table class="dense top-table">
+          <thead>
+            <tr>
+              <th>{column}</th>
+              <th class="n">{isEstimated ? 'Queries, estimated' : 'Queries'}</th>
+              <th class="n">Share</th>
+            </tr>
+          </thead>
+          <tbody>
+            {rows.slice(0, isOpen ? undefined : SHOWN).map(({ key, queries }) => {
+              const share = Math.min(1, queries / Math.max(1, total))
+              return (
+                <tr key={key}>
+                  <td class={nameOf === undefined ? 'mono' : ''}>{nameOf?.(key) ?? key}</td>
+                  <td class="n">{queryCount(queries)}</td>
+                  <td class="n share" style={{ '--v': String(share) }}>
+                    {printPercent(share)}
+                  </td>
+                </tr>
+              )
+            })}
+          </tbody>
+        </table>
+      )}
+    </section>
   )
 }

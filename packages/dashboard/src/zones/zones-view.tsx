@@ -1,9 +1,8 @@
-import type { StatusBody, ZoneBody } from '@windrose/api'
-import { printCount, printRoughDuration } from '@windrose/text'
+import type { Headline, StatusBody, ZoneBody, ZonesBody } from '@windrose/api'
+import { printCount, printList, printRoughDuration } from '@windrose/text'
 import type { JSX } from 'preact'
 import { markOf, useResponse } from '../client/use-response.ts'
 import { Answer } from '../common/answer.tsx'
-import { zonesHeadline } from './headline.ts'
 
 /** Shows each zone with its serial, its transfers and its DNSSEC keys. */
 export function ZonesView({ status }: { readonly status: StatusBody }): JSX.Element {
@@ -92,4 +91,30 @@ function ZoneRow({ body, now }: { readonly body: ZoneBody; readonly now: number 
 
 function printAddress({ address, port }: { readonly address: string; readonly port: number }): string {
   return port === 53 ? address : `${address} port ${port}`
+}
+
+/** Names the zones that have a problem, or says that all are served. */
+function zonesHeadline({ zones, zonesLeftOut }: ZonesBody, status: Pick<StatusBody, 'problems'>): Headline {
+  const troubled = zones.filter(({ serial, problems }) => serial === null || problems.length > 0)
+  const delegation = status.problems.find(({ kind }) => kind === 'delegation')
+  if (troubled.length > 0) {
+    const names = printList(troubled.map(({ zone }) => zone.replace(/\.$/, '')))
+    return {
+      isHurt: troubled.some(({ problems }) => problems.some(({ level }) => level === 'error')),
+      heading: `${names} ${troubled.length === 1 ? 'needs' : 'need'} attention.`,
+      lead: `Cause: ${troubled[0]!.problems[0]?.message ?? 'waiting for the first transfer'}.`,
+    }
+  }
+  if (delegation)
+    return { isHurt: delegation.level === 'error', heading: 'A delegation needs attention.', lead: delegation.message }
+  if (zones.length === 0)
+    return { isHurt: false, heading: 'There are no zones yet.', lead: 'Add them to the configuration.' }
+  const signed = zones.filter(({ keys }) => keys.length > 0).length
+  const transferred = zones.filter(({ primaries }) => primaries.length > 0).length
+  return {
+    isHurt: false,
+    isHealthy: true,
+    heading: `Serving ${printCount(zones.length + zonesLeftOut, 'zone')}.`,
+    lead: `${signed} signed with DNSSEC, ${transferred} transferred from a primary.`,
+  }
 }

@@ -1,4 +1,4 @@
-import { splitLinks } from './split-links.ts'
+import { splitLinks } from './map-words.ts'
 
 test('finds the HTTPS links of an attribution, without the punctuation after them, and loses no text', () => {
   const text = 'By DB-IP, https://db-ip.com; see https://example.com/a-b/. Not javascript:alert(1)'

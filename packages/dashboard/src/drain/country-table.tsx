@@ -3,8 +3,7 @@ import { WEIGHT_HEADINGS } from '@windrose/api'
 import { printPercent } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { movedCountries, newSitesOf } from '../drain/moved-countries.ts'
-import { nameCountry } from '../map/name-country.ts'
+import { movedCountries, nameCountry, newSitesOf } from '../map/countries.ts'
 import { Chip } from '../now/site-table.tsx'
 
 interface CountryTableProps {

@@ -1,10 +1,4 @@
-/** Prints losses and times for people. Times are in UTC. */
-import { printList } from '@windrose/text'
-
-/** `a`, `a or b`, `a, b or c`: things that may be lost. With more than eight, the rest are counted. */
-export function listLosses(lost: readonly string[]): string {
-  return printList(lost, 8, 'or')
-}
+/** Prints times for people, in UTC. */
 
 /** `11:12:14`; with the date if it is not the day of `now`. */
 export function clock(time: string | number, now: number = Date.now()): string {

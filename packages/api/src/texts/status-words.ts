@@ -1,0 +1,41 @@
+import { printList, printWholePercent } from '@windrose/text'
+import type { OverrideBody } from '../routes/overrides.ts'
+import type { RolloutBody } from '../routes/rollouts.ts'
+import type { SiteBody } from '../routes/status.ts'
+
+/** The action of an override with its share: `down`, `drain`, `25 % drain`, `drill`. */
+export function actionWords({ action, share, drill }: Pick<OverrideBody, 'action' | 'share' | 'drill'>): string {
+  if (drill === true) return 'drill'
+  return share === undefined ? action : `${printWholePercent(share)} ${action}`
+}
+
+/** The target of an override without its kind: `fra` for `site:fra`. */
+export function targetName(target: string): string {
+  return target.replace(/^\w+:/, '')
+}
+
+/** `drained`, or `drained for 25 % of its clients`. */
+export function drainedWords({ share }: Pick<OverrideBody, 'share'>): string {
+  return share === undefined ? 'drained' : `drained for ${printWholePercent(share)} of its clients`
+}
+
+/** Returns a site's title for sentences. A site that is no longer configured has its name. */
+export function titlesOf(sites: readonly Pick<SiteBody, 'name' | 'title'>[]): (site: string) => string {
+  const titles = new Map(sites.map(({ name, title }) => [name, title]))
+  return (site) => titles.get(site) ?? site
+}
+
+/** How a rollout has ended, or that it is running. */
+export function rolloutOutcome({ kind, phase, aborted, first }: RolloutBody): string {
+  if (phase === 'first') return `running on ${first}`
+  if (phase === 'rest') return 'running on all servers'
+  if (phase === 'done') return kind === 'apply' ? 'applied' : 'rolled back'
+  const why = aborted?.why ?? 'no reason is known'
+  if (phase === 'lost') return `another apply won: ${why}`
+  return `${kind === 'apply' ? 'rolled back' : 'rollback undone'}, because ${aborted?.by ?? 'a server'} reports: ${why}`
+}
+
+/** `a`, `a or b`, `a, b or c`: things that may be lost. With more than eight, the rest are counted. */
+export function listLosses(lost: readonly string[]): string {
+  return printList(lost, 8, 'or')
+}
