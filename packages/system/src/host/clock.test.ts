@@ -1,5 +1,5 @@
 import { TestClock } from '../testing/test-clock.ts'
-import { realClock, stoppable, within } from './clock.ts'
+import { realClock, stoppable, TimeSlice, within } from './clock.ts'
 
 afterEach(() => jest.useRealTimers())
 
@@ -42,4 +42,20 @@ test('within gives the result or the error of quick work, nothing for slow work,
   const slow = within(clock, 10, new Promise(() => undefined))
   await clock.advance(10)
   expect(await slow).toBeUndefined()
+})
+
+test('long work lets other work run after each slice of 5 ms, and stops there if it is cancelled', async () => {
+  const clock = new TestClock()
+  const cancel = new AbortController()
+  const slice = new TimeSlice(clock, cancel.signal)
+  await clock.advance(4)
+  expect(slice.isOver).toBe(false)
+  await clock.advance(1)
+  expect(slice.isOver).toBe(true)
+  const other = jest.fn()
+  clock.after(0, other)
+  await slice.next()
+  expect([other.mock.calls.length, slice.isOver]).toEqual([1, false])
+  cancel.abort(new Error('gone'))
+  await expect(slice.next()).rejects.toThrow('gone')
 })

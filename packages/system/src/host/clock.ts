@@ -73,3 +73,32 @@ export function within<T>(clock: Pick<Clock, 'after'>, ms: number, work: Promise
     work.then(resolve, reject).finally(cancel)
   })
 }
+
+/**
+ * Splits long work on the main thread into slices of a few milliseconds, so that verdicts and snapshots need not wait for its end:
+ * `if (slice.isOver) await slice.next()`.
+ */
+export class TimeSlice {
+  readonly #clock: Pick<Clock, 'monotonicMs' | 'sleep'>
+  readonly #signal: AbortSignal | undefined
+  #endsAt: number
+
+  constructor(clock: Pick<Clock, 'monotonicMs' | 'sleep'>, signal?: AbortSignal) {
+    this.#clock = clock
+    this.#signal = signal
+    this.#endsAt = clock.monotonicMs() + SLICE_MS
+  }
+
+  get isOver(): boolean {
+    return this.#clock.monotonicMs() >= this.#endsAt
+  }
+
+  /** Lets waiting input be handled, and begins the next slice. Rejects with the reason of the signal if that is aborted. */
+  async next(): Promise<void> {
+    await this.#clock.sleep(0)
+    this.#signal?.throwIfAborted()
+    this.#endsAt = this.#clock.monotonicMs() + SLICE_MS
+  }
+}
+
+const SLICE_MS = 5
