@@ -1,3 +1,6 @@
+import { randomInt } from 'node:crypto'
+import { composeMessage, HEADER_OCTETS, queryMessage, ROOT, Rtype } from '@windrose/dns'
+import { exchangeUdp, splitServerAddress } from '@windrose/dns-client'
 /**
  * Why the control servers are queried: a target has just started to fail (news), targets are still down (trouble), or this agent
  * is cut off (cut).
@@ -67,3 +70,17 @@ const BUDGET = 100
 const EVERY_MS: Readonly<Record<Need, number>> = { news: 1000, trouble: 20_000, cut: 10_000 }
 /** Interval while there are no failures and no control server has ever answered. */
 const LEARN_MS = 600_000
+
+/**
+ * Whether a DNS server answers within the time limit. Any response to the query for the root's NS records counts. `address` is
+ * `ADDRESS:PORT`, with IPv6 in brackets.
+ */
+export function askControl(address: string, timeoutMs: number): Promise<boolean> {
+  const { edns: _, ...query } = queryMessage({ qname: ROOT, qtype: Rtype.NS, id: randomInt(65_536) })
+  return exchangeUdp(splitServerAddress(address), {
+    compose: () => composeMessage(query),
+    // Even a truncated response shows that the way is open.
+    read: (octets) => (octets.length >= HEADER_OCTETS && octets.readUInt16BE() === query.id) || undefined,
+    waitsMs: [timeoutMs],
+  }).catch(() => false)
+}

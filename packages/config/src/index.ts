@@ -66,14 +66,9 @@ export {
   type SocketAddress,
 } from './values/socket-address.ts'
 export { splitLogin } from './values/url-login.ts'
-export {
-  type DocumentPath,
-  entriesInOrder,
-  positionOf,
-  readDocument,
-  type SourceDocument,
-  tagAt,
-} from './yaml/document.ts'
+export type { DocumentPath } from './yaml/document-path.ts'
+export { readDocument } from './yaml/read-document.ts'
+export { entriesInOrder, positionOf, type SourceDocument, tagAt } from './yaml/source-document.ts'
 export { readChallengeName } from './zones/compile-challenges.ts'
 export type { Secondaries } from './zones/compile-secondaries.ts'
 export type { Primary } from './zones/compile-transfer.ts'

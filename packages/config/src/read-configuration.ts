@@ -2,6 +2,7 @@ import { resolve } from 'node:path'
 import type { Problem } from '@windrose/dns'
 import { shared } from '@windrose/system'
 import { BuildCache } from '@windrose/zone'
+import type * as z from 'zod'
 import type { ConfigurationOptions } from './compilation.ts'
 import { compileConfiguration } from './compile-configuration.ts'
 import type { Configuration } from './configuration.ts'
@@ -15,12 +16,14 @@ import {
 } from './files/file-reader.ts'
 import { readNamedFiles } from './files/read-named-files.ts'
 import { hideForeignText } from './problems/hide-foreign-text.ts'
-import { withMachineSettings } from './process/machine-settings.ts'
 import { type FileSettings, readFileSettings } from './read-file-settings.ts'
 import { joinRevision, mountBeside, withPathInRevision } from './revision/join-revision.ts'
 import { packFiles } from './revision/pack-revision.ts'
 import { bareRevisionOf, storedRevisionOf } from './revision/remove-comments.ts'
 import { type RevisionFiles, revisionEntry, revisionIn } from './revision/revision-files.ts'
+import { nameSchema, textSchema } from './schema/name.ts'
+import { nsidSchema } from './schema/server.ts'
+import type { Settings } from './schema/settings.ts'
 import { addHosts } from './templates/add-hosts.ts'
 import { problemAt } from './yaml/source-document.ts'
 import { lineAt, type SourceText, sourceText } from './yaml/source-text.ts'
@@ -180,4 +183,46 @@ function sortProblems(problems: readonly Problem[], reader: FileReader): Problem
     ({ position: a }, { position: b }) =>
       ranks.get(a.file)! - ranks.get(b.file)! || a.line - b.line || a.column - b.column,
   )
+}
+
+type Environment = Readonly<Record<string, string | undefined>>
+
+interface Variable {
+  readonly schema: z.ZodType<string>
+  readonly apply: (settings: Settings, value: string) => Settings
+}
+
+/** Settings that differ by machine while all machines share one configuration. `compileListen` reads the variable of `listen`. */
+const VARIABLES: Readonly<Record<string, Variable>> = {
+  WINDROSE_STATE_DIR: { schema: textSchema, apply: (settings, value) => ({ ...settings, state_dir: value }) },
+  WINDROSE_VANTAGE: {
+    schema: nameSchema,
+    apply: (settings, value) => ({ ...settings, health: { ...settings.health, vantage: value } }),
+  },
+  WINDROSE_NAME: {
+    schema: nameSchema,
+    apply: (settings, value) => ({ ...settings, health: { ...settings.health, name: value } }),
+  },
+  WINDROSE_NSID: {
+    schema: nsidSchema,
+    apply: (settings, value) => ({ ...settings, server: { ...settings.server, nsid: value } }),
+  },
+  WINDROSE_METRICS: {
+    schema: textSchema,
+    apply: (settings, value) => ({ ...settings, control: { ...settings.control, metrics: value } }),
+  },
+}
+
+/** Replaces settings of the file by those of the environment. An empty variable is ignored. */
+function withMachineSettings(settings: Settings, env: Environment, problems: Problem[]): Settings {
+  return Object.entries(VARIABLES).reduce((before, [name, { schema, apply }]) => {
+    const text = env[name]?.trim() ?? ''
+    if (text === '') return before
+    const read = schema.safeParse(text)
+    if (read.success) return apply(before, read.data)
+    const [message = '', hint] = read.error.issues[0]!.message.split('\n')
+    const position = { file: name, line: 1, column: 1 }
+    problems.push({ severity: 'error', position, message, ...(hint === undefined ? {} : { hint }), sourceLine: text })
+    return before
+  }, settings)
 }

@@ -13,8 +13,7 @@ import {
 import type { Prefix } from '@windrose/ip'
 import { exchangeTcp } from './exchange-tcp.ts'
 import { exchangeUdp } from './exchange-udp.ts'
-import { NoResponse } from './no-response.ts'
-import type { ServerAddress } from './server-address.ts'
+import { NoResponse, type ServerAddress } from './server-address.ts'
 
 /** One question for one server. */
 export interface Ask extends ServerAddress {

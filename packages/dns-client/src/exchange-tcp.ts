@@ -1,7 +1,6 @@
 import { connect } from 'node:net'
 import type { PendingQuery } from './exchange-udp.ts'
-import { NoResponse } from './no-response.ts'
-import type { ServerAddress } from './server-address.ts'
+import { NoResponse, type ServerAddress } from './server-address.ts'
 import { FrameReader, frameMessage } from './tcp-frames.ts'
 
 /** Sends a query once, over a new connection. All waits together limit the whole exchange. Rejects with a NoResponse. */

@@ -1,6 +1,5 @@
 import { createSocket } from 'node:dgram'
-import { NoResponse } from './no-response.ts'
-import type { ServerAddress } from './server-address.ts'
+import { NoResponse, type ServerAddress } from './server-address.ts'
 
 /** One query, and how to recognise its response. */
 export interface PendingQuery<T> {

@@ -1,8 +1,7 @@
 import { type Message, type Name, printName, printRcode, Rcode, Rtype } from '@windrose/dns'
 import type { Ask } from './ask-server.ts'
 import type { DnsClient } from './dns-client.ts'
-import { NoResponse } from './no-response.ts'
-import type { ServerAddress } from './server-address.ts'
+import { NoResponse, type ServerAddress } from './server-address.ts'
 
 /** No resolver had an answer. */
 export class ResolverFailure extends Error {

@@ -12,3 +12,16 @@ export function splitServerAddress(text: string): ServerAddress {
   const end = text.lastIndexOf(':')
   return { address: text.slice(0, end).replace(/^\[|\]$/g, ''), port: Number(text.slice(end + 1)) }
 }
+
+/** No usable response arrived. The message names the server; `cause` is the error of the socket, if there was one. */
+export class NoResponse extends Error {
+  /** The reason, without the server. */
+  readonly reason: string
+  declare readonly cause: NodeJS.ErrnoException | undefined
+
+  constructor({ address, port }: ServerAddress, why: string | Error) {
+    const reason = typeof why === 'string' ? why : why.message
+    super(`no answer from ${address} port ${port}: ${reason}`, typeof why === 'string' ? {} : { cause: why })
+    this.reason = reason
+  }
+}

@@ -1,6 +1,5 @@
-import { lacksFinalDot, MISSING_DOT_HINT } from './missing-dot.ts'
-import type { Name } from './name.ts'
-import { NOT_ASCII, NOT_ASCII_HINT, printName } from './name-text.ts'
+import { isWithin, labelCount, type Name, ROOT } from './name.ts'
+import { NOT_ASCII, NOT_ASCII_HINT, printName, readName } from './name-text.ts'
 
 /** What is legal in a name, and surely not meant. `text` was read as `name`. */
 export function findNameSlips(text: string, name: Name, origin: Name): { message: string; hint: string }[] {
@@ -16,4 +15,17 @@ export function findNameSlips(text: string, name: Name, origin: Name): { message
   const host = /^https?:\/\/([^/:]*)/i.exec(text)?.[1]
   if (host !== undefined) slips.push({ message: `"${text}" is a URL, not a name`, hint: `write ${host}.` })
   return slips
+}
+
+const MISSING_DOT_HINT = 'names are relative to $ORIGIN; is a final dot missing?'
+
+/**
+ * True when a relative name already ends in the origin, as `www.example.org` does below `example.org.`. This is the most common
+ * mistake in master files: the name is read as www.example.org.example.org. Origins with one label are not checked, because there
+ * it may be intended.
+ */
+export function lacksFinalDot(text: string, origin: Name): boolean {
+  if (!text.includes('.') || text.endsWith('.') || labelCount(origin) < 2) return false
+  const alone = readName(text, ROOT)
+  return !('problem' in alone) && isWithin(alone, origin)
 }

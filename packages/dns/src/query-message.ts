@@ -1,9 +1,9 @@
 import type { Prefix } from '@windrose/ip'
 import { composeClientSubnet } from './client-subnet.ts'
 import { EdnsOption } from './edns-option.ts'
+import { Opcode } from './header-codes.ts'
 import type { Message } from './message.ts'
 import type { Name } from './name.ts'
-import { Opcode } from './opcode.ts'
 import { Rclass } from './rclass.ts'
 
 /** The question of a query, and its options. */

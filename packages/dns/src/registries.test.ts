@@ -1,5 +1,5 @@
+import { printRcode, Rcode } from './header-codes.ts'
 import { printRclass, Rclass, rclassOf } from './rclass.ts'
-import { printRcode, Rcode } from './rcode.ts'
 import { isMetaRtype, printRtype, RTYPE_MNEMONICS, Rtype, rtypeOf } from './rtype.ts'
 
 test('every mnemonic of a type stands for one number, and every number for one mnemonic', () => {

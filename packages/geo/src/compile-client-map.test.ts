@@ -12,7 +12,7 @@ import {
 } from '@windrose/ip'
 import { type ClientMap, SPECIAL_CLASS } from '@windrose/steering'
 import fc from 'fast-check'
-import { matchRule } from './areas/match-rule.ts'
+import { matchRule } from './areas/match-area.ts'
 import { compileClientMap, compileClientMaps } from './compile-client-map.ts'
 import { SiteOrder } from './distance/site-order.ts'
 import type { MapSpec } from './map-spec.ts'

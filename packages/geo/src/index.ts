@@ -15,8 +15,7 @@ export {
   matcherKey,
   printMatcher,
 } from './areas/area-table.ts'
-export { matchArea, namesPrefixOf } from './areas/match-area.ts'
-export { matchRule } from './areas/match-rule.ts'
+export { matchArea, matchRule, namesPrefixOf } from './areas/match-area.ts'
 export { nameAreas, namedAreas } from './areas/named-areas.ts'
 export { countryHint, readAreaKey } from './areas/read-area-key.ts'
 export { compileClientMap, compileClientMaps } from './compile-client-map.ts'

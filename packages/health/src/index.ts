@@ -5,33 +5,40 @@
  */
 
 export { BEAT_MS, LivedClock, NOT_BEFORE_MS, SILENCE_MS } from './beat.ts'
-export type { Challenge } from './challenge.ts'
 export {
   CHECK_DEFAULTS,
   type Check,
+  type CheckCommon,
+  type CommandCheck,
   DEFAULT_PORTS,
+  DNS_CHECK_QTYPES,
+  DNS_CHECK_RCODES,
+  type DnsCheck,
   defaultTimeoutMs,
   detectionMs,
-  type ProbedCheck,
-} from './checks/check.ts'
-export { allOf, type CheckLeaf, type CheckRule, evaluateRule, leavesOf } from './checks/check-rule.ts'
-export type { CommandCheck } from './checks/command-check.ts'
-export type { GrpcCheck, IcmpCheck, Octets, TcpCheck } from './checks/connection-checks.ts'
-export type { MysqlCheck, PostgresCheck, RedisCheck } from './checks/database-checks.ts'
-export { DNS_CHECK_QTYPES, DNS_CHECK_RCODES, type DnsCheck } from './checks/dns-check.ts'
-export type { CheckCommon, PortCheck } from './checks/every-check.ts'
-export {
+  EXPIRY_CONCERN_DAYS,
+  type GrpcCheck,
   type HeaderExpectation,
   HTTP_DEFAULTS,
   type HttpAuth,
   type HttpCheck,
   type HttpRequestCheck,
   type HttpsCheck,
+  type IcmpCheck,
+  type LoadField,
+  type LoadFigure,
+  type MysqlCheck,
+  type Octets,
+  type PortCheck,
+  type PostgresCheck,
+  type ProbedCheck,
+  PUSH_TIMING,
+  type RedisCheck,
   type StatusRange,
-} from './checks/http-check.ts'
-export type { LoadField, LoadFigure } from './checks/load-figure.ts'
-export { PUSH_TIMING } from './checks/push-check.ts'
-export { EXPIRY_CONCERN_DAYS, type TlsOptions } from './checks/tls-options.ts'
+  type TcpCheck,
+  type TlsOptions,
+} from './checks/check.ts'
+export { allOf, type CheckLeaf, type CheckRule, evaluateRule, leavesOf } from './checks/check-rule.ts'
 export {
   changesWithTime,
   type EndpointMemory,
@@ -56,6 +63,7 @@ export {
   mergeSets,
   tidySet,
 } from './growing-set.ts'
+export type { Challenge, Revocation } from './instructions.ts'
 export { drainAfterFall } from './overrides/drain-after-fall.ts'
 export { matchGlob } from './overrides/glob.ts'
 export {
@@ -70,7 +78,6 @@ export {
 export type { FiringAlert, Override, OverrideTarget } from './overrides/override.ts'
 export { type OverridableNames, readOverrideTarget } from './overrides/target.ts'
 export { explainPush, PUSH_STATUSES, type Push, type PushStatus, stateOfPush } from './push.ts'
-export type { Revocation } from './revocation.ts'
 export { applyResult, isInTransition, type RiseFall, UNSEEN } from './rise-fall.ts'
 export { isUpState, packStates, TargetState, unpackStates } from './target-state.ts'
 export type { ProbeResult } from './targets/probe-result.ts'

@@ -9,8 +9,14 @@ export type { Answer } from './answer.ts'
 export { COUNTER_CELLS, Counter, TYPE_CELLS } from './counters.ts'
 export { createSignatures, piecesOf, validity } from './dnssec/signature-table.ts'
 export { keysFor } from './dnssec/signer.ts'
-export type { Sign, Signing, SigningKey, ZoneSigner } from './dnssec/signing.ts'
-export { SIGNATURE_OCTETS_MAX, VALID_SECONDS } from './dnssec/signing.ts'
+export {
+  SIGNATURE_OCTETS_MAX,
+  type Sign,
+  type Signing,
+  type SigningKey,
+  VALID_SECONDS,
+  type ZoneSigner,
+} from './dnssec/signing.ts'
 export { signaturesLength } from './dnssec/write-proof.ts'
 export { Exchange, viewOf } from './exchange.ts'
 export {
@@ -39,9 +45,8 @@ export type { CheckTsig, SignedQuery, TsigKey } from './protection/tsig.ts'
 export { ACME_SERVICE, WHOAMI_SERVICE } from './records/built-in-services.ts'
 export { hasChallenges } from './records/challenge-records.ts'
 export { textRdata } from './records/text-record.ts'
-export type { Relay } from './relay.ts'
 export { RELAYED, respond, SILENCE } from './respond.ts'
-export { type Ambient, ambientFrom, Runtime } from './runtime.ts'
+export { type Ambient, ambientFrom, type Relay, Runtime } from './runtime.ts'
 export { type ResponseSettings, UDP_PAYLOAD } from './settings.ts'
 export { type AliasAddresses, poolAliasKey, type Snapshot } from './snapshot.ts'
 export { composeBodies } from './static/compose-bodies.ts'

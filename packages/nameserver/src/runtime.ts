@@ -1,4 +1,4 @@
-import { Writer } from '@windrose/dns'
+import { type Name, Writer } from '@windrose/dns'
 import { Blocks, createLookup, type Lookup, openZones, QnameScan, type Zones } from '@windrose/zone'
 import { countQuestionCells } from './count-question.ts'
 import { COUNTER_CELLS } from './counters.ts'
@@ -10,7 +10,6 @@ import type { Journal } from './explain/journal.ts'
 import { outgrowsCaches, PrefetchState } from './prefetch-state.ts'
 import { Protection, type ProtectionMemory } from './protection/protection.ts'
 import type { CheckTsig } from './protection/tsig.ts'
-import type { Relay } from './relay.ts'
 import type { Snapshot } from './snapshot.ts'
 import type { BodyImage } from './static/body-image.ts'
 import { AnswerCache } from './steered/answer-cache.ts'
@@ -156,4 +155,12 @@ function loadOf({ services, shares }: Snapshot): Float64Array {
 /** An Ambient for a thread with its own counters. */
 export function ambientFrom(random: () => number): Ambient {
   return { random, counters: new Float64Array(COUNTER_CELLS) }
+}
+
+/** The way to the main thread, for messages that a snapshot cannot answer. It is passed in because the answer path has no I/O. */
+export interface Relay {
+  /** A primary says that this zone has changed. */
+  notify(zone: Name): void
+  /** Whether the main thread takes another UPDATE. */
+  readonly hasRoom: boolean
 }

@@ -1,4 +1,4 @@
-import { UNPLACED } from './client-class.ts'
+import { UNPLACED } from './client-map.ts'
 import { decide } from './decide.ts'
 import type { Decision } from './decision.ts'
 import { healthCell, STABILITY_MAX, Verdict } from './health-table.ts'

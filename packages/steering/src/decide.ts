@@ -1,5 +1,5 @@
 import { BUCKETS } from './answers/client-bucket.ts'
-import type { ClientClass } from './client-class.ts'
+import type { ClientClass } from './client-map.ts'
 import type { Cohort, Decision } from './decision.ts'
 import { listLeftOut } from './explain/left-out.ts'
 import { type Findings, type SteeringQuestion, writeTrace } from './explain/trace.ts'

@@ -8,8 +8,7 @@
 export { BUCKETS, bucketOf, bucketSeed } from './answers/client-bucket.ts'
 export { mixHash } from './answers/mix-hash.ts'
 export { type Move, movesBetween, NOBODY, type Outcome, outcomeOf, outcomeOfVariant } from './answers/outcome.ts'
-export { type ClientClass, DEFAULT_AREA, UNPLACED } from './client-class.ts'
-export { type ClientMap, SPECIAL_CLASS } from './client-map.ts'
+export { type ClientClass, type ClientMap, DEFAULT_AREA, SPECIAL_CLASS, UNPLACED } from './client-map.ts'
 export { decide } from './decide.ts'
 export { type Cohort, type Decision, type Stage, VARIANTS_MAX, type Variant } from './decision.ts'
 export {
@@ -30,10 +29,18 @@ export {
   VERDICT_MASK,
   Verdict,
 } from './health-table.ts'
-export { allSteps } from './policies/all-steps.ts'
 export { listFences } from './policies/fences.ts'
 export { avoidedPools, failedPools, troubledPools } from './pools/failed-pools.ts'
 export { COHORT_SEED } from './pools/partial-drain.ts'
 export { FULL_RAMP, type RampStep } from './pools/ramp.ts'
 export { createSiteShares, type SiteShares, WHOLE } from './pools/site-shares.ts'
-export type { DrawKind, Endpoint, Family, GeoArea, Pool, Service, Step } from './service.ts'
+export {
+  allSteps,
+  type DrawKind,
+  type Endpoint,
+  type Family,
+  type GeoArea,
+  type Pool,
+  type Service,
+  type Step,
+} from './service.ts'

@@ -125,3 +125,10 @@ export interface Service {
   /** Whether clients are placed by their resolver's address even if it sends a client subnet. */
   readonly byResolver?: true
 }
+
+/** The steps of a policy, and those of its areas. */
+export function allSteps(steps: readonly Step[]): readonly Step[] {
+  return steps.flatMap((step) =>
+    step.kind === 'geo' ? [step, ...step.areas.flatMap((area) => allSteps(area.steps ?? []))] : [step],
+  )
+}

@@ -1,10 +1,18 @@
+import type { SimulatedSideBody } from '@windrose/api'
 import { type Configuration, chooseHosts } from '@windrose/config'
 import type { Problem } from '@windrose/dns'
 import type { AddedEndpoint } from '@windrose/fleet'
 import type { Override } from '@windrose/health'
 import type { Snapshot } from '@windrose/nameserver'
-import type { Compiled, CompileRefusal, ConfigurationFiles, Geographies } from '@windrose/snapshot'
-import { buildSnapshot, compileEverything, withAliases } from '@windrose/snapshot'
+import {
+  buildSnapshot,
+  type Compiled,
+  type CompileRefusal,
+  type ConfigurationFiles,
+  compileEverything,
+  type Geographies,
+  withAliases,
+} from '@windrose/snapshot'
 import { createSiteShares, type HealthTable, type SiteShares } from '@windrose/steering'
 import { newTargets } from './plan/try-checks.ts'
 import type { Side } from './side.ts'
@@ -157,3 +165,16 @@ function say(ids: readonly string[], what: string): string[] {
 }
 
 const IDS_SHOWN = 5
+
+/** Which configurations were compared, and with which verdicts. */
+export function describeSides(
+  { before, after }: Pick<ComparedStates, 'before' | 'after'>,
+  isAllUp: boolean,
+): { readonly before: SimulatedSideBody; readonly after: SimulatedSideBody } {
+  const describe = ({ configuration: { file, revision } }: Side): SimulatedSideBody => ({
+    file,
+    revision,
+    verdicts: isAllUp ? 'all up' : 'present',
+  })
+  return { before: describe(before), after: describe(after) }
+}

@@ -1,13 +1,14 @@
 import { statSync } from 'node:fs'
 import type {
   DecisionBody,
+  ExplainedAreaBody,
   ExplainedDecisionBody,
   ExplainedNameBody,
   ExplanationBody,
   PickBody,
   PlaceBody,
 } from '@windrose/api'
-import type { Configuration } from '@windrose/config'
+import type { Configuration, GeoConfiguration } from '@windrose/config'
 import {
   EdnsOption,
   type Message,
@@ -18,8 +19,20 @@ import {
   printRr,
   printRtype,
 } from '@windrose/dns'
-import { type Database, explainOrder, locate, matchRule, openDatabase, unwrapAddress } from '@windrose/geo'
-import { type Address, type Prefix, printAddress, printPrefix } from '@windrose/ip'
+import {
+  type AreaTable,
+  type Database,
+  explainOrder,
+  type Located,
+  locate,
+  matchArea,
+  matchRule,
+  namesPrefixOf,
+  openDatabase,
+  printMatcher,
+  unwrapAddress,
+} from '@windrose/geo'
+import { type Address, isSpecialPurpose, type Prefix, printAddress, printPrefix } from '@windrose/ip'
 import {
   type ClientPick,
   type ExplainedDecision,
@@ -28,8 +41,7 @@ import {
   type Snapshot,
 } from '@windrose/nameserver'
 import type { Geography } from '@windrose/snapshot'
-import { BUCKETS, type ClientClass, type Decision, type Service } from '@windrose/steering'
-import { classifiedAddress, explainAreas } from './explain-areas.ts'
+import { allSteps, BUCKETS, type ClientClass, type Decision, type Service, type Step } from '@windrose/steering'
 
 /** A question with its client and resolver. */
 export interface ClientQuestion {
@@ -240,4 +252,56 @@ function printDecision(decision: Decision): DecisionBody {
     trace,
     leftOut: leftOut.map(({ endpoint, ...why }) => ({ endpoint: endpoint.id, ...why })),
   }
+}
+
+/** A client with its class. */
+interface ClassifiedClient {
+  readonly classOf: ClientClass
+  /** The address that determined the class. */
+  readonly address: Address
+  /** The records of the databases for this address. */
+  readonly located: readonly Located[]
+}
+
+/**
+ * The areas of a client in the geo steps of a service and its nested services. A class may combine areas whose clients get the
+ * same sites; this returns the area that matched, and the database that says so.
+ */
+function explainAreas(
+  service: Service,
+  tables: readonly AreaTable[],
+  { classOf, address, located }: ClassifiedClient,
+): ExplainedAreaBody[] {
+  return geoStepsOf(service).map(({ name, step }) => {
+    const number = classOf.areas[step.table] ?? 0
+    const matched = matchArea(tables[step.table] ?? [], address, located)
+    const area = step.areas[number]?.label ?? 'default'
+    if (matched === undefined) return { service: name, area: number === 0 ? 'default' : area, by: null }
+    if (matched.rule.area !== number) return { service: name, area, by: null }
+    return { service: name, area: printMatcher(matched.rule.of), by: matched.database ?? null }
+  })
+}
+
+/**
+ * The address that determines the class. For a subnet in private space that no configured network contains, it is the resolver's
+ * address.
+ */
+function classifiedAddress(
+  { client, resolver }: { readonly client: Address | undefined; readonly resolver: Address },
+  { rules }: Pick<GeoConfiguration, 'rules'>,
+  tables: readonly AreaTable[],
+): Address {
+  if (client === undefined) return resolver
+  const isNamed =
+    matchRule(rules, client, Date.now()) !== undefined || tables.some((table) => namesPrefixOf(table, client))
+  return isSpecialPurpose(client) && !isNamed ? resolver : client
+}
+
+type GeoStep = Extract<Step, { kind: 'geo' }>
+
+/** The geo steps in the order of their tables. */
+function geoStepsOf(service: Service): { readonly name: string; readonly step: GeoStep }[] {
+  const own = allSteps(service.steps).flatMap((step) => (step.kind === 'geo' ? [{ name: service.name, step }] : []))
+  const nested = service.pools.flatMap((pool) => (pool.nested === undefined ? [] : geoStepsOf(pool.nested.service)))
+  return [...own, ...nested].sort((a, b) => a.step.table - b.step.table)
 }

@@ -1,8 +1,8 @@
 import { isWildcard } from '@windrose/ip'
 import type { Libc } from '@windrose/system'
 import type { ListenAddress } from '../threads/thread-data.ts'
-import { setCloseOnExec } from './close-on-exec.ts'
 import * as linux from './linux.ts'
+import { F_SETFD, FD_CLOEXEC } from './linux.ts'
 import { readSockaddr, SOCKADDR_OCTETS } from './socket-address.ts'
 import { sharedOctets } from './udp-socket.ts'
 
@@ -69,4 +69,9 @@ function identify(libc: Libc, fd: number): HeldSocket | undefined {
   view.setUint32(SOCKADDR_OCTETS + 4, 4, true)
   libc.getsockopt(fd, linux.SOL_SOCKET, linux.SO_TYPE, type, length)
   return { fd, kind: view.getUint32(SOCKADDR_OCTETS, true) === linux.SOCK_STREAM ? 'tcp' : 'udp', ...bound }
+}
+
+/** Sets whether descriptors are closed when a program is executed. If not, the programs that checks start inherit them. */
+export function setCloseOnExec(libc: Libc, fds: readonly number[], isClosed: boolean): void {
+  for (const fd of fds) libc.fcntl(fd, F_SETFD, isClosed ? FD_CLOEXEC : 0)
 }

@@ -1,5 +1,5 @@
 import { parentPort } from 'node:worker_threads'
-import { COUNTER_CELLS, type Exchange, Runtime, respond } from '@windrose/nameserver'
+import { COUNTER_CELLS, Counter, type Exchange, Runtime, respond } from '@windrose/nameserver'
 import { loadLibc, preferThread, shrinkHeapSoon } from '@windrose/system'
 import { QueryRecorder } from '../query-log/query-recorder.ts'
 import { QueryRing } from '../query-log/query-ring.ts'
@@ -14,9 +14,8 @@ import type { TcpThreadData } from '../threads/thread-data.ts'
 import { WorkerCell } from '../threads/worker-cells.ts'
 import { QuerySampler } from '../traffic/sample-queries.ts'
 import { SampleRing } from '../traffic/sample-ring.ts'
-import { sendZone } from '../transfer/send-zone.ts'
+import { sendZone, type TransferEvent } from '../transfer/send-zone.ts'
 import { checkTsig } from '../transfer/tsig.ts'
-import { reportTransfers } from './report-transfers.ts'
 import { TcpConnections } from './tcp-connections.ts'
 import { TcpListener } from './tcp-listener.ts'
 import { warmUpTcp } from './warm-up-tcp.ts'
@@ -56,3 +55,21 @@ void shrinkHeapSoon()
 // Last, because koffi takes a while to load.
 const libc = await loadLibc()
 if (!('problem' in libc)) for (const listener of listeners) listener.boundMemory(libc, data.tcp.idleTimeoutMs)
+
+/**
+ * Returns a function that counts the zone transfers of a thread and passes them to the log. Anybody can cause refusals, so at
+ * most one in ten seconds is logged.
+ */
+function reportTransfers(counters: Float64Array, log: (event: TransferEvent) => void): (event: TransferEvent) => void {
+  let quietUntil = 0
+  return (event) => {
+    const isSent = event.kind === 'zone_sent'
+    counters[isSent ? Counter.zonesSent : Counter.zonesRefused]!++
+    const now = performance.now()
+    if (!isSent && now < quietUntil) return
+    if (!isSent) quietUntil = now + REFUSAL_LOG_MS
+    log(event)
+  }
+}
+
+const REFUSAL_LOG_MS = 10_000

@@ -6,7 +6,7 @@ import { createGains, type Snapshot } from '@windrose/nameserver'
 import { createSiteShares } from '@windrose/steering'
 import { linkZones } from '@windrose/zone'
 import { AnsweringThread } from './answering-thread.ts'
-import { watchHeartbeats } from './watch-heartbeats.ts'
+import { watchHeartbeats } from './thread-supervisor.ts'
 
 const protection = { gains: createGains(1), cookieSecret: new Uint8Array(16) }
 const SNAPSHOT = { services: [], zones: linkZones([]), shares: createSiteShares(0) } as unknown as Snapshot

@@ -2,9 +2,8 @@ import { randomBytes, randomInt } from 'node:crypto'
 import { createGains, type ProtectionMemory, type Snapshot } from '@windrose/nameserver'
 import type { AnsweringEvent } from '../answering-event.ts'
 import { AnsweringThread, type ThreadEvents } from './answering-thread.ts'
-import { heldBatch, type ReadBatch } from './held-batch.ts'
 import { SnapshotPublisher } from './snapshot-publisher.ts'
-import { watchHeartbeats } from './watch-heartbeats.ts'
+import { WorkerCell } from './worker-cells.ts'
 
 /** Keeps the answering threads running: one that fails or hangs starts again with the latest snapshot. */
 export class ThreadSupervisor {
@@ -83,3 +82,43 @@ const RESTART_DELAY_MAX_MS = 5000
 /** After this time, a thread that fails restarts without delay again. */
 const RESTART_FORGIVEN_MS = 60_000
 const STOP_GRACE_MS = 3000
+
+/** Returns the packets from `first` up to `end` of the batch that a thread had when it failed. */
+type ReadBatch = (first: number, end: number) => readonly Uint8Array[]
+
+/** For the log: the query that a thread was answering when it failed, and the packets of the batch after it. */
+function heldBatch({ cells }: AnsweringThread, readBatch: ReadBatch | undefined): string {
+  const end = cells[WorkerCell.held]!
+  if (readBatch === undefined || end === 0) return ''
+  cells[WorkerCell.held] = 0
+  const packets = readBatch(cells[WorkerCell.atHand]!, end)
+  const [first, ...rest] = packets.map((packet) => Buffer.from(packet).toString('hex'))
+  return `; lost ${end} packets, while answering ${first}, before ${rest.join(' ') || 'no other'}`
+}
+
+/**
+ * Ends threads whose heartbeat stops, within two seconds. Their supervisor restarts them. Returns a function that stops watching.
+ *
+ * It counts checks instead of time, so that threads are not ended after the whole process was paused.
+ */
+export function watchHeartbeats(threads: readonly AnsweringThread[]): () => void {
+  const seen = new Map<AnsweringThread, { beat: number; polls: number }>()
+  const timer = setInterval(() => {
+    for (const thread of threads) {
+      const beat = thread.cells[WorkerCell.heartbeat]!
+      const last = seen.get(thread)
+      const isHanging = thread.cells[WorkerCell.ready] === 1 && last?.beat === beat
+      const polls = isHanging ? last.polls + 1 : 0
+      seen.set(thread, { beat, polls })
+      if (polls < POLLS) continue
+      seen.delete(thread)
+      thread.abandon(`did not respond for ${(POLLS * POLL_MS) / 1000} s`)
+    }
+  }, POLL_MS)
+  timer.unref()
+  return () => clearInterval(timer)
+}
+
+/** Heartbeats change every 100 ms, even if there are no queries. */
+const POLL_MS = 150
+const POLLS = 10

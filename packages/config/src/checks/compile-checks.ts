@@ -3,9 +3,12 @@ import {
   type Check,
   type CheckCommon,
   DEFAULT_PORTS,
+  type DnsCheck,
   defaultTimeoutMs,
   type Octets,
+  type PortCheck,
   PUSH_TIMING,
+  type TlsOptions,
 } from '@windrose/health'
 import { readAddress } from '@windrose/ip'
 import { printDuration } from '@windrose/text'
@@ -14,12 +17,10 @@ import { localFile } from '../files/local-file.ts'
 import type { CheckSettings } from '../schema/check.ts'
 import { asciiHost } from '../values/ascii-host.ts'
 import { withoutUndefined } from '../values/without-undefined.ts'
-import { entriesInOrder } from '../yaml/entries-in-order.ts'
-import { compileDns } from './dns.ts'
+import { entriesInOrder } from '../yaml/source-document.ts'
 import { compileHttp } from './http.ts'
 import { refuseWrongKeys } from './keys.ts'
 import { refuseBadPattern } from './pattern.ts'
-import { compileTls } from './tls.ts'
 
 /** The checks in the order of the file, with all defaults filled in. */
 export function compileChecks(compilation: Compilation): Check[] {
@@ -154,4 +155,72 @@ function compileOctets(
     reportAtKey(compilation, { severity: 'error', path: ['checks', name, hexKey], message })
   }
   return hex === undefined ? text : { hex }
+}
+
+/** A question, and the answer that a name server must give. */
+function compileDns(
+  compilation: Compilation,
+  common: PortCheck,
+  check: CheckSettings,
+  tls: TlsOptions | undefined,
+): DnsCheck {
+  const { qtype = 'A', expect = {}, transport = tls === undefined ? 'udp' : 'tcp' } = check
+  if (tls !== undefined && transport === 'udp')
+    reportError(compilation, ['checks', common.name, 'transport'], 'DNS over TLS goes over TCP')
+  if (common.proxyProtocol !== undefined && transport === 'udp') {
+    const path = ['checks', common.name, 'proxy_protocol']
+    reportError(compilation, path, 'the PROXY protocol needs TCP, and this check uses UDP', 'add "transport: tcp"')
+  }
+  for (const [i, answer] of (expect.answers ?? []).entries()) {
+    if (qtype !== 'A' && qtype !== 'AAAA') continue
+    if (readAddress(answer)?.length === (qtype === 'A' ? 4 : 16)) continue
+    const path = ['checks', common.name, 'expect', 'answers', i]
+    reportError(compilation, path, `not an ${qtype === 'A' ? 'IPv4' : 'IPv6'} address`, `"qtype" is ${qtype}`)
+  }
+  return withoutUndefined({
+    type: 'dns',
+    ...common,
+    port: check.port ?? (tls === undefined ? common.port : TLS_PORT),
+    transport,
+    qname: check.qname ?? '.',
+    qtype,
+    recursionDesired: check.recursion_desired ?? false,
+    expectRcodes: expect.rcodes ?? ['NOERROR'],
+    expectAnswers: expect.answers,
+    tls,
+  } as const)
+}
+
+/** RFC 7858 section 3.1. */
+const TLS_PORT = 853
+
+/** The TLS options of a check; undefined if it does not use TLS. */
+function compileTls(compilation: Compilation, name: string, check: CheckSettings): TlsOptions | undefined {
+  const path = ['checks', name, 'tls']
+  const isAlwaysTls = check.type === 'https' || check.type === 'tls'
+  const { tls = isAlwaysTls } = check
+  if (tls === false && isAlwaysTls)
+    reportError(compilation, path, `a check of type ${check.type} always speaks TLS`, 'type http or tcp does not')
+  if (tls === false) return undefined
+  const settings = tls === true ? {} : tls
+  const { min_version = '1.2', max_version = '1.3' } = settings
+  if (min_version > max_version) reportError(compilation, [...path, 'min_version'], 'above max_version')
+  for (const [key, other] of [
+    ['cert', 'key'],
+    ['key', 'cert'],
+  ] as const) {
+    if (settings[key] === undefined || settings[other] !== undefined) continue
+    const message = `"${key}" needs "${other}" as well`
+    reportAtKey(compilation, { severity: 'error', path: [...path, key], message })
+  }
+  return withoutUndefined({
+    verify: settings.verify ?? true,
+    serverName: asciiHost(compilation, [...path, 'server_name'], settings.server_name),
+    caFile: localFile(compilation, [...path, 'ca'], settings.ca),
+    certFile: localFile(compilation, [...path, 'cert'], settings.cert),
+    keyFile: localFile(compilation, [...path, 'key'], settings.key),
+    minVersion: settings.min_version && (`TLSv${settings.min_version}` as const),
+    maxVersion: settings.max_version && (`TLSv${settings.max_version}` as const),
+    minDaysLeft: settings.min_days_left,
+  })
 }

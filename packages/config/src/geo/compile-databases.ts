@@ -12,7 +12,7 @@ import {
 import { type Compilation, report, reportError } from '../compilation.ts'
 import type { Site } from '../configuration.ts'
 import { relativeFile } from '../files/relative-file.ts'
-import { warnOfNearSites } from '../warnings/near-sites.ts'
+import { warnOfNearSites } from '../warnings/sites.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { listsSites, reportLines } from './read-network-csv.ts'
 

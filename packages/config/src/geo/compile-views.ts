@@ -11,7 +11,7 @@ import {
 import { type Compilation, reportError } from '../compilation.ts'
 import { didYouMean } from '../problems/did-you-mean.ts'
 import type { HealthConfiguration, Vantage } from '../process/health-configuration.ts'
-import { entriesInOrder } from '../yaml/entries-in-order.ts'
+import { entriesInOrder } from '../yaml/source-document.ts'
 import { membersOfArea } from './named-areas.ts'
 
 /** The vantages in file order. An area may belong to one vantage only. */

@@ -8,7 +8,7 @@ import { readPrefixes } from '../geo/read-prefixes.ts'
 import type { Settings } from '../schema/settings.ts'
 import { isLoopback, printSocketAddress, readSocketAddress, type SocketAddress } from '../values/socket-address.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
-import { valueAt } from '../yaml/value-at.ts'
+import { valueAt } from '../yaml/source-document.ts'
 import { sameSocket } from './compile-listen.ts'
 import { readTokens } from './control-tokens.ts'
 

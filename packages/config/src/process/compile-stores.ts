@@ -1,11 +1,10 @@
-import type { StoreAccess } from '@windrose/system'
-import { readRedisUrl } from '@windrose/system'
+import { readRedisUrl, type StoreAccess } from '@windrose/system'
 import { type Compilation, report, reportAtKey, reportError } from '../compilation.ts'
 import { readOwnFile, readSecretFile } from '../files/own-file.ts'
 import type { StoreSettings } from '../schema/store.ts'
 import { withoutUndefined } from '../values/without-undefined.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
-import { valueAt } from '../yaml/value-at.ts'
+import { valueAt } from '../yaml/source-document.ts'
 
 /** Where health and overrides are shared. */
 export function compileStores(compilation: Compilation): StoreAccess[] {

@@ -2,11 +2,8 @@ import { CHECK_DEFAULTS, type Check, DNS_CHECK_QTYPES } from '@windrose/health'
 import { printDuration } from '@windrose/text'
 import * as z from 'zod'
 import { expectSchema, headerNameSchema, statusesSchema } from './check-expect.ts'
-import { tlsSchema } from './check-tls.ts'
 import { durationBetween } from './duration.ts'
-import { hexSchema } from './hex.ts'
 import { integerBetween, localFileSchema, nameSchema, switchSchema, textSchema } from './name.ts'
-import { numeralSchema } from './numeral.ts'
 
 const CHECK_TYPES = [
   'http',
@@ -31,6 +28,43 @@ const headersSchema = z.record(
 const qnameSchema = z.string().regex(/^(?=.{1,254}$)(\.|([!-\-/-[\]-~]{1,63}\.)*[!-\-/-[\]-~]{1,63}\.?)$/, {
   error: 'not a domain name\nlabels of up to 63 printable ASCII characters, without escapes',
 })
+
+const tlsSchema = z
+  .union(
+    [
+      switchSchema,
+      z.strictObject({
+        verify: switchSchema.optional().describe('Whether the certificate must be valid for the name. On by default.'),
+        server_name: textSchema
+          .optional()
+          .describe('The name that is sent (SNI) and that the certificate must carry. By default `host`.'),
+        ca: localFileSchema
+          .optional()
+          .describe("Certificate authorities to trust instead of the system's: a PEM file in `health.local_dir`."),
+        cert: localFileSchema
+          .optional()
+          .describe('The client certificate with its intermediates: a PEM file in `health.local_dir`.'),
+        key: localFileSchema.optional().describe('The key of `cert`: a PEM file in `health.local_dir`.'),
+        min_version: numeralSchema(['1.2', '1.3']).optional().describe('The lowest TLS version. By default 1.2.'),
+        max_version: numeralSchema(['1.2', '1.3']).optional().describe('The highest TLS version. By default 1.3.'),
+        min_days_left: integerBetween(0, 3650)
+          .optional()
+          .describe(
+            'The endpoint is degraded when its certificate expires in fewer days. By default 14, at most a third of its lifetime; 0 turns this off.',
+          ),
+      }),
+    ],
+    { error: 'expected on, off, or a mapping of its options' },
+  )
+  .describe('https, tls, tcp, dns, grpc, redis, postgres, mysql: use TLS, and check the certificate in this way.')
+
+/** Octets as pairs of hexadecimal digits, blanks between them allowed; its value is the digits alone, in lower case. */
+export const hexSchema: z.ZodType<string> = z
+  .string()
+  .regex(/^\s*([0-9A-Fa-f]{2}\s*)+$/, {
+    error: 'expected bytes as pairs of hexadecimal digits\nfor example "0d0a" or "0d 0a"',
+  })
+  .transform((text) => text.replace(/\s+/g, '').toLowerCase())
 
 /** What is probed and how; durations in milliseconds. Which keys go with which type is checked later. */
 const checkSchema = z.strictObject({
@@ -162,3 +196,12 @@ export const checksSchema = z
   .record(nameSchema, checkSchema)
   .prefault({})
   .describe('The checks, by name. Services refer to them by these names.')
+
+/** One of these texts. YAML reads 1.2 as a number: that is understood as well. */
+function numeralSchema<const Words extends readonly string[]>(words: Words): z.ZodType<Words[number]> {
+  return z
+    .union([z.enum(words), ...words.map((word) => z.literal(Number(word)))], {
+      error: `expected ${words.join(' or ')}`,
+    })
+    .transform((value) => words.find((word) => Number(word) === Number(value)) ?? words[0]!) as z.ZodType<Words[number]>
+}

@@ -15,9 +15,7 @@ import { membersOfArea } from '../geo/named-areas.ts'
 import type { GeoAreaSettings, GeoStepSettings } from '../schema/geo-step.ts'
 import type { StepSettings } from '../schema/policy.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
-import { entriesInOrder } from '../yaml/entries-in-order.ts'
-import { positionOf } from '../yaml/source-document.ts'
-import { valueAt } from '../yaml/value-at.ts'
+import { entriesInOrder, positionOf, valueAt } from '../yaml/source-document.ts'
 import { compileTiers, type NamedPools } from './compile-tiers.ts'
 
 /** A `geo` step that is being compiled. */

@@ -4,7 +4,7 @@ import { type Compilation, reportError } from '../compilation.ts'
 import type { Distance } from '../schema/geo.ts'
 import type { StepOptions, StepSettings } from '../schema/policy.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
-import { valueAt } from '../yaml/value-at.ts'
+import { valueAt } from '../yaml/source-document.ts'
 import { compileGeoStep, type NamedArea } from './compile-geo-step.ts'
 import { compileTiers, type NamedPools, poolAt } from './compile-tiers.ts'
 

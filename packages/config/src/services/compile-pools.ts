@@ -11,7 +11,7 @@ import type { EndpointSettings, NestedSettings, ServiceSettings } from '../schem
 import { asciiName } from '../values/ascii-host.ts'
 import { warnOfHostSlip } from '../warnings/names.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
-import { entriesInOrder } from '../yaml/entries-in-order.ts'
+import { entriesInOrder } from '../yaml/source-document.ts'
 import { groupSites } from './group-sites.ts'
 
 /** What all services share: the rows of the health table and the targets that are probed. */

@@ -1,19 +1,20 @@
 import { type Database, type LearntMap, type MapRule, type MapSpec, mapSpecKey } from '@windrose/geo'
 import { allSteps, type Family, type Service } from '@windrose/steering'
+import { compileCheckRules } from '../checks/rules.ts'
 import { type Compilation, report, reportAtKey, reportError } from '../compilation.ts'
 import type { JoinRule } from '../configuration.ts'
 import { compileMapSpec } from '../geo/compile-map-spec.ts'
 import { type CompiledViews, compileViewSpec } from '../geo/compile-views.ts'
 import type { ServiceSettings } from '../schema/service.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
-import { entriesInOrder } from '../yaml/entries-in-order.ts'
+import { entriesInOrder } from '../yaml/source-document.ts'
 import { steeredServices } from '../zones/compile-steer-file.ts'
 import type { NamedArea } from './compile-geo-step.ts'
 import { type CompiledPolicy, compilePolicy } from './compile-policy.ts'
 import { compilePools, type DraftPool, type Inventory } from './compile-pools.ts'
 import { type DraftService, findService } from './draft-service.ts'
-import { compileJoinRules } from './join-rules.ts'
-import { nestServices, servicesWithin, withClientMap } from './nest-services.ts'
+import { groupSites } from './group-sites.ts'
+import { nestServices, servicesWithin, withClientMap, withServedBy } from './nest-services.ts'
 import { refuseUnanswerable } from './refuse-unanswerable.ts'
 
 /** The services with the client maps that they need. */
@@ -203,4 +204,37 @@ function refuseWeightlessFamilies(compilation: Compilation, path: DocumentPath, 
       refuse(family === 'ipv4' ? 'IPv4 endpoint' : 'IPv6 endpoint')
     }
   }
+}
+
+/** For each service, what an endpoint gets that a source adds to it. `manualFailback` is by service. */
+function compileJoinRules(
+  { settings }: Compilation,
+  services: readonly Service[],
+  { sites }: Inventory,
+  manualFailback: readonly boolean[],
+): readonly JoinRule[] {
+  /** Thousands of services have the same checks. */
+  const shared = new Map<string, Pick<JoinRule, 'rule' | 'groups'>>()
+  const rules = services.map(({ name, index }): JoinRule => {
+    const { checks = [], distinct_by } = settings.services[name] ?? {}
+    const key = JSON.stringify([checks, distinct_by])
+    if (!shared.has(key)) {
+      const rule = compileCheckRules(checks, (check) => ({
+        kind: 'check',
+        check,
+        target: '',
+        critical: false,
+        observe: false,
+      }))
+      const groupOf = groupSites(distinct_by, sites)
+      shared.set(key, { rule, groups: sites.map((_, site) => groupOf(site)) })
+    }
+    return {
+      ...shared.get(key)!,
+      service: index,
+      servedBy: [index],
+      ...(manualFailback[index] ? { manualFailback: true } : {}),
+    }
+  })
+  return withServedBy(rules, services)
 }

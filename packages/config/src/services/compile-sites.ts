@@ -2,7 +2,7 @@ import { countryCoordinates, countryHint } from '@windrose/geo'
 import { type Compilation, reportError } from '../compilation.ts'
 import type { Site } from '../configuration.ts'
 import { readPrefixAt } from '../geo/read-prefixes.ts'
-import { entriesInOrder } from '../yaml/entries-in-order.ts'
+import { entriesInOrder } from '../yaml/source-document.ts'
 import { compileCapacity } from './compile-capacity.ts'
 
 /** The sites in file order. Without coordinates, a site is placed in the middle of its country. */

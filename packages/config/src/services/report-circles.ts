@@ -1,8 +1,7 @@
-import { type Name, printName } from '@windrose/dns'
+import { type Name, printName, Rtype } from '@windrose/dns'
 import type { Endpoint, Service } from '@windrose/steering'
-import type { Zone } from '@windrose/zone'
+import { Found, linkZones, lookupName, rdataOf, type Zone } from '@windrose/zone'
 import { type Compilation, reportAtKey } from '../compilation.ts'
-import { nameFollower } from '../zones/name-follower.ts'
 import { servicesWithin } from './nest-services.ts'
 
 /**
@@ -62,4 +61,19 @@ function isName({ kind }: Endpoint): boolean {
 
 function isAlias({ isAlias }: Endpoint): boolean {
   return isAlias === true
+}
+
+/**
+ * Returns a function that finds the service which answers for a name, if any: the name is steered, matches a steered wildcard (RFC
+ * 4592), or has a CNAME record that leads to such a name.
+ */
+function nameFollower(zones: readonly Zone[]): (name: Name) => number | undefined {
+  const set = linkZones(zones)
+  return (name) => {
+    let found = lookupName(set, name, Rtype.A)
+    for (let i = 0; i < CNAMES_MAX && found.kind === Found.cname; i++) {
+      found = lookupName(set, rdataOf(found.image, found.rrset, 0), Rtype.A)
+    }
+    return found.kind === Found.steered ? found.service : undefined
+  }
 }

@@ -1,8 +1,7 @@
 import fc from 'fast-check'
 import { listProblems, type WrittenFiles } from '../testing/written-configuration.ts'
-import { entriesInOrder } from './entries-in-order.ts'
 import { readDocument } from './read-document.ts'
-import { positionOf } from './source-document.ts'
+import { entriesInOrder, positionOf } from './source-document.ts'
 
 /** Each configuration with the exact output. */
 const MISTAKES: readonly (readonly [mistake: string, files: WrittenFiles, listing: string])[] = [

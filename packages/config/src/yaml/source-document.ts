@@ -108,3 +108,31 @@ function startOf(node: unknown): number | undefined {
   const range = isMap(node) || isSeq(node) || isScalar(node) || isAlias(node) ? node.range : undefined
   return range?.[0]
 }
+
+/** The value at a path of the file; undefined if there is none. */
+export function valueAt(document: Pick<SourceDocument, 'value'>, path: DocumentPath): unknown {
+  let value: unknown = document.value
+  for (const key of path) {
+    if (typeof value !== 'object' || value === null) return undefined
+    value = (value as Record<string | number, unknown>)[key]
+  }
+  return value
+}
+
+/**
+ * The entries of a mapping in the order of the file.
+ *
+ * JavaScript moves keys that look like whole numbers to the front, but the order of pools matters.
+ */
+export function entriesInOrder<Value>(
+  document: SourceDocument,
+  path: DocumentPath,
+  values: Readonly<Record<string, Value>>,
+): (readonly [key: string, value: Value])[] {
+  const node = nodeAt(document, path)
+  if (!isMap(node)) return Object.entries(values)
+  return [...pairsOf(document, node).keys()].flatMap((name) => {
+    const value = Object.hasOwn(values, name) ? values[name] : undefined
+    return value === undefined ? [] : [[name, value] as const]
+  })
+}

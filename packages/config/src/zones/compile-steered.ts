@@ -8,8 +8,7 @@ import { noService } from '../services/draft-service.ts'
 import { asciiName } from '../values/ascii-host.ts'
 import { warnOfNameSlip } from '../warnings/names.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
-import { entriesInOrder } from '../yaml/entries-in-order.ts'
-import { positionOf } from '../yaml/source-document.ts'
+import { entriesInOrder, positionOf } from '../yaml/source-document.ts'
 
 /** A steered name and where the file steers it. */
 export interface SteeredKey extends SteeredName {

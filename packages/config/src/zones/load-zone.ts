@@ -1,11 +1,14 @@
 import {
   copyRecord,
   type FileRr,
+  isMadeBySigner,
+  isWildcard,
   nameKey,
   type Position,
   type Problem,
   printName,
   printRr,
+  Rtype,
   scanMasterFile,
 } from '@windrose/dns'
 import { type BuiltZone, type CompiledZone, type Zone, ZoneBuilder, type ZoneSource } from '@windrose/zone'
@@ -18,7 +21,6 @@ import type { MasterFile } from '../files/file-reader.ts'
 import { asciiName } from '../values/ascii-host.ts'
 import { findChangedRecords } from './changed-records.ts'
 import { replacedBy } from './compile-transfer.ts'
-import { LeftOutRecords } from './left-out-records.ts'
 
 /** Everything that a zone is made from. */
 export interface ZoneInputs extends Required<Omit<ZoneSource, 'key'>> {
@@ -151,3 +153,41 @@ function buildZone({ reader }: Pick<Compilation, 'reader'>, inputs: ZoneInputs):
 
 /** A short line of a master file. */
 const LINE_OCTETS = 16
+
+/** Leaves out the records of a valid zone that windrose cannot serve, and warns once of each kind. */
+class LeftOutRecords {
+  readonly warnings: Problem[] = []
+  readonly #isSigned: boolean
+  readonly #isTransferred: boolean
+
+  constructor({ isSigned, isTransferred }: { readonly isSigned: boolean; readonly isTransferred: boolean }) {
+    this.#isSigned = isSigned
+    this.#isTransferred = isTransferred
+  }
+
+  takes(record: FileRr): boolean {
+    const { rtype, owner } = record
+    if (rtype === Rtype.NS && this.#isTransferred && isWildcard(owner)) {
+      const message = `the NS records of ${printName(owner)} are left out: a wildcard cannot delegate (RFC 4592 section 4.2)`
+      return this.#warn(record, message, 'delegate each name separately')
+    }
+    // A file that is signed, in a zone without keys, is refused by the checks: its owner can choose.
+    if (!isMadeBySigner(rtype) || !(this.#isSigned || this.#isTransferred)) return false
+    if (!this.#isSigned) {
+      const message =
+        'the primary signs the zone, but it is served unsigned: with a DS record in the parent, validating resolvers refuse it'
+      return this.#warn(record, message, 'have windrose sign with the same keys: "windrose keys dnssec import"')
+    }
+    if (this.#isTransferred) return true
+    const message =
+      'the file is signed: windrose makes its own signatures, but serves its DNSKEY, CDS and CDNSKEY records'
+    return this.#warn(record, message, 'before the next rollover, take the file as it was before signing')
+  }
+
+  #warn({ position }: FileRr, message: string, hint: string): true {
+    if (!this.warnings.some((known) => known.hint === hint)) {
+      this.warnings.push({ severity: 'warning', position, message, hint })
+    }
+    return true
+  }
+}

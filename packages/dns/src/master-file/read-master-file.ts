@@ -6,10 +6,9 @@ import type { FileRr } from '../rr.ts'
 import { Writer } from '../writer.ts'
 import { readDate, readDefaultTtl, readInclude, readOrigin, refuseDirective } from './directives.ts'
 import { type Entry, EntryReader } from './entries.ts'
-import { warnOfExport } from './exports.ts'
 import { readGenerate } from './generate.ts'
 import { PlainRecords } from './plain-records.ts'
-import { addError, type Include, type OpenFile, type Reading } from './reading.ts'
+import { addError, addWarning, type Include, type OpenFile, type Reading } from './reading.ts'
 import { readRecord } from './record.ts'
 import { settleRrsets } from './settle-rrsets.ts'
 
@@ -117,4 +116,21 @@ const DIRECTIVES: Readonly<Record<string, (reading: Reading, open: OpenFile, ent
   $INCLUDE: includeFile,
   $GENERATE: readGenerate,
   $DATE: readDate,
+}
+
+/** Cloudflare exports a legal file that means something else. One warning says so, not one for each record. */
+function warnOfExport(reading: Reading, open: OpenFile): void {
+  if (!/^;; purposes ONLY and MUST be edited/m.test(open.text.slice(0, 1000))) return
+  const automatic = /^\S+\s+1\s+IN\s/m.exec(open.text)
+  if (automatic === null) return
+  const line = open.text.slice(0, automatic.index).split('\n').length
+  addWarning(
+    reading,
+    open,
+    { line, column: 1 },
+    {
+      message: 'this is an export of Cloudflare, where the TTL 1 means "automatic"; here it is one second',
+      hint: 'replace it by 300, name your own servers in SOA and NS, and note that proxied names now show your addresses',
+    },
+  )
 }

@@ -19,3 +19,48 @@ export interface Field {
   /** Prints the field from uncompressed wire format in presentation format; '' if that is not possible. */
   print(reader: Reader): string
 }
+
+/** The last field of a record with a digest: `lengths` has the octets of the digest by its type, which is the octet before it. */
+export function digest(what: string, field: Field, lengths: Readonly<Record<number, number>>): Field {
+  return checked(what, field, ({ length }, type) => {
+    const wanted = lengths[type] ?? length
+    return length === wanted ? undefined : `${wanted * 2} hexadecimal digits for type ${type}`
+  })
+}
+
+/** A character-string that matches the pattern. */
+export function matching(what: string, field: Field, pattern: RegExp, expected: string): Field {
+  return checked(what, field, (octets) =>
+    pattern.test(String.fromCharCode(...octets.subarray(1))) ? undefined : expected,
+  )
+}
+
+/**
+ * A field whose octets must also fulfil a condition in a zone file. `expect` returns what was expected if they do not. `before` is
+ * the octet before them, which may be their type. Received records do not have to: one of them would stop the transfer of a zone.
+ */
+function checked(
+  what: string,
+  field: Field,
+  expect: (octets: Uint8Array, before: number) => string | undefined,
+): Field {
+  return {
+    ...field,
+    print: (reader) => {
+      const start = reader.position
+      const text = field.print(reader)
+      const octets = reader.octets.subarray(start, reader.position)
+      if (expect(octets, reader.octets[start - 1]!) !== undefined) reader.fail()
+      return text
+    },
+    read: (words, writer) => {
+      const start = writer.position
+      const first = words.peek()
+      field.read(words, writer)
+      const expected = expect(writer.octets.subarray(start, writer.position), writer.octets[start - 1]!)
+      if (expected === undefined) return
+      if (first === undefined) words.next(what)
+      else words.invalid(first, what, expected)
+    },
+  }
+}

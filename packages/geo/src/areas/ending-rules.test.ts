@@ -3,7 +3,7 @@ import { compileClientMap } from '../compile-client-map.ts'
 import { type MapSpec, mapSpecKey, nextPhaseAt } from '../map-spec.ts'
 import { mapPlaces } from '../places/place-map.ts'
 import { makeDatabase } from '../testing/mmdb.ts'
-import { matchRule } from './match-rule.ts'
+import { matchRule } from './match-area.ts'
 
 const { prefix } = readPrefix('8.8.0.0/16')!
 const spec: MapSpec = {

@@ -1,11 +1,11 @@
-import { type Address, isSpecialPurpose } from '@windrose/ip'
+import { type Address, containsAddress, isSpecialPurpose } from '@windrose/ip'
+import type { MapRule } from '../map-spec.ts'
 import { continentCode } from '../places/continents.ts'
 import type { Located } from '../places/locate.ts'
 import type { Place } from '../places/place.ts'
 import type { Region } from '../places/region-table.ts'
 import { AreaIndex } from './area-index.ts'
 import { type AreaRule, type AreaTable, foldName } from './area-table.ts'
-import { matchRule } from './match-rule.ts'
 
 /** The area of an address, and the database that decided it. */
 export interface MatchedArea {
@@ -52,4 +52,22 @@ function regionOf({ country = '', continent, subdivisionNames, city }: Place): R
     subdivisions: subdivisionNames.map(foldName),
     city: foldName(city ?? ''),
   }
+}
+
+/**
+ * The index of the rule that applies to an address: the one with the longest prefix. Undefined if no rule matches.
+ *
+ * This is for explanations: rules with the same sites share a client class, whose `rule` is the first of them.
+ */
+export function matchRule(
+  rules: readonly Pick<MapRule, 'prefix' | 'until'>[],
+  address: Address,
+  now = 0,
+): number | undefined {
+  let longest: number | undefined
+  for (const [index, { prefix, until }] of rules.entries()) {
+    if (!containsAddress(prefix, address) || (until !== undefined && until <= now)) continue
+    if (longest === undefined || prefix.length > rules[longest]!.prefix.length) longest = index
+  }
+  return longest
 }

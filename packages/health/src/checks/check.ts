@@ -1,10 +1,3 @@
-import type { CommandCheck } from './command-check.ts'
-import type { GrpcCheck, IcmpCheck, TcpCheck, TlsCheck } from './connection-checks.ts'
-import type { MysqlCheck, PostgresCheck, RedisCheck } from './database-checks.ts'
-import type { DnsCheck } from './dns-check.ts'
-import type { HttpCheck, HttpsCheck } from './http-check.ts'
-import type { PushCheck } from './push-check.ts'
-
 /**
  * What is probed, and how. Defaults are filled in when the configuration is read, so that every agent runs exactly the same
  * check. Optional settings that are not used are left out, so that a check keeps its id when a new version adds settings.
@@ -59,3 +52,287 @@ export function defaultTimeoutMs(intervalMs: number): number {
 export function detectionMs({ intervalMs, fall, timeoutMs }: Check): number {
   return intervalMs * fall + timeoutMs
 }
+
+/** The settings that all types of check have. */
+export interface CheckCommon {
+  /** The check's name in the configuration. Does not affect the probe. */
+  readonly name: string
+  /** From the start of one probe to the start of the next. */
+  readonly intervalMs: number
+  /** For the whole probe: name lookup, connection, handshake and answer. Less than the interval. */
+  readonly timeoutMs: number
+  /** Number of successes in a row after which a target is up. */
+  readonly rise: number
+  /** Number of failures after which a target is down: in a row, unless `tolerant` is set. */
+  readonly fall: number
+  /** Maximum random delay of a start, as a share of the interval (0 to 1). */
+  readonly jitter: number
+  /**
+   * If set, failures of an `up` target add up until there are this many successes in a row. So a target that fails every second
+   * probe goes down in the end (an idea from gdnsd). 1 is the default.
+   */
+  readonly tolerant?: number
+  /** While nobody can run the check, its last "up" keeps its rank. Default: it ranks as unknown. Does not affect the probe. */
+  readonly withoutData?: 'keep'
+  /** Delay of the first probe after the agent has started or the check was added. Default: none. */
+  readonly initialDelayMs?: number
+  /** The interval while the latest results contradict the verdict. Less than the interval. Default: the interval itself. */
+  readonly fastIntervalMs?: number
+  /** The agent's address from which it sends probes. Default: chosen by the system. */
+  readonly sourceAddress?: string
+  /** A probe that takes longer and succeeds is reported as degraded. */
+  readonly slowerThanMs?: number
+  /** Maximum number of probes of this check that run at the same time in one agent. Default: the limit of the agent. */
+  readonly maxConcurrent?: number
+  /** Maximum number of probes of this check that one agent starts per second. Default: no limit. */
+  readonly maxRate?: number
+}
+
+/** A check that connects to a port. */
+export interface PortCheck extends CheckCommon {
+  /** 1 to 65535. */
+  readonly port: number
+  /** Sends a PROXY protocol header first, as for a connection that the proxy itself makes. */
+  readonly proxyProtocol?: 'v1' | 'v2'
+}
+
+/** A TCP connection and, with `expect` or `expectMatches`, a response. */
+export interface TcpCheck extends PortCheck {
+  readonly type: 'tcp'
+  /** Sent after connecting. */
+  readonly send?: Octets
+  /** Must occur in the response. If undefined, connecting is enough. */
+  readonly expect?: Octets
+  /** A regular expression that must match in what arrives, read as UTF-8. Not with `expect`. */
+  readonly expectMatches?: string
+  /** If set, the connection uses TLS. */
+  readonly tls?: TlsOptions
+}
+
+/** A text that is sent as UTF-8, or octets as hexadecimal digits. */
+export type Octets = string | { readonly hex: string }
+
+/** A TLS handshake, without any data after it. */
+interface TlsCheck extends PortCheck, TlsOptions {
+  readonly type: 'tls'
+}
+
+/** The standard gRPC health service: grpc.health.v1.Health/Check must return SERVING. */
+export interface GrpcCheck extends PortCheck {
+  readonly type: 'grpc'
+  /** If empty, checks the server as a whole. */
+  readonly service: string
+  /** The :authority header. Default: the target's address or name. */
+  readonly host?: string
+  /** Metadata of the call, by name. Cannot replace headers of the protocol itself. */
+  readonly headers?: Readonly<Record<string, string>>
+  readonly tls?: TlsOptions
+}
+
+/** One echo request and its reply. */
+export interface IcmpCheck extends CheckCommon {
+  readonly type: 'icmp'
+}
+
+/** One query to a name server, and the expected answer. */
+export interface DnsCheck extends PortCheck {
+  readonly type: 'dns'
+  readonly transport: 'udp' | 'tcp'
+  /** Sent as written, with or without a final dot. */
+  readonly qname: string
+  /** A mnemonic: `A`, `AAAA`, `SOA`. */
+  readonly qtype: DnsCheckQtype
+  /** The RD flag. */
+  readonly recursionDesired: boolean
+  /** Names of RCODEs. The response must have one of them. */
+  readonly expectRcodes: readonly string[]
+  /** Each must be the rdata of a record in the answer section, in presentation format. */
+  readonly expectAnswers?: readonly string[]
+  /** DNS over TLS (RFC 7858); with the transport `tcp`. */
+  readonly tls?: TlsOptions
+}
+
+/** The types whose rdata the check can print in presentation format, and so compare. */
+export const DNS_CHECK_QTYPES = ['A', 'AAAA', 'CAA', 'CNAME', 'MX', 'NS', 'PTR', 'SOA', 'SRV', 'TXT'] as const
+
+type DnsCheckQtype = (typeof DNS_CHECK_QTYPES)[number]
+
+/** The RCODEs of RFC 1035 section 4.1.1 and of RFC 2136. */
+export const DNS_CHECK_RCODES = [
+  'NOERROR',
+  'FORMERR',
+  'SERVFAIL',
+  'NXDOMAIN',
+  'NOTIMP',
+  'REFUSED',
+  'YXDOMAIN',
+  'YXRRSET',
+  'NXRRSET',
+  'NOTAUTH',
+  'NOTZONE',
+] as const
+
+/** PING over RESP, after AUTH where there is a password. */
+export interface RedisCheck extends PortCheck {
+  readonly type: 'redis'
+  /** User name for AUTH (Redis 6 and later). Default: the user `default`. */
+  readonly user?: string
+  readonly passwordFile?: string
+  /** The probe fails while this key exists. Operators set it for maintenance. */
+  readonly mustNotExist?: string
+  readonly tls?: TlsOptions
+}
+
+/**
+ * Sends a start-up message. A server that asks for a password accepts connections, so this is enough: the check does not log in.
+ */
+export interface PostgresCheck extends PortCheck {
+  readonly type: 'postgres'
+  readonly user: string
+  /** Default: the database with the name of the user. */
+  readonly database?: string
+  /** If set, the server must accept an SSLRequest, and its certificate is checked. */
+  readonly tls?: TlsOptions
+}
+
+/** Waits for the greeting that the server sends first, and tries to log in without a password. The server may refuse that. */
+export interface MysqlCheck extends PortCheck {
+  readonly type: 'mysql'
+  /** Default: `windrose`. */
+  readonly user?: string
+  /** If set, the server must offer TLS, and its certificate is checked. */
+  readonly tls?: TlsOptions
+}
+
+/** A program on the agent's machine whose exit code reports the state of the target, like a Nagios plugin. */
+export interface CommandCheck extends CheckCommon {
+  readonly type: 'command'
+  /** Passed to the program as WINDROSE_PORT, which is not set if this is undefined. */
+  readonly port?: number
+  /** The program and its arguments. They do not pass through a shell. */
+  readonly argv: readonly [program: string, ...args: string[]]
+  /** Names of the agent's environment variables that are passed to the program. */
+  readonly env: readonly string[]
+}
+
+/** The target reports its own state, and must repeat this within `ttlMs`. Nothing is probed. */
+interface PushCheck extends CheckCommon {
+  readonly type: 'push'
+  readonly ttlMs: number
+}
+
+/**
+ * The settings that other checks need and a push check does not. Pushes have no interval, so there may be no second one to
+ * confirm the first: each decides at once.
+ */
+export const PUSH_TIMING: Pick<PushCheck, 'intervalMs' | 'timeoutMs' | 'rise' | 'fall' | 'jitter'> = {
+  intervalMs: 0,
+  timeoutMs: 0,
+  rise: 1,
+  fall: 1,
+  jitter: 0,
+}
+
+/** An HTTP request and the expected answer. */
+export interface HttpRequestCheck extends PortCheck {
+  /** With TLS, HTTP/2 is negotiated by ALPN. Without TLS it is used directly (RFC 9113 section 3.3). Default: HTTP/1.1. */
+  readonly version?: '2'
+  readonly method: string
+  /** Starts with a slash and includes the query string. */
+  readonly path: string
+  /** The Host header. Default: the target's address or name. */
+  readonly host?: string
+  readonly headers: Readonly<Record<string, string>>
+  /** Sent as UTF-8. */
+  readonly body?: string
+  readonly auth?: HttpAuth
+  /** The status must be in one of these ranges. */
+  readonly expectStatus: readonly StatusRange[]
+  /** A status in one of these ranges is also a success, but reported as degraded. */
+  readonly degradedStatus?: readonly StatusRange[]
+  /** Must occur, as UTF-8 octets, in the first `bodyLimit` octets of the body. */
+  readonly expectBody?: string
+  /** A regular expression that must match in the first `bodyLimit` octets of the body, read as UTF-8. */
+  readonly expectBodyMatches?: string
+  readonly expectHeaders?: readonly HeaderExpectation[]
+  /** Maximum number of octets of the body to read before closing the connection. */
+  readonly bodyLimit: number
+  /** Maximum number of redirects to follow, always to the target's own address and port. Default: none. */
+  readonly redirects?: number
+  /** Where the answer reports the target's load. This never changes a verdict. Default: not read. */
+  readonly load?: LoadField
+}
+
+/** First and last status, inclusive. */
+export type StatusRange = readonly [from: number, to: number]
+
+/** A header that must be present, optionally with this text or matching this regular expression, or that must be absent. */
+export interface HeaderExpectation {
+  readonly name: string
+  readonly absent?: true
+  readonly equals?: string
+  readonly matches?: string
+}
+
+/** Credentials. Secrets stay in files on the agent's machine, because checks are published to all agents. */
+export type HttpAuth =
+  | { readonly scheme: 'basic'; readonly user: string; readonly passwordFile: string }
+  | { readonly scheme: 'bearer'; readonly tokenFile: string }
+
+export interface HttpCheck extends HttpRequestCheck {
+  readonly type: 'http'
+}
+
+export interface HttpsCheck extends HttpRequestCheck, TlsOptions {
+  readonly type: 'https'
+}
+
+/** Defaults for http and https checks. */
+export const HTTP_DEFAULTS: {
+  readonly method: string
+  readonly path: string
+  readonly expectStatus: readonly StatusRange[]
+  readonly bodyLimit: number
+} = { method: 'GET', path: '/', expectStatus: [[200, 299]], bodyLimit: 65_536 }
+
+/** Where a successful answer reports the load of the target. */
+export type LoadField =
+  | { readonly in: 'header'; readonly name: string }
+  /** A JSON Pointer (RFC 6901) into the body. */
+  | { readonly in: 'json'; readonly pointer: string }
+  /** Samples in a body in the text format of Prometheus. All samples with these labels are added up. */
+  | { readonly in: 'metric'; readonly name: string; readonly labels: Readonly<Record<string, string>> }
+
+/** The load that a target reports, a number of 0 or more in any unit, or why there is none. */
+export type LoadFigure =
+  /** `isTotal` marks the reading of a counter. The prober turns it into a rate before it reports it. */
+  { readonly figure: number; readonly isTotal?: true } | { readonly problem: string }
+
+/** How to make a TLS connection and check the certificate. Files are on the agent's machine. */
+export interface TlsOptions {
+  /** Whether the certificate must be valid for the server name and signed by a trusted authority. */
+  readonly verify: boolean
+  /** The name for SNI and for the certificate. Default: the check's `host` if it has one, otherwise the target's name. */
+  readonly serverName?: string
+  /** A PEM file with the only authorities to trust. Default: those of Node. */
+  readonly caFile?: string
+  /** A PEM file with the agent's client certificate and its intermediate certificates. Needs `keyFile`. */
+  readonly certFile?: string
+  /** A PEM file with the key of that certificate. */
+  readonly keyFile?: string
+  /** Default: TLS 1.2. */
+  readonly minVersion?: TlsVersion
+  /** Default: TLS 1.3. */
+  readonly maxVersion?: TlsVersion
+  /**
+   * A target whose certificate expires in fewer days is degraded. 0 turns this off.
+   * Default: EXPIRY_CONCERN_DAYS, at most a third of the certificate's lifetime.
+   */
+  readonly minDaysLeft?: number
+}
+
+/** OpenSSL's default security level blocks older versions, and RFC 8996 deprecates them. */
+type TlsVersion = 'TLSv1.2' | 'TLSv1.3'
+
+/** If a certificate has only two weeks left, its automatic renewal has probably failed. */
+export const EXPIRY_CONCERN_DAYS = 14

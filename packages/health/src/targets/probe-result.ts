@@ -1,4 +1,4 @@
-import type { LoadFigure } from '../checks/load-figure.ts'
+import type { LoadFigure } from '../checks/check.ts'
 
 /** The result of one probe. */
 export interface ProbeResult {

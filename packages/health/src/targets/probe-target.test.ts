@@ -1,6 +1,4 @@
-import { CHECK_DEFAULTS, type Check, defaultTimeoutMs } from '../checks/check.ts'
-import { HTTP_DEFAULTS } from '../checks/http-check.ts'
-import { PUSH_TIMING } from '../checks/push-check.ts'
+import { CHECK_DEFAULTS, type Check, defaultTimeoutMs, HTTP_DEFAULTS, PUSH_TIMING } from '../checks/check.ts'
 import { makeProbeTarget } from './probe-target.ts'
 
 const http: Check = {

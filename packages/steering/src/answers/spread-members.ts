@@ -2,13 +2,11 @@ import { orderByTieBreak, tieBreakHash } from '../policies/tie-break.ts'
 import type { Tier } from '../policies/tier.ts'
 import { sumWeights } from '../pools/pool-state.ts'
 import type { DrawKind, Endpoint, Service } from '../service.ts'
-import { foldAliases, unfoldAliases } from './alias-addresses.ts'
 import type { Members } from './choice.ts'
 import { BUCKETS } from './client-bucket.ts'
 import type { Spread } from './fill-buckets.ts'
 import { type MixPart, mixByClient, mixByDraw } from './mix.ts'
-import { rememberedBuckets } from './remembered-buckets.ts'
-import { rememberedSpread } from './remembered-spread.ts'
+import { rememberedBuckets, rememberedSpread } from './remembered-spreads.ts'
 import { rankRow } from './rendezvous.ts'
 import { buildVariants } from './variants.ts'
 
@@ -101,3 +99,24 @@ function rankOf(bucket: number): number {
 
 /** Odd, so that all ranks occur; near to BUCKETS divided by the golden ratio. */
 const RANK_STEP = 2531
+
+/**
+ * Replaces addresses by their alias. Each address has its own verdict, but in a draw they are one endpoint with the weight of
+ * the alias: its share does not grow with the number of its addresses, and `consistent` moves no client when they change.
+ */
+function foldAliases(endpoints: readonly Endpoint[]): readonly Endpoint[] {
+  if (endpoints.every(({ addressOf }) => addressOf === undefined)) return endpoints
+  const folded = endpoints.map((endpoint) => endpoint.addressOf ?? endpoint)
+  return [...new Map(folded.map((endpoint) => [endpoint.index, endpoint])).values()]
+}
+
+/** Answers each alias that was drawn with all of its addresses that are among `serving`. */
+function unfoldAliases(spread: Spread, serving: readonly Endpoint[]): Spread {
+  if (serving.every(({ addressOf }) => addressOf === undefined)) return spread
+  const unfold = (endpoint: Endpoint): readonly Endpoint[] => {
+    const addresses = serving.filter(({ addressOf }) => addressOf?.index === endpoint.index)
+    return addresses.length === 0 ? [endpoint] : addresses
+  }
+  const variants = spread.variants.map((variant) => ({ ...variant, endpoints: variant.endpoints.flatMap(unfold) }))
+  return { ...spread, variants }
+}

@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { UNPLACED } from '../client-class.ts'
+import { UNPLACED } from '../client-map.ts'
 import { decide } from '../decide.ts'
 import type { LeftOut } from '../decision.ts'
 import { cellAt, cellVerdict, DRAINED, FORCED, Verdict } from '../health-table.ts'

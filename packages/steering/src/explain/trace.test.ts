@@ -1,4 +1,4 @@
-import { UNPLACED } from '../client-class.ts'
+import { UNPLACED } from '../client-map.ts'
 import { decide } from '../decide.ts'
 import type { Stage } from '../decision.ts'
 import { placedAt, type Scene, scene } from '../testing/scenes.ts'

@@ -1,5 +1,4 @@
-import type { Pool, Service } from '../service.ts'
-import { allSteps } from './all-steps.ts'
+import { allSteps, type Pool, type Service } from '../service.ts'
 import { getsNothing } from './geo.ts'
 
 /** The areas whose clients never get other pools than these. Areas that get nothing are left out. */

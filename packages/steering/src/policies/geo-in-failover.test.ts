@@ -1,4 +1,4 @@
-import { type ClientClass, UNPLACED } from '../client-class.ts'
+import { type ClientClass, UNPLACED } from '../client-map.ts'
 import { decide } from '../decide.ts'
 import type { Decision } from '../decision.ts'
 import type { Family, GeoArea, Service, Step } from '../service.ts'

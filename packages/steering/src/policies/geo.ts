@@ -1,4 +1,4 @@
-import { type ClientClass, DEFAULT_AREA } from '../client-class.ts'
+import { type ClientClass, DEFAULT_AREA } from '../client-map.ts'
 import type { PoolState } from '../pools/pool-state.ts'
 import type { GeoArea, Step } from '../service.ts'
 import { bySites } from './nearest.ts'

@@ -1,4 +1,4 @@
-import type { ClientClass } from '../client-class.ts'
+import type { ClientClass } from '../client-map.ts'
 import type { HealthTable } from '../health-table.ts'
 import type { PoolState } from '../pools/pool-state.ts'
 

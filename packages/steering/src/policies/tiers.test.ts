@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { UNPLACED } from '../client-class.ts'
+import { UNPLACED } from '../client-map.ts'
 import type { HealthTable } from '../health-table.ts'
 import { type PoolState, readPools } from '../pools/pool-state.ts'
 import type { Service, Step } from '../service.ts'

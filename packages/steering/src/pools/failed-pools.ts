@@ -1,4 +1,4 @@
-import { UNPLACED } from '../client-class.ts'
+import { UNPLACED } from '../client-map.ts'
 import { decide } from '../decide.ts'
 import type { HealthTable } from '../health-table.ts'
 import type { Family, Service } from '../service.ts'

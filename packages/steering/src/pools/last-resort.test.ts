@@ -1,4 +1,4 @@
-import { UNPLACED } from '../client-class.ts'
+import { UNPLACED } from '../client-map.ts'
 import { decide } from '../decide.ts'
 import type { Decision } from '../decision.ts'
 import type { Endpoint, GeoArea, Pool, Service } from '../service.ts'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { BUCKETS } from '../answers/client-bucket.ts'
-import { UNPLACED } from '../client-class.ts'
+import { UNPLACED } from '../client-map.ts'
 import { decide } from '../decide.ts'
 import { type Decision, VARIANTS_MAX } from '../decision.ts'
 import { DRAINED, type HealthTable, partlyDrained } from '../health-table.ts'

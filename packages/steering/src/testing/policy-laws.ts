@@ -1,11 +1,10 @@
 import fc from 'fast-check'
-import type { ClientClass } from '../client-class.ts'
+import type { ClientClass } from '../client-map.ts'
 import { decide } from '../decide.ts'
 import { type Decision, type Stage, VARIANTS_MAX } from '../decision.ts'
 import { DISPUTED, DRAINED, FORCED, LAPSED, RAMP_SHIFT, STABILITY_MAX, VERDICT_MASK, Verdict } from '../health-table.ts'
-import { allSteps } from '../policies/all-steps.ts'
 import type { SiteShares } from '../pools/site-shares.ts'
-import type { Endpoint, Family, Pool, Step } from '../service.ts'
+import { allSteps, type Endpoint, type Family, type Pool, type Step } from '../service.ts'
 import { anyClient, anyScene, anyShares, type Scene, served } from './scenes.ts'
 
 /**

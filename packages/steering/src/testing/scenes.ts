@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import type { ClientClass } from '../client-class.ts'
+import type { ClientClass } from '../client-map.ts'
 import type { Decision } from '../decision.ts'
 import {
   DEGRADED,

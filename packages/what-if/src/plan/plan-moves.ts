@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { PlannedMoveBody } from '@windrose/api'
-import type { ClientMap, Family, Service } from '@windrose/steering'
+import type { ClientMap, Family, Pool, Service } from '@windrose/steering'
 import type { RecentByService } from '../compare-states.ts'
 import type { Side } from '../side.ts'
 import type { ClientSpace } from '../simulate/client-space.ts'
@@ -9,7 +9,6 @@ import { ServiceKinds } from '../simulate/service-kinds.ts'
 import { ServiceMoves } from '../simulate/service-moves.ts'
 import { SiteNumbers } from '../simulate/site-numbers.ts'
 import { type CountryClasses, type WeighedClients, weighClients } from '../simulate/weigh-clients.ts'
-import { canDiffer } from './can-differ.ts'
 import { databaseNames } from './database-names.ts'
 import type { SteeredPair } from './plan-names.ts'
 
@@ -169,3 +168,24 @@ class Census {
 
 /** Class 0: all clients of a service without a client map, and those that a map cannot locate. */
 const EVERYBODY: ClassCount = { before: 0, after: 0, units: 1 }
+
+/** Whether any client may get another answer from `is` than from `was`. If not, there is no need to simulate them. */
+function canDiffer(before: Side, was: Service, after: Side, is: Service): boolean {
+  const [one, other] = [before.snapshot, after.snapshot]
+  if (one.maps[was.clientMap] !== other.maps[is.clientMap]) return true
+  if (is.capacity === true && one.shares !== other.shares) return true
+  return fingerprint(before, was) !== fingerprint(after, is)
+}
+
+/** All that a decision reads of a service, with verdicts in place of the indexes, which other services shift. */
+function fingerprint(side: Side, { index: _, clientMap: __, pools, ...service }: Service): string {
+  const { cells, endpoints: rowLength, vantages } = side.snapshot.health
+  const cellsOf = (index: number): number[] =>
+    Array.from({ length: vantages.length + 1 }, (_cell, view) => cells[view * rowLength + index]!)
+  const printPool = ({ endpoints, nested, ...pool }: Pool): unknown => [
+    pool,
+    nested && [nested.weight, fingerprint(side, nested.service)],
+    endpoints.map(({ index, target: _target, addressOf, ...endpoint }) => [endpoint, addressOf?.id, cellsOf(index)]),
+  ]
+  return JSON.stringify([service, vantages, pools.map(printPool)])
+}

@@ -6,11 +6,11 @@ import type { Clock } from '../clock.ts'
 import {
   type ComparedStates,
   compareStates,
+  describeSides,
   type PresentState,
   presentFromFile,
   type WhatIfRefusal,
 } from '../compare-states.ts'
-import { describeSides } from '../describe-sides.ts'
 import { type ClientSpace, clientSpace } from '../simulate/client-space.ts'
 import { planLoads } from './plan-loads.ts'
 import { Fallbacks } from './plan-losses.ts'

@@ -1,8 +1,13 @@
 import type { ReplayBody, ReplayRequest } from '@windrose/api'
 import { type ConfigurationFiles, Geographies } from '@windrose/snapshot'
 import type { Clock } from '../clock.ts'
-import { compareStates, type PresentState, presentFromFile, type WhatIfRefusal } from '../compare-states.ts'
-import { describeSides } from '../describe-sides.ts'
+import {
+  compareStates,
+  describeSides,
+  type PresentState,
+  presentFromFile,
+  type WhatIfRefusal,
+} from '../compare-states.ts'
 import { replay } from './replay.ts'
 
 /** A request whose queries may come in pieces. */

@@ -1,10 +1,20 @@
 import type { SimulatedDatabaseBody, SimulationBody, WhatIf } from '@windrose/api'
 import { mapAllNetworks } from '@windrose/geo'
-import type { CompileRefusal } from '@windrose/snapshot'
-import { type ConfigurationFiles, Geographies, type Places, summariseDatabase } from '@windrose/snapshot'
+import {
+  type CompileRefusal,
+  type ConfigurationFiles,
+  Geographies,
+  type Places,
+  summariseDatabase,
+} from '@windrose/snapshot'
 import type { Clock } from '../clock.ts'
-import { compareStates, type PresentState, presentFromFile, type WhatIfRefusal } from '../compare-states.ts'
-import { describeSides } from '../describe-sides.ts'
+import {
+  compareStates,
+  describeSides,
+  type PresentState,
+  presentFromFile,
+  type WhatIfRefusal,
+} from '../compare-states.ts'
 import { type ClientSpace, clientSpace } from './client-space.ts'
 import { loadsAfter } from './measured-loads.ts'
 import { simulate } from './simulate.ts'

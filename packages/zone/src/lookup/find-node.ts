@@ -16,7 +16,6 @@ import {
   SLOT_WORDS,
   type ZoneImage,
 } from '../image/layout.ts'
-import { foldWord } from './fold-word.ts'
 import { hashName, homeSlot } from './hash-name.ts'
 import type { QnameScan } from './qname-scan.ts'
 
@@ -75,4 +74,14 @@ export function hasOctets(image: ZoneImage, folded: number, view: DataView, star
     if (own.getInt32(folded + i, true) !== foldWord(view.getInt32(start + i, true))) return false
   }
   return own.getInt32(folded + last, true) === foldWord(view.getInt32(start + last, true))
+}
+
+/** Converts four octets to ASCII lower case (RFC 4343): sets bit 5 of each octet that is a letter from A to Z. */
+export function foldWord(word: number): number {
+  const low = word & 0x7f7f7f7f
+  // Each addition sets bit 7 of an octet from a certain letter on: from A, and from the first character after Z. Nothing carries
+  // over into the next octet.
+  const fromA = (low + 0x3f3f3f3f) | 0
+  const behindZ = (low + 0x25252525) | 0
+  return word | (((fromA ^ behindZ) & ~word & 0x80808080) >>> 2)
 }

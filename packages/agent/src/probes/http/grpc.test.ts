@@ -2,7 +2,7 @@ import { createSecureServer, createServer, type ServerHttp2Stream } from 'node:h
 import fc from 'fast-check'
 import { type Authority, createAuthority } from '../../testing/certificates.ts'
 import { runProbe, useServers } from '../../testing/served.ts'
-import { composeHealthRequest, parseHealthResponse } from './grpc-health.ts'
+import { composeHealthRequest, parseHealthResponse } from './grpc.ts'
 
 const { listen, serve, untilNoSockets } = useServers()
 let authority: Authority

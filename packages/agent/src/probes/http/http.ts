@@ -1,14 +1,21 @@
-import { DEFAULT_PORTS, type HttpCheck, type HttpsCheck, type StatusRange } from '@windrose/health'
+import {
+  DEFAULT_PORTS,
+  type HttpCheck,
+  type HttpRequestCheck,
+  type HttpsCheck,
+  type StatusRange,
+} from '@windrose/health'
 import { readLocalSecret } from '@windrose/system'
+import { printableText } from '@windrose/text'
 import { readLoadFigure } from '../../load/read-load-figure.ts'
+import type { Attempt } from '../attempt.ts'
 import { openConnection } from '../connection.ts'
+import { matchPattern } from '../match-pattern.ts'
 import type { Probing } from '../probing.ts'
 import { acceptDates, tlsRequestOf } from '../tls/connection.ts'
 import { type HttpHead, type HttpRequest, hostOf } from './exchange.ts'
-import { missedExpectation } from './expectation.ts'
 import { exchangeHttp1 } from './http1-exchange.ts'
-import { exchangeHttp2 } from './http2-exchange.ts'
-import { redirectOf } from './redirect.ts'
+import { exchangeHttp2 } from './http2.ts'
 
 /** Sends the check's request and checks the response, after following redirects. */
 export function probeHttp(probing: Probing, check: HttpCheck | HttpsCheck): void {
@@ -135,4 +142,86 @@ function isIn(status: number, ranges: readonly StatusRange[]): boolean {
 
 function printRange([from, to]: StatusRange): string {
   return from === to ? `${from}` : `${from}-${to}`
+}
+
+/**
+ * The first expectation that a response with an accepted status does not meet; undefined if it meets all. Ends the attempt if a
+ * pattern takes too long.
+ */
+function missedExpectation(
+  attempt: Attempt,
+  { expectHeaders = [], expectBody, expectBodyMatches, bodyLimit }: HttpRequestCheck,
+  headerText: (name: string) => string | undefined,
+  body: Buffer,
+): string | undefined {
+  for (const { name, absent = false, equals, matches } of expectHeaders) {
+    const header = `the header ${name}`
+    const value = headerText(name.toLowerCase())
+    if (absent !== (value === undefined)) return `${header} is ${absent ? 'present' : 'missing'}`
+    if (value === undefined) continue
+    if (equals !== undefined && value !== equals) return `${header} is not as expected`
+    if (matches !== undefined && !matchPattern(attempt, matches, value, header)) return `${header} does not match`
+  }
+  const encoding = headerText('content-encoding') ?? ''
+  const part = body.length < bodyLimit ? 'the body' : `the first ${bodyLimit} bytes of the body`
+  const where = encoding === '' ? part : `${part}, which is encoded as ${encoding}`
+  if (expectBody !== undefined && !body.includes(expectBody)) return `the expected text is not in ${where}`
+  if (expectBodyMatches === undefined) return undefined
+  const isMatch = matchPattern(attempt, expectBodyMatches, body.toString('utf8'), 'the body')
+  return isMatch ? undefined : `the pattern does not match in ${where}`
+}
+
+/** The request that follows a redirect, or why the redirect is not followed. */
+type Redirect = { readonly request: HttpRequest } | { readonly refusal: string }
+
+/**
+ * The next request after a response with a redirect status (RFC 9110 section 15.4); undefined for other statuses, or without a
+ * Location header.
+ *
+ * It goes to the address and port of the check, whatever host the redirect names. Redirects to another scheme or port are not
+ * followed, because the result would say nothing about this endpoint.
+ */
+function redirectOf(
+  request: HttpRequest,
+  status: number,
+  location: string | undefined,
+  port: number,
+): Redirect | undefined {
+  if (!REDIRECT_STATUSES.has(status) || location === undefined) return undefined
+  const url = URL.canParse(location, baseOf(request)) ? new URL(location, baseOf(request)) : undefined
+  if (url === undefined) return { refusal: 'the redirect cannot be read' }
+  if (url.protocol !== `${request.scheme}:`)
+    return { refusal: `the redirect leads to ${printableText(url.protocol.slice(0, -1))} and is not followed` }
+  const leadsTo = url.port === '' ? DEFAULT_PORTS[request.scheme] : Number(url.port)
+  // A server behind a port mapping uses the port that its users see.
+  const sameAsAsked = url.host === new URL(baseOf(request)).host
+  if (leadsTo !== port && !sameAsAsked) return { refusal: `the redirect leads to port ${leadsTo} and is not followed` }
+  return {
+    request: {
+      ...rewriteMethod(request, status),
+      host: url.host,
+      path: `${url.pathname}${url.search}`,
+      headers: headersFor(request, url),
+    },
+  }
+}
+
+const REDIRECT_STATUSES: ReadonlySet<number> = new Set([301, 302, 303, 307, 308])
+
+function baseOf({ scheme, host, path }: HttpRequest): string {
+  return `${scheme}://${host}${path}`
+}
+
+/** 303 changes every method except HEAD to GET. 301 and 302 do so for POST, as in browsers. */
+function rewriteMethod(request: HttpRequest, status: number): HttpRequest {
+  const { method } = request
+  const becomesGet = status === 303 ? method !== 'HEAD' : (status === 301 || status === 302) && method === 'POST'
+  return becomesGet ? { ...request, method: 'GET', body: undefined } : request
+}
+
+/** Removes credentials if the redirect names another host than the check. */
+function headersFor(request: HttpRequest, url: URL): Readonly<Record<string, string>> {
+  if (url.host === new URL(baseOf(request)).host) return request.headers
+  const { authorization: _, ...headers } = request.headers
+  return headers
 }

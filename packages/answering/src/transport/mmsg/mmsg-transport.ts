@@ -1,11 +1,22 @@
+import { readAddress } from '@windrose/ip'
 import type { Libc } from '@windrose/system'
-import { BUFFER_OCTETS, kernelDrops, receiveBuffer, type UdpSocket } from '../../sockets/udp-socket.ts'
+import { errnoCode, ListenError } from '../../listen-error.ts'
+import type { HeldSockets } from '../../sockets/held-sockets.ts'
+import {
+  BUFFER_OCTETS,
+  kernelDrops,
+  openUdpSocket,
+  receiveBuffer,
+  SocketError,
+  setUpUdpSocket,
+  type UdpSocket,
+} from '../../sockets/udp-socket.ts'
 import type { AnsweringThread } from '../../threads/answering-thread.ts'
+import type { ListenAddress } from '../../threads/thread-data.ts'
 import type { ThreadSupervisor } from '../../threads/thread-supervisor.ts'
 import type { Transport, UdpOptions, UdpThreads } from '../transport.ts'
 import { arenaOctets, heldPackets, packetRoom } from './arena.ts'
 import { routedSender } from './datagram-route.ts'
-import { openUdpSockets } from './open-udp-sockets.ts'
 
 export const MMSG_THREAD: URL = new URL('./mmsg-thread.js', import.meta.url)
 
@@ -67,4 +78,43 @@ function warnOfSmallBuffer(octets: number, onEvent: UdpOptions['onEvent']): void
     `UDP receive buffer is ${octets >> 10} KiB instead of ${BUFFER_OCTETS >> 10} KiB: bursts of queries may be dropped. ` +
     `Raise it with "sysctl -w net.core.rmem_max=${BUFFER_OCTETS}"`
   onEvent({ kind: 'small_buffers', thread: 'udp', message })
+}
+
+/**
+ * Opens one socket per address for each thread. Inherited sockets are all read, even if there are more than threads, because the
+ * kernel still distributes queries among them. Throws a ListenError.
+ */
+function openUdpSockets(
+  libc: Libc,
+  listen: readonly ListenAddress[],
+  workers: number,
+  held: HeldSockets,
+): readonly (readonly UdpSocket[])[] {
+  const sockets = Array.from({ length: workers }, (): UdpSocket[] => [])
+  try {
+    for (const place of listen) {
+      const address = readAddress(place.address)
+      if (address === undefined) throw new ListenError('udp', place, 'EINVAL')
+      const taken = held.take('udp', place).map((fd) => setUpUdpSocket(libc, fd, address))
+      for (let i = 0; i < Math.max(workers, taken.length); i++) {
+        sockets[i % workers]!.push(taken[i] ?? open(libc, place, address, taken[i % taken.length]))
+      }
+    }
+  } catch (error) {
+    for (const { fd } of new Set(sockets.flat())) libc.close(fd)
+    throw error
+  }
+  return sockets
+}
+
+/** If the process that opened `other` did not allow more sockets on its port, several threads share it. */
+function open(libc: Libc, place: ListenAddress, address: Uint8Array, other: UdpSocket | undefined): UdpSocket {
+  try {
+    return openUdpSocket(libc, address, place.port)
+  } catch (error) {
+    if (!(error instanceof SocketError)) throw error
+    const code = errnoCode(error.errno)
+    if (other !== undefined && code === 'EADDRINUSE') return other
+    throw new ListenError('udp', place, code)
+  }
 }

@@ -2,7 +2,7 @@ import { printAddress } from '@windrose/ip'
 import { madeUpLinks } from '../../testing/made-up-links.ts'
 import { filterKeys, KEYS_MAX, Key } from './filter-keys.ts'
 import { stackOn } from './network/links.ts'
-import { ownAddresses } from './network/own-addresses.ts'
+import { ownAddresses } from './network/network-reader.ts'
 
 const MACHINE = ['127.0.0.1/8', '192.0.2.1/23', '203.0.113.53/32', '::1/128', 'fe80::1/64', '2001:db8::1/64']
 

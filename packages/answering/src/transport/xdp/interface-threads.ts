@@ -1,3 +1,5 @@
+import { createSocket } from 'node:dgram'
+import { printAddress } from '@windrose/ip'
 import type { Libc } from '@windrose/system'
 import type { AnsweringThread } from '../../threads/answering-thread.ts'
 import type { ThreadSupervisor } from '../../threads/thread-supervisor.ts'
@@ -7,9 +9,9 @@ import { removeSocket } from './bpf.ts'
 import { type Bypass, DetourWatch } from './detours.ts'
 import { FilterMaps } from './filter-maps.ts'
 import { BATCH_OCTETS, heldQueries } from './frame-batch.ts'
-import { stackOn } from './network/links.ts'
+import { type StackedLink, stackOn } from './network/links.ts'
 import type { MachineNetwork } from './network/network-reader.ts'
-import { solicitRouters } from './network/solicit-routers.ts'
+import type { NextHop } from './network/routes.ts'
 import { type NetworkInterface, readInterface } from './network-interface.ts'
 import { findObstacle, findUnservedQueues } from './obstacles.ts'
 import { ReceiveRings } from './rings.ts'
@@ -110,3 +112,20 @@ export class InterfaceThreads {
     for (const { address, length } of this.#mapped.splice(0)) this.#libc.munmap(address, length)
   }
 }
+
+/**
+ * Makes the kernel find or confirm the MAC addresses of those routers that are on a card. It does so only for packets of its own,
+ * and asking it over netlink needs CAP_NET_ADMIN. So each router gets an empty datagram. A failure leaves the router unknown.
+ */
+function solicitRouters(routers: readonly NextHop[], stack: ReadonlyMap<number, StackedLink>): void {
+  for (const { link, gateway } of routers.filter(({ link }) => stack.has(link)).slice(0, SOLICITED_MAX)) {
+    const isIpv4 = gateway!.length === 4
+    const address = `${printAddress(gateway!)}${isIpv4 ? '' : `%${stack.get(link)!.link.name}`}`
+    const socket = createSocket(isIpv4 ? 'udp4' : 'udp6').unref()
+    socket.on('error', () => socket.close()).send('', DISCARD_PORT, address, () => socket.close())
+  }
+}
+
+/** For each card and second. */
+const SOLICITED_MAX = 64
+const DISCARD_PORT = 9

@@ -1,3 +1,4 @@
+import { randomFillSync } from 'node:crypto'
 import { constants } from 'node:os'
 import { BATCH_MAX } from '@windrose/nameserver'
 import type { Libc } from '@windrose/system'
@@ -7,7 +8,6 @@ import { WorkerCell } from '../../threads/worker-cells.ts'
 import type { BatchAnswering } from '../batch-answering.ts'
 import { rest } from '../rest.ts'
 import { FrameBatch } from './frame-batch.ts'
-import { createPacketIds } from './packet-ids.ts'
 import { ReplyComposer } from './reply-frame.ts'
 import { ReceiveRings, SendRings } from './rings.ts'
 import { RECEIVE_FRAMES, type SocketMappings, SPARE_FRAME } from './xdp-socket.ts'
@@ -193,3 +193,18 @@ const RETRY_MS = 1
 /** Answers after which V8 has compiled what most queries need. */
 const WARM_UP_ANSWERS = 20_000
 const WARM_UP_PAUSE_US = 4000
+
+/**
+ * Identifications for IPv4 packets. They must be unpredictable: an attacker who knows one can forge the second fragment of a
+ * response (RFC 9715). They are drawn from the system in batches.
+ */
+export function createPacketIds(): () => number {
+  const ids = new Uint16Array(IDS)
+  let left = 0
+  return () => {
+    if (left === 0) left = randomFillSync(ids).length
+    return ids[--left]!
+  }
+}
+
+const IDS = 2048

@@ -1,10 +1,17 @@
-import { networkInterfaces } from 'node:os'
-import { type Address, containsAddress, type Prefix, printPrefix, readPrefix } from '@windrose/ip'
+import { type NetworkInterfaceInfo, networkInterfaces } from 'node:os'
+import {
+  type Address,
+  containsAddress,
+  isWildcard,
+  type Prefix,
+  printPrefix,
+  readAddress,
+  readPrefix,
+} from '@windrose/ip'
 import type { Libc } from '@windrose/system'
 import type { ListenAddress } from '../../../threads/thread-data.ts'
 import { type Link, listLinks } from './links.ts'
 import { type Netlink, RoutingWatch, withNetlink } from './netlink.ts'
-import { type OwnAddress, ownAddresses } from './own-addresses.ts'
 import {
   listNeighbours,
   listRoutingPrefixes,
@@ -155,3 +162,33 @@ function groupAddresses(own: readonly OwnAddress[], sources: readonly Prefix[]):
 const FIXED_PREFIXES: readonly Prefix[] = ['0.0.0.0/0', '0.0.0.0/8', '127.0.0.0/8', '::/0', '::/8'].map(
   (text) => readPrefix(text)!.prefix,
 )
+
+/** An address of the machine that other machines can reach. */
+interface OwnAddress {
+  readonly address: Address
+  readonly network: Prefix
+  /** The ports in `listen` for it. */
+  readonly ports: readonly number[]
+}
+
+/** `machine` is what `os.networkInterfaces` lists. */
+export function ownAddresses(
+  listen: readonly ListenAddress[],
+  machine: readonly Pick<NetworkInterfaceInfo, 'address' | 'cidr'>[],
+): OwnAddress[] {
+  return machine.flatMap(({ address: text, cidr }) => {
+    const address = readAddress(text)
+    if (address === undefined || isLocalOnly(address)) return []
+    const ports = listen.filter((place) => covers(place, address)).map(({ port }) => port)
+    return { address, network: readPrefix(cidr ?? text)!.prefix, ports }
+  })
+}
+
+function covers({ address, family }: ListenAddress, own: Address): boolean {
+  return isWildcard(address) ? own.length === (family === 4 ? 4 : 16) : Buffer.from(own).equals(readAddress(address)!)
+}
+
+/** Loopback addresses are not for other machines, and a link-local one counts only on its own link. */
+function isLocalOnly(address: Address): boolean {
+  return address.length === 4 ? address[0] === 127 : address[0] === 0 || address[0] === 0xfe
+}

@@ -1,0 +1,92 @@
+import { type ClientHttp2Stream, connect, constants } from 'node:http2'
+import type { Socket } from 'node:net'
+import type { Attempt } from '../attempt.ts'
+import { endWithError, isHangUp } from '../error-reason.ts'
+import { type HttpExchange, type HttpRequest, readBody } from './exchange.ts'
+
+/** HTTP/2 (RFC 9113). */
+export const exchangeHttp2: HttpExchange = (attempt, socket, request, listener) => {
+  const opened = openHttp2Stream(attempt, socket, request)
+  if (opened === undefined) return
+  const { stream, isCutOff, hangUp } = opened
+  stream.on('response', (headers) => {
+    if (!listener.onHead({ status: Number(headers[':status']), headers })) {
+      hangUp()
+      return
+    }
+    readBody(attempt, stream, listener.bodyLimit, (body) => {
+      if (isCutOff()) return
+      hangUp()
+      listener.onBody(body)
+    })
+  })
+}
+
+interface OpenedHttp2Stream {
+  readonly stream: ClientHttp2Stream
+  /**
+   * Must be called when the stream ends, because Node also reports the end if the connection breaks. In that case it ends the
+   * attempt and returns true.
+   */
+  readonly isCutOff: () => boolean
+  /** Closes the stream and the connection. No events follow. */
+  readonly hangUp: () => void
+}
+
+/**
+ * Starts HTTP/2 on an open connection (RFC 9113 section 3.4) and sends one request. Errors end the attempt. Returns undefined if
+ * the request is invalid.
+ */
+export function openHttp2Stream(attempt: Attempt, socket: Socket, request: HttpRequest): OpenedHttp2Stream | undefined {
+  attempt.waitingFor = 'no answer'
+  let over = false
+  const fail = (error: Error) => {
+    if (!over) endWithHttp2Error(attempt, error)
+  }
+  // This name is not used: the request has its own :authority.
+  const session = connect('http://target.invalid', { createConnection: () => socket, settings: { enablePush: false } })
+  session.on('error', fail)
+  session.on('close', () => {
+    if (!over) attempt.fail(CUT_OFF)
+  })
+  const hangUp = () => {
+    over = true
+    session.destroy()
+    socket.destroy()
+  }
+  attempt.onEnd(hangUp)
+  try {
+    const stream = session.request(
+      {
+        ...request.headers,
+        ':method': request.method,
+        ':scheme': request.scheme,
+        ':authority': request.host,
+        ':path': request.path,
+      },
+      { endStream: request.body === undefined },
+    )
+    stream.on('error', fail)
+    if (request.body !== undefined) stream.end(request.body)
+    const isCutOff = () => {
+      const { rstCode = 0 } = stream
+      if (rstCode !== constants.NGHTTP2_NO_ERROR) attempt.fail(CUT_OFF)
+      return rstCode !== constants.NGHTTP2_NO_ERROR
+    }
+    return { stream, isCutOff, hangUp }
+  } catch (error) {
+    attempt.giveUp(`cannot send the request: ${(error as Error).message}`)
+    return undefined
+  }
+}
+
+function endWithHttp2Error(attempt: Attempt, error: Error): void {
+  const { code = '' } = error as NodeJS.ErrnoException
+  if (code === 'ERR_HTTP2_ERROR') attempt.fail('not an HTTP/2 answer')
+  else if (code === 'ERR_HTTP2_STREAM_ERROR' || code === 'ERR_HTTP2_SESSION_ERROR')
+    attempt.fail(`the server aborted the response (${/NGHTTP2_\w+/.exec(error.message)?.[0] ?? 'without a reason'})`)
+  else if (isHangUp(error) || code.startsWith('ERR_HTTP2_')) attempt.fail(CUT_OFF)
+  else endWithError(attempt, error)
+}
+
+const CUT_OFF = 'connection closed before the response was complete'

@@ -1,0 +1,29 @@
+import { Attempt } from '../probes/attempt.ts'
+import { discountPause } from './lost-time.ts'
+
+const result = (outcome, durationMs = 1) => ({ outcome, reason: '', degraded: false, durationMs })
+
+test.each([
+  ['a timeout without a pause', result('failure', 1000), 250, 'success', 'failure'],
+  ['a timeout with a pause, right after a success', result('failure', 1000), 900, 'success', 'inconclusive'],
+  ['a further timeout with a pause', result('failure', 1000), 900, 'inconclusive', 'failure'],
+  ['a closed connection with a pause', result('failure', 20), 900, 'failure', 'inconclusive'],
+  ['a success with a pause', result('success'), 9000, 'failure', 'success'],
+])('%s is counted as it should be', (_, given, lostMs, previous, outcome) => {
+  expect(discountPause(given, lostMs, { timeoutMs: 1000 }, result(previous)).outcome).toBe(outcome)
+})
+
+test('a probe times out only when the process has run for the whole timeout', async () => {
+  jest.useFakeTimers()
+  try {
+    let lostMs = 5000
+    const attempt = new Attempt(1000, new AbortController().signal, () => lostMs)
+    lostMs += 700
+    await jest.advanceTimersByTimeAsync(1690)
+    expect(attempt.isOver).toBe(false)
+    await jest.advanceTimersByTimeAsync(20)
+    expect(await attempt.result).toMatchObject({ outcome: 'failure', reason: 'no connection within 1000 ms' })
+  } finally {
+    jest.useRealTimers()
+  }
+})

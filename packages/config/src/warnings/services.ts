@@ -1,0 +1,69 @@
+import { allSteps, type Family, type Pool, type Service } from '@windrose/steering'
+import { type Compilation, reportAtKey } from '../compilation.ts'
+import { valueAt } from '../yaml/source-document.ts'
+
+/** Warns if some sites of a service have only one address family while others have both: a client goes to one site for both. */
+export function warnOfMissingFamilies(compilation: Compilation, services: readonly Service[]): void {
+  for (const { name, pools, missingFamily } of services) {
+    if (missingFamily === 'next_site') continue
+    const served = pools.filter((pool) => hasFamily(pool, 'ipv4') || hasFamily(pool, 'ipv6'))
+    const withIpv4 = served.filter((pool) => hasFamily(pool, 'ipv4'))
+    const withIpv6 = served.filter((pool) => hasFamily(pool, 'ipv6'))
+    if (withIpv4.length === 0 || withIpv6.length === 0) continue
+    const warn = (message: string): void => {
+      const hint = 'add the address, or decide each family alone with missing_family: next_site'
+      reportAtKey(compilation, { severity: 'warning', path: ['services', name, 'pools'], message, hint })
+    }
+    const withoutIpv6 = served.filter((pool) => !withIpv6.includes(pool))
+    const withoutIpv4 = served.filter((pool) => !withIpv4.includes(pool))
+    // A name may have addresses of both families.
+    if (withoutIpv6.length > 0 && withIpv6.some(hasIpv6Address)) {
+      warn(
+        `no IPv6 address at ${listSites(withoutIpv6)}, only at ${listSites(withIpv6)}: clients of ${listSites(withoutIpv6)} use IPv4`,
+      )
+    }
+    if (withoutIpv4.length > 0) {
+      warn(`no IPv4 address at ${listSites(withoutIpv4)}: clients are sent there only when no site with IPv4 is up`)
+    }
+  }
+}
+
+function listSites(pools: readonly Pool[]): string {
+  return pools.map(({ siteName }) => siteName).join(', ')
+}
+
+/** Whether a pool, or the service nested in it, can ever answer a family. */
+function hasFamily({ endpoints, nested }: Pool, family: Family): boolean {
+  if (nested !== undefined) return nested.weight > 0 && nested.service.pools.some((pool) => hasFamily(pool, family))
+  return endpoints.some(({ kind, weight }) => weight > 0 && (kind === family || kind === 'name'))
+}
+
+function hasIpv6Address({ endpoints, nested }: Pool): boolean {
+  return endpoints.some(({ kind }) => kind === 'ipv6') || nested?.service.pools.some(hasIpv6Address) === true
+}
+
+/** A pool that is another service is answered by that service alone. Warns of keys that would have to reach into it. */
+export function warnOfNestedKeys(compilation: Compilation, services: readonly Service[]): void {
+  for (const { name, pools, steps } of services) {
+    const settings = compilation.settings.services[name]
+    const own = pools.filter(({ isLastResort }) => !isLastResort)
+    const nested = own.filter((pool) => pool.nested !== undefined).length
+    if (settings === undefined || nested === 0) continue
+    const warn = (key: string, message: string, hint: string): void =>
+      reportAtKey(compilation, { severity: 'warning', path: ['services', name, key], message, hint })
+    const joining = {
+      policy: own.length > 1 && allSteps(steps).some(({ kind }) => kind === 'all'),
+      min_answers: settings.min_answers > 1,
+      answers: settings.answers !== undefined && settings.answers !== 1,
+      distinct_by: settings.distinct_by !== undefined,
+    }
+    for (const [key, isSet] of Object.entries(joining)) {
+      if (isSet)
+        warn(key, 'an answer never joins a service in a pool with other pools', 'list the endpoints in this service')
+    }
+    for (const key of nested === own.length ? ['checks', 'panic'] : []) {
+      if (valueAt(compilation.document, ['services', name, key]) === undefined) continue
+      warn(key, 'has no effect: all pools are other services', 'move it to those services')
+    }
+  }
+}

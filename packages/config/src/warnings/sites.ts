@@ -1,0 +1,105 @@
+import { CELL_KM, type Coordinates, countryAt, countryCoordinates, type Database, greatCircleKm } from '@windrose/geo'
+import { type Compilation, report, reportAtKey } from '../compilation.ts'
+import type { Site } from '../configuration.ts'
+
+/** Warns of two sites in one country if the geo data cannot tell which of them is nearer to a client. */
+export function warnOfNearSites(
+  compilation: Compilation,
+  sites: readonly Site[],
+  databases: readonly Database[],
+): void {
+  // A geofeed places few clients.
+  const placing = databases.filter(
+    ({ schema, feedProblems }) => schema.precision === 'city' && feedProblems === undefined,
+  )
+  const warn = (name: string, message: string, hint: string): void =>
+    reportAtKey(compilation, { severity: 'warning', path: ['sites', name], message, hint })
+  if (placing.length === 0) {
+    // All clients of a country are at one point, so one of its sites is never the nearest.
+    for (const [{ name }, first, country] of sharingCountries(sites, countryOf)) {
+      const message = `is in ${country} like "${first.name}", and the geo data has only countries: it cannot tell which of the two is nearer`
+      warn(name, message, `name a City database in geo.databases, or ${OTHER_POLICY}`)
+    }
+    return
+  }
+  const unplaced = sites.filter(({ name }) => compilation.settings.sites[name]?.at === undefined)
+  for (const [{ name }, first, country] of sharingCountries(unplaced, (site) => site.country)) {
+    const message = `is in ${country} like "${first.name}", and neither has coordinates: both are at the same point`
+    warn(name, message, `give each "at: [latitude, longitude]", or ${OTHER_POLICY}`)
+  }
+  if (!placing.every(({ schema }) => schema.hasCells)) return
+  const placed = sites.filter((site) => !unplaced.includes(site))
+  for (const [i, site] of placed.entries()) {
+    const near = placed.slice(0, i).find((other) => sharesCell(site, other))
+    if (near === undefined) continue
+    const message = `is ${Math.round(kmBetween(site, near))} km from "${near.name}", and the geo data has cells of ${CELL_KM} km: it cannot tell which of the two is nearer`
+    warn(site.name, message, `name a City database in geo.databases, or ${OTHER_POLICY}`)
+  }
+}
+
+const OTHER_POLICY = 'let failover or weighted choose between the two'
+
+/** Each site that has the country of an earlier one, with that site and the country. */
+function* sharingCountries(
+  sites: readonly Site[],
+  countryOfSite: (site: Site) => string | undefined,
+): Generator<readonly [site: Site, first: Site, country: string]> {
+  const firsts = new Map<string, Site>()
+  for (const site of sites) {
+    const country = countryOfSite(site)
+    if (country === undefined) continue
+    const first = firsts.get(country)
+    if (first === undefined) firsts.set(country, site)
+    else yield [site, first, country]
+  }
+}
+
+/** Cells end at borders. Sites at the very same point were put there on purpose. */
+function sharesCell(site: Site, other: Site): boolean {
+  const km = kmBetween(site, other)
+  return km > 0 && km < CELL_KM / 2 && countryOf(site) === countryOf(other)
+}
+
+function countryOf({ country, latitude, longitude }: Site): string | undefined {
+  return country ?? (latitude === undefined || longitude === undefined ? undefined : countryAt({ latitude, longitude }))
+}
+
+function kmBetween(site: Site, other: Site): number {
+  const pointOf = ({ latitude = 0, longitude = 0 }: Site) => ({ latitude, longitude })
+  return greatCircleKm(pointOf(site), pointOf(other))
+}
+
+/** Warns of coordinates that are far from the site's country: the longitude came first, or a minus was lost. */
+export function warnOfMisplacedSites(compilation: Compilation): void {
+  for (const [name, { at, country }] of Object.entries(compilation.settings.sites)) {
+    const middle = country === undefined ? undefined : countryCoordinates(country)
+    if (at === undefined || middle === undefined) continue
+    const kmOf = (point: readonly number[]): number => greatCircleKm(pointOf(point), middle)
+    const km = kmOf(at)
+    const [meant] = slipsOf(at).sort((a, b) => kmOf(a) - kmOf(b))
+    const isSlip = km > NEAR_KM && kmOf(meant!) < km / 2
+    // The cities are loaded only now. They know the far parts of large countries.
+    if ((!isSlip && km < FAR_KM) || countryAt(pointOf(at)) === country) continue
+    const hint = isSlip
+      ? `did you mean [${meant!.join(', ')}]? Latitude comes first; south and west are negative`
+      : 'correct "at" or "country"'
+    const message = `[${at.join(', ')}] is ${Math.round(km)} km from the middle of ${country}`
+    report(compilation, { severity: 'warning', path: ['sites', name, 'at'], message, hint })
+  }
+}
+
+const NEAR_KM = 1000
+const FAR_KM = 5000
+
+function slipsOf([a, b]: readonly [number, number]): number[][] {
+  const signs = [
+    [a, -b],
+    [-a, b],
+    [-a, -b],
+  ]
+  return Math.abs(b) > 90 ? signs : [[b, a], ...signs]
+}
+
+function pointOf([latitude, longitude]: readonly number[]): Coordinates {
+  return { latitude: latitude!, longitude: longitude! }
+}

@@ -1,0 +1,76 @@
+import type { DrawKind, Endpoint, Service } from '../service.ts'
+import { fillBuckets, type Spread } from './fill-buckets.ts'
+
+/** What the answers of a pool are made from. A pool belongs to one service, so only what may differ between decisions is here. */
+interface Spreading {
+  readonly draw: DrawKind
+  readonly answers: number
+  /** The ones that serve, among `candidates`. */
+  readonly endpoints: readonly Endpoint[]
+  /** All endpoints of the pool for the family. This list is the key of the pool. */
+  readonly candidates: readonly Endpoint[]
+}
+
+/**
+ * Caches the latest answers of each pool: most decisions end there, and making these answers takes most of their time. While
+ * endpoints come back, each decision needs several sets of answers.
+ *
+ * A pool has at most VARIANTS_MAX answers, so each set takes at most 512 octets for each of its endpoints.
+ */
+export function rememberedSpread(asked: Spreading, make: () => Spread): Spread {
+  const { candidates } = asked
+  const known = spreads.get(candidates) ?? []
+  const same = known.find((one) => isSame(one, asked))
+  if (same !== undefined) return same.spread
+  const spread = make()
+  spreads.set(candidates, [{ ...asked, spread }, ...known.slice(0, SETS - 1)])
+  return spread
+}
+
+/** The whole pool, and what is left of it without the endpoints that are down and those in two steps of their return. */
+const SETS = 4
+
+type Remembered = Spreading & { readonly spread: Spread }
+const spreads = new WeakMap<readonly Endpoint[], readonly Remembered[]>()
+
+function isSame(known: Spreading, asked: Spreading): boolean {
+  if (known.draw !== asked.draw || known.answers !== asked.answers) return false
+  if (known.endpoints === asked.endpoints) return true
+  return (
+    known.endpoints.length === asked.endpoints.length &&
+    known.endpoints.every((endpoint, position) => endpoint === asked.endpoints[position])
+  )
+}
+
+/**
+ * `fillBuckets` with a cache for each service. Ranking all buckets takes a thousand times as long as the rest of a decision, and
+ * after a change of health most client classes are served by the same few sets of endpoints.
+ */
+export function rememberedBuckets(
+  service: Service,
+  endpoints: readonly Endpoint[],
+  answers: number,
+  candidates: readonly Endpoint[],
+): Spread {
+  const remembered = bucketSpreads.get(service) ?? new Map<string, Spread>()
+  bucketSpreads.set(service, remembered)
+  const key = `${answers} of ${contestKey(endpoints)} among ${candidates.map(({ index }) => index).join()}`
+  const known = remembered.get(key)
+  // Moved to the end, so that the first entry is the least recently used.
+  if (known !== undefined) remembered.delete(key)
+  const spread = known ?? fillBuckets(service.name, endpoints, answers, candidates)
+  remembered.set(key, spread)
+  if (remembered.size > SPREADS_MAX) remembered.delete(remembered.keys().next().value!)
+  return spread
+}
+
+/** Everything that a contest depends on, except the name of the service. */
+function contestKey(endpoints: readonly Endpoint[]): string {
+  return endpoints.map(({ index, weight }) => `${index}*${weight}`).join()
+}
+
+/** By service object: a new configuration has new ones. */
+const bucketSpreads = new WeakMap<Service, Map<string, Spread>>()
+
+/** 4 KiB each. */
+const SPREADS_MAX = 64
