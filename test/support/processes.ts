@@ -1,5 +1,10 @@
 import { type ChildProcess, spawn } from 'node:child_process'
+import { globalAgent } from 'node:http'
 import { join } from 'node:path'
+import { runInThisContext } from 'node:vm'
+import type { run } from '../../packages/cli/src/run.ts'
+import type { Surroundings } from '../../packages/cli/src/surroundings.ts'
+import { type Captured, capture } from '../../packages/cli/src/testing/capture.ts'
 import { ROOT } from '../source-files.ts'
 
 /** A program that a test runs, with all of its output. It is ended by its pid after the test. */
@@ -47,11 +52,38 @@ export class Running {
 
 export const WINDROSE: string = join(ROOT, 'packages/cli/bin/windrose.js')
 
-/** Runs a windrose command to its end. */
+/** Runs a windrose command to its end: in this process, unless it starts or replaces programs. */
 export async function windrose(...args: string[]): Promise<{ code: number | null; output: string }> {
+  if (NEED_A_PROCESS.includes(args[0]!)) return windroseProcess(...args)
+  const { code, output } = await windroseIn({}, ...args)
+  return { code, output }
+}
+
+const NEED_A_PROCESS = ['serve', 'agent', 'kubernetes', 'demo', 'upgrade']
+
+/** Runs a verb in this process, with a directory, variables, an input or a Ctrl-C of its own. */
+export async function windroseIn(more: Partial<Surroundings>, ...args: string[]): Promise<Captured & { code: number }> {
+  const [given, captured] = capture(more)
+  const code = await loadCommand().run(args, given)
+  // As at the end of a process: the next verb must not reach a server that has been replaced meanwhile.
+  for (const socket of Object.values(globalAgent.freeSockets).flat()) socket?.destroy()
+  return { ...captured, code }
+}
+
+/** Runs a windrose command to its end, in a process of its own. */
+export async function windroseProcess(...args: string[]): Promise<{ code: number | null; output: string }> {
   const running = new Running(process.execPath, [WINDROSE, ...args])
   const code = await running.closed
   return { code, output: running.output }
+}
+
+/**
+ * The bundle, loaded by Node and not by jest: it needs no transformation, finds its threads and data, and stays loaded for all test
+ * files of this process. Jest replaces `node:module`, so the real one is taken from the main context.
+ */
+function loadCommand(): { run: typeof run } {
+  const { createRequire } = runInThisContext('process').getBuiltinModule('node:module')
+  return createRequire(WINDROSE)('../dist/bundle/run.js')
 }
 
 /**
