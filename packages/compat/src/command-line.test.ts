@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { earlierAuditRows, translateArguments } from './command-line.ts'
+import { earlierAuditRows, keptEndpoints, translateArguments } from './command-line.ts'
 import { earlierKeyBases, joinNamespace } from './namespace.ts'
 
 test.each([
@@ -70,4 +70,10 @@ test('the keys of any prefix and namespace are found from the namespace that the
       expect(earlierKeyBases(joinNamespace(prefix, namespace))).toContain(`{${prefix}:${namespace}}`)
     }),
   )
+})
+
+test('the endpoints that stay are read from the warnings only if the server does not list them', () => {
+  const warnings = ['the lists are not saved', 'web/fra/192.0.2.1 stays: the configuration has it']
+  expect(keptEndpoints({ warnings })).toEqual(['web/fra/192.0.2.1'])
+  expect(keptEndpoints({ kept: [], warnings })).toEqual([])
 })

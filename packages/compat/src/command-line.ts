@@ -35,6 +35,14 @@ export function earlierAuditRows<Row extends { readonly kind: string; readonly a
     .map((row) => ({ ...row, action: row.action === 'made' ? 'put' : 'remove' }))
 }
 
+/** The endpoints that stay after `endpoint remove`. A server without the field `kept` names them only in its warnings. */
+export function keptEndpoints(body: {
+  readonly kept?: readonly string[]
+  readonly warnings: readonly string[]
+}): readonly string[] {
+  return body.kept ?? body.warnings.flatMap((warning) => /^(\S+) stays: /.exec(warning)?.[1] ?? [])
+}
+
 /** A problem of `check --json`, with its position under the former name too. */
 export function withPlace<Problem extends { readonly position: unknown }>(problem: Problem): Problem {
   return { ...problem, place: problem.position }

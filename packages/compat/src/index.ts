@@ -13,7 +13,14 @@ export {
   readEarlierRequest,
   withEarlierFields,
 } from './api.ts'
-export { earlierAuditRows, heldPools, OVERRIDE_HISTORY, translateArguments, withPlace } from './command-line.ts'
+export {
+  earlierAuditRows,
+  heldPools,
+  keptEndpoints,
+  OVERRIDE_HISTORY,
+  translateArguments,
+  withPlace,
+} from './command-line.ts'
 export { translateConfiguration } from './configuration.ts'
 export { earlierLogFields } from './log-components.ts'
 export { isSiteFullEntry, serviceOfSubject } from './problems.ts'

@@ -9,6 +9,7 @@ export { outsideNames, traceAlias } from './alias/trace-alias.ts'
 export { buildSnapshot } from './build-snapshot.ts'
 export { compileEverything } from './compile/compile-everything.ts'
 export { Geographies, type Places, summariseDatabase } from './compile/compile-geography.ts'
+export { COMPILE_LIMIT_MS } from './compile/compile-limit.ts'
 export { beginEverything, compileThread } from './compile/compile-thread.ts'
 export type {
   Compiled,

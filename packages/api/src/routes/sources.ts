@@ -18,6 +18,11 @@ export const ListingBody = named('ListingBody', () =>
         .array(z.object({ service: z.string().exactOptional(), host: z.string().exactOptional(), problem: z.string() }))
         .describe('refused entries of "lists"; their services keep their last lists'),
       expiresAt: time.exactOptional().describe('when the endpoints are removed, unless they are listed again'),
+      kept: endpointIds()
+        .exactOptional()
+        .describe(
+          'when one endpoint is removed: its id, if it stays because the configuration or another source has it',
+        ),
       warnings: z.array(z.string()),
     })
     .describe('What a request has changed in the lists of a source.'),

@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { type RolloutBody, type RolloutsBody, rolloutOutcome } from '@windrose/api'
 import type { ControlClient } from '../client/control-client.ts'
 import { userName } from '../client/user-name.ts'
+import { COMPILATIONS_MS } from '../client/waits.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, printJson, say } from '../output.ts'
 import { endProgress, progress } from '../progress/progress.ts'
@@ -40,7 +41,12 @@ export async function runRollout(
   process.once('SIGINT', leave).once('SIGTERM', leave)
   try {
     progress('waiting for the first server to compile the revision')
-    const begun = await client.send<RolloutBody>('POST', path, { ...request, reason, author: userName() }, START_MS)
+    const begun = await client.send<RolloutBody>(
+      'POST',
+      path,
+      { ...request, reason, author: userName() },
+      COMPILATIONS_MS,
+    )
     say(`rollout ${begun.id} started on ${begun.first}`)
     progress('waiting for the servers and their checks')
     const { rollout, fleet } = await followRollout(client, begun)
@@ -104,8 +110,6 @@ const WARNINGS = {
   not_taking_part: 'takes no revisions, and keeps its own file',
 } as const
 
-/** The server compiles the revision first, and may wait for a running reload. It gives up after a minute for each. */
-const START_MS = 130_000
 const ANSWER_MS = 3000
 const POLL_MS = 250
 /** Ten minutes: twice as long as the servers allow a rollout. */

@@ -1,5 +1,6 @@
 import type { ReloadBody } from '@windrose/api'
 import { clientOf } from '../client/api-options.ts'
+import { COMPILATIONS_MS } from '../client/waits.ts'
 import { print, printJson, say } from '../output.ts'
 import { progress } from '../progress/progress.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
@@ -9,7 +10,7 @@ import type { RELOAD } from '../verbs/start.ts'
 export async function reload(input: InputOf<typeof RELOAD>): Promise<void> {
   const client = clientOf(input)
   progress('waiting for the server to load the configuration')
-  const outcome = await client.send<ReloadBody>('POST', '/api/v1/reload', undefined, RELOAD_MS)
+  const outcome = await client.send<ReloadBody>('POST', '/api/v1/reload', undefined, COMPILATIONS_MS)
   if (input.json) {
     printJson(outcome)
     return
@@ -20,6 +21,3 @@ export async function reload(input: InputOf<typeof RELOAD>): Promise<void> {
     outcome.changed ? `serving revision ${outcome.revision}` : `no change: still serving revision ${outcome.revision}`,
   )
 }
-
-/** A large configuration compiles for seconds, and may wait for a running reload. The server gives up after a minute for each. */
-const RELOAD_MS = 130_000

@@ -1,4 +1,5 @@
 import type { ListingBody, SourcesBody, StatusBody } from '@windrose/api'
+import { keptEndpoints } from '@windrose/compat'
 import { clientOf } from '../client/api-options.ts'
 import { userName } from '../client/user-name.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
@@ -30,7 +31,7 @@ export async function removeEndpoint(input: InputOf<typeof ENDPOINT_REMOVE>): Pr
   const body = await client.send<ListingBody>('DELETE', `${pathOf(id)}?${new URLSearchParams({ author: userName() })}`)
   const { removed, warnings } = body
   if (json) printJson(body)
-  if (removed.length === 0 && warnings.some((warning) => warning.includes(' stays: '))) {
+  if (removed.length === 0 && keptEndpoints(body).length > 0) {
     throw new CommandFailure(`${warnings.join('; ')}. Remove it there, or use "windrose drain"`)
   }
   if (!json) print(removed.length === 0 ? 'nothing to remove' : `removed ${id}`)

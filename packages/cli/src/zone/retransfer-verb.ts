@@ -1,5 +1,6 @@
 import type { RetransferBody } from '@windrose/api'
 import { clientOf } from '../client/api-options.ts'
+import { TRANSFER_MS } from '../client/waits.ts'
 import { print, printJson } from '../output.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { ZONE_RETRANSFER } from '../verbs/manage.ts'
@@ -17,6 +18,3 @@ export async function retransfer(input: InputOf<typeof ZONE_RETRANSFER>): Promis
   if (json) printJson(body)
   else print(`${body.zone} transferred from ${body.primary}: serial ${body.serial} is served`)
 }
-
-/** A transfer may take ten minutes, and compiling three. */
-const TRANSFER_MS = 800_000

@@ -1,6 +1,7 @@
 import { setFlagsFromString } from 'node:v8'
 import { Worker } from 'node:worker_threads'
 import { holdMemory, keptFile, returnMemory } from '@windrose/system'
+import { COMPILE_LIMIT_MS } from './compile-limit.ts'
 import type {
   Compiled,
   CompiledZones,
@@ -14,11 +15,8 @@ import type {
 
 const ENTRY = new URL('./compile-worker.js', import.meta.url)
 
-/**
- * Compiles in a thread that soon ends, so that a large configuration takes neither time nor memory from answering.
- * The time limit is long: on a machine under attack this thread gets little processor time, and the reload may be what helps.
- */
-export const compileThread: Compiler = compileWithin(180_000)
+/** Compiles in a thread that soon ends, so that a large configuration takes neither time nor memory from answering. */
+export const compileThread: Compiler = compileWithin(COMPILE_LIMIT_MS)
 
 /** Aborts a request that takes longer and ends its thread, so that the next one can start. */
 export function compileWithin(deadlineMs: number, entry: URL = ENTRY): Compiler {

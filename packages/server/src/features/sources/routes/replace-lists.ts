@@ -33,10 +33,12 @@ export async function replacePool(
   const list = server.fleet.sources.get(key)
   const kept = addressesOf(list, server.now())
   const gone = unwanted === undefined ? before.filter((address) => !kept.includes(address)) : [unwanted]
+  const holders = holdersOf(server, { service, site }, gone)
   return {
     ...body,
+    ...(unwanted === undefined ? {} : { kept: holders.map(({ id }) => id) }),
     ...(list?.expiresAt === undefined ? {} : { expiresAt: printTime(list.expiresAt) }),
-    warnings: [...body.warnings, ...warnOfKept(server, { service, site }, gone)],
+    warnings: [...body.warnings, ...holders.map((holder) => `${holder.id} stays: ${ownerOf(holder)} has it`)],
   }
 }
 
@@ -88,15 +90,15 @@ function warnOfIgnored(server: Parts, list: Pick<SourceList, 'service' | 'site' 
 }
 
 /** A removed address stays if somebody else has it too. */
-function warnOfKept(
+function holdersOf(
   server: Parts,
   { service, site }: Pick<SourceList, 'service' | 'site'>,
   gone: readonly string[],
-): readonly string[] {
+): readonly Endpoint[] {
   const removed = new Set(gone)
   return poolsOf(server, service)
     .flatMap(({ siteName, endpoints }) => (siteName === site ? endpoints : []))
-    .flatMap((holder) => (removed.has(holder.label) ? `${holder.id} stays: ${ownerOf(holder)} has it` : []))
+    .filter(({ label }) => removed.has(label))
 }
 
 function poolsOf({ served }: Parts, service: string): readonly Pool[] {

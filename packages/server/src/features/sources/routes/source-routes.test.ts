@@ -98,6 +98,8 @@ test('the response says when somebody else has the address', async () => {
   expect(await warnings('DELETE', `${POOL}/endpoints/192.0.2.1`)).toEqual([
     'web/fra/192.0.2.1 stays: the configuration has it',
   ])
+  expect((await send('DELETE', `${POOL}/endpoints/192.0.2.1`)).kept).toEqual(['web/fra/192.0.2.1'])
+  expect((await send('DELETE', `${POOL}/endpoints/192.0.2.99`)).kept).toEqual([])
   expect(await warnings('PUT', `${POOL}/endpoints/192.0.2.2`)).toEqual([
     'web/fra/192.0.2.2 is ignored: the configuration has it at iad',
   ])
