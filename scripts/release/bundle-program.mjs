@@ -22,8 +22,8 @@ const ENTRIES = {
   origin: 'cli/src/demo/origin.ts',
   'dgram-thread': 'answering/src/transport/dgram/dgram-thread.ts',
   'query-log-thread': 'answering/src/query-log/query-log-thread.ts',
-  'compile-worker': 'snapshot/src/compile/compile-worker.ts',
-  'what-if-worker': 'what-if/src/what-if-worker.ts',
+  'compile-worker': 'server/src/host/threads/compile-worker.ts',
+  'what-if-worker': 'server/src/host/threads/what-if-worker.ts',
 }
 
 /** The threads that last as long as the server. In one file each, they are faster and smaller: see `bundleHotThreads`. */

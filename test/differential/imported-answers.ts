@@ -8,6 +8,7 @@ import { readAddress, readPrefix } from '@windrose/ip'
 import { explain, type Snapshot } from '@windrose/nameserver'
 import { buildSnapshot, compileEverything, Geographies } from '@windrose/snapshot'
 import { healthCell, STABILITY_MAX, Verdict } from '@windrose/steering'
+import { realMachine } from '@windrose/system'
 
 /** Complete answers with their shares: addresses and names, sorted and joined. Empty for an empty answer. */
 export type Shares = ReadonlyMap<string, number>
@@ -41,7 +42,7 @@ export class ImportedAnswers {
         mkdirSync(dirname(join(folder, path)), { recursive: true })
         writeFileSync(join(folder, path), text)
       }
-      const compiled = await compileEverything({ file: join(folder, 'windrose.yaml') }, GEOGRAPHIES)
+      const compiled = await compileEverything(realMachine, { file: join(folder, 'windrose.yaml') }, GEOGRAPHIES)
       if ('refusal' in compiled)
         throw new Error([compiled.refusal, ...compiled.problems.map(({ message }) => message)].join('\n'))
       const table = createTable(compiled.configuration)
@@ -85,7 +86,7 @@ export class ImportedAnswers {
 }
 
 /** Caches the opened databases. */
-const GEOGRAPHIES = new Geographies()
+const GEOGRAPHIES = new Geographies(realMachine)
 const RESOLVER = readAddress('198.51.100.53')!
 
 function targetOf(id: string): string {

@@ -3,6 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { type Name, readName } from '@windrose/dns'
+import { realMachine } from '@windrose/system'
 import { checkServed } from '../../packages/cli/src/check/check-live.ts'
 import { checkDelegation } from '../../packages/server/src/features/delegation/check-delegation.ts'
 import { watchDelegations } from '../../packages/server/src/features/delegation/delegation.ts'
@@ -122,7 +123,7 @@ stub-zone:
     inner.send(query, port, NS1)
   })
   await new Promise<void>((resolve) => proxy.bind(port, UDP_ONLY, resolve))
-  const everything = await compileEverything({ file: join(server.folder, 'windrose.yaml') })
+  const everything = await compileEverything(realMachine, { file: join(server.folder, 'windrose.yaml') })
   if ('refusal' in everything) throw new Error(JSON.stringify(everything.problems))
   compiled = everything
   surroundings = { resolvers: [{ address: RESOLVER, port }], port }

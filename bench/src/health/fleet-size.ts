@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url'
 import { PARTS } from '@windrose/fleet'
 import { BEAT_MS, packDetails, packStates, type TargetDetail, TargetState } from '@windrose/health'
 import { openRedis, Replicator } from '@windrose/store'
-import { type EntryWriter, writerKey } from '@windrose/system'
+import { type EntryWriter, realMachine, writerKey } from '@windrose/system'
 import { median } from '../measure/statistics.ts'
 import { threadTimes } from '../measure/threads.ts'
 import type { Section } from '../report/section.ts'
@@ -152,8 +152,8 @@ class BenchFleet {
       parts: PARTS,
       self,
       namespace: NAMESPACE,
-      stores: this.#urls.map((url) => openRedis({ url }, { namespace: NAMESPACE, name: writerKey(self) })),
-      clock: () => performance.now(),
+      stores: this.#urls.map((url) => openRedis(realMachine, { url }, { namespace: NAMESPACE, name: writerKey(self) })),
+      clock: realMachine.clock,
       startedAt: performance.timeOrigin + performance.now(),
       onReceived: () => undefined,
       onProblem: ({ message }) => console.error(message),

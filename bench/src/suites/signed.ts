@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { signWithKey } from '@windrose/config'
 import { Rclass, Rtype, readName, signatureHead, signedOctets } from '@windrose/dns'
 import { compileEverything, createGeneration } from '@windrose/snapshot'
+import { realMachine } from '@windrose/system'
 import { alternate } from '../measure/sample.ts'
 import { median, medianInterval, ratios } from '../measure/statistics.ts'
 import type { Peer } from '../peers/peer.ts'
@@ -99,7 +100,7 @@ const MANY_NAMES = 100_000
 async function sharedMegabytes(peer: Peer, world: World, folder: string): Promise<number> {
   mkdirSync(folder, { recursive: true })
   peer.prepare(world, { folder, port: 1, database: '' })
-  const compiled = await compileEverything({ file: join(folder, 'windrose.yaml') })
+  const compiled = await compileEverything(realMachine, { file: join(folder, 'windrose.yaml') })
   if ('refusal' in compiled) throw new Error(compiled.refusal)
   const { zones, bodies, signing } = createGeneration(compiled).snapshot
   const parts = [...zones.images.buffers, ...bodies.buffers, signing?.table]

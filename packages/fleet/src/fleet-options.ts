@@ -1,8 +1,7 @@
 import type { KeyObject } from 'node:crypto'
 import type { Prober, ProberMemory } from '@windrose/agent'
-import type { LivedClock } from '@windrose/health'
 import type { ReplicatorMemory, Store, StoreProblem } from '@windrose/store'
-import type { FleetKeys, Log } from '@windrose/system'
+import type { Clock, FleetKeys, Log } from '@windrose/system'
 import type { CountedAnswers } from './capacity/load-sharing.ts'
 import type { QueryRates } from './entries/server-body.ts'
 import type { SavedInstructions } from './instructions/instructions.ts'
@@ -38,9 +37,7 @@ export interface FleetOptions {
   readonly trust?: () => FleetKeys | undefined
   /** Starts the prober of this server. It calls `onStateChange` when a check result changes. */
   readonly startProber: (memory: ProberMemory | undefined, onStateChange: () => void) => FleetProber
-  readonly clock: LivedClock
-  /** Epoch milliseconds. */
-  readonly timeMs: () => number
+  readonly clock: Clock
   /** A time that has certainly passed, in epoch milliseconds: a clock before it is wrong. */
   readonly notBefore?: number
   readonly saved: RestoredFleet | undefined
@@ -56,8 +53,6 @@ export interface FleetOptions {
   readonly counted?: () => CountedAnswers
   /** Called at every beat, and whenever health is computed. */
   readonly queryRates?: () => QueryRates
-  /** Replaces `setTimeout`: simulations have their own clock. */
-  readonly later?: (run: () => void, ms: number) => void
 }
 
 export type FleetProber = Pick<

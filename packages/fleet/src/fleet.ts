@@ -1,16 +1,18 @@
 import type { Prober } from '@windrose/agent'
-import type {
-  Challenge,
-  Clearing,
-  DetailLookup,
-  Instruction,
-  Override,
-  ProbeTarget,
-  Push,
-  Revocation,
-  Votes,
+import {
+  type Challenge,
+  type Clearing,
+  type DetailLookup,
+  type Instruction,
+  LivedClock,
+  type Override,
+  type ProbeTarget,
+  type Push,
+  type Revocation,
+  type Votes,
 } from '@windrose/health'
-import { Replicator, Throttle } from '@windrose/store'
+import { Replicator } from '@windrose/store'
+import { Throttle } from '@windrose/system'
 import { type CountedAnswers, LoadSharing } from './capacity/load-sharing.ts'
 import { Announcer, digestOf } from './entries/announcer.ts'
 import { PARTS, type PartName } from './entries/parts.ts'
@@ -55,6 +57,7 @@ export class Fleet {
   readonly #table: TableUpdater
   readonly #saver: StateSaver
   readonly #stepAfterPush: () => void
+  readonly clock: ProblemClock
   readonly overrides: FleetSet<Override>
   readonly challenges: FleetSet<Challenge>
   readonly revoked: FleetSet<Revocation>
@@ -68,16 +71,20 @@ export class Fleet {
   #refused = 0
 
   constructor(options: FleetOptions, endpointIndex: EndpointIndex) {
-    const { saved, clock, log, timeMs, self, namespace, stores, sign, trust, onStoreProblem, later } = options
+    const { saved, clock, log, self, namespace, stores, sign, trust, onStoreProblem } = options
+    const lived = new LivedClock(clock.monotonicMs)
+    const [now, timeMs] = [() => lived.now(), clock.wallMs]
+    const timing = { monotonicMs: now, after: clock.after }
+    this.clock = { now, timeMs }
     this.#options = options
     this.#endpointIndex = endpointIndex
     this.problems = new Problems(log, this.clock)
     this.capacity = new LoadSharing(options.counted ?? (() => NOTHING_COUNTED), saved?.shares)
-    this.#saver = new StateSaver({ ...options, problems: this.problems, state: () => this.#saveInSteps() })
-    this.verdicts = new Verdicts(saved?.verdicts ?? {}, clock.now())
-    // When a site with thousands of endpoints fails, its results arrive one after the other, and a step looks at all of them.
+    this.#saver = new StateSaver({ ...options, now, problems: this.problems, state: () => this.#saveInSteps() })
+    this.verdicts = new Verdicts(saved?.verdicts ?? {}, now())
+    // When a site with thousands of endpoints fails, its results arrive one after the other, and a step reads all of them.
     const soon = (run: () => void): (() => void) => {
-      const throttle = new Throttle(run, STEP_MS, this.clock.now, later)
+      const throttle = new Throttle(timing, STEP_MS, run)
       return () => (this.#endpointIndex.targets.length < MANY_TARGETS ? run() : throttle.ask())
     }
     const stepSoon = soon(() => this.step())
@@ -90,7 +97,7 @@ export class Fleet {
       namespace,
       stores,
       parts: PARTS,
-      clock: () => clock.now(),
+      clock: timing,
       startedAt: options.startedAt,
       remembered: saved?.exchange,
       onReceived: stepSoon,
@@ -101,7 +108,6 @@ export class Fleet {
       },
       sign,
       trust,
-      later,
     })
     this.#prober = options.startProber(saved?.prober, stepSoon)
     this.#announcer = new Announcer(this.#replicator, this.#prober, options)
@@ -116,7 +122,7 @@ export class Fleet {
     this.revoked = this.#instructions.revoked
     this.sources = options.sources ?? new SourceRegistry()
     shareSources(this.sources, this.#parts, timeMs)
-    this.pushes.merge(saved?.pushes, clock.now())
+    this.pushes.merge(saved?.pushes, now())
     this.#pushSharing = new PushSharing(this.pushes, this.#parts, this.clock, onReceived)
     this.#pushSharing.publish(endpointIndex, false)
     const { verdicts, overrides, capacity } = this
@@ -150,13 +156,13 @@ export class Fleet {
 
   /** Call it every BEAT_MS: writes what this server knows, reads the others, and decides. */
   async beat(): Promise<void> {
-    this.capacity.measure(this.#endpointIndex, this.#options.clock.now())
+    this.capacity.measure(this.#endpointIndex, this.clock.now())
     if (this.#pushSharing.hasUnsent) this.#pushSharing.publish(this.#endpointIndex, false)
-    // Endpoints that have never worked change no verdict: from time to time, look at all services without news.
+    // Endpoints that have never worked change no verdict: from time to time, check all services, also unchanged ones.
     if (this.#beats % 5 === 0) this.#table.expectChange()
-    this.#announcer.sourceDigest.update(this.#endpointIndex, this.#options.clock.now())
+    this.#announcer.sourceDigest.update(this.#endpointIndex, this.clock.now())
     this.step()
-    this.#announcer.publishDetails(this.#endpointIndex, this.#options.clock.now())
+    this.#announcer.publishDetails(this.#endpointIndex, this.clock.now())
     this.#parts.prepareBeat()
     await this.#replicator.beat()
     this.#beats++
@@ -172,7 +178,7 @@ export class Fleet {
     this.#instructions.passTime(timeMs, this.#options.log)
     const situation = { ...this.#voteCounter.count(endpointIndex, this.pushes, this.verdicts, now), isCut, now, timeMs }
     const { changes, mustSave, hasChanged } = this.#table.update(this, situation)
-    // Answers follow the new table from here on. The rest tells the disk, the operators and the other servers.
+    // Answers follow the new table from here on. The rest informs the disk, the operators and the other servers.
     if (mustSave) this.#saver.noteVerdictChange()
     else if (changes.length > 0) this.#saver.noteChange()
     if (changes.length > 0) this.#options.onVerdictChanges?.(changes)
@@ -200,7 +206,7 @@ export class Fleet {
    * on disk when the promise resolves.
    */
   async change<T extends Instruction>(set: FleetSet<T>, change: Partial<SavedSet<T>>): Promise<void> {
-    if (!set.merge(change, this.#options.timeMs())) return
+    if (!set.merge(change, this.clock.timeMs())) return
     this.step()
     await this.save()
   }
@@ -246,10 +252,6 @@ export class Fleet {
     const { ids } = this.#endpointIndex.list
     return (position) => this.#prober.detail(ids[position]!)
   }
-  get clock(): ProblemClock {
-    const { clock, timeMs } = this.#options
-    return { now: () => clock.now(), timeMs }
-  }
   /** The prober of this server. */
   get prober(): Pick<Prober, 'isCut' | 'states' | 'stats'> {
     return this.#prober
@@ -266,7 +268,7 @@ export class Fleet {
   get hasSeenHealth(): boolean {
     return this.#voteCounter.hasSeenHealth
   }
-  /** Whether the first answers should wait a moment: somebody who was not heard yet disagrees with this server's checks. */
+  /** Whether the first answers should wait a moment: a peer whose beat has not arrived yet disagrees with this server's checks. */
   get awaitsPeers(): boolean {
     return this.#voteCounter.awaitsPeers(this.#endpointIndex)
   }
@@ -292,7 +294,7 @@ export class Fleet {
   }
 
   *#saveInSteps(): Generator<void, SavedFleet> {
-    const now = this.#options.clock.now()
+    const now = this.clock.now()
     const verdicts = yield* this.verdicts.save(now)
     return {
       verdicts,
@@ -304,10 +306,10 @@ export class Fleet {
     }
   }
 
-  /** Adds what operators and targets told the previous process after it handed over its `state`. */
+  /** Adds what operators and targets sent to the previous process after it handed over its `state`. */
   async recall(last: SavedFleet): Promise<void> {
-    const hasPushes = this.pushes.merge(last.pushes, this.#options.clock.now())
-    const hasInstructions = this.#instructions.merge(last, this.#options.timeMs())
+    const hasPushes = this.pushes.merge(last.pushes, this.clock.now())
+    const hasInstructions = this.#instructions.merge(last, this.clock.timeMs())
     if (hasPushes || hasInstructions) this.step()
     if (hasInstructions) await this.save()
   }

@@ -1,8 +1,7 @@
 import { loadSpareThreads } from '@windrose/answering'
-import type { Compiler } from '@windrose/snapshot'
-import { beginEverything, compileThread } from '@windrose/snapshot'
 import type { Logger } from './host/log/log.ts'
 import type { RunningServer, StartOptions } from './host/process/run-process.ts'
+import { compileThread } from './host/threads/compile-thread.ts'
 
 /**
  * Starts a server: reads the configuration, creates the state directory, opens the control API, waits for the first verdicts and
@@ -12,12 +11,9 @@ import type { RunningServer, StartOptions } from './host/process/run-process.ts'
  * ConfigurationRefused, a ListenError or a StartRefused, each with one line that says what to do.
  */
 export async function startServer(options: ServeOptions): Promise<RunningServer> {
-  const { loaded, result } = beginEverything(
-    { file: options.configFile, listen: options.listen },
-    options.takeover === true,
-  )
+  const compiler = compileThread()
   // The first answer depends on the compile thread, so this thread loads its own modules while that one works.
-  await loaded
+  await compiler.begin({ file: options.configFile, listen: options.listen }, options.takeover === true)
   const [log, { startProcess }, { startAnswering }] = await Promise.all([
     options.log,
     import('./host/process/start-process.ts'),
@@ -28,7 +24,7 @@ export async function startServer(options: ServeOptions): Promise<RunningServer>
     return await startProcess({
       ...options,
       log,
-      compiler: firstFrom(result),
+      compiler,
       startAnswering: (answering) => startAnswering({ ...answering, spare }),
     })
   } catch (error) {
@@ -40,17 +36,4 @@ export async function startServer(options: ServeOptions): Promise<RunningServer>
 /** Like StartOptions, but the log may still be loading. */
 export interface ServeOptions extends Omit<StartOptions, 'log'> {
   readonly log: Logger | Promise<Logger>
-}
-
-/** Uses a compile thread that is already running its first task. */
-function firstFrom(result: ReturnType<Compiler['everything']>): Compiler {
-  let begun: typeof result | undefined = result
-  return {
-    ...compileThread,
-    everything: (files) => {
-      const first = begun
-      begun = undefined
-      return first ?? compileThread.everything(files)
-    },
-  }
 }

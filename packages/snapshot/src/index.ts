@@ -7,18 +7,18 @@
 export type { AliasResolver, SavedAliases } from './alias/alias-resolver.ts'
 export { outsideNames, traceAlias } from './alias/trace-alias.ts'
 export { buildSnapshot } from './build-snapshot.ts'
-export { compileEverything } from './compile/compile-everything.ts'
+export { compileEverything, compileRequest } from './compile/compile-everything.ts'
 export { Geographies, type Places, summariseDatabase } from './compile/compile-geography.ts'
-export { COMPILE_LIMIT_MS } from './compile/compile-limit.ts'
-export { beginEverything, compileThread } from './compile/compile-thread.ts'
 export type {
   Compiled,
   CompileRefusal,
+  CompileRequest,
   Compiler,
   ConfigurationFiles,
   DatabaseSummary,
   Geography,
 } from './compile/compiled.ts'
+export { COMPILE_LIMIT_MS } from './compile/compiled.ts'
 export { type CompiledCopy, warnOfLostNames } from './copy/copy-zones.ts'
 export { exportZone } from './copy/export-zone.ts'
 export { challengeKey, isOutdated } from './copy/run-time-records.ts'

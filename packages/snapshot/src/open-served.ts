@@ -1,6 +1,7 @@
 import type { FileContents } from '@windrose/config'
+import type { DnsClient } from '@windrose/dns-client'
 import type { AddedEndpoint, Fleet } from '@windrose/fleet'
-import type { Log, Source } from '@windrose/system'
+import type { Log, Machine, Source } from '@windrose/system'
 import { aliasNames } from './alias/alias-names.ts'
 import { AliasResolver, type SavedAliases } from './alias/alias-resolver.ts'
 import { followCopies } from './copy/follow-copies.ts'
@@ -15,7 +16,8 @@ import { Reloader } from './reload/reloader.ts'
 import { ZoneRenewer } from './reload/zone-renewer.ts'
 import { type FirstGeneration, Served } from './served.ts'
 
-export interface ServedOptions extends FileSourceOptions {
+export interface ServedOptions extends FileSourceOptions, Pick<Machine, 'clock' | 'disk'> {
+  readonly dns: DnsClient
   /**
    * New contents for files of the configuration, such as a transferred zone. They are saved to the file after they have compiled.
    * If they have errors they are refused, and the file stays as it was.
@@ -30,11 +32,9 @@ export interface ServedOptions extends FileSourceOptions {
   /** Transferred zones that are older than their SOA allows. */
   readonly expired: Source<readonly string[]>
   readonly fleet: Pick<Fleet, 'adopt' | 'endpointIndex' | 'challenges'>
-  /** Tells the answering threads that compiling starts (true) or has ended (false). */
+  /** Notifies the answering threads that compiling starts (true) or has ended (false). */
   readonly yieldCpu: (isBusy: boolean) => void
   readonly log: Log
-  /** Epoch milliseconds. */
-  readonly now: () => number
 }
 
 /** The configuration of the files is not among these: `served` has it, together with all other sources. */
@@ -47,12 +47,13 @@ export interface OpenedSources {
   readonly geoUpdater: GeoUpdater
   readonly hostCompiler: HostCompiler
   readonly loadStatus: LoadStatus
+  /** Drops running lookups, and resolves when the served zones are saved. The timers end with the clock. */
   stop(): Promise<void>
 }
 
 /** Opens all sources of the served state. Sources that depend on the configuration follow `files`, as aliases do. */
 export function openServed(options: ServedOptions, first: FirstGeneration): OpenedSources {
-  const { endpoints, expired, fleet, resolvers, log, now } = options
+  const { endpoints, expired, fleet, resolvers, log, clock, disk, dns } = options
   const challenges = {
     get current() {
       return fleet.challenges.inForce
@@ -65,17 +66,17 @@ export function openServed(options: ServedOptions, first: FirstGeneration): Open
     () => served.runTimeRecords,
     () => namesOf(endpoints.current),
   )
-  const aliases = new AliasResolver({ servers: resolvers, saved: options.savedAliases, now, log })
-  const served: Served = new Served({ files, aliases, endpoints, challenges, expired }, first, fleet, log)
+  const aliases = new AliasResolver({ servers: resolvers, saved: options.savedAliases, clock, dns, log })
+  const served: Served = new Served({ files, aliases, endpoints, challenges, expired }, first, fleet, clock, log)
   const followNames = (): void => aliases.setNames(aliasNames(files.current.configuration, files.current.zones))
   files.follow(followNames)
   followNames()
-  const pendingZones = new PendingZones(options.pendingZones, log)
-  const loadStatus = new LoadStatus(files, pendingZones, now)
-  const context = { files, queue: new CompileQueue(options.yieldCpu), status: loadStatus, log, now }
+  const pendingZones = new PendingZones(options.pendingZones, disk, log)
+  const loadStatus = new LoadStatus(files, pendingZones, clock.wallMs)
+  const context = { files, queue: new CompileQueue(options.yieldCpu), status: loadStatus, log, clock, disk }
   const pendingZoneCompiler = new PendingZoneCompiler(context, pendingZones)
   const zoneRenewer = new ZoneRenewer(context)
-  const stopCopies = followCopies(served, [challenges, aliases], () => void zoneRenewer.renewZones())
+  followCopies(clock, served, [challenges, aliases], () => void zoneRenewer.renewZones())
   const hostCompiler = new HostCompiler(context, endpoints)
   const geoUpdater = new GeoUpdater(context)
   return {
@@ -87,14 +88,9 @@ export function openServed(options: ServedOptions, first: FirstGeneration): Open
     geoUpdater,
     hostCompiler,
     loadStatus,
-    stop: async () => {
-      geoUpdater.stop()
-      hostCompiler.stop()
-      stopCopies()
-      zoneRenewer.stop()
-      aliases.stop()
-      await pendingZoneCompiler.stop()
-      served.stop()
+    stop: () => {
+      aliases.setNames([])
+      return pendingZoneCompiler.saved()
     },
   }
 }

@@ -3,7 +3,7 @@ import { type AddedEndpoint, createTable, type Fleet, indexEndpoints, type Table
 import type { Challenge } from '@windrose/health'
 import { type Snapshot, textRdata } from '@windrose/nameserver'
 import { cellVerdict, Verdict } from '@windrose/steering'
-import { type Log, type Source, TimeShare, Value } from '@windrose/system'
+import { type Cancel, type Clock, type Log, type Source, TimeShare, Value } from '@windrose/system'
 import { AliasEndpoints, type VerdictOf } from './alias/alias-endpoints.ts'
 import { buildSnapshot, continueSigning } from './build-snapshot.ts'
 import type { Compiled } from './compile/compiled.ts'
@@ -73,18 +73,27 @@ export class Served extends Value<Generation> {
   readonly #sources: Sources
   readonly #fleet: Pick<Fleet, 'adopt' | 'endpointIndex'>
   readonly #log: Log
+  readonly #clock: Clock
   /** Lists of sources may change many times a second, also in the middle of a step of the fleet. */
-  readonly #joining = new TimeShare(() => this.#makeNext(), JOINING_SHARE)
+  readonly #joining: TimeShare
   #aliasEndpoints: AliasEndpoints
-  #waiting: NodeJS.Timeout | undefined
+  #cancelWaiting: Cancel | undefined
   #merged: MergedEndpoints
   #runTime: { readonly snapshot: Snapshot; readonly records: RunTimeRecords } | undefined
 
-  constructor(sources: Sources, first: FirstGeneration, fleet: Pick<Fleet, 'adopt' | 'endpointIndex'>, log: Log) {
+  constructor(
+    sources: Sources,
+    first: FirstGeneration,
+    fleet: Pick<Fleet, 'adopt' | 'endpointIndex'>,
+    clock: Clock,
+    log: Log,
+  ) {
     super({ compiled: first.compiled, table: first.table, snapshot: first.snapshot })
     this.#sources = sources
     this.#fleet = fleet
     this.#log = log
+    this.#clock = clock
+    this.#joining = new TimeShare(clock, JOINING_SHARE, () => this.#makeNext())
     this.#aliasEndpoints = first.aliasEndpoints
     this.#merged = first.merged
     const { files, aliases, endpoints, challenges, expired } = sources
@@ -113,11 +122,6 @@ export class Served extends Value<Generation> {
     return this.#joining.settled()
   }
 
-  stop(): void {
-    this.#joining.stop()
-    clearTimeout(this.#waiting)
-  }
-
   /**
    * A new configuration gets a new health table. Otherwise the table is kept, and only the rows of changed endpoints are filled
    * again.
@@ -128,8 +132,8 @@ export class Served extends Value<Generation> {
     const isSame = next.endpoints === this.#aliasEndpoints.configuration.endpoints
     if (!isSame) this.#aliasEndpoints = new AliasEndpoints(next)
     const expanded = this.#aliasEndpoints.expand(zones, aliases.current, this.#verdictsOfAddresses())
-    clearTimeout(this.#waiting)
-    if (this.#aliasEndpoints.isWaiting) this.#waiting = setTimeout(() => this.#makeNext(), WAITING_POLL_MS).unref()
+    this.#cancelWaiting?.()
+    if (this.#aliasEndpoints.isWaiting) this.#cancelWaiting = this.#clock.after(WAITING_POLL_MS, () => this.#makeNext())
     const before = this.#merged
     const merged = mergeEndpoints(next, endpoints.current, expanded, isSame ? before : undefined)
     this.#merged = merged
@@ -174,7 +178,7 @@ export class Served extends Value<Generation> {
 /** The share of the main thread's time that new endpoints may take in the long run. */
 const JOINING_SHARE = 0.05
 
-/** How often to look whether the new addresses of an alias have a verdict. */
+/** How often to check whether the new addresses of an alias have a verdict. */
 const WAITING_POLL_MS = 1000
 
 /** The TXT records of all challenges, without duplicate values. */

@@ -1,25 +1,29 @@
 import type { KeyObject } from 'node:crypto'
 import { SILENCE_MS } from '@windrose/health'
-import type { FleetKeys } from '@windrose/system'
-import { type EntryWriter, printPublicKey, readWriterKey, writerKey } from '@windrose/system'
+import {
+  type EntryWriter,
+  type FleetKeys,
+  printPublicKey,
+  readWriterKey,
+  Throttle,
+  type Timing,
+  within,
+  writerKey,
+} from '@windrose/system'
 import { EntrySigner } from './entry-signer.ts'
 import { OwnEntry } from './own-entry.ts'
 import { PeerEntries } from './peer-entries.ts'
 import type { PeerEntry } from './peer-entry.ts'
 import type { Store } from './store.ts'
 import { type SessionContext, StoreSession } from './store-session.ts'
-import { type Later, laterByTimer, Throttle } from './throttle.ts'
 
 export interface ReplicatorOptions {
   readonly self: EntryWriter
   readonly namespace: string
   readonly stores: readonly Store[]
-  /** Milliseconds of LivedClock. */
-  readonly clock: () => number
-  /**
-   * When this process started, in epoch milliseconds with fractions, so that no two processes are equal:
-   * `performance.timeOrigin`.
-   */
+  /** Its time is that of a LivedClock. */
+  readonly clock: Timing
+  /** When this process started, in epoch milliseconds with fractions, so that no two processes are equal. */
   readonly startedAt: number
   /** A private Ed25519 key. Called for each signature, so that the key can change. */
   readonly sign?: (() => KeyObject | undefined) | undefined
@@ -35,8 +39,6 @@ export interface ReplicatorOptions {
   readonly onProblem: (problem: StoreProblem) => void
   /** The parts that this process knows, by name. It skips all others: a later release may publish them. */
   readonly parts: PartLimits
-  /** Default: `setTimeout`. Simulations pass their own. */
-  readonly later?: Later | undefined
 }
 
 export type PartLimits = Readonly<Record<string, { readonly maxOctets: number }>>
@@ -70,10 +72,10 @@ export class Replicator {
   readonly #sessions: readonly StoreSession[]
   readonly #publishNow: Throttle
   readonly #reportedAt = new Map<string, number>()
-  #turn = 0
+  #beats = 0
 
   constructor(options: ReplicatorOptions) {
-    const { self, stores, clock, startedAt, remembered, parts, onReceived, later = laterByTimer } = options
+    const { self, stores, clock, startedAt, remembered, parts, onReceived } = options
     const { onOwnPart = () => undefined } = options
     this.#options = options
     this.#key = writerKey(self)
@@ -87,15 +89,15 @@ export class Replicator {
       onRefused: (key, problem) =>
         this.#report({ event: 'entry_refused', key, message: `${key} is ignored: ${problem}` }),
     })
-    this.#entries.recall(remembered?.entries ?? {}, clock())
+    this.#entries.recall(remembered?.entries ?? {}, clock.monotonicMs())
     const context: SessionContext = {
-      ...{ key: this.#key, isAgent, own: this.#own, entries: this.#entries, clock, later, onReceived, onOwnPart },
+      ...{ key: this.#key, isAgent, own: this.#own, entries: this.#entries, clock, onReceived, onOwnPart },
       maxOctets: (part) => this.#maxOctets(part),
       members: () => this.#members(),
       isMember: (key) => this.#isMember(key),
     }
     this.#sessions = stores.map((store) => new StoreSession(store, context))
-    this.#publishNow = new Throttle(() => this.#publishUrgently(), URGENT_MS, clock, later)
+    this.#publishNow = new Throttle(clock, URGENT_MS, () => this.#publishUrgently())
   }
 
   /** All other writers, by key. */
@@ -139,10 +141,10 @@ export class Replicator {
    * when every store has answered or timed out.
    */
   async beat(): Promise<void> {
-    const turn = this.#turn++
-    if (turn % MINUTE_TURNS === 0) this.#tidy()
+    const count = this.#beats++
+    if (count % MINUTE_BEATS === 0) this.#tidy()
     this.#own.renew()
-    await Promise.all(this.#sessions.map((session) => session.beat(turn)))
+    await Promise.all(this.#sessions.map((session) => session.beat(count)))
     if (!this.isDisplaced) return
     const message = `another process writes as ${this.#key}, so others ignore this one: give it another name`
     this.#report({ event: 'name_in_use', key: this.#key, message })
@@ -157,8 +159,7 @@ export class Replicator {
   async stop(farewell?: object): Promise<void> {
     if (farewell !== undefined) {
       this.#own.publish(farewell)
-      const isTooLong = new Promise<void>((resolve) => (this.#options.later ?? laterByTimer)(resolve, FAREWELL_MS))
-      await Promise.race([Promise.all(this.#sessions.map((session) => session.publish())), isTooLong])
+      await within(this.#options.clock, FAREWELL_MS, Promise.all(this.#sessions.map((session) => session.publish())))
     }
     await Promise.all(this.#options.stores.map((store) => store.close()))
   }
@@ -188,7 +189,7 @@ export class Replicator {
     this.#entries.tidy(
       this.#sessions.map(({ cache }) => cache),
       (key) => this.#isMember(key),
-      clock(),
+      clock.monotonicMs(),
     )
     const [own, trusted] = [sign?.(), trust?.()]
     const isTrusted = own && trusted?.get(this.#key)?.some((key) => printPublicKey(key) === printPublicKey(own))
@@ -199,7 +200,7 @@ export class Replicator {
 
   /** Reports each problem once a minute, and at most REPORTED_MAX of them. */
   #report(problem: StoreProblem): void {
-    const now = this.#options.clock()
+    const now = this.#options.clock.monotonicMs()
     for (const [what, at] of this.#reportedAt) if (now - at >= REPORT_MS) this.#reportedAt.delete(what)
     const what = `${problem.event} ${problem.key}`
     if (this.#reportedAt.has(what) || this.#reportedAt.size >= REPORTED_MAX) return
@@ -216,6 +217,6 @@ const URGENT_MS = 50
 const FAREWELL_MS = 500
 /** An agent reads each server only once in a while. */
 const AGENT_RECENT_MS = 300_000
-const MINUTE_TURNS = 30
+const MINUTE_BEATS = 30
 const REPORT_MS = 60_000
 const REPORTED_MAX = 20

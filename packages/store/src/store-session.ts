@@ -1,9 +1,9 @@
 import { BEAT_MS } from '@windrose/health'
+import { Throttle, type Timing } from '@windrose/system'
 import { newOwnPlace, type OwnEntry } from './own-entry.ts'
 import type { PeerEntries, StoreCache } from './peer-entries.ts'
 import type { PeerEntry } from './peer-entry.ts'
 import { CONNECTING, type Store } from './store.ts'
-import { type Later, Throttle } from './throttle.ts'
 
 /** What all sessions of one process share. */
 export interface SessionContext {
@@ -13,9 +13,8 @@ export interface SessionContext {
   readonly isAgent: boolean
   readonly own: OwnEntry
   readonly entries: PeerEntries
-  /** Milliseconds of LivedClock. */
-  readonly clock: () => number
-  readonly later: Later
+  /** Its time is that of a LivedClock. */
+  readonly clock: Timing
   /** The size limit of a part, by its name. */
   readonly maxOctets: (part: string) => number
   /** Keys of the writers to read; undefined if the writers have to be searched for in the store. */
@@ -37,7 +36,7 @@ export class StoreSession {
   readonly #hinted = new Set<string>()
   readonly #pollHinted: Throttle
   /** Number of beats for which hints may have been missed, because this process or the connection is new. */
-  #newFor = NEW_TURNS
+  #newFor = NEW_BEATS
   #isRead = false
   #isBusy = false
   #isReadingParts = false
@@ -46,26 +45,26 @@ export class StoreSession {
   constructor(store: Store, context: SessionContext) {
     this.#store = store
     this.#context = context
-    this.#pollHinted = new Throttle(() => void this.#followHints(), HINT_MS, context.clock, context.later)
+    this.#pollHinted = new Throttle(context.clock, HINT_MS, () => void this.#followHints())
     store.listen((key) => this.#onHint(key))
   }
 
-  /** Reads and writes once. `turn` counts beats from 0. */
-  async beat(turn: number): Promise<void> {
+  /** Reads and writes once. `count` is the number of beats before this one. */
+  async beat(count: number): Promise<void> {
     if (this.#isBusy) return
     this.#isBusy = true
     let parts: Promise<void> | undefined
     try {
       const { own, isAgent, clock } = this.#context
-      const isThere = await this.#poll(await this.#findWriters(turn))
-      this.#newFor = isThere ? this.#newFor - 1 : NEW_TURNS
+      const isThere = await this.#poll(await this.#findWriters(count))
+      this.#newFor = isThere ? this.#newFor - 1 : NEW_BEATS
       if (!isThere) return
       parts = this.#readParts()
       // An agent needs none of its earlier parts, and may not read them.
       if (!isAgent && this.#place.written.incarnation === 0) await this.#readOwnParts()
       // Send a hint at the first write and once a minute, for processes that missed the first hint.
-      const hasChanged = this.#place.written.incarnation === 0 || turn % LIST_TURNS === 0
-      await Promise.all([own.claimName(clock()) && this.#write(hasChanged), isAgent || this.#carry()])
+      const hasChanged = this.#place.written.incarnation === 0 || count % LIST_BEATS === 0
+      await Promise.all([own.claimName(clock.monotonicMs()) && this.#write(hasChanged), isAgent || this.#carry()])
     } finally {
       this.#isBusy = false
     }
@@ -87,12 +86,12 @@ export class StoreSession {
   }
 
   /** Keys of the writers to read. At the start and once a minute, searches the store for writers whose hints were missed. */
-  async #findWriters(turn: number): Promise<readonly string[]> {
+  async #findWriters(count: number): Promise<readonly string[]> {
     const { isAgent, entries, members, isMember } = this.#context
     const trusted = members()
     const known = trusted ?? [...entries.received.keys()]
-    if (this.#newFor <= 0 && turn % LIST_TURNS > 0)
-      return isAgent ? known.slice(turn % known.length).slice(0, 1) : known
+    if (this.#newFor <= 0 && count % LIST_BEATS > 0)
+      return isAgent ? known.slice(count % known.length).slice(0, 1) : known
     if (trusted !== undefined) return trusted
     const listed = await this.#store.list().catch(() => [])
     return [...new Set([...known, ...listed.filter(isMember).slice(0, LISTED_MAX)])]
@@ -105,8 +104,10 @@ export class StoreSession {
     const max = Math.min(BEAT_OCTETS, Math.floor(ALL_OCTETS / (writers.length + 1)))
     const values = await this.#store.read([key, ...writers], max).catch(() => undefined)
     if (values === undefined) return false
-    own.poll(this.#place, asked, values[0], clock())
-    const changed = writers.flatMap((writer, i) => entries.take(this.cache, writer, values[i + 1], clock()) ?? [])
+    own.poll(this.#place, asked, values[0], clock.monotonicMs())
+    const changed = writers.flatMap(
+      (writer, i) => entries.take(this.cache, writer, values[i + 1], clock.monotonicMs()) ?? [],
+    )
     if (changed.length > 0) onReceived(changed)
     return true
   }
@@ -129,7 +130,7 @@ export class StoreSession {
 
   async #write(hasChanged: boolean): Promise<void> {
     const { own, clock, key } = this.#context
-    const written = this.#store.write(own.write(this.#place, clock()))
+    const written = this.#store.write(own.write(this.#place, clock.monotonicMs()))
     if (hasChanged) this.#store.hint(key)
     // Later beats name the parts that this failed write contained, so write them again.
     await written.catch(() => this.#place.parts.clear())
@@ -137,7 +138,7 @@ export class StoreSession {
 
   async #carry(): Promise<void> {
     const { entries, clock } = this.#context
-    const lacking = entries.lacking(this.cache, clock())
+    const lacking = entries.lacking(this.cache, clock.monotonicMs())
     // If this fails, the next read finds out what is missing.
     if (lacking.entries.length > 0) await this.#store.write(lacking.entries).catch(() => undefined)
     for (const key of lacking.unknown) this.#store.hint(key)
@@ -151,7 +152,7 @@ export class StoreSession {
     try {
       // Parts that become due meanwhile are read too, but only for a limited number of rounds.
       for (let i = 0; i < PARTS_ROUNDS; i++) {
-        const due = entries.partsToRead(this.cache, clock())
+        const due = entries.partsToRead(this.cache, clock.monotonicMs())
         if (due.length === 0) break
         for (let j = 0; j < due.length; j += PARTS_AT_ONCE) {
           await Promise.all(due.slice(j, j + PARTS_AT_ONCE).map((part) => this.#readPart(...part)))
@@ -168,23 +169,20 @@ export class StoreSession {
    * its beats must not keep this process busy.
    */
   #returnForParts(): void {
-    const { entries, clock, later } = this.#context
-    const wait = entries.nextPartAt(this.cache, clock()) - clock()
+    const { entries, clock } = this.#context
+    const wait = entries.nextPartAt(this.cache, clock.monotonicMs()) - clock.monotonicMs()
     if (this.#isReturning || wait > BEAT_MS / 2) return
     this.#isReturning = true
-    later(
-      () => {
-        this.#isReturning = false
-        void this.#readParts(false)
-      },
-      Math.max(wait, HINT_MS),
-    )
+    clock.after(Math.max(wait, HINT_MS), () => {
+      this.#isReturning = false
+      void this.#readParts(false)
+    })
   }
 
   async #readPart(writer: string, name: string): Promise<void> {
     const { entries, clock, onReceived, maxOctets } = this.#context
     const values = await this.#store.read([`${writer}:${name}`], maxOctets(name)).catch(() => [])
-    const received = entries.takePart(this.cache, writer, name, values[0], clock())
+    const received = entries.takePart(this.cache, writer, name, values[0], clock.monotonicMs())
     if (received !== undefined) onReceived([received])
   }
 
@@ -202,8 +200,8 @@ export class StoreSession {
 }
 
 /** A minute. In between, an agent reads one server at each beat. */
-const LIST_TURNS = 30
-const NEW_TURNS = 3
+const LIST_BEATS = 30
+const NEW_BEATS = 3
 const LISTED_MAX = 2000
 /** The time between two reads that follow hints, and the number of writers in one read. */
 const HINT_MS = 50

@@ -1,3 +1,4 @@
+import type { Cancel } from './host/clock.ts'
 import type { FileInfo } from './host/disk.ts'
 import type { Machine } from './host/machine.ts'
 
@@ -87,3 +88,87 @@ export class FileWatcher {
     return `${ino} ${size} ${mtimeMs}${this.#options.seesAttributes ? ` ${dev} ${ctimeMs}` : ''}`
   }
 }
+
+/**
+ * Calls `onChange` when one of the files was replaced and has stopped changing. `files` is called for every poll. Missing files are
+ * allowed: it waits until they appear.
+ */
+export function watchFiles(
+  machine: Watching,
+  { files, intervalMs, onChange }: { files: () => readonly string[]; intervalMs: number; onChange: () => void },
+): Cancel {
+  let watchers = new Map<string, FileWatcher>()
+  let isPolling = false
+  let isCancelled = false
+
+  async function poll(): Promise<void> {
+    if (isPolling) return
+    isPolling = true
+    const known = watchers
+    // Two polls in a row must find the same version, also if a timer is a little early.
+    const options = { stillMs: intervalMs / 2 }
+    watchers = new Map(files().map((file) => [file, known.get(file) ?? new FileWatcher(machine, file, options)]))
+    let hasChanged = false
+    for (const [file, watcher] of watchers) {
+      const version = await watcher.poll().catch(() => undefined)
+      if (!known.has(file)) watcher.skip()
+      else if (version !== undefined) hasChanged = true
+    }
+    isPolling = false
+    if (hasChanged && !isCancelled) onChange()
+  }
+
+  void poll()
+  const cancel = machine.clock.every(intervalMs, poll)
+  return () => {
+    isCancelled = true
+    cancel()
+  }
+}
+
+/**
+ * Returns a function that gives the current content of a file, so that keys can change without a restart. It checks the file at
+ * most once a second. If the file becomes unusable, `onProblem` is called and the last good content stays in use. Throws if the
+ * file is unusable at the start.
+ */
+export function followFile<T extends object>(
+  machine: Watching,
+  file: string,
+  read: (text: string) => T | { readonly problem: string },
+  onProblem: (problem: string) => void,
+): () => T {
+  const watcher = new FileWatcher(machine, file)
+  let known: T | undefined
+  let polledAt = Number.NEGATIVE_INFINITY
+  let reported = ''
+  const poll = (): void => {
+    const version = watcher.pollSync()
+    if (version === undefined) return
+    // Reading a pipe would block the process for ever.
+    if (!version.info.isFile()) throw new Error('not a regular file')
+    const content = read(machine.disk.readText(file))
+    if ('problem' in content) throw new Error(content.problem)
+    known = content
+  }
+  const current = (): T => {
+    const now = machine.clock.monotonicMs()
+    if (now - polledAt < FOLLOW_MS) return known!
+    polledAt = now
+    try {
+      poll()
+      reported = ''
+    } catch (error) {
+      // A file may become readable without a new write.
+      watcher.reportAgain()
+      const problem = `${file}: ${(error as Error).message}`
+      if (known === undefined) throw new Error(problem)
+      if (problem !== reported) onProblem(problem)
+      reported = problem
+    }
+    return known!
+  }
+  current()
+  return current
+}
+
+const FOLLOW_MS = 1000

@@ -6,6 +6,7 @@ import { composeMmdb } from '@windrose/geo'
 import { readPrefix } from '@windrose/ip'
 import { Geographies } from '@windrose/snapshot'
 import { createSiteShares, WHOLE } from '@windrose/steering'
+import { realMachine } from '@windrose/system'
 import { CLOCK } from './clock.ts'
 import { type PresentState, presentFromFile } from './compare-states.ts'
 import { runSimulation } from './simulate/run-simulation.ts'
@@ -29,7 +30,7 @@ beforeAll(async () => {
   const octets = composeMmdb({ databaseType: 'made', buildEpoch: 1, ipVersion: 6, recordSize: 24, entries })
   writeFileSync(join(folder, 'places.mmdb'), octets)
   writeFileSync(join(folder, 'windrose.yaml'), CONFIG)
-  const read = await presentFromFile(join(folder, 'windrose.yaml'), new Geographies(), 0)
+  const read = await presentFromFile(join(folder, 'windrose.yaml'), new Geographies(realMachine), 0)
   if ('refusal' in read) throw new Error(read.refusal)
   const shares = createSiteShares(2)
   shares.keeps[0] = WHOLE / 4

@@ -14,6 +14,7 @@ import {
   withAliases,
 } from '@windrose/snapshot'
 import { createSiteShares, type HealthTable, type SiteShares } from '@windrose/steering'
+import { realMachine } from '@windrose/system'
 import { newTargets } from './plan/try-checks.ts'
 import type { Side } from './side.ts'
 import type { MeasuredLoads } from './simulate/measured-loads.ts'
@@ -66,7 +67,7 @@ export async function presentFromFile(
   geographies: Geographies,
   nowMs: number,
 ): Promise<PresentState | CompileRefusal> {
-  const compiled = await compileEverything({ file, isBaseline: true }, geographies)
+  const compiled = await compileEverything(realMachine, { file, isBaseline: true }, geographies)
   return 'refusal' in compiled ? compiled : { compiled, overrides: [], nowMs }
 }
 
@@ -87,6 +88,7 @@ export async function compareStates(
     candidate === undefined
       ? compiled
       : await compileEverything(
+          realMachine,
           { ...candidate, ...(added && { added, hosts: hostsOf(compiled.configuration, added) }) },
           geographies,
         )

@@ -2,6 +2,7 @@ import { type AreaExplanationBody, ExplainRequest, type ExplanationBody, readReq
 import { createTable } from '@windrose/fleet'
 import { buildSnapshot, compileEverything, Geographies } from '@windrose/snapshot'
 import { healthCell, STABILITY_MAX, Verdict } from '@windrose/steering'
+import { realMachine } from '@windrose/system'
 import { CLOCK } from './clock.ts'
 import { presentFromFile, type WhatIfRefusal } from './compare-states.ts'
 import { DatabaseReaders, explainQuestion } from './explain.ts'
@@ -20,7 +21,7 @@ export async function explainCompiled(
   if (name === undefined) return { problem: 'name missing: expected a domain name' }
   const question = questionOf(read.value, name)
   if ('area' in question) return explainAreaCompiled(file, question)
-  const compiled = await compileEverything({ file })
+  const compiled = await compileEverything(realMachine, { file })
   if ('refusal' in compiled) return compiled
   const table = createTable(compiled.configuration)
   table.health.cells.fill(healthCell(Verdict.up, 0, STABILITY_MAX))
@@ -33,7 +34,7 @@ export async function explainCompiled(
 }
 
 async function explainAreaCompiled(file: string, question: AreaQuestion): Promise<AreaExplanationBody | WhatIfRefusal> {
-  const geographies = new Geographies()
+  const geographies = new Geographies(realMachine)
   const present = await presentFromFile(file, geographies, CLOCK.now())
   return 'refusal' in present ? present : runExplainArea(present, question, geographies)
 }

@@ -13,6 +13,7 @@ import {
   withAliases,
 } from '@windrose/snapshot'
 import { createSiteShares, type Service, type SiteShares, type Step, type Verdict, WHOLE } from '@windrose/steering'
+import { realMachine } from '@windrose/system'
 import type { PresentState, WhatIfRefusal } from './compare-states.ts'
 import { type ClientQuestion, DatabaseReaders, explainQuestion } from './explain.ts'
 import { allUp, carryOver, underOverrides, withVerdicts } from './verdict-tables.ts'
@@ -65,12 +66,16 @@ async function compileThen(
   { compiled: present, nowMs, aliases, added = [] }: PresentState,
   files: FileContents | undefined,
 ): Promise<Then | CompileRefusal> {
-  const geographies = new Geographies(nowMs)
+  const geographies = new Geographies(realMachine, nowMs)
   geographies.know(present.configuration.geo, present.geography.maps)
   const problems: string[] = []
   if (files !== undefined) {
     const [file = ''] = files.keys()
-    const compiled: Compiled | CompileRefusal = await compileEverything({ file, contents: files, added }, geographies)
+    const compiled: Compiled | CompileRefusal = await compileEverything(
+      realMachine,
+      { file, contents: files, added },
+      geographies,
+    )
     if (!('refusal' in compiled)) return { compiled: withAliases(compiled, aliases, added), problems }
     problems.push(`the configuration of that time can no longer be used: ${compiled.refusal}; using the current one`)
   }

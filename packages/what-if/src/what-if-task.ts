@@ -63,6 +63,6 @@ export type WhatIfResult<Task extends WhatIfTask = WhatIfTask> =
 
 /** Runs such tasks. */
 export interface WhatIfRunner {
-  /** `caller` has asked for it; by default the server itself. */
-  run<Task extends WhatIfTask>(task: Task, caller?: string): Promise<WhatIfResult<Task>>
+  /** `caller` has asked for it; by default the server itself. With `signal` the task leaves the line, or stops. */
+  run<Task extends WhatIfTask>(task: Task, caller?: string, signal?: AbortSignal): Promise<WhatIfResult<Task>>
 }

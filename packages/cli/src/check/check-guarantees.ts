@@ -2,6 +2,7 @@ import type { Configuration } from '@windrose/config'
 import type { Problem } from '@windrose/dns'
 import { type GuaranteeProof, problemsOf, proveGuarantees } from '@windrose/guarantees'
 import { Geographies } from '@windrose/snapshot'
+import { realMachine } from '@windrose/system'
 
 /** Proves the guarantees of a configuration. Client maps are compiled only if it has some. */
 export function checkGuarantees(configuration: Configuration | undefined): {
@@ -10,7 +11,7 @@ export function checkGuarantees(configuration: Configuration | undefined): {
 } {
   const first = configuration?.guarantees?.[0]
   if (configuration === undefined || first === undefined) return { proofs: [], problems: [] }
-  const geography = new Geographies().compile(configuration.geo)
+  const geography = new Geographies(realMachine).compile(configuration.geo)
   if ('refusal' in geography)
     return { proofs: [], problems: [{ severity: 'error', message: geography.refusal, ...first.at }] }
   const proofs = proveGuarantees(configuration, geography.maps)

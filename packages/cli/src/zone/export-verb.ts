@@ -5,7 +5,7 @@ import { pipeline } from 'node:stream/promises'
 import { signWithKey } from '@windrose/config'
 import { readSavedEndpoints, readSavedRevision } from '@windrose/server'
 import { exportZone } from '@windrose/snapshot'
-import { realDisk } from '@windrose/system'
+import { realDisk, realMachine } from '@windrose/system'
 import { reportProblems } from '../check/report-problems.ts'
 import { endProgress } from '../progress/progress.ts'
 import { surroundings } from '../surroundings.ts'
@@ -17,6 +17,7 @@ import { fromConfiguration } from '../what-if/from-configuration.ts'
 export async function printZone({ config: file, zone }: InputOf<typeof ZONE_EXPORT>): Promise<void> {
   await fromConfiguration(async () => {
     const lines = exportZone(
+      realMachine,
       file,
       zone,
       (handle, data, algorithm) => signWithKey(handle as KeyObject, data, algorithm),

@@ -1,8 +1,9 @@
-import { setImmediate } from 'node:timers/promises'
 import type { FleetOptions, SavedFleet } from '../fleet-options.ts'
 import type { Problems } from '../problems/problems.ts'
 
 interface Sources extends Pick<FleetOptions, 'save' | 'clock'> {
+  /** Milliseconds of LivedClock. */
+  readonly now: () => number
   /** Makes the present state in short steps. */
   readonly state: () => Generator<void, SavedFleet>
   readonly problems: Problems
@@ -40,12 +41,12 @@ export class StateSaver {
   /** Notes a change that not even a crash may lose. If very many come in a row, the next beat writes them. */
   noteVerdictChange(): void {
     this.#hasVerdictChange = true
-    if (this.#sources.clock.now() - this.#savedAt >= VERDICT_CHANGE_MS) void this.save()
+    if (this.#sources.now() - this.#savedAt >= VERDICT_CHANGE_MS) void this.save()
   }
 
   /** Call it at every beat, with the present shares of full sites. */
   beat(shares: unknown): void {
-    const agoMs = this.#sources.clock.now() - this.#savedAt
+    const agoMs = this.#sources.now() - this.#savedAt
     const hasChanged = this.#hasMinorChange || shares !== this.#savedShares
     if (this.#hasVerdictChange || agoMs >= (hasChanged ? SAVE_MS : IDLE_SAVE_MS)) void this.save()
   }
@@ -64,15 +65,15 @@ export class StateSaver {
   }
 
   async #write(): Promise<void> {
-    const { clock, problems, save, state: read } = this.#sources
-    this.#savedAt = clock.now()
+    const { clock, now, problems, save, state: read } = this.#sources
+    this.#savedAt = now()
     // Changes from here on belong to the next write.
     this.#hasMinorChange = false
     this.#hasVerdictChange = false
     const steps = read()
     let step = steps.next()
     while (!step.done) {
-      await setImmediate()
+      await clock.sleep(0)
       step = steps.next()
     }
     const state = step.value

@@ -1,7 +1,6 @@
 import {
   allOf,
   type Check,
-  LivedClock,
   makeProbeTarget,
   type ProbeTarget,
   type TargetDetail,
@@ -9,6 +8,7 @@ import {
   TargetState,
 } from '@windrose/health'
 import { type Endpoint, type Service, WHOLE } from '@windrose/steering'
+import { type Clock, realClock } from '@windrose/system'
 import { MemoryStore, type SharedMemory } from '../../../store/src/testing/memory-store.ts'
 import type { CountedAnswers } from '../capacity/load-sharing.ts'
 import { Fleet } from '../fleet.ts'
@@ -128,6 +128,23 @@ export function configurationFor({
   }
 }
 
+/** A clock for a test that sets the time itself, beat by beat. `later` gets the timers; by default they run at once. */
+export function steppedClock(
+  monotonicMs: () => number,
+  wallMs: () => number = () => EPOCH + monotonicMs(),
+  later = (run: () => void): void => run(),
+): Clock {
+  return {
+    ...realClock,
+    monotonicMs,
+    wallMs,
+    after: (_, run) => {
+      later(run)
+      return () => undefined
+    },
+  }
+}
+
 /** A server with fake check results and a simulated clock. */
 export class TestServer {
   readonly fleet: Fleet
@@ -139,8 +156,8 @@ export class TestServer {
   skewMs = 0
   /** The load that sites report. */
   loads: Readonly<Record<string, number>> = {}
-  /** Tells the fleet that a result of its own checks has changed. */
-  turn: () => void = () => undefined
+  /** Notifies the fleet that a result of its own checks has changed. */
+  onStateChange: () => void = () => undefined
   /** Check results by address; an address that is missing here was never probed. */
   readonly sees = new Map<string, TargetState>()
   #configuration: IndexedConfiguration
@@ -154,9 +171,10 @@ export class TestServer {
     {
       saved,
       vantage = name,
-      later = (run) => run(),
+      later,
       ...settings
-    }: FixtureSettings & Pick<Partial<FleetOptions>, 'saved' | 'later'> & { vantage?: string } = {},
+    }: FixtureSettings &
+      Pick<Partial<FleetOptions>, 'saved'> & { vantage?: string; later?: (run: () => void) => void } = {},
   ) {
     this.#configuration = configurationFor(settings)
     const log = (level: string) => (_: object, message: string) => void this.lines.push(`${level}: ${message}`)
@@ -168,11 +186,14 @@ export class TestServer {
         namespace: 'test',
         stores: memories.map((memory) => new MemoryStore(memory)),
         startProber: (_, onStateChange) => {
-          this.turn = onStateChange
+          this.onStateChange = onStateChange
           return this.#prober()
         },
-        clock: new LivedClock(() => this.#time),
-        timeMs: () => EPOCH + this.#time + this.skewMs,
+        clock: steppedClock(
+          () => this.#time,
+          () => EPOCH + this.#time + this.skewMs,
+          later,
+        ),
         saved,
         save: async (state) => {
           this.saved = JSON.parse(JSON.stringify(state)) as SavedFleet
@@ -180,7 +201,6 @@ export class TestServer {
         log: { info: log('info'), warn: log('warn'), error: log('error') },
         counted: () => this.#counted,
         onVerdictChanges: (changes) => this.changes.push(...changes),
-        later,
       },
       indexEndpoints(this.#configuration, createTable(this.#configuration)),
     )

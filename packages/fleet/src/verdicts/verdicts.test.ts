@@ -165,7 +165,7 @@ test('a site whose thousands of endpoints fail one after the other, or whose poo
   const server = new TestServer('ns1', [], { sites, manualFailback: true, later: (run) => void waiting.push(run) })
   server.see(...sites.map(() => 'up' as const))
   const step = jest.spyOn(server.fleet, 'step')
-  for (let i = 0; i < 5000; i++) server.turn()
+  for (let i = 0; i < 5000; i++) server.onStateChange()
   expect(step.mock.calls.length).toBeLessThan(15)
   expect(waiting).toHaveLength(1)
   step.mockClear()

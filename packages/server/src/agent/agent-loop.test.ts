@@ -10,6 +10,7 @@ import {
   TargetState,
 } from '@windrose/health'
 import { type PeerEntry, Replicator } from '@windrose/store'
+import { steppedClock } from '../../../fleet/src/testing/fleet.ts'
 import { MemoryStore, SharedMemory } from '../../../store/src/testing/memory-store.ts'
 import { AgentLoop } from './agent-loop.ts'
 import { joinCheckLists } from './check-lists.ts'
@@ -90,11 +91,10 @@ class Fleet {
       self: { kind, vantage: 'here', name },
       namespace: 'test',
       stores: [new MemoryStore(this.memory)],
-      clock: () => this.now,
+      clock: steppedClock(() => this.now),
       startedAt: 1,
       onReceived: () => (kind === 'agent' ? this.loop.receive() : undefined),
       onProblem: () => undefined,
-      later: (run) => run(),
     })
   }
 }

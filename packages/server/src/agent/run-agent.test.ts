@@ -6,6 +6,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { PARTS } from '@windrose/fleet'
 import { CHECK_DEFAULTS, type Check, listTargets, makeProbeTarget, packStates } from '@windrose/health'
 import { openRedis, Replicator } from '@windrose/store'
+import { realMachine } from '@windrose/system'
 import { pino } from 'pino'
 import { RedisServer } from '../../../store/src/testing/redis-server.ts'
 import { type AgentOptions, type RunningAgent, runAgent } from './run-agent.ts'
@@ -62,8 +63,8 @@ function serve(): Replicator {
     parts: PARTS,
     self: { kind: 'server', vantage: 'eu', name: 'ns1' },
     namespace: 'test',
-    stores: [openRedis({ url: redis.url }, { namespace: 'test', name: 'ns1' })],
-    clock: () => performance.now(),
+    stores: [openRedis(realMachine, { url: redis.url }, { namespace: 'test', name: 'ns1' })],
+    clock: realMachine.clock,
     startedAt: performance.timeOrigin,
     onReceived: () => undefined,
     onProblem: () => undefined,

@@ -11,7 +11,7 @@ import { AGENT_PARTS, Problems } from '@windrose/fleet'
 import { BEAT_MS, LivedClock } from '@windrose/health'
 import { StartRefused } from '@windrose/snapshot'
 import { openRedis, Replicator, storeAccessProblem } from '@windrose/store'
-import { isName, nameProblem, readRedisUrl, type StoreAccess } from '@windrose/system'
+import { isName, nameProblem, readRedisUrl, realMachine, type StoreAccess } from '@windrose/system'
 import { followKeys } from '../core/follow-keys.ts'
 import type { Logger } from '../host/log/log.ts'
 import { watchLoopLag } from '../host/metrics/loop-lag.ts'
@@ -59,19 +59,19 @@ export async function runAgent(options: AgentOptions): Promise<RunningAgent> {
   for (const word of [vantage, namespace, ...(options.name === undefined ? [] : [options.name])])
     if (!isName(word)) throw new StartRefused(nameProblem(word))
   for (const access of options.stores) {
-    const problem = storeAccessProblem(access)
+    const problem = storeAccessProblem(realMachine.disk, access)
     if (problem !== undefined) throw new StartRefused(`--store: ${problem}`)
   }
   const control = options.control ?? (options.stores.every(isOnLoopback) ? [] : ROOT_SERVERS)
   const listen = options.metrics === undefined ? undefined : readAddress('--metrics', options.metrics)
   for (const address of control) readAddress('--control', address)
   const resolvers = options.resolvers?.map(checkResolver)
-  const keys = followKeys(options, options.log)
+  const keys = followKeys(realMachine, options, options.log)
   const state = openAgentState(options.stateDir, options.name, options.log)
   const name = options.name ?? obtainServerName(state.directory)
   const log = options.log.child({ component: 'agent', agent: name, vantage })
 
-  const stores = options.stores.map((access) => openRedis(access, { namespace, name: `agent ${name}` }))
+  const stores = options.stores.map((access) => openRedis(realMachine, access, { namespace, name: `agent ${name}` }))
   const lived = new LivedClock(() => performance.now())
   const clock = () => lived.now()
   const problems = new Problems(log, { now: clock, timeMs: Date.now })
@@ -93,7 +93,7 @@ export async function runAgent(options: AgentOptions): Promise<RunningAgent> {
     self: { kind: 'agent', vantage, name },
     namespace,
     stores,
-    clock,
+    clock: { ...realMachine.clock, monotonicMs: clock },
     startedAt: performance.timeOrigin,
     ...keys,
     remembered: state.saved.exchange,

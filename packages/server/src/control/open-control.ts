@@ -4,10 +4,9 @@ import { join } from 'node:path'
 import { descriptorOf, type HeldSockets } from '@windrose/answering'
 import type { Configuration } from '@windrose/config'
 import { StartRefused } from '@windrose/snapshot'
-import { readText, watchFiles } from '@windrose/system'
+import { type Cancel, type Disk, watchFiles } from '@windrose/system'
 import type { FastifyInstance } from 'fastify'
 import type { Server } from '../core/server.ts'
-import type { Logger } from '../host/log/log.ts'
 import { type GuardRules, isLoopback } from './access/guard.ts'
 import { createControlServer } from './control-server.ts'
 import { listenHttp } from './http/listen-http.ts'
@@ -27,7 +26,7 @@ export interface Control {
 
 /** Uses HTTP on loopback addresses, and HTTPS on others. Throws a StartRefused if the certificate is unusable. */
 export function createControl(parts: Server, { listen, tls, metrics }: Wanted, grants: GuardRules['grants']): Control {
-  const pair = tls && readPair(tls)
+  const pair = tls && readPair(parts.host.disk, tls)
   const present = (): Wanted => parts.served.current.compiled.configuration.control
   const apis = listen.map((place) => {
     const isLocal = isLoopback(place.address)
@@ -54,7 +53,7 @@ export function createControl(parts: Server, { listen, tls, metrics }: Wanted, g
       ]
     : apis
   const secured = apis.filter(({ place }) => !isLoopback(place.address)).map(({ server }) => server)
-  const stopWatching = tls && followPair(tls, secured, parts.log)
+  const stopWatching = tls && followPair(parts, tls, secured)
   return {
     listen: async (held) => {
       const bound: string[] = []
@@ -92,9 +91,9 @@ function writeApiFile(stateDir: string, url: string): void {
 
 type Files = NonNullable<Wanted['tls']>
 
-function readPair({ certFile, keyFile }: Files): { readonly cert: Buffer; readonly key: Buffer } {
+function readPair(disk: Disk, { certFile, keyFile }: Files): { readonly cert: Buffer; readonly key: Buffer } {
   try {
-    return { cert: Buffer.from(readText(certFile)), key: Buffer.from(readText(keyFile)) }
+    return { cert: Buffer.from(disk.readText(certFile)), key: Buffer.from(disk.readText(keyFile)) }
   } catch (error) {
     throw new StartRefused(`cannot read the certificate of the control API: ${(error as Error).message}`, {
       cause: error,
@@ -103,14 +102,14 @@ function readPair({ certFile, keyFile }: Files): { readonly cert: Buffer; readon
 }
 
 /** Uses a renewed certificate for new connections. If it is unusable, the last one stays in use. */
-function followPair(tls: Files, servers: readonly FastifyInstance[], log: Logger): () => void {
+function followPair({ host, log }: Server, tls: Files, servers: readonly FastifyInstance[]): Cancel {
   const { certFile } = tls
-  return watchFiles({
+  return watchFiles(host, {
     files: () => [certFile, tls.keyFile],
     intervalMs: POLL_MS,
     onChange: () => {
       try {
-        const pair = readPair(tls)
+        const pair = readPair(host.disk, tls)
         for (const { server } of servers) (server as unknown as HttpsServer).setSecureContext(pair)
         log.info({ event: 'certificate_renewed', file: certFile }, `using the renewed certificate ${certFile}`)
       } catch (error) {

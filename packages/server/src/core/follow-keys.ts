@@ -1,6 +1,6 @@
 import type { KeyObject } from 'node:crypto'
 import { StartRefused } from '@windrose/snapshot'
-import { type FleetKeys, followFile, readFleetKeys, readPrivateKey } from '@windrose/system'
+import { type FleetKeys, followFile, type Machine, readFleetKeys, readPrivateKey } from '@windrose/system'
 import type { Logger } from '../host/log/log.ts'
 
 /** The signing key and the trusted public keys. Their files are read again when they change, so new keys need no restart. */
@@ -11,6 +11,7 @@ interface FollowedKeys {
 
 /** Throws a StartRefused if a file is unusable. */
 export function followKeys(
+  machine: Machine,
   files: { readonly signingKeyFile?: string | undefined; readonly keysFile?: string | undefined },
   log: Logger,
 ): FollowedKeys {
@@ -19,8 +20,8 @@ export function followKeys(
     log.warn({ event: 'key_file_unreadable' }, `key file not usable, using the last good keys: ${problem}`)
   try {
     return {
-      ...(signingKeyFile === undefined ? {} : { sign: followFile(signingKeyFile, readPrivateKey, warn) }),
-      ...(keysFile === undefined ? {} : { trust: followFile(keysFile, readFleetKeys, warn) }),
+      ...(signingKeyFile === undefined ? {} : { sign: followFile(machine, signingKeyFile, readPrivateKey, warn) }),
+      ...(keysFile === undefined ? {} : { trust: followFile(machine, keysFile, readFleetKeys, warn) }),
     }
   } catch (error) {
     throw new StartRefused(`cannot use key file ${(error as Error).message}`, { cause: error })

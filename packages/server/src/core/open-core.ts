@@ -67,7 +67,7 @@ export function openCore(base: ServerBase, options: ServerOptions, restored: Res
   const expiredZones = new Value<readonly string[]>([])
   const { served, stop, ...loader } = openServed(
     {
-      compiler: host.compiler,
+      ...host,
       file: options.configFile,
       listen: options.listen,
       resolvers: compiled.configuration.server.resolvers,
@@ -77,7 +77,6 @@ export function openCore(base: ServerBase, options: ServerOptions, restored: Res
       expired: expiredZones,
       fleet,
       log,
-      now: host.clock.wallMs,
       yieldCpu: (isBusy) => answering.current?.yieldCpu(isBusy),
     },
     first,

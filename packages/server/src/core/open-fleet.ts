@@ -8,7 +8,7 @@ import {
   readSavedFleet,
   type VerdictChange,
 } from '@windrose/fleet'
-import { BEAT_MS, evaluateRule, LivedClock, NO_MEMORY, NOT_BEFORE_MS, saveMemory, TargetState } from '@windrose/health'
+import { BEAT_MS, evaluateRule, NO_MEMORY, NOT_BEFORE_MS, saveMemory, TargetState } from '@windrose/health'
 import type { Store } from '@windrose/store'
 import type { StateFile } from '@windrose/system'
 import type { Logger } from '../host/log/log.ts'
@@ -44,11 +44,10 @@ export function openFleet(
       startedAt,
       namespace: health.namespace,
       stores,
-      ...followKeys(health, log),
+      ...followKeys(host, health, log),
       startProber: (memory, onStateChange) =>
         host.startProber({ name, resolvers, localDir: health.localDir, memory, onStateChange, log }),
-      clock: new LivedClock(host.clock.monotonicMs),
-      timeMs: host.clock.wallMs,
+      clock: host.clock,
       notBefore: NOT_BEFORE_MS,
       saved: inherited ?? loadState(file, log) ?? earlierState(stateDir, endpointIndex),
       save: async (state) => {

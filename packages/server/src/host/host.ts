@@ -1,5 +1,6 @@
 import type { Answering, AnsweringOptions } from '@windrose/answering'
 import type { Configuration } from '@windrose/config'
+import type { DnsClient } from '@windrose/dns-client'
 import type { FleetProber } from '@windrose/fleet'
 import type { Compiler } from '@windrose/snapshot'
 import type { Store } from '@windrose/store'
@@ -25,6 +26,7 @@ export interface Host extends Machine {
     health: Pick<Configuration['health'], 'stores' | 'namespace'>,
     client: string,
   ) => readonly Store[]
+  readonly dns: DnsClient
   readonly startProber: (options: ProberThreadOptions) => FleetProber
   readonly compiler: Compiler
   /** Answers what-if questions outside the threads that answer clients. */

@@ -1,3 +1,4 @@
+import { realDnsClient } from '@windrose/dns-client'
 import { openRedis } from '@windrose/store'
 import { realMachine } from '@windrose/system'
 import { COMMIT, VERSION } from '../version.ts'
@@ -9,7 +10,9 @@ export function realHost(threads: Pick<Host, 'compiler' | 'whatIf' | 'startAnswe
   return {
     ...realMachine,
     process: { version: VERSION, commit: COMMIT, pid: process.pid, startedAt: performance.timeOrigin },
-    openStores: ({ stores, namespace }, name) => stores.map((access) => openRedis(access, { namespace, name })),
+    openStores: ({ stores, namespace }, name) =>
+      stores.map((access) => openRedis(realMachine, access, { namespace, name })),
+    dns: realDnsClient,
     startProber: startProberThread,
     ...threads,
   }

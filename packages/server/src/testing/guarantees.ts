@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { composeMmdb } from '@windrose/geo'
 import { readPrefix } from '@windrose/ip'
 import { compileEverything } from '@windrose/snapshot'
+import { realMachine } from '@windrose/system'
 import { ZONE } from './server.ts'
 
 /** All networks of the database. */
@@ -37,7 +38,7 @@ export async function compileSettings(settings: object): ReturnType<typeof compi
   writeFileSync(join(folder, 'city.mmdb'), DATABASE)
   writeFileSync(join(folder, 'zone'), ZONE)
   writeFileSync(join(folder, 'windrose.yaml'), JSON.stringify({ state_dir: 'state', zones, geo, ...settings }))
-  return compileEverything({ file: join(folder, 'windrose.yaml') })
+  return compileEverything(realMachine, { file: join(folder, 'windrose.yaml') })
 }
 
 const folders: string[] = []

@@ -1,12 +1,11 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { realDnsClient } from '@windrose/dns-client'
 import type { FleetProber } from '@windrose/fleet'
 import { BEAT_MS, type ProbeTarget, SILENCE_MS, type TargetDetail, type TargetList } from '@windrose/health'
 import type { Snapshot } from '@windrose/nameserver'
-import type { Compiler } from '@windrose/snapshot'
-import { compileEverything, compileZonesAgain } from '@windrose/snapshot/compile/compile-everything'
-import { compileGeography } from '@windrose/snapshot/compile/compile-geography'
+import { type Compiler, compileRequest } from '@windrose/snapshot'
 import { Verdict } from '@windrose/steering'
 import { type Clock, realClock, realMachine } from '@windrose/system'
 import { runWhatIf } from '@windrose/what-if/run-what-if'
@@ -52,11 +51,11 @@ const inlineWhatIf: WhatIfRunner = {
 }
 
 /** Compiles in the thread of the test. */
-export const inlineCompiler: Compiler = {
-  everything: async (files) => compileEverything(files),
-  zones: async (files, geography) => compileZonesAgain(files, geography),
-  geography: async (geo) => compileGeography(geo),
-}
+export const inlineCompiler = {
+  everything: (files) => compileRequest(realMachine, { kind: 'everything', files }),
+  zones: (files, geography) => compileRequest(realMachine, { kind: 'zones', files, geography }),
+  geography: (geo) => compileRequest(realMachine, { kind: 'geography', geo }),
+} as Compiler
 
 export const ZONE = `
 $TTL 300
@@ -149,6 +148,7 @@ export async function openFixture(config: string = CONFIG, options: FixtureOptio
     process: { version: '1.2.3', commit: 'unknown', pid: process.pid, startedAt: clock.wallMs() },
     openStores: () => (memory === undefined ? [] : [new MemoryStore(memory, 'store')]),
     startProber: () => prober,
+    dns: realDnsClient,
     compiler: inlineCompiler,
     whatIf: inlineWhatIf,
     startAnswering: () => Promise.reject(new Error('this server has no sockets')),

@@ -1,9 +1,11 @@
 import { createSocket, type Socket } from 'node:dgram'
 import { once } from 'node:events'
 import { composeMessage, EdnsOption, parseClientSubnet, parseMessage, Rclass, Rcode, Rtype } from '@windrose/dns'
+import { realDnsClient } from '@windrose/dns-client'
 import { printPrefix, readPrefix } from '@windrose/ip'
 import { linkZones } from '@windrose/zone'
 import { readWritten } from '../../../config/src/testing/written-configuration.ts'
+import { TestClock } from '../../../system/src/testing/test-clock.ts'
 import { aliasesByPool, aliasNames } from './alias-names.ts'
 import { AliasResolver } from './alias-resolver.ts'
 
@@ -45,24 +47,25 @@ services:
 
 test('an alias is resolved separately for each site with a client subnet, and once for all others', async () => {
   const log = { info: () => undefined, warn: () => undefined, error: () => undefined }
-  const resolver = new AliasResolver({ servers: [`127.0.0.1:${socket.address().port}`], log, now: Date.now })
-  try {
-    const { configuration, problems } = await readWritten(CONFIGURATION)
-    expect(problems.filter(({ severity }) => severity === 'error')).toEqual([])
-    const served = configuration!
-    const names = aliasNames(served, linkZones([]))
-    expect(names.map(({ text }) => text)).toEqual([
-      'cdn.example.net',
-      `cdn.example.net for ${printPrefix(readPrefix('84.160.0.0/24')!.prefix)}`,
-      'cdn.example.net for 71.0.0.0/16',
-    ])
-    resolver.setNames(names)
-    await resolver.settled()
-    const aliases = aliasesByPool(served, linkZones([]), resolver.current)
-    const { key } = names[0]!
-    const found = [`0 ${key}`, `1 ${key}`, `2 ${key}`, key].map((each) => aliases.get(each)?.ipv4[0]?.at(-1))
-    expect(found).toEqual([84, 71, undefined, 0])
-  } finally {
-    resolver.stop()
-  }
+  const resolver = new AliasResolver({
+    servers: [`127.0.0.1:${socket.address().port}`],
+    log,
+    clock: new TestClock(),
+    dns: realDnsClient,
+  })
+  const { configuration, problems } = await readWritten(CONFIGURATION)
+  expect(problems.filter(({ severity }) => severity === 'error')).toEqual([])
+  const served = configuration!
+  const names = aliasNames(served, linkZones([]))
+  expect(names.map(({ text }) => text)).toEqual([
+    'cdn.example.net',
+    `cdn.example.net for ${printPrefix(readPrefix('84.160.0.0/24')!.prefix)}`,
+    'cdn.example.net for 71.0.0.0/16',
+  ])
+  resolver.setNames(names)
+  await resolver.settled()
+  const aliases = aliasesByPool(served, linkZones([]), resolver.current)
+  const { key } = names[0]!
+  const found = [`0 ${key}`, `1 ${key}`, `2 ${key}`, key].map((each) => aliases.get(each)?.ipv4[0]?.at(-1))
+  expect(found).toEqual([84, 71, undefined, 0])
 })

@@ -1,72 +1,46 @@
-import { createSocket, type Socket } from 'node:dgram'
-import { once } from 'node:events'
-import { readName } from '@windrose/dns'
-import dns2 from 'dns2'
+import { queryMessage, Rclass, Rtype, readName } from '@windrose/dns'
+import type { Ask } from '@windrose/dns-client'
+import { readAddress } from '@windrose/ip'
+import { TestClock } from '../../../system/src/testing/test-clock.ts'
 import { AliasResolver } from './alias-resolver.ts'
 
-const { Packet } = dns2
-
-/** A resolver on loopback that returns these answers, by type: addresses, or an rcode. */
+/** What the resolver returns, by type: addresses, or an rcode. */
 let answers: { A: readonly string[] | number; AAAA: readonly string[] | number }
-let socket: Socket
-let port: number
+let ttl: number
+let clock: TestClock
+/** The times of the questions for A records. */
+let askedAt: number[]
 let resolver: AliasResolver
 let changes: number
-let now: number
-let ttl: number
 
-beforeEach(async () => {
+async function ask({ qname, qtype }: Ask) {
+  if (qtype === Rtype.A) askedAt.push(clock.monotonicMs())
+  const answer = answers[qtype === Rtype.A ? 'A' : 'AAAA']
+  const response = { ...queryMessage({ id: 0, qname, qtype }), qr: true }
+  if (typeof answer === 'number') return { ...response, rcode: answer }
+  const record = { owner: qname, rtype: qtype, rclass: Rclass.IN, ttl }
+  return { ...response, answers: answer.map((address) => ({ ...record, rdata: readAddress(address) })) }
+}
+
+beforeEach(() => {
   answers = { A: ['192.0.2.1'], AAAA: ['2001:db8::1'] }
-  changes = 0
-  now = 5000
   ttl = 60
-  socket = createSocket('udp4')
-  socket.on('message', (message, peer) => {
-    const query = Packet.parse(message)
-    const [question] = query.questions
-    const type = question!.type === Packet.TYPE.AAAA ? 'AAAA' : 'A'
-    const response = Packet.createResponseFromRequest(query)
-    const answer = answers[type]
-    if (typeof answer === 'number') response.header.rcode = answer
-    else {
-      response.answers = answer.map((address) => ({
-        name: question!.name,
-        type: Packet.TYPE[type],
-        class: Packet.CLASS.IN,
-        ttl,
-        address,
-      })) as typeof response.answers
-    }
-    socket.send(response.toBuffer(), peer.port, peer.address)
-  })
-  socket.bind(0, '127.0.0.1')
-  await once(socket, 'listening')
-  port = socket.address().port
+  clock = new TestClock(5000)
+  askedAt = []
+  changes = 0
   resolver = new AliasResolver({
-    servers: [`127.0.0.1:${port}`],
+    servers: [],
     log: { info: () => undefined, warn: () => undefined, error: () => undefined },
-    now: () => now,
+    clock,
+    dns: { ask, systemResolvers: () => [{ address: '127.0.0.1', port: 53 }] },
   })
   resolver.follow(() => changes++)
-})
-
-afterEach(() => {
-  resolver.stop()
-  socket.close()
 })
 
 const failures = (): readonly string[] =>
   resolver.states.map(({ failure }) => failure).filter((failure) => failure !== '')
 
 const NAME = { key: 'cdn', text: 'cdn.example.net', name: readName('cdn.example.net.') }
-
-async function until(condition: () => boolean): Promise<void> {
-  const deadline = Date.now() + 100_000
-  while (!condition()) {
-    if (Date.now() > deadline) throw new Error('waited in vain')
-    await new Promise((resolve) => setTimeout(resolve, 10))
-  }
-}
 
 test('resolves both address families, and notifies once', async () => {
   resolver.setNames([NAME])
@@ -98,17 +72,10 @@ test('a lookup that fails for one address family does not affect the other', asy
 test('addresses of one family are refreshed when their TTL ends, although the lookup of the other always fails', async () => {
   answers.AAAA = 2
   ttl = 10
-  const delays: number[] = []
-  const wait = globalThis.setTimeout
-  const hurried = (run: () => void, ms: number): unknown => {
-    if (ms >= 1000) delays.push(ms)
-    // The wait for an answer keeps its length.
-    return wait(run, ms === 2000 ? ms : Math.min(ms, 10))
-  }
-  const spy = jest.spyOn(globalThis, 'setTimeout').mockImplementation(hurried as typeof setTimeout)
   resolver.setNames([NAME])
-  await until(() => delays.filter((ms) => ms !== 2000).length > 6)
-  spy.mockRestore()
+  await clock.advance(60_000)
+  const delays = askedAt.slice(1).map((at, i) => at - askedAt[i])
+  expect(delays.length).toBeGreaterThan(6)
   expect(Math.max(...delays)).toBe(10_000)
 })
 
@@ -129,20 +96,24 @@ test.each([
   resolver.setNames([NAME])
   await resolver.settled()
   answers = given
-  await until(() => failures().length > 0)
+  await clock.advance(5000)
   expect(failures()).toEqual([failure])
   expect(resolver.current.get('cdn')!.ipv4).toHaveLength(1)
-  now += 30_000
-  await until(() => changes === 2)
+  await clock.advance(29_000)
+  expect(changes).toBe(1)
+  await clock.advance(2000)
+  expect(changes).toBe(2)
   expect(resolver.current.get('cdn')).toMatchObject({ ipv4: [], ipv6: [] })
 })
 
 test('retries after a failure', async () => {
   answers = { A: 2, AAAA: 2 }
   resolver.setNames([NAME])
-  await until(() => failures().length > 0)
+  await resolver.settled()
+  expect(failures()).toHaveLength(1)
   answers = { A: ['192.0.2.7'], AAAA: [] }
-  await until(() => changes === 2)
+  await clock.advance(1000)
+  expect(changes).toBe(2)
   expect(resolver.current.get('cdn')!.ipv4).toEqual([Uint8Array.of(192, 0, 2, 7)])
 })
 

@@ -1,14 +1,16 @@
 import { type Name, Rtype } from '@windrose/dns'
 import {
+  type DnsClient,
+  type LookedUp,
   lookUpAddresses,
+  NameFollower,
   type ResolverFailure,
   Resolvers,
-  realDnsClient,
   resolverAddresses,
 } from '@windrose/dns-client'
 import { type Prefix, printAddress } from '@windrose/ip'
 import type { AliasAddresses, Snapshot } from '@windrose/nameserver'
-import { type Log, Value } from '@windrose/system'
+import { type Clock, type Log, Value } from '@windrose/system'
 
 /** A name outside our zones that an alias points to. */
 export interface AliasName {
@@ -39,33 +41,31 @@ export interface AliasState {
  */
 export class AliasResolver extends Value<Snapshot['aliases']> {
   readonly #options: AliasResolverOptions
-  readonly #entries = new Map<string, Entry>()
+  readonly #follower: NameFollower<Entry>
 
   constructor(options: AliasResolverOptions) {
     super(options.saved ?? new Map())
     this.#options = options
+    this.#follower = new NameFollower({
+      clock: options.clock,
+      refreshMs: [REFRESH_MIN_MS, REFRESH_MAX_MS],
+      retryMs: [RETRY_MIN_MS, RETRY_MAX_MS],
+      lookUp: (last) => this.#lookUp(last),
+      onResult: (entry, before) => this.#publish(entry, before),
+    })
   }
 
   /** Sets the names to resolve. Names that were there before keep their addresses. */
   setNames(names: readonly AliasName[]): void {
-    const wanted = new Set(names.map(({ key }) => key))
-    for (const [key, entry] of this.#entries) {
-      if (wanted.has(key)) continue
-      clearTimeout(entry.timer)
-      this.#entries.delete(key)
-    }
-    for (const name of names) {
-      if (this.#entries.has(name.key)) continue
-      const addresses = this.current.get(name.key)
+    const entries = names.map((name): [string, Entry] => {
       const resolvedAt = this.#options.saved?.get(name.key)?.resolvedAt ?? 0
-      const entry: Entry = { name, addresses, resolvedAt, failure: '', failures: 0, goneAt: undefined }
-      this.#entries.set(name.key, entry)
-      entry.first = this.#resolve(entry)
-    }
+      return [name.key, { name, addresses: this.current.get(name.key), resolvedAt, failure: '' }]
+    })
+    this.#follower.follow(new Map(entries))
   }
 
   get states(): readonly AliasState[] {
-    return [...this.#entries.values()].map(({ name, addresses, resolvedAt, failure }) => ({
+    return this.#follower.all.map(({ name, addresses, resolvedAt, failure }) => ({
       key: name.key,
       name: name.text,
       addresses,
@@ -75,63 +75,38 @@ export class AliasResolver extends Value<Snapshot['aliases']> {
   }
 
   /** Resolves when the first attempt for each name has succeeded or failed. */
-  async settled(): Promise<void> {
-    await Promise.all([...this.#entries.values()].map(({ first }) => first))
+  settled(): Promise<void> {
+    return this.#follower.settled()
   }
 
-  stop(): void {
-    this.setNames([])
+  async #lookUp(last: Entry): Promise<LookedUp<Entry>> {
+    const { dns, servers, clock } = this.#options
+    const { name, addresses: before } = last
+    const resolvers = new Resolvers(dns, resolverAddresses(dns, servers), { timeoutMs: ANSWER_MS })
+    const [ipv4, ipv6] = await Promise.all([lookUp(resolvers, name, Rtype.A), lookUp(resolvers, name, Rtype.AAAA)])
+    const now = clock.wallMs()
+    const failed = [ipv4, ipv6].find(({ addresses }) => addresses === undefined)
+    if ([ipv4, ipv6].some(({ addresses = [] }) => addresses.length > 0)) {
+      const ttl = Math.min(ipv4.ttl, ipv6.ttl)
+      // If the lookup for one address family failed, keep its old addresses.
+      const addresses = { ipv4: ipv4.addresses ?? before?.ipv4 ?? [], ipv6: ipv6.addresses ?? before?.ipv6 ?? [], ttl }
+      const failure = failed === undefined ? '' : `${failed === ipv4 ? 'A' : 'AAAA'}: ${failed.failure}`
+      return { known: { name, addresses, resolvedAt: now, failure }, ttl, isIncomplete: failed !== undefined }
+    }
+    if (failed !== undefined) return { known: { ...last, failure: failed.failure } }
+    const { goneAt = now } = last
+    const addresses = before === undefined || now - goneAt >= GONE_MS ? GONE : before
+    return { known: { ...last, addresses, goneAt, failure: ipv4.failure } }
   }
 
-  async #resolve(entry: Entry): Promise<void> {
-    const found = await this.#ask(entry.name)
-    // The name may have been removed meanwhile.
-    if (this.#entries.get(entry.name.key) !== entry) return
-    const { addresses: before, failures } = entry
-    const failure = this.#learn(entry, found)
-    const hasAnswer = found.some(({ addresses = [] }) => addresses.length > 0)
-    entry.failure = failure
-    entry.failures = failure === '' ? 0 : failures + 1
-    const refreshMs = hasAnswer ? Math.max(REFRESH_MIN_MS, entry.addresses!.ttl * 1000) : RETRY_MAX_MS
-    const retryMs = failure === '' ? REFRESH_MAX_MS : Math.min(RETRY_MAX_MS, RETRY_MIN_MS * 2 ** Math.min(failures, 10))
-    entry.timer = setTimeout(() => void this.#resolve(entry), Math.min(refreshMs, retryMs))
-    const isFirst = before === undefined && failures === 0
-    if (!isFirst && isSame(before, entry.addresses)) return
-    if (hasAnswer) {
+  #publish(entry: Entry, before: Entry): void {
+    const isFirst = before.addresses === undefined && before.failure === ''
+    if (!isFirst && isSame(before.addresses, entry.addresses)) return
+    if (entry.addresses !== undefined && entry.addresses !== GONE) {
       const message = `alias addresses changed: ${entry.name.text}`
       this.#options.log.info({ event: 'alias_changed', name: entry.name.text }, message)
     }
-    const known = [...this.#entries].flatMap(([key, { addresses }]) => (addresses ? [[key, addresses] as const] : []))
-    this.set(new Map(known))
-  }
-
-  /** Stores the results in the entry. Returns the problem, or an empty string. */
-  #learn(entry: Entry, [ipv4, ipv6]: readonly [LookUp, LookUp]): string {
-    const { addresses: before } = entry
-    const now = this.#options.now()
-    const failed = [ipv4, ipv6].find(({ addresses }) => addresses === undefined)
-    if ([ipv4, ipv6].some(({ addresses = [] }) => addresses.length > 0)) {
-      entry.goneAt = undefined
-      entry.resolvedAt = now
-      entry.addresses = {
-        // If the lookup for one address family failed, keep its old addresses.
-        ipv4: ipv4.addresses ?? before?.ipv4 ?? [],
-        ipv6: ipv6.addresses ?? before?.ipv6 ?? [],
-        ttl: Math.min(ipv4.ttl, ipv6.ttl),
-      }
-      return failed === undefined ? '' : `${failed === ipv4 ? 'A' : 'AAAA'}: ${failed.failure}`
-    }
-    if (failed !== undefined) return failed.failure
-    entry.goneAt ??= now
-    if (before === undefined || now - entry.goneAt >= GONE_MS) entry.addresses = GONE
-    return ipv4.failure
-  }
-
-  #ask(name: AliasName): Promise<readonly [LookUp, LookUp]> {
-    const resolvers = new Resolvers(realDnsClient, resolverAddresses(realDnsClient, this.#options.servers), {
-      timeoutMs: ANSWER_MS,
-    })
-    return Promise.all([lookUp(resolvers, name, Rtype.A), lookUp(resolvers, name, Rtype.AAAA)])
+    this.set(new Map(this.#follower.all.flatMap(({ name, addresses }) => (addresses ? [[name.key, addresses]] : []))))
   }
 }
 
@@ -144,21 +119,14 @@ export interface AliasResolverOptions {
   /** The addresses from before a restart. They count until a resolver answers. */
   readonly saved?: SavedAliases | undefined
   readonly log: Log
-  /** Epoch milliseconds. */
-  readonly now: () => number
+  readonly clock: Clock
+  readonly dns: DnsClient
 }
 
-interface Entry {
+interface Entry extends Pick<AliasState, 'addresses' | 'resolvedAt' | 'failure'> {
   readonly name: AliasName
-  addresses: AliasAddresses | undefined
-  resolvedAt: number
-  failure: string
-  failures: number
-  /** Time since when resolvers report no address. */
-  goneAt: number | undefined
-  timer?: NodeJS.Timeout
-  /** The first attempt. */
-  first?: Promise<void>
+  /** Epoch milliseconds since when resolvers report no address. */
+  readonly goneAt?: number
 }
 
 /** The result for one address family. `addresses` is empty if there are none, and undefined if the resolver failed. */

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { composeMessage, parseMessage, printRr, queryMessage, readName, rtypeOf } from '@windrose/dns'
 import { ambientFrom, Exchange, Runtime, respond } from '@windrose/nameserver'
+import { realMachine } from '@windrose/system'
 import { createGeneration } from '../served.ts'
 import { compileEverything } from './compile-everything.ts'
 
@@ -37,7 +38,7 @@ afterEach(() => {
 
 async function compile(last?) {
   const before = last && { ...last.kept, geography: last.geography }
-  const compiled = await compileEverything({ file: join(folder, 'windrose.yaml'), before })
+  const compiled = await compileEverything(realMachine, { file: join(folder, 'windrose.yaml'), before })
   if ('refusal' in compiled) throw new Error(JSON.stringify(compiled.problems))
   return compiled
 }

@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { realMachine } from '@windrose/system'
 import { compileEverything } from './compile-everything.ts'
 
 let folder: string
@@ -26,5 +27,5 @@ zones: { example.org: { records: zone, steer: { www: web } } }
     join(folder, 'zone'),
     `$TTL 60\n@ SOA ns host 1 2 3 4 5\n@ NS ns\nns A 192.0.2.53\nlong DNAME ${long}.example.net.\n`,
   )
-  expect(await compileEverything({ file })).not.toHaveProperty('refusal')
+  expect(await compileEverything(realMachine, { file })).not.toHaveProperty('refusal')
 })

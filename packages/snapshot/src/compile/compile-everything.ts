@@ -1,19 +1,37 @@
 import { buildKey, type ConfiguredZone, readConfiguration } from '@windrose/config'
+import type { Problem } from '@windrose/dns'
 import { nameKey, printName } from '@windrose/dns'
 import { createTable } from '@windrose/fleet'
 import { problemsOf, proveGuarantees } from '@windrose/guarantees'
 import { composeBodies } from '@windrose/nameserver'
+import type { Machine } from '@windrose/system'
 import { BuildCache, linkZones } from '@windrose/zone'
 import { aliasNames } from '../alias/alias-names.ts'
 import { buildSnapshot } from '../build-snapshot.ts'
 import { copyZones, warnOfLostNames } from '../copy/copy-zones.ts'
-import { runTimeRecordsWith } from '../copy/saved-records.ts'
+import { runTimeRecordsWith } from '../copy/run-time-records.ts'
 import { nextDay } from '../copy/zone-serials.ts'
 import { countErrors } from '../start-refused.ts'
 import { Geographies } from './compile-geography.ts'
-import type { Compiled, CompiledZones, CompileRefusal, ConfigurationFiles, Geography } from './compiled.ts'
-import { firstProblems } from './first-problems.ts'
+import type {
+  Compiled,
+  CompiledZones,
+  CompileRefusal,
+  CompileRequest,
+  ConfigurationFiles,
+  Geography,
+} from './compiled.ts'
 import { proveSnapshot } from './prove-snapshot.ts'
+
+/** Does what a Compiler is asked for, in this thread. The configuration, its zones and databases are read from the real disk. */
+export async function compileRequest(
+  machine: Machine,
+  asked: CompileRequest,
+): Promise<Compiled | CompiledZones | Geography | CompileRefusal> {
+  if (asked.kind === 'geography') return new Geographies(machine).compile(asked.geo)
+  if (asked.kind === 'zones') return compileZonesAgain(machine, asked.files, asked.geography)
+  return compileEverything(machine, asked.files)
+}
 
 /**
  * Compiles the configuration, its zones and the client maps, then tests the result with every kind of query.
@@ -22,8 +40,9 @@ import { proveSnapshot } from './prove-snapshot.ts'
  * already compiled.
  */
 export async function compileEverything(
+  machine: Machine,
   { file, listen, contents: given, sandbox, before, added, ...known }: ConfigurationFiles,
-  geographies: Pick<Geographies, 'compile'> = new Geographies(),
+  geographies: Pick<Geographies, 'compile'> = new Geographies(machine),
 ): Promise<Compiled | CompileRefusal> {
   const cache = new BuildCache(before?.builds)
   const hosts = known.hosts ?? added?.map(({ service }) => service)
@@ -44,7 +63,8 @@ export async function compileEverything(
   const broken = doubts.find(({ severity }) => severity === 'error')
   if (broken !== undefined) return { refusal: broken.message, problems: firstProblems(doubts, file) }
   const runTime = added === undefined ? known.runTime : runTimeRecordsWith(configuration, added)
-  const { zones: served, copies } = copyZones(loaded, configuration, Math.floor(Date.now() / 1000), cache, runTime)
+  const now = Math.floor(machine.clock.wallMs() / 1000)
+  const { zones: served, copies } = copyZones(machine.disk, loaded, configuration, now, cache, runTime)
   const zones = linkZones(served)
   const apexes = buildKey(served.map(({ apex }) => nameKey(apex)).sort())
   const bodies = composeBodies(zones, { cache, keys: served.map(({ key }) => `${key} among ${apexes}`) })
@@ -52,7 +72,7 @@ export async function compileEverything(
     configuration,
     zones,
     bodies,
-    ...keysOf(served),
+    ...keysOf(served, now),
     copies,
     geography,
     contents,
@@ -69,21 +89,23 @@ export async function compileEverything(
 }
 
 /** Compiles new master files with the present client maps. Most of the result is unchanged and is not sent to the main thread. */
-export async function compileZonesAgain(
+async function compileZonesAgain(
+  machine: Machine,
   files: ConfigurationFiles,
   geography: Geography,
 ): Promise<CompiledZones | CompileRefusal> {
-  const compiled = await compileEverything(files, { compile: () => geography })
+  const compiled = await compileEverything(machine, files, { compile: () => geography })
   if ('refusal' in compiled) return compiled
   const { geography: _, configuration, ...parts } = compiled
   return { ...parts, summaries: configuration.zones }
 }
 
-function keysOf(zones: readonly ConfiguredZone[]): Pick<Compiled, 'keys'> {
+/** `now` is in epoch seconds. */
+function keysOf(zones: readonly ConfiguredZone[], now: number): Pick<Compiled, 'keys'> {
   if (zones.every(({ signing }) => signing === undefined)) return {}
   const times = zones.flatMap(({ signing, secondaries }) => {
     if (signing === undefined) return []
-    return secondaries === undefined ? [signing.changesAt] : [signing.changesAt, nextDay(Date.now() / 1000)]
+    return secondaries === undefined ? [signing.changesAt] : [signing.changesAt, nextDay(now)]
   })
   const changeAt = 1000 * times.reduce((first, time) => Math.min(first, time))
   const ending = zones.flatMap(({ apex, signing }) =>
@@ -91,3 +113,19 @@ function keysOf(zones: readonly ConfiguredZone[]): Pick<Compiled, 'keys'> {
   )
   return { keys: { signers: zones.map(({ signing }) => signing?.signer), changeAt, ending } }
 }
+
+/**
+ * The first problems of a configuration, errors before warnings if there are too many. A zone file may have a hundred thousand:
+ * the log and the API would be busy with them for seconds.
+ */
+function firstProblems(problems: readonly Problem[], file: string): readonly Problem[] {
+  if (problems.length <= PROBLEMS_MAX) return problems
+  const errors = problems.filter(({ severity }) => severity === 'error')
+  const warnings = problems.filter(({ severity }) => severity === 'warning')
+  const message = `and ${problems.length - PROBLEMS_MAX} more problems`
+  const hint = `"windrose check ${file}" lists all`
+  const rest: Problem = { severity: 'warning', position: { file, line: 1, column: 1 }, message, hint }
+  return [...[...errors, ...warnings].slice(0, PROBLEMS_MAX), rest]
+}
+
+const PROBLEMS_MAX = 100

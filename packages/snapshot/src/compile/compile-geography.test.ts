@@ -1,6 +1,7 @@
 import { copyFileSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { realMachine } from '@windrose/system'
 import { Geographies } from './compile-geography.ts'
 
 // In a server, each copy of the program takes the file beside it for the included one.
@@ -15,7 +16,7 @@ function compile(name, before?) {
   const file = join(folder, name)
   copyFileSync(join(__dirname, '../../../../geo-data/test.mmdb'), file)
   const mapSpecs = [{ sites: [], preferred: 3, rules: [] }]
-  return new Geographies().compile({ databases: [file], mapSpecs }, before)
+  return new Geographies(realMachine).compile({ databases: [file], mapSpecs }, before)
 }
 
 test('a client map is kept when the included database is read from the copy of the program, but not for another file', () => {

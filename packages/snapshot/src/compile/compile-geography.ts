@@ -1,4 +1,3 @@
-import { statSync } from 'node:fs'
 import { buildKey, type Configuration, stampOf } from '@windrose/config'
 import {
   type AreaMatcher,
@@ -15,16 +14,8 @@ import {
   printMatcher,
 } from '@windrose/geo'
 import type { ClientMap } from '@windrose/steering'
+import type { Disk, Machine } from '@windrose/system'
 import type { CompileRefusal, DatabaseSummary, Geography } from './compiled.ts'
-
-/**
- * Opens the databases and compiles the client maps. Opens nothing if no service needs a client map.
- *
- * If a database cannot be used, compiling fails: a server that silently ignores where its clients are would be worse.
- */
-export function compileGeography(geo: Configuration['geo']): Geography | CompileRefusal {
-  return new Geographies().compile(geo)
-}
 
 /** Opened databases, and the locations of clients in them. */
 export interface Places {
@@ -37,11 +28,13 @@ export interface Places {
  * is the time for which the maps are made, in epoch milliseconds: entries of `geo.networks` may end.
  */
 export class Geographies {
+  readonly #machine: Machine
   readonly #nowMs: number
   readonly #places: Map<string, Places | CompileRefusal> = new Map()
   readonly #maps: Map<string, ClientMap> = new Map()
 
-  constructor(nowMs: number = Date.now()) {
+  constructor(machine: Machine, nowMs: number = machine.clock.wallMs()) {
+    this.#machine = machine
     this.#nowMs = nowMs
   }
 
@@ -50,15 +43,20 @@ export class Geographies {
     { databases, mapSpecs }: Pick<Configuration['geo'], 'databases' | 'mapSpecs'>,
     maps: readonly ClientMap[],
   ): void {
-    for (const [i, spec] of mapSpecs.entries()) this.#maps.set(keyOf(databases, mapSpecKey(spec, Date.now())), maps[i]!)
+    const now = this.#machine.clock.wallMs()
+    for (const [i, spec] of mapSpecs.entries()) this.#maps.set(keyOf(databases, mapSpecKey(spec, now)), maps[i]!)
   }
 
-  /** Maps of `before` are used again if their databases are unchanged. If all are, no database is opened. */
+  /**
+   * Maps of `before` are used again if their databases are unchanged. If all are, or no service needs a map, no database is opened.
+   *
+   * If a database cannot be used, compiling fails: a server that silently ignores where its clients are would be worse.
+   */
   compile({ databases, mapSpecs }: Configuration['geo'], before?: Geography): Geography | CompileRefusal {
     const now = this.#nowMs
     if (mapSpecs.length === 0) return { maps: [], databases: [], madeAt: now }
     const keys = mapSpecs.map((spec) => keyOf(databases, mapSpecKey(spec, now)))
-    const stamps = databases.map(stampOfDatabase)
+    const stamps = databases.map((path) => stampOfDatabase(this.#machine.disk, path))
     const stamped = stamps.includes(undefined) ? [] : mapSpecs.map((spec) => buildKey([stamps, mapSpecKey(spec, now)]))
     const kept = new Map(before?.keys?.map((key, i) => [key, before.maps[i]!]))
     for (const [i, key] of stamped.entries()) if (kept.has(key)) this.#maps.set(keys[i]!, kept.get(key)!)
@@ -88,8 +86,13 @@ export class Geographies {
 }
 
 /** The included database is the same in the server's own copy of the program, which reloads use. */
-function stampOfDatabase(path: string): string | undefined {
-  return isDefaultDatabase(path) ? `included ${statSync(path, { throwIfNoEntry: false })?.size}` : stampOf(path)
+function stampOfDatabase(disk: Disk, path: string): string | undefined {
+  if (!isDefaultDatabase(path)) return stampOf(path)
+  try {
+    return `included ${disk.statSync(path).size}`
+  } catch {
+    return undefined
+  }
 }
 
 function keyOf(files: readonly string[], spec = ''): string {

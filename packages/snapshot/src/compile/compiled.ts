@@ -110,12 +110,11 @@ export type CompileRequest =
   | { readonly kind: 'zones'; readonly files: ConfigurationFiles; readonly geography: Geography }
   | { readonly kind: 'geography'; readonly geo: Configuration['geo'] }
 
-/** What the compile thread gets. */
-export interface CompileTask {
-  readonly request: CompileRequest
-  /** Whether it runs at a lower priority than the other threads. */
-  readonly isBehind: boolean
-}
+/**
+ * A running server gives up a compilation after this time. It is long: on a machine under attack the compile thread gets little
+ * processor time, and the reload may be what helps.
+ */
+export const COMPILE_LIMIT_MS = 180_000
 
 /** Compiles outside the answering threads. Never rejects: errors are returned as a CompileRefusal. */
 export interface Compiler {

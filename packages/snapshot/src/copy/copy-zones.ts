@@ -1,6 +1,7 @@
 import { buildKey, type Configuration, type ConfiguredZone, type Secondaries } from '@windrose/config'
 import { isWithin, type Name, nameKey, type Problem, printName, printRr } from '@windrose/dns'
 import type { ZoneCopy } from '@windrose/nameserver'
+import type { Disk } from '@windrose/system'
 import { BuildCache, withSerial, type ZoneImage, zoneRecords } from '@windrose/zone'
 import { freezeZone, frozenRecords } from './freeze-zone.ts'
 import { type RunTimeRecords, textOf, type UsedRecords, usualEndpoints } from './run-time-records.ts'
@@ -22,6 +23,7 @@ interface CopiedZones {
  * epoch seconds.
  */
 export function copyZones(
+  disk: Disk,
   zones: readonly ConfiguredZone[],
   { services, stateDir }: Pick<Configuration, 'services' | 'stateDir'>,
   now: number,
@@ -29,7 +31,7 @@ export function copyZones(
   runTime?: RunTimeRecords,
 ): CopiedZones {
   if (zones.every(({ secondaries }) => secondaries === undefined)) return { zones, copies: [] }
-  const known = readSerials(stateDir, now)
+  const known = readSerials(disk, stateDir, now)
   const copies: CompiledCopy[] = []
   const numbered = zones.map((zone) => {
     if (zone.secondaries === undefined) return zone

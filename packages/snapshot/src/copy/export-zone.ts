@@ -3,9 +3,10 @@ import { type RevisionFiles, readConfiguration } from '@windrose/config'
 import { type Problem, printName, printRr } from '@windrose/dns'
 import type { AddedEndpoint } from '@windrose/fleet'
 import type { Sign } from '@windrose/nameserver'
+import type { Machine } from '@windrose/system'
 import { ConfigurationRefused } from '../start-refused.ts'
 import { copyZone, findLostNames } from './copy-zones.ts'
-import { runTimeRecordsWith } from './saved-records.ts'
+import { runTimeRecordsWith } from './run-time-records.ts'
 import { readSerials } from './zone-serials.ts'
 
 /**
@@ -15,6 +16,7 @@ import { readSerials } from './zone-serials.ts'
  * applied revision there.
  */
 export async function* exportZone(
+  { clock, disk }: Machine,
   file: string,
   name: string,
   sign: Sign,
@@ -39,9 +41,9 @@ export async function* exportZone(
   }
   const lost = findLostNames(zone, services)
   if (lost.length > 0) warn(lost)
-  const now = Math.floor(Date.now() / 1000)
+  const now = Math.floor(clock.wallMs() / 1000)
   const runTime = runTimeRecordsWith(configuration, added)
-  const copy = copyZone(zone, services, readSerials(stateDir, now), now, undefined, runTime)
+  const copy = copyZone(zone, services, readSerials(disk, stateDir, now), now, undefined, runTime)
   for (const rrset of copyRecords(copy, sign, now)) {
     yield rrset.map((record) => `${printRr(record)}\n`).join('')
   }

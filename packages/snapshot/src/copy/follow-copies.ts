@@ -1,17 +1,18 @@
-import type { Source } from '@windrose/system'
+import type { Clock, Source } from '@windrose/system'
 import type { Served } from '../served.ts'
 import { isOutdated } from './run-time-records.ts'
 
 /**
  * Calls `renew` when a copy for secondaries lacks run-time records. After a change of an `urgent` source it does so at once. The
- * lists of sources may change many times a second, so other changes are taken together. Returns a function that stops it.
+ * lists of sources may change many times a second, so other changes are taken together.
  */
 export function followCopies(
+  clock: Clock,
   served: Pick<Served, 'current' | 'follow' | 'runTimeRecords'>,
   urgent: readonly Pick<Source<unknown>, 'follow'>[],
   renew: () => void,
-): () => void {
-  let resting: NodeJS.Timeout | undefined
+): void {
+  let isResting = false
   let hasChanged = false
 
   function poll(): void {
@@ -19,19 +20,19 @@ export function followCopies(
   }
 
   function pollAndRest(): void {
-    hasChanged = resting !== undefined
+    hasChanged = isResting
     if (hasChanged || served.current.compiled.copies.length === 0) return
-    resting = setTimeout(() => {
-      resting = undefined
+    isResting = true
+    clock.after(COPIES_REST_MS, () => {
+      isResting = false
       if (hasChanged) pollAndRest()
-    }, COPIES_REST_MS).unref()
+    })
     poll()
   }
 
   served.follow(pollAndRest)
   for (const source of urgent) source.follow(poll)
   poll()
-  return () => clearTimeout(resting)
 }
 
 /** Each renewal is a compilation here and a zone transfer for every secondary. */

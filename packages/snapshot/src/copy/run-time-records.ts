@@ -1,5 +1,8 @@
+import type { Configuration } from '@windrose/config'
+import type { AddedEndpoint } from '@windrose/fleet'
 import type { Snapshot } from '@windrose/nameserver'
 import type { Endpoint, Service } from '@windrose/steering'
+import { mergeEndpoints } from '../merge-endpoints.ts'
 
 /** Rdata that is answered to everybody but is in no file, by `challengeKey` or `addressesKey`. */
 export type RunTimeRecords = ReadonlyMap<string, readonly Uint8Array[]>
@@ -45,4 +48,9 @@ export function isOutdated({ used }: { readonly used: UsedRecords }, records: Ru
 
 export function textOf(rdatas: readonly Uint8Array[] = []): string {
   return rdatas.map(String).sort().join(' ')
+}
+
+/** The records of a configuration with these endpoints of sources, without a running server. */
+export function runTimeRecordsWith(configuration: Configuration, added: readonly AddedEndpoint[]): RunTimeRecords {
+  return runTimeRecordsOf(mergeEndpoints(configuration, added, new Map()).configuration)
 }

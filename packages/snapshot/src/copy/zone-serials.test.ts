@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { type Name, readMasterFile, readName } from '@windrose/dns'
+import { realDisk } from '@windrose/system'
 import { hashCopy, type NumberedContent, readSerials, serialFor, serialsFile } from './zone-serials.ts'
 
 const NOW = 1_800_000_030
@@ -50,7 +51,7 @@ test('damaged entries in the file of serials are ignored', () => {
   mkdirSync(join(folder, 'zones'))
   const readAs = (text: string) => {
     writeFileSync(serialsFile(folder), text)
-    return readSerials(folder, NOW)
+    return readSerials(realDisk, folder, NOW)
   }
   const good = { own: at('a', 5), others: [at('b', 6)] }
   expect(readAs(JSON.stringify({ 'a.': good }))).toEqual({ 'a.': good })

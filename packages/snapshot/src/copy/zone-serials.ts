@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
-import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { foldName, type Rr, Rtype } from '@windrose/dns'
+import type { Disk } from '@windrose/system'
 
 /** The hash of a zone copy's content, and the serial for it. */
 export interface NumberedContent {
@@ -62,10 +62,10 @@ export function serialsFile(stateDir: string): string {
 }
 
 /** Reads the saved serials. If some are missing or damaged, the present time gives a higher one. `now` is in epoch seconds. */
-export function readSerials(stateDir: string, now: number): ZoneSerials {
+export function readSerials(disk: Disk, stateDir: string, now: number): ZoneSerials {
   let saved: unknown
   try {
-    saved = JSON.parse(readFileSync(serialsFile(stateDir), 'utf8'))
+    saved = JSON.parse(disk.readSync(serialsFile(stateDir)).toString())
   } catch {
     return {}
   }

@@ -1,4 +1,4 @@
-type CompileKind = 'config' | 'learnt' | 'geo' | 'drafts' | 'keys' | 'hosts'
+type CompileKind = 'config' | 'learnt' | 'geo' | 'zones' | 'keys' | 'hosts'
 
 /** Runs one compilation at a time. */
 export class CompileQueue {
@@ -6,7 +6,7 @@ export class CompileQueue {
   readonly #waiting = new Map<CompileKind, Promise<unknown>>()
   #last: Promise<unknown> = Promise.resolve()
 
-  /** Compiling takes a core for seconds. `yieldCpu` tells the answering threads when it starts (true) and ends (false). */
+  /** Compiling takes a core for seconds. `yieldCpu` notifies the answering threads when it starts (true) and ends (false). */
   constructor(yieldCpu: (isBusy: boolean) => void) {
     this.#yieldCpu = yieldCpu
   }

@@ -1,4 +1,3 @@
-import { setTimeout as sleep } from 'node:timers/promises'
 import { chooseHosts } from '@windrose/config'
 import type { AddedEndpoint } from '@windrose/fleet'
 import { type Source, TimeShare } from '@windrose/system'
@@ -18,15 +17,15 @@ export function namesOf(added: readonly AddedEndpoint[]): readonly string[] {
 export class HostCompiler {
   readonly #context: LoadContext
   readonly #endpoints: Source<readonly AddedEndpoint[]>
-  readonly #polling = new TimeShare(() => this.#poll(), POLLING_SHARE)
+  readonly #polling: TimeShare
   #compiling: Promise<void> | undefined
-  #isStopped = false
   /** Why the hosts are not those that sources list. */
   failure: string | undefined
 
   constructor(context: LoadContext, endpoints: Source<readonly AddedEndpoint[]>) {
     this.#context = context
     this.#endpoints = endpoints
+    this.#polling = new TimeShare(context.clock, POLLING_SHARE, () => this.#poll())
     const ask = (): void => {
       if (context.files.current.configuration.templates.length > 0) this.#polling.ask()
     }
@@ -38,11 +37,6 @@ export class HostCompiler {
   async settled(): Promise<void> {
     await this.#polling.settled()
     await this.#compiling
-  }
-
-  stop(): void {
-    this.#isStopped = true
-    this.#polling.stop()
   }
 
   #poll(): void {
@@ -58,17 +52,19 @@ export class HostCompiler {
     const { hosts } = configuration
     const isSame = wanted.length === hosts.length && wanted.every((host, i) => host === hosts[i])
     if (isSame) this.failure = undefined
-    return !isSame && !this.#isStopped
+    return !isSame
   }
 
   /** While hosts keep coming, it rests as long as it has worked, and takes them together. */
   async #catchUp(): Promise<void> {
+    const { clock, queue } = this.#context
     do {
-      const start = performance.now()
-      await this.#context.queue.inTurn('hosts', () => this.#compile())
+      const start = clock.monotonicMs()
+      await queue.inTurn('hosts', () => this.#compile())
       if (!this.#isOutdated()) return
-      const restMs = this.failure === undefined ? Math.min(REST_MAX_MS, performance.now() - start) : RETRY_MS
-      await sleep(restMs, undefined, { ref: false })
+      const restMs = this.failure === undefined ? Math.min(REST_MAX_MS, clock.monotonicMs() - start) : RETRY_MS
+      // A timer and no pause: the rest must not outlast the server.
+      await new Promise<void>((resolve) => clock.after(restMs, resolve))
     } while (this.#isOutdated())
   }
 
@@ -77,7 +73,6 @@ export class HostCompiler {
     // A reload has taken them meanwhile.
     if (!this.#isOutdated()) return
     const prepared = await files.prepareHosts()
-    if (this.#isStopped) return
     if ('refusal' in prepared) {
       const first = prepared.problems.find(({ severity }) => severity === 'error')
       this.failure = `hosts of templates not updated: ${first?.message ?? prepared.refusal}`

@@ -84,7 +84,7 @@ export class Reloader {
     return 'refusal' in prepared ? prepared : prepared.compiled
   }
 
-  /** The files on the disk, except those `kept`, and the drafts that are not there yet. */
+  /** The files on the disk, except those `kept`, and the pending zones that are not there yet. */
   #inputs(kept: Iterable<[string, Uint8Array]>, revision?: RevisionFiles): Inputs {
     return { file: this.#file, contents: new Map([...kept, ...this.#pendingZones.unsaved]), revision }
   }
@@ -139,9 +139,9 @@ export class Reloader {
   }
 
   #refuse({ refusal, problems }: CompileRefusal, trigger: ReloadTrigger): ReloadOutcome & { reloaded: false } {
-    const { files, log, now } = this.#context
+    const { files, log, clock } = this.#context
     const { revision } = files.current.configuration
-    const failure = { at: now(), message: refusal, problems }
+    const failure = { at: clock.wallMs(), message: refusal, problems }
     log.error(
       { component: 'config', event: 'reload_failed', trigger, revision },
       `not reloaded: ${refusal}; still serving revision ${revision}`,

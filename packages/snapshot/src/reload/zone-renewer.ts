@@ -1,3 +1,4 @@
+import type { Cancel } from '@windrose/system'
 import type { LoadContext } from './load-context.ts'
 import { logProblems } from './reload-outcome.ts'
 
@@ -7,7 +8,7 @@ import { logProblems } from './reload-outcome.ts'
  */
 export class ZoneRenewer {
   readonly #context: LoadContext
-  #timer: NodeJS.Timeout | undefined
+  #cancel: Cancel | undefined
 
   constructor(context: LoadContext) {
     this.#context = context
@@ -17,12 +18,12 @@ export class ZoneRenewer {
 
   /** Renews them now. Call it when another server has a higher serial, or the copy for secondaries lacks a record. */
   async renewZones(): Promise<void> {
-    const { files, queue, status, log, now } = this.#context
+    const { files, queue, status, log, clock } = this.#context
     await queue.inTurn('keys', async () => {
       const prepared = await files.prepareZones()
       if ('refusal' in prepared) {
         const message = `DNSSEC keys and serials not renewed: ${prepared.refusal}`
-        status.noteRenewal({ at: now(), message, problems: prepared.problems })
+        status.noteRenewal({ at: clock.wallMs(), message, problems: prepared.problems })
         log.error({ component: 'config', event: 'zones_not_renewed' }, `${message}; the old ones are in use`)
         logProblems(log, prepared.problems)
       } else {
@@ -34,19 +35,15 @@ export class ZoneRenewer {
     this.#schedule(RETRY_MS)
   }
 
-  stop(): void {
-    clearTimeout(this.#timer)
-  }
-
   #schedule(minMs = 0): void {
-    const { files, now } = this.#context
-    clearTimeout(this.#timer)
+    const { files, clock } = this.#context
+    this.#cancel?.()
     const { changeAt = Number.POSITIVE_INFINITY } = files.current.keys ?? {}
-    const waitMs = Math.max(minMs, changeAt - now() + SECOND_MS)
+    const waitMs = Math.max(minMs, changeAt - clock.wallMs() + SECOND_MS)
     if (waitMs === Number.POSITIVE_INFINITY) return
-    // Wait an hour at most, then look again: timers are limited to 24 days, and the clock may be set meanwhile.
+    // Wait an hour at most, then check again: timers are limited to 24 days, and the clock may be set meanwhile.
     const next = waitMs > HOUR_MS ? () => this.#schedule() : () => void this.renewZones()
-    this.#timer = setTimeout(next, Math.min(waitMs, HOUR_MS)).unref()
+    this.#cancel = clock.after(Math.min(waitMs, HOUR_MS), next)
   }
 }
 

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import type { StoreAccess } from '@windrose/system'
+import { realMachine, type StoreAccess } from '@windrose/system'
 import { Redis } from 'ioredis'
 import type { Store } from '../store.ts'
 import { FakeRedis } from '../testing/fake-redis.ts'
@@ -31,7 +31,7 @@ afterAll(async () => {
 })
 
 function open(access: Partial<StoreAccess> = {}): Store {
-  const store = openRedis({ url: redis.url, ...access }, { namespace: 'test', name: 'ns1' })
+  const store = openRedis(realMachine, { url: redis.url, ...access }, { namespace: 'test', name: 'ns1' })
   stores.push(store)
   return store
 }

@@ -1,12 +1,10 @@
-import { type StoreAccess, withoutPassword } from '@windrose/system'
+import { type Cancel, type Machine, type StoreAccess, shareLookups, withoutPassword } from '@windrose/system'
 import type { Redis } from 'ioredis'
 import { CONNECTING, type ReadValue, type Store, type StoreEntry, type StoreLink } from '../store.ts'
 import type { RedisClient } from './create-client.ts'
 import { explainError } from './explain-error.ts'
-import { primariesOf } from './primaries.ts'
-import { RedisConnection } from './redis-connection.ts'
+import { primariesOf, RedisConnection } from './redis-connection.ts'
 import { userOf } from './redis-login.ts'
-import { shareLookups } from './share-lookups.ts'
 
 export interface RedisOptions {
   readonly namespace: string
@@ -15,13 +13,14 @@ export interface RedisOptions {
 }
 
 /** Opens a Redis or Valkey: a single one, one behind Sentinels, or a Cluster. It reconnects by itself. */
-export function openRedis(access: StoreAccess, options: RedisOptions): Store {
+export function openRedis(machine: Machine, access: StoreAccess, options: RedisOptions): Store {
   shareLookups()
-  return new RedisStore(access, options)
+  return new RedisStore(machine, access, options)
 }
 
 class RedisStore implements Store {
   readonly label: string
+  readonly #machine: Machine
   readonly #access: StoreAccess
   readonly #options: RedisOptions
   readonly #prefix: string
@@ -29,22 +28,24 @@ class RedisStore implements Store {
   readonly #commands: RedisConnection
   /** Hints have their own connection, so that a flood of hints cannot block reads and writes. */
   #hints: RedisConnection | undefined
-  #link: StoreLink = { up: false, since: Date.now(), reason: CONNECTING }
+  #link: StoreLink
   /** Problems of a Redis that answers, by the operation that failed. */
   readonly #problems = new Map<string, string>()
   /** The keys of writes that the ACL has denied. Redis does not say which key it was, so each stays until it is written. */
   readonly #denied = new Set<string>()
-  #pings: NodeJS.Timeout | undefined
+  #stopPings: Cancel | undefined
   readonly #cursors = new WeakMap<Redis, string>()
 
-  constructor(access: StoreAccess, options: RedisOptions) {
+  constructor(machine: Machine, access: StoreAccess, options: RedisOptions) {
     this.label = withoutPassword(access.url).replace(/\/$/, '')
+    this.#link = { up: false, since: machine.clock.wallMs(), reason: CONNECTING }
+    this.#machine = machine
     this.#access = access
     this.#options = options
     // The braces put all keys into one slot of a Cluster.
     this.#prefix = `windrose:{${options.namespace}}:`
     this.#channel = `windrose:{${options.namespace}}`
-    this.#commands = new RedisConnection(access, options.name, {
+    this.#commands = new RedisConnection(machine, access, options.name, {
       onReady: (client) => void this.#begin(client),
       onLost: (reason) => this.#setLink(false, reason),
     })
@@ -100,7 +101,7 @@ class RedisStore implements Store {
 
   listen(onHint: (key: string) => void): void {
     let count = 0
-    const hints = new RedisConnection(this.#access, `${this.#options.name} hints`, {
+    const hints = new RedisConnection(this.#machine, this.#access, `${this.#options.name} hints`, {
       onReady: (client) => {
         client.on('message', (_, key) => {
           hints.answered()
@@ -114,15 +115,15 @@ class RedisStore implements Store {
       onLost: () => undefined,
     })
     this.#hints = hints
-    this.#pings = setInterval(() => {
+    this.#stopPings = this.#machine.clock.every(PING_MS, () => {
       this.#note('hints', count > HINTS_MAX ? 'flooded with pub/sub messages: changes may arrive 2 s late' : undefined)
       count = 0
       hints.client?.ping().catch((error: Error) => hints.leave(error.message))
-    }, PING_MS)
+    })
   }
 
   async close(): Promise<void> {
-    clearInterval(this.#pings)
+    this.#stopPings?.()
     this.#hints?.close()
     this.#commands.close()
     this.#setLink(false, 'closed')
@@ -196,7 +197,7 @@ class RedisStore implements Store {
 
   #setLink(up: boolean, reason: string = [...this.#problems.values()].join('; ')): void {
     if (up === this.#link.up && reason === this.#link.reason) return
-    this.#link = { up, since: up === this.#link.up ? this.#link.since : Date.now(), reason }
+    this.#link = { up, since: up === this.#link.up ? this.#link.since : this.#machine.clock.wallMs(), reason }
   }
 }
 
@@ -215,7 +216,7 @@ function problemOfKey(error: Error): ReadValue {
 /** A day. */
 const EXPIRY_S = '86400'
 const PING_MS = 10_000
-/** Maximum number of hints between two pings. Above it hints are ignored for a while: beats carry the same news. */
+/** Maximum number of hints between two pings. Above it hints are ignored for a while: beats carry the same changes. */
 const HINTS_MAX = 10_000
 const PAUSE_MS = 10_000
 const SCAN_COUNT = 5000

@@ -1,5 +1,5 @@
 import { connect, type Socket } from 'node:net'
-import { readWriterKey } from '@windrose/system'
+import { readWriterKey, realMachine } from '@windrose/system'
 import type { Redis } from 'ioredis'
 import { Replicator } from '../replicator.ts'
 import type { Store } from '../store.ts'
@@ -38,6 +38,7 @@ async function setUser(name: string, rules: string, at = admin): Promise<void> {
 
 async function open(username: string): Promise<Store> {
   const store = openRedis(
+    realMachine,
     { url: `redis://${username}:secret@127.0.0.1:${redis.port}` },
     { namespace: 'prod', name: username },
   )
@@ -54,7 +55,7 @@ test('the printed rules allow everything that a server and an agent do', async (
       self: readWriterKey(key)!,
       namespace: 'prod',
       stores: [store],
-      clock: () => now,
+      clock: { ...realMachine.clock, monotonicMs: () => now },
       startedAt: Date.now(),
     }
     return {

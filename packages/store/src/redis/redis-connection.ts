@@ -1,5 +1,5 @@
 import type { Socket } from 'node:net'
-import type { StoreAccess } from '@windrose/system'
+import type { Cancel, Chance, Machine, StoreAccess } from '@windrose/system'
 import type { Redis } from 'ioredis'
 import type { RedisClient } from './create-client.ts'
 import { explainError, isConsequence } from './explain-error.ts'
@@ -17,6 +17,7 @@ export interface RedisEvents {
  * password and the certificates from their files.
  */
 export class RedisConnection {
+  readonly #machine: Machine
   readonly #access: StoreAccess
   readonly #name: string
   readonly #events: RedisEvents
@@ -26,11 +27,12 @@ export class RedisConnection {
   #wasReady = false
   #attempts = 0
   #received = 0
-  #retry: NodeJS.Timeout | undefined
-  #patience: NodeJS.Timeout | undefined
+  #cancelRetry: Cancel | undefined
+  #cancelDeadline: Cancel | undefined
   #isClosed = false
 
-  constructor(access: StoreAccess, name: string, events: RedisEvents) {
+  constructor(machine: Machine, access: StoreAccess, name: string, events: RedisEvents) {
+    this.#machine = machine
     this.#access = access
     this.#name = name
     this.#events = events
@@ -49,26 +51,27 @@ export class RedisConnection {
 
   /** Closes this connection; a new one is opened after a short wait. */
   leave(reason: string, afterMs?: number): void {
-    if (this.#isClosed || this.#retry !== undefined) return
+    if (this.#isClosed || this.#cancelRetry !== undefined) return
     this.#end()
-    this.#retry = setTimeout(() => void this.#open(), afterMs ?? retryAfter(this.#attempts++))
+    const { clock, chance } = this.#machine
+    this.#cancelRetry = clock.after(afterMs ?? retryAfter(this.#attempts++, chance), () => this.#open())
     this.#events.onLost(reason)
   }
 
   close(): void {
     this.#isClosed = true
-    clearTimeout(this.#retry)
+    this.#cancelRetry?.()
     this.#end()
   }
 
   async #open(): Promise<void> {
     // A server without stores never loads ioredis.
     const { createClient } = await import('./create-client.ts')
-    this.#retry = undefined
+    this.#cancelRetry = undefined
     if (this.#isClosed) return
     let isTls = false
     try {
-      const login = readLogin(this.#access)
+      const login = readLogin(this.#machine.disk, this.#access)
       isTls = login.tls !== undefined
       this.#client = createClient(login, this.#name)
     } catch (error) {
@@ -93,13 +96,13 @@ export class RedisConnection {
     client.on('+node', (node: Redis) => node.on('connect', () => this.#watch(node)))
     client.on('ready', () => {
       if (client !== this.#client) return
-      clearTimeout(this.#patience)
+      this.#cancelDeadline?.()
       this.#attempts = 0
       this.#isReady = true
       this.#wasReady = true
       this.#events.onReady(client)
     })
-    this.#patience = setTimeout(() => this.leave('no connection within 10 s'), OPEN_MS)
+    this.#cancelDeadline = this.#machine.clock.after(OPEN_MS, () => this.leave('no connection within 10 s'))
   }
 
   /** Checks replies before ioredis reads them, and limits their size: it keeps a reply in memory until it is complete. */
@@ -125,7 +128,7 @@ export class RedisConnection {
   }
 
   #end(): void {
-    clearTimeout(this.#patience)
+    this.#cancelDeadline?.()
     const client = this.#client
     this.#client = undefined
     this.#isReady = false
@@ -136,12 +139,17 @@ export class RedisConnection {
   }
 }
 
+/** The connections that together reach all keys: one to each primary of a Cluster, or the client itself. */
+export function primariesOf(client: RedisClient): readonly Redis[] {
+  return 'nodes' in client ? client.nodes('master') : [client]
+}
+
 /**
  * The wait before the next attempt: it grows up to a second, and is random so that not all clients of a lost Redis reconnect at
  * once.
  */
-function retryAfter(attempt: number): number {
-  return Math.min(50 * 2 ** Math.min(attempt, 6), 1000) * (1 + Math.random() / 4)
+function retryAfter(attempt: number, chance: Chance): number {
+  return Math.min(50 * 2 ** Math.min(attempt, 6), 1000) * (1 + chance.fraction() / 4)
 }
 
 const OPEN_MS = 10_000

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import type { StoreAccess } from '@windrose/system'
+import { realMachine, type StoreAccess } from '@windrose/system'
 import type { Store } from '../store.ts'
 import { freePort } from '../testing/free-port.ts'
 import { PRIMARY_ARGS, RedisSentinel } from '../testing/redis-sentinel.ts'
@@ -33,7 +33,7 @@ async function start(...args: string[]): Promise<RedisServer> {
 }
 
 function open(access: StoreAccess): Store {
-  const store = openRedis(access, { namespace: 'test', name: 'ns1' })
+  const store = openRedis(realMachine, access, { namespace: 'test', name: 'ns1' })
   stores.push(store)
   return store
 }

@@ -1,3 +1,4 @@
+import { realDisk } from '@windrose/system'
 import { readLogin } from './redis-login.ts'
 
 test.each([
@@ -6,12 +7,12 @@ test.each([
   [{ url: 'rediss://192.0.2.1' }, {}],
   [{ url: 'redis://redis.example.com' }, undefined],
 ])('TLS for %j names the host, unless that is an address', (access, tls) => {
-  expect(readLogin(access).tls).toEqual(tls)
+  expect(readLogin(realDisk, access).tls).toEqual(tls)
 })
 
 test('Sentinels have the port 26379 by default, and stores 6379', () => {
   const ports = ['redis+sentinel://a/main', 'redis://a', 'redis+cluster://a'].map(
-    (url) => readLogin({ url }).hosts[0].port,
+    (url) => readLogin(realDisk, { url }).hosts[0].port,
   )
   expect(ports).toEqual([26_379, 6379, 6379])
 })

@@ -1,6 +1,5 @@
-import { statSync } from 'node:fs'
 import { isIP } from 'node:net'
-import { type RedisUrl, readRedisUrl, readSecret, type StoreAccess } from '@windrose/system'
+import { type Disk, type RedisUrl, readRedisUrl, type StoreAccess } from '@windrose/system'
 
 /** A `StoreAccess` with the contents of its files. */
 export interface RedisLogin extends RedisUrl {
@@ -13,14 +12,14 @@ export interface RedisLogin extends RedisUrl {
 }
 
 /** Throws if the URL is invalid or a file cannot be read. */
-export function readLogin(access: StoreAccess): RedisLogin {
+export function readLogin(disk: Disk, access: StoreAccess): RedisLogin {
   const at = readRedisUrl(access.url)
   if ('problem' in at) throw new Error(at.problem)
   const read = (file: string | undefined) => {
     if (file === undefined) return undefined
     // Reading a pipe would block the process for ever.
-    if (!statSync(file).isFile()) throw new Error(`${file} is not a regular file`)
-    return readSecret(file)
+    if (!disk.statSync(file).isFile()) throw new Error(`${file} is not a regular file`)
+    return disk.readSecret(file)
   }
   const isTls = at.isTls || [access.caFile, access.certFile, access.keyFile, access.serverName].some(Boolean)
   const { host } = at.hosts[0]!
@@ -49,9 +48,9 @@ export function userOf({ url, username }: StoreAccess): string {
 }
 
 /** What is wrong with the access, as far as it can be checked without a connection. */
-export function storeAccessProblem(access: StoreAccess): string | undefined {
+export function storeAccessProblem(disk: Disk, access: StoreAccess): string | undefined {
   try {
-    readLogin(access)
+    readLogin(disk, access)
     return undefined
   } catch (error) {
     return (error as Error).message

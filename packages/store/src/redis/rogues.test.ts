@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto'
 import { BEAT_MS, SILENCE_MS } from '@windrose/health'
-import { readWriterKey } from '@windrose/system'
+import { readWriterKey, realMachine } from '@windrose/system'
 import type { Redis } from 'ioredis'
 import { Replicator, type StoreProblem } from '../replicator.ts'
 import type { Store } from '../store.ts'
@@ -26,7 +26,7 @@ let ams: Replicator
 let ord: Replicator
 
 async function start(name: string): Promise<Replicator> {
-  const store = openRedis({ url: redis.url }, { namespace: 'test', name })
+  const store = openRedis(realMachine, { url: redis.url }, { namespace: 'test', name })
   stores.push(store)
   await until(() => store.link.up)
   return new Replicator({
@@ -34,7 +34,7 @@ async function start(name: string): Promise<Replicator> {
     self: readWriterKey(name)!,
     namespace: 'test',
     stores: [store],
-    clock: () => now,
+    clock: { ...realMachine.clock, monotonicMs: () => now },
     startedAt: Date.now() + Math.random(),
     onReceived: () => undefined,
     onProblem: (problem) => problems.push(problem),

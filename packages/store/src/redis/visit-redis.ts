@@ -1,7 +1,6 @@
-import type { StoreAccess } from '@windrose/system'
+import type { Machine, StoreAccess } from '@windrose/system'
 import type { RedisClient } from './create-client.ts'
-import { primariesOf } from './primaries.ts'
-import { RedisConnection } from './redis-connection.ts'
+import { primariesOf, RedisConnection } from './redis-connection.ts'
 
 /** A Redis with all its keys, also those outside the namespace. */
 export interface Visit {
@@ -16,12 +15,13 @@ export interface Visit {
  * if the job rejects (`isRefused`); then the job runs again later. Returns a function that stops trying.
  */
 export function visitRedis(
+  machine: Machine,
   access: StoreAccess,
   name: string,
   job: (visit: Visit) => Promise<void>,
   onFailure: (reason: string, isRefused: boolean) => void,
 ): () => void {
-  const connection: RedisConnection = new RedisConnection(access, name, {
+  const connection: RedisConnection = new RedisConnection(machine, access, name, {
     onReady: (client) =>
       void job(openVisit(client, connection)).then(
         () => connection.close(),
@@ -45,7 +45,7 @@ function openVisit(client: RedisClient, connection: RedisConnection): Visit {
         let cursor = '0'
         for (let i = 0; i < SCANS_MAX && (i === 0 || cursor !== '0'); i++) {
           const [next, keys] = await node.scan(cursor, 'MATCH', pattern, 'COUNT', SCAN_COUNT)
-          found.push(...keys)
+          for (const key of keys) found.push(key)
           cursor = next
         }
       }

@@ -18,6 +18,17 @@ export class World {
   /** The time of all processes, in milliseconds of LivedClock. */
   now = 0
   #timers: { readonly run: () => void; readonly at: number }[] = []
+  /** Unlike those of a TestClock, its timers run at the end of the time that `pass` skips, as in a process that was paused. */
+  readonly clock = {
+    monotonicMs: () => this.now,
+    after: (ms: number, run: () => void) => {
+      const timer = { run, at: this.now + ms }
+      this.#timers.push(timer)
+      return () => {
+        this.#timers = this.#timers.filter((other) => other !== timer)
+      }
+    },
+  }
 
   constructor(stores = 2) {
     this.memories = Array.from({ length: stores }, () => new SharedMemory())
@@ -42,10 +53,6 @@ export class World {
     for (const { run } of due) run()
     await settled()
   }
-
-  later(run: () => void, ms: number): void {
-    this.#timers.push({ run, at: this.now + ms })
-  }
 }
 
 /**
@@ -69,9 +76,8 @@ export class Process {
       namespace: 'test',
       stores: this.stores,
       parts: PARTS,
-      clock: () => world.now,
+      clock: world.clock,
       startedAt: 1_000_000 + world.now,
-      later: (run, ms) => world.later(run, ms),
       onReceived: (writers) => this.changed.push(...writers.map((writer) => writer.key)),
       onProblem: (problem) => this.problems.push(problem),
       ...change,

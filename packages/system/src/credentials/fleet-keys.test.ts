@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { until } from '@windrose/store/testing/until'
-import { followFile } from '../follow-file.ts'
+import { followFile } from '../file-watcher.ts'
 import { printFleetKeys, readFleetKeys } from './fleet-keys.ts'
 import { printPublicKey, readPrivateKey } from './signing-key.ts'
 

@@ -1,6 +1,7 @@
 import type { AreaExplanationBody } from '@windrose/api'
 import type { MapSpec } from '@windrose/geo'
 import { Geographies } from '@windrose/snapshot'
+import { realMachine } from '@windrose/system'
 import { compareStates, type PresentState, type WhatIfRefusal } from '../compare-states.ts'
 import { areaMembers } from './area-members.ts'
 import { type AreaQuestion, explainArea } from './explain-area.ts'
@@ -9,7 +10,7 @@ import { type AreaQuestion, explainArea } from './explain-area.ts'
 export async function runExplainArea(
   present: PresentState,
   question: AreaQuestion,
-  geographies: Geographies = new Geographies(),
+  geographies: Geographies = new Geographies(realMachine),
 ): Promise<AreaExplanationBody | WhatIfRefusal> {
   const { configuration, geography } = present.compiled
   const states = await compareStates(present, undefined, undefined, geographies)

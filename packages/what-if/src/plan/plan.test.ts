@@ -7,6 +7,7 @@ import type { ProbeResult, ProbeTarget } from '@windrose/health'
 import { readAddress, readPrefix } from '@windrose/ip'
 import { composeQuestion, DryRun } from '@windrose/nameserver'
 import { compileEverything, Geographies } from '@windrose/snapshot'
+import { realMachine } from '@windrose/system'
 import fc from 'fast-check'
 import { CLOCK } from '../clock.ts'
 import { type ComparedStates, compareStates, type PresentState, presentFromFile } from '../compare-states.ts'
@@ -50,7 +51,7 @@ beforeAll(() => {
 afterAll(() => rmSync(folder, { recursive: true }))
 
 async function presentOf(text: string): Promise<PresentState> {
-  const present = await presentFromFile(write('old.yaml', text), new Geographies(), Date.now())
+  const present = await presentFromFile(write('old.yaml', text), new Geographies(realMachine), Date.now())
   if ('refusal' in present) throw new Error(JSON.stringify(present))
   return present
 }
@@ -102,7 +103,7 @@ test('hosts that the server has yet to add or remove are no change, but those of
   const listed = [{ service: host, site: 'fra', address: '192.0.2.9', source: 'k', weight: 1 }]
   const file = write('templates.yaml', BASE.replace('records: zone,', 'records: zone, templates: { "*.apps": web },'))
   const plan = async (served, added) => {
-    const compiled = await compileEverything(served)
+    const compiled = await compileEverything(realMachine, served)
     return runPlan({ compiled, added, overrides: [], nowMs: 0 }, { file }, { whyNotRun: 'none' }, CLOCK)
   }
   expect(await plan({ file }, listed)).toMatchObject({ ...NOTHING, changed: false })
@@ -151,7 +152,7 @@ test('moves are weighted by recent queries, and only the changed service has som
     { compiled, ...present },
     undefined,
     undefined,
-    new Geographies(),
+    new Geographies(realMachine),
   )) as ComparedStates
   const counts = new Float64Array(compiled.geography.maps[0]!.classes.length)
   counts[new DryRun(before.snapshot).steering(questionFrom('80.0.0.0/24'))!.clientClass] = 30
@@ -276,7 +277,7 @@ test('the moves of a plan are those that 10,000 random clients then get from the
   const property = fc.asyncProperty(anyShape, anyShape, async (from, to) => {
     const present = await presentOf(textOf(from))
     const file = write('new.yaml', textOf(to))
-    const states = (await compareStates(present, { file }, undefined, new Geographies())) as ComparedStates
+    const states = (await compareStates(present, { file }, undefined, new Geographies(realMachine))) as ComparedStates
     const [before, after] = [new DryRun(states.before.snapshot), new DryRun(states.after.snapshot)]
     const classes = present.compiled.geography.maps[0]?.classes.length ?? 1
     const counts = new Float64Array(classes)

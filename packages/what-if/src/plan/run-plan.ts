@@ -2,6 +2,7 @@ import type { PlanBody } from '@windrose/api'
 import { type Configuration, hasSameSettings } from '@windrose/config'
 import type { Problem } from '@windrose/dns'
 import { type ConfigurationFiles, ConfigurationRefused, Geographies } from '@windrose/snapshot'
+import { realMachine } from '@windrose/system'
 import type { Clock } from '../clock.ts'
 import {
   type ComparedStates,
@@ -38,7 +39,7 @@ export async function runPlan(
   probeTargets?: ProbeTargets,
 ): Promise<ComputedPlan | WhatIfRefusal> {
   const startedAt = clock.seconds()
-  const geographies = new Geographies()
+  const geographies = new Geographies(realMachine)
   const present = typeof from === 'string' ? await presentFromFile(from, geographies, clock.now()) : from
   if ('refusal' in present) return present
   const { configuration } = present.compiled

@@ -1,5 +1,6 @@
 import type { ReplayBody, ReplayRequest } from '@windrose/api'
 import { type ConfigurationFiles, Geographies } from '@windrose/snapshot'
+import { realMachine } from '@windrose/system'
 import type { Clock } from '../clock.ts'
 import {
   compareStates,
@@ -26,7 +27,7 @@ export async function runReplay(
   candidate: ConfigurationFiles = { file: config },
 ): Promise<ReplayBody | WhatIfRefusal> {
   const startedAt = clock.seconds()
-  const geographies = new Geographies()
+  const geographies = new Geographies(realMachine)
   const present = typeof from === 'string' ? await presentFromFile(from, geographies, clock.now()) : from
   if ('refusal' in present) return present
   const states = await compareStates(present, candidate, undefined, geographies)

@@ -8,6 +8,7 @@ import { printAddress, printPrefix, readAddress, readPrefix } from '@windrose/ip
 import { type ComposedQuestion, composeQuestion, DryRun } from '@windrose/nameserver'
 import { Geographies } from '@windrose/snapshot'
 import { BUCKETS, type Decision } from '@windrose/steering'
+import { realMachine } from '@windrose/system'
 import fc from 'fast-check'
 import { CLOCK } from '../clock.ts'
 import { compareStates, type PresentState, presentFromFile } from '../compare-states.ts'
@@ -236,7 +237,7 @@ async function simulateAndAsk(
   const config = candidate === undefined ? undefined : writeConfiguration('candidate.yaml', candidate)
   const whatIf: WhatIf = { type: 'A', ...change, ...(config === undefined ? {} : { config }) }
   const body = (await runSimulation(file, whatIf, CLOCK)) as SimulationBody
-  const geographies = new Geographies()
+  const geographies = new Geographies(realMachine)
   const present = await presentFromFile(file, geographies, 0)
   if ('refusal' in present) throw new Error(JSON.stringify(present))
   const states = await compareStates(present, config && { file: config }, change, geographies)
@@ -286,7 +287,7 @@ test('where the clients of a service go equals the answers to every client, also
   await fc.assert(
     fc.asyncProperty(anyCase, async ({ places, shape, down: site, drain }) => {
       writePlaces(places)
-      const geographies = new Geographies()
+      const geographies = new Geographies(realMachine)
       const usual = await presentFromFile(writeConfiguration('windrose.yaml', shape), geographies, 1)
       if ('refusal' in usual) throw new Error(JSON.stringify(usual))
       const target = { kind: 'site', site } as const

@@ -1,5 +1,6 @@
 import type { ClientsBody, ClientsRequest } from '@windrose/api'
 import { type CompileRefusal, Geographies } from '@windrose/snapshot'
+import { realMachine } from '@windrose/system'
 import { compareStates, type PresentState, type WhatIfRefusal } from '../compare-states.ts'
 import { clientSpace } from './client-space.ts'
 import { compareServices } from './compared-services.ts'
@@ -35,7 +36,7 @@ export async function runClients(
   { service: name, type, drain, only }: ClientsRequest,
   known?: readonly CountedCountry[],
 ): Promise<CountedClients | WhatIfRefusal> {
-  const geographies = new Geographies()
+  const geographies = new Geographies(realMachine)
   const sites = drain === undefined ? [] : [drain]
   const pools = sites.map((site) => ({ target: `${name}/${site}`, state: 'drained' as const }))
   const requested = only === undefined ? { kill: [], drain: sites, set: [] } : { kill: [], drain: [], set: pools }

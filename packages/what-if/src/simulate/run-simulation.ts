@@ -7,6 +7,7 @@ import {
   type Places,
   summariseDatabase,
 } from '@windrose/snapshot'
+import { realMachine } from '@windrose/system'
 import type { Clock } from '../clock.ts'
 import {
   compareStates,
@@ -27,7 +28,7 @@ export async function runSimulation(
   candidate: ConfigurationFiles | undefined = whatIf.config === undefined ? undefined : { file: whatIf.config },
 ): Promise<SimulationBody | WhatIfRefusal> {
   const startedAt = clock.seconds()
-  const geographies = new Geographies()
+  const geographies = new Geographies(realMachine)
   const present = typeof from === 'string' ? await presentFromFile(from, geographies, clock.now()) : from
   if ('refusal' in present) return present
   const states = await compareStates(present, candidate, whatIf, geographies)

@@ -1,6 +1,7 @@
 import { SimulationRequest } from '@windrose/api'
 import { mapAllNetworks } from '@windrose/geo'
 import { Geographies } from '@windrose/snapshot'
+import { realMachine } from '@windrose/system'
 import type { Clock } from '../clock.ts'
 import { compareStates, presentFromFile, type WhatIfRefusal } from '../compare-states.ts'
 import { clientSpace } from './client-space.ts'
@@ -19,7 +20,7 @@ export async function runDatabaseSimulation(
   databases: readonly string[],
   clock: Clock,
 ): Promise<readonly MovedShare[] | WhatIfRefusal> {
-  const geographies = new Geographies()
+  const geographies = new Geographies(realMachine)
   const present = await presentFromFile(file, geographies, clock.now())
   if ('refusal' in present) return present
   const { compiled } = present
@@ -29,7 +30,12 @@ export async function runDatabaseSimulation(
   if ('refusal' in places) return places
   const [before, after] = [
     await compareStates(present, undefined, undefined, geographies),
-    await compareStates({ ...present, compiled: { ...compiled, geography } }, undefined, undefined, new Geographies()),
+    await compareStates(
+      { ...present, compiled: { ...compiled, geography } },
+      undefined,
+      undefined,
+      new Geographies(realMachine),
+    ),
   ]
   if (!('before' in before)) return before
   if (!('before' in after)) return after

@@ -5,6 +5,7 @@ import { type PopulationBody, readRequest, type SimulationBody, SimulationReques
 import { composeMmdb, type MmdbRecord, POPULATIONS } from '@windrose/geo'
 import { readPrefix } from '@windrose/ip'
 import { Geographies } from '@windrose/snapshot'
+import { realMachine } from '@windrose/system'
 import { CLOCK } from '../clock.ts'
 import { presentFromFile } from '../compare-states.ts'
 import { runSimulation } from './run-simulation.ts'
@@ -104,7 +105,7 @@ describe('a simulation', () => {
   })
 
   test('weighs by recent queries, also with a candidate that has another client map', async () => {
-    const present = await presentFromFile(join(folder, 'windrose.yaml'), new Geographies(), 0)
+    const present = await presentFromFile(join(folder, 'windrose.yaml'), new Geographies(realMachine), 0)
     const { classes } = present.compiled.geography.maps[0]
     // Only the classes of places have queries: 100 for Germany, 900 for the US.
     const counts = Float64Array.from(classes, ({ rule, sites }) => (rule >= 0 ? 0 : ([100, 900][sites[0]] ?? 0)))

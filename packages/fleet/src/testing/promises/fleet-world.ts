@@ -6,6 +6,7 @@ import { Fleet } from '../../fleet.ts'
 import type { FleetProber, SavedFleet } from '../../fleet-options.ts'
 import { createTable } from '../../table/table.ts'
 import { type EndpointIndex, type IndexedConfiguration, indexEndpoints } from '../../verdicts/endpoint-index.ts'
+import { EPOCH, steppedClock } from '../fleet.ts'
 import type { Network, World } from './faults.ts'
 
 /** One simulated name server: the real code, with probes and stores that follow the faults of the network. */
@@ -73,14 +74,16 @@ export class SimulatedServer {
         namespace: 'test',
         stores: this.#links,
         startProber: (memory) => this.#startProber(memory as ReporterMemory | undefined),
-        clock: this.#clock,
-        timeMs: () => 1_700_000_000_000 + this.#time + this.#network.skewMs(this.site),
+        clock: steppedClock(
+          () => this.#time,
+          () => EPOCH + this.#time + this.#network.skewMs(this.site),
+          (run) => void this.#later.push(run),
+        ),
         saved: this.#saved,
         save: async (state) => {
           this.#saved = JSON.parse(JSON.stringify(state)) as SavedFleet
         },
         log: { info: () => undefined, warn: () => undefined, error: () => undefined },
-        later: (run) => void this.#later.push(run),
       },
       this.#endpointIndex,
     )

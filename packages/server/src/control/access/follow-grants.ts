@@ -4,7 +4,7 @@ import type { Server } from '../../core/server.ts'
 import { createGrants, type Grants } from './grants.ts'
 import { revokeRemoved, type TokenMemory } from './revocations.ts'
 import { type SavedSignOuts, SignOuts } from './sign-outs.ts'
-import { hashesIn, NO_TOKENS, readTokenFile } from './token-file.ts'
+import { hashesIn, NO_TOKENS, watchTokenFile } from './token-file.ts'
 
 /** The content of `access.json` in the state directory. */
 interface SavedAccess {
@@ -21,6 +21,7 @@ export function followGrants(own: () => string, server: Server): Grants {
   const stateFile = server.stateFile('access.json', FORMAT)
   const saved: SavedAccess = stateFile.load(log) ?? {}
   const signOuts = new SignOuts(saved.signOuts, save)
+  const readTokenFile = watchTokenFile(host)
   let memory = saved.tokens
   let current = NO_TOKENS
   let usable: readonly KeptToken[] = []

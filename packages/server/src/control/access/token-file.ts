@@ -1,5 +1,5 @@
 import { type KeptToken, readTokens } from '@windrose/config'
-import { decodeText, plainSpaces, readRegularFile } from '@windrose/system'
+import { type Disk, decodeText, FileWatcher, type Machine, plainSpaces } from '@windrose/system'
 
 /** What the file of `control.tokens` allows now. */
 export interface TokenFile {
@@ -12,12 +12,33 @@ export interface TokenFile {
 
 export const NO_TOKENS: TokenFile = { tokens: [], text: undefined }
 
+/** Returns a function that gives what a file allows now. It reads the file only if that may have changed. */
+export function watchTokenFile(machine: Machine): (file: string, last: TokenFile) => TokenFile {
+  let watcher: FileWatcher | undefined
+  return (file, last) => {
+    if (watcher?.path !== file) watcher = new FileWatcher(machine, file, { seesAttributes: true })
+    let stillMs = 0
+    try {
+      const version = watcher.pollSync()
+      if (version === undefined && last.text !== undefined) return last
+      stillMs = version?.stillMs ?? 0
+    } catch {
+      // Reading the file gives the reason.
+    }
+    if (stillMs < FILE_TIME_STEP_MS) watcher.reportAgain()
+    return readTokenFile(machine.disk, file, last)
+  }
+}
+
+/** On some file systems, a second write within this time may leave the times of a file as they are. */
+const FILE_TIME_STEP_MS = 2000
+
 /**
  * Reads the file again. A mistake in it must neither lock everybody out nor keep a removed token alive: of the `last` tokens,
  * those stay whose hash is still in the text.
  */
-export function readTokenFile(file: string, last: TokenFile): TokenFile {
-  const octets = readRegularFile(file, FILE_OCTETS_MAX)
+function readTokenFile(disk: Disk, file: string, last: TokenFile): TokenFile {
+  const octets = disk.readRegularFile(file, FILE_OCTETS_MAX)
   // An editor that writes in place, or a full disk, leaves an empty file.
   if ('problem' in octets || octets.length === 0) {
     const why = 'problem' in octets ? octets.problem : 'it is empty'

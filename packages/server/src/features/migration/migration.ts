@@ -7,7 +7,9 @@ import type { StateFile } from '@windrose/system'
 import type { Server } from '../../core/server.ts'
 import type { History } from '../history/recorder.ts'
 
-type Parts = Pick<Server, 'fleet' | 'stores' | 'stateDir' | 'stateFile' | 'log' | 'now'> & { readonly history: History }
+type Parts = Pick<Server, 'host' | 'fleet' | 'stores' | 'stateDir' | 'stateFile' | 'log' | 'now'> & {
+  readonly history: History
+}
 type Failure = FoundProblem & { readonly source: string }
 type Health = Pick<Configuration['health'], 'stores' | 'namespace' | 'keysFile'>
 
@@ -80,7 +82,7 @@ export class Migration {
         isReported ||= isRefused
         resolve()
       }
-      this.#stops.push(visitRedis(stores[index]!, 'migration', job, onFailure), resolve)
+      this.#stops.push(visitRedis(this.#server.host, stores[index]!, 'migration', job, onFailure), resolve)
     })
   }
 

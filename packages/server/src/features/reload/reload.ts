@@ -1,18 +1,22 @@
 import type { ProblemBody } from '@windrose/api'
+import { watchFiles } from '@windrose/system'
 import { authorOf } from '../../control/access/caller.ts'
 import { ApiError } from '../../control/api-error.ts'
 import { flattenProblem, printTime } from '../../control/print-values.ts'
 import type { Server } from '../../core/server.ts'
 import { warnOfOverrides } from '../overrides/warn-of-overrides.ts'
-import { followLearntMap } from './follow-learnt-map.ts'
 import { RELOAD_METRICS } from './reload-metrics.ts'
 
 /** Reads the configuration again on request, and a learnt map when its file changes. */
 export function startReload(server: Server): void {
-  const { routes, metrics, lifecycle, served, fleet } = server
+  const { routes, metrics, host, served, fleet } = server
   const { reloader, loadStatus } = server.loader
   metrics.add(RELOAD_METRICS, { served, loadStatus })
-  lifecycle.onStop(followLearntMap(served, reloader))
+  watchFiles(host, {
+    files: () => [served.current.compiled.configuration.geo.learnt?.file ?? []].flat(),
+    intervalMs: LEARNT_POLL_MS,
+    onChange: () => void reloader.reload('learnt', 'windrose learn'),
+  })
 
   routes.add('POST /api/v1/reload', async (_, { caller }) => {
     const outcome = await reloader.reload('api', authorOf(caller, undefined))
@@ -35,3 +39,5 @@ export function startReload(server: Server): void {
     }
   })
 }
+
+const LEARNT_POLL_MS = 2000

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { packRevision, type RevisionFiles } from '@windrose/config'
 import { exportZone } from '@windrose/snapshot'
 import { compileEverything } from '@windrose/snapshot/compile/compile-everything'
-import { realDisk } from '@windrose/system'
+import { realDisk, realMachine } from '@windrose/system'
 import { compileFirst, withSavedState } from '../../core/first-load.ts'
 import { CONFIG, openFixture, type ServerFixture, ZONE } from '../../testing/server.ts'
 import { REVISION_FILE, readSavedRevision } from './saved-revision.ts'
@@ -47,7 +47,7 @@ test('an applied revision outlasts reloads and renewals, and ends with revisions
   expect(reloader.applied).toEqual(revision)
   // This is how `explain --at` compiles a kept configuration.
   const { contents } = served()
-  expect(isApplied(await compileEverything({ file: [...contents.keys()][0], contents }))).toBe(true)
+  expect(isApplied(await compileEverything(realMachine, { file: [...contents.keys()][0], contents }))).toBe(true)
 
   server.writeConfig(CONFIG)
   await reloader.reload('api')
@@ -76,7 +76,7 @@ test('a server starts with its saved revision, and zone export prints it', async
   expect(isApplied(await start())).toBe(true)
   let text = ''
   const none = () => []
-  for await (const lines of exportZone(server.configFile, 'gslb.example.com', none, none, none, (dir) =>
+  for await (const lines of exportZone(realMachine, server.configFile, 'gslb.example.com', none, none, none, (dir) =>
     readSavedRevision(realDisk, dir),
   ))
     text += lines

@@ -1,10 +1,11 @@
 import type { Configuration } from '@windrose/config'
 import { createTable, Fleet, indexEndpoints, PARTS, sourcesDiffer, watchChanged } from '@windrose/fleet'
-import { BEAT_MS, LivedClock, TargetState } from '@windrose/health'
+import { BEAT_MS, TargetState } from '@windrose/health'
 import { cellVerdict, decide, UNPLACED, Verdict } from '@windrose/steering'
 import { Replicator } from '@windrose/store'
 import fc from 'fast-check'
 import { loadTargetsOf } from '../../../../fleet/src/capacity/load-targets.ts'
+import { steppedClock } from '../../../../fleet/src/testing/fleet.ts'
 import { mergeEndpoints } from '../../../../snapshot/src/merge-endpoints.ts'
 import { MemoryStore, SharedMemory } from '../../../../store/src/testing/memory-store.ts'
 import { AgentLoop } from '../../agent/agent-loop.ts'
@@ -65,11 +66,12 @@ function openServer(name, added = [], saved = undefined) {
       ...{ self: { vantage: name, name }, version: '1', startedAt: 1 + time, namespace: 'test', saved },
       stores: [new MemoryStore(memory)],
       startProber: () => prober,
-      clock: new LivedClock(() => time),
-      timeMs: () => 1_800_000_000_000 + time,
+      clock: steppedClock(
+        () => time,
+        () => 1_800_000_000_000 + time,
+      ),
       save: async () => undefined,
       log: { info: quiet, warn: quiet, error: quiet },
-      later: (run) => run(),
     },
     indexEndpoints(merged.configuration, createTable(merged.configuration)),
   )
@@ -92,10 +94,9 @@ function openAgent() {
   const replicator = new Replicator({
     ...{ parts: PARTS, self: { kind: 'agent', vantage: 'sin', name: 'probe' }, namespace: 'test', startedAt: 1 },
     stores: [new MemoryStore(memory)],
-    clock: () => time,
+    clock: steppedClock(() => time),
     onReceived: () => loop.receive(),
     onProblem: () => undefined,
-    later: (run) => run(),
   })
   const loop = new AgentLoop({
     replicator,

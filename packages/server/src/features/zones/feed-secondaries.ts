@@ -16,12 +16,13 @@ import {
   type ZoneRenewer,
   type ZoneSerials,
 } from '@windrose/snapshot'
-import type { Source } from '@windrose/system'
+import type { Machine, Source } from '@windrose/system'
 import { replaceFileSync } from '@windrose/system'
 import type { Logger } from '../../host/log/log.ts'
 import { sourceAddress } from './source-address.ts'
 
 interface Surroundings {
+  readonly host: Machine
   readonly served: Served
   readonly zoneRenewer: ZoneRenewer
   readonly fleet: Pick<Fleet, 'replicator' | 'publish'>
@@ -35,9 +36,9 @@ interface Surroundings {
  * Notifies secondaries of changed zones, and agrees on serials with the other servers: each server publishes the serial of its
  * content, and the greatest one for the same content counts. Returns a function that stops this.
  */
-export function feedSecondaries({ served, zoneRenewer, fleet, answering, log, now }: Surroundings): () => void {
+export function feedSecondaries({ host, served, zoneRenewer, fleet, answering, log, now }: Surroundings): () => void {
   const { stateDir } = served.current.compiled.configuration
-  let serials: ZoneSerials = readSerials(stateDir, now() / 1000)
+  let serials: ZoneSerials = readSerials(host.disk, stateDir, now() / 1000)
   let isPublished = false
   const notified = new Map<string, number>()
 

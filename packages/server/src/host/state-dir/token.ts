@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { join } from 'node:path'
 import { StartRefused } from '@windrose/snapshot'
-import { type Clock, followFile } from '@windrose/system'
+import { type Clock, followFile, realDisk } from '@windrose/system'
 import type { Logger } from '../log/log.ts'
 import { isNotKept } from './no-room.ts'
 import { obtainPrivateFile, type PrivateFile } from './private-file.ts'
@@ -77,7 +77,7 @@ export function followToken(stateDir: string, log: Logger, clock: Clock): () => 
   if (isKept) {
     const warn = (problem: string): void =>
       log.warn({ event: 'token_unusable' }, `token file not usable, using the last token: ${problem}`)
-    const current = followFile(tokenFile(stateDir), readToken, warn)
+    const current = followFile({ clock, disk: realDisk }, tokenFile(stateDir), readToken, warn)
     return () => current().token
   }
   const cancel = clock.every(TOKEN_RETRY_MS, () => {

@@ -1,23 +1,23 @@
-import type { WhatIfTask } from './what-if-task.ts'
+import type { WhatIfTask } from '@windrose/what-if'
+import { TestClock } from '../../../../system/src/testing/test-clock.ts'
 import { WhatIfThread } from './what-if-thread.ts'
 
 const TASK = { kind: 'replay', present: {}, request: { config: '/x', queries: '' } } as unknown as WhatIfTask
 
+const clock = new TestClock()
 const threads: WhatIfThread[] = []
 afterEach(() => Promise.all(threads.splice(0).map((thread) => thread.stop())))
 
 /** A thread that runs these lines instead of the worker. */
-function threadOf(lines: string, seconds = 60): WhatIfThread {
+function threadOf(lines: string): WhatIfThread {
   const text = `import { parentPort } from 'node:worker_threads'; ${lines}`
-  const thread = new WhatIfThread(
-    { seconds, megabytes: 64 },
-    new URL(`data:text/javascript,${encodeURIComponent(text)}`),
-  )
+  const thread = new WhatIfThread(clock, new URL(`data:text/javascript,${encodeURIComponent(text)}`), 64)
   threads.push(thread)
   return thread
 }
 
 const FOREVER = 'setInterval(() => undefined, 1000)'
+const HANGS = 'parentPort.on("message", ({ hangs }) => { while (hangs); })'
 
 const ECHO = 'let n = 0; parentPort.on("message", ({ kind }) => parentPort.postMessage({ got: kind, n: ++n }))'
 
@@ -25,25 +25,48 @@ test('the answer is what the thread posts; the next question uses the same threa
   const thread = threadOf(ECHO)
   expect(await thread.run(TASK)).toEqual({ got: 'replay', n: 1 })
   expect(await thread.run(TASK)).toEqual({ got: 'replay', n: 2 })
-  await new Promise((resolve) => setTimeout(resolve, 2500))
+  await clock.advance(2500)
   expect(await thread.run(TASK)).toEqual({ got: 'replay', n: 1 })
 })
 
 test.each([
-  ['takes too long', FOREVER, 0.5, 'stopped after 0.5 s'],
-  ['fails', 'throw new Error("the file is damaged")', 60, 'it failed: the file is damaged'],
-  ['ends without a word', 'process.exit(1)', 60, 'it was stopped'],
+  ['fails', 'throw new Error("the file is damaged")', 'it failed: the file is damaged'],
+  ['ends without a word', 'process.exit(1)', 'it was stopped'],
   [
     'takes too much memory',
     'const all = []; for (;;) all.push(new Array(10000).fill({}))',
-    60,
     'it failed: Worker terminated',
   ],
-])('a thread that %s gives an explanation, and the next question can run', async (_, lines, seconds, sentence) => {
-  const thread = threadOf(lines, seconds)
+])('a thread that %s gives an explanation, and the next question can run', async (_, lines, sentence) => {
+  const thread = threadOf(lines)
   for (let i = 0; i < 2; i++) {
     expect(await thread.run(TASK)).toEqual({ unavailable: expect.stringContaining(sentence) })
   }
+})
+
+test('a thread that takes too long gives an explanation, and the next question can run', async () => {
+  const thread = threadOf(FOREVER)
+  for (let i = 0; i < 2; i++) {
+    const answer = thread.run(TASK)
+    await clock.advance(70_000)
+    expect(await answer).toEqual({ unavailable: 'stopped after 60 s' })
+  }
+})
+
+test('a cancelled task leaves the line at once, and a running one ends its thread', async () => {
+  const thread = threadOf(`${HANGS}; ${ECHO}`)
+  expect(await thread.run(TASK)).toMatchObject({ n: 1 })
+  const [running, waiting] = [new AbortController(), new AbortController()]
+  const hanging = thread.run({ ...TASK, hangs: true }, '', running.signal)
+  const cancelled = Array.from({ length: 7 }, () => thread.run(TASK, '', waiting.signal))
+  await clock.advance(1)
+  waiting.abort()
+  const stopped = { unavailable: 'it was stopped' }
+  expect(await Promise.all(cancelled)).toEqual(cancelled.map(() => stopped))
+  expect(await thread.run(TASK, '', waiting.signal)).toEqual(stopped)
+  const next = thread.run(TASK)
+  running.abort()
+  expect([await hanging, await next]).toEqual([stopped, { got: 'replay', n: 1 }])
 })
 
 test('a thread that ends while it has nothing to do is replaced', async () => {
@@ -71,6 +94,8 @@ test('one simulation runs at a time, seven wait, and stopping the server ends th
   const thread = threadOf(FOREVER)
   const asked = Array.from({ length: 8 }, () => thread.run(TASK))
   expect(await thread.run(TASK)).toEqual({ unavailable: expect.stringContaining('are waiting') })
+  await clock.advance(1)
   await thread.stop()
+  asked.push(thread.run(TASK))
   expect(await Promise.all(asked)).toEqual(asked.map(() => ({ unavailable: 'it was stopped' })))
 })

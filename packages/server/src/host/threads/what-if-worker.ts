@@ -1,8 +1,8 @@
 import { parentPort } from 'node:worker_threads'
 import { yieldThread } from '@windrose/system'
-import type { WhatIfTask } from './what-if-task.ts'
+import type { WhatIfTask } from '@windrose/what-if'
 
 /** Entry point of the thread that runs what-if tasks. Its priority also holds for loading its code. */
 yieldThread()
-const { runWhatIf } = await import('./run-what-if.ts')
-parentPort?.on('message', async (task: WhatIfTask) => parentPort?.postMessage(await runWhatIf(task)))
+const { answer } = await import('./what-if-code.ts')
+parentPort?.on('message', async (task: WhatIfTask) => parentPort?.postMessage(await answer(task)))

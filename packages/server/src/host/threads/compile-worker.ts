@@ -1,6 +1,6 @@
 import { parentPort } from 'node:worker_threads'
 import { yieldThread } from '@windrose/system'
-import type { CompileTask } from './compiled.ts'
+import type { CompileTask } from './compile-thread.ts'
 
 /**
  * Entry point of the compile thread. Its code is loaded after its priority is set, because that takes more than a second on a busy
@@ -8,7 +8,7 @@ import type { CompileTask } from './compiled.ts'
  */
 parentPort?.on('message', async ({ request, isBehind }: CompileTask) => {
   if (isBehind) yieldThread()
-  const { compileRequest } = await import('./compile-request.ts')
+  const { compile } = await import('./compile-code.ts')
   parentPort?.postMessage('loaded')
-  parentPort?.postMessage(await compileRequest(request))
+  parentPort?.postMessage(await compile(request))
 })

@@ -1,5 +1,6 @@
 import dns from 'node:dns'
 import type { Socket } from 'node:net'
+import { realMachine } from '@windrose/system'
 import type { Store } from '../store.ts'
 import { FakeRedis } from '../testing/fake-redis.ts'
 import { until } from '../testing/until.ts'
@@ -28,7 +29,7 @@ afterAll(async () => {
   await redis.stop()
 })
 const port = (): string => new URL(redis.url).port
-const open = (url: string): Store => openRedis({ url }, { namespace: 'test', name: 'ns1' })
+const open = (url: string): Store => openRedis(realMachine, { url }, { namespace: 'test', name: 'ns1' })
 
 test('a store is reached although its look-up outlasts an attempt, and again while the resolver is silent', async () => {
   store = open(`redis://store.test:${port()}`)

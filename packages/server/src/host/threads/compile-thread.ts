@@ -1,0 +1,77 @@
+import {
+  COMPILE_LIMIT_MS,
+  type Compiled,
+  type CompileRefusal,
+  type CompileRequest,
+  type Compiler,
+  type ConfigurationFiles,
+} from '@windrose/snapshot'
+import { type Clock, realClock } from '@windrose/system'
+import { type TaskFailure, type TaskOptions, TaskThread } from './task-thread.ts'
+
+/** What the compile thread gets. */
+export interface CompileTask {
+  readonly request: CompileRequest
+  /** Whether it runs at a lower priority than the other threads. */
+  readonly isBehind: boolean
+}
+
+/** A compiler whose thread may already work on the first request. */
+export interface CompileThread extends Compiler {
+  /**
+   * Compiles for the start of the server: at normal priority, unless another process answers until then (`isSuccessor`). The next
+   * call of `everything` gets the result. Resolves when the thread has loaded its code.
+   */
+  begin(files: ConfigurationFiles, isSuccessor: boolean): Promise<void>
+}
+
+/** Compiles in a thread that soon ends, so that a large configuration takes neither time nor memory from answering. */
+export function compileThread(
+  clock: Clock = realClock,
+  entry: URL = new URL('./compile-worker.js', import.meta.url),
+): CompileThread {
+  const thread = new TaskThread(clock, {
+    name: 'compile',
+    entry,
+    // Compiling makes many short-lived objects. With more room for them, the garbage collector copies fewer.
+    resourceLimits: { maxYoungGenerationSizeMb: 12 },
+    // By default V8 lets a heap grow to four times its live objects, and that garbage would be most of the peak memory.
+    heapGrowthPercent: 30,
+    // Half of a small reload is loading the code, and zone transfers often come one after the other.
+    idleMs: 1000,
+  })
+  const run = <Result>(task: CompileTask, options: TaskOptions): Promise<Result | CompileRefusal> =>
+    thread.run<Result>(task, options).then(
+      (outcome) => ('answer' in outcome ? outcome.answer : refusal(explain(outcome), 'ended')),
+      (error: Error) => refusal(error.message, 'not started'),
+    )
+  const runBehind = <Result>(request: CompileRequest): Promise<Result | CompileRefusal> =>
+    run({ request, isBehind: true }, { deadlineMs: COMPILE_LIMIT_MS })
+  let begun: Promise<Compiled | CompileRefusal> | undefined
+  return {
+    begin: (files, isSuccessor) =>
+      new Promise((onLoaded) => {
+        const task = { request: { kind: 'everything', files }, isBehind: isSuccessor } as const
+        // A reload seldom follows the start, and the thread of the start has the most memory.
+        begun = run<Compiled>(task, { isLast: !isSuccessor, onLoaded }).finally(onLoaded)
+      }),
+    everything: (files) => {
+      const first = begun
+      begun = undefined
+      return first ?? runBehind({ kind: 'everything', files })
+    },
+    zones: (files, geography) => runBehind({ kind: 'zones', files, geography }),
+    geography: (geo) => runBehind({ kind: 'geography', geo }),
+  }
+}
+
+function refusal(why: string, thread: NonNullable<CompileRefusal['thread']>): CompileRefusal {
+  return { refusal: `compiling failed: ${why}`, problems: [], thread }
+}
+
+/** A compilation is neither cancelled nor stopped. */
+function explain(outcome: TaskFailure): string {
+  if (outcome.failure === 'crashed') return outcome.message
+  if (outcome.failure === 'exited') return `the thread ended with code ${outcome.code}`
+  return `it took longer than ${COMPILE_LIMIT_MS / 1000} s`
+}

@@ -1,0 +1,179 @@
+import { setFlagsFromString } from 'node:v8'
+import { type ResourceLimits, Worker } from 'node:worker_threads'
+import { type Cancel, type Clock, holdMemory, keptFile, returnMemory, within } from '@windrose/system'
+
+export interface ThreadOptions {
+  readonly name: string
+  /** Its code posts one answer for each message that it gets. Before that it may post `'loaded'`. */
+  readonly entry: URL
+  readonly resourceLimits: ResourceLimits
+  /** How far V8 lets a heap grow beyond its live objects. The flag holds for all threads, so it is set only while this one lives. */
+  readonly heapGrowthPercent?: number
+  /** How long the thread waits for a next task. */
+  readonly idleMs: number
+}
+
+export interface TaskOptions {
+  /** Counted from the start of the task, without its time in the line. Default: none. */
+  readonly deadlineMs?: number
+  /** Callers take turns: one with many tasks delays another by one task at most. */
+  readonly caller?: string
+  /** Takes a waiting task out of the line, and ends the thread of a running one. */
+  readonly signal?: AbortSignal | undefined
+  /** The thread ends with its answer. */
+  readonly isLast?: boolean
+  /** Called when the thread has loaded its code. */
+  readonly onLoaded?: () => void
+}
+
+/** Why a task has no answer. */
+export type TaskFailure =
+  | { readonly failure: 'late' | 'cancelled' | 'stopped' }
+  | { readonly failure: 'crashed'; readonly message: string }
+  | { readonly failure: 'exited'; readonly code: number }
+
+type Outcome = { readonly answer: unknown } | TaskFailure
+
+interface Job extends TaskOptions {
+  readonly task: unknown
+  readonly resolve: (outcome: Outcome) => void
+  readonly reject: (error: unknown) => void
+}
+
+/**
+ * Runs tasks one at a time in a worker thread, which starts on demand and ends when it fails or has nothing to do. So the work
+ * takes neither time nor lasting memory from the threads that answer.
+ */
+export class TaskThread {
+  readonly #clock: Clock
+  readonly #options: ThreadOptions
+  /** The waiting tasks by caller. The first caller is next. */
+  readonly #lines = new Map<string, Set<Job>>()
+  #thread: { readonly worker: Worker; readonly file: URL } | undefined
+  #running: { readonly job: Job; readonly end: (outcome: Outcome) => void } | undefined
+  #cancelIdleEnd: Cancel | undefined
+  #isWorking = false
+  #isStopped = false
+
+  constructor(clock: Clock, options: ThreadOptions) {
+    this.#clock = clock
+    this.#options = options
+  }
+
+  /** Rejects if the system allows no more threads at the moment, or if the task cannot be sent. */
+  async run<Answer>(task: unknown, options: TaskOptions = {}): Promise<{ readonly answer: Answer } | TaskFailure> {
+    const { caller = '', signal } = options
+    if (this.#isStopped) return { failure: 'stopped' }
+    if (signal?.aborted) return { failure: 'cancelled' }
+    const line = this.#lines.get(caller) ?? new Set()
+    this.#lines.set(caller, line)
+    let cancel = (): void => undefined
+    const outcome = await new Promise<Outcome>((resolve, reject) => {
+      const job = { ...options, task, resolve, reject }
+      cancel = () => {
+        if (line.delete(job)) resolve({ failure: 'cancelled' })
+        else if (this.#running?.job === job) this.#running.end({ failure: 'cancelled' })
+      }
+      signal?.addEventListener('abort', cancel)
+      line.add(job)
+      void this.#work()
+    }).finally(() => signal?.removeEventListener('abort', cancel))
+    return outcome as { readonly answer: Answer } | TaskFailure
+  }
+
+  /** Ends the running task and all waiting ones, and refuses later ones. */
+  async stop(): Promise<void> {
+    this.#isStopped = true
+    for (const line of this.#lines.values()) {
+      for (const { resolve } of line) resolve({ failure: 'stopped' })
+      line.clear()
+    }
+    this.#running?.end({ failure: 'stopped' })
+    await this.#endThread()
+  }
+
+  async #work(): Promise<void> {
+    if (this.#isWorking) return
+    this.#isWorking = true
+    this.#cancelIdleEnd?.()
+    for (const [caller, line] of this.#lines) {
+      const [job] = line
+      if (job !== undefined) {
+        line.delete(job)
+        await this.#perform(job).catch(job.reject)
+        // Sending a large task holds up this thread: other work comes in between.
+        await this.#clock.sleep(0)
+      }
+      // The loop also visits entries that are added meanwhile, so this moves the caller to the end.
+      this.#lines.delete(caller)
+      if (line.size > 0) this.#lines.set(caller, line)
+    }
+    this.#isWorking = false
+    if (this.#thread === undefined) return
+    this.#thread.worker.unref()
+    this.#cancelIdleEnd = this.#clock.after(this.#options.idleMs, () => this.#endThread())
+  }
+
+  async #perform(job: Job): Promise<void> {
+    const { task, deadlineMs, isLast } = job
+    const worker = this.#demandWorker()
+    void holdMemory()
+    worker.postMessage(task)
+    let cancelDeadline: Cancel | undefined
+    const outcome = await new Promise<Outcome>((end) => {
+      this.#running = { job, end }
+      if (deadlineMs !== undefined) cancelDeadline = this.#clock.after(deadlineMs, () => end({ failure: 'late' }))
+    })
+    cancelDeadline?.()
+    this.#running = undefined
+    job.resolve(outcome)
+    // The next task waits until the memory of a failed thread is free. A thread that hangs in a system call cannot be ended.
+    if ('failure' in outcome) await within(this.#clock, ENDING_MS, this.#endThread())
+    else if (isLast) void this.#endThread()
+  }
+
+  #demandWorker(): Worker {
+    const file = keptFile(this.#options.entry)
+    // A thread that began before the program was copied would load its parts from the installed one.
+    if (this.#thread?.file.href !== file.href) void this.#endThread()
+    this.#thread ??= { worker: this.#start(file), file }
+    this.#thread.worker.ref()
+    return this.#thread.worker
+  }
+
+  #start(file: URL): Worker {
+    const { name, resourceLimits, heapGrowthPercent } = this.#options
+    const setHeapGrowth = (percent = 0): void => {
+      if (heapGrowthPercent !== undefined) setFlagsFromString(`--heap-growing-percent=${percent}`)
+    }
+    setHeapGrowth(heapGrowthPercent)
+    const worker = new Worker(file, { name, resourceLimits })
+    const isPresent = (): boolean => this.#thread?.worker === worker
+    worker.on('message', (answer) => {
+      if (!isPresent()) return
+      if (answer === 'loaded') this.#running?.job.onLoaded?.()
+      else this.#running?.end({ answer })
+    })
+    worker.on('error', ({ message }) => {
+      if (isPresent()) this.#running?.end({ failure: 'crashed', message })
+    })
+    worker.on('exit', (code) => {
+      setHeapGrowth()
+      void returnMemory()
+      if (!isPresent()) return
+      this.#thread = undefined
+      this.#running?.end({ failure: 'exited', code })
+    })
+    return worker
+  }
+
+  async #endThread(): Promise<void> {
+    const worker = this.#thread?.worker
+    // Forget it first: a task must not get a thread that is ending.
+    this.#thread = undefined
+    this.#cancelIdleEnd?.()
+    await worker?.terminate()
+  }
+}
+
+const ENDING_MS = 5000

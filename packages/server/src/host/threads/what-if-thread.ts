@@ -1,0 +1,59 @@
+import { type Clock, realClock, Usage } from '@windrose/system'
+import type { WhatIfResult, WhatIfRunner, WhatIfTask } from '@windrose/what-if'
+import { type TaskFailure, TaskThread } from './task-thread.ts'
+
+/** Runs what-if tasks in a thread with a lower priority than those that answer clients. */
+export class WhatIfThread implements WhatIfRunner {
+  readonly #clock: Clock
+  readonly #thread: TaskThread
+  readonly #asked = new Usage()
+
+  /** `entry` is the code of the thread. `megabytes` limits its objects; client maps and tries are outside this limit. */
+  constructor(
+    clock: Clock = realClock,
+    entry: URL = new URL('./what-if-worker.js', import.meta.url),
+    megabytes: number = MEGABYTES_MAX,
+  ) {
+    this.#clock = clock
+    this.#thread = new TaskThread(clock, {
+      name: 'what-if',
+      entry,
+      resourceLimits: { maxOldGenerationSizeMb: megabytes, maxYoungGenerationSizeMb: 128 },
+      // Half of a short task is loading the code, and an incident asks for each of its services.
+      idleMs: 2000,
+    })
+  }
+
+  async run<Task extends WhatIfTask>(task: Task, caller = '', signal?: AbortSignal): Promise<WhatIfResult<Task>> {
+    const overuse = this.#asked.findOveruse(ASKED, caller, 1, ASKED_MAX)
+    if (overuse !== undefined) return { unavailable: `${overuse}: try again later` }
+    this.#asked.add(ASKED, caller, 1)
+    try {
+      // Making a large state holds up this thread, and so does sending it: other work comes in between.
+      await this.#clock.sleep(0)
+      const options = { caller, signal, deadlineMs: 1000 * SECONDS_MAX }
+      const outcome = await this.#thread.run<WhatIfResult<Task>>(task, options)
+      return 'answer' in outcome ? outcome.answer : { unavailable: explain(outcome) }
+    } finally {
+      this.#asked.add(ASKED, caller, -1)
+    }
+  }
+
+  /** Stops the running task and all waiting ones. */
+  stop(): Promise<void> {
+    return this.#thread.stop()
+  }
+}
+
+function explain(outcome: TaskFailure): string {
+  if (outcome.failure === 'crashed') return `it failed: ${outcome.message}`
+  return outcome.failure === 'late' ? `stopped after ${SECONDS_MAX} s` : 'it was stopped'
+}
+
+const ASKED = 'plans, simulations, replays and explanations are waiting'
+/** Each waiting task holds a copy of the served state. */
+const ASKED_MAX = 8
+
+/** Both are several times what a simulation with the largest City database and a log of a million lines needs. */
+const SECONDS_MAX = 60
+const MEGABYTES_MAX = 2048
