@@ -21,7 +21,6 @@ export type { Route } from './route.ts'
 export type { AlertsBody } from './routes/alerts.ts'
 export type {
   ChallengeBody,
-  ChallengeRequest,
   ChallengeSetBody,
   ChallengesBody,
   ChallengesClearedBody,
@@ -59,7 +58,6 @@ export type {
   OverridesClearedBody,
   PreviewBody,
 } from './routes/overrides.ts'
-export { OverrideRequest } from './routes/overrides.ts'
 export type {
   PlanBody,
   PlannedCheckBody,
@@ -76,8 +74,8 @@ export type {
   ReplayedAnswerBody,
   ReplayedChangeBody,
   ReplayedNameBody,
+  ReplayRequest,
 } from './routes/replay.ts'
-export { ReplayRequest } from './routes/replay.ts'
 export type { RolloutBody, RolloutsBody } from './routes/rollouts.ts'
 export type { FoundBody, ServiceBody, ServicesBody } from './routes/services.ts'
 export type { SessionBody } from './routes/session.ts'
@@ -116,7 +114,6 @@ export { incidentText, largestMove } from './texts/incident-text.ts'
 export { learntText, routeText, splitLinks } from './texts/map-words.ts'
 export { actionWords, drainedWords, listLosses, rolloutOutcome, targetName, titlesOf } from './texts/status-words.ts'
 export {
-  queryCount,
   queryRate,
   trafficWords,
   WEIGHT_HEADINGS,

@@ -1,6 +1,6 @@
 import { readDuration } from '@windrose/text'
 import * as z from 'zod'
-import { type BodyOf, named, type Routes, type Sent } from '../route.ts'
+import { type BodyOf, named, type Routes } from '../route.ts'
 import { line, textFor, time } from './fields.ts'
 import { ReachedServers } from './overrides.ts'
 
@@ -38,7 +38,6 @@ const challengeName = z.string().describe('the name that gets the certificate, o
 const challengeValue = z.string().regex(/^[\w-]{43}$/)
 const CHALLENGE_VALUE = 'the 43 characters that the ACME client gives as the value of the TXT record'
 
-export type ChallengeRequest = Sent<typeof ChallengeRequest>
 const ChallengeRequest = z.strictObject({
   name: challengeName,
   value: challengeValue.describe(CHALLENGE_VALUE),

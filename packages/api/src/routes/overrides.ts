@@ -1,6 +1,6 @@
 import { readDuration } from '@windrose/text'
 import * as z from 'zod'
-import { type BodyOf, named, type Routes, type Sent } from '../route.ts'
+import { type BodyOf, named, type Routes } from '../route.ts'
 import { line, moment, target, textFor, time } from './fields.ts'
 
 const ACTIONS = ['drain', 'down', 'up'] as const
@@ -78,8 +78,7 @@ export const OverridesBody = named('OverridesBody', () =>
 
 const action = z.enum(ACTIONS).describe('drain, down or up')
 
-export type OverrideRequest = Sent<typeof OverrideRequest>
-export const OverrideRequest = z
+const OverrideRequest = z
   .strictObject({
     target,
     action,

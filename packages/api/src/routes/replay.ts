@@ -60,7 +60,7 @@ export const ReplayBody = named('ReplayBody', () =>
 )
 
 export type ReplayRequest = Sent<typeof ReplayRequest>
-export const ReplayRequest = z
+const ReplayRequest = z
   .strictObject({ config: configuration, files, queries: z.string().describe(RECORDED) })
   .refine(namesConfiguration, NO_CONFIGURATION)
 

@@ -1,6 +1,6 @@
 import type { TrafficBody } from '@windrose/api'
-import { queryCount, queryRate, trafficWords } from '@windrose/api'
-import { printPercent } from '@windrose/text'
+import { queryRate, trafficWords } from '@windrose/api'
+import { printNumber, printPercent } from '@windrose/text'
 import { clientOf } from '../client/api-options.ts'
 import { print, printJson, table } from '../output.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
@@ -29,14 +29,14 @@ const LISTS = [
 
 function topText(traffic: TrafficBody): string {
   if (traffic.queries === 0) return trafficWords(traffic)
-  const width = `~${queryCount(traffic.queries)}`.length + 1
+  const width = `~${printNumber(traffic.queries)}`.length + 1
   const numbers = (queries: string, share: string): string => queries.padStart(Math.max(7, width)) + share.padStart(10)
   const lists = LISTS.filter(([list]) => traffic[list].length > 0).map(([list, heading, mark]) =>
     // The key comes last: one long name must not push the numbers of all rows out of sight.
     table(
       [numbers('QUERIES', 'SHARE'), heading],
       traffic[list].map(({ key, queries }) => [
-        numbers(mark + queryCount(queries), printPercent(Math.min(1, queries / traffic.queries))),
+        numbers(mark + printNumber(queries), printPercent(Math.min(1, queries / traffic.queries))),
         key || 'unknown',
       ]),
     ),

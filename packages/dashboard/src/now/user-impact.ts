@@ -1,6 +1,6 @@
 import type { IncidentBody, StatusBody } from '@windrose/api'
-import { largestMove, queryCount, strandedBy, titlesOf, WEIGHT_WORDS } from '@windrose/api'
-import { printList, printPercent, printRoughDuration } from '@windrose/text'
+import { largestMove, strandedBy, titlesOf, WEIGHT_WORDS } from '@windrose/api'
+import { printList, printNumber, printPercent, printRoughDuration } from '@windrose/text'
 
 /** A period of an incident, in epoch milliseconds. */
 interface Bar {
@@ -50,7 +50,7 @@ export function userImpact(
       name: `${titleOf(site)} over capacity`,
       bars,
       verdict: present < 0 ? `Lasted ${printRoughDuration(totalMs)}.` : ongoing(bars[present]!.from),
-      detail: load && load.value !== null ? `${queryCount(load.value)} of ${queryCount(load.limit)}` : '',
+      detail: load && load.value !== null ? `${printNumber(load.value)} of ${printNumber(load.limit)}` : '',
     }
   })
   // A server that was lost with the site gives no answers, so nobody waits for it.

@@ -1,6 +1,6 @@
 import type { StatusBody, TrafficBody } from '@windrose/api'
-import { queryCount, titlesOf, trafficWords } from '@windrose/api'
-import { printPercent } from '@windrose/text'
+import { titlesOf, trafficWords } from '@windrose/api'
+import { printNumber, printPercent } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { markOf, useResponse } from '../client/use-response.ts'
@@ -151,7 +151,7 @@ function TopTable({ title, column, rows, total, isEstimated, nameOf }: TopTableP
               return (
                 <tr key={key}>
                   <td class={nameOf === undefined ? 'mono' : ''}>{nameOf?.(key) ?? key}</td>
-                  <td class="n">{queryCount(queries)}</td>
+                  <td class="n">{printNumber(queries)}</td>
                   <td class="n share" style={{ '--v': String(share) }}>
                     {printPercent(share)}
                   </td>
