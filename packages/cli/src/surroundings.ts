@@ -1,5 +1,6 @@
 import { AsyncLocalStorage } from 'node:async_hooks'
 import type { Readable, Writable } from 'node:stream'
+import { setTimeout as sleep } from 'node:timers/promises'
 
 interface Terminal {
   readonly isTTY?: boolean
@@ -79,4 +80,9 @@ export async function interruptible<T>(work: (signal: AbortSignal) => Promise<T>
   } finally {
     process.off('SIGINT', interrupt).off('SIGTERM', interrupt)
   }
+}
+
+/** Waits. Rejects when the signal of the surroundings aborts. */
+export function pause(ms: number): Promise<void> {
+  return sleep(ms, undefined, { signal: surroundings().signal })
 }

@@ -1,4 +1,4 @@
-import { packRevision } from '@windrose/config'
+import { packRevision, type RevisionFiles } from '@windrose/config'
 import { printCount } from '@windrose/text'
 import { reportProblems } from '../check/report-problems.ts'
 import { clientOf } from '../client/api-options.ts'
@@ -38,12 +38,12 @@ export async function apply(input: InputOf<typeof APPLY>): Promise<ExitCode> {
   }
   await confirm('Apply this to all servers?', input)
   const request = { ...revision, parent: head, plan: planSummary(plan).join('\n').slice(0, PLAN_MAX) }
-  return runRollout(client, '/api/v1/rollouts', request, input, { plan })
+  return runRollout(client, 'POST /api/v1/rollouts', request, input, { plan })
 }
 
 const PLAN_MAX = 4000
 
-async function pack(file: string): Promise<object> {
+async function pack(file: string): Promise<RevisionFiles> {
   const revision = await packRevision(file)
   if (!('problems' in revision)) return revision
   reportProblems(revision.problems)

@@ -42,7 +42,8 @@ afterAll(() => {
 function useServer(before = {}, ending = {}) {
   const get = jest.fn().mockResolvedValueOnce({ ...FLEET, ...before })
   get.mockResolvedValue({ ...FLEET, rollouts: [{ ...NEW, ...ending }, OLD] })
-  const client = { get, send: jest.fn().mockResolvedValue(NEW) }
+  const send = jest.fn().mockResolvedValue(NEW)
+  const client = { send, call: (key, input) => (key.startsWith('GET') ? get() : send(key, input)) }
   jest.mocked(clientOf).mockReturnValue(client)
   return client
 }
@@ -55,7 +56,7 @@ test.each([
   const client = useServer({}, ending)
   expect(await apply({ file, yes: true, reason: 'why' })).toBe(code)
   const files = { 'windrose.yaml': '\nsites: { fra: {} }\n' }
-  expect(client.send.mock.calls[0][2]).toMatchObject({ files, parent: 'r1', plan: 'one\ntwo', reason: 'why' })
+  expect(client.send.mock.calls[0][1]).toMatchObject({ files, parent: 'r1', plan: 'one\ntwo', reason: 'why' })
   expect(output).toContain(text)
 })
 
@@ -86,7 +87,7 @@ test('apply goes on with a failing check if it is allowed, and does nothing for 
 test('rollback names what it returns to, and refuses what was never applied', async () => {
   const client = useServer()
   expect(await rollback({ yes: true })).toBe(0)
-  expect(client.send.mock.calls[0][2]).toMatchObject({ to: 'files', parent: 'r1' })
+  expect(client.send.mock.calls[0][1]).toMatchObject({ to: 'files', parent: 'r1' })
   useServer()
   await expect(rollback({ to: 'r9' })).rejects.toThrow('no rollout "r9"')
   useServer({ head: null })
@@ -94,11 +95,12 @@ test('rollback names what it returns to, and refuses what was never applied', as
 })
 
 test('following outlasts a restart of the server, and gives up with exit code 3', async () => {
+  const { signal } = new AbortController()
   const pause = async () => {}
   const get = jest.fn().mockRejectedValue(new Error('no server'))
-  await expect(followRollout({ get }, NEW, pause)).rejects.toMatchObject({ code: 3 })
+  await expect(followRollout({ call: get }, NEW, signal, pause)).rejects.toMatchObject({ code: 3 })
   get.mockRejectedValueOnce(new Error('no server')).mockResolvedValue({ ...FLEET, settled: false, rollouts: [NEW] })
-  expect((await followRollout({ get }, NEW, pause)).rollout.phase).toBe('done')
+  expect((await followRollout({ call: get }, NEW, signal, pause)).rollout.phase).toBe('done')
   get.mockResolvedValue({ ...FLEET, rollouts: [{ ...NEW, phase: 'rest' }] })
-  await expect(followRollout({ get }, NEW, pause)).rejects.toThrow('is still running')
+  await expect(followRollout({ call: get }, NEW, signal, pause)).rejects.toThrow('is still running')
 })

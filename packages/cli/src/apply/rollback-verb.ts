@@ -25,5 +25,5 @@ export async function rollback(input: InputOf<typeof ROLLBACK>): Promise<ExitCod
   ]
   ;(input.json ? say : print)(lines.join('\n'))
   await confirm('Roll back all servers?', input)
-  return runRollout(client, '/api/v1/rollbacks', { to, parent: head }, input)
+  return runRollout(client, 'POST /api/v1/rollbacks', { to, parent: head }, input)
 }

@@ -1,21 +1,23 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { type RolloutBody, type RolloutsBody, rolloutOutcome } from '@windrose/api'
+import { type Input, type RolloutBody, type RolloutsBody, rolloutOutcome } from '@windrose/api'
 import type { ControlClient } from '../client/control-client.ts'
 import { userName } from '../client/user-name.ts'
 import { COMPILATIONS_MS } from '../client/waits.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, printJson, say } from '../output.ts'
 import { endProgress, progress } from '../progress/progress.ts'
+import { interruptible } from '../surroundings.ts'
 import type { ROLLBACK } from '../verbs/change.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import { rolloutTitle } from './rollout-lines.ts'
 
-const ROLLOUTS = '/api/v1/rollouts'
+type StartKey = 'POST /api/v1/rollouts' | 'POST /api/v1/rollbacks'
+
 const GOES_ON = 'the servers go on by themselves; "windrose history" shows the outcome'
 
 /** The rollouts before a new one. Throws a CommandFailure if none can start, and warns of servers that will not follow it. */
 export async function checkFleet(client: ControlClient): Promise<RolloutsBody> {
-  const fleet = await client.get<RolloutsBody>(ROLLOUTS)
+  const fleet = await client.call('GET /api/v1/rollouts')
   if (fleet.unavailable !== undefined) throw new CommandFailure(fleet.unavailable)
   const running = fleet.rollouts.find(isRunning)
   if (running !== undefined) {
@@ -26,50 +28,50 @@ export async function checkFleet(client: ControlClient): Promise<RolloutsBody> {
 }
 
 /** Starts a rollout, and prints each server's progress and the outcome. `more` is added to the JSON. Returns the exit code. */
-export async function runRollout(
+export function runRollout<Key extends StartKey>(
   client: ControlClient,
-  path: string,
-  request: object,
+  key: Key,
+  request: Omit<Input<Key>, 'reason' | 'author'>,
   { reason = '', json = false }: Pick<InputOf<typeof ROLLBACK>, 'reason' | 'json'>,
   more: object = {},
 ): Promise<ExitCode> {
-  const leave = (signal: NodeJS.Signals): void => {
-    endProgress()
-    say(`stopped watching: ${GOES_ON}`)
-    process.kill(process.pid, signal)
-  }
-  process.once('SIGINT', leave).once('SIGTERM', leave)
-  try {
-    progress('waiting for the first server to compile the revision')
-    const begun = await client.send<RolloutBody>(
-      'POST',
-      path,
-      { ...request, reason, author: userName() },
-      COMPILATIONS_MS,
-    )
-    say(`rollout ${begun.id} started on ${begun.first}`)
-    progress('waiting for the servers and their checks')
-    const { rollout, fleet } = await followRollout(client, begun)
-    warnOfServers(fleet)
-    if (json) printJson({ ...more, rollout, settled: fleet.settled, servers: fleet.servers })
-    else print(`rollout ${rollout.id}: ${rolloutOutcome(rollout)}`)
-    return rollout.phase === 'done' ? ExitCode.done : ExitCode.refused
-  } finally {
-    process.off('SIGINT', leave).off('SIGTERM', leave)
-  }
+  return interruptible(async (signal) => {
+    try {
+      progress('waiting for the first server to compile the revision')
+      const input = { ...request, reason, author: userName() } as Input<StartKey>
+      const begun = await client.call<StartKey>(key, input, { signal, timeoutMs: COMPILATIONS_MS })
+      say(`rollout ${begun.id} started on ${begun.first}`)
+      progress('waiting for the servers and their checks')
+      const { rollout, fleet } = await followRollout(client, begun, signal)
+      warnOfServers(fleet)
+      if (json) printJson({ ...more, rollout, settled: fleet.settled, servers: fleet.servers })
+      else print(`rollout ${rollout.id}: ${rolloutOutcome(rollout)}`)
+      return rollout.phase === 'done' ? ExitCode.done : ExitCode.refused
+    } catch (error) {
+      if (signal.aborted) {
+        endProgress()
+        say(`stopped watching: ${GOES_ON}`)
+      }
+      throw error
+    }
+  })
 }
 
 /** Polls until the rollout has ended and the servers have followed. The server may restart meanwhile. */
 export async function followRollout(
-  client: Pick<ControlClient, 'get'>,
+  client: Pick<ControlClient, 'call'>,
   { id }: Pick<RolloutBody, 'id'>,
+  signal: AbortSignal,
   pause: () => Promise<void> = () => sleep(POLL_MS),
 ): Promise<{ readonly rollout: RolloutBody; readonly fleet: RolloutsBody }> {
   const shown = new Map<string, string>()
   let missed = 0
   let afterEnd = 0
   for (let poll = 0; poll < POLLS_MAX; poll++, await pause()) {
-    const fleet = await client.get<RolloutsBody>(ROLLOUTS, ANSWER_MS).catch((error: Error) => error)
+    const fleet = await client
+      .call('GET /api/v1/rollouts', {}, { signal, timeoutMs: ANSWER_MS })
+      .catch((error: Error) => error)
+    signal.throwIfAborted()
     const rollout = fleet instanceof Error ? undefined : fleet.rollouts.find((one) => one.id === id)
     if (fleet instanceof Error || rollout === undefined) {
       if (++missed < MISSED_MAX) continue

@@ -5,7 +5,6 @@ import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { connect, type TLSSocket } from 'node:tls'
 import { HeldSockets } from '@windrose/answering'
-import type { StatusBody } from '@windrose/api'
 import { type Authority, createAuthority } from '../../../agent/src/testing/certificates.ts'
 import { type Control, createControl } from '../../../server/src/control/open-control.ts'
 import { GRANTS } from '../../../server/src/testing/control-api.ts'
@@ -48,19 +47,21 @@ const clientOf = (tokenFile?: string, caFile: string | undefined = authority.caF
   new ControlClient({ api: `https://${host}`, caFile, tokenFile: tokenFile && file(tokenFile) })
 
 test('from another machine a token and a trusted certificate are needed, for reading too', async () => {
-  const status = (client: ControlClient) => client.get<StatusBody>('/api/v1/status?endpoints=off')
+  const status = (client: ControlClient) => client.call('GET /api/v1/status', { endpoints: 'off' })
   expect(await status(clientOf('reader'))).toMatchObject({ ready: true })
   await expect(status(clientOf())).rejects.toThrow(`${host} needs a token: name its file with --token-file`)
   await expect(status(clientOf('reader', file('control.crt')))).rejects.toThrow('is not trusted')
   await expect(status(clientOf('reader', file('none')))).rejects.toThrow('cannot read the CA certificates')
-  await expect(clientOf('reader').send('POST', '/api/v1/reload')).rejects.toThrow(
+  await expect(clientOf('reader').call('POST /api/v1/reload')).rejects.toThrow(
     'has the role read; this needs administer',
   )
-  expect(await clientOf('operator').send('DELETE', '/api/v1/overrides/fra').catch(String)).toContain('no override')
+  expect(
+    await clientOf('operator').call('DELETE /api/v1/overrides/{target}', { target: 'fra' }).catch(String),
+  ).toContain('no override')
 })
 
 test('a token file that does not exist is an error that asks for the path', async () => {
-  const change = clientOf('missing').send('POST', '/api/v1/reload')
+  const change = clientOf('missing').call('POST /api/v1/reload')
   await expect(change).rejects.toThrow('(ENOENT): check the path')
 })
 
@@ -70,7 +71,9 @@ test.each(['127.0.0.1:8053', 'localhost:8053'])('the API address %s, without a s
 
 test('a command that uses the wrong scheme or a name that the certificate lacks says what to use instead', async () => {
   const failureOf = (api: string) =>
-    new ControlClient({ api, caFile: authority.caFile }).get('/livez').then(String, ({ message }: Error) => message)
+    new ControlClient({ api, caFile: authority.caFile })
+      .call('GET /livez')
+      .then(String, ({ message }: Error) => message)
   expect(await failureOf(`http://${host}`)).toContain(`if it uses HTTPS, name it with --api https://${host}`)
   expect(await failureOf(`https://${metrics}`)).toContain(`name it with --api http://${metrics}`)
   expect(await failureOf(`https://${host.replace('127.0.0.1', 'localhost')}`)).toMatch(
@@ -79,7 +82,7 @@ test('a command that uses the wrong scheme or a name that the certificate lacks 
 })
 
 test('supervisors and Prometheus need no token; metrics have an address of their own', async () => {
-  expect(await clientOf().get('/livez')).toEqual({ alive: true })
+  expect(await clientOf().call('GET /livez')).toEqual({ alive: true })
   expect(await (await fetch(`http://${metrics}/metrics`)).text()).toContain('windrose_ready 1')
   expect((await fetch(`http://${metrics}/api/v1/status`)).status).toBe(404)
 })
@@ -119,7 +122,7 @@ test('a program on the port of windrose gets no secret that it names', async () 
     response.end(JSON.stringify({ tokenFile: file('secret') }))
   })
   const client = new ControlClient({ api: `http://${await listen(thief)}` })
-  await expect(client.send('POST', '/api/v1/reload')).rejects.toThrow('no running server has locked that directory')
+  await expect(client.call('POST /api/v1/reload')).rejects.toThrow('no running server has locked that directory')
   thief.close()
   expect(sent).toEqual([undefined])
 })
@@ -128,7 +131,7 @@ test('a server that hangs is not called absent', async () => {
   const hanging = createServer(() => undefined)
   const host = await listen(hanging)
   const client = new ControlClient({ api: `http://${host}` })
-  const answer = client.get('/api/v1/status', 50)
+  const answer = client.call('GET /api/v1/status', {}, { timeoutMs: 50 })
   await expect(answer).rejects.toThrow(`the server at ${host} did not answer within 0.05 s: it is busy or stuck`)
   hanging.closeAllConnections()
   hanging.close()

@@ -1,11 +1,19 @@
 import http, { type IncomingMessage } from 'node:http'
 import https from 'node:https'
 import type { PeerCertificate } from 'node:tls'
-import type { ErrorBody, ProblemBody } from '@windrose/api'
+import {
+  type ApiClient,
+  type ApiRequest,
+  type CallOptions,
+  createClient,
+  type ErrorBody,
+  type ProblemBody,
+} from '@windrose/api'
 import { findExposure } from '@windrose/config'
 import { readText } from '@windrose/system'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { say, withForeignTexts } from '../output.ts'
+import { surroundings } from '../surroundings.ts'
 import { readServerToken } from './read-server-token.ts'
 
 /** How a command reaches the control API of a running server. */
@@ -31,14 +39,20 @@ export class FilesRefused extends CommandFailure {
   }
 }
 
-interface RequestOptions {
-  readonly token?: string
-  readonly timeoutMs: number
-  readonly nameFile?: ((file: string) => string) | undefined
+interface RequestOptions extends CallOptions {
+  readonly timeoutMs?: number
+  /** For a request that cleans up after Ctrl-C. Others are cancelled by the signal of the surroundings, if they have none. */
+  readonly ignoresCtrlC?: boolean
+  /** Gives the name by which the user knows a file that the server refuses. */
+  readonly nameFile?: (file: string) => string
 }
 
 /** A client for the control API of a running server. */
 export class ControlClient {
+  /** Throws a CommandFailure, or the reason of the signal that has cancelled the request. */
+  readonly call: ApiClient<RequestOptions>['call'] = createClient<RequestOptions>((request, options) =>
+    this.send(request, options),
+  ).call
   readonly #options: ControlOptions
 
   constructor(options: ControlOptions) {
@@ -52,29 +66,20 @@ export class ControlClient {
     if (exposure !== undefined) say(`warning: ${exposure.problem}; ${exposure.hint}`)
   }
 
-  /** Sends the token only if one was given: other machines need it even for reading. */
-  async get<T>(path: string, timeoutMs: number = TIMEOUT_MS): Promise<T> {
-    const token = this.#options.tokenFile === undefined ? {} : { token: await this.#token() }
-    return this.#request<T>('GET', path, undefined, { ...token, timeoutMs })
-  }
-
   /**
-   * Sends a request that changes something or takes long, with the server's token. `nameFile` gives the name by which the user
-   * knows a file that the server refuses.
+   * The transport of `call`. A request that changes something or takes long has the server's token. A GET has a token only if one
+   * was given: other machines need it even for reading.
    */
-  async send<T>(
-    method: 'POST' | 'PUT' | 'DELETE',
-    path: string,
-    body?: unknown,
-    timeoutMs: number = TIMEOUT_MS,
-    nameFile?: (file: string) => string,
-  ): Promise<T> {
-    return this.#request<T>(method, path, body, { token: await this.#token(), timeoutMs, nameFile })
+  async send(request: ApiRequest, options: RequestOptions): Promise<unknown> {
+    const signal = options.ignoresCtrlC ? undefined : (options.signal ?? surroundings().signal)
+    const needsToken = request.method !== 'GET' || this.#options.tokenFile !== undefined
+    const token = needsToken ? await this.#token({ signal, ignoresCtrlC: signal === undefined }) : undefined
+    return this.#request(request, token, { ...options, signal })
   }
 
-  async #token(): Promise<string> {
+  async #token(options: RequestOptions): Promise<string> {
     const { tokenFile } = this.#options
-    const file = tokenFile ?? (await this.get<{ tokenFile: string }>('/api/v1/status?endpoints=off')).tokenFile
+    const file = tokenFile ?? (await this.call('GET /api/v1/status', { endpoints: 'off' }, options)).tokenFile
     let token: string | undefined
     try {
       token = tokenFile === undefined ? readServerToken(file) : readText(file)
@@ -94,27 +99,32 @@ export class ControlClient {
     )
   }
 
-  async #request<T>(
-    method: string,
-    path: string,
-    body: unknown,
-    { token, timeoutMs, nameFile = (file) => file }: RequestOptions,
-  ): Promise<T> {
+  async #request(
+    { method, path, body }: ApiRequest,
+    token: string | undefined,
+    { signal, timeoutMs = TIMEOUT_MS, nameFile = (file) => file }: RequestOptions,
+  ): Promise<unknown> {
     const headers: Record<string, string> = { accept: 'application/json' }
     if (body !== undefined) headers['content-type'] = 'application/json'
     if (token !== undefined) headers['authorization'] = `Bearer ${token}`
     const url = new URL(path, this.#options.api)
+    const timeout = AbortSignal.timeout(timeoutMs)
     let response: IncomingMessage
     let text: string
     try {
-      response = await this.#send(url, method, headers, body, timeoutMs)
+      response = await this.#open(url, method, headers, body, signal ? AbortSignal.any([signal, timeout]) : timeout)
       text = await readBody(response)
     } catch (error) {
       if (error instanceof CommandFailure) throw error
-      throw new CommandFailure(explainFailure(error as Error, url, timeoutMs), ExitCode.unreachable)
+      signal?.throwIfAborted()
+      // Reading `timeout` here also keeps it alive: `AbortSignal.any` holds it only weakly.
+      const message = timeout.aborted
+        ? `the server at ${url.host} did not answer within ${timeoutMs / 1000} s: it is busy or stuck; check its log`
+        : explainFailure(error as Error, url)
+      throw new CommandFailure(message, ExitCode.unreachable)
     }
     const { statusCode: status = 0 } = response
-    const answer = readJson(text) as T & Partial<ErrorBody>
+    const answer = readJson(text) as Partial<ErrorBody>
     if (status >= 200 && status < 300) return answer
     const problems = (answer.problems ?? []).map((problem) => ({ ...problem, file: nameFile(problem.file) }))
     for (const { file, line, column, message, hint } of problems) {
@@ -130,15 +140,14 @@ export class ControlClient {
   }
 
   /** Does not use `fetch`, which cannot trust a private authority. */
-  #send(
+  #open(
     url: URL,
     method: string,
     headers: Readonly<Record<string, string>>,
     body: unknown,
-    timeoutMs: number,
+    signal: AbortSignal,
   ): Promise<IncomingMessage> {
     const { caFile } = this.#options
-    const signal = AbortSignal.timeout(timeoutMs)
     const trust = caFile === undefined ? {} : { ca: readAuthorities(caFile) }
     return new Promise((resolve, reject) => {
       const sent = (url.protocol === 'https:' ? https : http).request(
@@ -177,10 +186,7 @@ function readJson(text: string): unknown {
 
 const TIMEOUT_MS = 10_000
 
-function explainFailure(error: Error, { protocol, host }: URL, timeoutMs: number): string {
-  if (error.name === 'AbortError') {
-    return `the server at ${host} did not answer within ${timeoutMs / 1000} s: it is busy or stuck; check its log`
-  }
+function explainFailure(error: Error, { protocol, host }: URL): string {
   const reason = (error as NodeJS.ErrnoException).code ?? error.message
   if (reason === 'ERR_TLS_CERT_ALTNAME_INVALID') {
     const names = (error as { cert?: PeerCertificate }).cert?.subjectaltname

@@ -9,3 +9,6 @@ export const COMPILATIONS_MS: number = 2 * COMPILE_LIMIT_MS + MARGIN_MS
 
 /** A transfer of a zone may take ten minutes, and is then compiled. */
 export const TRANSFER_MS: number = 600_000 + COMPILE_LIMIT_MS + 2 * MARGIN_MS
+
+/** A little longer than the limit of the server for `plan`, `simulate`, `replay` and `explain`. */
+export const WHAT_IF_TIMEOUT_MS = 70_000

@@ -28,7 +28,7 @@ async function changeSite({ site, api }: InputOf<typeof DEMO_KILL>, down: boolea
     throw new CommandFailure(`the demo has no site "${site}"; it has ${names.join(', ')}`, ExitCode.refused)
   }
   // Only a running demo reads the file.
-  await new ControlClient({ api: api ?? localApi() }).get('/livez')
+  await new ControlClient({ api: api ?? localApi() }).call('GET /livez')
   const sites = readDownSites(configuration.stateDir)
   if (down) sites.add(site)
   else sites.delete(site)

@@ -1,6 +1,6 @@
 import { appendFileSync, writeFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { DrillBody, DrillMadeBody, OverrideBody } from '@windrose/api'
+import type { OverrideBody } from '@windrose/api'
 import { clientOf } from '../client/api-options.ts'
 import type { ControlClient } from '../client/control-client.ts'
 import { userName } from '../client/user-name.ts'
@@ -9,6 +9,7 @@ import { readDurationOption } from '../options/duration-option.ts'
 import { print, printJson, say, visible } from '../output.ts'
 import { printTimeHere } from '../print-time.ts'
 import { progress } from '../progress/progress.ts'
+import { interruptible } from '../surroundings.ts'
 import type { DRILL } from '../verbs/change.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import { beginReport, type DrillReport, observe } from './drill-report.ts'
@@ -21,25 +22,27 @@ export async function drill(input: InputOf<typeof DRILL>): Promise<ExitCode> {
   readDurationOption('--for', input.for)
   // A wrong path must show before the drill, not after it.
   if (file !== undefined) write(appendFileSync, file, '')
-  const stop = new AbortController()
-  const interrupt = (): void => stop.abort()
-  for (const signal of SIGNALS) process.once(signal, interrupt)
-  try {
+  return interruptible(async (signal) => {
     progress('predicting the drill')
     const request = { site, for: input.for, reason, author, dryRun }
-    const made = await client.send<DrillMadeBody>('POST', '/api/v1/drills', request, PREDICTION_TIMEOUT_MS)
+    const made = await client
+      .call('POST /api/v1/drills', request, { signal, timeoutMs: PREDICTION_TIMEOUT_MS })
+      .catch((error: unknown) => {
+        throw signal.aborted ? new CommandFailure(CANCELLED) : error
+      })
     for (const warning of made.warnings) say(`warning: ${warning}`)
     for (const refusal of made.refusals) say(`refused: ${refusal}`)
     const begun = beginReport(site, made)
-    const report = made.override === null ? begun : await follow(client, begun, made.override, stop.signal)
+    const report = made.override === null ? begun : await follow(client, begun, made.override, signal)
     if (input.json === true) printJson(report)
     else print(reportMarkdown(report))
     if (file !== undefined) write(writeFileSync, file, `${visible(reportMarkdown(report))}\n`)
     return report.outcome === 'completed' || report.outcome === 'possible' ? ExitCode.done : ExitCode.refused
-  } finally {
-    for (const signal of SIGNALS) process.off(signal, interrupt)
-  }
+  })
 }
+
+/** The server drops a request whose connection has closed, but it may have finished just before. */
+const CANCELLED = 'cancelled during the prediction; "windrose override list" shows whether the drill had begun'
 
 async function follow(
   client: ControlClient,
@@ -54,10 +57,10 @@ async function follow(
   while (report.end === null) {
     progress(`following the drill of ${begun.site}`)
     try {
-      report = observe(report, await client.get<DrillBody>(`/api/v1/drills/${id}`))
+      report = observe(report, await client.call('GET /api/v1/drills/{id}', { id }, { ignoresCtrlC: true }))
       if (report.end !== null) break
       if (stop.aborted)
-        await client.send('DELETE', `/api/v1/overrides/${id}?${new URLSearchParams({ by: userName() })}`)
+        await client.call('DELETE /api/v1/overrides/{target}', { target: id, by: userName() }, { ignoresCtrlC: true })
       answeredAt = performance.now()
     } catch (error) {
       if (!(error instanceof CommandFailure)) throw error
@@ -81,7 +84,6 @@ function write(how: (file: string, text: string) => void, file: string, text: st
   }
 }
 
-const SIGNALS = ['SIGINT', 'SIGTERM'] as const
 const POLL_MS = 1000
 const SILENCE_MS = 60_000
 /** The server goes through all client networks, in a thread that yields to answering. */

@@ -3,20 +3,18 @@ import type {
   AreaExplanationBody,
   ExplainedAreaBody,
   ExplainedDecisionBody,
-  ExplainRequest,
   ExplanationBody,
   PickBody,
   UnitsBody,
 } from '@windrose/api'
 import { learntText, routeText } from '@windrose/api'
 import { clientOf } from '../client/api-options.ts'
-import type { ControlClient } from '../client/control-client.ts'
+import { WHAT_IF_TIMEOUT_MS } from '../client/waits.ts'
 import { readMoment } from '../options/read-moment.ts'
 import { paint, print, printJson } from '../output.ts'
 import { printTime } from '../print-time.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { EXPLAIN } from '../verbs/inspect.ts'
-import { WHAT_IF_TIMEOUT_MS } from '../what-if/from-configuration.ts'
 
 /** `windrose explain`: asks the running server, or with `--current` a configuration with every endpoint up. */
 export async function explain(input: InputOf<typeof EXPLAIN>): Promise<void> {
@@ -26,15 +24,10 @@ export async function explain(input: InputOf<typeof EXPLAIN>): Promise<void> {
   const question = { ...about, type, client: client && withCountry(client), classes, resolver, at: time }
   const explanation =
     current === undefined
-      ? await askServer(clientOf(input), question)
+      ? await clientOf(input).call('GET /api/v1/explain', question, { timeoutMs: WHAT_IF_TIMEOUT_MS })
       : await (await import('./explain-file.ts')).explainFile(current, question)
   if (input.json) printJson(explanation)
   else print(explanationText(explanation))
-}
-
-function askServer(client: ControlClient, question: ExplainRequest): Promise<ExplanationBody | AreaExplanationBody> {
-  const given = Object.entries(question).filter((entry): entry is [string, string] => entry[1] !== undefined)
-  return client.get(`/api/v1/explain?${new URLSearchParams(given)}`, WHAT_IF_TIMEOUT_MS)
 }
 
 /** Whether the text has the form of a code for the support ticket. No name in a zone looks like it, because it has no dot. */

@@ -1,5 +1,5 @@
 import { once } from 'node:events'
-import { createClient, printBuild } from '@windrose/api'
+import { printBuild } from '@windrose/api'
 import { readServerAddress, readSocketAddress, SERVER_EXAMPLE, type SocketAddress } from '@windrose/config'
 import { Controller, loadKubeconfig, type Recipient, resolveWith } from '@windrose/kubernetes'
 import { BUILD, createLog, ListenRefused, notifySystemd, openMetricsEndpoint } from '@windrose/server'
@@ -76,10 +76,7 @@ function readListen(text: string): SocketAddress {
 /** The client reads the token and the CA for each request, so a rotated Secret needs no restart. */
 function recipientAt(api: string, { tokenFile, caFile }: InputOf<typeof KUBERNETES>): Recipient {
   const client = new ControlClient({ api, tokenFile, caFile })
-  return {
-    label: new URL(api).host,
-    client: createClient(({ path, body }) => client.send('PUT', path, body)),
-  }
+  return { label: new URL(api).host, client }
 }
 
 function orRefuse<T>(what: string, read: () => T): T {

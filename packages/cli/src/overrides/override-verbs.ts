@@ -1,12 +1,4 @@
-import { setTimeout as sleep } from 'node:timers/promises'
-import type {
-  ClientsBody,
-  EffectBody,
-  OverrideBody,
-  OverrideMadeBody,
-  OverridesBody,
-  OverridesClearedBody,
-} from '@windrose/api'
+import type { ClientsBody, EffectBody, OverrideBody, OverrideMadeBody, OverridesClearedBody } from '@windrose/api'
 import { actionWords, WEIGHT_WORDS } from '@windrose/api'
 import { heldPools } from '@windrose/compat'
 import { printPercent, printPlainCount, readPercent } from '@windrose/text'
@@ -20,6 +12,7 @@ import { print, printJson, say } from '../output.ts'
 import { printTime, printTimeHere } from '../print-time.ts'
 import { progress } from '../progress/progress.ts'
 import { overrideTable } from '../status/status-tables.ts'
+import { pause } from '../surroundings.ts'
 import type { DRAIN, FAILBACK, OVERRIDE_CLEAR, OVERRIDE_LIST, OVERRIDE_SET } from '../verbs/change.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 
@@ -47,7 +40,7 @@ export async function setOverride(input: InputOf<typeof OVERRIDE_SET> & InputOf<
   const client = clientOf(input)
   if (span) readDurationOption('--for', span)
   const request = { target, action, reason, author: input.author || userName(), ...times, ...share, dryRun }
-  const effect = await client.send<OverrideMadeBody>('POST', '/api/v1/overrides', request)
+  const effect = await client.call('POST /api/v1/overrides', request)
   const { override, ttlSeconds, warnings } = effect
   for (const warning of warnings) say(`warning: ${warning}`)
   if (json) printJson(effect)
@@ -57,10 +50,10 @@ export async function setOverride(input: InputOf<typeof OVERRIDE_SET> & InputOf<
   const startMs = Date.parse(override.startsAt) - Date.parse(override.createdAt)
   if (startMs > 0) say(`waiting until the drain starts at ${printTime(override.startsAt)}`)
   progress('waiting for the drain to start')
-  await sleep(startMs)
+  await pause(startMs)
   say(`waiting ${ttlSeconds} s until cached answers with ${override.target} have expired`)
   progress('waiting for cached answers to expire')
-  await sleep(ttlSeconds * 1000)
+  await pause(ttlSeconds * 1000)
   if (!json) print('cached answers have expired')
   if (override.share !== undefined)
     say(`do not shut ${override.target} down: it keeps ${printPercent(1 - override.share)} of its clients`)
@@ -72,10 +65,10 @@ async function printMoves(client: ControlClient, { override, affected }: Overrid
   const share = override.share === undefined ? '' : `=${Math.round(override.share * 100)}%`
   for (const service of affected.services.slice(0, SERVICES_PREVIEWED)) {
     progress('computing which clients would move')
-    const query = new URLSearchParams({ service, drain: override.target.slice('site:'.length) + share })
+    const query = { service, drain: override.target.slice('site:'.length) + share }
     // A server of release b7b9a8c8 has no weights, and a busy one may refuse: the dry run is complete without them.
     const { weighted } = await client
-      .get<Partial<ClientsBody>>(`/api/v1/clients?${query}`, PREVIEW_TIMEOUT_MS)
+      .call('GET /api/v1/clients', query, { timeoutMs: PREVIEW_TIMEOUT_MS })
       .catch((error: Error): Partial<ClientsBody> => {
         say(`no preview for ${service}: ${error.message}`)
         return {}
@@ -126,13 +119,11 @@ export function failback({ pool, ...options }: InputOf<typeof FAILBACK>): Promis
 export async function clearOverrides(input: InputOf<typeof OVERRIDE_CLEAR>, author?: string): Promise<void> {
   const client = clientOf(input)
   const { which, json } = input
-  const query = new URLSearchParams({ by: userName(), ...(author === undefined ? {} : { author }) })
-  const path = `/api/v1/overrides/${encodeURIComponent(which)}?${query}`
-  const effect = await client.send<OverridesClearedBody>('DELETE', path)
+  const effect = await client.call('DELETE /api/v1/overrides/{target}', { target: which, by: userName(), author })
   for (const warning of effect.warnings) say(`warning: ${warning}`)
   if (json) {
     // Only `failback` names an author.
-    const left = author === undefined ? undefined : await client.get<OverridesBody>('/api/v1/overrides')
+    const left = author === undefined ? undefined : await client.call('GET /api/v1/overrides')
     printJson({ ...effect, ...(left && { pool: which, held: heldPools(left.overrides) }) })
     return
   }
@@ -148,7 +139,7 @@ export function printCleared({ cleared, servers }: OverridesClearedBody): void {
 /** `windrose override list`: lists overrides in force, then planned ones. */
 export async function listOverrides(input: InputOf<typeof OVERRIDE_LIST>): Promise<void> {
   const client = clientOf(input)
-  const { overrides, planned } = await client.get<OverridesBody>('/api/v1/overrides')
+  const { overrides, planned } = await client.call('GET /api/v1/overrides')
   const all = [...overrides, ...planned]
   if (input.json) printJson(all)
   else print(all.length === 0 ? 'no overrides' : overrideTable('ID', all))

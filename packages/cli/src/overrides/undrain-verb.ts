@@ -1,4 +1,4 @@
-import type { OverrideMadeBody, OverridesBody, OverridesClearedBody } from '@windrose/api'
+import type { OverridesBody, OverridesClearedBody } from '@windrose/api'
 import { clientOf } from '../client/api-options.ts'
 import type { ControlClient } from '../client/control-client.ts'
 import { userName } from '../client/user-name.ts'
@@ -17,7 +17,7 @@ type Override = OverridesBody['overrides'][number]
  */
 export async function undrain(input: InputOf<typeof UNDRAIN>): Promise<void> {
   const client = clientOf(input)
-  const { overrides, planned } = await client.get<OverridesBody>('/api/v1/overrides')
+  const { overrides, planned } = await client.call('GET /api/v1/overrides')
   const active = overrides.filter(({ action }) => action === 'drain')
   const target = await findTarget(client, input.target, active)
   const drains = active.filter((one) => one.target === target)
@@ -34,8 +34,7 @@ export async function undrain(input: InputOf<typeof UNDRAIN>): Promise<void> {
   }
   const effects: OverridesClearedBody[] = []
   for (const { id } of drains) {
-    const path = `/api/v1/overrides/${encodeURIComponent(id)}?${new URLSearchParams({ by: userName() })}`
-    effects.push(await client.send<OverridesClearedBody>('DELETE', path))
+    effects.push(await client.call('DELETE /api/v1/overrides/{target}', { target: id, by: userName() }))
   }
   // Earlier answers warn of the drains that were cleared after them.
   const last = effects.at(-1)!
@@ -50,6 +49,6 @@ async function findTarget(client: ControlClient, text: string, drains: readonly 
   const found = [text, `site:${text}`, `service:${text}`].filter((name) => drains.some(({ target }) => target === name))
   if (found.length > 1) throw new CommandFailure(`"${text}" is ambiguous: write ${found.join(' or ')}`)
   if (found.length === 1) return found[0]!
-  const request = { target: text, action: 'drain', reason: 'undrain', author: userName(), dryRun: true }
-  return (await client.send<OverrideMadeBody>('POST', '/api/v1/overrides', request)).override.target
+  const request = { target: text, action: 'drain', reason: 'undrain', author: userName(), dryRun: true } as const
+  return (await client.call('POST /api/v1/overrides', request)).override.target
 }

@@ -4,8 +4,9 @@ import { mainFileBeside, packRevision } from '@windrose/config'
 import { ConfigurationRefused } from '@windrose/snapshot'
 import { reportProblems } from '../check/report-problems.ts'
 import { type ControlClient, FilesRefused } from '../client/control-client.ts'
+import { WHAT_IF_TIMEOUT_MS } from '../client/waits.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
-import { readTexts, WHAT_IF_TIMEOUT_MS } from '../what-if/from-configuration.ts'
+import { readTexts } from '../what-if/from-configuration.ts'
 
 /**
  * Asks the running server for the plan of a configuration: as a revision if the server takes them, otherwise as a replacement of
@@ -15,14 +16,14 @@ export async function askPlan(client: ControlClient, file: string): Promise<Plan
   const config = resolve(file)
   const request = (await takesRevisions(client)) ? await revisionOf(file) : { config, files: await readTexts(config) }
   const nameFile = (named: string): string => (named === mainFileBeside(named) ? file : named)
-  const body = await client.send<PlanBody>('POST', '/api/v1/plan', request, WHAT_IF_TIMEOUT_MS, nameFile)
+  const body = await client.call('POST /api/v1/plan', request, { timeoutMs: WHAT_IF_TIMEOUT_MS, nameFile })
   return { ...body, after: { ...body.after, file } }
 }
 
 /** A server of an earlier release does not have this route. */
 async function takesRevisions(client: ControlClient): Promise<boolean> {
   try {
-    return (await client.get<{ readonly unavailable?: string }>('/api/v1/rollouts')).unavailable === undefined
+    return (await client.call('GET /api/v1/rollouts')).unavailable === undefined
   } catch (error) {
     if (error instanceof CommandFailure && error.code === ExitCode.refused) return false
     throw error

@@ -14,12 +14,12 @@ test.each([
 })
 
 test('the loopback address of a server on another machine is not asked here', async () => {
-  jest.spyOn(ControlClient.prototype, 'get').mockResolvedValue({ listen: ['127.0.0.1:53'] })
+  jest.spyOn(ControlClient.prototype, 'send').mockResolvedValue({ listen: ['127.0.0.1:53'] })
   await expect(findNameServer({ api: 'https://192.0.2.1:8053' })).rejects.toThrow('name one with --server')
 })
 
 test('without a control API the port of the demo is asked', async () => {
-  jest.spyOn(ControlClient.prototype, 'get').mockRejectedValue(new Error('no server'))
+  jest.spyOn(ControlClient.prototype, 'send').mockRejectedValue(new Error('no server'))
   expect(await findNameServer({})).toEqual({
     address: '127.0.0.1',
     port: 5300,

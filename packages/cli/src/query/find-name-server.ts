@@ -1,5 +1,4 @@
 import { lookup } from 'node:dns/promises'
-import type { StatusBody } from '@windrose/api'
 import { readServerAddress } from '@windrose/config'
 import type { ServerAddress } from '@windrose/dns-client'
 import { type ApiOptions, clientOf, localApi } from '../client/api-options.ts'
@@ -15,7 +14,7 @@ export interface FoundNameServer extends ServerAddress {
 export async function findNameServer(options: ApiOptions): Promise<FoundNameServer> {
   const api = options.api ?? localApi()
   try {
-    const { listen } = await clientOf({ ...options, api }).get<StatusBody>('/api/v1/status?endpoints=off')
+    const { listen } = await clientOf({ ...options, api }).call('GET /api/v1/status', { endpoints: 'off' })
     const { address } = await lookup(new URL(api).hostname.replace(/^\[|\]$/g, ''))
     const server = chooseListener(listen.map(readServer), address)
     if (server !== undefined) return server

@@ -1,4 +1,3 @@
-import type { ReloadBody } from '@windrose/api'
 import { clientOf } from '../client/api-options.ts'
 import { COMPILATIONS_MS } from '../client/waits.ts'
 import { print, printJson, say } from '../output.ts'
@@ -10,7 +9,7 @@ import type { RELOAD } from '../verbs/start.ts'
 export async function reload(input: InputOf<typeof RELOAD>): Promise<void> {
   const client = clientOf(input)
   progress('waiting for the server to load the configuration')
-  const outcome = await client.send<ReloadBody>('POST', '/api/v1/reload', undefined, COMPILATIONS_MS)
+  const outcome = await client.call('POST /api/v1/reload', {}, { timeoutMs: COMPILATIONS_MS })
   if (input.json) {
     printJson(outcome)
     return

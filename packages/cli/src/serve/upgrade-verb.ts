@@ -1,5 +1,4 @@
 import { resolve } from 'node:path'
-import type { StatusBody } from '@windrose/api'
 import { printBuild } from '@windrose/api'
 import { requestUpgrade } from '@windrose/server'
 import { clientOf } from '../client/api-options.ts'
@@ -12,7 +11,7 @@ import type { UPGRADE } from '../verbs/start.ts'
 /** `windrose upgrade`: replaces the running server by this installation of windrose. */
 export async function upgrade(input: InputOf<typeof UPGRADE>): Promise<void> {
   const client = clientOf(input)
-  const { stateDir, pid: running } = await client.get<StatusBody>('/api/v1/status?endpoints=off')
+  const { stateDir, pid: running } = await client.call('GET /api/v1/status', { endpoints: 'off' })
   const command = [process.execPath, ...process.execArgv, resolve(process.argv[1]!)]
   progress('waiting for the new server to take over')
   const outcome = await requestUpgrade(stateDir, command, running)

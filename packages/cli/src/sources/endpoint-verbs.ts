@@ -1,4 +1,3 @@
-import type { ListingBody, SourcesBody, StatusBody } from '@windrose/api'
 import { keptEndpoints } from '@windrose/compat'
 import { clientOf } from '../client/api-options.ts'
 import { userName } from '../client/user-name.ts'
@@ -17,7 +16,8 @@ export async function addEndpoint(input: InputOf<typeof ENDPOINT_ADD>): Promise<
   if (!/^\d+$/.test(weight) || Number(weight) > 65_535) {
     throw new CommandFailure(`--weight ${weight}: expected a whole number from 0 to 65535`, ExitCode.usage)
   }
-  const body = await client.send<ListingBody>('PUT', pathOf(id), { weight: +weight, for: span, author: userName() })
+  const request = { ...readEndpoint(id), weight: +weight, for: span, author: userName() }
+  const body = await client.call('PUT /api/v1/services/{service}/pools/{site}/endpoints/{address}', request)
   const until = body.expiresAt === undefined ? '' : ` until ${printTime(body.expiresAt)}`
   if (json) printJson(body)
   else print(`${body.added.length > 0 ? 'added' : 'renewed'} ${id}${until}`)
@@ -28,7 +28,8 @@ export async function addEndpoint(input: InputOf<typeof ENDPOINT_ADD>): Promise<
 export async function removeEndpoint(input: InputOf<typeof ENDPOINT_REMOVE>): Promise<void> {
   const client = clientOf(input)
   const { id, json } = input
-  const body = await client.send<ListingBody>('DELETE', `${pathOf(id)}?${new URLSearchParams({ author: userName() })}`)
+  const request = { ...readEndpoint(id), author: userName() }
+  const body = await client.call('DELETE /api/v1/services/{service}/pools/{site}/endpoints/{address}', request)
   const { removed, warnings } = body
   if (json) printJson(body)
   if (removed.length === 0 && keptEndpoints(body).length > 0) {
@@ -38,14 +39,14 @@ export async function removeEndpoint(input: InputOf<typeof ENDPOINT_REMOVE>): Pr
   for (const warning of warnings) say(`warning: ${warning}`)
 }
 
-function pathOf(id: string): string {
+function readEndpoint(id: string): { service: string; site: string; address: string } {
   const parts = id.split('/')
   if (parts.length !== 3 || parts.some((part) => /^\.*$/.test(part))) {
     const message = `invalid endpoint "${id}": expected service/site/address, such as web/fra/192.0.2.12`
     throw new CommandFailure(message, ExitCode.usage)
   }
-  const [service, site, address] = parts.map(encodeURIComponent)
-  return `/api/v1/services/${service}/pools/${site}/endpoints/${address}`
+  const [service = '', site = '', address = ''] = parts
+  return { service, site, address }
 }
 
 interface ListedEndpoint {
@@ -62,10 +63,10 @@ interface ListedEndpoint {
 export async function listEndpoints(input: InputOf<typeof ENDPOINT_LIST>): Promise<void> {
   const client = clientOf(input)
   const { pool, json } = input
-  const only = pool === undefined ? '' : new URLSearchParams({ service: pool.split('/')[0]! })
+  const service = pool?.split('/')[0]
   const [{ endpoints }, { lists }] = await Promise.all([
-    client.get<StatusBody>(`/api/v1/status?endpoints=all&${only}`),
-    client.get<SourcesBody>(`/api/v1/sources?${only}`),
+    client.call('GET /api/v1/status', { endpoints: 'all', service }),
+    client.call('GET /api/v1/sources', { service }),
   ])
   const statuses = new Map(endpoints.map((one) => [`${one.id} ${one.source}`, [one.verdict, ...one.flags].join(' ')]))
   const configured = endpoints.flatMap(({ id, weight, source }): ListedEndpoint | [] =>

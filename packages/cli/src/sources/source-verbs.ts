@@ -1,4 +1,4 @@
-import type { ListingBody, SourceListBody, SourcesBody } from '@windrose/api'
+import type { SourceListBody } from '@windrose/api'
 import { clientOf } from '../client/api-options.ts'
 import { userName } from '../client/user-name.ts'
 import { CommandFailure } from '../exit-code.ts'
@@ -10,7 +10,7 @@ import type { InputOf } from '../verbs/define-verb.ts'
 /** `windrose source list` */
 export async function listSources(input: InputOf<typeof SOURCE_LIST>): Promise<void> {
   const client = clientOf(input)
-  const { lists, now } = await client.get<SourcesBody>('/api/v1/sources')
+  const { lists, now } = await client.call('GET /api/v1/sources')
   const rows = lists.map((list) => {
     const { service, site, source, endpoints, listedAt, author } = list
     return [`${service}/${site}`, source, String(endpoints.length), age(listedAt, now), author, noteOn(list, now)]
@@ -33,8 +33,7 @@ function noteOn({ endpoints, expiresAt, staleAt, failure }: SourceListBody, now:
 export async function retireSource(input: InputOf<typeof SOURCE_RETIRE>): Promise<void> {
   const client = clientOf(input)
   const { site, source, json } = input
-  const path = `/api/v1/sites/${encodeURIComponent(site)}/sources/${encodeURIComponent(source)}`
-  const body = await client.send<ListingBody>('DELETE', `${path}?${new URLSearchParams({ author: userName() })}`)
+  const body = await client.call('DELETE /api/v1/sites/{site}/sources/{source}', { site, source, author: userName() })
   if (json) printJson(body)
   if (body.removed.length === 0) {
     throw new CommandFailure(`source ${source} has no endpoints at ${site}: see "windrose source list"`)

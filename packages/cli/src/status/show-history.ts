@@ -1,14 +1,4 @@
-import {
-  type ActionBody,
-  type AuditBody,
-  actionWords,
-  type IncidentsBody,
-  type LoadHistoryBody,
-  type RolloutBody,
-  type RolloutsBody,
-  rolloutOutcome,
-  type TransitionsBody,
-} from '@windrose/api'
+import { type ActionBody, actionWords, type LoadHistoryBody, type RolloutBody, rolloutOutcome } from '@windrose/api'
 import { OVERRIDE_HISTORY as DEPRECATION, earlierAuditRows } from '@windrose/compat'
 import { planLines, rolloutTitle } from '../apply/rollout-lines.ts'
 import { clientOf } from '../client/api-options.ts'
@@ -29,16 +19,16 @@ export async function showHistory(input: InputOf<typeof HISTORY>): Promise<void>
   const { since, verdicts, loads, json } = input
   const start = new Date(Date.now() - readDurationOption('--since', since)).toISOString()
   if (loads) {
-    const history = await client.get<LoadHistoryBody>(`/api/v1/history?from=${start}`)
+    const history = await client.call('GET /api/v1/history', { from: start })
     if (json) printJson(history)
     else print(loadTable(history))
     return
   }
-  const query = `from=${start}&limit=1000`
+  const query = { from: start, limit: ROWS_MAX }
   const [{ incidents }, { actions, sources = [] }, { transitions }, rollouts] = await Promise.all([
-    client.get<IncidentsBody>('/api/v1/incidents?limit=1000'),
-    client.get<AuditBody>(`/api/v1/audit?${query}`),
-    verdicts ? client.get<TransitionsBody>(`/api/v1/transitions?${query}`) : { transitions: [] },
+    client.call('GET /api/v1/incidents', { limit: ROWS_MAX }),
+    client.call('GET /api/v1/audit', query),
+    verdicts ? client.call('GET /api/v1/transitions', query) : { transitions: [] },
     askRollouts(client, start),
   ])
   const recent = incidents.filter(({ upAt }) => upAt === null || upAt >= start)
@@ -71,18 +61,20 @@ export async function showHistory(input: InputOf<typeof HISTORY>): Promise<void>
   )
 }
 
+const ROWS_MAX = '1000'
+
 /** `windrose override history`, an earlier name of `windrose history` with another JSON. */
 export async function showOverrideHistory(input: InputOf<typeof OVERRIDE_HISTORY>): Promise<void> {
   say(`warning: ${DEPRECATION}`)
   if (!input.json) return showHistory({ ...input, since: '7d' })
-  const { actions } = await clientOf(input).get<AuditBody>('/api/v1/audit?limit=1000')
+  const { actions } = await clientOf(input).call('GET /api/v1/audit', { limit: ROWS_MAX })
   printJson(earlierAuditRows(actions))
 }
 
 /** The rollouts since `start`. A server of an earlier release refuses the request, and has none. */
 async function askRollouts(client: ControlClient, start: string): Promise<readonly RolloutBody[]> {
   try {
-    const { rollouts } = await client.get<RolloutsBody>('/api/v1/rollouts')
+    const { rollouts } = await client.call('GET /api/v1/rollouts')
     return rollouts.filter(({ endedAt }) => endedAt === undefined || endedAt >= start)
   } catch (error) {
     if (error instanceof CommandFailure && error.code === ExitCode.refused) return []

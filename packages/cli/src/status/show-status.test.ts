@@ -181,7 +181,7 @@ const SEEN = [{ vantage: 'fra', name: 'ns1', beats: '+--' }]
 test('with a service or --down only such endpoints are asked for and shown', async () => {
   const asked: string[] = []
   const written = jest.spyOn(process.stdout, 'write').mockReturnValue(true)
-  jest.spyOn(ControlClient.prototype, 'get').mockImplementation(async (path) => {
+  jest.spyOn(ControlClient.prototype, 'send').mockImplementation(async ({ path }) => {
     if (path === '/api/v1/services/web') return { endpoints: [{ ...ENDPOINT, seen: SEEN }], sites: SITES }
     if (path.endsWith('endpoints=off')) return { ...HEALTHY, services: [{ name: 'web' }] }
     asked.push(path)
@@ -244,7 +244,7 @@ test('the short status lists servers and stores only if one of them needs attent
 
 async function run(status, options) {
   const written = jest.spyOn(process.stdout, 'write').mockReturnValue(true)
-  jest.spyOn(ControlClient.prototype, 'get').mockResolvedValue(status)
+  jest.spyOn(ControlClient.prototype, 'send').mockResolvedValue(status)
   try {
     return { code: await showStatus({ api: API, ...options }), text: written.mock.calls.join('') }
   } finally {

@@ -1,4 +1,4 @@
-import type { ServiceBody, StatusBody } from '@windrose/api'
+import type { StatusBody } from '@windrose/api'
 import { clientOf } from '../client/api-options.ts'
 import type { ControlClient } from '../client/control-client.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
@@ -18,13 +18,12 @@ export async function showStatus(input: InputOf<typeof STATUS>): Promise<ExitCod
   if (input.follow) await followStatus(client)
   const { name, down = false, all = false, check = false, json = false } = input
   const { service, site } = name === undefined ? {} : await findSubject(client, name)
-  const choice = new URLSearchParams({
-    ...(service === undefined ? {} : { service }),
-    ...(down ? { verdict: 'down' } : {}),
+  const whole = await client.call('GET /api/v1/status', {
+    service,
+    verdict: down ? 'down' : undefined,
     // The API has no filter for sites.
-    ...(json || site !== undefined ? { endpoints: 'all' } : {}),
+    endpoints: json || site !== undefined ? 'all' : undefined,
   })
-  const whole = await client.get<StatusBody>(`/api/v1/status?${choice}`)
   const status = { ...whole, endpoints: whole.endpoints.filter((one) => site === undefined || one.site === site) }
   const isFiltered = name !== undefined || down
   if (json) printJson(status)
@@ -48,7 +47,7 @@ interface Subject {
 
 /** A name that is both means the service, as it did before sites could be named. */
 async function findSubject(client: ControlClient, text: string): Promise<Subject> {
-  const { services, sites } = await client.get<StatusBody>('/api/v1/status?endpoints=off')
+  const { services, sites } = await client.call('GET /api/v1/status', { endpoints: 'off' })
   const service = services.find(({ name }) => text === name || text === `service:${name}`)
   if (service !== undefined) return { service: service.name }
   const site = sites.find(({ name }) => text === name || text === `site:${name}`)
@@ -80,6 +79,6 @@ function siteTexts(status: StatusBody, site: string): readonly string[] {
 }
 
 async function serviceTexts(client: ControlClient, service: string, down: boolean): Promise<readonly string[]> {
-  const body = await client.get<ServiceBody>(`/api/v1/services/${encodeURIComponent(service)}`)
+  const body = await client.call('GET /api/v1/services/{service}', { service })
   return [down ? '' : rateTable(body), beatTable(body)]
 }

@@ -11,7 +11,7 @@ import { numberTable } from '../what-if/number-table.ts'
 export async function showTop(input: InputOf<typeof TOP>): Promise<void> {
   const client = clientOf(input)
   const { span, limit, json } = input
-  const traffic = await client.get<TrafficBody>(`/api/v1/traffic?span=${span}&limit=${limit}`)
+  const traffic = await client.call('GET /api/v1/traffic', { span, limit: String(limit) })
   if (json) printJson(traffic)
   else print(topText(traffic))
 }

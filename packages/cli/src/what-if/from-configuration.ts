@@ -2,7 +2,8 @@ import { readConfiguration } from '@windrose/config'
 import { ConfigurationRefused } from '@windrose/snapshot'
 import { decodeText } from '@windrose/system'
 import { reportProblems } from '../check/report-problems.ts'
-import { type ControlClient, Forbidden } from '../client/control-client.ts'
+import { Forbidden } from '../client/control-client.ts'
+import { WHAT_IF_TIMEOUT_MS } from '../client/waits.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { withForeignTexts } from '../output.ts'
 
@@ -23,13 +24,12 @@ export async function fromConfiguration<Body>(compute: () => Promise<Body>): Pro
  * Sends the question to the server. If none runs, the error says how to work without one. If the token may not name the path of
  * the candidate, its texts are sent instead.
  */
-export async function fromServer<Body>(
-  client: ControlClient,
-  path: string,
-  request: { readonly config?: string | undefined },
+export async function fromServer<Request extends { readonly config?: string | undefined }, Body>(
+  request: Request,
+  send: (request: Request, options: { readonly timeoutMs: number }) => Promise<Body>,
   without: string,
 ): Promise<Body> {
-  const ask = (body: object): Promise<Body> => client.send<Body>('POST', path, body, WHAT_IF_TIMEOUT_MS)
+  const ask = (body: Request): Promise<Body> => send(body, { timeoutMs: WHAT_IF_TIMEOUT_MS })
   try {
     return await ask(request).catch(async (error: unknown) => {
       if (!(error instanceof Forbidden) || request.config === undefined) throw error
@@ -47,6 +47,3 @@ export async function readTexts(file: string): Promise<Readonly<Record<string, s
   if (!contents.has(file)) throw new CommandFailure(problems[0]!.message)
   return Object.fromEntries([...contents].map(([path, octets]) => [path, decodeText(octets)]))
 }
-
-/** A little longer than the limit of the server. */
-export const WHAT_IF_TIMEOUT_MS = 70_000

@@ -43,5 +43,6 @@ async function replayAtServer(client: ControlClient, file: string, config: strin
   }
   const request: ReplayRequest = { config, queries: log.text }
   const without = 'or compare two files with --current FILE'
-  return { ...(await fromServer<ReplayBody>(client, '/api/v1/replay', request, without)), ...badLinesOf(log) }
+  const body = await fromServer(request, (...sent) => client.call('POST /api/v1/replay', ...sent), without)
+  return { ...body, ...badLinesOf(log) }
 }

@@ -23,10 +23,9 @@ export async function simulate(input: InputOf<typeof SIMULATE>): Promise<void> {
   const simulated =
     current === undefined
       ? withWeights(
-          await fromServer<SimulationBody>(
-            client,
-            '/api/v1/simulate',
+          await fromServer(
             request,
+            (...sent) => client.call('POST /api/v1/simulate', ...sent),
             'or simulate a file with --current FILE',
           ),
         )

@@ -1,4 +1,3 @@
-import type { ChallengeSetBody, ChallengesBody, ChallengesClearedBody } from '@windrose/api'
 import { clientOf } from '../client/api-options.ts'
 import { userName } from '../client/user-name.ts'
 import { readDurationOption } from '../options/duration-option.ts'
@@ -12,7 +11,7 @@ export async function presentChallenge(input: InputOf<typeof ACME_PRESENT>): Pro
   const client = clientOf(input)
   readDurationOption('--for', input.for)
   const body = { name: input.name, value: input.value, for: input.for, author: userName() }
-  const { challenge, servers, secondaries } = await client.send<ChallengeSetBody>('POST', '/api/v1/acme', body)
+  const { challenge, servers, secondaries } = await client.call('POST /api/v1/acme', body)
   print(`set until ${challenge.expiresAt}: ${challenge.name} TXT ${challenge.value}`)
   const named = (addresses: readonly string[] = []): string[] => addresses.map((address) => `secondary ${address}`)
   print(`answered at ${[...servers.have, ...named(secondaries?.have)].join(', ')}`)
@@ -30,11 +29,7 @@ export async function presentChallenge(input: InputOf<typeof ACME_PRESENT>): Pro
 export async function cleanUpChallenge(input: InputOf<typeof ACME_CLEANUP>): Promise<void> {
   const client = clientOf(input)
   const { name, value } = input
-  const query = new URLSearchParams({ by: userName(), ...(value === undefined ? {} : { value }) })
-  const { cleared } = await client.send<ChallengesClearedBody>(
-    'DELETE',
-    `/api/v1/acme/${encodeURIComponent(name)}?${query}`,
-  )
+  const { cleared } = await client.call('DELETE /api/v1/acme/{name}', { name, by: userName(), value })
   print(
     cleared.length === 0
       ? 'nothing to remove'
@@ -45,7 +40,7 @@ export async function cleanUpChallenge(input: InputOf<typeof ACME_CLEANUP>): Pro
 /** `windrose acme list`. */
 export async function listChallenges(input: InputOf<typeof ACME_LIST>): Promise<void> {
   const client = clientOf(input)
-  const { challenges } = await client.get<ChallengesBody>('/api/v1/acme')
+  const { challenges } = await client.call('GET /api/v1/acme')
   const rows = challenges.map(({ name, value, expiresAt, author }) => [name, value, printTime(expiresAt), author])
   if (input.json) printJson(challenges)
   else print(rows.length === 0 ? 'no records' : table(['NAME', 'VALUE', 'EXPIRES', 'AUTHOR'], rows))

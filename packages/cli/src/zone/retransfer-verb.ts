@@ -1,4 +1,3 @@
-import type { RetransferBody } from '@windrose/api'
 import { clientOf } from '../client/api-options.ts'
 import { TRANSFER_MS } from '../client/waits.ts'
 import { print, printJson } from '../output.ts'
@@ -9,12 +8,7 @@ import type { ZONE_RETRANSFER } from '../verbs/manage.ts'
 export async function retransfer(input: InputOf<typeof ZONE_RETRANSFER>): Promise<void> {
   const client = clientOf(input)
   const { zone, json } = input
-  const body = await client.send<RetransferBody>(
-    'POST',
-    `/api/v1/zones/${encodeURIComponent(zone)}/retransfer`,
-    undefined,
-    TRANSFER_MS,
-  )
+  const body = await client.call('POST /api/v1/zones/{zone}/retransfer', { zone }, { timeoutMs: TRANSFER_MS })
   if (json) printJson(body)
   else print(`${body.zone} transferred from ${body.primary}: serial ${body.serial} is served`)
 }
