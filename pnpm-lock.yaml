@@ -152,6 +152,9 @@ importers:
       '@windrose/system':
         specifier: workspace:*
         version: link:../system
+      '@windrose/text':
+        specifier: workspace:*
+        version: link:../text
       '@windrose/zone':
         specifier: workspace:*
         version: link:../zone
@@ -413,6 +416,9 @@ importers:
       '@windrose/steering':
         specifier: workspace:*
         version: link:../steering
+      '@windrose/text':
+        specifier: workspace:*
+        version: link:../text
 
   packages/health:
     dependencies:

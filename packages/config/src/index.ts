@@ -26,6 +26,7 @@ export type { FileContents, KnownFiles, Sandbox } from './files/file-reader.ts'
 export { includedAmong, updatedFiles } from './geo/compile-databases.ts'
 export type { Guarantee } from './guarantees/guarantee.ts'
 export { printProblem, printProblems } from './problems/print-problem.ts'
+export { factsOf } from './problems/problem-facts.ts'
 export {
   findLimitProblem,
   findToken,

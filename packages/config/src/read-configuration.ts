@@ -21,6 +21,7 @@ import { joinRevision, mountBeside, withPathInRevision } from './revision/join-r
 import { packFiles } from './revision/pack-revision.ts'
 import { bareRevisionOf, storedRevisionOf } from './revision/remove-comments.ts'
 import { type RevisionFiles, revisionEntry, revisionIn } from './revision/revision-files.ts'
+import { textsOf } from './schema/findings.ts'
 import { nameSchema, textSchema } from './schema/name.ts'
 import { nsidSchema } from './schema/server.ts'
 import type { Settings } from './schema/settings.ts'
@@ -220,7 +221,7 @@ function withMachineSettings(settings: Settings, env: Environment, problems: Pro
     if (text === '') return before
     const read = schema.safeParse(text)
     if (read.success) return apply(before, read.data)
-    const [message = '', hint] = read.error.issues[0]!.message.split('\n')
+    const { message, hint } = textsOf(read.error.issues[0]!)
     const position = { file: name, line: 1, column: 1 }
     problems.push({ severity: 'error', position, message, ...(hint === undefined ? {} : { hint }), sourceLine: text })
     return before

@@ -1,6 +1,7 @@
 import type { Guarantee, Site } from '@windrose/config'
 import { type Coordinates, greatCircleKm } from '@windrose/geo'
 import { printPrefix } from '@windrose/ip'
+import { printList } from '@windrose/text'
 import type { Member } from './clients.ts'
 import type { GuaranteeProof } from './proof.ts'
 import type { Breach } from './search.ts'
@@ -28,13 +29,11 @@ export function printBreach(
 
 /** `when ams and fra are down`. */
 export function printState(down: readonly string[], full: readonly string[] = []): string {
-  const say = (names: readonly string[], state: string): string[] => {
-    const sorted = names.toSorted()
-    const last = sorted.pop()
-    if (last === undefined) return []
-    return [sorted.length === 0 ? `${last} is ${state}` : `${sorted.join(', ')} and ${last} are ${state}`]
-  }
-  return `when ${[...say(down, 'down'), ...say(full, 'full')].join(' and ') || 'no site is down'}`
+  const clause = (names: readonly string[], state: string): string[] =>
+    names.length === 0
+      ? []
+      : [`${printList(names.toSorted(), names.length)} ${names.length === 1 ? 'is' : 'are'} ${state}`]
+  return `when ${[...clause(down, 'down'), ...clause(full, 'full')].join(' and ') || 'no site is down'}`
 }
 
 function nameOf({ area, country }: Member): string {

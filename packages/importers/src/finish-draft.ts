@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
-import { readConfiguration } from '@windrose/config'
+import { factsOf, readConfiguration } from '@windrose/config'
 import { type Problem, printName } from '@windrose/dns'
 import { type Draft, Noted, type Section, section, valueKey, type YamlValue, type ZoneFile } from './draft.ts'
 import type { Finding } from './finding.ts'
@@ -152,8 +152,10 @@ function removePiece(draft: Draft, path: string, piece: Piece, { message, hint }
 }
 
 /** Removes an entry from windrose.yaml, and parents that become empty. */
-function removeEntry(draft: Draft, { position, message, hint }: Problem, text: string): void {
-  const path = pathAt(text, position, message)
+function removeEntry(draft: Draft, problem: Problem, text: string): void {
+  const { position, message, hint } = problem
+  const { entry } = factsOf(problem)
+  const path = pathAt(text, position, entry?.path)
   const containers: (Section | YamlValue[])[] = [sectionsOf(draft)]
   let from = position
   let isExact = false
@@ -173,7 +175,7 @@ function removeEntry(draft: Draft, { position, message, hint }: Problem, text: s
     if (!isEmpty(container)) break
   }
   // The path in the message belongs to the result, not to the source.
-  draft.leaveOut(from, isExact ? message.replace(/^\S+: /, '') : message, hint)
+  draft.leaveOut(from, isExact ? (entry?.message ?? message) : message, hint)
 }
 
 /** Sorts by file in the order of the first finding, then by line and column. */

@@ -1,3 +1,5 @@
+import { isDeepStrictEqual } from 'node:util'
+import type { DocumentPath } from '@windrose/config'
 import type { Position } from '@windrose/dns'
 import { Document, isMap, isScalar, isSeq, type Node, Pair, parseDocument, type Scalar, YAMLMap, YAMLSeq } from 'yaml'
 import { Noted, type Section, valueKey, type YamlValue } from './draft.ts'
@@ -84,21 +86,18 @@ function oneLine(text: string): string {
   return text.replace(/[\p{Cc}\p{Zl}\p{Zp}]+/gu, ' ').trim()
 }
 
-/** The path of the entry with a problem: the path at the start of the message, or else the smallest entry at the position. */
-export function pathAt(text: string, { line, column }: Position, message: string): (string | number)[] {
+/** The path of the entry with a problem: the path that the problem names, or else the smallest entry at the position. */
+export function pathAt(text: string, { line, column }: Position, named?: DocumentPath): DocumentPath {
   const offset = text.split('\n', line - 1).join('\n').length + (line === 1 ? 0 : 1) + column - 1
   const path: (string | number)[] = []
   let node: unknown = parseDocument(text).contents
-  let printed = ''
-  while (!(printed !== '' && message.startsWith(`${printed}: `))) {
+  while (!isDeepStrictEqual(path, named)) {
     const starts = isMap(node) ? node.items.map(({ key }) => key) : isSeq(node) ? node.items : []
     const at = starts.findLastIndex((start) => ((start as Node).range?.[0] ?? 0) <= offset)
     if (at < 0) break
     const key = isMap(node) && isScalar(node.items[at]!.key) ? String(node.items[at]!.key.value) : at
     node = isMap(node) ? node.items[at]!.value : isSeq(node) ? node.items[at] : undefined
     path.push(key)
-    const isWord = typeof key === 'string' && /^[\w-]+$/.test(key)
-    printed += isWord ? (printed === '' ? key : `.${key}`) : `[${JSON.stringify(key)}]`
   }
   return path
 }

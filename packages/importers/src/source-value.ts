@@ -2,6 +2,7 @@ import { dirname, isAbsolute, join } from 'node:path'
 import {
   type DocumentPath,
   entriesInOrder,
+  factsOf,
   positionOf,
   readDocument,
   type SourceDocument,
@@ -117,10 +118,12 @@ export function readSource(draft: Draft, path: string, dialect: YamlDialect = {}
   const { document, problems } = quoted === text ? first : readDocument(path, quoted)
   const include = dialect.includes === true && text.includes('!include') ? includer(draft, path, dialect) : undefined
   const root = document && new SourceValue({ document, lines, include }, [], document.value)
-  for (const { position, message, hint } of problems) {
+  for (const problem of problems) {
+    const { unknownTag } = factsOf(problem)
     // The importer of CloudFormation templates reads their tags.
-    const isRead = root?.at('Resources') !== undefined || (include !== undefined && message.includes('!include'))
-    if (!isRead || !message.startsWith('the tag ')) draft.leaveOut(withinLine(position, lines), message, hint)
+    const isRead = root?.at('Resources') !== undefined || (include !== undefined && unknownTag?.includes('!include'))
+    if (unknownTag !== undefined && isRead) continue
+    draft.leaveOut(withinLine(problem.position, lines), problem.message, problem.hint)
   }
   return root
 }

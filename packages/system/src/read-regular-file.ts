@@ -1,11 +1,18 @@
 import { closeSync, constants, fstatSync, openSync, readSync, statSync } from 'node:fs'
 
+/** Why a file cannot be read. */
+export interface ReadProblem {
+  readonly problem: string
+  /** The error code of the system, if there is one, such as ENOENT. EFBIG if the file is larger than allowed. */
+  readonly code?: string | undefined
+}
+
 /**
  * The content of a regular file of at most `octetsMax`, or the reason why it cannot be read. Never blocks: pipes, devices and
  * sockets are refused before they are opened. A file that reports a smaller size than it has (as in /proc) is read up to the
  * limit.
  */
-export function readRegularFile(path: string, octetsMax: number): Uint8Array | { readonly problem: string } {
+export function readRegularFile(path: string, octetsMax: number): Uint8Array | ReadProblem {
   try {
     if (!statSync(path).isFile()) return { problem: kindOf(path) }
     // The file may have been replaced since the check: open it without blocking, and check again.
@@ -16,21 +23,21 @@ export function readRegularFile(path: string, octetsMax: number): Uint8Array | {
       closeSync(descriptor)
     }
   } catch (error) {
-    return { problem: reasonOf(error) }
+    return { problem: reasonOf(error), code: (error as NodeJS.ErrnoException).code }
   }
 }
 
 /** Reads to the end, unless that is more than `octetsMax`. */
-export function readOpenFile(descriptor: number, octetsMax: number): Uint8Array | { readonly problem: string } {
+export function readOpenFile(descriptor: number, octetsMax: number): Uint8Array | ReadProblem {
   const { size } = fstatSync(descriptor)
-  if (size > octetsMax) return { problem: tooLarge(octetsMax) }
+  if (size > octetsMax) return tooLarge(octetsMax)
   let octets = new Uint8Array(size < SHARED_OCTETS_MIN ? new ArrayBuffer(size + 1) : new SharedArrayBuffer(size + 1))
   let length = 0
   for (;;) {
     const read = readSync(descriptor, octets, length, octets.length - length, null)
     if (read === 0) return octets.subarray(0, length)
     length += read
-    if (length > octetsMax) return { problem: tooLarge(octetsMax) }
+    if (length > octetsMax) return tooLarge(octetsMax)
     if (length < octets.length) continue
     const larger = new Uint8Array(octets.length * 2)
     larger.set(octets)
@@ -55,9 +62,9 @@ function kindOf(path: string): string {
   return `it is ${kind}, expected a regular file`
 }
 
-function tooLarge(octetsMax: number): string {
+function tooLarge(octetsMax: number): ReadProblem {
   const size = octetsMax >= 1 << 20 ? `${Math.floor(octetsMax / (1 << 20))} MiB` : `${octetsMax} octets`
-  return `it has more than the ${size} that are left for it`
+  return { problem: `it has more than the ${size} that are left for it`, code: 'EFBIG' }
 }
 
 /** Why a file or folder cannot be read, from an error of node:fs. */

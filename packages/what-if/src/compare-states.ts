@@ -15,6 +15,7 @@ import {
 } from '@windrose/snapshot'
 import { createSiteShares, type HealthTable, type SiteShares } from '@windrose/steering'
 import { realMachine } from '@windrose/system'
+import { printFirst } from '@windrose/text'
 import { newTargets } from './plan/try-checks.ts'
 import type { Side } from './side.ts'
 import type { MeasuredLoads } from './simulate/measured-loads.ts'
@@ -108,9 +109,9 @@ export async function compareStates(
     changes: [...(candidate === undefined ? [] : [`configuration ${candidate.file}`]), ...tried.changes],
     notes: [
       ...tried.warnings,
-      ...say(carried.unknown, UNKNOWN),
-      ...say(forcedBy(tried, after), FORCED),
-      ...say(changedChecks(before, after), NOT_RUN),
+      ...noteOn(carried.unknown, UNKNOWN),
+      ...noteOn(forcedBy(tried, after), FORCED),
+      ...noteOn(changedChecks(before, after), NOT_RUN),
     ],
     warnings: candidate !== undefined && 'warnings' in read ? (read.warnings as readonly Problem[]) : [],
   }
@@ -160,10 +161,8 @@ function forcedBy({ assumed, drains }: TriedChanges, { configuration, snapshot }
 }
 
 /** Returns a note about endpoints or services, if there are any. */
-function say(ids: readonly string[], what: string): string[] {
-  if (ids.length === 0) return []
-  const more = ids.length > IDS_SHOWN ? ` and ${ids.length - IDS_SHOWN} more` : ''
-  return [`${ids.slice(0, IDS_SHOWN).join(', ')}${more}: ${what}`]
+function noteOn(ids: readonly string[], what: string): string[] {
+  return ids.length === 0 ? [] : [`${printFirst(ids, IDS_SHOWN)}: ${what}`]
 }
 
 const IDS_SHOWN = 5

@@ -38,7 +38,7 @@ export function readKeyFolder(folder: string, apex: Name): readonly ZoneKey[] | 
     return {
       problem: `cannot read ${path ?? folder}: ${why}`,
       hint:
-        why === 'permission denied'
+        code === 'EACCES'
           ? `give it to the user of the server: chown USER ${path ?? folder}`
           : 'the server needs both files of every key, .key and .private',
     }
@@ -57,7 +57,7 @@ function isKeyOf(apex: Name, folder: string, file: string): boolean {
 /** Throws an error with the path if the file cannot be read. */
 function readKeyFile(path: string): string {
   const octets = readRegularFile(path, KEY_FILE_MAX)
-  if ('problem' in octets) throw Object.assign(new Error(octets.problem), { path })
+  if ('problem' in octets) throw Object.assign(new Error(octets.problem), { path, code: octets.code })
   return decodeText(octets)
 }
 

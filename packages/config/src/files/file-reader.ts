@@ -2,13 +2,13 @@ import { createHash } from 'node:crypto'
 import { readdirSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import { matchGlob } from '@windrose/health'
-import { binaryProblem, readRegularFile, reasonOf, shared } from '@windrose/system'
+import { binaryProblem, type ReadProblem, readRegularFile, reasonOf, shared } from '@windrose/system'
 import { digestOf, type FileContent, hashText, literalTextOf, masterTextOf, stampOf, textOf } from './file-content.ts'
 
 /** Reads text files and records their names: the revision covers all of them, and the watcher watches them. */
 export interface FileReader {
   readonly sandbox: Sandbox | undefined
-  readonly read: (path: string) => { readonly file: string; readonly text: string } | { readonly problem: string }
+  readonly read: (path: string) => { readonly file: string; readonly text: string } | ReadProblem
   /** The text of a master file is made only if it is needed. */
   readonly readMaster: (path: string) => MasterFile | { readonly problem: string }
   /** The files that match the pattern, sorted; a * stands for any characters. A problem if the folder cannot be read. */
@@ -81,7 +81,7 @@ export function createFileReader(
   before: KnownFiles = new Map(),
   mounted?: Mounted,
 ): FileReader {
-  const contents = new Map<string, FileContent | { readonly problem: string }>()
+  const contents = new Map<string, FileContent | ReadProblem>()
   /** Files that do not count for the revision. */
   const apart = new Set<string>()
   const copies = new Set<string>()
@@ -93,7 +93,7 @@ export function createFileReader(
     return !copies.has(absolute) && !mounted.isLocal(absolute)
   }
 
-  function load(absolute: string): FileContent | { problem: string } {
+  function load(absolute: string): FileContent | ReadProblem {
     const known = before.get(absolute)
     if (isMounted(absolute)) {
       const octets = mounted!.files.get(absolute)
@@ -105,13 +105,14 @@ export function createFileReader(
     if (stamp !== undefined && stamp === known?.stamp) return known
     const octets = sandbox ? NOT_SENT : readRegularFile(absolute, octetsLeft)
     if ('problem' in octets) {
-      const whole = octets.problem.endsWith('left for it') ? `, of ${octetsMax >> 20} MiB for all files` : ''
-      return { problem: `cannot read ${absolute}: ${octets.problem}${octetsMax === OCTETS_MAX ? whole : ''}` }
+      const whole =
+        octets.code === 'EFBIG' && octetsMax === OCTETS_MAX ? `, of ${octetsMax >> 20} MiB for all files` : ''
+      return { ...octets, problem: `cannot read ${absolute}: ${octets.problem}${whole}` }
     }
     return known !== undefined && Buffer.compare(octets, known.octets) === 0 ? { ...known, stamp } : { octets, stamp }
   }
 
-  function contentOf(path: string): FileContent | { problem: string } {
+  function contentOf(path: string): FileContent | ReadProblem {
     const absolute = resolve(path)
     let content = contents.get(absolute)
     if (content === undefined) {
@@ -122,7 +123,7 @@ export function createFileReader(
     return content
   }
 
-  function read(path: string): { file: string; text: string } | { problem: string } {
+  function read(path: string): { file: string; text: string } | ReadProblem {
     const content = contentOf(path)
     if ('problem' in content) return content
     const problem = binaryProblem(content.octets)
@@ -227,7 +228,7 @@ function namesIn(files: FileContents, folder: string): string[] {
 }
 
 const NOT_IN_REVISION = 'it is not in the revision; name a file in the folder of the configuration, by a relative path'
-const NOT_SENT = { problem: 'it was not sent, and the running configuration does not have it' }
+const NOT_SENT: ReadProblem = { problem: 'it was not sent, and the running configuration does not have it' }
 
 /** Enough for several million records. */
 const OCTETS_MAX = 512 << 20

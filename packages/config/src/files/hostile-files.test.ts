@@ -56,7 +56,10 @@ describe('a zone file cannot hang a reload or fill the memory', () => {
     const reader = createFileReader(1000)
     expect(reader.read(join(folder, 'large'))).toHaveProperty('text')
     expect(reader.read(join(folder, 'large'))).toHaveProperty('text')
-    expect(reader.read(join(folder, 'other'))).toEqual({ problem: expect.stringContaining('more than the 300 octets') })
+    expect(reader.read(join(folder, 'other'))).toEqual({
+      problem: expect.stringContaining('more than the 300 octets'),
+      code: 'EFBIG',
+    })
     const include = boundedInclude((path) => ({ file: path, text: 'x'.repeat(700) }), { files: 10, repeated: 1000 })
     expect(include('a', 'b')).toHaveProperty('text')
     expect(include('a', 'b')).toHaveProperty('text')

@@ -1,5 +1,4 @@
 import { resolve } from 'node:path'
-import { reasonOf } from '@windrose/system'
 import { type Compilation, report } from '../compilation.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { sourceOf } from '../yaml/source-document.ts'
@@ -29,8 +28,7 @@ export function readOwnFile(
   if (compilation.reader.sandbox !== undefined) return { file, text: undefined }
   const read = createFileReader().read(file)
   if (!('problem' in read)) return { file, text: read.text }
-  const isMissing = read.problem.endsWith(reasonOf({ code: 'ENOENT' }))
-  const severity = wanted !== 'error if it exists' ? wanted : isMissing ? 'warning' : 'error'
+  const severity = wanted !== 'error if it exists' ? wanted : read.code === 'ENOENT' ? 'warning' : 'error'
   report(compilation, { severity, path, message: read.problem, hint: 'the server needs this file' })
   return { file, text: undefined }
 }

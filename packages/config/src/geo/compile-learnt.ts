@@ -1,7 +1,6 @@
 import { createHash } from 'node:crypto'
 import { resolve } from 'node:path'
 import { asnOf, type Database, groupRows, LEARNT_LIFE_MS, readLearnt } from '@windrose/geo'
-import { reasonOf } from '@windrose/system'
 import { type Compilation, report, reportError } from '../compilation.ts'
 import type { Learnt, Site } from '../configuration.ts'
 import { relativeFile } from '../files/relative-file.ts'
@@ -20,7 +19,7 @@ export function compileLearnt(
     report(compilation, { severity: 'warning', path, message, hint })
   const content = compilation.reader.read(file)
   if ('problem' in content) {
-    const isMissing = content.problem.endsWith(reasonOf({ code: 'ENOENT' })) || compilation.reader.sandbox !== undefined
+    const isMissing = content.code === 'ENOENT' || compilation.reader.sandbox !== undefined
     if (isMissing) warn(`${file} does not exist yet, so distance alone decides`, 'make it with "windrose learn"')
     else reportError(compilation, path, content.problem)
     return { file }

@@ -12,7 +12,7 @@ import { printPrefix } from '@windrose/ip'
 import type { Compilation } from '../compilation.ts'
 import type { Site } from '../configuration.ts'
 import { relativeFile } from '../files/relative-file.ts'
-import { issueMessage } from '../schema/findings.ts'
+import { issueMessage, textsOf } from '../schema/findings.ts'
 import { type NetworkSettings, networkFileSchema } from '../schema/geo.ts'
 
 /** The rows of a CSV file or geofeed that the configuration names; undefined if the file is neither, or cannot be read. */
@@ -101,8 +101,10 @@ export function* networksOfTable(
       yield { line, entry: data }
       continue
     }
-    const { path, message } = error.issues[0]!
-    reportLines(compilation, 'error', file, [{ line, problem: `${String(path[0])}: ${message.replace('\n', '; ')}` }])
+    const issue = error.issues[0]!
+    const { message, hint } = textsOf(issue)
+    const problem = `${String(issue.path[0])}: ${message}${hint === undefined ? '' : `; ${hint}`}`
+    reportLines(compilation, 'error', file, [{ line, problem }])
   }
   reportLines(compilation, 'warning', file, [...problems, ...withoutSite])
   if (rows.length === 0) reportLines(compilation, 'warning', file, [{ line: 1, problem: 'the table has no networks' }])

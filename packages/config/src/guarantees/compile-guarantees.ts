@@ -1,5 +1,6 @@
 import { type AreaMatcher, areaProblem, type Database, readAreaKey } from '@windrose/geo'
 import type { Service } from '@windrose/steering'
+import { printPlainCount } from '@windrose/text'
 import { type Compilation, isLeftOut, reportError } from '../compilation.ts'
 import type { Configuration } from '../configuration.ts'
 import { embeddingProblem } from '../geo/embedding-prefix.ts'
@@ -149,10 +150,13 @@ function printGuarantee({
   load,
 }: GuaranteeSettings): string {
   const who = clients === 'all' ? 'all clients' : [clients].flat().join(', ')
-  const count = survives ?? lost
-  const loss = count === 0 ? 'with all sites up' : `with up to ${count} ${count === 1 ? 'site' : 'sites'} down`
   const how = sites === undefined ? (within === undefined ? '' : ` within ${within} km`) : ` by ${sites.join(', ')}`
   const under = load === undefined ? '' : ` at a load of ${load}`
   const subject = service === undefined ? who : `${who} of ${service}`
-  return `${subject} served${how}${under}${count === undefined ? ', whatever fails' : ` ${loss}`}`
+  return `${subject} served${how}${under}${printLoss(survives ?? lost)}`
+}
+
+function printLoss(sites: number | undefined): string {
+  if (sites === undefined) return ', whatever fails'
+  return sites === 0 ? ' with all sites up' : ` with up to ${printPlainCount(sites, 'site')} down`
 }

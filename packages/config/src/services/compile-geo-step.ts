@@ -9,6 +9,7 @@ import {
   readAreaKey,
 } from '@windrose/geo'
 import type { GeoArea, Step } from '@windrose/steering'
+import { printFirst } from '@windrose/text'
 import { type Compilation, report, reportAtKey } from '../compilation.ts'
 import { embeddingProblem } from '../geo/embedding-prefix.ts'
 import { membersOfArea } from '../geo/named-areas.ts'
@@ -44,6 +45,8 @@ export interface NamedArea {
   readonly path: DocumentPath
   /** Whether it only lists sites: it has no fence and no steps of its own. */
   readonly isList: boolean
+  /** The area of the step that it was merged into, if its label is the first there. */
+  readonly heads?: GeoArea
 }
 
 /**
@@ -183,14 +186,16 @@ function mergeAreas(written: readonly WrittenArea[]): CompiledGeoStep {
     table.push({ of, area: area.number })
     named.push({ of, path, label, isList: !gets.fence && gets.steps === undefined })
   }
-  const areas = [...merged.values()].map(({ gets, labels }): GeoArea => ({ label: listLabels([...labels]), ...gets }))
-  return { areas, table, written: named }
+  const areas = [...merged.values()].map(
+    ({ gets, labels }): GeoArea => ({ label: printFirst([...labels], LISTED), ...gets }),
+  )
+  const firstLabels = [...merged.values()].map(({ labels: [first] }) => first)
+  const withHeads = named.map((one, i) => {
+    const { area } = table[i]!
+    return one.label === firstLabels[area] ? { ...one, heads: areas[area]! } : one
+  })
+  return { areas, table, written: withHeads }
 }
 
-/** Shortens a long list to its first labels. The explanation of an answer names the area that matched. */
-function listLabels(labels: readonly string[]): string {
-  const shown = labels.slice(0, LISTED).join(', ')
-  return labels.length > LISTED ? `${shown} and ${labels.length - LISTED} more` : shown
-}
-
+/** How many labels name a merged area. The explanation of an answer names the one that matched. */
 const LISTED = 4

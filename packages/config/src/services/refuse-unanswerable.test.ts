@@ -25,6 +25,14 @@ describe('refused with the position is a policy that can never answer', () => {
       `windrose.yaml:3:37: services.web.policy[0].geo.areas["country:DE"]: clients of the area country:DE ${NOTHING}`,
     ],
     [
+      'the clients of areas that get the same sites, at the first of these areas',
+      written(
+        '{ geo: { fence: true, areas: { "country:DE": [fra], "country:FR": [fra], default: [iad] } } }',
+        'fra: [{ address: 192.0.2.1, weight: 0 }], iad: [192.0.2.2]',
+      ),
+      `windrose.yaml:3:50: services.web.policy[0].geo.areas["country:DE"]: clients of the area country:DE, country:FR ${NOTHING}`,
+    ],
+    [
       'clients behind two fences without a site in common',
       written(`${FENCED}, ${FENCED.replace('[fra]', '[iad]')}`, 'fra: [192.0.2.1], iad: [192.0.2.2]'),
       `windrose.yaml:3:119: services.web.policy[1].geo.areas["country:DE"]: clients of the area country:DE, in it country:DE ${NOTHING}`,

@@ -29,7 +29,7 @@ export function refuseUnanswerable(
     }
     for (const areas of emptyFences(service.steps, new Set(servable))) {
       const labels = areas.map(({ label }) => label)
-      const written = namedAreas(service.index).findLast(({ label }) => label === labels.at(-1)!.split(', ')[0])
+      const written = namedAreas(service.index).findLast(({ heads }) => heads === areas.at(-1))
       const within = labels.length === 1 ? '' : `, in it ${labels.slice(1).join(', in it ')}`
       const message = `clients of the area ${labels[0]}${within} could never be answered: nothing inside the fence is ever served`
       const hint = 'list another site, give its endpoints a weight, or remove the fence'

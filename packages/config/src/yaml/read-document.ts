@@ -1,5 +1,6 @@
 import type { Problem } from '@windrose/dns'
 import { type Alias, CST, type Document, Lexer, type Node, type YAMLParseError, type YAMLWarning } from 'yaml'
+import { withFacts } from '../problems/problem-facts.ts'
 import { aliasTargets } from '../services/alias-targets.ts'
 import type { KnownPairs } from './mapping-pairs.ts'
 import { parseInSlices } from './parse-in-slices.ts'
@@ -81,13 +82,14 @@ function documentOf(source: SourceText, yaml: Document, aliases: Aliases): ReadD
 function problemOf(source: SourceText, fault: NodeFault): Problem {
   const end = source.text.trimEnd().length
   const position = positionAt(source, Math.min(fault.offset, Math.max(0, end)))
-  return {
+  const problem: Problem = {
     severity: 'error',
     position,
     message: fault.message,
     ...(fault.hint === undefined ? {} : { hint: fault.hint }),
     sourceLine: lineAt(source, position.line),
   }
+  return fault.unknownTag === undefined ? problem : withFacts(problem, { unknownTag: fault.unknownTag })
 }
 
 /** Refuses text that no person writes: the parser is recursive, and running out of stack can end the process. */
@@ -155,7 +157,7 @@ function yamlFault(error: YAMLParseError | YAMLWarning, text: string): NodeFault
     case 'MULTIPLE_DOCS':
       return { offset, message: 'a second document', hint: 'one file holds one document: remove the "---"' }
     case 'TAG_RESOLVE_FAILED':
-      return { offset, message: `the tag "${words}" is not known` }
+      return { offset, message: `the tag "${words}" is not known`, unknownTag: words }
     case 'NON_STRING_KEY':
       return { offset, message: 'a key must be a string', hint: 'put it in quotes' }
     default:

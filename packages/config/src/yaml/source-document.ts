@@ -1,5 +1,6 @@
 import type { Position, Problem } from '@windrose/dns'
 import { type Document, isAlias, isMap, isNode, isScalar, isSeq, type Pair, type YAMLMap } from 'yaml'
+import { withFacts } from '../problems/problem-facts.ts'
 import type { AliasTargets } from '../services/alias-targets.ts'
 import { type DocumentPath, printPath } from './document-path.ts'
 import { type KnownPairs, mappingPairs } from './mapping-pairs.ts'
@@ -44,13 +45,14 @@ export interface DocumentFinding {
 export function problemAt(document: SourceDocument, finding: DocumentFinding): Problem {
   const position = positionOf(document, finding.at?.path ?? finding.path, finding.at?.part ?? 'value')
   const where = printPath(finding.path)
-  return {
+  const problem = {
     severity: finding.severity,
     position,
     message: where === '' ? finding.message : `${where}: ${finding.message}`,
     ...(finding.hint === undefined ? {} : { hint: finding.hint }),
     sourceLine: lineAt(sourceOf(document, finding.at?.path ?? finding.path), position.line),
   }
+  return where === '' ? problem : withFacts(problem, { entry: { path: finding.path, message: finding.message } })
 }
 
 /** The position of the node at a path, or of the nearest node above it. */

@@ -7,6 +7,7 @@ export interface NodeFault {
   readonly offset: number
   readonly message: string
   readonly hint?: string
+  readonly unknownTag?: string
 }
 
 /** A value with its problems. */

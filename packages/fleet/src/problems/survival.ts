@@ -44,8 +44,8 @@ export function predictLosses(fleet: Fleet, self: Standing): readonly SiteLoss[]
 
 /** Clients that depend on some endpoints: those of one address family of a service, or those behind one of its fences. */
 interface Dependants {
-  /** The name of the service, and what sets these clients apart. */
-  readonly name: string
+  /** What sets these clients apart, to follow the name of the service: nothing, ` over IPv6`, ` in country:DE`. */
+  readonly part: string
   /** The index of the service. */
   readonly service: number
   readonly endpoints: readonly number[]
@@ -59,7 +59,8 @@ function prepareLosses(fleet: Fleet): (site: number) => readonly string[] {
     return cellVerdict(cell) === Verdict.up && (cell & DRAINED) === 0
   }
   const siteOf = (index: number): number => configuration.endpoints[index]!.site
-  const all = listDependants(configuration).map(({ name, endpoints: some }) => {
+  const all = listDependants(configuration).map(({ service, part, endpoints: some }) => {
+    const name = configuration.services[service]!.name + part
     return { name, sites: new Set(some.map(siteOf)), healthy: some.filter(isInService) }
   })
   return (site) => {
@@ -98,8 +99,8 @@ export function listDependants(configuration: Pick<Configuration, 'services' | '
     const needsIpv6 =
       ipv4.length > 0 && service.missingFamily !== 'same_site' && all.some((one) => kindOf(one) === 'ipv6')
     return [
-      { name: service.name, service: service.index, endpoints: ipv4.length > 0 ? ipv4 : ipv6 },
-      ...(needsIpv6 ? [{ name: `${service.name} over IPv6`, service: service.index, endpoints: ipv6 }] : []),
+      { part: '', service: service.index, endpoints: ipv4.length > 0 ? ipv4 : ipv6 },
+      ...(needsIpv6 ? [{ part: ' over IPv6', service: service.index, endpoints: ipv6 }] : []),
       ...behindFences(service),
     ]
   })
@@ -113,7 +114,7 @@ function behindFences(service: Service): readonly Dependants[] {
         : endpointsOf(nested.service.pools),
     )
   return listFences(service).map(({ label, pools }) => ({
-    name: `${service.name} in ${label}`,
+    part: ` in ${label}`,
     service: service.index,
     endpoints: endpointsOf(pools),
   }))

@@ -1,4 +1,4 @@
-import { printNumber, printPrecisePercent } from '@windrose/text'
+import { printMore, printNumber, printPrecisePercent } from '@windrose/text'
 import type { Choice } from '../answers/choice.ts'
 import { BUCKETS } from '../answers/client-bucket.ts'
 import type { Filled } from '../answers/fill-up.ts'
@@ -220,8 +220,7 @@ function traceAnswers(service: Service, { choice, outcome, filled }: Findings): 
 
 function printAnswer(endpoints: readonly Endpoint[]): string {
   const labels = endpoints.slice(0, ANSWER_LISTED).map(({ label }) => label)
-  const more = endpoints.length > labels.length ? ` and ${endpoints.length - labels.length} more` : ''
-  return labels.length === 0 ? 'no address' : labels.join(' ') + more
+  return labels.length === 0 ? 'no address' : labels.join(' ') + printMore(endpoints.length - labels.length)
 }
 
 /** The largest value of `answers`. Without that key an answer has the whole pool, however large. */

@@ -73,9 +73,9 @@ function supportsOf({ configuration, snapshot: { health } }: Side): Supports {
   const isInService = (index: number): boolean =>
     cellVerdict(health.cells[index]!) !== Verdict.down && (health.cells[index]! & DRAINED) === 0
   const supports = services.map(() => new Map<string, ReadonlySet<string>>())
-  for (const { name, service, endpoints: some } of listDependants(configuration)) {
+  for (const { part, service, endpoints: some } of listDependants(configuration)) {
     const serving = some.filter(isInService).map((index) => sites[endpoints[index]!.site]?.name ?? '')
-    supports[service]!.set(name.slice(services[service]!.name.length), new Set(serving))
+    supports[service]!.set(part, new Set(serving))
   }
   return supports
 }

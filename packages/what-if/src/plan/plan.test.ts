@@ -192,6 +192,21 @@ test('a loss is no longer survived if one site is left, or too little capacity',
   expect(smaller.settings).toEqual(['site sin: capacity is 100, was 1000'])
 })
 
+test('a drained site is not a fallback', async () => {
+  const drain = {
+    id: 'a',
+    target: { kind: 'site', site: 'sin' },
+    action: 'drain',
+    reason: '',
+    author: '',
+    createdAt: 0,
+  } as const
+  expect((await planOf(WITHOUT_FRA)).losses).toEqual([])
+  expect((await planOf(WITHOUT_FRA, { overrides: [drain] })).losses).toEqual([
+    { of: 'iad', unserved: ['web'], isOverCapacity: false },
+  ])
+})
+
 test('an endpoint that fails a changed check counts as down, and its clients move', async () => {
   const plan = await planOf(TYPO, {}, ({ address }) => (address === '192.0.2.1' ? 'failure' : 'success'))
   expect(plan).toMatchObject({

@@ -1,5 +1,6 @@
 import type { PeerCertificate } from 'node:tls'
 import { EXPIRY_CONCERN_DAYS } from '@windrose/health'
+import { printFirst } from '@windrose/text'
 
 export interface CertificateResult {
   /** Set if the certificate is not valid for the name. */
@@ -69,8 +70,7 @@ function printNames(certificate: Pick<PeerCertificate, 'subject' | 'subjectaltna
     return name === undefined ? [] : [name]
   })
   if (names.length === 0) return String(certificate.subject?.CN ?? 'no name')
-  const shown = names.slice(0, 3).join(', ')
-  return names.length > 3 ? `${shown} and ${names.length - 3} more` : shown
+  return printFirst(names, 3)
 }
 
 /** `2026-05-03`, in UTC. */

@@ -1,4 +1,5 @@
 import { problemsOf, proveGuarantees } from '@windrose/guarantees'
+import { DRAINED, healthCell, STABILITY_MAX, Verdict } from '@windrose/steering'
 import { compileSettings, removeSettings, SITES } from '../../testing/guarantees.ts'
 
 afterAll(removeSettings)
@@ -107,4 +108,24 @@ test('guarantees are part of the revision', async () => {
   const revisionOf = async (guarantee) => (await compileSettings(settings(guarantee))).configuration.revision
   expect(await revisionOf()).toBe(await revisionOf())
   expect(await revisionOf({ survives: 1 })).not.toBe(await revisionOf())
+})
+
+test('a service with a drained endpoint does not share the proof of its twin', async () => {
+  const web = { policy: 'nearest', pools: TWO }
+  const { configuration, geography } = await compileSettings({
+    ...settings({ survives: 1 }),
+    services: { web, twin: web },
+    zones: { 'example.com': { records: 'zone', steer: { www: 'web', twin: 'twin' } } },
+  })
+  const proveDrained = (drained) => {
+    const cells = Uint32Array.from(configuration.endpoints, ({ endpoint }) =>
+      healthCell(Verdict.up, endpoint.id === drained ? DRAINED : 0, STABILITY_MAX),
+    )
+    return proveGuarantees(configuration, geography.maps, { cells })[0]
+  }
+  expect(proveDrained('none').result).toBe('proven')
+  expect(proveDrained('twin/ams/192.0.2.2')).toMatchObject({
+    result: 'broken',
+    counterexample: { service: 'twin', down: ['fra'] },
+  })
 })

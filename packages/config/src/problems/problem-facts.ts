@@ -1,0 +1,21 @@
+import type { Problem } from '@windrose/dns'
+import type { DocumentPath } from '../yaml/document-path.ts'
+
+/** What the message of a problem states in words, for programs that act on it. */
+export interface ProblemFacts {
+  /** The path that the message begins with, and the message without it. */
+  readonly entry?: { readonly path: DocumentPath; readonly message: string }
+  /** The YAML tag that is not known, such as `!include`. */
+  readonly unknownTag?: string
+}
+
+/** The facts follow copies of the problem, but reach neither JSON nor other threads. */
+export function withFacts(problem: Problem, facts: ProblemFacts): Problem {
+  return Object.assign(problem, { [FACTS]: facts })
+}
+
+export function factsOf(problem: Problem & { readonly [FACTS]?: ProblemFacts }): ProblemFacts {
+  return problem[FACTS] ?? {}
+}
+
+const FACTS: unique symbol = Symbol('facts')
