@@ -359,9 +359,6 @@ importers:
       '@windrose/health':
         specifier: workspace:*
         version: link:../health
-      '@windrose/ip':
-        specifier: workspace:*
-        version: link:../ip
       '@windrose/steering':
         specifier: workspace:*
         version: link:../steering
@@ -568,6 +565,9 @@ importers:
       pino-pretty:
         specifier: 13.2.0
         version: 13.2.0
+      zod:
+        specifier: 4.6.7
+        version: 4.6.7
 
   packages/snapshot:
     dependencies:

@@ -6,7 +6,6 @@ import type { CountedAnswers } from './capacity/load-sharing.ts'
 import type { QueryRates } from './entries/server-body.ts'
 import type { SavedInstructions } from './instructions/instructions.ts'
 import type { SavedPushes } from './instructions/pushes.ts'
-import type { SourceRegistry } from './sources/source-registry.ts'
 import type { RestoredFleet } from './state/read-saved-fleet.ts'
 import type { SavedVerdicts, VerdictChange } from './verdicts/verdicts.ts'
 
@@ -41,8 +40,6 @@ export interface FleetOptions {
   /** A time that has certainly passed, in epoch milliseconds: a clock before it is wrong. */
   readonly notBefore?: number
   readonly saved: RestoredFleet | undefined
-  /** The lists of sources from before the start. Default: none. */
-  readonly sources?: SourceRegistry
   /** Writes the state file; never called while a write is running. Rejects if the file cannot be written. */
   readonly save: (state: SavedFleet) => Promise<void>
   readonly log: Log

@@ -28,8 +28,6 @@ import { findProblems } from './problems/find-problems.ts'
 import { findServiceProblems } from './problems/fleet-problems.ts'
 import { type ProblemClock, Problems } from './problems/problems.ts'
 import { countTargets } from './problems/unseen-targets.ts'
-import { SourceRegistry } from './sources/source-registry.ts'
-import { shareSources } from './sources/source-sharing.ts'
 import { StateSaver } from './state/state-saver.ts'
 import { TableUpdater } from './table/table-updater.ts'
 import { type EndpointIndex, targetsBetween } from './verdicts/endpoint-index.ts'
@@ -61,7 +59,6 @@ export class Fleet {
   readonly overrides: FleetSet<Override>
   readonly challenges: FleetSet<Challenge>
   readonly revoked: FleetSet<Revocation>
-  readonly sources: SourceRegistry
   readonly pushes: Pushes = new Pushes()
   readonly verdicts: Verdicts
   readonly problems: Problems
@@ -120,8 +117,6 @@ export class Fleet {
     this.overrides = this.#instructions.overrides
     this.challenges = this.#instructions.challenges
     this.revoked = this.#instructions.revoked
-    this.sources = options.sources ?? new SourceRegistry()
-    shareSources(this.sources, this.#parts, timeMs)
     this.pushes.merge(saved?.pushes, now())
     this.#pushSharing = new PushSharing(this.pushes, this.#parts, this.clock, onReceived)
     this.#pushSharing.publish(endpointIndex, false)

@@ -14,6 +14,9 @@ export {
   stepCapacity,
 } from './capacity/step-capacity.ts'
 export { BEAT_LOG_MS, BeatLog } from './entries/beat-log.ts'
+export { fieldsOf } from './entries/fields-of.ts'
+export { guardOf, TIME, type TypeGuard } from './entries/foreign-data.ts'
+export { Levels, levelNames } from './entries/levels.ts'
 export { PARTS, partOf, type SentNotices, WRITTEN_BY_AGENTS } from './entries/parts.ts'
 export { AGENT_PARTS, readPublished } from './entries/published-checks.ts'
 export { SelfReport } from './entries/self-report.ts'
@@ -55,18 +58,6 @@ export {
 export { RevisionTrial } from './rollouts/revision-trial.ts'
 export type { RolloutsPart } from './rollouts/rollouts-part.ts'
 export { nextRollout, printLoss, type RevisionFinding, stepRollouts } from './rollouts/step-rollouts.ts'
-export {
-  type AddedEndpoint,
-  type ListedEndpoint,
-  listKey,
-  octetsOf,
-  presentEndpoints,
-  SOURCE_LIMITS,
-  type SourceList,
-  WHOLE_SITE,
-} from './sources/source-list.ts'
-export { type ListChange, SourceRegistry } from './sources/source-registry.ts'
-export { knowsSources } from './sources/source-sharing.ts'
 export { type RestoredFleet, readSavedFleet } from './state/read-saved-fleet.ts'
 export { createTable, type Table, viewsOf } from './table/table.ts'
 export { underOverride } from './verdicts/endpoint-cell.ts'

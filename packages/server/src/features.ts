@@ -49,16 +49,19 @@ export function startFeatures(options: ServerOptions): StartedServer {
   startDelegation(server) // compares the NS and DS records of the parent zone
   startGuarantees(server) // proves the guarantees again after each change
   const { traffic, clientShares } = startTraffic(server) // query statistics, and where clients go
-  const history = startHistory(server) // a week of verdicts, changes and loads
+  const history = startHistory(server, sources.registry) // a week of verdicts, changes and loads
   const incidents = startIncidents(server, { history, clientShares }) // outages of sites
   const status = startStatus(server, incidents) // the status, and the views of the dashboard
   const notifier = startNotices(server, { incidents, history, status }) // pages and webhooks
 
   // What operators try and change.
-  startWhatIf(server, { history, traffic }) // explain, simulate, replay and plan
+  startWhatIf(server, { history, traffic, added: sources.registry }) // explain, simulate, replay and plan
   startDrills(server, clientShares) // a drain that ends at the first trouble
   const rollouts = startRollouts(server) // apply and rollback, on all servers
   startMigration(server, history) // overrides of release 8ff3baa
+
+  // Only now, because the first beat recalls the parts that the features have shared.
+  void server.fleet.beat()
 
   return {
     server,

@@ -26,6 +26,7 @@ export { readContents, readSerials, serialFor, serialsFile, type ZoneSerials } f
 export { findOpenPool, indexServices } from './open-pool.ts'
 export type { OpenedSources } from './open-served.ts'
 export { openServed } from './open-served.ts'
+export type { AddedEndpoint } from './place-added.ts'
 export type { HostCompiler } from './reload/host-compiler.ts'
 export type { LoadStatus } from './reload/load-status.ts'
 export type { PendingZoneCompiler } from './reload/pending-zone-compiler.ts'

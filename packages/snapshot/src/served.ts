@@ -1,5 +1,5 @@
 import { nameKey, readName } from '@windrose/dns'
-import { type AddedEndpoint, createTable, type Fleet, indexEndpoints, type Table, watchChanged } from '@windrose/fleet'
+import { createTable, type Fleet, indexEndpoints, type Table, watchChanged } from '@windrose/fleet'
 import type { Challenge } from '@windrose/health'
 import { type Snapshot, textRdata } from '@windrose/nameserver'
 import { cellVerdict, Verdict } from '@windrose/steering'
@@ -9,6 +9,7 @@ import { buildSnapshot, continueSigning } from './build-snapshot.ts'
 import type { Compiled } from './compile/compiled.ts'
 import { type RunTimeRecords, runTimeRecordsOf } from './copy/run-time-records.ts'
 import { type MergedEndpoints, mergeEndpoints } from './merge-endpoints.ts'
+import type { AddedEndpoint } from './place-added.ts'
 
 /** The served state, until a source changes. */
 export interface Generation {

@@ -1,9 +1,9 @@
 import type { SimulatedSideBody } from '@windrose/api'
 import { type Configuration, chooseHosts } from '@windrose/config'
 import type { Problem } from '@windrose/dns'
-import type { AddedEndpoint } from '@windrose/fleet'
 import type { Override } from '@windrose/health'
 import type { Snapshot } from '@windrose/nameserver'
+import type { AddedEndpoint } from "@windrose/snapshot"
 import {
   buildSnapshot,
   type Compiled,

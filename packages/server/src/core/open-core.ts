@@ -1,9 +1,9 @@
 import { join } from 'node:path'
 import type { Answering, AnswerUpdate } from '@windrose/answering'
 import type { FileContents } from '@windrose/config'
-import { type Fleet, indexEndpoints, type SourceRegistry } from '@windrose/fleet'
-import { createGeneration, openServed, type SavedAliases } from '@windrose/snapshot'
-import { StateFile, Value } from '@windrose/system'
+import { type Fleet, indexEndpoints } from '@windrose/fleet'
+import { type AddedEndpoint, createGeneration, openServed, type SavedAliases } from '@windrose/snapshot'
+import { type Source, StateFile, Value } from '@windrose/system'
 import { Routes } from '../control/routes.ts'
 import { addCoreMetrics } from '../metrics/core-metrics.ts'
 import { Metrics } from '../metrics/metric.ts'
@@ -34,7 +34,7 @@ export function openBase({ host, lifecycle, log, compiled }: ServerOptions): Ser
 /** What features have saved, and the first snapshot must have. */
 interface Restored {
   readonly aliases: SavedAliases
-  readonly sources: SourceRegistry
+  readonly sources: Source<readonly AddedEndpoint[]>
 }
 
 export interface Core {
@@ -59,7 +59,6 @@ export function openCore(base: ServerBase, options: ServerOptions, restored: Res
     {
       counted: () => countedLoad(answering),
       queryRates: () => queryRates.read(),
-      sources: restored.sources,
     },
   )
 

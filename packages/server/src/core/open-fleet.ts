@@ -23,7 +23,7 @@ export function openFleet(
   { self, compiled, inherited }: Pick<ServerOptions, 'self' | 'compiled' | 'inherited'>,
   endpointIndex: EndpointIndex,
   transitions: TransitionLog,
-  counts: Pick<FleetOptions, 'counted' | 'queryRates' | 'sources'>,
+  counts: Pick<FleetOptions, 'counted' | 'queryRates'>,
 ): { readonly fleet: Fleet; readonly stores: readonly Store[] } {
   const { host, lifecycle, log, stateDir } = base
   const {
@@ -64,7 +64,6 @@ export function openFleet(
   )
   spare.restore(fleet, log)
   host.clock.every(BEAT_MS, () => fleet.beat())
-  void fleet.beat()
   let stopped: Promise<void> | undefined
   const stop = (): Promise<void> => {
     stopped ??= fleet.stop()

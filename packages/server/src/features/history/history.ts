@@ -4,6 +4,7 @@ import { printList } from '@windrose/text'
 import { printOverride, printTime, printTransition } from '../../control/print-values.ts'
 import { countedLoad } from '../../core/query-rates.ts'
 import type { Server } from '../../core/server.ts'
+import type { SourceRegistry } from '../sources/lists/source-registry.ts'
 import { describeListChange } from '../sources/sources.ts'
 import type { TimeRange } from './history-files.ts'
 import { readLoads } from './load-history.ts'
@@ -11,9 +12,9 @@ import { History } from './recorder.ts'
 import type { SourceLine } from './source-history.ts'
 
 /** The history of the last week: changes of verdicts, the audit, and the load of sites. */
-export function startHistory(server: Server): History {
+export function startHistory(server: Server, registry: SourceRegistry): History {
   const { lifecycle, routes, served, loader, transitions, answering, id, now } = server
-  const history = new History({ ...server, server: id, counted: () => countedLoad(answering) })
+  const history = new History({ ...server, registry, server: id, counted: () => countedLoad(answering) })
   lifecycle.onStop(() => history.stop())
   history.addStart(served.current.compiled)
   loader.reloader.follow((reload) => history.addReload(reload))

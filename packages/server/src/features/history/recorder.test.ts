@@ -1,8 +1,8 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { SourceRegistry } from '@windrose/fleet'
 import { EMPTY_SET, type GrowingSet, type Override } from '@windrose/health'
+import { SourceRegistry } from '../sources/lists/source-registry.ts'
 import { History } from './recorder.ts'
 
 const NOW = Date.parse('2026-03-09T12:00:00Z')
@@ -12,9 +12,9 @@ test('an override from a server whose clock is a year ahead is listed, and does 
   const overrides: { set: GrowingSet<Override> } = { set: EMPTY_SET }
   const history = new History({
     stateDir,
+    registry: new SourceRegistry(),
     fleet: {
       overrides,
-      sources: new SourceRegistry(),
       peers: [],
       capacity: { sites: () => [] },
       problems: { all: [] },

@@ -5,6 +5,7 @@ import type { GrowingSet, Override } from '@windrose/health'
 import type { Compiled, FinishedReload } from '@windrose/snapshot'
 import type { LoggedTransition } from '../../core/transition-log.ts'
 import type { Logger } from '../../host/log/log.ts'
+import type { SourceRegistry } from '../sources/lists/source-registry.ts'
 import { describeChanges } from './describe-changes.ts'
 import { dayOf, HistoryFiles, type HistoryLine, KEPT_MS, type TimeRange } from './history-files.ts'
 import { KeptConfigurations } from './kept-configurations.ts'
@@ -42,6 +43,7 @@ export type SitesShares = readonly (readonly [site: string, keeps: number, takes
 interface Sources {
   readonly stateDir: string
   readonly fleet: Fleet
+  readonly registry: SourceRegistry
   /** `vantage/name` of this server. */
   readonly server: string
   readonly counted: () => CountedAnswers
@@ -74,7 +76,7 @@ export class History {
     this.#sources = sources
     this.files = new HistoryFiles(join(sources.stateDir, 'history'), sources.log)
     const listFiles = new HistoryFiles(join(sources.stateDir, 'history/sources'), sources.log, SOURCE_DAY_OCTETS)
-    this.lists = new SourceHistory(listFiles, sources.fleet.sources, sources.now)
+    this.lists = new SourceHistory(listFiles, sources.registry, sources.now)
     this.#joinings = new HistoryFiles(join(sources.stateDir, 'history/first-verdicts'), sources.log)
     this.#configurations = new KeptConfigurations(join(sources.stateDir, 'history/configurations'))
     this.#overrides = new OverrideHistory(this.files, sources.fleet.overrides)

@@ -1,4 +1,6 @@
-import { type AddedEndpoint, type ListChange, listKey, type SourceRegistry } from '@windrose/fleet'
+import type { AddedEndpoint } from '@windrose/snapshot'
+import { listKey } from '../sources/lists/source-list.ts'
+import type { ListChange, SourceRegistry } from '../sources/lists/source-registry.ts'
 import type { HistoryFiles, HistoryLine, TimeRange } from './history-files.ts'
 import { Quota } from './quota.ts'
 

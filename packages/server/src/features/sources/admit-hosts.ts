@@ -1,7 +1,7 @@
 import { chooseHosts, HOSTS_MAX } from '@windrose/config'
-import type { SourceRegistry } from '@windrose/fleet'
 import { findOpenPool, type Served } from '@windrose/snapshot'
 import { findOveruse } from '@windrose/system'
+import type { SourceRegistry } from './lists/source-registry.ts'
 import { serviceOfHost } from './service-of-host.ts'
 
 /**

@@ -128,7 +128,7 @@ test('an address is in a service once: the configuration wins, then the source t
 test('of lists from release 3ca5e60c the first by name keeps an address, also when it is renewed', async () => {
   const list = { service: 'web', endpoints: [{ address: '192.0.2.40' }], at: 1, server: 'a/b', author: '' }
   const lists = ['iad', 'fra'].map((site) => ({ ...list, site, source: 'b' }))
-  server.fleet.sources.merge(lists, 'received', Date.now())
+  server.sources.registry.merge(lists, 'received', Date.now())
   for (const source of ['a', 'b']) {
     await server.sources.replace({ source, site: 'fra', author: '', lists: new Map([['web', list.endpoints]]) })
   }

@@ -1,5 +1,5 @@
-import { type ListedEndpoint, SOURCE_LIMITS } from '@windrose/fleet'
 import { containsAddress, printAddress, readAddress, readPrefix } from '@windrose/ip'
+import { type ListedEndpoint, SOURCE_LIMITS } from './lists/source-list.ts'
 
 /** An endpoint as a source gives it. */
 export interface GivenEndpoint {

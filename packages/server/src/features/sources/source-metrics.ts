@@ -1,9 +1,9 @@
-import { presentEndpoints, type SourceList } from '@windrose/fleet'
-import type { Server } from '../../core/server.ts'
 import type { Metric } from '../../metrics/metric.ts'
+import { presentEndpoints, type SourceList } from './lists/source-list.ts'
+import type { WithSources } from './source-writer.ts'
 
 /** Metrics of sources. Callers choose the names of sources, so the series are by site and kind. */
-export const SOURCE_METRICS: readonly Metric<Server>[] = [
+export const SOURCE_METRICS: readonly Metric<WithSources>[] = [
   {
     name: 'windrose_source_endpoints',
     type: 'gauge',
@@ -22,12 +22,12 @@ export const SOURCE_METRICS: readonly Metric<Server>[] = [
 const KINDS = ['endpoint', 'file', 'srv', 'update']
 
 function sumLists(
-  { fleet, served, now }: Server,
+  { sources, served, now }: WithSources,
   count: (list: SourceList, timeMs: number) => number,
-): ReturnType<Metric<Server>['collect']> {
+): ReturnType<Metric<WithSources>['collect']> {
   const timeMs = now()
   const sums = new Map(served.current.compiled.configuration.sites.map(({ name }) => [name, new Map<string, number>()]))
-  for (const list of fleet.sources.lists) {
+  for (const list of sources.registry.lists) {
     const kind = KINDS.find((one) => list.source.startsWith(`${one}:`)) ?? 'api'
     const byKind = sums.get(list.site)
     byKind?.set(kind, (byKind.get(kind) ?? 0) + count(list, timeMs))

@@ -1,21 +1,15 @@
-import {
-  type FoundProblem,
-  knowsSources,
-  listKey,
-  type ProblemKind,
-  presentEndpoints,
-  type SourceList,
-  WHOLE_SITE,
-} from '@windrose/fleet'
+import type { FoundProblem, ProblemKind } from '@windrose/fleet'
 import { findOverflow } from '@windrose/system'
 import { printSpan } from '@windrose/text'
+import { listKey, presentEndpoints, type SourceList, WHOLE_SITE } from './lists/source-list.ts'
+import { knowsSources } from './lists/source-sharing.ts'
 import type { WithSources } from './source-writer.ts'
 
 type Parts = Pick<WithSources, 'fleet' | 'sources' | 'now'>
 
 /** Finds sources that fail or have dropped most of their endpoints, and servers whose release knows no sources. */
 export function findSourceProblems(server: Parts): ReadonlyMap<ProblemKind, readonly FoundProblem[]> {
-  const { fleet, sources, now } = server
+  const { sources, now } = server
   const timeMs = now()
   const found = new Map<string, { readonly author: string; readonly message: string }>()
   const noteIfStale = (list: SourceList | undefined): void => {
@@ -23,10 +17,10 @@ export function findSourceProblems(server: Parts): ReadonlyMap<ProblemKind, read
     found.set(listKey(list), { author: list.author, message: `has stopped reporting; ${printKept(list, timeMs)}` })
   }
   // A silent source without endpoints has been retired.
-  for (const list of fleet.sources.inForce) {
+  for (const list of sources.registry.inForce) {
     const present = presentEndpoints(list, timeMs)
     if (present.length === 0) continue
-    noteIfStale(fleet.sources.get(listKey({ service: WHOLE_SITE, site: list.site, source: list.source })))
+    noteIfStale(sources.registry.get(listKey({ service: WHOLE_SITE, site: list.site, source: list.source })))
     noteIfStale(list)
     const held = present.filter(({ heldUntil }) => heldUntil !== undefined)
     if (held.length === 0) continue
@@ -35,7 +29,7 @@ export function findSourceProblems(server: Parts): ReadonlyMap<ProblemKind, read
     found.set(listKey(list), { author: list.author, message })
   }
   for (const [key, { reason, author }] of sources.failures) {
-    const list = fleet.sources.get(key)
+    const list = sources.registry.get(key)
     // Other servers can read it.
     const isFresh =
       list?.staleAt !== undefined && list.staleAt > timeMs && list.source.includes(':') && !isOwn(list, server)
@@ -65,8 +59,8 @@ function printKept(list: SourceList | undefined, timeMs: number): string {
     : `keeping its list of ${printSpan(Math.max(0, timeMs - list.at))} ago`
 }
 
-function findLacking({ fleet }: Parts): readonly FoundProblem[] {
-  const count = fleet.sources.endpointCount
+function findLacking({ fleet, sources }: Parts): readonly FoundProblem[] {
+  const count = sources.registry.endpointCount
   return fleet.peers.flatMap(({ key, kind, isAlive, vantage, name }): FoundProblem[] => {
     const received = fleet.replicator.received.get(key)
     if (count === 0 || kind !== 'server' || !isAlive || received === undefined || knowsSources(received)) return []

@@ -1,9 +1,10 @@
 import { appendFileSync, mkdirSync, rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import { SOURCE_LIMITS, SourceRegistry } from '@windrose/fleet'
 import { Verdict } from '@windrose/steering'
 import { CONFIG, openFixture, type ServerFixture } from '../../testing/server.ts'
-import { SourceJournal } from './source-journal.ts'
+import { SourceJournal } from './lists/source-journal.ts'
+import { SOURCE_LIMITS } from './lists/source-list.ts'
+import { SourceRegistry } from './lists/source-registry.ts'
 import { findSourceProblems } from './source-problems.ts'
 
 let server: ServerFixture
@@ -45,9 +46,9 @@ test('a source replaces its own list, and leaves those of other sources alone', 
 
 test('a list names the last version by another server that it follows', async () => {
   const other = { service: 'plain', site: 'fra', source: 'asg', endpoints: endpointsOf([1]), at: 7, server: 'a/b' }
-  server.fleet.sources.merge([{ ...other, author: '', since: [5] }], 'received', Date.now())
+  server.sources.registry.merge([{ ...other, author: '', since: [5] }], 'received', Date.now())
   for (const _repeat of [1, 2]) await list({ plain: [1] })
-  expect(server.fleet.sources.get('plain/fra/asg')).toMatchObject({ knewAt: 7, since: [5] })
+  expect(server.sources.registry.get('plain/fra/asg')).toMatchObject({ knewAt: 7, since: [5] })
 })
 
 const many = (count: number) => Array.from({ length: count }, (_, i) => ({ address: `10.0.${i >> 8}.${i & 255}` }))
@@ -88,7 +89,7 @@ describe('the limits that callers share', () => {
   function receive(count, listOf) {
     const usual = { site: 'fra', source: 'asg', endpoints: many(1), at: 1, server: 'a/b', author: 'me' }
     const lists = Array.from({ length: count }, (_, i) => ({ service: `gone${i}`, ...usual, ...listOf(i) }))
-    server.fleet.sources.merge(lists, 'received', Date.now())
+    server.sources.registry.merge(lists, 'received', Date.now())
   }
 
   test.each([
@@ -131,7 +132,7 @@ describe('the limits that callers share', () => {
 
   test('the search for problems reads no source that has ended', () => {
     receive(5000, (i) => ({ service: '*', source: `s${i}`, endpoints: [], at: Date.now(), staleAt: 1 }))
-    const reads = [jest.spyOn(server.fleet.sources, 'lists', 'get'), jest.spyOn(server.fleet.sources, 'get')]
+    const reads = [jest.spyOn(server.sources.registry, 'lists', 'get'), jest.spyOn(server.sources.registry, 'get')]
     expect(problemsAfter(0)).toEqual([])
     for (const read of reads) expect(read).not.toHaveBeenCalled()
   })
@@ -151,7 +152,7 @@ describe('a source that suddenly lists less than half', () => {
       expect.stringMatching(/^source asg of web\/fra suddenly lists less .* keeping 2 healthy/),
     ])
     expect(await list({ web: [1] })).toMatchObject({ held, removed: [] })
-    server.fleet.sources.passTime(held[0].until)
+    server.sources.registry.passTime(held[0].until)
     await server.served.joined()
     expect(served()).toEqual(['web 1'])
     expect(problemsAfter(301_000)).toEqual([])
@@ -182,10 +183,10 @@ describe('a source that suddenly lists less than half', () => {
 
 test('a whole listing writes only what has changed, and one wrong list keeps its last endpoints', async () => {
   await list({ web: [1], plain: [2] }, { isWhole: true })
-  const before = server.fleet.sources.get('web/fra/asg')
+  const before = server.sources.registry.get('web/fra/asg')
   const effect = await list({ web: [1], plain: [{ address: 'x' }], nobody: [3] }, { isWhole: true })
   expect(effect.refused.map(({ service }) => service)).toEqual(['plain', 'nobody'])
-  expect(server.fleet.sources.get('web/fra/asg')).toBe(before)
+  expect(server.sources.registry.get('web/fra/asg')).toBe(before)
   expect(served()).toEqual(['plain 2', 'web 1'])
 })
 

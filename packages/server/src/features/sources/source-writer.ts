@@ -1,5 +1,11 @@
+import type { Fleet } from '@windrose/fleet'
+import type { Served } from '@windrose/snapshot'
+import { cellVerdict, Verdict } from '@windrose/steering'
+import { findOverflow } from '@windrose/system'
+import type { Server } from '../../core/server.ts'
+import { admitLists } from './admit-hosts.ts'
+import type { SourceJournal } from './lists/source-journal.ts'
 import {
-  type Fleet,
   type ListedEndpoint,
   listKey,
   octetsOf,
@@ -7,14 +13,9 @@ import {
   SOURCE_LIMITS,
   type SourceList,
   WHOLE_SITE,
-} from '@windrose/fleet'
-import type { Served } from '@windrose/snapshot'
-import { cellVerdict, Verdict } from '@windrose/steering'
-import { findOverflow } from '@windrose/system'
-import type { Server } from '../../core/server.ts'
-import { admitLists } from './admit-hosts.ts'
+} from './lists/source-list.ts'
+import type { SourceRegistry } from './lists/source-registry.ts'
 import { type GivenEndpoint, readEndpoints } from './read-endpoints.ts'
-import type { SourceJournal } from './source-journal.ts'
 
 /** What a source lists now at one site. */
 export interface Listing {
@@ -63,11 +64,13 @@ interface Parts {
 
 /** The one way by which the API, files, SRV names, DNS UPDATE and Kubernetes change endpoints. */
 export class SourceWriter {
+  readonly registry: SourceRegistry
   readonly #parts: Parts
   readonly #journal: SourceJournal
   readonly #failures = new Map<string, SourceFailure>()
 
-  constructor(parts: Parts, journal: SourceJournal) {
+  constructor(parts: Parts, registry: SourceRegistry, journal: SourceJournal) {
+    this.registry = registry
     this.#parts = parts
     this.#journal = journal
   }
@@ -75,7 +78,7 @@ export class SourceWriter {
   /** Replaces lists of a source. Resolves when this server answers with them and has them on disk. */
   async replace(given: Listing): Promise<ListingEffect | ListingRefusal> {
     const listing = { ...given, author: given.author.slice(0, 200) }
-    const { fleet, served, now } = this.#parts
+    const { served, now } = this.#parts
     const { source, site, isWhole = false } = listing
     const timeMs = now()
     const read = this.#read(listing, timeMs)
@@ -83,14 +86,14 @@ export class SourceWriter {
     const { lists, refused } = read
     const keyOf = (service: string): string => listKey({ service, site, source })
     const before = new Map(
-      [...lists.keys()].map((service) => [service, presentEndpoints(fleet.sources.get(keyOf(service)), timeMs)]),
+      [...lists.keys()].map((service) => [service, presentEndpoints(this.registry.get(keyOf(service)), timeMs)]),
     )
     const after = listing.isForced ? lists : this.#hold(site, before, lists, timeMs)
     const next = [...after].flatMap(([service, endpoints]) => this.#next(listing, service, endpoints, timeMs) ?? [])
     const overuse = this.#findOveruse(listing, next, timeMs)
     if (overuse !== undefined) return { kind: 'limit', problem: overuse }
     const whole = isWhole ? this.#next(listing, WHOLE_SITE, [], timeMs) : undefined
-    const changes = fleet.sources.merge(whole === undefined ? next : [...next, whole], 'taken', timeMs)
+    const changes = this.registry.merge(whole === undefined ? next : [...next, whole], 'taken', timeMs)
     for (const service of isWhole ? [WHOLE_SITE] : lists.keys()) this.#failures.delete(keyOf(service))
     await Promise.all([served.joined(), this.#journal.flush()])
     return {
@@ -115,9 +118,9 @@ export class SourceWriter {
 
   /** The last failure of each source that this server has seen fail, by the key of its list. */
   get failures(): ReadonlyMap<string, SourceFailure> {
-    const { fleet, now } = this.#parts
+    const { now } = this.#parts
     for (const [key, { at }] of this.#failures) {
-      const list = fleet.sources.get(key)
+      const list = this.registry.get(key)
       // Another server has got a good list since, or there is no list that could be old.
       const isOver = presentEndpoints(list, now()).length === 0 && now() - at > FAILURE_MS
       if (isOver || (list !== undefined && list.at > at)) this.#failures.delete(key)
@@ -128,7 +131,7 @@ export class SourceWriter {
   /** The lists to replace, by service. One wrong list of a whole listing does not stop the others. */
   #read(listing: Listing, timeMs: number): ReadLists | ListingRefusal {
     const { source, site, author, lists: given, isWhole } = listing
-    const { fleet, served } = this.#parts
+    const { served } = this.#parts
     const { configuration } = served.current.compiled
     if (!/^[\w.:-]{1,255}$/.test(source)) {
       return {
@@ -141,16 +144,16 @@ export class SourceWriter {
     }
     const lists = new Map<string, readonly ListedEndpoint[]>()
     const refused: ListingEffect['refused'][number][] = []
-    const admit = admitLists(served, fleet.sources, author)
+    const admit = admitLists(served, this.registry, author)
     const readList = (service: string, sent: readonly GivenEndpoint[]): readonly ListedEndpoint[] | ListingRefusal => {
-      const known = fleet.sources.get(listKey({ service, site, source }))
+      const known = this.registry.get(listKey({ service, site, source }))
       // A list can be emptied after its pool has left the configuration.
       const pool = sent.length === 0 && known !== undefined ? undefined : admit(service, site)
       if (pool !== undefined) return { kind: 'no_pool', problem: pool.problem }
       const endpoints = readEndpoints(sent)
       if ('problem' in endpoints) return { kind: 'invalid', ...endpoints }
       const growth = listing.isDeclared ? 0 : endpoints.length - presentEndpoints(known, timeMs).length
-      const problem = fleet.sources.usage.findPoolOveruse({ service, site, author }, growth)
+      const problem = this.registry.usage.findPoolOveruse({ service, site, author }, growth)
       return problem === undefined ? endpoints : { kind: 'limit', problem }
     }
     for (const [service, sent] of given) {
@@ -159,7 +162,7 @@ export class SourceWriter {
       else if (isWhole) refused.push({ service, problem: read.problem })
       else return read
     }
-    for (const list of isWhole ? fleet.sources.inForce : []) {
+    for (const list of isWhole ? this.registry.inForce : []) {
       if (list.source === source && list.site === site && !given.has(list.service)) lists.set(list.service, [])
     }
     return { lists, refused }
@@ -194,7 +197,7 @@ export class SourceWriter {
 
   /** Why the author may not have these next versions of its lists. A listing that adds no endpoints is always taken. */
   #findOveruse(listing: Listing, next: readonly SourceList[], timeMs: number): string | undefined {
-    const { sources } = this.#parts.fleet
+    const sources = this.registry
     const steps = next.map((list) => {
       const known = sources.get(listKey(list))
       return { list, known, before: presentEndpoints(known, timeMs).length, after: list.endpoints.length }
@@ -215,10 +218,10 @@ export class SourceWriter {
     endpoints: readonly ListedEndpoint[],
     timeMs: number,
   ): SourceList | undefined {
-    const { fleet, self } = this.#parts
+    const { self } = this.#parts
     const { source, site, author, forMs, isWhole } = listing
     const key = listKey({ service, site, source })
-    const known = fleet.sources.get(key)
+    const known = this.registry.get(key)
     const staleAfterMs = isWhole && service !== WHOLE_SITE ? undefined : listing.staleAfterMs
     const times = {
       ...(forMs === undefined ? {} : { expiresAt: timeMs + forMs }),
@@ -238,7 +241,7 @@ export class SourceWriter {
       site,
       source,
       endpoints,
-      ...(endpoints.length > 0 && { since: fleet.sources.sinceOf(key, endpoints, timeMs) }),
+      ...(endpoints.length > 0 && { since: this.registry.sinceOf(key, endpoints, timeMs) }),
       ...(knewAt !== undefined && { knewAt }),
       at,
       server,

@@ -1,9 +1,10 @@
-import type { ListChange } from '@windrose/fleet'
-import { SourceRegistry } from '@windrose/fleet'
 import type { Server, ServerBase } from '../../core/server.ts'
 import { DeclaredSources } from './declared/declared-sources.ts'
+import { SourceJournal } from './lists/source-journal.ts'
+import type { ListChange } from './lists/source-registry.ts'
+import { SourceRegistry } from './lists/source-registry.ts'
+import { shareSources } from './lists/source-sharing.ts'
 import { addSourceRoutes } from './routes/source-routes.ts'
-import { SourceJournal } from './source-journal.ts'
 import { SOURCE_METRICS } from './source-metrics.ts'
 import { findSourceProblems } from './source-problems.ts'
 import type { WithSources } from './source-writer.ts'
@@ -28,9 +29,10 @@ export function restoreSources({ lifecycle, stateDir, log, now }: ServerBase): R
   return { registry, journal }
 }
 
-export function startSources(core: Server, { journal }: RestoredSources): SourceWriter {
+export function startSources(core: Server, { registry, journal }: RestoredSources): SourceWriter {
   const { lifecycle, served, loader, fleet, metrics } = core
-  const server = { ...core, sources: new SourceWriter(core, journal) }
+  const server = { ...core, sources: new SourceWriter(core, registry, journal) }
+  shareSources(registry, fleet.parts, core.host.clock.wallMs)
   lifecycle.onStop(watchSources(server, journal))
   lifecycle.onStop(watchHosts(served, loader.hostCompiler, fleet))
   const declared = new DeclaredSources(server)
@@ -43,8 +45,8 @@ export function startSources(core: Server, { journal }: RestoredSources): Source
 
 /** Logs the changes of sources, and lists their problems while they last. Returns a function that stops it. */
 export function watchSources(server: Parts, journal: SourceJournal): () => void {
-  const { fleet, log } = server
-  fleet.sources.followLists((changes) => {
+  const { fleet, sources, log } = server
+  sources.registry.followLists((changes) => {
     for (const change of changes) {
       const { list, added, removed } = change
       if (added.length + removed.length === 0) continue

@@ -105,7 +105,7 @@ test('the first compilation of a start has the hosts of the saved lists, and cop
   await list([SHOP])
   server.writeConfig(`${TEMPLATED}    secondaries: { allow: [127.0.0.1/32] }\n`)
   mkdirSync(join(server.directory, 'state'), { recursive: true })
-  const lines = server.fleet.sources.lists.map((one) => `${JSON.stringify(one)}\n`)
+  const lines = server.sources.registry.lists.map((one) => `${JSON.stringify(one)}\n`)
   writeFileSync(join(server.directory, 'state/sources.jsonl'), lines.join(''))
   const options = { compiler: inlineCompiler, configFile: server.configFile, log: server.log }
   const compiled = await withSavedState(await compileFirst(options), options)

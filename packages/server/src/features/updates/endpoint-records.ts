@@ -1,8 +1,8 @@
 import { type Name, printName, Rcode, type Rr, Rtype } from '@windrose/dns'
-import { listKey, presentEndpoints, type SourceList } from '@windrose/fleet'
 import { containsAddress, printAddress } from '@windrose/ip'
 import { findOpenPool } from '@windrose/snapshot'
 import { lookupName } from '@windrose/zone'
+import { listKey, presentEndpoints, type SourceList } from '../sources/lists/source-list.ts'
 import type { KeyRecords, RecordList } from './apply-update.ts'
 import type { ReplayGuard } from './replay-guard.ts'
 import { checkOwner, type SignedUpdate, type UpdateParts } from './signed-update.ts'
@@ -81,7 +81,7 @@ export class EndpointRecords implements KeyRecords {
   }
 
   #list(service: string): SourceList | undefined {
-    return this.#parts.fleet.sources.get(listKey({ service, site: this.#site, source: this.#update.rule.source }))
+    return this.#parts.sources.registry.get(listKey({ service, site: this.#site, source: this.#update.rule.source }))
   }
 }
 

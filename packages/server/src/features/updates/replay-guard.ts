@@ -1,5 +1,5 @@
-import { listKey, type SourceList } from '@windrose/fleet'
 import type { Challenge } from '@windrose/health'
+import { listKey, type SourceList } from '../sources/lists/source-list.ts'
 import { OUTDATED, type UpdateOutcome } from './update-outcome.ts'
 
 /**

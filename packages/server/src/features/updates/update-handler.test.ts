@@ -38,7 +38,7 @@ beforeAll(async () => {
 })
 afterAll(() => server.close())
 afterEach(async () => {
-  for (const { source, site, service } of server.fleet.sources.lists) {
+  for (const { source, site, service } of server.sources.registry.lists) {
     if (listed(service, site, source).length === 0) continue
     const effect = { source, site, lists: new Map([[service, []]]), author: 'test', isForced: true }
     await server.sources.replace(effect)
@@ -69,7 +69,7 @@ async function send(key, lines, options = {}) {
 }
 
 function listed(service = 'web', site = 'fra', source = `update:${site}`) {
-  const endpoints = server.fleet.sources.get(`${service}/${site}/${source}`)?.endpoints ?? []
+  const endpoints = server.sources.registry.get(`${service}/${site}/${source}`)?.endpoints ?? []
   return endpoints.map(({ address, heldUntil }) => (heldUntil === undefined ? address : `${address} held`))
 }
 const challenges = () => server.fleet.challenges.inForce.map(({ value }) => value).sort()
@@ -244,7 +244,7 @@ test('another process refuses a message that was signed before the last change',
   // A slow clock does no harm as long as one process gets all messages.
   expect(await saidBy(own.updates, packets)).toEqual(Array(5).fill('NOERROR'))
   expect(await saidBy(new UpdateHandler(own), packets)).toEqual(['NOTAUTH', 'NOTAUTH', 'NOTAUTH', 'NOERROR', 'NOERROR'])
-  expect(own.fleet.sources.endpointCount).toBe(0)
+  expect(own.sources.registry.endpointCount).toBe(0)
   expect(own.fleet.challenges.inForce.map(({ value }) => value)).toEqual(['new'])
   await own.close()
 })

@@ -1,5 +1,7 @@
 import type { Fleet } from '@windrose/fleet'
 import { countVotes } from '@windrose/health'
+import type { AddedEndpoint } from '@windrose/snapshot'
+import type { Source } from '@windrose/system'
 import { presentState } from '@windrose/what-if'
 import { whoAsks } from '../../control/access/limit-callers.ts'
 import { flattenProblem } from '../../control/print-values.ts'
@@ -16,8 +18,9 @@ export function addPlanRoute({
   served,
   fleet,
   traffic,
+  added,
   now,
-}: Server & { readonly traffic: Traffic }): void {
+}: Server & { readonly traffic: Traffic; readonly added: Source<readonly AddedEndpoint[]> }): void {
   routes.add('POST /api/v1/plan', async ({ config, files, revision }, { caller, request }) => {
     const isAdministrator = caller?.role === 'administer'
     // Read from the disk, a candidate has its keys and databases too.
@@ -27,7 +30,7 @@ export function addPlanRoute({
       config === undefined ? admitRevision(revision, caller, compiled) : admitCandidate(config, sent, caller, compiled)
     const present = {
       ...presentState(served.current, fleet, now()),
-      added: fleet.sources.current,
+      added: added.current,
       recent: recentQueries(traffic, compiled.configuration.services),
     }
     // A check can send the secrets of this machine to any address, and start its programs.

@@ -1,4 +1,6 @@
 import type { ExplanationBody } from '@windrose/api'
+import type { AddedEndpoint } from '@windrose/snapshot'
+import type { Source } from '@windrose/system'
 import { type ClientQuestion, DatabaseReaders, explainQuestion, presentState, questionOf } from '@windrose/what-if'
 import { whoAsks } from '../../control/access/limit-callers.ts'
 import { ApiError } from '../../control/api-error.ts'
@@ -16,6 +18,7 @@ import { addPlanRoute } from './plan-route.ts'
 interface Needs {
   readonly history: History
   readonly traffic: Traffic
+  readonly added: Source<readonly AddedEndpoint[]>
 }
 
 /** Routes for explanations, simulations and replays, which change nothing. Slow ones run in a separate thread, one at a time. */
@@ -32,7 +35,7 @@ export function startWhatIf(core: Server, needs: Needs): void {
   } = server
   const readers = new DatabaseReaders()
   const present = () => presentState(served.current, fleet, now())
-  const withAdded = () => ({ ...present(), added: fleet.sources.current })
+  const withAdded = () => ({ ...present(), added: needs.added.current })
 
   routes.add('GET /api/v1/explain', async (asked, { request }) => {
     const who = whoAsks(request)

@@ -48,7 +48,7 @@ async function pass(ms = 1000, among = servers) {
     timeMs += step
     for (const server of among) {
       await server.declared.poll()
-      for (const other of among) other.fleet.sources.merge(server.fleet.sources.lists, 'received', timeMs)
+      for (const other of among) other.sources.registry.merge(server.sources.registry.lists, 'received', timeMs)
     }
   }
   for (const { served } of among) await served.joined()
@@ -102,12 +102,12 @@ test('servers with different files do not fight, and the newer file counts until
   a.write('192.0.2.11\n')
   b.write('192.0.2.10\n', old)
   await pass(60_000)
-  const { at } = b.fleet.sources.get(KEY)
+  const { at } = b.sources.registry.get(KEY)
   b.write('192.0.2.10 # written again\n')
   await pass()
-  expect([b.pool(), b.fleet.sources.get(KEY).at]).toEqual([['192.0.2.11 1'], at])
+  expect([b.pool(), b.sources.registry.get(KEY).at]).toEqual([['192.0.2.11 1'], at])
   await pass(STALE_MS / 2)
-  expect(b.fleet.sources.get(KEY)).toMatchObject({ server: 'fra/ns1', staleAt: timeMs + STALE_MS })
+  expect(b.sources.registry.get(KEY)).toMatchObject({ server: 'fra/ns1', staleAt: timeMs + STALE_MS })
   a.write('192.0.2.9\n', old - 1000)
   await pass()
   expect(b.pool()).toEqual(['192.0.2.9 1'])
@@ -141,7 +141,7 @@ test('a source that leaves the configuration takes its endpoints with it, on eac
     own.declared = new DeclaredSources({
       ...own,
       fleet: {
-        sources: own.fleet.sources,
+        sources: own.sources.registry,
         replicator: own.fleet.replicator,
         get peers() {
           return peers()
@@ -157,7 +157,7 @@ test('a source that leaves the configuration takes its endpoints with it, on eac
     await pass(10_000)
     expect(server.pool()).toEqual([])
   }
-  expect([a.pool(), b.pool(), a.fleet.sources.endpointCount]).toEqual([[], [], 0])
+  expect([a.pool(), b.pool(), a.sources.registry.endpointCount]).toEqual([[], [], 0])
   a.writeConfig(OF_FILE)
   await a.reloader.reload('api')
   await pass(10_000)

@@ -1,5 +1,5 @@
 import { type DeclaredSource, hasSameSettings, isUndeclared } from '@windrose/config'
-import type { SourceList } from '@windrose/fleet'
+import type { SourceList } from '../lists/source-list.ts'
 import type { WithSources } from '../source-writer.ts'
 import { fileReader } from './file-reader.ts'
 import { Publisher, type PublisherParts, REMOVED } from './publisher.ts'
@@ -106,7 +106,7 @@ export class DeclaredSources {
       list.author !== REMOVED &&
       isUndeclared(declaredSources, list) &&
       (list.server === `${self.vantage}/${self.name}` || (list.staleAt ?? 0) <= timeMs)
-    const emptied = fleet.sources.inForce
+    const emptied = sources.registry.inForce
       .filter(isLeft)
       .map(({ service, site, source }) =>
         sources.replace({ source, site, lists: new Map([[service, []]]), author: REMOVED, isForced: true }),

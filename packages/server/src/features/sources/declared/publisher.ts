@@ -1,5 +1,5 @@
 import type { DeclaredSource } from '@windrose/config'
-import { type ListedEndpoint, listKey, type SourceList } from '@windrose/fleet'
+import { type ListedEndpoint, listKey, type SourceList } from '../lists/source-list.ts'
 import { readEndpoints } from '../read-endpoints.ts'
 import type { WithSources } from '../source-writer.ts'
 import type { SourceReading } from './reading.ts'
@@ -58,11 +58,11 @@ export class Publisher {
   }
 
   async publish(timeMs: number): Promise<void> {
-    const { fleet, sources } = this.#server
+    const { sources } = this.#server
     const own = this.#own
     if (this.#problem !== undefined) sources.fail(this.#declared, this.#problem)
     if (own === undefined || this.#problem !== undefined || Math.abs(timeMs - this.#refusedAt) < RETRY_MS) return
-    const author = this.#decide(own, fleet.sources.get(listKey(this.#declared)), timeMs)
+    const author = this.#decide(own, sources.registry.get(listKey(this.#declared)), timeMs)
     const change = this.#change
     this.#change = undefined
     if (author === undefined) return

@@ -1,7 +1,7 @@
 import { type Name, readName } from '@windrose/dns'
 import { lookUpSrv, ResolverFailure, Resolvers, realDnsClient, resolverAddresses } from '@windrose/dns-client'
-import { SOURCE_LIMITS } from '@windrose/fleet'
 import { printAddress } from '@windrose/ip'
+import { SOURCE_LIMITS } from '../lists/source-list.ts'
 import type { SourceReader } from './reading.ts'
 
 /** Looks up an SRV name whenever its TTL ends. `servers` are `ADDRESS:PORT`; if empty, the resolvers of the machine. */

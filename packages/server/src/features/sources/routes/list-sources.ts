@@ -1,22 +1,22 @@
 import type { SourceListBody, SourcesBody } from '@windrose/api'
-import { listKey, presentEndpoints, WHOLE_SITE } from '@windrose/fleet'
 import { printTime } from '../../../control/print-values.ts'
+import { listKey, presentEndpoints, WHOLE_SITE } from '../lists/source-list.ts'
 import type { WithSources } from '../source-writer.ts'
 
 /** The lists that have endpoints, by service, site and source. */
 export function listSources(
-  { fleet, sources, now }: Pick<WithSources, 'fleet' | 'sources' | 'now'>,
+  { sources, now }: Pick<WithSources, 'sources' | 'now'>,
   only: { readonly service?: string | undefined; readonly site?: string | undefined },
 ): SourcesBody {
   const timeMs = now()
   const { failures } = sources
-  const lists = fleet.sources.inForce.flatMap((list): SourceListBody[] => {
+  const lists = sources.registry.inForce.flatMap((list): SourceListBody[] => {
     const { service, site, source, author, server, expiresAt } = list
     const present = presentEndpoints(list, timeMs)
     if (present.length === 0 || (only.service ?? service) !== service || (only.site ?? site) !== site) return []
     // A source that lists a whole site renews only this entry while its lists stay the same.
     const wholeKey = listKey({ service: WHOLE_SITE, site, source })
-    const whole = fleet.sources.get(wholeKey)
+    const whole = sources.registry.get(wholeKey)
     const staleAt = list.staleAt ?? whole?.staleAt
     const failure = (failures.get(listKey(list)) ?? failures.get(wholeKey))?.reason
     const endpoints = present.map(({ address, weight = 1, heldUntil }) => ({

@@ -108,7 +108,7 @@ test('a busy pool pushes out no other history, and explain says that its history
   // More than twice the limit, because an hour may end meanwhile.
   for (let i = 1; i <= 800; i++) {
     const endpoints = [{ address: `192.0.2.${100 + (i % 2)}` }]
-    server.fleet.sources.merge([{ ...busy, endpoints, at: Date.now() + i }], 'received', Date.now())
+    server.sources.registry.merge([{ ...busy, endpoints, at: Date.now() + i }], 'received', Date.now())
   }
   const { actions, sources } = await get('audit?limit=1000')
   expect(actions.map(({ kind }) => kind)).toContain('configuration')

@@ -1,12 +1,12 @@
 import type { ListingBody } from '@windrose/api'
 import type { Grant } from '@windrose/config'
-import { listKey, presentEndpoints, SOURCE_LIMITS, type SourceList } from '@windrose/fleet'
 import { indexServices } from '@windrose/snapshot'
 import type { Endpoint, Pool } from '@windrose/steering'
 import { authorOf } from '../../../control/access/caller.ts'
 import { refuseExcess } from '../../../control/access/token-limits.ts'
 import { ApiError } from '../../../control/api-error.ts'
 import { printTime } from '../../../control/print-values.ts'
+import { listKey, presentEndpoints, SOURCE_LIMITS, type SourceList } from '../lists/source-list.ts'
 import type { GivenEndpoint } from '../read-endpoints.ts'
 import type { Listing, WithSources } from '../source-writer.ts'
 
@@ -26,11 +26,11 @@ export async function replacePool(
 ): Promise<ListingBody> {
   const { site, source } = listing
   const key = listKey({ service, site, source })
-  const before = addressesOf(server.fleet.sources.get(key), server.now())
+  const before = addressesOf(server.sources.registry.get(key), server.now())
   // A token must not remove what it could not have added.
   refuseExcess(caller, { service, site, source, addresses: [...endpoints.map(({ address }) => address), ...before] })
   const body = await replaceLists(server, caller, { ...listing, lists: new Map([[service, endpoints]]) })
-  const list = server.fleet.sources.get(key)
+  const list = server.sources.registry.get(key)
   const kept = addressesOf(list, server.now())
   const gone = unwanted === undefined ? before.filter((address) => !kept.includes(address)) : [unwanted]
   const holders = holdersOf(server, { service, site }, gone)
@@ -75,7 +75,7 @@ export function addressesOf(list: SourceList | undefined, timeMs: number): reado
 
 /** An address is in a service only once, so a listed one may be ignored. */
 function warnOfIgnored(server: Parts, list: Pick<SourceList, 'service' | 'site' | 'source'>): readonly string[] {
-  const listed = presentEndpoints(server.fleet.sources.get(listKey(list)), server.now())
+  const listed = presentEndpoints(server.sources.registry.get(listKey(list)), server.now())
   const weights = new Map(listed.map(({ address, weight = 1 }) => [address, weight]))
   return poolsOf(server, list.service).flatMap(({ siteName, endpoints }) =>
     endpoints.flatMap((holder) => {

@@ -1,7 +1,7 @@
 import type { ListingBody, ParsedInput } from '@windrose/api'
 import type { Grant } from '@windrose/config'
-import { listKey, presentEndpoints, type SourceList } from '@windrose/fleet'
 import { findExcess, refuseExcess } from '../../../control/access/token-limits.ts'
+import { listKey, presentEndpoints, type SourceList } from '../lists/source-list.ts'
 import type { GivenEndpoint } from '../read-endpoints.ts'
 import { serviceOfHost } from '../service-of-host.ts'
 import type { WithSources } from '../source-writer.ts'
@@ -32,7 +32,7 @@ export async function replaceSite(
       continue
     }
     refuse(service, excess)
-    const last = presentEndpoints(server.fleet.sources.get(listKey({ service, site, source })), server.now())
+    const last = presentEndpoints(server.sources.registry.get(listKey({ service, site, source })), server.now())
     const listed = last.filter(({ heldUntil }) => heldUntil === undefined)
     if (listed.length > 0) lists.set(service, listed)
   }
@@ -58,15 +58,15 @@ export async function retireSource(
   const own = admitLists(server, caller, asked)
   const isConfigured = server.served.current.compiled.configuration.sites.some(({ name }) => name === asked.site)
   // The lists of a site that has left the configuration can only be emptied by name.
-  const isWhole = isConfigured || !server.fleet.sources.lists.some(({ site }) => site === asked.site)
+  const isWhole = isConfigured || !server.sources.registry.lists.some(({ site }) => site === asked.site)
   const lists = new Map(own.map(({ service }) => [service, []]))
   return replaceLists(server, caller, { ...asked, lists, isWhole, isForced: true })
 }
 
 /** The present lists of a source at a site. The request may empty each of them, so the token must be allowed to. */
-function admitLists({ fleet, now }: WithSources, caller: Grant | undefined, { site, source }: Owner): SourceList[] {
+function admitLists({ sources, now }: WithSources, caller: Grant | undefined, { site, source }: Owner): SourceList[] {
   refuseExcess(caller, { site, source })
-  const own = fleet.sources.inForce.filter((list) => list.source === source && list.site === site)
+  const own = sources.registry.inForce.filter((list) => list.source === source && list.site === site)
   for (const list of own) {
     const addresses = addressesOf(list, now())
     if (addresses.length > 0) refuseExcess(caller, { service: list.service, addresses })

@@ -1,4 +1,3 @@
-import { listKey, WHOLE_SITE } from '@windrose/fleet'
 import { printAddress, readAddress } from '@windrose/ip'
 import { findOpenPool } from '@windrose/snapshot'
 import { printableText } from '@windrose/text'
@@ -8,6 +7,7 @@ import { findExcess, refuseExcess } from '../../../control/access/token-limits.t
 import { ApiError } from '../../../control/api-error.ts'
 import { explainError } from '../../../control/explain-error.ts'
 import { urlOf } from '../../../control/routes.ts'
+import { listKey, WHOLE_SITE } from '../lists/source-list.ts'
 import type { WithSources } from '../source-writer.ts'
 import { listSources } from './list-sources.ts'
 import { givenEndpoints, replacePool } from './replace-lists.ts'
@@ -83,14 +83,14 @@ function assumeJson({ caller, raw: { headers } }: FastifyRequest): void {
 }
 
 /** A source that sends garbage keeps its last list. Its operator may not read the response, so it becomes a problem too. */
-function noteGarbage({ sources, served, fleet }: WithSources, request: FastifyRequest, error: FastifyError): void {
+function noteGarbage({ sources, served }: WithSources, request: FastifyRequest, error: FastifyError): void {
   const { method, routeOptions, params, caller } = request
   if (method !== 'PUT' || caller === undefined || !routeOptions.url?.endsWith('/sources/*')) return
   const { status, detail } = explainError(error, request)
   const { service, site, '*': source } = params as { service?: string; site: string; '*': string }
   if (![400, 413, 415, 429].includes(status) || !/^[\w.-]{1,63}$/.test(source)) return
   const list = { service: service ?? WHOLE_SITE, site, source }
-  const addresses = fleet.sources.get(listKey(list))?.endpoints.map(({ address }) => address) ?? []
+  const addresses = sources.registry.get(listKey(list))?.endpoints.map(({ address }) => address) ?? []
   if (findExcess(caller, { service, site, source, addresses }) !== undefined) return
   const { configuration } = served.current.compiled
   const exists =

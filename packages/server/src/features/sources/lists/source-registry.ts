@@ -1,9 +1,9 @@
+import { fieldsOf } from '@windrose/fleet'
+import type { AddedEndpoint } from '@windrose/snapshot'
 import type { Source } from '@windrose/system'
-import { fieldsOf } from '../entries/fields-of.ts'
 import { EndedLists } from './ended-lists.ts'
 import { inheritSince, mayHaveEarlierSince, withEarlierSince } from './seniority.ts'
 import {
-  type AddedEndpoint,
   isLaterList,
   isSourceList,
   type ListedEndpoint,
@@ -35,7 +35,7 @@ interface Entry {
 
 /**
  * The latest list of every source, and the endpoints that they add. Servers that have seen the same lists, in any order, have the
- * same book. Times are in epoch milliseconds.
+ * same registry. Times are in epoch milliseconds.
  */
 export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
   readonly usage: SourceUsage = new SourceUsage()

@@ -1,6 +1,6 @@
+import { guardOf, TIME, type TypeGuard } from '@windrose/fleet'
 import { printAddress, readAddress } from '@windrose/ip'
 import * as z from 'zod'
-import { guardOf, TIME, type TypeGuard } from '../entries/foreign-data.ts'
 
 /** The endpoints that one source has in one pool. A source replaces its list as a whole. Times are in epoch milliseconds. */
 export interface SourceList {
@@ -35,18 +35,6 @@ export interface ListedEndpoint {
   readonly weight?: number
   /** The source has dropped it together with most others. It stays until this time. */
   readonly heldUntil?: number
-}
-
-/** An address that a source adds to a pool. */
-export interface AddedEndpoint {
-  readonly service: string
-  readonly site: string
-  readonly address: string
-  /** Default 1. */
-  readonly weight?: number
-  readonly source: string
-  /** Of the sources that list an address in a service, the earliest keeps it. Default 0. */
-  readonly since?: number
 }
 
 /** The `service` of an empty list that only says when a source with lists in many pools of a site was last heard. */

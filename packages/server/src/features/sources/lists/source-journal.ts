@@ -1,8 +1,9 @@
 import { closeSync, fsync, openSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
-import type { SourceList, SourceRegistry } from '@windrose/fleet'
 import { type Log, replaceFileSync } from '@windrose/system'
+import type { SourceList } from './source-list.ts'
+import type { SourceRegistry } from './source-registry.ts'
 
 /**
  * Keeps the lists of sources in the state directory, one JSON line for each change: writing all of them at each change would

@@ -1,6 +1,6 @@
+import type { Sharing } from '@windrose/fleet'
+import { Levels, levelNames } from '@windrose/fleet'
 import type { PeerEntry } from '@windrose/store'
-import { Levels, levelNames } from '../entries/levels.ts'
-import type { Sharing } from '../entries/shared-parts.ts'
 import { listKey, type SourceList } from './source-list.ts'
 import type { SourceRegistry } from './source-registry.ts'
 

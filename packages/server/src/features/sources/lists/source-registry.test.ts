@@ -1,0 +1,121 @@
+import fc from 'fast-check'
+import { SOURCE_LIMITS } from './source-list.ts'
+import { SourceRegistry } from './source-registry.ts'
+
+const EPOCH = 1_700_000_000_000
+const DAY = 86_400_000
+const listOf = (source: string, at: number, hosts: number[], more = {}) => {
+  const endpoints = hosts.map((host) => ({ address: `192.0.2.${host}` }))
+  return { service: 'web', site: 'fra', source, endpoints, at: EPOCH + at, server: 'a/a', author: 'me', ...more }
+}
+const shown = ({ current }: SourceRegistry) => current.map(({ source, address }) => `${source} ${address}`).sort()
+
+test('registries that get the same lists in any order are equal', () => {
+  const version = fc.record({ source: fc.constantFrom('a', 'b'), at: fc.nat(3), server: fc.constantFrom('x/1', 'y/1') })
+  const versions = fc.uniqueArray(version, { selector: (one) => JSON.stringify(one) })
+  fc.assert(
+    fc.property(versions, (made) => {
+      const lists = made.map(({ source, at, server }, i) => listOf(source, at, i % 3 === 0 ? [] : [i], { server }))
+      const [one, other] = [new SourceRegistry(), new SourceRegistry()]
+      one.merge(lists, 'received', EPOCH)
+      for (const list of lists.toReversed()) other.merge([list, list], 'received', EPOCH)
+      expect(shown(one)).toEqual(shown(other))
+      expect(one.endpointCount).toBe(one.current.length)
+    }),
+    { numRuns: 200 },
+  )
+})
+
+test('a list with any wrong field is skipped or well-formed, and the others count', () => {
+  const field = fc.constantFrom(...Object.keys(listOf('a', 0, [])), 'expiresAt', 'staleAt', 'since')
+  const value = fc.oneof(fc.jsonValue(), fc.array(fc.record({ address: fc.jsonValue(), weight: fc.jsonValue() })))
+  fc.assert(
+    fc.property(field, value, (key, wrong) => {
+      const registry = new SourceRegistry()
+      registry.merge(
+        [listOf('a', 0, [1]), listOf('a', 1, [1], { [key]: wrong }), wrong, listOf('z', 0, [9])],
+        'received',
+        EPOCH,
+      )
+      expect(shown(registry)).toContain('z 192.0.2.9')
+      expect(registry.current.filter(({ address }) => !/^192\.0\.2\.\d$/.test(address))).toEqual([])
+    }),
+    { numRuns: 200 },
+  )
+})
+
+test('a list expires, held endpoints go at their time, and a renewal changes no endpoint', () => {
+  const registry = new SourceRegistry()
+  const held = [{ address: '192.0.2.2' }, { address: '192.0.2.3', heldUntil: EPOCH + 5 }]
+  registry.merge(
+    [listOf('a', 0, [1], { expiresAt: EPOCH + 10 }), listOf('b', 0, [], { endpoints: held })],
+    'taken',
+    EPOCH,
+  )
+  const before = registry.current
+  registry.merge([listOf('a', 1, [1], { expiresAt: EPOCH + 20 })], 'taken', EPOCH)
+  expect(registry.current).toBe(before)
+  registry.passTime(EPOCH + 19)
+  expect(shown(registry)).toEqual(['a 192.0.2.1', 'b 192.0.2.2'])
+  registry.passTime(EPOCH + 20)
+  expect(shown(registry)).toEqual(['b 192.0.2.2'])
+})
+
+test('an emptied list keeps an older one out for 30 days, and is then forgotten', () => {
+  const registry = new SourceRegistry()
+  registry.merge([listOf('a', 1, [])], 'taken', EPOCH)
+  registry.passTime(EPOCH + 30 * DAY)
+  registry.merge([listOf('a', 0, [1])], 'received', EPOCH + 30 * DAY)
+  expect(shown(registry)).toEqual([])
+  registry.passTime(EPOCH + 32 * DAY)
+  registry.merge([listOf('a', 1, [])], 'received', EPOCH + 32 * DAY)
+  expect(registry.lists).toEqual([])
+})
+
+test('past the limit of ended lists, the oldest ones of the author that has the most are forgotten', () => {
+  const registry = new SourceRegistry()
+  const hosts = Array.from({ length: 200 }, (_, i) => i)
+  const expired = Array.from({ length: 2500 }, (_, i) => listOf(`gone${i}`, i, hosts, { expiresAt: EPOCH }))
+  registry.merge([listOf('a', 0, [1]), listOf('b', -1, [], { author: 'other' }), ...expired], 'received', EPOCH)
+  expect(JSON.stringify(registry.lists).length).toBeLessThanOrEqual(SOURCE_LIMITS.endedOctets)
+  const kept = (source) => registry.get(`web/fra/${source}`) !== undefined
+  expect(['b', 'gone0', 'gone2499'].map(kept)).toEqual([true, false, true])
+  expect(shown(registry)).toEqual(['a 192.0.2.1'])
+  expect(registry.inForce).toHaveLength(1)
+})
+
+test('a new address is later than all known ones, also if their clocks were ahead, and a listed one keeps its time', () => {
+  const registry = new SourceRegistry()
+  registry.merge([listOf('a', 0, [1], { since: [EPOCH + DAY] }), listOf('old', 0, [2])], 'received', EPOCH)
+  const { endpoints } = listOf('a', 0, [1, 2])
+  expect(registry.sinceOf('web/fra/a', endpoints, EPOCH)).toEqual([EPOCH + DAY, EPOCH + DAY + 1])
+  expect(registry.sinceOf('web/fra/old', endpoints, EPOCH + 2 * DAY)).toEqual([EPOCH + 2 * DAY, 0])
+})
+
+describe('the time since which a source has had an address', () => {
+  const first = listOf('a', 10, [1], { since: [10] })
+  function sinceAfter(...lists) {
+    const registry = new SourceRegistry()
+    for (const list of lists) registry.merge([list], 'received', EPOCH)
+    return [registry.current.map(({ since }) => since), registry.lists[0]]
+  }
+
+  test('it survives a repeat at a server that did not know the list, and that server learns it', () => {
+    const repeated = listOf('a', 30, [1, 2], { since: [30, 30], server: 'b/b' })
+    const [since, passedOn] = sinceAfter(first, repeated, repeated)
+    expect(since).toEqual([10, 30])
+    expect(sinceAfter(repeated, passedOn, repeated)[0]).toEqual([10, 30])
+  })
+
+  test('it survives repeats at a server of release 3ca5e60c', () => {
+    const repeats = [20, 30].map((at) => listOf('a', at, [1], { server: 'old/old' }))
+    const [since, passedOn] = sinceAfter(first, ...repeats)
+    expect([since, sinceAfter(repeats[1], passedOn)[0]]).toEqual([[10], [10]])
+  })
+
+  test('a server that was away does not restore it after the source has given the address up', () => {
+    for (const more of [{}, { server: 'b/b', knewAt: first.at }]) {
+      expect(sinceAfter(first, listOf('a', 30, [1], { since: [30], ...more }))[0]).toEqual([30])
+    }
+  })
+})
