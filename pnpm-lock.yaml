@@ -266,6 +266,9 @@ importers:
       '@windrose/store':
         specifier: workspace:*
         version: link:../store
+      '@windrose/system':
+        specifier: workspace:*
+        version: link:../system
 
   packages/config:
     dependencies:

@@ -35,6 +35,7 @@ export function startFeatures(options: ServerOptions): StartedServer {
   const { server } = core
 
   // What is answered.
+  startOverrides(server) // drains, and forced up or down
   startReload(server) // reads the configuration again
   startZones(server) // transfers zones from primaries, and notifies secondaries
   startAliases(server, savedAliases) // keeps the addresses of names in other zones
@@ -42,7 +43,6 @@ export function startFeatures(options: ServerOptions): StartedServer {
   startAcme(server) // _acme-challenge records
   const updates = startUpdates(server, sources) // DNS UPDATE, for endpoints and challenges
   startPushes(server) // health that endpoints report themselves
-  startOverrides(server) // drains, and forced up or down
   startAlerts(server) // drains by Alertmanager
 
   // What is watched and remembered.

@@ -30,6 +30,8 @@ export interface ZoneRequest {
   readonly from?: string | undefined
   /** Milliseconds since 1970. */
   readonly now: () => number
+  /** Ends the transfer as failed. */
+  readonly signal?: AbortSignal | undefined
 }
 
 export type ReceivedZone =
@@ -51,6 +53,7 @@ export async function receiveZone(primary: Primary, request: ZoneRequest): Promi
   const socket = connect({
     host: primary.address,
     port: primary.port,
+    signal: request.signal,
     ...(request.from && { localAddress: request.from }),
   })
   const late = setTimeout(() => socket.destroy(new Error('the transfer took too long')), WHOLE_MAX_MS)

@@ -10,6 +10,7 @@ import { equalNames, isWildcard, type Name, printName, Rtype, readName } from '@
 import { realDnsClient, resolverAddresses } from '@windrose/dns-client'
 import { printAddress } from '@windrose/ip'
 import { checkDelegation, type DelegatedZone } from '@windrose/server'
+import { realClock } from '@windrose/system'
 import { printPlainCount } from '@windrose/text'
 import { linkZones } from '@windrose/zone'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
@@ -33,6 +34,7 @@ export async function checkLive(input: InputOf<typeof CHECK>): Promise<ExitCode>
   const file = named ?? (existsSync('windrose.yaml') ? 'windrose.yaml' : undefined)
   const configured = file === undefined ? undefined : await readConfigured(file, apex, text)
   const surroundings = {
+    host: { dns: realDnsClient, clock: realClock },
     resolvers:
       resolver === undefined ? resolverAddresses(realDnsClient, configured?.resolvers ?? []) : [readServer(resolver)],
     parent: parent === undefined ? undefined : readServer(parent),

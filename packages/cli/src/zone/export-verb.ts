@@ -22,7 +22,7 @@ export async function printZone({ config: file, zone }: InputOf<typeof ZONE_EXPO
       zone,
       (handle, data, algorithm) => signWithKey(handle as KeyObject, data, algorithm),
       reportProblems,
-      (stateDir) => readSavedEndpoints(stateDir, { info: warn, warn, error: warn }),
+      (stateDir) => readSavedEndpoints(realMachine, stateDir, { info: warn, warn, error: warn }),
       (stateDir) => {
         const saved = readSavedRevision(realDisk, stateDir)
         if (saved !== undefined && 'problem' in saved)

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
-import { existsSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { TargetState } from '@windrose/health'
+import type { Disk } from '@windrose/system'
 import { type Fields, isFields } from '../fields.ts'
 import { readJson, type StoredOverrides, sortOut } from './stored-overrides.ts'
 
@@ -16,19 +16,19 @@ export interface EarlierFile extends StoredOverrides {
  * Reads overrides.json, which a server without a store wrote, or health.json, which one with a store wrote. Of both, only the one
  * that fits `hasStores` was in force. Undefined if there is neither. Never throws.
  */
-export function readEarlierOverrides(stateDir: string, hasStores: boolean): EarlierFile | undefined {
+export function readEarlierOverrides(disk: Disk, stateDir: string, hasStores: boolean): EarlierFile | undefined {
   const names = hasStores ? [HEALTH_FILE, OVERRIDES_FILE] : [OVERRIDES_FILE, HEALTH_FILE]
-  const name = names.find((one) => existsSync(join(stateDir, one)))
+  const name = names.find((one) => exists(disk, join(stateDir, one)))
   if (name === undefined) return undefined
   const file = join(stateDir, name)
-  const read = readContent(stateDir, name)
+  const read = readContent(disk, stateDir, name)
   if ('problem' in read) return { file, id: name, overrides: [], problems: [read.problem] }
   return { file, id: `${name} ${read.digest}`, ...sortOut(read.content['overrides']) }
 }
 
 /** The verdicts in health.json by the id of the target; none if the file is missing or damaged. */
-export function readEarlierVerdicts(stateDir: string): ReadonlyMap<string, TargetState> {
-  const read = readContent(stateDir, HEALTH_FILE)
+export function readEarlierVerdicts(disk: Disk, stateDir: string): ReadonlyMap<string, TargetState> {
+  const read = readContent(disk, stateDir, HEALTH_FILE)
   const targets = 'problem' in read ? [] : read.content['targets']
   const verdicts = new Map<string, TargetState>()
   for (const row of Array.isArray(targets) ? targets : []) {
@@ -44,14 +44,27 @@ const HEALTH_FILE = 'health.json'
 /** Enough for the verdicts of a million targets. */
 const MAX_MIB = 256
 
-function readContent(stateDir: string, name: string): { content: Fields; digest: string } | { problem: string } {
+function exists(disk: Disk, file: string): boolean {
+  try {
+    disk.statSync(file)
+    return true
+  } catch {
+    return false
+  }
+}
+
+function readContent(
+  disk: Disk,
+  stateDir: string,
+  name: string,
+): { content: Fields; digest: string } | { problem: string } {
   let text: string
   try {
     const file = join(stateDir, name)
-    const stats = statSync(file)
+    const stats = disk.statSync(file)
     if (!stats.isFile() || stats.size > MAX_MIB * 2 ** 20)
       return { problem: `expected a regular file of at most ${MAX_MIB} MiB` }
-    text = readFileSync(file, 'utf8')
+    text = disk.readSync(file).toString()
   } catch (error) {
     return { problem: (error as Error).message }
   }

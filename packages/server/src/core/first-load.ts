@@ -2,7 +2,7 @@ import type { Compiled, CompileRefusal } from '@windrose/snapshot'
 import { ConfigurationRefused, logProblems, StartRefused } from '@windrose/snapshot'
 import type { Machine } from '@windrose/system'
 import { readSavedRevision } from '../features/rollouts/saved-revision.ts'
-import { readSavedEndpoints } from '../features/sources/saved-endpoints.ts'
+import { readSavedEndpoints } from '../features/sources/lists/source-journal.ts'
 import type { Host } from '../host/host.ts'
 import type { ServerOptions } from './server.ts'
 
@@ -59,7 +59,7 @@ async function withSavedEndpoints(
 ): Promise<Compiled> {
   const { configuration, copies, contents, kept, geography } = compiled
   if (configuration.templates.length + copies.length === 0) return compiled
-  const added = readSavedEndpoints(configuration.stateDir, log)
+  const added = readSavedEndpoints(host, configuration.stateDir, log)
   if (added.length === 0) return compiled
   const again = await host.compiler.everything({ file, listen, contents, added, before: { ...kept, geography } })
   return 'refusal' in again ? compiled : again

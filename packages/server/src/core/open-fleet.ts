@@ -25,7 +25,7 @@ export function openFleet(
   transitions: TransitionLog,
   counts: Pick<FleetOptions, 'counted' | 'queryRates'>,
 ): { readonly fleet: Fleet; readonly stores: readonly Store[] } {
-  const { host, lifecycle, log, stateDir } = base
+  const { host, lifecycle, log } = base
   const {
     health,
     server: { resolvers },
@@ -49,7 +49,7 @@ export function openFleet(
         host.startProber({ name, resolvers, localDir: health.localDir, memory, onStateChange, log }),
       clock: host.clock,
       notBefore: NOT_BEFORE_MS,
-      saved: inherited ?? loadState(file, log) ?? earlierState(stateDir, endpointIndex),
+      saved: inherited ?? loadState(file, log) ?? earlierState(base, endpointIndex),
       save: async (state) => {
         if (ownsState.current) await file.save(() => state)
         if (ownsState.current) await spare.save(state)
@@ -98,8 +98,8 @@ function loadState(file: StateFile, log: Logger): RestoredFleet | undefined {
 }
 
 /** The verdicts that release 8ff3baa saved, for the first start without a state file. */
-export function earlierState(stateDir: string, { endpoints }: EndpointIndex): RestoredFleet | undefined {
-  const words = readEarlierVerdicts(stateDir)
+export function earlierState({ host, stateDir }: ServerBase, { endpoints }: EndpointIndex): RestoredFleet | undefined {
+  const words = readEarlierVerdicts(host.disk, stateDir)
   if (words.size === 0) return undefined
   const memories = endpoints.map(({ id, rule }) => {
     const verdict = evaluateRule(rule, ({ target }) => words.get(target) ?? TargetState.none)

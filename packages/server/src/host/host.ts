@@ -1,10 +1,10 @@
-import type { Answering, AnsweringOptions } from '@windrose/answering'
+import type { Answering, AnsweringOptions, receiveZone, sendNotify } from '@windrose/answering'
 import type { Configuration } from '@windrose/config'
 import type { DnsClient } from '@windrose/dns-client'
 import type { FleetProber } from '@windrose/fleet'
 import type { Compiler } from '@windrose/snapshot'
-import type { Store } from '@windrose/store'
-import type { Machine } from '@windrose/system'
+import type { Store, Visitor } from '@windrose/store'
+import type { Machine, StoreAccess } from '@windrose/system'
 import type { WhatIfRunner } from '@windrose/what-if'
 import type { ProberThreadOptions } from './prober/prober-thread.ts'
 
@@ -26,7 +26,12 @@ export interface Host extends Machine {
     health: Pick<Configuration['health'], 'stores' | 'namespace'>,
     client: string,
   ) => readonly Store[]
+  /** Runs a job on all keys of a store, also those of earlier releases: see `visitRedis`. */
+  readonly visitStore: (access: StoreAccess, visitor: Visitor) => () => void
   readonly dns: DnsClient
+  /** Transfers a zone from a primary, and notifies a secondary of a new one. */
+  readonly receiveZone: typeof receiveZone
+  readonly sendNotify: typeof sendNotify
   readonly startProber: (options: ProberThreadOptions) => FleetProber
   readonly compiler: Compiler
   /** Answers what-if questions outside the threads that answer clients. */

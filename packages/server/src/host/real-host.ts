@@ -1,5 +1,6 @@
+import { receiveZone, sendNotify } from '@windrose/answering'
 import { realDnsClient } from '@windrose/dns-client'
-import { openRedis } from '@windrose/store'
+import { openRedis, visitRedis } from '@windrose/store'
 import { realMachine } from '@windrose/system'
 import { COMMIT, VERSION } from '../version.ts'
 import type { Host } from './host.ts'
@@ -12,7 +13,10 @@ export function realHost(threads: Pick<Host, 'compiler' | 'whatIf' | 'startAnswe
     process: { version: VERSION, commit: COMMIT, pid: process.pid, startedAt: performance.timeOrigin },
     openStores: ({ stores, namespace }, name) =>
       stores.map((access) => openRedis(realMachine, access, { namespace, name })),
+    visitStore: (access, visitor) => visitRedis(realMachine, access, visitor),
     dns: realDnsClient,
+    receiveZone,
+    sendNotify,
     startProber: startProberThread,
     ...threads,
   }

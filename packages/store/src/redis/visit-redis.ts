@@ -10,17 +10,16 @@ export interface Visit {
   findKeys(pattern: string): Promise<readonly string[]>
 }
 
-/**
- * Runs a job on a connection of its own, which is closed when the job is done. `onFailure` is called if Redis is unreachable, or
- * if the job rejects (`isRefused`); then the job runs again later. Returns a function that stops trying.
- */
-export function visitRedis(
-  machine: Machine,
-  access: StoreAccess,
-  name: string,
-  job: (visit: Visit) => Promise<void>,
-  onFailure: (reason: string, isRefused: boolean) => void,
-): () => void {
+export interface Visitor {
+  /** The name by which Redis lists the connection. */
+  readonly name: string
+  readonly job: (visit: Visit) => Promise<void>
+  /** Called if Redis is unreachable, or if the job rejects (`isRefused`); then the job runs again later. */
+  readonly onFailure: (reason: string, isRefused: boolean) => void
+}
+
+/** Runs a job on a connection of its own, which is closed when the job is done. Returns a function that stops trying. */
+export function visitRedis(machine: Machine, access: StoreAccess, { name, job, onFailure }: Visitor): () => void {
   const connection: RedisConnection = new RedisConnection(machine, access, name, {
     onReady: (client) =>
       void job(openVisit(client, connection)).then(

@@ -1,4 +1,3 @@
-import { randomBytes } from 'node:crypto'
 import type { ChallengeBody, ChallengesBody } from '@windrose/api'
 import { readChallengeName } from '@windrose/config'
 import { foldName, type Name, printName, ROOT } from '@windrose/dns'
@@ -11,38 +10,42 @@ import type { Server } from '../../core/server.ts'
 import { changeChallenges, findChallengeLimit } from './change-challenges.ts'
 
 /**
- * The TXT records for ACME DNS-01 challenges, with which a certificate authority checks who controls a name. Each change is
- * logged.
+ * The TXT records for ACME DNS-01 challenges, with which a certificate authority checks who controls a name. All changes, also
+ * those by DNS UPDATE, go through `changeChallenges`.
  */
 export function startAcme(server: Server): void {
-  const { routes, fleet, served, now } = server
+  const { routes, fleet, served, host } = server
   const { challenges } = fleet
 
   routes.add('GET /api/v1/acme', async (): Promise<ChallengesBody> => {
     return { challenges: challenges.inForce.map(printChallenge) }
   })
 
-  routes.add('POST /api/v1/acme', async ({ name: text, value, author: named, for: durationMs }, { caller, reply }) => {
-    const author = authorOf(caller, named)
-    const owner = readOwner(text)
-    const name = printName(owner)
-    if (!hasChallenges(served.current.snapshot.zones, owner)) {
-      throw new ApiError(404, `${name} is not listed under "acme" of any zone: add it in the configuration`)
-    }
-    const limit = findChallengeLimit(server, author, 1)
-    if (limit !== undefined) throw new ApiError(429, limit)
-    const createdAt = now()
-    const id = randomBytes(5).toString('hex')
-    const challenge = { id, name, value, author, createdAt, expiresAt: createdAt + durationMs }
-    const reached = await changeChallenges(server, {
-      made: [challenge],
-      author,
-      serversMs: MAX_MS,
-      secondariesMs: SECONDARIES_MS,
-    })
-    reply.code(201)
-    return { challenge: printChallenge(challenge), ...reached }
-  })
+  routes.add(
+    'POST /api/v1/acme',
+    async ({ name: text, value, author: named, for: durationMs }, { caller, signal, reply }) => {
+      const author = authorOf(caller, named)
+      const owner = readOwner(text)
+      const name = printName(owner)
+      if (!hasChallenges(served.current.snapshot.zones, owner)) {
+        throw new ApiError(404, `${name} is not listed under "acme" of any zone: add it in the configuration`)
+      }
+      const limit = findChallengeLimit(server, author, 1)
+      if (limit !== undefined) throw new ApiError(429, limit)
+      const createdAt = host.clock.wallMs()
+      const id = host.chance.hex(5)
+      const challenge = { id, name, value, author, createdAt, expiresAt: createdAt + durationMs }
+      const reached = await changeChallenges(server, {
+        made: [challenge],
+        author,
+        serversMs: MAX_MS,
+        secondariesMs: SECONDARIES_MS,
+        signal,
+      })
+      reply.code(201)
+      return { challenge: printChallenge(challenge), ...reached }
+    },
+  )
 
   routes.add('DELETE /api/v1/acme/{name}', async ({ name: text, value, by: named }, { caller }) => {
     const by = authorOf(caller, named)

@@ -5,8 +5,6 @@ import { awaitServers } from '../../control/await-servers.ts'
 import type { Server } from '../../core/server.ts'
 import { awaitSecondaries } from './await-secondaries.ts'
 
-type Parts = Pick<Server, 'fleet' | 'self' | 'host' | 'id' | 'served' | 'log' | 'now'>
-
 /** A change of `_acme-challenge` records, and how long to wait for the other name servers. */
 export interface ChallengeChange {
   readonly made?: readonly Challenge[]
@@ -14,19 +12,22 @@ export interface ChallengeChange {
   readonly author: string
   readonly serversMs?: number
   readonly secondariesMs?: number
+  /** Ends the wait for the secondaries. The change stays. */
+  readonly signal?: AbortSignal
 }
 
 /**
  * Sets and removes challenges in one step, and logs each. The authority may ask any name server, so this resolves when all live
- * servers have the change and the secondaries have the new records, or when the time is over. It says which ones do.
+ * servers have the change and the secondaries have the new records, or when the time is over. It returns which ones have it.
  */
 export async function changeChallenges(
-  server: Parts,
-  { made = [], cleared = [], author, serversMs, secondariesMs = 0 }: ChallengeChange,
+  server: Server,
+  { made = [], cleared = [], author, serversMs, secondariesMs = 0, signal }: ChallengeChange,
 ): Promise<{ readonly servers: EffectBody['servers']; readonly secondaries?: { have: string[]; missing: string[] } }> {
-  const { fleet, served, log, now } = server
+  const { host, fleet, log } = server
   const { challenges } = fleet
-  const isKept = fleet.change(challenges, { made, cleared: cleared.map(({ id }) => ({ id, by: author, at: now() })) })
+  const at = host.clock.wallMs()
+  const isKept = fleet.change(challenges, { made, cleared: cleared.map(({ id }) => ({ id, by: author, at })) })
   for (const name of new Set(cleared.map(({ name }) => name))) {
     log.info({ event: 'acme_challenge_removed', name, by: author }, `${name} removed by ${author}`)
   }
@@ -40,7 +41,7 @@ export async function changeChallenges(
       (known) => made.every(({ id }) => known.made.has(id)) && cleared.every(({ id }) => known.cleared.has(id)),
       serversMs,
     ),
-    last && awaitSecondaries(served, { owner: readName(last.name) as Name, value: last.value }, secondariesMs),
+    last && awaitSecondaries(server, { owner: readName(last.name) as Name, value: last.value }, secondariesMs, signal),
     isKept,
   ])
   return { servers, ...(secondaries && { secondaries }) }
@@ -50,13 +51,14 @@ export async function changeChallenges(
  * Why an author cannot set so many more challenges now; undefined if it can. Servers exchange a record until a day after its end,
  * so removed ones count too.
  */
-export function findChallengeLimit({ fleet, now }: Parts, author: string, count: number): string | undefined {
-  const known = [...fleet.challenges.set.made.values()].filter(({ expiresAt }) => expiresAt > now() - DAY_MS)
-  const say = (whose: string, max: number): string =>
+export function findChallengeLimit({ fleet, host }: Server, author: string, count: number): string | undefined {
+  const since = host.clock.wallMs() - DAY_MS
+  const known = [...fleet.challenges.set.made.values()].filter(({ expiresAt }) => expiresAt > since)
+  const printLimit = (whose: string, max: number): string =>
     `${whose} set ${max} records that ended less than a day ago: try again later`
   if (known.filter((one) => one.author === author).length + count > PER_AUTHOR_MAX)
-    return say(`${author} has`, PER_AUTHOR_MAX)
-  return known.length + count > RECORDS_MAX ? say('all callers together have', RECORDS_MAX) : undefined
+    return printLimit(`${author} has`, PER_AUTHOR_MAX)
+  return known.length + count > RECORDS_MAX ? printLimit('all callers together have', RECORDS_MAX) : undefined
 }
 
 const DAY_MS = 86_400_000

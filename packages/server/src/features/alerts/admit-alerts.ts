@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto'
-import { setImmediate as turn } from 'node:timers/promises'
 import type { Configuration, Grant } from '@windrose/config'
 import { printOverrideTarget } from '@windrose/health'
 import { indexServices } from '@windrose/snapshot'
+import type { TimeSlice } from '@windrose/system'
 import { printableText } from '@windrose/text'
 import { knownNames, readKnownTarget, type TargetNames } from '@windrose/what-if'
 import { findExcess } from '../../control/access/token-limits.ts'
@@ -21,6 +21,7 @@ export async function admitAlerts(
   sent: readonly SentAlert[],
   { caller, author, target: usual }: Sender,
   configuration: Configuration,
+  slice: TimeSlice,
 ): Promise<Pick<AdmittedAlerts, 'firing' | 'ends'> & { readonly refused: readonly RefusedAlerts[] }> {
   const known = knownNames(configuration)
   const [firing, ends] = [new Map<string, TargetAlerts>(), new Map<string, number>()]
@@ -35,12 +36,10 @@ export async function admitAlerts(
     return firing.get(name)!
   }
 
-  for (const [i, { isFiring, target, labels, ...alert }] of sent.entries()) {
+  for (const { isFiring, target, labels, ...alert } of sent) {
+    if (slice.isOver) await slice.next()
     const text = target || usual
-    // Reading a target looks at all endpoints.
-    const isNew = isFiring && !byText.has(text)
-    if (i > 0 && (isNew || i % TURN_ALERTS === 0)) await turn()
-    if (isNew) byText.set(text, admit(text))
+    if (isFiring && !byText.has(text)) byText.set(text, admit(text))
     const key = keyOf(author, text, labels)
     if (isFiring) byText.get(text)!.alerts.push({ ...alert, key })
     else ends.set(key, Math.max(alert.end, ends.get(key) ?? 0))
@@ -50,9 +49,7 @@ export async function admitAlerts(
 
 type Refused = Omit<RefusedAlerts, 'alerts'> & Pick<TargetAlerts, 'alerts'>
 
-const TURN_ALERTS = 2000
-
-/** Every server finds the same key, also those of release 3ca5e60c. */
+/** Every server finds the same key, also those of release 3ca5e60c: keep the text while that can be in a fleet. */
 function keyOf(author: string, target: string, labels: string): string {
   const text = `[${JSON.stringify(author)},${JSON.stringify(target)},${labels}]`
   return createHash('sha256').update(text).digest('hex').slice(0, 12)

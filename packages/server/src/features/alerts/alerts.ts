@@ -1,43 +1,43 @@
 import type { AlertsBody, ParsedInput } from '@windrose/api'
-import type { Grant } from '@windrose/config'
+import { TimeSlice } from '@windrose/system'
 import { authorOf } from '../../control/access/caller.ts'
 import { ApiError } from '../../control/api-error.ts'
 import { printOverride } from '../../control/print-values.ts'
-import { addRoute } from '../../control/routes.ts'
+import { addRoute, type Call } from '../../control/routes.ts'
 import type { Server } from '../../core/server.ts'
+import { logCleared, logMade } from '../overrides/overrides.ts'
 import { admitAlerts } from './admit-alerts.ts'
-import { applyNotification } from './alert-drains.ts'
-import { commitDrains, watchAlertDrains } from './commit-drains.ts'
+import { applyNotification, reconcileDrains } from './alert-drains.ts'
 import { parseNotifications, type SentAlert } from './read-notification.ts'
+import type { DrainChange } from './target-drain.ts'
 
-type Parts = Pick<Server, 'fleet' | 'served' | 'log' | 'now'>
-
-/** The webhook of Alertmanager: a target is drained while an alert fires for it. */
+/** The webhook of Alertmanager: a target is drained while an alert fires for it. `TargetDrain` decides when that begins and ends. */
 export function startAlerts(server: Server): void {
-  server.lifecycle.onStop(watchAlertDrains(server))
+  keepDrainsReconciled(server)
   server.routes.addHttp((http) => {
     // A scope of its own, because the route has its own parser.
     void http.register(async (scope) => {
-      const withAlerts = parseNotifications(scope)
-      addRoute(scope, 'POST /api/v1/alerts', (asked, { caller, request }) =>
-        withAlerts(request, (sent) => answer(server, caller, asked, sent)),
+      const withAlerts = parseNotifications(scope, server.host.clock)
+      addRoute(scope, 'POST /api/v1/alerts', (asked, call) =>
+        withAlerts(call.request, (sent) => answer(server, call, asked, sent)),
       )
     })
   })
 }
 
 async function answer(
-  parts: Parts,
-  caller: Grant | undefined,
+  server: Server,
+  { caller, signal }: Call,
   { target = '', for: forMs, groupKey }: ParsedInput<'POST /api/v1/alerts'>,
   sent: readonly SentAlert[],
 ): Promise<AlertsBody> {
-  const { fleet, served, log, now } = parts
+  const { host, fleet, served, log } = server
   const author = authorOf(caller, 'alertmanager')
-  const admitted = await admitAlerts(sent, { caller, author, target }, served.current.compiled.configuration)
+  const slice = new TimeSlice(host.clock, signal)
+  const admitted = await admitAlerts(sent, { caller, author, target }, served.current.compiled.configuration, slice)
   const notification = { ...admitted, author, forMs, isWholeGroup: groupKey !== undefined }
-  const change = applyNotification(fleet.overrides.set, notification, now())
-  await commitDrains(parts, change)
+  const change = applyNotification(fleet.overrides.set, notification, host.clock.wallMs())
+  await commitDrains(server, change)
   const refused = [...admitted.refused, ...change.refused]
   const count = refused.reduce((sum, { alerts }) => sum + alerts.length, 0)
   const [first] = refused
@@ -58,3 +58,24 @@ async function answer(
 }
 
 const LISTED_MAX = 1000
+
+/** Puts a change into force as a whole, so that no server is without the drain for a moment. Resolves when it is on disk. */
+async function commitDrains({ fleet, log }: Server, { made, cleared }: DrainChange): Promise<void> {
+  if (made.length + cleared.length === 0) return
+  await fleet.change(fleet.overrides, { made, cleared: cleared.map(({ override: _, ...clearing }) => clearing) })
+  for (const override of made) logMade(log, override)
+  for (const { override, by } of cleared) logCleared(log, override, by)
+}
+
+/** Reconciles the drains of alerts after each change of the overrides. */
+function keepDrainsReconciled(server: Server): void {
+  const { clock } = server.host
+  const { overrides } = server.fleet
+  const reconcile = (): Promise<void> => commitDrains(server, reconcileDrains(overrides.set, clock.wallMs()))
+  // Not at once: a change arrives in the middle of a step of the fleet.
+  let cancel = clock.after(0, reconcile)
+  overrides.follow(() => {
+    cancel()
+    cancel = clock.after(0, reconcile)
+  })
+}

@@ -1,7 +1,6 @@
 import type { Readable } from 'node:stream'
-import { setImmediate as turn } from 'node:timers/promises'
 import { ROUTES, readRequest } from '@windrose/api'
-import { Usage } from '@windrose/system'
+import { type Clock, TimeSlice, Usage } from '@windrose/system'
 import { printableText } from '@windrose/text'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { authorOf } from '../../control/access/caller.ts'
@@ -22,7 +21,7 @@ export interface SentAlert extends Omit<Alert, 'key'> {
 export type WithAlerts = <T>(request: FastifyRequest, use: (alerts: readonly SentAlert[]) => Promise<T>) => Promise<T>
 
 /** Reads the JSON bodies of a scope as notifications. Callers share `mebibytes` of memory for them. */
-export function parseNotifications(scope: FastifyInstance, mebibytes = 256): WithAlerts {
+export function parseNotifications(scope: FastifyInstance, clock: Clock, mebibytes = 256): WithAlerts {
   const readings = new WeakMap<FastifyRequest, Reading>()
   const usage = new Usage()
   const max = mebibytes * 1024 * 1024
@@ -49,7 +48,7 @@ export function parseNotifications(scope: FastifyInstance, mebibytes = 256): Wit
   scope.removeContentTypeParser('application/json')
   scope.addContentTypeParser('application/json', async (request: FastifyRequest, stream: Readable) => {
     const reading = readings.get(request)!
-    const { body, alerts } = await readNotification(stream, (octets) => take(reading, octets))
+    const { body, alerts } = await readNotification(stream, new TimeSlice(clock), (octets) => take(reading, octets))
     reading.alerts = alerts
     return body
   })
@@ -76,6 +75,7 @@ interface Reading {
  */
 async function readNotification(
   stream: Readable,
+  slice: TimeSlice,
   take: (octets: number) => void,
 ): Promise<{ readonly body: unknown; readonly alerts: readonly SentAlert[] }> {
   const splitter = new NotificationSplitter()
@@ -84,7 +84,10 @@ async function readNotification(
   for await (const chunk of stream.setEncoding('utf8').iterator({ destroyOnReturn: false })) {
     const pieces = splitter.split(chunk)
     take(Math.max(chunk.length, pieces.length * ALERT_OCTETS))
-    for (const piece of pieces) if (cut.push(readAlert(parse(piece))) % TURN_ALERTS === 0) await turn()
+    for (const piece of pieces) {
+      cut.push(readAlert(parse(piece)))
+      if (slice.isOver) await slice.next()
+    }
   }
   if (splitter.rest === '') throw new ApiError(400, 'the body is empty')
   const body = parse(splitter.rest)
@@ -122,8 +125,6 @@ function parse(text: string): unknown {
 }
 
 const READING = 'octets in notifications that are being read'
-/** After so many, other work gets a turn. */
-const TURN_ALERTS = 500
 const NAME_MAX = 100
 /** The least that an alert counts for. */
 const ALERT_OCTETS = 512

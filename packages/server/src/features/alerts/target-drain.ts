@@ -188,7 +188,10 @@ export class TargetDrain {
   }
 }
 
-/** A drain of release 3ca5e60c has the id `alert-KEY-START-NUMBER`. */
+/**
+ * A drain of release 3ca5e60c has its alert only in the id, `alert-KEY-START-NUMBER`. This and `#singles` can go when that release
+ * can no longer be in a fleet.
+ */
 function firingOf({ id, alerts, expiresAt: until = 0 }: Override): readonly FiringAlert[] {
   if (alerts !== undefined) return alerts.firing
   const [, key = '', start = ''] = id.split('-')

@@ -3,10 +3,13 @@ import type { FoundProblem, ProblemKind } from '@windrose/fleet'
 import type { AliasResolver, Served } from '@windrose/snapshot'
 import { traceAlias } from '@windrose/snapshot'
 import type { Server } from '../../core/server.ts'
-import { ALIAS_METRICS } from './alias-metrics.ts'
+import type { Metric } from '../../metrics/metric.ts'
 import { type RestoredAliases, saveAliases } from './saved-aliases.ts'
 
-/** Saves the addresses of aliases, and lists those that cannot be resolved as problems while they last. */
+/**
+ * Aliases are names outside the zones whose addresses services answer with. The `AliasResolver` of the package snapshot looks them
+ * up. This feature saves their addresses for the next start, and reports those that cannot be resolved.
+ */
 export function startAliases(server: Server, { file }: RestoredAliases): void {
   const { host, lifecycle, served, fleet, metrics, log } = server
   const { aliases } = server.loader
@@ -48,3 +51,30 @@ function findAliasProblems(aliases: AliasResolver, served: Served): ReadonlyMap<
     ['alias_failing', failing],
   ])
 }
+
+const ALIAS_METRICS: readonly Metric<AliasResolver>[] = [
+  {
+    name: 'windrose_alias_addresses',
+    type: 'gauge',
+    help: 'Addresses of an alias at its last resolution; 0 before the first.',
+    collect: (aliases) =>
+      aliases.states.map(({ name, addresses }) => ({
+        labels: { name },
+        value: (addresses?.ipv4.length ?? 0) + (addresses?.ipv6.length ?? 0),
+      })),
+  },
+  {
+    name: 'windrose_alias_resolved_timestamp_seconds',
+    type: 'gauge',
+    help: 'Unix time of the last resolution of an alias; 0 before the first.',
+    collect: (aliases) =>
+      aliases.states.map(({ name, resolvedAt }) => ({ labels: { name }, value: resolvedAt / 1000 })),
+  },
+  {
+    name: 'windrose_alias_failing',
+    type: 'gauge',
+    help: '1 while an alias cannot be resolved. Answers use its last addresses or, if it has none, the other endpoints of the service.',
+    collect: (aliases) =>
+      aliases.states.map(({ name, failure }) => ({ labels: { name }, value: failure === '' ? 0 : 1 })),
+  },
+]

@@ -1,5 +1,5 @@
 import { equalNames, type Message, type Name, printRcode, Rcode, type Rr, Rtype } from '@windrose/dns'
-import { askServer, type NoResponse, type ServerAddress } from '@windrose/dns-client'
+import type { DnsClient, NoResponse, ServerAddress } from '@windrose/dns-client'
 
 /** The answers of one name server of the zone. */
 export interface NameServerState {
@@ -24,6 +24,7 @@ export interface SampleQuestion {
 
 /** Asks one name server for all records that are compared. Never rejects. */
 export async function askNameServer(
+  dns: DnsClient,
   apex: Name,
   host: Name,
   server: ServerAddress,
@@ -31,7 +32,7 @@ export async function askNameServer(
 ): Promise<NameServerState> {
   const ask = async (qname: Name, qtype: number, tcp = false): Promise<Message | string> => {
     try {
-      const response = await askServer({ ...server, qname, qtype, tcp, timeoutMs: ANSWER_MS })
+      const response = await dns.ask({ ...server, qname, qtype, tcp, timeoutMs: ANSWER_MS })
       if (response.rcode !== Rcode.NOERROR && response.rcode !== Rcode.NXDOMAIN)
         return `returned ${printRcode(response.rcode)}`
       return response.aa ? response : 'is not authoritative'

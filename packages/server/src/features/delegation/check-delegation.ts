@@ -1,6 +1,7 @@
 import { equalNames, isWithin, type Name, nameInRdata, nameKey, printName, type Rr, Rtype } from '@windrose/dns'
-import { Resolvers, realDnsClient, type ServerAddress } from '@windrose/dns-client'
+import { Resolvers, type ServerAddress } from '@windrose/dns-client'
 import { recordsAt } from '@windrose/zone'
+import type { Host } from '../../host/host.ts'
 import { askNameServer, type NameServerState } from './ask-name-server.ts'
 import { checkDs } from './check-ds.ts'
 import { compareServers } from './compare-servers.ts'
@@ -8,9 +9,8 @@ import type { DelegatedZone, DelegationFinding } from './delegated-zone.ts'
 import { addressesIn, findParent, resolveHost } from './find-parent.ts'
 import { type Delegation, readDelegation } from './read-delegation.ts'
 
-export type { DelegatedZone }
-
-export interface DelegationSurroundings {
+export interface DelegationOptions {
+  readonly host: Pick<Host, 'dns' | 'clock'>
   /** Resolvers that find the parent and the name servers outside the zone. */
   readonly resolvers: readonly ServerAddress[]
   /** A name server of the parent, instead of the one that the resolvers find. */
@@ -26,12 +26,12 @@ export interface DelegationSurroundings {
  */
 export async function checkDelegation(
   zone: DelegatedZone,
-  { resolvers: servers, parent, port = 53 }: DelegationSurroundings,
+  { host: { dns, clock }, resolvers: servers, parent, port = 53 }: DelegationOptions,
 ): Promise<{ readonly findings: readonly DelegationFinding[]; readonly servers: readonly string[] }> {
   const { apex, zones, sample } = zone
-  const resolvers = new Resolvers(realDnsClient, servers, { timeoutMs: RESOLVER_MS })
+  const resolvers = new Resolvers(dns, servers, { timeoutMs: RESOLVER_MS })
   const parents = parent ? [parent] : (await findParent(apex, resolvers)).map((address) => ({ address, port }))
-  const delegation = await readDelegation(apex, parents)
+  const delegation = await readDelegation(dns, apex, parents)
   const own = recordsAt(zones, apex, Rtype.NS)
   if (delegation.hosts.length === 0) {
     const hint = `add there: ${[...own.map(printNs), ...glueLines(zone, own.map(hostOf))].join('; ')}`
@@ -48,7 +48,7 @@ export async function checkDelegation(
     found.flatMap(({ host, addresses }) =>
       typeof addresses === 'string'
         ? []
-        : addresses.map((address) => askNameServer(apex, host, { address, port }, sample)),
+        : addresses.map((address) => askNameServer(dns, apex, host, { address, port }, sample)),
     ),
   )
   return {
@@ -56,7 +56,7 @@ export async function checkDelegation(
     findings: [
       ...compareNames(delegation, own, apex),
       ...found.flatMap(({ host, addresses }) => checkAddresses(zone, delegation, host, addresses)),
-      ...checkDs(delegation.ds, zone, Date.now() / 1000),
+      ...checkDs(delegation.ds, zone, clock.wallMs() / 1000),
       ...compareServers(apex, zones, states),
     ],
   }

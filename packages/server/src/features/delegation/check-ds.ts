@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto'
 import { digestedOctets, keyTag, type Name, printName, printRdata, Rtype } from '@windrose/dns'
 import { maxOf } from '@windrose/system'
 import { recordsAt } from '@windrose/zone'
+import { printTime } from '../../control/print-values.ts'
 import type { DelegatedZone, DelegationFinding } from './delegated-zone.ts'
 
 /**
@@ -41,7 +42,7 @@ export function checkDs(
   }
   const end = maxOf(named.map(({ withdrawnAt = Number.POSITIVE_INFINITY }) => withdrawnAt))
   if (end > now + WARNED_SECONDS) return []
-  const date = new Date(end * 1000).toISOString().slice(0, 10)
+  const date = printTime(end * 1000).slice(0, 10)
   const message = `the DS records of the parent name only a key of ${zone} that is withdrawn on ${date}: validating resolvers will refuse its answers`
   return [{ level: 'error', message, hint }]
 }

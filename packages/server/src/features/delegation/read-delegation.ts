@@ -1,5 +1,5 @@
 import { equalNames, type Message, type Name, printRcode, Rcode, type Rr, Rtype } from '@windrose/dns'
-import { askServer, NoResponse, type ServerAddress } from '@windrose/dns-client'
+import { type DnsClient, NoResponse, type ServerAddress } from '@windrose/dns-client'
 import { addressesIn, hostsIn } from './find-parent.ts'
 
 /** The parent's records for a zone. */
@@ -11,12 +11,16 @@ export interface Delegation {
 }
 
 /** Asks the name servers of the parent one after the other until one answers. Rejects if none does. */
-export async function readDelegation(apex: Name, parents: readonly ServerAddress[]): Promise<Delegation> {
+export async function readDelegation(
+  dns: DnsClient,
+  apex: Name,
+  parents: readonly ServerAddress[],
+): Promise<Delegation> {
   let failure: unknown = new Error('the parent zone has no name server')
   for (const parent of parents) {
     try {
-      const referral = await askParent(parent, apex, Rtype.NS)
-      const { answers } = await askParent(parent, apex, Rtype.DS)
+      const referral = await askParent(dns, parent, apex, Rtype.NS)
+      const { answers } = await askParent(dns, parent, apex, Rtype.DS)
       const { additionals } = referral
       const isOwn = hostsIn(referral.answers, apex).length > 0
       return {
@@ -31,8 +35,8 @@ export async function readDelegation(apex: Name, parents: readonly ServerAddress
   throw failure
 }
 
-async function askParent(parent: ServerAddress, qname: Name, qtype: number): Promise<Message> {
-  const response = await askServer({ ...parent, qname, qtype, tcp: false, timeoutMs: PARENT_MS })
+async function askParent(dns: DnsClient, parent: ServerAddress, qname: Name, qtype: number): Promise<Message> {
+  const response = await dns.ask({ ...parent, qname, qtype, tcp: false, timeoutMs: PARENT_MS })
   if (response.rcode === Rcode.NOERROR || response.rcode === Rcode.NXDOMAIN) return response
   throw new NoResponse(parent, `returned ${printRcode(response.rcode)}`)
 }

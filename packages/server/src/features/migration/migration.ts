@@ -2,49 +2,45 @@ import { type AuditEntry, earlierAcl, readEarlierOverrides, readEarlierStore, wi
 import type { Configuration } from '@windrose/config'
 import type { FoundProblem } from '@windrose/fleet'
 import { type Clearing, isExpired, type Override, printOverrideTarget } from '@windrose/health'
-import { type Visit, visitRedis } from '@windrose/store'
+import type { Visit } from '@windrose/store'
 import type { StateFile } from '@windrose/system'
 import type { Server } from '../../core/server.ts'
 import type { History } from '../history/recorder.ts'
 
-type Parts = Pick<Server, 'host' | 'fleet' | 'stores' | 'stateDir' | 'stateFile' | 'log' | 'now'> & {
-  readonly history: History
-}
 type Failure = FoundProblem & { readonly source: string }
 type Health = Pick<Configuration['health'], 'stores' | 'namespace' | 'keysFile'>
 
-/** Begins when this process owns the state directory. A drain in a store must hold from the first answer on. */
+/**
+ * Takes over the overrides of release 8ff3baa, which kept them in other files and keys. This folder can go when an upgrade from that
+ * release is no longer supported.
+ */
 export function startMigration(server: Server, history: History): void {
-  const { lifecycle } = server
-  const { health } = server.served.current.compiled.configuration
-  let migration: Migration | undefined
-  const migrate = (): Promise<unknown> => {
-    migration ??= new Migration({ ...server, history }, health)
-    return migration.tried
-  }
+  const { lifecycle, served } = server
+  const { health } = served.current.compiled.configuration
+  const migrate = (): Promise<unknown> => new Migration(server, history, health).tried
+  // It needs the state directory. A drain in a store must hold from the first answer on.
   if (lifecycle.ownsState.current) lifecycle.beforeFirstAnswer(migrate)
   else lifecycle.onRunning(migrate)
-  lifecycle.onStop(() => migration?.stop())
 }
 
 /**
- * Takes over the overrides and the audit that release 8ff3baa left in the state directory and in the stores. Overrides keep
+ * Reads the overrides and the audit that the release left in the state directory and in the stores. Overrides keep
  * their ids, so one that is cleared stays cleared if it is read again. A source that was read whole is noted in migrated.json;
  * the others are read again at the next start.
  */
 export class Migration {
   /** Resolves when every source was read, or has failed once. Overrides of the state directory are in force at once. */
   readonly tried: Promise<unknown>
-  readonly #server: Parts
+  readonly #server: Server
+  readonly #history: History
   readonly #health: Health
   readonly #file: StateFile
   readonly #done: Set<unknown>
-  readonly #stops: (() => void)[] = []
   #failures: readonly Failure[] = []
-  #writing: Promise<void> = Promise.resolve()
 
-  constructor(server: Parts, health: Health) {
+  constructor(server: Server, history: History, health: Health) {
     this.#server = server
+    this.#history = history
     this.#health = health
     this.#file = server.stateFile(DONE_FILE, DONE_FORMAT)
     const read = this.#file.read()
@@ -54,13 +50,9 @@ export class Migration {
     this.tried = Promise.all([this.#takeFile(), ...health.stores.map((_, i) => this.#visitStore(i))])
   }
 
-  async stop(): Promise<void> {
-    for (const stop of this.#stops) stop()
-    await this.#writing
-  }
-
   async #takeFile(): Promise<void> {
-    const found = readEarlierOverrides(this.#server.stateDir, this.#health.stores.length > 0)
+    const { host, stateDir } = this.#server
+    const found = readEarlierOverrides(host.disk, stateDir, this.#health.stores.length > 0)
     if (found === undefined || this.#done.has(found.id)) return
     const { file, id, overrides, problems } = found
     for (const problem of problems) this.#fail(file, problem, 'repair it, or recreate its overrides and remove it')
@@ -68,6 +60,7 @@ export class Migration {
   }
 
   async #visitStore(index: number): Promise<void> {
+    const { host, lifecycle } = this.#server
     const { stores, namespace } = this.#health
     const { label } = this.#server.stores[index]!
     const id = `${label} ${namespace}`
@@ -82,7 +75,8 @@ export class Migration {
         isReported ||= isRefused
         resolve()
       }
-      this.#stops.push(visitRedis(this.#server.host, stores[index]!, 'migration', job, onFailure), resolve)
+      lifecycle.onStop(host.visitStore(stores[index]!, { name: 'migration', job, onFailure }))
+      lifecycle.onStop(resolve)
     })
   }
 
@@ -130,11 +124,13 @@ export class Migration {
 
   #unknown(overrides: readonly Override[]): readonly Override[] {
     const { made, cleared } = this.#server.fleet.overrides.set
-    return overrides.filter((one) => !made.has(one.id) && !cleared.has(one.id) && !isExpired(one, this.#server.now()))
+    return overrides.filter(
+      (one) => !made.has(one.id) && !cleared.has(one.id) && !isExpired(one, this.#server.host.clock.wallMs()),
+    )
   }
 
   #addToHistory(audit: readonly AuditEntry[]): void {
-    const { files, week } = this.#server.history
+    const { files, week } = this.#history
     for (const { at, override, clearing } of audit.toReversed()) {
       if (at < week.from) continue
       const time = Math.min(at, week.to)
@@ -143,15 +139,13 @@ export class Migration {
     }
   }
 
-  #noteDone(id: string): Promise<void> {
-    const { history } = this.#server
+  async #noteDone(id: string): Promise<void> {
     this.#done.add(id)
-    this.#writing = this.#writing
-      .then(() => history.flush())
+    await this.#history
+      .flush()
       .then(() => this.#file.save(() => ({ done: [...this.#done] })))
       // Without the note the source is read again at the next start, which does no harm.
       .catch(() => undefined)
-    return this.#writing
   }
 
   #fail(source: string, problem: string, advice: string): void {

@@ -1,6 +1,14 @@
-import { randomBytes } from 'node:crypto'
 import { actionWords, type OverridesBody, type PreviewBody } from '@windrose/api'
-import { differInShare, type GrowingSet, matchesOverride, type Override, printOverrideTarget } from '@windrose/health'
+import type { Configuration } from '@windrose/config'
+import type { Fleet } from '@windrose/fleet'
+import {
+  differInShare,
+  type GrowingSet,
+  matchesOverride,
+  type Override,
+  printOverrideTarget,
+  warnUnmatched,
+} from '@windrose/health'
 import { knownNames, readKnownTarget } from '@windrose/what-if'
 import { authorOf } from '../../control/access/caller.ts'
 import { ApiError } from '../../control/api-error.ts'
@@ -9,19 +17,19 @@ import { printOverride } from '../../control/print-values.ts'
 import type { Server } from '../../core/server.ts'
 import { warnOfGuarantees } from '../guarantees/warn-of-guarantees.ts'
 import { predictOverride } from './override-effect.ts'
-import { warnOfOverrides } from './warn-of-overrides.ts'
 
-type Parts = Pick<Server, 'fleet' | 'self' | 'host' | 'id' | 'served' | 'log' | 'now'>
-
-/** Routes for overrides. Each change is logged. */
+/**
+ * Operators drain a target, or force it up or down. This feature makes and clears overrides, and warns of their effect
+ * (`predictOverride`). The fleet shares and saves them, and applies them to the health table in each `Fleet.step`.
+ */
 export function startOverrides(server: Server): void {
-  const { routes, fleet, served, log } = server
-  const warnUnmatched = (): void => {
+  const { host, routes, fleet, served, log } = server
+  const logUnmatched = (): void => {
     const { configuration } = served.current.compiled
     for (const warning of warnOfOverrides(fleet, configuration)) log.warn({ event: 'override_unmatched' }, warning)
   }
-  served.followFiles(warnUnmatched)
-  warnUnmatched()
+  served.followFiles(logUnmatched)
+  logUnmatched()
 
   routes.add('GET /api/v1/overrides', async (): Promise<OverridesBody> => {
     const { inForce, planned } = fleet.overrides
@@ -33,7 +41,7 @@ export function startOverrides(server: Server): void {
   routes.add('POST /api/v1/overrides', async (asked, { caller, reply }) => {
     const { action, reason, from, for: durationMs, share = 1, dryRun } = asked
     const author = authorOf(caller, asked.author)
-    const createdAt = server.now()
+    const createdAt = host.clock.wallMs()
     // Compute the effect before the override is in force, to compare with the present state.
     const { target, effect } = preview(server, asked.target, action)
     if (from !== undefined && from <= createdAt)
@@ -43,7 +51,7 @@ export function startOverrides(server: Server): void {
     if (expiresAt !== undefined && expiresAt <= startsAt) {
       throw new ApiError(400, from === undefined ? 'expires is in the past' : 'expires is before from')
     }
-    const id = randomBytes(5).toString('hex')
+    const id = host.chance.hex(5)
     const times = { ...(from === undefined ? {} : { startsAt }), ...(expiresAt === undefined ? {} : { expiresAt }) }
     const percent = Math.round(share * 100)
     const override: Override = {
@@ -102,7 +110,7 @@ export function startOverrides(server: Server): void {
     }
     const { affected, ttlSeconds } = effectOf(server, cleared)
     const areKept = cleared.map((override) => {
-      const isKept = fleet.clear({ id: override.id, by, at: server.now() })
+      const isKept = fleet.clear({ id: override.id, by, at: host.clock.wallMs() })
       logCleared(log, override, by)
       return isKept
     })
@@ -126,12 +134,16 @@ function findReplaced(
     made.startsAt === undefined && (percent !== undefined || (author === made.author && drill !== true))
   const notes = others
     .filter((one) => !mayEnd(one))
-    .map((one) => `still in force, and the larger share applies: ${say(one)} (${one.author}, ${one.id})`)
+    .map((one) => `still in force, and the larger share applies: ${describe(one)} (${one.author}, ${one.id})`)
   return { replaced: others.filter(mayEnd), notes }
 }
 
-/** Release b7b9a8c8, the one that sends no commit, ignores partial drains. */
-function warnOfEarlierReleases({ fleet }: Parts, { percent }: Override, missing: readonly string[]): readonly string[] {
+/** Release b7b9a8c8, the one that sends no commit, ignores partial drains. This can go when it can no longer be in a fleet. */
+function warnOfEarlierReleases(
+  { fleet }: Server,
+  { percent }: Override,
+  missing: readonly string[],
+): readonly string[] {
   if (percent === undefined) return []
   return fleet.peers
     .filter(({ vantage, name, body }) => body.commit === undefined && missing.includes(`${vantage}/${name}`))
@@ -149,7 +161,7 @@ function isMeant({ id, target }: Override, which: string): boolean {
 
 /** Resolves a target, and computes the effect of an action on it. Throws an ApiError for an unknown target. */
 export function preview(
-  server: Parts,
+  server: Server,
   text: string,
   action: Override['action'],
 ): Pick<Override, 'target'> & { effect: PreviewBody } {
@@ -160,38 +172,49 @@ export function preview(
   return { target: read.target, effect: { ...effect, warnings } }
 }
 
-function effectOf({ fleet, served }: Parts, overrides: readonly Pick<Override, 'target' | 'action'>[]): PreviewBody {
+function effectOf({ fleet, served }: Server, overrides: readonly Pick<Override, 'target' | 'action'>[]): PreviewBody {
   const { configuration } = served.current.compiled
   return predictOverride(overrides, configuration, fleet.endpointIndex.table.health.cells)
 }
 
 /** Two drains of one site can be in force. After one is cleared, warns that the other remains. */
-function warnOfRemaining({ fleet }: Parts, endpoints: readonly string[]): readonly string[] {
+function warnOfRemaining({ fleet }: Server, endpoints: readonly string[]): readonly string[] {
   const { inForce } = fleet.overrides
   return inForce
     .filter(({ target }) => endpoints.some((id) => matchesOverride(target, id)))
-    .map((override) => `still in force: ${say(override)} (${override.author}, ${override.id})`)
+    .map((override) => `still in force: ${describe(override)} (${override.author}, ${override.id})`)
+}
+
+/** One warning per override, in force or planned, that matches no endpoint: its site may have been renamed. */
+export function warnOfOverrides({ overrides }: Fleet, { endpoints }: Configuration): readonly string[] {
+  return warnUnmatched(
+    [...overrides.inForce, ...overrides.planned],
+    endpoints.map(({ endpoint }) => endpoint.id),
+  )
 }
 
 /** Warns if the override could not be saved: it is in force, but would be lost in a restart. */
-export function warnOfDisk({ fleet }: Parts): readonly string[] {
+export function warnOfDisk({ fleet }: Server): readonly string[] {
   return fleet.problems.all.flatMap(({ kind, message }) => (kind === 'state_not_saved' ? [message] : []))
 }
 
 /** Logs a new override. */
-export function logMade(log: Parts['log'], override: Override): void {
-  log.info({ event: 'override_made', ...fieldsOf(override) }, `override made by ${override.author}: ${say(override)}`)
+export function logMade(log: Server['log'], override: Override): void {
+  log.info(
+    { event: 'override_made', ...fieldsOf(override) },
+    `override made by ${override.author}: ${describe(override)}`,
+  )
 }
 
 /** Logs the end of an override before its time. */
-export function logCleared(log: Parts['log'], override: Override, by: string): void {
-  log.info({ event: 'override_cleared', ...fieldsOf(override), by }, `override cleared by ${by}: ${say(override)}`)
+export function logCleared(log: Server['log'], override: Override, by: string): void {
+  log.info({ event: 'override_cleared', ...fieldsOf(override), by }, `override cleared by ${by}: ${describe(override)}`)
 }
 
 function fieldsOf({ id, target, action, author, reason }: Override): Readonly<Record<string, string>> {
   return { override: id, target: printOverrideTarget(target), action, author, reason }
 }
 
-function say(override: Override): string {
+function describe(override: Override): string {
   return `${actionWords(printOverride(override))} ${printOverrideTarget(override.target)}: ${override.reason}`
 }

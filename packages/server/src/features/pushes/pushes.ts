@@ -2,7 +2,7 @@ import { printAddress, readAddress } from '@windrose/ip'
 import { ApiError } from '../../control/api-error.ts'
 import type { Server } from '../../core/server.ts'
 
-/** The route to which endpoints push their state. */
+/** Endpoints with a check of type `push` report their own state here. The fleet shares it, and counts it in place of a probe. */
 export function startPushes({ routes, fleet }: Server): void {
   routes.add('PUT /api/v1/push/{check}/{endpoint}', async ({ check, endpoint, ...pushed }, { reply }) => {
     const octets = readAddress(endpoint)

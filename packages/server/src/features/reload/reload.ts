@@ -4,10 +4,13 @@ import { authorOf } from '../../control/access/caller.ts'
 import { ApiError } from '../../control/api-error.ts'
 import { flattenProblem, printTime } from '../../control/print-values.ts'
 import type { Server } from '../../core/server.ts'
-import { warnOfOverrides } from '../overrides/warn-of-overrides.ts'
+import { warnOfOverrides } from '../overrides/overrides.ts'
 import { RELOAD_METRICS } from './reload-metrics.ts'
 
-/** Reads the configuration again on request, and a learnt map when its file changes. */
+/**
+ * Reads the configuration again on request, and a learnt map when its file changes. The `Reloader` of the package snapshot decides
+ * whether the new one is served.
+ */
 export function startReload(server: Server): void {
   const { routes, metrics, host, served, fleet } = server
   const { reloader, loadStatus } = server.loader

@@ -22,10 +22,10 @@ export const SOURCE_METRICS: readonly Metric<WithSources>[] = [
 const KINDS = ['endpoint', 'file', 'srv', 'update']
 
 function sumLists(
-  { sources, served, now }: WithSources,
+  { sources, served, host }: WithSources,
   count: (list: SourceList, timeMs: number) => number,
 ): ReturnType<Metric<WithSources>['collect']> {
-  const timeMs = now()
+  const timeMs = host.clock.wallMs()
   const sums = new Map(served.current.compiled.configuration.sites.map(({ name }) => [name, new Map<string, number>()]))
   for (const list of sources.registry.lists) {
     const kind = KINDS.find((one) => list.source.startsWith(`${one}:`)) ?? 'api'

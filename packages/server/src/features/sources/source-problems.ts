@@ -1,16 +1,14 @@
 import type { FoundProblem, ProblemKind } from '@windrose/fleet'
 import { findOverflow } from '@windrose/system'
-import { printSpan } from '@windrose/text'
+import { printPlainCount, printSpan } from '@windrose/text'
 import { listKey, presentEndpoints, type SourceList, WHOLE_SITE } from './lists/source-list.ts'
 import { knowsSources } from './lists/source-sharing.ts'
 import type { WithSources } from './source-writer.ts'
 
-type Parts = Pick<WithSources, 'fleet' | 'sources' | 'now'>
-
 /** Finds sources that fail or have dropped most of their endpoints, and servers whose release knows no sources. */
-export function findSourceProblems(server: Parts): ReadonlyMap<ProblemKind, readonly FoundProblem[]> {
-  const { sources, now } = server
-  const timeMs = now()
+export function findSourceProblems(server: WithSources): ReadonlyMap<ProblemKind, readonly FoundProblem[]> {
+  const { sources, host } = server
+  const timeMs = host.clock.wallMs()
   const found = new Map<string, { readonly author: string; readonly message: string }>()
   const noteIfStale = (list: SourceList | undefined): void => {
     if (list === undefined || (list.staleAt ?? Number.POSITIVE_INFINITY) > timeMs) return
@@ -49,7 +47,7 @@ export function findSourceProblems(server: Parts): ReadonlyMap<ProblemKind, read
 
 const LISTED_MAX = 100
 
-function isOwn({ server }: SourceList, { fleet }: Parts): boolean {
+function isOwn({ server }: SourceList, { fleet }: WithSources): boolean {
   return !fleet.peers.some(({ vantage, name }) => `${vantage}/${name}` === server)
 }
 
@@ -59,14 +57,13 @@ function printKept(list: SourceList | undefined, timeMs: number): string {
     : `keeping its list of ${printSpan(Math.max(0, timeMs - list.at))} ago`
 }
 
-function findLacking({ fleet, sources }: Parts): readonly FoundProblem[] {
+function findLacking({ fleet, sources }: WithSources): readonly FoundProblem[] {
   const count = sources.registry.endpointCount
   return fleet.peers.flatMap(({ key, kind, isAlive, vantage, name }): FoundProblem[] => {
     const received = fleet.replicator.received.get(key)
     if (count === 0 || kind !== 'server' || !isAlive || received === undefined || knowsSources(received)) return []
     const subject = `${vantage}/${name}`
-    const lacks = count === 1 ? '1 endpoint' : `${count} endpoints`
-    const message = `server ${subject} lacks ${lacks} from sources, because its release does not know them: upgrade it`
+    const message = `server ${subject} lacks ${printPlainCount(count, 'endpoint')} from sources, because its release does not know them: upgrade it`
     // Its parts are read a moment after its beat.
     return [{ level: 'warn', subject, message, afterMs: 5000 }]
   })

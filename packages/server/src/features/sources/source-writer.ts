@@ -1,11 +1,9 @@
-import type { Fleet } from '@windrose/fleet'
-import type { Served } from '@windrose/snapshot'
 import { cellVerdict, Verdict } from '@windrose/steering'
 import { findOverflow } from '@windrose/system'
 import type { Server } from '../../core/server.ts'
-import { admitLists } from './admit-hosts.ts'
 import type { SourceJournal } from './lists/source-journal.ts'
 import {
+  type ListedContent,
   type ListedEndpoint,
   listKey,
   octetsOf,
@@ -16,6 +14,7 @@ import {
 } from './lists/source-list.ts'
 import type { SourceRegistry } from './lists/source-registry.ts'
 import { type GivenEndpoint, readEndpoints } from './read-endpoints.ts'
+import { admitLists } from './template-hosts.ts'
 
 /** What a source lists now at one site. */
 export interface Listing {
@@ -28,6 +27,8 @@ export interface Listing {
   readonly isWhole?: boolean
   /** The caller, whose part of the shared limits counts. */
   readonly author: string
+  /** The file that was read. */
+  readonly content?: ListedContent | undefined
   /** The configuration names the source, so the limit of a pool does not apply. */
   readonly isDeclared?: boolean
   /** The endpoints go after this time, unless they are listed again. */
@@ -54,33 +55,25 @@ export interface ListingRefusal {
   readonly problem: string
 }
 
-interface Parts {
-  readonly fleet: Fleet
-  readonly served: Served
-  readonly self: { readonly vantage: string; readonly name: string }
-  /** Epoch milliseconds. */
-  readonly now: () => number
-}
-
 /** The one way by which the API, files, SRV names, DNS UPDATE and Kubernetes change endpoints. */
 export class SourceWriter {
   readonly registry: SourceRegistry
-  readonly #parts: Parts
+  readonly #server: Server
   readonly #journal: SourceJournal
   readonly #failures = new Map<string, SourceFailure>()
 
-  constructor(parts: Parts, registry: SourceRegistry, journal: SourceJournal) {
+  constructor(server: Server, registry: SourceRegistry, journal: SourceJournal) {
     this.registry = registry
-    this.#parts = parts
+    this.#server = server
     this.#journal = journal
   }
 
   /** Replaces lists of a source. Resolves when this server answers with them and has them on disk. */
   async replace(given: Listing): Promise<ListingEffect | ListingRefusal> {
     const listing = { ...given, author: given.author.slice(0, 200) }
-    const { served, now } = this.#parts
+    const { served, host } = this.#server
     const { source, site, isWhole = false } = listing
-    const timeMs = now()
+    const timeMs = host.clock.wallMs()
     const read = this.#read(listing, timeMs)
     if ('problem' in read) return read
     const { lists, refused } = read
@@ -110,7 +103,7 @@ export class SourceWriter {
 
   /** Notes that a source could not be read, or that `author` has sent garbage. It is a problem until its list is next replaced. */
   fail(list: Pick<SourceList, 'service' | 'site' | 'source'>, reason: string, author = ''): void {
-    this.#failures.set(listKey(list), { reason, author, at: this.#parts.now() })
+    this.#failures.set(listKey(list), { reason, author, at: this.#server.host.clock.wallMs() })
     if (this.#failures.size <= 2 * FAILURES_MAX) return
     const overflow = findOverflow([...this.#failures], FAILURES_MAX, ([, failure]) => failure.author)
     for (const [key] of overflow) this.#failures.delete(key)
@@ -118,11 +111,11 @@ export class SourceWriter {
 
   /** The last failure of each source that this server has seen fail, by the key of its list. */
   get failures(): ReadonlyMap<string, SourceFailure> {
-    const { now } = this.#parts
+    const timeMs = this.#server.host.clock.wallMs()
     for (const [key, { at }] of this.#failures) {
       const list = this.registry.get(key)
       // Another server has got a good list since, or there is no list that could be old.
-      const isOver = presentEndpoints(list, now()).length === 0 && now() - at > FAILURE_MS
+      const isOver = presentEndpoints(list, timeMs).length === 0 && timeMs - at > FAILURE_MS
       if (isOver || (list !== undefined && list.at > at)) this.#failures.delete(key)
     }
     return this.#failures
@@ -131,7 +124,7 @@ export class SourceWriter {
   /** The lists to replace, by service. One wrong list of a whole listing does not stop the others. */
   #read(listing: Listing, timeMs: number): ReadLists | ListingRefusal {
     const { source, site, author, lists: given, isWhole } = listing
-    const { served } = this.#parts
+    const { served } = this.#server
     const { configuration } = served.current.compiled
     if (!/^[\w.:-]{1,255}$/.test(source)) {
       return {
@@ -173,8 +166,8 @@ export class SourceWriter {
    * for a while. Those that are held already keep their time: a broken source repeats itself.
    */
   #hold(site: string, before: Lists, after: Lists, timeMs: number): Lists {
-    const { configuration, table } = this.#parts.fleet.endpointIndex
-    const { graceMs } = this.#parts.served.current.compiled.configuration.sources
+    const { configuration, table } = this.#server.fleet.endpointIndex
+    const { graceMs } = this.#server.served.current.compiled.configuration.sources
     const listedBefore = [...before.values()].flat().filter(({ heldUntil }) => heldUntil === undefined).length
     const isSudden = graceMs > 0 && sizeOf(after) < listedBefore / 2
     const isUp = ({ endpoint }: (typeof configuration.endpoints)[number]): boolean =>
@@ -197,9 +190,8 @@ export class SourceWriter {
 
   /** Why the author may not have these next versions of its lists. A listing that adds no endpoints is always taken. */
   #findOveruse(listing: Listing, next: readonly SourceList[], timeMs: number): string | undefined {
-    const sources = this.registry
     const steps = next.map((list) => {
-      const known = sources.get(listKey(list))
+      const known = this.registry.get(listKey(list))
       return { list, known, before: presentEndpoints(known, timeMs).length, after: list.endpoints.length }
     })
     if (steps.every(({ before, after }) => after <= before)) return undefined
@@ -208,7 +200,7 @@ export class SourceWriter {
       growth.endpoints += after - before
       growth.octets += (after > 0 ? octetsOf(list) : 0) - (before > 0 ? octetsOf(known!) : 0)
     }
-    return sources.usage.findOveruse(listing, growth)
+    return this.registry.usage.findOveruse(listing, growth)
   }
 
   /** The next version of a list; undefined if the stores need not know. */
@@ -218,8 +210,7 @@ export class SourceWriter {
     endpoints: readonly ListedEndpoint[],
     timeMs: number,
   ): SourceList | undefined {
-    const { self } = this.#parts
-    const { source, site, author, forMs, isWhole } = listing
+    const { source, site, author, content, forMs, isWhole } = listing
     const key = listKey({ service, site, source })
     const known = this.registry.get(key)
     const staleAfterMs = isWhole && service !== WHOLE_SITE ? undefined : listing.staleAfterMs
@@ -234,7 +225,7 @@ export class SourceWriter {
     const isSame = JSON.stringify(known?.endpoints ?? []) === JSON.stringify(endpoints)
     if (isWhole && isSame && !isTimed) return undefined
     const at = Math.max(timeMs, (known?.at ?? 0) + 1)
-    const server = `${self.vantage}/${self.name}`
+    const server = this.#server.id
     const knewAt = known?.server === server ? known.knewAt : known?.at
     return {
       service,
@@ -246,6 +237,7 @@ export class SourceWriter {
       at,
       server,
       author,
+      ...(content !== undefined && { content }),
       ...times,
     }
   }

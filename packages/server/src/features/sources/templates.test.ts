@@ -6,8 +6,7 @@ import { steeredNames } from '@windrose/snapshot'
 import { linkZones, recordsAt } from '@windrose/zone'
 import { compileFirst, withSavedState } from '../../core/first-load.ts'
 import { CONFIG, inlineCompiler, openFixture, type ServerFixture, ZONE } from '../../testing/server.ts'
-import { serviceOfHost } from './service-of-host.ts'
-import { findHostProblems } from './watch-hosts.ts'
+import { findHostProblems, serviceOfHost } from './template-hosts.ts'
 
 const TEMPLATED = CONFIG.replace(
   'checks:\n',

@@ -2,27 +2,28 @@ import { createHash } from 'node:crypto'
 import { foldName, type Name, printName, Rcode, type Rr, Rtype } from '@windrose/dns'
 import type { Challenge } from '@windrose/health'
 import { hasChallenges } from '@windrose/nameserver'
+import type { Server } from '../../core/server.ts'
 import { changeChallenges, findChallengeLimit } from '../acme/change-challenges.ts'
 import type { KeyRecords, RecordList } from './apply-update.ts'
 import type { ReplayGuard } from './replay-guard.ts'
-import { checkOwner, type SignedUpdate, type UpdateParts } from './signed-update.ts'
+import { checkOwner, type SignedUpdate } from './signed-update.ts'
 import { OUTDATED, prohibited, refusal, type UpdateOutcome, type UpdateRefusal } from './update-outcome.ts'
 
 /** The TXT records of an `acme` key: the challenges that it has set, by owner. */
 export class ChallengeRecords implements KeyRecords {
   readonly types: readonly number[] = [Rtype.TXT]
-  readonly #parts: UpdateParts
+  readonly #server: Server
   readonly #update: SignedUpdate
   readonly #replays: ReplayGuard
 
-  constructor(parts: UpdateParts, update: SignedUpdate, replays: ReplayGuard) {
-    this.#parts = parts
+  constructor(server: Server, update: SignedUpdate, replays: ReplayGuard) {
+    this.#server = server
     this.#update = update
     this.#replays = replays
   }
 
   listOf(owner: Name): string | UpdateRefusal {
-    const { served } = this.#parts
+    const { served } = this.#server
     const name = printName(foldName(owner))
     const refused = checkOwner(served, this.#update, owner)
     if (refused !== undefined) return refused
@@ -45,10 +46,10 @@ export class ChallengeRecords implements KeyRecords {
   }
 
   async replace(lists: ReadonlyMap<string, RecordList>): Promise<UpdateOutcome> {
-    const { fleet, log, now } = this.#parts
+    const { fleet, log, host } = this.#server
     const { rule, mac, signedBy } = this.#update
     const author = rule.source
-    const createdAt = now()
+    const createdAt = host.clock.wallMs()
     const made = [...lists].flatMap(([name, list]) => {
       const known = this.read(name)
       return [...list.keys()]
@@ -62,11 +63,11 @@ export class ChallengeRecords implements KeyRecords {
     const cleared = [...lists].flatMap(([name, list]) => this.#own(name).filter(({ value }) => !list.has(value)))
     const isLater = (one: Challenge): boolean => one.createdAt > signedBy && !this.#replays.isOwnChallenge(one.id)
     if (cleared.some(isLater) || made.some(({ id }) => fleet.challenges.set.made.has(id))) return OUTDATED
-    const limit = made.length === 0 ? undefined : findChallengeLimit(this.#parts, author, made.length)
+    const limit = made.length === 0 ? undefined : findChallengeLimit(this.#server, author, made.length)
     if (limit !== undefined) return refusal(Rcode.REFUSED, limit)
     this.#replays.noteOwnChallenges(made, fleet.challenges.inForce)
     const change = { made, cleared, author, serversMs: WAIT_MS, secondariesMs: WAIT_MS }
-    const { servers, secondaries } = await changeChallenges(this.#parts, change)
+    const { servers, secondaries } = await changeChallenges(this.#server, change)
     const missing = [...servers.missing, ...(secondaries?.missing ?? [])]
     if (made.length > 0 && missing.length > 0) {
       log.warn(
@@ -78,7 +79,7 @@ export class ChallengeRecords implements KeyRecords {
   }
 
   #own(name: string): readonly Challenge[] {
-    return this.#parts.fleet.challenges.inForce.filter(
+    return this.#server.fleet.challenges.inForce.filter(
       (one) => one.name === name && one.author === this.#update.rule.source,
     )
   }

@@ -3,28 +3,29 @@ import { containsAddress, printAddress } from '@windrose/ip'
 import { findOpenPool } from '@windrose/snapshot'
 import { lookupName } from '@windrose/zone'
 import { listKey, presentEndpoints, type SourceList } from '../sources/lists/source-list.ts'
+import type { WithSources } from '../sources/source-writer.ts'
 import type { KeyRecords, RecordList } from './apply-update.ts'
 import type { ReplayGuard } from './replay-guard.ts'
-import { checkOwner, type SignedUpdate, type UpdateParts } from './signed-update.ts'
+import { checkOwner, type SignedUpdate } from './signed-update.ts'
 import { OUTDATED, prohibited, refusal, type UpdateOutcome, type UpdateRefusal } from './update-outcome.ts'
 
 /** The A and AAAA records of a site's key: its list of endpoints in the pool of each steered name, by service. */
 export class EndpointRecords implements KeyRecords {
   readonly types: readonly number[] = [Rtype.A, Rtype.AAAA]
-  readonly #parts: UpdateParts
+  readonly #server: WithSources
   readonly #update: SignedUpdate
   readonly #site: string
   readonly #replays: ReplayGuard
 
-  constructor(parts: UpdateParts, update: SignedUpdate, site: string, replays: ReplayGuard) {
-    this.#parts = parts
+  constructor(server: WithSources, update: SignedUpdate, site: string, replays: ReplayGuard) {
+    this.#server = server
     this.#update = update
     this.#site = site
     this.#replays = replays
   }
 
   listOf(owner: Name): string | UpdateRefusal {
-    const { served } = this.#parts
+    const { served } = this.#server
     const refused = checkOwner(served, this.#update, owner)
     if (refused !== undefined) return refused
     const { snapshot, compiled } = served.current
@@ -43,7 +44,7 @@ export class EndpointRecords implements KeyRecords {
 
   /** Without the endpoints that stay only for a grace period: the key has deleted those. */
   read(service: string): RecordList {
-    const listed = presentEndpoints(this.#list(service), this.#parts.now()).filter(
+    const listed = presentEndpoints(this.#list(service), this.#server.host.clock.wallMs()).filter(
       ({ heldUntil }) => heldUntil === undefined,
     )
     return new Map(listed.map(({ address }) => [address, address.includes(':') ? Rtype.AAAA : Rtype.A]))
@@ -67,7 +68,7 @@ export class EndpointRecords implements KeyRecords {
       return services.every((service) => isSame(this.read(service), lists.get(service)!)) ? undefined : OUTDATED
     }
     const kinds = new Set(changes.map(({ kind }) => kind))
-    const effect = this.#parts.sources.replace({
+    const effect = this.#server.sources.replace({
       source: rule.source,
       site: this.#site,
       lists: new Map([...lists].map(([service, list]) => [service, [...list.keys()].map((address) => ({ address }))])),
@@ -81,7 +82,7 @@ export class EndpointRecords implements KeyRecords {
   }
 
   #list(service: string): SourceList | undefined {
-    return this.#parts.sources.registry.get(listKey({ service, site: this.#site, source: this.#update.rule.source }))
+    return this.#server.sources.registry.get(listKey({ service, site: this.#site, source: this.#update.rule.source }))
   }
 }
 

@@ -2,12 +2,8 @@ import type { UpdateRule } from '@windrose/config'
 import { type Name, nameKey, printName, Rcode } from '@windrose/dns'
 import type { Served } from '@windrose/snapshot'
 import { findName } from '@windrose/zone'
-import type { WithSources } from '../sources/source-writer.ts'
 import type { Update } from './read-update.ts'
 import { prohibited, refusal, type UpdateOutcome } from './update-outcome.ts'
-
-/** The parts of the server that updates use. */
-export type UpdateParts = Pick<WithSources, 'fleet' | 'self' | 'host' | 'id' | 'served' | 'sources' | 'log' | 'now'>
 
 /** An update, with the rule of its key. */
 export interface SignedUpdate extends Update {

@@ -3,32 +3,33 @@ import { equalNames, type Message, parseMessage, printName, printRcode, Rcode } 
 import { printAddress } from '@windrose/ip'
 import { InfoCode, type TsigKey } from '@windrose/nameserver'
 import { Usage } from '@windrose/system'
+import type { WithSources } from '../sources/source-writer.ts'
 import { applyUpdate } from './apply-update.ts'
 import { ChallengeRecords } from './challenge-records.ts'
 import { composeResponse } from './compose-response.ts'
 import { EndpointRecords } from './endpoint-records.ts'
 import { readUpdate } from './read-update.ts'
 import { ReplayGuard } from './replay-guard.ts'
-import type { SignedUpdate, UpdateParts } from './signed-update.ts'
+import type { SignedUpdate } from './signed-update.ts'
 import { prohibited, refusal, type UpdateOutcome } from './update-outcome.ts'
 
 /** Answers DNS UPDATE (RFC 2136). The answering threads pass on only messages with a valid signature. */
 export class UpdateHandler {
   /** Messages since the start. Copies of a message do not count. */
   readonly counts = { applied: 0, refused: 0 }
-  readonly #parts: UpdateParts
+  readonly #server: WithSources
   readonly #replays = new ReplayGuard()
   readonly #waiting = new Usage()
 
-  constructor(parts: UpdateParts) {
-    this.#parts = parts
+  constructor(server: WithSources) {
+    this.#server = server
   }
 
   /** Resolves with the signed response when the change is answered. Undefined if a reload has just removed the key. */
   async answer({ packet, source }: RelayedUpdate): Promise<Uint8Array | undefined> {
-    const { served, log, now } = this.#parts
+    const { served, log, host } = this.#server
     // The thread has checked the time.
-    const { tsig, key, session } = openQuery(packet, served.current.snapshot.settings.tsigKeys, now) ?? {}
+    const { tsig, key, session } = openQuery(packet, served.current.snapshot.settings.tsigKeys, host.clock.wallMs) ?? {}
     if (tsig === undefined || key === undefined || session === undefined) return undefined
     const parsed = parseMessage(packet)
     const request = 'malformed' in parsed ? undefined : parsed
@@ -66,7 +67,7 @@ export class UpdateHandler {
   ): Promise<UpdateOutcome> {
     const update = 'malformed' in message ? refusal(Rcode.FORMERR, message.malformed) : readUpdate(message)
     if ('rcode' in update) return update
-    const { zones, updates } = this.#parts.served.current.compiled.configuration
+    const { zones, updates } = this.#server.served.current.compiled.configuration
     const zone = printName(update.zone).toLowerCase()
     const isServed = zones.some(({ apex }) => apex.toLowerCase() === zone)
     const rule = updates.find((one) => equalNames(one.apex, update.zone) && isSameKey(one.key, key))
@@ -78,13 +79,13 @@ export class UpdateHandler {
     const signed = { ...update, ...signature, rule }
     const records =
       rule.site === undefined
-        ? new ChallengeRecords(this.#parts, signed, this.#replays)
-        : new EndpointRecords(this.#parts, signed, rule.site, this.#replays)
+        ? new ChallengeRecords(this.#server, signed, this.#replays)
+        : new EndpointRecords(this.#server, signed, rule.site, this.#replays)
     return applyUpdate(update, records)
   }
 
   #report(outcome: UpdateOutcome, key: string, request: Message | undefined, client: string): void {
-    const { log } = this.#parts
+    const { log } = this.#server
     const [question] = request?.questions ?? []
     const zone = question === undefined ? '' : printName(question.qname)
     const subject = `update ${zone && `of ${zone} `}by key ${key} from ${client}`

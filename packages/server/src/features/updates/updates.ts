@@ -4,6 +4,10 @@ import type { Metric } from '../../metrics/metric.ts'
 import type { SourceWriter } from '../sources/source-writer.ts'
 import { UpdateHandler } from './update-handler.ts'
 
+/**
+ * DNS UPDATE (RFC 2136). The key of a site changes its lists of endpoints, and an `acme` key its challenges: no zone file changes.
+ * `applyUpdate` decides what a message does. The answering threads pass the messages to the returned handler.
+ */
 export function startUpdates(server: Server, sources: SourceWriter): UpdateHandler {
   const updates = new UpdateHandler({ ...server, sources })
   server.metrics.add(UPDATE_METRICS, { updates, answering: server.answering })

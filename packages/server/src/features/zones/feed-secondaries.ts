@@ -1,54 +1,39 @@
-import { mkdirSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
-import type { Answering } from '@windrose/answering'
-import { sendNotify } from '@windrose/answering'
 import { type Name, readName } from '@windrose/dns'
-import { type Fleet, partOf } from '@windrose/fleet'
+import { fieldsOf } from '@windrose/fleet'
 import {
   type CompiledCopy,
   isOutdated,
   readContents,
   readSerials,
-  type Served,
   serialFor,
   serialsFile,
-  type ZoneRenewer,
   type ZoneSerials,
 } from '@windrose/snapshot'
-import type { Machine, Source } from '@windrose/system'
-import { replaceFileSync } from '@windrose/system'
-import type { Logger } from '../../host/log/log.ts'
+import type { Server } from '../../core/server.ts'
 import { sourceAddress } from './source-address.ts'
-
-interface Surroundings {
-  readonly host: Machine
-  readonly served: Served
-  readonly zoneRenewer: ZoneRenewer
-  readonly fleet: Pick<Fleet, 'replicator' | 'publish'>
-  readonly answering: Source<Answering | undefined>
-  readonly log: Logger
-  /** Epoch milliseconds. */
-  readonly now: () => number
-}
 
 /**
  * Notifies secondaries of changed zones, and agrees on serials with the other servers: each server publishes the serial of its
- * content, and the greatest one for the same content counts. Returns a function that stops this.
+ * content, and the greatest one for the same content counts.
  */
-export function feedSecondaries({ host, served, zoneRenewer, fleet, answering, log, now }: Surroundings): () => void {
+export function feedSecondaries({ host, served, loader, fleet, answering, log }: Server): void {
+  const { disk, clock } = host
   const { stateDir } = served.current.compiled.configuration
-  let serials: ZoneSerials = readSerials(host.disk, stateDir, now() / 1000)
+  const shared = fleet.parts.share('serials', { read: fieldsOf })
+  let serials: ZoneSerials = readSerials(disk, stateDir, clock.wallMs() / 1000)
   let isPublished = false
   const notified = new Map<string, number>()
 
   function keepSerials(): void {
     const { copies } = served.current.compiled
     if (copies.length === 0) return
-    const bodies = [...fleet.replicator.received.values()].map((received) => partOf(received, 'serials'))
+    const nowSeconds = clock.wallMs() / 1000
+    const bodies = shared.all().map(({ body }) => body)
     const next = Object.fromEntries(
       copies.map(({ apex, hash, serial }) => {
-        const received = bodies.flatMap((body) => readContents(body, apex, now() / 1000))
+        const received = bodies.flatMap((body) => readContents(body, apex, nowSeconds))
         // Without other servers, keep using what they sent last.
         return [apex, { own: { hash, serial }, others: received.length > 0 ? received : (serials[apex]?.others ?? []) }]
       }),
@@ -57,17 +42,18 @@ export function feedSecondaries({ host, served, zoneRenewer, fleet, answering, l
     isPublished = true
     serials = next
     save(next)
-    fleet.publish('serials', Object.fromEntries(copies.map(({ apex, hash, serial }) => [apex, { hash, serial }])))
-    const isBehind = copies.some(({ apex, hash, serial }) => serialFor(hash, next[apex], now() / 1000) !== serial)
-    if (isBehind) void zoneRenewer.renewZones()
+    shared.publish(Object.fromEntries(copies.map(({ apex, hash, serial }) => [apex, { hash, serial }])))
+    const isBehind = copies.some(({ apex, hash, serial }) => serialFor(hash, next[apex], nowSeconds) !== serial)
+    if (isBehind) void loader.zoneRenewer.renewZones()
   }
 
   function save(content: ZoneSerials): void {
     const file = serialsFile(stateDir)
     try {
-      mkdirSync(dirname(file), { recursive: true })
-      // Not in the background: the next compilation reads it, and must not give the same serial to other content.
-      replaceFileSync(file, JSON.stringify(content))
+      disk.makeFolder(dirname(file))
+      // Not a StateFile, which writes in the background: the next compilation reads the file, and must not give the same serial
+      // to other content.
+      disk.replaceSync(file, JSON.stringify(content))
     } catch (error) {
       log.error({ event: 'serials_not_saved', err: error }, `${file} not saved: secondaries may transfer zones again`)
     }
@@ -79,13 +65,13 @@ export function feedSecondaries({ host, served, zoneRenewer, fleet, answering, l
       // A copy that is being made again is not worth a transfer.
       if (notified.get(copy.apex) === copy.serial || isOutdated(copy, served.runTimeRecords)) continue
       notified.set(copy.apex, copy.serial)
-      for (const address of copy.notify) void tell(copy, address)
+      for (const address of copy.notify) void notifyOne(copy, address)
     }
   }
 
-  async function tell({ apex, serial, key }: CompiledCopy, to: CompiledCopy['notify'][number]): Promise<void> {
+  async function notifyOne({ apex, serial, key }: CompiledCopy, to: CompiledCopy['notify'][number]): Promise<void> {
     const from = sourceAddress(served.current.compiled.configuration.listen, to)
-    const failure = await sendNotify(to, { apex: readName(apex) as Name, key, from, now })
+    const failure = await host.sendNotify(to, { apex: readName(apex) as Name, key, from, now: clock.wallMs })
     const zone = { zone: apex, secondary: to.address, serial }
     const subject = `secondary ${to.address} port ${to.port}`
     if (failure === undefined)
@@ -96,15 +82,13 @@ export function feedSecondaries({ host, served, zoneRenewer, fleet, answering, l
     }
   }
 
-  const poll = setInterval(keepSerials, POLL_MS)
-  poll.unref()
+  clock.every(POLL_MS, keepSerials)
   served.followFiles(() => {
     keepSerials()
     notify()
   })
   answering.follow(notify)
   keepSerials()
-  return () => clearInterval(poll)
 }
 
 const POLL_MS = 500

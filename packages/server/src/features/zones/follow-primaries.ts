@@ -1,63 +1,38 @@
-import { statSync, utimes } from 'node:fs'
-import type { Answering } from '@windrose/answering'
-import { SecondaryZone, type ZoneUpdate } from '@windrose/answering'
-import type { FileContents } from '@windrose/config'
 import { readTsigKey } from '@windrose/config'
 import { nameKey, printName, readSoaTimes, type SoaTimes } from '@windrose/dns'
-import type { FoundProblem, Problems } from '@windrose/fleet'
+import type { FoundProblem } from '@windrose/fleet'
 import type { TsigKey } from '@windrose/nameserver'
-import type { Compiled, PendingZoneCompiler, Served } from '@windrose/snapshot'
-import { readText, type Source, type Value } from '@windrose/system'
-import type { Loader } from '../../core/server.ts'
-import type { Logger } from '../../host/log/log.ts'
+import type { Compiled } from '@windrose/snapshot'
+import type { Disk, Machine } from '@windrose/system'
+import type { Server } from '../../core/server.ts'
+import { SecondaryZone, type ZoneUpdate } from './secondary-zone.ts'
 import { sourceAddress } from './source-address.ts'
 
 type Transfer = Compiled['configuration']['transfers'][number]
 
-/** Follows the zones that are transferred from primaries. */
+/** Follows the zones that are transferred from primaries. Their problems are listed while they last. */
 export class FollowedZones {
-  readonly #contents: Value<FileContents>
-  readonly #expired: Value<readonly string[]>
-  readonly #log: Logger
-  readonly #now: () => number
+  readonly #server: Server
   readonly #zones = new Map<string, { readonly secondary: SecondaryZone; readonly transfer: Transfer }>()
   /** The SOA numbers of the served copies, by file. */
   #served: ReadonlyMap<string, SoaTimes | undefined> = new Map()
-  #stopHearing = (): void => undefined
+  #hasTakenNotified = false
 
-  constructor(loader: Pick<Loader, 'pendingZones' | 'expiredZones'>, log: Logger, now: () => number) {
-    this.#contents = loader.pendingZones
-    this.#expired = loader.expiredZones
-    this.#log = log
-    this.#now = now
-  }
-
-  /** Follows the zones of the configuration. Their problems are listed in `problems` while they last. */
-  open(
-    served: Served,
-    pendingZones: PendingZoneCompiler,
-    answering: Source<Answering | undefined>,
-    problems: Problems,
-  ): void {
-    const applyConfiguration = (): void => this.#setZones(served.current.compiled, pendingZones)
-    served.followFiles(applyConfiguration)
-    applyConfiguration()
-    // The first look asks again: a NOTIFY may have gone to the process before this one.
-    let isFirst = true
-    const poll = setInterval(() => {
-      if (this.#zones.size > 0 && answering.current !== undefined) {
-        const notified = answering.current.takeNotified()
-        for (const { secondary, transfer } of this.#zones.values()) {
-          if (isFirst || notified === 'all' || notified.has(nameKey(transfer.apex))) secondary.refresh()
-        }
-        isFirst = false
-      }
-      problems.set('zone_not_refreshed', this.#findProblems())
-      problems.set('primary_failing', this.#findFailingPrimaries())
+  constructor(server: Server) {
+    const { host, lifecycle, served, fleet } = server
+    this.#server = server
+    served.followFiles(() => this.#setZones())
+    this.#setZones()
+    host.clock.every(POLL_MS, () => {
+      this.#refreshNotified()
+      fleet.problems.set('zone_not_refreshed', this.#findProblems())
+      fleet.problems.set('primary_failing', this.#findFailingPrimaries())
       this.#findExpired()
-    }, POLL_MS)
-    poll.unref()
-    this.#stopHearing = () => clearInterval(poll)
+    })
+    // A transfer may end after the server has stopped.
+    lifecycle.onStop(() => {
+      for (const { secondary } of this.#zones.values()) secondary.stop()
+    })
   }
 
   /** The transferred zone with this apex, in lower case with a final dot. */
@@ -65,12 +40,21 @@ export class FollowedZones {
     return [...this.#zones.values()].find(({ transfer }) => printName(transfer.apex).toLowerCase() === apex)?.secondary
   }
 
-  stop(): void {
-    this.#stopHearing()
-    for (const { secondary } of this.#zones.values()) secondary.stop()
+  #refreshNotified(): void {
+    const answering = this.#server.answering.current
+    if (this.#zones.size === 0 || answering === undefined) return
+    const notified = answering.takeNotified()
+    // The first time, all zones ask again: a NOTIFY may have gone to the process before this one.
+    const isFirst = !this.#hasTakenNotified
+    this.#hasTakenNotified = true
+    for (const { secondary, transfer } of this.#zones.values()) {
+      if (isFirst || notified === 'all' || notified.has(nameKey(transfer.apex))) secondary.refresh()
+    }
   }
 
-  #setZones({ configuration, contents }: Compiled, pendingZones: PendingZoneCompiler): void {
+  #setZones(): void {
+    const { host, served, loader } = this.#server
+    const { configuration, contents } = served.current.compiled
     const { transfers } = configuration
     const zones = new Set(configuration.zones.map(({ apex }) => apex))
     // A copy with errors is not served, and has to be sent again.
@@ -85,20 +69,19 @@ export class FollowedZones {
     for (const transfer of transfers) {
       if (this.#zones.has(transfer.file)) continue
       const { apex, primaries, file, keyFile } = transfer
-      const secondary = new SecondaryZone({
+      const secondary = new SecondaryZone(host, {
         apex,
         primaries,
         sourceFor: (primary) => sourceAddress(configuration.listen, primary),
-        readKey: () => (keyFile === undefined ? undefined : readKey(keyFile)),
-        now: this.#now,
+        readKey: () => (keyFile === undefined ? undefined : readKey(host.disk, keyFile)),
         served: () => this.#served.get(file),
         isRefused: () => {
-          const text = this.#contents.current.get(file)
-          return text !== undefined && pendingZones.isRefused(file, text)
+          const text = loader.pendingZones.current.get(file)
+          return text !== undefined && loader.pendingZoneCompiler.isRefused(file, text)
         },
-        // The file's time is when a primary last confirmed it, so a zone also expires across restarts.
-        confirmedAt: statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? this.#now(),
-        onConfirmed: () => touch(file, this.#now()),
+        confirmedAt: readConfirmedAt(host, file),
+        // If this fails, the copy could not be saved either, which is logged.
+        onConfirmed: () => void host.disk.touch(file, host.clock.wallMs()).catch(() => undefined),
         onZone: (update) => this.#take(transfer, update),
       })
       this.#zones.set(file, { secondary, transfer })
@@ -106,17 +89,19 @@ export class FollowedZones {
   }
 
   #take({ apex, file }: Transfer, { from, serial, text }: ZoneUpdate): void {
+    const { log, loader } = this.#server
     const zone = printName(apex)
     const message = `${zone} transferred from ${from.address} port ${from.port}: serial ${serial}`
-    this.#log.info({ event: 'zone_transferred', zone, primary: from.address, serial }, message)
-    this.#contents.set(new Map([...this.#contents.current, [file, new TextEncoder().encode(text)]]))
+    log.info({ event: 'zone_transferred', zone, primary: from.address, serial }, message)
+    loader.pendingZones.set(new Map([...loader.pendingZones.current, [file, new TextEncoder().encode(text)]]))
   }
 
   #findExpired(): void {
+    const { expiredZones } = this.#server.loader
     const expired = [...this.#zones.values()]
       .filter(({ secondary }) => secondary.isExpired)
       .map(({ transfer }) => printName(transfer.apex))
-    if (expired.join() !== this.#expired.current.join()) this.#expired.set(expired)
+    if (expired.join() !== expiredZones.current.join()) expiredZones.set(expired)
   }
 
   #findFailingPrimaries(): readonly FoundProblem[] {
@@ -152,13 +137,17 @@ function startOf(text: Uint8Array = new Uint8Array()): string {
   return Buffer.from(text.subarray(0, 4096)).toString('latin1')
 }
 
-function touch(file: string, now: number): void {
-  // If this fails, the copy could not be saved either, which is logged.
-  utimes(file, now / 1000, now / 1000, () => undefined)
+/** The file's time is when a primary last confirmed it, so a zone also expires across restarts. */
+function readConfirmedAt({ disk, clock }: Machine, file: string): number {
+  try {
+    return disk.statSync(file).mtimeMs
+  } catch {
+    return clock.wallMs()
+  }
 }
 
-function readKey(file: string): TsigKey {
-  const key = readTsigKey(readText(file))
+function readKey(disk: Disk, file: string): TsigKey {
+  const key = readTsigKey(disk.readText(file))
   if ('problem' in key) throw new Error(`${file} ${key.problem}`)
   return key
 }

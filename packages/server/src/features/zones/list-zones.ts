@@ -1,4 +1,3 @@
-import { stat } from 'node:fs/promises'
 import type { ZoneBody, ZonesBody } from '@windrose/api'
 import { Algorithm, keyTag, printName, Rtype } from '@windrose/dns'
 import type { ZoneSigner } from '@windrose/nameserver'
@@ -8,12 +7,10 @@ import { printTime } from '../../control/print-values.ts'
 import type { Server } from '../../core/server.ts'
 import type { FollowedZones } from './follow-primaries.ts'
 
-type Parts = Pick<Server, 'served' | 'fleet'> & { readonly followedZones: FollowedZones }
-
 const ZONES_SHOWN = 1000
 
 /** The served zones, and those that wait for their first transfer. Zones with problems come first. */
-export async function listZones({ served, fleet, followedZones }: Parts): Promise<ZonesBody> {
+export async function listZones({ host, served, fleet }: Server, followedZones: FollowedZones): Promise<ZonesBody> {
   const { configuration, zones, keys, copies } = served.current.compiled
   const images = new Map(
     [...openZones(zones)].map((image, i) => [
@@ -36,17 +33,16 @@ export async function listZones({ served, fleet, followedZones }: Parts): Promis
   async function describe(zone: string): Promise<ZoneBody> {
     const { image, signer } = images.get(zone) ?? {}
     const [transfer, copy] = [transfers.get(zone), copyOf.get(zone)]
-    const failures = (transfer && followedZones.find(zone)?.failures) ?? []
+    const secondary = transfer && followedZones.find(zone)
     // The time of the copy's file is when a primary last confirmed it.
-    const file = transfer && (await stat(transfer.file).catch(() => undefined))
+    const file = transfer && (await host.disk.stat(transfer.file).catch(() => undefined))
     return {
       zone,
       serial: image === undefined ? null : serialOf(image),
       records: summaries.get(zone)?.records ?? 0,
       steered: summaries.get(zone)?.steered ?? 0,
-      primaries: (transfer?.primaries ?? []).map(({ address, port }) => {
-        const label = `${address} port ${port}: `
-        return { address, port, error: failures.find((one) => one.startsWith(label))?.slice(label.length) ?? null }
+      primaries: (transfer?.primaries ?? []).map((primary) => {
+        return { address: primary.address, port: primary.port, error: secondary?.failureOf(primary) ?? null }
       }),
       refreshedAt: file === undefined ? null : printTime(file.mtimeMs),
       secondaries:

@@ -1,122 +1,113 @@
-import { type DeclaredSource, hasSameSettings, isUndeclared } from '@windrose/config'
+import { hasSameSettings, isUndeclared } from '@windrose/config'
+import { NameFollower } from '@windrose/dns-client'
 import type { SourceList } from '../lists/source-list.ts'
 import type { WithSources } from '../source-writer.ts'
 import { fileReader } from './file-reader.ts'
-import { Publisher, type PublisherParts, REMOVED } from './publisher.ts'
-import type { SourceReader } from './reading.ts'
-import { srvReader } from './srv-reader.ts'
-
-type Parts = PublisherParts & Pick<WithSources, 'served' | 'stores' | 'now'>
+import { Publisher, REMOVED, type SourceReading } from './publisher.ts'
+import { readSrv, SRV_WAITS } from './srv-reader.ts'
 
 interface Followed {
-  /** The declaration as JSON. */
-  readonly text: string
-  readonly read: SourceReader
   readonly publisher: Publisher
+  /** A file is polled, and an SRV name is looked up when its TTL ends. */
+  readonly readFile?: ReturnType<typeof fileReader>
+  readonly lookUp?: () => ReturnType<typeof readSrv>
   isBusy: boolean
 }
 
 /** Follows the files and SRV names that pools declare, and empties the lists of those that have left the configuration. */
-export class DeclaredSources {
-  readonly #server: Parts
-  #followed = new Map<string, Followed>()
-  #timer: NodeJS.Timeout | undefined
-  #sweptAt = Number.NEGATIVE_INFINITY
-  #quietUntil = performance.now() + STORES_MS
+export function followDeclaredSources(server: WithSources): void {
+  const { host, served, stores, fleet } = server
+  const { clock } = host
+  /** By the declaration as JSON. */
+  let followed = new Map<string, Followed>()
+  let sweptAt = Number.NEGATIVE_INFINITY
+  let quietUntil = clock.monotonicMs() + STORES_MS
+  const srvNames = new NameFollower<SourceReading | undefined>({
+    clock,
+    ...SRV_WAITS,
+    lookUp: (_, key) => followed.get(key)!.lookUp!(),
+    onResult: (reading, _, key) => {
+      followed.get(key)!.publisher.take(reading!)
+      void pollOne(key, followed.get(key)!)
+    },
+  })
 
-  constructor(server: Parts) {
-    this.#server = server
-    server.served.followFiles(() => this.#adopt())
-    this.#adopt()
-  }
-
-  start(): void {
-    this.#timer = setInterval(() => void this.poll(), POLL_MS).unref()
-    void this.poll()
-  }
-
-  stop(): void {
-    clearInterval(this.#timer)
-    this.#timer = undefined
-    this.#followed = new Map()
-  }
-
-  /** Reads what is due, and publishes what is new. A source that hangs does not hold up the others. */
-  async poll(): Promise<void> {
-    const idle = [...this.#followed].filter(([, { isBusy }]) => !isBusy)
-    await Promise.all([this.#sweep(), ...idle.map(([key, followed]) => this.#pollOne(key, followed))])
-  }
-
-  async #pollOne(key: string, followed: Followed): Promise<void> {
-    const { now } = this.#server
-    followed.isBusy = true
-    try {
-      const reading = await followed.read(now())
-      if (this.#followed.get(key) !== followed) return
-      if (reading !== undefined) followed.publisher.take(reading, now())
-      if (this.#knowsLists()) await followed.publisher.publish(now())
-    } finally {
-      followed.isBusy = false
+  function adopt(): void {
+    const { configuration } = served.current.compiled
+    const before = followed
+    followed = new Map()
+    for (const given of configuration.declaredSources.values()) {
+      const hasNoResolvers = given.kind === 'srv' && given.resolvers.length === 0
+      const declared = hasNoResolvers ? { ...given, resolvers: configuration.server.resolvers } : given
+      const key = JSON.stringify(declared)
+      const reader =
+        declared.kind === 'file'
+          ? { readFile: fileReader(host, declared.file, declared.labels) }
+          : { lookUp: () => readSrv(host.dns, declared.name, declared.resolvers) }
+      followed.set(key, before.get(key) ?? { ...reader, publisher: new Publisher(server, declared), isBusy: false })
     }
+    srvNames.follow(new Map([...followed].flatMap(([key, { lookUp }]) => (lookUp ? [[key, undefined]] : []))))
+    sweptAt = Number.NEGATIVE_INFINITY
+    void poll()
+  }
+
+  /** Reads what has changed, and publishes what is new or due. A source that hangs does not hold up the others. */
+  async function poll(): Promise<void> {
+    await Promise.all([sweep(), ...[...followed].map(([key, one]) => pollOne(key, one))])
+  }
+
+  async function pollOne(key: string, one: Followed): Promise<void> {
+    if (one.isBusy) return
+    one.isBusy = true
+    try {
+      const reading = await one.readFile?.()
+      if (followed.get(key) !== one) return
+      if (reading !== undefined) one.publisher.take(reading)
+      if (knowsLists()) await one.publisher.publish()
+    } finally {
+      one.isBusy = false
+    }
+  }
+
+  async function sweep(): Promise<void> {
+    if (!knowsLists() || clock.monotonicMs() - sweptAt < SWEEP_MS) return
+    sweptAt = clock.monotonicMs()
+    await emptyUndeclared(server)
   }
 
   /** A server that has just started must not overwrite lists that it has not read yet, nor wait for lost stores for ever. */
-  #knowsLists(): boolean {
-    const { stores, fleet } = this.#server
-    const time = performance.now()
-    if (fleet.replicator.hasReadStores) this.#quietUntil = Math.min(this.#quietUntil, time + READING_MS)
-    return stores.length === 0 || time >= this.#quietUntil
+  function knowsLists(): boolean {
+    const time = clock.monotonicMs()
+    if (fleet.replicator.hasReadStores) quietUntil = Math.min(quietUntil, time + READING_MS)
+    return stores.length === 0 || time >= quietUntil
   }
 
-  #adopt(): void {
-    const { declaredSources, server } = this.#server.served.current.compiled.configuration
-    const follow = (key: string, given: DeclaredSource): Followed => {
-      const declared =
-        given.kind === 'srv' && given.resolvers.length === 0 ? { ...given, resolvers: server.resolvers } : given
-      const text = JSON.stringify(declared)
-      const known = this.#followed.get(key)
-      if (known?.text === text) return known
-      const read =
-        declared.kind === 'file'
-          ? fileReader(declared.file, declared.labels)
-          : srvReader(declared.name, declared.resolvers)
-      return { text, read, publisher: new Publisher(this.#server, declared), isBusy: false }
-    }
-    this.#followed = new Map([...declaredSources].map(([key, declared]) => [key, follow(key, declared)]))
-    this.#sweptAt = Number.NEGATIVE_INFINITY
-    if (this.#timer !== undefined) void this.poll()
-  }
-
-  /** While servers reload one after the other, those that still have a source, or have it already, need its list. */
-  async #sweep(): Promise<void> {
-    const { served, fleet, sources, self, now } = this.#server
-    const timeMs = now()
-    if (!this.#knowsLists() || Math.abs(timeMs - this.#sweptAt) < SWEEP_MS) return
-    this.#sweptAt = timeMs
-    const { configuration } = served.current.compiled
-    const { declaredSources } = configuration
-    if (
-      fleet.peers.some(
-        ({ kind, isAlive, body }) => kind === 'server' && isAlive && !hasSameSettings(body, configuration),
-      )
-    )
-      return
-    // A server that is cut off does not know whether the writer of a list has the source.
-    const isLeft = (list: SourceList): boolean =>
-      list.author !== REMOVED &&
-      isUndeclared(declaredSources, list) &&
-      (list.server === `${self.vantage}/${self.name}` || (list.staleAt ?? 0) <= timeMs)
-    const emptied = sources.registry.inForce
-      .filter(isLeft)
-      .map(({ service, site, source }) =>
-        sources.replace({ source, site, lists: new Map([[service, []]]), author: REMOVED, isForced: true }),
-      )
-    await Promise.all(emptied)
-  }
+  served.followFiles(adopt)
+  adopt()
+  clock.every(POLL_MS, poll)
 }
 
-const POLL_MS = 250
+export const POLL_MS = 250
 const SWEEP_MS = 5000
 const STORES_MS = 5000
 /** The lists of a server are read a moment after its beat. */
 const READING_MS = 1000
+
+/** While servers reload one after the other, those that still have a source, or have it already, need its list. */
+async function emptyUndeclared({ host, served, fleet, sources, id }: WithSources): Promise<void> {
+  const { configuration } = served.current.compiled
+  const others = fleet.peers.filter(({ kind, isAlive }) => kind === 'server' && isAlive)
+  if (others.some(({ body }) => !hasSameSettings(body, configuration))) return
+  const timeMs = host.clock.wallMs()
+  // A server that is cut off does not know whether the writer of a list has the source.
+  const isLeft = (list: SourceList): boolean =>
+    list.author !== REMOVED &&
+    isUndeclared(configuration.declaredSources, list) &&
+    (list.server === id || (list.staleAt ?? 0) <= timeMs)
+  const emptied = sources.registry.inForce
+    .filter(isLeft)
+    .map(({ service, site, source }) =>
+      sources.replace({ source, site, lists: new Map([[service, []]]), author: REMOVED, isForced: true }),
+    )
+  await Promise.all(emptied)
+}

@@ -1,42 +1,43 @@
-import { stat } from 'node:fs/promises'
-import { binaryProblem, decodeText, plainSpaces, readRegularFile, reasonOf } from '@windrose/system'
+import { binaryProblem, decodeText, FileWatcher, type Machine, plainSpaces, reasonOf } from '@windrose/system'
 import { parseEndpointFile } from './parse-endpoint-file.ts'
-import type { SourceReader, SourceReading } from './reading.ts'
+import type { SourceReading } from './publisher.ts'
 
 /**
- * Reads a file when it has changed and then stood still. It polls the path, because inotify misses the swapped links of Kubernetes
- * volumes.
+ * Returns a function that reads a file when it has changed and then stood still, and otherwise resolves to undefined. Call it every
+ * moment, but not before its last call has ended.
  */
-export function fileReader(file: string, labels: Readonly<Record<string, string>>): SourceReader {
-  let seen: { readonly stamp: string; readonly since: number; waitMs: number } | undefined
+export function fileReader(
+  host: Machine,
+  file: string,
+  labels: Readonly<Record<string, string>>,
+): () => Promise<SourceReading | undefined> {
+  const watcher = new FileWatcher(host, file, { stillMs: STILL_MS, seesAttributes: true })
 
-  async function read(timeMs: number): Promise<SourceReading | undefined> {
-    const { stamp, mtimeMs, ctimeMs } = await stampOf(file)
-    if (seen?.stamp !== stamp) {
-      seen = { stamp, since: seen === undefined ? Math.min(timeMs, ctimeMs) : timeMs, waitMs: STILL_MS }
-    }
-    const stillMs = Math.abs(timeMs - seen.since)
-    if (stillMs < seen.waitMs) return undefined
-    const octets = readRegularFile(file, FILE_OCTETS_MAX)
-    if ((await stampOf(file)).stamp !== stamp) return undefined
-    const problem =
-      'problem' in octets ? octets.problem.replace(' that are left for it', ' allowed') : binaryProblem(octets)
+  async function read(): Promise<SourceReading | undefined> {
+    const version = await watcher.poll()
+    if (version === undefined) return undefined
+    const { info, stillMs } = version
+    if (info.size > FILE_OCTETS_MAX) throw new Error(`it has more than the ${FILE_OCTETS_MAX >> 20} MiB allowed`)
+    const octets = host.disk.readRegularFile(file, FILE_OCTETS_MAX)
+    if (await watcher.hasChanged()) return undefined
+    const problem = 'problem' in octets ? octets.problem : binaryProblem(octets)
     if (problem !== undefined) throw new Error(problem)
     const text = plainSpaces(decodeText(octets as Uint8Array))
     // A writer may have paused after it has emptied the file, or in the middle of an address.
     if (stillMs < UNFINISHED_MS && !/[\n\]]$/.test(text)) {
-      seen.waitMs = UNFINISHED_MS
+      watcher.reportAgain(UNFINISHED_MS)
       return undefined
     }
-    seen.waitMs = Number.POSITIVE_INFINITY
     const endpoints = parseEndpointFile(text, labels)
-    if (!('problem' in endpoints)) return { endpoints, modifiedAt: Math.floor(Math.min(mtimeMs, timeMs)) }
-    return { problem: `${file}${endpoints.line === undefined ? '' : `:${endpoints.line}`}: ${endpoints.problem}` }
+    if ('problem' in endpoints) {
+      return { problem: `${file}${endpoints.line === undefined ? '' : `:${endpoints.line}`}: ${endpoints.problem}` }
+    }
+    return { endpoints, modifiedAt: Math.floor(Math.min(info.mtimeMs, host.clock.wallMs())) }
   }
 
-  return (timeMs) =>
-    read(timeMs).catch((error) => {
-      seen = { stamp: '', since: timeMs, waitMs: STILL_MS }
+  return () =>
+    read().catch((error) => {
+      watcher.reportAgain()
       return { problem: `cannot read ${file}: ${reasonOf(error)}` }
     })
 }
@@ -44,8 +45,3 @@ export function fileReader(file: string, labels: Readonly<Record<string, string>
 export const FILE_OCTETS_MAX: number = 4 << 20
 const STILL_MS = 200
 const UNFINISHED_MS = 5000
-
-async function stampOf(file: string): Promise<{ stamp: string; mtimeMs: number; ctimeMs: number }> {
-  const { dev, ino, size, mtimeMs, ctimeMs } = await stat(file)
-  return { stamp: `${dev} ${ino} ${size} ${mtimeMs} ${ctimeMs}`, mtimeMs, ctimeMs }
-}

@@ -1,10 +1,14 @@
+import { readEarlierContent } from '@windrose/compat'
 import type { DeclaredSource } from '@windrose/config'
+import { printTime } from '../../../control/print-values.ts'
 import { type ListedEndpoint, listKey, type SourceList } from '../lists/source-list.ts'
-import { readEndpoints } from '../read-endpoints.ts'
-import type { WithSources } from '../source-writer.ts'
-import type { SourceReading } from './reading.ts'
+import { type GivenEndpoint, readEndpoints } from '../read-endpoints.ts'
+import type { Listing, WithSources } from '../source-writer.ts'
 
-export type PublisherParts = Pick<WithSources, 'fleet' | 'sources' | 'self' | 'log'>
+/** What a file or an SRV name lists, or why that is unknown. `modifiedAt` is the time of a file, in epoch milliseconds. */
+export type SourceReading =
+  | { readonly endpoints: readonly GivenEndpoint[]; readonly modifiedAt?: number }
+  | { readonly problem: string }
 
 /** A list that no server has renewed for so long counts as failing. */
 export const STALE_MS = 300_000
@@ -14,13 +18,10 @@ export const REMOVED = 'removed from the configuration'
 
 /**
  * Makes this server's readings of one file or SRV name the list of the fleet. Other servers do the same, and may read something
- * else, so it writes only news and renewals.
- *
- * The author of a file's list names the time of its content, `targets.json of 2026-01-02T03:04:05.678Z`. Of two contents the later
- * one counts, whichever server wrote last.
+ * else, so it writes only changes and renewals. Of two contents of a file the later one counts, whichever server wrote last.
  */
 export class Publisher {
-  readonly #server: PublisherParts
+  readonly #server: WithSources
   readonly #declared: DeclaredSource
   readonly #origin: string
   #own: OwnReading | undefined
@@ -31,13 +32,13 @@ export class Publisher {
   #compared: { readonly own: OwnReading; readonly list: SourceList; readonly isSame: boolean } | undefined
   #refusedAt = Number.NEGATIVE_INFINITY
 
-  constructor(server: PublisherParts, declared: DeclaredSource) {
+  constructor(server: WithSources, declared: DeclaredSource) {
     this.#server = server
     this.#declared = declared
     this.#origin = declared.origin.slice(-150)
   }
 
-  take(reading: SourceReading, timeMs: number): void {
+  take(reading: SourceReading): void {
     const endpoints = 'problem' in reading ? reading : readEndpoints(reading.endpoints)
     if ('problem' in endpoints) {
       this.#fail(reading === endpoints ? endpoints.problem : `${this.#origin}: ${endpoints.problem}`)
@@ -52,50 +53,52 @@ export class Publisher {
     else if (before !== undefined) {
       this.#change = 'changed'
       // An older file was put back.
-      if (modifiedAt !== undefined && modifiedAt <= before.contentAt!) contentAt = timeMs
+      if (modifiedAt !== undefined && modifiedAt <= before.contentAt!) contentAt = this.#server.host.clock.wallMs()
     }
     this.#own = { endpoints, text, modifiedAt, contentAt }
   }
 
-  async publish(timeMs: number): Promise<void> {
-    const { sources } = this.#server
+  async publish(): Promise<void> {
+    const { sources, host } = this.#server
+    const timeMs = host.clock.wallMs()
     const own = this.#own
     if (this.#problem !== undefined) sources.fail(this.#declared, this.#problem)
     if (own === undefined || this.#problem !== undefined || Math.abs(timeMs - this.#refusedAt) < RETRY_MS) return
-    const author = this.#decide(own, sources.registry.get(listKey(this.#declared)), timeMs)
+    const version = this.#decide(own, sources.registry.get(listKey(this.#declared)), timeMs)
     const change = this.#change
     this.#change = undefined
-    if (author === undefined) return
+    if (version === undefined) return
     const { service, site, source } = this.#declared
     const lists = new Map([[service, own.endpoints]])
-    const effect = await sources.replace({ source, site, lists, author, staleAfterMs: STALE_MS, isDeclared: true })
+    const effect = await sources.replace({ source, site, lists, ...version, staleAfterMs: STALE_MS, isDeclared: true })
     if (!('problem' in effect)) return
     this.#change = change
     this.#refusedAt = timeMs
     sources.fail(this.#declared, effect.problem)
   }
 
-  /** The author of the list to write; undefined if the present one stays. */
-  #decide(own: OwnReading, list: SourceList | undefined, timeMs: number): string | undefined {
-    const { self, sources } = this.#server
-    if (list === undefined || list.author === REMOVED) return this.#authorOf(own.contentAt)
-    const isOwn = list.server === `${self.vantage}/${self.name}`
+  /** The version of the list to write; undefined if the present one stays. */
+  #decide(own: OwnReading, list: SourceList | undefined, timeMs: number): Version | undefined {
+    const { id, sources } = this.#server
+    if (list === undefined || list.author === REMOVED) return this.#versionOf(own.contentAt)
+    const isOwn = list.server === id
     const leftMs = (list.staleAt ?? 0) - timeMs
-    const listAt = list.author.startsWith(`${this.#origin} of `) ? Date.parse(list.author.slice(-24)) : Number.NaN
+    const content = list.content ?? readEarlierContent(list.author)
+    const listAt = content?.file === this.#origin ? content.at : Number.NaN
     const isDated = own.contentAt !== undefined && !Number.isNaN(listAt)
     if (this.#isSame(own, list)) {
       // The last writer renews first, so the others need not.
       const isDue = this.#change === 'recovered' || leftMs < (isOwn ? 0.6 : 0.3) * STALE_MS
       // With an earlier time, the list could be undone by a file that is older than this one.
-      if (isDated && own.contentAt! > listAt) return this.#authorOf(own.contentAt)
-      return isDue ? this.#authorOf(isDated ? listAt : own.contentAt) : undefined
+      if (isDated && own.contentAt! > listAt) return this.#versionOf(own.contentAt)
+      return isDue ? this.#versionOf(isDated ? listAt : own.contentAt) : undefined
     }
-    if (!isDated) return this.#change === 'changed' || isOwn || leftMs <= 0 ? this.#authorOf(own.contentAt) : undefined
-    if (own.contentAt! > listAt) return this.#authorOf(own.contentAt)
+    if (!isDated) return this.#change === 'changed' || isOwn || leftMs <= 0 ? this.#versionOf(own.contentAt) : undefined
+    if (own.contentAt! > listAt) return this.#versionOf(own.contentAt)
     // The file was replaced while this server was down, or was touched to end a conflict.
     if (isOwn || (leftMs <= 0 && own.modifiedAt! > listAt)) {
       own.contentAt = Math.max(timeMs, listAt + 1)
-      return this.#authorOf(own.contentAt)
+      return this.#versionOf(own.contentAt)
     }
     if (leftMs <= 0) {
       sources.fail(this.#declared, `${this.#origin} is older than the list from ${list.server}: touch it to use it`)
@@ -111,8 +114,11 @@ export class Publisher {
     return this.#compared.isSame
   }
 
-  #authorOf(contentAt: number | undefined): string {
-    return contentAt === undefined ? this.#origin : `${this.#origin} of ${new Date(contentAt).toISOString()}`
+  /** Release 3ca5e60c reads the time of the content in the author: keep this form while it may be in a fleet. */
+  #versionOf(contentAt: number | undefined): Version {
+    const file = this.#origin
+    if (contentAt === undefined) return { author: file }
+    return { author: `${file} of ${printTime(contentAt)}`, content: { file, at: contentAt } }
   }
 
   #fail(problem: string): void {
@@ -124,6 +130,8 @@ export class Publisher {
     this.#problem = problem
   }
 }
+
+type Version = Pick<Listing, 'author' | 'content'>
 
 interface OwnReading {
   readonly endpoints: readonly ListedEndpoint[]

@@ -22,10 +22,18 @@ export interface SourceList {
   /** `VANTAGE/NAME` of the server that took it. */
   readonly server: string
   readonly author: string
-  /** From then on it counts as empty. */
+  /** Only if it was read from a file. */
+  readonly content?: ListedContent
+  /** The end of its lease: from then on it counts as empty. */
   readonly expiresAt?: number
   /** If it is not replaced until then, its source counts as failing. The list still counts. */
   readonly staleAt?: number
+}
+
+/** A file, and since when it has had the endpoints of the list. Of two contents of a file, the later one counts. */
+export interface ListedContent {
+  readonly file: string
+  readonly at: number
 }
 
 export interface ListedEndpoint {
@@ -37,7 +45,7 @@ export interface ListedEndpoint {
   readonly heldUntil?: number
 }
 
-/** The `service` of an empty list that only says when a source with lists in many pools of a site was last heard. */
+/** The `service` of an empty list that only says when a source with lists in many pools of a site last reported. */
 export const WHOLE_SITE = '*'
 
 export const SOURCE_LIMITS = {
@@ -98,6 +106,7 @@ export const isSourceList: TypeGuard<SourceList> = guardOf(
     at: TIME,
     server: TEXT,
     author: TEXT,
+    content: z.object({ file: TEXT, at: TIME }).optional(),
     expiresAt: TIME.optional(),
     staleAt: TIME.optional(),
   }),

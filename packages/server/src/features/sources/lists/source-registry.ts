@@ -113,8 +113,8 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
     return changes
   }
 
-  /** Ends the lists and held endpoints whose time has come. Cheap if there are none. */
-  passTime(timeMs: number): void {
+  /** Ends the lists whose lease is over, and the held endpoints whose grace period is. Cheap if there are none. */
+  endLeases(timeMs: number): void {
     const changes: ListChange[] = []
     if (timeMs >= this.#dueAt) {
       this.#dueAt = Number.POSITIVE_INFINITY

@@ -32,7 +32,6 @@ export function shareSources(registry: SourceRegistry, parts: Sharing, timeMs: (
     for (const key of forgotten) levels.forget(key)
     if (changes.some(({ cause }) => cause === 'taken')) levels.flush(true)
   })
-  parts.onStep(() => registry.passTime(timeMs()))
   parts.beforeBeat(() => levels.flush(false))
 }
 

@@ -5,10 +5,10 @@ import type { WithSources } from '../source-writer.ts'
 
 /** The lists that have endpoints, by service, site and source. */
 export function listSources(
-  { sources, now }: Pick<WithSources, 'sources' | 'now'>,
+  { sources, host }: WithSources,
   only: { readonly service?: string | undefined; readonly site?: string | undefined },
 ): SourcesBody {
-  const timeMs = now()
+  const timeMs = host.clock.wallMs()
   const { failures } = sources
   const lists = sources.registry.inForce.flatMap((list): SourceListBody[] => {
     const { service, site, source, author, server, expiresAt } = list

@@ -10,8 +10,6 @@ import { listKey, presentEndpoints, SOURCE_LIMITS, type SourceList } from '../li
 import type { GivenEndpoint } from '../read-endpoints.ts'
 import type { Listing, WithSources } from '../source-writer.ts'
 
-type Parts = Pick<WithSources, 'sources' | 'fleet' | 'served' | 'now'>
-
 interface PoolListing extends Omit<Listing, 'lists'> {
   readonly service: string
   readonly endpoints: readonly GivenEndpoint[]
@@ -19,19 +17,19 @@ interface PoolListing extends Omit<Listing, 'lists'> {
 
 /** Replaces the list of a source in one pool. The caller wants the address `unwanted` gone, even if this source does not have it. */
 export async function replacePool(
-  server: Parts,
+  server: WithSources,
   caller: Grant | undefined,
   { service, endpoints, ...listing }: PoolListing,
   unwanted?: string,
 ): Promise<ListingBody> {
   const { site, source } = listing
   const key = listKey({ service, site, source })
-  const before = addressesOf(server.sources.registry.get(key), server.now())
+  const before = addressesOf(server.sources.registry.get(key), server.host.clock.wallMs())
   // A token must not remove what it could not have added.
   refuseExcess(caller, { service, site, source, addresses: [...endpoints.map(({ address }) => address), ...before] })
   const body = await replaceLists(server, caller, { ...listing, lists: new Map([[service, endpoints]]) })
   const list = server.sources.registry.get(key)
-  const kept = addressesOf(list, server.now())
+  const kept = addressesOf(list, server.host.clock.wallMs())
   const gone = unwanted === undefined ? before.filter((address) => !kept.includes(address)) : [unwanted]
   const holders = holdersOf(server, { service, site }, gone)
   return {
@@ -43,7 +41,11 @@ export async function replacePool(
 }
 
 /** Passes a listing to the sources. Throws an ApiError if it is refused as a whole. */
-export async function replaceLists(server: Parts, caller: Grant | undefined, listing: Listing): Promise<ListingBody> {
+export async function replaceLists(
+  server: WithSources,
+  caller: Grant | undefined,
+  listing: Listing,
+): Promise<ListingBody> {
   const effect = await server.sources.replace({ ...listing, author: authorOf(caller, listing.author) })
   if ('problem' in effect) throw new ApiError(STATUSES[effect.kind], effect.problem)
   const { added, removed, held, refused } = effect
@@ -74,8 +76,8 @@ export function addressesOf(list: SourceList | undefined, timeMs: number): reado
 }
 
 /** An address is in a service only once, so a listed one may be ignored. */
-function warnOfIgnored(server: Parts, list: Pick<SourceList, 'service' | 'site' | 'source'>): readonly string[] {
-  const listed = presentEndpoints(server.sources.registry.get(listKey(list)), server.now())
+function warnOfIgnored(server: WithSources, list: Pick<SourceList, 'service' | 'site' | 'source'>): readonly string[] {
+  const listed = presentEndpoints(server.sources.registry.get(listKey(list)), server.host.clock.wallMs())
   const weights = new Map(listed.map(({ address, weight = 1 }) => [address, weight]))
   return poolsOf(server, list.service).flatMap(({ siteName, endpoints }) =>
     endpoints.flatMap((holder) => {
@@ -91,7 +93,7 @@ function warnOfIgnored(server: Parts, list: Pick<SourceList, 'service' | 'site' 
 
 /** A removed address stays if somebody else has it too. */
 function holdersOf(
-  server: Parts,
+  server: WithSources,
   { service, site }: Pick<SourceList, 'service' | 'site'>,
   gone: readonly string[],
 ): readonly Endpoint[] {
@@ -101,7 +103,7 @@ function holdersOf(
     .filter(({ label }) => removed.has(label))
 }
 
-function poolsOf({ served }: Parts, service: string): readonly Pool[] {
+function poolsOf({ served }: WithSources, service: string): readonly Pool[] {
   return indexServices(served.current.compiled.configuration.services).get(service)?.pools ?? []
 }
 

@@ -3,8 +3,8 @@ import type { Grant } from '@windrose/config'
 import { findExcess, refuseExcess } from '../../../control/access/token-limits.ts'
 import { listKey, presentEndpoints, type SourceList } from '../lists/source-list.ts'
 import type { GivenEndpoint } from '../read-endpoints.ts'
-import { serviceOfHost } from '../service-of-host.ts'
 import type { WithSources } from '../source-writer.ts'
+import { serviceOfHost } from '../template-hosts.ts'
 import { addressesOf, givenEndpoints, replaceLists } from './replace-lists.ts'
 
 type SiteRequest = ParsedInput<'PUT /api/v1/sites/{site}/sources/{source}'>
@@ -32,7 +32,10 @@ export async function replaceSite(
       continue
     }
     refuse(service, excess)
-    const last = presentEndpoints(server.sources.registry.get(listKey({ service, site, source })), server.now())
+    const last = presentEndpoints(
+      server.sources.registry.get(listKey({ service, site, source })),
+      server.host.clock.wallMs(),
+    )
     const listed = last.filter(({ heldUntil }) => heldUntil === undefined)
     if (listed.length > 0) lists.set(service, listed)
   }
@@ -64,11 +67,11 @@ export async function retireSource(
 }
 
 /** The present lists of a source at a site. The request may empty each of them, so the token must be allowed to. */
-function admitLists({ sources, now }: WithSources, caller: Grant | undefined, { site, source }: Owner): SourceList[] {
+function admitLists({ sources, host }: WithSources, caller: Grant | undefined, { site, source }: Owner): SourceList[] {
   refuseExcess(caller, { site, source })
   const own = sources.registry.inForce.filter((list) => list.source === source && list.site === site)
   for (const list of own) {
-    const addresses = addressesOf(list, now())
+    const addresses = addressesOf(list, host.clock.wallMs())
     if (addresses.length > 0) refuseExcess(caller, { service: list.service, addresses })
   }
   return own

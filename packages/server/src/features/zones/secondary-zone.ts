@@ -1,9 +1,12 @@
+import type { ReceivedZone } from '@windrose/answering'
 import type { Primary } from '@windrose/config'
-import { isNewer, type SoaTimes } from '@windrose/dns'
+import { isNewer, type Name, type SoaTimes } from '@windrose/dns'
 import type { TsigKey } from '@windrose/nameserver'
-import { type ReceivedZone, receiveZone, type ZoneRequest } from './receive-zone.ts'
+import type { Cancel } from '@windrose/system'
+import type { Host } from '../../host/host.ts'
 
-export interface SecondaryOptions extends Omit<ZoneRequest, 'serial' | 'refused' | 'key' | 'from'> {
+interface SecondaryOptions {
+  readonly apex: Name
   /** All are asked, in this order: any of them may have the newest copy. */
   readonly primaries: readonly Primary[]
   /** The listen address from which a primary can be reached, if there is one. */
@@ -34,6 +37,7 @@ export interface ZoneUpdate {
  * 1034 4.3.5), and at once after a NOTIFY (RFC 1996).
  */
 export class SecondaryZone {
+  readonly #host: Host
   readonly #options: SecondaryOptions
   /** The serial of the newest transferred copy, which may not be served yet. */
   #received: number | undefined
@@ -47,9 +51,10 @@ export class SecondaryZone {
   #isAsking = false
   #isAskedAgain = false
   #isStopped = false
-  #timer: NodeJS.Timeout | undefined
+  #cancelTimer: Cancel | undefined
 
-  constructor(options: SecondaryOptions) {
+  constructor(host: Host, options: SecondaryOptions) {
+    this.#host = host
     this.#options = options
     this.#answeredAt = options.confirmedAt
     this.refresh()
@@ -73,10 +78,15 @@ export class SecondaryZone {
     })
   }
 
+  /** Why a primary was not usable the last time; undefined if it was. */
+  failureOf({ address, port }: Primary): string | undefined {
+    return [...this.#failures].find(([one]) => one.address === address && one.port === port)?.[1]
+  }
+
   /** Whether no primary has answered for longer than the SOA's expire time (RFC 1035 3.3.13). */
   get isExpired(): boolean {
     const served = this.#options.served()
-    return served !== undefined && this.#options.now() - this.#answeredAt > served.expire * 1000
+    return served !== undefined && this.#host.clock.wallMs() - this.#answeredAt > served.expire * 1000
   }
 
   /** Asks now. If a request is already running, asks again after it, because the zone may have changed since. */
@@ -85,7 +95,7 @@ export class SecondaryZone {
       this.#isAskedAgain = true
       return
     }
-    clearTimeout(this.#timer)
+    this.#cancelTimer?.()
     this.#isAsking = true
     void this.#ask().then((waitS) => {
       this.#isAsking = false
@@ -96,20 +106,24 @@ export class SecondaryZone {
         return
       }
       // Vary the time, so that servers that started together do not always ask together.
-      this.#timer = setTimeout(() => this.refresh(), waitS * 1000 * (0.9 + Math.random() / 10))
-      this.#timer.unref()
+      const { clock, chance } = this.#host
+      this.#cancelTimer = clock.after(waitS * 1000 * (0.9 + chance.fraction() / 10), () => this.refresh())
     })
   }
 
+  /** A transfer that is running has no effect. */
   stop(): void {
     this.#isStopped = true
-    clearTimeout(this.#timer)
+    this.#cancelTimer?.()
   }
 
-  /** Takes the copy of the first primary that sends one, whatever its serial. Undefined if none does: see `failure`. */
-  async retransfer(): Promise<Omit<ZoneUpdate, 'text'> | undefined> {
+  /**
+   * Takes the copy of the first primary that sends one, whatever its serial. Undefined if none does: see `failure`. After
+   * `signal` is aborted, it takes none.
+   */
+  async retransfer(signal: AbortSignal): Promise<Omit<ZoneUpdate, 'text'> | undefined> {
     for (const from of this.#options.primaries) {
-      const times = await this.#take(from, true)
+      const times = await this.#take(from, { signal })
       if (times !== undefined) return { from, serial: times.serial }
     }
     return undefined
@@ -135,20 +149,21 @@ export class SecondaryZone {
   }
 
   /** Asks one primary and hands on its copy. Undefined if it is not usable. */
-  async #take(from: Primary, isForced = false): Promise<SoaTimes | undefined> {
-    if (this.#isStopped) return undefined
-    const { onZone, onConfirmed, now } = this.#options
+  async #take(from: Primary, forced?: Forced): Promise<SoaTimes | undefined> {
+    const isUnwanted = (): boolean => this.#isStopped || forced?.signal.aborted === true
+    if (isUnwanted()) return undefined
+    const { onZone, onConfirmed } = this.#options
     const before = this.#received
-    const received = await this.#askOne(from, isForced)
-    if (this.#isStopped) return undefined
+    const received = await this.#askOne(from, forced)
+    if (isUnwanted()) return undefined
     if (received.kind === 'failed') {
       this.#failures.set(from, received.reason)
       return undefined
     }
     this.#failures.delete(from)
-    this.#answeredAt = now()
+    this.#answeredAt = this.#host.clock.wallMs()
     // Another primary may have sent a newer copy meanwhile.
-    const isOvertaken = !isForced && this.#received !== before && !isNewer(received.serial, this.#received!)
+    const isOvertaken = forced === undefined && this.#received !== before && !isNewer(received.serial, this.#received!)
     if (received.kind === 'new' && !isOvertaken) {
       this.#received = received.serial
       onZone({ from, serial: received.serial, text: received.text })
@@ -157,8 +172,9 @@ export class SecondaryZone {
   }
 
   /** A primary mostly allows the address to which it sends NOTIFY. If that fails, the system chooses one. */
-  async #askOne(primary: Primary, isForced: boolean): Promise<ReceivedZone> {
-    const { readKey, isRefused, sourceFor } = this.#options
+  async #askOne(primary: Primary, forced: Forced | undefined): Promise<ReceivedZone> {
+    const { clock, receiveZone } = this.#host
+    const { apex, readKey, isRefused, sourceFor } = this.#options
     // The correction of a refused copy may have a lower serial.
     const serials = isRefused()
       ? { serial: this.serial, refused: this.#received }
@@ -166,7 +182,12 @@ export class SecondaryZone {
     const sources = [...new Set([sourceFor?.(primary), undefined])]
     const reasons = new Set<string>()
     try {
-      const request = { ...this.#options, key: readKey(), ...(isForced ? { serial: undefined } : serials) }
+      const request = {
+        apex,
+        key: readKey(),
+        now: clock.wallMs,
+        ...(forced ? { ...forced, serial: undefined } : serials),
+      }
       for (const from of this.#bySystem.has(primary) ? sources.reverse() : sources) {
         const received = await receiveZone(primary, { ...request, from })
         if (received.kind === 'failed') reasons.add(received.reason)
@@ -181,6 +202,11 @@ export class SecondaryZone {
     }
     return { kind: 'failed', reason: [...reasons].join(', ') }
   }
+}
+
+/** A transfer that an operator has requested. */
+interface Forced {
+  readonly signal: AbortSignal
 }
 
 /** A day and an hour. Longer values in an SOA are mostly mistakes. */
