@@ -1,11 +1,12 @@
 import type { SocketAddress } from '@windrose/config'
-import { listenHttp } from '../control/http/listen-http.ts'
-import { createWatchServer } from '../control/watch-server.ts'
+import { realClock } from '@windrose/system'
+import { createMonitoringServer } from '../control/monitoring.ts'
+import { listenHttp } from '../host/http/listen-http.ts'
 import { collect } from '../metrics/metric.ts'
-import { STANDALONE_AGENT_METRICS, type StandaloneAgent } from '../metrics/standalone-agent-metrics.ts'
+import { STANDALONE_AGENT_METRICS, type StandaloneAgent } from './agent-metrics.ts'
 
 /** The state of an agent that its HTTP endpoint shows. */
-export interface WatchedAgent extends StandaloneAgent {
+export interface MonitoredAgent extends StandaloneAgent {
   /** Whether a server has published checks. */
   readonly hasChecks: () => boolean
   /** Whether another process uses the agent's name, so that servers ignore this one. */
@@ -20,17 +21,20 @@ export interface AgentEndpoint {
 }
 
 /** Opens the endpoint. Throws a ListenRefused if it cannot. */
-export async function openAgentEndpoint(agent: WatchedAgent, listen: SocketAddress): Promise<AgentEndpoint> {
-  const server = createWatchServer({
-    readiness: () => whatIsMissing(agent),
-    metrics: () => collect(STANDALONE_AGENT_METRICS, agent),
-  })
+export async function openAgentEndpoint(agent: MonitoredAgent, listen: SocketAddress): Promise<AgentEndpoint> {
+  const server = createMonitoringServer(
+    {
+      readiness: () => whatIsMissing(agent),
+      metrics: () => collect(STANDALONE_AGENT_METRICS, agent),
+    },
+    realClock,
+  )
   const address = await listenHttp(server, listen, { what: 'the metrics', setting: '"--metrics"' })
   return { address, close: () => server.close() }
 }
 
 /** Why the agent is not ready: servers do not get its results, or it has nothing to probe. */
-function whatIsMissing({ stats, stores, hasChecks, isDisplaced }: WatchedAgent): readonly string[] {
+function whatIsMissing({ stats, stores, hasChecks, isDisplaced }: MonitoredAgent): readonly string[] {
   const reasons = stores.map(({ label, link }) => `${label}: ${link.reason}`)
   return [
     ...(stores.some(({ link }) => link.up) ? [] : [`a store: ${reasons.join('; ')}`]),

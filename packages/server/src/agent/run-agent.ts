@@ -17,7 +17,7 @@ import type { Logger } from '../host/log/log.ts'
 import { watchLoopLag } from '../host/metrics/loop-lag.ts'
 import { obtainServerName } from '../host/state-dir/server-name.ts'
 import { BUILD, VERSION } from '../version.ts'
-import { type AgentEndpoint, openAgentEndpoint, type WatchedAgent } from './agent-endpoint.ts'
+import { type AgentEndpoint, type MonitoredAgent, openAgentEndpoint } from './agent-endpoint.ts'
 import { AgentLoop } from './agent-loop.ts'
 import { findAgentProblems } from './agent-problems.ts'
 import { openAgentState } from './agent-state.ts'
@@ -149,7 +149,7 @@ export async function runAgent(options: AgentOptions): Promise<RunningAgent> {
     state.release()
   }
   let endpoint: AgentEndpoint | undefined
-  const watched: WatchedAgent = {
+  const monitored: MonitoredAgent = {
     name,
     vantage,
     stores,
@@ -160,7 +160,7 @@ export async function runAgent(options: AgentOptions): Promise<RunningAgent> {
     isDisplaced: () => replicator.isDisplaced,
   }
   try {
-    if (listen !== undefined) endpoint = await openAgentEndpoint(watched, listen)
+    if (listen !== undefined) endpoint = await openAgentEndpoint(monitored, listen)
   } catch (error) {
     await stop()
     throw error

@@ -106,6 +106,7 @@ describe('who may call', () => {
 
 describe('/readyz', () => {
   test('returns 503 with what is missing, and 200 if nothing is missing', async () => {
+    await server.report('192.0.2.1', Verdict.up)
     server.readiness.waitFor('x', () => 'the moon')
     expect((await api.get('/readyz')).statusCode).toBe(503)
     expect((await api.get('/readyz')).json()).toEqual({ ready: false, waitingFor: ['the moon'] })
@@ -141,7 +142,7 @@ describe('the status', () => {
       endpoints: { total: 3, up: 1, flapping: 0, down: 0, unknown: 2, drained: 0 },
     })
     expect(status.zones).toEqual([{ apex: 'gslb.example.com.', records: 4, steered: 3 }])
-    expect(status).toMatchObject({ tokenFile: `${server.directory}/token`, transport: { name: 'none' }, agents: [] })
+    expect(status).toMatchObject({ tokenFile: `${server.stateDir}/token`, transport: { name: 'none' }, agents: [] })
   })
 
   test('begins with problems, and shows what the loss of a site would cost', async () => {

@@ -18,9 +18,9 @@ import { ApiError, composeError } from './api-error.ts'
 import { addEarlierRoutes } from './earlier-routes.ts'
 import { explainError } from './explain-error.ts'
 import { HTTP_OPTIONS } from './http-options.ts'
+import { addMonitoringRoutes } from './monitoring.ts'
 import { addPageRoutes } from './page-routes.ts'
 import { findRoute } from './routes.ts'
-import { addWatchRoutes } from './watch-routes.ts'
 
 /** Creates the control API (docs/control-api.md). It does not listen yet. */
 export function createControlServer(
@@ -84,16 +84,20 @@ export function createControlServer(
   })
 
   addEarlierRoutes(http)
-  addWatchRoutes(http, {
-    readiness: () => server.readiness.waitingFor(),
-    metrics: () => server.metrics.collect(),
-  })
+  addMonitoringRoutes(
+    http,
+    {
+      readiness: () => server.readiness.waitingFor(),
+      metrics: () => server.metrics.collect(),
+    },
+    server.host.clock,
+  )
   http.get('/api/v1/openapi.json', async () => {
     // Loaded on the first request, so that the server starts faster.
     const { describeApi } = await import('./describe-api.ts')
     return describeApi()
   })
-  addPageRoutes(http)
+  addPageRoutes(http, server.host.disk)
   addSessionRoutes(http, server, rules)
   server.routes.install(http)
   return http

@@ -8,12 +8,12 @@ import { urlOf } from './routes.ts'
  * Adds the response fields of release 8ff3baa, and their routes, which call the handlers of today's. Call it before today's routes
  * are added. Fastify does not serialize the status, which is a stream: its route adds the fields itself.
  */
-export function addEarlierRoutes(server: FastifyInstance): void {
+export function addEarlierRoutes(http: FastifyInstance): void {
   const handlers = new Map<string, RouteHandlerMethod>()
-  server.addHook('onRoute', ({ method, url, handler }) => void handlers.set(`${method} ${url}`, handler))
+  http.addHook('onRoute', ({ method, url, handler }) => void handlers.set(`${method} ${url}`, handler))
 
   const routes = new Map(ROUTES_WITH_EARLIER_FIELDS.map((key) => [urlOf(key), key]))
-  server.addHook('preSerialization', async ({ method, routeOptions }, { statusCode }, body) => {
+  http.addHook('preSerialization', async ({ method, routeOptions }, { statusCode }, body) => {
     const route = routes.get(`${method} ${routeOptions.url}`)
     return route === undefined || statusCode >= 300 ? body : withEarlierFields(route, body)
   })
@@ -21,11 +21,11 @@ export function addEarlierRoutes(server: FastifyInstance): void {
   /** Answers the same caller as if it had sent the parameters to today's route. */
   function forward(key: string, parameters: object, request: FastifyRequest, reply: FastifyReply): unknown {
     const changed = Object.create(request, { query: { value: parameters }, body: { value: undefined } })
-    return handlers.get(urlOf(key))!.call(server, changed, reply)
+    return handlers.get(urlOf(key))!.call(http, changed, reply)
   }
 
   for (const route of EARLIER_ROUTES) {
-    server.post(route.path, { config: { needs: ROUTES[route.today].role } }, async (request, reply) => {
+    http.post(route.path, { config: { needs: ROUTES[route.today].role } }, async (request, reply) => {
       reply.header('deprecation', 'true')
       const read = readEarlierRequest(route, request.body)
       if ('problem' in read) throw new ApiError(400, read.problem)

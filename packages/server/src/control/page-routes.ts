@@ -1,23 +1,22 @@
-import { readdir, readFile } from 'node:fs/promises'
 import { extname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { gzip } from 'node:zlib'
-import { keptFile } from '@windrose/system'
+import { type Disk, keptFile } from '@windrose/system'
 import type { FastifyInstance, FastifyReply } from 'fastify'
 import { ApiError } from './api-error.ts'
 
 /** The dashboard, as static files of the package. The names of files below /assets/ contain a hash of their content. */
-export function addPageRoutes(server: FastifyInstance): void {
+export function addPageRoutes(http: FastifyInstance, disk: Disk): void {
   let files: Promise<ReadonlyMap<string, PageFile>> | undefined
 
-  server.get('/', (_request, reply) => send('index.html', 'no-cache', reply))
-  server.get<{ Params: { file: string } }>('/assets/:file', ({ params }, reply) =>
+  http.get('/', (_request, reply) => send('index.html', 'no-cache', reply))
+  http.get<{ Params: { file: string } }>('/assets/:file', ({ params }, reply) =>
     send(params.file, 'max-age=31536000, immutable', reply),
   )
 
   async function send(name: string, cache: string, reply: FastifyReply): Promise<Buffer> {
-    files ??= readFiles()
+    files ??= readFiles(disk)
     const content = (await files).get(name)
     if (content === undefined) throw new ApiError(404, `no such file: ${name.slice(0, 100)}`)
     const isPacked = acceptsGzip(reply.request.headers['accept-encoding'])
@@ -59,12 +58,12 @@ const TYPES: Readonly<Record<string, string>> = {
 }
 
 /** All files by name. Empty if windrose runs from its sources. */
-async function readFiles(): Promise<ReadonlyMap<string, PageFile>> {
+async function readFiles(disk: Disk): Promise<ReadonlyMap<string, PageFile>> {
   const folder = fileURLToPath(keptFile(new URL('./dashboard', import.meta.url)))
-  const names = await readdir(folder).catch(() => [])
+  const names = await disk.list(folder).catch(() => [])
   const compress = promisify(gzip)
   const read = async (name: string): Promise<readonly [string, PageFile]> => {
-    const plain = await readFile(join(folder, name))
+    const plain = await disk.read(join(folder, name))
     return [name, { plain, packed: await compress(plain) }]
   }
   return new Map(await Promise.all(names.map(read)))

@@ -7,7 +7,6 @@ import { type Source, StateFile, Value } from '@windrose/system'
 import { Routes } from '../control/routes.ts'
 import { addCoreMetrics } from '../metrics/core-metrics.ts'
 import { Metrics } from '../metrics/metric.ts'
-import { followServed } from './follow-served.ts'
 import { openFleet } from './open-fleet.ts'
 import { countedLoad, QueryRateMeter } from './query-rates.ts'
 import { Readiness } from './readiness.ts'
@@ -113,4 +112,21 @@ function describeMissingHealth(fleet: Fleet): string | undefined {
   if (fleet.hasSeenHealth) return undefined
   const lost = fleet.problems.all.find(({ kind }) => kind === 'stores_lost')
   return `health: no verdict yet, ${lost?.message ?? `${fleet.countUnseen()} targets not probed`}`
+}
+
+/** Hands each new snapshot to the answering threads, and applies the settings of each new configuration. */
+function followServed({ served, answering, log }: Server): void {
+  const publish = (): void => answering.current?.publish(served.current.snapshot)
+  served.follow(publish)
+  answering.follow(publish)
+
+  const logQueries = (): void => answering.current?.logQueries(served.current.compiled.configuration.server.queryLog)
+  served.followFiles(logQueries)
+  answering.follow(logQueries)
+
+  const setLevel = (): void => {
+    log.level = served.current.compiled.configuration.log.level
+  }
+  served.followFiles(setLevel)
+  setLevel()
 }

@@ -1,25 +1,19 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { indexEndpoints } from '@windrose/fleet'
-import { createGeneration } from '@windrose/snapshot'
-import { makeStateDir } from '../host/state-dir/state-dir.ts'
-import { openFixture } from '../testing/server.ts'
-import { openFleet, STATE_FILE } from './open-fleet.ts'
-import { TransitionLog } from './transition-log.ts'
+import { openFixture, startAgain } from '../testing/server.ts'
+import { STATE_FILE } from './open-fleet.ts'
 
 test('during a takeover only the old server writes the state file, so a failed takeover loses no drain', async () => {
-  const { served, fleet: old, log, close } = await openFixture()
-  const { configuration } = served.current.compiled
-  makeStateDir(configuration.stateDir)
-  const file = join(configuration.stateDir, STATE_FILE)
-  const { compiled, table } = createGeneration(served.current.compiled)
-  const endpointIndex = indexEndpoints(compiled.configuration, table)
-  const successor = openFleet(configuration, old.state, endpointIndex, log, {}, new TransitionLog())
-  await successor.fleet.save()
+  const old = await openFixture()
+  const file = join(old.stateDir, STATE_FILE)
+  const { state } = old.fleet
+  old.lifecycle.leave()
+  const successor = startAgain(old, state)
+  await Promise.all([old.fleet.save(), successor.fleet.save()])
   expect(existsSync(file)).toBe(false)
-  successor.own()
+  successor.lifecycle.ownsState.set(true)
   await successor.fleet.save()
   expect(existsSync(file)).toBe(true)
-  await successor.stop()
-  await close()
+  await successor.lifecycle.stop()
+  await old.close()
 })

@@ -1,9 +1,6 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { startFeatures } from '../features.ts'
-import { makeStateDir } from '../host/state-dir/state-dir.ts'
-import { CONFIG, openFixture, type ServerFixture } from '../testing/server.ts'
-import { Lifecycle } from './lifecycle.ts'
+import { CONFIG, openFixture, type ServerFixture, startAgain } from '../testing/server.ts'
 import { STATE_FILE } from './open-fleet.ts'
 
 const drain = (id, more) => ({
@@ -24,8 +21,7 @@ let spareFile: string
 
 beforeEach(async () => {
   fixture = await openFixture(CONFIG.replace('checks: [tcp]', ''))
-  const { stateDir } = fixture.served.current.compiled.configuration
-  makeStateDir(stateDir)
+  const { stateDir } = fixture
   stateFile = join(stateDir, STATE_FILE)
   spareFile = join(stateDir, 'instructions.json')
 })
@@ -34,10 +30,7 @@ afterEach(() => fixture.close())
 
 /** Starts and stops a server. Returns the ids of what was in force at its start. */
 async function run(change = async () => {}, inherited = undefined) {
-  const { host, log, self, served, configFile } = fixture
-  const lifecycle = new Lifecycle(host.clock, inherited === undefined)
-  const { compiled } = served.current
-  const { fleet } = startFeatures({ host, lifecycle, log, self, compiled, configFile, inherited }).server
+  const { fleet, lifecycle } = startAgain(fixture, inherited)
   const ids = [...fleet.overrides.inForce, ...fleet.revoked.inForce].map(({ id }) => id)
   await change(fleet)
   await lifecycle.stop()

@@ -166,7 +166,7 @@ interface RuleTest {
 async function freshSeries(): Promise<Series> {
   const server = await openFixture()
   for (const address of ['192.0.2.1', '2001:db8::1', '192.0.2.2']) await server.report(address, Verdict.up)
-  const lines = (await readText(streamMetrics(server.metrics.collect()))).split('\n')
+  const lines = (await readText(streamMetrics(server.metrics.collect(), server.host.clock))).split('\n')
   await server.close()
   const samples = lines.filter((line) => line !== '' && !line.startsWith('#'))
   const series = samples.map((line) => {

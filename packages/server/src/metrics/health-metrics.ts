@@ -1,10 +1,10 @@
 import type { Server } from '../core/server.ts'
 import { VERDICT_WORDS } from '../core/transition-log.ts'
 import { countEndpoints } from '../features/status/endpoints.ts'
-import { AGENT_METRICS } from './agent-metrics.ts'
 import { ENDPOINT_METRICS } from './endpoint-metrics.ts'
 import type { Metric } from './metric.ts'
 import type { MetricSample } from './print-metrics.ts'
+import { AGENT_METRICS } from './prober-metrics.ts'
 
 /** Metrics of endpoint health, and of this server's own prober. */
 export const HEALTH_METRICS: readonly Metric<Server>[] = [

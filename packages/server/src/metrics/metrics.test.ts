@@ -4,14 +4,15 @@ import { text as readText } from 'node:stream/consumers'
 import { PROBLEM_KINDS } from '@windrose/fleet'
 import { COUNTER_CELLS, Counter } from '@windrose/nameserver'
 import { Verdict } from '@windrose/steering'
+import { realClock } from '@windrose/system'
 import { SharedMemory } from '../../../store/src/testing/memory-store.ts'
+import { STANDALONE_AGENT_METRICS } from '../agent/agent-metrics.ts'
 import type { Server } from '../core/server.ts'
-import { parseSnmp, parseSnmp6 } from '../host/metrics/kernel-counters.ts'
+import { parseSnmp, parseSnmp6 } from '../host/metrics/kernel-metrics.ts'
 import { CONFIG, listMetrics, openFixture, type ServerFixture } from '../testing/server.ts'
 import { type MetricSample, streamMetrics } from './print-metrics.ts'
-import { STANDALONE_AGENT_METRICS } from './standalone-agent-metrics.ts'
 
-const printMetrics = (families) => readText(streamMetrics(families))
+const printMetrics = (families) => readText(streamMetrics(families, realClock))
 
 describe('the text', () => {
   test('the text has a HELP and a TYPE line for each metric, and its samples in order', async () => {
@@ -138,7 +139,8 @@ describe('the numbers', () => {
       sockets: () => [],
       stop: async () => undefined,
     }
-    expect(await lines({ ...server, answering: () => answering })).toEqual(
+    server.answering.set(answering)
+    expect(await lines(server)).toEqual(
       expect.arrayContaining([
         'windrose_dns_queries_total{transport="tcp",family="ipv4"} 3',
         'windrose_dns_queries_total{transport="udp",family="ipv4"} 5',
@@ -189,6 +191,7 @@ describe('the numbers', () => {
     const memory = new SharedMemory()
     const [one, two] = [await openFixture(CONFIG, { memory }), await openFixture(CONFIG, { memory, name: 'ns2' })]
     try {
+      // The start was the first beat.
       for (let beat = 0; beat < 3; beat++) for (const { fleet } of [one, two]) await fleet.beat()
       expect(await lines(one)).toEqual(
         expect.arrayContaining([
@@ -196,7 +199,7 @@ describe('the numbers', () => {
           'windrose_witnesses{kind="server",vantage="iad",state="voting"} 1',
           'windrose_witnesses{kind="server",vantage="iad",state="silent"} 0',
           'windrose_servers_differing 0',
-          'windrose_beats_total 3',
+          'windrose_beats_total 4',
         ]),
       )
     } finally {

@@ -1,4 +1,4 @@
-import { setImmediate } from 'node:timers/promises'
+import type { Clock } from '@windrose/system'
 
 /** A metric with all its samples. */
 export interface MetricFamily {
@@ -24,23 +24,26 @@ export interface MetricSample {
  * Prints metrics in the text format of Prometheus, version 0.0.4. A metric without samples is left out. Other work runs between
  * the pieces: half a million samples take a second.
  */
-export async function* streamMetrics(families: readonly MetricFamily[]): AsyncGenerator<string | Uint8Array> {
+export async function* streamMetrics(
+  families: readonly MetricFamily[],
+  clock: Clock,
+): AsyncGenerator<string | Uint8Array> {
   let text = ''
-  let end = performance.now() + PIECE_MS
+  let end = clock.monotonicMs() + PIECE_MS
   for (const lines of printLines(families)) {
     if (typeof lines === 'string') {
       text += lines
-      if (text.length < PIECE_MIN || performance.now() < end) continue
+      if (text.length < PIECE_MIN || clock.monotonicMs() < end) continue
       yield text
       text = ''
     } else {
       if (text !== '') yield text
       text = ''
       yield lines
-      if (performance.now() < end) continue
+      if (clock.monotonicMs() < end) continue
     }
-    await setImmediate()
-    end = performance.now() + PIECE_MS
+    await clock.sleep(0)
+    end = clock.monotonicMs() + PIECE_MS
   }
   if (text !== '') yield text
 }

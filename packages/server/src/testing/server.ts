@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { realDnsClient } from '@windrose/dns-client'
-import type { FleetProber } from '@windrose/fleet'
+import type { FleetProber, SavedFleet } from '@windrose/fleet'
 import { BEAT_MS, type ProbeTarget, SILENCE_MS, type TargetDetail, type TargetList } from '@windrose/health'
 import type { Snapshot } from '@windrose/nameserver'
 import { type Compiler, compileRequest } from '@windrose/snapshot'
@@ -185,6 +185,12 @@ export async function openFixture(config: string = CONFIG, options: FixtureOptio
       rmSync(directory, { recursive: true, force: true })
     },
   }
+}
+
+/** Another process with the files and the host of a fixture. With `inherited`, it is about to take over. */
+export function startAgain({ host, log, self, served, configFile }: ServerFixture, inherited?: SavedFleet): Server {
+  const lifecycle = new Lifecycle(host.clock, inherited === undefined)
+  return startFeatures({ host, lifecycle, log, self, compiled: served.current.compiled, configFile, inherited }).server
 }
 
 /** The metrics that a server has. */

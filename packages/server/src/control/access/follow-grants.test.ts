@@ -2,6 +2,7 @@ import { rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { hashToken, printTokens } from '@windrose/config'
 import { SharedMemory } from '../../../../store/src/testing/memory-store.ts'
+import { Lifecycle } from '../../core/lifecycle.ts'
 import { CONFIG, openFixture, type ServerFixture } from '../../testing/server.ts'
 import { followGrants } from './follow-grants.ts'
 
@@ -29,11 +30,12 @@ async function open(options = {}) {
       poll = onChange
     },
   }
-  const start = () => followGrants(() => OWN, { ...server, served })
+  const lifecycle = new Lifecycle(server.host.clock, true)
+  const start = () => followGrants(() => OWN, { ...server, served, lifecycle })
   let grants = start()
   closers.push(
     () => server.close(),
-    () => grants.stop(),
+    () => lifecycle.stop(),
   )
   return {
     server,
@@ -46,12 +48,12 @@ async function open(options = {}) {
       poll()
     },
     async restart(text?: string) {
-      await grants.stop()
+      await lifecycle.stop()
       if (text !== undefined) writeFileSync(file, text)
       grants = start()
     },
     poll: () => poll(),
-    working: () => ['alice', 'bob'].filter((token) => grants.ofToken(token, server.now()) !== undefined),
+    working: () => ['alice', 'bob'].filter((token) => grants.ofToken(token, server.host.clock.wallMs()) !== undefined),
     problems: () => server.fleet.problems.all.filter(({ kind }) => kind === 'tokens_unusable'),
   }
 }
@@ -69,11 +71,11 @@ async function openTwo() {
 
 test('a token that leaves the file of one server ends on both, with its sessions, until it returns to that file', async () => {
   const { a, b, exchange } = await openTwo()
-  const session = b.grants.openSession(b.grants.ofToken('bob', 0)!, b.server.now())
+  const session = b.grants.openSession(b.grants.ofToken('bob', 0)!, b.server.host.clock.wallMs())
   a.write(textOf('alice'))
   await exchange()
   expect([a.working(), b.working()]).toEqual([['alice'], ['alice']])
-  expect(b.grants.ofSession(session, b.server.now())).toBeUndefined()
+  expect(b.grants.ofSession(session, b.server.host.clock.wallMs())).toBeUndefined()
   b.write(`${textOf('alice', 'bob')}# copied again`)
   await exchange()
   expect(b.working()).toEqual(['alice'])
@@ -140,7 +142,7 @@ test('a token and its sessions end when it expires', async () => {
 
 test('a session that was signed out stays ended after a restart, and others of its token go on', async () => {
   const a = await open()
-  const now = a.server.now()
+  const now = a.server.host.clock.wallMs()
   const [one, two] = [1, 2].map(() => a.grants.openSession(a.grants.ofToken('bob', now)!, now))
   a.grants.closeSession(one!, now)
   await a.restart()

@@ -9,12 +9,12 @@ export function printBodyLimit(octets: number): string {
 }
 
 /** Gives each route the body limit that it needs. Call it before the routes are added. A body is read after its caller is admitted. */
-export function limitBodies(server: FastifyInstance): void {
-  server.addHook('onRoute', (route) => {
+export function limitBodies(http: FastifyInstance): void {
+  http.addHook('onRoute', (route) => {
     route.bodyLimit = (findRoute(String(route.method), route.url)?.maxBodyKib ?? USUAL_KIB) * 1024
   })
-  const parse = server.getDefaultJsonParser('error', 'error')
-  server.addContentTypeParser<Buffer>('application/json', { parseAs: 'buffer' }, (request, body, done) => {
+  const parse = http.getDefaultJsonParser('error', 'error')
+  http.addContentTypeParser<Buffer>('application/json', { parseAs: 'buffer' }, (request, body, done) => {
     const max = findRoute(request.method, request.routeOptions.url)?.maxBodyValues ?? VALUES_MAX
     if (countValues(body) <= max) return parse(request, body.toString(), done)
     done(new ApiError(413, `the body has more than ${max} values`))

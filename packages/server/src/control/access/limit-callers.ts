@@ -8,7 +8,7 @@ import { findRoute } from '../routes.ts'
  *
  * Add it after the hook that finds the caller.
  */
-export function limitCallers(server: FastifyInstance, connections: number): void {
+export function limitCallers(http: FastifyInstance, connections: number): void {
   const running = new Map<string, number>()
   const part = (eighths: number): number => Math.max(1, Math.floor((connections * eighths) / 8))
 
@@ -40,7 +40,7 @@ export function limitCallers(server: FastifyInstance, connections: number): void
     }
   }
 
-  server.addHook('onRequest', async (request, reply) => {
+  http.addHook('onRequest', async (request, reply) => {
     const limits = limitsOf(request)
     const full = limits.find(({ key, max }) => (running.get(key) ?? 0) >= max)
     if (full !== undefined) {

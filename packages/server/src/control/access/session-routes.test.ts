@@ -17,7 +17,8 @@ beforeAll(async () => {
 afterEach(async () => {
   await Promise.all(apis.map((api) => api.close()))
   apis = []
-  for (const { id } of server.fleet.overrides.inForce) await server.fleet.clear({ id, by: '', at: server.now() })
+  for (const { id } of server.fleet.overrides.inForce)
+    await server.fleet.clear({ id, by: '', at: server.host.clock.wallMs() })
 })
 afterAll(() => server.close())
 
@@ -71,7 +72,7 @@ test.each([
 
 test('a session ends after 12 hours, and neither its end nor its owner can be changed', async () => {
   let ahead = 0
-  const api = await open({ now: () => server.now() + ahead })
+  const api = await open({ now: () => server.host.clock.wallMs() + ahead })
   const cookie = cookieOf(await signIn(api, 'token-of-an-operator'))
   const user = async (sent: string): Promise<string | null> =>
     (await api.get('/api/v1/session', { ...PAGE, cookie: sent })).json().user

@@ -7,13 +7,13 @@ import { type GuardRules, isFreeToRead } from './guard.ts'
 import { printSessionCookie, readSessionCookie } from './session-cookie.ts'
 
 /** Sign-in for browsers: a token is exchanged for a cookie. */
-export function addSessionRoutes(server: FastifyInstance, { log }: Pick<Server, 'log'>, rules: GuardRules): void {
-  server.get('/api/v1/session', async ({ caller, socket }): Promise<SessionBody> => {
+export function addSessionRoutes(http: FastifyInstance, { log }: Pick<Server, 'log'>, rules: GuardRules): void {
+  http.get('/api/v1/session', async ({ caller, socket }): Promise<SessionBody> => {
     if (caller !== undefined) return { user: authorOf(caller, undefined), role: caller.role, by: caller.by }
     return { user: null, role: isFreeToRead({ remote: socket.remoteAddress ?? '' }, rules) ? 'read' : null, by: null }
   })
 
-  server.post('/api/v1/session', async ({ caller, headers }, reply): Promise<SessionBody> => {
+  http.post('/api/v1/session', async ({ caller, headers }, reply): Promise<SessionBody> => {
     if (caller?.by !== 'token') throw new ApiError(400, 'to sign in, send "Authorization: Bearer TOKEN"')
     const { role } = caller
     const user = authorOf(caller, undefined)
@@ -23,7 +23,7 @@ export function addSessionRoutes(server: FastifyInstance, { log }: Pick<Server, 
     return { user, role, by: 'session' }
   })
 
-  server.delete('/api/v1/session', async ({ headers }, reply) => {
+  http.delete('/api/v1/session', async ({ headers }, reply) => {
     rules.grants.closeSession(readSessionCookie(headers) ?? '', rules.now())
     reply.code(204).header('set-cookie', printSessionCookie(headers, !rules.isLocal))
   })

@@ -9,11 +9,11 @@ let memory: SharedMemory
 let server: ServerFixture
 let api: TestApi
 
-async function open(config = CONFIG): Promise<void> {
+async function open(config = CONFIG, isRunning = true): Promise<void> {
   memory = new SharedMemory()
   clock = new TestClock()
   server = await openFixture(config, { memory, clock })
-  server.lifecycle.run()
+  if (isRunning) server.lifecycle.run()
   api = await openApi(server)
   for (const address of ['192.0.2.1', '192.0.2.2']) await server.report(address, Verdict.up)
 }
@@ -162,9 +162,8 @@ test('a drill warns of a guarantee that it breaks', async () => {
 })
 
 test('another server ends the drill when a pool of another site goes down, and the history has the reason', async () => {
-  await open(TWO_SITES)
-  const otherClock = new TestClock()
-  const other = await openFixture(TWO_SITES, { memory, name: 'ns2', clock: otherClock })
+  await open(TWO_SITES, false)
+  const other = await openFixture(TWO_SITES, { memory, name: 'ns2', clock })
   other.lifecycle.run()
   const exchange = async () => {
     for (const { fleet } of [server, other, server, other]) await fleet.beat()
@@ -173,7 +172,7 @@ test('another server ends the drill when a pool of another site goes down, and t
   const fail = async (address: string) => {
     for (const one of [server, other]) await one.report(address, Verdict.down)
     await exchange()
-    await otherClock.advance(500)
+    await clock.advance(500)
     await exchange()
   }
   try {

@@ -1,4 +1,6 @@
 import { openSync } from 'node:fs'
+import type { Socket } from 'node:net'
+import { createInterface } from 'node:readline'
 import type { XdpAttachment } from '@windrose/answering'
 import type { Build } from '@windrose/api'
 import type { SavedFleet } from '@windrose/fleet'
@@ -40,4 +42,12 @@ export const HAND_OVER_FORMAT = 1
 /** The UNIX socket in a state directory. Socket paths have at most 107 octets; this one always fits. */
 export function handOverPath(stateDir: string): string {
   return `/proc/self/fd/${openSync(stateDir, 'r')}/takeover`
+}
+
+/** Calls `onLine` for each line that arrives. Errors are ignored: if the other side disappears, the socket closes. */
+export function readLines(socket: Socket, onLine: (line: string) => void): void {
+  socket.on('error', () => undefined)
+  createInterface({ input: socket })
+    .on('line', onLine)
+    .on('error', () => undefined)
 }

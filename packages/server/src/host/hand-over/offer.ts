@@ -6,12 +6,12 @@ import type { SavedFleet } from '@windrose/fleet'
 import { type Libc, putBehind } from '@windrose/system'
 import { BUILD, COMMIT, VERSION } from '../../version.ts'
 import type { Logger } from '../log/log.ts'
-import { readLines } from './lines.ts'
 import {
   HAND_OVER_FORMAT,
   type HandOverRequest,
   type HandOverState,
   handOverPath,
+  readLines,
   type UpgradeOutcome,
 } from './messages.ts'
 import { type StartedProgram, startProgram } from './start-program.ts'

@@ -1,8 +1,7 @@
 import { closeSync } from 'node:fs'
 import { connect, type Socket } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { readLines } from './lines.ts'
-import { type HandOverRequest, handOverPath, type UpgradeOutcome } from './messages.ts'
+import { type HandOverRequest, handOverPath, readLines, type UpgradeOutcome } from './messages.ts'
 
 /**
  * Asks the server with the pid `of`, which uses a state directory, to replace itself by `command`. Resolves when the new process

@@ -14,8 +14,7 @@ import type { SavedFleet } from '@windrose/fleet'
 import { StartRefused } from '@windrose/snapshot'
 import type { Libc } from '@windrose/system'
 import { BUILD } from '../../version.ts'
-import { readLines } from './lines.ts'
-import { HAND_OVER_FORMAT, type HandOverRequest, type HandOverState, handOverPath } from './messages.ts'
+import { HAND_OVER_FORMAT, type HandOverRequest, type HandOverState, handOverPath, readLines } from './messages.ts'
 
 /** The server that this process replaces. It keeps running until `end` is called, or if this process dies. */
 export interface Predecessor extends Build {

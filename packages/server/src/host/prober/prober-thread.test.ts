@@ -11,11 +11,11 @@ import { startProberThread } from './prober-thread.ts'
 jest.setTimeout(60_000)
 
 /** The thread of the bundle, built from the sources. It is stored where it can find koffi. */
-const folder = join(__dirname, '../../../agent/node_modules/.prober-test')
+const folder = join(__dirname, '../../../../agent/node_modules/.prober-test')
 const ENTRY = pathToFileURL(join(folder, 'prober-worker.mjs'))
 beforeAll(() => {
   mkdirSync(folder, { recursive: true })
-  const sourceOf = (name: string) => join(__dirname, `../../../${name}/src/index.ts`)
+  const sourceOf = (name: string) => join(__dirname, `../../../../${name}/src/index.ts`)
   buildSync({
     entryPoints: [join(__dirname, 'prober-worker.ts')],
     outfile: join(folder, 'prober-worker.mjs'),

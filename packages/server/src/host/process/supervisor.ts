@@ -1,5 +1,5 @@
-import { FDS_MAX } from '@windrose/answering'
-import { findSystemd } from './notify-systemd.ts'
+import { FDS_MAX, sendToUnix } from '@windrose/answering'
+import { loadLibc } from '@windrose/system'
 
 /** Messages from the server to systemd. */
 export interface Supervisor {
@@ -16,22 +16,22 @@ export interface Supervisor {
 }
 
 export async function findSupervisor(): Promise<Supervisor> {
-  const say = await findSystemd()
-  const forgetSockets = (): void => say('FDSTOREREMOVE=1\nFDNAME=windrose')
+  const notify = await findSystemd()
+  const forgetSockets = (): void => notify('FDSTOREREMOVE=1\nFDNAME=windrose')
   return {
     forgetSockets,
     ready: (sockets) => {
-      say('READY=1')
+      notify('READY=1')
       // Keep only the present sockets.
       forgetSockets()
       for (let i = 0; i < sockets.length; i += FDS_MAX) {
-        say('FDSTORE=1\nFDNAME=windrose', sockets.slice(i, i + FDS_MAX))
+        notify('FDSTORE=1\nFDNAME=windrose', sockets.slice(i, i + FDS_MAX))
       }
     },
-    reloading: () => say(`RELOADING=1\nMONOTONIC_USEC=${process.hrtime.bigint() / 1000n}`),
-    reloaded: () => say('READY=1'),
-    stopping: () => say('STOPPING=1'),
-    replacedBy: (pid) => say(`MAINPID=${pid}`),
+    reloading: () => notify(`RELOADING=1\nMONOTONIC_USEC=${process.hrtime.bigint() / 1000n}`),
+    reloaded: () => notify('READY=1'),
+    stopping: () => notify('STOPPING=1'),
+    replacedBy: (pid) => notify(`MAINPID=${pid}`),
   }
 }
 
@@ -44,3 +44,29 @@ export function inheritedSockets(env: NodeJS.ProcessEnv = process.env): readonly
 }
 
 const FIRST_FD = 3
+
+/** Notifies systemd, such as `READY=1` or `MAINPID=1234` (sd_notify(3)), or gives it sockets to keep. */
+type Notify = (state: string, sockets?: readonly number[]) => void
+
+/**
+ * Returns a function that does nothing if no service manager listens. If a message cannot be sent, the server continues; systemd
+ * then reports that the start timed out.
+ */
+async function findSystemd(): Promise<Notify> {
+  const path = process.env['NOTIFY_SOCKET']
+  if (path === undefined || path === '') return () => undefined
+  const libc = await loadLibc()
+  if ('problem' in libc) return () => undefined
+  return (state, sockets = []) => {
+    try {
+      sendToUnix(libc, path, Buffer.from(state), sockets)
+    } catch {
+      // See above.
+    }
+  }
+}
+
+export async function notifySystemd(state: string): Promise<void> {
+  const notify = await findSystemd()
+  notify(state)
+}

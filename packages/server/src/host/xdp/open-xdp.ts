@@ -11,7 +11,7 @@ import {
 } from '@windrose/answering'
 import { Capability, dropCapabilities, hasCapability, type Libc, loadLibc } from '@windrose/system'
 import type { Logger } from '../log/log.ts'
-import { startAgain } from './start-again.ts'
+import { inheritedSockets } from '../process/supervisor.ts'
 
 /** What only attaching needs. */
 const CAPABILITIES: readonly number[] = Object.values(Capability)
@@ -75,4 +75,17 @@ export function inheritXdp(libc: Libc, own: XdpInterfaces, inherited: readonly X
   })
   for (const fd of inherited.filter((one) => !interfaces.includes(one)).flatMap(descriptorsOf)) libc.close(fd)
   return interfaces
+}
+
+/**
+ * Replaces the program of this process by a new run of itself, with the same pid, arguments and streams. It keeps the sockets from
+ * systemd and `fds`. Returns only if that fails.
+ */
+function startAgain(libc: Libc, fds: readonly number[], more: Readonly<Record<string, string>>): void {
+  const environment = { ...process.env, ...more }
+  const kept = [0, 1, 2, ...inheritedSockets({ ...environment }), ...fds]
+  setCloseOnExec(libc, kept, false)
+  const args = [process.execPath, ...process.execArgv, ...process.argv.slice(1), null]
+  libc.execve(process.execPath, args, [...Object.entries(environment).map(([name, value]) => `${name}=${value}`), null])
+  setCloseOnExec(libc, kept, true)
 }

@@ -2,7 +2,7 @@ import { readSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { loadLibc } from '@windrose/system'
-import { notifySystemd } from './notify-systemd.ts'
+import { notifySystemd } from './supervisor.ts'
 
 test.each([
   ['a path', join(tmpdir(), `windrose-notify-${process.pid}`)],

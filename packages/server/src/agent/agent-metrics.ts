@@ -1,9 +1,9 @@
 import type { ProberStats } from '@windrose/agent'
 import type { Store } from '@windrose/store'
 import { BUILD_INFO, PROCESS_METRICS, type ProcessParts } from '../host/metrics/process-metrics.ts'
-import { AGENT_METRICS } from './agent-metrics.ts'
-import type { Metric } from './metric.ts'
-import { STORE_UP } from './store-metrics.ts'
+import type { Metric } from '../metrics/metric.ts'
+import { AGENT_METRICS } from '../metrics/prober-metrics.ts'
+import { STORE_UP } from '../metrics/store-metrics.ts'
 
 /** The source of the metrics of an agent that runs without a server. */
 export interface StandaloneAgent extends ProcessParts {

@@ -1,9 +1,10 @@
 import type { SocketAddress } from '@windrose/config'
-import { watchLoopLag } from '../../host/metrics/loop-lag.ts'
-import { BUILD_INFO, PROCESS_METRICS } from '../../host/metrics/process-metrics.ts'
+import { realClock } from '@windrose/system'
+import type { Monitored } from '../../control/monitoring.ts'
+import { createMonitoringServer } from '../../control/monitoring.ts'
 import { collect } from '../../metrics/metric.ts'
-import type { WatchParts } from '../watch-routes.ts'
-import { createWatchServer } from '../watch-server.ts'
+import { watchLoopLag } from '../metrics/loop-lag.ts'
+import { BUILD_INFO, PROCESS_METRICS } from '../metrics/process-metrics.ts'
 import { listenHttp } from './listen-http.ts'
 
 /**
@@ -11,14 +12,17 @@ import { listenHttp } from './listen-http.ts'
  * ListenRefused if it cannot.
  */
 export async function openMetricsEndpoint(
-  { readiness, metrics }: WatchParts,
+  { readiness, metrics }: Monitored,
   listen: SocketAddress,
 ): Promise<{ readonly address: string; close(): Promise<void> }> {
   const parts = { startedAt: Date.now(), loopLag: watchLoopLag() }
-  const server = createWatchServer({
-    readiness,
-    metrics: () => [...metrics(), ...collect([BUILD_INFO, ...PROCESS_METRICS], parts)],
-  })
+  const server = createMonitoringServer(
+    {
+      readiness,
+      metrics: () => [...metrics(), ...collect([BUILD_INFO, ...PROCESS_METRICS], parts)],
+    },
+    realClock,
+  )
   server.addHook('onClose', async () => parts.loopLag.stop())
   const address = await listenHttp(server, listen, { what: 'the metrics', setting: '"--metrics"' })
   return { address, close: () => server.close() }

@@ -1,4 +1,4 @@
-import { readKernelUdpErrors } from './kernel-counters.ts'
+import { readKernelUdpErrors } from './kernel-metrics.ts'
 
 jest.mock('node:fs', () => {
   const fs = jest.requireActual('node:fs')

@@ -6,11 +6,11 @@ import type { Configuration } from '@windrose/config'
 import { StartRefused } from '@windrose/snapshot'
 import { type Cancel, type Disk, watchFiles } from '@windrose/system'
 import type { FastifyInstance } from 'fastify'
-import type { Server } from '../core/server.ts'
-import { type GuardRules, isLoopback } from './access/guard.ts'
-import { createControlServer } from './control-server.ts'
-import { listenHttp } from './http/listen-http.ts'
-import { createWatchServer } from './watch-server.ts'
+import { type GuardRules, isLoopback } from '../../control/access/guard.ts'
+import { createControlServer } from '../../control/control-server.ts'
+import { createMonitoringServer } from '../../control/monitoring.ts'
+import type { Server } from '../../core/server.ts'
+import { listenHttp } from './listen-http.ts'
 
 type Wanted = Configuration['control']
 
@@ -45,11 +45,16 @@ export function createControl(parts: Server, { listen, tls, metrics }: Wanted, g
     const server = createControlServer(parts, rules, isLocal ? undefined : pair)
     return { server, place, what: 'the control API', setting: '"control.listen"' }
   })
-  const watched = { readiness: () => parts.readiness.waitingFor(), metrics: () => parts.metrics.collect() }
+  const monitored = { readiness: () => parts.readiness.waitingFor(), metrics: () => parts.metrics.collect() }
   const all = metrics
     ? [
         ...apis,
-        { server: createWatchServer(watched), place: metrics, what: 'the metrics', setting: '"control.metrics"' },
+        {
+          server: createMonitoringServer(monitored, parts.host.clock),
+          place: metrics,
+          what: 'the metrics',
+          setting: '"control.metrics"',
+        },
       ]
     : apis
   const secured = apis.filter(({ place }) => !isLoopback(place.address)).map(({ server }) => server)

@@ -12,21 +12,21 @@ export class ListenRefused extends StartRefused {}
  * ListenRefused: `what` names the service, and `setting` the option that the operator can change.
  */
 export async function listenHttp(
-  server: FastifyInstance,
+  http: FastifyInstance,
   listen: SocketAddress,
   { what, setting, held }: { readonly what: string; readonly setting: string; readonly held?: HeldSockets },
 ): Promise<string> {
-  refusePipelining(server)
-  boundHttpClients(server.server, connectionShares(descriptorLimit()).control)
+  refusePipelining(http)
+  boundHttpClients(http.server, connectionShares(descriptorLimit()).control)
   try {
     const [fd] = held?.take('tcp', listen) ?? []
     const place = fd === undefined ? { port: listen.port } : { fd }
-    await server.listen({ host: listen.address, ...place })
+    await http.listen({ host: listen.address, ...place })
   } catch (error) {
     const why = explain(error as NodeJS.ErrnoException, setting)
     throw new ListenRefused(`cannot open ${what} on ${printListenAddress(listen)}: ${why}`, { cause: error })
   }
-  const bound = server.server.address()
+  const bound = http.server.address()
   const port = typeof bound === 'object' && bound !== null ? bound.port : listen.port
   return printListenAddress({ ...listen, port })
 }
