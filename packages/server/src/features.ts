@@ -8,7 +8,7 @@ import { startDelegation } from './features/delegation/delegation.ts'
 import { startDrills } from './features/drills/drills.ts'
 import { startGuarantees } from './features/guarantees/guarantees.ts'
 import { startHistory } from './features/history/history.ts'
-import { startIncidents } from './features/incidents/incident-tracker.ts'
+import { startIncidents } from './features/incidents/incidents.ts'
 import { startMigration } from './features/migration/migration.ts'
 import { startNotices } from './features/notices/notices.ts'
 import { startOverrides } from './features/overrides/overrides.ts'
@@ -66,7 +66,7 @@ export function startFeatures(options: ServerOptions): StartedServer {
   return {
     server,
     answer: (isStopping) => core.answer((update) => updates.answer(update), isStopping),
-    features: { sources, updates, traffic, clientShares, history, incidents, notifier, rollouts },
+    features: { sources, updates, traffic, clientShares, history, incidents, status, notifier, rollouts },
   }
 }
 

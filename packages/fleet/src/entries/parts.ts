@@ -1,13 +1,9 @@
 import type { PeerEntry } from '@windrose/store'
-import * as z from 'zod'
-import { type RolloutsPart, readRolloutsPart } from '../rollouts/rollouts-part.ts'
 import { type ForeignFields, fieldsOf } from './fields-of.ts'
-import { guardOf } from './foreign-data.ts'
 import { type LevelName, levelParts } from './levels.ts'
 import { AGENT_PARTS } from './published-checks.ts'
 
 const MIB = 1024 * 1024
-const ID_LENGTH_MAX = 512
 
 /**
  * All parts that are published beside beats, each with its writers, size limit and reader. A reader takes what another process
@@ -21,12 +17,12 @@ export const PARTS: { readonly [Name in PartName]: PartKind<PartBodies[Name]> } 
   overrides: { writers: 'servers', maxOctets: 4 * MIB, read: fieldsOf },
   challenges: { writers: 'servers', maxOctets: 4 * MIB, read: fieldsOf },
   pushes: { writers: 'servers', maxOctets: 4 * MIB, read: fieldsOf },
-  told: { writers: 'servers', maxOctets: 4 * MIB, read: readSentNotices },
-  page: { writers: 'servers', maxOctets: 4096, read: readPage },
+  told: { writers: 'servers', maxOctets: 4 * MIB, read: fieldsOf },
+  page: { writers: 'servers', maxOctets: 4096, read: fieldsOf },
   serials: { writers: 'servers', maxOctets: 4 * MIB, read: fieldsOf },
   traffic: { writers: 'servers', maxOctets: 8 * MIB, read: fieldsOf },
   revoked: { writers: 'servers', maxOctets: 4 * MIB, read: fieldsOf },
-  rollouts: { writers: 'servers', maxOctets: 4 * MIB, read: readRolloutsPart },
+  rollouts: { writers: 'servers', maxOctets: 4 * MIB, read: fieldsOf },
   revisions: { writers: 'servers', maxOctets: 12 * MIB, read: fieldsOf },
   ...levelParts('lists', { writers: 'servers', maxOctets: 32 * MIB, read: readLevel }),
   ...levelParts('wants', { writers: 'servers', ...AGENT_PARTS.wantsa, read: readLevel }),
@@ -58,34 +54,23 @@ interface PartBodies extends ListLevels {
   readonly challenges: ForeignFields
   /** The states that targets have pushed. */
   readonly pushes: ForeignFields
-  readonly told: SentNotices
+  /** The notices that were sent. */
+  readonly told: ForeignFields
   /** Where people open the dashboard of the server. */
-  readonly page: { readonly url: string | null }
+  readonly page: ForeignFields
   /** The serials of zones that have secondaries. */
   readonly serials: ForeignFields
   /** The statistics of the server's queries. */
   readonly traffic: ForeignFields
   /** Revoked tokens of the control API. */
   readonly revoked: ForeignFields
-  readonly rollouts: RolloutsPart
+  /** The ledger of rollouts, and the revision that the server serves. */
+  readonly rollouts: ForeignFields
   /** The revisions of the running rollout and of the last good one: gzip in base64, by hash. */
   readonly revisions: ForeignFields
 }
 
 export type PartName = keyof PartBodies
-
-/** The last notice that was sent, by receiver and topic. */
-export type SentNotices = Readonly<Record<string, SentNotice>>
-
-interface SentNotice {
-  readonly status: 'down' | 'up'
-  /** Epoch milliseconds. Of two entries, the later one counts. */
-  readonly at: number
-  /** The id of the incident in all its notices. Release b7b9a8c8 passes this and `services` on, but writes neither. */
-  readonly id?: string
-  /** How many services had failed. */
-  readonly services?: number
-}
 
 /** Reads a part of another process. A part that it has not published reads as an empty one. */
 export function partOf<Name extends PartName>(received: PeerEntry | undefined, name: Name): PartBodies[Name] {
@@ -94,34 +79,4 @@ export function partOf<Name extends PartName>(received: PeerEntry | undefined, n
 
 function readLevel(body: unknown): readonly unknown[] {
   return Array.isArray(body) ? body : []
-}
-
-const isSentNotice = guardOf<SentNotice>(
-  z.object({
-    status: z.enum(['down', 'up']),
-    at: z.number(),
-    id: z
-      .string()
-      .refine((id) => id.length <= ID_LENGTH_MAX)
-      .optional(),
-    services: z.number().optional(),
-  }),
-)
-
-function readSentNotices(body: unknown): SentNotices {
-  const entries = Object.entries(fieldsOf(body))
-  return Object.fromEntries(entries.flatMap(([key, notice]) => (isSentNotice(notice) ? [[key, notice]] : [])))
-}
-
-/** Only links that a browser opens as a page. */
-const PAGE = z.object({
-  url: z
-    .string()
-    .refine((url) => /^https?:\/\//.test(url) && URL.canParse(url))
-    .nullable()
-    .catch(null),
-})
-
-function readPage(body: unknown): PartBodies['page'] {
-  return PAGE.parse(fieldsOf(body))
 }

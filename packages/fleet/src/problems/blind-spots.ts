@@ -32,7 +32,7 @@ export function findUnconfirmed(
     first.count++
     bySite.set(site, first)
   }
-  const absent = peers.filter((one) => !isVoting(one)).map(({ vantage, name }) => `${vantage}/${name}`)
+  const notVoting = peers.flatMap((one) => (isVoting(one) ? [] : `${one.vantage}/${one.name}`)).slice(0, 3)
   return [...bySite].map(([site, { id, position, count }]) => {
     const subject = configuration.sites[site]!.name
     const { check } = targets[position]!
@@ -41,10 +41,11 @@ export function findUnconfirmed(
       detail === undefined
         ? `check ${check.name} has no result here`
         : `check ${check.name} ${detail.isBlind ? 'cannot run' : 'cannot get through from'} here: ${detail.reason}`
-    const others = absent.length === 0 ? '' : `; ${absent.slice(0, 3).join(', ')} not voting`
+    const others = notVoting.length === 0 ? '' : `; ${notVoting.join(', ')} not voting`
     const which = count === 1 ? id : `${id} and ${count - 1} more at site ${subject}`
     const effect = check.withoutData === 'keep' ? 'keeping the last verdict' : 'preferring confirmed endpoints'
-    return { level: 'error', subject, message: `no server or agent can check ${which}, ${effect}: ${here}${others}` }
+    const message = `no server or agent can check ${which}, ${effect}: ${here}${others}`
+    return { level: 'error', subject, message, notVoting }
   })
 }
 

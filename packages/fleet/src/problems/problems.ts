@@ -10,6 +10,8 @@ export interface FleetProblem {
   readonly subject: string
   /** The service, if the subject is one of its fenced areas. */
   readonly service?: string
+  /** The servers and agents whose lost vote the message names, as `vantage/name`. */
+  readonly notVoting?: readonly string[]
   readonly message: string
 }
 

@@ -17,10 +17,10 @@ import {
 } from '@windrose/health'
 import type { HealthTable, Verdict } from '@windrose/steering'
 import { maxOf, minOf } from '@windrose/system'
-import { FirstFailures } from '../incidents/first-failures.ts'
 import type { Situation } from '../problems/situation.ts'
 import { watchPlannedChanges, writeEndpoint } from '../table/write-table.ts'
 import { type EndpointIndex, type IndexedEndpoint, stateOn } from './endpoint-index.ts'
+import { FirstFailures } from './first-failures.ts'
 import { findFormerIds } from './former-ids.ts'
 
 /** A change of an endpoint's global verdict. */

@@ -1,7 +1,6 @@
 import { Verdict } from '@windrose/steering'
 import { SharedMemory } from '../../../store/src/testing/memory-store.ts'
 import { listEndpoints } from '../features/status/endpoints.ts'
-import { buildSummary } from '../features/status/summary.ts'
 import { AUTHORIZED, openApi, type TestApi, TOKEN } from '../testing/control-api.ts'
 import { CONFIG, openFixture, type ServerFixture } from '../testing/server.ts'
 
@@ -168,7 +167,7 @@ describe('the status', () => {
     await beatAll()
     await two.report('192.0.2.1', Verdict.down)
     await beatAll()
-    const { servers, losses } = buildSummary(two, '127.0.0.1:8053')
+    const { servers, losses } = two.status.summary('127.0.0.1:8053')
     const [endpoint] = listEndpoints(two, {}).listed
     expect(losses.map(({ of }) => of)).toEqual(['fra', 'iad', 'sin', 'all stores'])
     expect(endpoint).toMatchObject({

@@ -1,35 +1,14 @@
-import type { Socket } from 'node:net'
-import { printListenAddress } from '@windrose/answering'
-import type { IncidentBody, OverrideBody, ProblemBody, TransitionBody } from '@windrose/api'
+import type { OverrideBody, ProblemBody } from '@windrose/api'
 import type { Problem } from '@windrose/dns'
-import type { Incident } from '@windrose/fleet'
 import { type Override, printOverrideTarget } from '@windrose/health'
-import type { LoggedTransition } from '../core/transition-log.ts'
 
 /** Prints epoch milliseconds in the format of the API. Times that a Date cannot hold become the nearest one that it can. */
 export function printTime(timeMs: number): string {
   return new Date(Math.max(0, Math.min(timeMs, 8.64e15))).toISOString()
 }
 
-function printTimeOrNull(timeMs: number | undefined): string | null {
+export function printTimeOrNull(timeMs: number | undefined): string | null {
   return timeMs === undefined ? null : printTime(timeMs)
-}
-
-export function printIncident({ worseAt: _, ...incident }: Incident): IncidentBody {
-  return {
-    ...incident,
-    services: incident.services.map(({ moved = null, ...service }) => ({ ...service, moved })),
-    firstFailureAt: printTime(incident.firstFailureAt),
-    downAt: printTime(incident.downAt),
-    cachesExpireAt: printTime(incident.cachesExpireAt),
-    servers: incident.servers.map(({ server, answersChangedAt }) => {
-      return { server, answersChangedAt: printTimeOrNull(answersChangedAt) }
-    }),
-    full: incident.full.map(({ site, since, until }) => {
-      return { site, since: printTime(since), until: printTimeOrNull(until) }
-    }),
-    upAt: printTimeOrNull(incident.upAt),
-  }
 }
 
 export function printOverride(override: Override): OverrideBody {
@@ -49,10 +28,6 @@ export function printOverride(override: Override): OverrideBody {
   }
 }
 
-export function printTransition({ at, ...transition }: LoggedTransition): TransitionBody {
-  return { ...transition, at: printTime(at) }
-}
-
 /** A problem with its position as plain fields. */
 export function flattenProblem({ severity, position, message, hint, sourceLine }: Problem): ProblemBody {
   return {
@@ -64,12 +39,7 @@ export function flattenProblem({ severity, position, message, hint, sourceLine }
   }
 }
 
-/** The problem without its line of the file, for clients without a token. */
-export function publicProblem({ sourceLine: _, ...problem }: Problem): ProblemBody {
-  return flattenProblem(problem)
-}
-
-/** The local address of a request's connection. */
-export function printControl({ localAddress: address = '', localPort: port = 0 }: Socket): string {
-  return printListenAddress({ address, family: address.includes(':') ? 6 : 4, port })
+/** A rate for the API: whole numbers from 100 on, two decimals below. */
+export function roundRate(rate: number): number {
+  return rate >= 100 ? Math.round(rate) : Math.round(rate * 100) / 100
 }

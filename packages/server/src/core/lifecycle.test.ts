@@ -41,3 +41,11 @@ test('the first answer waits two seconds at most for a feature', async () => {
   await clock.advance(1)
   expect(prepared).toHaveBeenCalled()
 })
+
+test.each(['leave', 'stop'])('work in progress can see that %s has begun', async (end) => {
+  const lifecycle = new Lifecycle(new TestClock(), true)
+  expect(lifecycle.stopping.aborted).toBe(false)
+  const ending = lifecycle[end]()
+  expect(lifecycle.stopping.aborted).toBe(true)
+  await ending
+})

@@ -14,6 +14,9 @@ export class Lifecycle {
   readonly startedAt: number
   /** Whether this process may write the files that a takeover passes on. */
   readonly ownsState: Value<boolean>
+  readonly #stopping = new AbortController()
+  /** Aborted when the server begins to stop or to leave. Work that ends later must change nothing. */
+  readonly stopping: AbortSignal = this.#stopping.signal
   readonly #periodic: ReturnType<typeof stoppable>
   readonly #single: ReturnType<typeof stoppable>
   readonly #beforeFirstAnswer: (() => Promise<unknown>)[] = []
@@ -53,12 +56,14 @@ export class Lifecycle {
 
   /** Another process takes over: periodic work and writing end at once. `stop` follows. */
   leave(): void {
+    this.#stopping.abort()
     this.#periodic.stop()
     this.ownsState.set(false)
   }
 
   /** Closes everything, even if some of it fails to close. Single timers end last, because a feature may wait for one. */
   async stop(): Promise<void> {
+    this.#stopping.abort()
     this.#periodic.stop()
     for (let close = this.#onStop.pop(); close !== undefined; close = this.#onStop.pop()) {
       try {

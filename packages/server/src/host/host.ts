@@ -1,11 +1,12 @@
 import type { Answering, AnsweringOptions, receiveZone, sendNotify } from '@windrose/answering'
-import type { Configuration } from '@windrose/config'
+import type { Configuration, NotifyTarget } from '@windrose/config'
 import type { DnsClient } from '@windrose/dns-client'
 import type { FleetProber } from '@windrose/fleet'
 import type { Compiler } from '@windrose/snapshot'
 import type { Store, Visitor } from '@windrose/store'
 import type { Machine, StoreAccess } from '@windrose/system'
 import type { WhatIfRunner } from '@windrose/what-if'
+import type { Compression } from './compression.ts'
 import type { ProberThreadOptions } from './prober/prober-thread.ts'
 
 /**
@@ -36,6 +37,9 @@ export interface Host extends Machine {
   readonly compiler: Compiler
   /** Answers what-if questions outside the threads that answer clients. */
   readonly whatIf: WhatIfRunner
+  readonly compression: Compression
+  /** Resolves to the receiver's time in epoch milliseconds, if its reply has one. Rejects with the reason of a failure. */
+  readonly sendNotice: (target: NotifyTarget, body: object) => Promise<number | undefined>
   /** Opens the sockets, and answers queries from the snapshot. */
   readonly startAnswering: (options: Omit<AnsweringOptions, 'transport' | 'held' | 'isSuccessor'>) => Promise<Answering>
 }

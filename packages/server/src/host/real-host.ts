@@ -3,8 +3,10 @@ import { realDnsClient } from '@windrose/dns-client'
 import { openRedis, visitRedis } from '@windrose/store'
 import { realMachine } from '@windrose/system'
 import { COMMIT, VERSION } from '../version.ts'
+import { realCompression } from './compression.ts'
 import type { Host } from './host.ts'
 import { startProberThread } from './prober/prober-thread.ts'
+import { sendNotice } from './send-notice.ts'
 
 /** The machine that this process runs on. The threads that compile and answer depend on how the process was started. */
 export function realHost(threads: Pick<Host, 'compiler' | 'whatIf' | 'startAnswering'>): Host {
@@ -18,6 +20,8 @@ export function realHost(threads: Pick<Host, 'compiler' | 'whatIf' | 'startAnswe
     receiveZone,
     sendNotify,
     startProber: startProberThread,
+    compression: realCompression,
+    sendNotice,
     ...threads,
   }
 }

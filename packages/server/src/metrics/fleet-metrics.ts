@@ -1,7 +1,7 @@
 import { PROBLEM_KINDS } from '@windrose/fleet'
 import { TargetState } from '@windrose/health'
 import type { Server } from '../core/server.ts'
-import { peerState, serverBodies } from '../features/status/fleet.ts'
+import { findDiffering, peerState } from '../features/status/fleet.ts'
 import type { Metric } from './metric.ts'
 import type { MetricSample } from './print-metrics.ts'
 import { STORE_UP } from './store-metrics.ts'
@@ -41,7 +41,7 @@ export const FLEET_METRICS: readonly Metric<Server>[] = [
     name: 'windrose_servers_differing',
     type: 'gauge',
     help: 'Servers whose configuration or verdicts differ from those of this server.',
-    collect: (parts) => [{ value: serverBodies(parts).filter(({ answersAlike }) => answersAlike === false).length }],
+    collect: ({ fleet }) => [{ value: findDiffering(fleet).length }],
   },
   {
     name: 'windrose_witnesses_disagreeing',

@@ -15,9 +15,11 @@ import { MemoryStore, type SharedMemory } from '../../../store/src/testing/memor
 import { Lifecycle } from '../core/lifecycle.ts'
 import type { Loader, Server } from '../core/server.ts'
 import { startFeatures } from '../features.ts'
+import { realCompression } from '../host/compression.ts'
 import type { Host } from '../host/host.ts'
 import { KERNEL_METRICS } from '../host/metrics/kernel-metrics.ts'
 import { PROCESS_METRICS } from '../host/metrics/process-metrics.ts'
+import { sendNotice } from '../host/send-notice.ts'
 
 /**
  * A server with all its features and real files, but without threads and sockets. It also has the fields of its loader, and what
@@ -155,6 +157,8 @@ export async function openFixture(config: string = CONFIG, options: FixtureOptio
     compiler: inlineCompiler,
     whatIf: inlineWhatIf,
     startAnswering: () => Promise.reject(new Error('this server has no sockets')),
+    compression: realCompression,
+    sendNotice,
     ...options.host,
   }
   const lifecycle = new Lifecycle(host.clock, true)

@@ -1,5 +1,5 @@
 import { appendFileSync, mkdirSync, readFileSync, realpathSync, type Stats, statSync } from 'node:fs'
-import { appendFile, open, readdir, readFile, rm, stat, utimes } from 'node:fs/promises'
+import { appendFile, mkdir, open, readdir, readFile, rm, stat, utimes } from 'node:fs/promises'
 import { readRegularFile } from '../read-regular-file.ts'
 import { readSecret, readText } from '../read-text.ts'
 import { type Draft, replaceFile, replaceFileSync } from '../replace-file.ts'
@@ -29,6 +29,8 @@ export interface Disk {
 
   /** Creates a folder with its parents, if it is missing. */
   makeFolder(path: string, mode?: number): void
+  /** The same for a running server, which must not wait for the disk. Only the owner can enter the folder. */
+  makePrivateFolder(path: string): Promise<void>
   /** Replaces a file in one step that outlasts a loss of power: see `replaceFile`. */
   replace(path: string, content: string | Uint8Array | ((draft: Draft) => Promise<void>), mode?: number): Promise<void>
   replaceSync(path: string, content: string | Uint8Array, mode?: number): void
@@ -53,6 +55,7 @@ export const realDisk: Disk = {
   readText,
   readSecret,
   makeFolder: (path, mode) => void mkdirSync(path, { recursive: true, mode }),
+  makePrivateFolder: async (path) => void (await mkdir(path, { recursive: true, mode: 0o700 })),
   replace: (path, content, mode) =>
     replaceFile(path, typeof content === 'function' ? content : (draft) => draft.writeFile(content), mode),
   replaceSync: (path, content, mode) => replaceFileSync(path, content, mode === undefined ? undefined : { mode }),

@@ -11,7 +11,10 @@ import type { ClientShares } from '../traffic/client-shares.ts'
 import { evaluateDrill } from './evaluate-drill.ts'
 import { findTroubles } from './find-troubles.ts'
 
-/** Starts, follows and ends drills. A drill is a drain with an expiry and a mark, and is cleared like any override. */
+/**
+ * Starts, follows and ends drills. A drill is a drain with an expiry and a mark, and is cleared like any override.
+ * `evaluate-drill.ts` decides whether one may begin, and `find-troubles.ts` when it must end.
+ */
 export function startDrills(server: Server, clientShares: ClientShares): void {
   const { host, lifecycle, routes, fleet, log } = server
   const { clock, chance } = host

@@ -1,12 +1,12 @@
 import { actionWords, type ClientsBody, type DrillMadeBody } from '@windrose/api'
 import { printList } from '@windrose/text'
 import { ApiError } from '../../control/api-error.ts'
+import { orThrow } from '../../control/or-throw.ts'
 import { printOverride } from '../../control/print-values.ts'
 import type { Server } from '../../core/server.ts'
 import { warnOfGuarantees } from '../guarantees/warn-of-guarantees.ts'
 import { preview } from '../overrides/overrides.ts'
 import type { ClientShares } from '../traffic/client-shares.ts'
-import { orThrow } from '../what-if/or-throw.ts'
 import { findTroubles, printUse } from './find-troubles.ts'
 
 type Evaluation = Pick<DrillMadeBody, 'refusals' | 'warnings' | 'predicted'>
@@ -17,28 +17,27 @@ interface Asked {
   readonly signal: AbortSignal
 }
 
-/** Predicts the drain of a site, and says why it must not be tried. Throws an ApiError for an unknown site. */
+/** Predicts the drain of a site, and lists the reasons against trying it. Throws an ApiError for an unknown site. */
 export async function evaluateDrill(
   server: Server,
   clientShares: ClientShares,
   { site, durationMs, signal }: Asked,
 ): Promise<Evaluation> {
-  const {
-    fleet,
-    host: { clock },
-  } = server
+  const { fleet } = server
+  const { clock } = server.host
   if (site.includes('*')) throw new ApiError(400, `invalid site "${site}": a drill takes one site, not a pattern`)
   const { affected, ttlSeconds } = preview(server, `site:${site}`, 'drain').effect
   const clients: ClientsBody[] = []
   for (const service of affected.services.slice(0, SERVICES_PREDICTED)) {
     signal.throwIfAborted()
-    clients.push(orThrow(await clientShares.of({ service, type: 'A', drain: site }, undefined, clients.length === 0)))
+    const options = { signal, withLoads: clients.length === 0 }
+    clients.push(orThrow(await clientShares.of({ service, type: 'A', drain: site }, options)))
   }
   // The first has the loads that all services cause together.
   const loads = clients[0]?.loads ?? []
   const services = clients.map(({ service, weighted: { moved, moves } }) => ({ service, moved, moves }))
   const drain = { id: 'drill', action: 'drain', reason: '', author: '', createdAt: clock.wallMs() } as const
-  const broken = await warnOfGuarantees(server, { ...drain, target: { kind: 'site', site } })
+  const broken = await warnOfGuarantees(server, { ...drain, target: { kind: 'site', site } }, signal)
 
   // The prediction may have taken a while: everything from here on reads the present state.
   const { stranded, warnings } = preview(server, `site:${site}`, 'drain').effect

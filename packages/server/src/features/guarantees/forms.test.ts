@@ -76,7 +76,7 @@ test.each([
   expect(problems).toMatchObject([{ severity: 'warning', message: expect.stringContaining(message) }])
 })
 
-test('a proof says what it assumes', async () => {
+test('a proof lists what it assumes', async () => {
   const { assumes } = await prove({ clients: 'west', survives: 1 }, { pools: { ...TWO, sin: [] } }, CAPACITY)
   expect(assumes.join('\n')).toMatch(/city\.mmdb.*its resolver.*sources fill.*load stays below 2000/s)
 })

@@ -1,19 +1,30 @@
+import { runWhatIf } from '@windrose/what-if/run-what-if'
+import { TestClock } from '../../../../system/src/testing/test-clock.ts'
 import { openApi } from '../../testing/control-api.ts'
 import { CONFIG, openFixture } from '../../testing/server.ts'
-import { GuaranteeWatch } from './guarantees.ts'
+import { warnOfGuarantees } from './warn-of-guarantees.ts'
 
 const HOLDS = `${CONFIG}guarantees: [{ service: plain, survives: 1 }]\n`
 const BROKEN = `${CONFIG}guarantees: [{ service: web, served_by: [fra] }]\n`
 
+/** `problems` waits for the next poll of the guarantees, and lists what it has found. */
 async function withServer(config, use) {
-  const server = await openFixture(config)
-  const watch = new GuaranteeWatch(server)
+  const clock = new TestClock()
+  const run = jest.fn((task) => runWhatIf(task))
+  const server = await openFixture(config, { clock, host: { whatIf: { run } } })
   const problems = async () => {
-    await watch.poll()
+    for (const ms of [0, 1000]) {
+      await clock.advance(ms)
+      await Promise.all(run.mock.results.map(({ value }) => value))
+    }
+    await clock.advance(0)
     return server.fleet.problems.all.filter(({ kind }) => kind.startsWith('guarantee')).map(({ message }) => message)
   }
   try {
-    await use(server, problems)
+    // The fixture lets seconds pass during the first proof, so the rest after it is long.
+    await problems()
+    await clock.advance(60_000)
+    await use(server, problems, clock)
   } finally {
     await server.close()
   }
@@ -67,21 +78,29 @@ test('the present load breaks a guarantee without a new proof', () =>
   withServer(
     `${CONFIG.replace('iad: [192.0.2.2]', 'iad: [192.0.2.2, "2001:db8::2"]')}guarantees: [{ service: web, survives: 1 }]`,
     async (server, problems) => {
-      const run = jest.spyOn(server.host.whatIf, 'run')
       expect(await problems()).toEqual([])
       jest.spyOn(server.fleet.capacity, 'sites').mockReturnValue([{ site: 'fra', load: 3500 }])
       expect(await problems()).toEqual([
         expect.stringMatching(/web holds a load of \d+ when fra is down, less than 3500/),
       ])
-      expect(run).toHaveBeenCalledTimes(1)
+      expect(server.host.whatIf.run).toHaveBeenCalledTimes(1)
       jest.restoreAllMocks()
     },
   ))
 
 test('a proof that cannot run is a problem, and is tried again', () =>
   withServer(HOLDS, async (server, problems) => {
-    jest.spyOn(server.host.whatIf, 'run').mockResolvedValueOnce({ unavailable: 'stopped after 60 s' })
+    server.writeConfig(HOLDS.replace('ttl: 60s', 'ttl: 20s'))
+    await server.reloader.reload('api')
+    server.host.whatIf.run.mockResolvedValueOnce({ unavailable: 'stopped after 60 s' })
     expect(await problems()).toEqual(['guarantees not proven: stopped after 60 s'])
     expect(await problems()).toEqual([])
-    jest.restoreAllMocks()
+  }))
+
+test('a drain waits five seconds for its proof at most', () =>
+  withServer(HOLDS, async (server, _, clock) => {
+    server.host.whatIf.run.mockReturnValueOnce(new Promise(() => undefined))
+    const warnings = warnOfGuarantees(server, { id: 'a', action: 'drain', target: { kind: 'site', site: 'sin' } })
+    await clock.advance(5000)
+    expect(await warnings).toEqual(['guarantees not proven with this override: it takes more than 5 s'])
   }))

@@ -1,48 +1,41 @@
 import type { FoundProblem } from '@windrose/fleet'
 import type { GuaranteeProof } from '@windrose/guarantees'
 import type { Server } from '../../core/server.ts'
-import { type ProvingParts, provePresent, underPresentLoad } from './prove-present.ts'
+import { provePresent, underPresentLoad } from './prove-present.ts'
 
 const POLL_MS = 1000
 /** After a proof the thread rests this many times as long, because sources may change all the time. */
 const REST_FACTOR = 4
 
+/**
+ * Lists broken guarantees as problems. They are proven again after a change of the configuration, the endpoints or the overrides,
+ * and once for changes that come quickly. The proofs are made by the package `guarantees`; `prove-present.ts` asks for them.
+ */
 export function startGuarantees(server: Server): void {
+  const { clock } = server.host
   const watch = new GuaranteeWatch(server)
-  watch.start()
-  server.lifecycle.onStop(() => watch.stop())
+  const poll = async (): Promise<void> => {
+    const began = clock.monotonicMs()
+    await watch.poll()
+    clock.after(Math.max(POLL_MS, REST_FACTOR * (clock.monotonicMs() - began)), poll)
+  }
+  void poll()
 }
 
-/** Lists broken guarantees as problems. It proves them again after a change, and once for changes that come quickly. */
-export class GuaranteeWatch {
-  readonly #parts: ProvingParts
+class GuaranteeWatch {
+  readonly #server: Server
   #proofs: readonly GuaranteeProof[] = []
   #failure: string | undefined
   /** What the proofs were made from. */
   #inputs: readonly unknown[] = []
-  #timer: NodeJS.Timeout | undefined
-  #isStopped = false
 
-  constructor(parts: ProvingParts) {
-    this.#parts = parts
-  }
-
-  start(): void {
-    const began = performance.now()
-    void this.poll().then(() => {
-      const restMs = Math.max(POLL_MS, REST_FACTOR * (performance.now() - began))
-      if (!this.#isStopped) this.#timer = setTimeout(() => this.start(), restMs).unref()
-    })
-  }
-
-  stop(): void {
-    this.#isStopped = true
-    clearTimeout(this.#timer)
+  constructor(server: Server) {
+    this.#server = server
   }
 
   /** Brings the problems up to date. */
   async poll(): Promise<void> {
-    const { served, fleet } = this.#parts
+    const { served, fleet, lifecycle } = this.#server
     const { configuration, geography } = served.current.compiled
     const { inForce } = fleet.overrides
     const inputs = [
@@ -52,12 +45,12 @@ export class GuaranteeWatch {
       inForce.map(({ id }) => id).join(),
     ]
     if (inputs.some((input, i) => input !== this.#inputs[i])) {
-      const proofs = await provePresent(this.#parts, inForce)
-      if (this.#isStopped) return
+      const proofs = await provePresent(this.#server, inForce, lifecycle.stopping)
+      if (lifecycle.stopping.aborted) return
       this.#failure = typeof proofs === 'string' ? proofs : undefined
       if (typeof proofs !== 'string') [this.#proofs, this.#inputs] = [proofs, inputs]
     }
-    const proofs = underPresentLoad(this.#parts, this.#proofs)
+    const proofs = underPresentLoad(this.#server, this.#proofs)
     const list = (wanted: GuaranteeProof['result'], level: FoundProblem['level'], words: string): FoundProblem[] =>
       proofs.flatMap(({ name, result, message }) =>
         result === wanted ? { level, subject: name, message: `${name} ${words}: ${message}` } : [],

@@ -2,17 +2,17 @@ import { type GuaranteeProof, underLoad } from '@windrose/guarantees'
 import type { Override } from '@windrose/health'
 import type { Server } from '../../core/server.ts'
 
-export type ProvingParts = Pick<Server, 'served' | 'fleet' | 'host'>
-
 /** Proves the guarantees for what is served now, in the what-if thread. Returns the reason if that fails. */
 export async function provePresent(
-  { served, host }: ProvingParts,
+  { served, host }: Pick<Server, 'served' | 'host'>,
   overrides: readonly Override[],
+  signal: AbortSignal | undefined,
 ): Promise<readonly GuaranteeProof[] | string> {
   const { configuration, geography } = served.current.compiled
   if (configuration.guarantees === undefined) return []
   try {
-    const result = await host.whatIf.run({ kind: 'prove', configuration, maps: geography.maps, overrides })
+    const task = { kind: 'prove', configuration, maps: geography.maps, overrides } as const
+    const result = await host.whatIf.run(task, undefined, signal)
     if ('proofs' in result) return result.proofs
     return 'unavailable' in result ? result.unavailable : 'problem' in result ? result.problem : result.refusal
   } catch (error) {
@@ -22,7 +22,7 @@ export async function provePresent(
 
 /** The proofs, with `survives` held against the load that the sites of each service have now. */
 export function underPresentLoad(
-  { fleet }: ProvingParts,
+  { fleet }: Pick<Server, 'fleet'>,
   proofs: readonly GuaranteeProof[],
 ): readonly GuaranteeProof[] {
   if (proofs.every(({ rooms }) => rooms.length === 0)) return proofs

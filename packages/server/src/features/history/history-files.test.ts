@@ -10,6 +10,7 @@ import {
 } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { realMachine } from '@windrose/system'
 import { HistoryFiles, type HistoryLine } from './history-files.ts'
 
 const DAY = 86_400_000
@@ -18,7 +19,7 @@ const ALWAYS = { from: 0, to: NOON + DAY }
 
 let folder: string
 const lines: string[] = []
-const log = { warn: (_: object, message: string) => void lines.push(message) } as never
+const server = { host: realMachine, log: { warn: (_: object, message: string) => void lines.push(message) } } as never
 beforeEach(() => {
   folder = join(mkdtempSync(join(tmpdir(), 'windrose-history-')), 'history')
   lines.splice(0)
@@ -35,10 +36,10 @@ async function read(files: HistoryFiles, range = ALWAYS): Promise<readonly numbe
 }
 
 test('events within a time range are read newest first, across days, kinds and restarts', async () => {
-  const files = new HistoryFiles(folder, log)
+  const files = new HistoryFiles(server, folder)
   for (const one of [line(1, NOON - DAY), line(2), line(3, NOON + 3, 'y'), line(4)]) files.add(one)
   expect(await read(files)).toEqual([4, 2, 1])
-  const next = new HistoryFiles(folder, log)
+  const next = new HistoryFiles(server, folder)
   next.add(line(5))
   expect(await read(next)).toEqual([5, 4, 2, 1])
   expect(await read(next, { from: NOON + 2, to: NOON + 4 })).toEqual([4, 2])
@@ -46,12 +47,12 @@ test('events within a time range are read newest first, across days, kinds and r
 })
 
 test('a truncated last line or a damaged one does not affect other lines', async () => {
-  const files = new HistoryFiles(folder, log)
+  const files = new HistoryFiles(server, folder)
   for (const n of [1, 2]) files.add(line(n))
   await files.flush()
   const file = join(folder, '2026-03-09.jsonl')
   writeFileSync(file, `${readFileSync(file, 'utf8').replace('"n":1', '"n\0')}{"kind":"x","at":17`)
-  const next = new HistoryFiles(folder, log)
+  const next = new HistoryFiles(server, folder)
   next.add(line(3))
   expect(await read(next)).toEqual([3, 2])
 })
@@ -60,14 +61,14 @@ test('files older than a week are deleted when a new day begins', async () => {
   mkdirSync(folder)
   for (const day of ['2026-03-01', '2026-03-02', '2026-03-08']) appendFileSync(join(folder, `${day}.jsonl`), '')
   writeFileSync(join(folder, 'notes.txt'), 'not ours')
-  const files = new HistoryFiles(folder, log)
+  const files = new HistoryFiles(server, folder)
   files.add(line(1))
   await files.flush()
   expect(readdirSync(folder)).toEqual(['2026-03-02.jsonl', '2026-03-08.jsonl', '2026-03-09.jsonl', 'notes.txt'])
 })
 
 test('a day whose file is full gets no more events, and this is logged once', async () => {
-  const files = new HistoryFiles(folder, log)
+  const files = new HistoryFiles(server, folder)
   const reason = 'x'.repeat(1024 * 1024)
   for (let n = 0; n < 6; n++) {
     files.add({ ...line(n), reason } as HistoryLine)
@@ -78,7 +79,7 @@ test('a day whose file is full gets no more events, and this is logged once', as
 })
 
 test('an outage of 50,000 endpoints leaves room for the other events of the day, and its missing lines are logged once', async () => {
-  const files = new HistoryFiles(folder, log)
+  const files = new HistoryFiles(server, folder)
   const reason = 'connection timed out after 2 seconds; last seen up 3 minutes ago'
   for (const first of [0, 50_000]) {
     for (let n = first; n < first + 50_000; n++) files.add({ ...line(n, NOON, 'transition'), reason } as HistoryLine)
@@ -91,11 +92,20 @@ test('an outage of 50,000 endpoints leaves room for the other events of the day,
 
 test('if nothing can be written, this is logged once, and nothing fails', async () => {
   writeFileSync(folder, 'a file, not a folder')
-  const files = new HistoryFiles(folder, log)
+  const files = new HistoryFiles(server, folder)
   for (const n of [1, 2]) {
     files.add(line(n))
     await files.flush()
   }
   expect(await read(files)).toEqual([])
   expect(lines).toEqual([expect.stringMatching(/^history not written: EEXIST/)])
+})
+
+test('a long read ends when its caller has left', async () => {
+  let time = 0
+  const clock = { ...realMachine.clock, monotonicMs: () => time++ }
+  const files = new HistoryFiles({ ...server, host: { ...realMachine, clock } }, folder)
+  for (let n = 0; n < 20; n++) files.add(line(n))
+  expect(await read(files)).toHaveLength(20)
+  await expect(read(files, { ...ALWAYS, signal: AbortSignal.abort(new Error('gone')) })).rejects.toThrow('gone')
 })

@@ -1,7 +1,6 @@
-import { appendFile, mkdir, open, readdir, readFile, rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
-import { setImmediate } from 'node:timers/promises'
-import type { Logger } from '../../host/log/log.ts'
+import { TimeSlice } from '@windrose/system'
+import type { Server } from '../../core/server.ts'
 
 /** An event, stored as a line of JSON. */
 export interface HistoryLine {
@@ -14,6 +13,8 @@ export interface HistoryLine {
 export interface TimeRange {
   readonly from: number
   readonly to: number
+  /** Ends a long read of this range, which then rejects with its reason. */
+  readonly signal?: AbortSignal | undefined
 }
 
 /**
@@ -21,8 +22,8 @@ export interface TimeRange {
  * Damaged lines are skipped.
  */
 export class HistoryFiles {
+  readonly #server: Pick<Server, 'host' | 'log'>
   readonly #folder: string
-  readonly #log: Logger
   readonly #dayOctets: number
   /** Lines that are not written yet, by day. */
   #waiting = new Map<string, string[]>()
@@ -34,10 +35,10 @@ export class HistoryFiles {
   readonly #warnings = new Set<string>()
 
   /** `dayOctets` is the largest size of a file. */
-  constructor(folder: string, log: Logger, dayOctets: number = DAY_OCTETS) {
+  constructor(server: Pick<Server, 'host' | 'log'>, folder: string, dayOctets: number = DAY_OCTETS) {
+    this.#server = server
     this.#dayOctets = dayOctets
     this.#folder = folder
-    this.#log = log
   }
 
   add<Line extends HistoryLine>(line: Line): void {
@@ -54,26 +55,40 @@ export class HistoryFiles {
   }
 
   /** Reads events newest first, including all that were added before the call. */
-  async *read<Line extends HistoryLine>(kind: Line['kind'], { from, to }: TimeRange): AsyncGenerator<Line> {
+  async *read<Line extends HistoryLine>(kind: Line['kind'], { from, to, signal }: TimeRange): AsyncGenerator<Line> {
+    const { clock, disk } = this.#server.host
     await this.#writing
+    const slice = new TimeSlice(clock, signal)
     const start = `{"kind":${JSON.stringify(kind)},`
     for (const day of (await this.#days()).reverse()) {
       if (day < dayOf(from) || day > dayOf(to)) continue
-      const text = await readFile(this.#fileOf(day), 'utf8').catch(() => '')
+      const text = await disk.read(this.#fileOf(day)).then(String, () => '')
       const lines = text.split('\n')
       for (let i = lines.length - 1; i >= 0; i--) {
-        if (i % TURN_LINES === 0) await setImmediate()
+        if (slice.isOver) await slice.next()
         const line = lines[i]!.startsWith(start) ? readLine<Line>(lines[i]!) : undefined
         if (line !== undefined && line.at >= from && line.at <= to) yield line
       }
     }
   }
 
+  /** The newest events of a kind, newest first. */
+  async newest<Line extends HistoryLine>(
+    kind: Line['kind'],
+    range: TimeRange,
+    limit: number,
+  ): Promise<readonly Line[]> {
+    const lines: Line[] = []
+    for await (const line of this.read<Line>(kind, range)) if (lines.push(line) >= limit) break
+    return lines
+  }
+
   /** Whether a day since this time has run out of room, so that events may be missing. */
   async isFullSince(timeMs: number): Promise<boolean> {
     await this.#writing
     const days = (await this.#days()).filter((day) => day >= dayOf(timeMs))
-    const files = await Promise.all(days.map((day) => stat(this.#fileOf(day)).catch(() => undefined)))
+    const { disk } = this.#server.host
+    const files = await Promise.all(days.map((day) => disk.stat(this.#fileOf(day)).catch(() => undefined)))
     return files.some((file) => file !== undefined && file.size > 0.98 * this.#dayOctets)
   }
 
@@ -92,7 +107,7 @@ export class HistoryFiles {
     } catch (error) {
       if (!this.#isFailing) {
         const message = `history not written: ${(error as Error).message}; new changes are not recorded`
-        this.#log.warn({ event: 'history_not_written', folder: this.#folder }, message)
+        this.#server.log.warn({ event: 'history_not_written', folder: this.#folder }, message)
       }
       this.#isFailing = true
     }
@@ -107,7 +122,7 @@ export class HistoryFiles {
       else this.#warnFull(day, line)
     }
     if (text === '') return
-    await appendFile(this.#fileOf(day), text, { mode: 0o600 })
+    await this.#server.host.disk.append(this.#fileOf(day), text)
     this.#sizes.set(day, size + text.length)
   }
 
@@ -117,23 +132,24 @@ export class HistoryFiles {
     const message = `history of ${day} is full: some ${missing} are missing`
     if (this.#warnings.has(message)) return
     this.#warnings.add(message)
-    this.#log.warn({ event: 'history_full', folder: this.#folder }, message)
+    this.#server.log.warn({ event: 'history_full', folder: this.#folder }, message)
   }
 
   /** On a new day and after a start: deletes files older than a week, and completes a line that a crash cut off. */
   async #begin(day: string): Promise<void> {
-    await mkdir(this.#folder, { recursive: true, mode: 0o700 })
-    for (const old of (await this.#days()).filter((one) => one < dayOf(Date.parse(day) - KEPT_MS))) {
-      await rm(this.#fileOf(old), { force: true })
-    }
-    const file = await open(this.#fileOf(day), 'a', 0o600)
-    const { size } = await file.stat().finally(() => file.close())
-    if (size > 0) await appendFile(this.#fileOf(day), '\n')
+    const { disk } = this.#server.host
+    await disk.makePrivateFolder(this.#folder)
+    const oldest = dayOf(Date.parse(day) - KEPT_MS)
+    for (const known of await this.#days()) if (known < oldest) await disk.remove(this.#fileOf(known))
+    const file = this.#fileOf(day)
+    await disk.append(file, '')
+    const { size } = await disk.stat(file)
+    if (size > 0) await disk.append(file, '\n')
     this.#sizes.set(day, size)
   }
 
   async #days(): Promise<string[]> {
-    const names = await readdir(this.#folder).catch(() => [])
+    const names = await this.#server.host.disk.list(this.#folder).catch(() => [])
     return names.flatMap((name) => /^(\d{4}-\d\d-\d\d)\.jsonl$/.exec(name)?.[1] ?? []).sort()
   }
 
@@ -147,7 +163,6 @@ const DAY_OCTETS = 4 * 1024 * 1024
 /** About as many as a file has room for. */
 const WAITING_MAX = 30_000
 const TRANSITION = '{"kind":"transition",'
-const TURN_LINES = 2000
 
 /** The date of a time in UTC, which names the file of that day. */
 export function dayOf(timeMs: number): string {

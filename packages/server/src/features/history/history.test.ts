@@ -1,12 +1,15 @@
 import type { AuditBody, LoadHistoryBody, TransitionsBody } from '@windrose/api'
 import { Verdict } from '@windrose/steering'
+import { TestClock } from '../../../../system/src/testing/test-clock.ts'
 import { openApi, type TestApi } from '../../testing/control-api.ts'
 import { CONFIG, openFixture, type ServerFixture } from '../../testing/server.ts'
 
 let server: ServerFixture
 let api: TestApi
+let clock: TestClock
 beforeEach(async () => {
-  server = await openFixture()
+  clock = new TestClock()
+  server = await openFixture(CONFIG, { clock })
   api = await openApi(server)
 })
 afterEach(async () => {
@@ -15,10 +18,14 @@ afterEach(async () => {
 })
 
 test('the audit shows who made and cleared overrides, and who loaded which configuration with which changes', async () => {
+  await clock.advance(1)
   await api.post('/api/v1/overrides', { target: 'fra', action: 'drain', reason: 'update', author: 'alice' })
+  await clock.advance(1)
   await api.clear('fra?by=bob')
+  await clock.advance(1)
   server.writeConfig(CONFIG.replace('ttl: 60s', 'ttl: 20s'))
   await api.post('/api/v1/reload')
+  await clock.advance(1)
   server.writeConfig('listen: nowhere')
   await api.post('/api/v1/reload')
   const { actions } = (await api.get('/api/v1/audit')).json() as AuditBody
@@ -33,6 +40,7 @@ test('the audit shows who made and cleared overrides, and who loaded which confi
     },
     { kind: 'override', action: 'cleared', by: 'bob', override: { target: 'site:fra' } },
     { kind: 'override', action: 'made', by: 'alice', override: { reason: 'update' } },
+    { kind: 'configuration', by: 'start', changes: [], error: null },
   ])
   const [, second] = actions
   const later = (await api.get(`/api/v1/audit?from=${second!.at}`)).json() as AuditBody
@@ -49,7 +57,7 @@ test('transitions of a past period come from the history, with their original se
 })
 
 test('loads are listed in steps of five minutes, with gaps for times when the server did not run', async () => {
-  const at = Math.floor(Date.now() / 300_000) * 300_000 - 1_200_000
+  const at = Math.floor(clock.wallMs() / 300_000) * 300_000 - 1_200_000
   const load = (step: number, answers: number) => ({
     kind: 'load',
     at: at + step * 300_000,
@@ -60,4 +68,16 @@ test('loads are listed in steps of five minutes, with gaps for times when the se
   const body = (await api.get('/api/v1/history')).json() as LoadHistoryBody
   expect(body).toMatchObject({ from: new Date(at).toISOString(), stepSeconds: 300 })
   expect(body.sites[0]).toEqual({ site: 'fra', answers: [12, null, 14], load: [null, null, null] })
+})
+
+test('an override from a server whose clock is a year ahead is listed, and does not hide the last week', async () => {
+  const { fleet, history, lifecycle } = server
+  await history.flush()
+  const override = { id: 'a', createdAt: clock.wallMs() + 365 * 86_400_000 }
+  const set = jest.spyOn(fleet.overrides, 'set', 'get')
+  set.mockReturnValue({ made: new Map([['a', override]]), cleared: new Map() })
+  await lifecycle.stop()
+  set.mockRestore()
+  expect([...(await history.overrides()).made.keys()]).toEqual(['a'])
+  expect(await history.files.newest('configuration', history.week, 1)).toMatchObject([{ by: 'start' }])
 })

@@ -1,53 +1,58 @@
-import type { ActionBody, SourceChangeBody } from '@windrose/api'
+import type { ActionBody, SourceChangeBody, TransitionBody } from '@windrose/api'
 import { type GrowingSet, isExpired, type Override } from '@windrose/health'
 import { printList } from '@windrose/text'
-import { printOverride, printTime, printTransition } from '../../control/print-values.ts'
-import { countedLoad } from '../../core/query-rates.ts'
+import { printOverride, printTime } from '../../control/print-values.ts'
 import type { Server } from '../../core/server.ts'
+import type { LoggedTransition } from '../../core/transition-log.ts'
 import type { SourceRegistry } from '../sources/lists/source-registry.ts'
 import { describeListChange } from '../sources/sources.ts'
 import type { TimeRange } from './history-files.ts'
 import { readLoads } from './load-history.ts'
-import { History } from './recorder.ts'
+import { type ConfigurationLine, History, type ProblemLine } from './recorder.ts'
 import type { SourceLine } from './source-history.ts'
 
-/** The history of the last week: changes of verdicts, the audit, and the load of sites. */
+/**
+ * Keeps the events of the last week, and lists them: changes of verdicts, the audit, and the load of sites. `recorder.ts` decides what
+ * is recorded, and `history-files.ts` how much of it a day has room for.
+ */
 export function startHistory(server: Server, registry: SourceRegistry): History {
-  const { lifecycle, routes, served, loader, transitions, answering, id, now } = server
-  const history = new History({ ...server, registry, server: id, counted: () => countedLoad(answering) })
-  lifecycle.onStop(() => history.stop())
+  const { host, lifecycle, routes, served, loader, transitions } = server
+  const history = new History(server, registry)
   history.addStart(served.current.compiled)
   loader.reloader.follow((reload) => history.addReload(reload))
   transitions.follow((transition) => history.addTransition(transition))
-  const rangeOf = ({ from, to }: AskedRange): TimeRange => {
-    const { week } = history
-    return { from: from ?? week.from, to: to ?? week.to }
-  }
+  host.clock.every(POLL_MS, () => history.poll())
+  lifecycle.onStop(() => history.close())
 
-  routes.add('GET /api/v1/transitions', async ({ limit, after, from, to }) => {
+  const rangeOf = ({ from, to }: AskedRange, signal: AbortSignal): TimeRange => {
+    const { week } = history
+    return { from: from ?? week.from, to: to ?? week.to, signal }
+  }
+  routes.add('GET /api/v1/transitions', async ({ limit, after, ...asked }, { signal }) => {
     if (after !== undefined) return { transitions: transitions.after(after, limit).map(printTransition) }
-    const isRecent = from === undefined && to === undefined
-    const listed = isRecent ? transitions.latest(limit) : await history.transitions(rangeOf({ from, to }), limit)
+    const isRecent = asked.from === undefined && asked.to === undefined
+    const listed = isRecent ? transitions.latest(limit) : await history.transitions(rangeOf(asked, signal), limit)
     return { transitions: listed.map(printTransition) }
   })
-  routes.add('GET /api/v1/audit', async ({ limit, ...asked }) => {
-    const range = rangeOf(asked)
-    const configurations = await history.configurations(range, limit)
-    const problems = await history.problems(range, limit)
-    const overrides = listActions(await history.overrides(), now()).filter(
+  routes.add('GET /api/v1/audit', async ({ limit, ...asked }, { signal }) => {
+    const range = rangeOf(asked, signal)
+    const configurations = await history.files.newest<ConfigurationLine>('configuration', range, limit)
+    const problems = await history.files.newest<ProblemLine>('problem', range, limit)
+    const overrides = listActions(await history.overrides(), host.clock.wallMs()).filter(
       ({ at }) => at >= range.from && at <= range.to,
     )
     const actions = [...configurations, ...problems, ...overrides].sort((a, b) => b.at - a.at).slice(0, limit)
-    const sources = (await history.sourceChanges(range, limit)).map(printSourceChange)
+    const sources = (await history.lists.files.newest<SourceLine>('source', range, limit)).map(printSourceChange)
     return { actions: actions.map((action) => ({ ...action, at: printTime(action.at) })), sources }
   })
-  routes.add('GET /api/v1/history', async (asked) => {
-    const { sites } = served.current.compiled.configuration
-    const names = sites.map(({ name }) => name)
-    return readLoads(history.files, rangeOf(asked), names)
+  routes.add('GET /api/v1/history', async (asked, { signal }) => {
+    const sites = served.current.compiled.configuration.sites.map(({ name }) => name)
+    return readLoads(history.files, rangeOf(asked, signal), sites)
   })
   return history
 }
+
+const POLL_MS = 10_000
 
 function printSourceChange({ isLast, ...line }: SourceLine): SourceChangeBody {
   const { at, service, site, source, by, added } = line
@@ -86,4 +91,8 @@ function listActions({ made, cleared }: GrowingSet<Override>, timeMs: number): r
         : []),
     ]
   })
+}
+
+function printTransition({ at, ...transition }: LoggedTransition): TransitionBody {
+  return { ...transition, at: printTime(at) }
 }

@@ -2,8 +2,11 @@ import { createCipheriv } from 'node:crypto'
 import { mkdtempSync, readdirSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { realDisk } from '@windrose/system'
+import { realCompression } from '../../host/compression.ts'
 import { KeptConfigurations } from './kept-configurations.ts'
 
+const HOST = { disk: realDisk, compression: realCompression }
 const DAY = 86_400_000
 const NOW = Date.parse('2026-03-09T12:00:00Z')
 
@@ -23,7 +26,7 @@ test('the files of a configuration are read as they were, in their order, whatev
     ['/etc/windrose/größe.zone', noise(1000)],
     ['/etc/windrose/empty', new Uint8Array()],
   ])
-  const kept = new KeptConfigurations(folder)
+  const kept = new KeptConfigurations(HOST, folder)
   await kept.keep('a', contents, NOW)
   expect([...(await kept.read('a'))!].map(([path, octets]) => [path, [...octets]])).toEqual(
     [...contents].map(([path, octets]) => [path, [...octets]]),
@@ -32,7 +35,7 @@ test('the files of a configuration are read as they were, in their order, whatev
 })
 
 test('a configuration is deleted a week after its last use, and the oldest ones before they fill 32 MB', async () => {
-  const kept = new KeptConfigurations(folder)
+  const kept = new KeptConfigurations(HOST, folder)
   for (const day of [0, 5, 10]) await kept.keep('in-use', new Map([['a', noise(10)]]), NOW + day * DAY)
   await kept.keep('old', new Map([['a', noise(10)]]), NOW)
   await kept.keep('new', new Map([['a', noise(10)]]), NOW + 10 * DAY)

@@ -1,9 +1,6 @@
-import { mkdir, readdir, readFile, rm, stat, utimes } from 'node:fs/promises'
 import { join } from 'node:path'
-import { promisify } from 'node:util'
-import { gunzip, gzip } from 'node:zlib'
 import type { FileContents } from '@windrose/config'
-import { replaceFile } from '@windrose/system'
+import type { Host } from '../../host/host.ts'
 
 /**
  * The files of the configurations that were served in the last week, to explain answers of then. A configuration is one file,
@@ -11,51 +8,54 @@ import { replaceFile } from '@windrose/system'
  * use.
  */
 export class KeptConfigurations {
+  readonly #host: Pick<Host, 'disk' | 'compression'>
   readonly #folder: string
 
-  constructor(folder: string) {
+  constructor(host: Pick<Host, 'disk' | 'compression'>, folder: string) {
+    this.#host = host
     this.#folder = folder
   }
 
   /** Keeps a configuration that is in use now, and deletes old ones. Rejects if it cannot be written. */
   async keep(revision: string, contents: FileContents, nowMs: number): Promise<void> {
+    const { disk, compression } = this.#host
     const file = this.#fileOf(revision)
-    const now = new Date(nowMs)
-    const isKnown = await utimes(file, now, now).then(
+    const isKnown = await disk.touch(file, nowMs).then(
       () => true,
       () => false,
     )
     if (!isKnown && sizeOf(contents) <= LARGEST) {
-      await mkdir(this.#folder, { recursive: true, mode: 0o700 })
-      const packed = await promisify(gzip)(pack(contents))
-      await replaceFile(file, (draft) => draft.writeFile(packed), 0o600)
-      await utimes(file, now, now)
+      await disk.makePrivateFolder(this.#folder)
+      await disk.replace(file, await compression.gzip(pack(contents)), 0o600)
+      await disk.touch(file, nowMs)
     }
     await this.#prune(nowMs)
   }
 
   /** Undefined if it is not known any more, or was too large. */
   async read(revision: string): Promise<FileContents | undefined> {
+    const { disk, compression } = this.#host
     try {
-      return unpack(await promisify(gunzip)(await readFile(this.#fileOf(revision))))
+      return unpack(await compression.gunzip(await disk.read(this.#fileOf(revision))))
     } catch {
       return undefined
     }
   }
 
   async #prune(nowMs: number): Promise<void> {
-    const names = await readdir(this.#folder).catch(() => [])
+    const { disk } = this.#host
+    const names = await disk.list(this.#folder).catch(() => [])
     const files = await Promise.all(
       names.map(async (name) => {
         const file = join(this.#folder, name)
-        const { mtimeMs, size } = await stat(file)
+        const { mtimeMs, size } = await disk.stat(file)
         return { file, mtimeMs, size }
       }),
     )
     let octets = 0
     for (const { file, mtimeMs, size } of files.sort((a, b) => b.mtimeMs - a.mtimeMs)) {
       octets += size
-      if (mtimeMs < nowMs - KEPT_MS || octets > OCTETS_MAX) await rm(file, { force: true })
+      if (mtimeMs < nowMs - KEPT_MS || octets > OCTETS_MAX) await disk.remove(file)
     }
   }
 

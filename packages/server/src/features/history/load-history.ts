@@ -1,8 +1,7 @@
 import type { LoadHistoryBody } from '@windrose/api'
 import type { CountedAnswers, Fleet } from '@windrose/fleet'
 import { maxOf, minOf } from '@windrose/system'
-import { printTime } from '../../control/print-values.ts'
-import { roundRate } from '../status/answer-rates.ts'
+import { printTime, roundRate } from '../../control/print-values.ts'
 import type { HistoryFiles, HistoryLine, TimeRange } from './history-files.ts'
 
 /** The means of one step, by site. */

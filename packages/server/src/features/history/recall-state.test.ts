@@ -3,20 +3,21 @@ import { join } from 'node:path'
 import type { ExplanationBody } from '@windrose/api'
 import { printClientCode, readAddress } from '@windrose/ip'
 import { Verdict } from '@windrose/steering'
+import { TestClock } from '../../../../system/src/testing/test-clock.ts'
 import { openApi, type TestApi } from '../../testing/control-api.ts'
 import { CONFIG, openFixture, type ServerFixture } from '../../testing/server.ts'
 
 let server: ServerFixture
 let api: TestApi
-let time = Date.now()
+let clock: TestClock
+const skip = (ms: number): void => clock.setWall(clock.wallMs() + ms)
+
 beforeEach(async () => {
-  jest.spyOn(Date, 'now').mockImplementation(() => time)
-  server = await openFixture()
-  server.history.addStart(server.served.current.compiled)
+  clock = new TestClock()
+  server = await openFixture(CONFIG, { clock })
   api = await openApi(server)
 })
 afterEach(async () => {
-  jest.restoreAllMocks()
   await api.close()
   await server.close()
 })
@@ -27,8 +28,8 @@ const answeredAt = async (query: string): Promise<ExplanationBody> =>
 test('a past answer is explained with the verdicts and overrides of that time', async () => {
   const times: string[] = []
   const pass = (): void => {
-    times.push(new Date(time + 10_000).toISOString())
-    time += 20_000
+    times.push(new Date(clock.wallMs() + 10_000).toISOString())
+    skip(20_000)
   }
   for (const address of ['192.0.2.1', '192.0.2.2']) await server.report(address, Verdict.up)
   pass()
@@ -58,7 +59,7 @@ test('a past answer is explained with the verdicts and overrides of that time', 
 })
 
 test('a past answer is explained with the configuration, endpoints and networks of that time', async () => {
-  const until = `${new Date(time + 120_000).toISOString().slice(0, 16)}Z`
+  const until = `${new Date(clock.wallMs() + 120_000).toISOString().slice(0, 16)}Z`
   const office = `geo: { networks: [{ prefix: 81.2.69.0/24, sites: [iad], until: ${until} }], `
   const nearest = CONFIG.replace('policy: [{ failover: [fra, iad] }]', 'policy: nearest')
   for (const address of ['192.0.2.1', '192.0.2.2']) await server.report(address, Verdict.up)
@@ -66,8 +67,8 @@ test('a past answer is explained with the configuration, endpoints and networks 
   for (const config of [nearest.replace('geo: { ', office), nearest.replace('iad: [192.0.2.2]', 'iad: [192.0.2.9]')]) {
     server.writeConfig(config)
     expect((await api.post('/api/v1/reload')).json()).toMatchObject({ changed: true })
-    times.push(new Date(time + 10_000).toISOString())
-    time += 120_000
+    times.push(new Date(clock.wallMs() + 10_000).toISOString())
+    skip(120_000)
   }
   await server.report('192.0.2.1', Verdict.down)
   const answers = await Promise.all(times.map((at) => answeredAt(`client=81.2.69.0/24&at=${at}`)))
@@ -80,7 +81,7 @@ test('an explanation of the past names the round trips, alias and geo database t
   const database = join(server.directory, 'places.mmdb')
   copyFileSync(join(__dirname, '../../../../../geo-data/test.mmdb'), database)
   const replaceDatabase = (at: number): void => utimesSync(database, at / 1000, at / 1000)
-  replaceDatabase(time - 60_000)
+  replaceDatabase(clock.wallMs() - 60_000)
   server.writeConfig(
     CONFIG.replace(/geo: .*/, 'geo: { databases: [places.mmdb] }')
       .replace('policy: [{ failover: [fra, iad] }]', 'policy: latency')
@@ -88,38 +89,38 @@ test('an explanation of the past names the round trips, alias and geo database t
       .replace('fra: [192.0.2.3]', 'fra: [{ alias: lb.example.net }]'),
   )
   expect((await api.post('/api/v1/reload')).json()).toMatchObject({ changed: true })
-  const at = new Date(time + 10_000).toISOString()
-  time += 60_000
+  const at = new Date(clock.wallMs() + 10_000).toISOString()
+  skip(60_000)
   const notesOn = async (name: string): Promise<readonly string[]> =>
     (await api.get(`/api/v1/explain?name=${name}.gslb.example.com&client=81.2.69.0/24&at=${at}`)).json().past.notes
   const roundTrips = 'the round trips for the service web are the current ones'
   const alias = 'the addresses of the alias lb.example.net are the current ones'
   expect([await notesOn('www'), await notesOn('plain'), await notesOn('static')]).toEqual([[roundTrips], [alias], []])
-  replaceDatabase(time)
+  replaceDatabase(clock.wallMs())
   const replaced = 'the geo database places.mmdb has been replaced since: using the current one'
   expect([await notesOn('www'), await notesOn('plain')]).toEqual([[roundTrips, replaced], [alias]])
 })
 
 test('a server that was not reloaded for weeks knows its configuration at every time of the last week', async () => {
   for (let day = 0; day < 20; day++) {
-    time += 86_400_000
-    server.history.poll()
+    skip(86_400_000)
+    await clock.advance(10_000)
   }
-  const earlier = new Date(time - 6 * 86_400_000).toISOString()
+  const earlier = new Date(clock.wallMs() - 6 * 86_400_000).toISOString()
   expect((await answeredAt(`at=${earlier}`)).past!.notes).toEqual([])
 })
 
 test('an explanation of the past names what is unknown', async () => {
-  const before = new Date(time).toISOString()
-  time += 60_000
+  const before = new Date(clock.wallMs()).toISOString()
+  skip(60_000)
   server.writeConfig(CONFIG.replace('ttl: 60s', 'ttl: 20s'))
   await api.post('/api/v1/reload')
   await server.history.flush()
-  rmSync(join(server.directory, 'history/configurations'), { recursive: true })
+  rmSync(join(server.stateDir, 'history/configurations'), { recursive: true })
   expect((await answeredAt(`at=${before}`)).past!.notes).toEqual([
     expect.stringMatching(/^the configuration was \w+ at that time, and its files were not kept/),
   ])
-  const earlier = new Date(time - 3_600_000).toISOString()
+  const earlier = new Date(clock.wallMs() - 3_600_000).toISOString()
   expect((await answeredAt(`at=${earlier}`)).past!.notes).toEqual([
     expect.stringMatching(/^this server has no history/),
   ])

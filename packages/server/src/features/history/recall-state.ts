@@ -5,10 +5,13 @@ import type { Server } from '../../core/server.ts'
 import { VERDICT_WORDS } from '../../core/transition-log.ts'
 import type { History } from './recorder.ts'
 
-type Sources = Pick<Server, 'served' | 'fleet'> & { readonly history: History }
-
 /** Finds what is known of an earlier time of the last week: the configuration, endpoints, verdicts, overrides, and shares of sites. */
-export async function recallState({ served, fleet, history }: Sources, at: number): Promise<PastState> {
+export async function recallState(
+  { served, fleet }: Server,
+  history: History,
+  at: number,
+  signal: AbortSignal,
+): Promise<PastState> {
   const present = presentState(served.current, fleet, at)
   const { made, cleared } = await history.overrides()
   const clearedThen = new Map([...cleared].filter(([, clearing]) => clearing.at <= at))
@@ -17,7 +20,7 @@ export async function recallState({ served, fleet, history }: Sources, at: numbe
   const { files, notes } = await recallFiles(present.compiled.configuration.revision, history, at)
   return {
     present: { ...present, added, overrides: listInForce({ made: madeThen, cleared: clearedThen }, at) },
-    verdicts: await recallVerdicts(present.compiled.configuration.endpoints, history, at),
+    verdicts: await recallVerdicts(present.compiled.configuration.endpoints, history, at, signal),
     shares: await history.sharesAt(at),
     // Other endpoints need a configuration without the present ones.
     files: files ?? (isPresent ? undefined : served.current.compiled.contents),
@@ -34,29 +37,29 @@ export async function recallState({ served, fleet, history }: Sources, at: numbe
 /** The verdicts that differ from the present ones, and those of endpoints that have left the configuration. */
 async function recallVerdicts(
   endpoints: PastState['present']['compiled']['configuration']['endpoints'],
-  history: Sources['history'],
+  history: History,
   at: number,
+  signal: AbortSignal,
 ): Promise<ReadonlyMap<string, Verdict>> {
   const verdicts = new Map<string, Verdict>()
   const present = new Set(endpoints.map(({ endpoint }) => endpoint.id))
   const read = (word: (typeof VERDICT_WORDS)[number]): Verdict => VERDICT_WORDS.indexOf(word) as Verdict
   const { from: start, to: end } = history.week
   // Newest first: the last one that is set here is the first change after that time.
-  for (const { endpoint, from } of await history.transitions({ from: at + 1, to: end }, Number.POSITIVE_INFINITY)) {
+  for (const { endpoint, from } of await history.transitions(
+    { from: at + 1, to: end, signal },
+    Number.POSITIVE_INFINITY,
+  )) {
     verdicts.set(endpoint, read(from))
   }
   // What has left the configuration has no present verdict: its last change counts.
-  for (const { endpoint, to } of await history.transitions({ from: start, to: at }, Number.POSITIVE_INFINITY)) {
+  for (const { endpoint, to } of await history.transitions({ from: start, to: at, signal }, Number.POSITIVE_INFINITY)) {
     if (!verdicts.has(endpoint) && !present.has(endpoint)) verdicts.set(endpoint, read(to))
   }
   return verdicts
 }
 
-async function recallFiles(
-  present: string,
-  history: Sources['history'],
-  at: number,
-): Promise<Pick<PastState, 'files' | 'notes'>> {
+async function recallFiles(present: string, history: History, at: number): Promise<Pick<PastState, 'files' | 'notes'>> {
   const then = await history.revisionAt(at)
   if (then === undefined)
     return { files: undefined, notes: ['this server has no history for that time: this is an estimate'] }

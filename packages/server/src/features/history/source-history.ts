@@ -1,7 +1,7 @@
 import type { AddedEndpoint } from '@windrose/snapshot'
 import { listKey } from '../sources/lists/source-list.ts'
 import type { ListChange, SourceRegistry } from '../sources/lists/source-registry.ts'
-import type { HistoryFiles, HistoryLine, TimeRange } from './history-files.ts'
+import type { HistoryFiles, HistoryLine } from './history-files.ts'
 import { Quota } from './quota.ts'
 
 /** A change of the endpoints of one list, with what it takes to undo it. */
@@ -46,18 +46,13 @@ export class SourceHistory {
     return this.#joining.delete(endpoint)
   }
 
-  /** Newest first. */
-  changes(range: TimeRange): AsyncIterable<SourceLine> {
-    return this.files.read<SourceLine>('source', range)
-  }
-
   /** The endpoints of sources at an earlier time, found by undoing the later changes. */
   async endpointsAt(at: number): Promise<PastEndpoints> {
     const idOf = (list: Parameters<typeof listKey>[0], address: string): string => `${listKey(list)} ${address}`
     const endpoints = new Map(this.#registry.current.map((one) => [idOf(one, one.address), one]))
     let isPresent = true
     let isComplete = !(await this.files.isFullSince(at))
-    for await (const line of this.changes({ from: at - (at % HOUR_MS), to: this.#now() })) {
+    for await (const line of this.files.read<SourceLine>('source', { from: at - (at % HOUR_MS), to: this.#now() })) {
       if (line.isLast) isComplete = false
       if (line.at <= at) continue
       isPresent = false

@@ -1,26 +1,22 @@
-import {
-  type Fleet,
-  type FleetProblem,
-  findEvidence,
-  findIsolatedPlaces,
-  type Incident,
-  partOf,
-  RepairWatch,
-  type SentNotices,
-} from '@windrose/fleet'
+import type { Fleet, FleetProblem } from '@windrose/fleet'
 import { SILENCE_MS } from '@windrose/health'
+import { type Incident, incidentId } from '../incidents/incident.ts'
+import { findEvidence, findIsolatedPlaces, RepairWatch } from './evidence.ts'
 
 const NOTIFIED = ['endpoints_unconfirmed', 'cut_off'] as const
 export type AlertKind = 'site_down' | (typeof NOTIFIED)[number]
 
-/** Something that people are notified of: an incident, or a problem in the form of one. */
+/**
+ * Something that people are notified of: an incident, or a problem in the form of one. These alerts go out. The feature `alerts` is
+ * about those that come in from Alertmanager, and drain.
+ */
 export interface Alert {
   readonly kind: AlertKind
   /** The site; for `cut_off` the server. */
   readonly subject: string
   readonly incident: Incident
   /**
-   * Returns the places that the notice speaks for, none if it speaks for the fleet; undefined while this server cannot vouch for
+   * Returns the places that the notice speaks for, none if it speaks for the fleet; undefined while this server cannot confirm
    * the notice. An alert that already fires needs less evidence: without repetition, Alertmanager would call it resolved.
    */
   readonly canConfirm: (isRepetition: boolean) => readonly string[] | undefined
@@ -32,20 +28,18 @@ export interface ServerKnowledge {
   readonly alerts: readonly Alert[]
   /** Number of servers that try to send before this one. */
   readonly rank: number
-  /** The notices that each other server knows to be sent. */
-  readonly told: readonly SentNotices[]
-  /** Whether a server of release b7b9a8c8 is known, whose alerts have fewer labels. */
+  /** Whether a server of release b7b9a8c8 is known, whose alerts have fewer labels. It goes with the support of that release. */
   readonly hasOldServer: boolean
 }
 
-/** The name of a matter in the part `told`. Release b7b9a8c8 uses the same for incidents. */
+/** The name of an alert among the sent notices. For an incident it is the bare site, as servers of release b7b9a8c8 expect. */
 export function topicOf({ kind, subject }: Pick<Alert, 'kind' | 'subject'>): string {
   return kind === 'site_down' ? subject : `${kind}:${subject}`
 }
 
 type Followed = Omit<Alert, 'canConfirm'>
 
-/** Decides what this server knows well enough to tell people. */
+/** Decides what this server knows well enough to notify people. */
 export class AlertWatch {
   readonly #fleet: Fleet
   readonly #server: string
@@ -76,12 +70,12 @@ export class AlertWatch {
     this.#openSince = new Map(openTopics.map((topic) => [topic, this.#openSince.get(topic) ?? clock.now()]))
     if (!hasStarted && !wasCut) this.#endForgotten()
     const others = peers.filter(({ kind }) => kind === 'server')
-    // Until the others are heard, this server knows neither its turn nor what they have sent.
-    const isListening =
+    // Until the beats of the others arrive, this server knows neither its rank nor what they have sent.
+    const awaitsPeers =
       clock.now() < SILENCE_MS && (!replicator.hasReadStores || others.some(({ isAlive }) => !isAlive))
     const canConfirm = ({ kind, incident }: Followed, isRepetition: boolean): readonly string[] | undefined => {
       if (kind === 'cut_off') return []
-      if (isListening || (prober.isCut && !(isRepetition && others.length === 0))) return undefined
+      if (awaitsPeers || (prober.isCut && !(isRepetition && others.length === 0))) return undefined
       if (incident.upAt !== undefined) return findIsolatedPlaces(fleet)
       if (kind !== 'site_down') return wasCut && !isRepetition ? undefined : findIsolatedPlaces(fleet)
       const evidence = findEvidence(fleet, incident)
@@ -99,7 +93,6 @@ export class AlertWatch {
         canConfirm: (again) => canConfirm(one, again),
       })),
       rank: others.filter((one) => one.isAlive && !one.body.cut && `${one.vantage}/${one.name}` < this.#server).length,
-      told: others.map(({ key }) => partOf(replicator.received.get(key), 'told')),
       hasOldServer: others.some(({ body }) => body.time === undefined),
     }
   }
@@ -114,7 +107,7 @@ export class AlertWatch {
       present.add(topic)
       const known = this.#problems.get(topic)?.incident
       const since = known !== undefined && known.upAt === undefined ? known.downAt : problem.since
-      // A message says "here", and a receiver does not know where that is.
+      // A message has the word "here", and a receiver does not know where that is.
       const message = `${problem.message} (from ${this.#server})`
       this.#problems.set(topic, { kind, subject, incident: asIncident(topic, { message, since }) })
     }
@@ -125,7 +118,7 @@ export class AlertWatch {
     }
   }
 
-  /** A restart is a common repair, and problems do not outlive it. Receivers must still hear of the end. */
+  /** A restart is a common repair, and problems do not outlive it. Receivers must still be notified of the end. */
   #endForgotten(): void {
     const { endpointIndex, verdicts, clock } = this.#fleet
     for (const [topic, since] of this.#openSince) {
@@ -154,6 +147,6 @@ function asIncident(
   { message, since }: Pick<FleetProblem, 'message'> & { readonly since: number },
 ): Incident {
   const times = { firstFailureAt: since, downAt: since, worseAt: since, cachesExpireAt: since, upAt: undefined }
-  const id = `${topic}-${new Date(since).toISOString().replace(/[-:]|\.\d+/g, '')}`
+  const id = incidentId(topic, since)
   return { id, site: '', reason: message, services: [], servers: [], full: [], isRemoved: false, ...times }
 }

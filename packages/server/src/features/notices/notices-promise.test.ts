@@ -1,4 +1,4 @@
-import { type Fleet, type Incident, IncidentInputsReader, type SentNotices, stepIncidents } from '@windrose/fleet'
+import type { Fleet } from '@windrose/fleet'
 import { FAULTS, Network, worldsOf } from '../../../../fleet/src/testing/promises/faults.ts'
 import { playHistory } from '../../../../fleet/src/testing/promises/fleet-world.ts'
 import {
@@ -7,21 +7,25 @@ import {
   printHistory,
   singleFaults,
 } from '../../../../fleet/src/testing/promises/histories.ts'
+import type { Incident } from '../incidents/incident.ts'
+import { IncidentInputsReader } from '../incidents/incident-inputs.ts'
+import { stepIncidents } from '../incidents/step-incidents.ts'
 import { AlertWatch } from './alert-watch.ts'
 import type { Notice } from './compose-notice.ts'
 import { Notifier } from './notifier.ts'
+import type { SentNotices } from './sent-notices.ts'
 
 /** Plays the histories of the health promises with the real code of incidents and notices. FUZZ_HISTORIES plays more. */
 const COUNT = Number(process.env['FUZZ_HISTORIES'] ?? 25)
 const SEED = Number(process.env['FUZZ_SEED'] ?? 1)
-/** Enough for the end of a flap penalty and the turn of the second server. */
+/** Enough for the end of a flap penalty and the wait of the second server. */
 const BEATS = 85
 /** A verdict describes the last beats. */
 const LAG = 6
 
 interface Disk {
   incidents: readonly Incident[]
-  told: SentNotices
+  sent: SentNotices
 }
 
 interface Sent extends Notice {
@@ -33,30 +37,30 @@ interface Sent extends Notice {
 /** Returns what the process does at each beat. */
 function startProcess(fleet: Fleet, site: number, disk: Disk, send: (notice: Notice) => void): () => void {
   const name = `site${site}/ns${site}`
-  const [scenes, alerts] = [new IncidentInputsReader(fleet, name), new AlertWatch(fleet, name)]
-  const notifier = new Notifier({
-    settings: () => ({ targets: [{ kind: 'command', command: 'page' }], namespace: 'test', link: '', titleOf: String }),
-    outlook: (incidents, topics) => alerts.poll(incidents, topics),
-    heading: () => '',
-    publish: (told) => {
-      disk.told = told
-      fleet.publish('told', told, true)
-    },
-    send: async (_, notice) => void send(notice as Notice),
-    log: { info: () => undefined, warn: () => undefined, error: () => undefined } as never,
-    clock: fleet.clock,
+  const [inputs, alerts] = [new IncidentInputsReader(fleet, name), new AlertWatch(fleet, name)]
+  const control = { url: '', listen: [{ address: '127.0.0.1', family: 4, port: 8053 }] }
+  const configuration = { notify: [{ kind: 'command', command: 'page' }], control, sites: [] }
+  const server = {
+    host: { sendNotice: async (_, notice) => void send(notice) },
+    served: { current: { compiled: { configuration } } },
+    fleet,
+    log: { info: () => undefined, warn: () => undefined, error: () => undefined },
+  }
+  const notifier = new Notifier(server, alerts, () => '')
+  notifier.sent.follow(() => {
+    disk.sent = notifier.sent.current
   })
-  notifier.learn(disk.told)
+  notifier.learn(disk.sent)
   return () => {
     disk.incidents = stepIncidents(disk.incidents, {
-      ...scenes.poll(),
+      ...inputs.poll(),
       moves: new Map([['web', { moves: [], weighted: { by: 'population', units: 0, moves: [] } }]]),
     })
     notifier.poll(disk.incidents)
   }
 }
 
-/** `isLocal`: the receiver runs beside each server, so it also hears those that are cut off. */
+/** `isLocal`: the receiver runs beside each server, so it also gets the notices of those that are cut off. */
 async function findFlaws({ world, episodes, restartAt, kill, always = [] }: History, isLocal: boolean) {
   const networkAt = (beat: number) =>
     new Network(world, [
@@ -64,7 +68,7 @@ async function findFlaws({ world, episodes, restartAt, kill, always = [] }: Hist
       ...episodes.flatMap(({ from, to, fault }) => (beat >= from && beat < to ? fault : [])),
     ])
   const sites = Array.from({ length: world.sites }, (_, site) => site)
-  const disks = sites.map((): Disk => ({ incidents: [], told: {} }))
+  const disks = sites.map((): Disk => ({ incidents: [], sent: {} }))
   const processes = new Map<Fleet, () => void>()
   const sent: Sent[] = []
   let beat = 0
@@ -134,7 +138,7 @@ const WANTED: Readonly<Record<string, Notice['kind']>> = {
 }
 
 test(
-  'with any single fault, every notice is true and sent once, a repair pages nobody, and a server that is cut off says only that',
+  'with any single fault, every notice is true and sent once, a repair pages nobody, and a server that is cut off reports only that',
   async () => {
     const draw = createDraw(SEED)
     const all = worldsOf([2, 3, 4])

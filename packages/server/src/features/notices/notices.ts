@@ -1,47 +1,48 @@
 import { statusHeadline } from '@windrose/api'
-import { PARTS } from '@windrose/fleet'
 import type { Server } from '../../core/server.ts'
 import type { Metric } from '../../metrics/metric.ts'
+import type { HistoryLine } from '../history/history-files.ts'
 import type { History } from '../history/recorder.ts'
-import type { IncidentTracker } from '../incidents/incident-tracker.ts'
+import type { IncidentTracker } from '../incidents/incidents.ts'
+import type { Status } from '../status/status.ts'
 import { AlertWatch } from './alert-watch.ts'
-import { dashboardUrl, shareDashboardUrl } from './dashboard-url.ts'
 import { Notifier } from './notifier.ts'
-import { sendNotice } from './send-notice.ts'
+import { readSentNotices } from './sent-notices.ts'
 
-interface Needs {
-  readonly incidents: IncidentTracker
-  readonly history: History
-  readonly status: () => Parameters<typeof statusHeadline>[0]
+/**
+ * Pages people about incidents and some problems, at the targets under `notify`. `alert-watch.ts` decides what this server is sure
+ * enough of. `notifier.ts` decides which server sends a notice and when, and sends it with `host.sendNotice`.
+ */
+export function startNotices(
+  server: Server,
+  {
+    incidents,
+    history,
+    status,
+  }: { readonly incidents: IncidentTracker; readonly history: History; readonly status: Status },
+): Notifier {
+  const heading = (): string => statusHeadline(status.summary('')).heading
+  const notifier = new Notifier(server, new AlertWatch(server.fleet, server.id), heading)
+  keepSentNotices(server, history, notifier)
+  incidents.follow((all) => notifier.poll(all))
+  server.metrics.add(NOTICE_METRICS, notifier)
+  return notifier
 }
 
-/** Notifies the targets in the configuration of incidents and problems. */
-export function startNotices(
-  { served, fleet, metrics, id, log, now }: Server,
-  { incidents, history, status }: Needs,
-): Notifier {
-  shareDashboardUrl(served, fleet)
-  const alerts = new AlertWatch(fleet, id)
-  const notifier = new Notifier({
-    settings: () => {
-      const { notify, health, control, sites } = served.current.compiled.configuration
-      const titleOf = (site: string): string => sites.find(({ name }) => name === site)?.title ?? site
-      return { targets: notify, namespace: health.namespace, link: `${dashboardUrl(control)}/#now`, titleOf }
-    },
-    outlook: (incidents, openTopics) => alerts.poll(incidents, openTopics),
-    heading: () => statusHeadline(status()).heading,
-    publish: (told) => {
-      fleet.publish('told', told, true)
-      history.addTold(told)
-    },
-    send: sendNotice,
-    log,
-    clock: { now: fleet.clock.now, timeMs: now },
-  })
-  void notifier.recall(history.told().then(PARTS.told.read))
-  incidents.follow((all) => notifier.poll(all))
-  metrics.add(NOTICE_METRICS, notifier)
-  return notifier
+type SentLine = HistoryLine & { readonly kind: 'told'; readonly told: unknown }
+
+/** The history carries the sent notices over a restart. */
+function keepSentNotices({ host }: Server, history: History, notifier: Notifier): void {
+  const { files } = history
+  const record = (): void => {
+    const sent = notifier.sent.current
+    if (Object.keys(sent).length > 0)
+      files.add({ kind: 'told', at: host.clock.wallMs(), told: sent } satisfies SentLine)
+  }
+  notifier.sent.follow(record)
+  // Receivers of a "down" must be notified of the end, even if the outage lasts for more than a week.
+  history.onNewDay(record)
+  void notifier.recall(files.newest<SentLine>('told', history.week, 1).then(([line]) => readSentNotices(line?.told)))
 }
 
 const NOTICE_METRICS: readonly Metric<Notifier>[] = [

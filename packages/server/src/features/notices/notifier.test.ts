@@ -1,7 +1,8 @@
 import type { NotifyTarget } from '@windrose/config'
-import type { Incident, SentNotices } from '@windrose/fleet'
+import type { Incident } from '../incidents/incident.ts'
 import type { Notice } from './compose-notice.ts'
 import { Notifier } from './notifier.ts'
+import type { SentNotices } from './sent-notices.ts'
 
 const HOOK: NotifyTarget = { kind: 'url', url: 'https://hooks.example.com/secret', format: 'json' }
 const ALERTMANAGER: NotifyTarget = { ...HOOK, format: 'alertmanager', labels: { team: 'dns' } }
@@ -26,39 +27,46 @@ class World {
   /** Names of the servers that can reach the receiver. */
   readonly online = new Set(['ns1', 'ns2', 'ns3'])
   readonly alive = ['ns1', 'ns2', 'ns3']
-  readonly told = new Map<string, SentNotices>()
+  readonly sent = new Map<string, SentNotices>()
   readonly notifiers = new Map(this.alive.map((name) => [name, this.start(name)]))
 
   start(name: string): Notifier {
     const line = (_: object, message: string) => void this.lines.push(message)
-    return new Notifier({
-      settings: () => ({ targets: [this.target], namespace: 'prod', link: '', titleOf: String }),
-      outlook: (incidents) => ({
-        alerts: incidents.map((incident) => ({
-          kind: 'site_down',
-          subject: incident.site,
-          incident,
-          canConfirm: () => [],
-        })),
-        rank: this.alive.indexOf(name),
-        told: [...this.told].flatMap(([other, told]) => (other === name ? [] : [told])),
-        hasOldServer: this.hasOldServer,
-      }),
-      heading: () => '',
-      publish: (told) => void this.told.set(name, told),
-      send: async (_, body) => {
-        if (!this.online.has(name)) throw new Error('no route')
-        if (Array.isArray(body)) this.posted.push({ ...body[0], from: name, at: this.time })
-        else {
-          const notice = body as Notice
-          this.notices.push(notice)
-          this.received.push(`${name}: ${notice.incident.site} ${notice.status}`)
-        }
-        return this.time
+    const control = { url: '', listen: [{ address: '127.0.0.1', family: 4, port: 8053 }] }
+    const configuration = () => ({ notify: [this.target], health: { namespace: 'prod' }, control, sites: [] })
+    const served = {
+      get current() {
+        return { compiled: { configuration: configuration() } }
       },
-      log: { info: line, warn: line, error: line } as never,
-      clock: { now: () => this.time, timeMs: () => this.time + this.aheadMs },
+    }
+    const part = {
+      publish: (sent) => void this.sent.set(name, sent),
+      all: () => [...this.sent].flatMap(([other, body]) => (other === name ? [] : [{ body }])),
+    }
+    const clock = { now: () => this.time, timeMs: () => this.time + this.aheadMs }
+    const poll = (incidents) => ({
+      alerts: incidents.map((incident) => ({
+        kind: 'site_down',
+        subject: incident.site,
+        incident,
+        canConfirm: () => [],
+      })),
+      rank: this.alive.indexOf(name),
+      hasOldServer: this.hasOldServer,
     })
+    const sendNotice = async (_, body) => {
+      if (!this.online.has(name)) throw new Error('no route')
+      if (Array.isArray(body)) this.posted.push({ ...body[0], from: name, at: this.time })
+      else {
+        const notice = body as Notice
+        this.notices.push(notice)
+        this.received.push(`${name}: ${notice.incident.site} ${notice.status}`)
+      }
+      return this.time
+    }
+    const log = { info: line, warn: line, error: line }
+    const fleet = { clock, parts: { share: () => part } }
+    return new Notifier({ host: { sendNotice }, served, fleet, log }, { poll }, () => '')
   }
 
   down(site = 'fra'): void {
@@ -137,9 +145,9 @@ test('a server that starts during an incident knows from the others, or from its
   const world = new World()
   world.down()
   await world.pass(60)
-  const kept = world.told.get('ns1')!
+  const kept = world.sent.get('ns1')!
   for (const name of world.alive) world.notifiers.set(name, world.start(name))
-  world.told.clear()
+  world.sent.clear()
   world.notifiers.get('ns3')!.learn(JSON.parse(JSON.stringify(kept)))
   await world.pass(60)
   world.up()
@@ -193,7 +201,7 @@ test('a message is not repeated because the clock of a server was an hour ahead'
   const world = new World()
   world.down()
   await world.pass(60)
-  const ahead = Object.keys(world.told.get('ns1')!).map((key) => [key, { status: 'down', at: world.time + 3_600_000 }])
+  const ahead = Object.keys(world.sent.get('ns1')!).map((key) => [key, { status: 'down', at: world.time + 3_600_000 }])
   world.notifiers.get('ns1')!.learn(Object.fromEntries(ahead))
   world.up()
   await world.pass(60)
@@ -252,7 +260,7 @@ test('a message of release b7b9a8c8 is not sent again', async () => {
   const world = new World()
   world.down()
   // The first digits of the SHA-256 of the target as JSON, as that release computes them.
-  world.told.set('old', { '29e2c523/fra': { status: 'down', at: world.time } })
+  world.sent.set('old', { '29e2c523/fra': { status: 'down', at: world.time } })
   await world.pass(120)
   world.up()
   await world.pass(120)

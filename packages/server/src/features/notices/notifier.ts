@@ -1,32 +1,14 @@
 import { createHash } from 'node:crypto'
 import type { NotifyTarget } from '@windrose/config'
-import type { Incident, SentNotices } from '@windrose/fleet'
-import type { Logger } from '../../host/log/log.ts'
-import { type Alert, type ServerKnowledge, topicOf } from './alert-watch.ts'
-import { composeNotice, type Notice, printForSlack } from './compose-notice.ts'
-import { printAlert } from './print-alert.ts'
+import type { Fleet, SharedPart } from '@windrose/fleet'
+import { Value } from '@windrose/system'
+import type { Server } from '../../core/server.ts'
+import type { Incident } from '../incidents/incident.ts'
+import { dashboardUrl } from '../status/dashboard-url.ts'
+import { type Alert, type AlertWatch, topicOf } from './alert-watch.ts'
+import { composeNotice, type Notice, printForAlertmanager, printForSlack } from './compose-notice.ts'
+import { readSentNotices, type SentNotices } from './sent-notices.ts'
 import { statusOf, Topic } from './topic.ts'
-
-interface Sources {
-  readonly settings: () => {
-    readonly targets: readonly NotifyTarget[]
-    readonly namespace: string
-    /** The link to the dashboard. */
-    readonly link: string
-    readonly titleOf: (site: string) => string
-  }
-  /** `openTopics` are those that some receiver takes for open. */
-  readonly outlook: (incidents: readonly Incident[], openTopics: readonly string[]) => ServerKnowledge
-  /** The present answer of the dashboard to whether users are hurt. */
-  readonly heading: () => string
-  /** Saves the sent notices for the next start, and sends the list to the other servers. */
-  readonly publish: (told: SentNotices) => void
-  /** Resolves to the receiver's time in epoch milliseconds, if it tells it. */
-  readonly send: (target: NotifyTarget, body: object) => Promise<number | undefined>
-  readonly log: Logger
-  /** All waiting uses `now`, which is monotonic; `timeMs` is in epoch milliseconds. */
-  readonly clock: { now(): number; timeMs(): number }
-}
 
 /** A notice on its way to one receiver. */
 interface Delivery {
@@ -45,43 +27,59 @@ interface Delivery {
  * Alertmanager merges what it gets and forgets it at a restart, so every server sends to it at once, and repeats.
  */
 export class Notifier {
-  readonly #sources: Sources
-  /** By the keys of `#told`. */
+  /** The last notice of each topic at each receiver, from any server. */
+  readonly sent: Value<SentNotices> = new Value({})
+  readonly counts: { sent: number; failed: number } = { sent: 0, failed: 0 }
+  readonly #server: Pick<Server, 'host' | 'served' | 'fleet' | 'log'>
+  readonly #alerts: Pick<AlertWatch, 'poll'>
+  readonly #heading: () => string
+  readonly #part: SharedPart<SentNotices>
+  /** All waiting uses its `now`, which is monotonic. */
+  readonly #clock: Fleet['clock']
+  /** By the keys of `sent`. */
   readonly #topics = new Map<string, Topic>()
   /** By receiver: its time minus that of the monotonic clock. */
-  readonly #clocks = new Map<string, number>()
-  readonly counts: { sent: number; failed: number } = { sent: 0, failed: 0 }
-  #told: SentNotices = {}
+  readonly #offsets = new Map<string, number>()
   #isRecalling = false
 
-  constructor(sources: Sources) {
-    this.#sources = sources
+  /** `heading` is the present answer of the dashboard to whether users are hurt. */
+  constructor(
+    server: Pick<Server, 'host' | 'served' | 'fleet' | 'log'>,
+    alerts: Pick<AlertWatch, 'poll'>,
+    heading: () => string,
+  ) {
+    this.#server = server
+    this.#alerts = alerts
+    this.#heading = heading
+    this.#part = server.fleet.parts.share('told', { read: readSentNotices })
+    this.#clock = server.fleet.clock
   }
 
   /** Sends nothing until the notices of the previous process are known. */
-  async recall(told: Promise<SentNotices>): Promise<void> {
+  async recall(sent: Promise<SentNotices>): Promise<void> {
     this.#isRecalling = true
-    this.learn(await told)
+    this.learn(await sent)
     this.#isRecalling = false
   }
 
-  /** Adds notices that were sent before a restart, or by another server. */
-  learn(told: SentNotices): void {
-    const newer = Object.entries(told).filter(([key, { at }]) => at > (this.#told[key]?.at ?? 0))
+  /** Adds notices that were sent, also before a restart or by another server, and passes the list on to the other servers. */
+  learn(sent: SentNotices): void {
+    const known = this.sent.current
+    const newer = Object.entries(sent).filter(([key, { at }]) => at > (known[key]?.at ?? 0))
     if (newer.length === 0) return
-    this.#told = { ...this.#told, ...Object.fromEntries(newer) }
-    this.#sources.publish(this.#told)
+    this.sent.set({ ...known, ...Object.fromEntries(newer) })
+    this.#part.publish(this.sent.current, true)
   }
 
   /** Call it at every beat. The newest incident of each site must come first. */
   poll(incidents: readonly Incident[]): void {
-    const { settings, outlook, clock } = this.#sources
-    const { targets } = settings()
+    const clock = this.#clock
+    const { notify: targets } = this.#server.served.current.compiled.configuration
     if (targets.length === 0 || this.#isRecalling) return
-    const open = Object.keys(this.#told).filter((key) => this.#told[key]!.status === 'down')
-    const openTopics = [...new Set(open.map((key) => key.slice(NAME_LENGTH + 1)))]
-    const { alerts, rank, told, hasOldServer } = outlook(incidents, openTopics)
-    for (const one of told) this.learn(one)
+    const open = Object.entries(this.sent.current).filter(([, { status }]) => status === 'down')
+    const openTopics = [...new Set(open.map(([key]) => key.slice(NAME_LENGTH + 1)))]
+    const { alerts, rank, hasOldServer } = this.#alerts.poll(incidents, openTopics)
+    for (const { body } of this.#part.all()) this.learn(body)
     const byTopic = new Map(alerts.map((alert) => [topicOf(alert), alert]))
     const now = clock.now()
     for (const target of targets) {
@@ -92,12 +90,12 @@ export class Notifier {
         if (topic.isSending) continue
         const alert = byTopic.get(name)
         const upAt = alert?.incident.upAt
-        topic.see(alert?.incident, this.#told[key], now, upAt !== undefined && clock.timeMs() - upAt > RECENT_MS)
+        topic.see(alert?.incident, this.sent.current[key], now, upAt !== undefined && clock.timeMs() - upAt > RECENT_MS)
         if (alert === undefined || now < topic.nextAt) continue
-        const isDue = topic.isRecent
-          ? isTurn(target, alert, now - topic.changedAt, rank)
+        const isDue = topic.isPending
+          ? hasWaitedEnough(target, alert, now - topic.changedAt, rank)
           : this.#repeats(target, key, alert)
-        const seenFrom = isDue ? alert.canConfirm(!topic.isRecent) : undefined
+        const seenFrom = isDue ? alert.canConfirm(!topic.isPending) : undefined
         if (seenFrom !== undefined) void this.#deliver({ target, key, topic, alert, seenFrom, hasOldServer })
       }
     }
@@ -105,45 +103,51 @@ export class Notifier {
 
   /** A server repeats only what it agrees with: otherwise one would fire the alert that another has just ended. */
   #repeats(target: NotifyTarget, key: string, { incident }: Alert): boolean {
-    if (!isAlertmanager(target) || this.#told[key]?.status !== statusOf(incident)) return false
-    return incident.upAt === undefined || this.#sources.clock.now() - this.#topics.get(key)!.changedAt < REPEAT_END_MS
+    if (!isAlertmanager(target) || this.sent.current[key]?.status !== statusOf(incident)) return false
+    return incident.upAt === undefined || this.#clock.now() - this.#topics.get(key)!.changedAt < REPEAT_END_MS
   }
 
   async #deliver(delivery: Delivery): Promise<void> {
     const { target, key, topic, alert, seenFrom, hasOldServer } = delivery
-    const { settings, heading, send, log, clock } = this.#sources
-    const { isRecent } = topic
-    const told = this.#told[key]
+    const { host, served, log } = this.#server
+    const clock = this.#clock
+    const { isPending } = topic
+    const sent = this.sent.current[key]
     // An incident keeps the id of its first notice, whichever server sends the next.
     const first =
-      told !== undefined && (!isRecent || alert.incident.upAt !== undefined || topic.isOpen(told)) ? told : undefined
+      sent !== undefined && (!isPending || alert.incident.upAt !== undefined || topic.isOpen(sent)) ? sent : undefined
     const incident = { ...alert.incident, id: first?.id ?? alert.incident.id }
     // Other labels would make a second alert of the same incident.
     const hasOldLabels =
       isAlertmanager(target) &&
       alert.kind === 'site_down' &&
       (first === undefined ? hasOldServer : first.id === undefined)
-    const { link, titleOf } = settings()
-    const context = { seenFrom, link, titleOf, heading: isAlertmanager(target) ? undefined : heading }
+    const { control, sites } = served.current.compiled.configuration
+    const context = {
+      seenFrom,
+      link: `${dashboardUrl(control)}/#now`,
+      titleOf: (site: string) => sites.find(({ name }) => name === site)?.title ?? site,
+      heading: isAlertmanager(target) ? undefined : this.#heading,
+    }
     const notice = composeNotice({ ...alert, incident }, context)
     const { status, text } = notice
     const fields = { target: printTarget(target), incident: incident.id, status }
     topic.isSending = true
     try {
-      const theirTime = await send(target, this.#print(target, notice, hasOldLabels))
-      if (theirTime !== undefined) this.#clocks.set(nameOf(target), theirTime - clock.now())
+      const theirTime = await host.sendNotice(target, this.#print(target, notice, hasOldLabels))
+      if (theirTime !== undefined) this.#offsets.set(nameOf(target), theirTime - clock.now())
       topic.nextAt = clock.now() + REPEAT_MS
-      if (!isRecent) return
+      if (!isPending) return
       topic.settle()
       // `at` is also the version of the entry: it must grow even if the clock of another server is ahead.
-      const at = Math.max(clock.timeMs(), (this.#told[key]?.at ?? 0) + 1)
+      const at = Math.max(clock.timeMs(), (this.sent.current[key]?.at ?? 0) + 1)
       this.learn({
         [key]: { status, at, services: incident.services.length, ...(hasOldLabels ? {} : { id: incident.id }) },
       })
       this.counts.sent++
       log.info({ event: 'notification_sent', ...fields }, `notification sent to ${fields.target}: ${text}`)
     } catch (error) {
-      const delayMs = retryDelay(delivery, isRecent)
+      const delayMs = retryDelay(delivery, isPending)
       topic.failures++
       topic.nextAt = clock.now() + delayMs
       this.counts.failed++
@@ -159,29 +163,31 @@ export class Notifier {
   #print(target: NotifyTarget, notice: Notice, hasOldLabels: boolean): object {
     if (target.kind === 'command' || target.format === 'json') return notice
     if (target.format === 'slack') return printForSlack(notice)
-    const { settings, clock } = this.#sources
-    const offset = this.#clocks.get(nameOf(target))
-    return printAlert(notice, {
-      labels: hasOldLabels ? undefined : { namespace: settings().namespace, ...target.labels },
+    const clock = this.#clock
+    const { namespace } = this.#server.served.current.compiled.configuration.health
+    const offset = this.#offsets.get(nameOf(target))
+    return printForAlertmanager(notice, {
+      labels: hasOldLabels ? undefined : { namespace, ...target.labels },
       ourTime: clock.timeMs(),
       theirTime: offset === undefined ? undefined : clock.now() + offset,
     })
   }
 }
 
-function isTurn(target: NotifyTarget, { kind, incident }: Alert, waitedMs: number, rank: number): boolean {
+/** Each server waits for those that rank before it. */
+function hasWaitedEnough(target: NotifyTarget, { kind, incident }: Alert, waitedMs: number, rank: number): boolean {
   // Where the clients went is known a moment after a site goes down.
   const isComputed = incident.upAt !== undefined || incident.services.every(({ moved }) => moved !== undefined)
-  const turns = isAlertmanager(target) || kind === 'cut_off' ? 0 : rank
-  return waitedMs >= turns * TURN_MS + (isComputed ? 0 : COMPUTING_MS)
+  const ahead = isAlertmanager(target) || kind === 'cut_off' ? 0 : rank
+  return waitedMs >= ahead * RANK_MS + (isComputed ? 0 : COMPUTING_MS)
 }
 
 /** Milliseconds until the next attempt; Infinity to give up. */
-function retryDelay({ target, topic, alert }: Delivery, isRecent: boolean): number {
+function retryDelay({ target, topic, alert }: Delivery, isPending: boolean): number {
   // A later attempt would get through just when the network is repaired.
-  if (isRecent && alert.kind === 'cut_off' && alert.incident.upAt === undefined) return Number.POSITIVE_INFINITY
+  if (isPending && alert.kind === 'cut_off' && alert.incident.upAt === undefined) return Number.POSITIVE_INFINITY
   const delayMs = FIRST_DELAY_MS * 2 ** topic.failures
-  if (isAlertmanager(target) && (!isRecent || alert.incident.upAt === undefined)) return Math.min(delayMs, REPEAT_MS)
+  if (isAlertmanager(target) && (!isPending || alert.incident.upAt === undefined)) return Math.min(delayMs, REPEAT_MS)
   return topic.failures + 1 < FAILURES_MAX ? delayMs : Number.POSITIVE_INFINITY
 }
 
@@ -189,7 +195,10 @@ function isAlertmanager(target: NotifyTarget): boolean {
   return target.kind === 'url' && target.format === 'alertmanager'
 }
 
-/** A name that is equal on all servers with the same target, also on those of release b7b9a8c8, which has no labels. */
+/**
+ * A name that is equal on all servers with the same target, also on those of release b7b9a8c8, which has no labels. Saved notices
+ * have this name, so it stays without labels.
+ */
 function nameOf(target: NotifyTarget): string {
   const text = JSON.stringify({ ...target, labels: undefined })
   return createHash('sha256').update(text).digest('hex').slice(0, NAME_LENGTH)
@@ -204,7 +213,7 @@ function printTarget(target: NotifyTarget): string {
 const NAME_LENGTH = 8
 /** A server that was away does not report an end that is older. */
 const RECENT_MS = 600_000
-const TURN_MS = 30_000
+const RANK_MS = 30_000
 const COMPUTING_MS = 5000
 const FIRST_DELAY_MS = 5000
 const FAILURES_MAX = 7

@@ -1,17 +1,9 @@
 import type { RolloutBody, RolloutsBody } from '@windrose/api'
-import {
-  doneRollouts,
-  headOf,
-  phaseOf,
-  printLoss,
-  type Rollout,
-  type RolloutLedger,
-  runningOf,
-  wantedBy,
-} from '@windrose/fleet'
 import type { Log } from '@windrose/system'
 import { printTime } from '../../control/print-values.ts'
+import { doneRollouts, headOf, phaseOf, type Rollout, type RolloutLedger, runningOf, wantedBy } from './ledger.ts'
 import type { RolloutPeer } from './rollout-peers.ts'
+import { printLoss } from './step-rollouts.ts'
 
 /** The body of `GET /api/v1/rollouts`. `all` are all servers, this one too. */
 export function describeRollouts(

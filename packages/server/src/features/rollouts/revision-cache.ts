@@ -1,10 +1,8 @@
 import { createHash } from 'node:crypto'
-import { mkdir, readdir, readFile, rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import { promisify } from 'node:util'
-import { gunzip, gzip } from 'node:zlib'
 import { type RevisionFiles, readRevisionFiles } from '@windrose/config'
-import { replaceFile } from '@windrose/system'
+import type { Compression } from '../../host/compression.ts'
+import type { Host } from '../../host/host.ts'
 
 /** A revision, and the form in which it is stored and sent. */
 export interface PackedRevision {
@@ -31,14 +29,18 @@ export function hashOf(revision: RevisionFiles): string {
 }
 
 /** Compresses a revision, outside the main thread. */
-export async function compressRevision(revision: RevisionFiles): Promise<PackedRevision> {
-  return { hash: hashOf(revision), revision, gzipped: await promisify(gzip)(printRevision(revision)) }
+export async function compressRevision({ gzip }: Compression, revision: RevisionFiles): Promise<PackedRevision> {
+  return { hash: hashOf(revision), revision, gzipped: await gzip(printRevision(revision)) }
 }
 
 /** Undefined unless the octets are a valid revision with this hash. */
-export async function unpackRevision(hash: string, gzipped: Buffer): Promise<PackedRevision | undefined> {
+export async function unpackRevision(
+  { gunzip }: Compression,
+  hash: string,
+  gzipped: Buffer,
+): Promise<PackedRevision | undefined> {
   try {
-    const json = await promisify(gunzip)(gzipped, { maxOutputLength: UNPACKED_OCTETS_MAX })
+    const json = await gunzip(gzipped, UNPACKED_OCTETS_MAX)
     const revision = readRevisionFiles(JSON.parse(json.toString()))
     return 'problem' in revision || hashOf(revision) !== hash ? undefined : { hash, revision, gzipped }
   } catch {
@@ -48,10 +50,12 @@ export async function unpackRevision(hash: string, gzipped: Buffer): Promise<Pac
 
 /** The contents of the last few revisions, one file each. Those in use are in memory too, so a full disk stops no rollout. */
 export class RevisionCache {
+  readonly #host: Pick<Host, 'disk' | 'compression'>
   readonly #directory: string
   readonly #inUse = new Map<string, PackedRevision>()
 
-  constructor(directory: string) {
+  constructor(host: Pick<Host, 'disk' | 'compression'>, directory: string) {
+    this.#host = host
     this.#directory = directory
   }
 
@@ -63,11 +67,12 @@ export class RevisionCache {
   /** A revision from memory or from the disk. */
   async get(hash: string): Promise<PackedRevision | undefined> {
     if (this.#inUse.has(hash)) return this.#inUse.get(hash)
-    const gzipped = await readFile(this.#fileOf(hash)).catch(() => undefined)
-    const packed = gzipped && (await unpackRevision(hash, gzipped))
+    const { disk, compression } = this.#host
+    const gzipped = await disk.read(this.#fileOf(hash)).catch(() => undefined)
+    const packed = gzipped && (await unpackRevision(compression, hash, gzipped))
     if (packed !== undefined) this.#inUse.set(hash, packed)
     // The copy of another server takes the place of a damaged file.
-    else if (gzipped !== undefined) await rm(this.#fileOf(hash)).catch(() => undefined)
+    else if (gzipped !== undefined) await disk.remove(this.#fileOf(hash)).catch(() => undefined)
     return packed
   }
 
@@ -78,15 +83,15 @@ export class RevisionCache {
 
   /** Leaves the revisions `onDisk` on the disk, and those `inUse` in memory too. Call it once at a time. */
   async keep(onDisk: ReadonlySet<string | null>, inUse: ReadonlySet<string | null>): Promise<void> {
+    const { disk } = this.#host
     const held = [...this.#inUse.values()]
     for (const { hash } of held) if (!inUse.has(hash)) this.#inUse.delete(hash)
-    await mkdir(this.#directory, { recursive: true, mode: 0o700 })
-    const names = (await readdir(this.#directory)).filter((name) => name.endsWith(SUFFIX))
+    await disk.makePrivateFolder(this.#directory)
+    const names = (await disk.list(this.#directory)).filter((name) => name.endsWith(SUFFIX))
     const saved = new Set(names.map((name) => name.slice(0, -SUFFIX.length)))
-    for (const hash of saved) if (!onDisk.has(hash)) await rm(this.#fileOf(hash), { force: true })
+    for (const hash of saved) if (!onDisk.has(hash)) await disk.remove(this.#fileOf(hash))
     for (const { hash, gzipped } of held) {
-      if (onDisk.has(hash) && !saved.has(hash))
-        await replaceFile(this.#fileOf(hash), (draft) => draft.writeFile(gzipped), 0o600)
+      if (onDisk.has(hash) && !saved.has(hash)) await disk.replace(this.#fileOf(hash), gzipped, 0o600)
     }
   }
 

@@ -1,46 +1,36 @@
-import {
-  type Fleet,
-  headOf,
-  type RevisionFinding,
-  RevisionTrial,
-  type Rollout,
-  type RolloutLedger,
-  runningOf,
-  wantedBy,
-} from '@windrose/fleet'
-import type { Reloader, ReloadOutcome } from '@windrose/snapshot'
+import type { ReloadOutcome } from '@windrose/snapshot'
 import { printableText } from '@windrose/text'
+import type { Server } from '../../core/server.ts'
+import { headOf, type Rollout, type RolloutLedger, runningOf, wantedBy } from './ledger.ts'
 import { hashOf, type PackedRevision } from './revision-cache.ts'
+import { RevisionTrial } from './revision-trial.ts'
+import type { RevisionFinding } from './step-rollouts.ts'
 
-interface FollowerParts {
-  readonly fleet: Fleet
-  readonly reloader: Pick<Reloader, 'apply' | 'applied' | 'follow'>
-  /** `vantage/name` */
-  readonly server: string
-  /** Undefined while no server offers the revision. */
-  readonly obtain: (hash: string) => Promise<PackedRevision | undefined>
-}
+/** Finds a revision by its hash. Undefined while no server offers it. */
+type Obtain = (hash: string) => Promise<PackedRevision | undefined>
 
-/** Makes this server serve what the ledger wants, and judges the running rollout. */
+/** Makes this server serve what the ledger wants, and puts the running rollout on trial. */
 export class RevisionFollower {
-  readonly #parts: FollowerParts
-  /** What it serves while the ledger has no head. After the loss of the ledger, that is the revision on the disk. */
+  readonly #server: Server
+  readonly #obtain: Obtain
+  /** What this server serves while the ledger has no head. After the loss of the ledger, that is the revision on the disk. */
   readonly #atStart: string | null
   #trial: { readonly id: string; readonly trial: RevisionTrial } | undefined
   /** By the id of a rollout; the own files before the first one have an empty id. */
   readonly #refusals = new Map<string, { readonly why: string; readonly at: number }>()
   #problem: string | undefined
 
-  constructor(parts: FollowerParts) {
-    this.#parts = parts
+  constructor(server: Server, obtain: Obtain) {
+    this.#server = server
+    this.#obtain = obtain
     this.#atStart = this.serving
     // The operator may have repaired what made this server refuse.
-    parts.reloader.follow(({ outcome }) => outcome.reloaded && this.#refusals.clear())
+    server.loader.reloader.follow(({ outcome }) => outcome.reloaded && this.#refusals.clear())
   }
 
   /** The hash of the revision that is served; null for the own files. */
   get serving(): string | null {
-    const { applied } = this.#parts.reloader
+    const { applied } = this.#server.loader.reloader
     return applied === undefined ? null : hashOf(applied)
   }
 
@@ -57,9 +47,9 @@ export class RevisionFollower {
 
   /** Takes the next step towards what the ledger wants. Call it once at a time. */
   async follow(ledger: RolloutLedger): Promise<void> {
-    const { fleet, server } = this.#parts
+    const { fleet, id } = this.#server
     const running = runningOf(ledger)
-    const isDue = running !== undefined && wantedBy(ledger, server) === running
+    const isDue = running !== undefined && wantedBy(ledger, id) === running
     if (!isDue || this.#trial?.id !== running.id) {
       this.#trial = undefined
       // A trial compares with the last good revision, never with an aborted one that is still served.
@@ -68,7 +58,7 @@ export class RevisionFollower {
       const isKnown = (wasGood || this.#problem !== undefined) && RevisionTrial.canBegin(fleet)
       if (!isDue || !isKnown) return
     }
-    if (running.content !== null && (await this.#parts.obtain(running.content)) === undefined) {
+    if (running.content !== null && (await this.#obtain(running.content)) === undefined) {
       this.#problem = printLack(running)
       return
     }
@@ -76,7 +66,7 @@ export class RevisionFollower {
     this.#problem = await this.#serve(running, running.content)
   }
 
-  /** What this server makes of the running rollout. */
+  /** The result of this server's trial of the running rollout. A fault aborts the rollout. */
   evaluate({ id, content, agreed }: Rollout): RevisionFinding {
     const refusal = this.#refusals.get(id)
     if (refusal !== undefined) return { fault: `refused: ${refusal.why}` }
@@ -84,19 +74,19 @@ export class RevisionFollower {
     // Until all have agreed, a fault that shows late still counts.
     const finding = this.#trial.trial.poll()
     if (typeof finding === 'object') return { fault: printableText(finding.fault, WHY_MAX) }
-    return agreed.includes(this.#parts.server) ? 'agrees' : finding
+    return agreed.includes(this.#server.id) ? 'agrees' : finding
   }
 
   /** Returns the problem, if there is one. */
   async #serve(rollout: Rollout | undefined, content: string | null): Promise<string | undefined> {
-    const { fleet, reloader, obtain } = this.#parts
+    const { fleet, loader } = this.#server
     if (this.serving === content) return undefined
-    const packed = content === null ? undefined : await obtain(content)
+    const packed = content === null ? undefined : await this.#obtain(content)
     if (content !== null && packed === undefined) return printLack(rollout)
     const id = rollout?.id ?? ''
     for (const [key, { at }] of this.#refusals) if (fleet.clock.now() - at >= RETRY_MS) this.#refusals.delete(key)
     if (!this.#refusals.has(id)) {
-      const outcome = await reloader.apply(packed?.revision, rollout?.author ?? 'rollout')
+      const outcome = await loader.reloader.apply(packed?.revision, rollout?.author ?? 'rollout')
       if (outcome.reloaded) return undefined
       this.#refusals.set(id, { why: printRefusal(outcome), at: fleet.clock.now() })
     }

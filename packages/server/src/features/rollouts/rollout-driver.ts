@@ -1,45 +1,30 @@
-import { randomBytes } from 'node:crypto'
 import { join } from 'node:path'
 import type { RolloutsBody } from '@windrose/api'
-import {
-  doneRollouts,
-  type Fleet,
-  type FoundProblem,
-  LEDGER_LIMITS,
-  mergeLedgers,
-  nextRollout,
-  type Rollout,
-  type RolloutLedger,
-  type RolloutsPart,
-  readLedger,
-  runningOf,
-  stepRollouts,
-} from '@windrose/fleet'
-import type { Reloader, Served } from '@windrose/snapshot'
-import type { Log, StateFile } from '@windrose/system'
+import type { FoundProblem } from '@windrose/fleet'
+import type { StateFile } from '@windrose/system'
 import type { Server } from '../../core/server.ts'
 import { describeRollouts, logPhases } from './describe-rollouts.ts'
+import {
+  doneRollouts,
+  LEDGER_LIMITS,
+  mergeLedgers,
+  type Rollout,
+  type RolloutLedger,
+  readLedger,
+  runningOf,
+} from './ledger.ts'
 import { compressRevision, type PackedRevision, RevisionCache } from './revision-cache.ts'
 import { RevisionFollower } from './revision-follower.ts'
-import { type RolloutPeer, RolloutPeers } from './rollout-peers.ts'
+import { type RolloutPeer, RolloutPeers, type RolloutsPart } from './rollout-peers.ts'
 import { REVISION_FILE, REVISION_FORMAT } from './saved-revision.ts'
-
-interface RolloutParts {
-  readonly fleet: Fleet
-  readonly served: Served
-  readonly reloader: Reloader
-  /** `vantage/name` */
-  readonly server: string
-  readonly log: Log
-  readonly stateFile: Server['stateFile']
-}
+import { nextRollout, stepRollouts } from './step-rollouts.ts'
 
 /**
  * This server's share in rollouts (docs/decisions/servers-drive-a-rollout.md). It merges the ledgers of the others, adds its own
- * facts, and publishes and saves the result. The rules are in `rollouts/` of the fleet package.
+ * facts, and publishes and saves the result. The rules are in `step-rollouts.ts`.
  */
-export class Rollouts {
-  readonly #parts: RolloutParts
+export class RolloutDriver {
+  readonly #server: Server
   readonly #ledgerFile: StateFile
   readonly #revisionFile: StateFile
   /** Whoever can write to a store could then change every answer. Stores and keys change only with a restart. */
@@ -50,25 +35,25 @@ export class Rollouts {
   readonly #merged = new WeakSet<RolloutsPart>()
   #ledger: RolloutLedger = []
   #running = { id: '', since: 0 }
-  #published: { readonly part: RolloutsPart; readonly offers: string } | undefined
   #saved:
     | { readonly ledger: RolloutLedger; readonly good: string | null | undefined; readonly offers: string }
     | undefined
   #saveAgainAt = 0
   #following: Promise<void> | undefined
   #saving: Promise<void> | undefined
-  #timer: NodeJS.Timeout | undefined
+  #hasStarted = false
 
-  constructor(parts: RolloutParts) {
-    const { stateDir, health } = parts.served.current.compiled.configuration
-    this.#parts = parts
-    this.#ledgerFile = parts.stateFile('rollouts.json', 1)
-    this.#revisionFile = parts.stateFile(REVISION_FILE, REVISION_FORMAT)
+  constructor(server: Server) {
+    const { host, served, stateDir } = server
+    const { health } = served.current.compiled.configuration
+    this.#server = server
+    this.#ledgerFile = server.stateFile('rollouts.json', 1)
+    this.#revisionFile = server.stateFile(REVISION_FILE, REVISION_FORMAT)
     this.#isUnsigned =
       health.stores.length > 0 && (health.keysFile === undefined || health.signingKeyFile === undefined)
-    this.#peers = new RolloutPeers(parts.fleet)
-    this.#cache = new RevisionCache(join(stateDir, 'rollouts'))
-    this.#follower = new RevisionFollower({ ...parts, obtain: (hash) => this.#obtain(hash) })
+    this.#peers = new RolloutPeers(server)
+    this.#cache = new RevisionCache(host, join(stateDir, 'rollouts'))
+    this.#follower = new RevisionFollower(server, (hash) => this.obtain(hash))
     this.#load()
     // The others wait for this server from its first beat on.
     this.#publish()
@@ -78,14 +63,17 @@ export class Rollouts {
   start(): void {
     // The process that this one replaces may have gone on.
     this.#load()
-    this.#timer = setInterval(() => this.#step(), STEP_MS).unref()
+    this.#hasStarted = true
+    this.#server.host.clock.every(STEP_MS, () => this.#step())
   }
 
-  /** Nothing begins after this call. Resolves when nothing is being written. */
-  async stop(): Promise<void> {
-    clearInterval(this.#timer)
-    this.#timer = undefined
+  /** Resolves when nothing is being written. */
+  async settled(): Promise<void> {
     await this.#saving
+  }
+
+  get #isRunning(): boolean {
+    return this.#hasStarted && !this.#server.lifecycle.stopping.aborted
   }
 
   get ledger(): RolloutLedger {
@@ -94,29 +82,38 @@ export class Rollouts {
 
   /** Why this server takes no revisions, if it does not. */
   get unavailable(): string | undefined {
-    if (!this.#parts.served.current.compiled.configuration.takesRevisions) {
+    if (!this.#server.served.current.compiled.configuration.takesRevisions) {
       return 'this server takes no revisions: set "revisions: on" in its own file, and reload'
     }
     if (!this.#isUnsigned) return undefined
     return 'revisions travel only signed: run "windrose keys fleet", set health.keys and health.signing_key, and restart'
   }
 
-  /** Before this, its ledger may be days old. */
+  /** Until this is true, the ledger of this server may be days old. */
   get isInformed(): boolean {
-    return this.#timer !== undefined && this.#parts.fleet.replicator.hasReadStores
+    return this.#isRunning && this.#server.fleet.replicator.hasReadStores
   }
 
   /** All rollouts and servers, as the control API shows them. */
   list(): RolloutsBody {
-    const { fleet, server } = this.#parts
+    const { host, id: server } = this.#server
     const { unavailable } = this
     const self = { server, takesPart: unavailable === undefined, isLost: false, reported: this.#ownPart() }
-    return describeRollouts(this.#ledger, [self, ...this.#peers.all], unavailable, fleet.clock.timeMs())
+    return describeRollouts(this.#ledger, [self, ...this.#peers.all], unavailable, host.clock.wallMs())
   }
 
-  /** A revision that this server has kept. */
-  kept(hash: string): Promise<PackedRevision | undefined> {
-    return this.#obtain(hash)
+  /** A revision from this server's memory or disk, or from another server. */
+  async obtain(hash: string): Promise<PackedRevision | undefined> {
+    const known = this.#cache.peek(hash)
+    if (known !== undefined) return known
+    const { host, loader } = this.#server
+    const { applied } = loader.reloader
+    const packed =
+      applied !== undefined && this.#follower.serving === hash
+        ? await compressRevision(host.compression, applied)
+        : ((await this.#cache.get(hash)) ?? (await this.#peers.fetch(hash)))
+    if (packed !== undefined) this.#cache.add(packed)
+    return packed
   }
 
   /** Begins a rollout that follows the head, with this server as the first. Resolves with its id when it is on the disk. */
@@ -124,10 +121,10 @@ export class Rollouts {
     asked: Pick<Rollout, 'kind' | 'content' | 'author' | 'reason' | 'plan'>,
     packed: PackedRevision | undefined,
   ): Promise<string> {
-    const { fleet, server: first } = this.#parts
-    const id = randomBytes(5).toString('hex')
+    const { host, id: first } = this.#server
+    const id = host.chance.hex(5)
     if (packed !== undefined) this.#cache.add(packed)
-    this.#merge([nextRollout(this.#ledger, { ...asked, id, first, at: fleet.clock.timeMs() })])
+    this.#merge([nextRollout(this.#ledger, { ...asked, id, first, at: host.clock.wallMs() })])
     await this.flush()
     return id
   }
@@ -141,9 +138,10 @@ export class Rollouts {
   }
 
   #step(): void {
-    if (this.#timer === undefined) return
+    if (!this.#isRunning) return
     const isOn = this.unavailable === undefined
     const peers = isOn ? this.#peers.all.filter(({ takesPart }) => takesPart) : []
+    // Merged here, not on receipt: the facts below need all that has arrived, and a server that is starting must merge nothing.
     for (const { reported } of peers) {
       if (reported === undefined || this.#merged.has(reported)) continue
       this.#merged.add(reported)
@@ -159,11 +157,11 @@ export class Rollouts {
       })
     }
     this.#publish()
-    this.#parts.fleet.problems.set('revision_not_served', isOn ? this.#findProblems(peers) : [])
+    this.#server.fleet.problems.set('revision_not_served', isOn ? this.#findProblems(peers) : [])
   }
 
   #addFacts(peers: readonly RolloutPeer[]): void {
-    const { fleet, server: self } = this.#parts
+    const { fleet, id: self } = this.#server
     const [running, now] = [runningOf(this.#ledger), fleet.clock.now()]
     if (running !== undefined && running.id !== this.#running.id) this.#running = { id: running.id, since: now }
     const members = [self, ...peers.filter(({ isLost }) => !isLost).map(({ server }) => server)]
@@ -176,30 +174,18 @@ export class Rollouts {
   #merge(other: RolloutLedger): void {
     const before = this.#ledger
     this.#ledger = mergeLedgers(before, other)
-    if (this.#ledger !== before) logPhases(before, this.#ledger, this.#parts.log)
+    if (this.#ledger !== before) logPhases(before, this.#ledger, this.#server.log)
   }
 
   async #follow(): Promise<void> {
-    // Also what it serves already, or not yet: this server offers both to the others.
-    for (const hash of this.#inUse()) await this.#obtain(hash)
-    if (this.#timer !== undefined) await this.#follower.follow(this.#ledger)
+    // This server offers both revisions to the others, whichever of them it serves.
+    for (const hash of this.#inUse()) await this.obtain(hash)
+    if (this.#isRunning) await this.#follower.follow(this.#ledger)
   }
 
   /** The hashes of the running rollout and of the last good revision. */
   #inUse(): readonly string[] {
     return [runningOf(this.#ledger)?.content, this.#follower.goodIn(this.#ledger)].filter((hash) => hash != null)
-  }
-
-  async #obtain(hash: string): Promise<PackedRevision | undefined> {
-    const known = this.#cache.peek(hash)
-    if (known !== undefined) return known
-    const { applied } = this.#parts.reloader
-    const packed =
-      applied !== undefined && this.#follower.serving === hash
-        ? await compressRevision(applied)
-        : ((await this.#cache.get(hash)) ?? (await this.#peers.fetch(hash)))
-    if (packed !== undefined) this.#cache.add(packed)
-    return packed
   }
 
   #ownPart(): RolloutsPart {
@@ -208,22 +194,12 @@ export class Rollouts {
   }
 
   #publish(): void {
-    const [part, before] = [this.#ownPart(), this.#published]
-    if (part.isOff && before === undefined) return
-    const offered = part.isOff ? [] : this.#inUse().flatMap((hash) => this.#cache.peek(hash) ?? [])
-    const offers = [...new Set(offered.map(({ hash }) => hash))].sort().join()
-    const { fleet } = this.#parts
-    if (offers !== before?.offers) {
-      const contents = offered.map(({ hash, gzipped }) => [hash, gzipped.toString('base64')])
-      fleet.publish('revisions', Object.fromEntries(contents), before !== undefined)
-    }
-    const isSame = (['isOff', 'ledger', 'serving', 'problem'] as const).every((key) => part[key] === before?.part[key])
-    if (!isSame) fleet.publish('rollouts', part, before !== undefined)
-    this.#published = { part, offers }
+    const part = this.#ownPart()
+    this.#peers.publish(part, part.isOff ? [] : this.#inUse().flatMap((hash) => this.#cache.peek(hash) ?? []))
   }
 
   #findProblems(peers: readonly RolloutPeer[]): readonly FoundProblem[] {
-    const self = { server: this.#parts.server, isLost: false, reported: this.#ownPart() }
+    const self = { server: this.#server.id, isLost: false, reported: this.#ownPart() }
     return [self, ...peers].flatMap(({ server, isLost, reported }): FoundProblem[] => {
       if (isLost || reported?.problem === undefined) return []
       return [{ level: 'error', subject: server, message: `server ${server} ${reported.problem}`, afterMs: PROBLEM_MS }]
@@ -231,16 +207,16 @@ export class Rollouts {
   }
 
   #load(): void {
-    const content = this.#ledgerFile.load(this.#parts.log, { level: 'error' })
+    const content = this.#ledgerFile.load(this.#server.log, { level: 'error' })
     if (content !== undefined) this.#ledger = mergeLedgers(this.#ledger, readLedger(content['ledger']))
   }
 
   /** Contents are written before the ledger that names them, and the ledger before the revision for the next start. */
   async #save(): Promise<void> {
-    const { fleet, reloader } = this.#parts
+    const { fleet, loader } = this.#server
     const [ledger, before, inUse] = [this.#ledger, this.#saved, this.#inUse()]
     const { serving } = this.#follower
-    const { applied } = reloader
+    const { applied } = loader.reloader
     // The next start must get a revision that this server is known to accept.
     const isGood = serving === this.#follower.goodIn(ledger)
     const good = isGood ? serving : before?.good

@@ -1,6 +1,32 @@
-import { type Fleet, partOf, type RolloutsPart } from '@windrose/fleet'
+import { type ForeignFields, fieldsOf, type SharedPart } from '@windrose/fleet'
 import { SILENCE_MS } from '@windrose/health'
+import * as z from 'zod'
+import type { Server } from '../../core/server.ts'
+import { type RolloutLedger, readLedger } from './ledger.ts'
 import { type PackedRevision, unpackRevision } from './revision-cache.ts'
+
+/** What a server publishes about rollouts. */
+export interface RolloutsPart {
+  /** It has taken revisions earlier, but no longer does. */
+  readonly isOff?: boolean | undefined
+  readonly ledger: RolloutLedger
+  /** The hash of the revision that it serves; null for its own files. */
+  readonly serving: string | null
+  /** Why it does not serve what it should. */
+  readonly problem?: string | undefined
+}
+
+const PART = z.object({
+  isOff: z.boolean().optional().catch(undefined),
+  serving: z.string().max(64).nullable().catch(null),
+  problem: z.string().max(4000).optional().catch(undefined),
+})
+
+/** Reads the part of another server. */
+export function readRolloutsPart(body: unknown): RolloutsPart {
+  const fields = fieldsOf(body)
+  return { ...PART.parse(fields), ledger: readLedger(fields['ledger']) }
+}
 
 /** Another server, as rollouts see it. */
 export interface RolloutPeer {
@@ -12,24 +38,28 @@ export interface RolloutPeer {
   readonly reported: RolloutsPart | undefined
 }
 
-/** Reads what other servers say about rollouts. Agents only vote, so nothing of theirs counts. */
+/** Exchanges ledgers and revisions with the other servers. */
 export class RolloutPeers {
-  readonly #fleet: Fleet
-  readonly #reported = new WeakMap<object, RolloutsPart>()
-  /** By part: the hash for which its offer was damaged. */
-  readonly #damaged = new WeakMap<object, string>()
+  readonly #server: Pick<Server, 'fleet' | 'host'>
+  readonly #rollouts: SharedPart<RolloutsPart>
+  /** Gzip in base64, by hash. */
+  readonly #revisions: SharedPart<ForeignFields>
+  /** By the offers of a server: the hash for which its offer was damaged. */
+  readonly #damaged = new WeakMap<ForeignFields, string>()
+  #published: { readonly part: RolloutsPart; readonly hashes: string } | undefined
 
-  constructor(fleet: Fleet) {
-    this.#fleet = fleet
+  constructor(server: Pick<Server, 'fleet' | 'host'>) {
+    this.#server = server
+    this.#rollouts = server.fleet.parts.share('rollouts', { read: readRolloutsPart })
+    this.#revisions = server.fleet.parts.share('revisions', { read: fieldsOf })
   }
 
   get all(): readonly RolloutPeer[] {
-    return this.#fleet.peers.flatMap(({ key, kind, vantage, name, isAlive, knownMs }) => {
-      const received = this.#fleet.replicator.received.get(key)
+    const { peers, replicator } = this.#server.fleet
+    return peers.flatMap(({ key, kind, vantage, name, isAlive, knownMs }) => {
+      const received = replicator.received.get(key)
       if (kind !== 'server' || received === undefined) return []
-      const part = received.parts.get('rollouts')
-      const reported = part && (this.#reported.get(part) ?? partOf(received, 'rollouts'))
-      if (part !== undefined) this.#reported.set(part, reported!)
+      const reported = this.#rollouts.of(key)
       const takesPart = received.versions.has('rollouts') && reported?.isOff !== true
       // An entry that is new to this process may be of a living server: its next beat shows that.
       return { server: `${vantage}/${name}`, takesPart, isLost: !isAlive && knownMs >= SILENCE_MS, reported }
@@ -38,15 +68,27 @@ export class RolloutPeers {
 
   /** The revision with this hash, if a server offers it. */
   async fetch(hash: string): Promise<PackedRevision | undefined> {
-    for (const received of [...this.#fleet.replicator.received.values()]) {
-      const part = received.parts.get('revisions')
-      if (received.kind !== 'server' || part === undefined || this.#damaged.get(part) === hash) continue
-      const offered = partOf(received, 'revisions')[hash]
-      if (typeof offered !== 'string') continue
-      const packed = await unpackRevision(hash, Buffer.from(offered, 'base64'))
+    for (const { body: offers } of this.#revisions.all()) {
+      const offered = offers[hash]
+      if (typeof offered !== 'string' || this.#damaged.get(offers) === hash) continue
+      const packed = await unpackRevision(this.#server.host.compression, hash, Buffer.from(offered, 'base64'))
       if (packed !== undefined) return packed
-      this.#damaged.set(part, hash)
+      this.#damaged.set(offers, hash)
     }
     return undefined
+  }
+
+  /** Publishes what has changed. A server that has never taken part publishes nothing. */
+  publish(part: RolloutsPart, offered: readonly PackedRevision[]): void {
+    const before = this.#published
+    if (part.isOff && before === undefined) return
+    const hashes = [...new Set(offered.map(({ hash }) => hash))].sort().join()
+    if (hashes !== before?.hashes) {
+      const contents = offered.map(({ hash, gzipped }) => [hash, gzipped.toString('base64')])
+      this.#revisions.publish(Object.fromEntries(contents), before !== undefined)
+    }
+    const isSame = (['isOff', 'ledger', 'serving', 'problem'] as const).every((key) => part[key] === before?.part[key])
+    if (!isSame) this.#rollouts.publish(part, before !== undefined)
+    this.#published = { part, hashes }
   }
 }

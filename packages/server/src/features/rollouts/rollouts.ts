@@ -1,28 +1,28 @@
 import type { RolloutBody } from '@windrose/api'
 import { type RevisionFiles, readRevisionFiles, revisionIn } from '@windrose/config'
-import { doneRollouts, headOf, type Rollout, type RolloutLedger, runningOf } from '@windrose/fleet'
 import type { Compiled, CompileRefusal } from '@windrose/snapshot'
 import { printableText } from '@windrose/text'
 import { authorOf } from '../../control/access/caller.ts'
 import { ApiError } from '../../control/api-error.ts'
 import { flattenProblem } from '../../control/print-values.ts'
 import type { Server } from '../../core/server.ts'
+import type { Host } from '../../host/host.ts'
+import type { Metric } from '../../metrics/metric.ts'
+import { doneRollouts, headOf, type Rollout, type RolloutLedger, runningOf } from './ledger.ts'
 import { compressRevision, PACKED_OCTETS_MAX, type PackedRevision } from './revision-cache.ts'
-import { Rollouts } from './rollout-driver.ts'
-import { ROLLOUT_METRICS } from './rollout-metrics.ts'
+import { RolloutDriver } from './rollout-driver.ts'
 
-/** The routes that start and list rollouts. They only start one: the servers finish it without the caller. */
-export function startRollouts(server: Server): Rollouts {
-  const {
-    lifecycle,
-    routes,
-    metrics,
-    loader: { reloader },
-  } = server
-  const rollouts = new Rollouts({ ...server, reloader, server: server.id })
+/**
+ * Rollouts give a revision of the configuration to all servers: first to one, then to the rest. The routes only begin a rollout; the
+ * servers finish it without the caller. `revision-trial.ts` finds a fault, `step-rollouts.ts` aborts or finishes the rollout, and
+ * `revision-follower.ts` serves what the ledger wants.
+ */
+export function startRollouts(server: Server): RolloutDriver {
+  const { host, lifecycle, routes, metrics } = server
+  const { reloader } = server.loader
+  const rollouts = new RolloutDriver(server)
   lifecycle.onRunning(() => rollouts.start())
-  lifecycle.ownsState.follow(() => lifecycle.ownsState.current || rollouts.stop())
-  lifecycle.onStop(() => rollouts.stop())
+  lifecycle.onStop(() => rollouts.settled())
   metrics.add(ROLLOUT_METRICS, rollouts)
 
   routes.add('GET /api/v1/rollouts', async () => {
@@ -32,22 +32,22 @@ export function startRollouts(server: Server): Rollouts {
     return body
   })
 
-  routes.add('POST /api/v1/rollouts', async ({ files, parent, plan, reason, author }, { caller, reply }) => {
+  routes.add('POST /api/v1/rollouts', async ({ files, parent, plan, reason, author }, { caller, signal, reply }) => {
     refuseUnlessFree(rollouts, parent)
     const sent = readRevisionFiles({ files })
     if ('problem' in sent) throw new ApiError(400, sent.problem)
     // Only to refuse what is too large before it is compiled.
-    await compress(sent)
+    await compress(host, sent)
     // The contents have the revision without comments and unused files.
     const { contents, configuration, warnings } = orRefuse(await reloader.tryRevision(sent, true))
-    const packed = await compress(revisionIn(contents, configuration.file)!)
+    const packed = await compress(host, revisionIn(contents, configuration.file)!)
     const about = { author: authorOf(caller, author), reason, plan: printablePlan(plan) }
-    const begun = await begin(rollouts, { ...about, kind: 'apply', content: packed.hash }, parent, packed)
+    const begun = await begin(rollouts, { ...about, kind: 'apply', content: packed.hash }, parent, packed, signal)
     reply.code(201)
     return { ...begun, warnings: warnings.map(flattenProblem) }
   })
 
-  routes.add('POST /api/v1/rollbacks', async ({ to, parent: named, reason, author }, { caller, reply }) => {
+  routes.add('POST /api/v1/rollbacks', async ({ to, parent: named, reason, author }, { caller, signal, reply }) => {
     const parent = named === undefined ? (headOf(rollouts.ledger)?.id ?? null) : named
     refuseUnlessFree(rollouts, parent)
     const earlier = findEarlier(rollouts.ledger, to)
@@ -56,13 +56,13 @@ export function startRollouts(server: Server): Rollouts {
     if (content === (headOf(rollouts.ledger)?.content ?? null)) {
       throw new ApiError(409, `nothing to roll back: the fleet is at ${what}`)
     }
-    const packed = content === null ? undefined : await rollouts.kept(content)
+    const packed = content === null ? undefined : await rollouts.obtain(content)
     if (content !== null && packed === undefined) {
       throw new ApiError(404, `this server does not have ${what}: ask another server, or apply its files again`)
     }
     orRefuse(await reloader.tryRevision(packed?.revision))
     const about = { author: authorOf(caller, author), reason, plan: `Back to ${what}.` }
-    const begun = await begin(rollouts, { ...about, kind: 'rollback', content }, parent, packed)
+    const begun = await begin(rollouts, { ...about, kind: 'rollback', content }, parent, packed, signal)
     reply.code(201)
     return begun
   })
@@ -70,8 +70,8 @@ export function startRollouts(server: Server): Rollouts {
 }
 
 /** Throws an ApiError if the result is too large. */
-async function compress(revision: RevisionFiles): Promise<PackedRevision> {
-  const packed = await compressRevision(revision)
+async function compress({ compression }: Host, revision: RevisionFiles): Promise<PackedRevision> {
+  const packed = await compressRevision(compression, revision)
   if (packed.gzipped.length <= PACKED_OCTETS_MAX) return packed
   const sizes = `${packed.gzipped.length} bytes when compressed, the limit is ${PACKED_OCTETS_MAX}`
   throw new ApiError(413, `the revision has ${sizes}: transfer large zones from a primary`)
@@ -83,18 +83,20 @@ function orRefuse(tried: Compiled | CompileRefusal): Compiled {
 }
 
 async function begin(
-  rollouts: Rollouts,
-  asked: Parameters<Rollouts['begin']>[0],
+  rollouts: RolloutDriver,
+  asked: Parameters<RolloutDriver['begin']>[0],
   parent: string | null,
   packed: PackedRevision | undefined,
+  signal: AbortSignal,
 ): Promise<RolloutBody> {
-  // Compiling takes a while, and another rollout may have begun meanwhile.
+  // Compiling takes a while: the caller may have left, and another rollout may have begun.
+  signal.throwIfAborted()
   refuseUnlessFree(rollouts, parent)
   const id = await rollouts.begin(asked, packed)
   return rollouts.list().rollouts.find((one) => one.id === id)!
 }
 
-function refuseUnlessFree({ unavailable, isInformed, ledger }: Rollouts, parent: string | null): void {
+function refuseUnlessFree({ unavailable, isInformed, ledger }: RolloutDriver, parent: string | null): void {
   if (unavailable !== undefined) throw new ApiError(409, unavailable)
   if (!isInformed) throw new ApiError(503, 'this server is starting or stopping: try again in a moment')
   const running = runningOf(ledger)
@@ -122,3 +124,18 @@ function printablePlan(plan: string): string {
   const printLine = (line: string): string => `${/^ */.exec(line)![0]}${printableText(line, line.length)}`
   return plan.split(/\r?\n/).map(printLine).join('\n')
 }
+
+const ROLLOUT_METRICS: readonly Metric<RolloutDriver>[] = [
+  {
+    name: 'windrose_rollout_generation',
+    type: 'gauge',
+    help: 'Generation of the last rollout that is done; 0 before the first.',
+    collect: (rollouts) => [{ labels: {}, value: headOf(rollouts.ledger)?.generation ?? 0 }],
+  },
+  {
+    name: 'windrose_rollout_running',
+    type: 'gauge',
+    help: '1 while a revision is being rolled out.',
+    collect: (rollouts) => [{ labels: {}, value: Number(runningOf(rollouts.ledger) !== undefined) }],
+  },
+]

@@ -5,6 +5,9 @@ import { exportZone } from '@windrose/snapshot'
 import { compileEverything } from '@windrose/snapshot/compile/compile-everything'
 import { realDisk, realMachine } from '@windrose/system'
 import { compileFirst, withSavedState } from '../../core/first-load.ts'
+import { Lifecycle } from '../../core/lifecycle.ts'
+import { startFeatures } from '../../features.ts'
+import { openApi } from '../../testing/control-api.ts'
 import { CONFIG, openFixture, type ServerFixture, ZONE } from '../../testing/server.ts'
 import { REVISION_FILE, readSavedRevision } from './saved-revision.ts'
 
@@ -93,4 +96,40 @@ test.each([
   const compiled = await start()
   expect(isApplied(compiled)).toBe(false)
   expect(compiled.start.refused.refusal).toContain('the saved revision is not usable')
+})
+
+/** Starts the features as a new process would, and returns what its API and its history have of that start. */
+async function restart() {
+  await server.history.flush()
+  const compiled = await start()
+  const lifecycle = new Lifecycle(server.host.clock, true)
+  const { server: next, features } = startFeatures({ ...server, lifecycle, compiled })
+  const api = await openApi(next)
+  try {
+    const [action] = (await api.get('/api/v1/audit')).json().actions
+    const { config } = (await api.get('/api/v1/status')).json()
+    const files = await features.history.configurationFiles(await features.history.revisionAt(Date.now()))
+    const { warnings } = await next.loader.reloader.reload('api')
+    return { compiled, action, config, files, warnings }
+  } finally {
+    await api.close()
+    await lifecycle.stop()
+  }
+}
+
+test('the history of a start has the saved revision with its files, and the own files count as unchanged', async () => {
+  await saveRevision(revision)
+  const { compiled, action, files, warnings } = await restart()
+  expect(compiled.configuration.revision).not.toBe(compiled.start.ownRevision)
+  expect(action).toMatchObject({ by: 'start', revision: compiled.configuration.revision, error: null })
+  expect([...files.keys()]).toEqual([...compiled.contents.keys()])
+  expect(isApplied(await compileEverything({ file: server.configFile, contents: files }))).toBe(true)
+  expect(JSON.stringify(warnings)).not.toContain('ignored')
+})
+
+test('a start that refuses the saved revision has the own revision in the history, and the refusal in the status', async () => {
+  await saveRevision({ files: { 'windrose.yaml': 'sites: 1' } })
+  const { compiled, action, config } = await restart()
+  expect(action).toMatchObject({ by: 'start', revision: compiled.start.ownRevision })
+  expect(config.lastError.message).toContain('the saved revision is not usable')
 })

@@ -6,7 +6,7 @@ import { type Disk, StateFile } from '@windrose/system'
 export const REVISION_FILE = 'revision.json'
 export const REVISION_FORMAT = 1
 
-/** Undefined if none is saved; `problem` says why an existing file is not usable. */
+/** Undefined if none is saved; `problem` is the reason why an existing file is not usable. */
 export function readSavedRevision(
   disk: Disk,
   stateDir: string,

@@ -1,4 +1,5 @@
 import { type CountedAnswers, countsBefore } from '@windrose/fleet'
+import { roundRate } from '../../control/print-values.ts'
 
 /** Time between two measurements. */
 export const ANSWER_RATES_MS = 60_000
@@ -45,9 +46,4 @@ export class AnswerRates {
     const known = Math.min(this.#taken, KEPT)
     return Array.from({ length: known }, (_, i) => roundRate(rates?.[(this.#taken - known + i) % KEPT] ?? 0))
   }
-}
-
-/** Whole numbers from 100 on, two decimals below. */
-export function roundRate(rate: number): number {
-  return rate >= 100 ? Math.round(rate) : Math.round(rate * 100) / 100
 }

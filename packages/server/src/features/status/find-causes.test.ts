@@ -64,3 +64,9 @@ test.each([
 ])('a site is not called lost if %s', (_, facts) => {
   expect(causes(facts)).toEqual([])
 })
+
+test('another site without health data belongs to the cause only if it lacks the vote of a peer of the lost site', () => {
+  const unconfirmed = problem('endpoints_unconfirmed', 'ord', 40)
+  const problems = [SILENCE, { ...unconfirmed, notVoting: ['ams/ns'] }, { ...unconfirmed, notVoting: ['ams/ns2'] }]
+  expect(causes({ problems })).toMatchObject([{ problems: [0, 1] }])
+})

@@ -1,9 +1,11 @@
 import type { CauseBody, StatusBody } from '@windrose/api'
+import type { FleetProblem } from '@windrose/fleet'
 import { maxOf } from '@windrose/system'
 import { printList } from '@windrose/text'
+import { printTime } from '../../control/print-values.ts'
 
-type Facts = Pick<StatusBody, 'problems' | 'incidents' | 'sites' | 'servers' | 'agents'>
-type Problem = StatusBody['problems'][number]
+type Problem = StatusBody['problems'][number] & Pick<FleetProblem, 'notVoting'>
+type Facts = Pick<StatusBody, 'incidents' | 'sites' | 'servers' | 'agents'> & { readonly problems: readonly Problem[] }
 
 /**
  * Finds the sites that are lost as a whole: no endpoint is up there, and all servers and agents whose vantage is the site are
@@ -27,18 +29,18 @@ export function findCauses({ problems, incidents, sites, servers, agents }: Fact
     const isUnseen = problems.some(({ kind, subject }) => kind === 'endpoints_unconfirmed' && subject === site)
     if (silences.length === 0 || (incident === undefined && !isUnseen)) return []
     const lostAt = maxOf(silences.map(({ since }) => Date.parse(since)))
-    const follows = ({ kind, subject, since, message }: Problem): boolean => {
+    const follows = ({ kind, subject, since, notVoting = [] }: Problem): boolean => {
       const laterMs = Date.parse(since) - lostAt
       switch (kind) {
         case 'witness_lost':
           return names.includes(subject)
         case 'stores_lost': {
-          // The configuration does not say where a store is. Its name may, or else the time of its loss.
+          // The configuration does not have the site of a store. Its name may, or else the time of its loss.
           const named = siteNames.filter((name) => subject.split(/[^a-z0-9]+/i).includes(name))
           return named.length > 0 ? named.includes(site) : Math.abs(laterMs) < TOGETHER_MS
         }
         case 'endpoints_unconfirmed':
-          return laterMs > -TOGETHER_MS && (subject === site || names.some((name) => message.includes(name)))
+          return laterMs > -TOGETHER_MS && (subject === site || names.some((name) => notVoting.includes(name)))
         case 'service_unhealthy':
         case 'service_drained':
           return incident?.services.some(({ service }) => service === subject) === true
@@ -60,7 +62,7 @@ export function findCauses({ problems, incidents, sites, servers, agents }: Fact
         kind: 'site_lost',
         subject: site,
         message: `site ${site} is lost, with ${printList(lost)}`,
-        since: new Date(Math.min(lostAt, incident === undefined ? lostAt : Date.parse(incident.downAt))).toISOString(),
+        since: printTime(Math.min(lostAt, incident === undefined ? lostAt : Date.parse(incident.downAt))),
         problems: following.map((problem) => problems.indexOf(problem)),
         incident: incident?.id ?? null,
       },

@@ -4,12 +4,7 @@ import { type Peer, predictLosses, sourcesDiffer } from '@windrose/fleet'
 import { isUpState, TargetState } from '@windrose/health'
 import { printTime } from '../../control/print-values.ts'
 import type { Server } from '../../core/server.ts'
-import { BUILD } from '../../version.ts'
-import { dashboardOf, openDashboardUrl } from '../notices/dashboard-url.ts'
-
-export function problemBodies({ fleet }: Pick<Server, 'fleet'>): StatusBody['problems'] {
-  return fleet.problems.all.map((problem) => ({ ...problem, since: printTime(problem.since) }))
-}
+import { type Dashboards, openDashboardUrl } from './dashboard-url.ts'
 
 /** What users would miss without each site, and without all stores, when servers use only their own checks. */
 export function lossBodies({ fleet, self, stores }: Pick<Server, 'fleet' | 'self' | 'stores'>): StatusBody['losses'] {
@@ -35,24 +30,18 @@ export function storeBodies({ stores }: Pick<Server, 'stores'>): StatusBody['sto
 }
 
 /** This server first, then the others by name. */
-export function serverBodies({
-  fleet,
-  self,
-  served,
-  queryRates,
-}: Pick<Server, 'fleet' | 'self' | 'served' | 'queryRates'>): readonly KnownServerBody[] {
+export function serverBodies(
+  { host, fleet, self, served, queryRates }: Server,
+  dashboards: Dashboards,
+): readonly KnownServerBody[] {
   const { revision } = fleet.endpointIndex.configuration
-  // Hashing all verdicts takes time: do it only if there is another server.
-  let digest: string | undefined
-  const answersAlike = ({ body }: Peer): boolean => {
-    if (!hasSameSettings(body, fleet.endpointIndex.configuration)) return false
-    digest ??= fleet.digest
-    return body.digest === digest && !sourcesDiffer(fleet.sourceDigest, body.sources)
-  }
+  const { version, commit } = host.process
+  const differing = new Set(findDiffering(fleet))
   const own: KnownServerBody = {
     ...self,
     state: fleet.prober.isCut ? 'cut off' : 'voting',
-    ...BUILD,
+    version,
+    commit,
     heardSecondsAgo: null,
     ...findDissent(fleet, fleet.prober.states(fleet.endpointIndex.list)),
     revision,
@@ -63,11 +52,23 @@ export function serverBodies({
   const others = byName(fleet.peers, 'server').map((peer) => ({
     ...peerBody(fleet, peer),
     revision: peer.body.revision,
-    answersAlike: peer.isAlive ? answersAlike(peer) : null,
+    answersAlike: peer.isAlive ? !differing.has(peer) : null,
     queriesPerSecond: (peer.isAlive ? peer.body.queries : undefined) ?? null,
-    dashboard: dashboardOf(fleet, peer.key),
+    dashboard: dashboards.of(peer.key)?.url ?? null,
   }))
   return [own, ...others]
+}
+
+/** The living servers whose settings, verdicts or sources differ from those of this server. */
+export function findDiffering(fleet: Server['fleet']): readonly Peer[] {
+  // Hashing all verdicts takes time: do it only if there is another server.
+  let digest: string | undefined
+  return fleet.peers.filter(({ kind, isAlive, body }) => {
+    if (kind !== 'server' || !isAlive) return false
+    if (!hasSameSettings(body, fleet.endpointIndex.configuration)) return true
+    digest ??= fleet.digest
+    return body.digest !== digest || sourcesDiffer(fleet.sourceDigest, body.sources)
+  })
 }
 
 export function agentBodies({ fleet }: Pick<Server, 'fleet'>): readonly KnownAgentBody[] {

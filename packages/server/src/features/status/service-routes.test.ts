@@ -12,18 +12,18 @@ beforeAll(async () => {
   api = await openApi(server)
   await server.report('192.0.2.1', Verdict.up)
   await server.report('192.0.2.2', Verdict.down)
-  server.beatLog.take()
-  const answers = { service: 'web', site: 'fra', answers: 1200 }
-  server.answerRates.take({ pools: [answers] }, 60_000)
-  server.answerRates.take(
-    {
-      pools: [
-        { ...answers, answers: 1500 },
-        { ...answers, site: 'iad', answers: 60 },
-      ],
-    },
-    120_000,
-  )
+  await clock.advance(60_000)
+  let pools = [{ service: 'web', site: 'fra', answers: 1200 }]
+  const load = () => ({ pools, moved: [] })
+  const questions = () => ({ rcodes: new Map() })
+  const idle = { publish() {}, logQueries() {}, yieldCpu() {}, threads: () => [], takeSamples: () => [], transport: {} }
+  server.answering.set({ ...idle, load, questions })
+  await clock.advance(60_000)
+  pools = [
+    { service: 'web', site: 'fra', answers: 1500 },
+    { service: 'web', site: 'iad', answers: 60 },
+  ]
+  await clock.advance(60_000)
 })
 afterAll(async () => {
   await api.close()
@@ -39,13 +39,15 @@ test('a service is shown with its names, its checks, and the view of each vantag
     checks: [{ name: 'tcp', type: 'tcp', intervalSeconds: 5 }],
     endpointsLeftOut: 0,
     sites: [
-      { site: 'fra', answersPerSecond: [20, 5] },
-      { site: 'iad', answersPerSecond: [0, 1] },
+      { site: 'fra', answersPerSecond: [0, 20, 5] },
+      { site: 'iad', answersPerSecond: [0, 0, 1] },
     ],
   })
   const seenAt = (id: string) => endpoints.find((one: { id: string }) => one.id === id).seen
-  expect(seenAt('web/fra/192.0.2.1')).toMatchObject([{ vantage: 'fra', name: 'ns1', verdict: 'up', beats: '+' }])
-  expect(seenAt('web/iad/192.0.2.2')).toMatchObject([{ verdict: 'down', reason: 'as told', beats: '-' }])
+  expect(seenAt('web/fra/192.0.2.1')).toMatchObject([
+    { vantage: 'fra', name: 'ns1', verdict: 'up', beats: '+'.repeat(12) },
+  ])
+  expect(seenAt('web/iad/192.0.2.2')).toMatchObject([{ verdict: 'down', reason: 'as told', beats: '-'.repeat(12) }])
   expect((await api.get('/api/v1/services/wbe')).statusCode).toBe(404)
 })
 

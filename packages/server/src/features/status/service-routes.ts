@@ -1,26 +1,28 @@
-import { setImmediate } from 'node:timers/promises'
 import type { FoundBody, ServiceBody, ServicesBody } from '@windrose/api'
-import type { BeatLog } from '@windrose/fleet'
 import { createReporter, type EndpointIndex } from '@windrose/fleet'
 import { namesByService, steeredNames } from '@windrose/snapshot'
 import { cellVerdict, DRAINED, Verdict } from '@windrose/steering'
+import { TimeSlice } from '@windrose/system'
 import { ApiError } from '../../control/api-error.ts'
+import { countedLoad } from '../../core/query-rates.ts'
 import type { Server } from '../../core/server.ts'
 import { VERDICT_WORDS } from '../../core/transition-log.ts'
-import type { AnswerRates } from './answer-rates.ts'
+import { ANSWER_RATES_MS, AnswerRates } from './answer-rates.ts'
+import { BEAT_LOG_MS, BeatLog } from './beat-log.ts'
 import { listEndpoints } from './endpoints.ts'
 
-type Parts = Pick<Server, 'served' | 'fleet' | 'routes'> & {
-  readonly beatLog: BeatLog
-  readonly answerRates: AnswerRates
-}
+/** Routes for one service in detail, for the list of services, and for the search, with the timers that collect their series. */
+export function addServiceRoutes(server: Server): void {
+  const { routes, fleet, answering } = server
+  const { clock } = server.host
+  const beatLog = new BeatLog(fleet)
+  clock.every(BEAT_LOG_MS, () => beatLog.take())
+  const answerRates = new AnswerRates(clock.monotonicMs())
+  clock.every(ANSWER_RATES_MS, () => answerRates.take(countedLoad(answering), clock.monotonicMs()))
 
-/** Routes for one service in detail, for the list of services, and for the search. */
-export function addServiceRoutes(server: Parts): void {
-  const { routes } = server
-  routes.add('GET /api/v1/services', async (): Promise<ServicesBody> => listServices(server))
-  routes.add('GET /api/v1/services/{service}', async (asked) => describeService(server, asked))
-  routes.add('GET /api/v1/find', async ({ text }) => find(server, text.toLowerCase()))
+  routes.add('GET /api/v1/services', async () => listServices(server, answerRates))
+  routes.add('GET /api/v1/services/{service}', async (asked) => describeService(server, beatLog, answerRates, asked))
+  routes.add('GET /api/v1/find', async ({ text }, { signal }) => find(server, text.toLowerCase(), signal))
 }
 
 const SERVICES_SHOWN = 100
@@ -28,9 +30,8 @@ const NAMES_SHOWN = 20
 const ENDPOINTS_SHOWN = 100
 
 /** Lists all services in a single pass over names and endpoints, because there may be many. */
-function listServices(server: Parts): ServicesBody {
-  const { served, answerRates } = server
-  const { configuration, zones } = served.current.compiled
+function listServices(server: Server, answerRates: AnswerRates): ServicesBody {
+  const { configuration, zones } = server.served.current.compiled
   const names = namesByService(zones, configuration.services.length, NAMES_SHOWN)
   const sites = sitesByService(server)
   const lost = sites.map(severity)
@@ -64,7 +65,7 @@ function sumLast(rates: readonly (readonly number[])[]): number | null {
 }
 
 /** The sites of each service, with the number of their endpoints. */
-function sitesByService({ served, fleet }: Parts): readonly ServicesBody['services'][number]['sites'][] {
+function sitesByService({ served, fleet }: Server): readonly ServicesBody['services'][number]['sites'][] {
   const { services, sites, endpoints } = served.current.compiled.configuration
   const { cells } = fleet.endpointIndex.table.health
   const pools = services.map(() => new Map<number, { site: string; endpoints: number; up: number; down: number }>())
@@ -80,10 +81,12 @@ function sitesByService({ served, fleet }: Parts): readonly ServicesBody['servic
 }
 
 function describeService(
-  server: Parts,
+  server: Server,
+  beatLog: BeatLog,
+  answerRates: AnswerRates,
   { service: name, endpoint: wanted }: { readonly service: string; readonly endpoint?: string | undefined },
 ): ServiceBody {
-  const { served, fleet, beatLog, answerRates } = server
+  const { served, fleet } = server
   const { configuration, zones } = served.current.compiled
   const index = configuration.services.findIndex((service) => service.name === name)
   const service = configuration.services[index]
@@ -132,18 +135,21 @@ function checksOf(
 const FOUND_SHOWN = 10
 
 /** Finds names that contain the text, which is in lower case. */
-async function find({ served, fleet }: Parts, text: string): Promise<FoundBody> {
+async function find({ host, served, fleet }: Server, text: string, signal: AbortSignal): Promise<FoundBody> {
+  const slice = new TimeSlice(host.clock, signal)
   const { configuration, zones } = served.current.compiled
   const { sites, services, endpoints } = configuration
   const { cells } = fleet.endpointIndex.table.health
   const fits = ({ name }: { readonly name: string }): boolean => name.toLowerCase().includes(text)
   // Built-in names, such as whoami and ACME challenges, belong to no configured service.
-  const names = await take(steeredNames(zones), (one) => one.service < services.length && fits(one))
+  const names = await take(slice, steeredNames(zones), (one) => one.service < services.length && fits(one))
   return {
-    sites: (await take(sites, ({ name, title = '' }) => fits({ name: `${name} ${title}` }))).map(({ name }) => name),
-    services: (await take(services, fits)).map(({ name }) => name),
+    sites: (await take(slice, sites, ({ name, title = '' }) => fits({ name: `${name} ${title}` }))).map(
+      ({ name }) => name,
+    ),
+    services: (await take(slice, services, fits)).map(({ name }) => name),
     names: names.map(({ name, service }) => ({ name, service: services[service]!.name })),
-    endpoints: (await take(endpoints, ({ endpoint }) => fits({ name: endpoint.label }))).map(({ endpoint }) => ({
+    endpoints: (await take(slice, endpoints, ({ endpoint }) => fits({ name: endpoint.label }))).map(({ endpoint }) => ({
       id: endpoint.id,
       verdict: VERDICT_WORDS[cellVerdict(cells[endpoint.index]!)]!,
     })),
@@ -151,17 +157,12 @@ async function find({ served, fleet }: Parts, text: string): Promise<FoundBody> 
 }
 
 /** The first matches. There may be a hundred thousand candidates, so other work can run in between. */
-async function take<T>(all: Iterable<T>, fits: (one: T) => boolean): Promise<readonly T[]> {
+async function take<T>(slice: TimeSlice, all: Iterable<T>, fits: (one: T) => boolean): Promise<readonly T[]> {
   const found: T[] = []
-  let end = performance.now() + PIECE_MS
   for (const one of all) {
     if (fits(one)) found.push(one)
     if (found.length === FOUND_SHOWN) break
-    if (performance.now() < end) continue
-    await setImmediate()
-    end = performance.now() + PIECE_MS
+    if (slice.isOver) await slice.next()
   }
   return found
 }
-
-const PIECE_MS = 5

@@ -49,3 +49,11 @@ test('the status of an unknown service is refused with an explanation', async ()
   })
   expect((await api.get('/api/v1/status?verdict=dead')).statusCode).toBe(400)
 })
+
+test('the status knows the number of probe targets before the prober has reported any numbers', () => {
+  const stats = server.fleet.prober.stats()
+  const counting = jest.spyOn(server.fleet.prober, 'stats').mockReturnValue({ ...stats, targets: 0 })
+  expect(server.status.summary('').prober.targets).toBe(stats.targets)
+  expect(stats.targets).toBeGreaterThan(0)
+  counting.mockRestore()
+})

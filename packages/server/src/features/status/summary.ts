@@ -1,45 +1,51 @@
+import type { Socket } from 'node:net'
 import type { ThreadStatus } from '@windrose/answering'
 import { printListenAddress } from '@windrose/answering'
-import type { SiteBody, StatusBody } from '@windrose/api'
+import type { ProblemBody, SiteBody, StatusBody } from '@windrose/api'
 import type { Configuration } from '@windrose/config'
+import type { Problem } from '@windrose/dns'
 import type { SiteUse } from '@windrose/fleet'
 import { printPrefix } from '@windrose/ip'
 import { Counter } from '@windrose/nameserver'
 import type { DatabaseSummary, LoadStatus, ReloadFailure } from '@windrose/snapshot'
-import { printIncident, printOverride, printTime, publicProblem } from '../../control/print-values.ts'
+import { flattenProblem, printOverride, printTime } from '../../control/print-values.ts'
 import type { Server } from '../../core/server.ts'
 import { tokenFile } from '../../host/state-dir/token.ts'
-import type { IncidentTracker } from '../incidents/incident-tracker.ts'
+import { type Incident, printIncident } from '../incidents/incident.ts'
+import type { Dashboards } from './dashboard-url.ts'
 import { countEndpoints, serviceBodies } from './endpoints.ts'
 import { findCauses } from './find-causes.ts'
-import { agentBodies, lossBodies, problemBodies, serverBodies, storeBodies } from './fleet.ts'
+import { agentBodies, lossBodies, serverBodies, storeBodies } from './fleet.ts'
 
-/** What the status reports on. */
-export type StatusParts = Server & { readonly incidents: IncidentTracker }
+/** The status of the running server without its endpoints, for `windrose status` and the dashboard. */
+export type Summary = Omit<StatusBody, 'endpoints' | 'endpointsLeftOut'>
 
-/**
- * The status of the running server without its endpoints, for `windrose status` and the dashboard. `control` is the address that
- * the request came to.
- */
-export function buildSummary(server: StatusParts, control: string): Omit<StatusBody, 'endpoints' | 'endpointsLeftOut'> {
+/** `control` is the address that the request came to. */
+export function buildSummary(
+  server: Server,
+  incidents: readonly Incident[],
+  dashboards: Dashboards,
+  control: string,
+): Summary {
   const { readiness, served, fleet, stateDir, host } = server
   const { loadStatus } = server.loader
   const { configuration, geography } = served.current.compiled
-  const nowMs = server.now()
+  const nowMs = host.clock.wallMs()
   const answering = server.answering.current
   const transport = answering?.transport
   const { running, results, skipped, checks } = fleet.prober.stats()
+  const problems = fleet.problems.all.map((problem) => ({ ...problem, since: printTime(problem.since) }))
   const facts = {
-    problems: problemBodies(server),
-    incidents: server.incidents.open.map(printIncident),
-    servers: serverBodies(server),
+    incidents: incidents.map(printIncident),
+    servers: serverBodies(server, dashboards),
     agents: agentBodies(server),
     sites: siteBodies(server),
   }
   return {
     ready: readiness.ready,
     waitingFor: readiness.waitingFor(),
-    causes: findCauses(facts),
+    causes: findCauses({ ...facts, problems }),
+    problems: problems.map(({ notVoting: _, ...problem }) => problem),
     ...facts,
     losses: lossBodies(server),
     stores: storeBodies(server),
@@ -89,7 +95,7 @@ function endingNetworks(
 const NETWORKS_SHOWN = 20
 
 /** Only sites with a capacity have a load. */
-function siteBodies({ served, fleet }: StatusParts): readonly SiteBody[] {
+function siteBodies({ served, fleet }: Server): readonly SiteBody[] {
   const loads = new Map(fleet.capacity.sites(fleet.endpointIndex).map((use) => [use.site, loadBody(use)]))
   const { configuration } = served.current.compiled
   const endpoints = countEndpoints(configuration, fleet.endpointIndex.table.health.cells, 'site')
@@ -148,4 +154,14 @@ function databaseBody(
   const ageDays = Math.round((nowMs - builtAt) / 8_640_000) / 10
   const shown = attribution === '' ? {} : { attribution }
   return { file, type, precision, built: printTime(builtAt), ageDays, ...shown }
+}
+
+/** The problem without its line of the file, for clients without a token. */
+function publicProblem({ sourceLine: _, ...problem }: Problem): ProblemBody {
+  return flattenProblem(problem)
+}
+
+/** The local address of a request's connection. */
+export function printControl({ localAddress: address = '', localPort: port = 0 }: Socket): string {
+  return printListenAddress({ address, family: address.includes(':') ? 6 : 4, port })
 }

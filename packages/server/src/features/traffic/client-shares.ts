@@ -1,33 +1,35 @@
 import type { ClientsBody, ClientsRequest } from '@windrose/api'
-import type { Fleet } from '@windrose/fleet'
-import type { Generation, Served } from '@windrose/snapshot'
+import type { Compiled } from '@windrose/snapshot'
 import {
   type ClientsTask,
   type CountedClients,
   loadsAfter,
   presentState,
+  type RecentByService,
   type WhatIfResult,
-  type WhatIfRunner,
 } from '@windrose/what-if'
-import { recentQueries } from './recent-queries.ts'
+import type { Server } from '../../core/server.ts'
 import type { Traffic } from './traffic-meter.ts'
 
 type Computed = WhatIfResult<ClientsTask>
 type Answer = ClientsBody | Exclude<Computed, CountedClients>
 
-interface Sources {
-  readonly served: Served
-  readonly fleet: Fleet
-  readonly whatIf: WhatIfRunner
-  readonly traffic: Pick<Traffic, 'byClass'>
-  /** Epoch milliseconds. */
-  readonly now: () => number
-}
-
 interface Kept {
   readonly computed: Promise<Computed>
   /** When its recent queries were read, in epoch milliseconds; undefined if the service had too few. */
   readonly weighedAt: number | undefined
+  readonly cancel: AbortController
+  /** The callers that have asked for it, and have not left. */
+  callers: number
+}
+
+interface ShareOptions {
+  /** By default the server itself. */
+  readonly caller?: string
+  /** Callers share a computation. It stops when the last of them has left. */
+  readonly signal?: AbortSignal
+  /** Whether to predict the loads, which takes the moves of all services. By default only for a drain. */
+  readonly withLoads?: boolean
 }
 
 /** For this long, a result that is weighted by queries is reused. */
@@ -38,55 +40,70 @@ const KEPT_MAX = 128
 
 /** Computes in another thread which clients each site gets. Each result is cached until something changes. */
 export class ClientShares {
-  readonly #sources: Sources
+  readonly #server: Pick<Server, 'served' | 'fleet' | 'host'>
+  readonly #traffic: Pick<Traffic, 'byClass'>
   readonly #kept = new Map<string, Kept>()
   /** The numbers of clients by geography, then by client map and family. */
-  readonly #counted = new WeakMap<Generation['compiled']['geography'], Map<string, CountedClients['counted']>>()
+  readonly #counted = new WeakMap<Compiled['geography'], Map<string, CountedClients['counted']>>()
   #mark = ''
 
-  constructor(sources: Sources) {
-    this.#sources = sources
+  constructor(server: Pick<Server, 'served' | 'fleet' | 'host'>, traffic: Pick<Traffic, 'byClass'>) {
+    this.#server = server
+    this.#traffic = traffic
   }
 
   /** A key that changes when clients may get other sites. */
   get #present(): string {
-    const { served, fleet } = this.#sources
+    const { served, fleet } = this.#server
     const { compiled, table } = served.current
     return [compiled.configuration.revision, ...fleet.overrides.inForce.map(({ id }) => id), ...table.epochs].join()
   }
 
-  /** The loads after a drain take the moves of all services. Without `withLoads` they are left out. */
-  async of(asked: ClientsRequest, caller?: string, withLoads: boolean = asked.drain !== undefined): Promise<Answer> {
-    const result = await this.#recall(asked, caller, withLoads)
+  async of(asked: ClientsRequest, options: ShareOptions = {}): Promise<Answer> {
+    const { caller, signal, withLoads = asked.drain !== undefined } = options
+    const kept = this.#findOrBegin(asked, caller, withLoads)
+    const leave = (): void => {
+      if (--kept.callers === 0) kept.cancel.abort()
+    }
+    kept.callers++
+    if (signal?.aborted) leave()
+    signal?.addEventListener('abort', leave)
+    const result = await kept.computed.finally(() => signal?.removeEventListener('abort', leave))
     if (!('counted' in result)) return result
-    const { capacity, endpointIndex } = this.#sources.fleet
+    const { capacity, endpointIndex } = this.#server.fleet
     // Clients move in the same way until a state changes, but the load changes all the time.
     const measured = { sites: capacity.sites(endpointIndex), answers: capacity.answers }
     return { ...result.body, loads: withLoads ? loadsAfter(measured, result.moved) : [] }
   }
 
-  async #recall(asked: ClientsRequest, caller: string | undefined, withLoads: boolean): Promise<Computed> {
+  #findOrBegin(asked: ClientsRequest, caller: string | undefined, withLoads: boolean): Kept {
     const mark = this.#present
     if (mark !== this.#mark) this.#kept.clear()
     this.#mark = mark
     const key = JSON.stringify([asked, withLoads])
     const known = this.#kept.get(key)
-    const { traffic, now } = this.#sources
-    const weighedAt = traffic.byClass(asked.service) && now()
+    const weighedAt = this.#traffic.byClass(asked.service) && this.#server.host.clock.wallMs()
     const isFresh =
       weighedAt === undefined ? known?.weighedAt === undefined : weighedAt - (known?.weighedAt ?? 0) < WEIGHTS_MS
-    if (known !== undefined && isFresh) return known.computed
-    const computed = this.#compute(asked, caller, withLoads)
+    if (known !== undefined && isFresh && !known.cancel.signal.aborted) return known
+    const cancel = new AbortController()
+    const computed = this.#compute(asked, caller, withLoads, cancel.signal)
+    const kept = { computed, weighedAt, cancel, callers: 0 }
     this.#kept.delete(key)
     if (this.#kept.size >= KEPT_MAX) this.#kept.delete(this.#kept.keys().next().value!)
-    this.#kept.set(key, { computed, weighedAt })
-    const forget = (): boolean => this.#kept.get(key)?.computed === computed && this.#kept.delete(key)
+    this.#kept.set(key, kept)
+    const forget = (): boolean => this.#kept.get(key) === kept && this.#kept.delete(key)
     computed.then((result) => 'counted' in result || forget(), forget)
-    return computed
+    return kept
   }
 
-  async #compute(asked: ClientsRequest, caller: string | undefined, withLoads: boolean): Promise<Computed> {
-    const { served, fleet, whatIf, traffic, now } = this.#sources
+  async #compute(
+    asked: ClientsRequest,
+    caller: string | undefined,
+    withLoads: boolean,
+    signal: AbortSignal,
+  ): Promise<Computed> {
+    const { served, fleet, host } = this.#server
     const { configuration, geography } = served.current.compiled
     const counts = this.#counted.get(geography) ?? new Map<string, CountedClients['counted']>()
     this.#counted.set(geography, counts)
@@ -94,10 +111,15 @@ export class ClientShares {
     const key = `${service?.clientMap} ${asked.type}`
     // A drain moves the load of all services, if it is measured.
     const isWhole = withLoads && fleet.capacity.sites(fleet.endpointIndex).length > 0
-    const recent = recentQueries(traffic, isWhole ? configuration.services : [{ name: asked.service }])
-    const { measured, ...state } = presentState(served.current, fleet, now(), isWhole ? undefined : asked.service)
+    const recent = recentQueries(this.#traffic, isWhole ? configuration.services : [{ name: asked.service }])
+    const { measured, ...state } = presentState(
+      served.current,
+      fleet,
+      host.clock.wallMs(),
+      isWhole ? undefined : asked.service,
+    )
     const present = { ...state, ...(isWhole && measured && { measured }), recent }
-    const result = await whatIf.run({ kind: 'clients', present, asked, counted: counts.get(key) }, caller)
+    const result = await host.whatIf.run({ kind: 'clients', present, asked, counted: counts.get(key) }, caller, signal)
     if ('counted' in result) counts.set(key, result.counted)
     return result
   }
@@ -105,4 +127,26 @@ export class ClientShares {
 
 export function isComputed(result: Answer): result is ClientsBody {
   return 'moves' in result
+}
+
+/** The recent queries of those services that have enough of them to weigh clients by. */
+export function recentQueries(
+  traffic: Pick<Traffic, 'byClass'>,
+  services: readonly { readonly name: string }[],
+): RecentByService {
+  return new Map(
+    services.flatMap(({ name }) => {
+      const recent = traffic.byClass(name)
+      return recent === undefined ? [] : [[name, recent.counts] as const]
+    }),
+  )
+}
+
+/** The services, those with most endpoints first: the first one is usually what users come for. */
+export function servicesBySize({
+  configuration,
+}: Pick<Compiled, 'configuration'>): Compiled['configuration']['services'] {
+  const sizes = configuration.services.map(() => 0)
+  for (const { service } of configuration.endpoints) sizes[service]!++
+  return [...configuration.services].sort((a, b) => sizes[b.index]! - sizes[a.index]! || a.index - b.index)
 }

@@ -1,7 +1,7 @@
-import { statSync } from 'node:fs'
 import { CountryFinder, defaultDatabase } from '@windrose/geo'
 import type { Address } from '@windrose/ip'
 import type { Compiled } from '@windrose/snapshot'
+import type { Disk } from '@windrose/system'
 
 type Geography = Pick<Compiled['geography'], 'databases'>
 
@@ -10,10 +10,12 @@ const DATABASE_OCTETS_MAX: number = 16 * 1024 * 1024
 
 /** Finds the countries of clients: in the databases of the configuration, and in the included one in place of a large one. */
 export class Countries {
+  readonly #disk: Disk
   readonly #geography: () => Geography
   #opened: { readonly geography: Geography; readonly finders: readonly CountryFinder[] } | undefined
 
-  constructor(geography: () => Geography) {
+  constructor(disk: Disk, geography: () => Geography) {
+    this.#disk = disk
     this.#geography = geography
   }
 
@@ -22,7 +24,7 @@ export class Countries {
     const geography = this.#geography()
     if (this.#opened?.geography !== geography) {
       this.close()
-      this.#opened = { geography, finders: filesOf(geography).flatMap(open) }
+      this.#opened = { geography, finders: filesOf(this.#disk, geography).flatMap(open) }
     }
     try {
       return this.#opened.finders.map((finder) => finder.find(address)).find((code) => code !== undefined)
@@ -39,10 +41,10 @@ export class Countries {
   }
 }
 
-function filesOf({ databases }: Geography): readonly string[] {
+function filesOf(disk: Disk, { databases }: Geography): readonly string[] {
   try {
     const named = databases.filter(({ precision }) => precision !== 'asn').map(({ file }) => file)
-    const files = named.map((file) => (isSmall(file) ? file : defaultDatabase()))
+    const files = named.map((file) => (isSmall(disk, file) ? file : defaultDatabase()))
     return [...new Set(files.length === 0 ? [defaultDatabase()] : files)]
   } catch {
     // Without a database the countries are unknown, which the list shows.
@@ -58,6 +60,11 @@ function open(file: string): readonly CountryFinder[] {
   }
 }
 
-function isSmall(file: string): boolean {
-  return (statSync(file, { throwIfNoEntry: false })?.size ?? Number.POSITIVE_INFINITY) <= DATABASE_OCTETS_MAX
+function isSmall(disk: Disk, file: string): boolean {
+  try {
+    return disk.statSync(file).size <= DATABASE_OCTETS_MAX
+  } catch {
+    // The file is gone, so the included database takes its place.
+    return false
+  }
 }

@@ -1,8 +1,9 @@
+import { fieldsOf } from '@windrose/fleet'
 import { CLASS_COUNTS_MAX, type SharedClasses } from './class-counts.ts'
 import type { Counts, SharedTally } from './tally.ts'
 import { bySpan, KEYS_OPEN, LISTS, type SavedSeries, SPANS, type Span, type Steps } from './time-series.ts'
 
-/** What a server tells the others of its queries. Times are in epoch milliseconds. */
+/** What a server publishes about its queries. Times are in epoch milliseconds. */
 export interface Report {
   readonly at: number
   /** When the server counted its first query. */
@@ -57,10 +58,6 @@ function readTally(body: unknown): SharedTally {
 
 function readCounts(body: unknown): Counts {
   return pairsOf(body, KEYS_OPEN).filter((pair): pair is [string, number] => isKey(pair[0]) && isAmount(pair[1]))
-}
-
-function fieldsOf(body: unknown): Readonly<Record<string, unknown>> {
-  return typeof body === 'object' && body !== null ? (body as Record<string, unknown>) : {}
 }
 
 function listOf(body: unknown, max: number): readonly unknown[] {

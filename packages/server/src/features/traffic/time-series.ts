@@ -7,7 +7,7 @@ const HOUR = 60 * MINUTE
 
 export type Span = TrafficBody['span']
 
-/** How far back each span looks, the steps of its series, and the longer steps in which its lists forget. */
+/** How far back each span goes, the steps of its series, and the longer steps in which its lists forget. */
 export const SPANS: Readonly<Record<Span, Readonly<Record<'ms' | 'stepMs' | 'listStepMs', number>>>> = {
   hour: { ms: HOUR, stepMs: MINUTE, listStepMs: 5 * MINUTE },
   day: { ms: 24 * HOUR, stepMs: 15 * MINUTE, listStepMs: HOUR },

@@ -6,6 +6,7 @@ import { readName } from '@windrose/dns'
 import { readAddress } from '@windrose/ip'
 import { UNPLACED } from '@windrose/steering'
 import { realDisk, StateFile } from '@windrose/system'
+import { SharedParts } from '../../../../fleet/src/entries/shared-parts.ts'
 import { QUERIES_MIN } from './class-counts.ts'
 import { REPORT_MS } from './sum-reports.ts'
 import { KEYS_KEPT } from './time-series.ts'
@@ -49,20 +50,21 @@ function openServer(name = 'ns1') {
     }),
     load: () => ({ pools: [{ service: 'web', site: 'fra', answers }], moved: [] }),
   }
+  const parts = new SharedParts({
+    received,
+    publishPart: (part: string, body: object) => {
+      const parts = new Map([[part, { body: JSON.parse(JSON.stringify(body)) }]])
+      received.set(name, { kind: 'server', vantage: 'eu', name, parts })
+    },
+  })
   const traffic = new Traffic({
     served: { current: { snapshot, compiled: { geography: { databases: [DATABASE] } } } } as never,
-    fleet: {
-      replicator: { received },
-      publish: (part: string, body: object) => {
-        const parts = new Map([[part, { body: JSON.parse(JSON.stringify(body)) }]])
-        received.set(name, { kind: 'server', vantage: 'eu', name, parts })
-      },
-    } as never,
-    server: `eu/${name}`,
-    counting: () => counting,
+    host: { disk: realDisk, clock: { wallMs: () => time } },
+    fleet: { parts },
+    id: `eu/${name}`,
+    answering: { current: counting },
     stateFile: (file, format) => new StateFile(realDisk, join(folder, name === 'ns1' ? '' : 'missing', file), format),
     log: { warn: ({ event }: { event: string }) => warnings.push(event) } as never,
-    now: () => time,
   })
   const ask = (weight: number, { qname = 'www.example.', clientClass = 1, subnet = '' } = {}): void => {
     answers += weight
@@ -71,12 +73,13 @@ function openServer(name = 'ns1') {
     samples.push({ weight, tookMs: 0.004, qname: readName(qname) as Uint8Array, ...addresses, ...steered })
   }
   const read = (span: 'hour' | 'day' | 'week' = 'hour') => traffic.read({ span, limit: 100 })
-  return { traffic, snapshot, warnings, ask, read }
+  return { traffic, parts, snapshot, warnings, ask, read }
 }
 
 function pass(ms: number, ...servers: ReturnType<typeof openServer>[]): void {
   time += ms
   for (const { traffic } of servers) traffic.poll()
+  for (const { parts } of servers) parts.step()
 }
 
 test('adds up the queries of all servers, with names in lower case and resolvers by client subnet', () => {
@@ -145,7 +148,7 @@ test('the week and the counts by class outlive a restart, with the queries of a 
   ns2.ask(50)
   pass(REPORT_MS, ns2, ns1)
   ns1.ask(400)
-  await ns1.traffic.stop()
+  await ns1.traffic.close()
   received.clear()
   const restarted = openServer()
   expect(restarted.read('week')).toMatchObject({ queries: 450, servers: ['eu/ns1', 'eu/ns2'] })
@@ -158,8 +161,8 @@ test('an upgrade keeps the queries that the old process answered after the new o
   old.ask(7)
   next.ask(5)
   pass(REPORT_MS, next)
-  await old.traffic.stop()
-  await next.traffic.stop()
+  await old.traffic.close()
+  await next.traffic.close()
   expect(openServer().read('week').queries).toBe(12)
 })
 
@@ -171,7 +174,7 @@ test('a file that is damaged or cannot be written is a warning, and counting goe
   ]) {
     const server = openServer(name)
     server.ask(3)
-    await server.traffic.stop()
+    await server.traffic.close()
     expect([server.warnings, server.read().queries]).toEqual([[warning], 3])
   }
 })

@@ -1,100 +1,93 @@
 import type { TrafficBody } from '@windrose/api'
-import type { Fleet } from '@windrose/fleet'
-import type { Served } from '@windrose/snapshot'
-import type { Log } from '@windrose/system'
-import type { ServerBase } from '../../core/server.ts'
-import { AnswerTimes } from './answer-times.ts'
+import type { SharedPart } from '@windrose/fleet'
+import type { Server } from '../../core/server.ts'
 import { ClassCounts, classesOf, fading, fingerprint, type QueriesByClass, sumClasses } from './class-counts.ts'
 import { Countries } from './countries.ts'
 import { type Counting, Gatherer } from './gatherer.ts'
-import { OtherReports } from './other-reports.ts'
-import type { Report } from './report.ts'
-import { TrafficFile } from './saved-traffic.ts'
+import { type Report, readReport } from './report.ts'
+import { SERVERS_MAX, TrafficFile } from './saved-traffic.ts'
 import { IDLE_REPORT_MS, REPORT_MS, sumReports } from './sum-reports.ts'
 import type { SharedTally } from './tally.ts'
-import { bySpan, KEYS_OPEN, type Span, TimeSeries } from './time-series.ts'
+import { bySpan, KEYS_OPEN, SPANS, type Span, TimeSeries } from './time-series.ts'
+import { AnswerTimes } from './traffic-metrics.ts'
 
-interface Sources {
-  readonly served: Pick<Served, 'current'>
-  readonly fleet: Pick<Fleet, 'replicator' | 'publish'>
-  /** `vantage/name` */
-  readonly server: string
-  /** Undefined until queries are answered. */
-  readonly counting: () => Counting | undefined
-  readonly stateFile: ServerBase['stateFile']
-  readonly log: Log
-  /** Epoch milliseconds. */
-  readonly now: () => number
-}
-
-/** Time between two looks at the answering threads. */
+/** Time between two readings of the answering threads. */
 export const TRAFFIC_POLL_MS = 1000
 const SAVE_MS = 60_000
 
 /** The statistics of queries: counts those of this server, shares and saves them, and adds those of the other servers. */
 export class Traffic {
-  /** Of this process. */
+  /** The times of this process alone. */
   readonly answerTimes: AnswerTimes = new AnswerTimes()
-  readonly #sources: Sources
+  readonly #server: Server
   readonly #file: TrafficFile
+  readonly #part: SharedPart<Report | undefined>
   readonly #countries: Countries
   readonly #gatherer: Gatherer
   readonly #classes = new ClassCounts()
-  readonly #others: OtherReports
-  #ledger: TimeSeries
-  /** What this process has booked before its first save. */
+  /** The last report of each other server, by `vantage/name`. */
+  #others: Map<string, Report>
+  #series: TimeSeries
+  /** What this process has recorded before its first save. */
   #unsaved: (readonly [at: number, tally: SharedTally])[] | undefined = []
   #firstAt: number | undefined
-  #bookedAt: number
+  #recordedAt: number
   #fadedAt: number
   #savedAt: number
   #reportedAt = 0
-  /** When the last queries were booked. */
+  /** When the last queries were recorded. */
   #changedAt = 0
 
-  constructor(sources: Sources) {
-    const { served, fleet, server, now } = sources
-    this.#sources = sources
-    this.#file = new TrafficFile(sources)
-    this.#countries = new Countries(() => served.current.compiled.geography)
+  constructor(server: Server) {
+    const { host, served, fleet } = server
+    const now = host.clock.wallMs()
+    this.#server = server
+    this.#file = new TrafficFile(server)
+    this.#countries = new Countries(host.disk, () => served.current.compiled.geography)
     this.#gatherer = new Gatherer((address) => this.#countries.of(address))
-    this.#bookedAt = this.#fadedAt = this.#savedAt = now()
-    const saved = this.#file.read()
-    this.#ledger = new TimeSeries(saved?.ledger)
+    this.#recordedAt = this.#fadedAt = this.#savedAt = now
+    const saved = this.#file.load()
+    this.#series = new TimeSeries(saved?.ledger)
     this.#firstAt = saved?.firstAt
-    this.#others = new OtherReports(fleet, server, saved?.others ?? [])
+    this.#others = new Map(saved?.others)
+    this.#part = fleet.parts.share('traffic', {
+      read: readReport,
+      onReceived: (report, { vantage, name }) => {
+        if (report !== undefined) this.#others.set(`${vantage}/${name}`, report)
+      },
+    })
     for (const { service, map, classes } of saved?.classes ?? []) {
       for (const [number, queries] of classes)
-        this.#classes.add(service, map, number, queries * fading(now() - saved!.at))
+        this.#classes.add(service, map, number, queries * fading(now - saved!.at))
     }
   }
 
   /** Call it every TRAFFIC_POLL_MS. */
   poll(): void {
-    const counting = this.#sources.counting()
+    const counting = this.#server.answering.current
     if (counting === undefined) return
     this.#takeSamples(counting)
-    const now = this.#sources.now()
-    // At round times, so that queries are booked in the minute in which they came.
+    const now = this.#server.host.clock.wallMs()
+    // At round times, so that queries are recorded in the minute in which they came.
     if (Math.floor(now / REPORT_MS) === Math.floor(this.#fadedAt / REPORT_MS)) return
     this.#classes.fade(now - this.#fadedAt)
     this.#fadedAt = now
     this.#record(counting, now)
-    const others = this.#others.at(now)
+    const others = this.#othersAt(now)
     const isNew = [this.#changedAt, ...[...others.values()].map(({ at }) => at)].some((at) => at > this.#savedAt)
-    if (isNew && Math.abs(now - this.#savedAt) >= SAVE_MS && !this.#file.isWriting) void this.#save(now)
+    if (isNew && Math.abs(now - this.#savedAt) >= SAVE_MS) void this.#save(now)
     const isDue = this.#changedAt > this.#reportedAt || Math.abs(now - this.#reportedAt) >= IDLE_REPORT_MS
     if (!isDue || this.#firstAt === undefined) return
     this.#reportedAt = now
-    this.#sources.fleet.publish('traffic', this.#report(now))
+    this.#part.publish(this.#report(now))
   }
 
   /** The queries of all servers, with at most `limit` keys in each list. */
   read(asked: { readonly span: Span; readonly limit: number }): TrafficBody {
-    const now = this.#sources.now()
-    const counting = this.#sources.counting()
-    if (counting !== undefined && now - this.#bookedAt >= TRAFFIC_POLL_MS) this.#record(counting, now)
-    return sumReports(new Map([...this.#others.at(now), [this.#sources.server, this.#report(now)]]), asked, now)
+    const now = this.#server.host.clock.wallMs()
+    const counting = this.#server.answering.current
+    if (counting !== undefined && now - this.#recordedAt >= TRAFFIC_POLL_MS) this.#record(counting, now)
+    return sumReports(new Map([...this.#othersAt(now), [this.#server.id, this.#report(now)]]), asked, now)
   }
 
   /**
@@ -102,27 +95,27 @@ export class Traffic {
    * others with the same map. Undefined below QUERIES_MIN.
    */
   byClass(service: string): QueriesByClass | undefined {
-    const now = this.#sources.now()
-    const others = [...this.#others.at(now).values()].map(
+    const now = this.#server.host.clock.wallMs()
+    const others = [...this.#othersAt(now).values()].map(
       ({ at, classes }) => [classesOf(classes, service), fading(now - at)] as const,
     )
     const parts = [[this.#classes.of(service), 1] as const, ...others]
     // Callers ask for thousands of services in a row, and most have no queries.
     if (parts.every(([counts]) => counts === undefined)) return undefined
-    const { services, maps } = this.#sources.served.current.snapshot
+    const { services, maps } = this.#server.served.current.snapshot
     const found = services.find(({ name }) => name === service)
     return found && sumClasses(maps[found.clientMap], parts)
   }
 
   /** Saves the last queries. A process that never answered leaves the file to the one that does. */
-  async stop(): Promise<void> {
-    const counting = this.#sources.counting()
+  async close(): Promise<void> {
+    const counting = this.#server.answering.current
     if (counting === undefined) return
-    const now = this.#sources.now()
+    const now = this.#server.host.clock.wallMs()
     this.#takeSamples(counting)
     this.#countries.close()
     this.#record(counting, now)
-    await (this.#changedAt > 0 ? this.#save(now) : this.#file.flush())
+    if (this.#changedAt > 0) await this.#save(now)
   }
 
   #takeSamples(counting: Counting): void {
@@ -134,39 +127,48 @@ export class Traffic {
     }
   }
 
-  /** Moves the queries since the last call into the ledger. */
+  /** Moves the queries since the last call into the time series. */
   #record(counting: Counting, now: number): void {
-    const at = Math.min(this.#bookedAt, now)
-    this.#bookedAt = now
+    const at = Math.min(this.#recordedAt, now)
+    this.#recordedAt = now
     const gathered = this.#gatherer.take(counting)
     if (gathered.isEmpty) return
     const tally = gathered.top(KEYS_OPEN)
-    this.#ledger.add(at, tally)
+    this.#series.add(at, tally)
     this.#unsaved?.push([at, tally])
     this.#firstAt = Math.min(at, this.#firstAt ?? at)
     this.#changedAt = now
   }
 
+  /** A report is kept for a week, so that the traffic of a lost data centre stays in the charts. */
+  #othersAt(now: number): ReadonlyMap<string, Report> {
+    const kept = [...this.#others].filter(
+      ([id, { at }]) => id !== this.#server.id && Math.abs(now - at) < SPANS.week.ms,
+    )
+    this.#others = new Map(kept.sort(([, a], [, b]) => b.at - a.at).slice(0, SERVERS_MAX))
+    return this.#others
+  }
+
   #report(now: number): Report {
-    const spans = bySpan((span) => this.#ledger.read(span, now))
+    const spans = bySpan((span) => this.#series.read(span, now))
     return { at: now, firstAt: this.#firstAt ?? now, spans, classes: this.#classes.all }
   }
 
   #save(now: number): Promise<void> {
     this.#takeOver()
     this.#savedAt = now
-    const own = { firstAt: this.#firstAt, ledger: this.#ledger.saved, classes: this.#classes.all }
-    return this.#file.write({ at: now, ...own, others: [...this.#others.at(now)] })
+    const own = { firstAt: this.#firstAt, ledger: this.#series.saved, classes: this.#classes.all }
+    return this.#file.save({ at: now, ...own, others: [...this.#othersAt(now)] })
   }
 
   /** In an upgrade the old process saves its last queries after this one has started. So the file is read once more. */
   #takeOver(): void {
     const unsaved = this.#unsaved
     this.#unsaved = undefined
-    const saved = unsaved && this.#file.read()
+    const saved = unsaved && this.#file.reread()
     if (unsaved === undefined || saved === undefined) return
-    this.#ledger = new TimeSeries(saved.ledger)
+    this.#series = new TimeSeries(saved.ledger)
     this.#firstAt = saved.firstAt ?? this.#firstAt
-    for (const [at, tally] of unsaved) this.#ledger.add(at, tally)
+    for (const [at, tally] of unsaved) this.#series.add(at, tally)
   }
 }

@@ -1,10 +1,8 @@
-import { realpathSync } from 'node:fs'
-import { readFile, stat } from 'node:fs/promises'
 import { basename, dirname, isAbsolute, resolve, sep } from 'node:path'
 import { readRevisionFiles, withRevisionUnpacked } from '@windrose/config'
 import type { Problem } from '@windrose/dns'
 import type { Compiled, ConfigurationFiles } from '@windrose/snapshot'
-import { decodeText } from '@windrose/system'
+import { type Disk, decodeText } from '@windrose/system'
 import type { Caller } from '../../control/access/caller.ts'
 import { ApiError } from '../../control/api-error.ts'
 
@@ -23,6 +21,7 @@ export interface Candidate {
  *                other roles   in the folder of the configuration; errors quote nothing
  */
 export function admitCandidate(
+  disk: Disk,
   config: string,
   sent: Readonly<Record<string, string>> | undefined,
   caller: Caller | undefined,
@@ -40,9 +39,9 @@ export function admitCandidate(
   const files = { file: config }
   if (caller?.role === 'administer') {
     const isYaml = /\.ya?ml\b/i.test(basename(config))
-    return { files, conceal: quoting((file) => isYaml && !isWithin(file, configuration.stateDir)) }
+    return { files, conceal: quoting((file) => isYaml && !isWithin(disk, file, configuration.stateDir)) }
   }
-  if (isWithin(config, folder) && !isWithin(config, configuration.stateDir))
+  if (isWithin(disk, config, folder) && !isWithin(disk, config, configuration.stateDir))
     return { files, conceal: quoting(() => false) }
   throw new ApiError(403, `this path needs the role administer: name a file in ${folder}, or send its text in "files"`)
 }
@@ -63,16 +62,16 @@ export function admitRevision(
 }
 
 /** Whether this machine has the same texts at the same paths. Only an administrator may learn that. */
-export async function isOnDisk(sent: Readonly<Record<string, string>>): Promise<boolean> {
+export async function isOnDisk(disk: Disk, sent: Readonly<Record<string, string>>): Promise<boolean> {
   try {
     for (const [path, text] of Object.entries(sent)) {
       // The results of patterns are not files.
       if (path.includes('*')) continue
       if (!isAbsolute(path)) return false
-      const found = await stat(path)
+      const found = await disk.stat(path)
       // No encoding has more than four octets for a character, or for its byte order mark.
       if (!found.isFile() || found.size > 4 * (text.length + 1)) return false
-      if (decodeText(await readFile(path)) !== text) return false
+      if (decodeText(await disk.read(path)) !== text) return false
     }
     return true
   } catch {
@@ -96,10 +95,10 @@ function quoting(mayQuote: (file: string) => boolean): Candidate['conceal'] {
 }
 
 /** With links followed. False if the file does not exist. */
-function isWithin(file: string, folder: string): boolean {
+function isWithin(disk: Disk, file: string, folder: string): boolean {
   try {
-    const real = realpathSync(folder)
-    return realpathSync(file).startsWith(real.endsWith(sep) ? real : real + sep)
+    const real = disk.realPath(folder)
+    return disk.realPath(file).startsWith(real.endsWith(sep) ? real : real + sep)
   } catch {
     return false
   }

@@ -4,39 +4,38 @@ import type { AddedEndpoint } from '@windrose/snapshot'
 import type { Source } from '@windrose/system'
 import { presentState } from '@windrose/what-if'
 import { whoAsks } from '../../control/access/limit-callers.ts'
+import { orThrow } from '../../control/or-throw.ts'
 import { flattenProblem } from '../../control/print-values.ts'
 import type { Server } from '../../core/server.ts'
-import { recentQueries } from '../traffic/recent-queries.ts'
+import { recentQueries } from '../traffic/client-shares.ts'
 import type { Traffic } from '../traffic/traffic-meter.ts'
 import { admitCandidate, admitRevision, isOnDisk } from './candidate.ts'
-import { orThrow } from './or-throw.ts'
 
 /** The route that shows what a candidate would change. Only an administrator's request runs the candidate's checks. */
-export function addPlanRoute({
-  host: { whatIf },
-  routes,
-  served,
-  fleet,
-  traffic,
-  added,
-  now,
-}: Server & { readonly traffic: Traffic; readonly added: Source<readonly AddedEndpoint[]> }): void {
-  routes.add('POST /api/v1/plan', async ({ config, files, revision }, { caller, request }) => {
+export function addPlanRoute(
+  { host, routes, served, fleet }: Server,
+  traffic: Traffic,
+  added: Source<readonly AddedEndpoint[]>,
+): void {
+  const { clock, disk, whatIf } = host
+  routes.add('POST /api/v1/plan', async ({ config, files, revision }, { caller, signal, request }) => {
     const isAdministrator = caller?.role === 'administer'
     // Read from the disk, a candidate has its keys and databases too.
-    const sent = isAdministrator && files !== undefined && (await isOnDisk(files)) ? undefined : files
+    const sent = isAdministrator && files !== undefined && (await isOnDisk(disk, files)) ? undefined : files
     const { compiled } = served.current
     const candidate =
-      config === undefined ? admitRevision(revision, caller, compiled) : admitCandidate(config, sent, caller, compiled)
+      config === undefined
+        ? admitRevision(revision, caller, compiled)
+        : admitCandidate(disk, config, sent, caller, compiled)
     const present = {
-      ...presentState(served.current, fleet, now()),
+      ...presentState(served.current, fleet, clock.wallMs()),
       added: added.current,
       recent: recentQueries(traffic, compiled.configuration.services),
     }
     // A check can send the secrets of this machine to any address, and start its programs.
     const trial = { states: targetStates(fleet), ...(isAdministrator ? {} : { whyNotRun: NEEDS_ROLE }) }
-    const result = await whatIf.run({ kind: 'plan', present, candidate: candidate.files, trial }, whoAsks(request))
-    const plan = orThrow(result, candidate.conceal)
+    const task = { kind: 'plan', present, candidate: candidate.files, trial } as const
+    const plan = orThrow(await whatIf.run(task, whoAsks(request), signal), candidate.conceal)
     // A warning without its text would only alarm.
     const warnings = plan.warnings.filter((warning) => candidate.conceal(warning) === warning).map(flattenProblem)
     return { ...plan, warnings }

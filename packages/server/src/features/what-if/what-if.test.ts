@@ -1,6 +1,6 @@
+import { once } from 'node:events'
 import { Verdict } from '@windrose/steering'
-import type { WhatIfRunner } from '@windrose/what-if'
-import { openApi, type TestApi } from '../../testing/control-api.ts'
+import { AUTHORIZED, openApi, type TestApi } from '../../testing/control-api.ts'
 import { CONFIG, openFixture, type ServerFixture } from '../../testing/server.ts'
 
 jest.setTimeout(60_000)
@@ -13,6 +13,7 @@ beforeEach(async () => {
   api = await openApi(server)
 })
 afterEach(async () => {
+  jest.restoreAllMocks()
   await api.close()
   await server.close()
 })
@@ -97,10 +98,31 @@ test('simulations need the token, and their requests may be larger than others',
   expect([large.status, large.body.detail]).toEqual([413, 'the body is larger than 32 MiB'])
 })
 
-test('says that no answer is available while the server starts', async () => {
-  const busy: WhatIfRunner = { run: async () => ({ unavailable: 'another one is running' }) }
-  const other = await openApi({ ...server, whatIf: busy })
-  const { statusCode, json } = await other.post('/api/v1/simulate', {})
+test('a question is refused with 503 if the what-if thread is not available', async () => {
+  jest.spyOn(server.host.whatIf, 'run').mockResolvedValueOnce({ unavailable: 'another one is running' })
+  const { statusCode, json } = await api.post('/api/v1/simulate', {})
   expect([statusCode, json().detail]).toEqual([503, 'another one is running'])
-  await other.close()
+})
+
+test.each([
+  ['POST', 'simulate', {}],
+  ['POST', 'plan', { config: 'windrose.yaml', files: { 'windrose.yaml': CONFIG } }],
+  ['GET', 'clients', undefined],
+  ['POST', 'drills', { site: 'fra', for: '30m' }],
+])('a caller that leaves during %s %s stops its what-if task', async (method, path, body) => {
+  const leave = new AbortController()
+  const stopped = new Promise((resolve) => {
+    jest.spyOn(server.host.whatIf, 'run').mockImplementationOnce(async (_task, _caller, signal) => {
+      leave.abort()
+      resolve(await once(signal, 'abort'))
+      return { unavailable: 'it was stopped' }
+    })
+  })
+  const headers = { ...AUTHORIZED, 'content-type': 'application/json' }
+  await expect(api.call(method, `/api/v1/${path}`, headers, JSON.stringify(body), leave.signal)).rejects.toThrow(
+    'aborted',
+  )
+  await stopped
+  await api.idle()
+  expect(server.lines.filter(({ event }) => event === 'request_failed')).toEqual([])
 })

@@ -1,78 +1,84 @@
-import type { ExplanationBody } from '@windrose/api'
-import type { AddedEndpoint } from '@windrose/snapshot'
+import { type Name, ROOT, readName } from '@windrose/dns'
+import { type AddedEndpoint, type Generation, namesByService } from '@windrose/snapshot'
 import type { Source } from '@windrose/system'
-import { type ClientQuestion, DatabaseReaders, explainQuestion, presentState, questionOf } from '@windrose/what-if'
+import { DatabaseReaders, explainQuestion, presentState, questionOf, type WhatIfTask } from '@windrose/what-if'
 import { whoAsks } from '../../control/access/limit-callers.ts'
 import { ApiError } from '../../control/api-error.ts'
+import { orThrow } from '../../control/or-throw.ts'
 import { printTime } from '../../control/print-values.ts'
+import type { Call } from '../../control/routes.ts'
 import type { Server } from '../../core/server.ts'
 import { recallState } from '../history/recall-state.ts'
 import type { History } from '../history/recorder.ts'
-import { mainName } from '../status/main-service.ts'
-import { recentQueries } from '../traffic/recent-queries.ts'
+import { recentQueries, servicesBySize } from '../traffic/client-shares.ts'
 import type { Traffic } from '../traffic/traffic-meter.ts'
 import { admitCandidate } from './candidate.ts'
-import { orThrow } from './or-throw.ts'
 import { addPlanRoute } from './plan-route.ts'
 
-interface Needs {
-  readonly history: History
-  readonly traffic: Traffic
-  readonly added: Source<readonly AddedEndpoint[]>
-}
-
-/** Routes for explanations, simulations and replays, which change nothing. Slow ones run in a separate thread, one at a time. */
-export function startWhatIf(core: Server, needs: Needs): void {
-  const server = { ...core, ...needs }
-  addPlanRoute(server)
-  const {
-    host: { whatIf },
-    routes,
-    served,
-    fleet,
+/**
+ * Answers questions that change nothing: explain, simulate, replay and plan. The package `what-if` computes the answers, the slow ones
+ * in a separate thread, one at a time. `candidate.ts` decides which files a caller may try.
+ */
+export function startWhatIf(
+  server: Server,
+  {
     history,
-    now,
-  } = server
+    traffic,
+    added,
+  }: { readonly history: History; readonly traffic: Traffic; readonly added: Source<readonly AddedEndpoint[]> },
+): void {
+  const { host, routes, served, fleet } = server
   const readers = new DatabaseReaders()
-  const present = () => presentState(served.current, fleet, now())
-  const withAdded = () => ({ ...present(), added: needs.added.current })
+  const present = () => presentState(served.current, fleet, host.clock.wallMs())
+  const withAdded = () => ({ ...present(), added: added.current })
+  const run = <Task extends WhatIfTask>(task: Task, { request, signal }: Call) =>
+    host.whatIf.run(task, whoAsks(request), signal)
 
-  routes.add('GET /api/v1/explain', async (asked, { request }) => {
-    const who = whoAsks(request)
+  routes.add('GET /api/v1/explain', async (asked, call) => {
     const question = questionOf(asked, asked.name ?? mainName(served.current.compiled))
-    if ('area' in question) return orThrow(await whatIf.run({ kind: 'explain', present: present(), question }, who))
+    if ('area' in question) return orThrow(await run({ kind: 'explain', present: present(), question }, call))
     const at = asked.at ?? asked.code?.at
-    if (at !== undefined) return explainAt(at, question, who)
+    if (at !== undefined) {
+      const { from, to } = history.week
+      if (at < from || at > to) throw new ApiError(400, `the history goes from ${printTime(from)} to now`)
+      const past = await recallState(server, history, at, call.signal)
+      return orThrow(await run({ kind: 'past', past, question }, call))
+    }
     const { snapshot, compiled } = served.current
     const explanation = explainQuestion(question, { snapshot, ...compiled }, readers)
     if (explanation === undefined) throw new ApiError(400, 'this question does not fit into a DNS message')
     return explanation
   })
-  async function explainAt(at: number, question: ClientQuestion, who: string): Promise<ExplanationBody> {
-    const { from, to } = history.week
-    if (at < from || at > to) throw new ApiError(400, `the history goes from ${printTime(from)} to now`)
-    return orThrow(await whatIf.run({ kind: 'past', past: await recallState(server, at), question }, who))
-  }
 
-  routes.add('POST /api/v1/simulate', async ({ files, ...asked }, { caller, reply }) => {
+  routes.add('POST /api/v1/simulate', async ({ files, ...whatIf }, call) => {
     const { compiled } = served.current
-    const other = asked.config === undefined ? undefined : admitCandidate(asked.config, files, caller, compiled)
+    const other =
+      whatIf.config === undefined ? undefined : admitCandidate(host.disk, whatIf.config, files, call.caller, compiled)
     const weighed = {
       ...(other === undefined ? present() : withAdded()),
-      recent: recentQueries(server.traffic, compiled.configuration.services),
+      recent: recentQueries(traffic, compiled.configuration.services),
     }
-    const result = await whatIf.run(
-      { kind: 'simulate', present: weighed, whatIf: asked, candidate: other?.files },
-      whoAsks(reply.request),
-    )
+    const result = await run({ kind: 'simulate', present: weighed, whatIf, candidate: other?.files }, call)
     return orThrow(result, other?.conceal)
   })
-  routes.add('POST /api/v1/replay', async ({ files, ...request }, { caller, reply }) => {
-    const other = admitCandidate(request.config, files, caller, served.current.compiled)
-    const result = await whatIf.run(
-      { kind: 'replay', present: withAdded(), request, candidate: other.files },
-      whoAsks(reply.request),
-    )
+
+  routes.add('POST /api/v1/replay', async ({ files, ...request }, call) => {
+    const other = admitCandidate(host.disk, request.config, files, call.caller, served.current.compiled)
+    const result = await run({ kind: 'replay', present: withAdded(), request, candidate: other.files }, call)
     return orThrow(result, other.conceal)
   })
+
+  addPlanRoute(server, traffic, added)
+}
+
+/** A name of the largest service that has one. Throws an ApiError if no name is steered. */
+function mainName(compiled: Generation['compiled']): Name {
+  const { configuration, zones } = compiled
+  const names = namesByService(zones, configuration.services.length, 1)
+  for (const { index } of servicesBySize(compiled)) {
+    const [text] = names[index]!.names
+    const name = text === undefined ? undefined : readName(text, ROOT)
+    if (name !== undefined && !('problem' in name)) return name
+  }
+  throw new ApiError(404, 'no name is steered yet')
 }

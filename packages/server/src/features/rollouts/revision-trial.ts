@@ -1,7 +1,7 @@
+import type { Fleet } from '@windrose/fleet'
+import { type IndexedEndpoint, stateOn } from '@windrose/fleet'
 import { type DetailLookup, isUpState, TargetState } from '@windrose/health'
 import { maxOf } from '@windrose/system'
-import type { Fleet } from '../fleet.ts'
-import { type IndexedEndpoint, stateOn } from '../verdicts/endpoint-index.ts'
 import type { RevisionFinding } from './step-rollouts.ts'
 
 /**
@@ -29,7 +29,7 @@ export class RevisionTrial {
     const { endpoints, configuration } = fleet.endpointIndex
     const [states, details] = [statesOf(fleet), ownDetails(fleet)]
     for (const endpoint of endpoints) {
-      // What this server cannot reach would fail here with any check. Others judge it.
+      // What this server cannot reach would fail here with any check. Other servers test it.
       const own = endpoint.counting.map((position) => details(position)?.isUp)
       if (!isUpState(stateOn(endpoint, states)) || (own.includes(false) && !own.includes(true))) continue
       this.#healthy.set(endpoint.id, JSON.stringify(endpoint.rule))

@@ -5,6 +5,9 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { gzipSync } from 'node:zlib'
 import { Verdict } from '@windrose/steering'
 import fc from 'fast-check'
+import { SharedParts } from '../../../../fleet/src/entries/shared-parts.ts'
+import { TestClock } from '../../../../system/src/testing/test-clock.ts'
+import { realCompression } from '../../host/compression.ts'
 import { AUTHORIZED, openApi } from '../../testing/control-api.ts'
 import { CONFIG, openFixture, ZONE } from '../../testing/server.ts'
 import { compressRevision, unpackRevision } from './revision-cache.ts'
@@ -13,13 +16,14 @@ import { readSavedRevision } from './saved-revision.ts'
 
 const FLEET = CONFIG.replace(/^(listen|state_dir|geo):.*\n/gm, '')
 const filesOf = (ttl) => ({ 'windrose.yaml': FLEET.replace('ttl: 60s', `ttl: ${ttl}s`), 'gslb.zone': ZONE })
-let [server, api] = []
+let [server, api, clock] = []
 
 async function open(config = `${CONFIG}revisions: on\n`, isStarted = true) {
-  server = await openFixture(config)
+  clock = new TestClock()
+  server = await openFixture(config, { clock })
   api = await openApi(server)
   for (const address of ['192.0.2.1', '2001:db8::1', '192.0.2.2']) await server.report(address, Verdict.up)
-  if (isStarted) server.rollouts.start()
+  if (isStarted) server.lifecycle.run()
 }
 
 afterEach(async () => {
@@ -28,8 +32,9 @@ afterEach(async () => {
   ;[server, api] = []
 })
 
+/** Lets the steps of the rollout run. The short real pause is for the disk. */
 async function until(isSo) {
-  while (!isSo()) await sleep(20)
+  while (!isSo()) await Promise.all([clock.advance(100), sleep(5)])
 }
 
 async function ended(reply) {
@@ -41,7 +46,7 @@ async function ended(reply) {
 const apply = (files, parent = null, more = {}) => api.post('/api/v1/rollouts', { files, parent, ...more })
 const rollBack = (body = {}) => api.post('/api/v1/rollbacks', body)
 const refusal = (reply) => `${reply.statusCode} ${reply.json().detail}`
-const saved = () => readSavedRevision(join(server.directory, 'state'))
+const saved = () => readSavedRevision(server.host.disk, server.stateDir)
 
 test('a server without stores applies, saves and rolls back, also to its own files', async () => {
   await open()
@@ -77,6 +82,33 @@ test('calls are refused that are invalid, too large, stale, or come while a roll
   expect(saved()).toBeUndefined()
 })
 
+test('a caller that leaves while its revision is compiled begins no rollout', async () => {
+  await open()
+  const leave = new AbortController()
+  const tryRevision = server.reloader.tryRevision.bind(server.reloader)
+  jest.spyOn(server.reloader, 'tryRevision').mockImplementation(async (...asked) => {
+    leave.abort()
+    await api.idle()
+    return tryRevision(...asked)
+  })
+  const gzip = jest.spyOn(server.host.compression, 'gzip')
+  const body = JSON.stringify({ files: filesOf(61), parent: null })
+  const headers = { ...AUTHORIZED, 'content-type': 'application/json' }
+  await expect(api.call('POST', '/api/v1/rollouts', headers, body, leave.signal)).rejects.toThrow('aborted')
+  // The second compression is the last wait before the rollout would begin.
+  await until(() => gzip.mock.calls.length === 2)
+  await gzip.mock.results[1].value
+  await clock.advance(100)
+  jest.restoreAllMocks()
+  expect(server.rollouts.ledger).toEqual([])
+})
+
+test('a server that another process replaces takes no revision', async () => {
+  await open()
+  server.lifecycle.leave()
+  expect(refusal(await apply(filesOf(61)))).toMatch(/^503/)
+})
+
 const withPath = (path) => ({
   'windrose.yaml': `${FLEET.replace(/^checks:\n/m, `checks:\n  unused: { type: http, path: "${path}" }\n`)}# COMMENT\n`,
   'gslb.zone': `${ZONE}; COMMENT\n`,
@@ -101,7 +133,7 @@ test('the server refuses a secret, warns of a possible one, and stores the revis
 
 test('a revision that an earlier release stored with a secret is served, and can be rolled back to', async () => {
   await open()
-  const old = await compressRevision({ files: withPath('/?token=SECRET') })
+  const old = await compressRevision(realCompression, { files: withPath('/?token=SECRET') })
   const asked = { kind: 'apply', content: old.hash, author: '', reason: '', plan: '' } as const
   const id = await server.rollouts.begin(asked, old)
   await until(() => saved()?.files['windrose.yaml'].includes('SECRET'))
@@ -139,7 +171,7 @@ test('a rollback is refused if the kept revision is damaged', async () => {
 })
 
 test.each([
-  ['its file does not say so', CONFIG, true, /^409 .*revisions: on/],
+  ['its file does not allow them', CONFIG, true, /^409 .*revisions: on/],
   ['it is starting', undefined, false, /^503/],
 ])('a server takes no revision if %s', async (_, config, isStarted, expected) => {
   await open(config, isStarted)
@@ -160,14 +192,18 @@ test('keys that a reload has added do not count before the restart that puts the
 })
 
 test('only servers count, and only content with the right hash', async () => {
-  const [good, other] = await Promise.all([61, 62].map((ttl) => compressRevision({ files: filesOf(ttl) })))
+  const [good, other] = await Promise.all(
+    [61, 62].map((ttl) => compressRevision(realCompression, { files: filesOf(ttl) })),
+  )
   const peersOf = (kind, { gzipped }) => {
     const parts = new Map([
       ['revisions', { body: { [good.hash]: gzipped.toString('base64') } }],
       ['rollouts', { body: {} }],
     ])
     const peer = { key: 'key', kind, vantage: 'fra', name: 'ns2', isAlive: true, parts, versions: parts }
-    return new RolloutPeers({ peers: [peer], replicator: { received: new Map([['key', peer]]) } })
+    const replicator = { received: new Map([['key', peer]]) }
+    const fleet = { peers: [peer], replicator, parts: new SharedParts(replicator) }
+    return new RolloutPeers({ fleet, host: { compression: realCompression } })
   }
   expect((await peersOf('server', good).fetch(good.hash)).revision).toEqual(good.revision)
   expect(await peersOf('server', other).fetch(good.hash)).toBeUndefined()
@@ -175,8 +211,8 @@ test('only servers count, and only content with the right hash', async () => {
   expect([peersOf('server', good).all.length, peersOf('agent', good).all.length]).toEqual([1, 0])
   await fc.assert(
     fc.asyncProperty(fc.json(), fc.uint8Array(), async (json, octets) => {
-      expect(await unpackRevision(good.hash, gzipSync(json))).toBeUndefined()
-      expect(await unpackRevision(good.hash, Buffer.from(octets))).toBeUndefined()
+      expect(await unpackRevision(realCompression, good.hash, gzipSync(json))).toBeUndefined()
+      expect(await unpackRevision(realCompression, good.hash, Buffer.from(octets))).toBeUndefined()
     }),
   )
 })

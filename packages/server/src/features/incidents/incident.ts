@@ -1,3 +1,6 @@
+import type { IncidentBody } from '@windrose/api'
+import { printTime, printTimeOrNull } from '../../control/print-values.ts'
+
 /**
  * An outage of a site: because of checks its clients got other sites, from the first failure until its return. Times are in epoch
  * milliseconds.
@@ -53,4 +56,27 @@ export interface FullSite {
   readonly site: string
   readonly since: number
   readonly until: number | undefined
+}
+
+/** An incident as the control API and notices show it. */
+export function printIncident({ worseAt: _, ...incident }: Incident): IncidentBody {
+  return {
+    ...incident,
+    services: incident.services.map(({ moved = null, ...service }) => ({ ...service, moved })),
+    firstFailureAt: printTime(incident.firstFailureAt),
+    downAt: printTime(incident.downAt),
+    cachesExpireAt: printTime(incident.cachesExpireAt),
+    servers: incident.servers.map(({ server, answersChangedAt }) => {
+      return { server, answersChangedAt: printTimeOrNull(answersChangedAt) }
+    }),
+    full: incident.full.map(({ site, since, until }) => {
+      return { site, since: printTime(since), until: printTimeOrNull(until) }
+    }),
+    upAt: printTimeOrNull(incident.upAt),
+  }
+}
+
+/** `fra-20260309T120000Z`: the site or topic, and the time of the beginning in epoch milliseconds. */
+export function incidentId(name: string, at: number): string {
+  return `${name}-${new Date(at).toISOString().replace(/[-:]|\.\d+/g, '')}`
 }

@@ -1,7 +1,6 @@
+import type { Fleet, IndexedEndpoint } from '@windrose/fleet'
+import { stateOn } from '@windrose/fleet'
 import { isUpState, TargetState } from '@windrose/health'
-import type { Fleet } from '../fleet.ts'
-import type { IndexedEndpoint } from '../verdicts/endpoint-index.ts'
-import { stateOn } from '../verdicts/endpoint-index.ts'
 
 /** Time between two entries of the log. */
 export const BEAT_LOG_MS = 15_000

@@ -1,38 +1,43 @@
 import type { ClientsBody } from '@windrose/api'
 import { incidentText } from '@windrose/api'
-import { type Fleet, type Incident, type IncidentInputs, IncidentInputsReader, stepIncidents } from '@windrose/fleet'
 import { BEAT_MS } from '@windrose/health'
-import { printIncident } from '../../control/print-values.ts'
 import type { Server } from '../../core/server.ts'
 import type { Logger } from '../../host/log/log.ts'
-import { dayOf } from '../history/history-files.ts'
+import { dayOf, type HistoryLine } from '../history/history-files.ts'
 import type { History } from '../history/recorder.ts'
 import { type ClientShares, isComputed } from '../traffic/client-shares.ts'
+import { type Incident, printIncident } from './incident.ts'
+import { IncidentInputsReader } from './incident-inputs.ts'
+import { type IncidentInputs, stepIncidents } from './step-incidents.ts'
 
-interface Sources {
-  readonly fleet: Fleet
-  /** `vantage/name` of this server. */
-  readonly server: string
-  readonly clientShares: ClientShares
-  readonly history: History
-  readonly log: Logger
-}
-
-export function startIncidents(server: Server, needs: Pick<Sources, 'history' | 'clientShares'>): IncidentTracker {
-  const incidents = new IncidentTracker({ ...server, ...needs, server: server.id })
-  server.lifecycle.onStop(() => incidents.stop())
-  server.transitions.follow(() => incidents.pollSoon())
-  server.routes.add('GET /api/v1/incidents', async ({ limit }) => ({
+/**
+ * Notices outages of sites, logs them and keeps them in the history. `step-incidents.ts` decides when an incident begins and ends,
+ * from what `incident-inputs.ts` reads in the health table. The feature `notices` sends them to people.
+ */
+export function startIncidents(
+  server: Server,
+  { history, clientShares }: { readonly history: History; readonly clientShares: ClientShares },
+): IncidentTracker {
+  const { host, lifecycle, routes, transitions } = server
+  const incidents = new IncidentTracker(server, history, clientShares)
+  host.clock.every(BEAT_MS, () => incidents.poll())
+  transitions.follow(() => incidents.pollSoon())
+  lifecycle.onStop(() => incidents.writeUnwritten())
+  routes.add('GET /api/v1/incidents', async ({ limit }) => ({
     incidents: incidents.all.slice(0, limit).map(printIncident),
   }))
   return incidents
 }
 
+/** An incident is written when it begins, changes and ends, and every day; its last line counts. */
+type IncidentLine = HistoryLine & { readonly kind: 'incident'; readonly incident: Incident }
+
 /** The incidents that this server saw in the last week, and all that last, newest first. */
 export class IncidentTracker {
-  readonly #sources: Sources
-  readonly #timer: NodeJS.Timeout
-  readonly #scenes: IncidentInputsReader
+  readonly #server: Server
+  readonly #history: History
+  readonly #clientShares: ClientShares
+  readonly #inputs: IncidentInputsReader
   readonly #followers: ((all: readonly Incident[]) => void)[] = []
   #all: readonly Incident[] = []
   #changes = 0
@@ -49,12 +54,12 @@ export class IncidentTracker {
   #isDue = false
   /** True until the history is read. */
   #isStarting = true
-  #isStopped = false
 
-  constructor(sources: Sources) {
-    this.#sources = sources
-    this.#scenes = new IncidentInputsReader(sources.fleet, sources.server)
-    this.#timer = setInterval(() => this.#poll(), BEAT_MS).unref()
+  constructor(server: Server, history: History, clientShares: ClientShares) {
+    this.#server = server
+    this.#history = history
+    this.#clientShares = clientShares
+    this.#inputs = new IncidentInputsReader(server.fleet, server.id)
     void this.#recall()
   }
 
@@ -80,32 +85,36 @@ export class IncidentTracker {
   pollSoon(): void {
     if (this.#isDue) return
     this.#isDue = true
-    setImmediate(() => {
+    this.#server.host.clock.after(0, () => {
       this.#isDue = false
-      this.#poll()
+      this.poll()
     })
   }
 
-  stop(): void {
+  /** Writes the services that have joined an incident since its last line: a restart would take them for new. */
+  writeUnwritten(): void {
     if (this.#hasJoined) this.#writeOpen(this.#writtenAt)
-    this.#isStopped = true
-    clearInterval(this.#timer)
   }
 
   async #recall(): Promise<void> {
-    this.#all = await this.#sources.history.incidents()
+    const known = new Map<string, Incident>()
+    for await (const { incident } of this.#history.files.read<IncidentLine>('incident', this.#history.week)) {
+      if (!known.has(incident.id)) known.set(incident.id, incident)
+    }
+    this.#all = [...known.values()].sort((a, b) => b.downAt - a.downAt)
     this.#isStarting = false
-    this.#poll()
+    this.poll()
   }
 
-  #poll(): void {
-    if (this.#isStarting || this.#isStopped) return
-    const { fleet, history, log } = this.#sources
+  /** Brings the incidents up to date. */
+  poll(): void {
+    const { lifecycle, fleet, log } = this.#server
+    if (this.#isStarting || lifecycle.stopping.aborted) return
     const before = this.#all
-    // Older ones lack the clients of a new incident, as if none had moved.
+    // Older moves lack the clients of a new incident, as if none had moved.
     const moves: IncidentInputs['moves'] = this.#movesDigest === fleet.digest ? this.#moves : new Map()
-    const inputs = { ...this.#scenes.poll(), moves }
-    // The history goes back a week. An outage may last longer, and must not look new after a restart.
+    const inputs = { ...this.#inputs.poll(), moves }
+    // The history goes back a week. An outage may last longer, and must not count as new after a restart.
     const isNewDay = dayOf(inputs.at) !== dayOf(this.#writtenAt)
     if (isNewDay || (this.#hasJoined && inputs.at - this.#writtenAt >= WRITE_MS)) this.#writeOpen(inputs.at)
     const next = stepIncidents(before, inputs)
@@ -120,7 +129,7 @@ export class IncidentTracker {
           continue
         }
         this.#writtenAt = inputs.at
-        history.addIncident(incident)
+        this.#write(incident)
         logIncident(log, incident, known === undefined ? 'incident_began' : 'incident_grew')
       }
     }
@@ -128,15 +137,20 @@ export class IncidentTracker {
     void this.#computeMoves()
   }
 
+  #write(incident: Incident): void {
+    const at = this.#server.host.clock.wallMs()
+    this.#history.files.add({ kind: 'incident', at, incident } satisfies IncidentLine)
+  }
+
   #writeOpen(at: number): void {
-    for (const incident of this.open) this.#sources.history.addIncident(incident)
+    for (const incident of this.open) this.#write(incident)
     this.#writtenAt = at
     this.#hasJoined = false
   }
 
   /** Computes where the clients go: that takes another thread half a second for each service. */
   async #computeMoves(): Promise<void> {
-    const { clientShares, fleet } = this.#sources
+    const { fleet } = this.#server
     const first = this.open.flatMap((incident) =>
       incident.services.slice(0, SERVICES_MAX).map(({ service }) => service),
     )
@@ -155,17 +169,17 @@ export class IncidentTracker {
     this.#computed = mark
     const moves = new Map<string, ClientsBody>()
     for (const service of services) {
-      const shares = await clientShares.of({ service, type: 'A' }).catch(() => undefined)
+      const shares = await this.#clientShares.of({ service, type: 'A' }).catch(() => undefined)
       if (shares !== undefined && isComputed(shares)) moves.set(service, shares)
     }
     this.#moves = moves
     this.#movesDigest = digest
     this.#isComputing = false
-    this.#poll()
+    this.poll()
   }
 }
 
-/** Older incidents are forgotten when they have been over for an hour: receivers must still hear of the end. */
+/** Older incidents are forgotten when they have been over for an hour: receivers must still be notified of the end. */
 const KEPT = 100
 const ENDED_MS = 3_600_000
 const SERVICES_MAX = 5

@@ -1,7 +1,7 @@
+import type { Fleet } from '@windrose/fleet'
+import { isVoting } from '@windrose/fleet'
 import { BEAT_MS, isUpState, SILENCE_MS, TargetState } from '@windrose/health'
-import type { Fleet } from '../fleet.ts'
-import { isVoting } from '../verdicts/is-voting.ts'
-import type { Incident } from './incident.ts'
+import type { Incident } from '../incidents/incident.ts'
 
 /** The present evidence for an open incident. */
 export interface Evidence {
@@ -70,7 +70,7 @@ export class RepairWatch {
     return { hasStarted: this.#startedAt > since, wasCut: this.#cutAt > since, hasJoined: this.#joinedAt > since }
   }
 
-  /** How long the slowest check takes to turn either way, and others to hear of it. */
+  /** How long the slowest check takes to change its result either way, and others to receive that. */
   #recoveryMs(): number {
     const { targets } = this.#fleet.endpointIndex
     if (this.#recovery?.of !== targets) {

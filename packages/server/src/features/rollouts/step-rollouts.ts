@@ -2,7 +2,7 @@ import { SILENCE_MS } from '@windrose/health'
 import { printSpan } from '@windrose/text'
 import { headOf, mergeLedgers, openRollouts, type Rollout, type RolloutLedger, runningOf } from './ledger.ts'
 
-/** What a server makes of a revision that it should serve. */
+/** The result of a server's trial of a revision. */
 export type RevisionFinding = 'pending' | 'agrees' | { readonly fault: string }
 
 /** What one server knows, besides its ledger. */
@@ -26,7 +26,7 @@ export function stepRollouts(ledger: RolloutLedger, view: RolloutView): RolloutL
   const running = runningOf(ledger)
   const changed = openRollouts(ledger).map((rollout) => {
     if (rollout === running) return advance(rollout, view)
-    // Without this fact the loser would begin when the winner is aborted, after its author was told that it had lost.
+    // Without this fact the loser would begin when the winner is aborted, after its author has seen that it lost.
     const winner = running ?? headOf(ledger)!
     return { ...rollout, dropped: { by: view.self, why: printLoss(winner), at: view.timeMs, lostTo: winner.id } }
   })
@@ -38,6 +38,7 @@ export function printLoss(winner: Rollout): string {
   return `rollout ${winner.id} of ${winner.author} has won`
 }
 
+/** Aborts the running rollout at a fault, finishes it when all agree, and drops it when its first server or its time is gone. */
 function advance(rollout: Rollout, { self, members, finding, knownMs, timeMs }: RolloutView): Rollout {
   const ending = (why: string) => ({ by: self, why, at: timeMs })
   if (typeof finding === 'object') return { ...rollout, aborted: ending(finding.fault) }

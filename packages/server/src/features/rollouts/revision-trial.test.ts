@@ -1,18 +1,23 @@
 import { TargetState } from '@windrose/health'
-import { indexEndpoints } from '../verdicts/endpoint-index.ts'
+import { indexEndpoints } from '../../../../fleet/src/verdicts/endpoint-index.ts'
 import { RevisionTrial } from './revision-trial.ts'
 
 const CHECK = { type: 'http', intervalMs: 5000, timeoutMs: 1000 }
 
 /** A fleet with one service, whose endpoints are given as `{ id: target }`, and results that the test sets. */
 function openWorld(endpoints, results) {
-  const world = { now: 0, results, isCut: false, serve: (next) => Object.assign(fleet, { endpointIndex: watch(next) }) }
+  const world = {
+    now: 0,
+    results,
+    isCut: false,
+    serve: (next) => Object.assign(fleet, { endpointIndex: indexOf(next) }),
+  }
   const resultAt = (position) => world.results[fleet.endpointIndex.list.ids[position]]
   const fleet = {
-    endpointIndex: watch(endpoints),
+    endpointIndex: indexOf(endpoints),
     prober: world,
     clock: { now: () => world.now },
-    pushes: { overlay: (_watched, states) => states },
+    pushes: { overlay: (_index, states) => states },
     get votes() {
       return { global: Uint8Array.from(fleet.endpointIndex.targets, (_, i) => resultAt(i)?.state ?? TargetState.none) }
     },
@@ -20,14 +25,14 @@ function openWorld(endpoints, results) {
     countUnseen: () => fleet.endpointIndex.targets.filter((_, i) => resultAt(i) === undefined).length,
   }
   const trial = new RevisionTrial(fleet)
-  const lookAt = (now) => {
+  const pollAt = (now) => {
     world.now = now
     return trial.poll()
   }
-  return Object.assign(world, { lookAt })
+  return Object.assign(world, { pollAt })
 }
 
-function watch(targets) {
+function indexOf(targets) {
   const endpoints = Object.entries(targets).map(([id, target], index) => ({
     endpoint: { index, id, weight: 1 },
     servedBy: [0],
@@ -47,20 +52,20 @@ const NEVER_UP = { state: TargetState.none, isUp: false, reason: 'status 404' }
 test('a changed check is awaited, and its failure counts after one more probe', () => {
   const world = openWorld({ a: 'a1', b: 'b1' }, { a1: UP, b1: UP })
   world.serve({ a: 'a2', b: 'b1' })
-  expect(world.lookAt(0)).toBe('pending')
+  expect(world.pollAt(0)).toBe('pending')
   world.results.a2 = NEVER_UP
-  expect([world.lookAt(1000), world.lookAt(6999)]).toEqual(['pending', 'pending'])
-  expect(world.lookAt(7000)).toEqual({ fault: 'a was healthy, and fails its changed check: status 404' })
+  expect([world.pollAt(1000), world.pollAt(6999)]).toEqual(['pending', 'pending'])
+  expect(world.pollAt(7000)).toEqual({ fault: 'a was healthy, and fails its changed check: status 404' })
   world.isCut = true
-  expect([world.lookAt(8000), world.lookAt(20_000)]).toEqual(['pending', 'pending'])
+  expect([world.pollAt(8000), world.pollAt(20_000)]).toEqual(['pending', 'pending'])
   world.results.a2 = UP
-  expect(world.lookAt(21_000)).toBe('agrees')
+  expect(world.pollAt(21_000)).toBe('agrees')
 })
 
-test('a check with a fast interval is judged before its third probe', () => {
+test('a check with a fast interval is evaluated before its third probe', () => {
   const world = openWorld({ a: 'a1' }, { a1: UP, fast: NEVER_UP })
   world.serve({ a: 'fast' })
-  expect([world.lookAt(0), world.lookAt(1499), world.lookAt(1500)]).toEqual([
+  expect([world.pollAt(0), world.pollAt(1499), world.pollAt(1500)]).toEqual([
     'pending',
     'pending',
     { fault: expect.any(String) },
@@ -70,8 +75,8 @@ test('a check with a fast interval is judged before its third probe', () => {
 test('a service must keep a healthy endpoint', () => {
   const world = openWorld({ a: 'a1' }, { a1: UP, b1: NEVER_UP })
   world.serve({ b: 'b1' })
-  world.lookAt(0)
-  expect(world.lookAt(6000)).toEqual({ fault: 'service web has no healthy endpoint left: status 404' })
+  world.pollAt(0)
+  expect(world.pollAt(6000)).toEqual({ fault: 'service web has no healthy endpoint left: status 404' })
 })
 
 test.each([
@@ -83,5 +88,5 @@ test.each([
   const world = openWorld({ a: 'a1' }, { a1: before })
   world.serve(endpoints)
   world.results = results
-  expect(world.lookAt(0)).toBe('agrees')
+  expect(world.pollAt(0)).toBe('agrees')
 })

@@ -11,7 +11,7 @@ export async function sendNotice(target: NotifyTarget, notice: object): Promise<
   if (target.kind === 'command') return runCommand(target.command, body).then(() => undefined)
   const { url, headers: login } = splitLogin(new URL(target.url ?? readText(target.urlFile!).trim()))
   const headers = { ...login, 'content-type': 'application/json' }
-  const signal = AbortSignal.timeout(PATIENCE_MS)
+  const signal = AbortSignal.timeout(TIMEOUT_MS)
   const { except, ...named } = proxiesOf()
   // A proxy cannot reach a receiver on this machine.
   const proxies = { ...named, except: `${except},localhost,127.0.0.1,::1` }
@@ -45,22 +45,20 @@ function runCommand(command: string, input: string): Promise<void> {
   return new Promise((resolve, reject) => {
     const child = spawn(command, { stdio: ['pipe', 'ignore', 'pipe'] })
     // The timer of spawn's own `timeout` stays if the command does not start.
-    const late = setTimeout(() => child.kill('SIGKILL'), PATIENCE_MS)
+    const late = setTimeout(() => child.kill('SIGKILL'), TIMEOUT_MS)
     let output = ''
     child.stderr.on('data', (chunk: Buffer) => {
       output = `${output}${chunk}`.slice(0, 200)
     })
     child.once('error', reject)
     // A program that the command left in the background may hold stderr open for ever.
-    child.once('exit', () => setTimeout(() => child.stderr.destroy(), LAST_WORDS_MS))
+    child.once('exit', () => setTimeout(() => child.stderr.destroy(), LAST_OUTPUT_MS))
     child.once('close', (code, signal) => {
       clearTimeout(late)
       if (code === 0) resolve()
       else
         reject(
-          new Error(
-            `${signal === null ? `exit code ${code}` : `ended after ${PATIENCE_MS / 1000} s`} ${output}`.trim(),
-          ),
+          new Error(`${signal === null ? `exit code ${code}` : `ended after ${TIMEOUT_MS / 1000} s`} ${output}`.trim()),
         )
     })
     // A command that does not read its input may have ended.
@@ -71,5 +69,5 @@ function runCommand(command: string, input: string): Promise<void> {
 
 const ALERTS_PATH = '/api/v2/alerts'
 const NOT_HERE = [301, 302, 404, 405]
-const PATIENCE_MS = 10_000
-const LAST_WORDS_MS = 100
+const TIMEOUT_MS = 10_000
+const LAST_OUTPUT_MS = 100

@@ -1,10 +1,17 @@
-import { setImmediate, setTimeout as sleep } from 'node:timers/promises'
+import { setImmediate } from 'node:timers/promises'
 import type { IncidentBody, IncidentsBody, StatusBody } from '@windrose/api'
 import { Verdict } from '@windrose/steering'
 import { SharedMemory } from '../../../../store/src/testing/memory-store.ts'
+import { TestClock } from '../../../../system/src/testing/test-clock.ts'
+import { Lifecycle } from '../../core/lifecycle.ts'
+import { startFeatures } from '../../features.ts'
 import { openApi } from '../../testing/control-api.ts'
 import { CONFIG, openFixture, type ServerFixture } from '../../testing/server.ts'
-import { IncidentTracker } from './incident-tracker.ts'
+
+let clock: TestClock
+beforeEach(() => {
+  clock = new TestClock()
+})
 
 const closing: (() => Promise<void>)[] = []
 afterEach(async () => {
@@ -13,9 +20,20 @@ afterEach(async () => {
 })
 
 async function open(name: string, memory: SharedMemory): Promise<ServerFixture> {
-  const server = await openFixture(CONFIG, { name, memory })
+  const server = await openFixture(CONFIG, { name, memory, clock })
   closing.push(() => server.close())
   return server
+}
+
+/** Stops a server, and starts its features again from its state directory after a pause. */
+async function restart(server: ServerFixture, pauseMs: number) {
+  await server.lifecycle.stop()
+  clock.setWall(clock.wallMs() + pauseMs)
+  const lifecycle = new Lifecycle(clock, true)
+  closing.push(() => lifecycle.stop())
+  const { compiled } = server.served.current
+  const started = startFeatures({ ...server, host: { ...server.host, clock }, lifecycle, compiled })
+  return { ...started.server, ...started.features }
 }
 
 test('a site that goes down is in the status with where its clients go, and stays listed when it is back', async () => {
@@ -23,22 +41,23 @@ test('a site that goes down is in the status with where its clients go, and stay
   const [server, other] = [await open('ns1', memory), await open('ns2', memory)]
   const api = await openApi(server)
   closing.push(() => api.close())
-  const tell = async (address: string, verdict: Verdict): Promise<void> => {
+  const report = async (address: string, verdict: Verdict): Promise<void> => {
     for (const one of [server, other]) await one.report(address, verdict)
     for (const one of [server, other, server]) await one.fleet.beat()
+    await clock.advance(2000)
   }
   const incident = async (isThere: (one: IncidentBody) => boolean): Promise<IncidentBody> => {
     for (;;) {
       const { incidents } = (await api.get('/api/v1/incidents')).json() as IncidentsBody
       const found = incidents.find(isThere)
       if (found !== undefined) return found
-      await sleep(5)
+      await clock.advance(0)
     }
   }
-  for (const address of ['192.0.2.1', '2001:db8::1', '192.0.2.2']) await tell(address, Verdict.up)
+  for (const address of ['192.0.2.1', '2001:db8::1', '192.0.2.2']) await report(address, Verdict.up)
   expect(((await api.get('/api/v1/incidents')).json() as IncidentsBody).incidents).toEqual([])
 
-  await tell('192.0.2.1', Verdict.down)
+  await report('192.0.2.1', Verdict.down)
   const down = await incident(({ services, servers }) => services[0]?.moved !== null && servers.length === 2)
   expect(down).toMatchObject({
     site: 'fra',
@@ -50,7 +69,7 @@ test('a site that goes down is in the status with where its clients go, and stay
   const status = (await api.get('/api/v1/status')).json() as StatusBody
   expect(status.incidents.map(({ id }) => id)).toEqual([down.id])
 
-  await tell('192.0.2.1', Verdict.up)
+  await report('192.0.2.1', Verdict.up)
   expect((await incident(({ upAt }) => upAt !== null)).id).toBe(down.id)
   expect(((await api.get('/api/v1/status')).json() as StatusBody).incidents).toEqual([])
   expect(server.lines.flatMap(({ event, msg }) => (String(event).startsWith('incident') ? [msg] : []))).toEqual([
@@ -60,39 +79,36 @@ test('a site that goes down is in the status with where its clients go, and stay
 })
 
 test('an outage of more than a week is the same incident after a restart and a hundred others, and so are its messages', async () => {
-  let time = Date.now()
-  jest.spyOn(Date, 'now').mockImplementation(() => time)
   const server = await open('ns1', new SharedMemory())
   const { history, incidents, notifier } = server
-  history.addStart(server.served.current.compiled)
   for (const address of ['192.0.2.1', '2001:db8::1', '192.0.2.2']) await server.report(address, Verdict.up)
   await server.report('192.0.2.1', Verdict.down)
   while (incidents.open.length === 0) await setImmediate()
   const outage = incidents.open[0]!
-  const told = { 'slack/fra': { status: 'down', at: time } } as const
-  notifier.learn(told)
+  const sent = { 'slack/fra': { status: 'down', at: clock.wallMs() } } as const
+  notifier.learn(sent)
   for (let day = 0; day < 8; day++) {
-    time += 86_400_000
-    history.poll()
-    incidents.pollSoon()
-    await setImmediate()
+    clock.setWall(clock.wallMs() + 86_400_000)
+    await clock.advance(10_000)
   }
+  const time = clock.wallMs()
   const other = { ...outage, site: 'iad', downAt: time - 8_000_000 }
-  for (let n = 0; n < 100; n++) history.addIncident({ ...other, id: `iad-${n}`, upAt: time - 7_000_000 })
+  const write = (incident) => history.files.add({ kind: 'incident', at: time, incident })
+  for (let n = 0; n < 100; n++) write({ ...other, id: `iad-${n}`, upAt: time - 7_000_000 })
   // It ends at the restart, and the list is cut.
-  history.addIncident({ ...other, id: 'iad-last', downAt: time })
+  write({ ...other, id: 'iad-last', downAt: time })
 
-  const restarted = new IncidentTracker({ ...server, server: 'fra/ns1' })
-  closing.push(async () => restarted.stop())
-  while (restarted.changes === 0) await setImmediate()
-  expect(restarted.open.map(({ id }) => id)).toEqual([outage.id])
-  expect(restarted.all).toHaveLength(101)
-  expect(await history.told()).toEqual(told)
+  const next = await restart(server, 0)
+  while (next.incidents.changes === 0) await setImmediate()
+  expect(next.incidents.open.map(({ id }) => id)).toEqual([outage.id])
+  expect(next.incidents.all).toHaveLength(101)
+  while (Object.keys(next.notifier.sent.current).length === 0) await setImmediate()
+  expect(next.notifier.sent.current).toEqual(sent)
 
   await server.report('192.0.2.1', Verdict.up)
-  restarted.pollSoon()
-  while (restarted.open.length > 0) await setImmediate()
-  expect(restarted.all.at(-1)).toMatchObject({ id: outage.id, upAt: time })
+  next.fleet.step()
+  while (next.incidents.open.length > 0) await setImmediate()
+  expect(next.incidents.all.at(-1)).toMatchObject({ id: outage.id, upAt: time })
 })
 
 test('where clients go is not known at first in any incident, so its message waits until all services are there', async () => {
@@ -115,15 +131,14 @@ test('where clients go is not known at first in any incident, so its message wai
 async function loseTwoServices(pauseMs: number): Promise<ServerFixture> {
   const api =
     '  api: { policy: [{ failover: [fra, iad] }], checks: [tcp], pools: { fra: [192.0.2.5], iad: [192.0.2.6] } }\n'
-  const server = await openFixture(CONFIG.replace('  plain:\n', `${api}  plain:\n`))
+  const server = await openFixture(CONFIG.replace('  plain:\n', `${api}  plain:\n`), { clock })
   closing.push(() => server.close())
   const { incidents } = server
   for (const address of ['192.0.2.1', '2001:db8::1', '192.0.2.2', '192.0.2.5', '192.0.2.6'])
     await server.report(address, Verdict.up)
   await server.report('192.0.2.1', Verdict.down)
   while (incidents.open.length === 0) await setImmediate()
-  const time = Date.now() + pauseMs
-  jest.spyOn(Date, 'now').mockImplementation(() => time)
+  clock.setWall(clock.wallMs() + pauseMs)
   await server.report('192.0.2.5', Verdict.down)
   while (incidents.open[0]!.services.length === 1) await setImmediate()
   return server
@@ -140,12 +155,16 @@ test('a restart during an incident does not add the services that joined it agai
   const server = await loseTwoServices(1000)
   const { incidents } = server
   const { cachesExpireAt } = incidents.open[0]!
-  incidents.stop()
-
-  const time = Date.now() + 3_600_000
-  jest.spyOn(Date, 'now').mockImplementation(() => time)
-  const restarted = new IncidentTracker({ ...server, server: 'fra/ns1' })
-  closing.push(async () => restarted.stop())
+  const { incidents: restarted } = await restart(server, 3_600_000)
   while (restarted.all.length === 0) await setImmediate()
   expect(restarted.open).toMatchObject([{ services: [{ service: 'web' }, { service: 'api' }], cachesExpireAt }])
+})
+
+test('a server that is stopping begins no incident', async () => {
+  const server = await loseTwoServices(0)
+  server.lifecycle.leave()
+  await server.report('192.0.2.2', Verdict.down)
+  await server.report('192.0.2.1', Verdict.up)
+  await clock.advance(2000)
+  expect(server.incidents.all.map(({ site }) => site)).toEqual(['fra'])
 })

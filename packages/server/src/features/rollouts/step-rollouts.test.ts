@@ -1,7 +1,7 @@
 import { SILENCE_MS } from '@windrose/health'
 import fc from 'fast-check'
 import { headOf, LEDGER_LIMITS, mergeLedgers, phaseOf, readLedger, runningOf, wantedBy } from './ledger.ts'
-import { readRolloutsPart } from './rollouts-part.ts'
+import { readRolloutsPart } from './rollout-peers.ts'
 import { nextRollout, ROLLOUT_DEADLINE_MS, stepRollouts } from './step-rollouts.ts'
 
 const SERVERS = ['a', 'b', 'c', 'd']
@@ -67,7 +67,19 @@ test('readers drop what is malformed, and never throw', () => {
 test('after any crashes, partitions, refusals and concurrent applies, all end on one revision that nobody aborted', () => {
   const server = fc.constantFrom(...SERVERS)
   const event = fc.record({
-    kind: fc.constantFrom('apply', 'hear', 'hear', 'hear', 'step', 'step', 'step', 'refuse', 'crash', 'save', 'wait'),
+    kind: fc.constantFrom(
+      'apply',
+      'receive',
+      'receive',
+      'receive',
+      'step',
+      'step',
+      'step',
+      'refuse',
+      'crash',
+      'save',
+      'wait',
+    ),
     self: server,
     other: server,
     members: fc.subarray(SERVERS),
@@ -77,7 +89,7 @@ test('after any crashes, partitions, refusals and concurrent applies, all end on
   const play = (events) => {
     const ledgers = Object.fromEntries(SERVERS.map((name) => [name, []]))
     const disks = { ...ledgers }
-    const turn = (self, members, finding, knownMs, timeMs) => {
+    const stepAt = (self, members, finding, knownMs, timeMs) => {
       const running = runningOf(ledgers[self])
       const isServed = running !== undefined && wantedBy(ledgers[self], self) === running
       const view = { self, members: [self, ...members], finding: isServed ? finding : 'pending', knownMs, timeMs }
@@ -86,11 +98,11 @@ test('after any crashes, partitions, refusals and concurrent applies, all end on
     for (const [i, { kind, self, other, members, at }] of events.entries()) {
       if (kind === 'apply' && runningOf(ledgers[self]) === undefined)
         ledgers[self] = begin(ledgers[self], `r${i}`, self, at)
-      if (kind === 'hear')
+      if (kind === 'receive')
         ledgers[self] = mergeLedgers(ledgers[self], readLedger(JSON.parse(JSON.stringify(ledgers[other]))))
-      if (kind === 'step') turn(self, members, 'agrees', SILENCE_MS, at)
-      if (kind === 'refuse') turn(self, members, { fault: `no ${i}` }, 0, at)
-      if (kind === 'wait') turn(self, members, 'pending', ROLLOUT_DEADLINE_MS, at)
+      if (kind === 'step') stepAt(self, members, 'agrees', SILENCE_MS, at)
+      if (kind === 'refuse') stepAt(self, members, { fault: `no ${i}` }, 0, at)
+      if (kind === 'wait') stepAt(self, members, 'pending', ROLLOUT_DEADLINE_MS, at)
       if (kind === 'save') disks[self] = ledgers[self]
       if (kind === 'crash') ledgers[self] = disks[self]
       const wanted = wantedBy(ledgers[self], self)
@@ -101,7 +113,7 @@ test('after any crashes, partitions, refusals and concurrent applies, all end on
     for (let round = 0; round < 4; round++) {
       for (const self of SERVERS) {
         for (const other of SERVERS) ledgers[self] = mergeLedgers(ledgers[self], ledgers[other])
-        turn(self, SERVERS, 'agrees', 0, 100)
+        stepAt(self, SERVERS, 'agrees', 0, 100)
       }
     }
     for (const self of SERVERS) {

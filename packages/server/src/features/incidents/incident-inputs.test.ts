@@ -1,5 +1,5 @@
 import type { Override } from '@windrose/health'
-import { EPOCH, TestServer } from '../testing/fleet.ts'
+import { EPOCH, TestServer } from '../../../../fleet/src/testing/fleet.ts'
 import type { Incident } from './incident.ts'
 import { IncidentInputsReader } from './incident-inputs.ts'
 import { stepIncidents } from './step-incidents.ts'
@@ -7,10 +7,10 @@ import { stepIncidents } from './step-incidents.ts'
 /** fra is down; the function returns the incidents at the moment. */
 async function loseFra(): Promise<{ readonly server: TestServer; readonly poll: () => readonly Incident[] }> {
   const server = new TestServer('ns1', [])
-  const scenes = new IncidentInputsReader(server.fleet, 'ns1/ns1')
+  const inputs = new IncidentInputsReader(server.fleet, 'ns1/ns1')
   let incidents: readonly Incident[] = []
   const poll = () => {
-    incidents = stepIncidents(incidents, { ...scenes.poll(), moves: new Map() })
+    incidents = stepIncidents(incidents, { ...inputs.poll(), moves: new Map() })
     return incidents
   }
   server.see('up', 'up')
@@ -55,14 +55,14 @@ test('a site that is down and leaves the configuration was removed, not up again
 
 test('an incident lists a site as full when that is reported, and since it began', async () => {
   const server = new TestServer('ns1', [], { capacity: 50, isReported: true })
-  const scenes = new IncidentInputsReader(server.fleet, 'ns1/ns1')
+  const inputs = new IncidentInputsReader(server.fleet, 'ns1/ns1')
   server.see('up', 'up')
   server.loads = { fra: 70, iad: 70 }
   await server.answer(25, 60)
-  const { at, full } = scenes.poll()
+  const { at, full } = inputs.poll()
   expect(full).toEqual([])
   await server.answer(25, 180)
-  expect(scenes.poll().full.map(({ site, since }) => [site, since <= at])).toEqual([
+  expect(inputs.poll().full.map(({ site, since }) => [site, since <= at])).toEqual([
     ['fra', true],
     ['iad', true],
   ])

@@ -1,5 +1,5 @@
+import { guardOf, TIME } from '@windrose/fleet'
 import * as z from 'zod'
-import { guardOf, TIME } from '../entries/foreign-data.ts'
 
 /** One attempt to give a revision to all servers. Only the fields of `RolloutFacts` ever change. */
 export interface Rollout extends RolloutFacts {
@@ -26,7 +26,7 @@ interface RolloutFacts {
   readonly agreed: readonly string[]
   /** When a server saw that all living servers agree. */
   readonly doneAt?: number | undefined
-  /** A server has found fault with the revision. This beats `doneAt`. */
+  /** A server has found a fault in the revision. This beats `doneAt`. */
   readonly aborted?: RolloutEnding | undefined
   /** A server has stopped waiting. `doneAt` beats this: a server that is cut off must not undo what the others have finished. */
   readonly dropped?: (RolloutEnding & { readonly lostTo?: string | undefined }) | undefined
@@ -47,7 +47,7 @@ export type RolloutPhase = 'first' | 'rest' | 'done' | 'aborted' | 'lost'
 /** How many rollouts a ledger keeps: the newest of any phase, and the newest that are done. */
 export const LEDGER_LIMITS = { newest: 40, done: 10 } as const
 
-/** Merges two ledgers; their order does not matter. Returns `own` itself if `other` has no news. */
+/** Merges two ledgers; their order does not matter. Returns `own` itself if `other` adds nothing. */
 export function mergeLedgers(own: RolloutLedger, other: RolloutLedger): RolloutLedger {
   const byId = new Map(own.map((rollout) => [rollout.id, rollout]))
   for (const rollout of other) byId.set(rollout.id, mergeFacts(byId.get(rollout.id) ?? rollout, rollout))

@@ -1,4 +1,6 @@
 import { hasSameSettings } from '@windrose/config'
+import type { Fleet, IndexedEndpoint } from '@windrose/fleet'
+import { createReporter } from '@windrose/fleet'
 import {
   avoidedPools,
   cellVerdict,
@@ -10,14 +12,11 @@ import {
   Verdict,
 } from '@windrose/steering'
 import { minOf } from '@windrose/system'
-import type { Fleet } from '../fleet.ts'
-import type { IndexedEndpoint } from '../verdicts/endpoint-index.ts'
-import { createReporter } from '../verdicts/endpoint-report.ts'
 import type { ChangedServer } from './incident.ts'
 import type { AvoidedPool, IncidentInputs } from './step-incidents.ts'
 
 /**
- * Collects the data that incidents are derived from. There may be thousands of services, so pools are judged only when a verdict
+ * Collects the data that incidents are derived from. There may be thousands of services, so pools are evaluated only when a verdict
  * has changed.
  */
 export class IncidentInputsReader {

@@ -1,12 +1,12 @@
+import type { Problem } from '@windrose/dns'
 import type { WhatIfRefusal } from '@windrose/what-if'
-import { ApiError } from '../../control/api-error.ts'
-import { flattenProblem } from '../../control/print-values.ts'
-import type { Candidate } from './candidate.ts'
+import { ApiError } from './api-error.ts'
+import { flattenProblem } from './print-values.ts'
 
-/** Returns the result, or throws an error with the reason why there is none. */
+/** Returns the result of a what-if task, or throws an ApiError with the reason why there is none. */
 export function orThrow<Body extends object>(
   result: Body | WhatIfRefusal | { readonly unavailable: string },
-  conceal: Candidate['conceal'] = (problem) => problem,
+  conceal: (problem: Problem) => Problem = (problem) => problem,
 ): Body {
   if ('unavailable' in result) throw new ApiError(503, result.unavailable)
   if ('problem' in result) throw new ApiError(400, result.problem)

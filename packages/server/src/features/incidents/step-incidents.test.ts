@@ -9,10 +9,10 @@ const pool = (site: string, service = 'web', more: Partial<AvoidedPool> = {}): A
 }
 
 /** One step after this many seconds, with the given data. */
-type Look = readonly [seconds: number, inputs: Partial<Omit<IncidentInputs, 'at'>>]
+type Step = readonly [seconds: number, inputs: Partial<Omit<IncidentInputs, 'at'>>]
 
-function play(looks: readonly Look[]): readonly Incident[] {
-  return looks.reduce<readonly Incident[]>((known, [seconds, inputs]) => {
+function play(steps: readonly Step[]): readonly Incident[] {
+  return steps.reduce<readonly Incident[]>((known, [seconds, inputs]) => {
     const at = T + seconds * 1000
     const servers = [{ server: SELF, answersChangedAt: at }]
     const nothing = {
@@ -31,15 +31,15 @@ const after = (seconds: number): number => T + seconds * 1000
 const FRA = { avoided: [pool('fra')] }
 
 test('a site whose endpoints become unknown is not up again', () => {
-  const looks: Look[] = [
+  const steps: Step[] = [
     [0, FRA],
     [10, { isUnknown: () => true }],
   ]
-  expect(play(looks)).toMatchObject([{ upAt: undefined }])
-  expect(play([...looks, [20, {}]])).toMatchObject([{ upAt: after(20) }])
+  expect(play(steps)).toMatchObject([{ upAt: undefined }])
+  expect(play([...steps, [20, {}]])).toMatchObject([{ upAt: after(20) }])
 })
 
-test('a server that is cut off and hears nobody begins and ends no incident', () => {
+test('a server that is cut off and has no other votes begins and ends no incident', () => {
   expect(
     play([
       [0, FRA],
@@ -177,7 +177,7 @@ test('an incident keeps its moved clients and full sites after it is over', () =
   expect(incident!.full).toEqual([{ site: 'iad', since: after(7), until: after(60) }])
 })
 
-test('a step without news returns the same list', () => {
+test('a step without a change returns the same list', () => {
   const known = play([[0, FRA]])
   const servers = [{ server: SELF, answersChangedAt: after(2) }]
   const inputs = { at: after(2), servers, full: [], moves: new Map(), isServed: () => true }

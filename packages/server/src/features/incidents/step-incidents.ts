@@ -1,5 +1,6 @@
 import { maxOf } from '@windrose/system'
 import type { ChangedServer, ClientWeight, FullSite, HurtService, Incident, MovedClients } from './incident.ts'
+import { incidentId } from './incident.ts'
 
 /** What a server knows at one moment. Times are epoch milliseconds. */
 export interface IncidentInputs {
@@ -12,7 +13,7 @@ export interface IncidentInputs {
   readonly isServed: (service: string, site: string) => boolean
   /** Whether the service has endpoints of unknown health at the site, and none that is up. */
   readonly isUnknown: (service: string, site: string) => boolean
-  /** This server is cut off and hears nobody: its verdicts say nothing about the sites. */
+  /** This server is cut off and has no other votes: its verdicts are no evidence about the sites. */
   readonly isBlind: boolean
   /** Sites that are too full, and since when: that is reported only some time later. */
   readonly full: readonly Pick<FullSite, 'site' | 'since'>[]
@@ -72,10 +73,9 @@ export function stepIncidents(known: readonly Incident[], inputs: IncidentInputs
 function begin(site: string, pools: readonly AvoidedPool[], at: number): Incident {
   const [first] = [...pools].sort((a, b) => a.firstFailureAt - b.firstFailureAt)
   const { firstFailureAt, reason } = first!
-  const time = new Date(at).toISOString().replace(/[-:]|\.\d+/g, '')
   const nothing = { services: [], servers: [], full: [], upAt: undefined, isRemoved: false }
   const times = { firstFailureAt, downAt: at, worseAt: at, cachesExpireAt: at }
-  return { id: `${site}-${time}`, site, reason, ...times, ...nothing }
+  return { id: incidentId(site, at), site, reason, ...times, ...nothing }
 }
 
 function end(incident: Incident, { at, isServed }: IncidentInputs): Incident {

@@ -1,0 +1,58 @@
+import type { Incident } from '../incidents/incident.ts'
+import { composeNotice, printForSlack } from './compose-notice.ts'
+
+const DOWN_AT = Date.parse('2026-03-01T10:00:00Z')
+const INCIDENT: Incident = {
+  id: 'fra-1',
+  site: 'fra',
+  services: [{ service: 'web', moved: [{ to: 'iad', share: 0.25 }] }],
+  reason: 'status 500 <b>',
+  firstFailureAt: DOWN_AT - 10_000,
+  downAt: DOWN_AT,
+  worseAt: DOWN_AT,
+  servers: [],
+  cachesExpireAt: DOWN_AT + 30_000,
+  full: [],
+  upAt: undefined,
+  isRemoved: false,
+}
+const ENDED = { ...INCIDENT, upAt: DOWN_AT + 420_000 }
+const WELL = 'All users reach a healthy site.'
+const compose = (incident: Incident, heading: string, seenFrom: string[] = []) =>
+  composeNotice(
+    { kind: 'site_down', subject: 'fra', incident },
+    { seenFrom, link: 'https://ns1.example.com:8053/#now', heading: () => heading, titleOf: String },
+  )
+const DOWN = compose(INCIDENT, 'Users of api may get errors.')
+const UP = compose(ENDED, WELL)
+
+test('a notice names the site that is down or up again, whatever the heading of the dashboard is', () => {
+  expect(DOWN.text).toBe(
+    'site fra is down for web: status 500 <b>; 25 % of the client networks of web go to iad. Users of api may get errors.',
+  )
+  expect(UP.text).toBe('site fra is up again for web, after 7 min. All users reach a healthy site.')
+})
+
+test('a notice of missing health data calls the site by its title, and has its name as the subject', () => {
+  const context = { seenFrom: [], link: '', heading: undefined, titleOf: () => 'Frankfurt' }
+  const [began, ended] = [INCIDENT, ENDED].map((incident) =>
+    composeNotice({ kind: 'endpoints_unconfirmed', subject: 'fra', incident }, context),
+  )
+  expect(began).toMatchObject({ subject: 'fra', text: 'site Frankfurt lacks health data: status 500 <b>.' })
+  expect(ended).toMatchObject({ subject: 'fra', text: 'site Frankfurt has health data again.' })
+})
+
+test('a notice of a dead site that was removed from the configuration does not claim that it is up again', () => {
+  const { text } = compose({ ...ENDED, isRemoved: true }, WELL)
+  expect(text).toMatch(/^site fra was removed from the configuration of web, after 7 min\. /)
+})
+
+test('a notice of a minority of the places names them, and claims nothing about all users', () => {
+  expect(compose(ENDED, WELL, ['iad']).text).toBe('seen from iad only: site fra is up again for web, after 7 min.')
+})
+
+test('Slack gets an escaped text with a link', () => {
+  expect(printForSlack(DOWN)).toEqual({
+    text: expect.stringMatching(/status 500 &lt;b&gt;; .* <https:\/\/.*#now\|windrose>$/),
+  })
+})

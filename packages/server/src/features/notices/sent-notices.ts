@@ -1,0 +1,38 @@
+import { fieldsOf, guardOf } from '@windrose/fleet'
+import * as z from 'zod'
+
+/** The last notice that was sent, by receiver and topic. Stores and the history have it under the name `told`. */
+export type SentNotices = Readonly<Record<string, SentNotice>>
+
+export interface SentNotice {
+  readonly status: 'down' | 'up'
+  /** Epoch milliseconds. Of two entries, the later one counts. */
+  readonly at: number
+  /**
+   * The id of the incident in all its notices. This and `services` are optional while release b7b9a8c8 is supported: it passes
+   * them on, but writes neither.
+   */
+  readonly id?: string
+  /** How many services had failed. */
+  readonly services?: number
+}
+
+const ID_LENGTH_MAX = 512
+
+const isSentNotice = guardOf<SentNotice>(
+  z.object({
+    status: z.enum(['down', 'up']),
+    at: z.number(),
+    id: z
+      .string()
+      .refine((id) => id.length <= ID_LENGTH_MAX)
+      .optional(),
+    services: z.number().optional(),
+  }),
+)
+
+/** Reads what another process or release wrote, and drops malformed entries. */
+export function readSentNotices(body: unknown): SentNotices {
+  const entries = Object.entries(fieldsOf(body))
+  return Object.fromEntries(entries.flatMap(([key, notice]) => (isSentNotice(notice) ? [[key, notice]] : [])))
+}

@@ -1,0 +1,43 @@
+import { printListenAddress } from '@windrose/answering'
+import type { Configuration } from '@windrose/config'
+import { fieldsOf, type SharedPart } from '@windrose/fleet'
+import * as z from 'zod'
+import { isLoopback } from '../../control/access/guard.ts'
+import type { Server } from '../../core/server.ts'
+
+type Control = Configuration['control']
+
+/** Where people open the dashboard of this server, without a slash at the end. On a loopback address only its own machine can. */
+export function dashboardUrl({ url, listen, tls }: Control): string {
+  const own = `${tls === undefined ? 'http' : 'https'}://${printListenAddress(listen.at(-1)!)}`
+  return url?.replace(/\/+$/, '') ?? own
+}
+
+/** The same, if other machines can open it; otherwise null. */
+export function openDashboardUrl(control: Control): string | null {
+  const { address } = control.listen.at(-1)!
+  const isUnspecified = /^[0:.]+$/.test(address)
+  return control.url === undefined && (isLoopback(address) || isUnspecified) ? null : dashboardUrl(control)
+}
+
+/** Where people open the dashboard of each other server. */
+export type Dashboards = SharedPart<{ readonly url: string | null }>
+
+/** Publishes where the dashboard of this server is, so that those of the others can link to it. */
+export function shareDashboardUrl({ served, fleet }: Server): Dashboards {
+  const part = fleet.parts.share('page', { read: (body) => PAGE.parse(fieldsOf(body)) })
+  const publish = (): void =>
+    part.publish({ url: openDashboardUrl(served.current.compiled.configuration.control) }, true)
+  served.followFiles(publish)
+  publish()
+  return part
+}
+
+/** Only links that a browser opens as a page. */
+const PAGE = z.object({
+  url: z
+    .string()
+    .refine((url) => /^https?:\/\//.test(url) && URL.canParse(url))
+    .nullable()
+    .catch(null),
+})
