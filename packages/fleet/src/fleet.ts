@@ -15,7 +15,7 @@ import { Replicator } from '@windrose/store'
 import { Throttle } from '@windrose/system'
 import { type CountedAnswers, LoadSharing } from './capacity/load-sharing.ts'
 import { Announcer, digestOf } from './entries/announcer.ts'
-import { PARTS, type PartName } from './entries/parts.ts'
+import { PARTS } from './entries/parts.ts'
 import { printPublished } from './entries/published-checks.ts'
 import { SharedParts, type Sharing } from './entries/shared-parts.ts'
 import type { FleetOptions, FleetProber, SavedFleet } from './fleet-options.ts'
@@ -212,11 +212,6 @@ export class Fleet {
    */
   push(target: ProbeTarget, push: Omit<Push, 'takenAt'>): void {
     if (this.#pushSharing.add(target, push)) this.#stepAfterPush()
-  }
-
-  /** Sends a part to the others; `partOf` reads theirs. */
-  publish(part: PartName, body: object, isUrgent = false): void {
-    this.#replicator.publishPart(part, body, isUrgent)
   }
 
   /** A feature shares its data with the other servers through this. */

@@ -16,7 +16,7 @@ export {
 export { type ForeignFields, fieldsOf } from './entries/fields-of.ts'
 export { guardOf, TIME, type TypeGuard } from './entries/foreign-data.ts'
 export { Levels, levelNames } from './entries/levels.ts'
-export { PARTS, partOf, WRITTEN_BY_AGENTS } from './entries/parts.ts'
+export { PARTS, WRITTEN_BY_AGENTS } from './entries/parts.ts'
 export { AGENT_PARTS, readPublished } from './entries/published-checks.ts'
 export { SelfReport } from './entries/self-report.ts'
 export type { QueryRates, ServerBody } from './entries/server-body.ts'

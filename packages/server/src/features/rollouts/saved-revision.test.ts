@@ -123,7 +123,7 @@ test('the history of a start has the saved revision with its files, and the own 
   expect(compiled.configuration.revision).not.toBe(compiled.start.ownRevision)
   expect(action).toMatchObject({ by: 'start', revision: compiled.configuration.revision, error: null })
   expect([...files.keys()]).toEqual([...compiled.contents.keys()])
-  expect(isApplied(await compileEverything({ file: server.configFile, contents: files }))).toBe(true)
+  expect(isApplied(await compileEverything(realMachine, { file: server.configFile, contents: files }))).toBe(true)
   expect(JSON.stringify(warnings)).not.toContain('ignored')
 })
 
