@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { codeOf, packagesInOrder, ROOT, type SourceFile, sourcesOf } from './source-files.ts'
 
@@ -125,17 +125,77 @@ describe('the path packages', () => {
     ['create random numbers', /\b(Math\.random|crypto|randomBytes)\b/],
     ['use the machine', /\b(process|Buffer|require|globalThis|console)\s*[.(]/],
   ])('never %s', (_, forbidden) => {
-    const offenders = sources.flatMap(({ path, text }) =>
-      codeOf(text)
-        .split('\n')
-        .flatMap((line, i) => (forbidden.test(line) ? [`${path}:${i + 1}: ${line.trim()}`] : [])),
+    expect(linesWith(forbidden, sources)).toEqual([])
+  })
+})
+
+describe('the host', () => {
+  const REAL_HOST = 'packages/server/src/host/'
+  const hosted = SOURCES.filter(
+    ({ package: name, path }) => ['server', 'fleet', 'store', 'snapshot'].includes(name) && !path.startsWith(REAL_HOST),
+  )
+
+  test.each([
+    ['timers', /\b(setTimeout|setInterval|setImmediate|AbortSignal\.timeout)\b/],
+    ['the time', /\b(Date\.now|Date\(\)|new Date\b(?!\()|performance|hrtime)/],
+    ['random numbers', /\b(Math\.random|random[A-Z]\w*|getRandomValues)\b/],
+    ['the process', /(?<![.\w])(process\.|(?<!async )fetch\()/],
+    ['a real part of the host', /\breal(Machine|Clock|Chance|Disk|DnsClient|Host)\b/],
+    ['files', /(?<![.\w])(readRegularFile|readText|readSecret|replaceFile|replaceFileSync)\(/],
+    ['the network', /(?<![.\w])(askServer|exchangeUdp)\(/],
+  ])('only the real host uses %s', (_, forbidden) => {
+    expect(linesWith(forbidden, hosted)).toEqual([])
+  })
+
+  test("only the real host imports Node's modules for files, timers, threads and sockets", () => {
+    const forbidden =
+      /^import (?!type\b)[^']*'node:(fs|timers|perf_hooks|worker_threads|child_process|os|dns|dgram|tls|https)\b/m
+    expect(hosted.filter(({ text }) => forbidden.test(text)).map(({ path }) => path)).toEqual([])
+  })
+
+  test('the rest of a server knows only the types of the real host', () => {
+    const uses = hosted.flatMap(({ path, text }) =>
+      [...text.matchAll(/^import (?!type\b)[^']*'(\.[^']*)'/gm)]
+        .map(([, target]) => join(dirname(path), target))
+        .filter((target) => target.startsWith(REAL_HOST))
+        .map((target) => `${path} -> ${target}`),
     )
-    expect(offenders).toEqual([])
+    expect(uses).toEqual([])
+  })
+})
+
+describe('the features', () => {
+  const FEATURES = 'packages/server/src/features/'
+  const featureOf = (path: string) => (path.startsWith(FEATURES) ? path.split('/')[4] : undefined)
+  const names = readdirSync(join(ROOT, FEATURES))
+
+  test('features.ts starts each folder of features/, from the file with its name', () => {
+    const { imports } = SOURCES.find(({ path }) => path === 'packages/server/src/features.ts')!
+    expect(names.filter((name) => !imports.includes(`${FEATURES}${name}/${name}.ts`))).toEqual([])
+  })
+
+  test('features do not import each other in a circle', () => {
+    const folders = names.map((name) => {
+      const imported = SOURCES.filter(({ path }) => featureOf(path) === name).flatMap(({ imports }) =>
+        imports.map(featureOf),
+      )
+      const others = [...new Set(imported)].filter((other) => other !== undefined && other !== name)
+      return { path: FEATURES + name, imports: others.map((other) => FEATURES + other) }
+    })
+    expect(circles(folders)).toEqual([])
   })
 })
 
 /** Files that a script generates from data may be longer. */
 const GENERATED = ['packages/geo/src/places/country-coordinates.ts']
+
+function linesWith(code: RegExp, sources: readonly SourceFile[]): string[] {
+  return sources.flatMap(({ path, text }) =>
+    codeOf(text)
+      .split('\n')
+      .flatMap((line) => (code.test(line) ? [`${path}: ${line.trim()}`] : [])),
+  )
+}
 
 function isOwnFile(specifier: string): boolean {
   return specifier.startsWith('packages/')
@@ -149,7 +209,7 @@ function packageOf(specifier: string): string {
 }
 
 /** Every circular import that a depth-first search finds, as a chain of paths. */
-function circles(sources: readonly SourceFile[]): string[] {
+function circles(sources: readonly Pick<SourceFile, 'path' | 'imports'>[]): string[] {
   const byPath = new Map(sources.map((source) => [source.path, source]))
   const found: string[] = []
   const done = new Set<string>()

@@ -5,7 +5,6 @@
  * `control/` guards and serves their routes, and `host/` is the only way to the machine.
  */
 
-export { type RunningAgent, runAgent } from './agent/run-agent.ts'
 export { STATE_FILE } from './core/open-fleet.ts'
 export { checkDelegation } from './features/delegation/check-delegation.ts'
 export type { DelegatedZone } from './features/delegation/delegated-zone.ts'
@@ -17,9 +16,10 @@ export { openMetricsEndpoint } from './host/http/metrics-endpoint.ts'
 export { isJournal } from './host/log/journal.ts'
 export { createLog } from './host/log/log.ts'
 export { isRunning } from './host/process/process-identity.ts'
+export { type RunningAgent, runAgent } from './host/process/run-agent.ts'
 export type { RunningServer } from './host/process/run-process.ts'
+export { type ServeOptions, startServer } from './host/process/serve.ts'
 export { handleSignals } from './host/process/signals.ts'
 export { notifySystemd } from './host/process/supervisor.ts'
 export type { MetricFamily } from './metrics/print-metrics.ts'
-export { type ServeOptions, startServer } from './serve.ts'
 export { BUILD, COMMIT, VERSION } from './version.ts'

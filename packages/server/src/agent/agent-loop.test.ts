@@ -49,8 +49,8 @@ class Fleet {
       replicator: this.#replicator,
       stores: [],
       control: [],
-      clock: () => this.now,
-      version: '0',
+      clock: { monotonicMs: () => this.now, wallMs: Date.now },
+      build: { version: '0', commit: 'unknown' },
       onLists: () => undefined,
       prober: {
         setTargets: (targets) => this.probed.push(targets.map(({ address }) => address).sort()),
@@ -111,7 +111,7 @@ test('an agent probes the targets of all servers, and sends results for each dis
     cut: false,
     time: expect.any(Number),
     words: Object.fromEntries(lists.map((hash) => [hash, 'BQ=='])),
-    version: '0',
+    build: { version: '0', commit: 'unknown' },
     commit: 'unknown',
     skipped: 0,
   })

@@ -2,7 +2,7 @@ import type { Prober } from '@windrose/agent'
 import { SelfReport, type ServerBody, VotesWriter } from '@windrose/fleet'
 import { type ProbeTarget, packDetails, packStates } from '@windrose/health'
 import type { Replicator, Store } from '@windrose/store'
-import { COMMIT } from '../version.ts'
+import type { Clock } from '@windrose/system'
 import { type CheckLists, joinCheckLists, serversWithChecks } from './check-lists.ts'
 import { SourceTargets } from './source-targets.ts'
 
@@ -12,10 +12,9 @@ interface AgentLoopOptions {
   readonly prober: Pick<Prober, 'setTargets' | 'changeTargets' | 'states' | 'detail' | 'isCut' | 'revision' | 'stats'>
   /** External DNS servers that show whether this agent is cut off. */
   readonly control: readonly string[]
-  /** Milliseconds of LivedClock. */
-  readonly clock: () => number
-  /** The version of windrose. */
-  readonly version: string
+  /** Its monotonic time is that of a LivedClock. */
+  readonly clock: Pick<Clock, 'monotonicMs' | 'wallMs'>
+  readonly build: { readonly version: string; readonly commit: string }
   readonly onLists: (lists: CheckLists) => void
 }
 
@@ -55,16 +54,16 @@ export class AgentLoop {
   /** Call it every BEAT_MS. */
   async beat(): Promise<void> {
     this.receive()
-    this.speak()
+    this.publish()
     this.#sendDetails()
-    this.#votes.publishDetails(this.#options.clock())
+    this.#votes.publishDetails(this.#options.clock.monotonicMs())
     await this.#options.replicator.beat()
   }
 
   /** Reads the check lists of servers, and changes the probed targets if a list is new. */
   receive(): void {
     const { replicator, prober, control, clock, onLists } = this.#options
-    const servers = serversWithChecks(replicator.received.values(), clock())
+    const servers = serversWithChecks(replicator.received.values(), clock.monotonicMs())
     const versions = servers
       .map(({ key, incarnation, parts }) => `${key} ${incarnation} ${parts.get('checks')!.part}`)
       .join()
@@ -91,15 +90,19 @@ export class AgentLoop {
   }
 
   /** Sends the results; at once if any result changed. */
-  speak(): void {
-    const { replicator, prober, version } = this.#options
+  publish(): void {
+    const { replicator, prober, build } = this.#options
     this.#votes.publish(this.#ofSources.list, 0)
     const states = prober.isCut
       ? {}
       : Object.fromEntries((this.#lists?.lists ?? []).map((list) => [list.hash, packStates(prober.states(list))]))
-    const body = { cut: prober.isCut, words: states, version, commit: COMMIT }
+    const body = { cut: prober.isCut, words: states, version: build.version, commit: build.commit }
     const text = JSON.stringify(body)
-    const report = this.#report.make(this.#allTargets(), this.#options.clock(), Date.now())
+    const report = this.#report.make(
+      this.#allTargets(),
+      this.#options.clock.monotonicMs(),
+      this.#options.clock.wallMs(),
+    )
     this.#blind = report.blind
     replicator.publish(
       { ...body, ...report, skipped: this.#countSkipped(), ...this.#denials() },
@@ -118,7 +121,7 @@ export class AgentLoop {
 
   /** The number of probes skipped in the last hour. */
   #countSkipped(): number {
-    const now = this.#options.clock()
+    const now = this.#options.clock.monotonicMs()
     const total = Object.values(this.#options.prober.stats().skipped).reduce((sum, count) => sum + count, 0)
     if (now - this.#skipped.at(-1)!.at >= MINUTE_MS) this.#skipped.push({ at: now, total })
     this.#skipped = this.#skipped.filter(({ at }) => now - at <= 60 * MINUTE_MS)
@@ -129,8 +132,8 @@ export class AgentLoop {
   #sendDetails(): void {
     const { replicator, prober, clock } = this.#options
     const { revision, at } = this.#detail
-    if (this.#lists === undefined || prober.revision === revision || clock() - at < DETAIL_MS) return
-    this.#detail = { revision: prober.revision, at: clock() }
+    if (this.#lists === undefined || prober.revision === revision || clock.monotonicMs() - at < DETAIL_MS) return
+    this.#detail = { revision: prober.revision, at: clock.monotonicMs() }
     const details = this.#lists.lists.map((list) => [list.hash, packDetails(list.ids.map((id) => prober.detail(id)))])
     replicator.publishPart('detail', Object.fromEntries(details))
   }

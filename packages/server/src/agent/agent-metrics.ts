@@ -1,19 +1,18 @@
 import type { ProberStats } from '@windrose/agent'
 import type { Store } from '@windrose/store'
-import { BUILD_INFO, PROCESS_METRICS, type ProcessParts } from '../host/metrics/process-metrics.ts'
 import type { Metric } from '../metrics/metric.ts'
 import { AGENT_METRICS } from '../metrics/prober-metrics.ts'
 import { STORE_UP } from '../metrics/store-metrics.ts'
 
 /** The source of the metrics of an agent that runs without a server. */
-export interface StandaloneAgent extends ProcessParts {
+export interface StandaloneAgent {
   readonly name: string
   readonly vantage: string
   readonly stores: readonly Pick<Store, 'label' | 'link'>[]
   readonly stats: () => ProberStats
 }
 
-/** All metrics of an agent that runs without a server (docs/metrics.md). */
+/** The metrics of an agent that runs without a server, besides those of its process (docs/metrics.md). */
 export const STANDALONE_AGENT_METRICS: readonly Metric<StandaloneAgent>[] = [
   {
     name: 'windrose_agent_info',
@@ -23,8 +22,6 @@ export const STANDALONE_AGENT_METRICS: readonly Metric<StandaloneAgent>[] = [
   },
   ...AGENT_METRICS.map(ofStandaloneAgent),
   STORE_UP,
-  BUILD_INFO,
-  ...PROCESS_METRICS,
 ]
 
 function ofStandaloneAgent({ collect, ...metric }: Metric<ProberStats>): Metric<StandaloneAgent> {

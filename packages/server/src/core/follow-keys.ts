@@ -4,7 +4,7 @@ import { type FleetKeys, followFile, type Machine, readFleetKeys, readPrivateKey
 import type { Logger } from '../host/log/log.ts'
 
 /** The signing key and the trusted public keys. Their files are read again when they change, so new keys need no restart. */
-interface FollowedKeys {
+export interface FollowedKeys {
   readonly sign?: () => KeyObject
   readonly trust?: () => FleetKeys
 }

@@ -2,7 +2,7 @@ import { receiveZone, sendNotify } from '@windrose/answering'
 import { realDnsClient } from '@windrose/dns-client'
 import { openRedis, visitRedis } from '@windrose/store'
 import { realMachine } from '@windrose/system'
-import { COMMIT, VERSION } from '../version.ts'
+import { THIS_PROCESS } from './process/process-identity.ts'
 import { realCompression } from './compression.ts'
 import type { Host } from './host.ts'
 import { startProberThread } from './prober/prober-thread.ts'
@@ -12,7 +12,7 @@ import { sendNotice } from './send-notice.ts'
 export function realHost(threads: Pick<Host, 'compiler' | 'whatIf' | 'startAnswering'>): Host {
   return {
     ...realMachine,
-    process: { version: VERSION, commit: COMMIT, pid: process.pid, startedAt: performance.timeOrigin },
+    process: THIS_PROCESS,
     openStores: ({ stores, namespace }, name) =>
       stores.map((access) => openRedis(realMachine, access, { namespace, name })),
     visitStore: (access, visitor) => visitRedis(realMachine, access, visitor),

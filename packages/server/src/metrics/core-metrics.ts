@@ -1,5 +1,4 @@
 import type { Server } from '../core/server.ts'
-import { BUILD_INFO } from '../host/metrics/process-metrics.ts'
 import { ANSWERING_METRICS } from './answering-metrics.ts'
 import { CAPACITY_METRICS } from './capacity-metrics.ts'
 import { FLEET_METRICS } from './fleet-metrics.ts'
@@ -15,7 +14,6 @@ export function addCoreMetrics(server: Server): void {
 }
 
 const SERVER_METRICS: readonly Metric<Server>[] = [
-  BUILD_INFO,
   {
     name: 'windrose_ready',
     type: 'gauge',

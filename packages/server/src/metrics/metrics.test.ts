@@ -59,7 +59,7 @@ describe('the text', () => {
     let turns = 0
     const timer = setInterval(() => turns++, 1)
     const pieces: string[] = []
-    for await (const piece of streamMetrics([family()])) pieces.push(String(piece))
+    for await (const piece of streamMetrics([family()], realClock)) pieces.push(String(piece))
     clearInterval(timer)
     expect(turns).toBeGreaterThan(5)
     expect(pieces.join('')).toBe(await printMetrics([family()]))

@@ -1,3 +1,4 @@
+import { join } from 'node:path'
 import { createHmac, timingSafeEqual } from 'node:crypto'
 import type { Grant } from '@windrose/config'
 import { findToken, hasExpired, hashToken, type KeptToken } from '@windrose/config'
@@ -58,3 +59,9 @@ export function createGrants(
     },
   }
 }
+
+/** The path of the server's own token in a state directory. */
+export function tokenFile(stateDir: string): string {
+  return join(stateDir, 'token')
+}
+

@@ -103,8 +103,8 @@ function openAgent() {
     stores: [],
     prober,
     control: [],
-    clock: () => time,
-    version: '1',
+    clock: { monotonicMs: () => time, wallMs: Date.now },
+    build: { version: '1', commit: 'unknown' },
     onLists: () => 0,
   })
   return { prober, beat: () => loop.beat() }

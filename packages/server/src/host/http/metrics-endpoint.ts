@@ -4,7 +4,7 @@ import type { Monitored } from '../../control/monitoring.ts'
 import { createMonitoringServer } from '../../control/monitoring.ts'
 import { collect } from '../../metrics/metric.ts'
 import { watchLoopLag } from '../metrics/loop-lag.ts'
-import { BUILD_INFO, PROCESS_METRICS } from '../metrics/process-metrics.ts'
+import { PROCESS_METRICS } from '../metrics/process-metrics.ts'
 import { listenHttp } from './listen-http.ts'
 
 /**
@@ -19,7 +19,7 @@ export async function openMetricsEndpoint(
   const server = createMonitoringServer(
     {
       readiness,
-      metrics: () => [...metrics(), ...collect([BUILD_INFO, ...PROCESS_METRICS], parts)],
+      metrics: () => [...metrics(), ...collect(PROCESS_METRICS, parts)],
     },
     realClock,
   )

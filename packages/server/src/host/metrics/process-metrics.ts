@@ -10,15 +10,14 @@ export interface ProcessParts {
   readonly loopLag: LoopLag
 }
 
-export const BUILD_INFO: Metric<unknown> = {
+/** Metrics of the process. Names that begin with `process_` are the same in all Prometheus clients. */
+export const PROCESS_METRICS: readonly Metric<ProcessParts>[] = [
+{
   name: 'windrose_build_info',
   type: 'gauge',
   help: 'Always 1; labelled with the version and commit of windrose and the version of Node.',
   collect: () => [{ labels: { version: VERSION, commit: COMMIT, node: process.versions.node }, value: 1 }],
-}
-
-/** Metrics of the process. Names that begin with `process_` are the same in all Prometheus clients. */
-export const PROCESS_METRICS: readonly Metric<ProcessParts>[] = [
+},
   {
     name: 'windrose_event_loop_lag_seconds',
     type: 'gauge',

@@ -1,37 +1,14 @@
-import { mkdirSync, rmSync } from 'node:fs'
 import { type AddressInfo, createServer, type Server } from 'node:net'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { Prober } from '@windrose/agent'
 import { CHECK_DEFAULTS, type Check, listTargets, makeProbeTarget, type ProbeTarget } from '@windrose/health'
-import { buildSync } from 'esbuild'
 import type { Logger } from '../log/log.ts'
 import { startProberThread } from './prober-thread.ts'
 
 jest.setTimeout(60_000)
 
-/** The thread of the bundle, built from the sources. It is stored where it can find koffi. */
-const folder = join(__dirname, '../../../../agent/node_modules/.prober-test')
-const ENTRY = pathToFileURL(join(folder, 'prober-worker.mjs'))
-beforeAll(() => {
-  mkdirSync(folder, { recursive: true })
-  const sourceOf = (name: string) => join(__dirname, `../../../../${name}/src/index.ts`)
-  buildSync({
-    entryPoints: [join(__dirname, 'prober-worker.ts')],
-    outfile: join(folder, 'prober-worker.mjs'),
-    bundle: true,
-    platform: 'node',
-    format: 'esm',
-    external: ['koffi'],
-    alias: Object.fromEntries(
-      ['text', 'system', 'ip', 'dns', 'dns-client', 'steering', 'health', 'agent'].map((name) => [
-        `@windrose/${name}`,
-        sourceOf(name),
-      ]),
-    ),
-  })
-})
-afterAll(() => rmSync(folder, { recursive: true, force: true }))
+const ENTRY = pathToFileURL(join(__dirname, '../../../../cli/dist/bundle/prober-worker.js'))
 
 const probers = new Set<Prober>()
 afterEach(async () => {

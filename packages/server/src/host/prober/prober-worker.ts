@@ -7,11 +7,11 @@ import { type ProberMessage, type ProberOrder, type ProberThreadData, STATE_MS }
 const port = parentPort!
 const post = (report: ProberMessage) => port.postMessage(report)
 let updates = new Map<string, Observation>()
-let isTelling = false
+let isPostDue = false
 let postedRevision = -1
 
 const postObservations = () => {
-  isTelling = false
+  isPostDue = false
   post({ kind: 'observations', isCut: prober.isCut, updates: [...updates] })
   updates = new Map()
 }
@@ -22,8 +22,8 @@ const prober = startProber({
   now: Date.now,
   // Sends all changes of one turn of the event loop in one message.
   onStateChange: () => {
-    if (!isTelling) setImmediate(postObservations)
-    isTelling = true
+    if (!isPostDue) setImmediate(postObservations)
+    isPostDue = true
   },
   onObservation: (id, observation) => updates.set(id, observation),
 })
@@ -32,9 +32,9 @@ void shrinkHeapSoon()
 
 const rhythm = setInterval(() => {
   if (updates.size > 0) postObservations()
-  const isNew = prober.revision !== postedRevision
+  const hasChanged = prober.revision !== postedRevision
   postedRevision = prober.revision
-  post({ kind: 'state', stats: prober.stats(), memory: isNew ? JSON.stringify(prober.memory()) : undefined })
+  post({ kind: 'state', stats: prober.stats(), memory: hasChanged ? JSON.stringify(prober.memory()) : undefined })
 }, STATE_MS)
 
 port.on('message', (order: ProberOrder) => {

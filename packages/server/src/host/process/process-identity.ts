@@ -1,4 +1,6 @@
 import { readFileSync } from 'node:fs'
+import { COMMIT, VERSION } from '../../version.ts'
+import type { Host } from '../host.ts'
 
 /**
  * `PID START BOOT`, which is unique to a process. START and BOOT are empty if /proc does not show them: then only the pid is left,
@@ -36,4 +38,11 @@ function read(file: string): string {
   } catch {
     return ''
   }
+}
+
+export const THIS_PROCESS: Host['process'] = {
+  version: VERSION,
+  commit: COMMIT,
+  pid: process.pid,
+  startedAt: performance.timeOrigin,
 }

@@ -14,10 +14,11 @@ import fs, {
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { realDisk, StateFile } from '@windrose/system'
+import { tokenFile } from '../../control/access/grants.ts'
 import { obtainServerName } from './server-name.ts'
 import { makeStateDir } from './state-dir.ts'
 import { lockStateDir, passLock, takePassedLock } from './state-lock.ts'
-import { keepToken, obtainToken, tokenFile } from './token.ts'
+import { keepToken, obtainToken } from './token.ts'
 
 let parent: string
 let dir: string

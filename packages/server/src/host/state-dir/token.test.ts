@@ -4,7 +4,8 @@ import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { realClock } from '@windrose/system'
 import { pino } from 'pino'
-import { followToken, tokenFile } from './token.ts'
+import { tokenFile } from '../../control/access/grants.ts'
+import { followToken } from './token.ts'
 
 test('a new token is accepted without a restart; if it is unusable, the last one stays valid', async () => {
   const dir = mkdtempSync(join(tmpdir(), 'windrose-token-'))

@@ -1,16 +1,11 @@
 import { randomBytes } from 'node:crypto'
-import { join } from 'node:path'
+import { tokenFile } from '../../control/access/grants.ts'
 import { StartRefused } from '@windrose/snapshot'
 import { type Clock, followFile, realDisk } from '@windrose/system'
 import type { Logger } from '../log/log.ts'
 import { isNotKept } from './no-room.ts'
 import { obtainPrivateFile, type PrivateFile } from './private-file.ts'
 import { makeStateDir } from './state-dir.ts'
-
-/** The path of the token in a state directory. */
-export function tokenFile(stateDir: string): string {
-  return join(stateDir, 'token')
-}
 
 interface ObtainedToken {
   readonly token: string

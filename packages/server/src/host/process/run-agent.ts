@@ -7,20 +7,17 @@ import {
   SERVER_EXAMPLE,
   type SocketAddress,
 } from '@windrose/config'
-import { AGENT_PARTS, Problems } from '@windrose/fleet'
-import { BEAT_MS, LivedClock } from '@windrose/health'
 import { StartRefused } from '@windrose/snapshot'
-import { openRedis, Replicator, storeAccessProblem } from '@windrose/store'
+import { openRedis, storeAccessProblem } from '@windrose/store'
 import { isName, nameProblem, readRedisUrl, realMachine, type StoreAccess } from '@windrose/system'
-import { followKeys } from '../core/follow-keys.ts'
-import type { Logger } from '../host/log/log.ts'
-import { watchLoopLag } from '../host/metrics/loop-lag.ts'
-import { obtainServerName } from '../host/state-dir/server-name.ts'
-import { BUILD, VERSION } from '../version.ts'
-import { type AgentEndpoint, type MonitoredAgent, openAgentEndpoint } from './agent-endpoint.ts'
-import { AgentLoop } from './agent-loop.ts'
-import { findAgentProblems } from './agent-problems.ts'
-import { openAgentState } from './agent-state.ts'
+import { startAgent } from '../../agent/start-agent.ts'
+import { followKeys } from '../../core/follow-keys.ts'
+import { BUILD } from '../../version.ts'
+import { openMetricsEndpoint } from '../http/metrics-endpoint.ts'
+import type { Logger } from '../log/log.ts'
+import { openAgentState } from '../state-dir/agent-state.ts'
+import { obtainServerName } from '../state-dir/server-name.ts'
+import { THIS_PROCESS } from './process-identity.ts'
 
 export interface AgentOptions {
   /** The place that its results speak for. */
@@ -50,10 +47,7 @@ export interface RunningAgent {
   stop(): Promise<void>
 }
 
-/**
- * Runs an agent without a server: it gets its checks from servers through all reachable stores, and sends them the results. While
- * all stores are lost, it keeps probing the last known targets. Throws a StartRefused.
- */
+/** Runs an agent in this process. Throws a StartRefused. */
 export async function runAgent(options: AgentOptions): Promise<RunningAgent> {
   const { vantage, namespace, localDir, maxRunning } = options
   for (const word of [vantage, namespace, ...(options.name === undefined ? [] : [options.name])])
@@ -72,100 +66,44 @@ export async function runAgent(options: AgentOptions): Promise<RunningAgent> {
   const log = options.log.child({ component: 'agent', agent: name, vantage })
 
   const stores = options.stores.map((access) => openRedis(realMachine, access, { namespace, name: `agent ${name}` }))
-  const lived = new LivedClock(() => performance.now())
-  const clock = () => lived.now()
-  const problems = new Problems(log, { now: clock, timeMs: Date.now })
-  let hasChanged = false
-  const prober = startProber({
-    name,
-    resolvers,
-    localDir,
-    maxRunning,
-    memory: state.saved.prober,
-    random: Math.random,
-    now: Date.now,
-    onStateChange: () => {
-      if (!hasChanged) setImmediate(speak)
-      hasChanged = true
-    },
-  })
-  const replicator = new Replicator({
-    self: { kind: 'agent', vantage, name },
+  const { clock, chance } = realMachine
+  const agent = startAgent({
+    host: { clock, process: THIS_PROCESS },
+    self: { vantage, name },
     namespace,
     stores,
-    clock: { ...realMachine.clock, monotonicMs: clock },
-    startedAt: performance.timeOrigin,
-    ...keys,
-    remembered: state.saved.exchange,
-    onReceived: () => loop.receive(),
-    onProblem: ({ event, key, message }) => log[event === 'name_in_use' ? 'error' : 'warn']({ event, key }, message),
-    parts: AGENT_PARTS,
-  })
-  const loop = new AgentLoop({
-    replicator,
-    stores,
-    prober,
+    keys,
     control,
-    clock,
-    version: VERSION,
-    onLists: ({ targets }) =>
-      log.info({ event: 'checks_taken', targets: targets.length }, `probing ${targets.length} targets`),
+    startProber: (memory, onStateChange) =>
+      startProber({
+        name,
+        resolvers,
+        localDir,
+        maxRunning,
+        memory,
+        random: chance.fraction,
+        now: clock.wallMs,
+        onStateChange,
+      }),
+    saved: state.saved,
+    save: state.save,
+    log,
   })
-  const speak = () => {
-    hasChanged = false
-    loop.speak()
-  }
-  let saved = Promise.resolve()
-  /** Starts the next write only after the last one. */
-  const save = () => {
-    saved = saved.then(() =>
-      state.save({ prober: prober.memory(), exchange: replicator.memory(Object.keys(AGENT_PARTS)) }),
-    )
-    return saved
-  }
-  const loopLag = watchLoopLag()
-  let beats = 0
-  const beat = () => {
-    void loop.beat()
-    const situation = {
-      stores,
-      isCut: prober.isCut,
-      blind: loop.blind,
-      hasChecks: loop.lists !== undefined,
-      namespace,
-      now: clock(),
-    }
-    for (const [kind, found] of findAgentProblems(situation)) problems.set(kind, found)
-    if (++beats % SAVE_BEATS === 0) void save()
-  }
-  const timer = setInterval(beat, BEAT_MS)
-  const stop = async () => {
-    clearInterval(timer)
-    loopLag.stop()
-    await save()
-    await prober.stop()
-    // `left: true` tells servers that the agent was stopped on purpose, so they do not report it as lost.
-    await Promise.all([replicator.stop({ left: true }), endpoint?.close()])
+  // An agent may have no open socket, and the timers of a clock do not keep a process alive.
+  const keepAlive = setInterval(() => undefined, HOUR_MS)
+  let endpoint: Awaited<ReturnType<typeof openMetricsEndpoint>> | undefined
+  const stop = async (): Promise<void> => {
+    await Promise.all([agent.stop(), endpoint?.close()])
     state.release()
-  }
-  let endpoint: AgentEndpoint | undefined
-  const monitored: MonitoredAgent = {
-    name,
-    vantage,
-    stores,
-    loopLag,
-    startedAt: Date.now(),
-    stats: () => prober.stats(),
-    hasChecks: () => loop.lists !== undefined,
-    isDisplaced: () => replicator.isDisplaced,
+    clearInterval(keepAlive)
   }
   try {
-    if (listen !== undefined) endpoint = await openAgentEndpoint(monitored, listen)
+    if (listen !== undefined) endpoint = await openMetricsEndpoint(agent, listen)
   } catch (error) {
     await stop()
     throw error
   }
-  beat()
+  agent.run()
   if (endpoint !== undefined) log.info({ event: 'metrics_served' }, `metrics at http://${endpoint.address}/metrics`)
   const labels = stores.map(({ label }) => label)
   log.info(
@@ -191,5 +129,4 @@ function checkResolver(text: string): string {
   throw new StartRefused(`--resolver: invalid address "${text}": write ${SERVER_EXAMPLE}`)
 }
 
-/** A minute. */
-const SAVE_BEATS = 30
+const HOUR_MS = 3_600_000

@@ -1,17 +1,10 @@
 import { join } from 'node:path'
-import type { ProberMemory } from '@windrose/agent'
 import { defaultStateDir } from '@windrose/config'
-import type { ReplicatorMemory } from '@windrose/store'
 import { realDisk, StateFile } from '@windrose/system'
-import type { Logger } from '../host/log/log.ts'
-import { makeStateDir } from '../host/state-dir/state-dir.ts'
-import { lockStateDir } from '../host/state-dir/state-lock.ts'
-
-/** What an agent keeps over a restart. */
-interface SavedAgent {
-  readonly prober?: ProberMemory | undefined
-  readonly exchange?: ReplicatorMemory | undefined
-}
+import type { SavedAgent } from '../../agent/start-agent.ts'
+import type { Logger } from '../log/log.ts'
+import { makeStateDir } from './state-dir.ts'
+import { lockStateDir } from './state-lock.ts'
 
 /** The state directory of an agent. */
 interface AgentState {
@@ -19,7 +12,7 @@ interface AgentState {
   readonly directory: string | undefined
   readonly saved: SavedAgent
   /** Never rejects. */
-  save(state: SavedAgent): Promise<void>
+  save(state: () => SavedAgent): Promise<void>
   release(): void
 }
 
@@ -46,7 +39,7 @@ export function openAgentState(wanted: string | undefined, name: string | undefi
     saved: read !== undefined && 'content' in read ? read.content : {},
     async save(state) {
       try {
-        await file.save(() => state)
+        await file.save(state)
         isFailing = false
       } catch (error) {
         if (!isFailing) warn(log, (error as Error).message)

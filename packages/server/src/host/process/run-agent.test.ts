@@ -8,7 +8,7 @@ import { CHECK_DEFAULTS, type Check, listTargets, makeProbeTarget, packStates } 
 import { openRedis, Replicator } from '@windrose/store'
 import { realMachine } from '@windrose/system'
 import { pino } from 'pino'
-import { RedisServer } from '../../../store/src/testing/redis-server.ts'
+import { RedisServer } from '../../../../store/src/testing/redis-server.ts'
 import { type AgentOptions, type RunningAgent, runAgent } from './run-agent.ts'
 
 jest.setTimeout(90_000)

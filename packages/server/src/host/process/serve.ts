@@ -1,7 +1,7 @@
 import { loadSpareThreads } from '@windrose/answering'
-import type { Logger } from './host/log/log.ts'
-import type { RunningServer, StartOptions } from './host/process/run-process.ts'
-import { compileThread } from './host/threads/compile-thread.ts'
+import type { Logger } from '../log/log.ts'
+import { compileThread } from '../threads/compile-thread.ts'
+import type { RunningServer, StartOptions } from './run-process.ts'
 
 /**
  * Starts a server: reads the configuration, creates the state directory, opens the control API, waits for the first verdicts and
@@ -16,7 +16,7 @@ export async function startServer(options: ServeOptions): Promise<RunningServer>
   await compiler.begin({ file: options.configFile, listen: options.listen }, options.takeover === true)
   const [log, { startProcess }, { startAnswering }] = await Promise.all([
     options.log,
-    import('./host/process/start-process.ts'),
+    import('./start-process.ts'),
     import('@windrose/answering'),
   ])
   const spare = loadSpareThreads(options.transport ?? 'auto')

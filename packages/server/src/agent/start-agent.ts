@@ -1,0 +1,122 @@
+import type { Prober, ProberMemory } from '@windrose/agent'
+import { AGENT_PARTS, Problems } from '@windrose/fleet'
+import { BEAT_MS, LivedClock } from '@windrose/health'
+import { Replicator, type ReplicatorMemory, type Store } from '@windrose/store'
+import type { Log } from '@windrose/system'
+import type { Monitored } from '../control/monitoring.ts'
+import type { FollowedKeys } from '../core/follow-keys.ts'
+import type { Host } from '../host/host.ts'
+import { collect } from '../metrics/metric.ts'
+import { AgentLoop } from './agent-loop.ts'
+import { STANDALONE_AGENT_METRICS } from './agent-metrics.ts'
+import { findAgentProblems } from './agent-problems.ts'
+
+/** What an agent keeps over a restart. */
+export interface SavedAgent {
+  readonly prober?: ProberMemory | undefined
+  readonly exchange?: ReplicatorMemory | undefined
+}
+
+interface AgentSetup {
+  readonly host: Pick<Host, 'clock' | 'process'>
+  readonly self: { readonly vantage: string; readonly name: string }
+  readonly namespace: string
+  readonly stores: readonly Store[]
+  readonly keys: FollowedKeys
+  /** External DNS servers that show whether this agent is cut off. */
+  readonly control: readonly string[]
+  readonly startProber: (memory: ProberMemory | undefined, onStateChange: () => void) => Prober
+  readonly saved: SavedAgent
+  /** Never rejects. */
+  readonly save: (state: () => SavedAgent) => Promise<void>
+  readonly log: Log
+}
+
+export interface Agent extends Monitored {
+  /** Begins to exchange entries with the stores. */
+  run(): void
+  stop(): Promise<void>
+}
+
+/**
+ * An agent without a server: it gets its checks from servers through all reachable stores, and sends them the results. While all
+ * stores are lost, it keeps probing the last known targets.
+ */
+export function startAgent(setup: AgentSetup): Agent {
+  const { host, self, namespace, stores, saved, log } = setup
+  const lived = new LivedClock(host.clock.monotonicMs)
+  const clock = { ...host.clock, monotonicMs: () => lived.now() }
+  const problems = new Problems(log, { now: clock.monotonicMs, timeMs: clock.wallMs })
+  let isPublishDue = false
+  // Many states change at once when a site fails: they travel together.
+  const prober = setup.startProber(saved.prober, () => {
+    if (isPublishDue) return
+    isPublishDue = true
+    clock.after(0, () => {
+      isPublishDue = false
+      loop.publish()
+    })
+  })
+  const replicator = new Replicator({
+    self: { kind: 'agent', ...self },
+    namespace,
+    stores,
+    clock,
+    startedAt: host.process.startedAt,
+    ...setup.keys,
+    remembered: saved.exchange,
+    onReceived: () => loop.receive(),
+    onProblem: ({ event, key, message }) => log[event === 'name_in_use' ? 'error' : 'warn']({ event, key }, message),
+    parts: AGENT_PARTS,
+  })
+  const loop = new AgentLoop({
+    replicator,
+    stores,
+    prober,
+    control: setup.control,
+    clock,
+    build: host.process,
+    onLists: ({ targets }) =>
+      log.info({ event: 'checks_taken', targets: targets.length }, `probing ${targets.length} targets`),
+  })
+  const save = (): Promise<void> =>
+    setup.save(() => ({ prober: prober.memory(), exchange: replicator.memory(Object.keys(AGENT_PARTS)) }))
+  let beats = 0
+  const beat = (): void => {
+    void loop.beat()
+    const { blind, lists } = loop
+    const now = clock.monotonicMs()
+    problems.setAll(
+      findAgentProblems({ stores, isCut: prober.isCut, blind, hasChecks: lists !== undefined, namespace, now }),
+    )
+    if (++beats % SAVE_BEATS === 0) void save()
+  }
+  let stopBeating = (): void => undefined
+
+  return {
+    run: () => {
+      stopBeating = clock.every(BEAT_MS, beat)
+      beat()
+    },
+    readiness: () => {
+      const reasons = stores.map(({ label, link }) => `${label}: ${link.reason}`)
+      return [
+        ...(stores.some(({ link }) => link.up) ? [] : [`a store: ${reasons.join('; ')}`]),
+        ...(loop.lists === undefined ? ['checks: no server has published any'] : []),
+        ...(prober.stats().isCut ? ['cut off: no control server answers'] : []),
+        ...(replicator.isDisplaced ? ['name: in use by another process, choose another --name'] : []),
+      ]
+    },
+    metrics: () => collect(STANDALONE_AGENT_METRICS, { ...self, stores, stats: () => prober.stats() }),
+    stop: async () => {
+      stopBeating()
+      await save()
+      await prober.stop()
+      // `left: true` tells servers that the agent was stopped on purpose, so they do not report it as lost.
+      await replicator.stop({ left: true })
+    },
+  }
+}
+
+/** A minute. */
+const SAVE_BEATS = 30
