@@ -2,7 +2,7 @@ import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { request } from 'node:http'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { addresses, dig } from '../support/dig.ts'
-import { eventually, Running, WINDROSE } from '../support/processes.ts'
+import { eventually, Running, WINDROSE , windroseIn } from '../support/processes.ts'
 import { startServer, type TestServer } from '../support/server.ts'
 import { metric, statusOf } from '../support/status.ts'
 import { UdpClient } from '../support/udp-client.ts'
@@ -161,8 +161,8 @@ describe('a running server', () => {
 
   test('commands find the server of their state directory at any port', async () => {
     const env = { STATE_DIRECTORY: `${server.folder}/state` }
-    const reload = new Running(process.execPath, [WINDROSE, 'reload'], { env })
-    expect([await reload.closed, reload.output]).toEqual([
+    const reload = await windroseIn({ env }, 'reload')
+    expect([reload.code, reload.output]).toEqual([
       0,
       expect.stringMatching(/^no change: still serving revision \w+/),
     ])

@@ -4,14 +4,14 @@ import { createServer } from 'node:http'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { RedisServer } from '../../packages/store/src/testing/redis-server.ts'
-import { WINDROSE, windrose } from '../support/processes.ts'
+import { windrose, windroseIn } from '../support/processes.ts'
 import { startServer } from '../support/server.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'windrose-secrets-'))
 const file = (name: string) => join(folder, name)
 afterAll(() => rmSync(folder, { recursive: true }))
 
-const run = (...args: string[]) => spawnSync(process.execPath, [WINDROSE, ...args], { cwd: folder, encoding: 'utf8' })
+const run = (...args: string[]) => windroseIn({ directory: folder }, ...args)
 const ZONE = '@ 60 IN SOA ns hostmaster 1 1h 15m 1w 30s\n  60 IN NS ns.invalid.\n'
 const CONFIG = `
 sites: { ams: { country: NL } }
@@ -25,13 +25,13 @@ test('store acl makes a password in a private file, and the word PASSWORD is a l
     spawnSync('redis-cli', ['-p', `${redis.port}`], { input, encoding: 'utf8' }).stdout
   const works = (password: string) => redisCli(`AUTH windrose-server ${password}`) === 'OK\n'
   try {
-    const { stdout, stderr } = run('store', 'acl')
+    const { stdout, stderr } = await run('store', 'acl')
     const password = readFileSync(file('windrose-server.password'), 'utf8').trim()
     expect(stdout + stderr).not.toContain(password)
     expect(statSync(file('windrose-server.password')).mode & 0o777).toBe(0o600)
     redisCli(stdout)
     expect([works(password), works('PASSWORD')]).toEqual([true, false])
-    expect(run('store', 'acl').stdout).toBe(stdout)
+    expect((await run('store', 'acl')).stdout).toBe(stdout)
     redisCli(stdout.replace('PASSWORD', 'from-a-script'))
     expect([works('from-a-script'), works('PASSWORD')]).toEqual([true, false])
   } finally {
@@ -39,10 +39,10 @@ test('store acl makes a password in a private file, and the word PASSWORD is a l
   }
 })
 
-test('store acl refuses a password file that is empty or cannot be made', () => {
+test('store acl refuses a password file that is empty or cannot be made', async () => {
   writeFileSync(file('empty'), '')
-  expect(run('store', 'acl', '--password-file', 'empty')).toMatchObject({ status: 1, stdout: '' })
-  expect(run('store', 'acl', '--password-file', 'no/folder')).toMatchObject({ status: 1, stdout: '' })
+  expect(await run('store', 'acl', '--password-file', 'empty')).toMatchObject({ code: 1, stdout: '' })
+  expect(await run('store', 'acl', '--password-file', 'no/folder')).toMatchObject({ code: 1, stdout: '' })
 })
 
 test('geo update sends the login of a URL, and never prints its password', async () => {
@@ -67,10 +67,10 @@ test('geo update sends the login of a URL, and never prints its password', async
   expect(logins).toEqual([`Basic ${btoa('user:s3cret')}`])
 })
 
-test('check warns of secrets that everybody can read, of tokens that everybody can change, and of fleet keys among DNSSEC keys', () => {
-  run('keys', 'dnssec', 'generate', 'gslb.example', '--dir', 'keys')
-  expect(run('keys', 'fleet', 'ams/ns1', '--dir', 'keys').stderr).toContain('warning: keys has DNSSEC keys')
-  run('keys', 'token', 'alice', '--role', 'read')
+test('check warns of secrets that everybody can read, of tokens that everybody can change, and of fleet keys among DNSSEC keys', async () => {
+  await run('keys', 'dnssec', 'generate', 'gslb.example', '--dir', 'keys')
+  expect((await run('keys', 'fleet', 'ams/ns1', '--dir', 'keys')).stderr).toContain('warning: keys has DNSSEC keys')
+  await run('keys', 'token', 'alice', '--role', 'read')
   const certificate =
     '-x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout tls.key -out tls.crt -subj /CN=t'
   spawnSync('openssl', ['req', ...certificate.split(' ')], { cwd: folder })
@@ -86,27 +86,27 @@ notify: [{ url_file: hook }]
 health: { stores: [{ url: "redis://127.0.0.1", password_file: password }], keys: keys/fleet.yaml, signing_key: keys/server-ams-ns1.pem }`,
   )
   const secrets = ['cookie', 'hook', 'keys/server-ams-ns1.pem', 'password', 'tls.key', 'tokens.yaml']
-  const exposed = (mode: number) => {
+  const exposed = async (mode: number) => {
     for (const name of secrets) chmodSync(file(name), mode)
-    return [...run('check').stderr.matchAll(/(\S+) is world-(?:readable|writable)/g)].map(([, path]) => path).sort()
+    return [...(await run('check')).stderr.matchAll(/(\S+) is world-(?:readable|writable)/g)].map(([, path]) => path).sort()
   }
-  expect(exposed(0o666)).toEqual(secrets.map(file))
-  expect(exposed(0o640)).toEqual([])
-  expect(run('check').stderr).toContain('has the private fleet key server-ams-ns1.pem')
+  expect(await exposed(0o666)).toEqual(secrets.map(file))
+  expect(await exposed(0o640)).toEqual([])
+  expect((await run('check')).stderr).toContain('has the private fleet key server-ams-ns1.pem')
 })
 
-test('keys token refuses names that are empty or have control characters, and times that are out of range', () => {
-  const make = (...args: string[]) => run('keys', 'token', '--role', 'read', '--file', 'more.yaml', ...args).status
-  expect([make(''), make('a\nb'), make('a\u202e'), make('a', '--for', '0s'), make('a', '--for', '3651d')]).toEqual([
+test('keys token refuses names that are empty or have control characters, and times that are out of range', async () => {
+  const make = async (...args: string[]) => (await run('keys', 'token', '--role', 'read', '--file', 'more.yaml', ...args)).code
+  expect(await Promise.all([make(''), make('a\nb'), make('a\u202e'), make('a', '--for', '0s'), make('a', '--for', '3651d')])).toEqual([
     2, 2, 2, 2, 2,
   ])
-  expect(make('Zo\u00eb M', '--for', '90d')).toBe(0)
-  const [expires] = /\d{4}-\S+/.exec(run('keys', 'tokens', '--file', 'more.yaml').stdout)!
+  expect(await make('Zo\u00eb M', '--for', '90d')).toBe(0)
+  const [expires] = /\d{4}-\S+/.exec((await run('keys', 'tokens', '--file', 'more.yaml')).stdout)!
   expect(Math.round((Date.parse(expires) - Date.now()) / 86_400_000)).toBe(90)
 })
 
 test('with the token of a reader, replay sends the texts of a candidate that the server may not read', async () => {
-  const token = run('keys', 'token', 'ci', '--role', 'read', '--file', 'ci.yaml').stdout
+  const token = (await run('keys', 'token', 'ci', '--role', 'read', '--file', 'ci.yaml')).stdout
   const files = { 'windrose.yaml': CONFIG, zone: ZONE, 'tokens.yaml': readFileSync(file('ci.yaml'), 'utf8') }
   const server = await startServer(files, { control: (own) => `listen: ${own}, tokens: tokens.yaml` })
   try {

@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { paint, print, printJson, say, table, withForeignTexts } from './output.ts'
+import { paint, print, printJson, printNote, table, withForeignTexts } from './output.ts'
 
 function captured(write: () => void): string {
   const texts: string[] = []
@@ -20,7 +20,7 @@ const SHOWN = 'a\\u001b[31m\\u009b\\u000d\\nFORGED\\u202e\\u2028'
 test('escapes, line breaks and marks of direction in the texts of others are shown as text', () => {
   const { name } = withForeignTexts({ name: ODD })
   expect(captured(() => print(`by ${name}\nnext`))).toBe(`by ${SHOWN}\nnext\n`)
-  expect(captured(() => say(name))).toBe(`${SHOWN}\n`)
+  expect(captured(() => printNote(name))).toBe(`${SHOWN}\n`)
   expect(captured(() => print(table(['NAME', 'X'], [[ODD, 'x']])))).toBe(
     `${'NAME'.padEnd(SHOWN.length)}  X\n${SHOWN}  x\n`,
   )

@@ -20,7 +20,7 @@ export function printJson(value: unknown): void {
   print(JSON.stringify(value, null, 2).replaceAll(FOREIGN_BREAK, '\\n'))
 }
 
-export function say(text: string): void {
+export function printNote(text: string): void {
   aboveProgress(() => surroundings().stderr.write(`${visible(text)}\n`))
 }
 
@@ -94,4 +94,18 @@ function width(text: string): number {
 /** The time between two times of the API: `12 s`, `5 min`, `3 h`, `9 d`. */
 export function age(since: string, now: string): string {
   return printAge(Date.parse(now) - Date.parse(since))
+}
+
+/** A table with right-aligned numbers in all columns except the first, and those after the column `last`. */
+export function numberTable(
+  headings: readonly string[],
+  rows: readonly (readonly string[])[],
+  last: number = Number.POSITIVE_INFINITY,
+): string {
+  const lines = [headings, ...rows]
+  const widths = headings.map((_, column) => Math.max(...lines.map((line) => line[column]?.length ?? 0)))
+  const [heads, ...cells] = lines.map((line) =>
+    line.map((cell, column) => (column === 0 || column > last ? cell : cell.padStart(widths[column]!))),
+  )
+  return table(heads!, cells)
 }

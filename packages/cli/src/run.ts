@@ -5,7 +5,7 @@ import { type Command, CommanderError } from 'commander'
 import { complete } from './completion/complete.ts'
 import { COMPLETE_VERB } from './completion/shell-scripts.ts'
 import { CommandFailure, ExitCode } from './exit-code.ts'
-import { print, say } from './output.ts'
+import { print, printNote } from './output.ts'
 import { allCommands, createProgram } from './program.ts'
 import { Interrupted, type Surroundings, within } from './surroundings.ts'
 import { OVERRIDE_HISTORY } from './verbs/change.ts'
@@ -31,7 +31,7 @@ export function run(args: readonly string[], given: Surroundings): Promise<numbe
 
 function fail({ message, code }: CommandFailure, given: Surroundings): number {
   // The priority "error" of sd-daemon(3).
-  say(`${given === process && isJournal(2) ? '<3>' : ''}windrose: ${message}`)
+  printNote(`${given === process && isJournal(2) ? '<3>' : ''}windrose: ${message}`)
   // A verb that failed may have left sockets or threads behind.
   if (given === process) process.exit(code)
   return code
@@ -72,7 +72,7 @@ function connect(command: Command, given: Surroundings): void {
 function withTodaysWords(args: readonly string[]): readonly string[] {
   const translated = translateArguments(args)
   if ('refusal' in translated) throw new CommandFailure(translated.refusal, ExitCode.usage)
-  for (const warning of translated.warnings) say(`warning: ${warning}`)
+  for (const warning of translated.warnings) printNote(`warning: ${warning}`)
   return translated.args
 }
 

@@ -6,6 +6,8 @@ export interface TimeRules {
   readonly after?: number
   /** The same for the last such time up to this one. */
   readonly before?: number
+  /** Times that the caller suggests in every problem: `22:30 or 2026-03-01T22:30`. */
+  readonly examples?: string
 }
 
 /**
@@ -14,7 +16,10 @@ export interface TimeRules {
  */
 export function readTime(text: string, rules: TimeRules): number | { readonly problem: string } {
   const time = text.length > TEXT_MAX ? FORMS : read(text.trim().toLowerCase(), rules)
-  return typeof time === 'number' ? time : { problem: `invalid time "${text.slice(0, TEXT_MAX)}": ${time}` }
+  if (typeof time === 'number') return time
+  const expected = `expected one such as ${rules.examples}`
+  const reason = rules.examples === undefined ? time : time === FORMS ? expected : `${time}: ${expected}`
+  return { problem: `invalid time "${text.slice(0, TEXT_MAX)}": ${reason}` }
 }
 
 const TEXT_MAX = 100

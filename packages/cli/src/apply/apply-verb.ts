@@ -3,14 +3,13 @@ import { printCount } from '@windrose/text'
 import { reportProblems } from '../check/report-problems.ts'
 import { clientOf } from '../client/api-options.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
-import { print, printJson, say } from '../output.ts'
+import { print, printJson, printNote } from '../output.ts'
 import { askPlan } from '../plan/ask-plan.ts'
 import { planSummary, planText } from '../plan/plan-text.ts'
 import { progress } from '../progress/progress.ts'
 import type { APPLY } from '../verbs/change.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
-import { confirm } from './confirm.ts'
-import { checkFleet, runRollout } from './run-rollout.ts'
+import { checkFleet, confirm, runRollout } from './run-rollout.ts'
 
 /** `windrose apply FILE`. Returns the exit code. */
 export async function apply(input: InputOf<typeof APPLY>): Promise<ExitCode> {
@@ -21,7 +20,7 @@ export async function apply(input: InputOf<typeof APPLY>): Promise<ExitCode> {
   const { head, settled, rollouts } = await checkFleet(client)
   progress('planning')
   const plan = await askPlan(client, file)
-  ;(input.json ? say : print)(planText(plan))
+  ;(input.json ? printNote : print)(planText(plan))
 
   const isApplied = rollouts.some(({ id, content }) => id === head && content !== null)
   if (isApplied && settled && plan.before.revision === plan.after.revision) {

@@ -7,7 +7,7 @@ import { apply } from './apply-verb.ts'
 import { rollback } from './rollback-verb.ts'
 import { followRollout } from './run-rollout.ts'
 
-jest.mock('../client/api-options.ts', () => ({ clientOf: jest.fn() }))
+jest.mock('../client/api-options.ts', () => ({ clientOf: jest.fn(), userName: () => 'ann' }))
 jest.mock('../plan/ask-plan.ts', () => ({ askPlan: jest.fn() }))
 jest.mock('../plan/plan-text.ts', () => ({ planText: () => 'the plan', planSummary: () => ['one', 'two'] }))
 jest.mock('../progress/progress.ts', () => ({ progress() {}, endProgress() {}, aboveProgress: (print) => print() }))
@@ -67,7 +67,7 @@ test.each([
   ['another apply won', { rollouts: [{ ...NEW, phase: 'rest' }] }, () => PLAN, { yes: true }],
   ['the files changed', {}, () => writeFileSync(file, 'sites: { iad: {} }') ?? PLAN, { yes: true }],
   ['1 error', {}, () => writeFileSync(file, 'sites: 1') ?? PLAN, { yes: true }],
-])('apply starts nothing, and says "%s"', async (message, before, plan, options) => {
+])('apply starts nothing, and reports "%s"', async (message, before, plan, options) => {
   jest.mocked(askPlan).mockImplementation(plan)
   const client = useServer(before)
   await expect(apply({ file, ...options })).rejects.toThrow(message)

@@ -1,11 +1,10 @@
 import { clientOf } from '../client/api-options.ts'
 import { CommandFailure, type ExitCode } from '../exit-code.ts'
-import { print, say } from '../output.ts'
+import { print, printNote } from '../output.ts'
 import type { ROLLBACK } from '../verbs/change.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
-import { confirm } from './confirm.ts'
 import { planLines, rolloutTitle } from './rollout-lines.ts'
-import { checkFleet, runRollout } from './run-rollout.ts'
+import { checkFleet, confirm, runRollout } from './run-rollout.ts'
 
 /** `windrose rollback`. Returns the exit code. */
 export async function rollback(input: InputOf<typeof ROLLBACK>): Promise<ExitCode> {
@@ -23,7 +22,7 @@ export async function rollback(input: InputOf<typeof ROLLBACK>): Promise<ExitCod
     ...planLines(current).map((line) => `  ${line}`),
     `back to:  ${earlier === undefined ? "each server's own files" : rolloutTitle(earlier)}`,
   ]
-  ;(input.json ? say : print)(lines.join('\n'))
+  ;(input.json ? printNote : print)(lines.join('\n'))
   await confirm('Roll back all servers?', input)
   return runRollout(client, 'POST /api/v1/rollbacks', { to, parent: head }, input)
 }

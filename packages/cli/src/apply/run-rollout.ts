@@ -1,12 +1,13 @@
+import { createInterface } from 'node:readline'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Input, type RolloutBody, type RolloutsBody, rolloutOutcome } from '@windrose/api'
+import { userName } from '../client/api-options.ts'
 import type { ControlClient } from '../client/control-client.ts'
-import { userName } from '../client/user-name.ts'
 import { COMPILATIONS_MS } from '../client/waits.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
-import { print, printJson, say } from '../output.ts'
+import { print, printJson, printNote } from '../output.ts'
 import { endProgress, progress } from '../progress/progress.ts'
-import { interruptible } from '../surroundings.ts'
+import { interruptible, surroundings } from '../surroundings.ts'
 import type { ROLLBACK } from '../verbs/change.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import { rolloutTitle } from './rollout-lines.ts'
@@ -40,7 +41,7 @@ export function runRollout<Key extends StartKey>(
       progress('waiting for the first server to compile the revision')
       const input = { ...request, reason, author: userName() } as Input<StartKey>
       const begun = await client.call<StartKey>(key, input, { signal, timeoutMs: COMPILATIONS_MS })
-      say(`rollout ${begun.id} started on ${begun.first}`)
+      printNote(`rollout ${begun.id} started on ${begun.first}`)
       progress('waiting for the servers and their checks')
       const { rollout, fleet } = await followRollout(client, begun, signal)
       warnOfServers(fleet)
@@ -50,7 +51,7 @@ export function runRollout<Key extends StartKey>(
     } catch (error) {
       if (signal.aborted) {
         endProgress()
-        say(`stopped watching: ${GOES_ON}`)
+        printNote(`stopped watching: ${GOES_ON}`)
       }
       throw error
     }
@@ -81,7 +82,7 @@ export async function followRollout(
     missed = 0
     for (const { server, state } of rollout.servers) {
       const text = STATES[state]
-      if (text !== undefined && shown.get(server) !== state) say(`  ${server}: ${text}`)
+      if (text !== undefined && shown.get(server) !== state) printNote(`  ${server}: ${text}`)
       shown.set(server, state)
     }
     if (!isRunning(rollout) && (fleet.settled || ++afterEnd > SETTLING_POLLS)) return { rollout, fleet }
@@ -102,7 +103,7 @@ function isRunning({ phase }: RolloutBody): boolean {
 
 function warnOfServers({ servers }: RolloutsBody): void {
   for (const { server, state, problem } of servers) {
-    if (state !== 'current') say(`warning: server ${server} ${WARNINGS[state]}${problem ? `: ${problem}` : ''}`)
+    if (state !== 'current') printNote(`warning: server ${server} ${WARNINGS[state]}${problem ? `: ${problem}` : ''}`)
   }
 }
 
@@ -119,3 +120,17 @@ const POLLS_MAX = 2400
 /** At least 15 s, enough for a restart. */
 const MISSED_MAX = 60
 const SETTLING_POLLS = 60
+
+/** Asks on the terminal, unless `yes` is given. Throws a CommandFailure if the answer is not yes, or nobody can be asked. */
+export async function confirm(question: string, { yes }: { readonly yes?: boolean }): Promise<void> {
+  if (yes) return
+  const { stdin, stderr } = surroundings()
+  if (!stdin.isTTY) throw new CommandFailure('nothing has changed: without a terminal, add --yes', ExitCode.usage)
+  endProgress()
+  const terminal = createInterface({ input: stdin, output: stderr, prompt: `${question} [y/N] ` })
+  terminal.prompt()
+  // Unlike `question`, the iterator ends at Ctrl-C and Ctrl-D.
+  const { value = '' } = await terminal[Symbol.asyncIterator]().next()
+  terminal.close()
+  if (!/^y(es)?$/i.test(value.trim())) throw new CommandFailure('cancelled, nothing has changed')
+}

@@ -6,26 +6,37 @@ import {
   readServerAddress,
   SERVER_EXAMPLE,
 } from '@windrose/config'
-import { equalNames, isWildcard, type Name, printName, Rtype, readName } from '@windrose/dns'
-import { realDnsClient, resolverAddresses } from '@windrose/dns-client'
+import {
+  equalNames,
+  type FileRr,
+  isWildcard,
+  isWithin,
+  keyTag,
+  type Name,
+  nameInRdata,
+  printName,
+  type Rr,
+  Rtype,
+  readName,
+} from '@windrose/dns'
+import { askServer, realDnsClient, resolverAddresses, type ServerAddress } from '@windrose/dns-client'
 import { printAddress } from '@windrose/ip'
 import { checkDelegation, type DelegatedZone } from '@windrose/server'
 import { realClock } from '@windrose/system'
 import { printPlainCount } from '@windrose/text'
-import { linkZones } from '@windrose/zone'
+import { buildZone, linkZones } from '@windrose/zone'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
-import { print, printJson, say } from '../output.ts'
+import { print, printJson, printNote } from '../output.ts'
 import { progress } from '../progress/progress.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { CHECK } from '../verbs/start.ts'
-import { readServedZone } from './served-zone.ts'
 
 type Surroundings = Parameters<typeof checkDelegation>[1]
 type Report = Awaited<ReturnType<typeof checkDelegation>>
 
 /**
  * `windrose check --live ZONE`: compares the zone's delegation on the Internet with the configuration. If no file is named and there
- * is no `windrose.yaml`, it compares it with what the zone's name servers say. Returns the exit code.
+ * is no `windrose.yaml`, it compares it with what the zone's name servers answer. Returns the exit code.
  */
 export async function checkLive(input: InputOf<typeof CHECK>): Promise<ExitCode> {
   const { file: named, live: text = '', resolver, parent, json } = input
@@ -39,7 +50,8 @@ export async function checkLive(input: InputOf<typeof CHECK>): Promise<ExitCode>
       resolver === undefined ? resolverAddresses(realDnsClient, configured?.resolvers ?? []) : [readServer(resolver)],
     parent: parent === undefined ? undefined : readServer(parent),
   }
-  if (file === undefined) say('note: no windrose.yaml here: comparing the parent with what the name servers answer')
+  if (file === undefined)
+    printNote('note: no windrose.yaml here: comparing the parent with what the name servers answer')
   progress('asking the parent and the name servers')
   const checked = configured ? checkDelegation(configured.zone, surroundings) : checkServed(apex, surroundings)
   const { findings, servers } = await checked.catch((error: Error) => {
@@ -49,7 +61,7 @@ export async function checkLive(input: InputOf<typeof CHECK>): Promise<ExitCode>
   if (json) printJson({ ok: errors === 0, servers, findings })
   else {
     for (const { level, message, hint } of findings)
-      say(`${level === 'warn' ? 'warning' : level}: ${message}\n    ${hint}`)
+      printNote(`${level === 'warn' ? 'warning' : level}: ${message}\n    ${hint}`)
     for (const server of servers) print(`asked ${server}`)
     const warnings = findings.length - errors
     const fine = file === undefined ? 'the parent and the name servers agree' : 'delegated as configured'
@@ -141,3 +153,33 @@ function describeZone(
     },
   }
 }
+
+/**
+ * The records of a zone that a delegation depends on, as one of its name servers has them. They stand in for the configuration on
+ * a machine that has none. Rejects if the server does not answer for the zone.
+ */
+async function readServedZone(apex: Name, server: ServerAddress): Promise<DelegatedZone> {
+  const ask = async (qname: Name, qtype: number): Promise<readonly Rr[]> => {
+    const { aa, answers } = await askServer({ ...server, qname, qtype, tcp: false, timeoutMs: ANSWER_MS })
+    if (!aa) throw new Error('not authoritative')
+    return answers.filter(({ rtype }) => rtype === qtype)
+  }
+  const atApex = (await Promise.all(APEX_TYPES.map((rtype) => ask(apex, rtype)))).flat()
+  const hosts = atApex.flatMap(({ rtype, rdata }) => (rtype === Rtype.NS ? (nameInRdata(rtype, rdata) ?? []) : []))
+  const inZone = hosts.filter((host) => isWithin(host, apex))
+  const addresses = await Promise.all(inZone.flatMap((host) => [ask(host, Rtype.A), ask(host, Rtype.AAAA)]))
+  const position = { file: printName(apex), line: 1, column: 1 }
+  const records = [...atApex, ...addresses.flat()].map((record): FileRr => ({ ...record, position }))
+  const { zone, problems } = buildZone({ apex, steered: [], position, records })
+  if (zone === undefined) throw new Error(problems[0]?.message)
+  const keys = atApex
+    .filter(({ rtype }) => rtype === Rtype.DNSKEY)
+    .map(({ rdata }) => ({ algorithm: rdata[3]!, tag: keyTag(rdata), ...NO_PRIVATE_KEY }))
+  return { apex, zones: linkZones([zone]), signer: keys.length > 0 ? { zoneKeys: [], entryKeys: keys } : undefined }
+}
+
+/** These keys are compared with DS records, and never sign. */
+const NO_PRIVATE_KEY = { handle: undefined, signatureOctets: 0, hashA: 0, hashB: 0 }
+
+const APEX_TYPES = [Rtype.SOA, Rtype.NS, Rtype.DNSKEY, Rtype.CDS]
+const ANSWER_MS = 3000

@@ -1,12 +1,15 @@
 import { withPlace } from '@windrose/compat'
+import type { Configuration } from '@windrose/config'
 import { readConfiguration } from '@windrose/config'
-import { warnOfLostNames } from '@windrose/snapshot'
+import type { Problem } from '@windrose/dns'
+import { type GuaranteeProof, problemsOf, proveGuarantees } from '@windrose/guarantees'
+import { Geographies, warnOfLostNames } from '@windrose/snapshot'
+import { realMachine } from '@windrose/system'
 import { printPlainCount } from '@windrose/text'
 import { ExitCode } from '../exit-code.ts'
 import { print, printJson } from '../output.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { CHECK } from '../verbs/start.ts'
-import { checkGuarantees, printProven, proofAsJson } from './check-guarantees.ts'
 import { reportProblems } from './report-problems.ts'
 
 /** `windrose check FILE`: reports exactly what a reload would refuse, with the same code. Returns the exit code. */
@@ -29,4 +32,30 @@ export async function check({ file = 'windrose.yaml', json }: InputOf<typeof CHE
     print(`${file}: ${ok ? 'valid' : `refused, ${printPlainCount(errors, 'error')}`}, ${warned}`)
   }
   return ok ? ExitCode.done : ExitCode.refused
+}
+
+/** Proves the guarantees of a configuration. Client maps are compiled only if it has some. */
+function checkGuarantees(configuration: Configuration | undefined): {
+  readonly proofs: readonly GuaranteeProof[]
+  readonly problems: readonly Problem[]
+} {
+  const first = configuration?.guarantees?.[0]
+  if (configuration === undefined || first === undefined) return { proofs: [], problems: [] }
+  const geography = new Geographies(realMachine).compile(configuration.geo)
+  if ('refusal' in geography)
+    return { proofs: [], problems: [{ severity: 'error', message: geography.refusal, ...first.at }] }
+  const proofs = proveGuarantees(configuration, geography.maps)
+  return { proofs, problems: problemsOf(proofs) }
+}
+
+/** What was proven, and then each assumption once. */
+function printProven(proofs: readonly GuaranteeProof[]): readonly string[] {
+  const proven = proofs.filter(({ result }) => result === 'proven')
+  const assumed = new Set(proven.flatMap(({ assumes }) => assumes))
+  return [...proven.map(({ text }) => `proven: ${text}`), ...[...assumed].map((text) => `  assuming that ${text}`)]
+}
+
+/** A proof as `--json` has it. */
+function proofAsJson({ name, text, result, message, counterexample, assumes }: GuaranteeProof): object {
+  return { name, text, result, message: message ?? null, counterexample: counterexample ?? null, assumes }
 }

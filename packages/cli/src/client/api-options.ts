@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs'
+import { userInfo } from 'node:os'
 import { join } from 'node:path'
 import { defaultStateDir } from '@windrose/config'
 import { ControlClient } from './control-client.ts'
@@ -28,3 +29,12 @@ export function localApi(): string {
 }
 
 const DEFAULT_API = 'http://127.0.0.1:8053'
+
+/** The user who runs the command. In containers, a user id often has no name. */
+export function userName(): string {
+  try {
+    return userInfo().username
+  } catch {
+    return `uid ${process.getuid?.()}`
+  }
+}

@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { connect, type TLSSocket } from 'node:tls'
 import { HeldSockets } from '@windrose/answering'
+import { realClock } from '@windrose/system'
 import { type Authority, createAuthority } from '../../../agent/src/testing/certificates.ts'
 import { type Control, createControl } from '../../../server/src/host/http/open-control.ts'
 import { GRANTS } from '../../../server/src/testing/control-api.ts'
@@ -28,7 +29,9 @@ function use({ certFile, keyFile }: ReturnType<Authority['issue']>): void {
 beforeAll(async () => {
   authority = createAuthority()
   use(authority.issue('IP:127.0.0.1'))
-  server = await openFixture()
+  // With the periodic work of the real clock, the server notices a renewed certificate.
+  server = await openFixture(undefined, { clock: realClock })
+  server.readiness.done('health')
   const anywhere = { address: '0.0.0.0', family: 4, port: 0 } as const
   const tls = { certFile: file('control.crt'), keyFile: file('control.key') }
   control = createControl(server, { listen: [anywhere], tls, metrics: anywhere, readers: [] }, GRANTS)
@@ -69,7 +72,7 @@ test.each(['127.0.0.1:8053', 'localhost:8053'])('the API address %s, without a s
   expect(() => new ControlClient({ api })).toThrow(`invalid API address "${api}": expected a URL, such as https://`)
 })
 
-test('a command that uses the wrong scheme or a name that the certificate lacks says what to use instead', async () => {
+test('a command that uses the wrong scheme or a name that the certificate lacks names what to use instead', async () => {
   const failureOf = (api: string) =>
     new ControlClient({ api, caFile: authority.caFile })
       .call('GET /livez')

@@ -12,7 +12,7 @@ import {
 import { findExposure } from '@windrose/config'
 import { readText } from '@windrose/system'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
-import { say, withForeignTexts } from '../output.ts'
+import { printNote, withForeignTexts } from '../output.ts'
 import { surroundings } from '../surroundings.ts'
 import { readServerToken } from './read-server-token.ts'
 
@@ -63,7 +63,7 @@ export class ControlClient {
     }
     this.#options = options
     const exposure = options.tokenFile === undefined ? undefined : findExposure(options.tokenFile)
-    if (exposure !== undefined) say(`warning: ${exposure.problem}; ${exposure.hint}`)
+    if (exposure !== undefined) printNote(`warning: ${exposure.problem}; ${exposure.hint}`)
   }
 
   /**
@@ -128,7 +128,7 @@ export class ControlClient {
     if (status >= 200 && status < 300) return answer
     const problems = (answer.problems ?? []).map((problem) => ({ ...problem, file: nameFile(problem.file) }))
     for (const { file, line, column, message, hint } of problems) {
-      say(`${file}:${line}:${column}: ${message}${hint === undefined ? '' : ` (${hint})`}`)
+      printNote(`${file}:${line}:${column}: ${message}${hint === undefined ? '' : ` (${hint})`}`)
     }
     if (status === 401 && this.#options.tokenFile === undefined) {
       throw new CommandFailure(`${url.host} needs a token: name its file with --token-file`, ExitCode.unreachable)

@@ -5,9 +5,7 @@ import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print } from '../output.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { DEMO_KILL } from '../verbs/start.ts'
-import { chooseStateDir } from './choose-state-dir.ts'
-import { demoFile } from './demo-file.ts'
-import { readDownSites, writeDownSites } from './down-sites.ts'
+import { chooseStateDir, demoFile, readDownSites, writeDownSites } from './demo-files.ts'
 
 /** `windrose demo kill SITE`: stops the origins of a site in the running demo. */
 export function killSite(input: InputOf<typeof DEMO_KILL>): Promise<void> {

@@ -1,7 +1,7 @@
 import { type ChildProcess, fork } from 'node:child_process'
 import type { Configuration } from '@windrose/config'
 import { printAddress } from '@windrose/ip'
-import { originProgram } from './demo-file.ts'
+import { originProgram } from './demo-files.ts'
 
 /** One origin: an address of a site on which an HTTP server runs while the site is up. */
 interface OriginPlan {

@@ -3,12 +3,10 @@ import { join } from 'node:path'
 import { readConfiguration } from '@windrose/config'
 import { STATE_FILE } from '@windrose/server'
 import { CommandFailure } from '../exit-code.ts'
-import { print, say } from '../output.ts'
+import { print, printNote } from '../output.ts'
 import { serve } from '../serve/serve-verb.ts'
-import { chooseStateDir } from './choose-state-dir.ts'
-import { demoFile } from './demo-file.ts'
+import { chooseStateDir, demoFile, readDownSites, writeDownSites } from './demo-files.ts'
 import { startDemoTraffic } from './demo-traffic.ts'
-import { readDownSites, writeDownSites } from './down-sites.ts'
 import { Origins, planOrigins } from './origins.ts'
 
 /**
@@ -31,7 +29,8 @@ export async function runDemo(): Promise<void> {
   startDemoTraffic(configuration.listen[0]!.port)
   const follow = setInterval(() => {
     const down = readDownSites(stateDir)
-    for (const site of origins.follow(down)) say(`demo: origins of ${site} ${down.has(site) ? 'stopped' : 'started'}`)
+    for (const site of origins.follow(down))
+      printNote(`demo: origins of ${site} ${down.has(site) ? 'stopped' : 'started'}`)
   }, FOLLOW_MS)
   follow.unref()
   print(WELCOME)

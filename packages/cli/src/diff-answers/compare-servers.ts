@@ -1,10 +1,9 @@
+import { setTimeout as sleep } from 'node:timers/promises'
 import { printName, printRtype } from '@windrose/dns'
 import { printPrefix } from '@windrose/ip'
 import { progress } from '../progress/progress.ts'
-import { summarise } from './answer-summary.ts'
 import type { AskedQuery, Asker } from './asker.ts'
-import { Pacer } from './pacer.ts'
-import { agree, type DifferenceKind, differencesOf, SeenAnswers } from './seen-answers.ts'
+import { agree, type DifferenceKind, differencesOf, SeenAnswers, summarise } from './seen-answers.ts'
 
 /** Limits for the comparison of two servers. */
 interface CompareManner {
@@ -72,7 +71,7 @@ export async function compareServers(
     const ours = new SeenAnswers()
     const theirs = new SeenAnswers()
     do {
-      await pacer.turn()
+      await pacer.wait()
       const [our, their] = await Promise.all([server.ask(query), against.ask(query)])
       ours.add(our && summarise(our, query))
       theirs.add(their && summarise(their, query))
@@ -160,5 +159,24 @@ function sideOf({ rcodes, records, ttls, scopes }: SeenAnswers): SideReport {
     answers: [...records.keys()].sort(),
     ttl: rangeOf(ttls),
     scopes: [...scopes].sort((a, b) => a - b),
+  }
+}
+
+/** Limits packets to a fixed, even rate. After a pause it does not send faster to catch up. */
+class Pacer {
+  readonly #gapMs: number
+  #nextMs = 0
+
+  constructor(perSecond: number) {
+    this.#gapMs = 1000 / perSecond
+  }
+
+  /** Resolves when the caller may send. */
+  async wait(): Promise<void> {
+    const now = performance.now()
+    const at = Math.max(this.#nextMs, now)
+    this.#nextMs = at + this.#gapMs
+    // Timers have a resolution of a millisecond at best, so do not wait for less.
+    if (at - now >= 1) await sleep(at - now)
   }
 }

@@ -1,16 +1,16 @@
 import { readSocketAddress } from '@windrose/config'
 import { type Name, readName, rtypeOf } from '@windrose/dns'
 import type { ServerAddress } from '@windrose/dns-client'
+import { isSpecialPurpose, maskAddress, type Prefix } from '@windrose/ip'
 import { readQueryLog } from '@windrose/what-if'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, printJson } from '../output.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { DIFF_ANSWERS } from '../verbs/inspect.ts'
-import { readQueries, saySampled } from '../what-if/read-queries.ts'
+import { noteSampled, readQueries } from '../what-if/read-queries.ts'
 import { type AskedQuery, Asker } from './asker.ts'
 import { compareServers } from './compare-servers.ts'
 import { diffText } from './diff-text.ts'
-import { randomClients } from './random-clients.ts'
 import type { DifferenceKind } from './seen-answers.ts'
 
 /** Compares the answers of two servers. Returns the exit code: 0 equal, 1 different, 3 a server cannot be reached. */
@@ -65,7 +65,7 @@ async function queriesOf({
 
 async function fromFile(file: string): Promise<AskedQuery[]> {
   const log = await readQueries(file, ExitCode.refused)
-  saySampled(file, log)
+  noteSampled(file, log)
   const { bad } = log
   const { queries } = readQueryLog(log.text)
   const [first] = bad
@@ -90,4 +90,38 @@ function combine(
   })
   const prefixes = clients === 0 ? [undefined] : randomClients(clients, seed)
   return qnames.flatMap((qname) => qtypes.flatMap((qtype) => prefixes.map((client) => ({ qname, qtype, client }))))
+}
+
+/**
+ * Returns random client subnets in the address space that registries allocate, half IPv4 and half IPv6. They are /24s and /56s,
+ * as resolvers send them. The same seed returns the same clients.
+ */
+function randomClients(count: number, seed: number): Prefix[] {
+  const octet = seededOctets(seed)
+  return Array.from({ length: count }, (_, i) => {
+    const family = i % 2 === 0 ? 4 : 16
+    for (;;) {
+      const address = Uint8Array.from({ length: family }, octet)
+      if (family === 16) {
+        address[0] = IPV6_STARTS[octet() % IPV6_STARTS.length]!
+        address[1] = address[0] === 0x20 ? 0x01 : address[1]! & 0x0f
+      }
+      const length = family === 4 ? 24 : 56
+      if (!isSpecialPurpose(address)) return { address: maskAddress(address, length), length }
+    }
+  })
+}
+
+/** Most of 2000::/3 is not allocated. */
+const IPV6_STARTS = [0x20, 0x24, 0x26, 0x28, 0x2a]
+
+/** Returns random octets (mulberry32). */
+function seededOctets(seed: number): () => number {
+  let state = seed >>> 0
+  return () => {
+    state = (state + 0x6d2b79f5) | 0
+    let mixed = Math.imul(state ^ (state >>> 15), 1 | state)
+    mixed = (mixed + Math.imul(mixed ^ (mixed >>> 7), 61 | mixed)) ^ mixed
+    return (mixed ^ (mixed >>> 14)) & 0xff
+  }
 }

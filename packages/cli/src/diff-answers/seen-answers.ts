@@ -1,4 +1,13 @@
-import type { AnswerSummary } from './answer-summary.ts'
+import {
+  EdnsOption,
+  equalNames,
+  type Message,
+  type Name,
+  parseClientSubnet,
+  printRcode,
+  printRdata,
+  Rtype,
+} from '@windrose/dns'
 
 /** The answers of one server to one question, which was asked once or several times. */
 export class SeenAnswers {
@@ -61,4 +70,31 @@ function isOneSided(one: ReadonlyMap<string, number>, other: ReadonlyMap<string,
   const hasOwn = (mine: ReadonlyMap<string, number>, theirs: ReadonlyMap<string, number>): boolean =>
     [...mine].some(([key, times]) => times >= often && !theirs.has(key))
   return hasOwn(one, other) || hasOwn(other, one)
+}
+
+/** The part of a response that is compared. */
+interface AnswerSummary {
+  readonly rcode: string
+  /** The sorted rdata at the queried name; for a CNAME `CNAME TARGET`. The records of the target are not compared. */
+  readonly answers: readonly string[]
+  /** The smallest TTL of these records, in seconds; undefined without records. */
+  readonly ttl: number | undefined
+  /** The ECS scope; undefined without the option. */
+  readonly scope: number | undefined
+}
+
+export function summarise(message: Message, { qname, qtype }: { qname: Name; qtype: number }): AnswerSummary {
+  const own = message.answers.filter(
+    ({ owner, rtype }) => equalNames(owner, qname) && (rtype === qtype || rtype === Rtype.CNAME),
+  )
+  const answers = own.map(({ rtype, rdata }) =>
+    rtype === qtype ? printRdata(rtype, rdata) : `CNAME ${printRdata(rtype, rdata)}`,
+  )
+  const option = message.edns?.options.find(({ code }) => code === EdnsOption.CLIENT_SUBNET)
+  return {
+    rcode: printRcode(message.rcode),
+    answers: answers.sort(),
+    ttl: own.length === 0 ? undefined : Math.min(...own.map(({ ttl }) => ttl)),
+    scope: option === undefined ? undefined : parseClientSubnet(option.data)?.scopeLength,
+  }
 }

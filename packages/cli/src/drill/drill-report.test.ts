@@ -19,7 +19,7 @@ const BEGUN = beginReport('fra', {
   },
   servers: { have: ['fra/ns1'], missing: [] },
 })
-const look = (seconds: number, answers: number | null, load: number | null, missing: string[] = []) => ({
+const sample = (seconds: number, answers: number | null, load: number | null, missing: string[] = []) => ({
   now: at(seconds),
   end: null,
   servers: { have: ['fra/ns1'], missing },
@@ -27,22 +27,28 @@ const look = (seconds: number, answers: number | null, load: number | null, miss
 })
 
 test('the report counts from the last answer with the site, and adds the TTL', () => {
-  const looks = [look(0, 9, 100, ['iad/ns2']), look(1, 0, 110), look(2, 3, 90), look(3, 0, 80), look(20, 0, 10)]
-  const early = looks.reduce(observe, BEGUN)
+  const samples = [
+    sample(0, 9, 100, ['iad/ns2']),
+    sample(1, 0, 110),
+    sample(2, 3, 90),
+    sample(3, 0, 80),
+    sample(20, 0, 10),
+  ]
+  const early = samples.reduce(observe, BEGUN)
   expect(early).toMatchObject({
     inForceSeconds: 1,
     answersStoppedSeconds: 3,
     loadLeftSeconds: 20,
     trafficLeftSeconds: null,
   })
-  expect(observe(early, look(40, 0, 1))).toMatchObject({
+  expect(observe(early, sample(40, 0, 1))).toMatchObject({
     trafficLeftSeconds: 33,
     observed: [{ peakLoad: 110, lastLoad: 1 }],
   })
 })
 
-test('without capacities the report says that answers were not measured', () => {
-  const report = [look(1, null, null), look(40, null, null)].reduce(observe, BEGUN)
+test('without capacities the report states that answers were not measured', () => {
+  const report = [sample(1, null, null), sample(40, null, null)].reduce(observe, BEGUN)
   expect(reportMarkdown(report)).toMatch(/not measured.*\n.*cached answer expired: after 31 s/)
 })
 

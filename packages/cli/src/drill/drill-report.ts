@@ -38,7 +38,7 @@ export function beginReport(site: string, made: DrillMadeBody): DrillReport {
   }
 }
 
-/** Adds one look at the drill. */
+/** Adds one observation of the drill. */
 export function observe(report: DrillReport, { now, end, servers, sites }: DrillBody): DrillReport {
   // The loads after the end are no longer those of the drill.
   if (end !== null) return { ...report, end, outcome: end.clearedBy === null ? 'completed' : 'ended early' }

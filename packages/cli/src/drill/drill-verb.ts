@@ -1,15 +1,13 @@
 import { appendFileSync, writeFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { OverrideBody } from '@windrose/api'
-import { clientOf } from '../client/api-options.ts'
+import { clientOf, userName } from '../client/api-options.ts'
 import type { ControlClient } from '../client/control-client.ts'
-import { userName } from '../client/user-name.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
-import { readDurationOption } from '../options/duration-option.ts'
-import { print, printJson, say, visible } from '../output.ts'
-import { printTimeHere } from '../print-time.ts'
+import { print, printJson, printNote, visible } from '../output.ts'
 import { progress } from '../progress/progress.ts'
 import { interruptible } from '../surroundings.ts'
+import { printTimeHere, readDurationOption } from '../times.ts'
 import type { DRILL } from '../verbs/change.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import { beginReport, type DrillReport, observe } from './drill-report.ts'
@@ -30,8 +28,8 @@ export async function drill(input: InputOf<typeof DRILL>): Promise<ExitCode> {
       .catch((error: unknown) => {
         throw signal.aborted ? new CommandFailure(CANCELLED) : error
       })
-    for (const warning of made.warnings) say(`warning: ${warning}`)
-    for (const refusal of made.refusals) say(`refused: ${refusal}`)
+    for (const warning of made.warnings) printNote(`warning: ${warning}`)
+    for (const refusal of made.refusals) printNote(`refused: ${refusal}`)
     const begun = beginReport(site, made)
     const report = made.override === null ? begun : await follow(client, begun, made.override, signal)
     if (input.json === true) printJson(report)
@@ -51,7 +49,7 @@ async function follow(
   stop: AbortSignal,
 ): Promise<DrillReport> {
   const until = printTimeHere(expiresAt!)
-  say(`${begun.site} is drained until ${until}; end the drill with Ctrl-C or: windrose override clear ${id}`)
+  printNote(`${begun.site} is drained until ${until}; end the drill with Ctrl-C or: windrose override clear ${id}`)
   let report = begun
   let answeredAt = performance.now()
   while (report.end === null) {

@@ -1,5 +1,5 @@
 import { printPercent } from '@windrose/text'
-import { printTime } from '../print-time.ts'
+import { printTime } from '../times.ts'
 import type { DrillReport } from './drill-report.ts'
 
 /** The report of a drill as Markdown. */

@@ -8,11 +8,11 @@ import type {
   UnitsBody,
 } from '@windrose/api'
 import { learntText, routeText } from '@windrose/api'
+import { printNumber } from '@windrose/text'
 import { clientOf } from '../client/api-options.ts'
 import { WHAT_IF_TIMEOUT_MS } from '../client/waits.ts'
-import { readMoment } from '../options/read-moment.ts'
 import { paint, print, printJson } from '../output.ts'
-import { printTime } from '../print-time.ts'
+import { printTime, readMoment } from '../times.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { EXPLAIN } from '../verbs/inspect.ts'
 
@@ -121,7 +121,7 @@ function leftOutTexts(leftOut: ExplainedDecisionBody['decision']['leftOut']): st
 /** Prints only addresses; the variants above show the whole ids, `service/site/target`. */
 function pickText({ client, bucket, buckets, endpoints }: PickBody): string {
   const targets = endpoints.map((id) => id.split('/').slice(2).join('/'))
-  return `by client ${client}: bucket ${bucket} of ${buckets.toLocaleString('en-US')} -> ${targets.join(', ')}`
+  return `by client ${client}: bucket ${bucket} of ${printNumber(buckets)} -> ${targets.join(', ')}`
 }
 
 /** Names the service only if it is nested in the one that answers. */

@@ -4,7 +4,6 @@ import { fetchByProxy, type Proxies, proxiesOf, splitLogin } from '@windrose/con
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { composeGeoipCountry } from './geoip-country.ts'
 import { registryOf } from './npm-registry.ts'
-import { readTar } from './read-tar.ts'
 
 /** The source of a database: a URL, MaxMind with an account, or an npm package. Without any it is `DBIP_URL`. */
 export interface GeoSource {
@@ -144,4 +143,20 @@ function databasesIn(octets: Buffer): Uint8Array[] {
   const plain = unpack(octets)
   const found = [...(readTar(plain) ?? [])].filter(([name]) => name.endsWith('.mmdb'))
   return found.length === 0 ? [plain] : found.map(([, file]) => file)
+}
+
+const TAR_BLOCK = 512
+
+/** Reads the files in a tar (POSIX ustar), by name; undefined if the octets are not a tar. */
+function readTar(octets: Buffer): ReadonlyMap<string, Buffer> | undefined {
+  if (octets.toString('latin1', 257, 262) !== 'ustar') return undefined
+  const files = new Map<string, Buffer>()
+  const text = (at: number, length: number): string => octets.toString('latin1', at, at + length).replace(/\0.*$/s, '')
+  for (let at = 0; at + TAR_BLOCK <= octets.length; ) {
+    const size = Math.max(0, Number.parseInt(text(at + 124, 12), 8) || 0)
+    const start = at + TAR_BLOCK
+    files.set(text(at, 100), octets.subarray(start, start + size))
+    at = start + Math.ceil(size / TAR_BLOCK) * TAR_BLOCK
+  }
+  return files
 }

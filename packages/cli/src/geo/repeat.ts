@@ -1,9 +1,9 @@
 import { spawn } from 'node:child_process'
 import { setTimeout as wait } from 'node:timers/promises'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
-import { readDurationOption } from '../options/duration-option.ts'
-import { say } from '../output.ts'
+import { printNote } from '../output.ts'
 import { interruptible } from '../surroundings.ts'
+import { readDurationOption } from '../times.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { GEO_UPDATE } from '../verbs/manage.ts'
 
@@ -33,7 +33,7 @@ export async function repeat(
     } catch (error) {
       if (signal.aborted) break
       pause = Math.min(milliseconds, HOUR_MS)
-      say(`windrose: ${(error as Error).message}; trying again in ${pause === milliseconds ? every : '1h'}`)
+      printNote(`windrose: ${(error as Error).message}; trying again in ${pause === milliseconds ? every : '1h'}`)
     }
     const until = Date.now() + pause
     // Timers are limited to 24 days.

@@ -5,7 +5,7 @@ import { type Database, missingFamilies, openDatabase, openDatabaseOctets, reduc
 import { simulateDatabase } from '@windrose/what-if'
 import { reportProblems } from '../check/report-problems.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
-import { print, say } from '../output.ts'
+import { print, printNote } from '../output.ts'
 import { progress } from '../progress/progress.ts'
 import { reload } from '../serve/reload-verb.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
@@ -37,9 +37,9 @@ export async function updateGeo(input: Input): Promise<void> {
   const inUse = includedAmong(databases, updated)!
   const present = openDatabase(inUse)
   const source = input.package ?? input.edition ?? (input.url === undefined ? 'DB-IP' : 'the URL')
-  const sayCurrent = (database: Database): void =>
+  const printCurrent = (database: Database): void =>
     print(`${source} has nothing newer than the database in use, built ${builtOn(database)}`)
-  if (isDefaultSource(input) && !('problem' in present) && isOfThisMonth(present)) return sayCurrent(present)
+  if (isDefaultSource(input) && !('problem' in present) && isOfThisMonth(present)) return printCurrent(present)
   const next = await fetchNext(input, updated)
   if (missingFamilies([next]).length > 0 || next.feedProblems !== undefined) {
     rmSync(next.path)
@@ -55,7 +55,7 @@ export async function updateGeo(input: Input): Promise<void> {
     (!hasRegions || present.schema.precision === 'city')
   ) {
     rmSync(next.path)
-    return sayCurrent(present)
+    return printCurrent(present)
   }
   progress('computing which clients move')
   const moves = await simulateDatabase(
@@ -72,12 +72,13 @@ export async function updateGeo(input: Input): Promise<void> {
   install(next, hasRegions ? regions : countries)
   // The newest file is used, and that may be the other one.
   rmSync(hasRegions ? countries : regions, { force: true })
-  if (!hasRegions) say('warning: this database has only countries, and replaces the included one, which knows regions')
+  if (!hasRegions)
+    printNote('warning: this database has only countries, and replaces the included one, which knows regions')
   try {
     await reload(input)
   } catch (error) {
     if (!(error instanceof CommandFailure)) throw error
-    say(`a running server uses it after "windrose reload": ${error.message}`)
+    printNote(`a running server uses it after "windrose reload": ${error.message}`)
   }
 }
 

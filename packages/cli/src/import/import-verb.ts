@@ -10,8 +10,9 @@ import {
   readInput,
   subjectOf,
 } from '@windrose/importers'
+import { printPlainCount } from '@windrose/text'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
-import { ownStyles, print, printJson, say } from '../output.ts'
+import { ownStyles, print, printJson, printNote } from '../output.ts'
 import { surroundings } from '../surroundings.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { IMPORT } from '../verbs/manage.ts'
@@ -40,9 +41,9 @@ export async function importFrom({
     const problems = isWritten ? (await readConfiguration(join(out, 'windrose.yaml'))).problems : []
     printJson({ ok: isWhole, ...result, written: isWritten ? out : null, problems })
   } else {
-    if (result.findings.length > 0) say(printFindings(result.findings))
+    if (result.findings.length > 0) printNote(printFindings(result.findings))
     if (!isWritten && result.files.length > 0) print(result.files[0]!.text.trimEnd())
-    say(summaryOf(result, isWritten ? ` in ${out}` : ''))
+    printNote(summaryOf(result, isWritten ? ` in ${out}` : ''))
   }
   return isWhole ? ExitCode.done : ExitCode.refused
 }
@@ -101,7 +102,7 @@ const NAMED_MAX = 4
 
 function summaryOf({ counts, findings, files }: ImportResult, where: string): string {
   if (files.length === 0) return 'nothing was imported'
-  const made = Object.entries(counts).map(([what, count]) => `${count} ${count === 1 ? what.slice(0, -1) : what}`)
+  const made = Object.entries(counts).map(([what, count]) => printPlainCount(count, what.slice(0, -1)))
   const kinds = ['left out', 'changed', 'to do'].map((kind) => [
     kind,
     findings.filter((one) => one.kind === kind).length,

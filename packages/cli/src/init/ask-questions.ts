@@ -5,11 +5,11 @@ import { readCheck, readZone } from './read-answers.ts'
 /** The terminal, as the questions use it. */
 export interface Dialogue {
   ask(question: string): Promise<string>
-  tell(text: string): void
+  show(text: string): void
 }
 
 /** Asks for what the flags left open. A wrong answer is explained, and the question is asked again. */
-export async function askQuestions(given: Partial<InitAnswers>, { ask, tell }: Dialogue): Promise<InitAnswers> {
+export async function askQuestions(given: Partial<InitAnswers>, { ask, show }: Dialogue): Promise<InitAnswers> {
   const until = async (question: string, verify: (answer: string) => unknown): Promise<string> => {
     for (;;) {
       const answer = (await ask(question)).trim()
@@ -18,7 +18,7 @@ export async function askQuestions(given: Partial<InitAnswers>, { ask, tell }: D
         return answer
       } catch (error) {
         if (!(error instanceof CommandFailure)) throw error
-        tell(error.message)
+        show(error.message)
       }
     }
   }
@@ -29,7 +29,7 @@ export async function askQuestions(given: Partial<InitAnswers>, { ask, tell }: D
   const site = [...(given.site ?? [])]
   if (site.length > 0) design({ zone, site })
   else {
-    tell('Name each site with the addresses of its endpoints: fra=192.0.2.10, or dc1@Frankfurt=192.0.2.10,192.0.2.11')
+    show('Name each site with the addresses of its endpoints: fra=192.0.2.10, or dc1@Frankfurt=192.0.2.10,192.0.2.11')
     for (;;) {
       const question = site.length === 0 ? 'First site: ' : 'Next site (Enter if there is none): '
       const answer = await until(

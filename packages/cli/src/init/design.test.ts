@@ -19,7 +19,7 @@ test.each([
   ['dc1@-33.9,151.2=192.0.2.10', 'dc1 is in AU, from its coordinates'],
   ['dc1=81.2.69.1', /^dc1 is in GB near \[5\d.*from the address 81.2.69.1/],
   ['sin=81.2.69.1', /airport code SIN, but the geo database has 81.2.69.1 in GB/],
-])('init places the site %s and says how', (text, assumption) => {
+])('init places the site %s and explains how', (text, assumption) => {
   expect(siteOf(text).assumption).toMatch(assumption)
 })
 
@@ -40,7 +40,7 @@ test.each([
   expect(serversOf(text)).toEqual(servers)
 })
 
-test('init says where it has guessed that a server stands, and puts stores at different sites', () => {
+test('init reports where it has guessed that a server stands, and puts stores at different sites', () => {
   const { assumptions, stores } = design({ ...BASE, servers: ['fra=192.0.2.53,fra=192.0.2.54,198.51.100.53'] })
   expect(assumptions).toContain('ns3 stands at site iad; if not, write ns3@PLACE=198.51.100.53')
   expect(stores.map(({ name }) => name)).toEqual(['ns1', 'ns3'])
@@ -117,10 +117,10 @@ test('any text is refused with a message, or gives names that are safe in paths 
 
 test('a wrong answer to a question is explained, and the question is asked again', async () => {
   const typed = ['com', 'gslb.example.com', '', 'dc=192.0.2.1', 'fra=192.0.2.1', '', 'ping', '', 'x', 'fra=192.0.2.53']
-  const told = []
-  const answers = await askQuestions({}, { ask: async () => typed.shift(), tell: (text) => told.push(text) })
+  const shown = []
+  const answers = await askQuestions({}, { ask: async () => typed.shift(), show: (text) => shown.push(text) })
   expect(answers).toEqual({ zone: 'gslb.example.com', site: ['fra=192.0.2.1'], servers: ['fra=192.0.2.53'] })
-  expect(told.map((text) => text.split(' ', 2).join(' '))).toEqual([
+  expect(shown.map((text) => text.split(' ', 2).join(' '))).toEqual([
     'invalid zone',
     'Name each',
     'invalid site',

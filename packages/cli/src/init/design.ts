@@ -121,9 +121,9 @@ function designServers(
   const servers = machines.map((parts, i) => {
     const { label, site, address } = parts[0]!
     const name = label === undefined || (site === undefined && isSite(label)) ? `ns${i + 1}` : label
-    const told = site ?? (isSite(label) ? label : undefined)
-    const vantage = told ?? (siteBeside(address.address, sites) ?? sites[i % sites.length]!).name
-    if (told === undefined)
+    const named = site ?? (isSite(label) ? label : undefined)
+    const vantage = named ?? (siteBeside(address.address, sites) ?? sites[i % sites.length]!).name
+    if (named === undefined)
       assumptions.push(`${name} stands at site ${vantage}; if not, write ${name}@PLACE=${address.address}`)
     return { name, vantage, addresses: parts.map((part) => part.address) }
   })

@@ -3,7 +3,7 @@ import { createInterface } from 'node:readline'
 import { readConfiguration } from '@windrose/config'
 import { reportProblems } from '../check/report-problems.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
-import { print, printJson, say } from '../output.ts'
+import { print, printJson, printNote } from '../output.ts'
 import { surroundings } from '../surroundings.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { INIT } from '../verbs/start.ts'
@@ -71,7 +71,7 @@ async function answersOf(flags: Partial<InitAnswers>): Promise<InitAnswers> {
     return value
   }
   try {
-    return await askQuestions(flags, { ask, tell: say })
+    return await askQuestions(flags, { ask, show: printNote })
   } finally {
     terminal.close()
   }

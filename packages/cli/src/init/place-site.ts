@@ -15,7 +15,7 @@ export interface SitePlace {
 /** Places a site by what follows its `@`, otherwise by its name, otherwise by its first address. Throws if none of them helps. */
 export function placeSite({ name, place, addresses: [address = ''] }: GivenSite): SitePlace {
   const { coordinates, country } = placeInIncluded(readAddress(address)!) ?? {}
-  if (place !== undefined) return placeAsTold(name, place, country)
+  if (place !== undefined) return placeAsGiven(name, place, country)
   // Sites in one city are often numbered: fra1, fra-2.
   const named = findPlace(name.replace(/-?\d+$/, ''), country)
   if (named !== undefined) {
@@ -35,7 +35,7 @@ export function placeSite({ name, place, addresses: [address = ''] }: GivenSite)
 /** The included database is good to about 500 km. */
 const DOUBT_KM = 1500
 
-function placeAsTold(name: string, place: string, likelyCountry: string | undefined): SitePlace {
+function placeAsGiven(name: string, place: string, likelyCountry: string | undefined): SitePlace {
   const [, north, east] = /^(-?\d+(?:\.\d+)?),\s*(-?\d+(?:\.\d+)?)$/.exec(place) ?? []
   const at = { latitude: Number(north), longitude: Number(east) }
   if (Math.abs(at.latitude) <= 90 && Math.abs(at.longitude) <= 180) {

@@ -15,7 +15,7 @@ import {
 import { type Name, printName, printRdata, Rtype, readName } from '@windrose/dns'
 import { replaceFileSync } from '@windrose/system'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
-import { print, say, table } from '../output.ts'
+import { print, printNote, table } from '../output.ts'
 import { readTextFile } from '../read-text-file.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { DNSSEC_DS, DNSSEC_GENERATE, DNSSEC_IMPORT, DNSSEC_LIST, DNSSEC_ROLLOVER } from '../verbs/manage.ts'
@@ -33,8 +33,8 @@ export function generateKey({ zone, dir, algorithm }: InputOf<typeof DNSSEC_GENE
   const start = now - DAY_SECONDS
   const key = makeZoneKey(apex, ALGORITHMS[algorithm], { Created: now, Publish: start, Activate: start })
   writeKey(key, dir)
-  say(`1. copy ${dir} to every server, give the zone "dnssec: { keys: ${dir} }", and reload`)
-  say('2. when all of them sign, add this record to the parent zone:')
+  printNote(`1. copy ${dir} to every server, give the zone "dnssec: { keys: ${dir} }", and reload`)
+  printNote('2. when all of them sign, add this record to the parent zone:')
   print(dsLine(key))
 }
 
@@ -106,9 +106,9 @@ function startRollover(zone: string, dir: string, algorithm?: keyof typeof ALGOR
     writeKey({ ...one, times: { ...kept, Inactive: change } }, dir)
   }
   // Resolvers must have seen the new key when it begins to sign (RFC 6781, 4.1.1.1). The second TTL is for slow reloads.
-  say(`1. before ${printDate(change - 2 * DNSKEY_TTL)}: copy ${dir} to every server and reload`)
-  say(`2. after ${printDate(change)}: replace the DS record in the parent zone by the one below`)
-  say(`3. when the parent zone has it: windrose keys dnssec rollover ${zone} --dir ${dir} --finish`)
+  printNote(`1. before ${printDate(change - 2 * DNSKEY_TTL)}: copy ${dir} to every server and reload`)
+  printNote(`2. after ${printDate(change)}: replace the DS record in the parent zone by the one below`)
+  printNote(`3. when the parent zone has it: windrose keys dnssec rollover ${zone} --dir ${dir} --finish`)
   print(dsLine(key))
 }
 
@@ -125,7 +125,7 @@ function finishRollover(zone: string, dir: string): void {
   }
   const end = now + 2 * DAY_SECONDS
   for (const key of retired) writeKey({ ...key, times: { ...key.times, Delete: end } }, dir)
-  say(`copy ${dir} to every server and reload: the old key is withdrawn on ${printDate(end)}`)
+  printNote(`copy ${dir} to every server and reload: the old key is withdrawn on ${printDate(end)}`)
 }
 
 /** The key that will sign, old keys that stay until --finish, and one that it has withdrawn but that is still in the zone. */
@@ -169,7 +169,7 @@ function writeKey(key: ZoneKey, dir: string, { texts = printZoneKey(key), like =
   } catch (error) {
     throw new CommandFailure(`cannot write to ${dir}: ${(error as Error).message}`)
   }
-  say(`wrote ${join(dir, key.name)}.key and .private`)
+  printNote(`wrote ${join(dir, key.name)}.key and .private`)
 }
 
 function dsLine(key: ZoneKey): string {

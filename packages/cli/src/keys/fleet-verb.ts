@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { printFleetKeys, readFleetKeys, readText, readWriterKey, replaceFileSync } from '@windrose/system'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
-import { say } from '../output.ts'
+import { printNote } from '../output.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { KEYS_FLEET } from '../verbs/manage.ts'
 
@@ -19,7 +19,7 @@ export function makeFleetKeys({ servers, agent: agents, dir, rotate }: InputOf<t
     }
   }
   if (existsSync(dir) && readdirSync(dir).some((name) => /^K.*\.private$/.test(name))) {
-    say(
+    printNote(
       `warning: ${dir} has DNSSEC keys, which go to every server; fleet keys must not. Move them out before you copy it`,
     )
   }
@@ -29,18 +29,20 @@ export function makeFleetKeys({ servers, agent: agents, dir, rotate }: InputOf<t
     mkdirSync(dir, { recursive: true })
     for (const member of new Set(members)) {
       const known = keys.get(member) ?? []
-      if (known.length > 0 && !rotate) say(`${member} already has a key: use --rotate to add another`)
+      if (known.length > 0 && !rotate) printNote(`${member} already has a key: use --rotate to add another`)
       else keys.set(member, [...known, makeKey(dir, member)])
     }
     replaceFileSync(fleetFile, `# Public keys of the fleet, made by "windrose keys fleet"\n${printFleetKeys(keys)}`)
   } catch (error) {
     throw new CommandFailure(`cannot write to ${dir}: ${(error as Error).message}`)
   }
-  say(`wrote ${fleetFile}: copy it to every server (health.keys) and agent (--keys)`)
-  say('move each private key to its own machine (health.signing_key, --signing-key)')
-  say('and give it to the user that runs the server or agent there, such as: chown windrose FILE')
+  printNote(`wrote ${fleetFile}: copy it to every server (health.keys) and agent (--keys)`)
+  printNote('move each private key to its own machine (health.signing_key, --signing-key)')
+  printNote('and give it to the user that runs the server or agent there, such as: chown windrose FILE')
   if (rotate)
-    say('sign with a new key only when every machine has the new fleet.yaml, then remove the old public key from it')
+    printNote(
+      'sign with a new key only when every machine has the new fleet.yaml, then remove the old public key from it',
+    )
 }
 
 function readKnown(file: string): ReadonlyMap<string, readonly KeyObject[]> {
@@ -58,7 +60,7 @@ function makeKey(dir: string, member: string): KeyObject {
     const file = join(dir, i === 1 ? `${name}.pem` : `${name}.${i}.pem`)
     if (existsSync(file)) continue
     writeFileSync(file, privateKey.export({ format: 'pem', type: 'pkcs8' }), { mode: 0o600, flag: 'wx' })
-    say(`wrote ${file}`)
+    printNote(`wrote ${file}`)
     return publicKey
   }
 }

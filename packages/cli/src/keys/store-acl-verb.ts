@@ -4,7 +4,7 @@ import { WRITTEN_BY_AGENTS } from '@windrose/fleet'
 import { agentAcl, STORE_LIMITS, STORE_MEMORY, serverAcl } from '@windrose/store'
 import { isName, nameProblem, readSecret, readWriterKey } from '@windrose/system'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
-import { print, say } from '../output.ts'
+import { print, printNote } from '../output.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { STORE_ACL } from '../verbs/manage.ts'
 
@@ -22,23 +22,23 @@ export function showAcl(input: InputOf<typeof STORE_ACL>): void {
   print(`CONFIG SET ${STORE_LIMITS}`)
   print('ACL SAVE')
   print('CONFIG REWRITE')
-  say(`# Run this in redis-cli of every store (Redis 7 or Valkey). The password of ${user} is in ${file}.`)
-  say(`# CONFIG SET keeps an agent from filling the memory, if maxmemory is at least ${STORE_MEMORY}.`)
-  say('# Without "aclfile" in redis.conf ACL SAVE fails, and CONFIG REWRITE keeps the rules too.')
-  say('# Without redis.conf a restart of Redis loses everything here.')
-  if (input.agent === undefined) say('# For an agent: windrose store acl --agent VANTAGE/NAME')
+  printNote(`# Run this in redis-cli of every store (Redis 7 or Valkey). The password of ${user} is in ${file}.`)
+  printNote(`# CONFIG SET keeps an agent from filling the memory, if maxmemory is at least ${STORE_MEMORY}.`)
+  printNote('# Without "aclfile" in redis.conf ACL SAVE fails, and CONFIG REWRITE keeps the rules too.')
+  printNote('# Without redis.conf a restart of Redis loses everything here.')
+  if (input.agent === undefined) printNote('# For an agent: windrose store acl --agent VANTAGE/NAME')
 }
 
 /**
  * Scripts for release b7b9a8c8 replace the word PASSWORD by their own, and may run in a folder that they cannot write to. The rules
- * after the word remove it again if nobody has replaced it.
+ * after the word remove it again if nobody has replaced it. The word can go when that release is no longer supported.
  */
 function defaultPasswords(file: string): string {
   const placeholder = `>PASSWORD #${hashOf('PASSWORD')} !${hashOf('PASSWORD')}`
   try {
     return `#${hashOf(obtainPassword(file))} ${placeholder}`
   } catch (error) {
-    say(`# warning: the user gets no password: ${(error as Error).message}`)
+    printNote(`# warning: the user gets no password: ${(error as Error).message}`)
     return placeholder
   }
 }

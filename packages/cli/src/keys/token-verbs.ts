@@ -4,8 +4,8 @@ import type { TokenLimits } from '@windrose/config'
 import { findLimitProblem, hasExpired, hashToken, type KeptToken, printTokens, readTokens } from '@windrose/config'
 import { readText, replaceFileSync } from '@windrose/system'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
-import { readDurationOption } from '../options/duration-option.ts'
-import { print, say, table } from '../output.ts'
+import { print, printNote, table } from '../output.ts'
+import { readDurationOption } from '../times.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { KEYS_REVOKE, KEYS_TOKEN, KEYS_TOKENS } from '../verbs/manage.ts'
 
@@ -36,8 +36,10 @@ export function makeToken(input: InputOf<typeof KEYS_TOKEN>): void {
   const token = randomBytes(32).toString('base64url')
   const grant = { name, role, ...(check === undefined ? {} : { check }), ...limits }
   write(file, [...kept, { ...grant, sha256: hashToken(token), ...expiry }])
-  if (role === 'register') say(warnOfChecks(limits))
-  say(`added to ${file}; servers with "control: { tokens: FILE }" accept it within a second. It is not shown again:`)
+  if (role === 'register') printNote(warnOfChecks(limits))
+  printNote(
+    `added to ${file}; servers with "control: { tokens: FILE }" accept it within a second. It is not shown again:`,
+  )
   print(token)
 }
 
@@ -78,7 +80,9 @@ export function revokeToken({ name, file }: InputOf<typeof KEYS_REVOKE>): void {
   const left = kept.filter((one) => one.name !== name)
   if (left.length === kept.length) throw new CommandFailure(`${file} has no token "${name}"`)
   write(file, left)
-  say(`revoked: a server that reads this ${file} refuses it at once, and so do all servers that share a store with it`)
+  printNote(
+    `revoked: a server that reads this ${file} refuses it at once, and so do all servers that share a store with it`,
+  )
 }
 
 function readKept(file: string): readonly KeptToken[] {

@@ -15,7 +15,7 @@ import { isSpecialPurpose } from '@windrose/ip'
 import { replaceFileSync, streamLines } from '@windrose/system'
 import { reportProblems } from '../check/report-problems.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
-import { print, printJson, say } from '../output.ts'
+import { print, printJson, printNote } from '../output.ts'
 import { surroundings } from '../surroundings.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { LEARN } from '../verbs/manage.ts'
@@ -53,7 +53,7 @@ export async function learn(input: InputOf<typeof LEARN>): Promise<ExitCode> {
   const groups = new Set(lesson.rows.map(({ group }) => group)).size
   if (json) printJson({ samples, skipped, networks, groups, trial, refusal: refusal ?? null, written })
   else {
-    for (const [reason, count] of Object.entries(skipped)) say(`skipped ${count}: ${reason}`)
+    for (const [reason, count] of Object.entries(skipped)) printNote(`skipped ${count}: ${reason}`)
     print(`${samples} samples from ${networks} networks give ${groups} groups`)
     print(
       `validation on ${trial.networks} held-out networks: ${trial.moved} move, mean gain ${trial.gainMs.toFixed(1)} ms`,
@@ -62,7 +62,7 @@ export async function learn(input: InputOf<typeof LEARN>): Promise<ExitCode> {
       print(`wrote ${written}: copy it to every server and rename it into place; it expires in two weeks`)
   }
   if (refusal === undefined) return ExitCode.done
-  say(`no map written: ${refusal}`)
+  printNote(`no map written: ${refusal}`)
   return ExitCode.refused
 }
 
@@ -79,7 +79,9 @@ function createLearner({ sites, geo }: Configuration): Learner {
     return database
   })
   if (!databases.some(({ schema }) => schema.fields.asn.length > 0)) {
-    say('warning: no database knows AS numbers, so only neighbouring networks form groups; add one to geo.databases')
+    printNote(
+      'warning: no database knows AS numbers, so only neighbouring networks form groups; add one to geo.databases',
+    )
   }
   const placed = sites.flatMap(({ name, latitude, longitude }) =>
     latitude === undefined || longitude === undefined ? [] : [{ name, latitude, longitude }],
@@ -90,7 +92,7 @@ function createLearner({ sites, geo }: Configuration): Learner {
   )
 }
 
-/** Gives the learner the samples of the last week. Says where the first unreadable lines are, without their addresses. */
+/** Gives the learner the samples of the last week. Reports where the first unreadable lines are, without their addresses. */
 async function readSamples(
   files: readonly string[],
   learner: Learner,
@@ -110,7 +112,8 @@ async function readSamples(
         for (const line of lines) {
           number++
           const read = reader.read(line)
-          if ('problem' in read && skip('unreadable lines') <= SHOWN_MAX) say(`${file}:${number}: ${read.problem}`)
+          if ('problem' in read && skip('unreadable lines') <= SHOWN_MAX)
+            printNote(`${file}:${number}: ${read.problem}`)
           for (const { time, client, site, ms } of 'problem' in read ? [] : read) {
             const reason = time < now - WEEK_MS ? 'old' : time > now + DAY_MS ? 'future' : learner.add(client, site, ms)
             if (reason === undefined) samples++

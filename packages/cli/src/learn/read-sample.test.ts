@@ -59,7 +59,7 @@ test.each([
   expect(read(...lines)).toEqual(['19:00:00 81.2.69.0 fra 23.5'])
 })
 
-test('a line that cannot be read says which part is wrong', () => {
+test('a line that cannot be read is refused with the part that is wrong', () => {
   const rows = [
     '03/04/2026,81.2.69.0,fra,1',
     '1798225200,host,fra,1',

@@ -1,19 +1,23 @@
-import type { ClientsBody, EffectBody, OverrideBody, OverrideMadeBody, OverridesClearedBody } from '@windrose/api'
+import type {
+  ClientsBody,
+  EffectBody,
+  OverrideBody,
+  OverrideMadeBody,
+  OverridesBody,
+  OverridesClearedBody,
+} from '@windrose/api'
 import { actionWords, WEIGHT_WORDS } from '@windrose/api'
 import { heldPools } from '@windrose/compat'
 import { printPercent, printPlainCount, readPercent } from '@windrose/text'
-import { clientOf } from '../client/api-options.ts'
+import { clientOf, userName } from '../client/api-options.ts'
 import type { ControlClient } from '../client/control-client.ts'
-import { userName } from '../client/user-name.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
-import { readDurationOption } from '../options/duration-option.ts'
-import { readMoment } from '../options/read-moment.ts'
-import { print, printJson, say } from '../output.ts'
-import { printTime, printTimeHere } from '../print-time.ts'
+import { print, printJson, printNote } from '../output.ts'
 import { progress } from '../progress/progress.ts'
 import { overrideTable } from '../status/status-tables.ts'
 import { pause } from '../surroundings.ts'
-import type { DRAIN, FAILBACK, OVERRIDE_CLEAR, OVERRIDE_LIST, OVERRIDE_SET } from '../verbs/change.ts'
+import { printTime, printTimeHere, readDurationOption, readMoment } from '../times.ts'
+import type { DRAIN, FAILBACK, OVERRIDE_CLEAR, OVERRIDE_LIST, OVERRIDE_SET, UNDRAIN } from '../verbs/change.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 
 /** Reads the value of `--share`. Returns a share from 0.01 to 1. */
@@ -42,21 +46,21 @@ export async function setOverride(input: InputOf<typeof OVERRIDE_SET> & InputOf<
   const request = { target, action, reason, author: input.author || userName(), ...times, ...share, dryRun }
   const effect = await client.call('POST /api/v1/overrides', request)
   const { override, ttlSeconds, warnings } = effect
-  for (const warning of warnings) say(`warning: ${warning}`)
+  for (const warning of warnings) printNote(`warning: ${warning}`)
   if (json) printJson(effect)
   else printEffect(effect, dryRun)
   if (dryRun && !json) await printMoves(client, effect)
   if (!wait || dryRun) return
   const startMs = Date.parse(override.startsAt) - Date.parse(override.createdAt)
-  if (startMs > 0) say(`waiting until the drain starts at ${printTime(override.startsAt)}`)
+  if (startMs > 0) printNote(`waiting until the drain starts at ${printTime(override.startsAt)}`)
   progress('waiting for the drain to start')
   await pause(startMs)
-  say(`waiting ${ttlSeconds} s until cached answers with ${override.target} have expired`)
+  printNote(`waiting ${ttlSeconds} s until cached answers with ${override.target} have expired`)
   progress('waiting for cached answers to expire')
   await pause(ttlSeconds * 1000)
   if (!json) print('cached answers have expired')
   if (override.share !== undefined)
-    say(`do not shut ${override.target} down: it keeps ${printPercent(1 - override.share)} of its clients`)
+    printNote(`do not shut ${override.target} down: it keeps ${printPercent(1 - override.share)} of its clients`)
 }
 
 /** The preview of the drain of a site: who would move, for its first services. */
@@ -67,10 +71,11 @@ async function printMoves(client: ControlClient, { override, affected }: Overrid
     progress('computing which clients would move')
     const query = { service, drain: override.target.slice('site:'.length) + share }
     // A server of release b7b9a8c8 has no weights, and a busy one may refuse: the dry run is complete without them.
+    // The response need not be partial once that release is no longer supported.
     const { weighted } = await client
       .call('GET /api/v1/clients', query, { timeoutMs: PREVIEW_TIMEOUT_MS })
       .catch((error: Error): Partial<ClientsBody> => {
-        say(`no preview for ${service}: ${error.message}`)
+        printNote(`no preview for ${service}: ${error.message}`)
         return {}
       })
     if (weighted === undefined) return
@@ -120,7 +125,7 @@ export async function clearOverrides(input: InputOf<typeof OVERRIDE_CLEAR>, auth
   const client = clientOf(input)
   const { which, json } = input
   const effect = await client.call('DELETE /api/v1/overrides/{target}', { target: which, by: userName(), author })
-  for (const warning of effect.warnings) say(`warning: ${warning}`)
+  for (const warning of effect.warnings) printNote(`warning: ${warning}`)
   if (json) {
     // Only `failback` names an author.
     const left = author === undefined ? undefined : await client.call('GET /api/v1/overrides')
@@ -131,7 +136,7 @@ export async function clearOverrides(input: InputOf<typeof OVERRIDE_CLEAR>, auth
 }
 
 /** Prints the overrides that were ended, and which servers know. */
-export function printCleared({ cleared, servers }: OverridesClearedBody): void {
+function printCleared({ cleared, servers }: OverridesClearedBody): void {
   for (const one of cleared) print(`cleared: ${describe(one)}`)
   printServers('cleared', servers)
 }
@@ -152,4 +157,48 @@ function describe(override: OverrideBody): string {
 function printServers(what: string, { have, missing }: EffectBody['servers']): void {
   print(`${what} at ${have.join(', ')}`)
   if (missing.length > 0) print(`not yet at ${missing.join(', ')}: they apply it when they are reachable again`)
+}
+
+type Override = OverridesBody['overrides'][number]
+
+/**
+ * `windrose undrain TARGET`: ends the active drains of exactly this target. It clears them by id, because clearing by target would
+ * also lift a forced `down` and cancel planned maintenance.
+ */
+export async function undrain(input: InputOf<typeof UNDRAIN>): Promise<void> {
+  const client = clientOf(input)
+  const { overrides, planned } = await client.call('GET /api/v1/overrides')
+  const active = overrides.filter(({ action }) => action === 'drain')
+  const target = await findTarget(client, input.target, active)
+  const drains = active.filter((one) => one.target === target)
+  const notes = planned
+    .filter((one) => one.action === 'drain' && one.target === target)
+    .map(
+      ({ id, startsAt }) =>
+        `a drain is planned for ${printTime(startsAt)}; cancel it with: windrose override clear ${id}`,
+    )
+  if (drains.length === 0) {
+    const others = [...new Set(active.map((one) => one.target))].join(', ')
+    const parts = [`no active drain of ${target}`, ...(others === '' ? [] : [`drained now: ${others}`]), ...notes]
+    throw new CommandFailure(parts.join('; '))
+  }
+  const effects: OverridesClearedBody[] = []
+  for (const { id } of drains) {
+    effects.push(await client.call('DELETE /api/v1/overrides/{target}', { target: id, by: userName() }))
+  }
+  // Earlier answers warn of the drains that were cleared after them.
+  const last = effects.at(-1)!
+  const effect = { ...last, cleared: effects.flatMap(({ cleared }) => cleared), warnings: [...last.warnings, ...notes] }
+  for (const warning of effect.warnings) printNote(`warning: ${warning}`)
+  if (input.json) printJson(effect)
+  else printCleared(effect)
+}
+
+/** The target as the server writes it. A drain may outlive its target in the configuration, so the drains are searched first. */
+async function findTarget(client: ControlClient, text: string, drains: readonly Override[]): Promise<string> {
+  const found = [text, `site:${text}`, `service:${text}`].filter((name) => drains.some(({ target }) => target === name))
+  if (found.length > 1) throw new CommandFailure(`"${text}" is ambiguous: write ${found.join(' or ')}`)
+  if (found.length === 1) return found[0]!
+  const request = { target: text, action: 'drain', reason: 'undrain', author: userName(), dryRun: true } as const
+  return (await client.call('POST /api/v1/overrides', request)).override.target
 }

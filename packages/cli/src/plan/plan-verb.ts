@@ -5,7 +5,7 @@ import { planFromFile } from '@windrose/what-if'
 import { clientOf } from '../client/api-options.ts'
 import { type ControlClient, FilesRefused } from '../client/control-client.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
-import { print, printJson, say, withForeignTexts } from '../output.ts'
+import { print, printJson, printNote, withForeignTexts } from '../output.ts'
 import { progress } from '../progress/progress.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { PLAN } from '../verbs/inspect.ts'
@@ -22,7 +22,7 @@ export async function plan(input: InputOf<typeof PLAN>): Promise<ExitCode> {
   if (input.json === true) printJson(body)
   else print(input.markdown === true ? planMarkdown(body) : planText(body))
   const failures = planFailures(body, input)
-  for (const failure of failures) say(failure)
+  for (const failure of failures) printNote(failure)
   return failures.length === 0 ? ExitCode.done : ExitCode.refused
 }
 

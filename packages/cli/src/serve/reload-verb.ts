@@ -1,6 +1,6 @@
 import { clientOf } from '../client/api-options.ts'
 import { COMPILATIONS_MS } from '../client/waits.ts'
-import { print, printJson, say } from '../output.ts'
+import { print, printJson, printNote } from '../output.ts'
 import { progress } from '../progress/progress.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { RELOAD } from '../verbs/start.ts'
@@ -14,8 +14,9 @@ export async function reload(input: InputOf<typeof RELOAD>): Promise<void> {
     printJson(outcome)
     return
   }
-  for (const { file, line, column, message } of outcome.warnings) say(`${file}:${line}:${column}: warning: ${message}`)
-  if (outcome.restartNeeded.length > 0) say(`restart needed to apply ${outcome.restartNeeded.join(', ')}`)
+  for (const { file, line, column, message } of outcome.warnings)
+    printNote(`${file}:${line}:${column}: warning: ${message}`)
+  if (outcome.restartNeeded.length > 0) printNote(`restart needed to apply ${outcome.restartNeeded.join(', ')}`)
   print(
     outcome.changed ? `serving revision ${outcome.revision}` : `no change: still serving revision ${outcome.revision}`,
   )

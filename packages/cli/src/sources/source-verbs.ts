@@ -1,10 +1,10 @@
 import type { SourceListBody } from '@windrose/api'
-import { clientOf } from '../client/api-options.ts'
-import { userName } from '../client/user-name.ts'
-import { CommandFailure } from '../exit-code.ts'
-import { age, print, printJson, say, table } from '../output.ts'
-import { printTime } from '../print-time.ts'
-import type { SOURCE_LIST, SOURCE_RETIRE } from '../verbs/change.ts'
+import { keptEndpoints } from '@windrose/compat'
+import { clientOf, userName } from '../client/api-options.ts'
+import { CommandFailure, ExitCode } from '../exit-code.ts'
+import { age, print, printJson, printNote, table } from '../output.ts'
+import { printTime, readDurationOption } from '../times.ts'
+import type { ENDPOINT_ADD, ENDPOINT_LIST, ENDPOINT_REMOVE, SOURCE_LIST, SOURCE_RETIRE } from '../verbs/change.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 
 /** `windrose source list` */
@@ -39,5 +39,87 @@ export async function retireSource(input: InputOf<typeof SOURCE_RETIRE>): Promis
     throw new CommandFailure(`source ${source} has no endpoints at ${site}: see "windrose source list"`)
   }
   if (!json) print(body.removed.map((id) => `removed ${id}`).join('\n'))
-  for (const warning of body.warnings) say(`warning: ${warning}`)
+  for (const warning of body.warnings) printNote(`warning: ${warning}`)
+}
+
+/** `windrose endpoint add` */
+export async function addEndpoint(input: InputOf<typeof ENDPOINT_ADD>): Promise<void> {
+  const client = clientOf(input)
+  const { id, weight = '1', for: span, json } = input
+  if (span !== undefined) readDurationOption('--for', span)
+  if (!/^\d+$/.test(weight) || Number(weight) > 65_535) {
+    throw new CommandFailure(`--weight ${weight}: expected a whole number from 0 to 65535`, ExitCode.usage)
+  }
+  const request = { ...readEndpoint(id), weight: +weight, for: span, author: userName() }
+  const body = await client.call('PUT /api/v1/services/{service}/pools/{site}/endpoints/{address}', request)
+  const until = body.expiresAt === undefined ? '' : ` until ${printTime(body.expiresAt)}`
+  if (json) printJson(body)
+  else print(`${body.added.length > 0 ? 'added' : 'renewed'} ${id}${until}`)
+  for (const warning of body.warnings) printNote(`warning: ${warning}`)
+}
+
+/** `windrose endpoint remove`. A missing endpoint is no error, because endpoints also expire; one of another source is. */
+export async function removeEndpoint(input: InputOf<typeof ENDPOINT_REMOVE>): Promise<void> {
+  const client = clientOf(input)
+  const { id, json } = input
+  const request = { ...readEndpoint(id), author: userName() }
+  const body = await client.call('DELETE /api/v1/services/{service}/pools/{site}/endpoints/{address}', request)
+  const { removed, warnings } = body
+  if (json) printJson(body)
+  if (removed.length === 0 && keptEndpoints(body).length > 0) {
+    throw new CommandFailure(`${warnings.join('; ')}. Remove it there, or use "windrose drain"`)
+  }
+  if (!json) print(removed.length === 0 ? 'nothing to remove' : `removed ${id}`)
+  for (const warning of warnings) printNote(`warning: ${warning}`)
+}
+
+function readEndpoint(id: string): { service: string; site: string; address: string } {
+  const parts = id.split('/')
+  if (parts.length !== 3 || parts.some((part) => /^\.*$/.test(part))) {
+    const message = `invalid endpoint "${id}": expected service/site/address, such as web/fra/192.0.2.12`
+    throw new CommandFailure(message, ExitCode.usage)
+  }
+  const [service = '', site = '', address = ''] = parts
+  return { service, site, address }
+}
+
+interface ListedEndpoint {
+  readonly id: string
+  /** `ignored`: its pool is gone, or somebody else has the address. */
+  readonly status: string
+  readonly weight: number
+  /** Null for the configuration. */
+  readonly source: string | null
+  readonly expiresAt: string | null
+}
+
+/** `windrose endpoint list`: the endpoints of the configuration and of all sources. */
+export async function listEndpoints(input: InputOf<typeof ENDPOINT_LIST>): Promise<void> {
+  const client = clientOf(input)
+  const { pool, json } = input
+  const service = pool?.split('/')[0]
+  const [{ endpoints }, { lists }] = await Promise.all([
+    client.call('GET /api/v1/status', { endpoints: 'all', service }),
+    client.call('GET /api/v1/sources', { service }),
+  ])
+  const statuses = new Map(endpoints.map((one) => [`${one.id} ${one.source}`, [one.verdict, ...one.flags].join(' ')]))
+  const configured = endpoints.flatMap(({ id, weight, source }): ListedEndpoint | [] =>
+    source === undefined ? { id, status: statuses.get(`${id} ${source}`)!, weight, source: null, expiresAt: null } : [],
+  )
+  const added = lists.flatMap(({ service, site, source, expiresAt, endpoints: own }) =>
+    own.map(({ address, weight, heldUntil }): ListedEndpoint => {
+      const id = `${service}/${site}/${address}`
+      const status = `${statuses.get(`${id} ${source}`) ?? 'ignored'}${heldUntil === undefined ? '' : ' held'}`
+      return { id, status, weight, source, expiresAt: [heldUntil, expiresAt].sort()[0] ?? null }
+    }),
+  )
+  const listed = [...configured, ...added]
+    .filter(({ id }) => pool === undefined || `${id}/`.startsWith(`${pool}/`))
+    .sort((a, b) => a.id.localeCompare(b.id, 'en', { numeric: true }))
+  const rows = listed.map(({ id, status, weight, source, expiresAt }) => [
+    ...[id, status, String(weight), source ?? 'configuration'],
+    expiresAt === null ? '-' : printTime(expiresAt),
+  ])
+  if (json) printJson(listed)
+  else print(rows.length === 0 ? 'no endpoints' : table(['ENDPOINT', 'STATUS', 'WEIGHT', 'SOURCE', 'EXPIRES'], rows))
 }

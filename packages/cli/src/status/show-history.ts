@@ -4,13 +4,11 @@ import { planLines, rolloutTitle } from '../apply/rollout-lines.ts'
 import { clientOf } from '../client/api-options.ts'
 import type { ControlClient } from '../client/control-client.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
-import { readDurationOption } from '../options/duration-option.ts'
-import { paint, print, printJson, say, table } from '../output.ts'
-import { printTime } from '../print-time.ts'
+import { numberTable, paint, print, printJson, printNote, table } from '../output.ts'
+import { printTime, readDurationOption } from '../times.ts'
 import type { OVERRIDE_HISTORY } from '../verbs/change.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { HISTORY } from '../verbs/inspect.ts'
-import { numberTable } from '../what-if/number-table.ts'
 import { incidentRows } from './incident-rows.ts'
 
 /** `windrose history`: lists outages and the actions of operators, newest first. */
@@ -65,7 +63,7 @@ const ROWS_MAX = '1000'
 
 /** `windrose override history`, an earlier name of `windrose history` with another JSON. */
 export async function showOverrideHistory(input: InputOf<typeof OVERRIDE_HISTORY>): Promise<void> {
-  say(`warning: ${DEPRECATION}`)
+  printNote(`warning: ${DEPRECATION}`)
   if (!input.json) return showHistory({ ...input, since: '7d' })
   const { actions } = await clientOf(input).call('GET /api/v1/audit', { limit: ROWS_MAX })
   printJson(earlierAuditRows(actions))

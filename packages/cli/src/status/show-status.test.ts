@@ -93,7 +93,7 @@ test('status begins with a lost site, and lists its consequences under it', () =
   ])
 })
 
-test('status does not say that the loss of a site is survived while that is not known', () => {
+test('status does not claim that the loss of a site is survived while that is not known', () => {
   const unknown = 'set health.vantage'
   const losses = [{ of: 'fra', missing: [], unknown }, { of: 'iad', missing: [], unknown }, HEALTHY.losses[1]!]
   expect(firstLines({ ...HEALTHY, losses }).slice(1)).toEqual([
@@ -171,7 +171,7 @@ test('an endpoint shows at most three disagreeing agents after its reason', () =
   )
 })
 
-test('a status that leaves out endpoints says how many, and how to see them', () => {
+test('a status that leaves out endpoints shows how many, and how to see them', () => {
   expect(statusText({ ...HEALTHY, endpointsLeftOut: 99_000 })).toMatch(/\n99000 more endpoints: .* --json /)
 })
 
@@ -264,7 +264,7 @@ test.each([
   expect((await run(status, options)).code).toBe(code)
 })
 
-test('status of a site shows only that site, and "site:" tells it from a service of the same name', async () => {
+test('status of a site shows only that site, and "site:" distinguishes it from a service of the same name', async () => {
   expect((await run(OUTAGE, { name: 'fra' })).text).not.toContain('iad')
   expect(JSON.parse((await run(OUTAGE, { name: 'iad', json: true })).text).endpoints).toHaveLength(12)
   expect((await run(OUTAGE, { name: 'site:web' })).text).toBe('no endpoints\n')
@@ -276,7 +276,7 @@ test('status of an unknown name lists the services and sites', async () => {
   )
 })
 
-test('the line on a lost site says once where the clients of all its services go', () => {
+test('the line on a lost site shows once where the clients of all its services go', () => {
   const services = ['a', 'b', 'c'].map((service, i) => ({
     service,
     moved: [{ to: i ? 'ord' : 'sin', share: 0.23 + i / 100 }],

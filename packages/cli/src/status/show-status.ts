@@ -1,12 +1,15 @@
 import type { StatusBody } from '@windrose/api'
+import { statusHeadline } from '@windrose/api'
+import { printFirst } from '@windrose/text'
 import { clientOf } from '../client/api-options.ts'
 import type { ControlClient } from '../client/control-client.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
-import { print, printJson } from '../output.ts'
+import { paint, print, printJson } from '../output.ts'
+import { pause } from '../surroundings.ts'
+import { printTime } from '../times.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { STATUS } from '../verbs/inspect.ts'
 import { beatTable, endpointTable, rateTable } from './endpoint-tables.ts'
-import { followStatus } from './follow-status.ts'
 import { incidentLine } from './incident-rows.ts'
 import { lossLines, wrongLines } from './status-summary.ts'
 import { loadTable, overrideTable, siteTable } from './status-tables.ts'
@@ -56,8 +59,12 @@ async function findSubject(client: ControlClient, text: string): Promise<Subject
 }
 
 function listNames(named: readonly { readonly name: string }[]): string {
-  const names = named.slice(0, NAMES_SHOWN).map(({ name }) => name)
-  return `${names.join(', ') || 'none'}${named.length > NAMES_SHOWN ? ` and ${named.length - NAMES_SHOWN} more` : ''}`
+  return (
+    printFirst(
+      named.map(({ name }) => name),
+      NAMES_SHOWN,
+    ) || 'none'
+  )
 }
 
 const NAMES_SHOWN = 10
@@ -82,3 +89,24 @@ async function serviceTexts(client: ControlClient, service: string, down: boolea
   const body = await client.call('GET /api/v1/services/{service}', { service })
   return [down ? '' : rateTable(body), beatTable(body)]
 }
+
+/**
+ * `windrose status --follow`: prints a line when the heading of the dashboard changes, until it is stopped. If the server does not
+ * answer, the line reports that.
+ */
+async function followStatus(client: ControlClient): Promise<never> {
+  for (let last = ''; ; await pause(POLL_MS)) {
+    const { isHurt, heading, lead } = await client
+      .call('GET /api/v1/status', { endpoints: 'off' })
+      .then(statusHeadline, unknown)
+    if (heading !== last)
+      print(`${printTime(new Date().toISOString())}  ${paint(isHurt ? 'red' : 'green', heading)} ${lead}`)
+    last = heading
+  }
+}
+
+function unknown({ message }: Error): ReturnType<typeof statusHeadline> {
+  return { isHurt: true, heading: 'Status unknown.', lead: message }
+}
+
+const POLL_MS = 1000

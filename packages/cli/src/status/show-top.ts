@@ -2,10 +2,9 @@ import type { TrafficBody } from '@windrose/api'
 import { queryRate, trafficWords } from '@windrose/api'
 import { printNumber, printPercent } from '@windrose/text'
 import { clientOf } from '../client/api-options.ts'
-import { print, printJson, table } from '../output.ts'
+import { numberTable, print, printJson, table } from '../output.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { TOP } from '../verbs/inspect.ts'
-import { numberTable } from '../what-if/number-table.ts'
 
 /** `windrose top`: shows the queries of all servers. */
 export async function showTop(input: InputOf<typeof TOP>): Promise<void> {

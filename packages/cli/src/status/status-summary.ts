@@ -24,7 +24,10 @@ export function wrongLines(status: StatusBody): readonly string[] {
   return lines
 }
 
-/** Each cause with its consequences below it, then the other problems. Servers of release b7b9a8c8 send no causes. */
+/**
+ * Each cause with its consequences below it, then the other problems. Servers of release b7b9a8c8 send no causes: the default can go
+ * when that release is no longer supported.
+ */
 function problemLines({ causes = [], problems, incidents, now }: StatusBody): readonly string[] {
   const line = ({ level, message, since }: Omit<StatusBody['problems'][number], 'kind' | 'subject'>): string =>
     paint(level === 'error' ? 'red' : 'yellow', `${level} for ${age(since, now)}: ${message}`)

@@ -1,7 +1,7 @@
 import type { OverridesBody, SiteBody, StatusBody } from '@windrose/api'
 import { actionWords, printBuild } from '@windrose/api'
 import { age, paint, table } from '../output.ts'
-import { printTime } from '../print-time.ts'
+import { printTime } from '../times.ts'
 
 /** Tables of the servers, agents and stores; empty if this server has no store. `unwell` leaves out the tables without a fault. */
 export function fleetTables({ servers, agents, stores, now }: StatusBody, which: 'all' | 'unwell'): readonly string[] {

@@ -44,7 +44,7 @@ export const UNDRAIN = defineVerb({
   arguments: { '<target>': 'the target that was drained, such as fra or web/fra' },
   options: JSON_AND_API,
   examples: ['fra', 'web/fra'],
-}).runs(async () => (await import('../overrides/undrain-verb.ts')).undrain)
+}).runs(async () => (await import('../overrides/override-verbs.ts')).undrain)
 
 export const DRILL = defineVerb({
   name: 'drill',
@@ -120,7 +120,7 @@ export const ENDPOINT_ADD = defineVerb({
     ...JSON_AND_API,
   },
   examples: ['web/fra/192.0.2.12 --weight 2 --for 10m'],
-}).runs(async () => (await import('../sources/endpoint-verbs.ts')).addEndpoint)
+}).runs(async () => (await import('../sources/source-verbs.ts')).addEndpoint)
 
 export const ENDPOINT_REMOVE = defineVerb({
   name: 'remove',
@@ -128,7 +128,7 @@ export const ENDPOINT_REMOVE = defineVerb({
   arguments: ENDPOINT_ARGUMENT,
   options: JSON_AND_API,
   examples: ['web/fra/192.0.2.12'],
-}).runs(async () => (await import('../sources/endpoint-verbs.ts')).removeEndpoint)
+}).runs(async () => (await import('../sources/source-verbs.ts')).removeEndpoint)
 
 export const ENDPOINT_LIST = defineVerb({
   name: 'list',
@@ -136,7 +136,7 @@ export const ENDPOINT_LIST = defineVerb({
   arguments: { '[service[/site]]': { help: 'only this service or pool', as: 'pool' } },
   options: JSON_AND_API,
   examples: ['', 'web/fra'],
-}).runs(async () => (await import('../sources/endpoint-verbs.ts')).listEndpoints)
+}).runs(async () => (await import('../sources/source-verbs.ts')).listEndpoints)
 
 const ENDPOINT: Verb = {
   name: 'endpoint',

@@ -1,6 +1,6 @@
 import { type CondensedLog, condenseQueryLog } from '@windrose/what-if'
 import { ExitCode } from '../exit-code.ts'
-import { say } from '../output.ts'
+import { printNote } from '../output.ts'
 import { progress } from '../progress/progress.ts'
 import { streamTextFile } from '../read-text-file.ts'
 
@@ -18,6 +18,6 @@ export function badLinesOf({ bad, badLeftOut }: CondensedLog): {
   return { badLines: bad, badLinesLeftOut: badLeftOut }
 }
 
-export function saySampled(file: string, { oneIn }: CondensedLog): void {
-  if (oneIn > 1) say(`note: ${file} has too many different queries: using a sample of 1 in ${oneIn}`)
+export function noteSampled(file: string, { oneIn }: CondensedLog): void {
+  if (oneIn > 1) printNote(`note: ${file} has too many different queries: using a sample of 1 in ${oneIn}`)
 }

@@ -1,17 +1,24 @@
 import { resolve } from 'node:path'
-import type { ReplayBody, ReplayRequest } from '@windrose/api'
+import type {
+  ChangedAspect,
+  ReplayBody,
+  ReplayedAnswerBody,
+  ReplayedChangeBody,
+  ReplayedNameBody,
+  ReplayRequest,
+} from '@windrose/api'
+import { printAlignedPercent, printLargeNumber } from '@windrose/text'
 import { DIFFERENT_QUERIES_MAX, replayFromFile } from '@windrose/what-if'
 import { clientOf } from '../client/api-options.ts'
 import type { ControlClient } from '../client/control-client.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
-import { print, printJson, say } from '../output.ts'
+import { paint, print, printJson, printNote } from '../output.ts'
 import { progress } from '../progress/progress.ts'
 import { streamTextFile } from '../read-text-file.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { REPLAY } from '../verbs/inspect.ts'
 import { fromConfiguration, fromServer } from './from-configuration.ts'
 import { badLinesOf, readQueries } from './read-queries.ts'
-import { replayText } from './replay-text.ts'
 
 /** `windrose replay`. Returns the exit code: `refused` if any answer changes. Without a usable query it fails. */
 export async function replay(input: InputOf<typeof REPLAY>): Promise<ExitCode> {
@@ -25,10 +32,10 @@ export async function replay(input: InputOf<typeof REPLAY>): Promise<ExitCode> {
       : await fromConfiguration(() =>
           replayFromFile(current, { config: candidate, queries: streamTextFile(file, ExitCode.unreachable) }),
         )
-  for (const { line, reason } of body.badLines) say(`${file}:${line}: ${reason}`)
-  if (body.badLinesLeftOut > 0) say(`and ${body.badLinesLeftOut} more lines that could not be read`)
+  for (const { line, reason } of body.badLines) printNote(`${file}:${line}: ${reason}`)
+  if (body.badLinesLeftOut > 0) printNote(`and ${body.badLinesLeftOut} more lines that could not be read`)
   if (body.queries === 0) throw new CommandFailure(`${file} has no usable query: nothing was compared`)
-  if (body.outside === body.queries) say(`warning: no query in ${file} is for a name in your zones`)
+  if (body.outside === body.queries) printNote(`warning: no query in ${file} is for a name in your zones`)
   if (json) printJson(body)
   else print(replayText(body, file))
   return body.changed > 0 ? ExitCode.refused : ExitCode.done
@@ -45,4 +52,61 @@ async function replayAtServer(client: ControlClient, file: string, config: strin
   const without = 'or compare two files with --current FILE'
   const body = await fromServer(request, (...sent) => client.call('POST /api/v1/replay', ...sent), without)
   return { ...body, ...badLinesOf(log) }
+}
+
+/** Prints a replay: how many answers change, and for each name from what to what. `file` is the path of the queries. */
+function replayText(body: ReplayBody, file: string): string {
+  const { before, after, queries, changed, aspects, names, notes, seconds } = body
+  const changing = names.filter((name) => name.changed > 0)
+  const what = ASPECTS.filter((aspect) => aspects[aspect] > 0).map(
+    (aspect) => `${aspect} ${printLargeNumber(aspects[aspect])}`,
+  )
+  const head = `${printLargeNumber(changed)} of ${printLargeNumber(queries)} queries get a different answer`
+  return [
+    `${before.file}, revision ${before.revision} -> ${after.file}, revision ${after.revision}`,
+    `${paint('bold', head)}${what.length === 0 ? '' : `: ${what.join(', ')}`}`,
+    ...changing.slice(0, NAMES_SHOWN).map((name) => `\n${nameText(name, file)}`),
+    ...(changing.length > NAMES_SHOWN ? [`\nand ${changing.length - NAMES_SHOWN} more names`] : []),
+    ...notes.map((note) => `note: ${note}`),
+    `${seconds.toFixed(2)} s`,
+  ].join('\n')
+}
+
+const ASPECTS: readonly ChangedAspect[] = ['rcode', 'records', 'ttl', 'scope']
+const NAMES_SHOWN = 20
+const CHANGES_SHOWN = 5
+
+function nameText({ name, type, queries, changed, changes, changesLeftOut }: ReplayedNameBody, file: string): string {
+  const more = changes.length + changesLeftOut - CHANGES_SHOWN
+  return [
+    `${paint('bold', `${name} ${type}`)}: ${printLargeNumber(changed)} of ${printLargeNumber(queries)} queries`,
+    ...changes.slice(0, CHANGES_SHOWN).map((change) => changeText(change, file)),
+    ...(more > 0 ? [`  and ${more} more kinds of change`] : []),
+  ].join('\n')
+}
+
+function changeText({ aspects, queries, from, to, examples }: ReplayedChangeBody, file: string): string {
+  const shown = examples.map(({ line, client, resolver }) => `${client ?? `resolver ${resolver}`} (${file}:${line})`)
+  return [
+    `  ${printLargeNumber(queries)} queries, for example from ${shown.join(', ')}`,
+    ...aspects.map((aspect) => `    ${aspect.padEnd(8)} ${printAspect(aspect, from)} -> ${printAspect(aspect, to)}`),
+  ].join('\n')
+}
+
+function printAspect(aspect: ChangedAspect, answer: ReplayedAnswerBody): string {
+  switch (aspect) {
+    case 'rcode':
+      return answer.rcode ?? ''
+    case 'records':
+      return (answer.records ?? []).map(printRecords).join(' | ') || 'no records'
+    case 'ttl':
+      return answer.ttl == null ? 'none' : `${answer.ttl} s`
+    case 'scope':
+      return answer.scope == null ? 'none' : `/${answer.scope}`
+  }
+}
+
+function printRecords({ share, set }: { readonly share: number; readonly set: readonly string[] }): string {
+  const records = set.length === 0 ? 'no records' : set.join(', ')
+  return share === 1 ? records : `${printAlignedPercent(share)} ${records}`
 }

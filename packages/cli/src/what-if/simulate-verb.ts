@@ -4,19 +4,19 @@ import type { SimulationBody, SimulationRequest, StateChange } from '@windrose/a
 import { simulateFromFile } from '@windrose/what-if'
 import { clientOf } from '../client/api-options.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
-import { print, printJson, say, visible } from '../output.ts'
+import { print, printJson, printNote, visible } from '../output.ts'
 import { progress } from '../progress/progress.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { SIMULATE } from '../verbs/inspect.ts'
 import { fromConfiguration, fromServer } from './from-configuration.ts'
-import { badLinesOf, readQueries, saySampled } from './read-queries.ts'
+import { badLinesOf, noteSampled, readQueries } from './read-queries.ts'
 import { simulationText } from './simulation-text.ts'
 
 /** `windrose simulate`. */
 export async function simulate(input: InputOf<typeof SIMULATE>): Promise<void> {
   const client = clientOf(input)
   const log = input.queries === undefined ? undefined : await readQueries(input.queries)
-  if (log !== undefined) saySampled(input.queries!, log)
+  if (log !== undefined) noteSampled(input.queries!, log)
   const request = { ...requestOf(input), queries: log?.text }
   const { current } = input
   progress('simulating all client networks')
@@ -32,13 +32,13 @@ export async function simulate(input: InputOf<typeof SIMULATE>): Promise<void> {
       : await fromConfiguration(() => simulateFromFile(current, request))
   const { demand } = simulated
   const body = demand && log ? { ...simulated, demand: { ...demand, ...badLinesOf(log) } } : simulated
-  for (const { line, reason } of body.demand?.badLines ?? []) say(`${input.queries}:${line}: ${reason}`)
+  for (const { line, reason } of body.demand?.badLines ?? []) printNote(`${input.queries}:${line}: ${reason}`)
   if (input.svg !== undefined || input.html !== undefined) await writePictures(body, input)
   if (input.json === true) printJson(body)
   else print(simulationText(body))
 }
 
-/** A server of release b7b9a8c8 counts only networks, and knows no regions. */
+/** A server of release b7b9a8c8 counts only networks, and knows no regions. This can go when that release is no longer supported. */
 function withWeights(body: SimulationBody): SimulationBody {
   const services = body.services.map((service) => {
     if (service.weighted !== undefined) return service
@@ -99,5 +99,5 @@ function write(file: string, text: string): void {
     const why = (error as NodeJS.ErrnoException).code ?? String(error)
     throw new CommandFailure(`cannot write ${file} (${why})`, ExitCode.unreachable)
   }
-  say(`wrote ${file}`)
+  printNote(`wrote ${file}`)
 }

@@ -1,9 +1,8 @@
 import type { FamiliesBody, MoveBody, PopulationBody, SimulatedServiceBody, SimulationBody } from '@windrose/api'
 import { WEIGHT_HEADINGS, WEIGHT_NOTES } from '@windrose/api'
 import { printAlignedPercent, printLargeNumber } from '@windrose/text'
-import { paint } from '../output.ts'
+import { numberTable, paint } from '../output.ts'
 import { capacityText, demandText, loadsText } from './capacity-text.ts'
-import { numberTable } from './number-table.ts'
 import { printSite, shareAt } from './print-shares.ts'
 
 /** Prints a simulation: for each service where its clients go, which of them move, and the effect on the sites. */

@@ -1,8 +1,6 @@
-import { clientOf } from '../client/api-options.ts'
-import { userName } from '../client/user-name.ts'
-import { readDurationOption } from '../options/duration-option.ts'
-import { print, printJson, say, table } from '../output.ts'
-import { printTime } from '../print-time.ts'
+import { clientOf, userName } from '../client/api-options.ts'
+import { print, printJson, printNote, table } from '../output.ts'
+import { printTime, readDurationOption } from '../times.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { ACME_CLEANUP, ACME_LIST, ACME_PRESENT } from '../verbs/manage.ts'
 
@@ -19,7 +17,7 @@ export async function presentChallenge(input: InputOf<typeof ACME_PRESENT>): Pro
   if (secondaries?.have.length === 0 && secondaries.missing.length === 0)
     missing.push('secondaries, which get no NOTIFY')
   if (missing.length > 0)
-    say(`warning: not yet at ${missing.join(', ')}: validation fails if the CA queries one of them`)
+    printNote(`warning: not yet at ${missing.join(', ')}: validation fails if the CA queries one of them`)
 }
 
 /**

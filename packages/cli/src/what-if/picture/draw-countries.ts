@@ -2,7 +2,7 @@ import type { FamiliesBody, PopulationBody, RegionBody, SimulatedServiceBody } f
 import { countryCoordinates, equalEarth, regionShapes, WORLD_SHAPES, WORLD_WIDTH } from '@windrose/geo'
 import { printAlignedPercent, printLargeNumber } from '@windrose/text'
 import { printSite } from '../print-shares.ts'
-import { escapeXml } from './escape-xml.ts'
+import { escapeXml } from './captions.ts'
 import type { SiteFills } from './site-fills.ts'
 
 /** The state that a map shows; `only` if there is no change to compare. */

@@ -2,8 +2,8 @@ import type { PopulationBody, SimulatedServiceBody, SimulatedSiteBody } from '@w
 import { WEIGHT_HEADINGS } from '@windrose/api'
 import { printAlignedPercent, printLargeNumber } from '@windrose/text'
 import { printSite, shareAt } from '../print-shares.ts'
+import { escapeXml } from './captions.ts'
 import { MAP_WIDTH } from './draw-countries.ts'
-import { escapeXml } from './escape-xml.ts'
 import type { SiteFills } from './site-fills.ts'
 
 /** A drawing with its height. */

@@ -1,12 +1,11 @@
 import type { SimulatedServiceBody, SimulationBody } from '@windrose/api'
 import { WEIGHT_NOTES } from '@windrose/api'
+import { databaseLine, escapeXml, titleOf, withLinks } from './captions.ts'
 import { MAP_WIDTH, type Moment, shapeDefinitions } from './draw-countries.ts'
 import { drawLegend } from './draw-legend.ts'
 import { drawMap, MAP_HEIGHT } from './draw-map.ts'
-import { escapeXml } from './escape-xml.ts'
 import { PICTURE_STYLE } from './picture-style.ts'
 import { SiteFills } from './site-fills.ts'
-import { databaseLine, titleOf, withLinks } from './titles.ts'
 
 const MARGIN = 24
 const HEAD = 66

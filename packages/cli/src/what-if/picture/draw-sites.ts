@@ -2,8 +2,8 @@ import type { SimulatedServiceBody, SimulatedSiteBody } from '@windrose/api'
 import { WEIGHT_WORDS } from '@windrose/api'
 import { equalEarth } from '@windrose/geo'
 import { printAlignedPercent } from '@windrose/text'
+import { escapeXml } from './captions.ts'
 import { MAP_WIDTH, type Moment } from './draw-countries.ts'
-import { escapeXml } from './escape-xml.ts'
 import type { SiteFills } from './site-fills.ts'
 
 /** Draws the sites of a service as dots with their names. A site without clients is a hollow dot. */

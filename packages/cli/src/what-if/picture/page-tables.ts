@@ -2,8 +2,8 @@ import type { FamiliesBody, MoveBody, SimulatedServiceBody, SimulationBody } fro
 import { WEIGHT_HEADINGS } from '@windrose/api'
 import { printAlignedPercent, printLargeNumber } from '@windrose/text'
 import { printRate, printSite } from '../print-shares.ts'
+import { escapeXml } from './captions.ts'
 import { countryName } from './draw-countries.ts'
-import { escapeXml } from './escape-xml.ts'
 
 /** The moves between sites; empty if no client moves. */
 export function movesTable({ weighted, ipv4, ipv6, queries }: SimulatedServiceBody): string {

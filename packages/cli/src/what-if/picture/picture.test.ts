@@ -139,16 +139,16 @@ describe('a picture', () => {
   test('fills a country with the colour of its main site, before and after, and has the numbers', () => {
     const maps = drawPicture(MOVED, service).split('class="globe"').slice(1)
     expect(maps).toHaveLength(2)
-    const look = (map: string, code: string): string => new RegExp(`<use ([^>]*) href="#land-${code}"`).exec(map)![1]!
-    expect(maps.map((map) => look(map, 'DE'))).toEqual([
+    const style = (map: string, code: string): string => new RegExp(`<use ([^>]*) href="#land-${code}"`).exec(map)![1]!
+    expect(maps.map((map) => style(map, 'DE'))).toEqual([
       'class="country" fill="#0072b2"',
       'class="country" fill="#e69f00"',
     ])
-    expect(maps.map((map) => look(map, 'US'))).toEqual([
+    expect(maps.map((map) => style(map, 'US'))).toEqual([
       expect.stringMatching(/^class="country" fill="url\(#mix-1-0-4/),
       expect.stringMatching(/^class="country stays" fill="url\(#mix-1-0-4/),
     ])
-    expect(look(maps[0]!, 'FR')).toBe('class="land"')
+    expect(style(maps[0]!, 'FR')).toBe('class="land"')
     expect(maps[1]).toContain('<title>Germany (DE)\n2 /24s: fra 100 % → iad &amp; co 100 %</title>')
     // Too small for a shape: a dot.
     expect(maps[1]).toMatch(/<circle class="country" fill="url\(#nobody\)"[^>]*><title>Singapore \(SG\)/)
@@ -165,11 +165,11 @@ describe('a picture', () => {
 test('28 sites have 28 different fills', () => {
   const names = Array.from({ length: 28 }, (_, i) => `s${i}`)
   const fills = new SiteFills(names)
-  const looks = names.map((name) => fills.fill(name))
+  const styles = names.map((name) => fills.fill(name))
   const patterns = new Map(
     [...fills.definitions().matchAll(/id="([^"]+)"[^>]*>(.*?)<\/pattern>/g)].map(([, id, parts]) => [id, parts]),
   )
-  expect(new Set(looks.map((look) => patterns.get(/#([^)]+)\)/.exec(look)?.[1] ?? '') ?? look)).size).toBe(28)
+  expect(new Set(styles.map((style) => patterns.get(/#([^)]+)\)/.exec(style)?.[1] ?? '') ?? style)).size).toBe(28)
 })
 
 test('any names make a well-formed document', () => {
@@ -200,7 +200,7 @@ test('a picture and a page divide a country into its regions, link the attributi
   ]
   for (const markup of [drawPicture(body, body.services[0]), writePage(body)]) {
     const regions = [...markup.matchAll(/class="(region[^"]*)" fill="([^"]+)"/g)].map(
-      ([, look, fill]) => `${look} ${fill}`,
+      ([, style, fill]) => `${style} ${fill}`,
     )
     expect(regions).toEqual(['region #0072b2', 'region #e69f00', 'region #e69f00', 'region stays #e69f00'])
     expect(markup).toContain('<clipPath id="in-US">')

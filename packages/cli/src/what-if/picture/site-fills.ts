@@ -33,13 +33,13 @@ interface Pattern {
   readonly size: number
   readonly parts: string
   /** A transform. */
-  readonly turn: string
+  readonly rotation: string
 }
 
 const NOBODY: Pattern = {
   size: 5,
   parts: '<rect width="5" height="5" fill="#777"/><path d="M0 0L5 5M5 0L0 5" stroke="#111"/>',
-  turn: '',
+  rotation: '',
 }
 
 /** The fills by site name, and their definitions. */
@@ -56,7 +56,7 @@ export class SiteFills {
     this.#prefix = prefix
     for (const number of sites.keys()) {
       const parts = `<rect width="${TILE}" height="${TILE}" fill="${colourOf(number)}"/>${textureOf(number)}`
-      this.#patterns.set(`site-${number}`, { size: TILE, parts, turn: '' })
+      this.#patterns.set(`site-${number}`, { size: TILE, parts, rotation: '' })
     }
   }
 
@@ -81,7 +81,7 @@ export class SiteFills {
     const wide = firstShare > 0.625 ? 6 : 4
     const name = `mix-${this.#number(first)}-${this.#number(second)}-${wide}`
     const parts = `<rect width="8" height="8" fill="${this.#colour(second)}"/><rect width="${wide}" height="8" fill="${this.#colour(first)}"/>`
-    this.#patterns.set(name, { size: 8, parts, turn: ' rotate(45)' })
+    this.#patterns.set(name, { size: 8, parts, rotation: ' rotate(45)' })
     return this.#use(name, scale)
   }
 
@@ -89,8 +89,8 @@ export class SiteFills {
   definitions(): string {
     return [...this.#used]
       .map(([id, { name, scale }]) => {
-        const { size, parts, turn } = this.#patterns.get(name)!
-        return `<pattern id="${id}" width="${size}" height="${size}" patternUnits="userSpaceOnUse" patternTransform="scale(${scale})${turn}">${parts}</pattern>`
+        const { size, parts, rotation } = this.#patterns.get(name)!
+        return `<pattern id="${id}" width="${size}" height="${size}" patternUnits="userSpaceOnUse" patternTransform="scale(${scale})${rotation}">${parts}</pattern>`
       })
       .join('')
   }

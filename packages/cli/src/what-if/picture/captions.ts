@@ -1,16 +1,13 @@
+import { basename } from 'node:path'
 import type { SimulatedServiceBody, SimulationBody } from '@windrose/api'
 import { splitLinks } from '@windrose/api'
-import { escapeXml } from './escape-xml.ts'
 
 /** `web A: kill fra`, `web A, every endpoint up`. */
-export function titleOf({ type, changes, before }: SimulationBody, { service }: SimulatedServiceBody): string {
+export function titleOf({ type, changes, before, after }: SimulationBody, { service }: SimulatedServiceBody): string {
+  // For the path of a candidate, the file name is enough.
+  const shorten = (change: string): string => change.replace(after.file, () => basename(after.file))
   if (changes.length > 0) return `${service} ${type}: ${changes.map(shorten).join(', ')}`
   return `${service} ${type}, ${before.verdicts === 'present' ? 'current state' : 'every endpoint up'}`
-}
-
-/** For a path of a configuration, the file name is enough. */
-function shorten(change: string): string {
-  return change.replace(/^configuration .*\//, 'configuration ')
 }
 
 /** Escapes a text for HTML or SVG, and makes its links clickable. */
@@ -27,4 +24,17 @@ export function databaseLine({ databases }: SimulationBody): string {
     return attribution === undefined ? made : `${made}: ${attribution}`
   })
   return `Places: ${lines.join('; ')}`
+}
+
+/** Escapes text for an XML or HTML element or a quoted attribute. */
+export function escapeXml(text: string): string {
+  return text.replace(/[&<>"']/g, (character) => ENTITIES[character]!)
+}
+
+const ENTITIES: Readonly<Record<string, string>> = {
+  '&': '&amp;',
+  '<': '&lt;',
+  '>': '&gt;',
+  '"': '&quot;',
+  "'": '&#39;',
 }

@@ -1,5 +1,5 @@
 import { ControlClient } from '../client/control-client.ts'
-import { undrain } from './undrain-verb.ts'
+import { undrain } from './override-verbs.ts'
 
 test('undrain ends nothing if a site and a service of that name are both drained', async () => {
   const overrides = ['site:edge', 'service:edge'].map((target) => ({ id: target, target, action: 'drain' }))
