@@ -111,7 +111,7 @@ test('an agent probes the targets of all servers, and sends results for each dis
     cut: false,
     time: expect.any(Number),
     words: Object.fromEntries(lists.map((hash) => [hash, 'BQ=='])),
-    build: { version: '0', commit: 'unknown' },
+    version: '0',
     commit: 'unknown',
     skipped: 0,
   })
