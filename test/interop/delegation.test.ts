@@ -3,13 +3,15 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { type Name, readName } from '@windrose/dns'
-import { realMachine } from '@windrose/system'
+import { realDnsClient } from '@windrose/dns-client'
+import { realClock, realMachine } from '@windrose/system'
 import { checkServed } from '../../packages/cli/src/check/check-live.ts'
 import { checkDelegation } from '../../packages/server/src/features/delegation/check-delegation.ts'
-import { watchDelegations } from '../../packages/server/src/features/delegation/delegation.ts'
+import { startDelegation } from '../../packages/server/src/features/delegation/delegation.ts'
 import { compileEverything } from '../../packages/snapshot/src/compile/compile-everything.ts'
 import type { Compiled } from '../../packages/snapshot/src/compile/compiled.ts'
 import { freePort } from '../../packages/store/src/testing/free-port.ts'
+import { TestClock } from '../../packages/system/src/testing/test-clock.ts'
 import { dig } from '../support/dig.ts'
 import { eventually, Running, windrose } from '../support/processes.ts'
 import { startServer, type TestServer } from '../support/server.ts'
@@ -126,7 +128,7 @@ stub-zone:
   const everything = await compileEverything(realMachine, { file: join(server.folder, 'windrose.yaml') })
   if ('refusal' in everything) throw new Error(JSON.stringify(everything.problems))
   compiled = everything
-  surroundings = { resolvers: [{ address: RESOLVER, port }], port }
+  surroundings = { host: { dns: realDnsClient, clock: realClock }, resolvers: [{ address: RESOLVER, port }], port }
   await eventually(
     () => dig(RESOLVER, port, 'ns.example', 'A'),
     ({ answer }) => answer.length === 1,
@@ -187,7 +189,7 @@ test('check --live without a configuration asks the parent, and a named file mus
 })
 
 test('without a configuration, a zone whose name servers all fail is an error', async () => {
-  const elsewhere = { resolvers: surroundings.resolvers, parent: { address: ROOT, port }, port: 9 }
+  const elsewhere = { ...surroundings, parent: { address: ROOT, port }, port: 9 }
   const { findings } = await checkServed(zoneOf('right').apex, elsewhere)
   expect(findings).toMatchObject([{ level: 'error', message: expect.stringContaining('no name server answers') }])
 })
@@ -262,14 +264,15 @@ test('name servers that only the parent or only the zone has are reported', asyn
 test('a server with server.check_delegation lists wrong delegations as problems', async () => {
   const configuration = {
     ...compiled.configuration,
-    server: { ...compiled.configuration.server, checkDelegationMs: 3_600_000 },
+    server: { ...compiled.configuration.server, checkDelegationMs: 3_600_000, resolvers: [RESOLVER] },
   }
   const served = { current: { compiled: { ...compiled, configuration } }, followFiles: () => undefined }
-  let stop = (): void => undefined
+  const clock = new TestClock()
+  const dns = { ask: (question) => realDnsClient.ask({ ...question, port }) }
   const problems = await new Promise<readonly { level: string; message: string }[]>((resolve) => {
-    stop = watchDelegations(served, { set: (_, found) => resolve(found) }, { firstMs: 0, ...surroundings })
+    startDelegation({ host: { clock, dns }, served, fleet: { problems: { set: (_, found) => resolve(found) } } })
+    void clock.advance(60_000)
   })
-  stop()
   expect(problems.filter(({ level }) => level === 'error')).toHaveLength(7)
   expect(problems.find(({ message }) => message.includes('no DS record of the parent'))).toBeDefined()
 })

@@ -151,7 +151,8 @@ export async function openFixture(config: string = CONFIG, options: FixtureOptio
     openStores: () => (memory === undefined ? [] : [new MemoryStore(memory, 'store')]),
     startProber: () => prober,
     visitStore: () => () => undefined,
-    dns: realDnsClient,
+    // Only resolvers that the test has started and named are asked.
+    dns: { ...realDnsClient, systemResolvers: () => [] },
     receiveZone: async () => ({ kind: 'failed', reason: 'this server has no sockets' }),
     sendNotify: async () => 'this server has no sockets',
     compiler: inlineCompiler,

@@ -1,15 +1,18 @@
 import { printName } from '@windrose/dns'
+import { TestClock } from '../../../../system/src/testing/test-clock.ts'
 import { AUTHORIZED, openApi, type TestApi } from '../../testing/control-api.ts'
 import { CONFIG, openFixture, type ServerFixture } from '../../testing/server.ts'
 
 const VALUE = 'LHDhK3oGRvkiefQnx7OOczTY5Tic_xZ6HcMOc_gmtoM'
 const OTHER = 'MsijOYZxqyjGnFGwhjrhfg-Xgbl5r68WPda0J9EgqqI'
 
+let clock: TestClock
 let server: ServerFixture
 let api: TestApi
 
 beforeEach(async () => {
-  server = await openFixture(`${CONFIG}    acme: ["@", www]\n`)
+  clock = new TestClock()
+  server = await openFixture(`${CONFIG}    acme: ["@", www]\n`, { clock })
   api = await openApi(server)
 })
 afterEach(async () => {
@@ -53,7 +56,7 @@ test('a record survives a reload, and expires', async () => {
   expect(published()).toEqual({ '_acme-challenge.www.gslb.example.com.': 1 })
   await cleanUp('www.gslb.example.com')
   const { expiresAt } = (await present('www.gslb.example.com', VALUE, { for: '200ms' })).json().challenge
-  while (Date.now() < Date.parse(expiresAt)) await new Promise(setImmediate)
+  clock.setWall(Date.parse(expiresAt))
   server.fleet.step()
   expect(published()).toEqual({})
 })
@@ -71,7 +74,7 @@ test.each([
 
 test('one author may set 2,000 records in a day, and all together 8,000', async () => {
   const fill = (author: string) => {
-    const times = { createdAt: server.now() - 2000, expiresAt: server.now() - 1000 }
+    const times = { createdAt: clock.wallMs() - 2000, expiresAt: clock.wallMs() - 1000 }
     const made = Array.from({ length: 2000 }, (_, i) => ({
       id: `${author}${i}`,
       name: 'x.',
@@ -86,4 +89,15 @@ test('one author may set 2,000 records in a day, and all together 8,000', async 
   expect([await status('a'), await status('b')]).toEqual([429, 201])
   for (const author of ['c', 'd', 'e']) await fill(author)
   expect(await status('b')).toBe(429)
+})
+
+test('a challenge waits until a secondary answers with it, and names the one that never does', async () => {
+  const ask = async ({ port }) => ({ answers: port === 5301 ? [{ rdata: Buffer.from(`+${VALUE}`) }] : [] })
+  const secondaries = 'secondaries: { allow: [127.0.0.1], notify: ["127.0.0.1:5301", "127.0.0.1:5302"] }'
+  const primary = await openFixture(`${CONFIG}    acme: [www]\n    ${secondaries}\n`, { clock, host: { dns: { ask } } })
+  const own = await openApi(primary)
+  const reply = await own.post('/api/v1/acme', { name: 'www.gslb.example.com', value: VALUE })
+  await own.close()
+  await primary.close()
+  expect(reply.json().secondaries).toEqual({ have: ['127.0.0.1 port 5301'], missing: ['127.0.0.1 port 5302'] })
 })

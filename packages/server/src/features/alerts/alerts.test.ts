@@ -3,7 +3,6 @@ import { until } from '../../../../store/src/testing/until.ts'
 import { createGrants } from '../../control/access/grants.ts'
 import { openApi, type TestApi, TOKEN } from '../../testing/control-api.ts'
 import { openFixture, type ServerFixture } from '../../testing/server.ts'
-import { watchAlertDrains } from './commit-drains.ts'
 
 const TOKENS = { any: {}, other: {}, fra: { sites: ['fra'] }, web: { services: ['web'] }, asg: { role: 'register' } }
 const grants = createGrants(
@@ -152,18 +151,13 @@ describe('the webhook', () => {
   })
 
   test('a drain that another server has made for the same target is joined with the own one', async () => {
-    const stop = watchAlertDrains(server)
-    try {
-      await send([alert('firing', 'A', 'fra')])
-      const [own] = server.fleet.overrides.inForce
-      const firing = [{ ...own.alerts.firing[0], key: 'b', name: 'B' }]
-      server.fleet.overrides.merge(
-        { made: [{ ...own, id: 'alert-b-0-1', alerts: { ...own.alerts, firing } }] },
-        Date.now(),
-      )
-      await until(() => drains().join() === 'alert A (and 1 more)')
-    } finally {
-      stop()
-    }
+    await send([alert('firing', 'A', 'fra')])
+    const [own] = server.fleet.overrides.inForce
+    const firing = [{ ...own.alerts.firing[0], key: 'b', name: 'B' }]
+    server.fleet.overrides.merge(
+      { made: [{ ...own, id: 'alert-b-0-1', alerts: { ...own.alerts, firing } }] },
+      Date.now(),
+    )
+    await until(() => drains().join() === 'alert A (and 1 more)')
   })
 })

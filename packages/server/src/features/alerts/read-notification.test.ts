@@ -1,5 +1,6 @@
 import { once } from 'node:events'
 import { request } from 'node:http'
+import { realClock } from '@windrose/system'
 import { fastify } from 'fastify'
 import { parseNotifications } from './read-notification.ts'
 
@@ -9,7 +10,7 @@ beforeAll(async () => {
   server.addHook('onRequest', async (asked) => {
     asked.caller = { name: asked.headers['x-caller'] }
   })
-  const withAlerts = parseNotifications(server, 1)
+  const withAlerts = parseNotifications(server, realClock, 1)
   server.post('/', (asked) => withAlerts(asked, async ({ length }) => (await work(asked)) ?? length))
   await server.listen({ host: '127.0.0.1', port: 0 })
 })

@@ -1,47 +1,41 @@
-import { createSocket } from 'node:dgram'
-import { composeMessage, type Message, type Name, parseMessage, Rcode, readMasterFile, readName } from '@windrose/dns'
-import { buildZone, linkZones } from '@windrose/zone'
-import { watchDelegations } from './delegation.ts'
+import { printName, queryMessage, Rcode, ROOT, readMasterFile } from '@windrose/dns'
+import { TestClock } from '../../../../system/src/testing/test-clock.ts'
+import { CONFIG, openFixture } from '../../testing/server.ts'
 
-type Served = Parameters<typeof watchDelegations>[0]
+const { records } = readMasterFile({
+  file: 'zone',
+  origin: ROOT,
+  text: '$TTL 60\nexample.com. SOA ns h 1 2 3 4 5\nexample.com. NS ns.example.com.\nns.example.com. A 192.0.2.1',
+})
 
-test('a wrong delegation stays a problem while the parent cannot be asked, which is reported too', async () => {
-  const apex = readName('example.org.') as Name
-  const { records } = readMasterFile({
-    file: 'zone',
-    text: '@ 60 SOA ns h 1 2 3 4 5\n@ 60 NS ns.example.',
-    origin: apex,
-  })
-  const { zone } = buildZone({ apex, records, steered: [], position: records[0]!.position, isSigned: false })
+test('a wrong delegation stays a problem while the parent cannot be asked, until the checks are turned off', async () => {
   // A parent that does not know the zone.
   let rcode: number = Rcode.NXDOMAIN
-  const parent = createSocket('udp4')
-  parent.on('message', (octets, { port, address }) => {
-    const answer = composeMessage({ ...(parseMessage(octets) as Message), qr: true, rcode })
-    parent.send(answer, port, address)
-  })
-  await new Promise<void>((resolve) => parent.bind(0, '127.0.0.1', resolve))
-  const configuration = {
-    zones: [{ apex: 'example.org.' }],
-    server: { resolvers: ['127.0.0.1'], checkDelegationMs: 1 },
-  }
-  const served = {
-    current: { compiled: { zones: linkZones([zone!]), configuration } },
-    followFiles: () => undefined,
-  }
-  const reports: string[][] = []
-  let stop = (): void => undefined
-  await new Promise<void>((resolve) => {
-    const set = (_: string, found: readonly { readonly message: string }[]): void => {
-      reports.push(found.map(({ message }) => message))
-      rcode = Rcode.SERVFAIL
-      if (reports.length === 3) resolve()
+  const ask = async ({ address, qname, qtype }) => {
+    const response = { ...queryMessage({ qname, qtype, id: 1 }), qr: true }
+    if (address === '192.0.2.1') return { ...response, rcode }
+    return {
+      ...response,
+      answers: records.filter((one) => printName(one.owner) === printName(qname) && one.rtype === qtype),
     }
-    stop = watchDelegations(served as unknown as Served, { set }, { firstMs: 0, parent: parent.address() })
-  })
-  stop()
-  parent.close()
-  const wrong = expect.stringMatching(/^example\.org\. is not delegated/)
-  const failed = expect.stringMatching(/^cannot check the delegation of example\.org\.: .* returned SERVFAIL$/)
-  expect(reports).toEqual([[wrong], [wrong, failed], [wrong, failed]])
+  }
+  const clock = new TestClock()
+  const config = `${CONFIG}server: { check_delegation: 5m, resolvers: [127.0.0.1] }\n`
+  const server = await openFixture(config, { clock, host: { dns: { ask } } })
+  const found = () =>
+    server.fleet.problems.all.flatMap(({ kind, message }) => (kind === 'delegation' ? message : [])).sort()
+  const reports: string[][] = []
+  for (const ms of [59_000, 1000, 300_000, 300_000]) {
+    await clock.advance(ms)
+    reports.push(found())
+    if (found().length > 0) rcode = Rcode.SERVFAIL
+  }
+  server.writeConfig(config.replace('check_delegation: 5m, ', ''))
+  await server.reloader.reload('api')
+  await clock.advance(300_000)
+  reports.push(found())
+  await server.close()
+  const wrong = expect.stringMatching(/^gslb\.example\.com\. is not delegated/)
+  const failed = expect.stringMatching(/^cannot check the delegation of gslb\.example\.com\.: .* returned SERVFAIL$/)
+  expect(reports).toEqual([[], [wrong], [failed, wrong], [failed, wrong], []])
 })

@@ -3,11 +3,12 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { earlierAcl } from '@windrose/compat'
 import { TargetState } from '@windrose/health'
-import { serverAcl } from '@windrose/store'
+import { serverAcl, visitRedis } from '@windrose/store'
+import { realMachine } from '@windrose/system'
 import { eventually } from '../../../../../test/support/processes.ts'
 import { RedisServer } from '../../../../store/src/testing/redis-server.ts'
 import { earlierState } from '../../core/open-fleet.ts'
-import { openFixture, type ServerFixture } from '../../testing/server.ts'
+import { CONFIG, openFixture, type ServerFixture } from '../../testing/server.ts'
 import { Migration } from './migration.ts'
 
 const NOW = Date.now()
@@ -40,16 +41,14 @@ afterEach(async () => {
 })
 
 async function open(): Promise<ServerFixture> {
-  const server = await openFixture()
+  const server = await openFixture(CONFIG, { host: { visitStore: (...visit) => visitRedis(realMachine, ...visit) } })
   opened.push(server)
   return server
 }
 
 async function migrate(server, { url = undefined, ...health } = {}) {
   const stores = url === undefined ? [] : [{ url, label: 'the store' }]
-  const migration = new Migration({ ...server, stores }, { stores, namespace: 'default', ...health })
-  opened.push({ close: () => migration.stop() })
-  await migration.tried
+  await new Migration({ ...server, stores }, server.history, { stores, namespace: 'default', ...health }).tried
 }
 
 function writeOverrides({ stateDir }, overrides) {
@@ -75,7 +74,7 @@ const failures = ({ lines }) => lines.filter(({ event }) => event === 'migration
 test('the drains of overrides.json are in force, except expired ones, and the file stays', async () => {
   const server = await open()
   writeOverrides(server, [drain('a'), drain('b', { expiresAt: NOW - 1 })])
-  await migrate(server)
+  await server.lifecycle.prepareFirstAnswer()
   expect(inForce(server)).toEqual(['a'])
   expect(server.lines.filter(({ event }) => event === 'override_migrated')).toHaveLength(1)
   expect(readFileSync(join(server.stateDir, 'overrides.json'), 'utf8')).toContain('"id":"b"')
@@ -85,7 +84,7 @@ test('a file is migrated once, even if the state file is lost', async () => {
   const [first, second] = [await open(), await open()]
   writeOverrides(first, [drain('a')])
   await migrate(first)
-  await migrate({ ...second, stateDir: first.stateDir })
+  await migrate({ ...second, stateDir: first.stateDir, stateFile: first.stateFile })
   expect(inForce(second)).toEqual([])
 })
 
@@ -140,7 +139,7 @@ test('an endpoint that was down in health.json of the first release starts as do
   const { id } = endpointIndex.targets.find(({ address }) => address === '192.0.2.2')!
   const down = 'AefEq/aqNAESY29ubmVjdGlvbiByZWZ1c2VkAQoBBQEAAAFhCgEFAQAA'
   writeHealth(server, [], [[id, down]])
-  const verdicts = earlierState(server.stateDir, endpointIndex)!.verdicts['']!
+  const verdicts = earlierState(server, endpointIndex)!.verdicts['']!
   expect([verdicts['web/iad/192.0.2.2']![0], verdicts['web/fra/192.0.2.1']![0]]).toEqual([
     TargetState.down,
     TargetState.none,

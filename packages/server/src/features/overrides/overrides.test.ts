@@ -43,6 +43,7 @@ describe('an override', () => {
     expect(actions).toMatchObject([
       { action: 'cleared', by: 'bob', override },
       { action: 'made', by: 'alice', override },
+      { kind: 'configuration', by: 'start' },
     ])
   })
 

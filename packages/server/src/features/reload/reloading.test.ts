@@ -2,7 +2,10 @@ import { rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { makeZoneKey, printZoneKey, type ZoneKey } from '@windrose/config'
 import { type Name, nameKey, readName } from '@windrose/dns'
+import { compileRequest } from '@windrose/snapshot'
 import { cellVerdict, Verdict } from '@windrose/steering'
+import { realMachine } from '@windrose/system'
+import { TestClock } from '../../../../system/src/testing/test-clock.ts'
 import { CONFIG, inlineCompiler, openFixture, type ServerFixture, ZONE } from '../../testing/server.ts'
 
 let server: ServerFixture
@@ -28,7 +31,13 @@ describe('a reload', () => {
 
   test('tells answering threads to leave room while it compiles, and no longer, whether it succeeds or fails', async () => {
     const yielded = []
-    server.answering.set({ yieldCpu: (isBusy) => yielded.push(isBusy), publish: jest.fn(), logQueries: jest.fn() })
+    server.answering.set({
+      yieldCpu: (isBusy) => yielded.push(isBusy),
+      publish: jest.fn(),
+      logQueries: jest.fn(),
+      threads: () => [],
+      transport: {},
+    })
     await server.reloader.reload('SIGHUP')
     server.writeConfig('nonsense')
     await server.reloader.reload('SIGHUP')
@@ -272,7 +281,12 @@ describe('a signed zone', () => {
   }
 
   test('a signed zone changes its key on the dates in the files, keeps all signatures, and is still served when a key is lost', async () => {
-    const change = Math.ceil(Date.now() / 1000) + 3
+    const clock = new TestClock()
+    await server.close()
+    const everything = (files) => compileRequest({ ...realMachine, clock }, { kind: 'everything', files })
+    const zones = (files, geography) => compileRequest({ ...realMachine, clock }, { kind: 'zones', files, geography })
+    server = await openFixture(CONFIG, { clock, host: { compiler: { ...inlineCompiler, everything, zones } } })
+    const change = Math.ceil(clock.wallMs() / 1000) + 3
     const old = makeZoneKey(apex, 15, { Publish: 1, Activate: 1, Inactive: change })
     const next = makeZoneKey(apex, 15, { Publish: 1, Activate: change })
     writeKey(old)
@@ -280,9 +294,9 @@ describe('a signed zone', () => {
     server.writeConfig(CONFIG.replace('records: gslb.zone', 'records: gslb.zone\n    dnssec: { keys: . }'))
     expect(await server.reloader.reload('SIGHUP')).toMatchObject({ reloaded: true })
     const table = signing()!.table
-    if (Date.now() < change * 1000) expect(signsNow()).toBe(old.tag)
-    while (signsNow() !== next.tag) await new Promise((resolve) => setTimeout(resolve, 50))
-    expect(Date.now()).toBeGreaterThanOrEqual(change * 1000)
+    expect(signsNow()).toBe(old.tag)
+    while (signsNow() !== next.tag) await clock.advance(50)
+    expect(clock.wallMs()).toBeGreaterThanOrEqual(change * 1000)
 
     rmSync(join(server.directory, `${next.name}.private`))
     expect(await server.reloader.reload('SIGHUP')).toMatchObject({ reloaded: false })

@@ -1,15 +1,14 @@
-import { appendFileSync, mkdirSync, rmSync, statSync } from 'node:fs'
-import { join } from 'node:path'
 import { Verdict } from '@windrose/steering'
+import { TestClock } from '../../../../system/src/testing/test-clock.ts'
 import { CONFIG, openFixture, type ServerFixture } from '../../testing/server.ts'
-import { SourceJournal } from './lists/source-journal.ts'
 import { SOURCE_LIMITS } from './lists/source-list.ts'
-import { SourceRegistry } from './lists/source-registry.ts'
 import { findSourceProblems } from './source-problems.ts'
 
+let clock: TestClock
 let server: ServerFixture
 beforeEach(async () => {
-  server = await openFixture()
+  clock = new TestClock()
+  server = await openFixture(CONFIG, { clock })
 })
 afterEach(() => server.close())
 
@@ -28,7 +27,7 @@ const served = () =>
     .flatMap(({ endpoint: { source, id } }) => (source === undefined ? [] : id.replace('/fra/198.51.100.', ' ')))
     .sort()
 const problemsAfter = (ms: number) =>
-  findSourceProblems({ ...server, now: () => Date.now() + ms })
+  findSourceProblems({ ...server, host: { clock: { wallMs: () => clock.wallMs() + ms } } })
     .get('source_failing')
     .map(({ message }) => message)
 
@@ -46,7 +45,7 @@ test('a source replaces its own list, and leaves those of other sources alone', 
 
 test('a list names the last version by another server that it follows', async () => {
   const other = { service: 'plain', site: 'fra', source: 'asg', endpoints: endpointsOf([1]), at: 7, server: 'a/b' }
-  server.sources.registry.merge([{ ...other, author: '', since: [5] }], 'received', Date.now())
+  server.sources.registry.merge([{ ...other, author: '', since: [5] }], 'received', clock.wallMs())
   for (const _repeat of [1, 2]) await list({ plain: [1] })
   expect(server.sources.registry.get('plain/fra/asg')).toMatchObject({ knewAt: 7, since: [5] })
 })
@@ -89,7 +88,7 @@ describe('the limits that callers share', () => {
   function receive(count, listOf) {
     const usual = { site: 'fra', source: 'asg', endpoints: many(1), at: 1, server: 'a/b', author: 'me' }
     const lists = Array.from({ length: count }, (_, i) => ({ service: `gone${i}`, ...usual, ...listOf(i) }))
-    server.sources.registry.merge(lists, 'received', Date.now())
+    server.sources.registry.merge(lists, 'received', clock.wallMs())
   }
 
   test.each([
@@ -131,7 +130,7 @@ describe('the limits that callers share', () => {
   })
 
   test('the search for problems reads no source that has ended', () => {
-    receive(5000, (i) => ({ service: '*', source: `s${i}`, endpoints: [], at: Date.now(), staleAt: 1 }))
+    receive(5000, (i) => ({ service: '*', source: `s${i}`, endpoints: [], at: clock.wallMs(), staleAt: 1 }))
     const reads = [jest.spyOn(server.sources.registry, 'lists', 'get'), jest.spyOn(server.sources.registry, 'get')]
     expect(problemsAfter(0)).toEqual([])
     for (const read of reads) expect(read).not.toHaveBeenCalled()
@@ -152,7 +151,7 @@ describe('a source that suddenly lists less than half', () => {
       expect.stringMatching(/^source asg of web\/fra suddenly lists less .* keeping 2 healthy/),
     ])
     expect(await list({ web: [1] })).toMatchObject({ held, removed: [] })
-    server.sources.registry.passTime(held[0].until)
+    server.sources.registry.endLeases(held[0].until)
     await server.served.joined()
     expect(served()).toEqual(['web 1'])
     expect(problemsAfter(301_000)).toEqual([])
@@ -205,51 +204,12 @@ test('a silent or failing source keeps its list, with its age as a problem', asy
   expect(problemsAfter(0)).toEqual([])
 })
 
-describe('the lists on disk', () => {
-  const reopen = () => {
-    const registry = new SourceRegistry()
-    return { registry, journal: new SourceJournal(server.directory, registry, server.log, Date.now) }
-  }
-  const file = () => join(server.directory, 'sources.jsonl')
-
-  test('the next process finds every answered change, also behind a line that a crash cut short', async () => {
-    await list({ plain: [1, 2] })
-    await list({ plain: [2, 3] })
-    appendFileSync(file(), '{"service":"pl')
-    expect(reopen().registry.current.map(({ address }) => address)).toEqual(['198.51.100.2', '198.51.100.3'])
-  })
-
-  test('a process that takes over finds what the old one took meanwhile', async () => {
-    const { registry, journal } = reopen()
-    await list({ plain: [1] })
-    journal.own()
-    journal.leave()
-    expect(registry.endpointCount).toBe(1)
-  })
-
-  test('the file does not grow without end', async () => {
-    for (let i = 0; i < 100; i++) await list({ plain: many(1000) })
-    expect(statSync(file()).size).toBeLessThan(1_200_000)
-  })
-
-  test('a file that cannot be written is a failure until it is repaired', () => {
-    const { registry, journal } = reopen()
-    journal.own()
-    mkdirSync(file())
-    const made = {
-      service: 'a',
-      site: 'b',
-      source: 'c',
-      endpoints: [{ address: '::1' }],
-      at: 1,
-      server: '',
-      author: '',
-    }
-    registry.merge([made], 'taken', 1)
-    expect(journal.failure).toContain('not written')
-    rmSync(file(), { recursive: true })
-    journal.repair()
-    journal.leave()
-    expect([journal.failure, reopen().registry.lists]).toEqual([undefined, [made]])
-  })
+test('a lease ends by the clock of the server, and is logged', async () => {
+  await list({ plain: [1] }, { forMs: 10_000 })
+  await clock.advance(9000)
+  expect(served()).toEqual(['plain 1'])
+  await clock.advance(2000)
+  await server.served.joined()
+  expect(served()).toEqual([])
+  expect(server.lines.map(({ msg }) => msg)).toContain('source asg of plain/fra removed 198.51.100.1 (expired)')
 })

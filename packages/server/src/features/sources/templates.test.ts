@@ -1,4 +1,4 @@
-import { mkdirSync, writeFileSync } from 'node:fs'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { HOSTS_MAX } from '@windrose/config'
 import { Rtype, readName } from '@windrose/dns'
@@ -103,10 +103,7 @@ test('hosts that cannot be compiled are a problem, and do not make a reload fail
 test('the first compilation of a start has the hosts of the saved lists, and copies have their addresses', async () => {
   await list([SHOP])
   server.writeConfig(`${TEMPLATED}    secondaries: { allow: [127.0.0.1/32] }\n`)
-  mkdirSync(join(server.directory, 'state'), { recursive: true })
-  const lines = server.sources.registry.lists.map((one) => `${JSON.stringify(one)}\n`)
-  writeFileSync(join(server.directory, 'state/sources.jsonl'), lines.join(''))
-  const options = { compiler: inlineCompiler, configFile: server.configFile, log: server.log }
+  const options = { host: server.host, configFile: server.configFile, log: server.log }
   const compiled = await withSavedState(await compileFirst(options), options)
   expect(endpointsOf(SHOP, compiled)).toEqual([`${SHOP}/iad/192.0.2.9`])
   const copy = linkZones([{ apex: readName('gslb.example.com.'), image: compiled.copies[0].image }])

@@ -236,14 +236,20 @@ test('another process refuses a message that was signed before the last change',
     ['acme', 'add _acme-challenge TXT new'],
   ]
   const packets = lines.map(([key, line]) => compose(key, [line], { timeMs }).packet)
-  const saidBy = async (writer, some) => {
+  const rcodesOf = async (writer, some) => {
     const published = []
     for (const packet of some) published.push((await deliver(packet, writer)).published.slice(0, 7))
     return published
   }
   // A slow clock does no harm as long as one process gets all messages.
-  expect(await saidBy(own.updates, packets)).toEqual(Array(5).fill('NOERROR'))
-  expect(await saidBy(new UpdateHandler(own), packets)).toEqual(['NOTAUTH', 'NOTAUTH', 'NOTAUTH', 'NOERROR', 'NOERROR'])
+  expect(await rcodesOf(own.updates, packets)).toEqual(Array(5).fill('NOERROR'))
+  expect(await rcodesOf(new UpdateHandler(own), packets)).toEqual([
+    'NOTAUTH',
+    'NOTAUTH',
+    'NOTAUTH',
+    'NOERROR',
+    'NOERROR',
+  ])
   expect(own.sources.registry.endpointCount).toBe(0)
   expect(own.fleet.challenges.inForce.map(({ value }) => value)).toEqual(['new'])
   await own.close()

@@ -1,18 +1,16 @@
-import { setTimeout as sleep } from 'node:timers/promises'
-import { Value } from '@windrose/system'
 import { SharedMemory } from '../../../../store/src/testing/memory-store.ts'
+import { TestClock } from '../../../../system/src/testing/test-clock.ts'
 import { CONFIG, openFixture, type ServerFixture } from '../../testing/server.ts'
-import { feedSecondaries } from './feed-secondaries.ts'
 import { sourceAddress } from './source-address.ts'
 
 const ZONE_WITH_COPY = `${CONFIG}    secondaries: { allow: [192.0.2.0/24] }\n`
 const CHANGED = ZONE_WITH_COPY.replace('192.0.2.4', '192.0.2.5')
 
 test('servers with a common store use the same serial for the same content, however often each has changed', async () => {
+  const clock = new TestClock()
   const memory = new SharedMemory()
-  const one = await openFixture(ZONE_WITH_COPY, { memory })
-  const other = await openFixture(ZONE_WITH_COPY, { memory, name: 'ns2' })
-  const stops = [one, other].map((server) => feedSecondaries({ ...server, answering: new Value(undefined) }))
+  const one = await openFixture(ZONE_WITH_COPY, { memory, clock })
+  const other = await openFixture(ZONE_WITH_COPY, { memory, clock, name: 'ns2' })
   const serialOf = ({ served }: ServerFixture): number => served.current.compiled.copies[0]!.serial
   const serials = [serialOf(one)]
   for (const config of [CHANGED, ZONE_WITH_COPY]) {
@@ -21,12 +19,8 @@ test('servers with a common store use the same serial for the same content, howe
     serials.push(serialOf(one))
   }
   expect(serials).toEqual([...new Set(serials)].toSorted())
-  while (serialOf(other) !== serialOf(one)) {
-    await Promise.all([one.fleet.beat(), other.fleet.beat()])
-    await sleep(5)
-  }
+  while (serialOf(other) !== serialOf(one)) await clock.advance(500)
   expect(serialOf(one)).toBeGreaterThanOrEqual(serials.at(-1)!)
-  for (const stop of stops) stop()
   await one.close()
   await other.close()
 })

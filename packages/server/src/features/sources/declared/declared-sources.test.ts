@@ -1,10 +1,10 @@
-import { createSocket } from 'node:dgram'
-import { once } from 'node:events'
-import { mkdirSync, renameSync, rmSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs'
+import { mkdirSync, renameSync, rmSync, statSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { composeMessage, parseMessage, printName, Rcode, ROOT, readMasterFile } from '@windrose/dns'
+import { printName, queryMessage, Rcode, ROOT, readMasterFile } from '@windrose/dns'
+import { realMachine } from '@windrose/system'
+import { TestClock } from '../../../../../system/src/testing/test-clock.ts'
 import { CONFIG, openFixture } from '../../../testing/server.ts'
-import { DeclaredSources } from './declared-sources.ts'
+import { POLL_MS } from './declared-sources.ts'
 import { FILE_OCTETS_MAX } from './file-reader.ts'
 import { STALE_MS } from './publisher.ts'
 
@@ -12,24 +12,29 @@ const KEY = 'plain/fra/file:asg'
 const withPool = (pool) => `${CONFIG.replace('fra: [192.0.2.3]', `fra: ${pool}`)}sources: { grace: 0s }\n`
 const OF_FILE = withPool('{ sources: { asg: { file: targets } } }')
 
-let timeMs: number
+let clock: TestClock
 const servers = []
 beforeEach(() => {
-  timeMs = Date.now()
-  jest.spyOn(Date, 'now').mockImplementation(() => timeMs)
+  clock = new TestClock()
 })
 afterEach(async () => {
-  jest.restoreAllMocks()
   for (const server of servers.splice(0)) await server.close()
 })
 
-async function open(config = OF_FILE, name = 'ns1') {
-  const server = await openFixture(config, { name })
+/** A server whose sources are polled only by `pass`, so that the test can leave it out for a while. */
+async function open(config = OF_FILE, name = 'ns1', host = {}) {
+  const polls = []
+  const every = (ms, run) => {
+    if (ms === POLL_MS) polls.push(run)
+    return () => undefined
+  }
+  const disk = { ...realMachine.disk, stat: async (path) => statSync(path) }
+  const server = await openFixture(config, { name, clock: { ...clock, every }, host: { disk, ...host } })
   const file = join(server.directory, 'targets')
   const opened = Object.assign(server, {
     file,
-    declared: new DeclaredSources(server),
-    write(text, modifiedAt = timeMs) {
+    polls,
+    write(text, modifiedAt = clock.wallMs()) {
       writeFileSync(`${file}.new`, text)
       utimesSync(`${file}.new`, modifiedAt / 1000, modifiedAt / 1000)
       renameSync(`${file}.new`, file)
@@ -42,13 +47,13 @@ async function open(config = OF_FILE, name = 'ns1') {
   return opened
 }
 
-/** Lets time pass. All servers look at their sources, and get the lists of all others. */
+/** Lets time pass. All servers poll their sources, and get the lists of all others. */
 async function pass(ms = 1000, among = servers) {
   for (const step of [0, ms, 0]) {
-    timeMs += step
+    await clock.advance(step)
     for (const server of among) {
-      await server.declared.poll()
-      for (const other of among) other.sources.registry.merge(server.sources.registry.lists, 'received', timeMs)
+      for (const poll of server.polls) await poll()
+      for (const other of among) other.sources.registry.merge(server.sources.registry.lists, 'received', clock.wallMs())
     }
   }
   for (const { served } of among) await served.joined()
@@ -98,7 +103,7 @@ test('a file that is empty or ends in the middle of a line counts only after fiv
 
 test('servers with different files do not fight, and the newer file counts until an older one is put back', async () => {
   const [a, b] = [await open(), await open(OF_FILE, 'ns2')]
-  const old = timeMs - 60_000
+  const old = clock.wallMs() - 60_000
   a.write('192.0.2.11\n')
   b.write('192.0.2.10\n', old)
   await pass(60_000)
@@ -107,7 +112,7 @@ test('servers with different files do not fight, and the newer file counts until
   await pass()
   expect([b.pool(), b.sources.registry.get(KEY).at]).toEqual([['192.0.2.11 1'], at])
   await pass(STALE_MS / 2)
-  expect(b.sources.registry.get(KEY)).toMatchObject({ server: 'fra/ns1', staleAt: timeMs + STALE_MS })
+  expect(b.sources.registry.get(KEY)).toMatchObject({ server: 'fra/ns1', staleAt: clock.wallMs() + STALE_MS })
   a.write('192.0.2.9\n', old - 1000)
   await pass()
   expect(b.pool()).toEqual(['192.0.2.9 1'])
@@ -119,6 +124,26 @@ test('servers with different files do not fight, and the newer file counts until
   b.write('192.0.2.10\n')
   await pass(1000, [b])
   expect(b.pool()).toEqual(['192.0.2.10 1'])
+})
+
+test('a list has the time of its content in a field, and one of release 3ca5e60c in its author', async () => {
+  const server = await open()
+  server.write('192.0.2.10\n')
+  await pass(60_000)
+  const { content, ...list } = server.sources.registry.get(KEY)
+  const authorAt = (at) => `${content.file} of ${new Date(at).toISOString()}`
+  expect(list.author).toBe(authorAt(content.at))
+  let at = list.at
+  async function poolAfter(version) {
+    at += 60_000
+    const other = { ...list, endpoints: [{ address: '192.0.2.11' }], at, server: 'iad/ns2', ...version }
+    server.sources.registry.merge([other], 'received', clock.wallMs())
+    await pass()
+    return server.pool()
+  }
+  expect(await poolAfter({ author: authorAt(content.at + 1) })).toEqual(['192.0.2.11 1'])
+  expect(await poolAfter({ author: authorAt(content.at - 1) })).toEqual(['192.0.2.10 1'])
+  expect(await poolAfter({ author: 'any', content: { ...content, at: content.at - 1 } })).toEqual(['192.0.2.10 1'])
 })
 
 test('an old file that was renewed behind a partition does not undo a newer one', async () => {
@@ -138,16 +163,7 @@ test('a source that leaves the configuration takes its endpoints with it, on eac
   for (const [own, other] of [servers, servers.toReversed()]) {
     own.write('192.0.2.10\n')
     const peers = () => [{ kind: 'server', isAlive: true, body: { revision: revisionOf(other) } }]
-    own.declared = new DeclaredSources({
-      ...own,
-      fleet: {
-        sources: own.sources.registry,
-        replicator: own.fleet.replicator,
-        get peers() {
-          return peers()
-        },
-      },
-    })
+    jest.spyOn(own.fleet, 'peers', 'get').mockImplementation(peers)
   }
   await pass(60_000)
   for (const server of [a, b]) {
@@ -170,18 +186,13 @@ test('an SRV name is asked again after its TTL; NXDOMAIN empties its list, and o
 _web. SRV 1 0 80 a.\n_web. SRV 1 5 80 b.\n_web. SRV 1 2 81 b.\n_web. SRV 1 1 80 gone.\n_web. SRV 2 1 80 c.
 b. A 192.0.2.11\nb. AAAA 2001:db8::11\nc. A 192.0.2.12`)
   const rcodes = new Map()
-  const socket = createSocket('udp4', (octets, { port }) => {
-    const query = parseMessage(octets)
-    const [{ qname, qtype }] = query.questions
+  const ask = async ({ qname, qtype }) => {
     const rcode = rcodes.get(printName(qname)) ?? Rcode.NOERROR
     const answers = zone.filter((one) => !rcode && printName(one.owner) === printName(qname) && one.rtype === qtype)
     const additionals = records('a. 30 A 192.0.2.10\nother. 30 A 192.0.2.66')
-    socket.send(composeMessage({ ...query, qr: true, rcode, answers, additionals }), port, '127.0.0.1')
-  })
-  await once(socket.bind(0, '127.0.0.1').unref(), 'listening')
-  const server = await open(
-    withPool(`{ sources: { c: { srv: _web, resolver: "127.0.0.1:${socket.address().port}" } } }`),
-  )
+    return { ...queryMessage({ qname, qtype, id: 1 }), qr: true, rcode, answers, additionals }
+  }
+  const server = await open(withPool('{ sources: { c: { srv: _web, resolver: 127.0.0.1 } } }'), 'ns1', { dns: { ask } })
   const all = ['192.0.2.10 1', '192.0.2.11 7', '2001:db8::11 7']
   const state = () => [server.pool(), server.failure('plain/fra/srv:c')]
   await pass()
@@ -193,7 +204,6 @@ b. A 192.0.2.11\nb. AAAA 2001:db8::11\nc. A 192.0.2.12`)
   rcodes.set('_web.', Rcode.NXDOMAIN)
   await pass(5000)
   expect(state()).toEqual([[], undefined])
-  socket.close()
 })
 
 const MANY = Array.from({ length: 1001 }, (_, i) => `s${i}: { file: a }`).join(', ')

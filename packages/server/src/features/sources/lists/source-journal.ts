@@ -23,8 +23,8 @@ export class SourceJournal {
   #isOwn = false
   /** The file is rewritten when this many more octets have been appended. Undefined until this process has written it. */
   #room: number | undefined
-  /** The repair that is running, and the lists that have changed since it began. */
-  #repair: { readonly ended: Promise<void>; readonly missed: SourceList[] } | undefined
+  /** Only while a repair is running: the lists that have changed since it began. */
+  #missed: SourceList[] | undefined
   #flushed: Promise<void> = Promise.resolve()
   #nextFlush: Promise<void> | undefined
   /** Why the file lacks lists; undefined if it has all. */
@@ -60,8 +60,13 @@ export class SourceJournal {
    * first piece that does not fit, and other work runs in between.
    */
   async repair(): Promise<void> {
-    if (this.#isOwn && this.failure !== undefined) this.#repair ??= { ended: this.#rewriteInPieces(), missed: [] }
-    await this.#repair?.ended
+    if (!this.#isOwn || this.failure === undefined || this.#missed !== undefined) return
+    const missed: SourceList[] = []
+    this.#missed = missed
+    await this.#rewriteInPieces()
+    this.#missed = undefined
+    this.#append(missed)
+    await this.flush()
   }
 
   /** Resolves when all changes until now would survive a loss of power. Calls during one flush share the next. */
@@ -90,7 +95,7 @@ export class SourceJournal {
 
   /** Writes at once, so that neither kill -9 nor the next process can miss a change. */
   #append(lists: readonly SourceList[]): void {
-    for (const list of lists) this.#repair?.missed.push(list)
+    for (const list of lists) this.#missed?.push(list)
     if (!this.#isOwn || lists.length === 0 || this.failure !== undefined) return
     const text = printLines(lists)
     if (this.#room === undefined || this.#room < text.length) {
@@ -128,10 +133,6 @@ export class SourceJournal {
       () => this.#noteRewritten(octets),
       (error) => this.#fail(error),
     )
-    const { missed } = this.#repair!
-    this.#repair = undefined
-    this.#append(missed)
-    await this.flush()
   }
 
   #noteRewritten(octets: number): void {

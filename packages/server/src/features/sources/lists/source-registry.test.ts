@@ -55,19 +55,19 @@ test('a list expires, held endpoints go at their time, and a renewal changes no 
   const before = registry.current
   registry.merge([listOf('a', 1, [1], { expiresAt: EPOCH + 20 })], 'taken', EPOCH)
   expect(registry.current).toBe(before)
-  registry.passTime(EPOCH + 19)
+  registry.endLeases(EPOCH + 19)
   expect(shown(registry)).toEqual(['a 192.0.2.1', 'b 192.0.2.2'])
-  registry.passTime(EPOCH + 20)
+  registry.endLeases(EPOCH + 20)
   expect(shown(registry)).toEqual(['b 192.0.2.2'])
 })
 
 test('an emptied list keeps an older one out for 30 days, and is then forgotten', () => {
   const registry = new SourceRegistry()
   registry.merge([listOf('a', 1, [])], 'taken', EPOCH)
-  registry.passTime(EPOCH + 30 * DAY)
+  registry.endLeases(EPOCH + 30 * DAY)
   registry.merge([listOf('a', 0, [1])], 'received', EPOCH + 30 * DAY)
   expect(shown(registry)).toEqual([])
-  registry.passTime(EPOCH + 32 * DAY)
+  registry.endLeases(EPOCH + 32 * DAY)
   registry.merge([listOf('a', 1, [])], 'received', EPOCH + 32 * DAY)
   expect(registry.lists).toEqual([])
 })

@@ -1,0 +1,112 @@
+import { appendFileSync, mkdirSync, rmSync, statSync } from 'node:fs'
+import { join } from 'node:path'
+import { realMachine } from '@windrose/system'
+import { until } from '../../../../../store/src/testing/until.ts'
+import { TestClock } from '../../../../../system/src/testing/test-clock.ts'
+import { CONFIG, openFixture, type ServerFixture } from '../../../testing/server.ts'
+import { readSavedEndpoints, SourceJournal } from './source-journal.ts'
+import { SourceRegistry } from './source-registry.ts'
+
+let clock: TestClock
+let server: ServerFixture
+/** Fails like a full disk, and counts the octets that it is offered. */
+let full: { octets: number } | undefined
+/** Called before each piece of a repair is written. */
+let onPiece: () => void
+
+beforeEach(async () => {
+  clock = new TestClock()
+  full = undefined
+  onPiece = () => undefined
+  const offer = (path: string, content: string): void => {
+    if (full === undefined || !path.endsWith('sources.jsonl')) return
+    full.octets += content.length
+    throw new Error('ENOSPC: no space left on device')
+  }
+  const real = realMachine.disk
+  const disk = {
+    ...real,
+    appendSync: (path, text) => offer(path, text) ?? real.appendSync(path, text),
+    replaceSync: (path, text, mode) => offer(path, text) ?? real.replaceSync(path, text, mode),
+    replace: async (path, write, mode) => {
+      if (path !== file()) return real.replace(path, write, mode)
+      const pieces = []
+      await write({ writeFile: async (piece) => onPiece() ?? offer(path, piece) ?? pieces.push(piece) })
+      real.replaceSync(path, pieces.join(''), mode)
+    },
+  }
+  server = await openFixture(CONFIG, { clock, host: { disk } })
+})
+afterEach(() => server.close())
+
+const file = () => join(server.stateDir, 'sources.jsonl')
+const list = (addresses: string[]) => {
+  const lists = new Map([['plain', addresses.map((address) => ({ address }))]])
+  return server.sources.replace({ source: 'asg', site: 'fra', author: 'me', lists })
+}
+const listOf = (source: string) => {
+  return { service: 'a', site: 'b', source, endpoints: [{ address: '::1' }], at: 1, server: '', author: '' }
+}
+const receive = (lists) => server.sources.registry.merge(lists, 'received', clock.wallMs())
+const saved = () => readSavedEndpoints(realMachine, server.stateDir, server.log)
+const isReported = () => server.fleet.problems.all.some(({ kind }) => kind === 'sources_not_saved')
+function reopen() {
+  const registry = new SourceRegistry()
+  return { registry, journal: new SourceJournal({ ...server, host: realMachine }, registry) }
+}
+
+test('the next process finds every answered change, also behind a line that a crash cut short', async () => {
+  await list(['192.0.2.11', '192.0.2.12'])
+  await list(['192.0.2.12', '192.0.2.13'])
+  appendFileSync(file(), '{"service":"pl')
+  expect(saved().map(({ address }) => address)).toEqual(['192.0.2.12', '192.0.2.13'])
+})
+
+test('a process that takes over finds what the old one took meanwhile', async () => {
+  const { registry, journal } = reopen()
+  await list(['192.0.2.11'])
+  journal.own()
+  expect(registry.endpointCount).toBe(1)
+})
+
+test('the file does not grow without end', async () => {
+  const many = Array.from({ length: 1000 }, (_, i) => `10.0.${i >> 8}.${i & 255}`)
+  for (let i = 0; i < 100; i++) await list(many)
+  expect(statSync(file()).size).toBeLessThan(1_200_000)
+})
+
+test('a file that cannot be written is a failure until it is repaired', async () => {
+  const { registry, journal } = reopen()
+  journal.own()
+  mkdirSync(file())
+  registry.merge([listOf('c')], 'taken', 1)
+  expect(journal.failure).toContain('not written')
+  rmSync(file(), { recursive: true })
+  await journal.repair()
+  expect([journal.failure, reopen().registry.lists]).toEqual([undefined, [listOf('c')]])
+})
+
+test('while the disk is full, each attempt prints only one piece of the lists, and a repair misses no change', async () => {
+  full = { octets: 0 }
+  receive(Array.from({ length: 5000 }, (_, i) => listOf(`s${i}`)))
+  const whole = full.octets
+  full.octets = 0
+  await clock.advance(3000)
+  expect(isReported()).toBe(true)
+  expect(full.octets).toBeGreaterThan(0)
+  expect(full.octets).toBeLessThan(whole / 3)
+  full = undefined
+  onPiece = () => void receive([listOf('late')])
+  await clock.advance(1000)
+  await until(() => !isReported())
+  expect(saved()).toHaveLength(5001)
+})
+
+test('a repair is given up when another process takes the state directory', async () => {
+  full = { octets: 0 }
+  receive([listOf('c')])
+  full = undefined
+  onPiece = () => server.lifecycle.leave()
+  await clock.advance(1000)
+  expect([server.lifecycle.ownsState.current, saved()]).toEqual([false, []])
+})
