@@ -160,3 +160,9 @@ test.each([
 ])('%s is not a valid key', (text, problem) => {
   expect(readTsigKey(text)).toEqual({ problem: expect.stringContaining(problem) })
 })
+
+test('a transfer fails when its signal is aborted, before it or in its middle', async () => {
+  const controller = new AbortController()
+  const attempt = () => withPrimary(() => controller.abort(), { signal: controller.signal })
+  expect([await attempt(), await attempt()]).toMatchObject([{ kind: 'failed' }, { kind: 'failed' }])
+})

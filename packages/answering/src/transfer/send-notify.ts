@@ -14,7 +14,7 @@ export interface Notification {
 }
 
 /**
- * Tells a secondary that a zone has changed (RFC 1996), and repeats this until it answers. Resolves to undefined if it accepted,
+ * Notifies a secondary that a zone has changed (RFC 1996), and repeats this until it answers. Resolves to undefined if it accepted,
  * otherwise to the reason. Never rejects.
  */
 export function sendNotify(

@@ -95,7 +95,7 @@ test.each<[string, Omit<ZoneCopy, 'image'>, Asking, string]>([
   ],
   ['for another name', {}, { qname: readName('www.example.org.') as Name }, ''],
   ['of another type', {}, { qtype: Rtype.SOA }, ''],
-])('a query %s gets no zone, and a client that wants one is told in the log', (_, rules, asking, reason) => {
+])('a query %s gets no zone, and a client that wants one is logged', (_, rules, asking, reason) => {
   expect(ask(copyOf('', rules), asking)).toBeUndefined()
   expect(events).toEqual(reason === '' ? [] : [`refused to transfer example.org. to 192.0.2.7: ${reason}`])
 })

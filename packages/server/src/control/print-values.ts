@@ -1,6 +1,5 @@
-import type { OverrideBody, ProblemBody } from '@windrose/api'
+import type { ProblemBody } from '@windrose/api'
 import type { Problem } from '@windrose/dns'
-import { type Override, printOverrideTarget } from '@windrose/health'
 
 /** Prints epoch milliseconds in the format of the API. Times that a Date cannot hold become the nearest one that it can. */
 export function printTime(timeMs: number): string {
@@ -9,23 +8,6 @@ export function printTime(timeMs: number): string {
 
 export function printTimeOrNull(timeMs: number | undefined): string | null {
   return timeMs === undefined ? null : printTime(timeMs)
-}
-
-export function printOverride(override: Override): OverrideBody {
-  const { id, target, action, reason, author, createdAt, startsAt = createdAt, expiresAt } = override
-  return {
-    id,
-    target: printOverrideTarget(target),
-    kind: target.kind,
-    action,
-    ...(override.percent !== undefined && { share: override.percent / 100 }),
-    ...(override.drill === true && { drill: true }),
-    reason,
-    author,
-    createdAt: printTime(createdAt),
-    startsAt: printTime(startsAt),
-    expiresAt: printTimeOrNull(expiresAt),
-  }
 }
 
 /** A problem with its position as plain fields. */

@@ -124,7 +124,7 @@ test('an undrain on one side of a split ends the drain that the other side has r
   expect(reasons(fire(healed, 3 * HOUR), 3 * HOUR)).toEqual([])
 })
 
-test('servers that hear each other now and then end with one drain, of exactly the alerts that fire', () => {
+test('servers that exchange their drains now and then end with one drain, of exactly the alerts that fire', () => {
   const step = fc.record({ server: fc.nat(1), name: fc.constantFrom('A', 'B', 'C', 'D'), hears: fc.boolean() })
   fc.assert(
     fc.property(fc.array(fc.array(step, { maxLength: 3 }), { maxLength: 20 }), (rounds) => {
@@ -135,7 +135,7 @@ test('servers that hear each other now and then end with one drain, of exactly t
         sets[to] = hear(sets[to], sets[1 - to], timeMs)
       }
       for (const steps of rounds) {
-        // An end reaches a server that has heard of the start.
+        // An end reaches a server that has received the start.
         for (const { server, name, hears } of new Map(steps.map((one) => [one.name, one])).values()) {
           timeMs += 1000
           const known = firing.get(name)

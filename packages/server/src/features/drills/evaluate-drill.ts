@@ -2,10 +2,10 @@ import { actionWords, type ClientsBody, type DrillMadeBody } from '@windrose/api
 import { printList } from '@windrose/text'
 import { ApiError } from '../../control/api-error.ts'
 import { orThrow } from '../../control/or-throw.ts'
-import { printOverride } from '../../control/print-values.ts'
 import type { Server } from '../../core/server.ts'
 import { warnOfGuarantees } from '../guarantees/warn-of-guarantees.ts'
 import { preview } from '../overrides/overrides.ts'
+import { printOverride } from '../overrides/print-override.ts'
 import type { ClientShares } from '../traffic/client-shares.ts'
 import { findTroubles, printUse } from './find-troubles.ts'
 

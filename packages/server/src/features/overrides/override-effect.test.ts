@@ -88,7 +88,7 @@ test.each<[string, readonly Drawn[], Record<string, number | undefined>, readonl
     { fra: 4000, iad: 3000 },
     ['web: the remaining sites have capacity 3000, less than the 4000 that leave'],
   ],
-  ['a site does not tell its capacity', [{ id: FRA }, { id: IAD }], { fra: 4000, iad: undefined }, []],
+  ['a site has no capacity', [{ id: FRA }, { id: IAD }], { fra: 4000, iad: undefined }, []],
   ['nothing else is there', [{ id: FRA }], { fra: 1 }, ['web: nothing else is up for IPv4']],
   [
     'the others are down',

@@ -65,7 +65,7 @@ function warnOfEmptyFamilies(service: Service, serving: readonly ServingEndpoint
   })
 }
 
-/** Clients behind a fence never get other sites. A pool that stands for another service is not judged here. */
+/** Clients behind a fence never get other sites. A pool that stands for another service is not evaluated here. */
 function warnOfFences(service: Service, serving: readonly ServingEndpoint[]): string[] {
   return listFences(service).flatMap(({ label, pools }) => {
     if (pools.some(({ nested }) => nested !== undefined)) return []

@@ -1,4 +1,4 @@
-import { actionWords, type OverridesBody, type PreviewBody } from '@windrose/api'
+import type { OverridesBody, PreviewBody } from '@windrose/api'
 import type { Configuration } from '@windrose/config'
 import type { Fleet } from '@windrose/fleet'
 import {
@@ -13,10 +13,10 @@ import { knownNames, readKnownTarget } from '@windrose/what-if'
 import { authorOf } from '../../control/access/caller.ts'
 import { ApiError } from '../../control/api-error.ts'
 import { awaitServers } from '../../control/await-servers.ts'
-import { printOverride } from '../../control/print-values.ts'
 import type { Server } from '../../core/server.ts'
 import { warnOfGuarantees } from '../guarantees/warn-of-guarantees.ts'
 import { predictOverride } from './override-effect.ts'
+import { describeOverride, logCleared, logMade, printOverride } from './print-override.ts'
 
 /**
  * Operators drain a target, or force it up or down. This feature makes and clears overrides, and warns of their effect
@@ -38,7 +38,7 @@ export function startOverrides(server: Server): void {
 
   routes.add('GET /api/v1/overrides/preview', async ({ target, action }) => preview(server, target, action).effect)
 
-  routes.add('POST /api/v1/overrides', async (asked, { caller, reply }) => {
+  routes.add('POST /api/v1/overrides', async (asked, { caller, signal, reply }) => {
     const { action, reason, from, for: durationMs, share = 1, dryRun } = asked
     const author = authorOf(caller, asked.author)
     const createdAt = host.clock.wallMs()
@@ -74,7 +74,7 @@ export function startOverrides(server: Server): void {
       ttlSeconds,
       warnings,
     }
-    const broken = warnOfGuarantees(server, override)
+    const broken = warnOfGuarantees(server, override, signal)
     if (dryRun) return { ...body, warnings: [...warnings, ...(await broken)], servers: { have: [], missing: [] } }
     // One change, so that no server has neither drain for a moment.
     const cleared = replaced.map((one) => ({ id: one.id, by: author, at: createdAt }))
@@ -82,12 +82,13 @@ export function startOverrides(server: Server): void {
     logMade(log, override)
     for (const one of replaced) logCleared(log, one, author)
     reply.code(201)
-    const [servers] = await Promise.all([awaitServers(server, fleet.overrides, ({ made }) => made.has(id)), isKept])
+    const reached = awaitServers(server, fleet.overrides, ({ made }) => made.has(id))
+    const [servers, guarantees] = await Promise.all([reached, broken, isKept])
     return {
       ...body,
       warnings: [
         ...warnings,
-        ...(await broken),
+        ...guarantees,
         ...warnOfEarlierReleases(server, override, servers.missing),
         ...warnOfDisk(server),
       ],
@@ -134,7 +135,7 @@ function findReplaced(
     made.startsAt === undefined && (percent !== undefined || (author === made.author && drill !== true))
   const notes = others
     .filter((one) => !mayEnd(one))
-    .map((one) => `still in force, and the larger share applies: ${describe(one)} (${one.author}, ${one.id})`)
+    .map((one) => `still in force, and the larger share applies: ${describeOverride(one)} (${one.author}, ${one.id})`)
   return { replaced: others.filter(mayEnd), notes }
 }
 
@@ -182,7 +183,7 @@ function warnOfRemaining({ fleet }: Server, endpoints: readonly string[]): reado
   const { inForce } = fleet.overrides
   return inForce
     .filter(({ target }) => endpoints.some((id) => matchesOverride(target, id)))
-    .map((override) => `still in force: ${describe(override)} (${override.author}, ${override.id})`)
+    .map((override) => `still in force: ${describeOverride(override)} (${override.author}, ${override.id})`)
 }
 
 /** One warning per override, in force or planned, that matches no endpoint: its site may have been renamed. */
@@ -196,25 +197,4 @@ export function warnOfOverrides({ overrides }: Fleet, { endpoints }: Configurati
 /** Warns if the override could not be saved: it is in force, but would be lost in a restart. */
 export function warnOfDisk({ fleet }: Server): readonly string[] {
   return fleet.problems.all.flatMap(({ kind, message }) => (kind === 'state_not_saved' ? [message] : []))
-}
-
-/** Logs a new override. */
-export function logMade(log: Server['log'], override: Override): void {
-  log.info(
-    { event: 'override_made', ...fieldsOf(override) },
-    `override made by ${override.author}: ${describe(override)}`,
-  )
-}
-
-/** Logs the end of an override before its time. */
-export function logCleared(log: Server['log'], override: Override, by: string): void {
-  log.info({ event: 'override_cleared', ...fieldsOf(override), by }, `override cleared by ${by}: ${describe(override)}`)
-}
-
-function fieldsOf({ id, target, action, author, reason }: Override): Readonly<Record<string, string>> {
-  return { override: id, target: printOverrideTarget(target), action, author, reason }
-}
-
-function describe(override: Override): string {
-  return `${actionWords(printOverride(override))} ${printOverrideTarget(override.target)}: ${override.reason}`
 }

@@ -29,7 +29,7 @@ describe('a reload', () => {
     expect(server.loadStatus.counts.config).toEqual({ success: 1, failure: 0 })
   })
 
-  test('tells answering threads to leave room while it compiles, and no longer, whether it succeeds or fails', async () => {
+  test('asks answering threads to leave room while it compiles, and no longer, whether it succeeds or fails', async () => {
     const yielded = []
     server.answering.set({
       yieldCpu: (isBusy) => yielded.push(isBusy),

@@ -39,7 +39,7 @@ export function serviceOfHost(
 }
 
 /**
- * Returns a function that tells why a list with endpoints cannot be for this service or host at a site. It counts the new hosts
+ * Returns a function that gives the reason why a list with endpoints cannot be for this service or host at a site. It counts the new hosts
  * that it admits, so make one for each listing.
  */
 export function admitLists(

@@ -45,7 +45,7 @@ export interface ListedEndpoint {
   readonly heldUntil?: number
 }
 
-/** The `service` of an empty list that only says when a source with lists in many pools of a site last reported. */
+/** The `service` of an empty list that only records when a source with lists in many pools of a site last reported. */
 export const WHOLE_SITE = '*'
 
 export const SOURCE_LIMITS = {

@@ -33,7 +33,7 @@ async function moment(): Promise<string> {
   return at
 }
 
-test('status, explain and the metrics say where endpoints come from', async () => {
+test('status, explain and the metrics show where endpoints come from', async () => {
   await list(['192.0.2.30', '192.0.2.31'])
   const { endpoints } = await get('status')
   expect(endpoints.map(({ source }) => source)).toEqual([undefined, undefined, undefined, 'asg', 'asg'])
@@ -99,7 +99,7 @@ test('the history has each change, and explain answers with the endpoints of an 
   expect(then).toEqual([' ', '192.0.2.30 1', '192.0.2.30 1', '192.0.2.30 2', '192.0.2.31 1'])
 })
 
-test('a busy pool pushes out no other history, and explain says that its history has gaps', async () => {
+test('a busy pool pushes out no other history, and explain notes that its history has gaps', async () => {
   const at = await moment()
   await server.report('192.0.2.1', Verdict.down)
   await list(['192.0.2.40'], 'web')

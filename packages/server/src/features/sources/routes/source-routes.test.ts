@@ -90,7 +90,7 @@ test('single endpoints do not overwrite each other, and need no body', async () 
   expect(added()).toHaveLength(1)
 })
 
-test('the response says when somebody else has the address', async () => {
+test('the response warns when somebody else has the address', async () => {
   await send('PUT', ONE)
   await send('PUT', LIST, { endpoints: ['192.0.2.12'] })
   const warnings = async (method, path) => (await send(method, path)).warnings
