@@ -4,6 +4,7 @@
  * Read `served.ts` first. `file-source.ts` has `prepare` and `serve`, the two steps of a reload.
  */
 
+export type { AddedEndpoint } from './added-endpoint.ts'
 export type { AliasResolver, SavedAliases } from './alias/alias-resolver.ts'
 export { outsideNames, traceAlias } from './alias/trace-alias.ts'
 export { buildSnapshot } from './build-snapshot.ts'
@@ -26,7 +27,6 @@ export { readContents, readSerials, serialFor, serialsFile, type ZoneSerials } f
 export { findOpenPool, indexServices } from './open-pool.ts'
 export type { OpenedSources } from './open-served.ts'
 export { openServed } from './open-served.ts'
-export type { AddedEndpoint } from './place-added.ts'
 export type { HostCompiler } from './reload/host-compiler.ts'
 export type { LoadStatus } from './reload/load-status.ts'
 export type { PendingZoneCompiler } from './reload/pending-zone-compiler.ts'

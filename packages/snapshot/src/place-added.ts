@@ -2,21 +2,10 @@ import { type Configuration, isUndeclared, withHost, withLoadField } from '@wind
 import { makeProbeTarget, type ProbeTarget } from '@windrose/health'
 import { readAddress } from '@windrose/ip'
 import type { Service } from '@windrose/steering'
+import type { AddedEndpoint } from './added-endpoint.ts'
 import { mapLeaves, withRule } from './alias/expand-alias.ts'
 import type { CompiledEndpoint } from './compile/compiled.ts'
 import { findOpenPool, indexServices } from './open-pool.ts'
-
-/** An address that a source adds to a pool. */
-export interface AddedEndpoint {
-  readonly service: string
-  readonly site: string
-  readonly address: string
-  /** Default 1. */
-  readonly weight?: number
-  readonly source: string
-  /** Of the sources that list an address in a service, the earliest keeps it. Default 0. */
-  readonly since?: number
-}
 
 /**
  * Makes endpoints of what sources list, with the checks of their services, for one configuration. It remembers them, because of ten

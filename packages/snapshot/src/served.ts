@@ -4,12 +4,12 @@ import type { Challenge } from '@windrose/health'
 import { type Snapshot, textRdata } from '@windrose/nameserver'
 import { cellVerdict, Verdict } from '@windrose/steering'
 import { type Cancel, type Clock, type Log, type Source, TimeShare, Value } from '@windrose/system'
+import type { AddedEndpoint } from './added-endpoint.ts'
 import { AliasEndpoints, type VerdictOf } from './alias/alias-endpoints.ts'
 import { buildSnapshot, continueSigning } from './build-snapshot.ts'
 import type { Compiled } from './compile/compiled.ts'
 import { type RunTimeRecords, runTimeRecordsOf } from './copy/run-time-records.ts'
 import { type MergedEndpoints, mergeEndpoints } from './merge-endpoints.ts'
-import type { AddedEndpoint } from './place-added.ts'
 
 /** The served state, until a source changes. */
 export interface Generation {

@@ -3,9 +3,9 @@ import type { Problem } from '@windrose/dns'
 import type { Signing } from '@windrose/nameserver'
 import type { ClientMap } from '@windrose/steering'
 import type { BlockList, KeptBuilds, ZoneSet } from '@windrose/zone'
+import type { AddedEndpoint } from '../added-endpoint.ts'
 import type { CompiledCopy } from '../copy/copy-zones.ts'
 import type { RunTimeRecords } from '../copy/run-time-records.ts'
-import type { AddedEndpoint } from '../place-added.ts'
 
 /** The compiled configuration, ready to be served, as the compile thread returns it. Large parts are in shared memory. */
 export interface Compiled {

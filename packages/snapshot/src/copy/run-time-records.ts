@@ -1,8 +1,8 @@
 import type { Configuration } from '@windrose/config'
 import type { Snapshot } from '@windrose/nameserver'
 import type { Endpoint, Service } from '@windrose/steering'
+import type { AddedEndpoint } from '../added-endpoint.ts'
 import { mergeEndpoints } from '../merge-endpoints.ts'
-import type { AddedEndpoint } from '../place-added.ts'
 
 /** Rdata that is answered to everybody but is in no file, by `challengeKey` or `addressesKey`. */
 export type RunTimeRecords = ReadonlyMap<string, readonly Uint8Array[]>

@@ -1,6 +1,6 @@
 import { chooseHosts } from '@windrose/config'
 import { type Source, TimeShare } from '@windrose/system'
-import type { AddedEndpoint } from '../place-added.ts'
+import type { AddedEndpoint } from '../added-endpoint.ts'
 import type { LoadContext } from './load-context.ts'
 
 /** The services and host names that have endpoints from sources. */
