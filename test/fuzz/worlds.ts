@@ -12,7 +12,7 @@ import {
 import { buildZone, linkZones } from '@windrose/zone'
 import fc from 'fast-check'
 import { anyComposition, type Composition } from '../../packages/steering/src/testing/compositions.ts'
-import { anyClient } from '../../packages/steering/src/testing/scenes.ts'
+import { anyClient } from '../../packages/steering/src/testing/fixtures.ts'
 
 /** A name server with services of every policy, and the questions for it. */
 export interface World {

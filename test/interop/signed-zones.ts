@@ -3,7 +3,7 @@ import { Algorithm, printRdata, printRr, Rtype } from '@windrose/dns'
 import type { KeyTimes } from '../../packages/config/src/dnssec/key-times.ts'
 import { makeZoneKey, type ZoneKey } from '../../packages/config/src/dnssec/zone-key.ts'
 import { dsRdata, signingOf } from '../../packages/config/src/dnssec/zone-signing.ts'
-import { type KeyPair, makeKey, nameOf, Scene } from '../../packages/nameserver/src/testing/scene.ts'
+import { Fixture, type KeyPair, makeKey, nameOf } from '../../packages/nameserver/src/testing/fixture.ts'
 
 /** A trust anchor for a resolver: the key of a zone. */
 export interface Anchor {
@@ -52,7 +52,7 @@ const DS = printRdata(Rtype.DS, dsRdata(nameOf(CHILD), { ...CHILD_KEY, ...CHILD_
 /** The address of the server for the child zones. */
 export const CHILD_HOST = '127.0.0.4'
 
-export const scene = new Scene({
+export const fixture = new Fixture({
   zones: {
     'example.org.': `
 @ MX 10 mail
@@ -102,7 +102,7 @@ safe DS ${DS}
   signed: { ...KEYS, ...Object.fromEntries(REPLACING.map(({ apex, pair }) => [apex, pair])) },
 })
 
-export const childScene = new Scene({
+export const childFixture = new Fixture({
   zones: { [CHILD]: 'www A 192.0.2.8', 'sub.example.org.': 'www A 192.0.2.9' },
   signed: { [CHILD]: CHILD_KEY },
 })

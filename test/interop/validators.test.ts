@@ -5,11 +5,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { printRdata, Rcode, Rtype } from '@windrose/dns'
 import { frameMessage } from '@windrose/dns-client'
-import type { Scene } from '../../packages/nameserver/src/testing/scene.ts'
+import type { Fixture } from '../../packages/nameserver/src/testing/fixture.ts'
 import { freePort } from '../../packages/store/src/testing/free-port.ts'
 import { eventually, Running } from '../support/processes.ts'
 import { type Question, UdpClient } from '../support/udp-client.ts'
-import { ANCHORS, CHILD_HOST, childScene, QUESTIONS, scene } from './signed-zones.ts'
+import { ANCHORS, CHILD_HOST, childFixture, fixture, QUESTIONS } from './signed-zones.ts'
 import { startValidator, trustAnchors } from './validator.ts'
 
 const HOST = '127.0.0.3'
@@ -29,8 +29,8 @@ describe('third-party validators', () => {
 
   beforeAll(async () => {
     port = await freePort(HOST)
-    await serve(scene, HOST)
-    await serve(childScene, CHILD_HOST)
+    await serve(fixture, HOST)
+    await serve(childFixture, CHILD_HOST)
     writeFileSync(join(folder, 'anchors'), trustAnchors(ANCHORS))
   })
 
@@ -39,7 +39,7 @@ describe('third-party validators', () => {
     rmSync(folder, { recursive: true, force: true })
   })
 
-  async function serve(served: Scene, host: string): Promise<void> {
+  async function serve(served: Fixture, host: string): Promise<void> {
     const udp = createSocket('udp4')
     udp.on('message', (packet, from) => {
       asked.add(
@@ -100,15 +100,15 @@ describe('third-party validators', () => {
 
     test('sends at most ten queries for 500 random names in a zone with ten names, and no signature is made for them', async () => {
       const random = Array.from({ length: 500 }, (_, i) => `${((i + 1) * 7919 * 104_729).toString(36)}.ten.test`)
-      for (const name of random) scene.ask(`${name}. A`, { dnssecOk: true })
+      for (const name of random) fixture.ask(`${name}. A`, { dnssecOk: true })
       // So that it already has the keys of the zone.
       await client.ask(asRecursive('ten.test SOA'))
-      const before = scene.count('signatures')
+      const before = fixture.count('signatures')
       asked.clear()
       const denials = await client.askAll(random.map(asRecursive), 1)
       expect(new Set(denials.map((denial) => denial?.rcode))).toEqual(new Set([Rcode.NXDOMAIN]))
       expect(asked.size).toBeLessThanOrEqual(10)
-      expect(scene.count('signatures')).toBe(before)
+      expect(fixture.count('signatures')).toBe(before)
     })
   })
 

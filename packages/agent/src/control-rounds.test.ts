@@ -22,15 +22,15 @@ async function serve(answer: (query: Buffer) => Buffer | undefined, address = '1
 test.each(['127.0.0.1', '::1'])(
   'a control server at %s counts as reachable even if it refuses the query for the root',
   async (address) => {
-    const heard: string[] = []
+    const received: string[] = []
     const control = await serve((query) => {
-      heard.push(query.toString('hex', 2))
+      received.push(query.toString('hex', 2))
       const response = Buffer.from(query)
       response.writeUInt16BE(0x8005, 2)
       return response
     }, address)
     expect(await askControl(control, 20_000)).toBe(true)
-    expect(heard).toEqual(['00000001000000000000' + '00' + '0002' + '0001'])
+    expect(received).toEqual(['00000001000000000000' + '00' + '0002' + '0001'])
   },
 )
 

@@ -2,10 +2,10 @@ import { randomInt } from 'node:crypto'
 import { composeMessage, HEADER_OCTETS, queryMessage, ROOT, Rtype } from '@windrose/dns'
 import { exchangeUdp, splitServerAddress } from '@windrose/dns-client'
 /**
- * Why the control servers are queried: a target has just started to fail (news), targets are still down (trouble), or this agent
+ * Why the control servers are queried: a target has just started to fail (change), targets are still down (trouble), or this agent
  * is cut off (cut).
  */
-export type Need = 'news' | 'trouble' | 'cut'
+export type Need = 'change' | 'trouble' | 'cut'
 
 /**
  * Decides which control servers (DNS servers outside) are queried, and when, to find out whether the network works. Times are
@@ -67,7 +67,7 @@ const ASKED_MAX = 3
 /** Limits the average to one round in 10 s. Unused rounds are saved, so that a new failure need not wait. */
 const EARN_MS = 10_000
 const BUDGET = 100
-const EVERY_MS: Readonly<Record<Need, number>> = { news: 1000, trouble: 20_000, cut: 10_000 }
+const EVERY_MS: Readonly<Record<Need, number>> = { change: 1000, trouble: 20_000, cut: 10_000 }
 /** Interval while there are no failures and no control server has ever answered. */
 const LEARN_MS = 600_000
 

@@ -29,14 +29,15 @@ export async function probeOnce(
   const results = new Map<string, ProbeResult>()
   const run = async ({ name, maxConcurrent = CONCURRENT, maxRate }: Check): Promise<void> => {
     const waiting = targets.filter(({ check }) => check.name === name).values()
-    let turn: Promise<unknown> = Promise.resolve()
+    let nextStart: Promise<unknown> = Promise.resolve()
     const work = async (): Promise<void> => {
       for (const target of waiting) {
         // A signal of its own, because Node warns of more than ten listeners on one.
         const own = AbortSignal.any([signal])
-        const mine = turn
-        if (maxRate !== undefined) turn = turn.then(() => sleep(1000 / maxRate, 0, { signal: own })).catch(() => 0)
-        await mine
+        const start = nextStart
+        if (maxRate !== undefined)
+          nextStart = nextStart.then(() => sleep(1000 / maxRate, 0, { signal: own })).catch(() => 0)
+        await start
         if (signal.aborted) return
         const result = await probe(target, surroundings, own)
         if (!signal.aborted) results.set(target.id, result)

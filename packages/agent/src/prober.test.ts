@@ -66,7 +66,7 @@ async function until(happened: () => boolean): Promise<void> {
 }
 
 /** `up: connected`, or `(down): connection refused` while the prober is cut off. */
-function say(prober: Prober, { id }: ProbeTarget): string {
+function stateOf(prober: Prober, { id }: ProbeTarget): string {
   const list = listTargets([id])
   const state = ['none', 'up', 'down', 'failing'][prober.states(list)[0]!]
   return `${prober.isCut ? `(${state})` : state}: ${prober.detail(list.ids[0]!)?.reason}`
@@ -75,16 +75,16 @@ function say(prober: Prober, { id }: ProbeTarget): string {
 describe('a prober', () => {
   test('notices when a server is up, dies and comes back, and reports each change', async () => {
     const one = target(await serve(() => undefined))
-    const turns: string[] = []
-    const prober = start({ onStateChange: () => turns.push(say(prober, one)) })
+    const changes: string[] = []
+    const prober = start({ onStateChange: () => changes.push(stateOf(prober, one)) })
     prober.setTargets([one], [await control()])
-    await until(() => say(prober, one) === 'up: connected')
+    await until(() => stateOf(prober, one) === 'up: connected')
     await close()
-    await until(() => say(prober, one) === 'down: connection refused')
+    await until(() => stateOf(prober, one) === 'down: connection refused')
     const again = createServer()
     await listen(again, '127.0.0.1', (one.check as { port: number }).port)
-    await until(() => say(prober, one) === 'up: connected')
-    expect(turns).toEqual(['up: connected', 'failing: connected', 'down: connection refused', 'up: connected'])
+    await until(() => stateOf(prober, one) === 'up: connected')
+    expect(changes).toEqual(['up: connected', 'failing: connected', 'down: connection refused', 'up: connected'])
   })
 
   test('a prober that loses its network is cut off but still shows what it sees; a new one continues from its saved state', async () => {
@@ -92,28 +92,28 @@ describe('a prober', () => {
     const one = target(await serve(() => undefined))
     const prober = start()
     prober.setTargets([one], [outside])
-    await until(() => say(prober, one) === 'up: connected' && prober.memory()!.control.length === 1)
+    await until(() => stateOf(prober, one) === 'up: connected' && prober.memory()!.control.length === 1)
     endControls()
     await close()
-    await until(() => say(prober, one) === '(down): connection refused')
+    await until(() => stateOf(prober, one) === '(down): connection refused')
     const next = start({ memory: JSON.parse(JSON.stringify(prober.memory())) })
     next.setTargets([one], [outside])
-    await until(() => say(next, one) === '(down): connection refused')
+    await until(() => stateOf(next, one) === '(down): connection refused')
     next.setTargets([one], [])
-    await until(() => say(next, one) === 'down: connection refused')
+    await until(() => stateOf(next, one) === 'down: connection refused')
   })
 
   test('reports again as soon as a lost target answers', async () => {
     const one = target(await serve(() => undefined))
     const prober = start()
     prober.setTargets([one], [await control()])
-    await until(() => say(prober, one) === 'up: connected' && prober.memory()!.control.length > 0)
+    await until(() => stateOf(prober, one) === 'up: connected' && prober.memory()!.control.length > 0)
     endControls()
     await close()
     await until(() => prober.isCut)
     const again = createServer()
     await listen(again, '127.0.0.1', (one.check as { port: number }).port)
-    await until(() => say(prober, one) === 'up: connected')
+    await until(() => stateOf(prober, one) === 'up: connected')
   })
 
   test('a prober is inconclusive about a target after a pause in which it could have missed the answer', async () => {
@@ -141,9 +141,9 @@ describe('a prober', () => {
     ]
     const prober = start()
     prober.setTargets([kept, removed], [])
-    await until(() => say(prober, kept) === 'up: connected' && say(prober, removed) === 'up: connected')
+    await until(() => stateOf(prober, kept) === 'up: connected' && stateOf(prober, removed) === 'up: connected')
     prober.setTargets([kept, added], [])
-    expect([kept, removed, added].map((one) => say(prober, one))).toEqual([
+    expect([kept, removed, added].map((one) => stateOf(prober, one))).toEqual([
       'up: connected',
       'none: undefined',
       'none: undefined',
@@ -168,8 +168,8 @@ describe('a prober', () => {
       memory: { seenUp: [one.address], control: [], list: listTargets([one.id]).hash, words: 'Ag==' },
     })
     prober.setTargets([one], [])
-    expect(say(prober, one)).toBe('down: undefined')
-    await until(() => say(prober, one) === 'up: connected')
+    expect(stateOf(prober, one)).toBe('down: undefined')
+    await until(() => stateOf(prober, one) === 'up: connected')
   })
 
   test('a prober does not probe targets with push checks', () => {

@@ -31,7 +31,7 @@ export interface Prober {
   setTargets(targets: readonly ProbeTarget[], control: readonly string[]): void
   /** Like `setTargets`, but at a cost that does not depend on the targets that stay. The new ones are probed at once. */
   changeTargets(added: readonly ProbeTarget[], gone: readonly string[]): void
-  /** Tells it whether the clocks of other processes contradict this machine's. Then dates of certificates prove nothing. */
+  /** Reports whether the clocks of other processes contradict this machine's. Then dates of certificates prove nothing. */
   doubtClock(isDoubted: boolean): void
   /** Cut off: no control server answers, so this prober must not vote. */
   readonly isCut: boolean

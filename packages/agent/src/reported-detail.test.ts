@@ -14,7 +14,7 @@ const CHECK = {
 } as Check
 
 /** The details that are reported after results, one second apart. */
-function tell(...results: readonly (Partial<ProbeResult> & { readonly state?: TargetState })[]) {
+function reportAll(...results: readonly (Partial<ProbeResult> & { readonly state?: TargetState })[]) {
   let known: DetailState | undefined
   return results.map(({ state = TargetState.up, ...result }, i) => {
     const complete = { outcome: 'success', reason: 'status 200', degraded: false, durationMs: 10, ...result } as const
@@ -25,7 +25,7 @@ function tell(...results: readonly (Partial<ProbeResult> & { readonly state?: Ta
 
 test('a new reason is reported at once, and is that of the latest result that agrees with the state', () => {
   const failure = { outcome: 'failure', reason: 'connection refused' } as const
-  const reported = tell(
+  const reported = reportAll(
     {},
     { ...failure, state: TargetState.failing },
     { ...failure, state: TargetState.down },
@@ -45,7 +45,7 @@ test('a new reason is reported at once, and is that of the latest result that ag
 
 test('a target without a state has failed if its latest probe did, but not if that was inconclusive', () => {
   const reason = 'no address'
-  const reported = tell(
+  const reported = reportAll(
     { outcome: 'inconclusive', reason, state: TargetState.none },
     { outcome: 'failure', reason, state: TargetState.none },
     { outcome: 'inconclusive', reason, state: TargetState.none },
@@ -54,7 +54,7 @@ test('a target without a state has failed if its latest probe did, but not if th
 })
 
 test('a target is degraded if its latest success was, and only while it is up', () => {
-  const reported = tell(
+  const reported = reportAll(
     { degraded: true },
     { outcome: 'failure', state: TargetState.failing },
     { outcome: 'failure', state: TargetState.down },
@@ -63,15 +63,15 @@ test('a target is degraded if its latest success was, and only while it is up', 
 })
 
 test('a latency that differs by a quarter is reported after 30 s, a smaller change never', () => {
-  const slower = tell(...Array.from({ length: 60 }, (_, i) => ({ durationMs: i === 0 ? 10 : 20 })))
+  const slower = reportAll(...Array.from({ length: 60 }, (_, i) => ({ durationMs: i === 0 ? 10 : 20 })))
   const changes = slower.flatMap(({ latencyMs }, i) => (i > 0 && latencyMs !== slower[i - 1]!.latencyMs ? [i] : []))
   expect(changes).toEqual([30])
-  const steady = tell(...Array.from({ length: 60 }, (_, i) => ({ durationMs: 10 + (i % 2) })))
+  const steady = reportAll(...Array.from({ length: 60 }, (_, i) => ({ durationMs: 10 + (i % 2) })))
   expect(new Set(steady).size).toBe(1)
 })
 
 test('a load that differs by 2 % is reported every 5 s', () => {
-  const figures = tell(...Array.from({ length: 12 }, (_, i) => ({ load: { figure: 100 + i } as LoadFigure })))
+  const figures = reportAll(...Array.from({ length: 12 }, (_, i) => ({ load: { figure: 100 + i } as LoadFigure })))
   expect(figures.map(({ load }) => load)).toEqual(
     [100, 100, 100, 100, 100, 105, 105, 105, 105, 105, 110, 110].map((figure) => ({ figure })),
   )
@@ -80,7 +80,7 @@ test('a load that differs by 2 % is reported every 5 s', () => {
 test('a load is valid for three intervals without a new one; then the reason why there is none is reported', () => {
   const silent = { load: { problem: 'there is no header X-Load' } }
   const refused = { outcome: 'failure', reason: 'connection refused', state: TargetState.failing } as const
-  const reported = tell({ load: { figure: 7 } }, ...Array(31).fill(silent), ...Array(6).fill(refused))
+  const reported = reportAll({ load: { figure: 7 } }, ...Array(31).fill(silent), ...Array(6).fill(refused))
   expect(reported[30]!.load).toEqual({ figure: 7 })
   expect(reported[31]!.load).toEqual(silent.load)
   expect(reported[37]!.load).toEqual({ problem: 'connection refused' })

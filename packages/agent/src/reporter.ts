@@ -122,7 +122,7 @@ export class Reporter {
       if (this.#isDoubted(tracked)) tracked.riseFall = UNSEEN
     }
     if (outcome === 'failure') {
-      // The probe started while the network was down, so its failure says nothing.
+      // The probe started while the network was down, so its failure proves nothing.
       if (now - durationMs < this.#healedAt) return
       const isFirst = tracked.riseFall.failures === 0 && tracked.riseFall.state !== TargetState.down
       if (isFirst) tracked.failedAt = now
@@ -147,7 +147,7 @@ export class Reporter {
     const need: Need | undefined = this.#isCut
       ? 'cut'
       : hasChanged
-        ? 'news'
+        ? 'change'
         : this.#troubled.size > 0
           ? 'trouble'
           : undefined
@@ -255,7 +255,10 @@ export interface ReporterMemory {
   /** Hash of the list of targets, and their packed states. */
   readonly list: string
   readonly words: string
-  /** The targets that are down, by id: sources may change the list at any time. Release b7b9a8c8 has only `words`. */
+  /**
+   * The targets that are down, by id: sources may change the list at any time. Optional until upgrades from release b7b9a8c8
+   * end, because that release hands over only `words`.
+   */
   readonly down?: readonly string[] | undefined
 }
 

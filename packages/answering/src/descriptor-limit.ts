@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 
 /**
  * Maximum number of files and sockets that this process may open: the soft RLIMIT_NOFILE, which Node raises to the hard limit.
- * Infinity if the system does not tell.
+ * Infinity if the system does not report it.
  */
 export function descriptorLimit(): number {
   let limits: string

@@ -1,7 +1,7 @@
 import { isWildcard } from '@windrose/ip'
 import type { ListenAddress } from './threads/thread-data.ts'
 
-/** Error for an address on which the server cannot listen. It says why, and what to do. */
+/** Error for an address on which the server cannot listen. It states why, and what to do. */
 export class ListenError extends Error {
   readonly code: string
   readonly address: ListenAddress

@@ -138,7 +138,7 @@ export interface GeoConfiguration {
   /** Where `windrose geo update` puts a newer database; left out if the included one is not in use. */
   readonly updated?: string
   readonly learnt?: Learnt
-  /** How distances are measured where a service does not say. */
+  /** How distances are measured where a service does not set it. */
   readonly isAlongCables?: boolean
   /** The networks of `geo.networks`; a client class refers to them by index. */
   readonly rules: readonly MapRule[]

@@ -17,12 +17,12 @@ async function read(text) {
   const file = join(folder, 'windrose.yaml')
   writeFileSync(file, `${text}\nlisten: 127.0.0.1:5300\n`)
   const { configuration, problems } = await readConfiguration(file, { env: {} })
-  const said = problems
+  const messages = problems
     .filter(({ message }) => !/no service|not used|no zone/.test(message))
     .map(
       ({ severity, position, message, hint }) => `${position.line}:${position.column} ${severity} ${message} (${hint})`,
     )
-  return { configuration, problems, said }
+  return { configuration, problems, messages }
 }
 
 const SITE = 'sites: { fra: { country: DE } }'
@@ -74,7 +74,7 @@ test.each([
   ],
 ])("%s gives the configuration of today's form, with one more warning", async (earlier, today) => {
   const [a, b] = [await read(earlier), await read(today)]
-  expect(b.said.filter((line) => line.includes(' error '))).toEqual([])
+  expect(b.messages.filter((line) => line.includes(' error '))).toEqual([])
   expect(a.configuration.revision).toBe(b.configuration.revision)
   expect(a.configuration.health).toEqual(b.configuration.health)
   expect(a.problems).toHaveLength(b.problems.length + 1)
@@ -83,14 +83,14 @@ test.each([
 test('a former mode of capacity counts as on', async () => {
   const sites = 'sites: { fra: { country: DE, capacity: 9 } }'
   const withMode = (mode) => read(service(`policy: nearest, capacity: ${mode}`).replace(SITE, sites))
-  const { configuration, said } = await withMode('shed')
+  const { configuration, messages } = await withMode('shed')
   expect(configuration.revision).toBe((await withMode('on')).configuration.revision)
-  expect(said).toContainEqual(expect.stringContaining('warning services.web.capacity: "shed" counts as "on"'))
+  expect(messages).toContainEqual(expect.stringContaining('warning services.web.capacity: "shed" counts as "on"'))
 })
 
 test('a warning points to the former key and names the new one', async () => {
-  const { said } = await read('geo:\n  overrides: []')
-  expect(said).toEqual(['2:3 warning geo.overrides: renamed to "networks" (write "networks")'])
+  const { messages } = await read('geo:\n  overrides: []')
+  expect(messages).toEqual(['2:3 warning geo.overrides: renamed to "networks" (write "networks")'])
 })
 
 test.each([
@@ -99,7 +99,7 @@ test.each([
   ['health:\n  store: redis\n  url: rediss://h\n  tls:\n    ca_file: missing.pem', /^5:14 warning health.stores/],
   ['health:\n  store: redis\n  master: m\n  sentinels: ["a b"]', /^4:14 error health.stores/],
 ])('a problem in a translated value points to its line: %j', async (text, expected) => {
-  expect((await read(text)).said).toContainEqual(expect.stringMatching(expected))
+  expect((await read(text)).messages).toContainEqual(expect.stringMatching(expected))
 })
 
 test.each([
@@ -117,9 +117,9 @@ test.each([
     'would be the same file',
   ],
 ])('%s is refused', async (text, message) => {
-  const { configuration, said } = await read(text)
+  const { configuration, messages } = await read(text)
   expect(configuration).toBeUndefined()
-  expect(said.filter((line) => line.includes(' error ')).join()).toContain(message)
+  expect(messages.filter((line) => line.includes(' error ')).join()).toContain(message)
 })
 
 test.each([
@@ -130,17 +130,17 @@ test.each([
   ],
   ['in several folders', 'checks: { c: { type: redis, password_file: secrets/pw, tls: { ca_file: ca.pem } } }'],
 ])('checks get no files %s, and the warning has the steps', async (_, text) => {
-  const { configuration, said } = await read(text)
+  const { configuration, messages } = await read(text)
   expect(configuration.health.localDir).toBeUndefined()
-  expect(said.join()).toMatch(/set "health.local_dir" to a new folder; copy \/\S+ into it; write "/)
+  expect(messages.join()).toMatch(/set "health.local_dir" to a new folder; copy \/\S+ into it; write "/)
 })
 
 test('a path does not change a local_dir that is set', async () => {
-  const { configuration, said } = await read(
+  const { configuration, messages } = await read(
     'checks: { c: { type: redis, password_file: ca.pem } }\nhealth: { local_dir: secrets }',
   )
   expect(configuration.health.localDir).toBe(join(folder, 'secrets'))
-  expect(said.join()).toContain(`copy ${folder}/ca.pem into ${folder}/secrets`)
+  expect(messages.join()).toContain(`copy ${folder}/ca.pem into ${folder}/secrets`)
 })
 
 test('the warning about a store does not show its password', async () => {

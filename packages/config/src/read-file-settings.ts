@@ -7,7 +7,7 @@ import { includeParts } from './yaml/include-parts.ts'
 import { readDocument } from './yaml/read-document.ts'
 import { problemAt, type SourceDocument } from './yaml/source-document.ts'
 
-/** What a main file and its included files say. */
+/** What a main file and its included files contain. */
 export type FileSettings = Pick<Compilation, 'document' | 'settings' | 'leftOut'>
 
 /** Reads a main file with its included files, and checks their shape. Undefined if the problems leave too little to go on with. */

@@ -8,7 +8,7 @@ import { Rtype } from './rtype.ts'
 import { Writer } from './writer.ts'
 
 /**
- * Parses a whole message. It never throws: for a malformed message it returns a text that says where the problem is. Malformed
+ * Parses a whole message. It never throws: for a malformed message it returns a text that states where the problem is. Malformed
  * means truncated, a malformed name or rdata, two OPT records or one in the wrong section, or octets after the last record.
  */
 export function parseMessage(octets: Uint8Array): Message | { readonly malformed: string } {

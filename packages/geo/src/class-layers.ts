@@ -9,7 +9,7 @@ import type { NetworkMap } from './places/network-map.ts'
 /** A layer over the classes of places, for both address families. */
 export type ClassLayer = Layer & TrieRoots
 
-/** The layer of special-purpose prefixes: such an address says nothing about the client's location. */
+/** The layer of special-purpose prefixes: such an address reveals nothing about the client's location. */
 export function specialLayer(): ClassLayer {
   const prefixes = SPECIAL_PURPOSE.map((prefix) => ({ prefix, leaf: SPECIAL_CLASS }))
   return { ...layPrefixes(prefixes), combine: () => SPECIAL_CLASS, hidesBelow: true }

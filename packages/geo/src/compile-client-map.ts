@@ -16,7 +16,7 @@ import type { PlaceMap } from './places/place-map.ts'
  *   places of the databases      each has a class with its nearest sites, its view and the areas of its region
  *   learnt round trips           on top: they reorder the sites
  *   networks that areas name     on top: they set areas
- *   special-purpose prefixes     on top of these: such an address says nothing about the client's location
+ *   special-purpose prefixes     on top of these: such an address reveals nothing about the client's location
  *   prefixes that areas name     on top again: they only set areas
  *   rules                        on top as well: they only set sites and views; the longest prefix wins
  *

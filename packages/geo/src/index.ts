@@ -1,7 +1,7 @@
 /**
  * Compiles geo databases, areas, networks and measured round trips into client maps: tables from a prefix to a class of clients.
  *
- * Read `compile-client-map.ts` first. `mmdb/` reads and writes databases, `places/` says where a network is, and `distance/`
+ * Read `compile-client-map.ts` first. `mmdb/` reads and writes databases, `places/` finds where a network is, and `distance/`
  * orders the sites for a place.
  */
 

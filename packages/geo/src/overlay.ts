@@ -8,7 +8,7 @@ export function copyLeaves(from: BinaryTrie, reference: number, numbers: Int32Ar
 }
 
 /**
- * Merges two tries: takes `first`, or `second` where that knows more. `rank` says how much a leaf knows: 0 for nothing, which
+ * Merges two tries: takes `first`, or `second` where that knows more. `rank` measures how much a leaf knows: 0 for nothing, which
  * only leaf 0 has, up to 2 for everything. If both are equal, `first` wins.
  */
 export function fillGaps(trie: BinaryTrie, first: number, second: number, rank: (leaf: number) => number): number {

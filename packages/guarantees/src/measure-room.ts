@@ -103,7 +103,7 @@ function withoutSpill({ trial, weighed, limits, lost }: Asked): Tightest {
     if (!route.next.has(site)) route.next.set(site, routeOf(route.of, withSite(route.down, site)))
     return follow(route.next.get(site)!, down)
   }
-  const book = (loads: Float64Array, { of, shares }: Route, sign: number): void => {
+  const addLoad = (loads: Float64Array, { of, shares }: Route, sign: number): void => {
     for (const [site, share] of shares) loads[site]! += sign * share * of.share
   }
   let tightest: Tightest = { load: Number.POSITIVE_INFINITY, down: [], isWeighed: weighed.length > 1 }
@@ -119,8 +119,8 @@ function withoutSpill({ trial, weighed, limits, lost }: Asked): Tightest {
       const moved = routes.map((route) => {
         if (!route.consulted.includes(site)) return route
         const next = follow(route, more)
-        book(after, route, -1)
-        book(after, next, 1)
+        addLoad(after, route, -1)
+        addLoad(after, next, 1)
         return next
       })
       visit(more, moved, after, i + 1)
@@ -128,7 +128,7 @@ function withoutSpill({ trial, weighed, limits, lost }: Asked): Tightest {
   }
   const routes = weighed.map((of) => routeOf(of, []))
   const loads = new Float64Array(limits.length)
-  for (const route of routes) book(loads, route, 1)
+  for (const route of routes) addLoad(loads, route, 1)
   visit([], routes, loads, 0)
   return tightest
 }

@@ -7,7 +7,7 @@ import { type Fullness, TooLarge, type Trial, type TrialAnswer } from './trial.t
 type Claim = Exclude<Guarantee['claim'], { kind: 'survives' }>
 
 /**
- * Proves `served_by` or `within` for one service. `always` says that it holds whatever fails, even if less was asked.
+ * Proves `served_by` or `within` for one service. `always` means that it holds whatever fails, even if less was asked.
  *
  * Whether a client can ever get a pool depends on fences alone: health, load and round trips only choose among the pools that the
  * policy leaves. And an address that is up beats all that are down, in nested services and before `on_all_down` too. So if any

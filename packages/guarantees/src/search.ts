@@ -11,7 +11,7 @@ export interface Breach {
   readonly site: number | undefined
 }
 
-/** Judges one group after one loss. If all is well, returns the sites whose loss can change the group's answers. */
+/** Evaluates one group after one loss. If all is well, returns the sites whose loss can change the group's answers. */
 export type Evaluate = (group: Group, down: readonly number[]) => Breach | { readonly consulted: readonly number[] }
 
 /**

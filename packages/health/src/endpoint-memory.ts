@@ -12,7 +12,7 @@ export interface EndpointMemory {
   /** Number of changes from up to down, each within WINDOW_MS of the one before. */
   readonly falls: number
   readonly fellAt: number
-  /** The endpoint counts as flapping until then, whatever the checks say. */
+  /** The endpoint counts as flapping until then, whatever the checks report. */
   readonly flapsUntil: number
   /** Whether the endpoint was down for long while it flapped, and has not been up for long since. */
   readonly lapsed: boolean

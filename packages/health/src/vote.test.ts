@@ -30,7 +30,7 @@ test.each([
   expect(vote(votes)).toBe(expected)
 })
 
-test('reporters that say the same are not counted again, and one that says something else is', () => {
+test('reporters that repeat their vote are not counted again, and one that changes it is', () => {
   const [ams, ord, sin] = ['UU', 'UD', 'UU'].map(statesOf) as [Uint8Array, Uint8Array, Uint8Array]
   const count = (last: Uint8Array) =>
     countVotes(

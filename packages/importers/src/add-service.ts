@@ -112,7 +112,7 @@ function crossesSites(draft: Draft, { sites, keepsSite }: SiteSelection, { name,
   // The families of a name are unknown: it counts like the addresses beside it.
   const known = ['ipv4', 'ipv6'].filter((family) => served.some((one) => one.includes(family))).join(' ')
   const families = served.map((one) => (/cname|alias/.test(one) ? known : one))
-  // Other programs judge each family separately, even if a site has both.
+  // Other programs evaluate each family separately, even if a site has both.
   if (new Set(families).size === 1) return sites.size > 1 && families[0] === 'ipv4 ipv6'
   if (keepsSite !== true) return true
   const what = 'where a site has no IPv4 address, its clients get that of the next site'

@@ -15,7 +15,7 @@ export interface ImportedFile {
   readonly text: string
 }
 
-/** The result of an import. Without files there was nothing to import, and the findings say why. */
+/** The result of an import. Without files there was nothing to import, and the findings state why. */
 export interface ImportResult {
   readonly files: readonly ImportedFile[]
   /** In the order of the source files, and by line within a file. */

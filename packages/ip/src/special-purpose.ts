@@ -2,8 +2,8 @@ import type { Address } from './address.ts'
 import { containsAddress, type Prefix, readPrefix } from './prefix.ts'
 
 /**
- * Address space that is not globally reachable: a client's address in it says nothing about its location. The list comes from the
- * IANA special-purpose address registries (RFC 6890) and, for multicast and class E, from the IPv4 and IPv6 address space
+ * Address space that is not globally reachable: a client's address in it reveals nothing about its location. The list comes
+ * from the IANA special-purpose address registries (RFC 6890) and, for multicast and class E, from the IPv4 and IPv6 address space
  * registries. 192.88.99.0/24 and 2002::/16 are left out: they are deprecated, not local.
  */
 export const SPECIAL_PURPOSE: readonly Prefix[] = [

@@ -1,6 +1,6 @@
 import { Rcode } from '@windrose/dns'
-import { ask, SOA, STEERED_SOA, scene, told } from './testing/example-org.ts'
-import { lines, Scene, scope } from './testing/scene.ts'
+import { ask, fixture, SOA, STEERED_SOA, summarize } from './testing/example-org.ts'
+import { Fixture, lines, scope } from './testing/fixture.ts'
 
 describe('CNAME chains', () => {
   test.each<[string, string[]]>([
@@ -53,8 +53,8 @@ describe('CNAME chains', () => {
   ])('%s is followed to its end', (question, expected) => expect(ask(question)).toEqual(expected))
 
   test('a CNAME to a name that does not exist gets the rcode of that name', () => {
-    const server = new Scene({ zones: { 'example.org.': 'gone CNAME nope\n' } })
-    expect(told(server.ask('gone.example.org. A'))).toEqual([
+    const server = new Fixture({ zones: { 'example.org.': 'gone CNAME nope\n' } })
+    expect(summarize(server.ask('gone.example.org. A'))).toEqual([
       'NXDOMAIN aa',
       'gone.example.org. 300 IN CNAME nope.example.org.',
       `! ${SOA}`,
@@ -62,9 +62,9 @@ describe('CNAME chains', () => {
   })
 
   test('a CNAME to a steered name is answered for the client, with the scope of the decision', () => {
-    const server = scene()
+    const server = fixture()
     const response = server.ask('to-web.example.org. A', { ecs: '81.2.3.0/24' })
-    expect(told(response)).toEqual([
+    expect(summarize(response)).toEqual([
       'NOERROR aa',
       'to-web.example.org. 300 IN CNAME web.example.org.',
       'web.example.org. 30 IN A 203.0.113.2',
@@ -74,7 +74,7 @@ describe('CNAME chains', () => {
   })
 
   test('an answer with several decisions has the narrowest of their scopes', () => {
-    const server = new Scene({
+    const server = new Fixture({
       zones: { 'example.org.': '' },
       steer: { 'wide.example.org.': 'wide', 'narrow.example.org.': 'narrow', 'back.example.org.': 'back' },
       services: {
@@ -88,7 +88,7 @@ describe('CNAME chains', () => {
       24, 24, 24,
     ])
     // The first decision has a narrower scope than the second.
-    const other = new Scene({
+    const other = new Fixture({
       zones: { 'example.org.': '' },
       steer: { 'narrow.example.org.': 'narrow', 'wide.example.org.': 'wide' },
       services: {
@@ -101,9 +101,12 @@ describe('CNAME chains', () => {
 
   test('a CNAME chain of excessive length is cut off', () => {
     const chain = Array.from({ length: 40 }, (_, i) => `c${i} CNAME c${i + 1}`).join('\n')
-    const response = new Scene({ zones: { 'example.org.': `${chain}\nc40 A 192.0.2.1\n` } }).ask('c0.example.org. A', {
-      tcp: true,
-    })
+    const response = new Fixture({ zones: { 'example.org.': `${chain}\nc40 A 192.0.2.1\n` } }).ask(
+      'c0.example.org. A',
+      {
+        tcp: true,
+      },
+    )
     expect(response).toMatchObject({ rcode: Rcode.NOERROR, authorities: [] })
     expect(response.answers).toHaveLength(16)
   })
@@ -149,7 +152,7 @@ describe('DNAME', () => {
     ],
   ])('a DNAME redirects %s', (question, expected) => expect(ask(question)).toEqual(expected))
 
-  const server = new Scene({
+  const server = new Fixture({
     zones: {
       'bar.test.': `
 old      DNAME new
@@ -200,8 +203,8 @@ s2       DNAME s1
 
   test('a DNAME that makes a name too long is answered with YXDOMAIN', () => {
     const long = `${'x'.repeat(63)}.`.repeat(3)
-    const server = new Scene({ zones: { 'o.': `d DNAME ${'t'.repeat(60)}.o.\n` } })
+    const server = new Fixture({ zones: { 'o.': `d DNAME ${'t'.repeat(60)}.o.\n` } })
     const response = server.ask(`${long}${'x'.repeat(30)}.d.o. A`)
-    expect(told(response)).toEqual(['YXDOMAIN aa', `d.o. 300 IN DNAME ${'t'.repeat(60)}.o.`])
+    expect(summarize(response)).toEqual(['YXDOMAIN aa', `d.o. 300 IN DNAME ${'t'.repeat(60)}.o.`])
   })
 })

@@ -1,16 +1,16 @@
 import { Rtype } from '@windrose/dns'
 import { Counter } from './counters.ts'
-import { Scene } from './testing/scene.ts'
+import { Fixture } from './testing/fixture.ts'
 
-const scene = (): Scene =>
-  new Scene({
+const fixture = (): Fixture =>
+  new Fixture({
     zones: { 'example.org.': 'alias CNAME web\n' },
     steer: { 'api.example.org.': 'api', 'web.example.org.': 'web' },
     services: { api: { pools: { fra: ['203.0.113.9'] } }, web: { pools: { fra: ['203.0.113.1'] } } },
   })
 
 test('a query counts for its zone and for the service that it leads to, and a refused one for neither', () => {
-  const server = scene()
+  const server = fixture()
   for (const name of [
     'web.example.org.',
     'alias.example.org.',
@@ -24,7 +24,7 @@ test('a query counts for its zone and for the service that it leads to, and a re
 })
 
 test('a query counts for its type, and types above CAA share one cell', () => {
-  const server = scene()
+  const server = fixture()
   for (const type of ['A', 'A', 'CAA', 'TYPE258', 'TYPE65280']) server.ask(`web.example.org. ${type}`)
   const counted = [...server.runtime.counters.subarray(Counter.types).entries()].filter(([, count]) => count > 0)
   expect(Object.fromEntries(counted)).toEqual({ 0: 2, [Rtype.A]: 2, [Rtype.CAA]: 1 })

@@ -1,7 +1,7 @@
 import { respond } from './respond.ts'
-import { composeQuery, exchangeOf, makeKey, type QueryParts, Scene } from './testing/scene.ts'
+import { composeQuery, exchangeOf, Fixture, makeKey, type QueryParts } from './testing/fixture.ts'
 
-const scene = new Scene({
+const fixture = new Fixture({
   zones: {
     'example.org.':
       'www A 192.0.2.1\n*.wild TXT "text"\nout CNAME www.example.net.\nsub NS ns.sub\nns.sub A 192.0.2.60\n',
@@ -38,7 +38,7 @@ function octetsLeft(question: string, parts: QueryParts): number {
   let least = Number.POSITIVE_INFINITY
   for (let attempt = 0; attempt < 12 && least >= ENOUGH; attempt++) {
     const before = process.memoryUsage().heapUsed
-    for (let i = 0; i < RESPONSES; i++) respond(exchange, scene.runtime)
+    for (let i = 0; i < RESPONSES; i++) respond(exchange, fixture.runtime)
     const left = (process.memoryUsage().heapUsed - before) / RESPONSES
     // A negative number means that the garbage collector ran, so this attempt is invalid.
     if (left >= 0) least = Math.min(least, left)

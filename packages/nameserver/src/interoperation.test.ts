@@ -1,9 +1,9 @@
 import dns2 from 'dns2'
-import { composeQuery, Scene } from './testing/scene.ts'
+import { composeQuery, Fixture } from './testing/fixture.ts'
 
 /** Another implementation parses our responses. This mainly tests name compression, which it decodes independently. */
 
-const scene = new Scene({
+const fixture = new Fixture({
   zones: {
     'example.org.': `
 @        MX    10 mail
@@ -32,7 +32,7 @@ const LONG = `${'l'.repeat(63)}.${'m'.repeat(63)}.${'n'.repeat(63)}`
 
 /** All type-specific fields, one line per record, as dns2 reads them. */
 function read(question: string): string[] {
-  const response = scene.send(composeQuery(question, { payload: 4096, ecs: '192.0.2.0/24' }), { tcp: true })!
+  const response = fixture.send(composeQuery(question, { payload: 4096, ecs: '192.0.2.0/24' }), { tcp: true })!
   const packet = dns2.Packet.parse(Buffer.from(response))
   expect(packet.errors).toEqual([])
   expect(packet.header).toMatchObject({ qr: 1, id: 0x1234 })

@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { prefetch } from './prefetch.ts'
 import { BATCH_MAX, type PacketBatch } from './prefetch-state.ts'
-import { composeQuery, Scene } from './testing/scene.ts'
-import { anyPacket, anyScene } from './testing/worlds.ts'
+import { composeQuery, Fixture } from './testing/fixture.ts'
+import { anyFixture, anyPacket } from './testing/worlds.ts'
 
 const STRIDE = 1600
 
@@ -27,14 +27,14 @@ const anyPackets = fc.array(anyPacket, { maxLength: BATCH_MAX })
 
 test('prefetching changes neither packets nor answers, for any packets', () => {
   fc.assert(
-    fc.property(anyScene, anyPackets, fc.constantFrom(4 as const, 6 as const), (scene, packets, family) => {
-      const answered = packets.map((packet) => scene.send(packet))
+    fc.property(anyFixture, anyPackets, fc.constantFrom(4 as const, 6 as const), (fixture, packets, family) => {
+      const answered = packets.map((packet) => fixture.send(packet))
       const batch = batchOf(packets, family)
       const before = batch.octets.slice()
-      scene.runtime.prefetchState.isNeeded = true
-      prefetch(batch, scene.runtime)
+      fixture.runtime.prefetchState.isNeeded = true
+      prefetch(batch, fixture.runtime)
       expect(batch.octets).toEqual(before)
-      expect(packets.map((packet) => scene.send(packet))).toEqual(answered)
+      expect(packets.map((packet) => fixture.send(packet))).toEqual(answered)
     }),
     { numRuns: 60 },
   )
@@ -42,7 +42,7 @@ test('prefetching changes neither packets nor answers, for any packets', () => {
 
 test("prefetching reads the client map and the client's leaf for most steered names", () => {
   const names = Array.from({ length: 60 }, (_, i) => `n${i}.example.org.`)
-  const scene = new Scene({
+  const fixture = new Fixture({
     zones: { 'example.org.': names.map((name) => `s${name} A 192.0.2.1`).join('\n') },
     steer: Object.fromEntries(names.map((name) => [name, 'web'])),
     services: { web: { pools: { fra: ['203.0.113.1'], iad: ['203.0.113.2'] } } },
@@ -51,9 +51,9 @@ test("prefetching reads the client map and the client's leaf for most steered na
   const parts = [{}, { ecs: '80.1.2.0/24' }, { ecs: '2a00:1::/48' }]
   const packets = names.map((name, i) => composeQuery(`${name} A`, parts[i % 3]!))
   const batch = batchOf(packets, 4)
-  scene.runtime.prefetchState.isNeeded = true
-  prefetch(batch, scene.runtime)
-  const { tries, clients, families } = scene.runtime.prefetchState
+  fixture.runtime.prefetchState.isNeeded = true
+  prefetch(batch, fixture.runtime)
+  const { tries, clients, families } = fixture.runtime.prefetchState
   // The index is half full, and prefetching looks only at the first slot.
   expect(packets.filter((_, i) => tries[i] === 0).length).toBeGreaterThan(35)
   packets.forEach((packet, i) => {
@@ -63,7 +63,7 @@ test("prefetching reads the client map and the client's leaf for most steered na
 })
 
 test('prefetching begins when the zones or a client map grow large, and ends when they shrink', () => {
-  const { runtime } = new Scene({
+  const { runtime } = new Fixture({
     zones: { 'example.org.': 'www A 192.0.2.1' },
     steer: { 'web.example.org.': 'web' },
     services: { web: { pools: { fra: ['203.0.113.1'] } } },

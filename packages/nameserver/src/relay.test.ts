@@ -4,10 +4,10 @@ import { Counter } from './counters.ts'
 import { createGains } from './protection/gain-limit.ts'
 import { RELAYED, respond } from './respond.ts'
 import { ambientFrom, Runtime } from './runtime.ts'
-import { APEX_RECORDS, composeQuery, exchangeOf, parse, Scene } from './testing/scene.ts'
+import { APEX_RECORDS, composeQuery, exchangeOf, Fixture, parse } from './testing/fixture.ts'
 
 const primaries = buildPrefixList([readPrefix('192.0.2.53').prefix])
-const { snapshot } = new Scene({
+const { snapshot } = new Fixture({
   zones: { 'example.org.': `${APEX_RECORDS}ns1 A 192.0.2.53` },
   settings: { takesUpdates: true, tsigKeys: [{}], primaries },
 })

@@ -6,19 +6,19 @@ import type { Answer } from './answer.ts'
 import { viewOf } from './exchange.ts'
 import { respond } from './respond.ts'
 import { negativeAnswer, rrsetAnswer } from './static/static-answer.ts'
-import { composeQuery, exchangeOf, parse, type QueryParts, type Scene, scope } from './testing/scene.ts'
-import { anyClient, anyPacket, anyQueryParts, anyQuestion, anyScene } from './testing/worlds.ts'
+import { composeQuery, exchangeOf, type Fixture, parse, type QueryParts, scope } from './testing/fixture.ts'
+import { anyClient, anyFixture, anyPacket, anyQueryParts, anyQuestion } from './testing/worlds.ts'
 
 describe('for any octets', () => {
   test('only packets that are too short and responses get no answer; all others get a response to their query within its size limit', () => {
     fc.assert(
       fc.property(
-        anyScene,
+        anyFixture,
         fc.array(fc.tuple(anyPacket, fc.boolean()), { minLength: 20, maxLength: 40 }),
-        (scene, packets) => {
+        (fixture, packets) => {
           for (const [packet, tcp] of packets) {
-            const response = scene.send(packet, { tcp })
-            expect(sendExactly(scene, packet, tcp)).toEqual(response)
+            const response = fixture.send(packet, { tcp })
+            expect(sendExactly(fixture, packet, tcp)).toEqual(response)
             const isSilent = packet.length < 12 || (packet[2]! & 0x80) !== 0
             expect(response === undefined).toBe(isSilent)
             if (response === undefined) continue
@@ -36,10 +36,10 @@ describe('for any octets', () => {
 })
 
 /** As TCP passes packets on: there are no octets after the message that could be read by mistake. */
-function sendExactly(scene: Scene, packet: Uint8Array, tcp: boolean): Uint8Array | undefined {
+function sendExactly(fixture: Fixture, packet: Uint8Array, tcp: boolean): Uint8Array | undefined {
   const exchange = exchangeOf(packet, { tcp })
   exchange.take(packet)
-  const length = respond(exchange, scene.runtime)
+  const length = respond(exchange, fixture.runtime)
   return length === 0 ? undefined : exchange.out.slice(0, length)
 }
 
@@ -53,21 +53,24 @@ function expectEcho(packet: Uint8Array, response: Uint8Array): void {
   expect(response.slice(12, end + 5)).toEqual(packet.slice(12, end + 5))
 }
 
-const anyDialogue = fc.tuple(anyScene, fc.array(fc.tuple(anyQuestion, anyQueryParts), { minLength: 10, maxLength: 30 }))
+const anyDialogue = fc.tuple(
+  anyFixture,
+  fc.array(fc.tuple(anyQuestion, anyQueryParts), { minLength: 10, maxLength: 30 }),
+)
 
 describe('for any zones, services, clients and questions', () => {
   test('a response written over its query is the same as one written to another buffer', () => {
     fc.assert(
-      fc.property(anyDialogue, ([scene, dialogue]) => {
+      fc.property(anyDialogue, ([fixture, dialogue]) => {
         for (const [question, parts] of dialogue) {
           const query = composeQuery(question, parts)
-          const apart = scene.send(query, { ...parts, tcp: false })!
+          const apart = fixture.send(query, { ...parts, tcp: false })!
           const room = new Uint8Array(4096).fill(0xee)
           room.set(query)
           const exchange = exchangeOf(query, { ...parts, tcp: false })
           exchange.takeInPlace(room, viewOf(room), query.length)
           // Each runtime makes its own draws, and all draws are 0.
-          expect(room.slice(0, respond(exchange, scene.runtime))).toEqual(apart)
+          expect(room.slice(0, respond(exchange, fixture.runtime))).toEqual(apart)
         }
       }),
       { numRuns: 60 },
@@ -76,11 +79,11 @@ describe('for any zones, services, clients and questions', () => {
 
   test('a UDP response is the same as over TCP if it fits; otherwise it lacks additional records or is truncated', () => {
     fc.assert(
-      fc.property(anyDialogue, ([scene, dialogue]) => {
+      fc.property(anyDialogue, ([fixture, dialogue]) => {
         for (const [question, parts] of dialogue) {
           const query = composeQuery(question, parts)
-          const whole = scene.send(query, { ...parts, tcp: true })!
-          const sent = scene.send(query, { ...parts, tcp: false })!
+          const whole = fixture.send(query, { ...parts, tcp: true })!
+          const sent = fixture.send(query, { ...parts, tcp: false })!
           if (isWhoami(question)) continue
           const limit = hasEdns(parts) ? Math.max(512, parts.payload ?? 1232) : 512
           expect(sent.length).toBeLessThanOrEqual(limit)
@@ -95,7 +98,7 @@ describe('for any zones, services, clients and questions', () => {
           if (!lacking.tc) {
             expect(lacking.additionals.length).toBeLessThan(complete.additionals.length)
             expect(sections(lacking).slice(0, 2)).toEqual(sections(complete).slice(0, 2))
-          } else expect(requiredLength(scene, question, complete)).toBeGreaterThan(limit)
+          } else expect(requiredLength(fixture, question, complete)).toBeGreaterThan(limit)
         }
       }),
       { numRuns: 40 },
@@ -104,11 +107,11 @@ describe('for any zones, services, clients and questions', () => {
 
   test('a prepared response is the same as one composed for the question', () => {
     fc.assert(
-      fc.property(anyDialogue, ([scene, dialogue]) => {
+      fc.property(anyDialogue, ([fixture, dialogue]) => {
         for (const [question, parts] of dialogue) {
-          const answer = answerByValue(scene, composeQuery(question))
+          const answer = answerByValue(fixture, composeQuery(question))
           if (answer === undefined || isWhoami(question)) continue
-          const message = parse(scene.send(composeQuery(question, parts), { ...parts, tcp: true }))
+          const message = parse(fixture.send(composeQuery(question, parts), { ...parts, tcp: true }))
           expect(message).toMatchObject({ rcode: answer.rcode, aa: answer.authoritative, tc: false })
           expect(sections(message)).toEqual(
             [answer.answers, answer.authorities, [...answer.glue, ...answer.additionals]].map(folded),
@@ -123,11 +126,11 @@ describe('for any zones, services, clients and questions', () => {
     const anyNoise = fc.array(fc.nat(255), { minLength: 16, maxLength: 16 })
     const pairs = fc.array(fc.tuple(anyClient, anyNoise), { minLength: 5, maxLength: 20 })
     fc.assert(
-      fc.property(anyScene, pairs, (scene, pairs) => {
-        const asked = pairs.map(([client]) => ({ client, ...answersOf(scene, client) }))
+      fc.property(anyFixture, pairs, (fixture, pairs) => {
+        const asked = pairs.map(([client]) => ({ client, ...answersOf(fixture, client) }))
         for (const [i, { client, bits, draws }] of asked.entries()) {
           const scoped = prefixOf(client, bits)
-          if (bits > 0) expect(answersOf(scene, neighbour(scoped, pairs[i]![1])).draws).toEqual(draws)
+          if (bits > 0) expect(answersOf(fixture, neighbour(scoped, pairs[i]![1])).draws).toEqual(draws)
           for (const other of asked) {
             if (bits === 0 || containsAddress(scoped, prefixOf(other.client, 128).address)) {
               expect(other.draws).toEqual(draws)
@@ -141,11 +144,11 @@ describe('for any zones, services, clients and questions', () => {
 })
 
 /** The client's answers for a series of draws, and the scope. */
-function answersOf(scene: Scene, ecs: string): { bits: number; draws: string[] } {
+function answersOf(fixture: Fixture, ecs: string): { bits: number; draws: string[] } {
   let bits = 0
   const draws = [0, 1, 2, 3].map((quarter) => {
-    scene.draws.splice(0, scene.draws.length, quarter * 2 ** 30 + 12345)
-    const message = scene.ask('steered.example.org. A', { ecs, from: '192.0.2.53' })
+    fixture.draws.splice(0, fixture.draws.length, quarter * 2 ** 30 + 12345)
+    const message = fixture.ask('steered.example.org. A', { ecs, from: '192.0.2.53' })
     bits = scope(message)!
     return [message.rcode, ...message.answers.map(printRr)].join(' ')
   })
@@ -185,8 +188,8 @@ function folded(records: readonly Rr[]): string[] {
 }
 
 /** The answer of the zones to a query without steering and CNAMEs; undefined for other queries. */
-function answerByValue(scene: Scene, query: Uint8Array): Answer | undefined {
-  const { zones } = scene.snapshot
+function answerByValue(fixture: Fixture, query: Uint8Array): Answer | undefined {
+  const { zones } = fixture.snapshot
   const exchange = exchangeOf(query, {})
   const scan = new QnameScan()
   const found = createLookup()
@@ -209,7 +212,7 @@ function answerByValue(scene: Scene, query: Uint8Array): Answer | undefined {
 }
 
 /** Octets of a complete response without the optional additional records. */
-function requiredLength(scene: Scene, question: string, whole: Message): number {
-  const glue = answerByValue(scene, composeQuery(question))?.glue.length ?? whole.additionals.length
+function requiredLength(fixture: Fixture, question: string, whole: Message): number {
+  const glue = answerByValue(fixture, composeQuery(question))?.glue.length ?? whole.additionals.length
   return composeMessage({ ...whole, additionals: whole.additionals.slice(0, glue) }).length
 }

@@ -1,7 +1,7 @@
 import { EdnsOption, Rtype } from '@windrose/dns'
-import { ask, SOA, STEERED_SOA, scene, told } from './testing/example-org.ts'
-import { lines, nameOf, type QueryParts, Scene, scope } from './testing/scene.ts'
-import type { ServiceSource } from './testing/scene-services.ts'
+import { ask, fixture, SOA, STEERED_SOA, summarize } from './testing/example-org.ts'
+import { Fixture, lines, nameOf, type QueryParts, scope } from './testing/fixture.ts'
+import type { ServiceSource } from './testing/fixture-services.ts'
 
 describe('records of the zone', () => {
   test.each<[string, string[]]>([
@@ -40,8 +40,8 @@ describe('records of the zone', () => {
 
   test('a client whose address may be forged gets no addresses of mail and SRV hosts, but those of name servers', () => {
     const client = { code: EdnsOption.COOKIE, data: new Uint8Array(8) }
-    const cookie = scene().ask('example.org. SOA', { options: [client] }).edns!.options
-    const numberOf = (question: string, parts: QueryParts) => scene().ask(question, parts).additionals.length
+    const cookie = fixture().ask('example.org. SOA', { options: [client] }).edns!.options
+    const numberOf = (question: string, parts: QueryParts) => fixture().ask(question, parts).additionals.length
     for (const question of ['example.org. MX', '_sip._udp.example.org. SRV', 'x.wild.example.org. MX']) {
       const clients = [{}, { options: [client] }, { options: cookie }, { tcp: true }]
       expect(clients.map((parts) => numberOf(question, parts))).toEqual([0, 0, 1, 1])
@@ -75,7 +75,7 @@ describe('negative answers', () => {
     ['a.b.c.d.ent.example.org. A', 'NXDOMAIN'],
   ])('%s gets %s and the SOA, which may be cached for its minimum TTL', (question, rcode) => {
     expect(ask(question)).toEqual([`${rcode} aa`, `! ${SOA}`])
-    expect(scope(scene().ask(question, { ecs: '80.0.0.0/24' }))).toBe(0)
+    expect(scope(fixture().ask(question, { ecs: '80.0.0.0/24' }))).toBe(0)
   })
 
   test.each(['web.example.org. AAAA', 'six.example.org. A', 'none.example.org. A'])(
@@ -139,10 +139,10 @@ describe('wildcards', () => {
   })
 
   test('a wildcard is not confused by a name of octets 255', () => {
-    const server = new Scene({
+    const server = new Fixture({
       zones: { 'example.org.': '*.w MX 1 \\255.w\n*.w MX 2 \\255\\255.w\n\\255.w A 192.0.2.1\n' },
     })
-    expect(told(server.ask('x.w.example.org. MX', { tcp: true }))).toEqual([
+    expect(summarize(server.ask('x.w.example.org. MX', { tcp: true }))).toEqual([
       'NOERROR aa',
       'x.w.example.org. 300 IN MX 1 \\255.w.example.org.',
       'x.w.example.org. 300 IN MX 2 \\255\\255.w.example.org.',
@@ -152,7 +152,7 @@ describe('wildcards', () => {
 
   test('a wildcard with more data than pointers can reach is answered completely over TCP, for short and long names', () => {
     const exchanges = Array.from({ length: 2000 }, (_, i) => `*.w MX ${i} host${i}.mail${i % 7}`).join('\n')
-    const server = new Scene({ zones: { 'example.org.': `${exchanges}\n` } })
+    const server = new Fixture({ zones: { 'example.org.': `${exchanges}\n` } })
     for (const name of ['a.w.example.org.', `${'x'.repeat(63)}.${'y'.repeat(63)}.${'z'.repeat(63)}.w.example.org.`]) {
       const response = server.ask(`${name} MX`, { tcp: true })
       expect(response.answers).toHaveLength(2000)
@@ -182,8 +182,8 @@ describe('delegations', () => {
 
   test('a delegation is truncated if the glue below the cut does not fit; other addresses are left out', () => {
     const names = Array.from({ length: 16 }, (_, i) => i)
-    const glue = (suffix: string): Scene =>
-      new Scene({
+    const glue = (suffix: string): Fixture =>
+      new Fixture({
         zones: {
           'example.org.': names
             .map((i) => `sub NS a${i}${suffix}\na${i}${suffix} A 192.0.2.${i}\na${i}${suffix} AAAA 2001:db8::${i}`)
@@ -202,7 +202,7 @@ describe('delegations', () => {
   test('a delegation leaves out addresses that do not fit into a UDP response', () => {
     const names = Array.from({ length: 160 }, (_, i) => `ns${i % 16}.hosts AAAA 2001:db8::${i}`)
     const servers = Array.from({ length: 16 }, (_, i) => `sub NS ns${i}.hosts`)
-    const server = new Scene({ zones: { 'example.org.': [...servers, ...names].join('\n') } })
+    const server = new Fixture({ zones: { 'example.org.': [...servers, ...names].join('\n') } })
     const response = server.ask('x.sub.example.org. A', { payload: 1232 })
     expect([response.tc, response.authorities.length, response.additionals]).toEqual([false, 16, []])
   })
@@ -242,37 +242,37 @@ describe('steered names', () => {
     ['six.example.org. AAAA', 0],
     ['dead.example.org. A', 0],
   ])('%s has scope %d, because the answer depends on that part of the client subnet', (question, expected) => {
-    expect(scope(scene().ask(question, { ecs: '81.1.1.0/24' }))).toBe(expected)
+    expect(scope(fixture().ask(question, { ecs: '81.1.1.0/24' }))).toBe(expected)
   })
 
   test('a steered name at the end of a chain that fails gives SERVFAIL without the chain', () => {
-    const server = new Scene({
+    const server = new Fixture({
       zones: { 'example.org.': 'a CNAME dead\n' },
       steer: { 'dead.example.org.': 'dead' },
       services: { dead: { pools: { fra: ['192.0.2.1 down'] }, policy: 'weighted', onAllDown: 'servfail' } },
     })
-    expect(told(server.ask('a.example.org. A'))).toEqual(['SERVFAIL'])
+    expect(summarize(server.ask('a.example.org. A'))).toEqual(['SERVFAIL'])
   })
 
   test('a steered apex keeps its SOA, NS and MX records', () => {
-    const server = new Scene({
+    const server = new Fixture({
       zones: { 'example.org.': '@ MX 10 @\n' },
       steer: { 'example.org.': 'web' },
       services: { web: { pools: { fra: ['203.0.113.1'] }, policy: 'weighted', ttl: { max: 20, min: 5 } } },
     })
-    expect(told(server.ask('example.org. A'))).toEqual(['NOERROR aa', 'example.org. 20 IN A 203.0.113.1'])
-    expect(told(server.ask('example.org. MX', { tcp: true }))).toEqual([
+    expect(summarize(server.ask('example.org. A'))).toEqual(['NOERROR aa', 'example.org. 20 IN A 203.0.113.1'])
+    expect(summarize(server.ask('example.org. MX', { tcp: true }))).toEqual([
       'NOERROR aa',
       'example.org. 300 IN MX 10 example.org.',
       '+ example.org. 20 IN A 203.0.113.1',
     ])
-    expect(told(server.ask('example.org. NS'))).toEqual(['NOERROR aa', 'example.org. 300 IN NS ns1.example.org.'])
+    expect(summarize(server.ask('example.org. NS'))).toEqual(['NOERROR aa', 'example.org. 300 IN NS ns1.example.org.'])
   })
 
   describe('40 addresses, of which 29 fit into 512 octets', () => {
     const addresses = Array.from({ length: 40 }, (_, i) => `203.0.113.${i}`)
-    const withMany = (rest: Partial<ServiceSource>): Scene =>
-      new Scene({
+    const withMany = (rest: Partial<ServiceSource>): Fixture =>
+      new Fixture({
         zones: { 'example.org.': 'alias CNAME www\n' },
         steer: { 'www.example.org.': 'web' },
         services: { web: { pools: { fra: addresses, iad: ['203.0.113.99'] }, ...rest } },
@@ -281,8 +281,8 @@ describe('steered names', () => {
 
     test.each<Partial<ServiceSource>>([{ policy: 'nearest, all' }, { answers: 40 }])(
       'if a service has %j, an answer that does not fit is truncated, and complete over TCP',
-      (wish) => {
-        const server = withMany(wish)
+      (options) => {
+        const server = withMany(options)
         expect(scope(server.ask('www.example.org. A', { ecs: '80.0.0.0/24' }))).toBe(8)
         for (const name of ['www', 'alias']) {
           const response = server.ask(`${name}.example.org. A`, { ecs: '80.0.0.0/24', payload: 512 })
@@ -313,7 +313,7 @@ describe('steered names', () => {
   })
 
   describe('steered names with a CNAME', () => {
-    const server = new Scene({
+    const server = new Fixture({
       zones: { 'example.org.': 'host MX 5 host\nhost A 192.0.2.1\n' },
       steer: { 'cdn.example.org.': 'cdn', 'in.example.org.': 'in', 'mixed.example.org.': 'mixed' },
       services: {
@@ -328,14 +328,14 @@ describe('steered names', () => {
       'a name with a CNAME answers %s with it, because no other data is allowed beside a CNAME',
       (type) => {
         const expected = ['NOERROR aa', 'cdn.example.org. 30 IN CNAME x.cdn.example.']
-        expect(told(server.ask(`cdn.example.org. ${type}`))).toEqual(expected)
+        expect(summarize(server.ask(`cdn.example.org. ${type}`))).toEqual(expected)
       },
     )
 
     test.each(['RRSIG', 'NSEC', 'KEY'])(
       'a name with a CNAME has no data for %s, which is allowed beside a CNAME',
       (type) => {
-        expect(told(server.ask(`cdn.example.org. ${type}`))).toEqual(['NOERROR aa', `! ${SOA}`])
+        expect(summarize(server.ask(`cdn.example.org. ${type}`))).toEqual(['NOERROR aa', `! ${SOA}`])
       },
     )
 
@@ -343,17 +343,17 @@ describe('steered names', () => {
       const cname = 'in.example.org. 30 IN CNAME host.example.org.'
       const mx = 'host.example.org. 300 IN MX 5 host.example.org.'
       const host = '+ host.example.org. 300 IN A 192.0.2.1'
-      expect(told(server.ask('in.example.org. MX', { tcp: true }))).toEqual(['NOERROR aa', cname, mx, host])
+      expect(summarize(server.ask('in.example.org. MX', { tcp: true }))).toEqual(['NOERROR aa', cname, mx, host])
       for (const type of ['ANY', 'CNAME']) {
-        expect(told(server.ask(`in.example.org. ${type}`))).toEqual(['NOERROR aa', cname])
+        expect(summarize(server.ask(`in.example.org. ${type}`))).toEqual(['NOERROR aa', cname])
       }
     })
 
     test('clients that get addresses get no data for other types, with the scope of the decision', () => {
       const response = server.ask('mixed.example.org. MX', { ecs: '81.1.1.0/24' })
-      expect(told(response)).toEqual(['NOERROR aa', `! ${STEERED_SOA}`])
+      expect(summarize(response)).toEqual(['NOERROR aa', `! ${STEERED_SOA}`])
       expect(scope(response)).toBe(8)
-      expect(told(server.ask('mixed.example.org. ANY', { ecs: '81.1.1.0/24' }))).toEqual([
+      expect(summarize(server.ask('mixed.example.org. ANY', { ecs: '81.1.1.0/24' }))).toEqual([
         'NOERROR aa',
         'mixed.example.org. 30 IN HINFO "RFC8482" ""',
       ])
@@ -365,8 +365,8 @@ describe('steered names', () => {
 })
 
 describe('a zone inside a zone', () => {
-  const nested = (): Scene =>
-    new Scene({
+  const nested = (): Fixture =>
+    new Fixture({
       zones: {
         'example.org.': 'sub NS ns.sub\nns.sub A 192.0.2.60\nsub DS 1 8 9 AA\nwww A 192.0.2.1\n',
         'sub.example.org.': 'www A 192.0.2.2\n',
@@ -374,12 +374,12 @@ describe('a zone inside a zone', () => {
     })
 
   test('a zone inside another zone answers for itself, except for its DS, which the parent answers', () => {
-    expect(told(nested().ask('www.sub.example.org. A'))).toEqual([
+    expect(summarize(nested().ask('www.sub.example.org. A'))).toEqual([
       'NOERROR aa',
       'www.sub.example.org. 300 IN A 192.0.2.2',
     ])
-    expect(told(nested().ask('sub.example.org. NS'))[0]).toBe('NOERROR aa')
-    expect(told(nested().ask('sub.example.org. DS'))[1]).toMatch(/^sub\.example\.org\. 300 IN DS/)
-    expect(told(nested().ask('x.sub.example.org. A'))[1]).toMatch(/^! sub\.example\.org\. 60 IN SOA/)
+    expect(summarize(nested().ask('sub.example.org. NS'))[0]).toBe('NOERROR aa')
+    expect(summarize(nested().ask('sub.example.org. DS'))[1]).toMatch(/^sub\.example\.org\. 300 IN DS/)
+    expect(summarize(nested().ask('x.sub.example.org. A'))[1]).toMatch(/^! sub\.example\.org\. 60 IN SOA/)
   })
 })

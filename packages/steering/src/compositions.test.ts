@@ -3,7 +3,7 @@ import { decide } from './decide.ts'
 import { type Decision, VARIANTS_MAX } from './decision.ts'
 import type { Family } from './service.ts'
 import { anyComposition } from './testing/compositions.ts'
-import { anyClient } from './testing/scenes.ts'
+import { anyClient } from './testing/fixtures.ts'
 
 const anyQuestion = fc.record({
   composition: anyComposition,

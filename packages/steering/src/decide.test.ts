@@ -3,9 +3,9 @@ import { decide } from './decide.ts'
 import type { Decision } from './decision.ts'
 import { healthCell, STABILITY_MAX, Verdict } from './health-table.ts'
 import type { Family, Service, Step } from './service.ts'
-import { placedAt, probabilities, type Scene, scene, served, table } from './testing/scenes.ts'
+import { type Fixture, fixture, placedAt, probabilities, served, table } from './testing/fixtures.ts'
 
-const ask = ({ service, health }: Scene, family: Family = 'ipv4', client = UNPLACED): Decision =>
+const ask = ({ service, health }: Fixture, family: Family = 'ipv4', client = UNPLACED): Decision =>
   decide(service, family, client, health)
 
 const weighted: Step[] = [{ kind: 'weighted' }]
@@ -51,22 +51,22 @@ describe('a pool of equal addresses', () => {
     ['all forced down: nothing, the operator asked for it', ['!D', '!D'], 'forced-down', [], 300],
     ['all of weight 0: nothing, the operator asked for it', ['U w0'], 'none', [], 300],
   ] as [string, string[], Decision['basis'], string[], number][])('%s', (_, endpoints, basis, labels, ttl) => {
-    const decision = ask(scene({ x: endpoints }))
+    const decision = ask(fixture({ x: endpoints }))
     expect([decision.basis, served(decision), decision.ttl, decision.empty]).toEqual([basis, labels, ttl, 'nodata'])
   })
 
   test('a service that answers with all endpoints puts each of them into its one answer', () => {
-    const decision = ask(scene({ x: ['U', 'U', 'U', 'U', 'U'] }))
+    const decision = ask(fixture({ x: ['U', 'U', 'U', 'U', 'U'] }))
     for (const { endpoints } of decision.variants) expect(new Set(endpoints).size).toBe(5)
   })
 
   test('a family without endpoints gets NODATA', () => {
-    const decision = ask(scene({ x: ['U', 'U'] }), 'ipv6')
+    const decision = ask(fixture({ x: ['U', 'U'] }), 'ipv6')
     expect([decision.variants, decision.empty, decision.basis]).toEqual([[], 'nodata', 'none'])
   })
 
   test('families are decided separately: dead IPv6 only shortens the TTL of AAAA, and the pool does not fail for A', () => {
-    const both = scene({ x: ['U', 'U', 'D/33 v6', 'D/33 v6'], y: ['U', 'U v6'] })
+    const both = fixture({ x: ['U', 'U', 'D/33 v6', 'D/33 v6'], y: ['U', 'U v6'] })
     const [a, aaaa] = [ask(both), ask(both, 'ipv6')]
     expect([served(a), a.ttl]).toEqual([['x1', 'x2'], 300])
     expect([served(aaaa), aaaa.ttl]).toEqual([['y2'], 33])
@@ -79,17 +79,17 @@ describe('on_all_down', () => {
     ['nodata', [], 'nodata'],
     ['servfail', [], 'servfail'],
   ] as [Service['onAllDown'], string[], string][])('%s', (onAllDown, labels, empty) => {
-    const decision = ask(scene({ x: ['D/20', 'D/40'] }, { onAllDown }))
+    const decision = ask(fixture({ x: ['D/20', 'D/40'] }, { onAllDown }))
     expect([decision.basis, served(decision), decision.empty, decision.ttl]).toEqual(['all-down', labels, empty, 20])
   })
 
   test('on_all_down does not apply to endpoints that an operator forced down: the answer is NODATA', () => {
-    const decision = ask(scene({ x: ['!D'] }, { onAllDown: 'servfail' }))
+    const decision = ask(fixture({ x: ['!D'] }, { onAllDown: 'servfail' }))
     expect([decision.basis, decision.empty]).toEqual(['forced-down', 'nodata'])
   })
 
   test.each(['?', '~U'])('on_all_down does not apply while an endpoint is %s', (text) => {
-    expect(served(ask(scene({ x: ['D', text] }, { onAllDown: 'servfail' })))).toContain('x2')
+    expect(served(ask(fixture({ x: ['D', text] }, { onAllDown: 'servfail' })))).toContain('x2')
   })
 })
 
@@ -116,21 +116,21 @@ describe('primary and secondary', () => {
     ['primary dead but forced up: primary', '!U/19', 'U', 'p1', 19],
     ['primary has weight 0: secondary', 'U w0', 'U', 's1', 300],
   ] as [string, string, string, string, number][])('%s', (_, p, s, label, ttl) => {
-    const decision = ask(scene({ p: [p], s: [s] }))
+    const decision = ask(fixture({ p: [p], s: [s] }))
     expect([served(decision), decision.ttl]).toEqual([[label], ttl])
   })
 
   test('the other family does not shorten the TTL, because an answer has only one family. (gdnsd takes the lower TTL of both.)', () => {
-    const day = scene({ p: ['D/86399', 'U v6'], s: ['U', 'U v6'] }, { ttl: { max: 86400, min: 10 } })
+    const day = fixture({ p: ['D/86399', 'U v6'], s: ['U', 'U v6'] }, { ttl: { max: 86400, min: 10 } })
     expect([served(ask(day, 'ipv6')), ask(day, 'ipv6').ttl]).toEqual([['p2'], 86400])
     expect([served(ask(day)), ask(day).ttl]).toEqual([['s1'], 86399])
   })
 
   test('the TTL depends on the verdicts of both pools', () => {
     const bounds = { ttl: { max: 77, min: 38 } }
-    expect(ask(scene({ p: ['D/42'], s: ['U/41'] }, bounds)).ttl).toBe(41)
-    expect(ask(scene({ p: ['U/66'], s: ['D/77'] }, bounds)).ttl).toBe(66)
-    expect(ask(scene({ p: ['D/150'], s: ['U/100'] }, { ttl: { max: 120, min: 60 } })).ttl).toBe(100)
+    expect(ask(fixture({ p: ['D/42'], s: ['U/41'] }, bounds)).ttl).toBe(41)
+    expect(ask(fixture({ p: ['U/66'], s: ['D/77'] }, bounds)).ttl).toBe(66)
+    expect(ask(fixture({ p: ['D/150'], s: ['U/100'] }, { ttl: { max: 120, min: 60 } })).ttl).toBe(100)
   })
 })
 
@@ -150,38 +150,38 @@ describe('ordered sites', () => {
     ['up far away is better than flapping nearby', { p: ['F'], q: ['U'] }, ['q1'], 300],
     ['unknown far away is better than drained nearby', { p: ['~U'], q: ['?'] }, ['q1'], 300],
   ] as [string, Record<string, string[]>, string[], number][])('%s', (_, pools, labels, ttl) => {
-    const decision = ask(scene(pools))
+    const decision = ask(fixture(pools))
     expect([served(decision), decision.ttl]).toEqual([labels, ttl])
   })
 
   test('a site that is forced down does not affect the others', () => {
-    expect(served(ask(scene({ p: ['!D', '!D'], q: ['U'] })))).toEqual(['q1'])
+    expect(served(ask(fixture({ p: ['!D', '!D'], q: ['U'] })))).toEqual(['q1'])
   })
 
   test('a pool that is in no group comes last, in a tier of its own', () => {
     const steps: Step[] = [{ kind: 'failover', tiers: [[2]], trickle: 0 }]
-    expect(served(ask(scene({ p: ['U'], q: ['U'], r: ['D'] }, { steps })))).toEqual(['p1'])
-    expect(served(ask(scene({ p: ['D'], q: ['U'], r: ['D'] }, { steps })))).toEqual(['q1'])
-    expect(served(ask(scene({ p: ['U'], q: ['U'], r: ['U'] }, { steps })))).toEqual(['r1'])
+    expect(served(ask(fixture({ p: ['U'], q: ['U'], r: ['D'] }, { steps })))).toEqual(['p1'])
+    expect(served(ask(fixture({ p: ['D'], q: ['U'], r: ['D'] }, { steps })))).toEqual(['q1'])
+    expect(served(ask(fixture({ p: ['U'], q: ['U'], r: ['U'] }, { steps })))).toEqual(['r1'])
   })
 
   test('pools of one group serve together, without the failed ones', () => {
     const steps: Step[] = [{ kind: 'failover', tiers: [[0, 1], [2]], trickle: 0 }]
-    expect(served(ask(scene({ p: ['U'], q: ['U'], r: ['U'] }, { steps })))).toEqual(['p1', 'q1'])
-    expect(served(ask(scene({ p: ['U'], q: ['D', 'D', 'U'], r: ['U'] }, { steps })))).toEqual(['p1'])
-    expect(served(ask(scene({ p: ['D'], q: ['D', 'D', 'U'], r: ['U'] }, { steps })))).toEqual(['r1'])
-    expect(served(ask(scene({ p: ['U', 'D', 'D'], q: ['D', 'D', 'U'], r: ['D'] }, { steps })))).toEqual(['p1', 'q3'])
+    expect(served(ask(fixture({ p: ['U'], q: ['U'], r: ['U'] }, { steps })))).toEqual(['p1', 'q1'])
+    expect(served(ask(fixture({ p: ['U'], q: ['D', 'D', 'U'], r: ['U'] }, { steps })))).toEqual(['p1'])
+    expect(served(ask(fixture({ p: ['D'], q: ['D', 'D', 'U'], r: ['U'] }, { steps })))).toEqual(['r1'])
+    expect(served(ask(fixture({ p: ['U', 'D', 'D'], q: ['D', 'D', 'U'], r: ['D'] }, { steps })))).toEqual(['p1', 'q3'])
   })
 
   test('pools of one group serve together while they have no verdicts', () => {
     const steps: Step[] = [{ kind: 'failover', tiers: [[0, 1]], trickle: 0 }]
-    expect(served(ask(scene({ p: ['?', 'D'], q: ['?', 'D', 'D'] }, { steps })))).toEqual(['p1', 'q1'])
+    expect(served(ask(fixture({ p: ['?', 'D'], q: ['?', 'D', 'D'] }, { steps })))).toEqual(['p1', 'q1'])
   })
 })
 
 describe('weights', () => {
   const shares = (pool: string[], changes: Partial<Service> = {}) => {
-    const decision = ask(scene({ x: pool }, { steps: weighted, answers: 1, ...changes }))
+    const decision = ask(fixture({ x: pool }, { steps: weighted, answers: 1, ...changes }))
     return [decision.basis, probabilities(decision, 'anywhere'), decision.ttl]
   }
 
@@ -204,16 +204,16 @@ describe('weights', () => {
   })
 
   test('a weighted draw over sites leaves out a dead one even if the others have little weight', () => {
-    const decision = ask(scene({ p: ['D w90', 'D w90'], q: ['U w1'], r: ['U w3'] }, { steps: weighted, answers: 1 }))
+    const decision = ask(fixture({ p: ['D w90', 'D w90'], q: ['U w1'], r: ['U w3'] }, { steps: weighted, answers: 1 }))
     expect(probabilities(decision, 'anywhere')).toEqual({ q1: 0.25, r1: 0.75 })
   })
 
   test('a failed endpoint with a large weight fails its pool', () => {
-    expect(served(ask(scene({ p: ['D w30', 'U w10'], q: ['U'] })))).toEqual(['q1'])
+    expect(served(ask(fixture({ p: ['D w30', 'U w10'], q: ['U'] })))).toEqual(['q1'])
   })
 
   test('names and addresses of several sites in one draw give one endpoint per answer, because a CNAME stands alone', () => {
-    const decision = ask(scene({ p: ['U', 'U'], q: ['U cname w2'] }, { steps: weighted }))
+    const decision = ask(fixture({ p: ['U', 'U'], q: ['U cname w2'] }, { steps: weighted }))
     expect(decision.variants.map((v) => v.endpoints.length)).toEqual([1, 1, 1])
     expect(probabilities(decision, 'first')).toEqual({ p1: 0.25, p2: 0.25, q1: 0.5 })
   })
@@ -229,12 +229,14 @@ describe('the nearest site', () => {
     ['sites where the service has no pool are passed over', placedAt(9, 8, 2), ['sg1']],
     ["behind the listed ones, the configuration's order", placedAt(9), ['us1']],
   ])('%s', (_, client, labels) => {
-    expect(served(ask(scene(sites, { steps: nearest }), 'ipv4', client))).toEqual(labels)
+    expect(served(ask(fixture(sites, { steps: nearest }), 'ipv4', client))).toEqual(labels)
   })
 
   test('clients of a failed site go to the next site of their class, then to the others in file order', () => {
     const failed = (down: string[]) =>
-      scene(Object.fromEntries(['us', 'ie', 'sg'].map((s) => [s, [down.includes(s) ? 'D' : 'U']])), { steps: nearest })
+      fixture(Object.fromEntries(['us', 'ie', 'sg'].map((s) => [s, [down.includes(s) ? 'D' : 'U']])), {
+        steps: nearest,
+      })
     expect(served(ask(failed(['sg']), 'ipv4', placedAt(2, 1)))).toEqual(['ie1'])
     expect(served(ask(failed(['sg', 'ie']), 'ipv4', placedAt(2, 1)))).toEqual(['us1'])
     expect(served(ask(failed(['sg', 'ie', 'us']), 'ipv4', placedAt(2, 1)))).toEqual(['sg1'])
@@ -242,25 +244,25 @@ describe('the nearest site', () => {
 
   test('a site without coordinates serves only when all others fail. (gdnsd never chooses it: a working site would be idle while dead ones are served.)', () => {
     const steps = nearest
-    expect(served(ask(scene({ nowhere: ['U'], ie: ['U'] }, { steps }), 'ipv4', placedAt(1)))).toEqual(['ie1'])
-    expect(served(ask(scene({ nowhere: ['U'], ie: ['D'] }, { steps }), 'ipv4', placedAt(1)))).toEqual(['nowhere1'])
+    expect(served(ask(fixture({ nowhere: ['U'], ie: ['U'] }, { steps }), 'ipv4', placedAt(1)))).toEqual(['ie1'])
+    expect(served(ask(fixture({ nowhere: ['U'], ie: ['D'] }, { steps }), 'ipv4', placedAt(1)))).toEqual(['nowhere1'])
   })
 
   test('AAAA goes to the nearest site with IPv6. (gdnsd answers NODATA if the nearest site has none: IPv6-only clients would get nothing from a service that has IPv6.)', () => {
-    expect(served(ask(scene(sites, { steps: nearest }), 'ipv6', placedAt(1, 0, 2)))).toEqual(['sg2'])
+    expect(served(ask(fixture(sites, { steps: nearest }), 'ipv6', placedAt(1, 0, 2)))).toEqual(['sg2'])
   })
 
   test('endpoints at the client’s site are drawn by weight', () => {
     const steps: Step[] = [{ kind: 'nearest' }, { kind: 'weighted' }]
-    const weights = scene({ us: ['U w3', 'U w1'], fr: ['U'] }, { steps, answers: 1 })
+    const weights = fixture({ us: ['U w3', 'U w1'], fr: ['U'] }, { steps, answers: 1 })
     expect(probabilities(ask(weights, 'ipv4', placedAt(0, 1)), 'first')).toEqual({ us1: 0.75, us2: 0.25 })
     expect(served(ask(weights, 'ipv4', placedAt(1, 0)))).toEqual(['fr1'])
   })
 
   test('failover groups take precedence over distance, and distance decides within a group', () => {
     const steps: Step[] = [{ kind: 'failover', tiers: [[0, 1], [2]], trickle: 0 }, { kind: 'nearest' }]
-    expect(served(ask(scene(sites, { steps }), 'ipv4', placedAt(2, 1, 0)))).toEqual(['ie1'])
-    const dead = scene({ us: ['D'], ie: ['D'], sg: ['U'] }, { steps })
+    expect(served(ask(fixture(sites, { steps }), 'ipv4', placedAt(2, 1, 0)))).toEqual(['ie1'])
+    const dead = fixture({ us: ['D'], ie: ['D'], sg: ['U'] }, { steps })
     expect(served(ask(dead, 'ipv4', placedAt(0)))).toEqual(['sg1'])
   })
 })
@@ -289,7 +291,7 @@ describe('dependence on the client', () => {
     ['all down, the nearest still depends', { p: ['D'], q: ['D'] }, nearest, 'ipv4', true],
     ['no site has the family: NODATA for everybody', { p: ['U'], q: ['U'] }, nearest, 'ipv6', false],
   ] as [string, Record<string, string[]>, Step[], Family, boolean][])('%s', (_, pools, steps, family, depends) => {
-    expect(ask(scene(pools, { steps }), family).dependsOnClient).toBe(depends)
+    expect(ask(fixture(pools, { steps }), family).dependsOnClient).toBe(depends)
   })
 
   const twoViews = table(
@@ -298,19 +300,19 @@ describe('dependence on the client', () => {
   )
 
   test('several views make the decision depend on the client, if there is a client map', () => {
-    const { service } = scene({ p: ['U'] })
+    const { service } = fixture({ p: ['U'] })
     expect(ask({ service, health: twoViews }).dependsOnClient).toBe(true)
   })
 
   test('several views do not matter to a service without a client map: all clients have the global view', () => {
-    const { service } = scene({ p: ['U'] }, { clientMap: -1 })
+    const { service } = fixture({ p: ['U'] }, { clientMap: -1 })
     expect(ask({ service, health: twoViews }).dependsOnClient).toBe(false)
   })
 })
 
 describe('views', () => {
   test("the verdict of the client's vantage steers", () => {
-    const { service } = scene({ p: ['U'], q: ['U'] })
+    const { service } = fixture({ p: ['U'], q: ['U'] })
     const up = healthCell(Verdict.up, 0, 60)
     const health = table([up, up, healthCell(Verdict.down, 0, 40), up], 2)
     expect(served(decide(service, 'ipv4', { rule: -1, view: 0, sites: [], areas: [] }, health))).toEqual(['p1'])
@@ -328,31 +330,31 @@ describe('the TTL', () => {
     ['the maximum when nothing changes', 'U', 30, 15, 30],
     ['the minimum when it could change at once', 'U/0', 30, 15, 15],
   ])('%s', (_, endpoint, max, min, ttl) => {
-    expect(ask(scene({ x: [endpoint] }, { ttl: { max, min } })).ttl).toBe(ttl)
+    expect(ask(fixture({ x: [endpoint] }, { ttl: { max, min } })).ttl).toBe(ttl)
   })
 
   test('the TTL follows a recovery: it shrinks until the verdict changes, then it lasts until the next possible failure', () => {
     const steps = ['D/6', 'D/4', 'D/2', 'U/4', 'U/2', 'D/6']
-    expect(steps.map((x) => ask(scene({ x: [x] }, { ttl: { max: 300, min: 5 } })).ttl)).toEqual([6, 5, 5, 5, 5, 6])
+    expect(steps.map((x) => ask(fixture({ x: [x] }, { ttl: { max: 300, min: 5 } })).ttl)).toEqual([6, 5, 5, 5, 5, 6])
   })
 
   test('every pool of the serving tier limits the TTL, including failed ones', () => {
-    expect(ask(scene({ p: ['U/70'], q: ['D/20'] }, { steps: weighted })).ttl).toBe(20)
+    expect(ask(fixture({ p: ['U/70'], q: ['D/20'] }, { steps: weighted })).ttl).toBe(20)
   })
 
   test('all tiers limit the TTL when no pool is ok, because any ok pool would be better', () => {
-    expect(ask(scene({ p: ['U/70', 'D/80', 'D/90'], q: ['D/20'] })).ttl).toBe(20)
+    expect(ask(fixture({ p: ['U/70', 'D/80', 'D/90'], q: ['D/20'] })).ttl).toBe(20)
   })
 
   test('a drained endpoint limits the TTL only if drained endpoints could serve', () => {
-    expect(ask(scene({ p: ['~D/20', '?/70'] })).ttl).toBe(70)
-    expect(ask(scene({ p: ['~D/20', 'D/70'] })).ttl).toBe(20)
+    expect(ask(fixture({ p: ['~D/20', '?/70'] })).ttl).toBe(70)
+    expect(ask(fixture({ p: ['~D/20', 'D/70'] })).ttl).toBe(20)
   })
 })
 
 describe('validUntil', () => {
   const until = (pools: Record<string, string[]>, changesAt: number[]) => {
-    const { service, health } = scene(pools)
+    const { service, health } = fixture(pools)
     return ask({ service, health: { ...health, changesAt: Float64Array.from(changesAt) } }).validUntil
   }
 
@@ -368,13 +370,13 @@ describe('validUntil', () => {
   })
 
   test('the TTL ends three seconds before a planned change, because the time in the table may be that old', () => {
-    const { service, health } = scene({ p: ['U'] })
+    const { service, health } = fixture({ p: ['U'] })
     const times = { seenAt: Float64Array.of(0), changesAt: Float64Array.of(23_000) }
     expect(ask({ service, health: { ...health, ...times } }).ttl).toBe(20)
   })
 
   test('clients whose entry in geo.networks ends soon get the shortest TTL', () => {
-    expect(ask(scene({ p: ['U'] }), 'ipv4', { ...UNPLACED, endsSoon: true }).ttl).toBe(10)
+    expect(ask(fixture({ p: ['U'] }), 'ipv4', { ...UNPLACED, endsSoon: true }).ttl).toBe(10)
   })
 
   test('validUntil considers all tiers when none is ok', () => {
@@ -383,7 +385,7 @@ describe('validUntil', () => {
 })
 
 test('a service without pools gets NODATA with the longest TTL', () => {
-  const decision = ask(scene({}))
+  const decision = ask(fixture({}))
   expect([decision.variants, decision.empty, decision.ttl, decision.dependsOnClient]).toEqual([
     [],
     'nodata',

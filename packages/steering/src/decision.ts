@@ -47,7 +47,7 @@ export type Basis =
 
 /** What to answer, for how long, for which clients, and why: a distribution over whole answers, not a draw. */
 export interface Decision {
-  /** Empty when there is nothing to serve: then `empty` says which answer that is. At most VARIANTS_MAX. */
+  /** Empty when there is nothing to serve: then `empty` names that answer. At most VARIANTS_MAX. */
   readonly variants: readonly Variant[]
   readonly empty: 'nodata' | 'servfail'
   /** How a variant is picked for one query: by a random draw, or by the client's place in a table of buckets. */

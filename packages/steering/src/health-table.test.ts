@@ -13,7 +13,7 @@ import {
   STABILITY_MAX,
   Verdict,
 } from './health-table.ts'
-import { table } from './testing/scenes.ts'
+import { table } from './testing/fixtures.ts'
 
 describe('a cell', () => {
   test.each([

@@ -1,7 +1,7 @@
 /**
  * Load balancing as one pure function: a service, a class of clients and the health table give a decision. It knows no DNS.
  *
- * Read `decide.ts` first. `policies/` orders the pools, `pools/` tells which can serve, `answers/` makes the answers and their
+ * Read `decide.ts` first. `policies/` orders the pools, `pools/` decides which can serve, `answers/` makes the answers and their
  * shares, and `explain/` says why.
  */
 

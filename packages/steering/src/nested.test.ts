@@ -3,7 +3,7 @@ import { VARIANTS_MAX } from './decision.ts'
 import { healthCell, STABILITY_MAX, Verdict } from './health-table.ts'
 import { failedPools } from './pools/failed-pools.ts'
 import type { Endpoint, Pool, Service } from './service.ts'
-import { placedAt, probabilities, scene, served, table } from './testing/scenes.ts'
+import { fixture, placedAt, probabilities, served, table } from './testing/fixtures.ts'
 
 /** `eu` and `us` are services of two endpoints each; `web` has a pool for each of them and one endpoint of its own, `w1`. */
 function family(verdicts: string, changes: { web?: Partial<Service>; eu?: Partial<Service> } = {}) {
@@ -12,13 +12,13 @@ function family(verdicts: string, changes: { web?: Partial<Service>; eu?: Partia
     healthCell({ U: Verdict.up, D: Verdict.down, '?': Verdict.unknown }[letter] ?? Verdict.unknown, 0, STABILITY_MAX),
   )
   const child = (name: string, first: number, more: Partial<Service>): Service => {
-    const { service } = scene({ [name]: ['U', 'U'] }, more)
+    const { service } = fixture({ [name]: ['U', 'U'] }, more)
     const endpoints = service.pools[0]!.endpoints.map(
       (endpoint, i): Endpoint => ({ ...endpoint, index: first + i, target: Uint8Array.of(10, first, 0, i) }),
     )
     return { ...service, name, pools: [{ ...service.pools[0]!, endpoints }] }
   }
-  const own: Pool = scene({ w: ['U'] }).service.pools[0]!
+  const own: Pool = fixture({ w: ['U'] }).service.pools[0]!
   const nested = (service: Service, site: number, weight = 1): Pool => ({
     site,
     siteName: service.name,
@@ -26,7 +26,7 @@ function family(verdicts: string, changes: { web?: Partial<Service>; eu?: Partia
     nested: { service, weight },
   })
   const web: Service = {
-    ...scene({ w: ['U'] }).service,
+    ...fixture({ w: ['U'] }).service,
     steps: [{ kind: 'failover', tiers: [[0], [1], [2]], trickle: 0 }],
     answers: 1,
     pools: [
@@ -57,7 +57,7 @@ test.each([
   ['has failed when all of it is down', 'D', [0]],
   ['has not failed while any of it flaps, also after a long time down', 'L', []],
 ])('a service in a pool %s', (_, verdict, expected) => {
-  const { service, health } = scene({ eu: [verdict] })
+  const { service, health } = fixture({ eu: [verdict] })
   const pool: Pool = { site: 0, siteName: 'eu', endpoints: [], nested: { service, weight: 1 } }
   expect([...failedPools({ ...service, name: 'all', pools: [pool] }, health)]).toEqual(expected)
 })
@@ -92,14 +92,14 @@ test('a nested service limits the TTL, within the bounds of the outer service', 
 })
 
 test('a decision is valid until the decision of a nested service changes', () => {
-  const { service, health } = scene({ eu: ['U'] })
+  const { service, health } = fixture({ eu: ['U'] })
   health.changesAt[0] = 5000
   const pool: Pool = { site: 0, siteName: 'eu', endpoints: [], nested: { service, weight: 1 } }
   expect(decide({ ...service, name: 'all', pools: [pool] }, 'ipv4', placedAt(0), health).validUntil).toBe(5000)
 })
 
 test('a nested service that sends its clients to a site without IPv6 is passed over for IPv6', () => {
-  const { service, health } = scene({ a: ['U'], b: ['U v6'], c: ['U v6'] })
+  const { service, health } = fixture({ a: ['U'], b: ['U v6'], c: ['U v6'] })
   const [a, b, c] = service.pools as [Pool, Pool, Pool]
   const steps = [{ kind: 'failover', tiers: [[0], [1]], trickle: 0 }] as const
   const inner: Service = { ...service, name: 'inner', missingFamily: 'same_site', steps, pools: [a, b] }

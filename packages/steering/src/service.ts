@@ -63,7 +63,7 @@ export interface Pool {
  * - `latency` splits each tier by the round trip from the client's vantage: pools within the tolerance of the best form a tier,
  *   then those within the tolerance of the best remaining one, and so on; pools without data come last, by distance.
  *
- * The last step may say how answers are drawn from the endpoints of the tier that serves:
+ * The last step may set how answers are drawn from the endpoints of the tier that serves:
  *
  * - `weighted` (the default): a draw by weight.
  * - `consistent`: each client is given the answer that its bucket holds, filled by weight.

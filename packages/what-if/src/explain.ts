@@ -265,7 +265,7 @@ interface ClassifiedClient {
 
 /**
  * The areas of a client in the geo steps of a service and its nested services. A class may combine areas whose clients get the
- * same sites; this returns the area that matched, and the database that says so.
+ * same sites; this returns the area that matched, and the database that decided it.
  */
 function explainAreas(
   service: Service,

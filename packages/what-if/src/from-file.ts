@@ -41,7 +41,7 @@ export async function replayFromFile(file: string, request: StreamedReplay): Pro
 
 /**
  * Explains an answer of a configuration without a running server, with every endpoint up. Throws a ConfigurationRefused, a
- * StartRefused, or an error that says what is wrong with the question.
+ * StartRefused, or an error that states what is wrong with the question.
  */
 export async function explainFromFile(
   file: string,

@@ -31,7 +31,7 @@ test('a service moves only its own part of the load', () => {
   ])
 })
 
-test('nothing is foreseen for a site that gets clients with an unknown load, or with one in another unit', () => {
+test('nothing is predicted for a site that gets clients with an unknown load, or with one in another unit', () => {
   const loads = predictLoads([site('fra', 400), site('iad', 100, 'sessions'), site('sin', 50)], [web])
   expect([...loads.keys()]).toEqual(['fra', 'sin'])
   expect([...predictLoads([site('fra', null), site('iad', 100), site('ams', 7)], [web])]).toEqual([['ams', 7]])

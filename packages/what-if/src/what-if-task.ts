@@ -55,7 +55,7 @@ interface WhatIfBodies {
   readonly past: ExplanationBody
 }
 
-/** `unavailable` is a sentence that says why there is no answer. */
+/** `unavailable` is a sentence that states why there is no answer. */
 export type WhatIfResult<Task extends WhatIfTask = WhatIfTask> =
   | WhatIfBodies[Task['kind']]
   | WhatIfRefusal

@@ -11,7 +11,7 @@ export class Attempt {
   readonly result: Promise<ProbeResult>
   /** Reported as the reason if the deadline passes: `no answer`. */
   waitingFor = 'no connection'
-  /** While the agent's resolver is asked and may itself be silent, a passed deadline says nothing about the target. */
+  /** While the agent's resolver is asked and may itself be silent, a passed deadline reveals nothing about the target. */
   isResolving = false
   readonly timeoutMs: number
   #settle: (result: ProbeResult) => void = () => undefined
@@ -49,7 +49,7 @@ export class Attempt {
     this.#end('failure', reason, false)
   }
 
-  /** Ends the probe as inconclusive: a problem of the agent itself says nothing about the target. */
+  /** Ends the probe as inconclusive: a problem of the agent itself reveals nothing about the target. */
   giveUp(reason: string): void {
     this.#end('inconclusive', reason, false)
   }

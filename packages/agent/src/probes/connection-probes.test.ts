@@ -15,11 +15,11 @@ beforeAll(() => {
 afterAll(() => authority.remove())
 
 const good = { outcome: 'success', degraded: false }
-const serveTls = (options: ServerTlsOptions = {}, say = '') =>
+const serveTls = (options: ServerTlsOptions = {}, greeting = '') =>
   listen(
     createTlsServer({ ...identity, ...options }, (socket) => {
       socket.on('error', () => undefined).resume()
-      if (say !== '') socket.write(say)
+      if (greeting !== '') socket.write(greeting)
     }),
   )
 const tlsCheck = (change: object) =>
@@ -191,7 +191,7 @@ describe('a tcp check', () => {
     ['v1', '50524f585920554e4b4e4f574e0d0a'],
     ['v2', '0d0a0d0a000d0a515549540a20000000'],
   ] as const)('sends the header of the PROXY protocol %s before everything else', async (proxyProtocol, header) => {
-    const heard = new Promise<string>((resolve) => {
+    const received = new Promise<string>((resolve) => {
       void serve((socket) => {
         let all = ''
         socket.on('data', (octets) => {
@@ -200,11 +200,11 @@ describe('a tcp check', () => {
         socket.on('close', () => resolve(all))
       }).then((port) => runProbe({ type: 'tcp', port, proxyProtocol, send: 'hi' }))
     })
-    expect(await heard).toBe(`${header}6869`)
+    expect(await received).toBe(`${header}6869`)
   })
 
   test('sends the whole PROXY header even if it only connects', async () => {
-    const heard = new Promise<number>((resolve) => {
+    const received = new Promise<number>((resolve) => {
       void serve((socket) => {
         let length = 0
         socket.on('data', (octets) => {
@@ -213,7 +213,7 @@ describe('a tcp check', () => {
         socket.on('close', () => resolve(length))
       }).then((port) => runProbe({ type: 'tcp', port, proxyProtocol: 'v2' }))
     })
-    expect(await heard).toBe(16)
+    expect(await received).toBe(16)
   })
 
   test('starts TLS after the PROXY header, and verifies the certificate', async () => {

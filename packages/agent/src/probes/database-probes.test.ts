@@ -26,26 +26,26 @@ const errorOf = (sqlstate: string, message: string) =>
 const SASL = postgresMessage('R', Buffer.concat([Buffer.from([0, 0, 0, 10]), Buffer.from('SCRAM-SHA-256\0\0')]))
 
 /** Answers a start-up message octet by octet, and stores it. */
-function servePostgres(answer: Buffer, heard: Buffer[] = []) {
-  return serve((socket) => answerStartup(socket, answer, heard))
+function servePostgres(answer: Buffer, received: Buffer[] = []) {
+  return serve((socket) => answerStartup(socket, answer, received))
 }
 
-function answerStartup(socket: Socket, answer: Buffer, heard: Buffer[]): void {
+function answerStartup(socket: Socket, answer: Buffer, received: Buffer[]): void {
   socket.once('data', (octets) => {
-    heard.push(octets)
+    received.push(octets)
     for (const octet of answer) socket.write(Buffer.from([octet]))
   })
 }
 
 describe('a postgres check', () => {
   test('a postgres check is a success when the server asks for a password, after a start-up message of protocol 3.0', async () => {
-    const heard: Buffer[] = []
-    const port = await servePostgres(SASL, heard)
+    const received: Buffer[] = []
+    const port = await servePostgres(SASL, received)
     expect(await runProbe({ type: 'postgres', port, user: 'probe', database: 'shop' })).toMatchObject({
       outcome: 'success',
       reason: 'accepts connections',
     })
-    expect(heard[0]!.toString('latin1')).toBe('\0\0\0\x22\0\x03\0\0user\0probe\0database\0shop\0\0')
+    expect(received[0]!.toString('latin1')).toBe('\0\0\0\x22\0\x03\0\0user\0probe\0database\0shop\0\0')
     await untilNoSockets()
   })
 
@@ -86,20 +86,20 @@ describe('a postgres check', () => {
   })
 
   test('requests TLS and verifies the certificate before it starts', async () => {
-    const heard: Buffer[] = []
+    const received: Buffer[] = []
     const port = await serve((socket) => {
       socket.once('data', (octets) => {
-        heard.push(octets)
+        received.push(octets)
         socket.write('S')
         const secured = new TLSSocket(socket, { isServer: true, ...identity })
         secured.on('error', () => undefined)
-        answerStartup(secured, SASL, heard)
+        answerStartup(secured, SASL, received)
       })
     })
     const check = { type: 'postgres', port, user: 'probe' } as const
     const tls = { verify: true, caFile: authority.caFile }
     expect(await runProbe({ ...check, tls })).toMatchObject({ outcome: 'success', reason: 'accepts connections' })
-    expect(heard.map((octets) => octets.subarray(0, 8).toString('hex'))).toEqual([
+    expect(received.map((octets) => octets.subarray(0, 8).toString('hex'))).toEqual([
       '0000000804d2162f',
       composeStartup({ user: 'probe' }).subarray(0, 8).toString('hex'),
     ])
@@ -187,8 +187,8 @@ describe('a mysql check', () => {
     [mysqlPacket('\xff\x10\x04#08004Too many connections', 2), 'the server says 1040: Too many connections'],
     [Buffer.from('HTTP/1.1 400'), 'not a MySQL answer'],
     [Buffer.alloc(0), 'no answer to the login in time'],
-  ])('a mysql check fails if the login is answered with %j', async (said, reason) => {
-    const port = await serve((socket) => socket.once('data', () => socket.write(said)).write(GREETING))
+  ])('a mysql check fails if the login is answered with %j', async (sent, reason) => {
+    const port = await serve((socket) => socket.once('data', () => socket.write(sent)).write(GREETING))
     await expectFailure({ type: 'mysql', port }, reason)
   })
 
@@ -222,8 +222,8 @@ describe('a mysql check', () => {
     [Buffer.from('SSH-2.0-OpenSSH_9.2\r\n'), 'not a MySQL greeting'],
     [GREETING.subarray(0, 20), 'no greeting in time'],
     [Buffer.alloc(0), 'no greeting in time'],
-  ])('fails if the server sends %j', async (said, reason) => {
-    const port = await serve((socket) => socket.write(said))
+  ])('fails if the server sends %j', async (sent, reason) => {
+    const port = await serve((socket) => socket.write(sent))
     await expectFailure({ type: 'mysql', port }, reason)
     await untilNoSockets()
   })

@@ -49,11 +49,11 @@ function answer(query: Buffer, change: Record<string, unknown> = {}): Buffer {
   return response.toBuffer()
 }
 
-async function serveUdp(respond: (query: Buffer) => Buffer[], heard: dns2.Packet[] = [], address = '127.0.0.1') {
+async function serveUdp(respond: (query: Buffer) => Buffer[], received: dns2.Packet[] = [], address = '127.0.0.1') {
   const socket = createSocket(address.includes(':') ? 'udp6' : 'udp4')
   udpServers.add(socket)
   socket.on('message', (query, { port, address: from }) => {
-    heard.push(Packet.parse(query))
+    received.push(Packet.parse(query))
     for (const response of respond(query)) socket.send(response, port, from)
   })
   await new Promise<void>((resolve) => socket.bind(0, address, resolve))
@@ -115,19 +115,19 @@ describe('a dns check', () => {
   })
 
   test('sends the configured question with a new ID every time', async () => {
-    const heard: dns2.Packet[] = []
-    const port = await serveUdp((query) => [answer(query)], heard)
+    const received: dns2.Packet[] = []
+    const port = await serveUdp((query) => [answer(query)], received)
     await runProbe({ ...asking, port })
     await runProbe({ ...asking, port, qname: 'Example.org.', qtype: 'SOA', recursionDesired: true })
     await runProbe({ ...asking, port, qname: '.', qtype: 'NS' })
     expect(
-      heard.map(({ header, questions: [question] }) => [question!.name, question!.type, question!.class, header.rd]),
+      received.map(({ header, questions: [question] }) => [question!.name, question!.type, question!.class, header.rd]),
     ).toEqual([
       ['www.example.org', 1, 1, 0],
       ['Example.org', 6, 1, 1],
       ['', 2, 1, 0],
     ])
-    expect(new Set(heard.map(({ header }) => header.id)).size).toBeGreaterThan(1)
+    expect(new Set(received.map(({ header }) => header.id)).size).toBeGreaterThan(1)
   })
 
   test.each([

@@ -74,8 +74,8 @@ function ping(circumstances: Circumstances, ...addresses: readonly string[]): re
   const allow = sockets === 'allowed' ? "echo '0 0' > /proc/sys/net/ipv4/ping_group_range" : ':'
   const script = `PATH="$PATH:/usr/sbin:/sbin" ip link set lo up && ${allow} && PATH=${bin} exec "$@"`
   const argument = JSON.stringify([check, abortAfterMs ?? null, ...addresses])
-  const said = execFileSync('unshare', ['-rn', 'sh', '-c', script, 'sh', process.execPath, PROGRAM, argument])
-  return JSON.parse(said.toString()) as readonly ProbeResult[]
+  const output = execFileSync('unshare', ['-rn', 'sh', '-c', script, 'sh', process.execPath, PROGRAM, argument])
+  return JSON.parse(output.toString()) as readonly ProbeResult[]
 }
 
 inNamespace('an icmp check', () => {

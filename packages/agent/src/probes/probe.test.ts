@@ -33,17 +33,17 @@ describe('an http check', () => {
   })
 
   test('sends exactly the configured request, closes the connection, and lets its headers replace the defaults', async () => {
-    const heard: string[] = []
+    const received: string[] = []
     const port = await serveTcp((socket) =>
       socket.once('data', (octets) => {
-        heard.push(octets.toString())
+        received.push(octets.toString())
         socket.end('HTTP/1.1 204 No Content\r\n\r\n')
       }),
     )
     const headers = { 'User-Agent': 'somebody', 'X-Key': 'a' }
     const asked = { method: 'HEAD', path: '/h?deep=1', host: 'www.example.org', headers } as const
     expect((await probeHttp(port, asked)).outcome).toBe('success')
-    const [line, ...lines] = heard[0]!.trimEnd().split('\r\n')
+    const [line, ...lines] = received[0]!.trimEnd().split('\r\n')
     expect(line).toBe('HEAD /h?deep=1 HTTP/1.1')
     expect(lines.map((header) => header.toLowerCase()).sort()).toEqual([
       'accept: */*',
@@ -249,7 +249,7 @@ describe('a tcp check', () => {
 
   test('sends its whole text, even if no response is expected', async () => {
     const send = 'x'.repeat(300_000)
-    const heard = new Promise<number>((resolve) => {
+    const received = new Promise<number>((resolve) => {
       void serveTcp((socket) => {
         let length = 0
         socket.on('data', (octets) => {
@@ -258,7 +258,7 @@ describe('a tcp check', () => {
         socket.on('close', () => resolve(length))
       }).then((port) => probeTcp(port, { send }))
     })
-    expect(await heard).toBe(send.length)
+    expect(await received).toBe(send.length)
   })
 
   test('finds the expected text in the response, however it is split', async () => {

@@ -66,7 +66,7 @@ function freePort(): Promise<number> {
 }
 
 /** Sends commands to the real server as its administrator. */
-function tell(...commands: string[][]): Promise<void> {
+function sendCommands(...commands: string[][]): Promise<void> {
   return new Promise((resolve, reject) => {
     const socket = connect(port, '127.0.0.1')
     socket.on('error', reject)
@@ -113,13 +113,13 @@ describe('a redis check', () => {
   test('fails while the maintenance key exists', async () => {
     const check = { type: 'redis', port, passwordFile, mustNotExist: 'windrose maintenance' } as const
     expect(await runProbe(check)).toMatchObject({ outcome: 'success' })
-    await tell(['SET', 'windrose maintenance', '1'])
+    await sendCommands(['SET', 'windrose maintenance', '1'])
     expect(await runProbe(check)).toMatchObject({
       outcome: 'failure',
       reason: 'the key windrose maintenance exists',
     })
     expect(await runProbe({ type: 'redis', port, passwordFile })).toMatchObject({ outcome: 'success' })
-    await tell(['DEL', 'windrose maintenance'])
+    await sendCommands(['DEL', 'windrose maintenance'])
     expect(await runProbe(check)).toMatchObject({ outcome: 'success' })
   })
 

@@ -17,7 +17,7 @@ export class LostTime {
   /** Milliseconds since the start. */
   get ms(): number {
     const lateMs = Math.max(0, performance.now() - this.#polledAt - POLL_MS)
-    // A pause may have begun right after the last look.
+    // A pause may have begun right after the last poll.
     return this.#lostMs + lateMs + (lateMs > POLL_MS ? POLL_MS - MIN_RUN_MS : 0)
   }
 
@@ -27,7 +27,7 @@ export class LostTime {
 }
 
 const POLL_MS = 100
-/** Each look counts as this much running at least, so that timeouts end however little the process runs. */
+/** Each poll counts as this much running at least, so that timeouts end however little the process runs. */
 const MIN_RUN_MS = 20
 
 /**

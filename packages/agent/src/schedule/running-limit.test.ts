@@ -2,9 +2,9 @@ import { setTimeout as pause, setImmediate as turn } from 'node:timers/promises'
 import { RunningLimit } from './running-limit.ts'
 
 test('few probes may run while the thread is busy, and all again after it had idle time', async () => {
-  let told = 0
+  let announced = 0
   const limit = new RunningLimit(1000, () => {
-    told = limit.value
+    announced = limit.value
   })
   expect(limit.value).toBe(100)
   while (limit.value < 1000) await pause(10)
@@ -14,7 +14,7 @@ test('few probes may run while the thread is busy, and all again after it had id
     await turn()
   }
   while (limit.value < 1000) await pause(10)
-  expect(told).toBe(1000)
+  expect(announced).toBe(1000)
   limit.stop()
 })
 

@@ -1,11 +1,11 @@
 import { ambientFrom, Runtime, respond } from '@windrose/nameserver'
-import { composeQuery, exchangeOf, type QueryParts, Scene } from '../../../nameserver/src/testing/scene.ts'
+import { composeQuery, exchangeOf, Fixture, type QueryParts } from '../../../nameserver/src/testing/fixture.ts'
 import { WORKER_CELLS, WorkerCell } from '../threads/worker-cells.ts'
 import { printLoggedQuery } from './print-logged-query.ts'
 import { QueryRecorder } from './query-recorder.ts'
 import { QueryRing, RING_OCTETS } from './query-ring.ts'
 
-const scene = new Scene({
+const fixture = new Fixture({
   zones: {
     'example.org.': `www CNAME web\nme CNAME who\nbig TXT ${`"${'a'.repeat(250)}" `.repeat(8)}\n`,
   },
@@ -21,7 +21,7 @@ const scene = new Scene({
 const draws: number[] = []
 const runtime = new Runtime(
   ambientFrom(() => draws.shift() ?? 0),
-  scene.snapshot,
+  fixture.snapshot,
 )
 
 /** Answers with one query in so many logged. */

@@ -94,7 +94,7 @@ export class QueryRing {
 const Cell = { written: 0, read: 1, lost: 2 } as const
 const CELLS_OCTETS = 64
 
-/** A power of two. The reader looks ten times per second: enough for 10,000 queries per second and thread. */
+/** A power of two. The reader polls ten times per second: enough for 10,000 queries per second and thread. */
 export const SLOTS = 1024
 /** Room for a response of the usual UDP size. */
 const SLOT_OCTETS = 1536

@@ -81,7 +81,7 @@ export function receiveBuffer(libc: Libc, socket: UdpSocket): number {
 
 /**
  * Datagrams that the kernel has dropped since the socket was opened, because its receive buffer was full; 0 if the kernel does
- * not tell. Read on demand, because reporting it with every datagram (SO_RXQ_OVFL) would slow each of them down.
+ * not report it. Read on demand, because reporting it with every datagram (SO_RXQ_OVFL) would slow each of them down.
  */
 export function kernelDrops(libc: Libc, socket: UdpSocket): number {
   const octets = sharedOctets(4 * linux.SK_MEMINFO_VARS + 4)

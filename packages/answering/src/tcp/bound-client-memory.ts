@@ -17,7 +17,7 @@ export function boundClientMemory(libc: Libc, server: Server, unreadTimeoutMs: n
   trySet(() => setOption(libc, fd, { level: IPPROTO_TCP, name: TCP_USER_TIMEOUT, value: unreadTimeoutMs }))
 }
 
-/** The descriptor of a listening server or a connection; undefined if Node does not tell. */
+/** The descriptor of a listening server or a connection; undefined if Node does not report it. */
 export function descriptorOf(socket: Server | Socket): number | undefined {
   const fd = (socket as unknown as { readonly _handle?: { readonly fd?: number } })._handle?.fd ?? -1
   return fd < 0 ? undefined : fd

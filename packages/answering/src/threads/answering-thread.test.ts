@@ -38,7 +38,7 @@ describe('answering threads', () => {
 
   test('an answering thread that is abandoned is reported like one that failed', async () => {
     let hear: (message: string) => void
-    const heard = new Promise<string>((resolve) => {
+    const reported = new Promise<string>((resolve) => {
       hear = resolve
     })
     const source =
@@ -46,7 +46,7 @@ describe('answering threads', () => {
     const thread = threadOf(source, (message) => hear(message))
     await thread.start(SNAPSHOT)
     thread.abandon('nobody needs it')
-    expect(await heard).toBe('nobody needs it (exit code 1)')
+    expect(await reported).toBe('nobody needs it (exit code 1)')
     await thread.stop(1000)
   })
 
@@ -60,7 +60,7 @@ describe('answering threads', () => {
         ${then}
       })`
     let hear: (message: string) => void
-    const heard = new Promise<string>((resolve) => {
+    const reported = new Promise<string>((resolve) => {
       hear = resolve
     })
     const starved = threadOf(beating(500), () => hear('the starved one is gone'))
@@ -68,7 +68,7 @@ describe('answering threads', () => {
     const hanging = threadOf(beating(100, 'setTimeout(() => { for (;;); }, 300)'), (message) => hear(message))
     await hanging.start(SNAPSHOT)
     const end = watchHeartbeats([starved, hanging])
-    expect(await heard).toBe('did not respond for 1.5 s (exit code 1)')
+    expect(await reported).toBe('did not respond for 1.5 s (exit code 1)')
     end()
     await starved.stop(0)
   })

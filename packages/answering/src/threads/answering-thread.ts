@@ -16,7 +16,7 @@ import { WORKER_CELLS, WorkerCell } from './worker-cells.ts'
 
 /** Events for the supervisor of a thread. */
 export interface ThreadEvents {
-  /** The thread has ended without being told to. `message` is its last error. */
+  /** The thread has ended without an order to. `message` is its last error. */
   readonly died: (message: string) => void
   /** The thread reports something for the log. */
   readonly onTransfer: (event: TransferEvent) => void

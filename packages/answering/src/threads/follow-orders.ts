@@ -3,7 +3,7 @@ import type { SnapshotMessage, ThreadData } from './thread-data.ts'
 import { WorkerCell } from './worker-cells.ts'
 
 /**
- * For threads with an event loop: takes new snapshots, updates the heartbeat, and stops when told to. `close` closes the sockets;
+ * For threads with an event loop: takes new snapshots, updates the heartbeat, and stops on order. `close` closes the sockets;
  * the thread then ends when its event loop is empty. An empty message wakes the thread to look at its cells.
  */
 export function followOrders(data: ThreadData, intake: SnapshotIntake, close: () => void): void {

@@ -18,7 +18,7 @@ export class SnapshotIntake {
     this.#cells = cells
   }
 
-  /** Reads the port only if the shared version number says that a snapshot is waiting. Otherwise this costs a single load. */
+  /** Reads the port only if the shared version number shows that a snapshot is waiting. Otherwise this costs a single load. */
   keepUp(): void {
     this.#runtime.protection?.setTime(Date.now())
     const cells = this.#cells

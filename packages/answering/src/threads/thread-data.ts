@@ -49,7 +49,7 @@ export interface TcpThreadData extends ListeningThreadData {
 export interface TcpLimits {
   /** If there are more, the connection that has been idle longest is closed. */
   readonly maxConnections: number
-  /** A connection without a complete query for this long is closed. Clients are told this time (RFC 7828). */
+  /** A connection without a complete query for this long is closed. Clients receive this time (RFC 7828). */
   readonly idleTimeoutMs: number
 }
 

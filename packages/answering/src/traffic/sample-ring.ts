@@ -100,7 +100,7 @@ export class SampleRing {
 const Cell = { written: 0, read: 1, mask: 2 } as const
 const CELLS_OCTETS = 64
 
-/** Samples between two looks of the reader, under steady traffic. Each costs the main thread more than an answer costs. */
+/** Samples between two polls of the reader, under steady traffic. Each costs the main thread more than an answer costs. */
 export const SAMPLES_WANTED = 64
 /** A power of two. */
 const SLOTS = 512

@@ -4,7 +4,7 @@ import { sendNotify } from './send-notify.ts'
 
 afterEach(() => void jest.useRealTimers())
 
-test('if the system refuses to send a NOTIFY, the result says why', async () => {
+test('if the system refuses to send a NOTIFY, the result states why', async () => {
   jest.useFakeTimers({ doNotFake: ['nextTick', 'setImmediate'] })
   // A broadcast address: the system refuses it for sockets without the option.
   const to = { address: '127.255.255.255', family: 4, port: 53 } as const

@@ -22,7 +22,7 @@ export async function chooseTransport(choice: TransportChoice): Promise<Transpor
   return dgramTransport(problem ?? 'batched UDP does not work here')
 }
 
-/** The entry file of the UDP threads that a wish most likely leads to. */
+/** The entry file of the UDP threads that a choice most likely leads to. */
 export function likelyThread(choice: TransportChoice): URL {
   return choice === 'dgram' ? DGRAM_THREAD : MMSG_THREAD
 }

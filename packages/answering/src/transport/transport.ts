@@ -19,7 +19,7 @@ export interface Transport {
 export interface TransportStatus {
   readonly name: 'xdp' | 'mmsg' | 'dgram'
   readonly reason: string
-  /** Whether the kernel tells how many datagrams it has dropped. */
+  /** Whether the kernel reports how many datagrams it has dropped. */
   readonly countsDrops: boolean
 }
 

@@ -14,7 +14,7 @@ interface NamedFile {
 
 /**
  * Replaces the paths in checks by names of files in `local_dir`. A check never gets a file outside that folder: if the file is
- * elsewhere, the warning says where to copy it. `folder` is that of the configuration.
+ * elsewhere, the warning states where to copy it. `folder` is that of the configuration.
  */
 export function translateCheckFiles(translation: Translation, root: Fields, folder: string): void {
   const files = [...renameFileKeys(translation, folder), ...renameCommands(translation, folder)]

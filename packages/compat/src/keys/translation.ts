@@ -3,7 +3,7 @@ import { type Fields, isFields } from '../fields.ts'
 /** The keys and list indexes that lead to a value. */
 export type Path = readonly (string | number)[]
 
-/** What to tell the operator about a key. */
+/** A note for the operator about a key. */
 export interface Note {
   readonly severity: 'error' | 'warning'
   /** As the file has it. */
@@ -20,7 +20,7 @@ export interface WrittenKey {
   readonly path: Path
 }
 
-/** The changes to one configuration: what was said about them, and where each moved value came from. */
+/** The changes to one configuration: the notes on them, and where each moved value came from. */
 export class Translation {
   readonly notes: Note[] = []
   readonly #root: unknown

@@ -46,7 +46,7 @@ export function readKeyFolder(folder: string, apex: Name): readonly ZoneKey[] | 
   return keys
 }
 
-/** A name as BIND gives it tells the zone, so a folder with the keys of many zones is not read for each. */
+/** A name as BIND gives it contains the zone, so a folder with the keys of many zones is not read for each. */
 function isKeyOf(apex: Name, folder: string, file: string): boolean {
   if (/^K.*\+\d{3}\+\d{5}\.key$/.test(file)) return false
   const octets = readRegularFile(join(folder, file), KEY_FILE_MAX)

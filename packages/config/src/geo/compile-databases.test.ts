@@ -25,7 +25,7 @@ zones: { example.org: { records: org.zone, steer: { www: web } } }`
     databases: configuration?.geo.databases.map((file) => basename(file)),
     isUpdated: configuration?.geo.updated !== undefined,
     rules: configuration?.geo.rules.map(({ prefix, sites }) => `${printPrefix(prefix)} ${sites}`),
-    said: problems.map(({ position, message }) => `${basename(position.file)}:${position.line} ${message}`),
+    messages: problems.map(({ position, message }) => `${basename(position.file)}:${position.line} ${message}`),
   }
 }
 
@@ -41,22 +41,24 @@ const countries = (year) =>
 test('a country file in the state folder is used only if it is newer, and then with a warning', async () => {
   expect(await read('', { 'state/countries.mmdb': countries(2020) })).toMatchObject({
     databases: ['included.mmdb'],
-    said: [],
+    messages: [],
   })
-  const { databases, said } = await read('', { 'state/countries.mmdb': countries(2040) })
+  const { databases, messages } = await read('', { 'state/countries.mmdb': countries(2040) })
   expect(databases).toEqual(['countries.mmdb'])
-  expect(said.join()).toContain('has only countries, and replaces the included database')
+  expect(messages.join()).toContain('has only countries, and replaces the included database')
 })
 
 test('two sites in one country get a warning with country data, also if they name no country', async () => {
-  const { said, isUpdated } = await read('databases: [c.mmdb]', { 'c.mmdb': countries(2020) })
-  expect(said).toEqual([expect.stringContaining('sites.sjc: is in US like "iad", and the geo data has only countries')])
+  const { messages, isUpdated } = await read('databases: [c.mmdb]', { 'c.mmdb': countries(2020) })
+  expect(messages).toEqual([
+    expect.stringContaining('sites.sjc: is in US like "iad", and the geo data has only countries'),
+  ])
   expect(isUpdated).toBe(false)
 })
 
 test('two sites get a warning if they are too near for cells', async () => {
-  const { said } = await read('', {}, { sites: 'iad: { at: [39, -77.5] }, sjc: { at: [39.3, -76.6] }' })
-  expect(said).toEqual([expect.stringMatching(/is 8\d km from "iad", and the geo data has cells of 500 km/)])
+  const { messages } = await read('', {}, { sites: 'iad: { at: [39, -77.5] }, sjc: { at: [39.3, -76.6] }' })
+  expect(messages).toEqual([expect.stringMatching(/is 8\d km from "iad", and the geo data has cells of 500 km/)])
 })
 
 test.each(['[feed.csv]', '[feed.csv, included]'])('with the databases %s, areas match the geofeed', async (list) => {
@@ -66,7 +68,7 @@ test.each(['[feed.csv]', '[feed.csv, included]'])('with the databases %s, areas 
     databases: ['feed.csv', 'included.mmdb'],
     isUpdated: true,
     rules: ['10.0.0.0/8 1,0'],
-    said: [],
+    messages: [],
   })
 })
 
@@ -79,7 +81,7 @@ test.each([
 ])('under geo.%s, the file %s with %j gives networks their sites', async (key, name, text, rules) => {
   expect(await read(`${key}: [${name}]`, { [name]: text })).toMatchObject({
     rules,
-    said: [],
+    messages: [],
     databases: ['included.mmdb'],
   })
 })
@@ -96,7 +98,7 @@ test.each([
   ['networks', 'Office,10.1.0.0/16', 'a.csv:1 not a table of networks'],
   ['databases', 'prefix,vlan\n10.1.0.0/16,7', 'a.csv:1: no network has a place'],
 ])('under geo.%s, the table %j is refused', async (key, text, message) => {
-  const { databases, said } = await read(`${key}: [a.csv]`, { 'a.csv': text })
+  const { databases, messages } = await read(`${key}: [a.csv]`, { 'a.csv': text })
   expect(databases).toBeUndefined()
-  expect(said.join()).toContain(message)
+  expect(messages.join()).toContain(message)
 })

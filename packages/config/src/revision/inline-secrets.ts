@@ -49,7 +49,7 @@ function isMerge(key: unknown): boolean {
   return isScalar(key) && key.source === '<<'
 }
 
-/** Judges what a check sends, by the keys that lead to the value within the check. */
+/** Evaluates what a check sends, by the keys that lead to the value within the check. */
 function rate([key, header = '']: readonly string[], value: string): Severity {
   if (key === 'headers') return SECRET_HEADER.test(header) ? 'error' : rateText(`${header}: ${value}`)
   if (key === 'send_hex') return rateText(Buffer.from(value.replace(/[^\da-f]/gi, ''), 'hex').toString('latin1'))

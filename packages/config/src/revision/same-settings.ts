@@ -2,7 +2,10 @@ import type { Configuration } from '../configuration.ts'
 
 type Hashes = Pick<Configuration, 'revision' | 'bareRevision'>
 
-/** Whether two configurations differ in comments at most. Servers of release 3ca5e60c and before send no `bareRevision`. */
+/**
+ * Whether two configurations differ in comments at most. Servers of release 3ca5e60c and before send no `bareRevision`; when they
+ * can no longer join a fleet, comparing that field is enough.
+ */
 export function hasSameSettings(one: Hashes, other: Hashes): boolean {
   return one.revision === other.revision || (one.bareRevision !== undefined && one.bareRevision === other.bareRevision)
 }

@@ -1,7 +1,7 @@
 import * as z from 'zod'
 import { integerBetween, nameSchema, switchSchema } from './name.ts'
 
-/** What checks must say for an endpoint to be up, as the file says it: the name of one, or a mapping with one way. */
+/** What checks must report for an endpoint to be up, as written in the file: the name of one, or a mapping with one way. */
 export type CheckRuleSettings = string | CheckRuleOptions
 
 export interface CheckRuleOptions {

@@ -61,7 +61,7 @@ function withValue(document, [key, ...rest], value) {
   return Array.isArray(document) ? document.with(key, inner) : { ...document, [key]: inner }
 }
 
-/** What a configuration does and what `check` says of it, without the names of its folder and revision. */
+/** What a configuration does and what `check` reports for it, without the names of its folder and revision. */
 async function effectOf(document) {
   const { configuration, problems } = await readWritten(JSON.stringify(document))
   const effect = [{ ...configuration, revision: '' }, problems.map(({ message }) => message)]

@@ -1,11 +1,11 @@
 import * as z from 'zod'
 import { switchSchema } from './name.ts'
 
-/** A `geo` step, as the file says it. `Step` is what a policy is made of. */
+/** A `geo` step, as written in the file. `Step` is what a policy is made of. */
 export interface GeoStepSettings<Step> {
   /** By what stands for the clients: `country:DE`, `10.20.0.0/16`, `default`. */
   readonly areas: Readonly<Record<string, GeoAreaSettings<Step>>>
-  /** For the areas that do not say. */
+  /** For the areas that do not set it. */
   readonly fence: boolean
 }
 

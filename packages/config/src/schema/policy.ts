@@ -4,7 +4,7 @@ import { type Distance, distanceSchema } from './geo.ts'
 import { type GeoStepSettings, geoStepSchema } from './geo-step.ts'
 import { integerBetween, nameSchema } from './name.ts'
 
-/** One step of a policy, as the file says it. */
+/** One step of a policy, as written in the file. */
 export type StepSettings = StepName | StepOptions
 
 type StepName = (typeof STEP_NAMES)[number]

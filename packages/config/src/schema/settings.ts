@@ -109,7 +109,7 @@ export const configurationSchema = z.strictObject({
 })
 
 /**
- * What windrose.yaml says, after its shape was checked: defaults filled in, durations as numbers, names as texts.
+ * The content of windrose.yaml, after its shape was checked: defaults filled in, durations as numbers, names as texts.
  *
  * Whether the names refer to anything is not known yet; compile-configuration.ts finds that out.
  */

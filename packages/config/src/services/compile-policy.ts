@@ -13,7 +13,7 @@ export interface CompiledPolicy {
   readonly steps: readonly Step[]
   /** By site name. */
   readonly bias: Readonly<Record<string, number>>
-  /** What the steps say about how distance is measured. */
+  /** What the steps define about how distance is measured. */
   readonly distances?: readonly Distance[]
   /** Whether failed pools stay drained until an operator ends that. */
   readonly manualFailback: boolean

@@ -16,6 +16,7 @@ import { asciiName } from '../values/ascii-host.ts'
  * Unicode get their xn-- form, characters that look like a space separate words, and a lone CR ends a line.
  *
  * It reads the file several times and keeps all records, so call it only for a file that has such text.
+ * The warning can go when upgrades from that release are no longer supported.
  */
 export function findChangedRecords(reader: Pick<FileReader, 'readMaster'>, file: MasterFile, apex: Name): Problem[] {
   const sourceOf = (textOf: (file: MasterFile) => string): MasterFileSource => {

@@ -17,7 +17,7 @@ export interface Reading {
   defaultTtl: number | undefined
   /** The TTL of the last record that had one. */
   lastTtl: number | undefined
-  /** Whether a warning has said that $TTL is missing. */
+  /** Whether a warning has reported that $TTL is missing. */
   isGuessReported: boolean
   readonly scratch: Writer
   readonly countGenerated: ((records: number) => void) | undefined

@@ -48,7 +48,7 @@ export class Words {
     return this.problem === undefined ? this.#words[this.#position] : undefined
   }
 
-  /** The next word. If there is none, this is a problem, and the message says what was expected. */
+  /** The next word. If there is none, this is a problem, and the message states what was expected. */
   next(expected: string): Word | undefined {
     if (this.problem !== undefined) return undefined
     const word = this.#words[this.#position]

@@ -19,7 +19,7 @@ export interface LearntRow {
   readonly votes: number
 }
 
-/** A group says nothing about a site with fewer networks: a few liars would decide, and people could be told apart. */
+/** A group reveals nothing about a site with fewer networks: a few liars would decide, and people could be told apart. */
 export const VOTES_MIN = 9
 export const LEARNT_LIFE_MS: number = 14 * 86_400_000
 export const LEARNT_ROWS_MAX = 500_000

@@ -1,4 +1,4 @@
-/** By site index: how many milliseconds a group of clients measured above what distance suggests, and how many networks say so. */
+/** By site index: how many milliseconds a group of clients measured above what distance suggests, and in how many networks. */
 export type Corrections = ReadonlyMap<number, { readonly ms: number; readonly votes: number }>
 
 /** The first guess of a round trip: light in fibre, with the usual detours. */

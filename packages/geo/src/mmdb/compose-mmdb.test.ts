@@ -91,16 +91,16 @@ describe('mmdblookup, of libmaxminddb,', () => {
     const path = join(directory, `${recordSize}.mmdb`)
     const networks = { '192.0.2.0/24': ALL_TYPES, '2001:db8::/32': { text: 'Zürich' } }
     writeFileSync(path, composeMmdb(content(networks, { recordSize, ipv4Aliases: [prefix('::ffff:0:0/96')] })))
-    const look = (address: string, ...keys: string[]) =>
+    const lookUp = (address: string, ...keys: string[]) =>
       execFileSync('mmdblookup', ['--file', path, '--ip', address, ...keys], { encoding: 'utf8' }).trim()
-    expect(look('192.0.2.1', 'text')).toBe('"Zürich" <utf8_string>')
-    expect(look('192.0.2.1', 'longer')).toBe(`"${'y'.repeat(70_000)}" <utf8_string>`)
-    expect(look('192.0.2.1', 'large')).toBe('4294967295 <uint32>')
-    expect(look('192.0.2.1', 'negative')).toBe('-5 <int32>')
-    expect(look('192.0.2.1', 'location', 'latitude')).toBe('46.000000 <double>')
-    expect(look('192.0.2.1', 'list', '2', 'deep', '0')).toBe('"b" <utf8_string>')
-    expect(look('::ffff:192.0.2.1', 'yes')).toBe('true <boolean>')
-    expect(look('2001:db8::1', 'text')).toBe('"Zürich" <utf8_string>')
+    expect(lookUp('192.0.2.1', 'text')).toBe('"Zürich" <utf8_string>')
+    expect(lookUp('192.0.2.1', 'longer')).toBe(`"${'y'.repeat(70_000)}" <utf8_string>`)
+    expect(lookUp('192.0.2.1', 'large')).toBe('4294967295 <uint32>')
+    expect(lookUp('192.0.2.1', 'negative')).toBe('-5 <int32>')
+    expect(lookUp('192.0.2.1', 'location', 'latitude')).toBe('46.000000 <double>')
+    expect(lookUp('192.0.2.1', 'list', '2', 'deep', '0')).toBe('"b" <utf8_string>')
+    expect(lookUp('::ffff:192.0.2.1', 'yes')).toBe('true <boolean>')
+    expect(lookUp('2001:db8::1', 'text')).toBe('"Zürich" <utf8_string>')
   })
 
   test('reads the made-up database of geo-data', () => {

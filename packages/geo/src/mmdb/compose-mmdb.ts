@@ -32,7 +32,7 @@ export function composeMmdb(content: MmdbContent): Uint8Array {
   return composeFromTrie(content, { trie, root, data })
 }
 
-/** What the metadata of a file says. */
+/** What the metadata of a file declares. */
 type Header = Omit<MmdbContent, 'entries' | 'ipv4Aliases'>
 
 /** Writes an MMDB file from its finished tree, whose leaves are 1 + an offset in `data`, or 0 for no data. */

@@ -136,7 +136,7 @@ export function openDatabaseOctets(
   }
 }
 
-/** The tree is followed by zero octets. If they are missing, the tree does not have the length that the metadata says. */
+/** The tree is followed by zero octets. If they are missing, the tree does not have the length that the metadata declares. */
 function hasSeparator(tree: SearchTree): boolean {
   const end = dataStart(tree)
   return tree.octets.subarray(end - 16, end).every((octet) => octet === 0)

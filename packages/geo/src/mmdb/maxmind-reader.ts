@@ -1,7 +1,7 @@
 /**
  * The `maxmind` library as used here: on octets in memory, for records of any schema.
  *
- * The library's types only describe MaxMind's own schemas, so a record is `unknown` until a schema says where its fields are.
+ * The library's types only describe MaxMind's own schemas, so a record is `unknown` until a schema defines where its fields are.
  */
 import * as maxmind from 'maxmind'
 

@@ -20,7 +20,7 @@ function open(path: string): Database {
 
 const find = (databases: readonly Database[], text: string) => locate(databases, readAddress(text)!)
 
-describe('what databases say of an address', () => {
+describe('what databases know of an address', () => {
   const city = open(join(__dirname, '../../../../geo-data/test.mmdb'))
   const asn = makeDatabase({ '17.0.0.0/8': { autonomous_system_number: 64500 } })
 
@@ -103,7 +103,7 @@ describe('the area of an address', () => {
     ['43.1.1.1', undefined],
     ['10.1.1.1', '10.0.0.0/8 by undefined'],
     ['192.168.1.1', undefined],
-  ])('%s is told with the database that says so: %s', (address, area) => expect(match(address)).toBe(area))
+  ])('%s is reported with the database that decided it: %s', (address, area) => expect(match(address)).toBe(area))
 
   test('a prefix can put private space into an area', () => {
     expect(['10.1.1.1', '192.168.1.1'].map((text) => namesPrefixOf(areas, readAddress(text)!))).toEqual([true, false])

@@ -9,7 +9,7 @@ export interface CheckLeaf {
   readonly check: string
   /** Id of the probe target. */
   readonly target: string
-  /** The endpoint is up only if this check is up, whatever the other checks say. */
+  /** The endpoint is up only if this check is up, whatever the other checks report. */
   readonly critical: boolean
   /** The check is run and shown, but does not count. */
   readonly observe: boolean

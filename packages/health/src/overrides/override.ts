@@ -3,13 +3,16 @@ import type { Instruction } from '../growing-set.ts'
 /** A state that an operator forces, with author, reason and expiry. */
 export interface Override extends Instruction {
   readonly target: OverrideTarget
-  /** `drain`: answered only if nothing else is up. `down`: never answered. `up`: answered whatever the checks say. */
+  /** `drain`: answered only if nothing else is up. `down`: never answered. `up`: answered whatever the checks report. */
   readonly action: 'drain' | 'down' | 'up'
   /** Only of a partial drain: the clients that it moves, a whole percentage from 1 to 99. */
   readonly percent?: number
   /** The drain of a site is a drill: any server clears it when another site is in trouble. */
   readonly drill?: boolean
-  /** Only of a drain that alerts hold. Release 3ca5e60c made one drain for each alert, without this field. */
+  /**
+   * Only of a drain that alerts hold. Release 3ca5e60c makes one drain for each alert, without this field: such drains must be
+   * understood as long as that release can join a fleet.
+   */
   readonly alerts?: DrainAlerts
   readonly reason: string
   readonly author: string

@@ -3,7 +3,7 @@ import type { LoadFigure } from '../checks/check.ts'
 /** The result of one probe. */
 export interface ProbeResult {
   /**
-   * `inconclusive` is a problem of the agent itself, such as no free file descriptor or an unreadable CA file. It says nothing
+   * `inconclusive` is a problem of the agent itself, such as no free file descriptor or an unreadable CA file. It reveals nothing
    * about the target and never changes a verdict.
    */
   readonly outcome: 'success' | 'failure' | 'inconclusive'

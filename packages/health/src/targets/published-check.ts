@@ -3,7 +3,8 @@ import type { ProbeTarget } from './probe-target.ts'
 
 /**
  * A target as servers publish it to agents. Agents of b7b9a8c8 send the PROXY protocol only for tcp checks. They would run other
- * checks without it and vote "down", so these get a type that they do not know, and abstain from.
+ * checks without it and vote "down", so these get a type that they do not know, and abstain from. This file can go
+ * when such agents can no longer join a fleet.
  */
 export function toPublishedTarget(target: ProbeTarget): ProbeTarget {
   const { check } = target

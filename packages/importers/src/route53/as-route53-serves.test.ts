@@ -29,7 +29,7 @@ test('a list of all pages is imported', async () => {
   expect(files['zones/example.com.zone']).toMatch(/^www +A 192\.0\.2\.1\nx +A 192\.0\.2\.2$/m)
 })
 
-test('a list without the SOA record may be partial, and that is said', async () => {
+test('a list without the SOA record may be partial, and that is reported', async () => {
   const { findings } = await imported('route53', { sets: JSON.stringify(SETS) }, { input: 'sets' })
   expect(findings).toContain('sets:1 to do: sets: the list has no SOA record, so it may be only a part of the zone')
 })

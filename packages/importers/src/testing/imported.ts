@@ -22,7 +22,7 @@ export interface Imported {
   readonly files: Readonly<Record<string, string>>
   /** `FILE:LINE KIND: MESSAGE`. */
   readonly findings: readonly string[]
-  /** What `windrose check` says of the result. */
+  /** What `windrose check` reports for the result. */
   readonly warnings: () => Promise<string[]>
 }
 

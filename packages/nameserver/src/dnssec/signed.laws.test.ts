@@ -17,15 +17,15 @@ import {
   signedOctets,
 } from '@windrose/dns'
 import fc from 'fast-check'
-import { type KeyPair, makeKey, Scene } from '../testing/scene.ts'
-import { anyQuestion, signedScenes } from '../testing/worlds.ts'
+import { Fixture, type KeyPair, makeKey } from '../testing/fixture.ts'
+import { anyQuestion, signedFixtures } from '../testing/worlds.ts'
 
 const key = makeKey()
 
 test('every record is signed, and no proof denies records that the same client gets', () => {
   fc.assert(
-    fc.property(signedScenes(key), fc.array(anyQuestion, { minLength: 20, maxLength: 40 }), (scene, questions) => {
-      const responses = questions.map((question) => scene.ask(question, { dnssecOk: true, tcp: true }))
+    fc.property(signedFixtures(key), fc.array(anyQuestion, { minLength: 20, maxLength: 40 }), (fixture, questions) => {
+      const responses = questions.map((question) => fixture.ask(question, { dnssecOk: true, tcp: true }))
       for (const response of responses) {
         expectSignatures(response, key)
         // The SOA of a steered name has at most the TTL of the decision. The proof must not outlive it.
@@ -62,9 +62,9 @@ function plainOf({ rcode, aa, tc, answers, authorities, additionals }: Message):
 
 test('a response with DO equals the one without, but for the records of DNSSEC', () => {
   fc.assert(
-    fc.property(signedScenes(key), fc.array(anyQuestion, { minLength: 20, maxLength: 40 }), (scene, questions) => {
+    fc.property(signedFixtures(key), fc.array(anyQuestion, { minLength: 20, maxLength: 40 }), (fixture, questions) => {
       for (const question of questions) {
-        const [plain, signed] = [false, true].map((dnssecOk) => scene.ask(question, { dnssecOk, tcp: true }))
+        const [plain, signed] = [false, true].map((dnssecOk) => fixture.ask(question, { dnssecOk, tcp: true }))
         expect([question, plainOf(signed)]).toEqual([question, plainOf(plain)])
       }
     }),
@@ -76,7 +76,7 @@ describe('a signed zone with hosts and a large pool', () => {
   const pool = Array.from({ length: 45 }, (_, i) => `2001:db8::${i + 1}`)
   const text =
     'a NS ns.b\nb NS ns.a\nns.a A 192.0.2.21\nns.b A 192.0.2.22\n@ MX 1 mail\nmail A 192.0.2.25\nshop CNAME www\nOld A6 64 ::1 Net'
-  const scene = new Scene({
+  const fixture = new Fixture({
     zones: { 'example.org.': text, 'example.com.': text },
     steer: { 'www.example.org.': 'web', 'www.example.com.': 'web' },
     services: { web: { pools: { fra: pool } } },
@@ -85,24 +85,24 @@ describe('a signed zone with hosts and a large pool', () => {
   const typesOf = (records) => records.map(({ rtype }) => rtype)
 
   test('a referral keeps the glue of a sibling zone, which has no signature', () => {
-    expect(typesOf(scene.ask('www.a.example.org. A', { dnssecOk: true }).additionals)).toEqual([Rtype.A])
+    expect(typesOf(fixture.ask('www.a.example.org. A', { dnssecOk: true }).additionals)).toEqual([Rtype.A])
   })
 
   test('the addresses of a host come with their signature', () => {
-    const response = scene.ask('example.org. MX', { dnssecOk: true, tcp: true })
+    const response = fixture.ask('example.org. MX', { dnssecOk: true, tcp: true })
     expect(typesOf(response.additionals)).toEqual([Rtype.A, Rtype.RRSIG])
     expectSignatures({ ...response, answers: response.additionals }, key)
   })
 
   test.each(['example.org.', 'example.com.'])('a pool behind a CNAME in %s is shortened, not truncated', (zone) => {
-    const response = scene.ask(`shop.${zone} AAAA`, { dnssecOk: true, payload: 1232 })
+    const response = fixture.ask(`shop.${zone} AAAA`, { dnssecOk: true, payload: 1232 })
     expect(response.tc).toBe(false)
     expect(response.answers.filter(({ rtype }) => rtype === Rtype.AAAA).length).toBeGreaterThan(30)
     if (zone === 'example.org.') expectSignatures(response, key)
   })
 
   test('the name in an A6 record is signed in lower case', () => {
-    const [record] = scene.ask('old.example.org. A6').answers
+    const [record] = fixture.ask('old.example.org. A6').answers
     expect(Buffer.from(signedOctets(new Uint8Array(18), [record])).includes('\x03net')).toBe(true)
   })
 })

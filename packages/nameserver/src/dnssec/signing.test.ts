@@ -1,13 +1,13 @@
 import { type Message, Rcode, type Rr, Rtype } from '@windrose/dns'
 import { Verdict } from '@windrose/steering'
 import { ambientFrom, Runtime } from '../runtime.ts'
-import { composeQuery, makeKey, Scene } from '../testing/scene.ts'
+import { composeQuery, Fixture, makeKey } from '../testing/fixture.ts'
 import { createSignatures, SignatureTable } from './signature-table.ts'
 
 const DAY = 86_400
 
-function sceneOf(): Scene {
-  return new Scene({
+function fixtureOf(): Fixture {
+  return new Fixture({
     zones: { 'example.org.': 'www A 192.0.2.1\nalias CNAME me\n' },
     steer: { 'web.example.org.': 'web', '*.app.example.org.': 'web', 'me.example.org.': 'whoami' },
     services: {
@@ -27,33 +27,33 @@ function validity({ answers, authorities }: Message): readonly { readonly from: 
     })
 }
 
-const ask = (scene: Scene, question: string): Message => scene.ask(question, { dnssecOk: true, payload: 1232 })
+const ask = (fixture: Fixture, question: string): Message => fixture.ask(question, { dnssecOk: true, payload: 1232 })
 
 test('a repeated answer is not signed again, even after health, snapshot and thread have changed', () => {
-  const scene = sceneOf()
-  const first = ask(scene, 'web.example.org. A')
-  expect(scene.count('signatures')).toBe(1)
-  scene.setVerdict('203.0.113.2', Verdict.down)
-  expect(ask(scene, 'web.example.org. A').answers).toEqual(first.answers)
-  scene.runtime.take({ ...scene.snapshot, signing: { ...scene.snapshot.signing! } })
-  expect(ask(scene, 'web.example.org. A').answers).toEqual(first.answers)
-  expect(scene.count('signatures')).toBe(1)
-  scene.setVerdict('203.0.113.2', Verdict.up)
-  scene.setVerdict('203.0.113.1', Verdict.down)
-  expect(ask(scene, 'web.example.org. A').answers).not.toEqual(first.answers)
-  expect(scene.count('signatures')).toBe(2)
+  const fixture = fixtureOf()
+  const first = ask(fixture, 'web.example.org. A')
+  expect(fixture.count('signatures')).toBe(1)
+  fixture.setVerdict('203.0.113.2', Verdict.down)
+  expect(ask(fixture, 'web.example.org. A').answers).toEqual(first.answers)
+  fixture.runtime.take({ ...fixture.snapshot, signing: { ...fixture.snapshot.signing! } })
+  expect(ask(fixture, 'web.example.org. A').answers).toEqual(first.answers)
+  expect(fixture.count('signatures')).toBe(1)
+  fixture.setVerdict('203.0.113.2', Verdict.up)
+  fixture.setVerdict('203.0.113.1', Verdict.down)
+  expect(ask(fixture, 'web.example.org. A').answers).not.toEqual(first.answers)
+  expect(fixture.count('signatures')).toBe(2)
 })
 
 test('all names below a steered wildcard share its signatures', () => {
-  const scene = sceneOf()
-  for (let i = 0; i < 50; i++) ask(scene, `n${i}.app.example.org. A`)
+  const fixture = fixtureOf()
+  for (let i = 0; i < 50; i++) ask(fixture, `n${i}.app.example.org. A`)
   // The addresses, and the NSEC that covers the names.
-  expect(scene.count('signatures')).toBe(2)
+  expect(fixture.count('signatures')).toBe(2)
 })
 
 test('when endpoints fail, 500 client classes cost one signature per name and new set of addresses, not one per class', () => {
   const sites = ['s0', 's1', 's2', 's3', 's4', 's5']
-  const scene = new Scene({
+  const fixture = new Fixture({
     zones: { 'example.org.': '' },
     steer: { 'a.example.org.': 'web', 'b.example.org.': 'web', 'c.example.org.': 'web' },
     services: { web: { pools: Object.fromEntries(sites.map((site, i) => [site, [`10.0.${i}.1`, `10.0.${i}.2`]])) } },
@@ -71,7 +71,7 @@ test('when endpoints fail, 500 client classes cost one signature per name and ne
     for (const name of ['a', 'b', 'c']) {
       for (let i = 0; i < 500; i++) {
         const parts = { dnssecOk: true, payload: 1232, ecs: `81.${i >> 8}.${i & 255}.0/24` }
-        const { answers } = scene.ask(`${name}.example.org. A`, parts)
+        const { answers } = fixture.ask(`${name}.example.org. A`, parts)
         const addresses = answers.filter(({ rtype }) => rtype === Rtype.A).map(({ rdata }) => rdata.join('.'))
         seen.add(addresses.sort().join())
       }
@@ -79,12 +79,12 @@ test('when endpoints fail, 500 client classes cost one signature per name and ne
     return seen.size - before
   }
   expect(askAll()).toBeGreaterThanOrEqual(5)
-  expect(scene.count('signatures')).toBe(3 * seen.size)
+  expect(fixture.count('signatures')).toBe(3 * seen.size)
   for (const address of ['10.0.0.1', '10.0.1.1', '10.0.1.2']) {
-    const before = scene.count('signatures')
-    scene.setVerdict(address, Verdict.down)
+    const before = fixture.count('signatures')
+    fixture.setVerdict(address, Verdict.down)
     const sets = askAll()
-    expect(scene.count('signatures') - before).toBe(3 * sets)
+    expect(fixture.count('signatures') - before).toBe(3 * sets)
   }
 })
 
@@ -95,8 +95,8 @@ function orders(values: readonly string[]): string[][] {
 }
 
 test('signatures are valid for resolvers whose clocks differ by hours, and are renewed in time, also after the clock was set back', () => {
-  const scene = sceneOf()
-  const start = scene.now
+  const fixture = fixtureOf()
+  const start = fixture.now
   for (const [days, signatures] of [
     [0, 1],
     [5, 1],
@@ -105,12 +105,12 @@ test('signatures are valid for resolvers whose clocks differ by hours, and are r
     [6, 3],
     [30, 4],
   ] as const) {
-    scene.now = start + days * DAY
-    for (const { from, until } of validity(ask(scene, 'www.example.org. A'))) {
-      expect(from).toBeLessThanOrEqual(scene.now - 3 * 3600)
-      expect(until).toBeGreaterThan(scene.now + 5 * DAY)
+    fixture.now = start + days * DAY
+    for (const { from, until } of validity(ask(fixture, 'www.example.org. A'))) {
+      expect(from).toBeLessThanOrEqual(fixture.now - 3 * 3600)
+      expect(until).toBeGreaterThan(fixture.now + 5 * DAY)
     }
-    expect(scene.count('signatures')).toBe(signatures)
+    expect(fixture.count('signatures')).toBe(signatures)
   }
 })
 
@@ -118,12 +118,12 @@ describe('names that do not exist', () => {
   const zone = 'a.x A 192.0.2.1\nb.y A 192.0.2.1\n'
 
   test('a repeated NXDOMAIN has the same proof as the first, for names of any length and below any name', () => {
-    const scene = new Scene({ zones: { 'example.org.': zone }, signed: { 'example.org.': makeKey() } })
+    const fixture = new Fixture({ zones: { 'example.org.': zone }, signed: { 'example.org.': makeKey() } })
     // All are between a.x and b.y, but some are below x, some below y, and some below neither.
     const names = ['c.x', 'a.y', 'long.name.x', 'xx', 'much.longer.name.xx', 'a.x.a.y', 'x.a.x']
-    const askFor = (name: string): Message => ask(scene, `${name}.example.org. A`)
+    const askFor = (name: string): Message => ask(fixture, `${name}.example.org. A`)
     const first = names.map((name) => {
-      scene.runtime.take({ ...scene.snapshot })
+      fixture.runtime.take({ ...fixture.snapshot })
       return askFor(name)
     })
     names.forEach(askFor)
@@ -133,63 +133,63 @@ describe('names that do not exist', () => {
 
   test('after a reload, NXDOMAIN is proved with the names of the new zone', () => {
     const signed = { 'example.org.': makeKey() }
-    const scene = new Scene({ zones: { 'example.org.': zone }, signed })
-    const next = new Scene({ zones: { 'example.org.': zone.replaceAll('A', 'TXT') }, signed })
-    const nsecs = (of: Scene): readonly Rr[] =>
+    const fixture = new Fixture({ zones: { 'example.org.': zone }, signed })
+    const next = new Fixture({ zones: { 'example.org.': zone.replaceAll('A', 'TXT') }, signed })
+    const nsecs = (of: Fixture): readonly Rr[] =>
       ask(of, 'c.x.example.org. A').authorities.filter(({ rtype }) => rtype === Rtype.NSEC)
-    const before = nsecs(scene)
-    scene.runtime.take({ ...next.snapshot, signing: scene.snapshot.signing! })
-    expect(nsecs(scene)).toEqual(nsecs(next))
-    expect(nsecs(scene)).not.toEqual(before)
+    const before = nsecs(fixture)
+    fixture.runtime.take({ ...next.snapshot, signing: fixture.snapshot.signing! })
+    expect(nsecs(fixture)).toEqual(nsecs(next))
+    expect(nsecs(fixture)).not.toEqual(before)
   })
 
   test('the signatures of a repeated NXDOMAIN are renewed in time, also after the clock was set back', () => {
-    const scene = sceneOf()
-    const start = scene.now
+    const fixture = fixtureOf()
+    const start = fixture.now
     for (const days of [0, 8, 6, 30]) {
-      scene.now = start + days * DAY
-      for (const { from, until } of validity(ask(scene, 'nope.example.org. A'))) {
-        expect(from).toBeLessThanOrEqual(scene.now - 3 * 3600)
-        expect(until).toBeGreaterThan(scene.now + 5 * DAY)
+      fixture.now = start + days * DAY
+      for (const { from, until } of validity(ask(fixture, 'nope.example.org. A'))) {
+        expect(from).toBeLessThanOrEqual(fixture.now - 3 * 3600)
+        expect(until).toBeGreaterThan(fixture.now + 5 * DAY)
       }
     }
   })
 })
 
 test('answers for a single client are signed a hundred times per second, then clients are sent to TCP', () => {
-  const scene = sceneOf()
-  const isTruncated = (tcp: boolean): boolean => scene.ask('me.example.org. TXT', { dnssecOk: true, tcp }).tc
+  const fixture = fixtureOf()
+  const isTruncated = (tcp: boolean): boolean => fixture.ask('me.example.org. TXT', { dnssecOk: true, tcp }).tc
   expect(Array.from({ length: 100 }, () => isTruncated(false))).not.toContain(true)
   expect([isTruncated(false), isTruncated(true)]).toEqual([true, false])
-  expect(ask(scene, 'alias.example.org. TXT').tc).toBe(true)
-  expect(scene.ask('alias.example.org. TXT').tc).toBe(false)
-  scene.now++
+  expect(ask(fixture, 'alias.example.org. TXT').tc).toBe(true)
+  expect(fixture.ask('alias.example.org. TXT').tc).toBe(false)
+  fixture.now++
   expect(isTruncated(false)).toBe(false)
 })
 
 test('a signed answer is complete in a response of exactly its size, and truncated if one octet is missing', () => {
-  const scene = sceneOf()
+  const fixture = fixtureOf()
   const question = `${'x'.repeat(63)}.example.org. A`
-  const whole = scene.send(composeQuery(question, { dnssecOk: true, payload: 1232 }))!.length
+  const whole = fixture.send(composeQuery(question, { dnssecOk: true, payload: 1232 }))!.length
   expect(whole).toBeGreaterThan(512)
-  expect(scene.ask(question, { dnssecOk: true, payload: whole })).toMatchObject({ tc: false, rcode: Rcode.NXDOMAIN })
-  expect(scene.ask(question, { dnssecOk: true, payload: whole - 1 })).toMatchObject({ tc: true, authorities: [] })
+  expect(fixture.ask(question, { dnssecOk: true, payload: whole })).toMatchObject({ tc: false, rcode: Rcode.NXDOMAIN })
+  expect(fixture.ask(question, { dnssecOk: true, payload: whole - 1 })).toMatchObject({ tc: true, authorities: [] })
 })
 
 test('a query for RRSIG gets a valid signature, with or without DO', () => {
-  const scene = sceneOf()
-  const response = scene.ask('www.example.org. RRSIG')
-  expect(validity(response)).toEqual([{ from: scene.now - 3 * 3600, until: scene.now + 14 * DAY }])
-  expect(ask(scene, 'www.example.org. RRSIG').answers).toEqual(response.answers)
+  const fixture = fixtureOf()
+  const response = fixture.ask('www.example.org. RRSIG')
+  expect(validity(response)).toEqual([{ from: fixture.now - 3 * 3600, until: fixture.now + 14 * DAY }])
+  expect(ask(fixture, 'www.example.org. RRSIG').answers).toEqual(response.answers)
 })
 
 test('without DO nothing is signed, and a thread that cannot sign answers as if the zone were unsigned', () => {
-  const scene = sceneOf()
-  expect(scene.ask('www.example.org. A').answers).toHaveLength(1)
-  expect(scene.count('signatures')).toBe(0)
+  const fixture = fixtureOf()
+  expect(fixture.ask('www.example.org. A').answers).toHaveLength(1)
+  expect(fixture.count('signatures')).toBe(0)
   const runtime = new Runtime(
     ambientFrom(() => 0),
-    scene.snapshot,
+    fixture.snapshot,
   )
   expect(runtime.signer).toBeUndefined()
 })

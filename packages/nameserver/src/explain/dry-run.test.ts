@@ -1,8 +1,8 @@
 import { composeMessage, printRr, Rtype, rtypeOf } from '@windrose/dns'
 import { readAddress, readPrefix } from '@windrose/ip'
 import fc from 'fast-check'
-import { nameOf, Scene, scope } from '../testing/scene.ts'
-import { anyClient, anyQuestion, anyScene } from '../testing/worlds.ts'
+import { Fixture, nameOf, scope } from '../testing/fixture.ts'
+import { anyClient, anyFixture, anyQuestion } from '../testing/worlds.ts'
 import { type ComposedQuestion, composeQuestion, DryRun } from './dry-run.ts'
 
 const RESOLVER = '198.51.100.53'
@@ -17,7 +17,7 @@ function questionOf(text: string, client?: string): ComposedQuestion {
   })
 }
 
-const scene = new Scene({
+const fixture = new Fixture({
   zones: { 'example.org.': 'www A 192.0.2.1\nalias CNAME app.web\nold DNAME web\n' },
   steer: {
     'cdn.example.org.': 'cdn',
@@ -34,7 +34,7 @@ const scene = new Scene({
 })
 
 const answersTo = (text: string, client?: string): string[] =>
-  new DryRun(scene.snapshot)
+  new DryRun(fixture.snapshot)
     .likelyAnswers(questionOf(text, client))
     .map(({ share, response }) =>
       [share, ...response.answers.map((rr) => printRr(rr).replace(/ \d+ IN/, ''))].join(', '),
@@ -74,11 +74,11 @@ describe('the steering service', () => {
     ['a.web.example.org. MX', undefined],
     ['example.com. A', undefined],
   ])('the service that steers %s is %s', (question, service) => {
-    expect(new DryRun(scene.snapshot).steering(questionOf(question))?.service.name).toBe(service)
+    expect(new DryRun(fixture.snapshot).steering(questionOf(question))?.service.name).toBe(service)
   })
 
   test("a dry run knows the client's own variant if variants are picked by client", () => {
-    const dryRun = new DryRun(scene.snapshot)
+    const dryRun = new DryRun(fixture.snapshot)
     const question = questionOf('s.example.org. A', '80.1.2.0/24')
     const { decision, variant } = dryRun.steering(question)!
     const [answer] = dryRun.likelyAnswers(question)
@@ -93,38 +93,42 @@ const SAMPLES = 64
 
 test('for any configuration and question, likely answers occur as often as their shares say', () => {
   fc.assert(
-    fc.property(anyScene, fc.array(fc.tuple(anyQuestion, anyClient), { minLength: 2, maxLength: 4 }), (any, asked) => {
-      const dryRun = new DryRun(any.snapshot)
-      for (const [text, client] of asked) {
-        const question = questionOf(text, client)
-        const likely = new Map<string, number>()
-        for (const { share, response } of dryRun.likelyAnswers(question)) {
-          const octets = composeMessage(response).join()
-          likely.set(octets, (likely.get(octets) ?? 0) + share)
+    fc.property(
+      anyFixture,
+      fc.array(fc.tuple(anyQuestion, anyClient), { minLength: 2, maxLength: 4 }),
+      (any, asked) => {
+        const dryRun = new DryRun(any.snapshot)
+        for (const [text, client] of asked) {
+          const question = questionOf(text, client)
+          const likely = new Map<string, number>()
+          for (const { share, response } of dryRun.likelyAnswers(question)) {
+            const octets = composeMessage(response).join()
+            likely.set(octets, (likely.get(octets) ?? 0) + share)
+          }
+          expect(Math.abs([...likely.values()].reduce((sum, share) => sum + share, 0) - 1)).toBeLessThan(1e-9)
+          // Chains with two draws get the same number twice here, so only single draws can be counted.
+          const counted = new Map<string, number>()
+          for (let i = 0; i < SAMPLES; i++) {
+            any.draws.splice(0, any.draws.length, ...Array(20).fill(Math.floor(((i + 0.5) / SAMPLES) * 2 ** 32)))
+            const { id: _, ...message } = any.ask(text, { ecs: client, from: RESOLVER, tcp: true })
+            const octets = composeMessage({ ...message, id: 0 }).join()
+            counted.set(octets, (counted.get(octets) ?? 0) + 1)
+            expect(dryRun.source(question).scope).toBe(scope({ ...message, id: 0 }))
+          }
+          for (const octets of counted.keys()) expect(likely.has(octets)).toBe(true)
+          if (question.qtype !== Rtype.A || likely.size > 8) continue
+          for (const [octets, count] of counted)
+            expect(Math.abs(count / SAMPLES - likely.get(octets)!)).toBeLessThan(2 / SAMPLES)
         }
-        expect(Math.abs([...likely.values()].reduce((sum, share) => sum + share, 0) - 1)).toBeLessThan(1e-9)
-        // Chains with two draws get the same number twice here, so only single draws can be counted.
-        const counted = new Map<string, number>()
-        for (let i = 0; i < SAMPLES; i++) {
-          any.draws.splice(0, any.draws.length, ...Array(20).fill(Math.floor(((i + 0.5) / SAMPLES) * 2 ** 32)))
-          const { id: _, ...message } = any.ask(text, { ecs: client, from: RESOLVER, tcp: true })
-          const octets = composeMessage({ ...message, id: 0 }).join()
-          counted.set(octets, (counted.get(octets) ?? 0) + 1)
-          expect(dryRun.source(question).scope).toBe(scope({ ...message, id: 0 }))
-        }
-        for (const octets of counted.keys()) expect(likely.has(octets)).toBe(true)
-        if (question.qtype !== Rtype.A || likely.size > 8) continue
-        for (const [octets, count] of counted)
-          expect(Math.abs(count / SAMPLES - likely.get(octets)!)).toBeLessThan(2 / SAMPLES)
-      }
-    }),
+      },
+    ),
     { numRuns: 40 },
   )
 })
 
 test('for any configuration, questions for one name with equal keys have equal likely answers', () => {
   fc.assert(
-    fc.property(anyScene, anyQuestion, fc.array(anyClient, { minLength: 8, maxLength: 20 }), (any, text, clients) => {
+    fc.property(anyFixture, anyQuestion, fc.array(anyClient, { minLength: 8, maxLength: 20 }), (any, text, clients) => {
       const dryRun = new DryRun(any.snapshot)
       const byKey = new Map<string, string>()
       for (const client of clients) {

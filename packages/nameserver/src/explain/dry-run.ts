@@ -122,7 +122,7 @@ export class DryRun {
   }
 
   /**
-   * Returns the length of the response. Afterwards the exchange holds the parsed query, and the journal says how the answer was
+   * Returns the length of the response. Afterwards the exchange holds the parsed query, and the journal states how the answer was
    * made.
    */
   #ask({ packet, resolver }: ComposedQuestion, draws: readonly number[]): number {

@@ -1,12 +1,12 @@
 import { equalNames, printName, Rtype, rtypeOf } from '@windrose/dns'
 import { readAddress, readPrefix } from '@windrose/ip'
 import fc from 'fast-check'
-import { lines, nameOf, Scene, scope } from '../testing/scene.ts'
-import { anyClient, anyQuestion, anyScene } from '../testing/worlds.ts'
+import { Fixture, lines, nameOf, scope } from '../testing/fixture.ts'
+import { anyClient, anyFixture, anyQuestion } from '../testing/worlds.ts'
 import { type Explanation, explain } from './explain.ts'
 
-const scene = (): Scene =>
-  new Scene({
+const fixture = (): Fixture =>
+  new Fixture({
     zones: {
       'example.org.':
         'www A 192.0.2.1\nalias CNAME app.web\nloop CNAME loop\nout CNAME x.\nsub NS ns.x.\nold DNAME web\n',
@@ -19,7 +19,7 @@ const scene = (): Scene =>
     clients: { '80.0.0.0/8': ['fra'], '81.0.0.0/8': ['iad'] },
   })
 
-const why = (server: Scene, question: string, client?: string): Explanation => {
+const why = (server: Fixture, question: string, client?: string): Explanation => {
   const [qname, qtype] = question.split(' ')
   return explain(
     {
@@ -59,15 +59,15 @@ describe('explain', () => {
     ['me.example.org. A', ['me.example.org. whoami in example.org.']],
     ['me.example.org. MX', ['me.example.org. nodata in example.org.']],
   ])('the explanation of %s lists the names that were looked up', (question, expected) => {
-    const { names } = why(scene(), question)
-    const told = names.map(
+    const { names } = why(fixture(), question)
+    const summarize = names.map(
       ({ owner, kind, zone }) => `${printName(owner)} ${kind}${zone ? ` in ${printName(zone)}` : ''}`,
     )
-    expect(told).toEqual(expected)
+    expect(summarize).toEqual(expected)
   })
 
   test('the explanation of a steered name has the service, the client’s class, the scope and the decision', () => {
-    const { response, names } = why(scene(), 'a.web.example.org. A', '81.2.3.0/24')
+    const { response, names } = why(fixture(), 'a.web.example.org. A', '81.2.3.0/24')
     expect(lines(response.answers)).toEqual(['a.web.example.org. 30 IN A 203.0.113.2'])
     expect(scope(response)).toBe(8)
     expect(names[0]).toMatchObject({ service: { name: 'web' }, clientClass: 2, classOf: { sites: [1] }, scope: 8 })
@@ -75,7 +75,7 @@ describe('explain', () => {
   })
 
   test('an explanation has no scope without a client subnet, and no class if the service does not use one', () => {
-    const [first, , last] = why(scene(), 'cdn.example.org. A').names
+    const [first, , last] = why(fixture(), 'cdn.example.org. A').names
     expect(last).not.toHaveProperty('scope')
     expect(last).toHaveProperty('clientClass', 0)
     expect(first).not.toHaveProperty('clientClass')
@@ -83,7 +83,7 @@ describe('explain', () => {
   })
 
   test('an explanation contains the whole chain if it ends without an answer', () => {
-    const server = new Scene({
+    const server = new Fixture({
       zones: { 'example.org.': 'alias CNAME app\n' },
       steer: { 'app.example.org.': 'app' },
       services: { app: { pools: { fra: ['lost.example.net. alias'] }, policy: 'weighted' } },
@@ -97,7 +97,7 @@ describe('explain', () => {
   })
 
   test('the explanation of an alias includes the name whose addresses it answers with', () => {
-    const server = new Scene({
+    const server = new Fixture({
       zones: { 'example.org.': '' },
       steer: { 'apex.example.org.': 'apex', 'web.example.org.': 'web' },
       services: {
@@ -115,7 +115,7 @@ describe('explain', () => {
   })
 
   test('an explanation contains the variant that was drawn', () => {
-    const server = new Scene({
+    const server = new Fixture({
       zones: { 'example.org.': '' },
       steer: { 'web.example.org.': 'web' },
       services: {
@@ -133,14 +133,14 @@ describe('explain', () => {
   test('a question that does not fit into a message has no explanation', () => {
     const qname = new Uint8Array(300).fill(1)
     qname[299] = 0
-    expect(explain({ qname, qtype: 1, resolver: readAddress('::1')! }, scene().snapshot)).toBeUndefined()
+    expect(explain({ qname, qtype: 1, resolver: readAddress('::1')! }, fixture().snapshot)).toBeUndefined()
   })
 })
 
 test('the addresses of a steered name are one of the variants of its decision, with its TTL and its scope', () => {
   fc.assert(
     fc.property(
-      anyScene,
+      anyFixture,
       fc.array(fc.tuple(anyQuestion, anyClient, fc.nat(2 ** 32 - 1)), { minLength: 10, maxLength: 20 }),
       (server, asked) => {
         for (const [question, client, draw] of asked) {

@@ -1,20 +1,20 @@
 import { EdnsOption, type Message, Rcode } from '@windrose/dns'
-import { type QueryParts, Scene } from '../testing/scene.ts'
+import { Fixture, type QueryParts } from '../testing/fixture.ts'
 
 const hex = (text: string): Uint8Array => Uint8Array.from(Buffer.from(text, 'hex'))
 
-function sceneAt(seconds: number, ...secrets: string[]): Scene {
-  const scene = new Scene({
+function fixtureAt(seconds: number, ...secrets: string[]): Fixture {
+  const fixture = new Fixture({
     zones: { 'example.org.': 'www A 192.0.2.1\n' },
     settings: { cookieSecrets: secrets.map(hex) },
   })
-  scene.runtime.protection!.setTime(seconds * 1000 + 999)
-  return scene
+  fixture.runtime.protection!.setTime(seconds * 1000 + 999)
+  return fixture
 }
 
 /** The cookie in the response to a query with this cookie. */
-function cookieFor(scene: Scene, cookie: string, parts: QueryParts = {}): string | undefined {
-  const response = scene.ask('www.example.org. A', {
+function cookieFor(fixture: Fixture, cookie: string, parts: QueryParts = {}): string | undefined {
+  const response = fixture.ask('www.example.org. A', {
     ...parts,
     options: [{ code: EdnsOption.COOKIE, data: hex(cookie) }],
   })
@@ -33,7 +33,7 @@ test.each([
   [FIRST, '203.0.113.203', 1559734700, 'fc93fc62807ddb86', '010000005cf7a9acf73a7810aca2381e'],
   [NEW, '2001:db8:220:1:59de:d0f4:8769:82b8', 1559741961, '22681ab97d52c298', '010000005cf7c609a6bb79d16625507a'],
 ])('with secret %s, %s gets at %d for %s the cookie %s', (secret, from, seconds, client, server) => {
-  expect(cookieFor(sceneAt(seconds, secret), client, { from })).toBe(client + server)
+  expect(cookieFor(fixtureAt(seconds, secret), client, { from })).toBe(client + server)
 })
 
 describe('server cookies', () => {
@@ -50,17 +50,17 @@ describe('server cookies', () => {
     ['a cookie may be five minutes ahead of this clock', -300, 1, true],
     ['a cookie may not be more than five minutes ahead', -301, 0, false],
   ])('%s', (_, age, proven, isKept) => {
-    const scene = sceneAt(MADE + age, FIRST)
-    expect(cookieFor(scene, COOKIE, FROM) === COOKIE).toBe(isKept)
-    expect(scene.count('proven')).toBe(proven)
+    const fixture = fixtureAt(MADE + age, FIRST)
+    expect(cookieFor(fixture, COOKIE, FROM) === COOKIE).toBe(isKept)
+    expect(fixture.count('proven')).toBe(proven)
   })
 
   test('a cookie that was valid before is checked again: its age, its octets, the address and the secret', () => {
-    const scene = sceneAt(MADE, FIRST)
+    const fixture = fixtureAt(MADE, FIRST)
     const isProven = (cookie: string, from: string): boolean => {
-      const before = scene.count('proven')
-      cookieFor(scene, cookie, { from })
-      return scene.count('proven') > before
+      const before = fixture.count('proven')
+      cookieFor(fixture, cookie, { from })
+      return fixture.count('proven') > before
     }
     const { from } = FROM
     expect([isProven(COOKIE, from), isProven(COOKIE, from)]).toEqual([true, true])
@@ -70,19 +70,19 @@ describe('server cookies', () => {
     )
     expect(others.map((other) => isProven(other, from))).toEqual([false, false, false, false])
     expect([isProven(COOKIE, '198.51.100.101'), isProven(COOKIE, 'c633:6464::')]).toEqual([false, false])
-    scene.runtime.protection!.setTime((MADE + 3601) * 1000)
+    fixture.runtime.protection!.setTime((MADE + 3601) * 1000)
     expect(isProven(COOKIE, from)).toBe(false)
-    scene.runtime.protection!.setTime(MADE * 1000)
-    const { settings } = scene.snapshot
-    scene.runtime.take({ ...scene.snapshot, settings: { ...settings, cookieSecrets: [hex(NEW)] } })
+    fixture.runtime.protection!.setTime(MADE * 1000)
+    const { settings } = fixture.snapshot
+    fixture.runtime.take({ ...fixture.snapshot, settings: { ...settings, cookieSecrets: [hex(NEW)] } })
     expect(isProven(COOKIE, from)).toBe(false)
   })
 
   test('a cookie made with the second secret is valid, and is replaced by one made with the first', () => {
-    const scene = sceneAt(MADE, NEW, FIRST)
-    expect(cookieFor(scene, COOKIE, FROM)).toBe(cookieFor(sceneAt(MADE, NEW), CLIENT, FROM))
-    expect(scene.count('proven')).toBe(1)
-    expect(cookieFor(sceneAt(MADE, NEW, OLD), COOKIE, FROM)).not.toBe(COOKIE)
+    const fixture = fixtureAt(MADE, NEW, FIRST)
+    expect(cookieFor(fixture, COOKIE, FROM)).toBe(cookieFor(fixtureAt(MADE, NEW), CLIENT, FROM))
+    expect(fixture.count('proven')).toBe(1)
+    expect(cookieFor(fixtureAt(MADE, NEW, OLD), COOKIE, FROM)).not.toBe(COOKIE)
   })
 
   test.each([
@@ -92,20 +92,20 @@ describe('server cookies', () => {
     ['of another version', COOKIE.replace('01000000', '02000000'), '198.51.100.100'],
     ['with 8 octets more', `${COOKIE}0000000000000000`, '198.51.100.100'],
   ])('a cookie is not valid %s', (_, cookie, from) => {
-    const scene = sceneAt(MADE, FIRST)
-    expect(cookieFor(scene, cookie, { from })).toHaveLength(COOKIE.length)
-    expect(scene.count('proven')).toBe(0)
+    const fixture = fixtureAt(MADE, FIRST)
+    expect(cookieFor(fixture, cookie, { from })).toHaveLength(COOKIE.length)
+    expect(fixture.count('proven')).toBe(0)
   })
 })
 
 test.each([0, 7, 9, 15, 41])('a cookie of %d octets is FORMERR', (octets) => {
   const options = [{ code: EdnsOption.COOKIE, data: new Uint8Array(octets) }]
-  expect(sceneAt(0).ask('www.example.org. A', { options }).rcode).toBe(Rcode.FORMERR)
+  expect(fixtureAt(0).ask('www.example.org. A', { options }).rcode).toBe(Rcode.FORMERR)
 })
 
 test('a query without a question is answered if it has a cookie, and otherwise gets FORMERR', () => {
   const ask = (data: string): Message =>
-    sceneAt(1559731985, FIRST).ask('. A', {
+    fixtureAt(1559731985, FIRST).ask('. A', {
       from: '198.51.100.100',
       options: data === '' ? [] : [{ code: EdnsOption.COOKIE, data: hex(data) }],
       payload: 1232,

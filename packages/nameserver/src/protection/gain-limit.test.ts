@@ -1,21 +1,21 @@
 import { EdnsOption } from '@windrose/dns'
 import { buildPrefixList, readPrefix } from '@windrose/ip'
 import fc from 'fast-check'
-import { composeQuery, exchangeOf, makeKey, type QueryParts, Scene } from '../testing/scene.ts'
-import { anyQueryParts, anyQuestion, anyScene } from '../testing/worlds.ts'
+import { composeQuery, exchangeOf, Fixture, makeKey, type QueryParts } from '../testing/fixture.ts'
+import { anyFixture, anyQueryParts, anyQuestion } from '../testing/worlds.ts'
 import { createGains, GainLimit, type RateLimit } from './gain-limit.ts'
 
 const OCTETS = 10_000
 
-/** Each scene has its own time, so that the gains of earlier ones have leaked out. */
-function sceneWith(rateLimit: Partial<RateLimit> = {}): Scene {
-  const scene = new Scene({
+/** Each fixture has its own time, so that the gains of earlier ones have leaked out. */
+function fixtureWith(rateLimit: Partial<RateLimit> = {}): Fixture {
+  const fixture = new Fixture({
     zones: { 'example.org.': `txt TXT ${'"0123456789" '.repeat(40)}\n` },
     settings: { rateLimit: { mode: 'on', octets: OCTETS, exempt: undefined, ...rateLimit } },
   })
   hours += 3_600_000
-  scene.runtime.protection!.setTime(hours)
-  return scene
+  fixture.runtime.protection!.setTime(hours)
+  return fixture
 }
 let hours = 1.7e12
 
@@ -25,12 +25,12 @@ interface Gained {
   readonly octets: number
 }
 
-function ask(scene: Scene, times: number, parts: (i: number) => QueryParts): Gained {
+function ask(fixture: Fixture, times: number, parts: (i: number) => QueryParts): Gained {
   const packet = composeQuery('txt.example.org. TXT', { payload: 1232, ...parts(0) })
   let whole = 0
   let octets = 0
   for (let i = 0; i < times; i++) {
-    const response = scene.send(packet, parts(i))!
+    const response = fixture.send(packet, parts(i))!
     if ((response[2]! & 2) === 0) whole++
     octets += response.length - packet.length
   }
@@ -38,15 +38,15 @@ function ask(scene: Scene, times: number, parts: (i: number) => QueryParts): Gai
 }
 
 test('an address gains up to its limit per second, then every answer is truncated and none is dropped', () => {
-  const scene = sceneWith()
-  const { octets, truncated } = ask(scene, 1000, () => ({}))
+  const fixture = fixtureWith()
+  const { octets, truncated } = ask(fixture, 1000, () => ({}))
   expect(octets).toBeGreaterThanOrEqual(OCTETS)
   expect(octets).toBeLessThan(OCTETS + 600)
   expect(truncated).toBeGreaterThan(900)
-  expect(scene.count('limited')).toBe(truncated)
+  expect(fixture.count('limited')).toBe(truncated)
   // After half a second, half of the limit is available again.
-  scene.runtime.protection!.setTime(hours + 500)
-  expect(ask(scene, 1000, () => ({})).octets).toBeCloseTo(OCTETS / 2, -3)
+  fixture.runtime.protection!.setTime(hours + 500)
+  expect(ask(fixture, 1000, () => ({})).octets).toBeCloseTo(OCTETS / 2, -3)
 })
 
 test.each([
@@ -56,43 +56,43 @@ test.each([
   'many %s addresses of one network together gain ten times as much, and those of many networks are not limited',
   (...row) => {
     const [, inOne, inMany] = row
-    const { octets } = ask(sceneWith(), 2000, (i) => ({ from: inOne(i) }))
+    const { octets } = ask(fixtureWith(), 2000, (i) => ({ from: inOne(i) }))
     expect(octets).toBeCloseTo(OCTETS * 10, -4)
-    expect(ask(sceneWith(), 5000, (i) => ({ from: inMany(i) })).truncated).toBe(0)
+    expect(ask(fixtureWith(), 5000, (i) => ({ from: inMany(i) })).truncated).toBe(0)
   },
 )
 
 test('with 1,000,000 octets a second, a resolver may ask for twenty signed names for 10,000 client networks each, every 30 s', () => {
   const names = Array.from({ length: 20 }, (_, i) => `${String.fromCharCode(97 + i)}.example.org.`)
-  const scene = new Scene({
+  const fixture = new Fixture({
     zones: { 'example.org.': '' },
     steer: Object.fromEntries(names.map((name) => [name, 'web'])),
     services: { web: { pools: { fra: ['192.0.2.1'] }, ttl: { min: 5, max: 30 } } },
     signed: { 'example.org.': makeKey() },
     settings: { rateLimit: { mode: 'on', octets: 1_000_000, exempt: undefined } },
   })
-  const start = scene.now * 1000
+  const start = fixture.now * 1000
   const packets = names.map((name) => composeQuery(`${name} A`, { dnssecOk: true, ecs: '81.0.0.0/24' }))
   // The limit is one of each second, so a quarter of the 30 s is enough.
   for (let i = 0; i < 2500; i++) {
-    scene.runtime.protection!.setTime(start + i * 3)
+    fixture.runtime.protection!.setTime(start + i * 3)
     for (const packet of packets) {
       // A packet ends with the client's network.
       packet.set([i >> 8, i & 255], packet.length - 2)
-      scene.send(packet, { from: '198.18.0.53' })
+      fixture.send(packet, { from: '198.18.0.53' })
     }
   }
-  expect([scene.count('edns'), scene.count('limited')]).toEqual([50_000, 0])
+  expect([fixture.count('edns'), fixture.count('limited')]).toEqual([50_000, 0])
 })
 
 test('above the limit, an alias of a steered name is truncated like any other', () => {
-  const scene = new Scene({
+  const fixture = new Fixture({
     zones: { 'example.org.': 'www CNAME app\n' },
     steer: { 'app.example.org.': 'web' },
     services: { web: { pools: { fra: ['192.0.2.1', '192.0.2.2', '192.0.2.3'] } } },
     settings: { rateLimit: { mode: 'on', octets: 1, exempt: undefined } },
   })
-  const [first, second] = [1, 2].map(() => scene.ask('www.example.org. A', { from: '203.0.113.99' }))
+  const [first, second] = [1, 2].map(() => fixture.ask('www.example.org. A', { from: '203.0.113.99' }))
   expect([first!.tc, first!.answers.length]).toEqual([false, 4])
   expect([second!.tc, second!.answers.length]).toEqual([true, 0])
 })
@@ -112,10 +112,10 @@ test('threads whose clocks differ by a millisecond share one limit', () => {
 })
 
 test('a flood from everywhere does not evict the sources that gain most', () => {
-  const scene = sceneWith()
-  ask(scene, 2000, (i) => ({ from: `192.0.2.${i % 256}` }))
-  ask(scene, 40_000, (i) => ({ from: `10.${i >> 8}.${i & 255}.1` }))
-  expect(ask(scene, 100, (i) => ({ from: `192.0.2.${i}` })).whole).toBe(0)
+  const fixture = fixtureWith()
+  ask(fixture, 2000, (i) => ({ from: `192.0.2.${i % 256}` }))
+  ask(fixture, 40_000, (i) => ({ from: `10.${i >> 8}.${i & 255}.1` }))
+  expect(ask(fixture, 100, (i) => ({ from: `192.0.2.${i}` })).whole).toBe(0)
 })
 
 test.each<[string, Partial<RateLimit>, QueryParts]>([
@@ -124,9 +124,9 @@ test.each<[string, Partial<RateLimit>, QueryParts]>([
   ['where the limit is off', { mode: 'off' }, {}],
   ['where the limit only reports', { mode: 'report' }, {}],
 ])('no client is limited %s', (_, limit, parts) => {
-  const scene = sceneWith(limit)
-  expect(ask(scene, 1000, () => parts).truncated).toBe(0)
-  expect(scene.count('limited') > 900).toBe(limit.mode === 'report')
+  const fixture = fixtureWith(limit)
+  expect(ask(fixture, 1000, () => parts).truncated).toBe(0)
+  expect(fixture.count('limited') > 900).toBe(limit.mode === 'report')
 })
 
 test('above the limit, no response is longer than twice its query', () => {
@@ -135,15 +135,15 @@ test('above the limit, no response is longer than twice its query', () => {
   const options = fc.subarray([withNsid, { code: EdnsOption.COOKIE, data: new Uint8Array(8) }])
   fc.assert(
     fc.property(
-      anyScene,
+      anyFixture,
       fc.array(fc.tuple(anyQuestion, anyQueryParts, options), { minLength: 30 }),
-      (scene, asked) => {
-        scene.runtime.take({ ...scene.snapshot, settings: { ...scene.snapshot.settings, ...settings } })
-        scene.ask('example.org. SOA')
+      (fixture, asked) => {
+        fixture.runtime.take({ ...fixture.snapshot, settings: { ...fixture.snapshot.settings, ...settings } })
+        fixture.ask('example.org. SOA')
         for (const [question, parts, options] of asked) {
           const own = { ...parts, options, from: '198.51.100.53', tcp: false }
           const packet = composeQuery(question, own)
-          expect(scene.send(packet, own)!.length / packet.length).toBeLessThanOrEqual(2)
+          expect(fixture.send(packet, own)!.length / packet.length).toBeLessThanOrEqual(2)
         }
       },
     ),
@@ -152,10 +152,10 @@ test('above the limit, no response is longer than twice its query', () => {
 })
 
 test('a client with a valid cookie is not limited, even if its address has gained too much', () => {
-  const scene = sceneWith()
+  const fixture = fixtureWith()
   const option = { code: EdnsOption.COOKIE, data: new Uint8Array(8) }
-  const { edns } = scene.ask('txt.example.org. TXT', { options: [option] })
-  ask(scene, 1000, () => ({}))
-  expect(ask(scene, 100, () => ({ options: edns!.options })).truncated).toBe(0)
-  expect(ask(scene, 100, () => ({ options: [option] })).whole).toBe(0)
+  const { edns } = fixture.ask('txt.example.org. TXT', { options: [option] })
+  ask(fixture, 1000, () => ({}))
+  expect(ask(fixture, 100, () => ({ options: edns!.options })).truncated).toBe(0)
+  expect(ask(fixture, 100, () => ({ options: [option] })).whole).toBe(0)
 })

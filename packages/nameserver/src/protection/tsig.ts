@@ -15,7 +15,7 @@ export interface SignedQuery {
   readonly isAccepted: boolean
   /** Maximum number of octets that `sign` adds. */
   readonly octets: number
-  /** The answer with its TSIG record. If the query was not accepted, the record says why (RFC 8945 section 5.2). */
+  /** The answer with its TSIG record. If the query was not accepted, the record states why (RFC 8945 section 5.2). */
   sign(answer: Uint8Array): Uint8Array
 }
 

@@ -1,6 +1,6 @@
-import { lines, Scene, scope } from '../testing/scene.ts'
+import { Fixture, lines, scope } from '../testing/fixture.ts'
 
-const server = new Scene({
+const server = new Fixture({
   zones: {
     'example.org.': `www HTTPS 1 . alpn=h2,h3 port=8443
 www HTTPS 2 far alpn=h2
@@ -117,7 +117,7 @@ test('a hinted answer has the scope of the decision, and is truncated like other
 })
 
 test('address hints change with the health of endpoints', () => {
-  const down = new Scene({
+  const down = new Fixture({
     zones: { 'example.org.': 'www HTTPS 1 . alpn=h2\n' },
     steer: { 'www.example.org.': 'web' },
     services: { web: { pools: { fra: ['203.0.113.1 down'], iad: ['203.0.113.2'] }, policy: 'failover' } },
@@ -140,7 +140,7 @@ test('a service with addresses and names gives hints only when an address is dra
 })
 
 test('all hints of a record are for one site, and sites are drawn with the same shares as for A and AAAA', () => {
-  const drawn = new Scene({
+  const drawn = new Fixture({
     zones: { 'example.org.': 'www HTTPS 1 . alpn=h2\n' },
     steer: { 'www.example.org.': 'web' },
     services: {
@@ -178,7 +178,7 @@ test('all hints are for one site, also where the client would get IPv6 addresses
     iad: ['203.0.113.2', '2001:db8:2::1'],
     sin: ['203.0.113.3', '2001:db8:3::1'],
   }
-  const server = new Scene({
+  const server = new Fixture({
     zones: { 'example.org.': 'www HTTPS 1 . alpn=h2\n' },
     steer: { 'www.example.org.': 'web' },
     services: { web: { pools, policy: 'consistent', answers: 1, missingFamily: 'next_site' } },
@@ -199,7 +199,7 @@ test('all hints are for one site, also where the client would get IPv6 addresses
 
 test('HTTPS records of a service with more addresses than a message holds are well formed', () => {
   const addresses = Array.from({ length: 5000 }, (_, i) => `10.0.${i >> 8}.${i & 255}`)
-  const server = new Scene({
+  const server = new Fixture({
     zones: { 'example.org.': 'web HTTPS 1 . alpn=h2\n' },
     steer: { 'web.example.org.': 'web' },
     services: { web: { pools: { fra: addresses }, policy: 'all' } },
@@ -210,7 +210,7 @@ test('HTTPS records of a service with more addresses than a message holds are we
 })
 
 test('an HTTPS record of a service with many addresses has a few of them as hints, and fits into a response over UDP', () => {
-  const server = new Scene({
+  const server = new Fixture({
     zones: { 'example.org.': 'web HTTPS 1 . alpn=h2\n' },
     steer: { 'web.example.org.': 'web' },
     services: { web: { pools: { fra: Array.from({ length: 200 }, (_, i) => `203.0.113.${i}`) } } },

@@ -1,6 +1,6 @@
-import { lines, Scene, scope } from '../testing/scene.ts'
+import { Fixture, lines, scope } from '../testing/fixture.ts'
 
-const server = new Scene({
+const server = new Fixture({
   zones: {
     'example.org.': `@ MX 10 mail
 @ MX 20 backup

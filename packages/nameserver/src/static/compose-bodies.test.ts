@@ -1,5 +1,5 @@
 import { Blocks, openZones } from '@windrose/zone'
-import { lines, Scene } from '../testing/scene.ts'
+import { Fixture, lines } from '../testing/fixture.ts'
 import { BODY_WORDS, Body, BodyHalf, bodyHalf, negativeBody } from './body-image.ts'
 
 const numbers = (count: number): number[] => Array.from({ length: count }, (_, i) => i)
@@ -15,7 +15,7 @@ describe('composed bodies', () => {
       return `${'n'.repeat(52 + extra)}${1000 + i}.sub`
     })
     const delegation = servers.map((server, i) => `sub NS ${server}\n${server} A 10.0.0.${i}`).join('\n')
-    const server = new Scene({ zones: { 'example.org.': delegation } })
+    const server = new Fixture({ zones: { 'example.org.': delegation } })
     for (const below of ['', 'a.', LONG]) {
       const response = server.ask(`${below}sub.example.org. A`, { tcp: true })
       expect(lines(response.authorities)).toEqual(
@@ -27,7 +27,7 @@ describe('composed bodies', () => {
 
   test.each(['exact', '*.wild'])('a body larger than any message (at %s) is truncated, also over TCP', (owner) => {
     const texts = numbers(400).map((i) => `${owner} TXT "${String(i).padStart(200, '0')}"`)
-    const server = new Scene({ zones: { 'example.org.': `${texts.join('\n')}\nother A 192.0.2.1\n` } })
+    const server = new Fixture({ zones: { 'example.org.': `${texts.join('\n')}\nother A 192.0.2.1\n` } })
     const question = `${owner.replace('*', 'a')}.example.org. TXT`
     for (const tcp of [true, false]) {
       expect(server.ask(question, { tcp, payload: 4096 })).toMatchObject({ tc: true, aa: true, answers: [] })
@@ -42,9 +42,9 @@ describe('composed bodies', () => {
     const last = rest - 300 * (13 + 205) - 13
     const zone = (length: number): string => `${texts.join('\n')}\nt TXT "${'l'.repeat(length)}"\n`
     expect(
-      new Scene({ zones: { 'exam.o.': zone(last + 4) } }).ask('t.exam.o. TXT', { tcp: true }).answers,
+      new Fixture({ zones: { 'exam.o.': zone(last + 4) } }).ask('t.exam.o. TXT', { tcp: true }).answers,
     ).toHaveLength(301)
-    expect(new Scene({ zones: { 'exam.o.': zone(last + 9) } }).ask('t.exam.o. TXT', { tcp: true })).toMatchObject({
+    expect(new Fixture({ zones: { 'exam.o.': zone(last + 9) } }).ask('t.exam.o. TXT', { tcp: true })).toMatchObject({
       tc: true,
       answers: [],
     })
@@ -53,7 +53,7 @@ describe('composed bodies', () => {
   test('a CNAME is the complete answer only if its target is outside our zones', () => {
     const zone =
       'in CNAME www\nwww A 192.0.2.1\nout CNAME www.example.net.\n*.w CNAME other.example.com.\nabove CNAME org.\n'
-    const server = new Scene({ zones: { 'example.org.': zone } })
+    const server = new Fixture({ zones: { 'example.org.': zone } })
     const chained = (question: string): boolean => {
       const before = server.count('chains')
       expect(server.ask(question).answers[0]!.rtype).toBe(5)
@@ -68,7 +68,7 @@ describe('composed bodies', () => {
 })
 
 test('the body image is in shared memory, with two bodies in each cache line', () => {
-  const { snapshot } = new Scene({ zones: { 'example.org.': 'www A 192.0.2.1\n' } })
+  const { snapshot } = new Fixture({ zones: { 'example.org.': 'www A 192.0.2.1\n' } })
   const bodies = new Blocks(snapshot.bodies).at(0)
   expect(bodies.words.buffer).toBeInstanceOf(SharedArrayBuffer)
   expect(BODY_WORDS * 4).toBe(32)

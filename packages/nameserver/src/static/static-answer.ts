@@ -46,7 +46,7 @@ export function negativeAnswer(image: ZoneImage, max: number = TTL_MAX): Answer 
   return answered({ authorities: rrsetRecords(image, zoneSoa(image)).map((soa): Rr => ({ ...soa, ttl })) })
 }
 
-/** The answer to ANY at a name with records and no CNAME: one HINFO that says why the answer is incomplete (RFC 8482 4.2). */
+/** The answer to ANY at a name with records and no CNAME: one HINFO that states why the answer is incomplete (RFC 8482 4.2). */
 export function anyRecord(owner: Name, ttl = 3600): Rr {
   return { owner, rtype: Rtype.HINFO, rclass: Rclass.IN, ttl, rdata: RFC8482 }
 }

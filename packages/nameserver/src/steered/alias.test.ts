@@ -1,6 +1,6 @@
 import { Rcode } from '@windrose/dns'
 import { poolAliasKey } from '../snapshot.ts'
-import { lines, nameKeyOf, Scene } from '../testing/scene.ts'
+import { Fixture, lines, nameKeyOf } from '../testing/fixture.ts'
 
 const source = {
   zones: { 'example.org.': 'www 120 A 192.0.2.1\nhop CNAME www\nmail MX 5 www\n@ MX 5 www\n' },
@@ -27,7 +27,7 @@ const source = {
   clients: { '80.0.0.0/8': ['fra'], '81.0.0.0/8': ['iad'] },
 } as const
 
-const server = new Scene(source)
+const server = new Fixture(source)
 server.setAliases(
   new Map([[nameKeyOf('cdn.example.net.'), { ipv4: [Uint8Array.of(198, 51, 100, 7)], ipv6: [], ttl: 15 }]]),
 )
@@ -64,7 +64,7 @@ test('other records may stand beside an alias, and no CNAME is ever sent', () =>
 })
 
 test('an alias has the addresses resolved for the clients of its pool, or those for all clients if there are none', () => {
-  const sites = new Scene({
+  const sites = new Fixture({
     zones: { 'example.org.': '' },
     steer: { 'example.org.': 'cdn' },
     services: { cdn: { pools: { fra: ['cdn.example.net. alias'], iad: ['cdn.example.net. alias'] } } },

@@ -1,9 +1,9 @@
 import { type Service, Verdict } from '@windrose/steering'
-import { lines, type QueryParts, Scene } from '../testing/scene.ts'
-import type { ServiceSource } from '../testing/scene-services.ts'
+import { Fixture, lines, type QueryParts } from '../testing/fixture.ts'
+import type { ServiceSource } from '../testing/fixture-services.ts'
 
-const scene = (services: Record<string, ServiceSource>, steer: Record<string, string> = {}): Scene =>
-  new Scene({
+const fixture = (services: Record<string, ServiceSource>, steer: Record<string, string> = {}): Fixture =>
+  new Fixture({
     zones: { 'example.org.': '' },
     steer: { ...Object.fromEntries(Object.keys(services).map((name) => [`${name}.example.org.`, name])), ...steer },
     services,
@@ -12,14 +12,14 @@ const scene = (services: Record<string, ServiceSource>, steer: Record<string, st
 
 const WEB: ServiceSource = { pools: { fra: ['203.0.113.1', '2001:db8:1::1'], iad: ['203.0.113.2'] } }
 
-const answer = (server: Scene, question: string, parts: QueryParts = {}): string[] =>
+const answer = (server: Fixture, question: string, parts: QueryParts = {}): string[] =>
   lines(server.ask(question, parts).answers).map((line) => line.split(' ')[4]!)
 
-const hits = (server: Scene): [number, number] => [server.count('cacheHits'), server.count('cacheMisses')]
+const hits = (server: Fixture): [number, number] => [server.count('cacheHits'), server.count('cacheMisses')]
 
 describe('cached answers', () => {
   test('an answer is decided once per client class, for all its clients, transports and names', () => {
-    const server = scene({ web: WEB }, { '*.app.example.org.': 'web' })
+    const server = fixture({ web: WEB }, { '*.app.example.org.': 'web' })
     const ask: [string, QueryParts][] = [
       ['web.example.org. A', { from: '80.1.1.1' }],
       ['WEB.example.org. A', { from: '80.2.2.2', tcp: true }],
@@ -33,7 +33,7 @@ describe('cached answers', () => {
   })
 
   test('each client class, address family and service has its own cached answer', () => {
-    const server = scene({ web: WEB, other: { pools: { iad: ['203.0.113.9'] } } })
+    const server = fixture({ web: WEB, other: { pools: { iad: ['203.0.113.9'] } } })
     for (let round = 0; round < 2; round++) {
       expect(answer(server, 'web.example.org. A', { from: '80.1.1.1' })).toEqual(['203.0.113.1'])
       expect(answer(server, 'web.example.org. A', { from: '81.1.1.1' })).toEqual(['203.0.113.2'])
@@ -44,7 +44,7 @@ describe('cached answers', () => {
   })
 
   test('an answer is decided again only when the epoch of its service has changed', () => {
-    const server = scene({ web: WEB, other: { pools: { iad: ['203.0.113.9'] } } })
+    const server = fixture({ web: WEB, other: { pools: { iad: ['203.0.113.9'] } } })
     const from = '80.1.1.1'
     for (const name of ['web', 'other']) answer(server, `${name}.example.org. A`, { from })
     server.setVerdict('203.0.113.1', Verdict.down)
@@ -56,7 +56,7 @@ describe('cached answers', () => {
   })
 
   test('answers are still cached after the epoch counter has wrapped', () => {
-    const server = scene({ web: WEB })
+    const server = fixture({ web: WEB })
     server.snapshot.epochs[0] = 0x7fffffff
     server.setVerdict('203.0.113.1', Verdict.down)
     expect(server.snapshot.epochs[0]).toBe(-0x80000000)
@@ -66,7 +66,7 @@ describe('cached answers', () => {
   })
 
   test('empty answers, failures and names are cached as well', () => {
-    const server = scene({
+    const server = fixture({
       none: { pools: { fra: ['203.0.113.1 down'] }, onAllDown: 'nodata' },
       dead: { pools: { fra: ['203.0.113.2 down'] }, onAllDown: 'servfail' },
       cdn: { pools: { fra: ['www.example.net.'] } },
@@ -76,8 +76,8 @@ describe('cached answers', () => {
   })
 
   test('cached answers are dropped when a new snapshot is taken', () => {
-    const server = scene({ web: WEB })
-    const other = scene({ web: { pools: { fra: ['203.0.113.77'] } } })
+    const server = fixture({ web: WEB })
+    const other = fixture({ web: { pools: { fra: ['203.0.113.77'] } } })
     expect(answer(server, 'web.example.org. A', { from: '80.1.1.1' })).toEqual(['203.0.113.1'])
     server.runtime.take(other.snapshot)
     expect(answer(server, 'web.example.org. A', { from: '80.1.1.1' })).toEqual(['203.0.113.77'])
@@ -87,7 +87,7 @@ describe('cached answers', () => {
 
 describe('cached variants', () => {
   test('answers follow endpoints that join and leave a service, while those of other services stay cached', () => {
-    const server = scene({ web: WEB, other: { pools: { iad: ['203.0.113.9'] }, answers: 8 } })
+    const server = fixture({ web: WEB, other: { pools: { iad: ['203.0.113.9'] }, answers: 8 } })
     const ask = (name: string): string[] => answer(server, `${name}.example.org. A`, { from: '80.1.1.1' })
     const { snapshot } = server
     const [web, other] = snapshot.services as [Service, Service]
@@ -117,8 +117,8 @@ describe('cached variants', () => {
   test('answers stay cached when zones change, except a CNAME that now leads into one of them', () => {
     const services: Record<string, ServiceSource> = { web: WEB, cdn: { pools: { fra: ['www.example.net.'] } } }
     const steer = { 'web.example.org.': 'web', 'cdn.example.org.': 'cdn' }
-    const server = new Scene({ zones: { 'example.org.': 'a A 192.0.2.1' }, steer, services })
-    const { zones, bodies } = new Scene({
+    const server = new Fixture({ zones: { 'example.org.': 'a A 192.0.2.1' }, steer, services })
+    const { zones, bodies } = new Fixture({
       zones: { 'example.org.': 'a A 192.0.2.2', 'example.net.': 'www A 192.0.2.3' },
       steer,
       services,
@@ -132,7 +132,7 @@ describe('cached variants', () => {
 
   test('a variant is drawn exactly as often as its share says', () => {
     const pools = { fra: ['203.0.113.1 w1', '203.0.113.2 w2', '203.0.113.5 w5'] }
-    const server = scene({ web: { pools, policy: 'weighted', answers: 1 } })
+    const server = fixture({ web: { pools, policy: 'weighted', answers: 1 } })
     const counts: Record<string, number> = {}
     for (let i = 0; i < 1024; i++) {
       server.draws.push(i * 2 ** 22)
@@ -144,14 +144,14 @@ describe('cached variants', () => {
 
   test.each([0, 1, 2 ** 31 - 1, 2 ** 31, 2 ** 32 - 1])('a variant is selected by the draw %d', (draw) => {
     const pools = { fra: ['203.0.113.1', '203.0.113.2', '203.0.113.3'] }
-    const server = scene({ web: { pools, policy: 'weighted', answers: 1 } })
+    const server = fixture({ web: { pools, policy: 'weighted', answers: 1 } })
     server.draws.push(draw)
     expect(answer(server, 'web.example.org. A')).toHaveLength(1)
   })
 
   test('draws in a CNAME chain select the same variants as direct queries', () => {
     const pools = { fra: ['a.example.net. w3', 'b.example.net. w1'] }
-    const server = scene({ web: { pools, policy: 'weighted', answers: 1 } })
+    const server = fixture({ web: { pools, policy: 'weighted', answers: 1 } })
     const counts: Record<string, number> = {}
     for (let i = 0; i < 64; i++) {
       server.draws.push(i * 2 ** 26)
@@ -172,7 +172,7 @@ describe('the answer cache', () => {
         { pools: { fra: addresses }, policy: 'weighted' } as ServiceSource,
       ]),
     )
-    const server = scene(services)
+    const server = fixture(services)
     for (let i = 0; i < 400; i++) {
       const answers = answer(server, `s${i}.example.org. A`, { tcp: true })
       expect(answers.sort()).toEqual([...addresses].sort())
@@ -186,14 +186,14 @@ describe('the answer cache', () => {
 
   test('the cache keeps an answer that is too long for any message', () => {
     const addresses = Array.from({ length: 5000 }, (_, i) => `10.0.${i >> 8}.${i & 255}`)
-    const server = scene({ web: { pools: { fra: addresses }, policy: 'all' }, ok: WEB })
+    const server = fixture({ web: { pools: { fra: addresses }, policy: 'all' }, ok: WEB })
     for (let round = 0; round < 2; round++) {
       expect(server.ask('web.example.org. A', { tcp: true })).toMatchObject({ tc: true, answers: [] })
       expect(server.ask('web.example.org. A', { payload: 1232 })).toMatchObject({ tc: true, answers: [] })
       expect(answer(server, 'ok.example.org. A', { from: '81.1.1.1' })).toEqual(['203.0.113.2'])
     }
     expect(hits(server)).toEqual([4, 2])
-    const shortened = scene({ web: { pools: { fra: addresses } } })
+    const shortened = fixture({ web: { pools: { fra: addresses } } })
     expect(shortened.ask('web.example.org. A', { tcp: true }).answers).toHaveLength(4093)
   })
 })

@@ -2,7 +2,7 @@ import { MESSAGE_OCTETS_MAX } from '@windrose/dns'
 import { allSteps, type Service, type Variant } from '@windrose/steering'
 import { RECORD_FIXED } from './compose-variant.ts'
 
-/** True if neither `answers` nor an `all` step says how many addresses an answer has. */
+/** True if neither `answers` nor an `all` step sets how many addresses an answer has. */
 export function mayShorten({ answers, steps }: Service): boolean {
   return answers === Number.POSITIVE_INFINITY && !allSteps(steps).some(({ kind }) => kind === 'all')
 }

@@ -1,5 +1,5 @@
 import { BUCKETS, type Decision } from '@windrose/steering'
-import { Scene } from '../testing/scene.ts'
+import { Fixture } from '../testing/fixture.ts'
 import { AnswerCache, Variant } from './answer-cache.ts'
 import { BUCKET_WORDS, bucketVariant, writeBuckets } from './bucket-words.ts'
 
@@ -19,7 +19,7 @@ test('a bucket table holds the variant of every bucket, and writes nothing outsi
 })
 
 describe('the answer cache', () => {
-  const server = new Scene({
+  const server = new Fixture({
     zones: { 'example.org.': '' },
     services: { web: { pools: { fra: ['203.0.113.1', '203.0.113.2'] }, policy: 'consistent', answers: 1 } },
   })

@@ -1,5 +1,5 @@
-import { composeQuery, lines, parse, Scene } from '../testing/scene.ts'
-import type { ServiceSource } from '../testing/scene-services.ts'
+import { composeQuery, Fixture, lines, parse } from '../testing/fixture.ts'
+import type { ServiceSource } from '../testing/fixture-services.ts'
 
 const QUERIES = 6000
 
@@ -16,7 +16,7 @@ function seededDraws(seed: number): () => number {
 
 /** How often each address is in an answer, and how often it is the first. */
 function count(service: ServiceSource, seed: number): { anywhere: Map<string, number>; first: Map<string, number> } {
-  const server = new Scene({
+  const server = new Fixture({
     zones: { 'example.org.': '' },
     steer: { 'web.example.org.': 'web' },
     services: { web: service },

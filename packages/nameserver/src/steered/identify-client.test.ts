@@ -1,9 +1,9 @@
 import { Rcode } from '@windrose/dns'
 import { readClientCode, readPrefix } from '@windrose/ip'
-import { composeQuery, lines, type QueryParts, Scene, scope, subnet } from '../testing/scene.ts'
+import { composeQuery, Fixture, lines, type QueryParts, scope, subnet } from '../testing/fixture.ts'
 
-const scene = (): Scene =>
-  new Scene({
+const fixture = (): Fixture =>
+  new Fixture({
     zones: { 'example.org.': 'static A 192.0.2.1\n' },
     steer: { 'www.example.org.': 'web', 'any.example.org.': 'plain', 'me.example.org.': 'whoami' },
     services: {
@@ -27,7 +27,7 @@ const scene = (): Scene =>
 const SITE: Record<string, string> = { '203.0.113.1': 'fra', '203.0.113.2': 'iad', '203.0.113.3': 'sin' }
 
 /** The site of the answer, and the scope. */
-const place = (parts: QueryParts, server: Scene = scene()): [string | undefined, number | undefined] => {
+const place = (parts: QueryParts, server: Fixture = fixture()): [string | undefined, number | undefined] => {
   const response = server.ask('www.example.org. A', parts)
   const [first] = lines(response.answers)
   return [SITE[first?.split(' ')[4] ?? ''], scope(response)]
@@ -53,7 +53,7 @@ describe('malformed client subnets', () => {
   ])('a malformed client subnet (%s) gets FORMERR with the question, and an OPT without the subnet', (_, ecs) => {
     for (const question of ['www.example.org. A', 'static.example.org. A', 'example.com. A']) {
       for (const tcp of [false, true]) {
-        const response = scene().ask(question, { ecs, tcp })
+        const response = fixture().ask(question, { ecs, tcp })
         expect(response).toMatchObject({ rcode: Rcode.FORMERR, aa: false, answers: [], authorities: [] })
         expect(response.edns).toEqual({ payloadSize: 1232, version: 0, dnssecOk: false, options: [] })
         expect(response.questions).toHaveLength(1)
@@ -63,11 +63,11 @@ describe('malformed client subnets', () => {
 
   test.each([0, 1, 2, 3])('a client subnet with only %d octets gets FORMERR', (length) => {
     const options = [{ code: 8, data: new Uint8Array(length) }]
-    expect(scene().ask('www.example.org. A', { options }).rcode).toBe(Rcode.FORMERR)
+    expect(fixture().ask('www.example.org. A', { options }).rcode).toBe(Rcode.FORMERR)
   })
 
   test('a malformed client subnet is ignored by a server that does not use ECS', () => {
-    const server = new Scene({ zones: { 'example.org.': 'www A 192.0.2.1' }, settings: { clientSubnet: false } })
+    const server = new Fixture({ zones: { 'example.org.': 'www A 192.0.2.1' }, settings: { clientSubnet: false } })
     for (const ecs of ['1/33/0/c000020101', '192.0.2.0/24']) {
       const response = server.ask('www.example.org. A', { ecs })
       expect(response).toMatchObject({ rcode: Rcode.NOERROR, edns: { options: [] } })
@@ -89,11 +89,11 @@ describe('client subnets', () => {
   ])('%s is returned as it was sent, with scope 0 if the answer is for all clients', (ecs, expected) => {
     for (const tcp of [false, true]) {
       for (const name of ['static', 'nope', 'any']) {
-        expect(subnet(scene().ask(`${name}.example.org. A`, { ecs, tcp }))).toBe(expected)
+        expect(subnet(fixture().ask(`${name}.example.org. A`, { ecs, tcp }))).toBe(expected)
       }
-      expect(subnet(scene().ask('www.example.org. TXT', { ecs, tcp }))).toBe(expected)
-      expect(subnet(scene().ask('example.com. A', { ecs, tcp }))).toBe(expected)
-      expect(subnet(scene().ask('www.example.org. ANY', { ecs, tcp }))).toBe(expected)
+      expect(subnet(fixture().ask('www.example.org. TXT', { ecs, tcp }))).toBe(expected)
+      expect(subnet(fixture().ask('example.com. A', { ecs, tcp }))).toBe(expected)
+      expect(subnet(fixture().ask('www.example.org. ANY', { ecs, tcp }))).toBe(expected)
     }
   })
 
@@ -122,7 +122,7 @@ describe('client subnets', () => {
 
   test('a client subnet in an address family with a single leaf has scope 1, never 0', () => {
     const pools = { fra: ['203.0.113.1'], iad: ['203.0.113.2'] }
-    const server = new Scene({
+    const server = new Fixture({
       zones: { 'example.org.': '' },
       steer: { 'www.example.org.': 'web' },
       services: { web: { pools } },
@@ -147,10 +147,10 @@ describe('client subnets', () => {
   })
 
   test('a client subnet steers AAAA and A to the same site, even if that site has no address of the family', () => {
-    const aaaa = (ecs: string) => lines(scene().ask('www.example.org. AAAA', { ecs }).answers)
+    const aaaa = (ecs: string) => lines(fixture().ask('www.example.org. AAAA', { ecs }).answers)
     expect(aaaa('81.0.0.0/24')).toEqual(['www.example.org. 30 IN AAAA 2001:db8:1::1'])
     expect(aaaa('80.1.2.0/24')).toEqual([])
-    const server = new Scene({
+    const server = new Fixture({
       zones: { 'example.org.': '' },
       steer: { 'www.example.org.': 'web' },
       services: { web: { pools: { fra: ['203.0.113.1'], iad: ['203.0.113.2'] } } },
@@ -168,7 +168,7 @@ describe('client subnets', () => {
       { code: 8, data: Uint8Array.of(0, 1, 24, 0, 80, 1, 3) },
       { code: 8, data: Uint8Array.of(0, 1, 24, 0, 80, 1, 2) },
     ]
-    const response = scene().ask('www.example.org. A', { options })
+    const response = fixture().ask('www.example.org. A', { options })
     expect(subnet(response)).toBe('1 80.1.3/24/24')
     expect(response.edns!.options).toHaveLength(1)
   })
@@ -195,7 +195,7 @@ describe('IPv6 addresses with an embedded IPv4 address', () => {
   })
 
   test('an address with an embedded IPv4 address is never inside the scope of one without', () => {
-    const plain = new Scene({
+    const plain = new Fixture({
       zones: { 'example.org.': '' },
       steer: { 'www.example.org.': 'web' },
       services: { web: { pools: { fra: ['203.0.113.1'], iad: ['203.0.113.2'] } } },
@@ -228,7 +228,7 @@ describe('without a client subnet', () => {
 
 describe('whoami', () => {
   test('whoami answers with the address of the resolver, only for the subnet that asked', () => {
-    const server = scene()
+    const server = fixture()
     const response = server.ask('me.example.org. A', { from: '80.1.3.4', ecs: '80.1.2.0/24' })
     expect(lines(response.answers)).toEqual(['me.example.org. 0 IN A 80.1.3.4'])
     expect(response.aa).toBe(true)
@@ -238,24 +238,24 @@ describe('whoami', () => {
   })
 
   test('whoami has no data if the resolver’s address has the other family', () => {
-    const response = scene().ask('me.example.org. AAAA', { from: '80.1.3.4', ecs: '80.1.2.0/24' })
+    const response = fixture().ask('me.example.org. AAAA', { from: '80.1.3.4', ecs: '80.1.2.0/24' })
     expect(response).toMatchObject({ rcode: Rcode.NOERROR, answers: [], aa: true })
     expect(lines(response.authorities)).toHaveLength(1)
   })
 
   test('whoami lists in TXT what the server knows about the client', () => {
-    const response = scene().ask('me.example.org. TXT', { from: '80.1.3.4', ecs: '80.1.2.0/24' })
+    const response = fixture().ask('me.example.org. TXT', { from: '80.1.3.4', ecs: '80.1.2.0/24' })
     expect(lines(response.answers)).toEqual([
       'me.example.org. 0 IN TXT "resolver 80.1.3.4" "transport udp" "client-subnet 80.1.2.0/24" "class 0/3 scope 27 sites sin"',
     ])
-    const plain = scene().ask('me.example.org. TXT', { from: '2a00::53', tcp: true })
+    const plain = fixture().ask('me.example.org. TXT', { from: '2a00::53', tcp: true })
     expect(lines(plain.answers)).toEqual([
       'me.example.org. 0 IN TXT "resolver 2a00::53" "transport tcp" "client-subnet none" "class 0/2 scope 0 sites iad"',
     ])
   })
 
   test('whoami gives a code in TXT for the client, or for its resolver if there is no client subnet, and for the time', () => {
-    const server = scene()
+    const server = fixture()
     const at = Date.parse('2026-03-09T11:12:14Z')
     Object.assign(server.snapshot.health, { seenAt: Float64Array.of(at) })
     const codeFor = (parts: QueryParts) => {
@@ -269,7 +269,7 @@ describe('whoami', () => {
   })
 
   test('whoami has its other types as any name has them', () => {
-    const response = scene().ask('me.example.org. MX', { ecs: '80.1.2.0/24' })
+    const response = fixture().ask('me.example.org. MX', { ecs: '80.1.2.0/24' })
     expect(response).toMatchObject({ rcode: Rcode.NOERROR, answers: [] })
     expect(scope(response)).toBe(0)
   })
@@ -277,5 +277,5 @@ describe('whoami', () => {
 
 test('a query is parsed the same over TCP and UDP', () => {
   const query = composeQuery('www.example.org. A', { ecs: '80.1.2.0/24' })
-  expect(scene().send(query, { tcp: true })).toEqual(scene().send(query))
+  expect(fixture().send(query, { tcp: true })).toEqual(fixture().send(query))
 })

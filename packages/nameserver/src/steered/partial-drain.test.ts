@@ -1,11 +1,11 @@
 import { partlyDrained, Verdict } from '@windrose/steering'
-import { lines, Scene, scope } from '../testing/scene.ts'
+import { Fixture, lines, scope } from '../testing/fixture.ts'
 
 const NETWORKS = Array.from({ length: 1000 }, (_, i) => `9.${i >> 8}.${i & 255}.0/24`)
 
 /** Addresses of fra end in 1 or 2. */
-function drained(percent: number): Scene {
-  const server = new Scene({
+function drained(percent: number): Fixture {
+  const server = new Fixture({
     zones: { 'example.org.': '' },
     steer: { 'web.example.org.': 'web', 'api.example.org.': 'api', 'same.example.org.': 'same' },
     services: {
@@ -25,9 +25,9 @@ function drained(percent: number): Scene {
   return server
 }
 
-const answer = (server: Scene, question: string, ecs: string) =>
+const answer = (server: Fixture, question: string, ecs: string) =>
   lines(server.ask(question, { ecs }).answers)[0]!.split(' ')[4]!
-const moved = (server: Scene, question = 'web.example.org. A') =>
+const moved = (server: Fixture, question = 'web.example.org. A') =>
   NETWORKS.filter((ecs) => answer(server, question, ecs).endsWith('9'))
 
 test('a partial drain moves the same clients for every service and family, on every server', () => {
@@ -41,13 +41,13 @@ test('a partial drain moves the same clients for every service and family, on ev
 
 test('with the policy consistent, only the moved clients of the site get another address', () => {
   const [before, after] = [drained(0), drained(25)]
-  const ask = (server: Scene, ecs: string) => answer(server, 'same.example.org. A', ecs)
+  const ask = (server: Fixture, ecs: string) => answer(server, 'same.example.org. A', ecs)
   const changed = NETWORKS.filter((ecs) => ask(before, ecs) !== ask(after, ecs))
   expect(changed).toEqual(moved(after).filter((ecs) => /[12]$/.test(ask(before, ecs))))
 })
 
 test('an answer under a partial drain has the scope of one client network', () => {
-  const scopes = (server: Scene) =>
+  const scopes = (server: Fixture) =>
     new Set(NETWORKS.slice(0, 40).map((ecs) => scope(server.ask('web.example.org. A', { ecs }))))
   expect(scopes(drained(0))).toEqual(new Set([0]))
   expect(scopes(drained(25))).toEqual(new Set([24]))

@@ -2,13 +2,13 @@ import { readAddress, readPrefix } from '@windrose/ip'
 import { Verdict } from '@windrose/steering'
 import fc from 'fast-check'
 import { explain } from '../explain/explain.ts'
-import { lines, nameOf, type QueryParts, Scene, type SceneSource, scope } from '../testing/scene.ts'
+import { Fixture, type FixtureSource, lines, nameOf, type QueryParts, scope } from '../testing/fixture.ts'
 import { anyClient } from '../testing/worlds.ts'
 
 const ADDRESSES = ['203.0.113.1', '203.0.113.2', '203.0.113.3']
 
-const scene = (changes: Partial<SceneSource> = {}): Scene =>
-  new Scene({
+const fixture = (changes: Partial<FixtureSource> = {}): Fixture =>
+  new Fixture({
     zones: { 'example.org.': 'alias CNAME same\nwww-a A 192.0.2.1\nwww-b A 192.0.2.2\n' },
     steer: {
       'same.example.org.': 'same',
@@ -37,14 +37,14 @@ const scene = (changes: Partial<SceneSource> = {}): Scene =>
   })
 
 /** The rdata of all records, in order. */
-const answer = (server: Scene, question: string, parts: QueryParts = {}): string =>
+const answer = (server: Fixture, question: string, parts: QueryParts = {}): string =>
   lines(server.ask(question, parts).answers)
     .map((line) => line.split(' ')[4]!)
     .join(' ')
 
 const networks = (count: number): string[] => Array.from({ length: count }, (_, i) => `9.${i >> 8}.${i & 255}.0/24`)
 
-const explained = (server: Scene, question: string, client: string, resolver = '198.51.100.53') => {
+const explained = (server: Fixture, question: string, client: string, resolver = '198.51.100.53') => {
   const [qname, qtype] = question.split(' ')
   const parts = {
     qname: nameOf(qname!),
@@ -57,7 +57,7 @@ const explained = (server: Scene, question: string, client: string, resolver = '
 
 test('A and AAAA lead to the same site while a full site passes clients on, and clients get a new draw every few seconds', () => {
   const pools = { fra: ['203.0.113.1'], iad: ['203.0.113.2', '2001:db8::2'] }
-  const server = scene({
+  const server = fixture({
     services: { same: { pools, policy: 'nearest', capacity: true } },
     steer: { '*.example.org.': 'same' },
   })
@@ -82,7 +82,7 @@ test('A and AAAA lead to the same site while a full site passes clients on, and 
 
 describe('answers picked by client', () => {
   test('an answer picked by client never changes for a network, and uses no random draw', () => {
-    const server = scene()
+    const server = fixture()
     for (const ecs of networks(20)) {
       const first = answer(server, 'same.example.org. A', { ecs })
       server.draws.push(1, 2 ** 30, 2 ** 31, 2 ** 32 - 1)
@@ -93,7 +93,7 @@ describe('answers picked by client', () => {
   })
 
   test("an answer picked by client is the same on another server, and is the variant of the client's bucket", () => {
-    const [server, another] = [scene(), scene()]
+    const [server, another] = [fixture(), fixture()]
     for (const ecs of networks(200)) {
       const got = answer(server, 'same.example.org. A', { ecs })
       expect(answer(another, 'same.example.org. A', { ecs })).toBe(got)
@@ -105,7 +105,7 @@ describe('answers picked by client', () => {
 
   test('answers picked by client are distributed over networks by weight', () => {
     const pools = { fra: ['203.0.113.1 w1', '203.0.113.2 w3'] }
-    const server = scene({
+    const server = fixture({
       services: { same: { pools, policy: 'consistent', answers: 1 } },
       steer: { 'same.example.org.': 'same' },
     })
@@ -115,7 +115,7 @@ describe('answers picked by client', () => {
   })
 
   test('when an endpoint goes down, only its clients get another answer, and they return when it recovers', () => {
-    const server = scene()
+    const server = fixture()
     const all = () => networks(300).map((ecs) => answer(server, 'same.example.org. A', { ecs }))
     const before = all()
     expect(new Set(before)).toEqual(new Set(ADDRESSES))
@@ -128,7 +128,7 @@ describe('answers picked by client', () => {
   })
 
   test('a client may get a different variant from another service', () => {
-    const server = scene()
+    const server = fixture()
     const index = (name: string) =>
       networks(100).map((ecs) => explained(server, `${name}.example.org. A`, ecs).names[0]!.picked!.bucket)
     const same = index('same')
@@ -137,7 +137,7 @@ describe('answers picked by client', () => {
 
   test('a client gets several addresses always in the same order', () => {
     const pools = { fra: ADDRESSES }
-    const server = scene({
+    const server = fixture({
       services: { same: { pools, policy: 'consistent', answers: 2 } },
       steer: { 'same.example.org.': 'same' },
     })
@@ -149,7 +149,7 @@ describe('answers picked by client', () => {
 
 describe('the network that identifies a client', () => {
   const bucket = (ecs: string, resolver?: string): number =>
-    explained(scene(), 'same.example.org. A', ecs, resolver).names[0]!.picked!.bucket
+    explained(fixture(), 'same.example.org. A', ecs, resolver).names[0]!.picked!.bucket
 
   test.each([
     ['an IPv4 subnet is cut to 24 bits', '80.1.2.0/24', '80.1.2.77/32', '80.1.3.77/32'],
@@ -180,18 +180,18 @@ describe('the network that identifies a client', () => {
         },
         steer: { 'same.example.org.': 'same' },
       } as const
-      const server = scene(spread)
+      const server = fixture(spread)
       const expected = answer(server, 'same.example.org. A', { ecs: network })
       expect(answer(server, 'same.example.org. A', { from })).toBe(expected)
       expect(answer(server, 'same.example.org. A', { from, ecs: '1/0/0/' })).toBe(expected)
       expect(answer(server, 'same.example.org. A', { from, ecs: '0/0/0/' })).toBe(expected)
-      const deaf = scene({ ...spread, settings: { clientSubnet: false } })
+      const deaf = fixture({ ...spread, settings: { clientSubnet: false } })
       expect(answer(deaf, 'same.example.org. A', { from, ecs: '9.9.9.0/24' })).toBe(expected)
     },
   )
 
   test('an explanation names the network that identifies the client', () => {
-    const key = (ecs: string) => explained(scene(), 'same.example.org. A', ecs).names[0]!.picked!.client
+    const key = (ecs: string) => explained(fixture(), 'same.example.org. A', ecs).names[0]!.picked!.client
     expect(key('80.1.2.77/32')).toEqual({ address: readAddress('80.1.2.0'), length: 24 })
     expect(key('80.1.0.0/16')).toEqual({ address: readAddress('80.1.0.0'), length: 24 })
     expect(key('2a00:1:2:3ff::1/128')).toEqual({ address: readAddress('2a00:1:2:300::'), length: 56 })
@@ -215,15 +215,15 @@ describe('the scope of answers picked by client', () => {
     ['inner', '9.1.2.3/32', 24],
     ['one', '9.1.2.3/32', 0],
   ])('the scope of %s for %s is %d', (name, ecs, expected) => {
-    expect(scope(scene().ask(`${name}.example.org. A`, { ecs }))).toBe(expected)
+    expect(scope(fixture().ask(`${name}.example.org. A`, { ecs }))).toBe(expected)
   })
 
   test('an answer picked by client has a scope only if the query has a client subnet', () => {
-    expect(scope(scene().ask('same.example.org. A', { from: '80.1.2.3', payload: 1232 }))).toBeUndefined()
+    expect(scope(fixture().ask('same.example.org. A', { from: '80.1.2.3', payload: 1232 }))).toBeUndefined()
   })
 
   test('all clients inside the scope of an answer picked by client get the same answer', () => {
-    const server = scene()
+    const server = fixture()
     const anyNoise = fc.array(fc.nat(255), { minLength: 16, maxLength: 16 })
     const anyName = fc.constantFrom('same', 'near', 'cdn', 'inner', 'chain', 'alias')
     fc.assert(
@@ -250,7 +250,7 @@ describe('names picked by client', () => {
     ['cdn', ['a.example.net.', 'b.example.net.']],
     ['inner', ['www-a.example.org. 192.0.2.1', 'www-b.example.org. 192.0.2.2']],
   ])("the name for %s is that of the client's bucket, inside our zones or not", (name, expected) => {
-    const server = scene()
+    const server = fixture()
     const question = `${name}.example.org. A`
     const got = networks(60).map((ecs) => {
       const { decision, picked } = explained(server, question, ecs).names[0]!
@@ -262,7 +262,7 @@ describe('names picked by client', () => {
   })
 
   test('a CNAME picked by client leads to the answer that the client gets for the target itself', () => {
-    const server = scene()
+    const server = fixture()
     for (const ecs of networks(60)) {
       const same = answer(server, 'same.example.org. A', { ecs })
       expect(answer(server, 'alias.example.org. A', { ecs })).toBe(`same.example.org. ${same}`)
@@ -273,17 +273,17 @@ describe('names picked by client', () => {
 })
 
 test('an explanation has the same variant as the response, for any client and resolver', () => {
-  const server = scene()
+  const server = fixture()
   const anyName = fc.constantFrom('same', 'near', 'cdn', 'inner', 'chain')
   fc.assert(
     fc.property(anyName, anyClient, anyClient, (name, client, resolver) => {
       const { response, names } = explained(server, `${name}.example.org. A`, client, resolver.replace(/\/.*/, ''))
       expect(scope(response)).toBe(Math.max(...names.map((explained) => explained.scope ?? 0)))
-      const told = names.flatMap(({ decision, picked }) =>
+      const summarize = names.flatMap(({ decision, picked }) =>
         decision === undefined ? [] : decision.variants[picked!.variant]!.endpoints.map(({ target }) => target.join()),
       )
       const sent = response.answers.map(({ rdata }) => rdata.join())
-      expect(sent.slice(0, told.length)).toEqual(told)
+      expect(sent.slice(0, summarize.length)).toEqual(summarize)
     }),
     { numRuns: 300 },
   )

@@ -1,7 +1,7 @@
 import { buildPrefixList, readPrefix } from '@windrose/ip'
-import { lines, Scene, type SceneSource, scope } from '../testing/scene.ts'
+import { Fixture, type FixtureSource, lines, scope } from '../testing/fixture.ts'
 
-const SOURCE: SceneSource = {
+const SOURCE: FixtureSource = {
   zones: { 'example.org.': '' },
   steer: { 'www.example.org.': 'web', 'same.example.org.': 'same' },
   services: {
@@ -14,14 +14,14 @@ const SOURCE: SceneSource = {
 const IN_FRANKFURT = '203.0.113.1'
 const IN_ASHBURN = '203.0.113.2'
 
-function answer(server: Scene, name: string, from: string, ecs = '81.1.2.0/24') {
+function answer(server: Fixture, name: string, from: string, ecs = '81.1.2.0/24') {
   const response = server.ask(`${name}.example.org. A`, { from, ecs })
   return [lines(response.answers)[0]!.split(' ').at(-1), scope(response)]
 }
 
 test('client subnets are used only from listed resolvers; from others the option is ignored', () => {
   const subnetResolvers = buildPrefixList(['80.0.53.0/24', '2600:53::/32'].map((text) => readPrefix(text)!.prefix))
-  const server = new Scene({ ...SOURCE, settings: { subnetResolvers } })
+  const server = new Fixture({ ...SOURCE, settings: { subnetResolvers } })
   expect(answer(server, 'www', '80.0.53.1')).toEqual([IN_ASHBURN, 8])
   expect(answer(server, 'www', '2600:53::1')).toEqual([IN_ASHBURN, 8])
   expect(answer(server, 'www', '80.0.54.1')).toEqual([IN_FRANKFURT, undefined])
@@ -31,7 +31,7 @@ test('client subnets are used only from listed resolvers; from others the option
 })
 
 test('a service may locate clients by their resolver: the answer is then valid for all its clients, with scope 0', () => {
-  const server = new Scene(SOURCE)
+  const server = new Fixture(SOURCE)
   const { snapshot } = server
   const services = snapshot.services.map((service) => ({ ...service, byResolver: true as const }))
   expect(answer(server, 'www', '80.0.0.53')).toEqual([IN_ASHBURN, 8])

@@ -1,6 +1,6 @@
 /** A zone with every kind of record, steered names and three client classes, used by the tests of answers. */
 import { type Message, printName, Rcode } from '@windrose/dns'
-import { lines, type QueryParts, Scene } from './scene.ts'
+import { Fixture, lines, type QueryParts } from './fixture.ts'
 
 const ZONE = `
 @            MX    10 mail
@@ -39,8 +39,8 @@ ns.side      A     192.0.2.61
 below.sub    A     192.0.2.62
 `
 
-export const scene = (): Scene =>
-  new Scene({
+export const fixture = (): Fixture =>
+  new Fixture({
     zones: { 'example.org.': ZONE, 'example.com.': 'www A 192.0.2.101\ncross CNAME www.example.org.\n' },
     steer: {
       'web.example.org.': 'web',
@@ -68,7 +68,7 @@ export const SOA: string = 'example.org. 60 IN SOA ns1.example.org. hostmaster.e
 export const STEERED_SOA: string = SOA.replace(' 60 ', ' 30 ')
 
 /** A response in a form that can be compared: rcode and AA, then the sections, line by line. */
-export const told = (message: Message): string[] => {
+export const summarize = (message: Message): string[] => {
   const rcode = Object.entries(Rcode).find(([, number]) => number === message.rcode)![0]
   return [
     `${rcode}${message.aa ? ' aa' : ''}${message.tc ? ' tc' : ''}`,
@@ -79,7 +79,7 @@ export const told = (message: Message): string[] => {
 }
 
 export const ask = (question: string, parts: QueryParts = {}): string[] => {
-  const response = scene().ask(question, parts)
+  const response = fixture().ask(question, parts)
   expect(response.questions.map(({ qname }) => printName(qname))).toEqual([question.split(' ')[0]])
-  return told(response)
+  return summarize(response)
 }

@@ -1,7 +1,7 @@
 /** Random zones, services, clients and questions. They use only a few labels, so that they often refer to each other. */
 import fc from 'fast-check'
-import { composeQuery, type KeyPair, type QueryParts, Scene, type SceneSource } from './scene.ts'
-import type { ServiceSource } from './scene-services.ts'
+import { composeQuery, Fixture, type FixtureSource, type KeyPair, type QueryParts } from './fixture.ts'
+import type { ServiceSource } from './fixture-services.ts'
 
 const anyLabel = fc.constantFrom('a', 'a', 'b', 'b', 'c', 'B', '\\255', 'x'.repeat(63))
 
@@ -118,18 +118,18 @@ const STEER = {
 }
 
 /** A server with every kind of record and service. Leaves out what would be refused at load. */
-export const anyScene: fc.Arbitrary<Scene> = scenes({})
+export const anyFixture: fc.Arbitrary<Fixture> = fixtures({})
 
 /** The same with signed zones. */
-export function signedScenes(key: KeyPair): fc.Arbitrary<Scene> {
-  return scenes({ 'example.org.': key, 'example.com.': key })
+export function signedFixtures(key: KeyPair): fc.Arbitrary<Fixture> {
+  return fixtures({ 'example.org.': key, 'example.com.': key })
 }
 
-function scenes(signed: Readonly<Record<string, KeyPair>>): fc.Arbitrary<Scene> {
+function fixtures(signed: Readonly<Record<string, KeyPair>>): fc.Arbitrary<Fixture> {
   return fc
     .record({ org: anyZoneText, com: anyZoneText, web: anyService, other: anyService, clients: anyClients })
     .map(({ org, com, web, other, clients }) =>
-      tryScene({
+      tryFixture({
         zones: { 'example.org.': org, 'example.com.': com },
         steer: STEER,
         services: { web, other },
@@ -138,12 +138,12 @@ function scenes(signed: Readonly<Record<string, KeyPair>>): fc.Arbitrary<Scene> 
         ...(Object.keys(signed).length === 0 ? {} : { signed }),
       }),
     )
-    .filter((scene): scene is Scene => scene !== undefined)
+    .filter((fixture): fixture is Fixture => fixture !== undefined)
 }
 
-function tryScene(source: SceneSource): Scene | undefined {
+function tryFixture(source: FixtureSource): Fixture | undefined {
   try {
-    return new Scene(source)
+    return new Fixture(source)
   } catch {
     return undefined
   }

@@ -1,17 +1,17 @@
 import { EdnsOption } from '@windrose/dns'
-import { nameOf, type QueryParts, Scene } from '../testing/scene.ts'
+import { Fixture, nameOf, type QueryParts } from '../testing/fixture.ts'
 import { InfoCode } from './extended-error.ts'
 
-const scene = new Scene({
+const fixture = new Fixture({
   zones: { 'example.org.': 'www A 192.0.2.1\n', 'old.test.': 'www A 192.0.2.2\n' },
   steer: { 'web.old.test.': 'web' },
   services: { web: { pools: { fra: ['203.0.113.1'] } } },
 })
-scene.runtime.take({ ...scene.snapshot, awaited: [nameOf('new.test.')], expired: [false, true] })
+fixture.runtime.take({ ...fixture.snapshot, awaited: [nameOf('new.test.')], expired: [false, true] })
 
 /** The info code in the response; undefined if there is none. */
 function codeOf(question: string, parts: QueryParts = { payload: 1232 }): number | undefined {
-  const option = scene.ask(question, parts).edns?.options.find(({ code }) => code === EdnsOption.EXTENDED_ERROR)
+  const option = fixture.ask(question, parts).edns?.options.find(({ code }) => code === EdnsOption.EXTENDED_ERROR)
   return option && (option.data[0]! << 8) | option.data[1]!
 }
 

@@ -1,14 +1,14 @@
 import { composeMessage, EdnsOption, type Message, Opcode, Rclass, Rcode, type Rr, Rtype } from '@windrose/dns'
 import type { ResponseSettings } from '../settings.ts'
-import { composeQuery, lines, nameOf, parse, type QueryParts, Scene } from '../testing/scene.ts'
+import { composeQuery, Fixture, lines, nameOf, parse, type QueryParts } from '../testing/fixture.ts'
 
 const NSID = Uint8Array.from([0x66, 0x72, 0x61])
 
 const LONG_TXT = Array.from({ length: 3 }, () => `"${'t'.repeat(199)}"`).join(' ')
 const LONGER_TXT = Array.from({ length: 6 }, () => `"${'t'.repeat(215)}"`).join(' ')
 
-const scene = (settings: Partial<ResponseSettings> = {}): Scene =>
-  new Scene({
+const fixture = (settings: Partial<ResponseSettings> = {}): Fixture =>
+  new Fixture({
     zones: { 'example.org.': `www A 192.0.2.1\nlong TXT ${LONG_TXT}\nlonger TXT ${LONGER_TXT}\n` },
     settings,
   })
@@ -21,7 +21,7 @@ describe('queries without OPT', () => {
     '%s without an OPT gets a response without one',
     (question) => {
       const parts = { message: { rd: true }, tcp: true }
-      expect(scene({ nsid: NSID, tcpKeepalive: 300 }).ask(question, parts).edns).toBeUndefined()
+      expect(fixture({ nsid: NSID, tcpKeepalive: 300 }).ask(question, parts).edns).toBeUndefined()
     },
   )
 })
@@ -31,14 +31,14 @@ describe('OPT records', () => {
     'an OPT of version 0 in a query for %s is answered with our payload size and nothing else',
     (question) => {
       const edns = { payloadSize: 1232, version: 0, dnssecOk: false, options: [] }
-      expect(scene({ nsid: NSID }).ask(question, { payload: 4096 }).edns).toEqual(edns)
+      expect(fixture({ nsid: NSID }).ask(question, { payload: 4096 }).edns).toEqual(edns)
     },
   )
 
   test.each(['www.example.org. A', 'nope.example.org. A', 'example.com. A', 'x. TXT CH'])(
     'an OPT of version 1 in a query for %s gets BADVERS, version 0 and no data',
     (question) => {
-      const server = scene()
+      const server = fixture()
       const response = server.ask(question, { version: 1, ecs: '192.0.2.0/24' })
       expect(response).toMatchObject({ rcode: Rcode.BADVERS, aa: false, answers: [], authorities: [] })
       expect(response.edns).toEqual({ payloadSize: 1232, version: 0, dnssecOk: false, options: [] })
@@ -53,7 +53,7 @@ describe('OPT records', () => {
       [OPT, OTHER],
       [OTHER, OPT, OTHER],
     ]) {
-      const response = scene().ask('www.example.org. A', { message: { additionals } })
+      const response = fixture().ask('www.example.org. A', { message: { additionals } })
       expect(response).toMatchObject({ rcode: Rcode.NOERROR, edns: { version: 0 } })
     }
   })
@@ -78,7 +78,7 @@ describe('OPT records', () => {
       { additionals: [{ ...OPT, rdata: Uint8Array.of(0xff, 0xff, 0, 1, 7, 0) }] },
     ],
   ])('an OPT that %s is malformed, and the response has none', (_, message) => {
-    const response = scene({ nsid: NSID }).ask('www.example.org. A', { message })
+    const response = fixture({ nsid: NSID }).ask('www.example.org. A', { message })
     expect(response).toMatchObject({ rcode: Rcode.FORMERR, aa: false, answers: [] })
     expect(response.questions).toHaveLength(1)
     expect(response.edns).toBeUndefined()
@@ -89,32 +89,32 @@ describe('OPT records', () => {
     ['one OPT that runs past the end', composeQuery('www.example.org. A', { payload: 1232 })],
   ])('a message that announces two records and has %s is malformed', (_, packet) => {
     packet[11] = 2
-    expect(parse(scene().send(packet))).toMatchObject({ rcode: Rcode.FORMERR, answers: [] })
-    expect(parse(scene().send(packet)).edns).toBeUndefined()
+    expect(parse(fixture().send(packet))).toMatchObject({ rcode: Rcode.FORMERR, answers: [] })
+    expect(parse(fixture().send(packet)).edns).toBeUndefined()
   })
 
   test('an OPT of version 1 gets BADVERS with any opcode; with version 0 it is NOTIMP', () => {
     const message = { opcode: Opcode.STATUS }
-    expect(scene().ask('www.example.org. A', { version: 1, message }).rcode).toBe(Rcode.BADVERS)
-    const notimp = scene().ask('www.example.org. A', { payload: 1232, message })
+    expect(fixture().ask('www.example.org. A', { version: 1, message }).rcode).toBe(Rcode.BADVERS)
+    const notimp = fixture().ask('www.example.org. A', { payload: 1232, message })
     expect(notimp).toMatchObject({ rcode: Rcode.NOTIMP, edns: { version: 0, options: [] } })
   })
 
   test('a response has an OPT even if the question is missing', () => {
     const response = parse(
-      scene().send(composeMessage({ ...parse(composeQuery('. A', { payload: 512 })), questions: [] })),
+      fixture().send(composeMessage({ ...parse(composeQuery('. A', { payload: 512 })), questions: [] })),
     )
     expect(response).toMatchObject({ rcode: Rcode.FORMERR, questions: [], edns: { version: 0, options: [] } })
   })
 
   test.each([true, false])('the DO bit (%s) is returned', (dnssecOk) => {
-    expect(scene().ask('www.example.org. A', { dnssecOk }).edns).toMatchObject({ dnssecOk })
-    expect(scene().ask('www.example.org. A', { dnssecOk }).edns).not.toHaveProperty('flags')
+    expect(fixture().ask('www.example.org. A', { dnssecOk }).edns).toMatchObject({ dnssecOk })
+    expect(fixture().ask('www.example.org. A', { dnssecOk }).edns).not.toHaveProperty('flags')
   })
 
   test('an OPT with other flags gets none of them back', () => {
     const ttl = 0x0000ffff
-    const response = scene().ask('www.example.org. A', { message: { additionals: [{ ...OPT, ttl }] } })
+    const response = fixture().ask('www.example.org. A', { message: { additionals: [{ ...OPT, ttl }] } })
     expect(response.edns).toEqual({ payloadSize: 1232, version: 0, dnssecOk: true, options: [] })
   })
 })
@@ -127,7 +127,7 @@ describe('EDNS options', () => {
     ['for keepalive with a timeout, over UDP,', { code: EdnsOption.TCP_KEEPALIVE, data: Uint8Array.of(1, 2) }],
     ['for keepalive, over UDP,', { code: EdnsOption.TCP_KEEPALIVE, data: new Uint8Array(0) }],
   ])('an option %s is ignored', (_, option) => {
-    const response = scene({ tcpKeepalive: 300 }).ask('www.example.org. A', { options: [option] })
+    const response = fixture({ tcpKeepalive: 300 }).ask('www.example.org. A', { options: [option] })
     expect(response).toMatchObject({ rcode: Rcode.NOERROR, edns: { options: [] } })
     expect(response.answers).toHaveLength(1)
   })
@@ -136,25 +136,25 @@ describe('EDNS options', () => {
     for (const data of [new Uint8Array(0), Uint8Array.of(1, 2)]) {
       const options = [{ code: EdnsOption.NSID, data }]
       for (const question of ['www.example.org. A', 'nope.example.org. A']) {
-        expect(scene({ nsid: NSID }).ask(question, { options }).edns!.options).toEqual([
+        expect(fixture({ nsid: NSID }).ask(question, { options }).edns!.options).toEqual([
           { code: EdnsOption.NSID, data: NSID },
         ])
       }
-      expect(scene().ask('www.example.org. A', { options }).edns!.options).toEqual([])
+      expect(fixture().ask('www.example.org. A', { options }).edns!.options).toEqual([])
     }
   })
 
   test('a response to EDNS over TCP always has the keepalive option', () => {
     const options = [{ code: EdnsOption.TCP_KEEPALIVE, data: Uint8Array.of(0x01, 0x72) }]
-    expect(scene({ tcpKeepalive: 370 }).ask('www.example.org. A', { tcp: true, payload: 512 }).edns!.options).toEqual(
+    expect(fixture({ tcpKeepalive: 370 }).ask('www.example.org. A', { tcp: true, payload: 512 }).edns!.options).toEqual(
       options,
     )
-    expect(scene().ask('www.example.org. A', { tcp: true, payload: 512 }).edns!.options).toEqual([])
+    expect(fixture().ask('www.example.org. A', { tcp: true, payload: 512 }).edns!.options).toEqual([])
   })
 
   test('a keepalive option with a timeout in a TCP query is answered like one without', () => {
     const options = [{ code: EdnsOption.TCP_KEEPALIVE, data: Uint8Array.of(1, 2) }]
-    expect(scene({ tcpKeepalive: 370 }).ask('www.example.org. A', { tcp: true, options })).toMatchObject({
+    expect(fixture({ tcpKeepalive: 370 }).ask('www.example.org. A', { tcp: true, options })).toMatchObject({
       rcode: Rcode.NOERROR,
       edns: { options: [{ data: Uint8Array.of(0x01, 0x72) }] },
     })
@@ -164,7 +164,7 @@ describe('EDNS options', () => {
 describe('sizes of responses', () => {
   const whole = (name: string): number => composeQuery(`${name} TXT`).length
   const isTruncated = (question: string, parts: QueryParts): boolean => {
-    const server = scene()
+    const server = fixture()
     const response = server.ask(question, parts)
     expect(response).toMatchObject({ aa: true, rcode: Rcode.NOERROR, authorities: [], additionals: [] })
     expect(response.answers).toHaveLength(response.tc ? 0 : 1)
@@ -198,13 +198,13 @@ describe('sizes of responses', () => {
   })
 
   test.each([0, 1, 511])('a response may have 512 octets if the client offers %d', (payload) => {
-    const server = new Scene({ zones: { 'example.org.': `text TXT "${'t'.repeat(200)}" "${'t'.repeat(200)}"\n` } })
+    const server = new Fixture({ zones: { 'example.org.': `text TXT "${'t'.repeat(200)}" "${'t'.repeat(200)}"\n` } })
     expect(server.ask('text.example.org. TXT', { payload })).toMatchObject({ tc: false })
     expect(server.ask('text.example.org. TXT', { payload }).answers).toHaveLength(1)
   })
 
   test('a response is limited by the setting if the client offers more', () => {
-    const server = scene({ udpPayload: 2048 })
+    const server = fixture({ udpPayload: 2048 })
     expect(server.ask('longer.example.org. TXT', { payload: 4096 })).toMatchObject({
       tc: false,
       edns: { payloadSize: 2048 },
@@ -214,7 +214,7 @@ describe('sizes of responses', () => {
 
   test('a truncated response keeps its options', () => {
     const options = [{ code: EdnsOption.NSID, data: new Uint8Array(0) }]
-    const server = scene({ nsid: NSID })
+    const server = fixture({ nsid: NSID })
     const response = server.ask('long.example.org. TXT', { payload: 512, options, ecs: '192.0.2.0/24' })
     expect(response.tc).toBe(true)
     expect(response.edns!.options.map(({ code }) => code)).toEqual([EdnsOption.CLIENT_SUBNET, EdnsOption.NSID])
@@ -224,7 +224,7 @@ describe('sizes of responses', () => {
     const label = 'x'.repeat(61)
     const qname = `${label}.${label}.${label}.${'x'.repeat(53)}.example.org.`
     const options = [{ code: EdnsOption.NSID, data: new Uint8Array(0) }]
-    const server = scene({ nsid: new Uint8Array(128) })
+    const server = fixture({ nsid: new Uint8Array(128) })
     const octets = server.send(composeQuery(`${qname} A`, { options, ecs: '2a00::/128' }), { tcp: false })!
     expect(octets.length).toBeLessThanOrEqual(1232)
     expect(parse(octets)).toMatchObject({ rcode: Rcode.NXDOMAIN, tc: false })
@@ -235,7 +235,7 @@ describe('sizes of responses', () => {
 })
 
 test('a query with EDNS is counted, and also one with a client subnet', () => {
-  const server = scene()
+  const server = fixture()
   server.ask('www.example.org. A')
   server.ask('www.example.org. A', { payload: 512 })
   server.ask('www.example.org. A', { ecs: '192.0.2.0/24' })

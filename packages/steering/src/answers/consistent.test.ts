@@ -2,21 +2,21 @@ import { UNPLACED } from '../client-map.ts'
 import { decide } from '../decide.ts'
 import type { Decision } from '../decision.ts'
 import type { Service, Step } from '../service.ts'
-import { placedAt, type Scene, scene, served } from '../testing/scenes.ts'
+import { type Fixture, fixture, placedAt, served } from '../testing/fixtures.ts'
 
 const consistent: Step[] = [{ kind: 'consistent' }]
 
-const ask = ({ service, health }: Scene, client = UNPLACED): Decision => decide(service, 'ipv4', client, health)
+const ask = ({ service, health }: Fixture, client = UNPLACED): Decision => decide(service, 'ipv4', client, health)
 
 /** The answer of each bucket, as labels. */
 function answersOf(source: Record<string, string[]>, changes: Partial<Service> = {}, client = UNPLACED): string[] {
-  const { variants, buckets } = ask(scene(source, { steps: consistent, answers: 1, ...changes }), client)
+  const { variants, buckets } = ask(fixture(source, { steps: consistent, answers: 1, ...changes }), client)
   return Array.from(buckets!, (variant) => variants[variant]!.endpoints.map(({ label }) => label).join(' '))
 }
 
 describe('consistent', () => {
   test('picks by client from a table if there is a choice', () => {
-    const decision = ask(scene({ p: ['U', 'U'], q: ['U w2'] }, { steps: consistent, answers: 1 }))
+    const decision = ask(fixture({ p: ['U', 'U'], q: ['U w2'] }, { steps: consistent, answers: 1 }))
     expect(decision.pick).toBe('client')
     expect(decision.buckets).toHaveLength(4096)
     expect(decision.dependsOnClient).toBe(false)
@@ -27,7 +27,7 @@ describe('consistent', () => {
     ['one is up', { p: ['U', 'D'] }],
     ['there is one', { p: ['U'] }],
   ])('picks by client without a table where %s', (_, pools) => {
-    const decision = ask(scene(pools, { steps: consistent }))
+    const decision = ask(fixture(pools, { steps: consistent }))
     expect(decision.pick).toBe('client')
     expect(decision.buckets).toBeUndefined()
     expect(decision.variants.map(({ share }) => share)).toEqual([1])
@@ -55,7 +55,7 @@ describe('consistent', () => {
   })
 
   test('explains the buckets, and that clients get different answers', () => {
-    const { trace } = ask(scene({ p: ['U', 'U'] }, { steps: consistent, answers: 1 }))
+    const { trace } = ask(fixture({ p: ['U', 'U'] }, { steps: consistent, answers: 1 }))
     const told = (stage: string): string[] => trace.filter((line) => line.stage === stage).map(({ text }) => text)
     expect(told('order')).toEqual([
       expect.stringMatching(/^by hash: p\d, p\d; by the client's bucket of 4,096, filled by weight$/),
@@ -64,7 +64,7 @@ describe('consistent', () => {
   })
 
   test('explains that all clients get the same answer if there is only one', () => {
-    const { trace } = ask(scene({ p: ['U'] }, { steps: consistent }))
+    const { trace } = ask(fixture({ p: ['U'] }, { steps: consistent }))
     expect(trace.at(-1)!.text).toBe('every client gets the same answer')
   })
 })

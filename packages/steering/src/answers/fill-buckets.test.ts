@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { VARIANTS_MAX } from '../decision.ts'
 import { orderByTieBreak } from '../policies/tie-break.ts'
 import type { Endpoint } from '../service.ts'
-import { makeEndpoint, probabilities } from '../testing/scenes.ts'
+import { makeEndpoint, probabilities } from '../testing/fixtures.ts'
 import { BUCKETS, bucketOf, bucketSeed } from './client-bucket.ts'
 import { fillBuckets } from './fill-buckets.ts'
 

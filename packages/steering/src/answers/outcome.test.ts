@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { decide } from '../decide.ts'
 import type { Decision } from '../decision.ts'
 import type { Endpoint } from '../service.ts'
-import { anyClient, anyScene } from '../testing/scenes.ts'
+import { anyClient, anyFixture } from '../testing/fixtures.ts'
 import { BUCKETS } from './client-bucket.ts'
 import { type Move, movesBetween, NOBODY, type Outcome, outcomeOf } from './outcome.ts'
 
@@ -127,12 +127,16 @@ describe('moves', () => {
   test('for any two decisions the moves add up to the shares, and as many clients as possible stay', () => {
     fc.assert(
       fc.property(
-        fc.tuple(anyScene(['nearest', 'weighted']), anyScene(['consistent']), anyScene(['failover', 'consistent'])),
+        fc.tuple(
+          anyFixture(['nearest', 'weighted']),
+          anyFixture(['consistent']),
+          anyFixture(['failover', 'consistent']),
+        ),
         anyClient,
         fc.nat(2),
         fc.nat(2),
-        (scenes, client, first, second) => {
-          const [before, after] = [scenes[first]!, scenes[second]!].map(({ service, health }) =>
+        (fixtures, client, first, second) => {
+          const [before, after] = [fixtures[first]!, fixtures[second]!].map(({ service, health }) =>
             outcomeOf(decide(service, 'ipv4', client, health), siteOf),
           ) as [Outcome, Outcome]
           const moves = movesBetween(before, after, true)

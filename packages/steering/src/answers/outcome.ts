@@ -49,7 +49,7 @@ export interface Move {
  *
  * If both outcomes give every bucket a group, a client moves when the group of its bucket changes. If answers are drawn, no
  * client belongs to a group: as many clients as possible are taken to stay, and what a group loses goes to the groups that gain,
- * in proportion to their gain. `sameBuckets` says whether a client is in the same bucket before and after: buckets depend on the
+ * in proportion to their gain. `sameBuckets` states whether a client is in the same bucket before and after: buckets depend on the
  * service's name.
  */
 export function movesBetween(before: Outcome, after: Outcome, sameBuckets: boolean): readonly Move[] {

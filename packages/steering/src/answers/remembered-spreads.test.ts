@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { decide } from '../decide.ts'
-import { makeEndpoint, placedAt, scene } from '../testing/scenes.ts'
+import { fixture, makeEndpoint, placedAt } from '../testing/fixtures.ts'
 import { fillBuckets, type Spread } from './fill-buckets.ts'
 import { rememberedBuckets, rememberedSpread } from './remembered-spreads.ts'
 
@@ -9,9 +9,9 @@ test('decisions for the same service equal those of a service that was never ask
   const changes = { answers: 2 }
   fc.assert(
     fc.property(fc.array(anyVerdicts, { minLength: 2, maxLength: 10 }), (steps) => {
-      const { service } = scene({ fra: Array(5).fill('U'), iad: ['U'] }, changes)
+      const { service } = fixture({ fra: Array(5).fill('U'), iad: ['U'] }, changes)
       for (const fra of steps) {
-        const fresh = scene({ fra, iad: ['U'] }, changes)
+        const fresh = fixture({ fra, iad: ['U'] }, changes)
         const { variants, buckets } = decide(fresh.service, 'ipv4', placedAt(0), fresh.health)
         expect(decide(service, 'ipv4', placedAt(0), fresh.health)).toMatchObject({ variants, buckets })
       }
@@ -21,7 +21,7 @@ test('decisions for the same service equal those of a service that was never ask
 
 test('the answers of a large pool are made once for all client classes, also while a part of it is down', () => {
   for (const first of ['U', 'D']) {
-    const { service, health } = scene({ fra: [first, ...Array(299).fill('U')], iad: ['U'] })
+    const { service, health } = fixture({ fra: [first, ...Array(299).fill('U')], iad: ['U'] })
     const [one, other] = [placedAt(0), placedAt(0, 1)].map((client) => decide(service, 'ipv4', client, health))
     expect(one!.variants.length).toBeGreaterThan(1)
     expect(other!.variants).toBe(one!.variants)
@@ -29,7 +29,7 @@ test('the answers of a large pool are made once for all client classes, also whi
 })
 
 test('each step in which endpoints of a pool return has its answers made once', () => {
-  const candidates = scene({ fra: Array(5).fill('U') }).service.pools[0]!.endpoints
+  const candidates = fixture({ fra: Array(5).fill('U') }).service.pools[0]!.endpoints
   let made = 0
   const make = (): Spread => ({ variants: [], buckets: new Uint8Array(++made) })
   for (let client = 0; client < 3; client++) {
@@ -51,7 +51,7 @@ const anyWeights = fc.array(fc.integer({ min: 0, max: 2 }), { minLength: LABELS.
 test('cached buckets equal newly filled ones, whatever was requested before', () => {
   fc.assert(
     fc.property(fc.array(fc.tuple(anyWeights, fc.constantFrom(1, 2)), { minLength: 2, maxLength: 20 }), (questions) => {
-      const { service } = scene({ fra: ['U'] })
+      const { service } = fixture({ fra: ['U'] })
       for (const [weights, answers] of questions) {
         const endpoints = CANDIDATES.map((endpoint, i) => ({ ...endpoint, weight: weights[i]! })).filter(
           ({ weight }) => weight > 0,
@@ -67,7 +67,7 @@ test('cached buckets equal newly filled ones, whatever was requested before', ()
 })
 
 test('buckets are filled once for the same endpoints, and the least recently used are forgotten', () => {
-  const { service } = scene({ fra: ['U'] })
+  const { service } = fixture({ fra: ['U'] })
   const asked = (weight: number) =>
     rememberedBuckets(
       service,

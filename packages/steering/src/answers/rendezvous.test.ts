@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import type { Endpoint } from '../service.ts'
-import { makeEndpoint } from '../testing/scenes.ts'
+import { makeEndpoint } from '../testing/fixtures.ts'
 import { bestOfRow, openContest, rankRow } from './rendezvous.ts'
 
 function endpoints(weights: readonly number[]): Endpoint[] {

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { VARIANTS_MAX } from '../decision.ts'
 import type { Endpoint } from '../service.ts'
-import { makeEndpoint, probabilities } from '../testing/scenes.ts'
+import { makeEndpoint, probabilities } from '../testing/fixtures.ts'
 import { buildVariants } from './variants.ts'
 
 /** Endpoints e0, e1, ... with these weights. */

@@ -5,10 +5,10 @@ import type { LeftOut } from '../decision.ts'
 import { cellAt, cellVerdict, DRAINED, FORCED, Verdict } from '../health-table.ts'
 import type { Endpoint, Family, Service, Step } from '../service.ts'
 import { anyComposition } from '../testing/compositions.ts'
-import { anyClient, placedAt, type Scene, scene } from '../testing/scenes.ts'
+import { anyClient, type Fixture, fixture, placedAt } from '../testing/fixtures.ts'
 
 const anyQuestion = fc.record({
-  scene: anyComposition,
+  fixture: anyComposition,
   family: fc.constantFrom<Family>('ipv4', 'ipv6'),
   client: anyClient,
 })
@@ -25,12 +25,12 @@ function endpointsOf(service: Service, family: Family): Set<Endpoint> {
 
 test('every endpoint of the family is either in an answer or left out, exactly once, and the reason is true', () => {
   fc.assert(
-    fc.property(anyQuestion, ({ scene: { service, health, shares }, family, client }) => {
+    fc.property(anyQuestion, ({ fixture: { service, health, shares }, family, client }) => {
       const { variants, leftOut } = decide(service, family, client, health, shares)
       const answered = new Set(variants.flatMap(({ endpoints }) => endpoints.map(({ index }) => index)))
-      const told = [...answered, ...leftOut.map(({ endpoint }) => endpoint.index)].sort((a, b) => a - b)
+      const linesOf = [...answered, ...leftOut.map(({ endpoint }) => endpoint.index)].sort((a, b) => a - b)
       const all = [...endpointsOf(service, family)].map(({ index }) => index).sort((a, b) => a - b)
-      expect(told).toEqual(all)
+      expect(linesOf).toEqual(all)
       const isTrue = ({ endpoint, reason }: LeftOut): boolean =>
         isReason(reason.replace(/^(service-\d+: )+/, ''), endpoint, cellAt(health, client.view, endpoint.index))
       expect(leftOut.filter((one) => !isTrue(one))).toEqual([])
@@ -54,7 +54,7 @@ function isReason(reason: string, { standby }: Endpoint, cell: number): boolean 
 }
 
 /** `p1: down`, in the order of the file. */
-function told({ service, health }: Scene, client = UNPLACED, family: Family = 'ipv4'): string[] {
+function linesOf({ service, health }: Fixture, client = UNPLACED, family: Family = 'ipv4'): string[] {
   return decide(service, family, client, health).leftOut.map(
     ({ endpoint, stage, reason }) => `${endpoint.label} ${stage}: ${reason}`,
   )
@@ -70,7 +70,7 @@ test.each([
   ['?', undefined],
   ['D w0', undefined],
 ])('the endpoint %s is left out with the state %s', (text, state) => {
-  const { service, health } = scene({ a: [text, 'U'] }, { panic: 0 })
+  const { service, health } = fixture({ a: [text, 'U'] }, { panic: 0 })
   expect(decide(service, 'ipv4', UNPLACED, health).leftOut.map((one) => one.state)).toEqual([state])
 })
 
@@ -83,16 +83,16 @@ describe('what is left out', () => {
     ['+U', 'a1 eligible: on standby, up'],
     ['U w0', 'a1 eligible: weight 0'],
   ])('the endpoint %s in a pool that serves is left out: %s', (text, expected) => {
-    expect(told(scene({ a: [text, 'U'] }, { panic: 0 }))).toEqual([expected])
+    expect(linesOf(fixture({ a: [text, 'U'] }, { panic: 0 }))).toEqual([expected])
   })
 
   test('endpoints of another family are not listed as left out', () => {
-    expect(told(scene({ a: ['U v6', 'U'] }))).toEqual([])
+    expect(linesOf(fixture({ a: ['U v6', 'U'] }))).toEqual([])
   })
 
   test('lists pools of later tiers, and pools with too little up', () => {
-    const pools = scene({ a: ['U', 'D', 'D'], b: ['U'], c: ['U', 'D'] }, { steps: NEAREST })
-    expect(told(pools, placedAt(0, 1, 2))).toEqual([
+    const pools = fixture({ a: ['U', 'D', 'D'], b: ['U'], c: ['U', 'D'] }, { steps: NEAREST })
+    expect(linesOf(pools, placedAt(0, 1, 2))).toEqual([
       'a1 panic: its pool is below the panic threshold (up)',
       'a2 eligible: down',
       'a3 eligible: down',
@@ -106,22 +106,22 @@ describe('what is left out', () => {
       { label: 'default', tiers: [], fence: false },
       { label: 'country:DE', tiers: [[0]], fence: true },
     ]
-    const fenced = scene({ a: ['D'], b: ['U'] }, { steps: [{ kind: 'geo', table: 0, areas }] })
-    expect(told(fenced, { ...UNPLACED, areas: [1] })).toEqual([
+    const fenced = fixture({ a: ['D'], b: ['U'] }, { steps: [{ kind: 'geo', table: 0, areas }] })
+    expect(linesOf(fenced, { ...UNPLACED, areas: [1] })).toEqual([
       'b1 tier: it is outside the fence of the area country:DE',
     ])
   })
 
   test('lists everything if nothing may be answered', () => {
-    expect(told(scene({ a: ['D'], b: ['!D'] }, { onAllDown: 'nodata' }))).toEqual([
+    expect(linesOf(fixture({ a: ['D'], b: ['!D'] }, { onAllDown: 'nodata' }))).toEqual([
       'a1 tier: on_all_down is nodata',
       'b1 eligible: forced down',
     ])
   })
 
   test('lists a member of a group if a heavier one has its whole share', () => {
-    const grouped = scene({ a: ['U w100000 g1', 'U w1 g1'] }, { answers: 1 })
-    expect(told(grouped)).toEqual([
+    const grouped = fixture({ a: ['U w100000 g1', 'U w1 g1'] }, { answers: 1 })
+    expect(linesOf(grouped)).toEqual([
       expect.stringMatching(
         /^a2 answers: every answer already has an endpoint of its group \(distinct_by\): web\/a\/a1$/,
       ),
@@ -134,7 +134,7 @@ test.each(['U', 'D', '!D', '~U', '+U', '?', 'U g1'])(
   (text) => {
     // Steps are counted instead of timed: each read of an endpoint's field, and each item that a search or copy of a list meets.
     const stepsFor = (count) => {
-      const made = scene(
+      const made = fixture(
         { fra: Array.from({ length: count }, (_, i) => (i % 2 ? text : 'U')), iad: ['U'] },
         { answers: 8 },
       )
@@ -160,7 +160,7 @@ test.each(['U', 'D', '!D', '~U', '+U', '?', 'U g1'])(
 )
 
 test('the trace lists 64 addresses of an answer, and counts the rest', () => {
-  const { service, health } = scene({ fra: Array.from({ length: 100 }, () => 'U') })
+  const { service, health } = fixture({ fra: Array.from({ length: 100 }, () => 'U') })
   const { text } = decide(service, 'ipv4', UNPLACED, health).trace.find(({ stage }) => stage === 'answers')!
   expect(text).toMatch(/ %(?: fra\d+){64} and 36 more,/)
 })

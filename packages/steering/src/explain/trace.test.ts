@@ -1,16 +1,16 @@
 import { UNPLACED } from '../client-map.ts'
 import { decide } from '../decide.ts'
 import type { Stage } from '../decision.ts'
-import { placedAt, type Scene, scene } from '../testing/scenes.ts'
+import { type Fixture, fixture, placedAt } from '../testing/fixtures.ts'
 
-function told({ service, health }: Scene, stage: Stage, client = UNPLACED): string[] {
+function linesOf({ service, health }: Fixture, stage: Stage, client = UNPLACED): string[] {
   return decide(service, 'ipv4', client, health)
     .trace.filter((line) => line.stage === stage)
     .map((line) => line.text)
 }
 
 test('the trace explains a failed site at every stage, from the client to the TTL', () => {
-  const { service, health } = scene(
+  const { service, health } = fixture(
     { fra: ['D/12', 'U', 'D', 'U v6'], iad: ['U w3', 'U'], sin: ['U v6'] },
     { steps: [{ kind: 'nearest' }], answers: 1, ttl: { max: 30, min: 15 } },
   )
@@ -38,7 +38,7 @@ test('the trace explains a failed site at every stage, from the client to the TT
   ])
 })
 
-describe('the trace says', () => {
+describe('the trace shows', () => {
   test.each([
     ['!U', 'kept: forced up'],
     ['!D', 'dropped: forced down'],
@@ -49,7 +49,7 @@ describe('the trace says', () => {
     ['L', 'dropped: flapping (after a long outage)'],
     ['U w0', 'dropped: weight 0'],
   ])('the trace of the endpoint %s says: %s', (text, remark) => {
-    expect(told(scene({ fra: [text, 'U'] }), 'eligible')).toContain(`fra: fra1 ${remark}`)
+    expect(linesOf(fixture({ fra: [text, 'U'] }), 'eligible')).toContain(`fra: fra1 ${remark}`)
   })
 
   test.each([
@@ -61,8 +61,8 @@ describe('the trace says', () => {
       'fra has no endpoint up, but not all are down: it ranks below every pool with an endpoint up',
     ],
     ['all is drained', { fra: ['~U'] }, 'fra has no endpoint in service: all are drained, forced down or on standby'],
-  ] as [string, Record<string, string[]>, string][])('the trace says that %s', (_, pools, text) => {
-    expect(told(scene(pools), 'panic')).toEqual([text])
+  ] as [string, Record<string, string[]>, string][])('the trace shows that %s', (_, pools, text) => {
+    expect(linesOf(fixture(pools), 'panic')).toEqual([text])
   })
 
   test.each([
@@ -81,42 +81,42 @@ describe('the trace says', () => {
     ],
     ['all-down', ['D'], 'tier 1 (fra) serves: everything is down; failing open to the first tier'],
     ['none', ['!D'], 'no tier may serve: every candidate is forced down'],
-  ])('the trace says why a tier serves on the basis %s', (_, fra, text) => {
-    expect(told(scene({ fra }), 'tier')[1]).toBe(text)
+  ])('the trace shows why a tier serves on the basis %s', (_, fra, text) => {
+    expect(linesOf(fixture({ fra }), 'tier')[1]).toBe(text)
   })
 
-  test('the trace says what on_all_down did', () => {
-    const dead = scene({ fra: ['D'] }, { onAllDown: 'servfail' })
-    expect(told(dead, 'tier')).toContain('on_all_down is servfail: nothing is answered')
-    expect(told(dead, 'answers')).toEqual(['none: the answer is SERVFAIL'])
+  test('the trace shows what on_all_down did', () => {
+    const dead = fixture({ fra: ['D'] }, { onAllDown: 'servfail' })
+    expect(linesOf(dead, 'tier')).toContain('on_all_down is servfail: nothing is answered')
+    expect(linesOf(dead, 'answers')).toEqual(['none: the answer is SERVFAIL'])
   })
 
   test.each([
     ['a rule', { rule: 3, view: 0, sites: [], areas: [] }, "listed in geo.networks; sites: the configuration's order"],
     ['the database', placedAt(1, 8), "located by the geo database; sites: iad, site 8, then the configuration's order"],
     ['nothing', UNPLACED, "location unknown: area default; sites: the configuration's order"],
-  ])('the trace says that the client was placed by %s', (_, client, text) => {
-    expect(told(scene({ fra: ['U'], iad: ['U'] }), 'client', client)[1]).toBe(text)
+  ])('the trace shows that the client was placed by %s', (_, client, text) => {
+    expect(linesOf(fixture({ fra: ['U'], iad: ['U'] }), 'client', client)[1]).toBe(text)
   })
 
   test('only the first eight items of a long list', () => {
-    const many = scene({ fra: Array<string>(20).fill('U') }, { answers: 2 })
-    expect(told(many, 'candidates')[0]).toBe('fra: fra1, fra2, fra3, fra4, fra5, fra6, fra7, fra8 and 12 more')
+    const many = fixture({ fra: Array<string>(20).fill('U') }, { answers: 2 })
+    expect(linesOf(many, 'candidates')[0]).toBe('fra: fra1, fra2, fra3, fra4, fra5, fra6, fra7, fra8 and 12 more')
   })
 
-  test('the trace says that a name stands alone', () => {
-    expect(told(scene({ fra: ['U'] }, { answers: Number.POSITIVE_INFINITY }), 'answers')).toEqual([
+  test('the trace shows that a name stands alone', () => {
+    expect(linesOf(fixture({ fra: ['U'] }, { answers: Number.POSITIVE_INFINITY }), 'answers')).toEqual([
       '1 of 1 (answers: all): 100 % fra1',
     ])
-    expect(told(scene({ fra: ['U cname'] }, { answers: 2 }), 'answers')).toEqual([
+    expect(linesOf(fixture({ fra: ['U cname'] }, { answers: 2 }), 'answers')).toEqual([
       '1 of 1 (a CNAME is answered alone): 100 % fra1',
     ])
   })
 
-  test('the trace says which vantage applies to the client', () => {
-    const { service, health } = scene({ fra: ['U'] })
+  test('the trace shows which vantage applies to the client', () => {
+    const { service, health } = fixture({ fra: ['U'] })
     const views = { ...health, cells: Uint32Array.from([...health.cells, ...health.cells]), vantages: ['eu-west'] }
-    const viewOf = (view: number) => told({ service, health: views }, 'client', { ...UNPLACED, view })[0]
+    const viewOf = (view: number) => linesOf({ service, health: views }, 'client', { ...UNPLACED, view })[0]
     expect(viewOf(1)).toBe('the view of vantage eu-west applies')
     expect(viewOf(2)).toBe('the global view applies: the health table has no view of its vantage')
   })

@@ -2,7 +2,7 @@ import { type ClientClass, UNPLACED } from '../client-map.ts'
 import { decide } from '../decide.ts'
 import type { Decision } from '../decision.ts'
 import type { Family, GeoArea, Service, Step } from '../service.ts'
-import { scene, served } from '../testing/scenes.ts'
+import { fixture, served } from '../testing/fixtures.ts'
 
 /** Clients of North America have area 1, those of Europe area 2. */
 const NA: ClientClass = { ...UNPLACED, areas: [1] }
@@ -17,7 +17,7 @@ const AREAS = [area('default', [[0], [1]]), area('continent:NA', [[0], [1]]), ar
  * order.
  */
 function nested([na, eu, spare]: readonly [string, string, string], client: ClientClass): Decision {
-  const all = scene({ na: [na], eu: [eu], spare: [spare] }, { ttl: { max: 300, min: 10 } })
+  const all = fixture({ na: [na], eu: [eu], spare: [spare] }, { ttl: { max: 300, min: 10 } })
   const [first, second, last] = all.service.pools
   const main: Service = { ...all.service, name: 'main', pools: [first!, second!], steps: [byArea(...AREAS)] }
   const service: Service = {
@@ -49,7 +49,7 @@ describe('a failover inside an area', () => {
       byArea(area('default', [[2]]), area('continent:NA', [[0, 1], [2]])),
       { kind: 'failover', tiers: [[1], [0]], trickle: 0 },
     ]
-    const { service, health } = scene({ a: [verdicts[0]!], b: [verdicts[1]!], c: [verdicts[2]!] }, { steps })
+    const { service, health } = fixture({ a: [verdicts[0]!], b: [verdicts[1]!], c: [verdicts[2]!] }, { steps })
     return served(decide(service, 'ipv4', client, health))
   }
 
@@ -64,7 +64,7 @@ describe('a failover inside an area', () => {
 
 describe('a family that is not there', () => {
   const ask = (step: Step, family: Family, missingFamily: Service['missingFamily'] = 'next_site') => {
-    const { service, health } = scene({ a: ['U', 'U v6'], b: ['U v6'] }, { steps: [step], missingFamily })
+    const { service, health } = fixture({ a: ['U', 'U v6'], b: ['U v6'] }, { steps: [step], missingFamily })
     return decide(service, family, NA, health)
   }
 
@@ -84,7 +84,7 @@ describe('a family that is not there', () => {
 
 test("endpoints are drawn by weight within the client's area, and a group without live endpoints is never drawn", () => {
   const steps: Step[] = [byArea(area('default', [[1]]), area('continent:NA', [[0]])), { kind: 'weighted' }]
-  const { service, health } = scene(
+  const { service, health } = fixture(
     { us: ['D w30 g1', 'D w10 g1', 'U w50 g2', 'U w20 g2'], fr: ['U'] },
     { steps, answers: 1 },
   )

@@ -1,6 +1,6 @@
 import { decide } from '../decide.ts'
 import type { Service, Step } from '../service.ts'
-import { placedAt, probabilities, scene, served } from '../testing/scenes.ts'
+import { fixture, placedAt, probabilities, served } from '../testing/fixtures.ts'
 
 const ANYWHERE = placedAt(0, 1, 2)
 
@@ -18,7 +18,7 @@ describe('geo', () => {
   }
   const inArea = (area: number) => ({ ...ANYWHERE, areas: [area] })
   const from = (area: number, pools: Record<string, string[]>, changes: Partial<Service> = {}) => {
-    const { service, health } = scene(pools, { steps: [geo], ...changes })
+    const { service, health } = fixture(pools, { steps: [geo], ...changes })
     return decide(service, 'ipv4', inArea(area), health)
   }
 
@@ -44,7 +44,7 @@ describe('geo', () => {
 
   test('clients in geo.networks get the sites written there, but never leave a fence, and get an answer in an area with nodata', () => {
     const inNetwork = (sites: readonly number[], area: number, pools: Record<string, string[]>) => {
-      const { service, health } = scene(pools, { steps: [geo] })
+      const { service, health } = fixture(pools, { steps: [geo] })
       return served(decide(service, 'ipv4', { rule: 4, view: 0, sites, areas: [area] }, health))
     }
     expect(inNetwork([1], 0, { a: ['U'], b: ['U'], c: ['U'] })).toEqual(['b1'])
@@ -63,7 +63,7 @@ describe('geo', () => {
 describe('latency', () => {
   const tolerance = { milliseconds: 5, percent: 10 }
   const at = (milliseconds: readonly number[], pools: Record<string, string[]>) => {
-    const { service, health } = scene(pools, { steps: [{ kind: 'latency', tolerance }] })
+    const { service, health } = fixture(pools, { steps: [{ kind: 'latency', tolerance }] })
     health.roundTrips.set(milliseconds.map((ms) => ms * 1000))
     return decide(service, 'ipv4', placedAt(2, 1), health)
   }
@@ -92,25 +92,25 @@ describe('a trickle', () => {
   const steps: readonly Step[] = [{ kind: 'failover', tiers: [[0], [1], [2]], trickle: 0.1 }]
 
   test('a trickle goes to the next tier that is up', () => {
-    const { service, health } = scene({ a: ['U', 'U'], b: ['D'], c: ['U'] }, { steps, answers: 1 })
+    const { service, health } = fixture({ a: ['U', 'U'], b: ['D'], c: ['U'] }, { steps, answers: 1 })
     const decision = decide(service, 'ipv4', ANYWHERE, health)
     expect(probabilities(decision, 'first')).toEqual({ a1: 0.45, a2: 0.45, c1: 0.1 })
     expect(decision.trace).toContainEqual({ stage: 'spill', text: '10 % trickles to tier 3 (c)' })
   })
 
   test('there is no trickle if the first tier does not serve on the basis up', () => {
-    const { service, health } = scene({ a: ['D'], b: ['D'], c: ['D'] }, { steps, answers: 1 })
+    const { service, health } = fixture({ a: ['D'], b: ['D'], c: ['D'] }, { steps, answers: 1 })
     expect(served(decide(service, 'ipv4', ANYWHERE, health))).toEqual(['a1'])
   })
 
   test('the TTL ends before the next tier may come up and get its trickle', () => {
-    const { service, health } = scene({ a: ['U'], b: ['D/40'], c: ['D'] }, { steps })
+    const { service, health } = fixture({ a: ['U'], b: ['D/40'], c: ['D'] }, { steps })
     expect(decide(service, 'ipv4', ANYWHERE, health).ttl).toBe(40)
   })
 
   test('a trickle keeps the same clients if answers are picked by client, and a larger one only adds some', () => {
     const bucketsOf = (trickle: number) => {
-      const { service, health } = scene(
+      const { service, health } = fixture(
         { a: ['U', 'U'], b: ['U'] },
         { steps: [{ kind: 'failover', tiers: [[0], [1]], trickle }, { kind: 'consistent' }], answers: 1 },
       )
@@ -135,7 +135,7 @@ describe('standby', () => {
     ['behind the dead when it is dead itself', { a: ['+D', 'D'] }, ['a2'], 'all-down'],
     ['when there is nothing else', { a: ['+D'] }, ['a1'], 'all-down'],
   ])('serves %s', (_, pools, expected, basis) => {
-    const { service, health } = scene(pools)
+    const { service, health } = fixture(pools)
     const decision = decide(service, 'ipv4', ANYWHERE, health)
     expect(served(decision)).toEqual(expected)
     expect(decision.basis).toBe(basis)
@@ -144,7 +144,7 @@ describe('standby', () => {
 
 describe('min_answers', () => {
   const answer = (pools: Record<string, string[]>, changes: Partial<Service>) => {
-    const { service, health } = scene(pools, changes)
+    const { service, health } = fixture(pools, changes)
     return decide(service, 'ipv4', ANYWHERE, health).variants.map(({ endpoints }) =>
       endpoints.map(({ label }) => label),
     )
@@ -174,7 +174,7 @@ describe('min_answers', () => {
 
 describe('distinct endpoints', () => {
   test('an answer has one address of each group, chosen by weight', () => {
-    const { service, health } = scene(
+    const { service, health } = fixture(
       { a: ['U g0 w3', 'U g0 w1', 'U g1 w2', 'U g1 w2'] },
       { answers: 2, steps: [{ kind: 'weighted' }] },
     )
@@ -187,14 +187,14 @@ describe('distinct endpoints', () => {
   })
 
   test('an answer is shorter if there are fewer groups than answers', () => {
-    const { service, health } = scene({ a: ['U g0', 'U g0'] }, { answers: 2 })
+    const { service, health } = fixture({ a: ['U g0', 'U g0'] }, { answers: 2 })
     expect(decide(service, 'ipv4', ANYWHERE, health).variants.every(({ endpoints }) => endpoints.length === 1)).toBe(
       true,
     )
   })
 
   test('groups also apply if answers are picked by client', () => {
-    const { service, health } = scene(
+    const { service, health } = fixture(
       { a: ['U g0', 'U g0', 'U g1', 'U g2'] },
       { answers: 3, steps: [{ kind: 'consistent' }] },
     )
@@ -206,14 +206,14 @@ describe('distinct endpoints', () => {
 
 describe('as the last step,', () => {
   test('round_robin draws all endpoints equally often, whatever their weights', () => {
-    const { service, health } = scene({ a: ['U w9', 'U w1'] }, { steps: [{ kind: 'round_robin' }], answers: 1 })
+    const { service, health } = fixture({ a: ['U w9', 'U w1'] }, { steps: [{ kind: 'round_robin' }], answers: 1 })
     const decision = decide(service, 'ipv4', ANYWHERE, health)
     expect(probabilities(decision, 'first')).toEqual({ a1: 0.5, a2: 0.5 })
     expect(decision.variants.map(({ endpoints }) => endpoints[0]!.weight).sort()).toEqual([1, 9])
   })
 
   test('all answers every endpoint, with the first one by weight', () => {
-    const { service, health } = scene({ a: ['U w3', 'U w1'] }, { steps: [{ kind: 'all' }], answers: 1 })
+    const { service, health } = fixture({ a: ['U w3', 'U w1'] }, { steps: [{ kind: 'all' }], answers: 1 })
     const decision = decide(service, 'ipv4', ANYWHERE, health)
     expect(decision.variants.every(({ endpoints }) => endpoints.length === 2)).toBe(true)
     expect(probabilities(decision, 'first')).toEqual({ a1: 0.75, a2: 0.25 })

@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { makeEndpoint } from '../testing/scenes.ts'
+import { makeEndpoint } from '../testing/fixtures.ts'
 import { orderByTieBreak, tieBreakHash } from './tie-break.ts'
 
 const endpoint = (index: number) =>

@@ -3,7 +3,7 @@ import { UNPLACED } from '../client-map.ts'
 import type { HealthTable } from '../health-table.ts'
 import { type PoolState, readPools } from '../pools/pool-state.ts'
 import type { Service, Step } from '../service.ts'
-import { anyClient, anyScene, placedAt, scene } from '../testing/scenes.ts'
+import { anyClient, anyFixture, fixture, placedAt } from '../testing/fixtures.ts'
 import { splitTiers } from './tiers.ts'
 
 const failover = (...tiers: number[][]): Step => ({ kind: 'failover', tiers, trickle: 0 })
@@ -18,7 +18,7 @@ function poolsOf(service: Service, health: HealthTable): readonly PoolState[] {
 
 /** Tiers of the pools a, b, c, d (sites 0 to 3) as `a b | c | d`. */
 function tiersOf(steps: readonly Step[], client = UNPLACED): string {
-  const { service, health } = scene({ a: ['U'], b: ['U'], c: ['U'], d: ['U'] })
+  const { service, health } = fixture({ a: ['U'], b: ['U'], c: ['U'], d: ['U'] })
   const { tiers } = splitTiers(steps, poolsOf(service, health), { client, health })
   return tiers.map((tier) => tier.map((state) => state.pool.siteName).join(' ')).join(' | ')
 }
@@ -49,7 +49,7 @@ describe('splitTiers', () => {
   })
 
   test("after the sites of the class, the configuration's order of sites applies, not the service's order of pools", () => {
-    const { service, health } = scene({ a: ['U'], b: ['U'], c: ['U'], d: ['U'] })
+    const { service, health } = fixture({ a: ['U'], b: ['U'], c: ['U'], d: ['U'] })
     const pools = poolsOf({ ...service, pools: [...service.pools].reverse() }, health)
     const { tiers } = splitTiers([nearest], pools, { client: placedAt(2), health })
     expect(tiers.flat().map((state) => state.pool.siteName)).toEqual(['c', 'a', 'b', 'd'])
@@ -59,7 +59,7 @@ describe('splitTiers', () => {
     const anySteps = fc.array(fc.constantFrom<Step['kind']>('failover', 'nearest', 'weighted'), { maxLength: 4 })
     fc.assert(
       fc.property(
-        anySteps.chain((kinds) => anyScene(kinds)),
+        anySteps.chain((kinds) => anyFixture(kinds)),
         anyClient,
         ({ service, health }, client) => {
           const pools = poolsOf(service, health)

@@ -3,13 +3,13 @@ import { decide } from '../decide.ts'
 import type { Decision } from '../decision.ts'
 import { RAMP_SHIFT } from '../health-table.ts'
 import type { Service, Step } from '../service.ts'
-import { anyClient, anyScene, placedAt, scene, served } from '../testing/scenes.ts'
+import { anyClient, anyFixture, fixture, placedAt, served } from '../testing/fixtures.ts'
 
 const NEAREST: Partial<Service> = { steps: [{ kind: 'nearest' }], missingFamily: 'same_site' }
 
 /** The answers to A and AAAA for a client that prefers the first site, then the second and the third. */
 function ask(pools: Readonly<Record<string, readonly string[]>>, changes: Partial<Service> = NEAREST) {
-  const { service, health } = scene(pools, changes)
+  const { service, health } = fixture(pools, changes)
   return (['ipv4', 'ipv6'] as const).map((family) => decide(service, family, placedAt(0, 1, 2), health))
 }
 
@@ -70,7 +70,7 @@ describe('a client is led to one site for both families', () => {
 })
 
 test('A and AAAA are decided again when an override ends on either family of their site', () => {
-  const { service, health } = scene({ a: ['!U', '!U v6'], b: ['U', 'U v6'] }, NEAREST)
+  const { service, health } = fixture({ a: ['!U', '!U v6'], b: ['U', 'U v6'] }, NEAREST)
   for (const ends of [
     [4000, 5000],
     [5000, 4000],
@@ -88,13 +88,13 @@ test('AAAA depends on what could change A, also while IPv6 is decided separately
 })
 
 test('A depends on the client if a nested service decides IPv6 by client', () => {
-  const { service, health } = scene({ a: ['U', 'U v6'], b: ['U v6'] }, { steps: [{ kind: 'nearest' }] })
+  const { service, health } = fixture({ a: ['U', 'U v6'], b: ['U v6'] }, { steps: [{ kind: 'nearest' }] })
   const pool = { site: 0, siteName: 'all', endpoints: [], nested: { service, weight: 1 } }
   const outer: Service = { ...service, name: 'outer', missingFamily: 'same_site', pools: [pool] }
   expect(decide(outer, 'ipv4', placedAt(0, 1), health).dependsOnClient).toBe(true)
 })
 
-test('the explanation says that IPv6 follows, and why a site was passed over', () => {
+test('the explanation shows that IPv6 follows, and why a site was passed over', () => {
   const [, ipv6] = ask({ a: ['U'], b: ['U', 'U v6'] })
   expect(ipv6!.trace.map(({ text }) => text)).toContain(
     'IPv6 follows IPv4 to the same site (missing_family: same_site); no IPv6 address at a',
@@ -105,9 +105,11 @@ test('the explanation says that IPv6 follows, and why a site was passed over', (
 })
 
 test('A and AAAA lead to different sites only if no site has both families up', () => {
-  const scenes = fc.constantFrom<Step['kind'][]>(['nearest'], ['failover'], ['nearest', 'consistent']).chain(anyScene)
+  const fixtures = fc
+    .constantFrom<Step['kind'][]>(['nearest'], ['failover'], ['nearest', 'consistent'])
+    .chain(anyFixture)
   fc.assert(
-    fc.property(scenes, anyClient, ({ service: any, health: table }, client) => {
+    fc.property(fixtures, anyClient, ({ service: any, health: table }, client) => {
       // Without ramps, because clients that wait for a site are answered as if it were down.
       const health = { ...table, cells: table.cells.map((cell) => cell & ~(0b11 << RAMP_SHIFT)) }
       const service: Service = { ...any, missingFamily: 'same_site', minAnswers: 1, panic: 0 }

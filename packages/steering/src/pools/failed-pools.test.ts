@@ -1,4 +1,4 @@
-import { scene } from '../testing/scenes.ts'
+import { fixture } from '../testing/fixtures.ts'
 import { avoidedPools, troubledPools } from './failed-pools.ts'
 
 test.each([
@@ -6,7 +6,7 @@ test.each([
   ['is not avoided if it is the only one', { fra: ['U', 'D', 'D'] }, []],
   ['is not avoided if the others are down', { fra: ['U', 'D', 'D'], iad: ['D'] }, [1]],
 ])('a pool with too little up %s', (_, pools, avoided) => {
-  const { service, health } = scene(pools)
+  const { service, health } = fixture(pools)
   expect([...avoidedPools(service, health)]).toEqual(avoided)
   expect([...troubledPools(service, health)]).toContain(0)
 })

@@ -2,7 +2,7 @@ import { UNPLACED } from '../client-map.ts'
 import { decide } from '../decide.ts'
 import type { Decision } from '../decision.ts'
 import type { Endpoint, GeoArea, Pool, Service } from '../service.ts'
-import { scene, served } from '../testing/scenes.ts'
+import { fixture, served } from '../testing/fixtures.ts'
 
 /**
  * `web` has a pool for each text, at sites a, b, ...; the service `sorry`, with the last endpoint, answers when all of them are
@@ -10,7 +10,7 @@ import { scene, served } from '../testing/scenes.ts'
  */
 function ask(verdicts: readonly string[], changes: Partial<Service> = {}): Decision {
   const pools = Object.fromEntries(verdicts.map((verdict, i) => ['abcd'[i]!, [verdict]]))
-  const { service, health } = scene(pools, changes)
+  const { service, health } = fixture(pools, changes)
   const own = service.pools.slice(0, -1)
   const [endpoint] = service.pools.at(-1)!.endpoints as [Endpoint]
   const sorry: Service = {
@@ -39,7 +39,7 @@ test.each([
 })
 
 test('the service of on_all_down also answers when a service in a pool is forced down', () => {
-  const inner = scene({ a: ['!D', 'U'] })
+  const inner = fixture({ a: ['!D', 'U'] })
   const [down, up] = inner.service.pools[0]!.endpoints as [Endpoint, Endpoint]
   const nest = (endpoint: Endpoint, weight: number): Pool => ({
     site: 0,
@@ -81,7 +81,7 @@ test('the explanation names an area that gets no answer, whatever the health', (
 })
 
 test('a nested service that has nothing for some clients makes the answer depend on the client', () => {
-  const { service, health } = scene({ a: ['U'] })
+  const { service, health } = fixture({ a: ['U'] })
   const areas: GeoArea[] = [{ label: 'country:XX', tiers: [], fence: true }]
   const inner: Service = { ...service, name: 'inner', steps: [{ kind: 'geo', table: 0, areas }] }
   const pool = { site: 0, siteName: 'a', endpoints: [], nested: { service: inner, weight: 1 } }

@@ -7,21 +7,21 @@ import { type Decision, VARIANTS_MAX } from '../decision.ts'
 import { DRAINED, type HealthTable, partlyDrained } from '../health-table.ts'
 import type { Family } from '../service.ts'
 import { anyComposition } from '../testing/compositions.ts'
-import { anyClient, probabilities, type Scene, scene, served } from '../testing/scenes.ts'
+import { anyClient, type Fixture, fixture, probabilities, served } from '../testing/fixtures.ts'
 
 /** Drains each endpoint for the percentage at its index. */
 const drain = (health: HealthTable, percents: readonly number[]): HealthTable => ({
   ...health,
   cells: health.cells.map((cell, i) => partlyDrained(cell, percents[i % health.endpoints] ?? 0)),
 })
-const decideWith = ({ service, health }: Scene, ...percents: number[]) =>
+const decideWith = ({ service, health }: Fixture, ...percents: number[]) =>
   decide(service, 'ipv4', UNPLACED, drain(health, percents))
 const cohortsOf = ({ cohorts }: Decision) =>
   cohorts?.map(({ start, end, decision }) => [start, end, ...served(decision)])
 const answersOf = ({ variants, buckets, basis, ttl }: Decision) => [variants, buckets?.join(), basis, ttl]
 
 test('every percentage moves its share to within a bucket, and a larger share includes the smaller one', () => {
-  const two = scene({ a: ['U'], b: ['U'] })
+  const two = fixture({ a: ['U'], b: ['U'] })
   for (let percent = 1; percent < 100; percent++) {
     const decision = decideWith(two, percent)
     const end = decision.cohorts![0]!.end
@@ -34,12 +34,12 @@ test('every percentage moves its share to within a bucket, and a larger share in
 })
 
 test('a weighted site loses the share of its own clients', () => {
-  const weighted = scene({ a: ['U w3'], b: ['U'] }, { steps: [{ kind: 'weighted' }], answers: 1 })
+  const weighted = fixture({ a: ['U w3'], b: ['U'] }, { steps: [{ kind: 'weighted' }], answers: 1 })
   expect(probabilities(decideWith(weighted, 25), 'first')['a1']).toBeCloseTo(0.75 * 0.75, 9)
 })
 
 test('clients that leave one site also leave the next if its partial drain includes them', () => {
-  const three = scene({ a: ['U'], b: ['U'], c: ['U'] })
+  const three = fixture({ a: ['U'], b: ['U'], c: ['U'] })
   expect(cohortsOf(decideWith(three, 50, 25))).toEqual([
     [0, 1024, 'c1'],
     [1024, 2048, 'b1'],
@@ -52,15 +52,15 @@ test('clients that leave one site also leave the next if its partial drain inclu
 })
 
 test('a partial drain moves nobody if nothing else is up', () => {
-  expect(served(decideWith(scene({ a: ['U'], b: ['D'] }), 25))).toEqual(['a1'])
+  expect(served(decideWith(fixture({ a: ['U'], b: ['D'] }), 25))).toEqual(['a1'])
 })
 
 test('a partial drain of a site that gets no clients makes no cohorts', () => {
-  expect(decideWith(scene({ a: ['U'], b: ['U'] }), 0, 25).cohorts).toBeUndefined()
+  expect(decideWith(fixture({ a: ['U'], b: ['U'] }), 0, 25).cohorts).toBeUndefined()
 })
 
 test('the trace of each cohort names the share', () => {
-  const texts = decideWith(scene({ a: ['U'], b: ['U'] }), 25).cohorts!.map(({ decision }) =>
+  const texts = decideWith(fixture({ a: ['U'], b: ['U'] }), 25).cohorts!.map(({ decision }) =>
     decision.trace.map(({ text }) => text),
   )
   expect(texts[0]).toContain('a: a1 dropped: drained for 25 % of the clients, up')

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import type { HealthTable } from '../health-table.ts'
 import type { Family, Service } from '../service.ts'
-import { anyScene, scene } from '../testing/scenes.ts'
+import { anyFixture, fixture } from '../testing/fixtures.ts'
 import { allOf, readPools } from './pool-state.ts'
 
 describe('enough of a pool is up', () => {
@@ -22,7 +22,7 @@ describe('enough of a pool is up', () => {
     [1, 7, 7],
   ])('a pool that needs a share of %d of %d endpoints is well if %d are up', (panic, whole, needed) => {
     const conditionWith = (up: number) => {
-      const { service, health } = scene({ p: [`U w${up}`, `D w${whole - up}`] }, { panic })
+      const { service, health } = fixture({ p: [`U w${up}`, `D w${whole - up}`] }, { panic })
       return readPools(ask(service, health), noNested)[0]?.condition
     }
     expect(conditionWith(needed)).toBe('ok')
@@ -48,7 +48,7 @@ describe('readPools', () => {
     ['U D !D ~U', 'ok', 2],
     ['D D ?', 'unsure', 0],
   ])('a pool of %s that is answered whole while any is up is %s', (endpoints, condition, up) => {
-    const { service, health } = scene({ p: endpoints.split(' ') })
+    const { service, health } = fixture({ p: endpoints.split(' ') })
     const pools = service.pools.map((pool) => ({ ...pool, allWhileAnyUp: true as const }))
     const [state] = readPools(ask({ ...service, pools }, health), noNested)
     expect([state!.condition, state!.inService.up.length]).toEqual([condition, up])
@@ -69,23 +69,23 @@ describe('readPools', () => {
     ['~U !D', 'aside'],
     ['U ~D !D', 'ok'],
   ])('a pool of %s is %s', (endpoints, condition) => {
-    const { service, health } = scene({ p: endpoints.split(' ') })
+    const { service, health } = fixture({ p: endpoints.split(' ') })
     expect(readPools(ask(service, health), noNested)[0]?.condition).toBe(condition)
   })
 
   test('a pool with nothing up is never ok, even if panic is 0', () => {
-    const { service, health } = scene({ p: ['D'] }, { panic: 0 })
+    const { service, health } = fixture({ p: ['D'] }, { panic: 0 })
     expect(readPools(ask(service, health), noNested)[0]?.condition).toBe('down')
   })
 
   test('leaves out pools without the family, and keeps the positions of the others', () => {
-    const { service, health } = scene({ p: ['U'], q: ['U v6'], r: ['U cname'] })
+    const { service, health } = fixture({ p: ['U'], q: ['U v6'], r: ['U cname'] })
     expect(readPools(ask(service, health, 'ipv6'), noNested).map((state) => state.position)).toEqual([1, 2])
   })
 
   test('puts every candidate in exactly one place', () => {
     fc.assert(
-      fc.property(anyScene([]), ({ service, health }) => {
+      fc.property(anyFixture([]), ({ service, health }) => {
         const pools = readPools(ask(service, health), noNested)
         for (const { candidates, considered, inService, standby, drained, forcedDown } of pools) {
           const inPlaces = [inService, standby, drained].flatMap(allOf).concat(forcedDown)

@@ -1,10 +1,10 @@
 import { decide } from '../decide.ts'
 import type { Decision } from '../decision.ts'
 import type { Service, Step } from '../service.ts'
-import { placedAt, probabilities, scene, served } from '../testing/scenes.ts'
+import { fixture, placedAt, probabilities, served } from '../testing/fixtures.ts'
 
 function ask(pools: Record<string, string[]>, steps: readonly Step[], more: Partial<Service> = {}): Decision {
-  const { service, health } = scene(pools, { steps, answers: 1, ...more })
+  const { service, health } = fixture(pools, { steps, answers: 1, ...more })
   return decide(service, 'ipv4', placedAt(0, 1, 2), health)
 }
 
@@ -65,7 +65,7 @@ test('a site without clients changes nothing while it comes back', () => {
 })
 
 test('an answer whose TTL depends on the client says so, also while clients wait for an endpoint that comes back', () => {
-  const { service, health } = scene({ a: ['U r1'], b: ['U/20'], c: ['U/90'] }, { steps: POLICIES['nearest']! })
+  const { service, health } = fixture({ a: ['U r1'], b: ['U/20'], c: ['U/90'] }, { steps: POLICIES['nearest']! })
   const [own, ...others] = service.pools
   const sorry: Service = { ...service, name: 'sorry', pools: others }
   const last = { site: -1, siteName: 'sorry', endpoints: [], isLastResort: true, nested: { service: sorry, weight: 0 } }
@@ -78,7 +78,7 @@ test('an answer whose TTL depends on the client says so, also while clients wait
   }
 })
 
-test('the trace says for which share of the clients an endpoint is back', () => {
+test('the trace shows for which share of the clients an endpoint is back', () => {
   const { trace } = ask({ a: ['U r2'], b: ['U'] }, POLICIES['nearest']!)
   expect(trace.map(({ text }) => text)).toContain('ramping up: a1 for 25 % of the clients')
 })

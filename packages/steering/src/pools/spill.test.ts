@@ -1,7 +1,7 @@
 import { decide } from '../decide.ts'
 import { type Decision, VARIANTS_MAX } from '../decision.ts'
 import type { Step } from '../service.ts'
-import { placedAt, scene } from '../testing/scenes.ts'
+import { fixture, placedAt } from '../testing/fixtures.ts'
 import { WHOLE } from './site-shares.ts'
 
 const NEAREST: readonly Step[] = [{ kind: 'nearest' }]
@@ -19,7 +19,7 @@ function decideWith(
   steps = NEAREST,
 ): Decision {
   const pools = Object.fromEntries(verdicts.map((verdict, i) => ['abcd'[i]!, [verdict]]))
-  const { service, health } = scene(pools, { steps, capacity: true, answers: 1 })
+  const { service, health } = fixture(pools, { steps, capacity: true, answers: 1 })
   const part = (shares: readonly number[]) => Uint16Array.from(verdicts, (_, site) => (shares[site] ?? 1) * WHOLE)
   return decide(service, 'ipv4', placedAt(0, 1, 2), health, { keeps: part(keeps), takes: part(takes) })
 }
@@ -84,7 +84,7 @@ describe('clients of a full site', () => {
   })
 
   test('clients stay in a service without capacity', () => {
-    const { service, health } = scene({ a: ['U'], b: ['U'] }, { steps: NEAREST })
+    const { service, health } = fixture({ a: ['U'], b: ['U'] }, { steps: NEAREST })
     const none = { keeps: Uint16Array.of(0, 0), takes: Uint16Array.of(0, WHOLE) }
     expect(percents(decide(service, 'ipv4', placedAt(0, 1), health, none))).toEqual({ a: 100 })
   })
@@ -115,7 +115,7 @@ describe('clients of a site that is down', () => {
 
 test('a decision never has too many answers, however many sites take a part', () => {
   const pools = Object.fromEntries(Array.from({ length: 12 }, (_, i) => [`s${i}`, Array<string>(9).fill('U')]))
-  const { service, health } = scene(pools, { steps: NEAREST, capacity: true, answers: 1 })
+  const { service, health } = fixture(pools, { steps: NEAREST, capacity: true, answers: 1 })
   const half = new Uint16Array(12).fill(WHOLE / 2)
   const { variants } = decide(service, 'ipv4', placedAt(0), health, { keeps: half, takes: half })
   expect(variants.length).toBeLessThanOrEqual(VARIANTS_MAX)

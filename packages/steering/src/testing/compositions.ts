@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import type { SiteShares } from '../pools/site-shares.ts'
 import type { Pool, Service, Step } from '../service.ts'
-import { anyHealth, anyService, anyShares, countEndpoints, makeEndpoint, type Scene } from './scenes.ts'
+import { anyHealth, anyService, anyShares, countEndpoints, type Fixture, makeEndpoint } from './fixtures.ts'
 
 /** Steps of any kind in any order, with the draw last. */
 export const anySteps: fc.Arbitrary<readonly Step['kind'][]> = fc
@@ -19,7 +19,7 @@ export const anySteps: fc.Arbitrary<readonly Step['kind'][]> = fc
   ])
 
 /** A service with nested services, verdicts on all endpoints, and full sites. */
-export interface Composition extends Scene {
+export interface Composition extends Fixture {
   /** The service and all services that may be nested in it, by index. */
   readonly services: readonly Service[]
   readonly shares: SiteShares | undefined

@@ -5,7 +5,7 @@ import { type Decision, type Stage, VARIANTS_MAX } from '../decision.ts'
 import { DISPUTED, DRAINED, FORCED, LAPSED, RAMP_SHIFT, STABILITY_MAX, VERDICT_MASK, Verdict } from '../health-table.ts'
 import type { SiteShares } from '../pools/site-shares.ts'
 import { allSteps, type Endpoint, type Family, type Pool, type Step } from '../service.ts'
-import { anyClient, anyScene, anyShares, type Scene, served } from './scenes.ts'
+import { anyClient, anyFixture, anyShares, type Fixture, served } from './fixtures.ts'
 
 /**
  * Rules that hold for every policy, whatever its steps, over random services, verdicts and clients.
@@ -14,7 +14,7 @@ import { anyClient, anyScene, anyShares, type Scene, served } from './scenes.ts'
  */
 export function obeysPolicyLaws(name: string, kinds: fc.Arbitrary<readonly Step['kind'][]>): void {
   const anyQuestion = fc.record({
-    scene: kinds.chain(anyScene),
+    fixture: kinds.chain(anyFixture),
     family: fc.constantFrom<Family>('ipv4', 'ipv6'),
     client: anyClient,
     shares: anyShares,
@@ -203,7 +203,7 @@ const STAGES: readonly Stage[] = [
 ]
 
 interface Question {
-  readonly scene: Scene
+  readonly fixture: Fixture
   readonly family: Family
   readonly client: ClientClass
   readonly shares: SiteShares | undefined
@@ -214,7 +214,7 @@ interface Question {
   readonly words: fc.Stream<number>
 }
 
-interface Facts extends Omit<Question, 'scene'>, Scene {
+interface Facts extends Omit<Question, 'fixture'>, Fixture {
   readonly decision: Decision
   /** Every candidate of the family that is inside the client's fence. */
   readonly rows: readonly Row[]
@@ -237,8 +237,8 @@ interface Row {
   readonly isEligible: boolean
 }
 
-function readFacts({ scene, ...question }: Question): Facts {
-  const { service, health } = scene
+function readFacts({ fixture, ...question }: Question): Facts {
+  const { service, health } = fixture
   const { family, client, shares } = question
   const view = (client.view + 1) * health.endpoints <= health.cells.length ? client.view : 0
   const isOutside = (pool: number) =>

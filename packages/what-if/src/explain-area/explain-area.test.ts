@@ -63,7 +63,7 @@ async function explain(name: string, client: string, more: Record<string, string
 }
 
 /** Prints `SITE-ADDRESS: /24s, /48s by EXAMPLE` for each class. */
-function told({ classes }: AreaExplanationBody): string[] {
+function linesOf({ classes }: AreaExplanationBody): string[] {
   return classes.map(({ units, explanation }) => {
     const answer = explanation.response.answers.at(-1)?.split(' ').at(-1)
     return `${answer}: ${units.ipv4}, ${units.ipv6} by ${explanation.question.client}`
@@ -75,7 +75,7 @@ test('the clients of a country are listed by class, the largest first, with thei
   expect(body.question).toEqual({ name: 'www.example.org.', type: 'A', client: 'country:DE', resolver: '127.0.0.1' })
   // The country does not contain the /24 that geo.networks places elsewhere, nor private addresses.
   expect(body.units).toEqual({ ipv4: 256 + 128 + 64, ipv6: 2 ** 16 })
-  expect(told(body)).toEqual([
+  expect(linesOf(body)).toEqual([
     `192.0.2.1: ${255 + 128}, 65536 by 17.0.128.0/24`,
     '192.0.2.2: 64, 0 by 17.2.0.0/24',
     '192.0.2.2: 1, 0 by 17.0.5.0/24',
@@ -106,7 +106,7 @@ test('classes also depend on the services that a CNAME leads to', async () => {
     await explain('way.example.org', 'country:DE'),
     await explain('www.example.org', 'country:DE'),
   ]
-  expect(told(there)).toEqual(told(direct))
+  expect(linesOf(there)).toEqual(linesOf(direct))
 })
 
 test('the clients of an AS come from the ASN database', async () => {

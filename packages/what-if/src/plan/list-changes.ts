@@ -24,7 +24,7 @@ export function listChanges(before: Configuration, after: Configuration): readon
 
 type Site = Configuration['sites'][number]
 
-/** Without what the sentence about the value has said, and without the targets, which change with the endpoints. */
+/** Without what the sentence about the value has stated, and without the targets, which change with the endpoints. */
 function capacityRest({ capacity }: Site, other: Site): unknown {
   if (capacity === undefined || other.capacity === undefined) return undefined
   return { ...capacity, value: 0, reported: { ...capacity.reported, targets: [] } }

@@ -8,8 +8,8 @@ import {
   anyService,
   anyShares,
   countEndpoints,
-  scene,
-} from '../../../steering/src/testing/scenes.ts'
+  fixture,
+} from '../../../steering/src/testing/fixtures.ts'
 import { Shapes } from './service-kinds.ts'
 
 /** As a template is copied for a host. The endpoints of its first pool get this weight. */
@@ -26,14 +26,14 @@ function copyOf(service, name, weight) {
 }
 
 test('services of one shape send the same shares of every class to the same sites', () => {
-  const anyScene = anySteps
+  const anyFixture = anySteps
     .chain(anyService)
     .map((service) => ({ ...service, minAnswers: 1 }))
     .chain((service) => fc.tuple(fc.constant(service), anyHealth(countEndpoints(service), 2)))
   const anyPercent = fc.constantFrom(0, 0, 25)
   let alike = 0
   const property = fc.property(
-    anyScene,
+    anyFixture,
     anyClient,
     anyShares,
     anyPercent,
@@ -58,7 +58,7 @@ test('services of one shape send the same shares of every class to the same site
 })
 
 test('a verdict in any view, and a round trip under the policy latency, tell services apart; stability does not', () => {
-  const { service, health } = scene({ fra: ['U/5'], iad: ['U/9'], sin: ['D'] })
+  const { service, health } = fixture({ fra: ['U/5'], iad: ['U/9'], sin: ['D'] })
   const [fra, iad, sin] = service.pools.map(({ endpoints }) => ({ ...service, pools: [{ site: 0, endpoints }] }))
   const isAlike = (table, ...services) => {
     const shapes = new Shapes({ ...health, ...table })

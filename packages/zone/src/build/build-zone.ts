@@ -23,7 +23,7 @@ import { RecordTable } from './record-table.ts'
 import { writeImage } from './write-image.ts'
 import { ZoneTree } from './zone-tree.ts'
 
-/** What the configuration says about a zone. */
+/** What the configuration defines for a zone. */
 export interface ZoneSource
   extends Pick<Zone, 'apex' | 'steered'>,
     Partial<Pick<Zone, 'isSigned' | 'children' | 'key'>> {
@@ -153,7 +153,7 @@ function settleTree(tree: ZoneTree): Problem[] {
   return problems
 }
 
-/** A quick look, without making objects. False if the RRset needs a closer one. */
+/** A quick test, without making objects. False if the RRset needs the full one. */
 function isSettled({ table, rows }: ZoneTree, first: number, end: number): boolean {
   if (end - first > PAIRWISE_MAX) return false
   for (let one = first + 1; one < end; one++) {

@@ -46,7 +46,7 @@ export const NODE_SERVICE = 3
 export const NODE_FIRST_RRSET = 4
 /** The child whose label is `*`. */
 export const NODE_WILDCARD = 5
-/** The zone cut at or above the node, or the DNAME owner strictly above it. A flag tells which. */
+/** The zone cut at or above the node, or the DNAME owner strictly above it. A flag marks which. */
 export const NODE_OCCLUDER = 6
 /** The types of the node's first two RRsets, the first in the lower half: most questions never touch the RRset table. */
 export const NODE_TYPES = 7

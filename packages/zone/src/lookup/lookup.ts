@@ -187,7 +187,7 @@ function zoneOfDs(zones: Zones, scan: QnameScan, zone: number): number {
   return isHidden ? zone : parent
 }
 
-/** The node does not answer for the name: the RRset at the node above says where to go. */
+/** The node does not answer for the name: the RRset at the node above shows where to go. */
 function divert(image: ZoneImage, node: number, rtype: number, found: Lookup): void {
   found.node = node
   found.rrset = nodeRrset(image, node, rtype)

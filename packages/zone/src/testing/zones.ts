@@ -17,7 +17,7 @@ export function nameOf(text: string, origin?: Name): Name {
 }
 
 /**
- * What buildZone says of a master file and steered names (relative name to service; line n of `windrose.yaml`).
+ * What buildZone reports for a master file and steered names (relative name to service; line n of `windrose.yaml`).
  * Lines may be indented like the test.
  */
 export function tryZone(apex: string, text: string, steered: readonly (readonly [string, number])[] = []): BuiltZone {

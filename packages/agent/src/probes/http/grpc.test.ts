@@ -53,17 +53,17 @@ function healthService(statuses: Readonly<Record<string, number>>): Health {
 
 describe('a grpc check', () => {
   test('sends metadata, and does not change the headers of the protocol', async () => {
-    const heard: Record<string, unknown>[] = []
+    const received: Record<string, unknown>[] = []
     const health = healthService({ '': 1 })
     const server = createServer()
     server.on('stream', (stream, headers) => {
-      heard.push(headers)
+      received.push(headers)
       health.onStream(stream, headers)
     })
     const headers = { 'X-Tenant': 'probe', 'user-agent': 'mine', 'Content-Type': 'text/plain' }
     const check = { type: 'grpc', port: await listen(server), service: '', headers } as const
     expect(await runProbe(check)).toMatchObject({ outcome: 'success' })
-    expect(heard[0]).toMatchObject({
+    expect(received[0]).toMatchObject({
       'x-tenant': 'probe',
       'user-agent': 'mine',
       'content-type': 'application/grpc',

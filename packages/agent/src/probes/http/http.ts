@@ -179,7 +179,7 @@ type Redirect = { readonly request: HttpRequest } | { readonly refusal: string }
  * Location header.
  *
  * It goes to the address and port of the check, whatever host the redirect names. Redirects to another scheme or port are not
- * followed, because the result would say nothing about this endpoint.
+ * followed, because the result would reveal nothing about this endpoint.
  */
 function redirectOf(
   request: HttpRequest,

@@ -19,7 +19,7 @@ afterAll(() => authority.remove())
 const serveHttp = (onRequest: RequestListener) => listen(createServer(onRequest))
 const good = { outcome: 'success', degraded: false }
 
-interface Heard {
+interface Received {
   readonly method: string | undefined
   readonly url: string | undefined
   readonly headers: IncomingMessage['headers']
@@ -27,23 +27,23 @@ interface Heard {
 }
 
 /** Answers `ok` and stores the request. */
-function noting(heard: Heard[]) {
+function noting(received: Received[]) {
   return (request: IncomingMessage | Http2ServerRequest, answer: () => void) => {
     let body = ''
     request.on('data', (octets: Buffer) => {
       body += octets.toString()
     })
     request.on('end', () => {
-      heard.push({ method: request.method, url: request.url, headers: request.headers, body })
+      received.push({ method: request.method, url: request.url, headers: request.headers, body })
       answer()
     })
   }
 }
 
 /** The same server over HTTP/1.1 and HTTP/2, with and without TLS. Returns the settings for the check. */
-async function serveEachWay(heard: Heard[]) {
+async function serveEachWay(received: Received[]) {
   const identity = authority.issue('DNS:www.test')
-  const note = noting(heard)
+  const note = noting(received)
   const plain = (server: Server) => listen(server)
   const tls = { caFile: authority.caFile, verify: true, host: 'www.test' }
   return [
@@ -61,17 +61,17 @@ async function serveEachWay(heard: Heard[]) {
 
 describe('an http check', () => {
   test('sends the same request over HTTP/1.1 and HTTP/2, with and without TLS', async () => {
-    const heard: Heard[] = []
+    const received: Received[] = []
     const request = { method: 'PUT', path: '/x?y', headers: { 'X-Key': 'a' }, body: 'wéll' }
-    for (const way of await serveEachWay(heard)) {
+    for (const way of await serveEachWay(received)) {
       expect(await runProbe({ ...request, expectBody: 'ok', ...way })).toMatchObject({ ...good, reason: 'status 200' })
     }
-    expect(heard).toHaveLength(4)
-    for (const { method, url, headers, body } of heard) {
+    expect(received).toHaveLength(4)
+    for (const { method, url, headers, body } of received) {
       expect([method, url, headers['x-key'], body]).toEqual(['PUT', '/x?y', 'a', 'wéll'])
       expect(headers['user-agent']).toBe('windrose-agent')
     }
-    expect(heard.map(({ headers }) => headers.host ?? headers[':authority'])).toEqual([
+    expect(received.map(({ headers }) => headers.host ?? headers[':authority'])).toEqual([
       expect.stringMatching(/^127\.0\.0\.1:\d+$/),
       'www.test',
       expect.stringMatching(/^127\.0\.0\.1:\d+$/),
@@ -156,7 +156,7 @@ describe('expectations of an http check', () => {
     [{ expectHeaders: [{ name: 'X-None' }] }, 'status 200, but the header X-None is missing'],
     [{ expectHeaders: [{ name: 'X-None', absent: true }] }, undefined],
     [{ expectHeaders: [{ name: 'X-Mode', absent: true }] }, 'status 200, but the header X-Mode is present'],
-  ] as const)('an http check that expects %j is judged: %s', async (expectation, reason) => {
+  ] as const)('an http check that expects %j is evaluated: %s', async (expectation, reason) => {
     const port = await serveHttp(answer)
     expect(await runProbe({ type: 'http', port, ...expectation })).toMatchObject(
       reason === undefined ? good : { outcome: 'failure', reason },
@@ -239,8 +239,8 @@ describe('redirects', () => {
   })
 
   test('redirects go to the probed address whatever host they name, and without credentials for another host', async () => {
-    const heard: Heard[] = []
-    const note = noting(heard)
+    const received: Received[] = []
+    const note = noting(received)
     const port = await serveHttp((request, response) =>
       note(request, () => {
         if (request.url === '/') response.writeHead(307, { location: `http://other.example:${port}/in?a=1` }).end()
@@ -251,11 +251,11 @@ describe('redirects', () => {
     writeFileSync(passwordFile, 'secret\n')
     const auth = { scheme: 'basic', user: 'probe', passwordFile } as const
     expect(await runProbe({ type: 'http', port, redirects: 1, method: 'POST', body: 'x', auth })).toMatchObject(good)
-    expect(heard.map(({ method, url, body, headers }) => [method, url, body, headers.host])).toEqual([
+    expect(received.map(({ method, url, body, headers }) => [method, url, body, headers.host])).toEqual([
       ['POST', '/', 'x', `127.0.0.1:${port}`],
       ['POST', '/in?a=1', 'x', `other.example:${port}`],
     ])
-    expect(heard.map(({ headers }) => headers.authorization)).toEqual([
+    expect(received.map(({ headers }) => headers.authorization)).toEqual([
       `Basic ${Buffer.from('probe:secret').toString('base64')}`,
       undefined,
     ])
@@ -275,8 +275,8 @@ describe('redirects', () => {
   })
 
   test('a POST becomes a GET after a 303 redirect', async () => {
-    const heard: Heard[] = []
-    const note = noting(heard)
+    const received: Received[] = []
+    const note = noting(received)
     const port = await serveHttp((request, response) =>
       note(request, () => {
         if (request.url === '/') response.writeHead(303, { location: '/done' }).end()
@@ -284,7 +284,7 @@ describe('redirects', () => {
       }),
     )
     expect(await runProbe({ type: 'http', port, redirects: 1, method: 'POST', body: 'x' })).toMatchObject(good)
-    expect(heard.map(({ method, body }) => [method, body])).toEqual([
+    expect(received.map(({ method, body }) => [method, body])).toEqual([
       ['POST', 'x'],
       ['GET', ''],
     ])
@@ -299,9 +299,9 @@ describe('redirects', () => {
 
 describe('credentials', () => {
   test('credentials are read from their file for every probe', async () => {
-    const heard: (string | undefined)[] = []
+    const received: (string | undefined)[] = []
     const port = await serveHttp((request, response) => {
-      heard.push(request.headers.authorization)
+      received.push(request.headers.authorization)
       response.end()
     })
     const tokenFile = join(authority.directory, 'token')
@@ -310,7 +310,7 @@ describe('credentials', () => {
     await runProbe({ type: 'http', port, auth })
     writeFileSync(tokenFile, 'second')
     await runProbe({ type: 'http', port, auth })
-    expect(heard).toEqual(['Bearer first', 'Bearer second'])
+    expect(received).toEqual(['Bearer first', 'Bearer second'])
   })
 
   test('unreadable credentials make the probe inconclusive', async () => {

@@ -25,7 +25,7 @@ export function isClockWrong({ timeMs, isDoubted }: ProberClock): boolean {
 }
 
 /**
- * Judges a certificate that is not valid by the prober's clock, and has no other fault. `replyMs` is the `Date` of the reply; NaN
+ * Checks a certificate that is not valid by the prober's clock, and has no other fault. `replyMs` is the `Date` of the reply; NaN
  * if there is none. It can show that the prober's clock is behind. It excuses an expired certificate only if there is other
  * evidence against the clock, because otherwise a server whose clock has stopped would excuse itself.
  */
@@ -41,7 +41,7 @@ export function checkDates({ from, to }: Validity, clock: ProberClock, replyMs: 
       : { outcome: 'success', reason: `${WRONG_CLOCK}: certificate checked by the Date header` }
   }
   if (!isClockWrong(clock)) return early
-  // It may really have expired. The processes that contradict this clock can tell.
+  // It may really have expired. The processes that contradict this clock can decide that.
   if (isPast) return UNKNOWN_DATES
   return { outcome: 'success', reason: `${WRONG_CLOCK}: certificate dates not checked` }
 }

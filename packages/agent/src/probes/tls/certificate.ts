@@ -41,7 +41,7 @@ function explain(
 ): string {
   switch (error) {
     case 'CERT_HAS_EXPIRED': {
-      // The error code does not say which certificate of the chain has expired.
+      // The error code does not show which certificate of the chain has expired.
       const expiresAt = Date.parse(certificate.valid_to)
       return expiresAt <= timeMs
         ? `certificate expired on ${printDay(expiresAt)}`

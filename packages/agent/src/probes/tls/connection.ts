@@ -14,7 +14,7 @@ export interface Connection {
   readonly socket: Socket
   /** A warning about the certificate, for example that it expires soon. */
   readonly concern: string | undefined
-  /** Set if the certificate is valid only if the `Date` of the reply says so. */
+  /** Set if the certificate is valid only if the `Date` of the reply confirms it. */
   readonly dates?: DoubtedDates
 }
 
@@ -25,7 +25,7 @@ export interface TlsRequest {
   readonly name: string
   /** The only application protocol to accept (RFC 7301). */
   readonly alpn?: string | undefined
-  /** Whether the caller judges `Connection.dates` by the `Date` of the reply. */
+  /** Whether the caller evaluates `Connection.dates` by the `Date` of the reply. */
   readonly readsDate?: boolean
 }
 
@@ -130,7 +130,7 @@ interface DoubtedDates {
   readonly checkAgainst: (replyMs: number) => DatesResult
 }
 
-/** Judges the certificate of a server after the handshake. */
+/** Evaluates the certificate of a server after the handshake. */
 function checkPeer(socket: TLSSocket, demand: PeerDemand, clock: ProberClock): CertificateResult | DoubtedDates {
   const { name, minDaysLeft } = demand
   // Declared as an Error, but it is the code of OpenSSL or of the name check.

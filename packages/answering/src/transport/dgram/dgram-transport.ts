@@ -29,7 +29,7 @@ function addThreads(supervisor: ThreadSupervisor, { onEvent }: UdpOptions): UdpT
   }
 }
 
-/** node:dgram does not tell to which address a query was sent, so the kernel chooses the source address of the reply. */
+/** node:dgram does not report to which address a query was sent, so the kernel chooses the source address of the reply. */
 function warnOfWildcards(addresses: readonly ListenAddress[], onEvent: UdpOptions['onEvent']): void {
   for (const listen of addresses.filter(({ address }) => isWildcard(address))) {
     const message =

@@ -50,7 +50,7 @@ export function jump(label: string): BpfCode {
   return { opcode: 0x05, offset: label }
 }
 
-/** The source field tells the kernel that the number is the descriptor of a map. */
+/** The source field signals to the kernel that the number is the descriptor of a map. */
 export function loadMap(destination: BpfRegister, fd: number): BpfCode {
   return [{ opcode: 0x18, destination, source: 'r1', immediate: fd }, { opcode: 0 }]
 }

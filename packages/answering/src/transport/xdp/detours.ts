@@ -13,7 +13,7 @@ export interface Bypass {
   readonly isGuess?: boolean
 }
 
-/** Tells when a notable share of the queries goes past AF_XDP. A few always do, because anyone can send them. */
+/** Reports when a notable share of the queries goes past AF_XDP. A few always do, because anyone can send them. */
 export class DetourWatch {
   /** The latest readings, the oldest first. Each has the count of taken queries, then that of each reason. */
   readonly #readings: (readonly number[])[] = []

@@ -8,7 +8,7 @@ import { filterRoutes, RouteKey } from './filter-routes.ts'
 import { stackOn } from './network/links.ts'
 import type { MachineNetwork } from './network/network-reader.ts'
 
-/** Tells the filter of an attachment what to take. Each function but `takeNothing` throws a SocketError. */
+/** Sets what the filter of an attachment takes. Each function but `takeNothing` throws a SocketError. */
 export class FilterMaps {
   readonly #libc: Libc
   readonly #attachment: XdpAttachment

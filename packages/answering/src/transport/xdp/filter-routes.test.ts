@@ -69,7 +69,7 @@ test.each([
   ],
   ['a blackhole', [], [], 'detour'],
   ['no route', undefined, [], 'sendBack -/any'],
-])('the filter is told about %s', (_, hops, neighbours, value) => {
+])('the filter gets %s', (_, hops, neighbours, value) => {
   expect(entriesFor({ '0.0.0.0/0': hops }, neighbours)).toEqual({ '0.0.0.0/0': value })
 })
 

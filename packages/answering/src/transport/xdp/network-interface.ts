@@ -2,7 +2,7 @@ import type { Libc } from '@windrose/system'
 import * as linux from '../../sockets/linux.ts'
 import { sharedOctets } from '../../sockets/udp-socket.ts'
 
-/** What the kernel says about an interface now. */
+/** What the kernel reports about an interface now. */
 export interface NetworkInterface {
   readonly index: number
   readonly mtu: number

@@ -28,7 +28,7 @@ export function findObstacle(
   return groups.length === 0 ? 'the machine has no address in listen that others can reach' : undefined
 }
 
-/** Tells if a card receives on more queues than the `served` ones, which have a socket. */
+/** Reports if a card receives on more queues than the `served` ones, which have a socket. */
 export function findUnservedQueues(name: string, found: NetworkInterface, served: number): Bypass | undefined {
   if (found.receiveQueues <= served) return undefined
   const advice =

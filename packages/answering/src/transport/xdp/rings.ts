@@ -5,7 +5,7 @@ import { FRAME_OCTETS, RECEIVE_FRAMES, type RingMapping, SEND_FRAMES, type Socke
  * The rings through which frames pass between the kernel and a thread. Positions count up and wrap around at 32 bits.
  *
  * No list of free frames is kept anywhere else: each frame that is taken from one ring goes to the same position of its partner.
- * So the rings alone say where every frame is, and a new thread or process can go on wherever the last one was cut off.
+ * So the rings alone record where every frame is, and a new thread or process can go on wherever the last one was cut off.
  */
 
 /** The words of one ring. */

@@ -169,7 +169,7 @@ export class XdpLoop {
   }
 
   /**
-   * Sends `count` new frames and all earlier ones. Never waits. A call says EAGAIN after 32 frames or if the card is busy, and
+   * Sends `count` new frames and all earlier ones. Never waits. A call returns EAGAIN after 32 frames or if the card is busy, and
    * EBUSY after a frame that the driver has dropped.
    */
   #send(count: number): void {

@@ -142,7 +142,7 @@ function map(libc: Libc, fd: number, offset: number, length: number): Mapping {
   return { address, length }
 }
 
-/** An option that consists of `count` numbers of 64 bits; zeros if the kernel does not tell. */
+/** An option that consists of `count` numbers of 64 bits; zeros if the kernel does not report it. */
 function readOption(libc: Libc, fd: number, name: number, count: number): number[] {
   const octets = sharedOctets(8 * count + 8)
   const words = new BigUint64Array(octets.buffer)

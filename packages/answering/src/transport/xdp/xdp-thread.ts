@@ -28,7 +28,7 @@ const loop = new XdpLoop({ ...answering, libc, fd: socket.fd, mappings: data.map
 if (data.warmUp) answering.dryRun((setTime) => loop.warmUp(setTime))
 preferThread()
 if (!lockRings(libc, socket)) {
-  // The process that is being replaced lets go only after this one has said that it is ready.
+  // The process that is being replaced lets go only after this one has reported that it is ready.
   announce()
   while (answering.goesOn() && !lockRings(libc, socket)) {
     cells[WorkerCell.heartbeat]!++

@@ -7,7 +7,7 @@ import { NetworkReader } from './network/network-reader.ts'
 
 /**
  * AF_XDP in front of a transport on sockets, which answers whatever the filter leaves to the kernel. It owns the attachments.
- * `onRefusals` is told about the interfaces on which the sockets answer ordinary queries, every second.
+ * `onRefusals` receives the interfaces on which the sockets answer ordinary queries, every second.
  */
 export function xdpTransport(
   sockets: Transport,

@@ -4,7 +4,7 @@ import { type LuaHost, LuaScope } from './scope.ts'
 import { LuaTokens } from './tokens.ts'
 import { isTrue, LuaFault, type LuaFunction, type LuaValue, numberOf, tableOf } from './values.ts'
 
-/** Runs a statement, and says if it leaves its block. */
+/** Runs a statement, and returns whether it leaves its block. */
 type Run = (scope: LuaScope) => { readonly returned: LuaValue } | 'break' | undefined
 
 /**

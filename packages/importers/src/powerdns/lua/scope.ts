@@ -7,7 +7,7 @@ export interface LuaHost {
   call(name: string, values: readonly LuaValue[]): LuaValue
   /** Applies a method, `==` or `..` to one of the host's own values. */
   operate(own: object, operation: string, values: readonly LuaValue[]): LuaValue
-  /** Is told of a text that was looked for, and that differs from a key or an operand only in case. */
+  /** Receives a text that was looked for, and that differs from a key or an operand only in case. */
   missCase(text: string): void
   /** Accounts for work, and ends code that takes too long. */
   spend(steps: number): void

@@ -1,6 +1,6 @@
 import { type Netlink, type NetlinkObject, numberIn, readAttributes, textIn } from './netlink.ts'
 
-/** A network interface, as far as it tells how interfaces are stacked. */
+/** A network interface, as far as it shows how interfaces are stacked. */
 export interface Link {
   readonly index: number
   readonly name: string

@@ -86,7 +86,7 @@ test.each([
   ['a plain bridge', 'bridge', nested([7, Buffer.of(0)]), [], { parent: 0, vlan: undefined }],
   ['Open vSwitch', 'openvswitch', nested(), [], { parent: 0, vlan: 'any' }],
   ['a veth, whose link is its peer', 'veth', nested(), [], { parent: 0, vlan: undefined }],
-])('the attributes of %s tell what it is stacked on, and its VLANs', (_, kind, data, more, expected) => {
+])('the attributes of %s show what it is stacked on, and its VLANs', (_, kind, data, more, expected) => {
   const attributes = new Map([
     [3, text('x0')],
     [5, word(2)],

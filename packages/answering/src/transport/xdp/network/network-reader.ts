@@ -117,7 +117,7 @@ function readRouting(netlink: Netlink, listen: readonly ListenAddress[], known: 
   return { digest, addresses, groups, routers }
 }
 
-/** The kernel routes all addresses alike that have the same longest prefix, so one question for each prefix tells everything. */
+/** The kernel routes all addresses alike that have the same longest prefix, so one question for each prefix covers everything. */
 function lookUpGroups(netlink: Netlink, own: readonly OwnAddress[], prefixes: RoutingPrefixes): RouteGroup[] {
   const all = [...FIXED_PREFIXES, ...prefixes.destinations]
   const [ipv4, ipv6] = [4, 16].map((octets) => samplePrefixes(all.filter(({ address }) => address.length === octets)))

@@ -16,13 +16,13 @@ import { type SiteShares, WHOLE } from '../pools/site-shares.ts'
 import type { Endpoint, Pool, Service, Step } from '../service.ts'
 
 /** A service and the verdicts on its endpoints, written by hand or made at random for a test. */
-export interface Scene {
+export interface Fixture {
   readonly service: Service
   readonly health: HealthTable
 }
 
 /**
- * A scene from a short text: sites with their endpoints, each written as `[!][~][+]VERDICT[/STABILITY] [KIND] [wWEIGHT] [gGROUP]
+ * A fixture from a short text: sites with their endpoints, each written as `[!][~][+]VERDICT[/STABILITY] [KIND] [wWEIGHT] [gGROUP]
  * [rSTEP]`.
  *
  *   U       up for ever            D/40  down, up in 40 s at the soonest      ?     unknown
@@ -33,7 +33,7 @@ export interface Scene {
  *
  * The endpoints of site `p` are called p1, p2, ... Site indexes are positions.
  */
-export function scene(pools: Readonly<Record<string, readonly string[]>>, changes: Partial<Service> = {}): Scene {
+export function fixture(pools: Readonly<Record<string, readonly string[]>>, changes: Partial<Service> = {}): Fixture {
   const cells: number[] = []
   const service: Service = {
     name: 'web',
@@ -198,7 +198,7 @@ const anyPoolShape: fc.Arbitrary<Shape[]> = fc.oneof(
 )
 
 /** Any service with a policy of these kinds of steps, and any verdicts. */
-export function anyScene(kinds: readonly Step['kind'][]): fc.Arbitrary<Scene> {
+export function anyFixture(kinds: readonly Step['kind'][]): fc.Arbitrary<Fixture> {
   return fc
     .tuple(anyService(kinds), fc.integer({ min: 1, max: 3 }))
     .chain(([service, views]) => anyHealth(countEndpoints(service), views).map((health) => ({ service, health })))

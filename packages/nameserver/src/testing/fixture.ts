@@ -48,9 +48,9 @@ import {
   type ServiceSources,
   servicesWithClients,
   sitesOf,
-} from './scene-services.ts'
+} from './fixture-services.ts'
 
-export interface SceneSource {
+export interface FixtureSource {
   /** By apex. SOA and NS are added. */
   readonly zones: Readonly<Record<string, string>>
   /** By absolute owner name: the service, `whoami`, or `acme`. */
@@ -80,15 +80,15 @@ export interface QueryParts {
 
 const SHOWN_BY_FAST_CHECK: unique symbol = Symbol.for('fast-check/toStringMethod')
 
-export class Scene {
+export class Fixture {
   readonly snapshot: Snapshot
   readonly runtime: Runtime
   /** The next draws; 0 when there are no more. */
   readonly draws: number[] = []
   readonly #endpoints: ReadonlyMap<string, number>
-  readonly #source: SceneSource
+  readonly #source: FixtureSource
 
-  constructor(source: SceneSource) {
+  constructor(source: FixtureSource) {
     this.#source = source
     const sources = source.services ?? {}
     const services = readServices(sources)
@@ -184,7 +184,7 @@ function createExchange(tcp = false): Exchange {
   return new Exchange(new Uint8Array(0), new Uint8Array(tcp ? 65535 : 4096))
 }
 
-/** As a transport, all scenes use one exchange for every packet. */
+/** As a transport, all fixtures use one exchange for every packet. */
 const EXCHANGES = { udp: createExchange(), tcp: createExchange(true) }
 
 export function exchangeOf(packet: Uint8Array, parts: QueryParts, exchange = createExchange(parts.tcp)): Exchange {
@@ -285,7 +285,7 @@ const QUERY: Message = {
 
 //----------- Zones, services, clients ----------------------------------------
 
-/** Shared by all scenes. Scenes with a rate limit use their own client addresses. */
+/** Shared by all fixtures. Fixtures with a rate limit use their own client addresses. */
 const GUARD: ProtectionMemory = { gains: createGains(1), cookieSecret: new Uint8Array(16) }
 
 const SETTINGS: ResponseSettings = {
@@ -309,7 +309,7 @@ const BUILT_IN: Readonly<Record<string, { index: number; answers: readonly numbe
   acme: { index: ACME_SERVICE, answers: [Rtype.TXT] },
 }
 
-function readZone(apex: string, text: string, source: SceneSource): Zone {
+function readZone(apex: string, text: string, source: FixtureSource): Zone {
   const position = { file: 'zone', line: 1, column: 1 }
   const origin = nameOf(apex)
   const { records, problems } = readMasterFile({ file: 'zone', text: `${APEX_RECORDS}${text}\n`, origin })

@@ -1,4 +1,4 @@
-/** The services and clients of a Scene, read from short texts. */
+/** The services and clients of a Fixture, read from short texts. */
 import { type Name, readName } from '@windrose/dns'
 import { BinaryTrie, buildPrefixTrie, readAddress, readPrefix } from '@windrose/ip'
 import {
@@ -29,7 +29,7 @@ export interface ServiceSource {
   readonly onAllDown?: Service['onAllDown']
   readonly missingFamily?: Service['missingFamily']
   readonly capacity?: boolean
-  /** The service's own client map. Default: that of the scene. */
+  /** The service's own client map. Default: that of the fixture. */
   readonly clients?: ClientsSource
 }
 
