@@ -156,8 +156,8 @@ describe('a server by itself', () => {
     server.see('down', 'up')
     server.see('down', 'down')
     await server.pass(4)
-    const told = 'service web has no healthy endpoints, answering'
-    expect(server.lines.filter((line) => line.startsWith(`error: ${told}`))).toHaveLength(1)
+    const message = 'service web has no healthy endpoints, answering'
+    expect(server.lines.filter((line) => line.startsWith(`error: ${message}`))).toHaveLength(1)
     server.see('up', 'down')
     expect(server.lines.at(-1)).toMatch(/^info: resolved after 4 s: service web has no healthy endpoints/)
     expect(server.fleet.problems.all).toEqual([])
@@ -209,7 +209,7 @@ describe('servers that share a store', () => {
     expect([one.verdicts(), two.verdicts()]).toEqual(['up up', 'up up'])
   })
 
-  test('servers that share a store take an endpoint as down when one of two peers says so', async () => {
+  test('servers that share a store take an endpoint as down when one of two peers reports that', async () => {
     const [one, two] = await meet()
     one.see('down', 'up')
     await passTogether(4, one, two)

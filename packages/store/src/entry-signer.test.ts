@@ -26,7 +26,7 @@ function start(key: string, signer = key): Process {
 }
 
 const isAlive = (process: Process, key: string) =>
-  world.now - (process.hears(key)?.receivedAt ?? -Infinity) < SILENCE_MS
+  world.now - (process.entryOf(key)?.receivedAt ?? -Infinity) < SILENCE_MS
 
 describe('with keys', () => {
   test('members accept the entries of each other, parts included', async () => {
@@ -36,8 +36,8 @@ describe('with keys', () => {
     await world.beats(3, a, b, probe)
     expect([...b.replicator.received.keys()].sort()).toEqual([PROBE, AMS])
     for (const process of [b, probe]) {
-      expect(process.hears(AMS)?.body).toEqual({ who: 'a' })
-      expect(process.hears(AMS)?.parts.get('checks')?.body).toEqual({ list: 'one' })
+      expect(process.entryOf(AMS)?.body).toEqual({ who: 'a' })
+      expect(process.entryOf(AMS)?.parts.get('checks')?.body).toEqual({ list: 'one' })
     }
     expect([a, b, probe].flatMap(({ problems }) => problems)).toEqual([])
   })
@@ -50,7 +50,7 @@ describe('with keys', () => {
     const [forger, b] = [signer === undefined ? world.start(key) : start(key, signer), start(ORD)]
     forger.replicator.publish({ who: 'forged' })
     await world.beats(3, forger, b)
-    expect(b.hears(key)).toBeUndefined()
+    expect(b.entryOf(key)).toBeUndefined()
   })
 
   test('an entry is valid only under its own key and in its own namespace', async () => {
@@ -59,29 +59,29 @@ describe('with keys', () => {
     a.replicator.publishPart('checks', { list: 'one' })
     a.replicator.publishPart('overrides', { drained: 'fra' })
     await world.beats(2, a, b, elsewhere)
-    expect(b.hears(PROBE)).toBeUndefined()
+    expect(b.entryOf(PROBE)).toBeUndefined()
     for (const { values } of world.memories) values.set(`${AMS}:checks`, values.get(`${AMS}:overrides`)!)
     const again = start(ORD)
     await world.beats(2, again)
-    expect([...again.hears(AMS)!.parts.keys()]).toEqual(['overrides'])
+    expect([...again.entryOf(AMS)!.parts.keys()]).toEqual(['overrides'])
     expect(again.problems).toContainEqual(expect.objectContaining({ event: 'entry_refused', key: `${AMS}:checks` }))
   })
 
   test('replayed entries and parts are ignored', async () => {
     const [a, b] = [start(AMS), start(ORD)]
     a.replicator.publishPart('overrides', { drained: 'fra' })
-    a.replicator.publish({ turn: 1 })
+    a.replicator.publish({ round: 1 })
     await world.beats(2, a, b)
     const old = new Map(world.memories[0]!.values)
     a.replicator.publishPart('overrides', {})
-    a.replicator.publish({ turn: 2 })
+    a.replicator.publish({ round: 2 })
     await world.beats(2, a, b)
     for (let i = 0; i < 10; i++) {
       for (const { values } of world.memories)
         for (const [key, octets] of old) if (key.startsWith(AMS)) values.set(key, octets)
       await world.beats(1, b)
-      expect(b.hears(AMS)).toMatchObject({ body: { turn: 2 } })
-      expect(b.hears(AMS)?.parts.get('overrides')?.body).toEqual({})
+      expect(b.entryOf(AMS)).toMatchObject({ body: { round: 2 } })
+      expect(b.entryOf(AMS)?.parts.get('overrides')?.body).toEqual({})
     }
     expect(isAlive(b, AMS)).toBe(false)
     for (const { values } of world.memories) {
@@ -90,7 +90,7 @@ describe('with keys', () => {
     }
     const again = start(ORD)
     await world.beats(2, again)
-    expect(again.hears(AMS)).toMatchObject({ body: { turn: 2 }, parts: new Map() })
+    expect(again.entryOf(AMS)).toMatchObject({ body: { round: 2 }, parts: new Map() })
   })
 
   test('a member that is removed from the file is forgotten', async () => {
@@ -125,7 +125,7 @@ describe('with keys', () => {
     }
     const newcomer = start(ORD)
     await world.beats(2, a, newcomer)
-    expect(newcomer.hears(AMS)?.parts.get('checks')?.body).toEqual({ list: 'one' })
+    expect(newcomer.entryOf(AMS)?.parts.get('checks')?.body).toEqual({ list: 'one' })
     privateKeys.set(AMS, before)
     await world.beats(6, a, b)
     expect(isAlive(b, AMS)).toBe(false)

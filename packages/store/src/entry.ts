@@ -49,7 +49,8 @@ export function printVersions(versions: readonly PartVersion[]): string {
 
 /**
  * Release b7b9a8c8 refuses a beat with more than eight names in `parts`. So only its own eight stand there, and all others in
- * `more`, which it ignores. It does not copy those to other stores either.
+ * `more`, which it ignores. It does not copy those to other stores either. The split is needed while that release may share
+ * a fleet with this one.
  */
 export function isReadByAllReleases(part: string): boolean {
   return FIRST_PARTS.has(part)

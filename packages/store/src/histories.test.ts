@@ -8,7 +8,7 @@ const STORES = 3
 
 type Step = readonly [what: (typeof STEPS)[number], process: number, store: number, beats: number]
 const STEPS = [
-  'say',
+  'publish',
   'cut',
   'heal',
   'empty',
@@ -55,7 +55,7 @@ class History {
   async run([what, i, k, beats]: Step): Promise<void> {
     const process = this.running.get(i)
     const memory = this.world.memories[k]!
-    if (what === 'say') this.publish(i)
+    if (what === 'publish') this.publish(i)
     if (what === 'cut' || what === 'heal') if (process) process.stores[k]!.isCut = what === 'cut'
     if (what === 'empty') memory.empty()
     if (what === 'freeze') memory.isFrozen = true
@@ -99,7 +99,7 @@ class History {
       versions.set(key, [incarnation, beat])
       // A last write may take two beats to be copied to the store where it is read, and agents read rarely.
       const silentFor = receivedAt - Math.max(this.ranAt[KEYS.indexOf(key)]!, this.thawedAt)
-      if (isServer && silentFor > SILENCE_MS) throw new Error(`${key} is heard long after its end`)
+      if (isServer && silentFor > SILENCE_MS) throw new Error(`${key} counts as alive long after its end`)
     }
   }
 }

@@ -21,7 +21,7 @@ describe('a name that two processes use', () => {
       const second = start('second')
       for (let beat = 0; beat < 7; beat++) {
         await world.beats(1, second, first, other)
-        expect(other.hears(AMS)?.body).toEqual({ who: 'first' })
+        expect(other.entryOf(AMS)?.body).toEqual({ who: 'first' })
       }
       expect(second.replicator.isDisplaced).toBe(true)
       expect(second.problems).toMatchObject([{ event: 'name_in_use', key: AMS }])
@@ -36,7 +36,7 @@ describe('a name that two processes use', () => {
     const second = start('second')
     await world.beats(5, first, second, other)
     await world.beats(6, second, other)
-    expect(other.hears(AMS)?.body).toEqual({ who: 'second' })
+    expect(other.entryOf(AMS)?.body).toEqual({ who: 'second' })
     expect(second.replicator.isDisplaced).toBe(false)
   })
 
@@ -51,7 +51,7 @@ describe('a name that two processes use', () => {
     expect([first, second].map(({ replicator }) => replicator.isDisplaced)).toEqual([false, true])
     for (let i = 0; i < 10; i++) {
       await world.beats(1, second, first, other)
-      expect(other.hears(AMS)?.body).toEqual({ who: 'first' })
+      expect(other.entryOf(AMS)?.body).toEqual({ who: 'first' })
     }
   })
 })
@@ -64,8 +64,8 @@ describe('a process that finds an entry under its name that it did not write', (
     const entry = { format: 1, life: 9_000_000, beat: 5, start: 1, parts: {}, body: { who: 'forged' } }
     for (const memory of world.memories) memory.values.set(AMS, Buffer.from(JSON.stringify(entry)))
     await world.beats(7, a, b)
-    expect(b.hears(AMS)).toMatchObject({ body: { who: 'a' }, incarnation: 9_000_001 })
-    expect(b.hears(AMS)?.parts.get('checks')?.body).toEqual({ list: 'one' })
+    expect(b.entryOf(AMS)).toMatchObject({ body: { who: 'a' }, incarnation: 9_000_001 })
+    expect(b.entryOf(AMS)?.parts.get('checks')?.body).toEqual({ list: 'one' })
   })
 
   test('writes its parts again to a store that was restored from a backup', async () => {
@@ -96,7 +96,7 @@ describe('a process that finds an entry under its name that it did not write', (
     for (const text of ['', '{', 'null', '[]', '{"format":1}', '{"format":2,"life":1}']) {
       for (const memory of world.memories) memory.values.set(AMS, Buffer.from(text))
       await world.beats(2, a, b)
-      expect(b.hears(AMS)?.body).toEqual({ who: 'a' })
+      expect(b.entryOf(AMS)?.body).toEqual({ who: 'a' })
     }
   })
 })

@@ -1,9 +1,32 @@
 import { BEAT_MS } from '@windrose/health'
-import { readWriterKey } from '@windrose/system'
+import { type EntryWriter, readWriterKey } from '@windrose/system'
 import { type Beat, type EntryPart, isNewer, isReadByAllReleases, readBeat, readPart } from './entry.ts'
 import type { EntrySigner } from './entry-signer.ts'
-import type { PeerEntry } from './peer-entry.ts'
 import type { ReadValue, StoreEntry } from './store.ts'
+
+/** The newest entry of another process in any store. */
+export interface PeerEntry extends EntryWriter {
+  /** `server:ams/ns1` */
+  readonly key: string
+  readonly incarnation: number
+  readonly beat: number
+  /** Epoch milliseconds at which it started. */
+  readonly start: number
+  readonly body: unknown
+  /** When it was last seen to write, in milliseconds of LivedClock. -Infinity if never: an entry in a store may be old. */
+  readonly receivedAt: number
+  /** When its entry was first seen, in milliseconds of LivedClock. */
+  readonly since: number
+  readonly parts: ReadonlyMap<string, PeerPart>
+  /** The versions of the parts that its beat names. Those in `parts` may be older for a moment. */
+  readonly versions: ReadonlyMap<string, number>
+}
+
+export interface PeerPart {
+  readonly incarnation: number
+  readonly part: number
+  readonly body: unknown
+}
 
 /** What one store contained at the last read, by writer key. */
 export type StoreCache = Map<string, Sight>
@@ -26,7 +49,10 @@ interface Known extends PeerEntry, Beat {
    * When a part may be read again, by name. Prevents a second read while one is running, and soon after a refused or large part.
    */
   readonly readAgainAt: Map<string, number>
-  /** Parts that a store lacked, maybe because release b7b9a8c8 copied the beat without them. They may never arrive. */
+  /**
+   * Parts that a store lacked, maybe because release b7b9a8c8 copied the beat without them. They may never arrive while that
+   * release is in the fleet.
+   */
   readonly leftBehind: Set<string>
 }
 

@@ -6,10 +6,10 @@ beforeEach(() => {
   world = new World()
 })
 
-const body = (process: Process, key: string) => process.hears(key)?.body
-const part = (process: Process, key: string, name: string) => process.hears(key)?.parts.get(name)?.body
+const body = (process: Process, key: string) => process.entryOf(key)?.body
+const part = (process: Process, key: string, name: string) => process.entryOf(key)?.parts.get(name)?.body
 const isAlive = (process: Process, key: string) =>
-  world.now - (process.hears(key)?.receivedAt ?? -Infinity) < SILENCE_MS
+  world.now - (process.entryOf(key)?.receivedAt ?? -Infinity) < SILENCE_MS
 
 describe('an entry', () => {
   test('reaches all other processes, with its parts, through any one store', async () => {
@@ -18,7 +18,7 @@ describe('an entry', () => {
     a.replicator.publish({ cut: false })
     a.replicator.publishPart('checks', { list: 'one' })
     await world.beats(2, a, b)
-    expect(b.hears(AMS)).toMatchObject({ kind: 'server', vantage: 'ams', name: 'ns1', body: { cut: false } })
+    expect(b.entryOf(AMS)).toMatchObject({ kind: 'server', vantage: 'ams', name: 'ns1', body: { cut: false } })
     expect(part(b, AMS, 'checks')).toEqual({ list: 'one' })
     expect([...a.replicator.received.keys()]).toEqual([ORD])
   })
@@ -58,7 +58,7 @@ describe('an entry', () => {
     await world.beats(2, a)
     const b = world.start(ORD)
     await world.beats(1, b)
-    expect(b.hears(AMS)?.receivedAt).toBe(Number.NEGATIVE_INFINITY)
+    expect(b.entryOf(AMS)?.receivedAt).toBe(Number.NEGATIVE_INFINITY)
     await world.beats(3, b)
     expect(isAlive(b, AMS)).toBe(false)
     await world.beats(1, a, b)
@@ -121,26 +121,26 @@ describe('a part', () => {
     await world.beats(2, a)
     jest.spyOn(a.stores[0]!, 'write').mockRejectedValueOnce(new Error('connection closed'))
     a.replicator.publishPart('overrides', { drained: 'fra' }, true)
-    a.replicator.publish({ turn: 1 }, true)
+    a.replicator.publish({ round: 1 }, true)
     await world.beats(2, a)
     expect(world.memories[0]!.values.has(`${AMS}:overrides`)).toBe(true)
   })
 })
 
 describe('a server copies entries to stores that their writers cannot reach', () => {
-  test('so that processes without a common store hear each other without a gap', async () => {
+  test('so that processes without a common store receive the entries of each other without a gap', async () => {
     const [a, b, c] = [world.start(AMS), world.start(ORD), world.start(SIN)]
     a.reach(0)
     c.reach(1)
     a.replicator.publishPart('overrides', { drained: 'fra' })
-    a.replicator.publish({ turn: 0 })
+    a.replicator.publish({ round: 0 })
     await world.beats(5, a, b, c)
     expect(part(c, AMS, 'overrides')).toEqual({ drained: 'fra' })
-    for (let turn = 1; turn < 20; turn++) {
-      a.replicator.publish({ turn })
+    for (let round = 1; round < 20; round++) {
+      a.replicator.publish({ round })
       await world.beats(1, a, b, c)
       expect(isAlive(c, AMS)).toBe(true)
-      expect((body(c, AMS) as { turn: number }).turn).toBeGreaterThanOrEqual(turn - 3)
+      expect((body(c, AMS) as { round: number }).round).toBeGreaterThanOrEqual(round - 3)
     }
   })
 
@@ -195,10 +195,10 @@ describe('a frozen store', () => {
     const [a, b] = [world.start(AMS), world.start(ORD)]
     await world.beats(2, a, b)
     world.memories[0]!.isFrozen = true
-    for (let turn = 0; turn < 10; turn++) {
-      a.replicator.publish({ turn })
+    for (let round = 0; round < 10; round++) {
+      a.replicator.publish({ round })
       await world.beats(1, a, b)
-      expect(body(b, AMS)).toEqual({ turn })
+      expect(body(b, AMS)).toEqual({ round })
       expect(isAlive(b, AMS)).toBe(true)
     }
   })
@@ -238,16 +238,16 @@ describe('after a restart', () => {
 
   test('entries older than the saved ones are refused', async () => {
     const [a, b] = [world.start(AMS), world.start(ORD)]
-    a.replicator.publish({ turn: 1 })
+    a.replicator.publish({ round: 1 })
     await world.beats(1, a, b)
     const old = world.memories.map((memory) => new Map(memory.values))
-    a.replicator.publish({ turn: 2 })
+    a.replicator.publish({ round: 2 })
     await world.beats(2, a, b)
     const again = world.start(ORD, { remembered: b.replicator.memory() })
     for (const [i, memory] of world.memories.entries())
       for (const [key, octets] of old[i]!) memory.values.set(key, octets)
     await world.beats(1, again)
-    expect(body(again, AMS)).toEqual({ turn: 2 })
+    expect(body(again, AMS)).toEqual({ round: 2 })
   })
 })
 
@@ -274,20 +274,20 @@ describe('a quiet agent', () => {
     await world.beats(6, ...servers, agent)
     expect(part(agent, AMS, 'checks')).toEqual({ list: 'new' })
     expect(agent.replicator.received.size).toBe(3)
-    expect(world.now - agent.hears(AMS)!.receivedAt).toBeLessThanOrEqual(5 * BEAT_MS)
+    expect(world.now - agent.entryOf(AMS)!.receivedAt).toBeLessThanOrEqual(5 * BEAT_MS)
   })
 })
 
 describe('more than eight parts', () => {
   const unknown = [...'abcdefghijklmnopqrst'].map((letter) => `later${letter}`)
 
-  test('a writer with twenty unknown parts is heard, and only its known parts are read', async () => {
+  test('a writer with twenty unknown parts is received, and only its known parts are read', async () => {
     const [a, b] = [world.start(AMS), world.start(ORD)]
     a.replicator.publish({ cut: false })
     for (const name of [...unknown, 'constructor', 'checks', 'revoked']) a.replicator.publishPart(name, { name })
     await world.beats(3, a, b)
     expect(isAlive(b, AMS)).toBe(true)
-    expect([...b.hears(AMS)!.parts.keys()].sort()).toEqual(['checks', 'revoked'])
+    expect([...b.entryOf(AMS)!.parts.keys()].sort()).toEqual(['checks', 'revoked'])
     expect(b.problems).toEqual([])
   })
 

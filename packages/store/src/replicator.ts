@@ -12,8 +12,7 @@ import {
 } from '@windrose/system'
 import { EntrySigner } from './entry-signer.ts'
 import { OwnEntry } from './own-entry.ts'
-import { PeerEntries } from './peer-entries.ts'
-import type { PeerEntry } from './peer-entry.ts'
+import { PeerEntries, type PeerEntry } from './peer-entries.ts'
 import type { Store } from './store.ts'
 import { type SessionContext, StoreSession } from './store-session.ts'
 

@@ -1,8 +1,7 @@
 import { BEAT_MS } from '@windrose/health'
 import { Throttle, type Timing } from '@windrose/system'
 import { newOwnPlace, type OwnEntry } from './own-entry.ts'
-import type { PeerEntries, StoreCache } from './peer-entries.ts'
-import type { PeerEntry } from './peer-entry.ts'
+import type { PeerEntries, PeerEntry, StoreCache } from './peer-entries.ts'
 import { CONNECTING, type Store } from './store.ts'
 
 /** What all sessions of one process share. */

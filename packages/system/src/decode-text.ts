@@ -3,7 +3,7 @@ import { isUtf8 } from 'node:buffer'
 /** The encodings in which editors, spreadsheets and PowerShell save text. */
 export type TextEncoding = 'utf-8' | 'utf-16le' | 'utf-16be'
 
-/** Tells UTF-16 by its mark, or without one by the zero octet of its first two characters. */
+/** Recognises UTF-16 by its mark, or without one by the zero octet of its first two characters. */
 export function encodingOf([a, b, c, d]: Uint8Array): TextEncoding {
   if ((a === 0xff && b === 0xfe) || (a !== 0 && b === 0 && c !== 0 && d === 0)) return 'utf-16le'
   if ((a === 0xfe && b === 0xff) || (a === 0 && b !== 0 && c === 0 && d !== 0)) return 'utf-16be'

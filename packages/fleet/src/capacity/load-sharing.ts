@@ -1,12 +1,11 @@
 import { type DetailLookup, positionsIn, TargetState, type Vote } from '@windrose/health'
 import { cellVerdict, DRAINED, Verdict, WHOLE } from '@windrose/steering'
+import * as z from 'zod'
 import type { ServerBody } from '../entries/server-body.ts'
-import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
+import type { EndpointIndex, IndexedConfiguration } from '../verdicts/endpoint-index.ts'
 import type { Peer } from '../verdicts/peers.ts'
-import { loadTargetsOf } from './load-targets.ts'
-import { isCapacityState } from './read-shares.ts'
 import { FIGURE_STANDS_MS, NOTHING_REPORTED } from './reported-load.ts'
-import { figureOfSite, type LoadReport } from './site-figure.ts'
+import { figureOfSite, type LoadReport, type LoadTarget } from './site-figure.ts'
 import {
   type CapacityState,
   INTERVAL_MS,
@@ -257,4 +256,51 @@ function loadReports(target: string, peers: LoadPeers): readonly LoadReport[] {
       ? []
       : [{ isDown: state === TargetState.down, load: peers.details(key)(position)?.load }]
   })
+}
+
+/** The targets that report the load of a site: those of the configuration, and those that sources have added. */
+export function loadTargetsOf({ configuration }: EndpointIndex, site: number): readonly LoadTarget[] {
+  const bySite = TARGETS.get(configuration) ?? findLoadTargets(configuration)
+  TARGETS.set(configuration, bySite)
+  return bySite[site]!
+}
+
+function findLoadTargets({ sites, endpoints }: IndexedConfiguration): readonly (readonly LoadTarget[])[] {
+  const found = sites.map(
+    ({ capacity }) => new Map<string, LoadTarget>(capacity?.reported?.targets.map((one) => [one.id, one])),
+  )
+  for (const { site, probes = [] } of endpoints) {
+    for (const probe of probes) {
+      if (probe.check.name === sites[site]?.capacity?.reported?.check) found[site]!.set(probe.id, probe)
+    }
+  }
+  return found.map((targets) => [...targets.values()])
+}
+
+const TARGETS = new WeakMap<IndexedConfiguration, readonly (readonly LoadTarget[])[]>()
+
+const FIGURE = z.number()
+const SHARE = z.number().min(0).max(1)
+
+const SITE = z.object({
+  keeps: SHARE,
+  takes: SHARE,
+  mean: z.object({ fixed: FIGURE, own: FIGURE, taken: FIGURE, gone: FIGURE, keeps: FIGURE, takes: FIGURE }),
+  reported: z.object({
+    ageMs: FIGURE,
+    sent: FIGURE,
+    sentLong: FIGURE,
+    countedMs: FIGURE,
+    perAnswer: FIGURE.optional(),
+  }),
+})
+
+const STATE = z.object({
+  sought: FIGURE,
+  sites: z.record(z.string(), SITE),
+})
+
+/** Checks the shares, because another server wrote them, maybe with another release. Most servers send none. */
+function isCapacityState(shares: unknown): shares is CapacityState {
+  return shares !== undefined && STATE.safeParse(shares).success
 }

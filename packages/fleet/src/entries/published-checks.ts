@@ -10,7 +10,7 @@ export const AGENT_PARTS: Readonly<Record<'checks' | LevelName<'wants'>, { reado
 
 /**
  * The part `checks` of a server. Each target has a copy of its check, as b7b9a8c8 expects. If that is too large for any reader,
- * each check stands once, and targets have its position.
+ * each check stands once, and targets have its position. The first form can go when that release need not share a fleet with this.
  */
 export function printPublished(list: TargetList, wanted: readonly ProbeTarget[]): object {
   const targets = wanted.map(toPublishedTarget)

@@ -78,9 +78,9 @@ test('a server still decides and reports, whatever the entry of another process 
       },
     },
   ]
-  const turn = fc.record({ entry: fc.constantFrom(...entries), place: fc.nat(), by: garbage })
+  const damage = fc.record({ entry: fc.constantFrom(...entries), place: fc.nat(), by: garbage })
   await fc.assert(
-    fc.asyncProperty(turn, async ({ entry: { name, published }, place, by }) => {
+    fc.asyncProperty(damage, async ({ entry: { name, published }, place, by }) => {
       const ways = waysIn(published).filter(({ length }) => length > 0)
       write(name, replaced(published, ways[place % ways.length]!, by) as Readonly<Record<string, unknown>>)
       await server.pass(2)

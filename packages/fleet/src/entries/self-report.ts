@@ -1,7 +1,7 @@
 import type { Prober } from '@windrose/agent'
 import type { ServerBody } from './server-body.ts'
 
-/** What servers and agents say about themselves in each beat, so that others notice a wrong clock and checks that cannot run. */
+/** What servers and agents report about themselves in each beat, so that others notice a wrong clock and checks that cannot run. */
 export class SelfReport {
   readonly #prober: Pick<Prober, 'detail' | 'revision'>
   #counted: { readonly revision: number; readonly at: number; readonly blind: ServerBody['blind'] } | undefined

@@ -34,7 +34,7 @@ export function groupAlertDrains({ made }: GrowingSet<Override>): readonly (read
   return [...groups.values()]
 }
 
-/** Whether a drain is in force, or has ended so lately that other servers may not know yet. A successor tells them itself. */
+/** Whether a drain is in force, or has ended so lately that other servers may not know yet. A successor publishes it itself. */
 export function isProtected(drain: Override, clearing: Clearing | undefined, timeMs: number): boolean {
   if (isExpired(drain, timeMs)) return false
   return clearing === undefined || (alertEndOf(clearing) !== 'replaced' && clearing.at > timeMs - PROTECTED_MS)

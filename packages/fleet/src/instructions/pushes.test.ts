@@ -65,7 +65,7 @@ test('the first push is due within the ttl after another check gave the endpoint
   expect(times.map((now) => pushes.overlay(endpointIndex, new Uint8Array(1), now, verdicts)[0])).toEqual([0, 0, 2])
 })
 
-test('another server uses a push for the rest of its time, whatever its own clock says', () => {
+test('another server uses a push for the rest of its time, whatever its own clock shows', () => {
   const [taker, other] = [new Pushes(), new Pushes()]
   taker.push(id, { status: 'ok', reason: '', takenAt: 1000 }, 1000)
   expect(other.merge(taker.save(endpointIndex, 11_000), 500_000)).toBe(true)
@@ -119,7 +119,7 @@ test.each([['nothing'], [null], [{ x: 1 }], [{ x: ['ok', 'a', -1, 1] }], [{ x: [
   (published) => expect(new Pushes().merge(published, 0)).toBe(false),
 )
 
-test('a state that is pushed again costs no step, but is news when the last one has expired', async () => {
+test('a state that is pushed again costs no step, but counts as a change when the last one has expired', async () => {
   const server = new TestServer('ams', [], { sites: ['fra'], check: PUSH as Check })
   const [target] = server.fleet.endpointIndex.targets
   const push = (status: 'ok' | 'critical'): void => server.fleet.push(target!, { status, reason: '' })

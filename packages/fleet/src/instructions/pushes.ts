@@ -1,7 +1,18 @@
-import { goneFrom, PUSH_STATUSES, type Push, type PushStatus, stateOfPush, TargetState } from '@windrose/health'
+import {
+  goneFrom,
+  type ProbeTarget,
+  PUSH_STATUSES,
+  type Push,
+  type PushStatus,
+  stateOfPush,
+  TargetState,
+} from '@windrose/health'
 import * as z from 'zod'
 import { fieldsOf } from '../entries/fields-of.ts'
 import { AMOUNT } from '../entries/foreign-data.ts'
+import { readServerBody } from '../entries/server-body.ts'
+import type { SharedPart, Sharing } from '../entries/shared-parts.ts'
+import type { ProblemClock } from '../problems/problems.ts'
 import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
 import type { Verdicts } from '../verdicts/verdicts.ts'
 
@@ -9,7 +20,7 @@ import type { Verdicts } from '../verdicts/verdicts.ts'
 export type SavedPushes = Readonly<Record<string, readonly [PushStatus, reason: string, ageMs: number, count: number]>>
 
 /**
- * The highest `count` is the newest push. It grows with every push of a target, on any server, whatever their clocks say. It is at
+ * The highest `count` is the newest push. It grows with every push of a target, on any server, whatever their clocks show. It is at
  * least the time of day in milliseconds, which puts pushes in order that servers received while they could not reach each other.
  */
 type CountedPush = Push & { readonly count: number }
@@ -113,4 +124,45 @@ const SENT_PUSHES = z.object({ lived: AMOUNT.catch(0), last: z.unknown().optiona
 
 function isCount(value: unknown): value is number {
   return Number.isSafeInteger(value) && (value as number) >= 0
+}
+
+/** Exchanges the states that targets have pushed with the other servers. */
+export class PushSharing {
+  readonly #pushes: Pushes
+  readonly #part: SharedPart<unknown>
+  readonly #clock: ProblemClock
+  #hasUnsent = false
+
+  /** `onReceived` is called when another server has sent a new push. */
+  constructor(pushes: Pushes, parts: Sharing, clock: ProblemClock, onReceived: () => void) {
+    this.#pushes = pushes
+    this.#clock = clock
+    this.#part = parts.share('pushes', {
+      read: (body) => body,
+      // The age of an entry is known only after its writer was seen to write again.
+      isReady: ({ receivedAt }) => Number.isFinite(receivedAt),
+      onReceived: (published, { body, receivedAt }) => {
+        if (pushes.receive(published, readServerBody(body).lived, receivedAt)) onReceived()
+      },
+    })
+  }
+
+  /** Whether a target has pushed since the last `publish`. */
+  get hasUnsent(): boolean {
+    return this.#hasUnsent
+  }
+
+  /** Records a push to this server. False if it only repeats a state that still counts. */
+  add({ id, check }: ProbeTarget, push: Omit<Push, 'takenAt'>): boolean {
+    const now = this.#clock.now()
+    const before = this.#pushes.of(id)
+    this.#pushes.push(id, { ...push, takenAt: now }, this.#clock.timeMs())
+    this.#hasUnsent = true
+    return !(before?.status === push.status && check.type === 'push' && now - before.takenAt < check.ttlMs)
+  }
+
+  publish(endpointIndex: EndpointIndex, isUrgent: boolean): void {
+    this.#hasUnsent = false
+    this.#part.publish(this.#pushes.published(endpointIndex, this.#clock.now()), isUrgent)
+  }
 }

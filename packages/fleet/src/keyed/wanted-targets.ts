@@ -5,7 +5,7 @@ import { type KeyedEntries, KeyedReader } from './keyed-reader.ts'
 import { KeyedWriter } from './keyed-writer.ts'
 
 /**
- * Tells agents the targets that only endpoints of sources have. The id of a target has `[address, family, key of the check]`, and
+ * Sends agents the targets that only endpoints of sources have. The id of a target has `[address, family, key of the check]`, and
  * each check stands once under its key.
  */
 export class TargetPublisher {

@@ -2,8 +2,7 @@ import { type DetailLookup, TargetState } from '@windrose/health'
 import { printPlainCount } from '@windrose/text'
 import type { BlindChecks } from '../entries/server-body.ts'
 import type { EndpointIndex, IndexedEndpoint } from '../verdicts/endpoint-index.ts'
-import { isVoting } from '../verdicts/is-voting.ts'
-import type { Peer } from '../verdicts/peers.ts'
+import { isVoting, type Peer } from '../verdicts/peers.ts'
 import type { FoundProblem } from './problems.ts'
 
 /** What this server knows about endpoints without a vote. */

@@ -65,7 +65,7 @@ export function findServiceProblems(
   const left = configuration.services.filter(
     ({ index, pools }) => !healthy.has(index) && pools.length > 0 && !templates.has(index),
   )
-  const tell = (level: FoundProblem['level'], has: string, services: readonly Service[]): readonly FoundProblem[] =>
+  const report = (level: FoundProblem['level'], has: string, services: readonly Service[]): readonly FoundProblem[] =>
     services.map((service) => {
       const sites = sitesAnswered(service, health)
       const answering = sites === '' ? 'returning no addresses' : `answering ${sites} anyway`
@@ -77,7 +77,7 @@ export function findServiceProblems(
     [
       'service_unhealthy',
       [
-        ...tell(
+        ...report(
           'error',
           'no healthy endpoints',
           left.filter(({ index }) => !drained.has(index)),
@@ -87,7 +87,7 @@ export function findServiceProblems(
     ],
     [
       'service_drained',
-      tell(
+      report(
         'warn',
         'only drained endpoints',
         left.filter(({ index }) => drained.has(index)),

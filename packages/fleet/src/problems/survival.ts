@@ -11,7 +11,7 @@ export interface SiteLoss {
   readonly site: string
   /** Sentences; empty if users would not notice the loss. */
   readonly missing: readonly string[]
-  /** Why it cannot be told whether users would notice the loss, and what to configure; absent if it can. */
+  /** Why it is unknown whether users would notice the loss, and what to configure; absent if it can. */
   readonly unknown?: string
 }
 
@@ -23,7 +23,7 @@ export function predictLosses(fleet: Fleet, self: Standing): readonly SiteLoss[]
   const { configuration } = fleet.endpointIndex
   const servers: readonly Standing[] = [self, ...peers.filter(({ kind, isAlive }) => kind === 'server' && isAlive)]
   const siteNames = new Set(configuration.sites.map(({ name }) => name))
-  // Without `health.vantage` the vantage is the server's name, which does not say where it stands.
+  // Without `health.vantage` the vantage is the server's name, which does not show where it stands.
   const unplaced = servers.filter(({ vantage, name }) => vantage === name && !siteNames.has(name))
   const placed = servers.filter((server) => !unplaced.includes(server))
   const findMissing = prepareLosses(fleet)
@@ -68,15 +68,15 @@ function prepareLosses(fleet: Fleet): (site: number) => readonly string[] {
     const isLeft = (index: number): boolean => siteOf(index) !== site && !lost.has(index)
     const hurt = all.filter(({ sites, healthy }) => (sites.has(site) || healthy.length > 0) && !healthy.some(isLeft))
     const isElsewhere = ({ healthy }: (typeof all)[number]): boolean => healthy.some((one) => siteOf(one) !== site)
-    const say = (text: string, some: readonly { readonly name: string }[]): string[] =>
+    const describe = (text: string, some: readonly { readonly name: string }[]): string[] =>
       some.length === 0 ? [] : [`${text} ${printNames(some)}`]
     return [
-      ...say(
+      ...describe(
         'no other site has healthy endpoints for',
         hurt.filter((one) => !isElsewhere(one)),
       ),
-      ...say('no other vantage confirms the remaining endpoints of', hurt.filter(isElsewhere)),
-      ...say(
+      ...describe('no other vantage confirms the remaining endpoints of', hurt.filter(isElsewhere)),
+      ...describe(
         'no other vantage would notice the loss of',
         stuck.filter(isInService).map((one) => ({ name: endpoints[one]!.id })),
       ),

@@ -4,10 +4,9 @@ import type { Log } from '@windrose/system'
 import type { LoadPeers, LoadSharing } from '../capacity/load-sharing.ts'
 import type { FleetOptions } from '../fleet-options.ts'
 import type { FleetSet } from '../instructions/fleet-set.ts'
-import type { Situation } from '../problems/situation.ts'
 import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
 import { ManualFailback } from '../verdicts/manual-failback.ts'
-import type { VerdictChange, Verdicts } from '../verdicts/verdicts.ts'
+import type { Situation, VerdictChange, Verdicts } from '../verdicts/verdicts.ts'
 import type { VoteCounter } from '../verdicts/vote-counter.ts'
 
 interface Sources {
@@ -33,7 +32,7 @@ export class TableUpdater {
   readonly #failback: ManualFailback
   /** Services whose answers may have changed, but whose epochs were not moved yet. */
   readonly #moved = new Set<number>()
-  /** The overrides in force at the last update with news. */
+  /** The overrides in force at the last update with a change. */
   #knownOverrides: readonly Override[] | undefined
 
   constructor(sources: Sources) {
@@ -59,7 +58,7 @@ export class TableUpdater {
     this.#moveEpochs(endpointIndex)
   }
 
-  /** Makes the next update look at all services, even if nothing has changed. */
+  /** Makes the next update check all services, even if nothing has changed. */
   expectChange(): void {
     this.#knownOverrides = undefined
   }

@@ -1,10 +1,10 @@
 import { type Check, type EndpointMemory, isStale, isUpState, type Override, TargetState } from '@windrose/health'
 import { STABILITY_MAX } from '@windrose/steering'
 import { minOf } from '@windrose/system'
-import type { Situation } from '../problems/situation.ts'
 import { endpointCell } from '../verdicts/endpoint-cell.ts'
 import { type EndpointIndex, type IndexedEndpoint, stateOn } from '../verdicts/endpoint-index.ts'
 import type { FirstFailures } from '../verdicts/first-failures.ts'
+import type { Situation } from '../verdicts/verdicts.ts'
 
 /** What is known of one endpoint besides the present votes. */
 export interface EndpointFacts {

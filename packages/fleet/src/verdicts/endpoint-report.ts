@@ -19,7 +19,7 @@ export interface EndpointReport {
   readonly id: string
   /** The verdict that steering uses. */
   readonly verdict: Verdict
-  /** What the checks say now, before flapping and overrides. */
+  /** What the checks report now, before flapping and overrides. */
   readonly checks: Verdict
   /** When the verdict of the checks last changed, in epoch milliseconds; undefined if unknown. */
   readonly since: number | undefined
@@ -83,7 +83,7 @@ export function createReporter(fleet: Fleet): (endpoint: IndexedEndpoint) => End
 
   const findDisagreeing = (endpoint: IndexedEndpoint): readonly Disagreement[] => {
     const { counting } = endpoint
-    // There may be half a million results. Most agree with the common one and need no closer look.
+    // There may be half a million results. Most agree with the common one and need no closer check.
     const doubters = voters.filter(({ states: published }) =>
       counting.some((i) => (published[i]! ^ states[i]!) & 1 && published[i] !== TargetState.none),
     )
@@ -165,7 +165,7 @@ export function createReporter(fleet: Fleet): (endpoint: IndexedEndpoint) => End
 
 const NO_RESULT = 'no result yet'
 
-/** The reason of a verdict that the checks do not back at the moment. `reason` is what they say. */
+/** The reason of a verdict that the checks do not back at the moment. `reason` is what they report. */
 function explainKept(reason: string, noDataSince: number | undefined, now: number): string {
   if (noDataSince === undefined) return `keeping the last verdict (latest check: ${reason})`
   return `stale: no data for ${printSpan(now - noDataSince)}${reason.endsWith(NO_RESULT) ? '' : ` (${reason})`}`

@@ -3,8 +3,7 @@ import { DISPUTED, DRAINED, failedPools, VERDICT_MASK, Verdict } from '@windrose
 import type { Log } from '@windrose/system'
 import type { FleetSet } from '../instructions/fleet-set.ts'
 import type { EndpointIndex } from './endpoint-index.ts'
-import { isVoting } from './is-voting.ts'
-import type { Peer } from './peers.ts'
+import { isVoting, type Peer } from './peers.ts'
 
 export interface FailedPool {
   readonly service: string
@@ -32,12 +31,12 @@ export interface FailbackSituation {
 /**
  * Drains pools with manual failback that fail, until an operator clears the drain.
  *
- * If this server hears half of the places or fewer, or one of them sees the pool up, the others may know better. Then its drain
+ * If this server has votes from half of the places or fewer, or one of them sees the pool up, the others may know better. Then its drain
  * is tentative:
  *
  *   withdrawn   when the pool is up, and another server has run all the time without seeing it fall
- *   adopted     by servers that cannot tell, because they were stopped or cut off meanwhile
- *   shared      when everybody has been heard for a while, and nobody objects
+ *   adopted     by servers that cannot know, because they were stopped or cut off meanwhile
+ *   shared      when all servers have been alive for a while, and nobody objects
  */
 export class ManualFailback {
   readonly #log: Log

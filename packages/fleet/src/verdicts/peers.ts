@@ -221,3 +221,8 @@ export function packedStates(list: TargetList, states: Uint8Array): Readonly<Rec
 }
 
 const OLD_LISTS = 4
+
+/** A process votes while its beats arrive and it is not cut off. */
+export function isVoting({ isAlive, body }: Peer): boolean {
+  return isAlive && !body.cut
+}

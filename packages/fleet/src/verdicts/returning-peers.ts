@@ -1,7 +1,6 @@
 import { isUpState, SILENCE_MS, TargetState, type Vote } from '@windrose/health'
 import type { EndpointIndex } from './endpoint-index.ts'
-import { isVoting } from './is-voting.ts'
-import type { Peer } from './peers.ts'
+import { isVoting, type Peer } from './peers.ts'
 
 interface Presence {
   /** Since when it votes, in milliseconds of LivedClock; undefined while it does not. */

@@ -72,7 +72,7 @@ test('a server that is cut off goes by its present results, and does not remembe
   expect(server.verdicts()).toBe('up up')
 })
 
-test('a server that has just started keeps its verdicts until it has heard all others', async () => {
+test('a server that has just started keeps its verdicts until it has the beats of all others', async () => {
   const memory = new SharedMemory()
   const first = new TestServer('ns1', [memory])
   first.see('up', 'up')
@@ -86,7 +86,7 @@ test('a server that has just started keeps its verdicts until it has heard all o
   expect(second.verdicts()).toBe('up up')
 })
 
-test('an override forces a state whatever the checks say, and expires without any other event', async () => {
+test('an override forces a state whatever the checks report, and expires without any other event', async () => {
   const server = new TestServer('ns1', [])
   server.see('up', 'down')
   await server.pass(10)

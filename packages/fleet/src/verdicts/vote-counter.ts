@@ -1,6 +1,7 @@
 import {
   BEAT_MS,
   countVotes,
+  type DetailLookup,
   isUpState,
   SILENCE_MS,
   seenUpAnywhere,
@@ -12,13 +13,10 @@ import {
 import type { Replicator } from '@windrose/store'
 import type { FleetOptions, FleetProber } from '../fleet-options.ts'
 import type { Pushes } from '../instructions/pushes.ts'
-import type { Situation } from '../problems/situation.ts'
-import { countTargets } from '../problems/unseen-targets.ts'
 import type { EndpointIndex } from './endpoint-index.ts'
-import { isVoting } from './is-voting.ts'
-import type { Peer, Peers } from './peers.ts'
+import { isVoting, type Peer, type Peers } from './peers.ts'
 import { ReturningPeers } from './returning-peers.ts'
-import type { Verdicts } from './verdicts.ts'
+import type { Situation, Verdicts } from './verdicts.ts'
 
 /** A process that votes. This server has no key. */
 export interface Voter extends Vote {
@@ -111,4 +109,16 @@ export class VoteCounter {
       ({ isAlive, knownMs, states }) => !isAlive && knownMs < 1.5 * BEAT_MS && states.some(differs),
     )
   }
+}
+
+/** The number of probed targets, and of those without any result. Targets that push are left out. */
+export function countTargets({ targets }: EndpointIndex, states: Uint8Array, details: DetailLookup): TargetCounts {
+  const probed = [...targets.keys()].filter((i) => targets[i]!.check.type !== 'push')
+  const unseen = probed.filter((i) => states[i] === TargetState.none && details(i) === undefined)
+  return { probed: probed.length, unseen: unseen.length }
+}
+
+interface TargetCounts {
+  readonly probed: number
+  readonly unseen: number
 }

@@ -1,3 +1,15 @@
+import type { Log, Machine } from '@windrose/system'
+import type { FileSource } from '../file-source.ts'
+import type { LoadStatus } from './load-status.ts'
+
+/** What reloads, pending zones, renewals and geo updates share. Each waits in the queue, prepares, serves and notes the outcome. */
+export interface LoadContext extends Pick<Machine, 'clock' | 'disk'> {
+  readonly files: FileSource
+  readonly queue: CompileQueue
+  readonly status: LoadStatus
+  readonly log: Log
+}
+
 type CompileKind = 'config' | 'learnt' | 'geo' | 'zones' | 'keys' | 'hosts'
 
 /** Runs one compilation at a time. */

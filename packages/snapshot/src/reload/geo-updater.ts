@@ -1,9 +1,8 @@
 import { nextPhaseAt } from '@windrose/geo'
 import { printPrefix } from '@windrose/ip'
-import type { Cancel, Clock, Log, Source } from '@windrose/system'
-import { watchFiles } from '@windrose/system'
+import { type Cancel, type Clock, type Log, type Source, watchFiles } from '@windrose/system'
 import type { Compiled } from '../compile/compiled.ts'
-import type { LoadContext } from './load-context.ts'
+import type { LoadContext } from './compile-queue.ts'
 
 /** Compiles the client maps again when a geo database is replaced, and when a part of them expires. */
 export class GeoUpdater {
@@ -39,9 +38,6 @@ export class GeoUpdater {
     })
   }
 }
-
-/** Databases change once a day at most. */
-const POLL_MS = 5000
 
 /**
  * Compiles the client maps again when a `geo.networks` entry expires, and shortly before, for shorter TTLs; and when the learnt
@@ -86,5 +82,8 @@ export function followNetworks(
   files.follow(wait)
   wait()
 }
+
+/** Databases change once a day at most. */
+const POLL_MS = 5000
 
 const RETRY_MS = 60_000

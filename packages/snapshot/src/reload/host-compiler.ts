@@ -1,7 +1,7 @@
 import { chooseHosts } from '@windrose/config'
 import { type Source, TimeShare } from '@windrose/system'
 import type { AddedEndpoint } from '../added-endpoint.ts'
-import type { LoadContext } from './load-context.ts'
+import type { LoadContext } from './compile-queue.ts'
 
 /** The services and host names that have endpoints from sources. */
 export function namesOf(added: readonly AddedEndpoint[]): readonly string[] {

@@ -1,6 +1,6 @@
 import type { FileContents } from '@windrose/config'
 import { type Cancel, within } from '@windrose/system'
-import type { LoadContext } from './load-context.ts'
+import type { LoadContext } from './compile-queue.ts'
 import type { PendingZones } from './pending-zones.ts'
 import { logProblems } from './reload-outcome.ts'
 

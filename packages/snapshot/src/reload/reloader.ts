@@ -2,7 +2,7 @@ import { hasSameSettings, type RevisionFiles, revisionEntry, revisionIn } from '
 import type { Problem } from '@windrose/dns'
 import type { Compiled, CompileRefusal } from '../compile/compiled.ts'
 import type { Inputs, Prepared } from '../file-source.ts'
-import type { LoadContext } from './load-context.ts'
+import type { LoadContext } from './compile-queue.ts'
 import type { PendingZoneCompiler } from './pending-zone-compiler.ts'
 import { logProblems, type ReloadOutcome, type ReloadTrigger } from './reload-outcome.ts'
 

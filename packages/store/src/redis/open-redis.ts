@@ -31,7 +31,7 @@ class RedisStore implements Store {
   #link: StoreLink
   /** Problems of a Redis that answers, by the operation that failed. */
   readonly #problems = new Map<string, string>()
-  /** The keys of writes that the ACL has denied. Redis does not say which key it was, so each stays until it is written. */
+  /** The keys of writes that the ACL has denied. Redis does not report which key it was, so each stays until it is written. */
   readonly #denied = new Set<string>()
   #stopPings: Cancel | undefined
   readonly #cursors = new WeakMap<Redis, string>()
@@ -82,7 +82,7 @@ class RedisStore implements Store {
     const groups = together.length > 0 ? [...apart, together] : apart
     await this.#attempt('writing', async () => {
       const results = await Promise.allSettled(groups.map((group) => this.#writeTogether(client, group)))
-      // The last error says most: a denied key hides all other reasons, such as READONLY.
+      // The last error is the most useful: a denied key hides all other reasons, such as READONLY.
       const failed = results.filter((result) => result.status === 'rejected').at(-1)
       if (failed !== undefined) throw failed.reason
     })

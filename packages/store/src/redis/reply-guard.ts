@@ -1,5 +1,5 @@
 /**
- * Looks through the replies of a Redis (RESP2) before ioredis does. A reply that no command asked for, or one of another form
+ * Checks the replies of a Redis (RESP2) before ioredis does. A reply that no command asked for, or one of another form
  * than a subscription has, can make ioredis throw where nobody catches it, which ends the process. And it reserves memory for
  * arrays when it reads their announced length.
  */

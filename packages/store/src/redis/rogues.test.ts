@@ -51,10 +51,10 @@ async function beats(count: number): Promise<void> {
 
 /** At every beat each process reads what the other has just written. */
 async function hearEachOther(): Promise<void> {
-  for (let turn = 0; turn < 5; turn++) {
-    ams.publish({ turn })
+  for (let round = 0; round < 5; round++) {
+    ams.publish({ round })
     await beats(1)
-    expect(ord.received.get(AMS)?.body).toEqual({ turn })
+    expect(ord.received.get(AMS)?.body).toEqual({ round })
     expect(now - ams.received.get(ORD)!.receivedAt).toBeLessThan(SILENCE_MS)
   }
 }

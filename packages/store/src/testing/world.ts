@@ -1,6 +1,6 @@
 import { BEAT_MS } from '@windrose/health'
 import { readWriterKey } from '@windrose/system'
-import type { PeerEntry } from '../peer-entry.ts'
+import type { PeerEntry } from '../peer-entries.ts'
 import { Replicator, type ReplicatorOptions, type StoreProblem } from '../replicator.ts'
 import { MemoryStore, SharedMemory } from './memory-store.ts'
 
@@ -84,7 +84,7 @@ export class Process {
     })
   }
 
-  hears(key: string): PeerEntry | undefined {
+  entryOf(key: string): PeerEntry | undefined {
     return this.replicator.received.get(key)
   }
 

@@ -2,8 +2,9 @@ import { generateKeyPairSync, type KeyObject } from 'node:crypto'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { until } from '@windrose/store/testing/until'
 import { followFile } from '../file-watcher.ts'
+import { realDisk } from '../host/disk.ts'
+import { TestClock } from '../testing/test-clock.ts'
 import { printFleetKeys, readFleetKeys } from './fleet-keys.ts'
 import { printPublicKey, readPrivateKey } from './signing-key.ts'
 
@@ -42,15 +43,18 @@ test('a changed file is read again; if it is invalid, the last good content stay
   const folder = mkdtempSync(join(tmpdir(), 'windrose-keys-'))
   const file = join(folder, 'key.pem')
   const problems: string[] = []
-  const start = () => followFile(file, readPrivateKey, (problem) => problems.push(problem))
+  const clock = new TestClock()
+  const start = () => followFile({ clock, disk: realDisk }, file, readPrivateKey, (problem) => problems.push(problem))
   expect(start).toThrow(/key\.pem: ENOENT/)
   const [a, b] = [1, 2].map(() => generateKeyPairSync('ed25519').privateKey)
   writeFileSync(file, a!.export({ format: 'pem', type: 'pkcs8' }))
   const current = start()
   writeFileSync(file, 'garbage')
-  await until(() => current().equals(a!) && problems.length > 0)
+  await clock.advance(1000)
+  expect([current().equals(a!), problems.length]).toEqual([true, 1])
   writeFileSync(file, b!.export({ format: 'pem', type: 'pkcs8' }))
-  await until(() => current().equals(b!))
+  await clock.advance(1000)
+  expect(current().equals(b!)).toBe(true)
   expect(problems).toEqual([`${file}: no private key in PEM format`])
   rmSync(folder, { recursive: true })
 })

@@ -1,4 +1,4 @@
-import { type Chance, realChance } from './chance.ts'
+import { randomBytes } from 'node:crypto'
 import { type Clock, realClock } from './clock.ts'
 import { type Disk, realDisk } from './disk.ts'
 
@@ -7,6 +7,19 @@ export interface Machine {
   readonly clock: Clock
   readonly chance: Chance
   readonly disk: Disk
+}
+
+/** The random numbers of a host. */
+export interface Chance {
+  /** At least 0 and less than 1. Not for secrets. */
+  readonly fraction: () => number
+  /** So many octets that nobody can guess, in hexadecimal digits. */
+  readonly hex: (octets: number) => string
+}
+
+export const realChance: Chance = {
+  fraction: () => Math.random(),
+  hex: (octets) => randomBytes(octets).toString('hex'),
 }
 
 export const realMachine: Machine = { clock: realClock, chance: realChance, disk: realDisk }

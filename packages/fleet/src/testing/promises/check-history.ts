@@ -7,7 +7,7 @@ import type { History } from './histories.ts'
 export const PROMISES = {
   dead: 'no reachable server answers with a dead endpoint while another one is healthy',
   inside: 'clients that are cut off together with a site get that site',
-  keeps: 'a server that hears two other places keeps all healthy sites when one of three lies, starves or is cut off',
+  keeps: 'a server that reaches two other places keeps all healthy sites when one of three lies, starves or is cut off',
   agree: 'servers that reach the same stores give the same answers',
   still: 'answers do not change while nothing happens',
   confirmed: 'an endpoint that no server or agent can check ranks behind confirmed ones, and is a problem',
@@ -24,13 +24,13 @@ export type Promised = keyof typeof PROMISES
 export interface HistoryResult {
   /** The broken promises, each with the first beat and what was seen. */
   readonly broken: ReadonlyMap<Promised, string>
-  /** Whether a server answered wrongly because nobody that it could hear saw better, or differently because it heard others. No rule can prevent that. */
+  /** Whether a server answered wrongly because nobody that it could reach saw better, or differently because it reached others. No rule can prevent that. */
   readonly wasUninformed: boolean
   /** The largest number of times that the answers of one server changed. */
   readonly flips: number
 }
 
-/** What the judge remembers of one server. */
+/** What the check remembers of one server. */
 interface Past {
   /** Its last answer, and the last one to clients outside. */
   answer: readonly number[]
@@ -39,9 +39,9 @@ interface Past {
   flips: number
   /** The healthy sites that it answered just before the last fault ended. */
   beforeRepair: readonly number[]
-  /** The endpoints that it, or a server that it can hear, called dead before its start. Cleared as they come back. */
+  /** The endpoints that it, or a server that it can reach, called dead before its start. Cleared as they come back. */
   knownDead: readonly number[]
-  /** The sites that it said could be lost, before the first fault. */
+  /** The sites that it reported as survivable, before the first fault. */
   survivable: readonly number[]
 }
 

@@ -6,7 +6,7 @@ export interface Survey {
   readonly played: number
   /** One line for each history that breaks a promise. */
   readonly broken: readonly string[]
-  /** Further histories, with several faults, in which a server answered wrongly because nobody that it heard could see better. */
+  /** Further histories, with several faults, in which a server answered wrongly because nobody that it reached could see better. */
   readonly uninformed: number
 }
 
@@ -28,10 +28,10 @@ export async function survey(histories: readonly History[]): Promise<Survey> {
   const broken: string[] = []
   let uninformed = 0
   for (const history of histories) {
-    const judged = await checkHistory(history)
-    const promises = [...judged.broken].map(([promise, what]) => `${promise}: ${what}`)
+    const checked = await checkHistory(history)
+    const promises = [...checked.broken].map(([promise, what]) => `${promise}: ${what}`)
     if (promises.length > 0) broken.push(`${printHistory(history)}: ${promises.join('; ')}`)
-    else if (judged.wasUninformed) uninformed++
+    else if (checked.wasUninformed) uninformed++
   }
   return { played: histories.length, broken, uninformed }
 }
