@@ -23,7 +23,8 @@ let count = 0
 
 function isFreeForTcp(port: number, host: string): Promise<boolean> {
   return new Promise((resolve) => {
-    const server = createServer()
+    // A client of an earlier test may still be trying this port, and `close` would wait for its connection for ever.
+    const server = createServer((socket) => socket.destroy())
     server.once('error', () => resolve(false))
     server.listen(port, host, () => server.close(() => resolve(true)))
   })
