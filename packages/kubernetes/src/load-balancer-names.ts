@@ -1,8 +1,15 @@
 import { isDeepStrictEqual } from 'node:util'
 import { Rtype, readName } from '@windrose/dns'
-import { lookUpAddresses, Resolvers, realDnsClient, resolverAddresses } from '@windrose/dns-client'
+import {
+  type LookedUp,
+  lookUpAddresses,
+  NameFollower,
+  Resolvers,
+  realDnsClient,
+  resolverAddresses,
+} from '@windrose/dns-client'
 import { printAddress } from '@windrose/ip'
-import type { Log } from '@windrose/system'
+import { type Log, realClock } from '@windrose/system'
 import type { ResolvedName } from './plan-lists.ts'
 import type { ControllerTimes } from './times.ts'
 
@@ -34,83 +41,60 @@ interface Parts {
   readonly onChange: () => void
 }
 
-interface Followed {
-  known: ResolvedName
-  timer?: NodeJS.Timeout
-}
-
 /** Follows the addresses of load balancers that have only a host name. A failed or empty lookup keeps the last addresses. */
 export class LoadBalancerNames {
   readonly #parts: Parts
-  readonly #names = new Map<string, Followed>()
-  readonly #due = new Set<string>()
-  #running = 0
+  readonly #follower: NameFollower<ResolvedName>
 
   constructor(parts: Parts) {
+    const { times, signal } = parts
     this.#parts = parts
+    this.#follower = new NameFollower({
+      clock: realClock,
+      refreshMs: [times.resolveMinMs, times.resolveMaxMs],
+      retryMs: [times.resolveMinMs, times.resolveMinMs],
+      atOnce: RUNNING_MAX,
+      lookUp: (last, name) => this.#lookUp(name, last),
+      onResult: (known, before, name) => this.#report(name, known, before),
+    })
+    signal.addEventListener('abort', () => this.#follower.follow(new Map()))
   }
 
   /** The number of names whose last lookup gave no address. */
   get failing(): number {
-    return [...this.#names.values()].filter(({ known }) => known.problem !== undefined).length
+    return this.#follower.all.filter(({ problem }) => problem !== undefined).length
   }
 
   /** Runs `read`, and from then on follows exactly the names that it has asked for. */
   follow<T>(read: (resolved: (name: string) => ResolvedName) => T): T {
-    const unused = new Set(this.#names.keys())
+    const names = new Map<string, ResolvedName>()
     const result = read((name) => {
-      unused.delete(name)
-      if (!this.#names.has(name)) {
-        this.#names.set(name, { known: {} })
-        this.#due.add(name)
-      }
-      return this.#names.get(name)!.known
+      const known = this.#follower.get(name) ?? {}
+      names.set(name, known)
+      return known
     })
-    for (const name of unused) {
-      clearTimeout(this.#names.get(name)!.timer)
-      this.#names.delete(name)
-      this.#due.delete(name)
-    }
-    this.#startDue()
+    if (!this.#parts.signal.aborted) this.#follower.follow(names)
     return result
   }
 
-  #startDue(): void {
-    for (const name of this.#due) {
-      if (this.#running >= RUNNING_MAX || this.#parts.signal.aborted) return
-      this.#due.delete(name)
-      this.#running++
-      void this.#lookUp(name, this.#names.get(name)!).finally(() => {
-        this.#running--
-        this.#startDue()
-      })
+  async #lookUp(name: string, last: ResolvedName): Promise<LookedUp<ResolvedName>> {
+    const { resolve, signal } = this.#parts
+    try {
+      const { addresses, ttl } = await resolve(name, signal)
+      if (addresses.length > 0) return { known: { addresses: addresses.toSorted() }, ttl }
+      return { known: { addresses: last.addresses ?? [], problem: 'it has no address' } }
+    } catch (error) {
+      return { known: { addresses: last.addresses, problem: (error as Error).message } }
     }
   }
 
-  async #lookUp(name: string, followed: Followed): Promise<void> {
-    const { resolve, times, log, signal, onChange } = this.#parts
-    const before = followed.known
-    let waitMs = times.resolveMinMs
-    try {
-      const { addresses, ttl } = await resolve(name, signal)
-      if (addresses.length === 0) followed.known = { addresses: before.addresses ?? [], problem: 'it has no address' }
-      else {
-        followed.known = { addresses: addresses.toSorted() }
-        waitMs = Math.min(Math.max(ttl * 1000, waitMs), times.resolveMaxMs)
-      }
-    } catch (error) {
-      followed.known = { addresses: before.addresses, problem: (error as Error).message }
-    }
-    if (signal.aborted || this.#names.get(name) !== followed) return
-    const { problem: reason } = followed.known
+  #report(name: string, known: ResolvedName, before: ResolvedName): void {
+    const { log, onChange } = this.#parts
+    const { problem: reason } = known
     if (reason !== undefined && before.problem === undefined) {
       log.warn({ event: 'load_balancer_unresolved', name, reason }, `cannot resolve load balancer ${name}: ${reason}`)
     }
-    followed.timer = setTimeout(() => {
-      this.#due.add(name)
-      this.#startDue()
-    }, waitMs).unref()
-    if (!isDeepStrictEqual(before, followed.known)) onChange()
+    if (!isDeepStrictEqual(before, known)) onChange()
   }
 }
 
