@@ -16,11 +16,11 @@ export {
 export { type ForeignFields, fieldsOf } from './entries/fields-of.ts'
 export { guardOf, TIME, type TypeGuard } from './entries/foreign-data.ts'
 export { Levels, levelNames } from './entries/levels.ts'
+export type { SharedPart, Sharing } from './entries/part-sharing.ts'
 export { PARTS, WRITTEN_BY_AGENTS } from './entries/parts.ts'
 export { AGENT_PARTS, readPublished } from './entries/published-checks.ts'
 export { SelfReport } from './entries/self-report.ts'
 export type { QueryRates, ServerBody } from './entries/server-body.ts'
-export type { SharedPart, Sharing } from './entries/shared-parts.ts'
 export { Fleet } from './fleet.ts'
 export type { FleetOptions, FleetProber, SavedFleet } from './fleet-options.ts'
 export {

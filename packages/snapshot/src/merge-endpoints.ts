@@ -2,8 +2,7 @@ import type { Configuration } from '@windrose/config'
 import type { ProbeTarget } from '@windrose/health'
 import type { Service } from '@windrose/steering'
 import type { AddedEndpoint } from './added-endpoint.ts'
-import type { ExpandedAlias } from './alias/expand-alias.ts'
-import type { CompiledEndpoint } from './compile/compiled.ts'
+import type { CompiledEndpoint, ExpandedAlias } from './alias/expand-alias.ts'
 import { AddedPlacer } from './place-added.ts'
 
 export interface MergedEndpoints {

@@ -3,8 +3,8 @@ import { makeProbeTarget, type ProbeTarget } from '@windrose/health'
 import { readAddress } from '@windrose/ip'
 import type { Service } from '@windrose/steering'
 import type { AddedEndpoint } from './added-endpoint.ts'
+import type { CompiledEndpoint } from './alias/expand-alias.ts'
 import { mapLeaves, withRule } from './alias/expand-alias.ts'
-import type { CompiledEndpoint } from './compile/compiled.ts'
 import { findOpenPool, indexServices } from './open-pool.ts'
 
 /**

@@ -1,5 +1,5 @@
 import type { Override } from '@windrose/health'
-import { SharedParts } from '../entries/shared-parts.ts'
+import { SharedParts } from '../entries/part-sharing.ts'
 import { FleetSet } from './fleet-set.ts'
 import { isOverride } from './read-instruction.ts'
 

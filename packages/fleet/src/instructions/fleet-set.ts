@@ -12,8 +12,8 @@ import {
 import * as z from 'zod'
 import { fieldsOf } from '../entries/fields-of.ts'
 import type { TypeGuard } from '../entries/foreign-data.ts'
+import type { SharedPart, Sharing } from '../entries/part-sharing.ts'
 import type { PartName } from '../entries/parts.ts'
-import type { SharedPart, Sharing } from '../entries/shared-parts.ts'
 import { isClearing } from './read-instruction.ts'
 
 /** The form in which servers exchange a set and keep it on disk. */

@@ -77,9 +77,9 @@ test(
         const flaps = Array.from({ length: Math.floor(140 / period / 2) }, (_, i): Episode => {
           return { fault: { kind: 'cut', at: 0 }, from: 10 + 2 * i * period, to: 10 + (2 * i + 1) * period }
         })
-        const { changes } = await checkHistory({ world, episodes: [...base, ...flaps], beats: 150 })
+        const { flips } = await checkHistory({ world, episodes: [...base, ...flaps], beats: 150 })
         // 150 beats are 5 minutes.
-        expect({ period, liars: base.length, max: Math.max(15, changes) }).toEqual({
+        expect({ period, liars: base.length, max: Math.max(15, flips) }).toEqual({
           period,
           liars: base.length,
           max: 15,

@@ -6,8 +6,9 @@ import type { FleetOptions } from '../fleet-options.ts'
 import type { FleetSet } from '../instructions/fleet-set.ts'
 import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
 import { ManualFailback } from '../verdicts/manual-failback.ts'
-import type { Situation, VerdictChange, Verdicts } from '../verdicts/verdicts.ts'
+import type { VerdictChange, Verdicts } from '../verdicts/verdicts.ts'
 import type { VoteCounter } from '../verdicts/vote-counter.ts'
+import type { Situation } from './write-table.ts'
 
 interface Sources {
   readonly self: FleetOptions['self']

@@ -7,7 +7,6 @@ import {
   loadMemory,
   matchOverrides,
   NO_MEMORY,
-  type Override,
   rankOverrides,
   remember,
   type SavedMemory,
@@ -18,36 +17,10 @@ import {
 } from '@windrose/health'
 import type { HealthTable, Verdict } from '@windrose/steering'
 import { maxOf, minOf } from '@windrose/system'
-import { watchPlannedChanges, writeEndpoint } from '../table/write-table.ts'
+import { type Situation, watchPlannedChanges, writeEndpoint } from '../table/write-table.ts'
 import { type EndpointIndex, type IndexedEndpoint, stateOn } from './endpoint-index.ts'
 import { FirstFailures } from './first-failures.ts'
 import { findFormerIds } from './former-ids.ts'
-
-/** The data that the table is computed from. */
-export interface Situation {
-  /** The results by position of the target: first the common ones, then those of each vantage with a view. */
-  readonly states: readonly Uint8Array[]
-  /** By position: "up" if any place sees the target up. */
-  readonly seenUp: Uint8Array
-  /** Whether this server's latest probe of a target has failed, although it has no vote on it yet. */
-  readonly hasFailed: (position: number) => boolean
-  readonly overrides: readonly Override[]
-  /** Overrides that begin later. When they change, `overrides` is a new list, too. */
-  readonly planned: readonly Override[]
-  /** This server's own checks are cut off, so present results are not remembered. */
-  readonly isCut: boolean
-  /** Nobody has a vote on any target. */
-  readonly isBlind: boolean
-  /**
-   * This server started too recently to have the beats of all others, so it keeps the verdicts from before its start, unless
-   * nobody sees the endpoint up.
-   */
-  readonly isStarting: boolean
-  /** Milliseconds of LivedClock. */
-  readonly now: number
-  /** Epoch milliseconds. */
-  readonly timeMs: number
-}
 
 /** A change of an endpoint's global verdict. */
 export interface VerdictChange {

@@ -13,10 +13,11 @@ import {
 import type { Replicator } from '@windrose/store'
 import type { FleetOptions, FleetProber } from '../fleet-options.ts'
 import type { Pushes } from '../instructions/pushes.ts'
+import type { Situation } from '../table/write-table.ts'
 import type { EndpointIndex } from './endpoint-index.ts'
 import { isVoting, type Peer, type Peers } from './peers.ts'
 import { ReturningPeers } from './returning-peers.ts'
-import type { Situation, Verdicts } from './verdicts.ts'
+import type { Verdicts } from './verdicts.ts'
 
 /** A process that votes. This server has no key. */
 export interface Voter extends Vote {

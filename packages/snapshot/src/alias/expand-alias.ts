@@ -1,8 +1,11 @@
+import type { Configuration } from '@windrose/config'
 import { type CheckLeaf, type CheckRule, leavesOf, makeProbeTarget, type ProbeTarget } from '@windrose/health'
 import { printAddress } from '@windrose/ip'
 import type { AliasAddresses } from '@windrose/nameserver'
 import type { Endpoint } from '@windrose/steering'
-import type { CompiledEndpoint } from '../compile/compiled.ts'
+
+/** An endpoint with its service, site and checks. */
+export type CompiledEndpoint = Configuration['endpoints'][number]
 
 /** An alias with an endpoint for each of its addresses. */
 export interface ExpandedAlias {

@@ -123,5 +123,3 @@ export interface Compiler {
   zones(files: ConfigurationFiles, geography: Geography): Promise<CompiledZones | CompileRefusal>
   geography(geo: Configuration['geo']): Promise<Geography | CompileRefusal>
 }
-
-export type CompiledEndpoint = Configuration['endpoints'][number]

@@ -35,7 +35,7 @@ interface Past {
   /** Its last answer, and the last one to clients outside. */
   answer: readonly number[]
   asked: string | undefined
-  turnedAt: number
+  flippedAt: number
   flips: number
   /** The healthy sites that it answered just before the last fault ended. */
   beforeRepair: readonly number[]
@@ -51,7 +51,7 @@ export async function checkHistory(history: History): Promise<HistoryResult> {
   const sites = Array.from({ length: world.sites }, (_, site) => site)
   const wellSince = sites.map(() => 0)
   const pasts = sites.map((): Past => {
-    return { answer: [], asked: undefined, turnedAt: 0, flips: 0, beforeRepair: [], knownDead: [], survivable: [] }
+    return { answer: [], asked: undefined, flippedAt: 0, flips: 0, beforeRepair: [], knownDead: [], survivable: [] }
   })
   let wasUninformed = false
   const isSingle = episodes.length === 1
@@ -100,7 +100,7 @@ export async function checkHistory(history: History): Promise<HistoryResult> {
       const text = answer.join()
       past.answer = answer
       if (beat > WARM && isAsked) {
-        if (past.asked !== undefined && past.asked !== text) [past.turnedAt, past.flips] = [beat, past.flips + 1]
+        if (past.asked !== undefined && past.asked !== text) [past.flippedAt, past.flips] = [beat, past.flips + 1]
         past.asked = text
       }
       if (beat === WARM) {
@@ -139,7 +139,7 @@ export async function checkHistory(history: History): Promise<HistoryResult> {
         check('dead', dead.some((one) => isSeen(one, false)) && sites.some((one) => now.isUp(one) && isSeen(one, true)))
       }
       if (now.has('cut', site) && !now.has('endpoint', site) && text !== `${site}`) check('inside', isSeen(site, true))
-      if (past.turnedAt > changedAt + BOUND) breaks('still')
+      if (past.flippedAt > changedAt + BOUND) breaks('still')
       if (isOnly('unprobed') && !sites.every(canBeSeen)) {
         if (!answer.every(canBeSeen) || !hasProblem('endpoints_unconfirmed')) breaks('confirmed')
       }

@@ -1,4 +1,4 @@
-import { SharedParts } from './shared-parts.ts'
+import { SharedParts } from './part-sharing.ts'
 
 function open(options = {}) {
   const replicator = { received: new Map(), publishPart: jest.fn() }
