@@ -356,6 +356,9 @@ importers:
       '@windrose/agent':
         specifier: workspace:*
         version: link:../agent
+      '@windrose/api':
+        specifier: workspace:*
+        version: link:../api
       '@windrose/config':
         specifier: workspace:*
         version: link:../config

@@ -15,6 +15,7 @@ export {
   type Transport,
 } from './client.ts'
 export { composeOpenApi } from './openapi.ts'
+export { PROBLEM_KINDS, PROBLEMS, type ProblemKind } from './problems.ts'
 export { readRequest } from './read-request.ts'
 export { ROLES, type Role } from './roles.ts'
 export type { Route } from './route.ts'

@@ -1,3 +1,4 @@
+import type { ProblemKind } from '@windrose/api'
 import { type DetailLookup, TargetState, type Votes } from '@windrose/health'
 import { printSpan } from '@windrose/text'
 import type { LoadSharing } from '../capacity/load-sharing.ts'
@@ -8,7 +9,7 @@ import type { Peer } from '../verdicts/peers.ts'
 import type { Verdicts } from '../verdicts/verdicts.ts'
 import { findBlindPeers, findUnconfirmed } from './blind-spots.ts'
 import { findDifferences, findFleetProblems, findFullSites } from './fleet-problems.ts'
-import type { FoundProblem, ProblemClock, ProblemKind } from './problems.ts'
+import type { FoundProblem, ProblemClock } from './problems.ts'
 
 interface FleetState {
   readonly endpointIndex: EndpointIndex

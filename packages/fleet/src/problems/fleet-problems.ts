@@ -1,3 +1,4 @@
+import type { ProblemKind } from '@windrose/api'
 import { hasSameSettings } from '@windrose/config'
 import { BEAT_MS, type DetailLookup, SILENCE_MS, type Votes } from '@windrose/health'
 import {
@@ -19,7 +20,7 @@ import { sourcesDiffer } from '../keyed/source-digest.ts'
 import type { EndpointIndex } from '../verdicts/endpoint-index.ts'
 import type { Peer } from '../verdicts/peers.ts'
 import { findDeniedAgents } from './denied-agents.ts'
-import type { FoundProblem, ProblemKind } from './problems.ts'
+import type { FoundProblem } from './problems.ts'
 
 /**
  * Finds services without a healthy endpoint, for all clients or for those behind a fence, and services with only drained ones:

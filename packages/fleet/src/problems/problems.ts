@@ -1,3 +1,4 @@
+import type { ProblemKind } from '@windrose/api'
 import type { Log } from '@windrose/system'
 
 /** A condition that an operator should know about while it lasts. */
@@ -14,44 +15,6 @@ export interface FleetProblem {
   readonly notVoting?: readonly string[]
   readonly message: string
 }
-
-export const PROBLEM_KINDS = [
-  'service_unhealthy',
-  'service_unresolved',
-  'service_drained',
-  'alias_failing',
-  'source_failing',
-  'host_left_out',
-  'server_lacks_endpoints',
-  'endpoints_unconfirmed',
-  'checks_not_running',
-  'clock_wrong',
-  'cut_off',
-  'stores_lost',
-  'store_refuses',
-  'witness_lost',
-  'name_in_use',
-  'servers_differ',
-  'revision_not_served',
-  'revision_not_saved',
-  'site_full',
-  'state_not_saved',
-  'sources_not_saved',
-  'tokens_unusable',
-  'migration_failed',
-  'key_ends',
-  'zone_not_refreshed',
-  'primary_failing',
-  'delegation',
-  'guarantee_broken',
-  'guarantee_unproven',
-  'xdp_unused',
-  /** A bug in windrose. The problem is listed until the next restart. */
-  'unexpected_error',
-  /** Problems of agents. */
-  'nothing_to_probe',
-] as const
-export type ProblemKind = (typeof PROBLEM_KINDS)[number]
 
 /** A problem as it is found. */
 export interface FoundProblem extends Omit<FleetProblem, 'kind'> {

@@ -1,4 +1,5 @@
-import { blindProblem, type FoundProblem, type ProblemKind } from '@windrose/fleet'
+import type { ProblemKind } from '@windrose/api'
+import { blindProblem, type FoundProblem } from '@windrose/fleet'
 import { SILENCE_MS } from '@windrose/health'
 import type { Store } from '@windrose/store'
 

@@ -26,7 +26,6 @@ export function openBase({ host, lifecycle, log, compiled }: ServerOptions): Ser
       lifecycle.onStop(() => file.settled())
       return file
     },
-    now: host.clock.wallMs,
   }
 }
 

@@ -36,8 +36,6 @@ export interface ServerBase {
   readonly stateDir: string
   /** A file in the state directory. The server does not stop in the middle of a write. */
   stateFile(name: string, format: number): StateFile
-  /** Epoch milliseconds. TRANSITIONAL: use host.clock.wallMs. */
-  readonly now: () => number
 }
 
 /** The core of a server, which answers queries by health. Each feature gets it, and adds its routes, metrics and timers. */

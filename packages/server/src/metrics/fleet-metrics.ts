@@ -1,4 +1,4 @@
-import { PROBLEM_KINDS } from '@windrose/fleet'
+import { PROBLEM_KINDS } from '@windrose/api'
 import { TargetState } from '@windrose/health'
 import type { Server } from '../core/server.ts'
 import { findDiffering, peerState } from '../features/status/fleet.ts'

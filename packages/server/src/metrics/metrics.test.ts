@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { text as readText } from 'node:stream/consumers'
-import { PROBLEM_KINDS } from '@windrose/fleet'
+import { PROBLEM_KINDS } from '@windrose/api'
 import { COUNTER_CELLS, Counter } from '@windrose/nameserver'
 import { Verdict } from '@windrose/steering'
 import { realClock } from '@windrose/system'

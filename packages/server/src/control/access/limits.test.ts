@@ -17,7 +17,7 @@ beforeEach(async () => {
   names = ['a', 'b', 'c', 'd']
   opened = []
   const kept = () => names.map((name) => ({ name, role: 'operate' as const, sha256: hashToken(name) }))
-  const rules = { grants: createGrants(() => TOKEN, kept), address: '', isLocal: false, readers: [], now: parts.now }
+  const rules = { grants: createGrants(() => TOKEN, kept), address: '', isLocal: false, readers: [], now: Date.now }
   server = createControlServer(parts, rules)
   await server.listen({ host: '127.0.0.1', port: 0 })
 })

@@ -1,5 +1,6 @@
+import type { ProblemKind } from '@windrose/api'
 import { type Name, nameKey } from '@windrose/dns'
-import type { FoundProblem, ProblemKind } from '@windrose/fleet'
+import type { FoundProblem } from '@windrose/fleet'
 import type { AliasResolver, Served } from '@windrose/snapshot'
 import { traceAlias } from '@windrose/snapshot'
 import type { Server } from '../../core/server.ts'

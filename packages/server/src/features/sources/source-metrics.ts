@@ -1,5 +1,6 @@
 import type { Metric } from '../../metrics/metric.ts'
-import { presentEndpoints, type SourceList } from './lists/source-list.ts'
+import { presentEndpoints } from './lists/leases.ts'
+import type { SourceList } from './lists/source-list.ts'
 import type { WithSources } from './source-writer.ts'
 
 /** Metrics of sources. Callers choose the names of sources, so the series are by site and kind. */

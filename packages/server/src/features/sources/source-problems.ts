@@ -1,7 +1,9 @@
-import type { FoundProblem, ProblemKind } from '@windrose/fleet'
+import type { ProblemKind } from '@windrose/api'
+import type { FoundProblem } from '@windrose/fleet'
 import { findOverflow } from '@windrose/system'
 import { printPlainCount, printSpan } from '@windrose/text'
-import { listKey, presentEndpoints, type SourceList, WHOLE_SITE } from './lists/source-list.ts'
+import { presentEndpoints } from './lists/leases.ts'
+import { listKey, type SourceList, WHOLE_SITE } from './lists/source-list.ts'
 import { knowsSources } from './lists/source-sharing.ts'
 import type { WithSources } from './source-writer.ts'
 

@@ -1,13 +1,13 @@
 import { cellVerdict, Verdict } from '@windrose/steering'
 import { findOverflow } from '@windrose/system'
 import type { Server } from '../../core/server.ts'
+import { presentEndpoints } from './lists/leases.ts'
 import type { SourceJournal } from './lists/source-journal.ts'
 import {
   type ListedContent,
   type ListedEndpoint,
   listKey,
   octetsOf,
-  presentEndpoints,
   SOURCE_LIMITS,
   type SourceList,
   WHOLE_SITE,

@@ -15,8 +15,8 @@ import { findHostProblems } from './template-hosts.ts'
  * Endpoints that are not in the configuration. Each source has one list in a pool, and replaces it as a whole: through the API
  * (`routes/`), or as a file or an SRV name that the configuration declares (`declared/`).
  *
- * `SourceWriter.replace` decides whether a list is taken. `lists/` keeps the latest lists, on disk and among the servers. A lease ends
- * in `SourceRegistry.endLeases`, on each server by its own clock.
+ * `SourceWriter.replace` decides whether a list is taken. `lists/` keeps the latest lists, on disk and among the servers. Leases end
+ * in `lists/leases.ts`.
  */
 export function startSources(server: Server, { registry, journal }: RestoredSources): SourceWriter {
   const { host, served, loader, fleet, metrics, log } = server

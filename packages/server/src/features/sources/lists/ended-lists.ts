@@ -1,5 +1,6 @@
 import { findOverflow } from '@windrose/system'
-import { octetsOf, presentEndpoints, SOURCE_LIMITS, type SourceList } from './source-list.ts'
+import { presentEndpoints } from './leases.ts'
+import { octetsOf, SOURCE_LIMITS, type SourceList } from './source-list.ts'
 
 /** The lists without endpoints, by key. They are remembered, so that a server that was away cannot bring back an older list. */
 export class EndedLists {

@@ -74,12 +74,6 @@ export function isLaterList(one: SourceList, other: SourceList): boolean {
   return one.at === other.at ? one.server > other.server : one.at > other.at
 }
 
-/** The endpoints of a list that count at this time. */
-export function presentEndpoints(list: SourceList | undefined, timeMs: number): readonly ListedEndpoint[] {
-  if (list === undefined || (list.expiresAt ?? Number.POSITIVE_INFINITY) <= timeMs) return []
-  return list.endpoints.filter(({ heldUntil = Number.POSITIVE_INFINITY }) => heldUntil > timeMs)
-}
-
 const NAME = z.string().regex(/^[\w*.:-]{1,255}$/)
 const TEXT = z.string().max(512)
 

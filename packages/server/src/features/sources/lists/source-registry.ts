@@ -2,15 +2,9 @@ import { fieldsOf } from '@windrose/fleet'
 import type { AddedEndpoint } from '@windrose/snapshot'
 import type { Source } from '@windrose/system'
 import { EndedLists } from './ended-lists.ts'
+import { nextEnd, presentEndpoints } from './leases.ts'
 import { inheritSince, mayHaveEarlierSince, withEarlierSince } from './seniority.ts'
-import {
-  isLaterList,
-  isSourceList,
-  type ListedEndpoint,
-  listKey,
-  presentEndpoints,
-  type SourceList,
-} from './source-list.ts'
+import { isLaterList, isSourceList, type ListedEndpoint, listKey, type SourceList } from './source-list.ts'
 import { SourceUsage } from './source-usage.ts'
 
 /** What has happened to one list. */
@@ -166,7 +160,7 @@ const NONE: readonly AddedEndpoint[] = []
 
 /** Undefined if the list has no endpoints at this time. */
 function entryOf(list: SourceList, known: readonly AddedEndpoint[], timeMs: number): Entry | undefined {
-  const { service, site, source, expiresAt = Number.POSITIVE_INFINITY } = list
+  const { service, site, source } = list
   const present = presentEndpoints(list, timeMs)
   if (present.length === 0) return undefined
   const before = new Map(known.map((one) => [one.address, one]))
@@ -176,8 +170,7 @@ function entryOf(list: SourceList, known: readonly AddedEndpoint[], timeMs: numb
     return same?.weight === weight && same.since === since ? same : { service, site, address, weight, source, since }
   })
   const isSame = known.length === endpoints.length && endpoints.every((one) => before.get(one.address) === one)
-  const dueAt = present.reduce((first, { heldUntil = first }) => Math.min(first, heldUntil), expiresAt)
-  return { list, endpoints: isSame ? known : endpoints, dueAt }
+  return { list, endpoints: isSame ? known : endpoints, dueAt: nextEnd(list, present) }
 }
 
 function addressesOnlyIn(endpoints: readonly AddedEndpoint[], others: readonly AddedEndpoint[]): string[] {

@@ -1,6 +1,7 @@
 import type { SourceListBody, SourcesBody } from '@windrose/api'
 import { printTime } from '../../../control/print-values.ts'
-import { listKey, presentEndpoints, WHOLE_SITE } from '../lists/source-list.ts'
+import { presentEndpoints } from '../lists/leases.ts'
+import { listKey, WHOLE_SITE } from '../lists/source-list.ts'
 import type { WithSources } from '../source-writer.ts'
 
 /** The lists that have endpoints, by service, site and source. */

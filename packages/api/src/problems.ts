@@ -1,0 +1,41 @@
+/** All kinds of problem, each with what to do about it. A kind is also a log event, and a label of `windrose_problems`. */
+export const PROBLEMS = {
+  service_unhealthy: 'Restore an endpoint. If only the check is wrong: windrose override set SERVICE up --reason TEXT',
+  service_unresolved: 'Fix the resolver or the alias name, or add an endpoint to the service.',
+  service_drained: 'Undrain the site or add endpoints elsewhere before you shut it down.',
+  alias_failing: 'Fix the resolver or the alias name.',
+  source_failing: 'Fix the source. Its last list of endpoints is still in use.',
+  host_left_out: 'Remove the name from the zone, or from the source that lists it.',
+  server_lacks_endpoints: 'Upgrade that server.',
+  endpoints_unconfirmed: 'Fix the check, or let a server or agent in another location reach the endpoints.',
+  checks_not_running: 'Fix the cause on that machine. Until then it does not vote on these targets.',
+  clock_wrong: 'Fix NTP on that machine. Scheduled drains depend on its clock.',
+  cut_off: "Check this server's network. The other servers decide until it is back.",
+  stores_lost: 'DNS keeps answering. Restart Redis, or restore the network to it.',
+  store_refuses: 'Check the memory, disk and ACL of Redis.',
+  witness_lost: 'Restart it. If it was decommissioned, it leaves this list after a day.',
+  name_in_use: 'Give each server its own health.name, then restart it.',
+  servers_differ: 'Load the same configuration on all servers: windrose reload',
+  revision_not_served: 'Repair what that server names and reload it, or apply another revision.',
+  revision_not_saved: 'Free disk space in the state directory.',
+  site_full: 'Add capacity, or drain less important services.',
+  state_not_saved: 'Free disk space, or fix the permissions of the state directory.',
+  sources_not_saved: 'Free disk space in the state directory.',
+  tokens_unusable: 'Fix the token file. The token in the state directory still works.',
+  migration_failed: 'Recreate the missing overrides, then restart this server.',
+  key_ends: 'Create the next key: windrose keys dnssec rollover',
+  zone_not_refreshed: 'Check the primary and the network to it. The last copy is still served.',
+  primary_failing: 'Fix this primary, or remove it from the zone. The others keep the zone current.',
+  delegation: 'Fix the records in the parent zone, or the name server. Details: windrose check',
+  guarantee_broken: 'End the drain, restore the endpoints, or change the policy. Details: windrose check',
+  guarantee_unproven: 'It may hold or not. Narrow the guarantee, or add a fence. Details: windrose check',
+  xdp_unused: 'Queries are left to the sockets, or their answers may be lost. Do what the message says.',
+  /** A bug in windrose. The problem is listed until the next restart. */
+  unexpected_error: 'Report the error from the log, and restart this server.',
+  /** Problems of agents. */
+  nothing_to_probe: "Compare the agent's --namespace and --store with those of the servers.",
+} as const
+
+export type ProblemKind = keyof typeof PROBLEMS
+
+export const PROBLEM_KINDS = Object.keys(PROBLEMS) as readonly ProblemKind[]
