@@ -71,7 +71,7 @@ export async function windroseIn(more: Partial<Surroundings>, ...args: string[])
 }
 
 /** Runs a windrose command to its end, in a process of its own. */
-export async function windroseProcess(...args: string[]): Promise<{ code: number | null; output: string }> {
+async function windroseProcess(...args: string[]): Promise<{ code: number | null; output: string }> {
   const running = new Running(process.execPath, [WINDROSE, ...args])
   const code = await running.closed
   return { code, output: running.output }
