@@ -1,7 +1,7 @@
 /**
  * Asks random servers a million random questions and holds each answer against its trace; then plays histories of faults with
  * the real code of health and holds it to its promises; mutates packets, transfers, master files, configurations, store entries and
- * HTTP responses; and tries the laws of the other tests with new cases, COUNT times as many as they state (`npm test`: a quarter):
+ * HTTP responses; and tries the laws of the other tests with new cases, COUNT times as many as they state (the suites: a quarter):
  * `--queries COUNT --histories COUNT --inputs COUNT --laws COUNT --seed NUMBER`.
  */
 import { readdirSync, readFileSync } from 'node:fs'
@@ -36,7 +36,7 @@ const lawful = readdirSync(`${ROOT}packages`)
   .filter((file) => file.endsWith('.test.ts') && readFileSync(ROOT + file, 'utf8').includes(" from 'fast-check'"))
 const TESTS = [
   [queries, 'test/fuzz/trace'],
-  [histories, 'packages/fleet/src/promises'],
+  [histories, 'test/fuzz/health-promises'],
   [inputs, 'test/fuzz/inputs'],
   [laws, ...lawful],
 ]

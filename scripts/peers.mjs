@@ -1,38 +1,68 @@
 /**
  * The programs that the tests ask for a second opinion, resolvers, checkers and clients that others wrote, and those that
- * make their networks. They come from Debian's packages, by name.
+ * make their networks. They come from the packages of Debian and conda-forge, by name.
  */
 import { spawnSync } from 'node:child_process'
 import { existsSync, rmSync, writeFileSync } from 'node:fs'
 import { run } from './run.mjs'
 
-/** Program -> the Debian package that has it. */
-const PEERS = {
-  dig: 'bind9-dnsutils',
-  named: 'bind9',
-  'named-checkzone': 'bind9-utils',
-  knotd: 'knot',
-  kdig: 'knot-dnsutils',
-  nsd: 'nsd',
-  unbound: 'unbound',
-  dnsdist: 'dnsdist',
-  dnsviz: 'dnsviz',
-  gdnsd: 'gdnsd',
-  'ldns-read-zone': 'ldnsutils',
-  mmdblookup: 'mmdb-bin',
-  openssl: 'openssl',
-  'redis-server': 'redis-server',
-  busybox: 'busybox',
-  promtool: 'prometheus',
+/** What `npm test` needs: program -> the Debian package that has it. */
+export const PEERS = {
   chromium: 'chromium',
+  dig: 'bind9-dnsutils',
+  git: 'git',
   ip: 'iproute2',
-  ethtool: 'ethtool',
+  knsupdate: 'knot-dnsutils',
+  mmdblookup: 'mmdb-bin',
+  named: 'bind9',
   nft: 'nftables',
+  openssl: 'openssl',
+  promtool: 'prometheus',
+  'redis-server': 'redis-server',
 }
 
-/** Makes sure that all peers are there. Without root, or off Debian, says what is missing and ends with 1. */
-export function installPeers(more = {}) {
-  const peers = { ...PEERS, ...more }
+/** What `npm run test:peers` needs beyond these. */
+export const HEAVY_PEERS = {
+  busybox: 'busybox',
+  // The plugin brings certbot with it.
+  certbot: 'python3-certbot-dns-rfc2136',
+  dnsdist: 'dnsdist',
+  dnsviz: 'dnsviz',
+  ethtool: 'ethtool',
+  fish: 'fish',
+  gdnsd: 'gdnsd',
+  knotd: 'knot',
+  'ldns-read-zone': 'ldnsutils',
+  lego: 'lego',
+  mariadb: 'mariadb-client-core',
+  mariadbd: 'mariadb-server-core',
+  'named-checkzone': 'bind9-utils',
+  nginx: 'nginx-light',
+  nsd: 'nsd',
+  pebble: 'pebble',
+  pg_createcluster: 'postgresql',
+  pgbouncer: 'pgbouncer',
+  'prometheus-alertmanager': 'prometheus-alertmanager',
+  unbound: 'unbound',
+  zsh: 'zsh',
+}
+
+/**
+ * What test/peers needs from conda-forge: program -> its package. Unless all are on the PATH, micromamba installs them into
+ * node_modules/.cache.
+ */
+export const CONDA_PEERS = {
+  etcd: 'etcd',
+  helm: 'kubernetes-helm',
+  'kube-apiserver': 'kubernetes-server',
+  kubectl: 'kubernetes-client',
+}
+
+/** The commits that tests in test/peers pass to `buildRelease`. They are built before the tests start. */
+export const EARLIER_RELEASES = ['b7b9a8c8', '3ca5e60c']
+
+/** Makes sure that these peers are there. Without root, or off Debian, says what is missing and ends with 1. */
+export function installPeers(peers) {
   const missing = missingPeers(peers)
   if (missing.length === 0) return
   const packages = [...new Set(missing.map((program) => peers[program]))]

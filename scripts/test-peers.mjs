@@ -1,27 +1,21 @@
 // @ts-check
-/**
- * Installs what the slow tests in test/peers need, and runs them one after another, in a network of their own. Arguments go
- * to jest.
- */
+/** Installs what the slow tests need and runs them, in a network of their own. Arguments go to jest. */
 import './setup.mjs'
 import { delimiter, dirname, join } from 'node:path'
-import { CONDA_PEERS, EARLIER_RELEASES, HEAVY_PEERS } from './heavy-peers.mjs'
-import { installPeers } from './peers.mjs'
+import { CONDA_PEERS, EARLIER_RELEASES, HEAVY_PEERS, installPeers, PEERS } from './peers.mjs'
 import { findPrograms } from './release/verify/conda-programs.mjs'
-import { exitCodeOf, JEST, ROOT } from './run.mjs'
+import { exitCodeOf, ROOT } from './run.mjs'
 import { runInOwnNetwork } from './test-network.mjs'
+import { jestCommand, selectGroups } from './test-suites.mjs'
 
-installPeers(HEAVY_PEERS)
-installCondaPeers()
-await buildEarlierReleases()
-
-const jest = [...JEST, '--runInBand', ...process.argv.slice(2), '--passWithNoTests']
-const installing = '<rootDir>/test/peers/install.test.ts'
-const codes = [
-  // It tests that npm installs windrose, so it needs the registry. It runs what it has installed in a network of its own.
-  exitCodeOf([...jest, `--testMatch=${installing}`]),
-  runInOwnNetwork([...jest, '--testMatch=<rootDir>/test/peers/**/*.test.ts', `--testPathIgnorePatterns=${installing}`]),
-]
+const args = process.argv.slice(2)
+const groups = await selectGroups('npm run test:peers', args)
+installPeers({ ...PEERS, ...HEAVY_PEERS })
+if (groups.some(({ isSerial }) => isSerial)) {
+  installCondaPeers()
+  await buildEarlierReleases()
+}
+const codes = groups.map((group) => (group.needsRegistry ? exitCodeOf : runInOwnNetwork)(jestCommand(group, args)))
 process.exitCode = Math.max(...codes)
 
 /** A build installs packages, which the tests cannot do. They find the result in the cache. */

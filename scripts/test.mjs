@@ -1,18 +1,11 @@
-/**
- * Installs what the tests need and runs all but those in test/peers, in a network of their own; arguments go to jest.
- *
- * One more file at a time than there are cores: what starts servers mostly waits.
- */
+// @ts-check
+/** Installs what the quick tests need and runs them, in a network of their own. Arguments go to jest. */
 import './setup.mjs'
-import { availableParallelism } from 'node:os'
-import { installPeers } from './peers.mjs'
-import { JEST } from './run.mjs'
+import { installPeers, PEERS } from './peers.mjs'
 import { runInOwnNetwork } from './test-network.mjs'
+import { jestCommand, selectGroups } from './test-suites.mjs'
 
-installPeers()
 const args = process.argv.slice(2)
-process.exitCode = runInOwnNetwork([
-  ...JEST,
-  ...(args.length > 0 ? args : [`--maxWorkers=${availableParallelism() + 1}`]),
-  '--testPathIgnorePatterns=<rootDir>/test/peers/',
-])
+const groups = await selectGroups('npm test', args)
+installPeers(PEERS)
+process.exitCode = Math.max(...groups.map((group) => runInOwnNetwork(jestCommand(group, args))))

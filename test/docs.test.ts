@@ -15,6 +15,7 @@ const DOCUMENTS = [
   ...readdirSync(ROOT).filter((name) => name.endsWith('.md')),
   'geo-data/README.md',
   'examples/README.md',
+  'test/README.md',
   ...readdirSync(join(ROOT, 'bench'))
     .filter((name) => name.endsWith('.md'))
     .map((name) => join('bench', name)),
@@ -165,7 +166,7 @@ test('packages and images are always mentioned with the present version', () => 
   expect([...new Set(named)]).toEqual([version])
 })
 
-test('the README names every Debian package that the tests install', () => {
+test('the README names every Debian package that npm test installs', () => {
   const script = readFileSync(join(ROOT, 'scripts/peers.mjs'), 'utf8')
   const packages = [.../const PEERS = \{([^}]*)\}/.exec(script)![1]!.matchAll(/: '([^']+)'/g)].map(([, name]) => name!)
   expect(packages).toContain('redis-server')

@@ -1,5 +1,5 @@
 /**
- * What tests get as `fast-check`. Every run of `npm test` tries the same cases, so that none fails by chance, and a quarter of
+ * What tests get as `fast-check`. Every run of a suite tries the same cases, so that none fails by chance, and a quarter of
  * the stated number is enough. `npm run fuzz` tries all, and others each time.
  */
 const fc = require('../../node_modules/fast-check/lib/cjs/fast-check.js')

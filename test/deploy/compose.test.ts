@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parse } from 'yaml'
-import { ROOT } from './source-files.ts'
-import { ComposeProject, canRunProjects } from './support/compose-project.ts'
-import { eventually, WINDROSE } from './support/processes.ts'
+import { ROOT } from '../source-files.ts'
+import { ComposeProject, canRunProjects } from '../support/compose-project.ts'
+import { eventually, WINDROSE } from '../support/processes.ts'
 
 const inNamespaces = canRunProjects ? describe : describe.skip
 

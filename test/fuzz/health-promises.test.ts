@@ -1,7 +1,12 @@
-import { checkHistory, PROMISES } from '../testing/promises/check-history.ts'
-import { FAULTS, worldsOf } from '../testing/promises/faults.ts'
-import { createDraw, type Episode, overlappingFaults, singleFaults } from '../testing/promises/histories.ts'
-import { survey } from '../testing/promises/survey.ts'
+import { checkHistory, PROMISES } from '../../packages/fleet/src/testing/promises/check-history.ts'
+import { FAULTS, worldsOf } from '../../packages/fleet/src/testing/promises/faults.ts'
+import {
+  createDraw,
+  type Episode,
+  overlappingFaults,
+  singleFaults,
+} from '../../packages/fleet/src/testing/promises/histories.ts'
+import { survey } from '../../packages/fleet/src/testing/promises/survey.ts'
 
 /**
  * Tests the promises of health with the real code in worlds with faults. `npm run fuzz -- --histories COUNT --seed NUMBER` plays

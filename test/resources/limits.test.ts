@@ -1,8 +1,8 @@
 import { mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { ROOT } from './source-files.ts'
-import { Running, WINDROSE } from './support/processes.ts'
+import { ROOT } from '../source-files.ts'
+import { Running, WINDROSE } from '../support/processes.ts'
 
 const ZONE = '$TTL 60\n@ SOA ns.example.net. h 1 2 3 4 5\n@ NS ns.example.net.\n'
 const SERVICE = 'sites: { p: {} }\nservices:\n  web: { policy: failover, pools: { p: [192.0.2.1] } }\n'

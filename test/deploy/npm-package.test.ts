@@ -3,9 +3,9 @@ import { Resolver } from 'node:dns/promises'
 import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { ROOT } from './source-files.ts'
-import { Running } from './support/processes.ts'
-import { startServer } from './support/server.ts'
+import { ROOT } from '../source-files.ts'
+import { Running } from '../support/processes.ts'
+import { startServer } from '../support/server.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'windrose-release-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))

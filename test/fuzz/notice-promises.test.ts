@@ -1,19 +1,19 @@
 import type { Fleet } from '@windrose/fleet'
-import { FAULTS, Network, worldsOf } from '../../../../fleet/src/testing/promises/faults.ts'
-import { playHistory } from '../../../../fleet/src/testing/promises/fleet-world.ts'
+import { FAULTS, Network, worldsOf } from '../../packages/fleet/src/testing/promises/faults.ts'
+import { playHistory } from '../../packages/fleet/src/testing/promises/fleet-world.ts'
 import {
   createDraw,
   type History,
   printHistory,
   singleFaults,
-} from '../../../../fleet/src/testing/promises/histories.ts'
-import type { Incident } from '../incidents/incident.ts'
-import { IncidentInputsReader } from '../incidents/incident-inputs.ts'
-import { stepIncidents } from '../incidents/step-incidents.ts'
-import { AlertWatch } from './alert-watch.ts'
-import type { Notice } from './compose-notice.ts'
-import { Notifier } from './notifier.ts'
-import type { SentNotices } from './sent-notices.ts'
+} from '../../packages/fleet/src/testing/promises/histories.ts'
+import type { Incident } from '../../packages/server/src/features/incidents/incident.ts'
+import { IncidentInputsReader } from '../../packages/server/src/features/incidents/incident-inputs.ts'
+import { stepIncidents } from '../../packages/server/src/features/incidents/step-incidents.ts'
+import { AlertWatch } from '../../packages/server/src/features/notices/alert-watch.ts'
+import type { Notice } from '../../packages/server/src/features/notices/compose-notice.ts'
+import { Notifier } from '../../packages/server/src/features/notices/notifier.ts'
+import type { SentNotices } from '../../packages/server/src/features/notices/sent-notices.ts'
 
 /** Plays the histories of the health promises with the real code of incidents and notices. FUZZ_HISTORIES plays more. */
 const COUNT = Number(process.env['FUZZ_HISTORIES'] ?? 25)
