@@ -8,11 +8,11 @@ import { AliasResolver, type SavedAliases } from './alias/alias-resolver.ts'
 import { FileSource, type FileSourceOptions } from './file-source.ts'
 import { CompileQueue } from './reload/compile-queue.ts'
 import { GeoUpdater } from './reload/geo-updater.ts'
-import { HostCompiler, namesOf } from './reload/host-compiler.ts'
 import { LoadStatus } from './reload/load-status.ts'
 import { PendingZoneCompiler } from './reload/pending-zone-compiler.ts'
 import { PendingZones } from './reload/pending-zones.ts'
 import { Reloader } from './reload/reloader.ts'
+import { namesOf, TemplateCompiler } from './reload/template-compiler.ts'
 import { followCopies, ZoneRenewer } from './reload/zone-renewer.ts'
 import { type FirstGeneration, Served } from './served.ts'
 
@@ -45,7 +45,7 @@ export interface OpenedSources {
   readonly pendingZoneCompiler: PendingZoneCompiler
   readonly zoneRenewer: ZoneRenewer
   readonly geoUpdater: GeoUpdater
-  readonly hostCompiler: HostCompiler
+  readonly templateCompiler: TemplateCompiler
   readonly loadStatus: LoadStatus
   /** Drops running lookups, and resolves when the served zones are saved. The timers end with the clock. */
   stop(): Promise<void>
@@ -77,7 +77,7 @@ export function openServed(options: ServedOptions, first: FirstGeneration): Open
   const pendingZoneCompiler = new PendingZoneCompiler(context, pendingZones)
   const zoneRenewer = new ZoneRenewer(context)
   followCopies(clock, served, [challenges, aliases], () => void zoneRenewer.renewZones())
-  const hostCompiler = new HostCompiler(context, endpoints)
+  const templateCompiler = new TemplateCompiler(context, endpoints)
   const geoUpdater = new GeoUpdater(context)
   return {
     served,
@@ -86,7 +86,7 @@ export function openServed(options: ServedOptions, first: FirstGeneration): Open
     pendingZoneCompiler,
     zoneRenewer,
     geoUpdater,
-    hostCompiler,
+    templateCompiler,
     loadStatus,
     stop: () => {
       aliases.setNames([])

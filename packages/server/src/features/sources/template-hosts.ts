@@ -1,7 +1,7 @@
 import { chooseHosts, findHostClash, HOSTS_MAX, templateOf } from '@windrose/config'
 import { readName } from '@windrose/dns'
 import type { FoundProblem } from '@windrose/fleet'
-import { findOpenPool, type HostCompiler, indexServices, type Served } from '@windrose/snapshot'
+import { findOpenPool, indexServices, type Served, type TemplateCompiler } from '@windrose/snapshot'
 import { findOveruse } from '@windrose/system'
 import { findName, nodeService } from '@windrose/zone'
 import type { SourceRegistry } from './lists/source-registry.ts'
@@ -81,7 +81,10 @@ export function admitLists(
 const WHAT = 'hosts of templates'
 
 /** The hosts of templates that are not served. */
-export function findHostProblems(served: Served, { failure }: Pick<HostCompiler, 'failure'>): readonly FoundProblem[] {
+export function findHostProblems(
+  served: Served,
+  { failure }: Pick<TemplateCompiler, 'failure'>,
+): readonly FoundProblem[] {
   const leftOut = served.current.compiled.configuration.zones.flatMap((zone) => zone.leftOut ?? [])
   const problems = leftOut.slice(0, LISTED_MAX).map(({ host, problem }): FoundProblem => {
     return { level: 'warn', subject: host, message: `a source lists a host that is not served: ${problem}` }

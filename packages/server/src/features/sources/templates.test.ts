@@ -30,7 +30,7 @@ afterEach(() => server.close())
 async function list(hosts, site = 'fra') {
   const lists = new Map(hosts.map((host) => [host, [{ address: '192.0.2.30' }]]))
   const effect = await server.sources.replace({ source: 'k', site, lists, isWhole: true, isForced: true, author: 'a' })
-  await server.hostCompiler.settled()
+  await server.templateCompiler.settled()
   return effect
 }
 
@@ -78,7 +78,7 @@ test('hosts survive a reload and new zone contents, but give way to a name of th
   )
   await server.pendingZoneCompiler.compilePending()
   expect([endpointsOf(SHOP), endpointsOf(BLOG)]).toEqual([filled(SHOP), undefined])
-  expect(findHostProblems(server.served, server.hostCompiler)).toMatchObject([
+  expect(findHostProblems(server.served, server.templateCompiler)).toMatchObject([
     { subject: BLOG, message: expect.stringContaining(`${BLOG} has records in the zone gslb.example.com.`) },
   ])
   expect(await server.reloader.reload('api')).toMatchObject({ reloaded: true })
@@ -94,10 +94,10 @@ test('hosts that cannot be compiled are a problem, and do not make a reload fail
   const lists = new Map([[BLOG, [{ address: '192.0.2.30' }]]])
   await server.sources.replace({ source: 'k', site: 'fra', lists, author: 'a' })
   expect(await server.reloader.reload('api')).toMatchObject({ reloaded: true })
-  while (server.hostCompiler.failure === undefined) await new Promise((resolve) => setTimeout(resolve, 10))
+  while (server.templateCompiler.failure === undefined) await new Promise((resolve) => setTimeout(resolve, 10))
   failing.mockRestore()
   expect([endpointsOf(SHOP), endpointsOf(BLOG)]).toEqual([filled(SHOP), undefined])
-  expect(findHostProblems(server.served, server.hostCompiler)[0].message).toContain('not updated: out of memory')
+  expect(findHostProblems(server.served, server.templateCompiler)[0].message).toContain('not updated: out of memory')
 })
 
 test('the first compilation of a start has the hosts of the saved lists, and copies have their addresses', async () => {
@@ -149,7 +149,7 @@ test('hosts that come together are compiled together, up to the limit', async ()
   // Another caller still has its part, and its host pushes out none that is later by name.
   const lists = new Map([[BLOG, [{ address: '192.0.2.31' }]]])
   await server.sources.replace({ source: 'other', site: 'fra', lists, author: 'b' })
-  await server.hostCompiler.settled()
+  await server.templateCompiler.settled()
   expect(configuration().hosts).toHaveLength(HOSTS_MAX + 1)
 }, 120_000)
 

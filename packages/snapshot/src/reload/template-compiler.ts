@@ -14,7 +14,7 @@ export function namesOf(added: readonly AddedEndpoint[]): readonly string[] {
  * Compiles the configuration again when sources list other hosts of templates. It uses the files as they were last loaded, and is
  * not a reload: neither the revision nor the history changes.
  */
-export class HostCompiler {
+export class TemplateCompiler {
   readonly #context: LoadContext
   readonly #endpoints: Source<readonly AddedEndpoint[]>
   readonly #polling: TimeShare
