@@ -153,14 +153,9 @@ describe('the host', () => {
     expect(hosted.filter(({ text }) => forbidden.test(text)).map(({ path }) => path)).toEqual([])
   })
 
-  test('the rest of a server knows only the types of the real host', () => {
-    const uses = hosted.flatMap(({ path, text }) =>
-      [...text.matchAll(/^import (?!type\b)[^']*'(\.[^']*)'/gm)]
-        .map(([, target]) => join(dirname(path), target))
-        .filter((target) => target.startsWith(REAL_HOST))
-        .map((target) => `${path} -> ${target}`),
-    )
-    expect(uses).toEqual([])
+  test('only the index of the server imports the real host', () => {
+    const importers = hosted.filter(({ imports }) => imports.some((target) => target.startsWith(REAL_HOST)))
+    expect(importers.map(({ path }) => path)).toEqual(['packages/server/src/index.ts'])
   })
 })
 

@@ -1,10 +1,11 @@
 /**
- * The process: it joins all other packages, and has the state directory, the control API, metrics, notices and the history.
+ * A server and an agent: it joins all other packages.
  *
  * Read `features.ts` first: it lists what a server does. `core/` answers queries by health, `features/` has all the rest,
- * `control/` guards and serves their routes, and `host/` is the only way to the machine.
+ * `control/` guards and serves their routes, and `host/` is the real machine and process.
  */
 
+export type { MetricFamily } from './core/metrics/print-metrics.ts'
 export { STATE_FILE } from './core/open-fleet.ts'
 export { checkDelegation } from './features/delegation/check-delegation.ts'
 export type { DelegatedZone } from './features/delegation/delegated-zone.ts'
@@ -21,5 +22,4 @@ export type { RunningServer } from './host/process/run-process.ts'
 export { type ServeOptions, startServer } from './host/process/serve.ts'
 export { handleSignals } from './host/process/signals.ts'
 export { notifySystemd } from './host/process/supervisor.ts'
-export type { MetricFamily } from './metrics/print-metrics.ts'
 export { BUILD, COMMIT, VERSION } from './version.ts'

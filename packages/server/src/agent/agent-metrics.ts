@@ -1,8 +1,8 @@
 import type { ProberStats } from '@windrose/agent'
 import type { Store } from '@windrose/store'
-import type { Metric } from '../metrics/metric.ts'
-import { AGENT_METRICS } from '../metrics/prober-metrics.ts'
-import { STORE_UP } from '../metrics/store-metrics.ts'
+import type { Metric } from '../core/metrics/metric.ts'
+import { AGENT_METRICS } from '../core/metrics/prober-metrics.ts'
+import { STORE_UP } from '../core/metrics/store-metrics.ts'
 
 /** The source of the metrics of an agent that runs without a server. */
 export interface StandaloneAgent {

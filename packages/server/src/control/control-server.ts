@@ -8,19 +8,19 @@ import {
   type FastifyServerOptions,
   fastify,
 } from 'fastify'
+import { ApiError, composeError } from '../core/api-error.ts'
+import type { Caller } from '../core/routes.ts'
+import { findRoute } from '../core/routes.ts'
 import type { Server } from '../core/server.ts'
-import type { Caller } from './access/caller.ts'
 import { type GuardRules, guard } from './access/guard.ts'
 import { limitBodies, USUAL_KIB } from './access/limit-bodies.ts'
 import { limitCallers } from './access/limit-callers.ts'
 import { addSessionRoutes } from './access/session-routes.ts'
-import { ApiError, composeError } from './api-error.ts'
 import { addEarlierRoutes } from './earlier-routes.ts'
 import { explainError } from './explain-error.ts'
 import { HTTP_OPTIONS } from './http-options.ts'
 import { addMonitoringRoutes } from './monitoring.ts'
 import { addPageRoutes } from './page-routes.ts'
-import { findRoute } from './routes.ts'
 
 /** Creates the control API (docs/control-api.md). It does not listen yet. */
 export function createControlServer(
@@ -111,10 +111,6 @@ declare module 'fastify' {
   interface FastifyInstance {
     /** Throws an ApiError if the request is not allowed, or no longer. */
     admit(request: FastifyRequest): Caller | undefined
-  }
-  interface FastifyRequest {
-    /** The authenticated caller, if any. */
-    caller: Caller | undefined
   }
 }
 

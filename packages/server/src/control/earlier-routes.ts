@@ -1,8 +1,8 @@
 import { type OverridesBody, ROUTES } from '@windrose/api'
 import { EARLIER_ROUTES, ROUTES_WITH_EARLIER_FIELDS, readEarlierRequest, withEarlierFields } from '@windrose/compat'
 import type { FastifyInstance, FastifyReply, FastifyRequest, RouteHandlerMethod } from 'fastify'
-import { ApiError } from './api-error.ts'
-import { urlOf } from './routes.ts'
+import { ApiError } from '../core/api-error.ts'
+import { urlOf } from '../core/routes.ts'
 
 /**
  * Adds the response fields of release 8ff3baa, and their routes, which call the handlers of today's. Call it before today's routes

@@ -1,6 +1,6 @@
 import type { FastifyError, FastifyRequest } from 'fastify'
+import { ApiError } from '../core/api-error.ts'
 import { printBodyLimit } from './access/limit-bodies.ts'
-import { ApiError } from './api-error.ts'
 
 /** The status and the sentence that a caller gets for an error. */
 export function explainError(

@@ -2,8 +2,8 @@ import { Readable } from 'node:stream'
 import type { ReadyBody } from '@windrose/api'
 import type { Clock } from '@windrose/system'
 import { type FastifyInstance, fastify } from 'fastify'
-import { type MetricFamily, streamMetrics } from '../metrics/print-metrics.ts'
-import { composeError } from './api-error.ts'
+import { composeError } from '../core/api-error.ts'
+import { type MetricFamily, streamMetrics } from '../core/metrics/print-metrics.ts'
 import { HTTP_OPTIONS } from './http-options.ts'
 
 /** A server, an agent or a controller, as supervisors and Prometheus see it. */

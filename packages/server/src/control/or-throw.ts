@@ -1,6 +1,6 @@
 import type { Problem } from '@windrose/dns'
 import type { WhatIfRefusal } from '@windrose/what-if'
-import { ApiError } from './api-error.ts'
+import { ApiError } from '../core/api-error.ts'
 import { flattenProblem } from './print-values.ts'
 
 /** Returns the result of a what-if task, or throws an ApiError with the reason why there is none. */

@@ -4,7 +4,7 @@ import { promisify } from 'node:util'
 import { gzip } from 'node:zlib'
 import { type Disk, keptFile } from '@windrose/system'
 import type { FastifyInstance, FastifyReply } from 'fastify'
-import { ApiError } from './api-error.ts'
+import { ApiError } from '../core/api-error.ts'
 
 /** The dashboard, as static files of the package. The names of files below /assets/ contain a hash of their content. */
 export function addPageRoutes(http: FastifyInstance, disk: Disk): void {

@@ -1,7 +1,7 @@
 import type { KeyObject } from 'node:crypto'
 import { StartRefused } from '@windrose/snapshot'
 import { type FleetKeys, followFile, type Machine, readFleetKeys, readPrivateKey } from '@windrose/system'
-import type { Logger } from '../host/log/log.ts'
+import type { Logger } from 'pino'
 
 /** The signing key and the trusted public keys. Their files are read again when they change, so new keys need no restart. */
 export interface FollowedKeys {

@@ -11,7 +11,7 @@ import {
 import { BEAT_MS, evaluateRule, NO_MEMORY, NOT_BEFORE_MS, saveMemory, TargetState } from '@windrose/health'
 import type { Store } from '@windrose/store'
 import type { StateFile } from '@windrose/system'
-import type { Logger } from '../host/log/log.ts'
+import type { Logger } from 'pino'
 import { followKeys } from './follow-keys.ts'
 import type { ServerBase, ServerOptions } from './server.ts'
 import { SpareInstructions } from './spare-instructions.ts'

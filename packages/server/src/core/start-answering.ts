@@ -2,7 +2,7 @@ import type { Answering, AnsweringEvent, AnswerUpdate } from '@windrose/answerin
 import type { Configuration } from '@windrose/config'
 import type { Fleet } from '@windrose/fleet'
 import type { Value } from '@windrose/system'
-import type { Logger } from '../host/log/log.ts'
+import type { Logger } from 'pino'
 import { FIRST_ANSWER_WAIT_MS } from './lifecycle.ts'
 import type { Server } from './server.ts'
 

@@ -1,11 +1,12 @@
+import { promisify } from 'node:util'
+import { gunzip, gzip } from 'node:zlib'
 import { receiveZone, sendNotify } from '@windrose/answering'
 import { realDnsClient } from '@windrose/dns-client'
 import { openRedis, visitRedis } from '@windrose/store'
 import { realMachine } from '@windrose/system'
-import { THIS_PROCESS } from './process/process-identity.ts'
-import { realCompression } from './compression.ts'
-import type { Host } from './host.ts'
+import type { Compression, Host } from '../core/host.ts'
 import { startProberThread } from './prober/prober-thread.ts'
+import { THIS_PROCESS } from './process/process-identity.ts'
 import { sendNotice } from './send-notice.ts'
 
 /** The machine that this process runs on. The threads that compile and answer depend on how the process was started. */
@@ -24,4 +25,9 @@ export function realHost(threads: Pick<Host, 'compiler' | 'whatIf' | 'startAnswe
     sendNotice,
     ...threads,
   }
+}
+
+export const realCompression: Compression = {
+  gzip: (content) => promisify(gzip)(content),
+  gunzip: (gzipped, maxOutputLength) => promisify(gunzip)(gzipped, { maxOutputLength }),
 }

@@ -1,10 +1,8 @@
-import type { ControlConfiguration, Grant, KeptToken } from '@windrose/config'
+import type { ControlConfiguration, Grant } from '@windrose/config'
 import { containsAddress, type Prefix, readAddress } from '@windrose/ip'
+import type { Caller } from '../../core/routes.ts'
 import type { Grants } from './grants.ts'
 import { readSessionCookie } from './session-cookie.ts'
-
-/** The caller of the API, and how it was authenticated. */
-export type Caller = (KeptToken & { readonly by: 'token' }) | (Grant & { readonly by: 'session' | 'proxy' })
 
 /** The part of a request that identifies the caller. */
 export interface Shown {

@@ -1,8 +1,9 @@
 import type { Role } from '@windrose/api'
 import type { ControlConfiguration, Grant } from '@windrose/config'
 import { readAddress } from '@windrose/ip'
-import { ApiError } from '../api-error.ts'
-import { type Caller, findCaller, isAmong, type Shown } from './caller.ts'
+import { ApiError } from '../../core/api-error.ts'
+import type { Caller } from '../../core/routes.ts'
+import { findCaller, isAmong, type Shown } from './caller.ts'
 import type { Grants } from './grants.ts'
 
 /** The part of a request that decides whether it is allowed. */

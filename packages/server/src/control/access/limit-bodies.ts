@@ -1,6 +1,6 @@
 import type { FastifyInstance } from 'fastify'
-import { ApiError } from '../api-error.ts'
-import { findRoute } from '../routes.ts'
+import { ApiError } from '../../core/api-error.ts'
+import { findRoute } from '../../core/routes.ts'
 
 /** A body limit in words. */
 export function printBodyLimit(octets: number): string {

@@ -1,6 +1,6 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
-import { ApiError } from '../api-error.ts'
-import { findRoute } from '../routes.ts'
+import { ApiError } from '../../core/api-error.ts'
+import { findRoute } from '../../core/routes.ts'
 
 /**
  * Keeps one caller from using up the `connections` that all share. Event streams last for minutes, and uploads take much memory, so

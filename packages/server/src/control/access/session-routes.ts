@@ -1,7 +1,7 @@
 import type { SessionBody } from '@windrose/api'
 import type { FastifyInstance } from 'fastify'
+import { ApiError } from '../../core/api-error.ts'
 import type { Server } from '../../core/server.ts'
-import { ApiError } from '../api-error.ts'
 import { authorOf } from './caller.ts'
 import { type GuardRules, isFreeToRead } from './guard.ts'
 import { printSessionCookie, readSessionCookie } from './session-cookie.ts'

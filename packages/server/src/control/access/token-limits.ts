@@ -1,7 +1,7 @@
 import type { Grant } from '@windrose/config'
 import { matchGlob } from '@windrose/health'
 import { containsAddress, readAddress, readPrefix } from '@windrose/ip'
-import { ApiError } from '../api-error.ts'
+import { ApiError } from '../../core/api-error.ts'
 
 /** What a request would change. */
 export interface Touched {

@@ -4,7 +4,7 @@ import { type Clock, TimeSlice, Usage } from '@windrose/system'
 import { printableText } from '@windrose/text'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { authorOf } from '../../control/access/caller.ts'
-import { ApiError } from '../../control/api-error.ts'
+import { ApiError } from '../../core/api-error.ts'
 import { NotificationSplitter } from './split-notification.ts'
 import { type Alert, REASON_MAX } from './target-drain.ts'
 

@@ -1,4 +1,4 @@
-import { ApiError } from '../../control/api-error.ts'
+import { ApiError } from '../../core/api-error.ts'
 
 /**
  * Cuts the alerts out of a notification while it arrives, so that each can be parsed alone: parsing a large one at once would stop

@@ -3,8 +3,8 @@ import { type Name, nameKey } from '@windrose/dns'
 import type { FoundProblem } from '@windrose/fleet'
 import type { AliasResolver, Served } from '@windrose/snapshot'
 import { traceAlias } from '@windrose/snapshot'
+import type { Metric } from '../../core/metrics/metric.ts'
 import type { Server } from '../../core/server.ts'
-import type { Metric } from '../../metrics/metric.ts'
 import { type RestoredAliases, saveAliases } from './saved-aliases.ts'
 
 /**

@@ -1,7 +1,7 @@
 import { equalNames, isWithin, type Name, nameInRdata, nameKey, printName, type Rr, Rtype } from '@windrose/dns'
 import { Resolvers, type ServerAddress } from '@windrose/dns-client'
 import { recordsAt } from '@windrose/zone'
-import type { Host } from '../../host/host.ts'
+import type { Host } from '../../core/host.ts'
 import { askNameServer, type NameServerState } from './ask-name-server.ts'
 import { checkDs } from './check-ds.ts'
 import { compareServers } from './compare-servers.ts'

@@ -1,7 +1,7 @@
 import { actionWords, type ClientsBody, type DrillMadeBody } from '@windrose/api'
 import { printList } from '@windrose/text'
-import { ApiError } from '../../control/api-error.ts'
 import { orThrow } from '../../control/or-throw.ts'
+import { ApiError } from '../../core/api-error.ts'
 import type { Server } from '../../core/server.ts'
 import { warnOfGuarantees } from '../guarantees/warn-of-guarantees.ts'
 import { preview } from '../overrides/overrides.ts'

@@ -3,7 +3,7 @@ import { mkdtempSync, readdirSync, rmSync, utimesSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { realDisk } from '@windrose/system'
-import { realCompression } from '../../host/compression.ts'
+import { realCompression } from '../../host/real-host.ts'
 import { KeptConfigurations } from './kept-configurations.ts'
 
 const HOST = { disk: realDisk, compression: realCompression }

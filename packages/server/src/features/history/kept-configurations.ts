@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import type { FileContents } from '@windrose/config'
-import type { Host } from '../../host/host.ts'
+import type { Host } from '../../core/host.ts'
 
 /**
  * The files of the configurations that were served in the last week, to explain answers of then. A configuration is one file,

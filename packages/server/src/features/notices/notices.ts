@@ -1,6 +1,6 @@
 import { statusHeadline } from '@windrose/api'
+import type { Metric } from '../../core/metrics/metric.ts'
 import type { Server } from '../../core/server.ts'
-import type { Metric } from '../../metrics/metric.ts'
 import type { HistoryLine } from '../history/history-files.ts'
 import type { History } from '../history/recorder.ts'
 import type { IncidentTracker } from '../incidents/incidents.ts'

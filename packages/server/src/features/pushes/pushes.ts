@@ -1,5 +1,5 @@
 import { printAddress, readAddress } from '@windrose/ip'
-import { ApiError } from '../../control/api-error.ts'
+import { ApiError } from '../../core/api-error.ts'
 import type { Server } from '../../core/server.ts'
 
 /** Endpoints with a check of type `push` report their own state here. The fleet shares it, and counts it in place of a probe. */

@@ -1,5 +1,5 @@
 import type { LoadStatus, Served } from '@windrose/snapshot'
-import type { Metric } from '../../metrics/metric.ts'
+import type { Metric } from '../../core/metrics/metric.ts'
 
 /** Metrics of the configuration and the geo databases. */
 export const RELOAD_METRICS: readonly Metric<{ readonly served: Served; readonly loadStatus: LoadStatus }>[] = [

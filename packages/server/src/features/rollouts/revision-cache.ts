@@ -1,8 +1,7 @@
 import { createHash } from 'node:crypto'
 import { join } from 'node:path'
 import { type RevisionFiles, readRevisionFiles } from '@windrose/config'
-import type { Compression } from '../../host/compression.ts'
-import type { Host } from '../../host/host.ts'
+import type { Compression, Host } from '../../core/host.ts'
 
 /** A revision, and the form in which it is stored and sent. */
 export interface PackedRevision {

@@ -1,4 +1,4 @@
-import type { Metric } from '../../metrics/metric.ts'
+import type { Metric } from '../../core/metrics/metric.ts'
 import { presentEndpoints } from './lists/leases.ts'
 import type { SourceList } from './lists/source-list.ts'
 import type { WithSources } from './source-writer.ts'

@@ -4,7 +4,7 @@ import { HOSTS_MAX } from '@windrose/config'
 import { Rtype, readName } from '@windrose/dns'
 import { steeredNames } from '@windrose/snapshot'
 import { linkZones, recordsAt } from '@windrose/zone'
-import { compileFirst, withSavedState } from '../../core/first-load.ts'
+import { compileFirst, withSavedState } from '../../first-load.ts'
 import { CONFIG, inlineCompiler, openFixture, type ServerFixture, ZONE } from '../../testing/server.ts'
 import { findHostProblems, serviceOfHost } from './template-hosts.ts'
 

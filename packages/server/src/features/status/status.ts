@@ -1,7 +1,7 @@
 import { Readable } from 'node:stream'
 import { addEarlierFields, withEarlierFields } from '@windrose/compat'
 import { TimeSlice } from '@windrose/system'
-import { ApiError } from '../../control/api-error.ts'
+import { ApiError } from '../../core/api-error.ts'
 import type { Server } from '../../core/server.ts'
 import type { IncidentTracker } from '../incidents/incidents.ts'
 import { shareDashboardUrl } from './dashboard-url.ts'

@@ -1,5 +1,5 @@
+import type { Metric } from '../../core/metrics/metric.ts'
 import type { Server } from '../../core/server.ts'
-import type { Metric } from '../../metrics/metric.ts'
 
 /** From an answer that is copied to one that waits for a processor. */
 const ANSWER_BOUNDS_US: readonly number[] = [1, 2.5, 5, 10, 25, 50, 100, 250, 1000, 10_000]

@@ -1,6 +1,6 @@
 import { Counter } from '@windrose/nameserver'
+import type { Metric } from '../../core/metrics/metric.ts'
 import type { Server } from '../../core/server.ts'
-import type { Metric } from '../../metrics/metric.ts'
 import type { SourceWriter } from '../sources/source-writer.ts'
 import { UpdateHandler } from './update-handler.ts'
 

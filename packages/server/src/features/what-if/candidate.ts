@@ -3,8 +3,8 @@ import { readRevisionFiles, withRevisionUnpacked } from '@windrose/config'
 import type { Problem } from '@windrose/dns'
 import type { Compiled, ConfigurationFiles } from '@windrose/snapshot'
 import { type Disk, decodeText } from '@windrose/system'
-import type { Caller } from '../../control/access/caller.ts'
-import { ApiError } from '../../control/api-error.ts'
+import { ApiError } from '../../core/api-error.ts'
+import type { Caller } from '../../core/routes.ts'
 
 /** Another configuration that a caller wants to try. */
 export interface Candidate {

@@ -3,7 +3,7 @@ import type { Primary } from '@windrose/config'
 import { isNewer, type Name, type SoaTimes } from '@windrose/dns'
 import type { TsigKey } from '@windrose/nameserver'
 import type { Cancel } from '@windrose/system'
-import type { Host } from '../../host/host.ts'
+import type { Host } from '../../core/host.ts'
 
 interface SecondaryOptions {
   readonly apex: Name

@@ -4,8 +4,8 @@ import { descriptorOf, descriptorsOf, FDS_MAX, sendWithSockets, type XdpAttachme
 import { type Build, printBuild } from '@windrose/api'
 import type { SavedFleet } from '@windrose/fleet'
 import { type Libc, putBehind } from '@windrose/system'
+import type { Logger } from 'pino'
 import { BUILD, COMMIT, VERSION } from '../../version.ts'
-import type { Logger } from '../log/log.ts'
 import {
   HAND_OVER_FORMAT,
   type HandOverRequest,

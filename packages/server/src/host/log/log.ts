@@ -5,8 +5,6 @@ import { createLogDestination } from './destination.ts'
 import { isJournal, withPriority } from './journal.ts'
 import { limitLines } from './limit-lines.ts'
 
-export type { Logger }
-
 /**
  * The log of the control plane: JSON lines on standard error, or readable lines on a terminal.
  *

@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs'
-import type { Metric } from '../../metrics/metric.ts'
+import type { Metric } from '../../core/metrics/metric.ts'
 import { COMMIT, VERSION } from '../../version.ts'
 import type { LoopLag } from './loop-lag.ts'
 
@@ -12,12 +12,12 @@ export interface ProcessParts {
 
 /** Metrics of the process. Names that begin with `process_` are the same in all Prometheus clients. */
 export const PROCESS_METRICS: readonly Metric<ProcessParts>[] = [
-{
-  name: 'windrose_build_info',
-  type: 'gauge',
-  help: 'Always 1; labelled with the version and commit of windrose and the version of Node.',
-  collect: () => [{ labels: { version: VERSION, commit: COMMIT, node: process.versions.node }, value: 1 }],
-},
+  {
+    name: 'windrose_build_info',
+    type: 'gauge',
+    help: 'Always 1; labelled with the version and commit of windrose and the version of Node.',
+    collect: () => [{ labels: { version: VERSION, commit: COMMIT, node: process.versions.node }, value: 1 }],
+  },
   {
     name: 'windrose_event_loop_lag_seconds',
     type: 'gauge',

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { Prober } from '@windrose/agent'
 import { CHECK_DEFAULTS, type Check, listTargets, makeProbeTarget, type ProbeTarget } from '@windrose/health'
-import type { Logger } from '../log/log.ts'
+import type { Logger } from 'pino'
 import { startProberThread } from './prober-thread.ts'
 
 jest.setTimeout(60_000)

@@ -2,17 +2,10 @@ import { Worker } from 'node:worker_threads'
 import { Observations, type Prober, type ProberMemory, type ProberStats } from '@windrose/agent'
 import type { ProbeTarget, TargetDetail, TargetIds } from '@windrose/health'
 import { keptFile } from '@windrose/system'
-import type { Logger } from '../log/log.ts'
+import type { ProberOptions } from '../../core/host.ts'
 import { type ProberMessage, type ProberOrder, type ProberThreadData, STATE_MS } from './prober-messages.ts'
 
-export interface ProberThreadOptions extends Omit<ProberThreadData, 'localDir' | 'maxRunning' | 'memory'> {
-  /** Directory with the secrets, certificates and commands that checks use. */
-  readonly localDir?: string | undefined
-  readonly maxRunning?: number | undefined
-  readonly memory?: ProberMemory | undefined
-  /** Called when a result or `isCut` has changed. */
-  readonly onStateChange: () => void
-  readonly log: Logger
+interface ProberThreadOptions extends ProberOptions {
   /** The code of the thread. */
   readonly entry?: URL
 }

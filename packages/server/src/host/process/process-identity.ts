@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
+import type { Host } from '../../core/host.ts'
 import { COMMIT, VERSION } from '../../version.ts'
-import type { Host } from '../host.ts'
 
 /**
  * `PID START BOOT`, which is unique to a process. START and BOOT are empty if /proc does not show them: then only the pid is left,

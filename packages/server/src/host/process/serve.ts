@@ -1,5 +1,5 @@
 import { loadSpareThreads } from '@windrose/answering'
-import type { Logger } from '../log/log.ts'
+import type { Logger } from 'pino'
 import { compileThread } from '../threads/compile-thread.ts'
 import type { RunningServer, StartOptions } from './run-process.ts'
 

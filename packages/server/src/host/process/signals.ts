@@ -1,4 +1,4 @@
-import type { Logger } from '../log/log.ts'
+import type { Logger } from 'pino'
 import type { RunningServer } from './run-process.ts'
 
 /**

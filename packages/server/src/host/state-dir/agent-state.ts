@@ -1,8 +1,8 @@
 import { join } from 'node:path'
 import { defaultStateDir } from '@windrose/config'
 import { realDisk, StateFile } from '@windrose/system'
+import type { Logger } from 'pino'
 import type { SavedAgent } from '../../agent/start-agent.ts'
-import type { Logger } from '../log/log.ts'
 import { makeStateDir } from './state-dir.ts'
 import { lockStateDir } from './state-lock.ts'
 

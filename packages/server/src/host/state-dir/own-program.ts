@@ -1,7 +1,7 @@
 import { readdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { keepProgram } from '@windrose/system'
-import type { Logger } from '../log/log.ts'
+import type { Logger } from 'pino'
 
 /**
  * Copies the installed program into the state directory, for threads that this process starts later. Resolves with a function

@@ -10,7 +10,7 @@ import {
   type XdpRefusal,
 } from '@windrose/answering'
 import { Capability, dropCapabilities, hasCapability, type Libc, loadLibc } from '@windrose/system'
-import type { Logger } from '../log/log.ts'
+import type { Logger } from 'pino'
 import { inheritedSockets } from '../process/supervisor.ts'
 
 /** What only attaching needs. */

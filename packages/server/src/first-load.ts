@@ -1,10 +1,10 @@
 import type { Compiled, CompileRefusal } from '@windrose/snapshot'
 import { ConfigurationRefused, logProblems, StartRefused } from '@windrose/snapshot'
 import type { Machine } from '@windrose/system'
-import { readSavedRevision } from '../features/rollouts/saved-revision.ts'
-import { readSavedEndpoints } from '../features/sources/lists/source-journal.ts'
-import type { Host } from '../host/host.ts'
-import type { ServerOptions } from './server.ts'
+import type { Host } from './core/host.ts'
+import type { ServerOptions } from './core/server.ts'
+import { readSavedRevision } from './features/rollouts/saved-revision.ts'
+import { readSavedEndpoints } from './features/sources/lists/source-journal.ts'
 
 type LoadOptions = Pick<ServerOptions, 'configFile' | 'listen' | 'log'> & {
   readonly host: Pick<Host, 'compiler' | keyof Machine>

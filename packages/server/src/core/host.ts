@@ -1,17 +1,16 @@
+import type { ProberMemory } from '@windrose/agent'
 import type { Answering, AnsweringOptions, receiveZone, sendNotify } from '@windrose/answering'
 import type { Configuration, NotifyTarget } from '@windrose/config'
 import type { DnsClient } from '@windrose/dns-client'
 import type { FleetProber } from '@windrose/fleet'
 import type { Compiler } from '@windrose/snapshot'
 import type { Store, Visitor } from '@windrose/store'
-import type { Machine, StoreAccess } from '@windrose/system'
+import type { Log, Machine, StoreAccess } from '@windrose/system'
 import type { WhatIfRunner } from '@windrose/what-if'
-import type { Compression } from './compression.ts'
-import type { ProberThreadOptions } from './prober/prober-thread.ts'
 
 /**
- * All that a server takes from the world: time, chance, files, the network and threads. `real-host.ts` is the machine that the
- * process runs on; the rest of this folder is its code. No other part of a server reaches the world in another way, so a test or a
+ * All that a server takes from the world: time, chance, files, the network and threads. The folder `host/` has the real one, for
+ * the machine that the process runs on. No other part of a server reaches the world in another way, so a test or a
  * simulation can give it a world of its own.
  */
 export interface Host extends Machine {
@@ -33,7 +32,7 @@ export interface Host extends Machine {
   /** Transfers a zone from a primary, and notifies a secondary of a new one. */
   readonly receiveZone: typeof receiveZone
   readonly sendNotify: typeof sendNotify
-  readonly startProber: (options: ProberThreadOptions) => FleetProber
+  readonly startProber: (options: ProberOptions) => FleetProber
   readonly compiler: Compiler
   /** Answers what-if questions outside the threads that answer clients. */
   readonly whatIf: WhatIfRunner
@@ -42,4 +41,24 @@ export interface Host extends Machine {
   readonly sendNotice: (target: NotifyTarget, body: object) => Promise<number | undefined>
   /** Opens the sockets, and answers queries from the snapshot. */
   readonly startAnswering: (options: Omit<AnsweringOptions, 'transport' | 'held' | 'isSuccessor'>) => Promise<Answering>
+}
+
+export interface ProberOptions {
+  readonly name: string
+  /** `ADDRESS:PORT` of the resolvers for host names; if empty, those of the machine. */
+  readonly resolvers?: readonly string[] | undefined
+  /** Directory with the secrets, certificates and commands that checks use. */
+  readonly localDir?: string | undefined
+  readonly maxRunning?: number | undefined
+  readonly memory?: ProberMemory | undefined
+  /** Called when a result or `isCut` has changed. */
+  readonly onStateChange: () => void
+  readonly log: Log
+}
+
+/** Gzip (RFC 1952), outside the main thread. */
+export interface Compression {
+  readonly gzip: (content: string | Uint8Array) => Promise<Buffer>
+  /** Rejects if the data is damaged, or the result would have more than `maxOctets`. */
+  readonly gunzip: (gzipped: Uint8Array, maxOctets?: number) => Promise<Buffer>
 }

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { listMetrics } from '../testing/server.ts'
+import { listMetrics } from '../../testing/server.ts'
 
 test('every panel of the Grafana dashboard shows existing metrics with their present help text', async () => {
-  const file = join(__dirname, '../../../../deploy/grafana/windrose.json')
+  const file = join(__dirname, '../../../../../deploy/grafana/windrose.json')
   const { panels } = JSON.parse(readFileSync(file, 'utf8')) as {
     panels: { title: string; description?: string; targets?: { expr: string }[] }[]
   }

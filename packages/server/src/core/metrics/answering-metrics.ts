@@ -1,7 +1,7 @@
 import type { ThreadStatus } from '@windrose/answering'
 import { printRcode } from '@windrose/dns'
 import { Counter } from '@windrose/nameserver'
-import type { Server } from '../core/server.ts'
+import type { Server } from '../server.ts'
 import type { Metric } from './metric.ts'
 import type { MetricSample } from './print-metrics.ts'
 

@@ -1,4 +1,4 @@
-import type { Server } from '../core/server.ts'
+import type { Server } from '../server.ts'
 import { ANSWERING_METRICS } from './answering-metrics.ts'
 import { CAPACITY_METRICS } from './capacity-metrics.ts'
 import { FLEET_METRICS } from './fleet-metrics.ts'

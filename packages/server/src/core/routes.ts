@@ -1,8 +1,18 @@
 import type { Readable } from 'node:stream'
 import { type Output, type ParsedInput, ROUTES, type Route, type RouteKey, readRequest } from '@windrose/api'
+import type { Grant, KeptToken } from '@windrose/config'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
-import type { Caller } from './access/caller.ts'
 import { ApiError } from './api-error.ts'
+
+/** The caller of the API, and how it was authenticated. */
+export type Caller = (KeptToken & { readonly by: 'token' }) | (Grant & { readonly by: 'session' | 'proxy' })
+
+declare module 'fastify' {
+  interface FastifyRequest {
+    /** The authenticated caller, if any. The guard sets it. */
+    caller: Caller | undefined
+  }
+}
 
 /** A request that the guard has admitted. */
 export interface Call {

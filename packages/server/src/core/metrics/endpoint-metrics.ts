@@ -1,7 +1,7 @@
 import type { EndpointIndex } from '@windrose/fleet'
 import { cellVerdict, DRAINED, FORCED, VERDICT_MASK, Verdict } from '@windrose/steering'
-import type { Server } from '../core/server.ts'
-import { VERDICT_WORDS } from '../core/transition-log.ts'
+import type { Server } from '../server.ts'
+import { VERDICT_WORDS } from '../transition-log.ts'
 import type { Metric } from './metric.ts'
 import { printLabels } from './print-metrics.ts'
 

@@ -5,11 +5,11 @@ import { join } from 'node:path'
 import { text as readText } from 'node:stream/consumers'
 import { PROBLEM_KINDS } from '@windrose/api'
 import { Verdict } from '@windrose/steering'
-import { openFixture } from '../testing/server.ts'
+import { openFixture } from '../../testing/server.ts'
 import { ENDPOINT_METRICS } from './endpoint-metrics.ts'
 import { streamMetrics } from './print-metrics.ts'
 
-const ROOT = join(__dirname, '../../../..')
+const ROOT = join(__dirname, '../../../../..')
 const RULES = join(ROOT, 'deploy/prometheus/windrose.rules.yml')
 
 /** Series in the format of promtool, each with its values minute by minute. */
@@ -147,13 +147,10 @@ test('no alert needs a series that endpoints=off leaves out', () => {
   expect(ENDPOINT_METRICS.map(({ name }) => name).filter((name) => rules.includes(name))).toEqual([])
 })
 
-test.each(['docs/metrics.md', 'packages/dashboard/src/now/problem-list.tsx'])(
-  '%s has advice for every kind of problem',
-  (file) => {
-    const text = readFileSync(join(ROOT, file), 'utf8')
-    expect(PROBLEM_KINDS.filter((kind) => !new RegExp(`^(\\| \`|  )${kind}\\b`, 'm').test(text))).toEqual([])
-  },
-)
+test.each(['docs/metrics.md', 'packages/api/src/problems.ts'])('%s has advice for every kind of problem', (file) => {
+  const text = readFileSync(join(ROOT, file), 'utf8')
+  expect(PROBLEM_KINDS.filter((kind) => !new RegExp(`^(\\| \`|  )${kind}\\b`, 'm').test(text))).toEqual([])
+})
 
 interface RuleTest {
   readonly name: string

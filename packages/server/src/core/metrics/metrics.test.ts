@@ -5,11 +5,11 @@ import { PROBLEM_KINDS } from '@windrose/api'
 import { COUNTER_CELLS, Counter } from '@windrose/nameserver'
 import { Verdict } from '@windrose/steering'
 import { realClock } from '@windrose/system'
-import { SharedMemory } from '../../../store/src/testing/memory-store.ts'
-import { STANDALONE_AGENT_METRICS } from '../agent/agent-metrics.ts'
-import type { Server } from '../core/server.ts'
-import { parseSnmp, parseSnmp6 } from '../host/metrics/kernel-metrics.ts'
-import { CONFIG, listMetrics, openFixture, type ServerFixture } from '../testing/server.ts'
+import { SharedMemory } from '../../../../store/src/testing/memory-store.ts'
+import { STANDALONE_AGENT_METRICS } from '../../agent/agent-metrics.ts'
+import { parseSnmp, parseSnmp6 } from '../../host/metrics/kernel-metrics.ts'
+import { CONFIG, listMetrics, openFixture, type ServerFixture } from '../../testing/server.ts'
+import type { Server } from '../server.ts'
 import { type MetricSample, streamMetrics } from './print-metrics.ts'
 
 const printMetrics = (families) => readText(streamMetrics(families, realClock))
@@ -75,7 +75,7 @@ describe('the text', () => {
 
 describe('every metric', () => {
   const documented = (): Map<string, string> => {
-    const text = readFileSync(join(__dirname, '../../../../docs/metrics.md'), 'utf8')
+    const text = readFileSync(join(__dirname, '../../../../../docs/metrics.md'), 'utf8')
     return new Map([...text.matchAll(/^\| `(\w+)` \| (\w+) \|/gm)].map(([, name, type]) => [name!, type!]))
   }
 
@@ -102,7 +102,7 @@ describe('every metric', () => {
 })
 
 test('docs/metrics.md explains each kind of problem', () => {
-  const document = readFileSync(join(__dirname, '../../../../docs/metrics.md'), 'utf8')
+  const document = readFileSync(join(__dirname, '../../../../../docs/metrics.md'), 'utf8')
   const kinds = [...document.matchAll(/^\| `(?!windrose|process)([a-z_]+)` \|/gm)].map(([, kind]) => kind)
   expect([...kinds].sort()).toEqual([...PROBLEM_KINDS].sort())
 })

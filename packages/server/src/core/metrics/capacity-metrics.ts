@@ -1,5 +1,5 @@
 import type { SiteUse } from '@windrose/fleet'
-import type { Server } from '../core/server.ts'
+import type { Server } from '../server.ts'
 import type { Metric } from './metric.ts'
 
 /** Metrics of sites with a capacity. */
