@@ -1,4 +1,5 @@
-import type { IncidentsBody, SimulationBody } from '@windrose/api'
+import type { SimulationBody } from '@windrose/api'
+import type { IncidentsBody } from '@windrose/api/routes/incidents'
 import type { Browser, Page } from 'playwright-core'
 import { openBrowser } from '../../bench/src/measure/open-browser.ts'
 import { freePort } from '../../packages/store/src/testing/free-port.ts'

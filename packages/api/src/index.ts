@@ -20,12 +20,7 @@ export { readRequest } from './read-request.ts'
 export { ROLES, type Role } from './roles.ts'
 export type { Route } from './route.ts'
 export type { AlertsBody } from './routes/alerts.ts'
-export type {
-  ChallengeBody,
-  ChallengeSetBody,
-  ChallengesBody,
-  ChallengesClearedBody,
-} from './routes/challenges.ts'
+export type { ChallengeBody, ChallengesBody } from './routes/challenges.ts'
 export type { ClientsBody, ClientsRequest } from './routes/clients.ts'
 export type { DrillBody, DrillMadeBody } from './routes/drills.ts'
 export type { ErrorBody, ProblemBody } from './routes/errors.ts'
@@ -42,15 +37,8 @@ export type {
 } from './routes/explanation.ts'
 export { ExplainRequest } from './routes/explanation.ts'
 export type { Weight } from './routes/fields.ts'
-export type {
-  ActionBody,
-  AuditBody,
-  LoadHistoryBody,
-  SourceChangeBody,
-  TransitionBody,
-  TransitionsBody,
-} from './routes/history.ts'
-export type { IncidentBody, IncidentsBody } from './routes/incidents.ts'
+export type { ActionBody, AuditBody, LoadHistoryBody, SourceChangeBody, TransitionBody } from './routes/history.ts'
+export type { IncidentBody } from './routes/incidents.ts'
 export type {
   EffectBody,
   OverrideBody,
@@ -102,12 +90,11 @@ export type {
   KnownAgentBody,
   KnownServerBody,
   ReadyBody,
-  ReloadBody,
   SiteBody,
   StatusBody,
 } from './routes/status.ts'
 export type { TrafficBody } from './routes/traffic.ts'
-export type { RetransferBody, ZoneBody, ZonesBody } from './routes/zones.ts'
+export type { ZoneBody, ZonesBody } from './routes/zones.ts'
 export { type Input, type Output, type ParsedInput, ROUTES, type RouteKey } from './routes.ts'
 export { clock, hourMinute } from './texts/clock.ts'
 export { type Headline, isDown, statusHeadline, strandedBy } from './texts/headline.ts'

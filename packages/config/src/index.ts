@@ -45,7 +45,6 @@ export { readConfiguration } from './read-configuration.ts'
 export { mainFileBeside } from './revision/join-revision.ts'
 export { packRevision } from './revision/pack-revision.ts'
 export {
-  REVISION_OCTETS_MAX,
   type RevisionFiles,
   readRevisionFiles,
   revisionEntry,

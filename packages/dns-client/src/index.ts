@@ -10,7 +10,7 @@ export { type DnsClient, realDnsClient, resolverAddresses } from './dns-client.t
 export { exchangeUdp } from './exchange-udp.ts'
 export { lookUpAddresses } from './look-up-addresses.ts'
 export { lookUpSrv } from './look-up-srv.ts'
-export { type LookedUp, NameFollower } from './name-follower.ts'
+export { type LookupResult, NameFollower } from './name-follower.ts'
 export { ResolverFailure, Resolvers } from './resolvers.ts'
 export { NoResponse, type ServerAddress, splitServerAddress } from './server-address.ts'
 export { FrameReader, frameMessage } from './tcp-frames.ts'

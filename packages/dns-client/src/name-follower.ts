@@ -1,7 +1,7 @@
 import type { Cancel, Clock } from '@windrose/system'
 
 /** The outcome of one lookup. */
-export interface LookedUp<Known> {
+export interface LookupResult<Known> {
   /** What is known of the name now. After a failure it usually keeps the last addresses. */
   readonly known: Known
   /** The TTL of the answer in seconds; undefined if there was none, or an empty one. */
@@ -19,7 +19,7 @@ export interface NameFollowerOptions<Known> {
   /** The most lookups that run at a time. Default: no limit. */
   readonly atOnce?: number
   /** Must not reject: a failure is part of what is known. */
-  readonly lookUp: (last: Known, key: string) => Promise<LookedUp<Known>>
+  readonly lookUp: (last: Known, key: string) => Promise<LookupResult<Known>>
   /** Called after each lookup of a name that is still followed. */
   readonly onResult: (known: Known, before: Known, key: string) => void
 }

@@ -6,4 +6,4 @@
 
 export { shapeOf } from './pools.ts'
 export { type GuaranteeProof, problemsOf, type Room, underLoad } from './proof.ts'
-export { type ProofOptions, proveGuarantees } from './prove.ts'
+export { proveGuarantees } from './prove.ts'

@@ -6,6 +6,5 @@
 
 export { type Finding, groupFindings, isLoss, subjectOf } from './finding.ts'
 export type { ImportResult } from './finish-draft.ts'
-export { type ImportSource, importFrom } from './import.ts'
-export type { ImportOptions } from './import-options.ts'
+export { importFrom } from './import.ts'
 export { readInput } from './input-files.ts'

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { Rtype, readName } from '@windrose/dns'
 import {
-  type LookedUp,
+  type LookupResult,
   lookUpAddresses,
   NameFollower,
   Resolvers,
@@ -77,7 +77,7 @@ export class LoadBalancerNames {
     return result
   }
 
-  async #lookUp(name: string, last: ResolvedName): Promise<LookedUp<ResolvedName>> {
+  async #lookUp(name: string, last: ResolvedName): Promise<LookupResult<ResolvedName>> {
     const { resolve, signal } = this.#parts
     try {
       const { addresses, ttl } = await resolve(name, signal)

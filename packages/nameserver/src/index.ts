@@ -19,29 +19,16 @@ export {
 } from './dnssec/signing.ts'
 export { signaturesLength } from './dnssec/write-proof.ts'
 export { Exchange, viewOf } from './exchange.ts'
-export {
-  type AnswerSource,
-  type ComposedQuestion,
-  composeQuestion,
-  DryRun,
-  type LikelyAnswer,
-  type Steering,
-} from './explain/dry-run.ts'
+export { type ComposedQuestion, composeQuestion, DryRun, type LikelyAnswer, type Steering } from './explain/dry-run.ts'
 export { type ExplainedQuestion, type Explanation, explain } from './explain/explain.ts'
-export type {
-  ClientPick,
-  ExplainedDecision,
-  ExplainedHint,
-  ExplainedKind,
-  ExplainedName,
-} from './explain/journal.ts'
+export type { ClientPick, ExplainedDecision, ExplainedHint, ExplainedName } from './explain/journal.ts'
 export { respondTraced } from './explain/respond-traced.ts'
 export { isServed } from './is-served.ts'
 export { prefetch } from './prefetch.ts'
 export { BATCH_MAX, type PacketBatch } from './prefetch-state.ts'
-export { createGains, type RateLimit } from './protection/gain-limit.ts'
+export { createGains } from './protection/gain-limit.ts'
 export type { ProtectionMemory } from './protection/protection.ts'
-export type { CheckTsig, SignedQuery, TsigKey } from './protection/tsig.ts'
+export type { CheckTsig, TsigKey } from './protection/tsig.ts'
 export { ACME_SERVICE, WHOAMI_SERVICE } from './records/built-in-services.ts'
 export { hasChallenges } from './records/challenge-records.ts'
 export { textRdata } from './records/text-record.ts'

@@ -58,7 +58,7 @@ export function answer(exchange: Exchange, runtime: Runtime): number {
   find(exchange, runtime, exchange.query.qname)
   countZone(runtime)
   visit(exchange, runtime)
-  if (runtime.snapshot.expired !== undefined) tellExpired(exchange, runtime)
+  if (runtime.snapshot.expired !== undefined) markExpired(exchange, runtime)
   if (exchange.query.dnssecOk && runtime.signer !== undefined) {
     runtime.signer.begin(exchange.tcp)
     if (!part.leadsOn && runtime.zoneSigner !== undefined) prove(exchange, runtime)
@@ -74,7 +74,7 @@ export function answer(exchange: Exchange, runtime: Runtime): number {
 }
 
 /** Marks answers of an expired zone as stale, except steered ones, which do not come from the transferred copy. */
-function tellExpired(exchange: Exchange, { snapshot, found }: Runtime): void {
+function markExpired(exchange: Exchange, { snapshot, found }: Runtime): void {
   if (snapshot.expired![found.zone] === true && found.kind !== Found.steered)
     addExtendedError(exchange, InfoCode.STALE_ANSWER)
 }

@@ -6,7 +6,7 @@
 
 export type { RecentByService, WhatIfRefusal } from './compare-states.ts'
 export { type CondensedLog, condenseQueryLog, DIFFERENT_QUERIES_MAX } from './condense-query-log.ts'
-export { type ClientQuestion, DatabaseReaders, explainQuestion } from './explain.ts'
+export { DatabaseReaders, explainQuestion } from './explain.ts'
 export type { PastState } from './explain-past.ts'
 export { questionOf } from './explain-request.ts'
 export { explainFromFile, planFromFile, replayFromFile, simulateDatabase, simulateFromFile } from './from-file.ts'

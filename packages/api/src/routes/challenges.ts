@@ -20,7 +20,6 @@ export const ChallengesBody = named('ChallengesBody', () =>
   z.object({ challenges: z.array(ChallengeBody()).describe('oldest first') }),
 )
 
-export type ChallengeSetBody = BodyOf<typeof ChallengeSetBody>
 export const ChallengeSetBody = named('ChallengeSetBody', () =>
   z.object({
     challenge: ChallengeBody(),
@@ -29,7 +28,6 @@ export const ChallengeSetBody = named('ChallengeSetBody', () =>
   }),
 )
 
-export type ChallengesClearedBody = BodyOf<typeof ChallengesClearedBody>
 export const ChallengesClearedBody = named('ChallengesClearedBody', () =>
   z.object({ cleared: z.array(ChallengeBody()), servers: ReachedServers() }),
 )

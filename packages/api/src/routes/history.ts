@@ -102,7 +102,6 @@ export const TransitionBody = named('TransitionBody', () =>
     .describe('A change in the health of an endpoint.'),
 )
 
-export type TransitionsBody = BodyOf<typeof TransitionsBody>
 export const TransitionsBody = named('TransitionsBody', () => z.object({ transitions: z.array(TransitionBody()) }))
 
 const range = { from: moment, to: moment }

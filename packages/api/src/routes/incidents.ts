@@ -46,7 +46,6 @@ export const IncidentBody = named('IncidentBody', () =>
     .describe('A site outage: clients were rerouted because too few endpoints were up.'),
 )
 
-export type IncidentsBody = BodyOf<typeof IncidentsBody>
 export const IncidentsBody = named('IncidentsBody', () =>
   z.object({ incidents: z.array(IncidentBody()).describe('newest first') }),
 )

@@ -118,7 +118,6 @@ const config = () =>
     restartNeeded: z.array(z.string()).describe('keys whose new values need a restart'),
   })
 
-export type ReloadBody = BodyOf<typeof ReloadBody>
 export const ReloadBody = named('ReloadBody', () =>
   z.object({
     revision: z.string(),

@@ -2,7 +2,6 @@ import * as z from 'zod'
 import { type BodyOf, named, type Routes } from '../route.ts'
 import { count, time } from './fields.ts'
 
-export type RetransferBody = BodyOf<typeof RetransferBody>
 export const RetransferBody = () =>
   z.object({
     zone: z.string(),

@@ -9,7 +9,7 @@ export function fleetTables({ servers, agents, stores, now }: StatusBody, which:
   const serverRows = servers.map(({ revision, answersAlike, queriesPerSecond, ...server }, index) => [
     `${server.vantage}/${server.name}`,
     stateText(server.state),
-    index === 0 ? 'this server' : heardText(server.heardSecondsAgo),
+    index === 0 ? 'this server' : printLastHeard(server.heardSecondsAgo),
     answersAlike === null ? '-' : answersAlike ? 'yes' : paint('red', 'no'),
     rateText(queriesPerSecond?.answered),
     queriesPerSecond?.lost ? paint('red', number(queriesPerSecond.lost)) : rateText(queriesPerSecond?.lost),
@@ -19,7 +19,7 @@ export function fleetTables({ servers, agents, stores, now }: StatusBody, which:
   const agentRows = agents.map((agent) => [
     `${agent.vantage}/${agent.name}`,
     stateText(agent.state),
-    heardText(agent.heardSecondsAgo),
+    printLastHeard(agent.heardSecondsAgo),
     String(agent.targets),
     String(agent.skipped ?? '-'),
     String(agent.disagreesOn.length + agent.disagreesOnMore),
@@ -55,7 +55,7 @@ function stateText(state: StatusBody['agents'][number]['state']): string {
   )
 }
 
-function heardText(secondsAgo: number | null): string {
+function printLastHeard(secondsAgo: number | null): string {
   return secondsAgo === null ? '-' : `${secondsAgo.toFixed(1)} s ago`
 }
 

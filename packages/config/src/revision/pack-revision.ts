@@ -76,7 +76,7 @@ export function packFiles(read: FileSettings, reader: FileReader): PackedFiles {
   if ('problem' in revision) return refuse(revision.problem)
   const bare = readRevisionFiles({ files: Object.fromEntries(bareFiles) })
   if ('problem' in bare) return refuse(bare.problem)
-  if (saysTheSame(revision, read)) return { revision, bare, problems: [], secrets }
+  if (hasSameSettings(revision, read)) return { revision, bare, problems: [], secrets }
   return refuse(
     'the fleet settings cannot be separated from the machine settings',
     'move anchors that they share into an x- key, write "health" and "server" without aliases, and replace keys of earlier releases',
@@ -110,7 +110,7 @@ function isError({ severity }: Problem): boolean {
   return severity === 'error'
 }
 
-function saysTheSame(revision: RevisionFiles, { document, settings }: FileSettings): boolean {
+function hasSameSettings(revision: RevisionFiles, { document, settings }: FileSettings): boolean {
   const { file } = document.source
   const reader = createFileReader(undefined, mountRevision(revision, file), { databases: [] })
   const problems: Problem[] = []

@@ -2,9 +2,9 @@
 export class Readiness {
   readonly #missing = new Map<string, () => string | undefined>()
 
-  /** Adds a condition. The server is not ready while `say` returns a sentence, until `done` is called with the same key. */
-  waitFor(key: string, say: () => string | undefined): void {
-    this.#missing.set(key, say)
+  /** Adds a condition. The server is not ready while `describe` returns a sentence, until `done` is called with the same key. */
+  waitFor(key: string, describe: () => string | undefined): void {
+    this.#missing.set(key, describe)
   }
 
   done(key: string): void {
@@ -16,6 +16,6 @@ export class Readiness {
   }
 
   waitingFor(): readonly string[] {
-    return [...this.#missing.values()].flatMap((say) => say() ?? [])
+    return [...this.#missing.values()].flatMap((describe) => describe() ?? [])
   }
 }

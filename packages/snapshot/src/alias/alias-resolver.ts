@@ -1,7 +1,7 @@
 import { type Name, Rtype } from '@windrose/dns'
 import {
   type DnsClient,
-  type LookedUp,
+  type LookupResult,
   lookUpAddresses,
   NameFollower,
   type ResolverFailure,
@@ -79,7 +79,7 @@ export class AliasResolver extends Value<Snapshot['aliases']> {
     return this.#follower.settled()
   }
 
-  async #lookUp(last: Entry): Promise<LookedUp<Entry>> {
+  async #lookUp(last: Entry): Promise<LookupResult<Entry>> {
     const { dns, servers, clock } = this.#options
     const { name, addresses: before } = last
     const resolvers = new Resolvers(dns, resolverAddresses(dns, servers), { timeoutMs: ANSWER_MS })

@@ -30,7 +30,7 @@ export function drawCountries(service: SimulatedServiceBody, moment: Moment, fil
     if (country === undefined) return `<use class="land" ${shape}/>`
     const title = `<title>${describeCountry(code, country, moment)}</title>`
     if (country.regions.length === 0)
-      return `<use ${lookOf(country, moment, fills, LAND_SCALE)} ${shape}>${title}</use>`
+      return `<use ${attributesOf(country, moment, fills, LAND_SCALE)} ${shape}>${title}</use>`
     const regions = `<g clip-path="url(#in-${code})">${drawRegions(country.regions, moment, fills)}</g>`
     return `${regions}<use class="country" fill="none" pointer-events="all" ${shape}>${title}</use>`
   })
@@ -40,10 +40,10 @@ export function drawCountries(service: SimulatedServiceBody, moment: Moment, fil
 const LAND_SCALE = WORLD_WIDTH / MAP_WIDTH
 
 function drawRegions(regions: readonly RegionBody[], moment: Moment, fills: SiteFills): string {
-  const lookOfRegion = ({ before, after }: RegionBody): string =>
+  const attributesOfRegion = ({ before, after }: RegionBody): string =>
     `class="region${moment === 'after' && before === after ? ' stays' : ''}" fill="${fills.fill(moment === 'after' ? after : before, LAND_SCALE)}"`
-  return regionShapes(regions, lookOfRegion, WORLD_WIDTH)
-    .map(({ region, path }) => `<path ${lookOfRegion(region)} d="${path}"/>`)
+  return regionShapes(regions, attributesOfRegion, WORLD_WIDTH)
+    .map(({ region, path }) => `<path ${attributesOfRegion(region)} d="${path}"/>`)
     .join('')
 }
 
@@ -54,7 +54,7 @@ function drawSmall(known: ReadonlyMap<string, FamiliesBody>, moment: Moment, fil
     if (point === undefined) return []
     const [x, y] = equalEarth(point.latitude, point.longitude, MAP_WIDTH)
     const at = `cx="${x.toFixed(1)}" cy="${y.toFixed(1)}" r="2.4"`
-    return `<circle ${lookOf(country, moment, fills, 1)} ${at}><title>${describeCountry(code, country, moment)}</title></circle>`
+    return `<circle ${attributesOf(country, moment, fills, 1)} ${at}><title>${describeCountry(code, country, moment)}</title></circle>`
   })
 }
 
@@ -63,7 +63,7 @@ function populationOf({ ipv4, ipv6 }: FamiliesBody): PopulationBody {
   return ipv4.units > 0 ? ipv4 : ipv6
 }
 
-function lookOf(country: FamiliesBody, moment: Moment, fills: SiteFills, scale: number): string {
+function attributesOf(country: FamiliesBody, moment: Moment, fills: SiteFills, scale: number): string {
   const population = populationOf(country)
   const [first, second] = moment === 'after' ? population.after : population.before
   if (first === undefined) return 'class="land"'

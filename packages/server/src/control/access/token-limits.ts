@@ -14,13 +14,13 @@ export interface Touched {
 /** Says which limit of a token forbids a change; undefined if none does. Invalid addresses are left to the code that reads them. */
 export function findExcess(grant: Grant | undefined, touched: Touched): string | undefined {
   if (grant === undefined) return undefined
-  const say = (kind: string, allowed: readonly string[], wanted: string): string =>
+  const describe = (kind: string, allowed: readonly string[], wanted: string): string =>
     `"${grant.name}" is limited to the ${kind} ${allowed.join(', ')}; this needs ${wanted.slice(0, 255)}`
   for (const kind of ['site', 'service', 'source'] as const) {
     const [name, allowed] = [touched[kind], grant[`${kind}s`]]
     if (name === undefined || allowed === undefined) continue
     if (!allowed.some((pattern) => matchGlob(pattern, name)))
-      return say(kind, allowed, name === '*' ? `all ${kind}s` : name)
+      return describe(kind, allowed, name === '*' ? `all ${kind}s` : name)
   }
   if (grant.networks === undefined) return undefined
   const prefixes = grant.networks.map((text) => readPrefix(text)!.prefix)
@@ -28,7 +28,7 @@ export function findExcess(grant: Grant | undefined, touched: Touched): string |
     const address = readAddress(text)
     return address !== undefined && !prefixes.some((prefix) => containsAddress(prefix, address))
   })
-  return outside === undefined ? undefined : say('network', grant.networks, outside)
+  return outside === undefined ? undefined : describe('network', grant.networks, outside)
 }
 
 /** Throws an ApiError if a limit of the token forbids the change. */

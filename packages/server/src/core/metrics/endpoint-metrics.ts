@@ -43,7 +43,7 @@ function perEndpoint(name: string, help: string, print: (labels: string, cell: n
       kept.set(endpointIndex, blocks)
       for (let start = 0, i = 0; start < endpoints.length; start += BLOCK, i++) {
         const present = table.health.cells.subarray(start, Math.min(start + BLOCK, endpoints.length))
-        if (blocks[i] === undefined || !looksSame(blocks[i]!.cells, present)) {
+        if (blocks[i] === undefined || !printsSame(blocks[i]!.cells, present)) {
           const cells = present.slice()
           const lines = Array.from(cells, (cell, at) => print(labelsOf(configuration, start + at), cell))
           blocks[i] = { cells, lines: Buffer.from(lines.join('')) }
@@ -63,7 +63,7 @@ const BLOCK = 512
 
 const SHOWN = VERDICT_MASK | DRAINED | FORCED
 
-function looksSame(before: Uint32Array, present: Uint32Array): boolean {
+function printsSame(before: Uint32Array, present: Uint32Array): boolean {
   for (let i = 0; i < before.length; i++) if (((before[i]! ^ present[i]!) & SHOWN) !== 0) return false
   return true
 }

@@ -1,4 +1,5 @@
-import type { AuditBody, LoadHistoryBody, TransitionsBody } from '@windrose/api'
+import type { AuditBody, LoadHistoryBody } from '@windrose/api'
+import type { TransitionsBody } from '@windrose/api/routes/history'
 import { Verdict } from '@windrose/steering'
 import { TestClock } from '../../../../system/src/testing/test-clock.ts'
 import { openApi, type TestApi } from '../../testing/control-api.ts'

@@ -1,5 +1,6 @@
 import { setImmediate } from 'node:timers/promises'
-import type { IncidentBody, IncidentsBody, StatusBody } from '@windrose/api'
+import type { IncidentBody, StatusBody } from '@windrose/api'
+import type { IncidentsBody } from '@windrose/api/routes/incidents'
 import { Verdict } from '@windrose/steering'
 import { SharedMemory } from '../../../../store/src/testing/memory-store.ts'
 import { TestClock } from '../../../../system/src/testing/test-clock.ts'

@@ -1,4 +1,4 @@
-import type { ReloadBody } from '@windrose/api'
+import type { ReloadBody } from '@windrose/api/routes/status'
 import { openApi } from '../../testing/control-api.ts'
 import { CONFIG, openFixture } from '../../testing/server.ts'
 

@@ -1,7 +1,7 @@
 import { type Name, readName } from '@windrose/dns'
 import {
   type DnsClient,
-  type LookedUp,
+  type LookupResult,
   lookUpSrv,
   ResolverFailure,
   Resolvers,
@@ -19,7 +19,7 @@ export async function readSrv(
   dns: DnsClient,
   name: string,
   servers: readonly string[],
-): Promise<LookedUp<SourceReading>> {
+): Promise<LookupResult<SourceReading>> {
   try {
     const resolvers = new Resolvers(dns, resolverAddresses(dns, servers), { timeoutMs: TIMEOUT_MS })
     const { targets, ttl } = await lookUpSrv(resolvers, readName(name) as Name, SOURCE_LIMITS.endpoints)
