@@ -7,6 +7,7 @@
 export { type Address, isWildcard, printAddress, readAddress } from './address.ts'
 export { BinaryTrie } from './binary-trie.ts'
 export { buildPrefixTrie, type TrieRoots } from './build-prefix-trie.ts'
+export type { CodedClient } from './client-code.ts'
 export { printClientCode, readClientCode } from './client-code.ts'
 export { EMBEDDING_PREFIXES, embeddedIpv4 } from './embedded-ipv4.ts'
 export { containsAddress, maskAddress, type Prefix, printPrefix, readPrefix } from './prefix.ts'
