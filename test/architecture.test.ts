@@ -142,14 +142,14 @@ describe('the host', () => {
     ['the process', /(?<![.\w])(process\.|(?<!async )fetch\()/],
     ['a real part of the host', /\breal(Machine|Clock|Chance|Disk|DnsClient|Host)\b/],
     ['files', /(?<![.\w])(readRegularFile|readText|readSecret|replaceFile|replaceFileSync)\(/],
-    ['the network', /(?<![.\w])(askServer|exchangeUdp)\(/],
+    ['the network', /(?<![.\w])(askServer|exchangeUdp|descriptorLimit)\(/],
   ])('only the real host uses %s', (_, forbidden) => {
     expect(linesWith(forbidden, hosted)).toEqual([])
   })
 
   test("only the real host imports Node's modules for files, timers, threads and sockets", () => {
     const forbidden =
-      /^import (?!type\b)[^']*'node:(fs|timers|perf_hooks|worker_threads|child_process|os|dns|dgram|tls|https)\b/m
+      /^import (?!type\b)[^']*'node:(fs|timers|perf_hooks|worker_threads|child_process|os|dns|dgram|tls|https|zlib)\b/m
     expect(hosted.filter(({ text }) => forbidden.test(text)).map(({ path }) => path)).toEqual([])
   })
 
@@ -167,6 +167,11 @@ describe('the features', () => {
   test('features.ts starts each folder of features/, from the file with its name', () => {
     const { imports } = SOURCES.find(({ path }) => path === 'packages/server/src/features.ts')!
     expect(names.filter((name) => !imports.includes(`${FEATURES}${name}/${name}.ts`))).toEqual([])
+  })
+
+  test('the core, the guard and the agent import no feature', () => {
+    const below = SOURCES.filter(({ path }) => /^packages\/server\/src\/(core|control|agent)\//.test(path))
+    expect(below.filter(({ imports }) => imports.some(featureOf)).map(({ path }) => path)).toEqual([])
   })
 
   test('features do not import each other in a circle', () => {

@@ -56,11 +56,16 @@ test('a verb reads "-" from the input of its surroundings', async () => {
   expect([code, stderr]).toEqual([1, expect.stringMatching(/-:1: .*NOPE/)])
 })
 
+test('geo update refuses an invalid address of the API before it reads or downloads anything', async () => {
+  const { code, stderr } = await windrose(`geo update --api nonsense -c ${join(folder, 'missing.yaml')}`)
+  expect([code, stderr]).toEqual([2, expect.stringContaining('invalid API address')])
+})
+
 const ROLLOUTS = { head: 'r1', servers: [], rollouts: [{ id: 'r1', parent: null, author: '', reason: '', plan: '' }] }
 
 test.each([
   ['drill fra --for 30m', 'POST /api/v1/drills', 1, 'cancelled during the prediction'],
-  ['rollback --yes', 'POST /api/v1/rollbacks', 130, 'stopped watching'],
+  ['rollback --yes', 'POST /api/v1/rollbacks', 130, 'cancelled during the compilation'],
   ['reload', 'POST /api/v1/reload', 130, ''],
 ])('Ctrl-C during "%s" closes the connection of %s, and sends no other request', async (line, key, code, text) => {
   const ctrlC = new AbortController()
@@ -90,4 +95,19 @@ test.each(['reload', 'rollback --yes'])('%s waits longer than two compilations m
   })
   await expect(windrose(`${line} --api http://127.0.0.1:1`)).rejects.toThrow('sent')
   expect(send.mock.lastCall[1].timeoutMs).toBeGreaterThan(2 * COMPILE_LIMIT_MS)
+})
+
+test('Ctrl-C after a rollout has begun says that the servers go on', async () => {
+  const ctrlC = new AbortController()
+  let hasBegun = false
+  const server = createServer(({ method }, response: ServerResponse) => {
+    if (hasBegun) return ctrlC.abort()
+    hasBegun = method === 'POST'
+    response.end(JSON.stringify(hasBegun ? { id: 'r2', first: 'fra/ns1' } : ROLLOUTS))
+  })
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  const api = `--api http://127.0.0.1:${server.address().port} --token-file ${join(folder, 'token')}`
+  const { code, stderr } = await windrose(`rollback --yes ${api}`, { signal: ctrlC.signal })
+  server.close().closeAllConnections()
+  expect([code, stderr]).toEqual([130, expect.stringContaining('stopped watching: the servers go on')])
 })

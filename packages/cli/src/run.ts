@@ -7,7 +7,7 @@ import { COMPLETE_VERB } from './completion/shell-scripts.ts'
 import { CommandFailure, ExitCode } from './exit-code.ts'
 import { print, printNote } from './output.ts'
 import { allCommands, createProgram } from './program.ts'
-import { Interrupted, type Surroundings, within } from './surroundings.ts'
+import { Interrupted, type Surroundings, withSurroundings } from './surroundings.ts'
 import { OVERRIDE_HISTORY } from './verbs/change.ts'
 import { addVerb } from './verbs/define-verb.ts'
 
@@ -16,7 +16,7 @@ import { addVerb } from './verbs/define-verb.ts'
  * and `demo` return when they are ready. The verbs that start or replace programs need `process` as their surroundings.
  */
 export function run(args: readonly string[], given: Surroundings): Promise<number> {
-  return within(given, async () => {
+  return withSurroundings(given, async () => {
     try {
       return await parseAndRun(separateAcmeValue(withTodaysWords(args)), given)
     } catch (error) {

@@ -31,7 +31,7 @@ export function surroundings(): Surroundings {
  * Runs `work` in these surroundings. Runs may overlap. But Node and libraries take the variables and the directory from the
  * process, so a run that names either changes the process while it lasts, and waits for earlier such runs.
  */
-export function within<T>(given: Surroundings, work: () => Promise<T>): Promise<T> {
+export function withSurroundings<T>(given: Surroundings, work: () => Promise<T>): Promise<T> {
   // A storage that is in use slows down every promise, which a server would pay for.
   if (given === process) return work()
   if (given.env === undefined && given.directory === undefined) return storage.run(given, work)

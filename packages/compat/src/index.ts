@@ -24,7 +24,6 @@ export {
 export { translateConfiguration } from './configuration.ts'
 export { earlierLogFields } from './log-components.ts'
 export { isSiteFullEntry, serviceOfSubject } from './problems.ts'
-export { readEarlierOverrides, readEarlierVerdicts } from './state/earlier-files.ts'
-export { readEarlierContent } from './state/earlier-lists.ts'
+export { readEarlierContent, readEarlierOverrides, readEarlierVerdicts } from './state/earlier-files.ts'
 export { type AuditEntry, earlierAcl, readEarlierStore } from './state/earlier-store.ts'
 export { withOwnId } from './state/stored-overrides.ts'

@@ -5,10 +5,13 @@ export function serviceOfSubject(subject: string): string {
   return subject.split(' ')[0]!
 }
 
-/**
- * Whether a problem in the audit log is a `site_full`. The history on disk keeps the message of a problem but not its kind, and
- * earlier releases wrote "too full".
- */
-export function isSiteFullEntry(message: string): boolean {
-  return /^site \S+ is (?:too full|over capacity)/.test(message)
+/** Whether a problem in the audit log is a `site_full`. Up to release 3ca5e60c, entries have no kind, and some say "too full". */
+export function isSiteFullEntry({
+  problem,
+  message,
+}: {
+  readonly problem?: string | undefined
+  readonly message: string
+}): boolean {
+  return problem === undefined ? /^site \S+ is (?:too full|over capacity)/.test(message) : problem === 'site_full'
 }

@@ -70,3 +70,18 @@ test('lookups above the limit wait for others, and do not start if their name ha
   await follower.settled()
   expect(seconds).toHaveLength(3)
 })
+
+test('a name whose lookup has rejected is looked up again, and keeps what was known', async () => {
+  const { clock, follow, seconds, results } = open(() =>
+    seconds.length === 1 ? Promise.reject(new Error('bug')) : { ttl: 60 },
+  )
+  const unhandled = []
+  const { finally: original } = Promise.prototype
+  const spy = jest.spyOn(Promise.prototype, 'finally').mockImplementationOnce(function (this: Promise<unknown>, run) {
+    return original.call(this, run).catch((error) => unhandled.push(error.message))
+  })
+  follow('a')
+  spy.mockRestore()
+  await clock.advance(2000)
+  expect([seconds, results, unhandled]).toEqual([[0, 1], ['a: 0 to 1'], ['bug']])
+})

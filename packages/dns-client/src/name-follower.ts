@@ -18,7 +18,7 @@ export interface NameFollowerOptions<Known> {
   readonly retryMs: readonly [min: number, max: number]
   /** The most lookups that run at a time. Default: no limit. */
   readonly atOnce?: number
-  /** Must not reject: a failure is part of what is known. */
+  /** A failure is part of what is known. A rejection is a bug: it is left unhandled, and the name is looked up again. */
   readonly lookUp: (last: Known, key: string) => Promise<LookupResult<Known>>
   /** Called after each lookup of a name that is still followed. */
   readonly onResult: (known: Known, before: Known, key: string) => void
@@ -96,20 +96,29 @@ export class NameFollower<Known> {
   }
 
   async #lookUp(followed: Followed<Known>): Promise<void> {
-    const { clock, refreshMs, retryMs, lookUp, onResult } = this.#options
-    const { key, known: before, failures } = followed
-    const { known, ttl, isIncomplete = false } = await lookUp(before, key)
-    if (this.#names.get(key) !== followed) return
+    const { lookUp, onResult } = this.#options
+    const { key, known: before } = followed
+    let result: LookupResult<Known> | undefined
+    try {
+      result = await lookUp(before, key)
+    } finally {
+      // Also after a rejection: one bug must not end the lookups for good.
+      if (this.#names.get(key) === followed) this.#schedule(followed, result ?? { known: before })
+    }
+    if (this.#names.get(key) === followed) onResult(result.known, before, key)
+  }
+
+  #schedule(followed: Followed<Known>, { known, ttl, isIncomplete = false }: LookupResult<Known>): void {
+    const { clock, refreshMs, retryMs } = this.#options
     const hasFailed = ttl === undefined || isIncomplete
     const untilRefreshMs = ttl === undefined ? NEVER : clamp(1000 * ttl, refreshMs)
-    const untilRetryMs = hasFailed ? clamp(retryMs[0] * 2 ** failures, retryMs) : NEVER
+    const untilRetryMs = hasFailed ? clamp(retryMs[0] * 2 ** followed.failures, retryMs) : NEVER
     followed.known = known
-    followed.failures = hasFailed ? failures + 1 : 0
+    followed.failures = hasFailed ? followed.failures + 1 : 0
     followed.cancel = clock.after(Math.min(untilRefreshMs, untilRetryMs), () => {
       this.#due.add(followed)
       this.#startDue()
     })
-    onResult(known, before, key)
   }
 }
 

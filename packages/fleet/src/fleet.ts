@@ -110,7 +110,7 @@ export class Fleet {
     this.#peers = new Peers(() => this.#replicator.received)
     this.#voteCounter = new VoteCounter(self, this.#prober, this.#peers, this.#replicator)
     this.#parts = new SharedParts(this.#replicator)
-    const onReceived = (): void => this.#saver.noteChange()
+    const onReceived = (): void => this.#saver.noteMinorChange()
     this.#instructions = new Instructions({ parts: this.#parts, timeMs, onReceived }, saved)
     this.overrides = this.#instructions.overrides
     this.challenges = this.#instructions.challenges
@@ -173,7 +173,7 @@ export class Fleet {
     const { changes, mustSave, hasChanged } = this.#table.update(this, situation)
     // Answers follow the new table from here on. The rest informs the disk, the operators and the other servers.
     if (mustSave) this.#saver.noteVerdictChange()
-    else if (changes.length > 0) this.#saver.noteChange()
+    else if (changes.length > 0) this.#saver.noteMinorChange()
     if (changes.length > 0) this.#options.onVerdictChanges?.(changes)
     if (hasChanged) this.problems.setAll(findServiceProblems(endpointIndex, this.details(), isCut))
     const body = this.#announcer.publish(

@@ -1,7 +1,8 @@
 import { openBase, openCore } from './core/open-core.ts'
-import type { Server, ServerOptions } from './core/server.ts'
+import type { ServerOptions } from './core/server.ts'
+import type { ServerRun } from './core/server-run.ts'
 import { startAcme } from './features/acme/acme.ts'
-import { startAlerts } from './features/alerts/alerts.ts'
+import { startAlertDrains } from './features/alert-drains/alert-drains.ts'
 import { startAliases } from './features/aliases/aliases.ts'
 import { restoreAliases } from './features/aliases/saved-aliases.ts'
 import { startDelegation } from './features/delegation/delegation.ts'
@@ -24,9 +25,9 @@ import { startZones } from './features/zones/zones.ts'
 
 /**
  * All that a server does, in the order of the start. Each feature is a folder in `features/`, gets what it needs of earlier ones as
- * arguments, and stops before them. Throws a StartRefused.
+ * arguments, and stops before them. `features` are for tests. Throws a StartRefused.
  */
-export function startFeatures(options: ServerOptions): StartedServer {
+export function startFeatures(options: ServerOptions): { readonly run: ServerRun; readonly features: object } {
   const base = openBase(options)
   const savedAliases = restoreAliases(base)
   const savedSources = restoreSources(base)
@@ -43,7 +44,7 @@ export function startFeatures(options: ServerOptions): StartedServer {
   startAcme(server) // _acme-challenge records
   const updates = startUpdates(server, sources) // DNS UPDATE, for endpoints and challenges
   startPushes(server) // health that endpoints report themselves
-  startAlerts(server) // drains by Alertmanager
+  startAlertDrains(server) // drains by Alertmanager
 
   // What is watched and remembered.
   startDelegation(server) // compares the NS and DS records of the parent zone
@@ -60,20 +61,6 @@ export function startFeatures(options: ServerOptions): StartedServer {
   const rollouts = startRollouts(server) // apply and rollback, on all servers
   startMigration(server, history) // overrides of release 8ff3baa
 
-  // Only now, because the first beat recalls the parts that the features have shared.
-  void server.fleet.beat()
-
-  return {
-    server,
-    answer: (isStopping) => core.answer((update) => updates.answer(update), isStopping),
-    features: { sources, updates, traffic, clientShares, history, incidents, status, notifier, rollouts },
-  }
-}
-
-export interface StartedServer {
-  readonly server: Server
-  /** Waits for the first verdicts, then answers queries. Does nothing if `isStopping` becomes true before. */
-  readonly answer: (isStopping: () => boolean) => Promise<void>
-  /** What the features returned, for tests. */
-  readonly features: object
+  const features = { sources, updates, traffic, clientShares, history, incidents, status, notifier, rollouts }
+  return { run: core.run((update) => updates.answer(update)), features }
 }

@@ -21,6 +21,8 @@ export interface Inputs {
   readonly revision?: RevisionFiles | undefined
   /** The revision comes from a request, not from a store or the disk. */
   readonly isSent?: boolean
+  /** Ends the compilation with a refusal. */
+  readonly signal?: AbortSignal | undefined
   /** Set where a broken guarantee is a problem in the status and no refusal: for new data, and for a start. */
   readonly skipsGuarantees?: boolean
 }
@@ -86,12 +88,12 @@ export class FileSource extends Value<Compiled> {
 
   async #prepareWith(inputs: Inputs, hosts: readonly string[]): Promise<Prepared | CompileRefusal> {
     const { compiler } = this.#options
-    const compiled = await compiler.everything(this.#request(inputs, hosts))
+    const compiled = await compiler.everything(this.#request(inputs, hosts), inputs.signal)
     if ('refusal' in compiled) return compiled
     const restored = this.#findLostCopies(compiled)
     if (restored.size === 0) return { compiled, restored }
     const contents = new Map([...restored, ...inputs.contents])
-    const whole = await compiler.everything(this.#request({ ...inputs, contents }, hosts))
+    const whole = await compiler.everything(this.#request({ ...inputs, contents }, hosts), inputs.signal)
     return 'refusal' in whole ? whole : { compiled: whole, restored }
   }
 

@@ -22,7 +22,7 @@ export interface ServedOptions extends FileSourceOptions, Pick<Machine, 'clock' 
    * New contents for files of the configuration, such as a transferred zone. They are saved to the file after they have compiled.
    * If they have errors they are refused, and the file stays as it was.
    */
-  readonly pendingZones: readonly Source<FileContents>[]
+  readonly pendingZones: Source<FileContents>
   /** `ADDRESS:PORT` of the resolvers for aliases; if empty, those of the system. */
   readonly resolvers: readonly string[]
   /** The addresses of aliases from before a restart. */
@@ -35,6 +35,8 @@ export interface ServedOptions extends FileSourceOptions, Pick<Machine, 'clock' 
   /** Notifies the answering threads that compiling starts (true) or has ended (false). */
   readonly yieldCpu: (isBusy: boolean) => void
   readonly log: Log
+  /** Aborted when the server begins to stop. */
+  readonly stopping: AbortSignal
 }
 
 /** The configuration of the files is not among these: `served` has it, together with all other sources. */
@@ -73,7 +75,15 @@ export function openServed(options: ServedOptions, first: FirstGeneration): Open
   followNames()
   const pendingZones = new PendingZones(options.pendingZones, disk, log)
   const loadStatus = new LoadStatus(files, pendingZones, clock.wallMs)
-  const context = { files, queue: new CompileQueue(options.yieldCpu), status: loadStatus, log, clock, disk }
+  const context = {
+    files,
+    queue: new CompileQueue(options.yieldCpu),
+    status: loadStatus,
+    log,
+    clock,
+    disk,
+    stopping: options.stopping,
+  }
   const pendingZoneCompiler = new PendingZoneCompiler(context, pendingZones)
   const zoneRenewer = new ZoneRenewer(context)
   followCopies(clock, served, [challenges, aliases], () => void zoneRenewer.renewZones())

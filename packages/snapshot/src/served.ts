@@ -1,5 +1,5 @@
 import { nameKey, readName } from '@windrose/dns'
-import { createTable, type Fleet, indexEndpoints, type Table, watchChanged } from '@windrose/fleet'
+import { createTable, type Fleet, indexEndpoints, reindexChanged, type Table } from '@windrose/fleet'
 import type { Challenge } from '@windrose/health'
 import { type Snapshot, textRdata } from '@windrose/nameserver'
 import { cellVerdict, Verdict } from '@windrose/steering'
@@ -143,7 +143,7 @@ export class Served extends Value<Generation> {
     for (const problem of refused) {
       if (!logged.has(problem)) this.#log.warn({ event: 'endpoint_ignored' }, problem)
     }
-    if (isSame) this.#fleet.adopt(watchChanged(this.#fleet.endpointIndex, configuration, changed), changed)
+    if (isSame) this.#fleet.adopt(reindexChanged(this.#fleet.endpointIndex, configuration, changed), changed)
     else this.#fleet.adopt(indexEndpoints(configuration, createTable(configuration)))
     const { table } = this.#fleet.endpointIndex
     const compiled = { ...files.current, configuration }

@@ -96,7 +96,7 @@ export class OwnEntry {
   }
 
   /** Checks what a store has under this name. `asked` is the version that this process had written when the read began. */
-  poll(place: OwnPlace, asked: Version, value: ReadValue, now: number): void {
+  check(place: OwnPlace, asked: Version, value: ReadValue, now: number): void {
     const octets = value instanceof Uint8Array ? value : undefined
     if (octets !== undefined && place.octets?.equals(octets)) return
     const json = octets === undefined ? '' : this.#signer.open(this.#key, this.#key, octets)

@@ -29,9 +29,9 @@ export interface PeerPart {
 }
 
 /** What one store contained at the last read, by writer key. */
-export type StoreCache = Map<string, Sight>
+export type StoreCache = Map<string, LastRead>
 
-interface Sight {
+interface LastRead {
   readonly octets: Uint8Array | undefined
   /** Undefined if there is no entry, or no valid one. */
   readonly beat: Beat | undefined
@@ -221,8 +221,8 @@ export class PeerEntries {
     // Assign field by field: this runs for every writer at every beat, and spreading takes ten times as long.
     const { kind, vantage, name } = writer
     const { incarnation, beat: number, start, versions, body, tail } = beat
-    const published = { incarnation, beat: number, start, versions, body, tail, octets, receivedAt }
-    const received: Known = Object.assign(published, {
+    const fromBeat = { incarnation, beat: number, start, versions, body, tail, octets, receivedAt }
+    const received: Known = Object.assign(fromBeat, {
       kind,
       vantage,
       name,

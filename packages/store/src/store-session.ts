@@ -62,8 +62,8 @@ export class StoreSession {
       // An agent needs none of its earlier parts, and may not read them.
       if (!isAgent && this.#place.written.incarnation === 0) await this.#readOwnParts()
       // Send a hint at the first write and once a minute, for processes that missed the first hint.
-      const hasChanged = this.#place.written.incarnation === 0 || count % LIST_BEATS === 0
-      await Promise.all([own.claimName(clock.monotonicMs()) && this.#write(hasChanged), isAgent || this.#carry()])
+      const sendsHint = this.#place.written.incarnation === 0 || count % LIST_BEATS === 0
+      await Promise.all([own.claimName(clock.monotonicMs()) && this.#write(sendsHint), isAgent || this.#carry()])
     } finally {
       this.#isBusy = false
     }
@@ -103,7 +103,7 @@ export class StoreSession {
     const max = Math.min(BEAT_OCTETS, Math.floor(ALL_OCTETS / (writers.length + 1)))
     const values = await this.#store.read([key, ...writers], max).catch(() => undefined)
     if (values === undefined) return false
-    own.poll(this.#place, asked, values[0], clock.monotonicMs())
+    own.check(this.#place, asked, values[0], clock.monotonicMs())
     const changed = writers.flatMap(
       (writer, i) => entries.take(this.cache, writer, values[i + 1], clock.monotonicMs()) ?? [],
     )
@@ -127,10 +127,10 @@ export class StoreSession {
     }
   }
 
-  async #write(hasChanged: boolean): Promise<void> {
+  async #write(sendsHint: boolean): Promise<void> {
     const { own, clock, key } = this.#context
     const written = this.#store.write(own.write(this.#place, clock.monotonicMs()))
-    if (hasChanged) this.#store.hint(key)
+    if (sendsHint) this.#store.hint(key)
     // Later beats name the parts that this failed write contained, so write them again.
     await written.catch(() => this.#place.parts.clear())
   }

@@ -41,3 +41,17 @@ test('a command that cannot replace a file leaves no draft', () => {
   expect(() => replaceFileSync(join(folder, 'taken'), 'new')).toThrow('EISDIR')
   expect(readdirSync(folder)).toEqual(['state', 'taken'])
 })
+
+test('a file stays as it is if the signal is aborted while its draft is flushed', async () => {
+  const own = mkdtempSync(join(tmpdir(), 'windrose-replace-'))
+  const path = join(own, 'lists')
+  const leaving = new AbortController()
+  await replaceFile(path, (draft) => draft.writeFile('old'), 0o600, leaving.signal)
+  const write = async (draft) => {
+    await draft.writeFile('new')
+    jest.spyOn(draft, 'sync').mockImplementation(async () => leaving.abort())
+  }
+  await expect(replaceFile(path, write, 0o600, leaving.signal)).rejects.toThrow('aborted')
+  expect([readFileSync(path, 'utf8'), readdirSync(own)]).toEqual(['old', ['lists']])
+  rmSync(own, { recursive: true })
+})

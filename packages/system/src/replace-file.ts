@@ -26,16 +26,24 @@ export interface Draft {
  * crash, find either the old content or the new one. The umask limits `mode`.
  *
  * Resolves when the data is on the disk, which may take long, and rejects with an error of node:fs. Call it for one write at a
- * time per file.
+ * time per file. Once `signal` is aborted, the file stays as it is.
  */
-export async function replaceFile(file: string, write: (draft: Draft) => Promise<void>, mode = 0o666): Promise<void> {
+export async function replaceFile(
+  file: string,
+  write: (draft: Draft) => Promise<void>,
+  mode = 0o666,
+  signal?: AbortSignal,
+): Promise<void> {
   const draft = draftOf(file)
   await rm(draft, { force: true })
   const handle = await open(draft, NEW_FILE, mode)
   try {
     await write(handle)
     await handle.sync()
-    await rename(draft, file)
+    signal?.throwIfAborted()
+    // In the thread pool it could happen after the abort.
+    if (signal === undefined) await rename(draft, file)
+    else renameSync(draft, file)
   } catch (error) {
     // On a full disk, half a file would take the last free space.
     await rm(draft, { force: true })

@@ -14,6 +14,8 @@ import { rolloutTitle } from './rollout-lines.ts'
 
 type StartKey = 'POST /api/v1/rollouts' | 'POST /api/v1/rollbacks'
 
+/** The server may have begun just then, and an earlier release does not notice that its caller has gone. */
+const CANCELLED = 'cancelled during the compilation; "windrose history" shows whether the rollout had begun'
 const GOES_ON = 'the servers go on by themselves; "windrose history" shows the outcome'
 
 /** The rollouts before a new one. Throws a CommandFailure if none can start, and warns of servers that will not follow it. */
@@ -37,10 +39,12 @@ export function runRollout<Key extends StartKey>(
   more: object = {},
 ): Promise<ExitCode> {
   return interruptible(async (signal) => {
+    let hasBegun = false
     try {
       progress('waiting for the first server to compile the revision')
       const input = { ...request, reason, author: userName() } as Input<StartKey>
       const begun = await client.call<StartKey>(key, input, { signal, timeoutMs: COMPILATIONS_MS })
+      hasBegun = true
       printNote(`rollout ${begun.id} started on ${begun.first}`)
       progress('waiting for the servers and their checks')
       const { rollout, fleet } = await followRollout(client, begun, signal)
@@ -51,7 +55,7 @@ export function runRollout<Key extends StartKey>(
     } catch (error) {
       if (signal.aborted) {
         endProgress()
-        printNote(`stopped watching: ${GOES_ON}`)
+        printNote(hasBegun ? `stopped watching: ${GOES_ON}` : CANCELLED)
       }
       throw error
     }

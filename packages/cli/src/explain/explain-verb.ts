@@ -8,7 +8,7 @@ import type {
   UnitsBody,
 } from '@windrose/api'
 import { learntText, routeText } from '@windrose/api'
-import { printNumber } from '@windrose/text'
+import { printNumber, printPrecisePercent } from '@windrose/text'
 import { clientOf } from '../client/api-options.ts'
 import { WHAT_IF_TIMEOUT_MS } from '../client/waits.ts'
 import { paint, print, printJson } from '../output.ts'
@@ -69,7 +69,7 @@ function printUnits(units: number): string {
 
 /** Empty if the area has no clients of this family. */
 function sharePart(share: number, unit: string, all: number): string {
-  return all === 0 ? '' : `${Number((share * 100).toPrecision(4))} % of its ${unit}`
+  return all === 0 ? '' : `${printPrecisePercent(share, 4)} of its ${unit}`
 }
 
 function clientText(explanation: ExplanationBody): string {

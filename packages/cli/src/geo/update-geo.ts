@@ -4,6 +4,7 @@ import { includedAmong, readConfiguration, updatedFiles } from '@windrose/config
 import { type Database, missingFamilies, openDatabase, openDatabaseOctets, reduceDatabases } from '@windrose/geo'
 import { simulateDatabase } from '@windrose/what-if'
 import { reportProblems } from '../check/report-problems.ts'
+import { clientOf } from '../client/api-options.ts'
 import { CommandFailure, ExitCode } from '../exit-code.ts'
 import { print, printNote } from '../output.ts'
 import { progress } from '../progress/progress.ts'
@@ -19,6 +20,8 @@ type Input = InputOf<typeof GEO_UPDATE>
  * loads it. If anything fails, the old file stays.
  */
 export async function updateGeo(input: Input): Promise<void> {
+  // First, so that a mistake in --api is found before anything is changed.
+  const client = clientOf(input)
   progress('downloading and verifying the database')
   if (input.to !== undefined) {
     install(await fetchNext(input, input.to), input.to)
@@ -75,7 +78,7 @@ export async function updateGeo(input: Input): Promise<void> {
   if (!hasRegions)
     printNote('warning: this database has only countries, and replaces the included one, which knows regions')
   try {
-    await reload(input)
+    await reload(input, client)
   } catch (error) {
     if (!(error instanceof CommandFailure)) throw error
     printNote(`a running server uses it after "windrose reload": ${error.message}`)

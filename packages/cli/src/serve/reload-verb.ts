@@ -6,8 +6,7 @@ import type { InputOf } from '../verbs/define-verb.ts'
 import type { RELOAD } from '../verbs/start.ts'
 
 /** `windrose reload`: reloads like SIGHUP, and prints the result. */
-export async function reload(input: InputOf<typeof RELOAD>): Promise<void> {
-  const client = clientOf(input)
+export async function reload(input: InputOf<typeof RELOAD>, client = clientOf(input)): Promise<void> {
   progress('waiting for the server to load the configuration')
   const outcome = await client.call('POST /api/v1/reload', {}, { timeoutMs: COMPILATIONS_MS })
   if (input.json) {

@@ -1,5 +1,6 @@
 import type { OverridesBody, SiteBody, StatusBody } from '@windrose/api'
 import { actionWords, printBuild } from '@windrose/api'
+import { printWholePercent } from '@windrose/text'
 import { age, paint, table } from '../output.ts'
 import { printTime } from '../times.ts'
 
@@ -84,7 +85,7 @@ export function loadTable(sites: readonly SiteBody[]): readonly string[] {
       ...(excess > 0
         ? [paint('red', limit > 0 ? `${Math.ceil((excess / limit) * 100)} % over the limit` : 'over the limit')]
         : []),
-      ...(keeps < 1 ? [paint('yellow', `keeps ${Math.round(keeps * 100)} % of its clients`)] : []),
+      ...(keeps < 1 ? [paint('yellow', `keeps ${printWholePercent(keeps)} of its clients`)] : []),
       ...(problem === null ? [] : [paint('yellow', problem)]),
     ]
     const age = source === 'last' && ageSeconds !== null ? `, ${Math.round(ageSeconds)} s ago` : ''

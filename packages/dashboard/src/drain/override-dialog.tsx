@@ -34,7 +34,7 @@ const MEANINGS: Readonly<Record<OverrideBody['action'], string>> = {
 const SPANS = { '30m': 'after 30 minutes', '2h': 'after 2 hours', '8h': 'after 8 hours', '1d': 'after a day' } as const
 
 /** Shows the effect of an override, asks for the reason, and makes the override. */
-export function OverrideDialog({
+function OverrideDialog({
   target,
   action,
   title,

@@ -137,7 +137,7 @@ function EndpointRow({ endpoint, vantages, colour }: EndpointRowProps): JSX.Elem
       </td>
       {vantages.map((vantage) => (
         <td key={vantage} data-label={vantage}>
-          <Sight seen={seen.filter((one) => one.vantage === vantage)} />
+          <VantageCell seen={seen.filter((one) => one.vantage === vantage)} />
         </td>
       ))}
       <td class="n">
@@ -150,7 +150,7 @@ function EndpointRow({ endpoint, vantages, colour }: EndpointRowProps): JSX.Elem
 }
 
 /** The result of a vantage; if it has several processes, that of the one with most problems. */
-function Sight({ seen }: Pick<Endpoint, 'seen'>): JSX.Element {
+function VantageCell({ seen }: Pick<Endpoint, 'seen'>): JSX.Element {
   const worst =
     seen.find(({ verdict }) => verdict === 'down') ?? seen.find(({ verdict }) => verdict === 'up') ?? seen[0]
   if (worst === undefined) return <small>no data</small>

@@ -53,8 +53,8 @@ export function layLanes(
   for (const { kind, subject, since } of problems) if (kind === 'site_full') addFull(subject, Date.parse(since), end)
   for (const [i, action] of actions.entries()) {
     if (action.kind !== 'problem' || action.action !== 'ended') continue
-    const { subject, message, at } = action
-    if (!isSiteFullEntry(message)) continue
+    const { subject, at } = action
+    if (!isSiteFullEntry(action)) continue
     const began = actions.slice(i + 1).find((one) => one.kind === 'problem' && one.subject === subject)
     addFull(subject, began === undefined ? start : Date.parse(began.at), Date.parse(at))
   }

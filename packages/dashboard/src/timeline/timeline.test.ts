@@ -95,3 +95,12 @@ test('the timeline makes no claim about the time before the server started', () 
   const { heading } = timelineHeadline({ incidents: [], actions: [] }, 'hour', end, String, second(0))
   expect(heading).toBe('No site went down since this server started at 11:12:00.')
 })
+
+test.each([
+  ['site_full', 'in other words', true],
+  ['service_unhealthy', 'site iad is over capacity', false],
+])('an entry of the audit with the kind %s counts by that, not by its message', (problem, message, hasBar) => {
+  const actions = [{ kind: 'problem', at: second(80), action: 'ended', problem, subject: 'iad', message }]
+  const { sites } = layLanes({ incidents: [], transitions: [], actions, problems: [] }, start, end)
+  expect(sites.has('iad')).toBe(hasBar)
+})

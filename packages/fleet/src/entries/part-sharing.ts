@@ -94,7 +94,9 @@ export class SharedParts {
 
   /** Delivers the new bodies. Only the fleet calls this, `prepareBeat` and `recall`. */
   step(): void {
-    for (const server of this.#replicator.received.values()) for (const receive of this.#receivers) receive(server)
+    for (const entry of this.#replicator.received.values()) {
+      if (entry.kind === 'server') for (const receive of this.#receivers) receive(entry)
+    }
     for (const run of this.#onStep) run()
   }
 

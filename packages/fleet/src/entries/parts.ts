@@ -26,7 +26,8 @@ interface PartKind {
 
 /**
  * All parts that are published beside beats, each with its writers and its size limit. The owner of a part reads and checks its
- * bodies: see `SharedParts.share`.
+ * bodies: see `SharedParts.share`. Agents have no features, so the parts of targets and votes, which they read or write,
+ * are handled by `keyed/` and `verdicts/peers.ts`.
  *
  * A new part is a new row. Releases that do not know it skip it.
  */

@@ -34,7 +34,7 @@ export class StateSaver {
   }
 
   /** Notes a change that a restart must not lose. */
-  noteChange(): void {
+  noteMinorChange(): void {
     this.#hasMinorChange = true
   }
 

@@ -56,7 +56,7 @@ export interface IndexedEndpoint {
  * Switches to other endpoints of the same configuration: those in the `changed` rows. The table stays the same object if only
  * weights differ.
  */
-export function watchChanged(
+export function reindexChanged(
   before: EndpointIndex,
   configuration: IndexedConfiguration,
   changed: readonly number[],

@@ -130,7 +130,13 @@ export function createReporter(fleet: Fleet): (endpoint: IndexedEndpoint) => End
       return first && { isUp, reason: `seen by ${first.vantage}/${first.name}` }
     }
     const published = verdictOfState(stateOn(endpoint, states))
-    const reason = explain(endpoint, (position) => detailAt(position)?.reason, states)
+    let hasResult = true
+    const reasonAt = (position: number): string | undefined => {
+      const detail = detailAt(position)
+      hasResult = detail !== undefined
+      return detail?.reason
+    }
+    const reason = explain(endpoint, reasonAt, states)
     const observed = leavesOf(endpoint.rule).flatMap(({ check, target, observe }) => {
       const position = endpoint.positions.get(target)!
       if (!observe || verdictOfState(states[position] as TargetState) !== Verdict.down) return []
@@ -144,7 +150,7 @@ export function createReporter(fleet: Fleet): (endpoint: IndexedEndpoint) => End
       since: Number.isFinite(memory.turnedAt) ? clock.timeMs() - (now - memory.turnedAt) : undefined,
       reason: isForced
         ? `forced ${override.action} by ${override.author}: ${override.reason}`
-        : `${isKept ? explainKept(reason, verdicts.noDataSince(endpoint.id), now) : reason}${observed.join('')}`,
+        : `${isKept ? explainKept(reason, hasResult, verdicts.noDataSince(endpoint.id), now) : reason}${observed.join('')}`,
       isDrained: (cell & DRAINED) !== 0,
       override,
       cell,
@@ -166,9 +172,9 @@ export function createReporter(fleet: Fleet): (endpoint: IndexedEndpoint) => End
 const NO_RESULT = 'no result yet'
 
 /** The reason of a verdict that the checks do not back at the moment. `reason` is what they report. */
-function explainKept(reason: string, noDataSince: number | undefined, now: number): string {
+function explainKept(reason: string, hasResult: boolean, noDataSince: number | undefined, now: number): string {
   if (noDataSince === undefined) return `keeping the last verdict (latest check: ${reason})`
-  return `stale: no data for ${printSpan(now - noDataSince)}${reason.endsWith(NO_RESULT) ? '' : ` (${reason})`}`
+  return `stale: no data for ${printSpan(now - noDataSince)}${hasResult ? ` (${reason})` : ''}`
 }
 
 /** The latency of the first target that has one. */

@@ -57,7 +57,7 @@ export class Verdicts {
   }
 
   /**
-   * Updates the endpoints that may have changed since the last step. After `reset` it fills the whole table and returns no turns.
+   * Updates the endpoints that may have changed since the last step. After `reset` it fills the whole table and returns no changes.
    * Adds the services whose answers may have changed to `moved`.
    */
   step(endpointIndex: EndpointIndex, situation: Situation, moved: Set<number>): readonly VerdictChange[] {

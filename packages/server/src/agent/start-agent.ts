@@ -1,4 +1,4 @@
-import type { Prober, ProberMemory } from '@windrose/agent'
+import type { Prober, ProberMemory, ProberStats } from '@windrose/agent'
 import { AGENT_PARTS, Problems } from '@windrose/fleet'
 import { BEAT_MS, LivedClock } from '@windrose/health'
 import { Replicator, type ReplicatorMemory, type Store } from '@windrose/store'
@@ -6,9 +6,11 @@ import type { Log } from '@windrose/system'
 import type { Monitored } from '../control/monitoring.ts'
 import type { FollowedKeys } from '../core/follow-keys.ts'
 import type { Host } from '../core/host.ts'
+import type { Metric } from '../core/metrics/metric.ts'
 import { collect } from '../core/metrics/metric.ts'
+import { AGENT_METRICS } from '../core/metrics/prober-metrics.ts'
+import { STORE_UP } from '../core/metrics/store-metrics.ts'
 import { AgentLoop } from './agent-loop.ts'
-import { STANDALONE_AGENT_METRICS } from './agent-metrics.ts'
 import { findAgentProblems } from './agent-problems.ts'
 
 /** What an agent keeps over a restart. */
@@ -120,3 +122,27 @@ export function startAgent(setup: AgentSetup): Agent {
 
 /** A minute. */
 const SAVE_BEATS = 30
+
+/** The source of the metrics of an agent that runs without a server. */
+interface StandaloneAgent {
+  readonly name: string
+  readonly vantage: string
+  readonly stores: readonly Pick<Store, 'label' | 'link'>[]
+  readonly stats: () => ProberStats
+}
+
+/** The metrics of an agent that runs without a server, besides those of its process (docs/metrics.md). */
+export const STANDALONE_AGENT_METRICS: readonly Metric<StandaloneAgent>[] = [
+  {
+    name: 'windrose_agent_info',
+    type: 'gauge',
+    help: 'Always 1; labelled with the name and the vantage of the agent.',
+    collect: ({ name, vantage }) => [{ labels: { agent: name, vantage }, value: 1 }],
+  },
+  ...AGENT_METRICS.map(ofStandaloneAgent),
+  STORE_UP,
+]
+
+function ofStandaloneAgent({ collect, ...metric }: Metric<ProberStats>): Metric<StandaloneAgent> {
+  return { ...metric, collect: ({ stats }) => collect(stats()) }
+}

@@ -1,4 +1,3 @@
-import { connectionShares, descriptorLimit } from '@windrose/answering'
 import type { Role } from '@windrose/api'
 import {
   type FastifyError,
@@ -22,10 +21,11 @@ import { HTTP_OPTIONS } from './http-options.ts'
 import { addMonitoringRoutes } from './monitoring.ts'
 import { addPageRoutes } from './page-routes.ts'
 
-/** Creates the control API (docs/control-api.md). It does not listen yet. */
+/** Creates the control API (docs/control-api.md), whose callers share so many `connections`. It does not listen yet. */
 export function createControlServer(
   server: Server,
   rules: GuardRules,
+  connections: number,
   tls?: { readonly cert: Buffer; readonly key: Buffer },
 ): FastifyInstance {
   const options = {
@@ -56,7 +56,7 @@ export function createControlServer(
   http.addHook('preHandler', async (request) => {
     if (request.body !== undefined) admit(request)
   })
-  limitCallers(http, connectionShares(descriptorLimit()).control)
+  limitCallers(http, connections)
   limitBodies(http)
   http.addHook('onSend', async (_request, reply) => {
     if (!reply.hasHeader('cache-control')) reply.header('cache-control', 'no-store')
@@ -97,7 +97,7 @@ export function createControlServer(
     const { describeApi } = await import('./describe-api.ts')
     return describeApi()
   })
-  addPageRoutes(http, server.host.disk)
+  addPageRoutes(http, server.host)
   addSessionRoutes(http, server, rules)
   server.routes.install(http)
   return http

@@ -1,13 +1,12 @@
 import { extname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { promisify } from 'node:util'
-import { gzip } from 'node:zlib'
-import { type Disk, keptFile } from '@windrose/system'
+import { keptFile } from '@windrose/system'
 import type { FastifyInstance, FastifyReply } from 'fastify'
 import { ApiError } from '../core/api-error.ts'
+import type { Host } from '../core/host.ts'
 
 /** The dashboard, as static files of the package. The names of files below /assets/ contain a hash of their content. */
-export function addPageRoutes(http: FastifyInstance, disk: Disk): void {
+export function addPageRoutes(http: FastifyInstance, host: Host): void {
   let files: Promise<ReadonlyMap<string, PageFile>> | undefined
 
   http.get('/', (_request, reply) => send('index.html', 'no-cache', reply))
@@ -16,7 +15,7 @@ export function addPageRoutes(http: FastifyInstance, disk: Disk): void {
   )
 
   async function send(name: string, cache: string, reply: FastifyReply): Promise<Buffer> {
-    files ??= readFiles(disk)
+    files ??= readFiles(host)
     const content = (await files).get(name)
     if (content === undefined) throw new ApiError(404, `no such file: ${name.slice(0, 100)}`)
     const isPacked = acceptsGzip(reply.request.headers['accept-encoding'])
@@ -58,13 +57,12 @@ const TYPES: Readonly<Record<string, string>> = {
 }
 
 /** All files by name. Empty if windrose runs from its sources. */
-async function readFiles(disk: Disk): Promise<ReadonlyMap<string, PageFile>> {
+async function readFiles({ disk, compression }: Host): Promise<ReadonlyMap<string, PageFile>> {
   const folder = fileURLToPath(keptFile(new URL('./dashboard', import.meta.url)))
   const names = await disk.list(folder).catch(() => [])
-  const compress = promisify(gzip)
   const read = async (name: string): Promise<readonly [string, PageFile]> => {
     const plain = await disk.read(join(folder, name))
-    return [name, { plain, packed: await compress(plain) }]
+    return [name, { plain, packed: await compression.gzip(plain) }]
   }
   return new Map(await Promise.all(names.map(read)))
 }

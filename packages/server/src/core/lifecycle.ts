@@ -12,7 +12,7 @@ export class Lifecycle {
   readonly clock: Clock
   /** Epoch milliseconds. */
   readonly startedAt: number
-  /** Whether this process may write the files that a takeover passes on. */
+  /** Whether this process may write what a takeover passes on: the state of the fleet, and the lists of sources. */
   readonly ownsState: Value<boolean>
   readonly #stopping = new AbortController()
   /** Aborted when the server begins to stop or to leave. Work that ends later must change nothing. */
@@ -54,7 +54,7 @@ export class Lifecycle {
     for (const begin of this.#onRunning) begin()
   }
 
-  /** Another process takes over: periodic work and writing end at once. `stop` follows. */
+  /** Another process takes over: periodic work ends at once, and so does all that needs `ownsState`. `stop` follows. */
   leave(): void {
     this.#stopping.abort()
     this.#periodic.stop()

@@ -11,7 +11,7 @@ import { countedLoad, QueryRateMeter } from './query-rates.ts'
 import { Readiness } from './readiness.ts'
 import { Routes } from './routes.ts'
 import type { Server, ServerBase, ServerOptions } from './server.ts'
-import { startAnswering } from './start-answering.ts'
+import { ServerRun } from './server-run.ts'
 import { TransitionLog } from './transition-log.ts'
 
 export function openBase({ host, lifecycle, log, compiled }: ServerOptions): ServerBase {
@@ -35,10 +35,10 @@ interface Restored {
   readonly sources: Source<readonly AddedEndpoint[]>
 }
 
-export interface Core {
+interface Core {
   readonly server: Server
-  /** Waits for the first verdicts, then answers queries. Does nothing if `isStopping` becomes true before. */
-  answer(onUpdate: AnswerUpdate, isStopping: () => boolean): Promise<void>
+  /** Call it when all features have started. */
+  run(onUpdate: AnswerUpdate): ServerRun
 }
 
 /** Joins the fleet and makes the first snapshot. Throws a StartRefused. */
@@ -70,10 +70,11 @@ export function openCore(base: ServerBase, options: ServerOptions, restored: Res
       resolvers: compiled.configuration.server.resolvers,
       savedAliases: restored.aliases,
       endpoints: restored.sources,
-      pendingZones: [pendingZones],
+      pendingZones,
       expired: expiredZones,
       fleet,
       log,
+      stopping: lifecycle.stopping,
       yieldCpu: (isBusy) => answering.current?.yieldCpu(isBusy),
     },
     first,
@@ -99,11 +100,7 @@ export function openCore(base: ServerBase, options: ServerOptions, restored: Res
   if (lifecycle.ownsState.current) server.readiness.waitFor('health', () => describeMissingHealth(fleet))
   followServed(server)
   addCoreMetrics(server)
-  return {
-    server,
-    answer: (onUpdate, isStopping) =>
-      startAnswering(server, compiled.configuration, { answering, onUpdate, isStopping }),
-  }
+  return { server, run: (onUpdate) => new ServerRun(server, answering, onUpdate) }
 }
 
 /** The server is not ready until it knows the health of at least one endpoint. */

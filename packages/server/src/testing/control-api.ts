@@ -56,7 +56,7 @@ export interface TestApi {
 
 export async function openApi(parts: Server, rules: Partial<GuardRules> = {}): Promise<TestApi> {
   const usual = { grants: GRANTS, address: '127.0.0.1', isLocal: true, readers: [], now: parts.host.clock.wallMs }
-  const server = createControlServer(parts, { ...usual, ...rules })
+  const server = createControlServer(parts, { ...usual, ...rules }, 1000)
   await server.listen({ host: '127.0.0.1', port: 0 })
   const { port } = server.server.address() as AddressInfo
   /** Uses a plain request, because `fetch` does not allow another Host header. */

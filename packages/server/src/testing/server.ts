@@ -164,7 +164,9 @@ export async function openFixture(config: string = CONFIG, options: FixtureOptio
   }
   const lifecycle = new Lifecycle(host.clock, true)
   const self = { vantage: name === 'ns1' ? 'fra' : 'iad', name }
-  const { server, features } = startFeatures({ host, lifecycle, log, self, compiled, configFile })
+  const { run, features } = startFeatures({ host, lifecycle, log, self, compiled, configFile })
+  const { server } = run
+  server.readiness.done('answering')
   const { served, fleet } = server
   const loopLag = { maxSeconds: () => 0.25 }
   server.metrics.add([...PROCESS_METRICS, ...KERNEL_METRICS], { startedAt: 1_700_000_000_000, loopLag })
@@ -195,7 +197,8 @@ export async function openFixture(config: string = CONFIG, options: FixtureOptio
 /** Another process with the files and the host of a fixture. With `inherited`, it is about to take over. */
 export function startAgain({ host, log, self, served, configFile }: ServerFixture, inherited?: SavedFleet): Server {
   const lifecycle = new Lifecycle(host.clock, inherited === undefined)
-  return startFeatures({ host, lifecycle, log, self, compiled: served.current.compiled, configFile, inherited }).server
+  return startFeatures({ host, lifecycle, log, self, compiled: served.current.compiled, configFile, inherited }).run
+    .server
 }
 
 /** The metrics that a server has. */

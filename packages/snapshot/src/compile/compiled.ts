@@ -118,7 +118,8 @@ export const COMPILE_LIMIT_MS = 180_000
 
 /** Compiles outside the answering threads. Never rejects: errors are returned as a CompileRefusal. */
 export interface Compiler {
-  everything(files: ConfigurationFiles): Promise<Compiled | CompileRefusal>
+  /** A compilation whose `signal` is aborted ends with a refusal. */
+  everything(files: ConfigurationFiles, signal?: AbortSignal): Promise<Compiled | CompileRefusal>
   /** Compiles only the zones and keeps the client maps. */
   zones(files: ConfigurationFiles, geography: Geography): Promise<CompiledZones | CompileRefusal>
   geography(geo: Configuration['geo']): Promise<Geography | CompileRefusal>

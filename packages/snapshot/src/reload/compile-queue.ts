@@ -8,6 +8,7 @@ export interface LoadContext extends Pick<Machine, 'clock' | 'disk'> {
   readonly queue: CompileQueue
   readonly status: LoadStatus
   readonly log: Log
+  readonly stopping: AbortSignal
 }
 
 type CompileKind = 'config' | 'learnt' | 'geo' | 'zones' | 'keys' | 'hosts'

@@ -4,9 +4,9 @@ import type { Disk, Log, Source } from '@windrose/system'
 import type { CompileRefusal } from '../compile/compiled.ts'
 import { logProblems, type ReloadFailure } from './reload-outcome.ts'
 
-/** New contents for files, from several sources, until each is compiled or refused. */
+/** New contents for files, until each is compiled or refused. */
 export class PendingZones {
-  readonly #sources: readonly Source<FileContents>[]
+  readonly #source: Source<FileContents>
   readonly #disk: Disk
   readonly #log: Log
   readonly #accepted = new Map<string, Uint8Array>()
@@ -15,14 +15,14 @@ export class PendingZones {
   readonly #refused = new Map<string, { readonly text?: Uint8Array; readonly failure: ReloadFailure }>()
   #saved: Promise<void> = Promise.resolve()
 
-  constructor(sources: readonly Source<FileContents>[], disk: Disk, log: Log) {
-    this.#sources = sources
+  constructor(source: Source<FileContents>, disk: Disk, log: Log) {
+    this.#source = source
     this.#disk = disk
     this.#log = log
   }
 
   follow(onChange: () => void): void {
-    for (const source of this.#sources) source.follow(onChange)
+    this.#source.follow(onChange)
   }
 
   /** Zones that are served but not saved yet, or could not be saved, for example on a full disk. */
@@ -47,7 +47,7 @@ export class PendingZones {
 
   /** Zones that are neither accepted nor refused yet. */
   get pending(): FileContents {
-    const all = this.#sources.flatMap(({ current }) => [...current])
+    const all = [...this.#source.current]
     return new Map(
       all.filter(([file, text]) => this.#accepted.get(file) !== text && this.#refused.get(file)?.text !== text),
     )

@@ -78,9 +78,12 @@ export class Reloader {
   }
 
   /** Compiles a revision as `apply` would, and changes nothing. Of one that `isSent`, the result has what may be stored. */
-  async tryRevision(revision: RevisionFiles | undefined, isSent = false): Promise<Compiled | CompileRefusal> {
+  async tryRevision(
+    revision: RevisionFiles | undefined,
+    options: Pick<Inputs, 'isSent' | 'signal'> = {},
+  ): Promise<Compiled | CompileRefusal> {
     const { files, queue } = this.#context
-    const prepared = await queue.alone(() => files.prepare({ ...this.#inputs([], revision), isSent }))
+    const prepared = await queue.alone(() => files.prepare({ ...this.#inputs([], revision), ...options }))
     return 'refusal' in prepared ? prepared : prepared.compiled
   }
 

@@ -17,7 +17,7 @@ export function namesOf(added: readonly AddedEndpoint[]): readonly string[] {
 export class TemplateCompiler {
   readonly #context: LoadContext
   readonly #endpoints: Source<readonly AddedEndpoint[]>
-  readonly #polling: TimeShare
+  readonly #comparing: TimeShare
   #compiling: Promise<void> | undefined
   /** Why the hosts are not those that sources list. */
   failure: string | undefined
@@ -25,9 +25,9 @@ export class TemplateCompiler {
   constructor(context: LoadContext, endpoints: Source<readonly AddedEndpoint[]>) {
     this.#context = context
     this.#endpoints = endpoints
-    this.#polling = new TimeShare(context.clock, POLLING_SHARE, () => this.#poll())
+    this.#comparing = new TimeShare(context.clock, COMPARING_SHARE, () => this.#compare())
     const ask = (): void => {
-      if (context.files.current.configuration.templates.length > 0) this.#polling.ask()
+      if (context.files.current.configuration.templates.length > 0) this.#comparing.ask()
     }
     for (const source of [endpoints, context.files]) source.follow(ask)
     ask()
@@ -35,11 +35,11 @@ export class TemplateCompiler {
 
   /** Resolves when the hosts that are listed now are served, or have failed and been tried again. */
   async settled(): Promise<void> {
-    await this.#polling.settled()
+    await this.#comparing.settled()
     await this.#compiling
   }
 
-  #poll(): void {
+  #compare(): void {
     if (this.#compiling !== undefined || !this.#isOutdated()) return
     this.#compiling = this.#catchUp().finally(() => {
       this.#compiling = undefined
@@ -69,10 +69,11 @@ export class TemplateCompiler {
   }
 
   async #compile(): Promise<void> {
-    const { files, log } = this.#context
+    const { files, log, stopping } = this.#context
     // A reload has taken them meanwhile.
     if (!this.#isOutdated()) return
     const prepared = await files.prepareHosts()
+    if (stopping.aborted) return
     if ('refusal' in prepared) {
       const first = prepared.problems.find(({ severity }) => severity === 'error')
       this.failure = `hosts of templates not updated: ${first?.message ?? prepared.refusal}`
@@ -87,6 +88,6 @@ export class TemplateCompiler {
 }
 
 /** The share of the main thread's time for comparing the hosts with the lists. */
-const POLLING_SHARE = 0.01
+const COMPARING_SHARE = 0.01
 const REST_MAX_MS = 5000
 const RETRY_MS = 30_000

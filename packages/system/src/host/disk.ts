@@ -32,7 +32,12 @@ export interface Disk {
   /** The same for a running server, which must not wait for the disk. Only the owner can enter the folder. */
   makePrivateFolder(path: string): Promise<void>
   /** Replaces a file in one step that outlasts a loss of power: see `replaceFile`. */
-  replace(path: string, content: string | Uint8Array | ((draft: Draft) => Promise<void>), mode?: number): Promise<void>
+  replace(
+    path: string,
+    content: string | Uint8Array | ((draft: Draft) => Promise<void>),
+    mode?: number,
+    signal?: AbortSignal,
+  ): Promise<void>
   replaceSync(path: string, content: string | Uint8Array, mode?: number): void
   /** The text outlasts the process, and after `flush` a loss of power. A new file is private to its owner. */
   append(path: string, text: string): Promise<void>
@@ -56,8 +61,8 @@ export const realDisk: Disk = {
   readSecret,
   makeFolder: (path, mode) => void mkdirSync(path, { recursive: true, mode }),
   makePrivateFolder: async (path) => void (await mkdir(path, { recursive: true, mode: 0o700 })),
-  replace: (path, content, mode) =>
-    replaceFile(path, typeof content === 'function' ? content : (draft) => draft.writeFile(content), mode),
+  replace: (path, content, mode, signal) =>
+    replaceFile(path, typeof content === 'function' ? content : (draft) => draft.writeFile(content), mode, signal),
   replaceSync: (path, content, mode) => replaceFileSync(path, content, mode === undefined ? undefined : { mode }),
   append: (path, text) => appendFile(path, text, { mode: 0o600 }),
   appendSync: (path, text) => appendFileSync(path, text, { mode: 0o600 }),

@@ -1,4 +1,5 @@
 import { request } from 'node:http'
+import { connectionShares, descriptorLimit } from '@windrose/answering'
 import { hashToken } from '@windrose/config'
 import fc from 'fast-check'
 import { TOKEN } from '../../testing/control-api.ts'
@@ -18,7 +19,7 @@ beforeEach(async () => {
   opened = []
   const kept = () => names.map((name) => ({ name, role: 'operate' as const, sha256: hashToken(name) }))
   const rules = { grants: createGrants(() => TOKEN, kept), address: '', isLocal: false, readers: [], now: Date.now }
-  server = createControlServer(parts, rules)
+  server = createControlServer(parts, rules, connectionShares(descriptorLimit()).control)
   await server.listen({ host: '127.0.0.1', port: 0 })
 })
 afterEach(async () => {

@@ -1,19 +1,20 @@
 import type { SessionBody } from '@windrose/api'
 import type { FastifyInstance } from 'fastify'
 import { ApiError } from '../../core/api-error.ts'
+import { addRoute } from '../../core/routes.ts'
 import type { Server } from '../../core/server.ts'
 import { authorOf } from './caller.ts'
 import { type GuardRules, isFreeToRead } from './guard.ts'
 import { printSessionCookie, readSessionCookie } from './session-cookie.ts'
 
-/** Sign-in for browsers: a token is exchanged for a cookie. */
+/** Sign-in for browsers: a token is exchanged for a cookie. Each address has its own `rules`, so it adds these routes itself. */
 export function addSessionRoutes(http: FastifyInstance, { log }: Pick<Server, 'log'>, rules: GuardRules): void {
-  http.get('/api/v1/session', async ({ caller, socket }): Promise<SessionBody> => {
+  addRoute(http, 'GET /api/v1/session', async (_, { caller, request: { socket } }): Promise<SessionBody> => {
     if (caller !== undefined) return { user: authorOf(caller, undefined), role: caller.role, by: caller.by }
     return { user: null, role: isFreeToRead({ remote: socket.remoteAddress ?? '' }, rules) ? 'read' : null, by: null }
   })
 
-  http.post('/api/v1/session', async ({ caller, headers }, reply): Promise<SessionBody> => {
+  addRoute(http, 'POST /api/v1/session', async (_, { caller, request: { headers }, reply }): Promise<SessionBody> => {
     if (caller?.by !== 'token') throw new ApiError(400, 'to sign in, send "Authorization: Bearer TOKEN"')
     const { role } = caller
     const user = authorOf(caller, undefined)
@@ -23,7 +24,7 @@ export function addSessionRoutes(http: FastifyInstance, { log }: Pick<Server, 'l
     return { user, role, by: 'session' }
   })
 
-  http.delete('/api/v1/session', async ({ headers }, reply) => {
+  addRoute(http, 'DELETE /api/v1/session', async (_, { request: { headers }, reply }) => {
     rules.grants.closeSession(readSessionCookie(headers) ?? '', rules.now())
     reply.code(204).header('set-cookie', printSessionCookie(headers, !rules.isLocal))
   })

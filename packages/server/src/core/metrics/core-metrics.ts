@@ -1,8 +1,7 @@
 import type { Server } from '../server.ts'
 import { ANSWERING_METRICS } from './answering-metrics.ts'
-import { CAPACITY_METRICS } from './capacity-metrics.ts'
 import { FLEET_METRICS } from './fleet-metrics.ts'
-import { HEALTH_METRICS } from './health-metrics.ts'
+import { CAPACITY_METRICS, HEALTH_METRICS } from './health-metrics.ts'
 import type { Metric } from './metric.ts'
 
 /** The metrics that belong to no feature. */

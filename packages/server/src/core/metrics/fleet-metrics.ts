@@ -1,6 +1,6 @@
 import { PROBLEM_KINDS } from '@windrose/api'
 import { TargetState } from '@windrose/health'
-import { findDiffering, peerState } from '../../features/status/fleet.ts'
+import { findDiffering, peerState } from '../fleet-summary.ts'
 import type { Server } from '../server.ts'
 import type { Metric } from './metric.ts'
 import type { MetricSample } from './print-metrics.ts'

@@ -1,4 +1,5 @@
-import { countEndpoints } from '../../features/status/endpoints.ts'
+import type { SiteUse } from '@windrose/fleet'
+import { countEndpoints } from '../fleet-summary.ts'
 import type { Server } from '../server.ts'
 import { VERDICT_WORDS } from '../transition-log.ts'
 import { ENDPOINT_METRICS } from './endpoint-metrics.ts'
@@ -48,4 +49,29 @@ function countByVerdict({ fleet: { endpointIndex }, served }: Server, by: 'servi
   return configuration[`${by}s`].flatMap(({ name }, i) =>
     VERDICT_WORDS.map((verdict) => ({ labels: { [by]: name, verdict }, value: counts[i]![verdict] })),
   )
+}
+
+/** Metrics of sites with a capacity. */
+export const CAPACITY_METRICS: readonly Metric<Server>[] = [
+  perSite('windrose_site_load', 'Load of a site in the unit of its capacity.', ({ load }) => load),
+  perSite('windrose_site_capacity', 'Load at which a site is full.', ({ capacity }) => capacity),
+  perSite('windrose_site_excess', 'Load of a site above its limit.', ({ excess }) => excess),
+  perSite(
+    'windrose_site_kept_ratio',
+    'Fraction of its own clients that a site keeps; below 1 while it sheds load.',
+    ({ keeps }) => keeps,
+  ),
+]
+
+function perSite(name: string, help: string, pick: (use: SiteUse) => number | undefined): Metric<Server> {
+  return {
+    name,
+    type: 'gauge',
+    help,
+    collect: ({ fleet }) =>
+      fleet.capacity.sites(fleet.endpointIndex).flatMap((use) => {
+        const value = pick(use)
+        return value === undefined ? [] : [{ labels: { site: use.site, unit: use.unit }, value }]
+      }),
+  }
 }

@@ -1,9 +1,9 @@
 import type { EffectBody } from '@windrose/api'
-import { type Name, readName } from '@windrose/dns'
+import { type Name, nameKey, Rtype, readName } from '@windrose/dns'
 import type { Challenge } from '@windrose/health'
+import { challengeKey } from '@windrose/snapshot'
 import { awaitServers } from '../../control/await-servers.ts'
 import type { Server } from '../../core/server.ts'
-import { awaitSecondaries } from './await-secondaries.ts'
 
 /** A change of `_acme-challenge` records, and how long to wait for the other name servers. */
 export interface ChallengeChange {
@@ -65,3 +65,38 @@ const DAY_MS = 86_400_000
 const PER_AUTHOR_MAX = 2000
 /** As many as fit into the part that servers exchange. */
 const RECORDS_MAX = 8000
+
+/**
+ * Waits until the secondaries that get a NOTIFY answer with a challenge, since an authority may ask any name server. Undefined if
+ * the zone has no secondaries.
+ */
+async function awaitSecondaries(
+  { host, served }: Server,
+  { owner, value }: { readonly owner: Name; readonly value: string },
+  maxMs: number,
+  signal?: AbortSignal,
+): Promise<{ have: string[]; missing: string[] } | undefined> {
+  const copy = served.current.compiled.copies.find(({ used }) => used.has(challengeKey(nameKey(owner))))
+  if (copy === undefined) return undefined
+  const { clock, dns } = host
+  const end = clock.monotonicMs() + maxMs
+  const reached = { have: [] as string[], missing: [] as string[] }
+  await Promise.all(
+    copy.notify.map(async ({ address, port }) => {
+      let hasIt = false
+      while (!hasIt && !signal?.aborted && clock.monotonicMs() + POLL_MS < end) {
+        await clock.sleep(POLL_MS)
+        const timeoutMs = Math.max(1, Math.min(ANSWER_MS, end - clock.monotonicMs()))
+        const response = await dns
+          .ask({ address, port, qname: owner, qtype: Rtype.TXT, timeoutMs, signal })
+          .catch(() => undefined)
+        hasIt = response?.answers.some(({ rdata }) => Buffer.from(rdata).includes(value)) === true
+      }
+      reached[hasIt ? 'have' : 'missing'].push(`${address} port ${port}`)
+    }),
+  )
+  return reached
+}
+
+const POLL_MS = 250
+const ANSWER_MS = 1000

@@ -30,6 +30,8 @@ type TransitionLine = HistoryLine & LoggedTransition & { readonly kind: 'transit
 export interface ProblemLine extends HistoryLine, Pick<FleetProblem, 'level' | 'subject' | 'message'> {
   readonly kind: 'problem'
   readonly action: 'began' | 'ended'
+  /** Its kind. Earlier releases do not write it. */
+  readonly problem?: string
 }
 
 /** The revision that this server answers with, written at every load and once a day. */
@@ -200,8 +202,16 @@ export class History {
     const { fleet } = this.#server
     const before = this.#problems
     this.#problems = new Map(fleet.problems.all.map((problem) => [`${problem.kind} ${problem.subject}`, problem]))
-    const add = (action: ProblemLine['action'], { level, subject, message }: FleetProblem): void =>
-      this.files.add({ kind: 'problem', at: this.#now(), action, level, subject, message } satisfies ProblemLine)
+    const add = (action: ProblemLine['action'], { kind: problem, level, subject, message }: FleetProblem): void =>
+      this.files.add({
+        kind: 'problem',
+        at: this.#now(),
+        action,
+        problem,
+        level,
+        subject,
+        message,
+      } satisfies ProblemLine)
     for (const [key, problem] of this.#problems) if (!before.has(key)) add('began', problem)
     for (const [key, problem] of before) if (!this.#problems.has(key)) add('ended', problem)
   }

@@ -141,11 +141,13 @@ export class Migration {
 
   async #noteDone(id: string): Promise<void> {
     this.#done.add(id)
-    await this.#history
+    const noted = this.#history
       .flush()
       .then(() => this.#file.save(() => ({ done: [...this.#done] })))
       // Without the note the source is read again at the next start, which does no harm.
       .catch(() => undefined)
+    this.#server.lifecycle.onStop(() => noted)
+    await noted
   }
 
   #fail(source: string, problem: string, advice: string): void {

@@ -91,6 +91,7 @@ test('a caller that leaves while its revision is compiled begins no rollout', as
     await api.idle()
     return tryRevision(...asked)
   })
+  const compile = jest.spyOn(server.host.compiler, 'everything')
   const gzip = jest.spyOn(server.host.compression, 'gzip')
   const body = JSON.stringify({ files: filesOf(61), parent: null })
   const headers = { ...AUTHORIZED, 'content-type': 'application/json' }
@@ -99,6 +100,7 @@ test('a caller that leaves while its revision is compiled begins no rollout', as
   await until(() => gzip.mock.calls.length === 2)
   await gzip.mock.results[1].value
   await clock.advance(100)
+  expect(compile.mock.calls.map(([, signal]) => signal.aborted)).toEqual([true])
   jest.restoreAllMocks()
   expect(server.rollouts.ledger).toEqual([])
 })

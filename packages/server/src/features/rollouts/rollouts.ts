@@ -39,7 +39,7 @@ export function startRollouts(server: Server): RolloutDriver {
     // Only to refuse what is too large before it is compiled.
     await compress(host, sent)
     // The contents have the revision without comments and unused files.
-    const { contents, configuration, warnings } = orRefuse(await reloader.tryRevision(sent, true))
+    const { contents, configuration, warnings } = orRefuse(await reloader.tryRevision(sent, { isSent: true, signal }))
     const packed = await compress(host, revisionIn(contents, configuration.file)!)
     const about = { author: authorOf(caller, author), reason, plan: printablePlan(plan) }
     const begun = await begin(rollouts, { ...about, kind: 'apply', content: packed.hash }, parent, packed, signal)
@@ -60,7 +60,7 @@ export function startRollouts(server: Server): RolloutDriver {
     if (content !== null && packed === undefined) {
       throw new ApiError(404, `this server does not have ${what}: ask another server, or apply its files again`)
     }
-    orRefuse(await reloader.tryRevision(packed?.revision))
+    orRefuse(await reloader.tryRevision(packed?.revision, { signal }))
     const about = { author: authorOf(caller, author), reason, plan: `Back to ${what}.` }
     const begun = await begin(rollouts, { ...about, kind: 'rollback', content }, parent, packed, signal)
     reply.code(201)

@@ -1,5 +1,5 @@
 import type { Configuration } from '@windrose/config'
-import { createTable, Fleet, indexEndpoints, PARTS, sourcesDiffer, watchChanged } from '@windrose/fleet'
+import { createTable, Fleet, indexEndpoints, PARTS, reindexChanged, sourcesDiffer } from '@windrose/fleet'
 import { BEAT_MS, TargetState } from '@windrose/health'
 import { cellVerdict, decide, UNPLACED, Verdict } from '@windrose/steering'
 import { Replicator } from '@windrose/store'
@@ -83,7 +83,7 @@ function openServer(name, added = [], saved = undefined) {
     beat: () => fleet.beat(),
     list: (endpoints) => {
       merged = mergeEndpoints(configuration, endpoints, new Map(), merged)
-      fleet.adopt(watchChanged(fleet.endpointIndex, merged.configuration, merged.changed), merged.changed)
+      fleet.adopt(reindexChanged(fleet.endpointIndex, merged.configuration, merged.changed), merged.changed)
     },
     verdict: (address) => cellVerdict(fleet.endpointIndex.table.health.cells[rowOf(address).index]),
   }

@@ -33,7 +33,7 @@ export function startSources(server: Server, { registry, journal }: RestoredSour
   host.clock.every(POLL_MS, async () => {
     fleet.problems.setAll(findSourceProblems(withSources))
     fleet.problems.set('host_left_out', findHostProblems(served, loader.templateCompiler))
-    await journal.repair()
+    await journal.repair(server.lifecycle.stopping)
     fleet.problems.set('sources_not_saved', findJournalProblems(journal))
   })
   return sources

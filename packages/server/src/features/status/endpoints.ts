@@ -1,8 +1,9 @@
-import type { EndpointBody, SiteBody, StatusBody } from '@windrose/api'
+import type { EndpointBody, StatusBody } from '@windrose/api'
 import type { Configuration } from '@windrose/config'
 import { createReporter, type EndpointReport } from '@windrose/fleet'
-import { cellStability, cellVerdict, DRAINED, FORCED, Verdict } from '@windrose/steering'
+import { cellStability, cellVerdict, FORCED, Verdict } from '@windrose/steering'
 import { printTime } from '../../control/print-values.ts'
+import { countEndpoints } from '../../core/fleet-summary.ts'
 import type { Server } from '../../core/server.ts'
 import { VERDICT_WORDS, type VerdictWord } from '../../core/transition-log.ts'
 
@@ -81,41 +82,6 @@ function endpointBody(
     stabilitySeconds: Number.isFinite(stability) ? stability : null,
     override: override?.id ?? null,
   }
-}
-
-type EndpointCounts = SiteBody['endpoints']
-
-/** Counts the endpoints of each service or site. `cells` are those of the health table. */
-export function countEndpoints(
-  { endpoints, ...configuration }: Configuration,
-  cells: Uint32Array,
-  by: 'service' | 'site',
-): readonly EndpointCounts[] {
-  const counts = configuration[`${by}s`].map(() => ({ total: 0, up: 0, flapping: 0, unknown: 0, down: 0, drained: 0 }))
-  const groups = groupsOf(endpoints, by)
-  for (let row = 0; row < groups.length; row++) {
-    const cell = cells[row]!
-    const count = counts[groups[row]!]!
-    count.total++
-    count[wordFor(cellVerdict(cell))]++
-    if ((cell & DRAINED) !== 0) count.drained++
-  }
-  return counts
-}
-
-/**
- * The number of each endpoint's service or site. It is kept, because reading it from a hundred thousand objects takes several times
- * as long as counting them.
- */
-function groupsOf(endpoints: Configuration['endpoints'], by: 'service' | 'site'): Uint32Array {
-  const groups = GROUPS[by].get(endpoints) ?? Uint32Array.from(endpoints, (endpoint) => endpoint[by])
-  GROUPS[by].set(endpoints, groups)
-  return groups
-}
-
-const GROUPS = {
-  service: new WeakMap<Configuration['endpoints'], Uint32Array>(),
-  site: new WeakMap<Configuration['endpoints'], Uint32Array>(),
 }
 
 /** `cells` are those of the health table. */

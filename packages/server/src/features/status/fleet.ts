@@ -1,8 +1,8 @@
 import type { KnownAgentBody, KnownServerBody, StatusBody } from '@windrose/api'
-import { hasSameSettings } from '@windrose/config'
-import { type Peer, predictLosses, sourcesDiffer } from '@windrose/fleet'
+import { type Peer, predictLosses } from '@windrose/fleet'
 import { isUpState, TargetState } from '@windrose/health'
 import { printTime } from '../../control/print-values.ts'
+import { findDiffering, peerState } from '../../core/fleet-summary.ts'
 import type { Server } from '../../core/server.ts'
 import { type Dashboards, openDashboardUrl } from './dashboard-url.ts'
 
@@ -59,29 +59,12 @@ export function serverBodies(
   return [own, ...others]
 }
 
-/** The living servers whose settings, verdicts or sources differ from those of this server. */
-export function findDiffering(fleet: Server['fleet']): readonly Peer[] {
-  // Hashing all verdicts takes time: do it only if there is another server.
-  let digest: string | undefined
-  return fleet.peers.filter(({ kind, isAlive, body }) => {
-    if (kind !== 'server' || !isAlive) return false
-    if (!hasSameSettings(body, fleet.endpointIndex.configuration)) return true
-    digest ??= fleet.digest
-    return body.digest !== digest || sourcesDiffer(fleet.sourceDigest, body.sources)
-  })
-}
-
 export function agentBodies({ fleet }: Pick<Server, 'fleet'>): readonly KnownAgentBody[] {
   return byName(fleet.peers, 'agent').map((peer) => ({
     ...peerBody(fleet, peer),
     targets: peer.states.reduce((sum, state) => sum + (state === TargetState.none ? 0 : 1), 0),
     skipped: peer.body.skipped ?? null,
   }))
-}
-
-export function peerState({ isAlive, body }: Peer): KnownAgentBody['state'] {
-  if (!isAlive) return 'silent'
-  return body.cut ? 'cut off' : 'voting'
 }
 
 function byName(peers: readonly Peer[], kind: Peer['kind']): readonly Peer[] {

@@ -93,12 +93,10 @@ function describeService(
   if (service === undefined) throw new ApiError(404, `no service "${name.slice(0, 100)}"`)
   const { listed, leftOut } = listEndpoints(server, { service: name, limit: ENDPOINTS_SHOWN, wanted })
   const shown = new Map([...listed].map((endpoint) => [endpoint.id, endpoint]))
-  const endpointIndex = new Map(
-    fleet.endpointIndex.endpoints.filter(({ id }) => shown.has(id)).map((one) => [one.id, one]),
-  )
+  const byId = new Map(fleet.endpointIndex.endpoints.filter(({ id }) => shown.has(id)).map((one) => [one.id, one]))
   const report = createReporter(fleet)
   const endpoints = [...shown.values()].map((endpoint) => {
-    const own = endpointIndex.get(endpoint.id)!
+    const own = byId.get(endpoint.id)!
     const seen = report(own)
       .seen()
       .map(({ verdict, latencyMs = null, ...sight }) => ({
@@ -114,7 +112,7 @@ function describeService(
     ...namesByService(zones, configuration.services.length, NAMES_SHOWN)[index]!,
     sites: sitesByService(server)[index]!.map((one) => ({ ...one, answersPerSecond: answerRates.of(name, one.site) })),
     answers: Number.isFinite(service.answers) ? service.answers : null,
-    checks: checksOf(fleet.endpointIndex, endpointIndex.values()),
+    checks: checksOf(fleet.endpointIndex, byId.values()),
     endpoints,
     endpointsLeftOut: leftOut,
   }

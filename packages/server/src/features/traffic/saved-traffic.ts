@@ -44,9 +44,9 @@ export class TrafficFile {
   }
 
   /** Never rejects. Of several failures in a row, the first is logged. */
-  async save(traffic: SavedTraffic): Promise<void> {
+  async save(traffic: () => SavedTraffic): Promise<void> {
     try {
-      await this.#file.save(() => traffic)
+      await this.#file.save(traffic)
       this.#isFailing = false
     } catch (error) {
       const message = `traffic statistics not saved: ${(error as Error).message}; a restart would lose them`

@@ -29,7 +29,7 @@ export const KEYS_KEPT = 100
 export const KEYS_OPEN = 400
 
 export const LISTS: readonly List[] = ['queries', ...TOPS]
-export const SERIES: readonly List[] = ['queries', 'sites']
+const SERIES: readonly List[] = ['queries', 'sites']
 
 /** The queries of this server in the last hour, day and week, in bounded memory: rare keys make room for frequent ones. */
 export class TimeSeries {

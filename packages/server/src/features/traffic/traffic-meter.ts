@@ -50,12 +50,7 @@ export class Traffic {
     this.#series = new TimeSeries(saved?.ledger)
     this.#firstAt = saved?.firstAt
     this.#others = new Map(saved?.others)
-    this.#part = fleet.parts.share('traffic', {
-      read: readReport,
-      onReceived: (report, { vantage, name }) => {
-        if (report !== undefined) this.#others.set(`${vantage}/${name}`, report)
-      },
-    })
+    this.#part = fleet.parts.share('traffic', { read: readReport })
     for (const { service, map, classes } of saved?.classes ?? []) {
       for (const [number, queries] of classes)
         this.#classes.add(service, map, number, queries * fading(now - saved!.at))
@@ -142,6 +137,9 @@ export class Traffic {
 
   /** A report is kept for a week, so that the traffic of a lost data centre stays in the charts. */
   #othersAt(now: number): ReadonlyMap<string, Report> {
+    // Read here, and not on arrival: a report may have megabytes, and must not hold up the verdicts.
+    for (const { server, body } of this.#part.all())
+      if (body !== undefined) this.#others.set(`${server.vantage}/${server.name}`, body)
     const kept = [...this.#others].filter(
       ([id, { at }]) => id !== this.#server.id && Math.abs(now - at) < SPANS.week.ms,
     )
@@ -157,8 +155,10 @@ export class Traffic {
   #save(now: number): Promise<void> {
     this.#takeOver()
     this.#savedAt = now
-    const own = { firstAt: this.#firstAt, ledger: this.#series.saved, classes: this.#classes.all }
-    return this.#file.save({ at: now, ...own, others: [...this.#othersAt(now)] })
+    return this.#file.save(() => {
+      const own = { firstAt: this.#firstAt, ledger: this.#series.saved, classes: this.#classes.all }
+      return { at: now, ...own, others: [...this.#othersAt(now)] }
+    })
   }
 
   /** In an upgrade the old process saves its last queries after this one has started. So the file is read once more. */

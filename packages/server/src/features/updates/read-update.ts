@@ -11,7 +11,7 @@ export interface Update {
 }
 
 /** Prerequisites and changes of one message together: enough to replace a full list, address by address. */
-export const UPDATE_RECORDS_MAX = 2000
+const UPDATE_RECORDS_MAX = 2000
 
 /** Reads the sections of an UPDATE, with the checks of RFC 2136 3.1, 3.2 and 3.4.1 that need no zone data. */
 export function readUpdate({ questions, answers, authorities }: Message): Update | UpdateRefusal {

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs'
 import type { Server as HttpsServer } from 'node:https'
 import { join } from 'node:path'
-import { descriptorOf, type HeldSockets } from '@windrose/answering'
+import { connectionShares, descriptorLimit, descriptorOf, type HeldSockets } from '@windrose/answering'
 import type { Configuration } from '@windrose/config'
 import { StartRefused } from '@windrose/snapshot'
 import { type Cancel, type Disk, watchFiles } from '@windrose/system'
@@ -25,16 +25,16 @@ export interface Control {
 }
 
 /** Uses HTTP on loopback addresses, and HTTPS on others. Throws a StartRefused if the certificate is unusable. */
-export function createControl(parts: Server, { listen, tls, metrics }: Wanted, grants: GuardRules['grants']): Control {
-  const pair = tls && readPair(parts.host.disk, tls)
-  const present = (): Wanted => parts.served.current.compiled.configuration.control
+export function createControl(server: Server, { listen, tls, metrics }: Wanted, grants: GuardRules['grants']): Control {
+  const pair = tls && readPair(server.host.disk, tls)
+  const present = (): Wanted => server.served.current.compiled.configuration.control
   const apis = listen.map((place) => {
     const isLocal = isLoopback(place.address)
     const rules: GuardRules = {
       address: place.address,
       isLocal,
       grants,
-      now: parts.host.clock.wallMs,
+      now: server.host.clock.wallMs,
       get readers() {
         return present().readers
       },
@@ -42,45 +42,50 @@ export function createControl(parts: Server, { listen, tls, metrics }: Wanted, g
         return present().proxy
       },
     }
-    const server = createControlServer(parts, rules, isLocal ? undefined : pair)
-    return { server, place, what: 'the control API', setting: '"control.listen"' }
+    const http = createControlServer(
+      server,
+      rules,
+      connectionShares(descriptorLimit()).control,
+      isLocal ? undefined : pair,
+    )
+    return { http, place, what: 'the control API', setting: '"control.listen"' }
   })
-  const monitored = { readiness: () => parts.readiness.waitingFor(), metrics: () => parts.metrics.collect() }
+  const monitored = { readiness: () => server.readiness.waitingFor(), metrics: () => server.metrics.collect() }
   const all = metrics
     ? [
         ...apis,
         {
-          server: createMonitoringServer(monitored, parts.host.clock),
+          http: createMonitoringServer(monitored, server.host.clock),
           place: metrics,
           what: 'the metrics',
           setting: '"control.metrics"',
         },
       ]
     : apis
-  const secured = apis.filter(({ place }) => !isLoopback(place.address)).map(({ server }) => server)
-  const stopWatching = tls && followPair(parts, tls, secured)
+  const secured = apis.filter(({ place }) => !isLoopback(place.address)).map(({ http }) => http)
+  const stopWatching = tls && followPair(server, tls, secured)
   return {
     listen: async (held) => {
       const bound: string[] = []
-      for (const { server, place, what, setting } of all) {
-        bound.push(await listenHttp(server, place, { what, setting, held }))
+      for (const { http, place, what, setting } of all) {
+        bound.push(await listenHttp(http, place, { what, setting, held }))
       }
       const local = Math.max(
         0,
         listen.findIndex(({ address }) => isLoopback(address)),
       )
-      writeApiFile(parts.stateDir, `${isLoopback(listen[local]!.address) ? 'http' : 'https'}://${bound[local]}`)
+      writeApiFile(server.stateDir, `${isLoopback(listen[local]!.address) ? 'http' : 'https'}://${bound[local]}`)
       return bound
     },
-    sockets: () => all.flatMap(({ server }) => descriptorOf(server.server) ?? []),
+    sockets: () => all.flatMap(({ http }) => descriptorOf(http.server) ?? []),
     close: async () => {
       stopWatching?.()
       // Fastify does this only some time after its `close` was called.
-      for (const { server } of all) {
-        server.server.close()
-        server.server.closeAllConnections()
+      for (const { http } of all) {
+        http.server.close()
+        http.server.closeAllConnections()
       }
-      await Promise.all(all.map(({ server }) => server.close()))
+      await Promise.all(all.map(({ http }) => http.close()))
     },
   }
 }

@@ -1,4 +1,3 @@
-import { setTimeout as sleep } from 'node:timers/promises'
 import { type HeldSockets, printListenAddress, type TransportChoice, type XdpAttachment } from '@windrose/answering'
 import { printBuild } from '@windrose/api'
 import type { SocketAddress } from '@windrose/config'
@@ -6,7 +5,7 @@ import type { SavedFleet } from '@windrose/fleet'
 import type { ReloadOutcome, ReloadTrigger } from '@windrose/snapshot'
 import { loadLibc, standBeside } from '@windrose/system'
 import type { Logger } from 'pino'
-import type { StartedServer } from '../../features.ts'
+import type { ServerRun } from '../../core/server-run.ts'
 import { changedSince } from '../hand-over/changed-since.ts'
 import { offerHandOver } from '../hand-over/offer.ts'
 import type { Predecessor } from '../hand-over/take-over.ts'
@@ -63,11 +62,10 @@ interface Claimed {
 }
 
 /** Runs a started server: it answers queries until it is stopped or replaced by another process. */
-export function runProcess({ server, answer }: StartedServer, options: StartOptions, claimed: Claimed): RunningServer {
-  const { lifecycle, readiness, served, loader, answering, fleet, log, stateDir } = server
+export function runProcess(run: ServerRun, options: StartOptions, claimed: Claimed): RunningServer {
+  const { lifecycle, served, loader, answering, fleet, log, stateDir } = run.server
   const { control, predecessor, held } = claimed
   const supervisor = findSupervisor()
-  let isStopping = false
   let stopped: Promise<void> | undefined
   let resolveReplaced: () => void
   const replaced = new Promise<void>((resolve) => {
@@ -75,8 +73,7 @@ export function runProcess({ server, answer }: StartedServer, options: StartOpti
   })
 
   async function begin(): Promise<void> {
-    await answer(() => isStopping)
-    const started = answering.current
+    const started = await run.answer()
     if (started === undefined) return
     if (predecessor !== undefined) await replace(predecessor)
     lifecycle.run()
@@ -105,9 +102,7 @@ export function runProcess({ server, answer }: StartedServer, options: StartOpti
     const last = await before.end()
     standBeside()
     lifecycle.onStop(takePassedLock(stateDir))
-    lifecycle.ownsState.set(true)
-    if (last !== undefined) await fleet.recall(last)
-    await fleet.save()
+    await run.takeOver(last)
     const { pid, version, commit } = before
     log.info({ event: 'took_over', pid, version, commit }, `took over from windrose ${printBuild(before)} (pid ${pid})`)
     // It may have reloaded, or transferred a zone, after this process read the files.
@@ -126,9 +121,8 @@ export function runProcess({ server, answer }: StartedServer, options: StartOpti
       passLock(stateDir, pid)
       // What comes from now on is for the next process, which has the same sockets: a drain that came here would be lost.
       void control.close()
-      const last = fleet.state
-      lifecycle.leave()
-      stopped ??= stop(0)
+      const last = run.leave()
+      stopped ??= run.stop(0, ready)
       void stopped.then(resolveReplaced)
       return last
     }
@@ -152,16 +146,6 @@ export function runProcess({ server, answer }: StartedServer, options: StartOpti
     }
   }
 
-  async function stop(delayMs: number): Promise<void> {
-    isStopping = true
-    readiness.waitFor('stopping', () => 'stopping')
-    await ready.catch(() => undefined)
-    // Load balancers and other senders of queries need time to notice that the server is not ready.
-    if (answering.current !== undefined) await sleep(delayMs)
-    await lifecycle.stop()
-    log.info({ component: 'server', event: 'stopped' }, 'stopped')
-  }
-
   const ready = begin()
   // The caller may await this promise later.
   ready.catch(() => undefined)
@@ -179,7 +163,7 @@ export function runProcess({ server, answer }: StartedServer, options: StartOpti
     stop: () => {
       // A process that never answered may have been about to replace another one, which keeps running.
       if (answering.current !== undefined) void supervisor.then(({ stopping }) => stopping())
-      stopped ??= stop(served.current.compiled.configuration.server.stopDelayMs)
+      stopped ??= run.stop(served.current.compiled.configuration.server.stopDelayMs, ready)
       return stopped
     },
   }

@@ -72,8 +72,8 @@ export async function startProcess(options: ProcessOptions): Promise<RunningServ
     })
     const name = health.name ?? obtainServerName(stateDir)
     const self = { vantage: health.vantage ?? name, name }
-    const started = startFeatures({ ...loading, host, lifecycle, self, compiled, inherited: predecessor?.state })
-    const server: Server = started.server
+    const { run } = startFeatures({ ...loading, host, lifecycle, self, compiled, inherited: predecessor?.state })
+    const server: Server = run.server
     watchProcess(server)
 
     const control = createControl(server, wanted, followGrants(ownToken, server))
@@ -84,7 +84,7 @@ export async function startProcess(options: ProcessOptions): Promise<RunningServ
       { component: 'server', event: 'starting', ...BUILD, revision, stateDir },
       `windrose ${printBuild(BUILD)} starting`,
     )
-    return runProcess(started, options, { control, address: address!, predecessor, held, xdp: attachmentsOf(xdp) })
+    return runProcess(run, options, { control, address: address!, predecessor, held, xdp: attachmentsOf(xdp) })
   } catch (error) {
     await lifecycle.stop()
     throw error

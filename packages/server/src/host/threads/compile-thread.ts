@@ -45,8 +45,8 @@ export function compileThread(
       (outcome) => ('answer' in outcome ? outcome.answer : refusal(explain(outcome), 'ended')),
       (error: Error) => refusal(error.message, 'not started'),
     )
-  const runBehind = <Result>(request: CompileRequest): Promise<Result | CompileRefusal> =>
-    run({ request, isBehind: true }, { deadlineMs: COMPILE_LIMIT_MS })
+  const runBehind = <Result>(request: CompileRequest, signal?: AbortSignal): Promise<Result | CompileRefusal> =>
+    run({ request, isBehind: true }, { deadlineMs: COMPILE_LIMIT_MS, signal })
   let begun: Promise<Compiled | CompileRefusal> | undefined
   return {
     begin: (files, isSuccessor) =>
@@ -55,10 +55,10 @@ export function compileThread(
         // A reload seldom follows the start, and the thread of the start has the most memory.
         begun = run<Compiled>(task, { isLast: !isSuccessor, onLoaded }).finally(onLoaded)
       }),
-    everything: (files) => {
+    everything: (files, signal) => {
       const first = begun
       begun = undefined
-      return first ?? runBehind({ kind: 'everything', files })
+      return first ?? runBehind({ kind: 'everything', files }, signal)
     },
     zones: (files, geography) => runBehind({ kind: 'zones', files, geography }),
     geography: (geo) => runBehind({ kind: 'geography', geo }),
@@ -69,9 +69,8 @@ function refusal(why: string, thread: NonNullable<CompileRefusal['thread']>): Co
   return { refusal: `compiling failed: ${why}`, problems: [], thread }
 }
 
-/** A compilation is neither cancelled nor stopped. */
 function explain(outcome: TaskFailure): string {
   if (outcome.failure === 'crashed') return outcome.message
   if (outcome.failure === 'exited') return `the thread ended with code ${outcome.code}`
-  return `it took longer than ${COMPILE_LIMIT_MS / 1000} s`
+  return outcome.failure === 'late' ? `it took longer than ${COMPILE_LIMIT_MS / 1000} s` : `it was ${outcome.failure}`
 }

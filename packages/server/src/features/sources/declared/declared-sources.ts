@@ -16,7 +16,7 @@ interface Followed {
 
 /** Follows the files and SRV names that pools declare, and empties the lists of those that have left the configuration. */
 export function followDeclaredSources(server: WithSources): void {
-  const { host, served, stores, fleet } = server
+  const { host, lifecycle, served, stores, fleet } = server
   const { clock } = host
   /** By the declaration as JSON. */
   let followed = new Map<string, Followed>()
@@ -61,7 +61,7 @@ export function followDeclaredSources(server: WithSources): void {
     one.isBusy = true
     try {
       const reading = await one.readFile?.()
-      if (followed.get(key) !== one) return
+      if (followed.get(key) !== one || lifecycle.stopping.aborted) return
       if (reading !== undefined) one.publisher.take(reading)
       if (knowsLists()) await one.publisher.publish()
     } finally {

@@ -13,16 +13,19 @@ export function fileReader(
 ): () => Promise<SourceReading | undefined> {
   const watcher = new FileWatcher(host, file, { stillMs: STILL_MS, seesAttributes: true })
 
+  const unreadable = (why: string): SourceReading => ({ problem: `cannot read ${file}: ${why}` })
+
   async function read(): Promise<SourceReading | undefined> {
     const version = await watcher.poll()
     if (version === undefined) return undefined
     const { info, stillMs } = version
-    if (info.size > FILE_OCTETS_MAX) throw new Error(`it has more than the ${FILE_OCTETS_MAX >> 20} MiB allowed`)
+    if (info.size > FILE_OCTETS_MAX) return unreadable(`it has more than the ${FILE_OCTETS_MAX >> 20} MiB allowed`)
     const octets = host.disk.readRegularFile(file, FILE_OCTETS_MAX)
     if (await watcher.hasChanged()) return undefined
-    const problem = 'problem' in octets ? octets.problem : binaryProblem(octets)
-    if (problem !== undefined) throw new Error(problem)
-    const text = plainSpaces(decodeText(octets as Uint8Array))
+    if ('problem' in octets) throw new Error(octets.problem)
+    const problem = binaryProblem(octets)
+    if (problem !== undefined) return unreadable(problem)
+    const text = plainSpaces(decodeText(octets))
     // A writer may have paused after it has emptied the file, or in the middle of an address.
     if (stillMs < UNFINISHED_MS && !/[\n\]]$/.test(text)) {
       watcher.reportAgain(UNFINISHED_MS)
@@ -37,8 +40,9 @@ export function fileReader(
 
   return () =>
     read().catch((error) => {
+      // A file may become readable without a new write.
       watcher.reportAgain()
-      return { problem: `cannot read ${file}: ${reasonOf(error)}` }
+      return unreadable(reasonOf(error))
     })
 }
 

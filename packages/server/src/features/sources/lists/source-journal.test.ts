@@ -28,10 +28,11 @@ beforeEach(async () => {
     ...real,
     appendSync: (path, text) => offer(path, text) ?? real.appendSync(path, text),
     replaceSync: (path, text, mode) => offer(path, text) ?? real.replaceSync(path, text, mode),
-    replace: async (path, write, mode) => {
+    replace: async (path, write, mode, signal) => {
       if (path !== file()) return real.replace(path, write, mode)
       const pieces = []
       await write({ writeFile: async (piece) => onPiece() ?? offer(path, piece) ?? pieces.push(piece) })
+      signal.throwIfAborted()
       real.replaceSync(path, pieces.join(''), mode)
     },
   }
@@ -82,7 +83,7 @@ test('a file that cannot be written is a failure until it is repaired', async ()
   registry.merge([listOf('c')], 'taken', 1)
   expect(journal.failure).toContain('not written')
   rmSync(file(), { recursive: true })
-  await journal.repair()
+  await journal.repair(new AbortController().signal)
   expect([journal.failure, reopen().registry.lists]).toEqual([undefined, [listOf('c')]])
 })
 

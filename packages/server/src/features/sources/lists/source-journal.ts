@@ -57,13 +57,13 @@ export class SourceJournal {
 
   /**
    * Tries again after a failure. A disk may be full for hours, so the lists are printed piece by piece: the attempt ends with the
-   * first piece that does not fit, and other work runs in between.
+   * first piece that does not fit, and other work runs in between. After `leaving`, the file belongs to the next process.
    */
-  async repair(): Promise<void> {
+  async repair(leaving: AbortSignal): Promise<void> {
     if (!this.#isOwn || this.failure === undefined || this.#missed !== undefined) return
     const missed: SourceList[] = []
     this.#missed = missed
-    await this.#rewriteInPieces()
+    await this.#rewriteInPieces(leaving)
     this.#missed = undefined
     this.#append(missed)
     await this.flush()
@@ -120,16 +120,15 @@ export class SourceJournal {
     }
   }
 
-  async #rewriteInPieces(): Promise<void> {
+  async #rewriteInPieces(leaving: AbortSignal): Promise<void> {
     let octets = 0
     const write = async (draft: Draft): Promise<void> => {
       for (const piece of printPieces(this.#registry.lists)) {
         await draft.writeFile(piece)
         octets += piece.length
       }
-      if (!this.#isOwn) throw new Error('this process no longer owns the state directory')
     }
-    await this.#host.disk.replace(this.#file, write, MODE).then(
+    await this.#host.disk.replace(this.#file, write, MODE, leaving).then(
       () => this.#noteRewritten(octets),
       (error) => this.#fail(error),
     )

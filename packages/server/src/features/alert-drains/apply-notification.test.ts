@@ -1,7 +1,7 @@
 import { tidyOverrides } from '@windrose/fleet/instructions/alert-versions'
 import { EMPTY_SET, listInForce, mergeSets } from '@windrose/health'
 import fc from 'fast-check'
-import { applyNotification, reconcileDrains } from './alert-drains.ts'
+import { applyNotification, reconcileDrains } from './apply-notification.ts'
 
 const HOUR = 3_600_000
 const FRA = { kind: 'site', site: 'fra' }

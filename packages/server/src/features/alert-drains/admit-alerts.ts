@@ -6,7 +6,7 @@ import type { TimeSlice } from '@windrose/system'
 import { printableText } from '@windrose/text'
 import { knownNames, readKnownTarget, type TargetNames } from '@windrose/what-if'
 import { findExcess } from '../../control/access/token-limits.ts'
-import type { AdmittedAlerts, RefusedAlerts, TargetAlerts } from './alert-drains.ts'
+import type { AdmittedAlerts, RefusedAlerts, TargetAlerts } from './apply-notification.ts'
 import type { SentAlert } from './read-notification.ts'
 
 interface Sender {

@@ -6,12 +6,12 @@ import { addRoute, type Call } from '../../core/routes.ts'
 import type { Server } from '../../core/server.ts'
 import { logCleared, logMade, printOverride } from '../overrides/print-override.ts'
 import { admitAlerts } from './admit-alerts.ts'
-import { applyNotification, reconcileDrains } from './alert-drains.ts'
+import { applyNotification, reconcileDrains } from './apply-notification.ts'
 import { parseNotifications, type SentAlert } from './read-notification.ts'
 import type { DrainChange } from './target-drain.ts'
 
 /** The webhook of Alertmanager: a target is drained while an alert fires for it. `TargetDrain` decides when that begins and ends. */
-export function startAlerts(server: Server): void {
+export function startAlertDrains(server: Server): void {
   keepDrainsReconciled(server)
   server.routes.addHttp((http) => {
     // A scope of its own, because the route has its own parser.

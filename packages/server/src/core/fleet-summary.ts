@@ -1,0 +1,59 @@
+import type { KnownAgentBody, SiteBody } from '@windrose/api'
+import { type Configuration, hasSameSettings } from '@windrose/config'
+import { type Fleet, type Peer, sourcesDiffer } from '@windrose/fleet'
+import { cellVerdict, DRAINED } from '@windrose/steering'
+import { VERDICT_WORDS } from './transition-log.ts'
+
+// What both the status and the metrics report.
+
+/** The living servers whose settings, verdicts or sources differ from those of this server. */
+export function findDiffering(fleet: Fleet): readonly Peer[] {
+  // Hashing all verdicts takes time: do it only if there is another server.
+  let digest: string | undefined
+  return fleet.peers.filter(({ kind, isAlive, body }) => {
+    if (kind !== 'server' || !isAlive) return false
+    if (!hasSameSettings(body, fleet.endpointIndex.configuration)) return true
+    digest ??= fleet.digest
+    return body.digest !== digest || sourcesDiffer(fleet.sourceDigest, body.sources)
+  })
+}
+
+export function peerState({ isAlive, body }: Peer): KnownAgentBody['state'] {
+  if (!isAlive) return 'silent'
+  return body.cut ? 'cut off' : 'voting'
+}
+
+type EndpointCounts = SiteBody['endpoints']
+
+/** Counts the endpoints of each service or site. `cells` are those of the health table. */
+export function countEndpoints(
+  { endpoints, ...configuration }: Configuration,
+  cells: Uint32Array,
+  by: 'service' | 'site',
+): readonly EndpointCounts[] {
+  const counts = configuration[`${by}s`].map(() => ({ total: 0, up: 0, flapping: 0, unknown: 0, down: 0, drained: 0 }))
+  const groups = groupsOf(endpoints, by)
+  for (let row = 0; row < groups.length; row++) {
+    const cell = cells[row]!
+    const count = counts[groups[row]!]!
+    count.total++
+    count[VERDICT_WORDS[cellVerdict(cell)]!]++
+    if ((cell & DRAINED) !== 0) count.drained++
+  }
+  return counts
+}
+
+/**
+ * The number of each endpoint's service or site. It is kept, because reading it from a hundred thousand objects takes several times
+ * as long as counting them.
+ */
+function groupsOf(endpoints: Configuration['endpoints'], by: 'service' | 'site'): Uint32Array {
+  const groups = GROUPS[by].get(endpoints) ?? Uint32Array.from(endpoints, (endpoint) => endpoint[by])
+  GROUPS[by].set(endpoints, groups)
+  return groups
+}
+
+const GROUPS = {
+  service: new WeakMap<Configuration['endpoints'], Uint32Array>(),
+  site: new WeakMap<Configuration['endpoints'], Uint32Array>(),
+}

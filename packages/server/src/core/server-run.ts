@@ -1,0 +1,112 @@
+import type { Answering, AnsweringEvent, AnswerUpdate } from '@windrose/answering'
+import type { Configuration } from '@windrose/config'
+import type { Fleet, SavedFleet } from '@windrose/fleet'
+import type { Value } from '@windrose/system'
+import type { Logger } from 'pino'
+import { FIRST_ANSWER_WAIT_MS } from './lifecycle.ts'
+import type { Server } from './server.ts'
+
+/** A server whose features have started. Its process takes it through these steps, and so can a simulation. */
+export class ServerRun {
+  readonly server: Server
+  readonly #answering: Value<Answering | undefined>
+  readonly #onUpdate: AnswerUpdate
+  /** A reload does not change the sockets and threads. */
+  readonly #atStart: Configuration
+  #isStopping = false
+
+  constructor(server: Server, answering: Value<Answering | undefined>, onUpdate: AnswerUpdate) {
+    this.server = server
+    this.#answering = answering
+    this.#onUpdate = onUpdate
+    this.#atStart = server.served.current.compiled.configuration
+    server.readiness.waitFor('answering', () => 'DNS: not answering queries yet')
+    // Only now, because the first beat recalls the parts that the features have shared.
+    void server.fleet.beat()
+  }
+
+  /** Waits for what the first answers must know, then answers queries. Undefined if the server has begun to stop before. */
+  async answer(): Promise<Answering | undefined> {
+    const { host, lifecycle, served, readiness, log } = this.server
+    // After a takeover the verdicts of the previous process are used, so there is no wait for them.
+    const verdicts = lifecycle.ownsState.current && firstVerdicts(this.server, () => this.#isStopping)
+    await Promise.all([verdicts, lifecycle.prepareFirstAnswer()])
+    await served.joined()
+    if (this.#isStopping) return undefined
+    const { listen, server: settings } = this.#atStart
+    const started = await host.startAnswering({
+      listen,
+      snapshot: served.current.snapshot,
+      udpThreads: settings.udpThreads,
+      tcp: settings.tcp,
+      onEvent: (event) => logEvent(log, event),
+      onUpdate: this.#onUpdate,
+    })
+    lifecycle.onStop(() => started.stop())
+    this.#answering.set(started)
+    readiness.done('answering')
+    return started
+  }
+
+  /** Takes the state directory from the previous process, with what that has learnt since this one started. */
+  async takeOver(last: SavedFleet | undefined): Promise<void> {
+    const { lifecycle, fleet } = this.server
+    lifecycle.ownsState.set(true)
+    if (last !== undefined) await fleet.recall(last)
+    await fleet.save()
+  }
+
+  /** Returns the last state for the process that takes over. `stop` follows. */
+  leave(): SavedFleet {
+    const last = this.server.fleet.state
+    this.server.lifecycle.leave()
+    return last
+  }
+
+  /** Is not ready from now on, waits for `starting`, answers for another `delayMs`, and closes everything. */
+  async stop(delayMs: number, starting: Promise<unknown>): Promise<void> {
+    const { host, lifecycle, readiness, log } = this.server
+    this.#isStopping = true
+    readiness.waitFor('stopping', () => 'stopping')
+    await starting.catch(() => undefined)
+    // Load balancers and other senders of queries need time to notice that the server is not ready.
+    if (this.#answering.current !== undefined) await host.clock.sleep(delayMs)
+    await lifecycle.stop()
+    log.info({ component: 'server', event: 'stopped' }, 'stopped')
+  }
+}
+
+/** Short enough not to delay the first answer. */
+const POLL_MS = 10
+const BEAT_POLLS = 10
+
+/** First probes are spread over a second at most; in addition, each may take its whole timeout. */
+const FIRST_SPREAD_MS = 1250
+
+function firstVerdictsMs(probeTargets: Fleet['endpointIndex']['targets']): number {
+  return Math.max(
+    FIRST_ANSWER_WAIT_MS,
+    probeTargets.reduce((max, { check }) => Math.max(max, check.timeoutMs + FIRST_SPREAD_MS), 0),
+  )
+}
+
+/**
+ * Resolves when every target has a result and the stores were read, after a time limit, or when `isOver` returns true. Without its
+ * disk, a server knows drains only from the stores. If another server disagrees with its checks, it also waits to hear that one.
+ */
+async function firstVerdicts({ fleet, host: { clock } }: Server, isOver: () => boolean): Promise<void> {
+  const end = clock.monotonicMs() + firstVerdictsMs(fleet.endpointIndex.targets)
+  const isWaiting = (): boolean => fleet.countUnseen() > 0 || !fleet.replicator.hasReadStores
+  for (let i = 1; ((clock.monotonicMs() < end && isWaiting()) || fleet.awaitsPeers) && !isOver(); i++) {
+    // The first beat came before the connections to the stores.
+    if (i % BEAT_POLLS === 0 && (!fleet.replicator.hasReadStores || fleet.awaitsPeers)) void fleet.beat()
+    await clock.sleep(POLL_MS)
+  }
+  // The first answers must know everything that has arrived.
+  fleet.step()
+}
+
+function logEvent(log: Logger, { kind, thread, message }: AnsweringEvent): void {
+  const level = kind === 'thread_failed' ? 'error' : kind === 'zone_sent' ? 'info' : 'warn'
+  log[level]({ component: 'answering', thread, event: kind }, message)
+}
