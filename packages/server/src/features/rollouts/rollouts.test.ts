@@ -92,14 +92,13 @@ test('a caller that leaves while its revision is compiled begins no rollout', as
     return tryRevision(...asked)
   })
   const compile = jest.spyOn(server.host.compiler, 'everything')
-  const gzip = jest.spyOn(server.host.compression, 'gzip')
+  const begin = jest.spyOn(server.rollouts, 'begin')
+  const throwIfAborted = jest.spyOn(AbortSignal.prototype, 'throwIfAborted')
   const body = JSON.stringify({ files: filesOf(61), parent: null })
   const headers = { ...AUTHORIZED, 'content-type': 'application/json' }
   await expect(api.call('POST', '/api/v1/rollouts', headers, body, leave.signal)).rejects.toThrow('aborted')
-  // The second compression is the last wait before the rollout would begin.
-  await until(() => gzip.mock.calls.length === 2)
-  await gzip.mock.results[1].value
-  await clock.advance(100)
+  // The compiler of the fixture ignores the signal, so the request reaches its last check.
+  await until(() => begin.mock.calls.length > 0 || throwIfAborted.mock.results.some(({ type }) => type === 'throw'))
   expect(compile.mock.calls.map(([, signal]) => signal.aborted)).toEqual([true])
   jest.restoreAllMocks()
   expect(server.rollouts.ledger).toEqual([])

@@ -164,3 +164,19 @@ test.each([
   const { failure } = await server.reloader.reload('api')
   expect(failure.problems.map((problem) => problem.message)).toContainEqual(expect.stringContaining(message))
 })
+
+test('hosts that are compiled while the server leaves are not served', async () => {
+  const { compiler } = server.host
+  const { everything } = compiler
+  const compiled = new Promise((resolve) => {
+    jest.spyOn(compiler, 'everything').mockImplementationOnce((files) => {
+      server.lifecycle.leave()
+      return everything(files).finally(resolve)
+    })
+  })
+  void list([SHOP])
+  await compiled
+  await server.host.clock.sleep(0)
+  jest.restoreAllMocks()
+  expect(endpointsOf(SHOP)).toBeUndefined()
+})

@@ -227,3 +227,13 @@ test('compiling a configuration does not read the files of its sources', async (
   const { configuration, contents } = server.served.current.compiled
   expect([...configuration.files, ...contents.keys()]).not.toContain(server.file)
 })
+
+test('a file that is read while the server leaves changes no list', async () => {
+  const server = await open()
+  server.write('192.0.2.10\n')
+  await pass()
+  server.write('192.0.2.11\n')
+  server.lifecycle.leave()
+  await pass()
+  expect(server.pool()).toEqual(['192.0.2.10 1'])
+})
