@@ -4,4 +4,4 @@ test('clients soon get the other sites when a site is destroyed with its name se
   const chaos = new Running(process.execPath, ['scripts/chaos.mjs', '--built', '--short'])
   const code = await chaos.closed
   if (code !== 0) throw new Error(chaos.output)
-}, 180_000)
+})

@@ -5,8 +5,6 @@ import { UdpClient } from '../support/udp-client.ts'
 import { ImportedAnswers } from './imported-answers.ts'
 import { NETWORKS, randomGdnsd } from './random-gdnsd.ts'
 
-jest.setTimeout(120_000)
-
 /** WINDROSE_IMPORT_RUNS sets another number. */
 const SEEDS = Array.from({ length: Number(process.env['WINDROSE_IMPORT_RUNS'] ?? 2) }, (_, i) => i + 1)
 /** Answers may be random, so each question is asked this often. */

@@ -9,8 +9,6 @@ import { composeClientsDatabase } from './clients-database.ts'
 import { ImportedAnswers } from './imported-answers.ts'
 import { randomLua } from './random-lua.ts'
 
-jest.setTimeout(120_000)
-
 /** WINDROSE_IMPORT_RUNS sets another number. */
 const SEEDS = Array.from({ length: Number(process.env['WINDROSE_IMPORT_RUNS'] ?? 2) }, (_, i) => i + 1)
 

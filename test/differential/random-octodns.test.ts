@@ -8,8 +8,6 @@ import { seededRandom } from '../support/mutations.ts'
 import { composeClientsDatabase } from './clients-database.ts'
 import { ImportedAnswers, type Shares } from './imported-answers.ts'
 
-jest.setTimeout(120_000)
-
 interface Value {
   readonly value: string
   readonly weight: number

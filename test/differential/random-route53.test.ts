@@ -10,8 +10,6 @@ import { ImportedAnswers, type Shares } from './imported-answers.ts'
 import { randomSets } from './random-route53.ts'
 import { type RecordSet, Route53Rules } from './route53-rules.ts'
 
-jest.setTimeout(120_000)
-
 /** WINDROSE_IMPORT_RUNS sets another number. */
 const SEEDS = Array.from({ length: Number(process.env['WINDROSE_IMPORT_RUNS'] ?? 2) }, (_, i) => i + 1)
 

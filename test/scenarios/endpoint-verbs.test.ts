@@ -2,8 +2,6 @@ import { join } from 'node:path'
 import { eventually, windrose } from '../support/processes.ts'
 import { startServer } from '../support/server.ts'
 
-jest.setTimeout(240_000)
-
 const FILES = {
   'windrose.yaml': `
 health: { control: [] }

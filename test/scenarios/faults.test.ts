@@ -33,15 +33,16 @@ describe('if koffi cannot be loaded', () => {
 
 describe('a UDP worker that throws', () => {
   let server: TestServer
-  const clients: UdpClient[] = []
+  let client: UdpClient
 
   beforeAll(async () => {
     const two = 'server: { udp_threads: 2 }\n'
     server = await startServer({ ...FILES, 'windrose.yaml': THREE_SITES + two }, { node: preload('fatal-name.mjs') })
+    client = new UdpClient('127.0.0.1', server.port)
   })
 
   afterAll(async () => {
-    for (const client of clients) client.close()
+    client.close()
     expect(await server.stop()).toBe(0)
   })
 
@@ -50,12 +51,8 @@ describe('a UDP worker that throws', () => {
     const socket = createSocket('udp4')
     socket.send(fatal, server.port, '127.0.0.1', () => socket.close())
     // From enough ports for both workers to get some of the queries. No query is repeated.
-    for (let i = 0; i < 24; i++) clients.push(new UdpClient('127.0.0.1', server.port))
-    const answers = await Promise.all(
-      clients.map((client) => client.ask({ name: 'www.gslb.example', subnet: TESTBURG })),
-    )
-    const lost = answers.filter((answer) => answer === undefined).length
-    expect(answers.filter((answer) => answer !== undefined && answer.addresses !== FRANKFURT)).toEqual([])
+    const clients = Array.from({ length: 24 }, () => new UdpClient('127.0.0.1', server.port))
+    const asked = clients.map((client) => client.ask({ name: 'www.gslb.example', subnet: TESTBURG }))
 
     const threads = await eventually(
       async () => (await statusOf(server)).threads,
@@ -70,14 +67,21 @@ describe('a UDP worker that throws', () => {
     )
     expect(server.running.output).toContain('a packet too strange')
     expect(server.running.output).toContain(`while answering ${Buffer.from(fatal).toString('hex')}`)
+
+    // A worker answers in order, so a query that a later one from its port has overtaken is lost.
+    expect(await Promise.all(clients.map((client) => client.ask({ name: 'static.gslb.example' })))).not.toContain(
+      undefined,
+    )
+    for (const client of clients) client.close()
+    const answers = await Promise.all(asked)
+    const lost = answers.filter((answer) => answer === undefined).length
+    expect(answers.filter((answer) => answer !== undefined && answer.addresses !== FRANKFURT)).toEqual([])
     // Only queries in the same batch as the fatal one are lost.
     const held = Number(/lost (\d+) packets/.exec(server.running.output)![1])
     expect(lost).toBe(held - 1)
   })
 
   test('a UDP worker that throws does not take the server down, even repeatedly', async () => {
-    const client = new UdpClient('127.0.0.1', server.port)
-    clients.push(client)
     for (let i = 0; i < 3; i++) {
       const socket = createSocket('udp4')
       socket.send(composeQuery({ name: 'fatal.gslb.example', id: i }), server.port, '127.0.0.1', () => socket.close())

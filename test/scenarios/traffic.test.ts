@@ -34,7 +34,7 @@ ${fleet.health(vantage)}
     for (let i = 0; i < 2; i++) await dig('127.0.0.1', ord.port, HOSTILE, '+tcp')
     const sampled = ({ names }: TrafficBody): number => names.reduce((sum, { queries }) => sum + queries, 0)
     while (sampled(await top(ams)) < 6);
-  }, 120_000)
+  })
 
   afterAll(async () => {
     for (const server of [ams, ord]) await server.stop()

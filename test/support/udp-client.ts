@@ -57,7 +57,7 @@ export function readResponse(packet: Uint8Array): Answered {
 export class UdpClient {
   readonly #socket: Socket
   readonly #to: { readonly address: string; readonly port: number }
-  readonly #waiting = new Map<number, (packet: Uint8Array) => void>()
+  readonly #waiting = new Map<number, (packet?: Uint8Array) => void>()
   #nextId = 1
 
   constructor(address: string, port: number) {
@@ -70,7 +70,7 @@ export class UdpClient {
     })
   }
 
-  /** Undefined if no answer arrived in time. */
+  /** Undefined if no answer arrived in time, or before the client was closed. */
   ask(question: Question, withinMs = 30_000): Promise<Answered | undefined> {
     const id = this.#nextId++ & 0xffff
     return new Promise((resolve) => {
@@ -80,7 +80,7 @@ export class UdpClient {
       }, withinMs)
       this.#waiting.set(id, (packet) => {
         clearTimeout(late)
-        resolve(readResponse(packet))
+        resolve(packet && readResponse(packet))
       })
       this.send(composeQuery({ ...question, id }))
     })
@@ -103,6 +103,7 @@ export class UdpClient {
   }
 
   close(): void {
+    for (const end of this.#waiting.values()) end()
     this.#socket.close()
   }
 }

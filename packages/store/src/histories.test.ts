@@ -123,4 +123,4 @@ test('after any faults, versions never go back, dead writers expire, and finally
     }),
     { numRuns: 100 },
   )
-}, 60_000)
+})

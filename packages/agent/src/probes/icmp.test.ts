@@ -15,7 +15,6 @@ const PROGRAM = join(__dirname, '../../node_modules/.icmp-test/probe.cjs')
 const sourceOf = (name: string) => join(__dirname, `../../../${name}/src/index.ts`)
 const inNamespace = spawnSync('unshare', ['-rn', 'true']).status === 0 ? describe : describe.skip
 
-jest.setTimeout(60_000)
 let directory: string
 beforeAll(() => {
   directory = mkdtempSync(join(tmpdir(), 'windrose-icmp-'))

@@ -14,7 +14,6 @@ import { createTrustStore } from '../probes/tls/trust-store.ts'
 
 /** Longer than any probe takes that gets an answer, on any machine. */
 const TIMEOUT_MS = 20_000
-jest.setTimeout(60_000)
 
 /** The servers of a test file. They are stopped after each test, with their connections. */
 export function useServers(): Servers {

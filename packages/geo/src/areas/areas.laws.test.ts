@@ -180,5 +180,5 @@ describe('for any databases, areas and rules', () => {
       // Rules seldom hide areas.
       { numRuns: 300 },
     )
-  }, 60_000)
+  })
 })

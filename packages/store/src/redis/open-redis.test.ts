@@ -10,9 +10,6 @@ import { TcpProxy } from '../testing/tcp-proxy.ts'
 import { until } from '../testing/until.ts'
 import { openRedis } from './open-redis.ts'
 
-// These are real processes, and the machine may be busy.
-jest.setTimeout(60_000)
-
 const AMS = 'server:ams/ns1'
 const stores: Store[] = []
 let redis: RedisServer

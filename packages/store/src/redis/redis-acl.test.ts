@@ -9,9 +9,6 @@ import { PARTS } from '../testing/world.ts'
 import { openRedis } from './open-redis.ts'
 import { agentAcl, ownKeysAcl, STORE_LIMITS, STORE_MEMORY, serverAcl } from './redis-acl.ts'
 
-// These are real processes, and the machine may be busy.
-jest.setTimeout(60_000)
-
 const AGENT = 'agent:sin/probe-1'
 const SERVER = 'server:ams/ns1'
 /** As many as an agent has. */

@@ -10,9 +10,6 @@ import { RedisServer } from '../testing/redis-server.ts'
 import { until } from '../testing/until.ts'
 import { openRedis } from './open-redis.ts'
 
-// These are real processes, and the machine may be busy.
-jest.setTimeout(60_000)
-
 const AMS = 'server:ams/ns1'
 const toStop: { stop(): Promise<void> }[] = []
 const stores: Store[] = []

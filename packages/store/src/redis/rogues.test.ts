@@ -9,9 +9,6 @@ import { until } from '../testing/until.ts'
 import { PARTS } from '../testing/world.ts'
 import { openRedis } from './open-redis.ts'
 
-// These are real processes, and the machine may be busy.
-jest.setTimeout(60_000)
-
 const AMS = 'server:ams/ns1'
 const ORD = 'server:ord/ns2'
 const ROGUE = 'agent:sin/rogue'

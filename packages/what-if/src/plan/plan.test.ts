@@ -15,8 +15,6 @@ import { runReplay } from '../replay/run-replay.ts'
 import { runSimulation } from '../simulate/run-simulation.ts'
 import { type ComputedPlan, runPlan } from './run-plan.ts'
 
-jest.setTimeout(120_000)
-
 const COUNTRIES = ['DE', 'US', 'SG', 'BR']
 const ZONE =
   '$TTL 300\n@ SOA ns1 hostmaster 1 7200 1800 1209600 60\n@ NS ns1\nns1 A 192.0.2.53\nold TXT a\nmail A 192.0.2.25\n'

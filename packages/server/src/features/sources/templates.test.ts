@@ -151,7 +151,7 @@ test('hosts that come together are compiled together, up to the limit', async ()
   await server.sources.replace({ source: 'other', site: 'fra', lists, author: 'b' })
   await server.templateCompiler.settled()
   expect(configuration().hosts).toHaveLength(HOSTS_MAX + 1)
-}, 120_000)
+})
 
 test.each([
   ['"apps": app', 'not a pattern of host names'],

@@ -4,8 +4,6 @@ import { packRevision } from '@windrose/config'
 import { AUTHORIZED, openApi, type TestApi } from '../../testing/control-api.ts'
 import { CONFIG, openFixture, type ServerFixture } from '../../testing/server.ts'
 
-jest.setTimeout(60_000)
-
 let server: ServerFixture
 let api: TestApi
 

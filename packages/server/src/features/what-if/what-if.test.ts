@@ -3,8 +3,6 @@ import { Verdict } from '@windrose/steering'
 import { AUTHORIZED, openApi, type TestApi } from '../../testing/control-api.ts'
 import { CONFIG, openFixture, type ServerFixture } from '../../testing/server.ts'
 
-jest.setTimeout(60_000)
-
 let server: ServerFixture
 let api: TestApi
 

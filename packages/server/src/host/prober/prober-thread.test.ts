@@ -6,8 +6,6 @@ import { CHECK_DEFAULTS, type Check, listTargets, makeProbeTarget, type ProbeTar
 import type { Logger } from 'pino'
 import { startProberThread } from './prober-thread.ts'
 
-jest.setTimeout(60_000)
-
 const ENTRY = pathToFileURL(join(__dirname, '../../../../cli/dist/bundle/prober-worker.js'))
 
 const probers = new Set<Prober>()

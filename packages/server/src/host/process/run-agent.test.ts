@@ -11,8 +11,6 @@ import { pino } from 'pino'
 import { RedisServer } from '../../../../store/src/testing/redis-server.ts'
 import { type AgentOptions, type RunningAgent, runAgent } from './run-agent.ts'
 
-jest.setTimeout(90_000)
-
 const folder = mkdtempSync(join(tmpdir(), 'windrose-agent-'))
 const lines: { readonly level: string; readonly msg: string }[] = []
 const log = pino(
