@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { ROOT } from './source-files.ts'
-import { Running, WINDROSE } from './support/processes.ts'
+import { windroseIn } from './support/processes.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'windrose-kubernetes-'))
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -27,9 +27,9 @@ test.each([
   ['--context=green', 'context "green": choose one with --context (it has: blue)'],
 ])('windrose kubernetes refuses %s', async (option, message) => {
   const args = ['kubernetes', '--site=fra', '--api=http://127.0.0.1:1', '--kubeconfig=good', option]
-  const running = new Running(process.execPath, [WINDROSE, ...args], { cwd: folder })
-  expect([await running.closed, running.output]).toEqual([1, expect.stringContaining(message)])
-  expect(running.output).not.toContain('secret')
+  const { code, output } = await windroseIn({ directory: folder }, ...args)
+  expect([code, output]).toEqual([1, expect.stringContaining(message)])
+  expect(output).not.toContain('secret')
 })
 
 test('only windrose kubernetes loads the client library of Kubernetes', () => {

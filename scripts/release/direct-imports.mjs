@@ -14,7 +14,7 @@ export const directImports = {
       const [, name, file = 'index'] = /^@windrose\/([^/]+)(?:\/(.+))?$/.exec(path)
       return { path: join(sourcesOf(name), `${file}.ts`) }
     })
-    onLoad({ filter: /\/packages\/[^/]+\/src\/.*\.tsx?$/ }, async ({ path }) => ({
+    onLoad({ filter: /\/(packages\/[^/]+|bench)\/src\/.*\.tsx?$/ }, async ({ path }) => ({
       contents: (await readFile(path, 'utf8')).replace(
         /^import \{([^}]*)\} from '@windrose\/([^/']+)'$/gm,
         (_, names, name) =>

@@ -30,7 +30,7 @@ function eventsIn(source: string): readonly string[] {
     // Up to release 3ca5e60c the kinds are a list.
     /const PROBLEM_KINDS = \[([^\]]*)/.exec(source)?.[1]?.match(/\w+(?=',)/g) ??
     []
-  return [...(source.match(/(?<=\bevent: ')\w+/g) ?? []), ...kinds]
+  return [...(source.match(/(?<=\bevent(?::| =) ')\w+/g) ?? []), ...kinds]
 }
 
 function addVerb(facts: Facts, words: readonly string[], help: Help): void {
