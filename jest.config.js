@@ -19,8 +19,8 @@ const exported = readdirSync('packages')
 /** Tests run on the sources: TypeScript is transformed file by file, nothing needs to be built first. */
 export default {
   testEnvironment: 'node',
-  // One more than there are cores: what starts servers mostly waits.
-  maxWorkers: availableParallelism() + 1,
+  // More than there are cores: what starts servers waits for half of its time.
+  maxWorkers: availableParallelism() + 2,
   // By default a worker has half a second to end. On a busy machine it needs longer, and jest would report a leak.
   workerGracefulExitTimeout: 10_000,
   // Only what hangs takes so long, however busy the machine is.

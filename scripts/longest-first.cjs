@@ -1,17 +1,19 @@
 const { readFileSync, statSync } = require('node:fs')
+const { relative } = require('node:path')
 
-/**
- * The order of test files: whole servers first, as most of their time is spent waiting, then those with random cases, then
- * the largest. What would run alone at the end is short.
- */
+/** Files that take a minute or more, and then the other whole servers, as most of their time is spent waiting. */
+const FIRST = [/^test\/chaos\//, /^test\/(fuzz|releases|xdp)\//, /^test\//]
+
+/** The order of test files: `FIRST`, then those with random cases, then the largest. What would run alone at the end is short. */
 module.exports = class {
   sort(tests) {
-    const weigh = ({ path }) => {
-      if (path.includes('/test/')) return path.includes('/chaos/') ? 3 : 2
-      return /fast-check|FUZZ/.test(readFileSync(path, 'utf8')) ? 1 : 0
+    const rankOf = ({ path, context }) => {
+      const rank = FIRST.findIndex((pattern) => pattern.test(relative(context.config.rootDir, path)))
+      if (rank >= 0) return rank
+      return FIRST.length + (/fast-check|FUZZ/.test(readFileSync(path, 'utf8')) ? 0 : 1)
     }
-    const weights = new Map(tests.map((test) => [test, weigh(test)]))
-    return [...tests].sort((a, b) => weights.get(b) - weights.get(a) || statSync(b.path).size - statSync(a.path).size)
+    const ranks = new Map(tests.map((test) => [test, rankOf(test)]))
+    return [...tests].sort((a, b) => ranks.get(a) - ranks.get(b) || statSync(b.path).size - statSync(a.path).size)
   }
   allFailedTests(tests) {
     return tests

@@ -3,6 +3,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { check } from './check-verb.ts'
 
+const FEW_PLACES = join(__dirname, '../../../../geo-data/test.mmdb')
+
 test('check warns of names that secondaries cannot answer, as the server does', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'windrose-check-'))
   const written = jest.spyOn(process.stderr, 'write').mockReturnValue(true)
@@ -37,6 +39,7 @@ test('check prints the guarantees that it proved, and refuses a broken one', asy
       file,
       `sites: { fra: {}, ams: {} }
 services: { web: { policy: failover, pools: { fra: [192.0.2.1], ams: [192.0.2.2] } } }
+geo: { databases: [${FEW_PLACES}] }
 guarantees: [{ service: web, survives: ${survives} }]`,
     )
   try {

@@ -34,7 +34,7 @@ async function restart(server: ServerFixture, pauseMs: number) {
   closing.push(() => lifecycle.stop())
   const { compiled } = server.served.current
   const started = startFeatures({ ...server, host: { ...server.host, clock }, lifecycle, compiled })
-  return { ...started.server, ...started.features }
+  return { ...started.run.server, ...started.features }
 }
 
 test('a site that goes down is in the status with where its clients go, and stays listed when it is back', async () => {

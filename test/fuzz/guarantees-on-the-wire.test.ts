@@ -6,7 +6,7 @@ import { ambientFrom, Runtime, respond } from '@windrose/nameserver'
 import { composeQuery, exchangeOf, parse } from '@windrose/nameserver/testing/fixture'
 import { buildSnapshot } from '@windrose/snapshot'
 import { healthCell, STABILITY_MAX, Verdict, WHOLE } from '@windrose/steering'
-import { CLIENTS, compileSettings, removeSettings, SITES } from '../../testing/guarantees.ts'
+import { CLIENTS, compileSettings, removeSettings, SITES } from '../../packages/server/src/testing/guarantees.ts'
 
 afterAll(removeSettings)
 
