@@ -3,6 +3,7 @@ import { openBrowser } from '../../bench/src/measure/open-browser.ts'
 import { findBarriers, keepPicture } from '../support/browser.ts'
 import { dig } from '../support/dig.ts'
 import { TestFleet } from '../support/fleet.ts'
+import { eventually } from '../support/processes.ts'
 import { startServer, type TestServer } from '../support/server.ts'
 import { ZONE } from '../support/zone.ts'
 
@@ -33,7 +34,10 @@ ${fleet.health(vantage)}
     await dig('127.0.0.1', ams.port, 'elsewhere.example', 'TYPE4000')
     for (let i = 0; i < 2; i++) await dig('127.0.0.1', ord.port, HOSTILE, '+tcp')
     const sampled = ({ names }: TrafficBody): number => names.reduce((sum, { queries }) => sum + queries, 0)
-    while (sampled(await top(ams)) < 6);
+    await eventually(
+      () => top(ams),
+      (traffic) => sampled(traffic) >= 6,
+    )
   })
 
   afterAll(async () => {

@@ -103,13 +103,13 @@ async function restart() {
   await server.history.flush()
   const compiled = await start()
   const lifecycle = new Lifecycle(server.host.clock, true)
-  const { server: next, features } = startFeatures({ ...server, lifecycle, compiled })
-  const api = await openApi(next)
+  const { run, features } = startFeatures({ ...server, lifecycle, compiled })
+  const api = await openApi(run.server)
   try {
     const [action] = (await api.get('/api/v1/audit')).json().actions
     const { config } = (await api.get('/api/v1/status')).json()
     const files = await features.history.configurationFiles(await features.history.revisionAt(Date.now()))
-    const { warnings } = await next.loader.reloader.reload('api')
+    const { warnings } = await run.server.loader.reloader.reload('api')
     return { compiled, action, config, files, warnings }
   } finally {
     await api.close()
