@@ -85,3 +85,14 @@ test('a name whose lookup has rejected is looked up again, and keeps what was kn
   await clock.advance(2000)
   expect([seconds, results, unhandled]).toEqual([[0, 1], ['a: 0 to 1'], ['bug']])
 })
+
+test.each([
+  [false, [0, 9, 18]],
+  [true, [0, 5, 10, 15]],
+])('with retriesFromStart %s, a resolver that is silent for 4 s is asked at %j s', async (retriesFromStart, asked) => {
+  const silent = () => new Promise((resolve) => clock.after(4000, () => resolve({})))
+  const { clock, follow, seconds } = open(silent, { retryMs: [5000, 5000], retriesFromStart })
+  follow('a')
+  await clock.advance(19_000)
+  expect(seconds).toEqual(asked)
+})

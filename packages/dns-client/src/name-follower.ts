@@ -11,11 +11,13 @@ export interface LookupResult<Known> {
 }
 
 export interface NameFollowerOptions<Known> {
-  readonly clock: Pick<Clock, 'after'>
+  readonly clock: Pick<Clock, 'after' | 'monotonicMs'>
   /** The limits of the wait for a TTL. */
   readonly refreshMs: readonly [min: number, max: number]
   /** The wait after a failed or incomplete lookup. It doubles each time, up to the maximum. */
   readonly retryMs: readonly [min: number, max: number]
+  /** Whether that wait includes the time that the failed lookup took. By default it begins at its end. */
+  readonly retriesFromStart?: boolean
   /** The most lookups that run at a time. Default: no limit. */
   readonly atOnce?: number
   /** A failure is part of what is known. A rejection is a bug: it is left unhandled, and the name is looked up again. */
@@ -96,23 +98,25 @@ export class NameFollower<Known> {
   }
 
   async #lookUp(followed: Followed<Known>): Promise<void> {
-    const { lookUp, onResult } = this.#options
+    const { clock, lookUp, onResult } = this.#options
+    const start = clock.monotonicMs()
     const { key, known: before } = followed
     let result: LookupResult<Known> | undefined
     try {
       result = await lookUp(before, key)
     } finally {
       // Also after a rejection: one bug must not end the lookups for good.
-      if (this.#names.get(key) === followed) this.#schedule(followed, result ?? { known: before })
+      if (this.#names.get(key) === followed) this.#schedule(followed, result ?? { known: before }, start)
     }
     if (this.#names.get(key) === followed) onResult(result.known, before, key)
   }
 
-  #schedule(followed: Followed<Known>, { known, ttl, isIncomplete = false }: LookupResult<Known>): void {
-    const { clock, refreshMs, retryMs } = this.#options
+  #schedule(followed: Followed<Known>, { known, ttl, isIncomplete = false }: LookupResult<Known>, start: number): void {
+    const { clock, refreshMs, retryMs, retriesFromStart = false } = this.#options
+    const spentMs = retriesFromStart ? clock.monotonicMs() - start : 0
     const hasFailed = ttl === undefined || isIncomplete
     const untilRefreshMs = ttl === undefined ? NEVER : clamp(1000 * ttl, refreshMs)
-    const untilRetryMs = hasFailed ? clamp(retryMs[0] * 2 ** followed.failures, retryMs) : NEVER
+    const untilRetryMs = hasFailed ? clamp(retryMs[0] * 2 ** followed.failures, retryMs) - spentMs : NEVER
     followed.known = known
     followed.failures = hasFailed ? followed.failures + 1 : 0
     followed.cancel = clock.after(Math.min(untilRefreshMs, untilRetryMs), () => {

@@ -12,7 +12,7 @@ import { SOURCE_LIMITS } from '../lists/source-list.ts'
 import type { SourceReading } from './publisher.ts'
 
 /** When a name is looked up again: after its TTL, or after a failure or an empty answer. */
-export const SRV_WAITS = { refreshMs: [2000, 300_000], retryMs: [5000, 5000] } as const
+export const SRV_WAITS = { refreshMs: [2000, 300_000], retryMs: [5000, 5000], retriesFromStart: true } as const
 
 /** Looks up the endpoints of an SRV name. `servers` are `ADDRESS:PORT`; if empty, the resolvers of the machine. */
 export async function readSrv(
