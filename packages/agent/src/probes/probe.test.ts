@@ -104,9 +104,10 @@ describe('an http check', () => {
   test('reads tens of thousands of different values of a header without delay', async () => {
     const lines = Array.from({ length: 30_000 }, (_, i) => `a:${i.toString(36)}\r\n`)
     const port = await serveOctets(`HTTP/1.1 204 \r\n${lines.join('')}\r\n`)
-    const { outcome, durationMs } = await probeHttp(port)
-    expect(outcome).toBe('success')
-    expect(durationMs).toBeLessThan(1000)
+    const before = process.cpuUsage()
+    expect((await probeHttp(port)).outcome).toBe('success')
+    // Processor time, in microseconds: the machine may be busy.
+    expect(process.cpuUsage(before).user).toBeLessThan(1_000_000)
   })
 
   test('finds the expected text across pieces of the body, and only within its limit', async () => {
