@@ -37,6 +37,8 @@ const cleanUp = (path: string) => api.call('DELETE', `/api/v1/acme/${path}`, AUT
 test('a name and its wildcard share one record set, without duplicate values', async () => {
   const { statusCode, json } = await present('gslb.example.com', VALUE, { author: 'certbot' })
   expect([statusCode, json().servers]).toEqual([201, { have: ['fra/ns1'], missing: [] }])
+  // Records of the same millisecond are listed in the order of their random ids.
+  await clock.advance(1)
   await present('*.gslb.example.com', OTHER)
   await present('_acme-challenge.GSLB.example.com.', OTHER)
   expect(published()).toEqual({ '_acme-challenge.gslb.example.com.': 2 })
