@@ -2,7 +2,7 @@ import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { request } from 'node:http'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { addresses, dig } from '../support/dig.ts'
-import { eventually, Running, WINDROSE , windroseIn } from '../support/processes.ts'
+import { eventually, Running, WINDROSE, windroseIn } from '../support/processes.ts'
 import { startServer, type TestServer } from '../support/server.ts'
 import { metric, statusOf } from '../support/status.ts'
 import { UdpClient } from '../support/udp-client.ts'
@@ -162,10 +162,7 @@ describe('a running server', () => {
   test('commands find the server of their state directory at any port', async () => {
     const env = { STATE_DIRECTORY: `${server.folder}/state` }
     const reload = await windroseIn({ env }, 'reload')
-    expect([reload.code, reload.output]).toEqual([
-      0,
-      expect.stringMatching(/^no change: still serving revision \w+/),
-    ])
+    expect([reload.code, reload.output]).toEqual([0, expect.stringMatching(/^no change: still serving revision \w+/)])
   })
 
   test('a user without a home or an entry in /etc/passwd can drain, and is named by number', async () => {

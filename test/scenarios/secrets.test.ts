@@ -88,7 +88,9 @@ health: { stores: [{ url: "redis://127.0.0.1", password_file: password }], keys:
   const secrets = ['cookie', 'hook', 'keys/server-ams-ns1.pem', 'password', 'tls.key', 'tokens.yaml']
   const exposed = async (mode: number) => {
     for (const name of secrets) chmodSync(file(name), mode)
-    return [...(await run('check')).stderr.matchAll(/(\S+) is world-(?:readable|writable)/g)].map(([, path]) => path).sort()
+    return [...(await run('check')).stderr.matchAll(/(\S+) is world-(?:readable|writable)/g)]
+      .map(([, path]) => path)
+      .sort()
   }
   expect(await exposed(0o666)).toEqual(secrets.map(file))
   expect(await exposed(0o640)).toEqual([])
@@ -96,10 +98,11 @@ health: { stores: [{ url: "redis://127.0.0.1", password_file: password }], keys:
 })
 
 test('keys token refuses names that are empty or have control characters, and times that are out of range', async () => {
-  const make = async (...args: string[]) => (await run('keys', 'token', '--role', 'read', '--file', 'more.yaml', ...args)).code
-  expect(await Promise.all([make(''), make('a\nb'), make('a\u202e'), make('a', '--for', '0s'), make('a', '--for', '3651d')])).toEqual([
-    2, 2, 2, 2, 2,
-  ])
+  const make = async (...args: string[]) =>
+    (await run('keys', 'token', '--role', 'read', '--file', 'more.yaml', ...args)).code
+  expect(
+    await Promise.all([make(''), make('a\nb'), make('a\u202e'), make('a', '--for', '0s'), make('a', '--for', '3651d')]),
+  ).toEqual([2, 2, 2, 2, 2])
   expect(await make('Zo\u00eb M', '--for', '90d')).toBe(0)
   const [expires] = /\d{4}-\S+/.exec((await run('keys', 'tokens', '--file', 'more.yaml')).stdout)!
   expect(Math.round((Date.parse(expires) - Date.now()) / 86_400_000)).toBe(90)

@@ -3,7 +3,7 @@ import { type Configuration, chooseHosts } from '@windrose/config'
 import type { Problem } from '@windrose/dns'
 import type { Override } from '@windrose/health'
 import type { Snapshot } from '@windrose/nameserver'
-import type { AddedEndpoint } from "@windrose/snapshot"
+import type { AddedEndpoint } from '@windrose/snapshot'
 import {
   buildSnapshot,
   type Compiled,

@@ -1,5 +1,5 @@
-import { join } from 'node:path'
 import { createHmac, timingSafeEqual } from 'node:crypto'
+import { join } from 'node:path'
 import type { Grant } from '@windrose/config'
 import { findToken, hasExpired, hashToken, type KeptToken } from '@windrose/config'
 import { SignOuts } from './sign-outs.ts'
@@ -64,4 +64,3 @@ export function createGrants(
 export function tokenFile(stateDir: string): string {
   return join(stateDir, 'token')
 }
-
