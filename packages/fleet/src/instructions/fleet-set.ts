@@ -168,7 +168,8 @@ export class FleetSet<T extends Instruction> {
   #take(set: GrowingSet<T>, timeMs: number): boolean {
     const before = this.#set
     this.#set = this.#tidy(mergeSets(before, set), timeMs)
-    // What is forgotten at once is no change: two servers that forget different entries would answer each other for ever.
+    // An entry that `#tidy` drops at once does not count as a change. Otherwise two servers that drop different entries would
+    // publish to each other for ever.
     const hasChanged =
       mergeSets(before, this.#set) !== before ||
       this.#inForce.some(({ id }) => before.made.has(id) && !this.#set.made.has(id))

@@ -18,9 +18,8 @@ import { sourceAddress } from './source-address.ts'
  * Notifies secondaries of changed zones, and agrees on serials with the other servers: each server publishes the serial of its
  * content, and the greatest one for the same content counts.
  */
-export function feedSecondaries({ host, served, loader, fleet, answering, log }: Server): void {
+export function feedSecondaries({ host, served, loader, fleet, answering, stateDir, log }: Server): void {
   const { disk, clock } = host
-  const { stateDir } = served.current.compiled.configuration
   const shared = fleet.parts.share('serials', { read: fieldsOf })
   let serials: ZoneSerials = readSerials(disk, stateDir, clock.wallMs() / 1000)
   let isPublished = false
