@@ -1,4 +1,5 @@
 import { CHECK_DEFAULTS, makeProbeTarget, TargetState } from '@windrose/health'
+import { realClock } from '@windrose/system'
 import { Reporter } from './reporter.ts'
 import { Scheduler } from './schedule/scheduler.ts'
 
@@ -11,6 +12,7 @@ test('a target that is added later is probed at once, and one that is gone never
   jest.useFakeTimers()
   const probed: string[] = []
   const scheduler = new Scheduler({
+    clock: realClock,
     ...{ agent: 'a', random: () => 0, maxRunning: 9, mayRun: () => 9, isInTransition: () => false },
     probe: async ({ address }) => ({ outcome: 'success', reason: `${probed.push(address)}`, durationMs: 1 }),
     onResult: () => undefined,

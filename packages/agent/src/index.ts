@@ -6,6 +6,6 @@
 
 export { type Observation, Observations } from './observations.ts'
 export { probeOnce } from './probe-once.ts'
-export { type Prober, type ProberMemory, type ProberStats, startProber } from './prober.ts'
+export { type Prober, type ProberHost, type ProberMemory, type ProberStats, startProber } from './prober.ts'
 export { Reporter, type ReporterMemory } from './reporter.ts'
 export { DURATION_BOUNDS_MS, type DurationCounts } from './schedule/duration-histogram.ts'

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Check, ProbeResult, ProbeTarget } from '@windrose/health'
-import { openLocalFiles } from '@windrose/system'
+import { openLocalFiles, realClock } from '@windrose/system'
 import type { ProberOptions } from './prober.ts'
 import { probe } from './probes/probe.ts'
 import type { ProbeSurroundings } from './probes/probing.ts'
@@ -17,7 +17,7 @@ export async function probeOnce(
   { localDir, resolvers, now }: Pick<ProberOptions, 'localDir' | 'resolvers' | 'now'>,
   signal: AbortSignal,
 ): Promise<ReadonlyMap<string, ProbeResult>> {
-  const lost = new LostTime()
+  const lost = new LostTime(realClock)
   const localFiles = openLocalFiles(localDir)
   const surroundings: ProbeSurroundings = {
     resolveName: createNameResolver(resolvers),

@@ -18,7 +18,7 @@ import { addResult, type DetailState, reportDetail } from './reported-detail.ts'
 import { Reporter, type ReporterMemory } from './reporter.ts'
 import { type DurationCounts, DurationHistogram } from './schedule/duration-histogram.ts'
 import { discountPause, LostTime } from './schedule/lost-time.ts'
-import { RunningLimit } from './schedule/running-limit.ts'
+import { type ProbingThread, RunningLimit, thisThread } from './schedule/running-limit.ts'
 import { Scheduler, type SchedulerStats } from './schedule/scheduler.ts'
 
 /** Probes targets until it is stopped, and keeps what this agent sees of them. */
@@ -81,13 +81,20 @@ export interface ProberStats extends SchedulerStats {
   readonly durations: readonly (DurationCounts & { readonly type: Check['type'] })[]
 }
 
-export function startProber(options: ProberOptions): Prober {
+/** What a prober takes from the world. A simulation has its own. */
+export interface ProberHost extends ProbingThread {
+  readonly probe: typeof probe
+  readonly askControl: typeof askControl
+}
+
+export function startProber(options: ProberOptions, host: ProberHost = { ...thisThread(), probe, askControl }): Prober {
+  const { clock } = host
   const { name, localDir, maxRunning = MAX_RUNNING, random, now, onStateChange, onObservation, onResult } = options
   const reporter = new Reporter(options.memory)
   const observations = new Observations()
-  const lost = new LostTime()
+  const lost = new LostTime(clock)
   const counters = new CounterRates()
-  const limit = new RunningLimit(maxRunning, () => scheduler.admit())
+  const limit = new RunningLimit(host, maxRunning, () => scheduler.admit())
   const details = new Map<string, DetailState>()
   const durations = new Map<Check['type'], DurationHistogram>()
   const localFiles = openLocalFiles(localDir)
@@ -108,7 +115,7 @@ export function startProber(options: ProberOptions): Prober {
     const before = observations.get(id)
     const state = reporter.stateOf(id)
     const known = details.get(id)
-    const updated = known && reportDetail(known, state, check, performance.now())
+    const updated = known && reportDetail(known, state, check, clock.monotonicMs())
     if (updated !== undefined) details.set(id, updated)
     if (before === undefined || (before.state === state && before.detail === updated?.reported)) return
     const observation = { state, detail: updated?.reported }
@@ -127,53 +134,54 @@ export function startProber(options: ProberOptions): Prober {
 
   /** Runs a round of queries to the control servers, if one is due. */
   const askControls = async () => {
-    const controls = isAsking ? [] : reporter.beginRound(performance.now())
+    const controls = isAsking ? [] : reporter.beginRound(clock.monotonicMs())
     if (controls.length === 0) return
     isAsking = true
     const lostBefore = lost.ms
     let answered: string | undefined
     for (let i = 0; i < CONTROL_TRIES && answered === undefined && !isStopped; i++) {
       const control = controls[i % controls.length]!
-      if (await askControl(control, CONTROL_MS)) answered = control
+      if (await host.askControl(control, CONTROL_MS)) answered = control
     }
     isAsking = false
     // After a pause of this process, answers may have been missed. The next round decides.
     if (isStopped || (answered === undefined && lost.ms - lostBefore > CONTROL_MS)) return
-    reporter.endRound(answered, performance.now())
+    reporter.endRound(answered, clock.monotonicMs())
     showAll()
   }
 
   const scheduler = new Scheduler({
     agent: name,
+    clock,
     random,
     maxRunning,
     mayRun: () => limit.value,
     isInTransition: ({ id }) => reporter.isInTransition(id),
     probe: async (target, signal) => {
       const lostBefore = lost.ms
-      const result = await probe(target, surroundings, signal)
+      const result = await host.probe(target, surroundings, signal)
       const counted = discountPause(result, lost.ms - lostBefore, target.check, details.get(target.id)?.latest)
-      return counters.convert(target.id, counted, performance.now())
+      return counters.convert(target.id, counted, clock.monotonicMs())
     },
     onResult: (target, result) => {
       if (result.outcome !== 'inconclusive') observe(durations, target.check.type, result.durationMs)
       const { sweeps } = reporter
-      reporter.take(target, result, performance.now())
-      details.set(target.id, addResult(details.get(target.id), result, performance.now()))
+      reporter.take(target, result, clock.monotonicMs())
+      details.set(target.id, addResult(details.get(target.id), result, clock.monotonicMs()))
       if (reporter.sweeps === sweeps) show(target)
       else showAll()
       void askControls()
       onResult?.(target, result)
     },
   })
-  const rounds = setInterval(() => void askControls(), POLL_MS).unref()
+  const stopRounds = clock.every(POLL_MS, askControls)
 
   return {
     setTargets: (all, control) => {
       const probed = all.filter(({ check }) => check.type !== 'push').map(fromPublishedTarget)
       targets = new Map(probed.map((target) => [target.id, target]))
       for (const id of details.keys()) if (!targets.has(id)) details.delete(id)
-      reporter.setTargets(probed, control, performance.now())
+      reporter.setTargets(probed, control, clock.monotonicMs())
       observations.retain(targets)
       counters.retain(targets)
       showAll()
@@ -189,7 +197,7 @@ export function startProber(options: ProberOptions): Prober {
       }
       for (const target of added) targets.set(target.id, target)
       const { sweeps } = reporter
-      reporter.changeTargets(added, gone, performance.now())
+      reporter.changeTargets(added, gone, clock.monotonicMs())
       observations.change(added, gone)
       if (reporter.sweeps !== sweeps) showAll()
       scheduler.changeTargets(added, gone)
@@ -213,7 +221,7 @@ export function startProber(options: ProberOptions): Prober {
     }),
     stop: async () => {
       isStopped = true
-      clearInterval(rounds)
+      stopRounds()
       scheduler.stop()
       lost.stop()
       limit.stop()

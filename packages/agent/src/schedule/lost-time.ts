@@ -1,28 +1,29 @@
 import type { Check, ProbeResult } from '@windrose/health'
+import type { Cancel, Clock } from '@windrose/system'
+
 /**
  * Measures the time in which this process should have run but did not, because it was stopped, had no processor time or was busy.
  */
 export class LostTime {
-  readonly #timer: NodeJS.Timeout
+  readonly stop: Cancel
+  readonly #now: () => number
   #lostMs = 0
-  #polledAt = performance.now()
+  #polledAt: number
 
-  constructor() {
-    this.#timer = setInterval(() => {
+  constructor({ monotonicMs, every }: Clock) {
+    this.#now = monotonicMs
+    this.#polledAt = monotonicMs()
+    this.stop = every(POLL_MS, () => {
       this.#lostMs = this.ms
-      this.#polledAt = performance.now()
-    }, POLL_MS).unref()
+      this.#polledAt = monotonicMs()
+    })
   }
 
   /** Milliseconds since the start. */
   get ms(): number {
-    const lateMs = Math.max(0, performance.now() - this.#polledAt - POLL_MS)
+    const lateMs = Math.max(0, this.#now() - this.#polledAt - POLL_MS)
     // A pause may have begun right after the last poll.
     return this.#lostMs + lateMs + (lateMs > POLL_MS ? POLL_MS - MIN_RUN_MS : 0)
-  }
-
-  stop(): void {
-    clearInterval(this.#timer)
   }
 }
 

@@ -1,9 +1,9 @@
 import { setTimeout as pause, setImmediate as turn } from 'node:timers/promises'
-import { RunningLimit } from './running-limit.ts'
+import { RunningLimit, thisThread } from './running-limit.ts'
 
 test('few probes may run while the thread is busy, and all again after it had idle time', async () => {
   let announced = 0
-  const limit = new RunningLimit(1000, () => {
+  const limit = new RunningLimit(thisThread(), 1000, () => {
     announced = limit.value
   })
   expect(limit.value).toBe(100)
@@ -19,7 +19,7 @@ test('few probes may run while the thread is busy, and all again after it had id
 })
 
 test('a small limit is not exceeded', async () => {
-  const limit = new RunningLimit(3, () => undefined)
+  const limit = new RunningLimit(thisThread(), 3, () => undefined)
   expect(limit.value).toBe(3)
   await pause(250)
   expect(limit.value).toBe(3)

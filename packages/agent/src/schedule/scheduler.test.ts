@@ -1,4 +1,5 @@
 import { CHECK_DEFAULTS, type Check, makeProbeTarget, type ProbeResult, type ProbeTarget } from '@windrose/health'
+import { realClock } from '@windrose/system'
 import { Scheduler, type SchedulerOptions } from './scheduler.ts'
 
 const INTERVAL_MS = 10_000
@@ -25,6 +26,7 @@ function start(durationMs: number, change: Partial<SchedulerOptions> = {}) {
   const aborted: string[] = []
   const results: string[] = []
   const scheduler = new Scheduler({
+    clock: realClock,
     agent: 'eu-1',
     random: () => 0.5,
     maxRunning: 1000,

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto'
 import type { Check, ProbeResult, ProbeTarget } from '@windrose/health'
+import type { Cancel, Timing } from '@windrose/system'
 import { CheckLoad, type CheckStats, type ProbeCounts, type SkipReason, sumCounts } from './check-load.ts'
 
 /**
@@ -25,7 +26,7 @@ import { CheckLoad, type CheckStats, type ProbeCounts, type SkipReason, sumCount
 export class Scheduler {
   readonly #options: SchedulerOptions
   readonly #entries = new Map<string, Entry>()
-  readonly #origin = performance.now()
+  readonly #origin: number
   readonly #loads = new Map<string, CheckLoad>()
   /** Targets that wait because this thread is busy, the longest waiting first. */
   readonly #waiting = new Set<Entry>()
@@ -33,6 +34,7 @@ export class Scheduler {
 
   constructor(options: SchedulerOptions) {
     this.#options = options
+    this.#origin = this.#now()
   }
 
   /** Sets the targets to probe. Known targets keep their schedule. Running probes of removed targets are aborted. */
@@ -76,13 +78,13 @@ export class Scheduler {
     const place = placeOf(target, this.#options.agent)
     const { intervalMs, initialDelayMs = 0, maxRate = Number.POSITIVE_INFINITY } = target.check
     const allowedMs = (rivals / maxRate) * 1000
-    const startAt = performance.now() + initialDelayMs + place * Math.min(intervalMs, Math.max(spreadMs, allowedMs))
+    const startAt = this.#now() + initialDelayMs + place * Math.min(intervalMs, Math.max(spreadMs, allowedMs))
     const entry: Entry = {
       target,
       started: false,
       hurried: false,
       refusals: 0,
-      timer: undefined,
+      cancel: undefined,
       abort: undefined,
       firstSlotAt: this.#origin + place * intervalMs,
       slot: 0,
@@ -98,7 +100,7 @@ export class Scheduler {
     for (const entry of this.#waiting) {
       if (this.#running >= this.#options.mayRun()) return
       this.#waiting.delete(entry)
-      const now = performance.now()
+      const now = this.#now()
       for (let slot = entry.slot + 1; slot < slotFrom(entry, now); slot++) {
         this.#loadOf(entry.target.check).skip('too_many_running')
       }
@@ -109,16 +111,20 @@ export class Scheduler {
   #remove(entry: Entry): void {
     this.#entries.delete(entry.target.id)
     this.#waiting.delete(entry)
-    clearTimeout(entry.timer)
+    entry.cancel?.()
     entry.abort?.abort()
   }
 
   #fireAt(entry: Entry, time: number): void {
-    entry.timer = setTimeout(() => this.#fire(entry), Math.max(0, time - performance.now()))
+    entry.cancel = this.#options.clock.after(Math.max(1, time - this.#now()), () => this.#fire(entry))
+  }
+
+  #now(): number {
+    return this.#options.clock.monotonicMs()
   }
 
   #fire(entry: Entry): void {
-    const now = performance.now()
+    const now = this.#now()
     const reason = this.#refuse(entry, now)
     if (reason === undefined) {
       const nextSlot = entry.refusals === 0 ? entry.slot + 1 : slotFrom(entry, now + entry.target.check.intervalMs)
@@ -150,7 +156,7 @@ export class Scheduler {
    */
   #fireInSlot(entry: Entry, slot: number): void {
     const { intervalMs, jitter } = entry.target.check
-    entry.slot = Math.max(slot, slotFrom(entry, performance.now()))
+    entry.slot = Math.max(slot, slotFrom(entry, this.#now()))
     const late = this.#options.random() * (entry.refusals > 0 ? 1 : jitter)
     this.#fireAt(entry, entry.firstSlotAt + (entry.slot + late) * intervalMs)
   }
@@ -180,7 +186,7 @@ export class Scheduler {
     const hurried = fastIntervalMs !== undefined && this.#options.isInTransition(entry.target)
     if (!hurried && !entry.hurried) return
     entry.hurried = hurried
-    clearTimeout(entry.timer)
+    entry.cancel?.()
     if (hurried) this.#fireAt(entry, startedAt + fastIntervalMs)
     else this.#fireInSlot(entry, slotFrom(entry, startedAt + intervalMs))
   }
@@ -198,6 +204,7 @@ export class Scheduler {
 export interface SchedulerOptions {
   /** The agent's name. */
   readonly agent: string
+  readonly clock: Timing
   /** Never rejects, and ends soon after the signal aborts. */
   readonly probe: (target: ProbeTarget, signal: AbortSignal) => Promise<ProbeResult>
   readonly onResult: (target: ProbeTarget, result: ProbeResult) => void
@@ -224,7 +231,8 @@ interface Entry {
   hurried: boolean
   /** Number of times in a row that its probe was skipped for lack of room. */
   refusals: number
-  timer: NodeJS.Timeout | undefined
+  /** Ends the timer of its next probe. */
+  cancel: Cancel | undefined
   /** Set while a probe is running. */
   abort: AbortController | undefined
   /**
