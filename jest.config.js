@@ -44,7 +44,10 @@ export default {
     '^@windrose/([^/]+)$': '<rootDir>/packages/$1/src/index.ts',
     '^@windrose/([^/]+)/(.+)$': '<rootDir>/packages/$1/src/$2.ts',
   },
+  // Fastify's `inject` needs this ES module.
+  transformIgnorePatterns: ['/node_modules/(?!.*cookie/dist/)'],
   transform: {
+    '/cookie/dist/.*\\.js$': compile(),
     'packages/[^/]+/src/index\\.ts$': compile({ lazy: [...new Set(exported)] }),
     '\\.ts$': compile(),
   },

@@ -575,6 +575,63 @@ importers:
         specifier: 4.6.7
         version: 4.6.7
 
+  packages/simulator:
+    dependencies:
+      '@windrose/agent':
+        specifier: workspace:*
+        version: link:../agent
+      '@windrose/answering':
+        specifier: workspace:*
+        version: link:../answering
+      '@windrose/api':
+        specifier: workspace:*
+        version: link:../api
+      '@windrose/config':
+        specifier: workspace:*
+        version: link:../config
+      '@windrose/dns':
+        specifier: workspace:*
+        version: link:../dns
+      '@windrose/dns-client':
+        specifier: workspace:*
+        version: link:../dns-client
+      '@windrose/fleet':
+        specifier: workspace:*
+        version: link:../fleet
+      '@windrose/health':
+        specifier: workspace:*
+        version: link:../health
+      '@windrose/ip':
+        specifier: workspace:*
+        version: link:../ip
+      '@windrose/nameserver':
+        specifier: workspace:*
+        version: link:../nameserver
+      '@windrose/server':
+        specifier: workspace:*
+        version: link:../server
+      '@windrose/snapshot':
+        specifier: workspace:*
+        version: link:../snapshot
+      '@windrose/store':
+        specifier: workspace:*
+        version: link:../store
+      '@windrose/system':
+        specifier: workspace:*
+        version: link:../system
+      '@windrose/text':
+        specifier: workspace:*
+        version: link:../text
+      '@windrose/what-if':
+        specifier: workspace:*
+        version: link:../what-if
+      fastify:
+        specifier: 5.12.8
+        version: 5.12.8
+      pino:
+        specifier: 10.4.0
+        version: 10.4.0
+
   packages/snapshot:
     dependencies:
       '@windrose/answering':

@@ -25,6 +25,7 @@ packages:
   - packages/server
   - packages/kubernetes
   - packages/cli
+  - packages/simulator
   - bench
 
 # Nothing that a dependency brings may run at install time.

@@ -14,6 +14,8 @@ export async function bundleProgram(folder, source = 'main.ts') {
     platform: 'node',
     target: 'node20.19',
     external: ['koffi'],
+    // For libraries that are CommonJS.
+    banner: { js: "const require = (await import('node:module')).createRequire(import.meta.url)" },
     // Tests run as CommonJS, from the sources.
     define: { __dirname: JSON.stringify(join(ROOT, 'test')) },
     plugins: [directImports],

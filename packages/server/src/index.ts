@@ -5,12 +5,21 @@
  * `control/` guards and serves their routes, and `host/` is the real machine and process.
  */
 
+export type { SavedAgent } from './agent/start-agent.ts'
+export { startAgent } from './agent/start-agent.ts'
+export { followGrants } from './control/access/follow-grants.ts'
+export { createControlServer } from './control/control-server.ts'
+export { followKeys } from './core/follow-keys.ts'
+export type { Host, ProberOptions } from './core/host.ts'
+export { Lifecycle } from './core/lifecycle.ts'
 export type { MetricFamily } from './core/metrics/print-metrics.ts'
 export { STATE_FILE } from './core/open-fleet.ts'
 export { checkDelegation } from './features/delegation/check-delegation.ts'
 export type { DelegatedZone } from './features/delegation/delegated-zone.ts'
 export { readSavedRevision } from './features/rollouts/saved-revision.ts'
 export { readSavedEndpoints } from './features/sources/lists/source-journal.ts'
+export { startFeatures } from './features.ts'
+export { compileFirst, withSavedState } from './first-load.ts'
 export { requestUpgrade } from './host/hand-over/request-upgrade.ts'
 export { ListenRefused } from './host/http/listen-http.ts'
 export { openMetricsEndpoint } from './host/http/metrics-endpoint.ts'

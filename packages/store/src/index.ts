@@ -10,4 +10,4 @@ export { agentAcl, ownKeysAcl, STORE_LIMITS, STORE_MEMORY, serverAcl } from './r
 export { storeAccessProblem } from './redis/redis-login.ts'
 export { type Visit, type Visitor, visitRedis } from './redis/visit-redis.ts'
 export { Replicator, type ReplicatorMemory, type StoreProblem } from './replicator.ts'
-export type { Store } from './store.ts'
+export { CONNECTING, type ReadValue, type Store, type StoreEntry, type StoreLink } from './store.ts'

@@ -16,7 +16,7 @@ export { binaryProblem, decodeText, encodingOf, hasMoreLines, plainSpaces } from
 export { maxOf, minOf } from './extremes.ts'
 export { FileWatcher, followFile, watchFiles } from './file-watcher.ts'
 export { type Cancel, type Clock, realClock, stoppable, TimeSlice, within } from './host/clock.ts'
-export { type Disk, realDisk } from './host/disk.ts'
+export { type Disk, type FileInfo, realDisk } from './host/disk.ts'
 export { type Chance, type Machine, realMachine } from './host/machine.ts'
 export { keepProgram, keptFile } from './kept-program.ts'
 export { type Libc, loadLibc } from './libc.ts'

@@ -1,0 +1,39 @@
+import { Draw } from './draw.ts'
+import { beginHistory, faultStep, type History, type Subject, WARM_MS } from './history.ts'
+import { SUBJECTS } from './subjects/subjects.ts'
+import { drawFault, FAULTS, type FaultKind } from './world/faults.ts'
+import { drawLayout } from './world/layout.ts'
+
+/**
+ * The history of a seed. Each has only some subjects and a few kinds of fault: a history with everything seldom gets far in
+ * anything (Groce et al., "Swarm testing", 2012). `only` names the subjects to choose from.
+ */
+export function drawHistory(seed: number, only?: readonly string[]): History {
+  const draw = new Draw(seed)
+  const history = beginHistory(seed, drawLayout(draw.fork('layout')), draw.pick([60_000, 90_000, 150_000]))
+  const subjects = SUBJECTS.filter(({ name, share }) =>
+    only === undefined ? draw.fork(`has ${name}`).chance(share) : share === 1 || only.includes(name),
+  )
+  for (const subject of subjects) subject.add(history, draw.fork(subject.name))
+  addFaults(history, subjects, draw.fork('faults'))
+  history.steps.sort((one, other) => one.atMs - other.atMs)
+  return history
+}
+
+function addFaults(history: History, subjects: readonly Subject[], draw: Draw): void {
+  const { layout, addresses, steps, busyMs } = history
+  const drawKind = (): FaultKind =>
+    draw.pick(draw.chance(0.7) ? draw.pick(subjects).fears : (Object.keys(FAULTS) as FaultKind[]))
+  const kinds = Array.from({ length: draw.between(1, 4) }, drawKind)
+  for (let left = draw.pick([1, 1, 2, 2, 3, 3, 4, 6]); left > 0; left--) {
+    const atMs = WARM_MS + draw.between(0, busyMs - 1000)
+    const forMs = Math.min(draw.pick([1, 3, 10, 20, 40, 40, 70, 120]) * 1000, WARM_MS + busyMs - atMs)
+    const fault = drawFault(draw, draw.pick(kinds), layout, addresses)
+    steps.push(faultStep(fault, atMs, draw.chance(0.15) ? undefined : forMs))
+  }
+  steps.push({
+    atMs: draw.between(WARM_MS / 2, WARM_MS + busyMs / 2),
+    text: 'all is backed up',
+    run: (world) => world.backUp(),
+  })
+}

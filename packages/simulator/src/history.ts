@@ -1,0 +1,67 @@
+import type { Draw } from './draw.ts'
+import { baseSettings, type Settings } from './world/configuration.ts'
+import { type Fault, type FaultKind, printFault } from './world/faults.ts'
+import type { Layout } from './world/layout.ts'
+import type { World } from './world/world.ts'
+
+/** A fleet, all that happens to it, and its judges. They remember what they have seen, so a history is played only once. */
+export interface History {
+  readonly seed: number
+  readonly layout: Layout
+  readonly settings: Settings
+  /** The addresses of all endpoints that there may be. */
+  readonly addresses: string[]
+  readonly steps: Step[]
+  /** Called before the machines start. */
+  readonly preparations: ((world: World) => void)[]
+  /** Called twice a second. A judge asks the servers as a user would, compares with the truth, and calls `world.breach`. */
+  readonly judges: ((world: World) => void | Promise<void>)[]
+  /** Steps begin in the first `busyMs` after WARM_MS. Then there is calm, in which all promises must hold again. */
+  readonly busyMs: number
+  endMs: number
+}
+
+/** One thing that happens. A history must still make sense without any of its steps. */
+export interface Step {
+  readonly atMs: number
+  /** For people: `ams burns for 40s`. */
+  readonly text: string
+  readonly run: (world: World) => unknown
+}
+
+/** A group of features. It adds its settings, callers and judges to a history, and may use what earlier subjects have added. */
+export interface Subject {
+  readonly name: string
+  /** In so many of all histories. */
+  readonly share: number
+  /** The faults that are most likely to break its promises. They are drawn more often than the others. */
+  readonly fears: readonly FaultKind[]
+  readonly add: (history: History, draw: Draw) => void
+}
+
+/** The fleet has started and has seen all its endpoints. */
+export const WARM_MS = 15_000
+const CALM_MS = 60_000
+
+/** A history in which nothing happens yet. */
+export function beginHistory(seed: number, layout: Layout, busyMs: number): History {
+  const empty = { addresses: [], steps: [], preparations: [], judges: [] }
+  return { seed, layout, settings: baseSettings(layout), ...empty, busyMs, endMs: WARM_MS + busyMs + CALM_MS }
+}
+
+/** Without `forMs` the fault lasts until the end. */
+export function faultStep(fault: Fault, atMs: number, forMs?: number): Step {
+  return {
+    atMs,
+    text: `${printFault(fault)}, ${forMs === undefined ? 'for good' : `until ${printTime(atMs + forMs)}`}`,
+    run: (world) => {
+      const end = world.begin(fault)
+      if (forMs !== undefined) world.timeline.after(forMs, end)
+    },
+  }
+}
+
+/** A time on the timeline: `73.4s`. */
+export function printTime(ms: number): string {
+  return `${(ms / 1000).toFixed(1)}s`
+}

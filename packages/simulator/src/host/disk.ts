@@ -1,0 +1,141 @@
+import { basename, dirname } from 'node:path'
+import { type Disk, type Draft, type FileInfo, reasonOf } from '@windrose/system'
+import type { SimulatedProcess } from './process.ts'
+
+interface File {
+  readonly content: Buffer
+  /** So many octets outlast a loss of power. */
+  readonly flushed: number
+  readonly ino: number
+  readonly changedAt: number
+}
+
+/** The files of a machine, by absolute path. Folders are not modelled: each exists. */
+export class Files {
+  readonly #files = new Map<string, File>()
+  readonly #wallMs: () => number
+  #lastIno = 0
+
+  constructor(wallMs: () => number) {
+    this.#wallMs = wallMs
+  }
+
+  /** Throws as node:fs does. */
+  get(path: string): File {
+    const file = this.#files.get(path)
+    if (file === undefined) throw failure('ENOENT', 'no such file or directory', path)
+    return file
+  }
+
+  write(path: string, content: string | Uint8Array): void {
+    const octets = Buffer.from(content)
+    this.#files.set(path, { content: octets, flushed: octets.length, ino: ++this.#lastIno, changedAt: this.#wallMs() })
+  }
+
+  append(path: string, text: string): void {
+    if (!this.#files.has(path)) this.write(path, '')
+    this.change(path, {
+      content: Buffer.concat([this.get(path).content, Buffer.from(text)]),
+      changedAt: this.#wallMs(),
+    })
+  }
+
+  change(path: string, fields: Partial<File>): void {
+    this.#files.set(path, { ...this.get(path), ...fields })
+  }
+
+  remove(path: string): void {
+    this.#files.delete(path)
+  }
+
+  /** A copy of the files below a folder, as a backup has them. */
+  copy(folder: string): Backup {
+    return new Map([...this.#files].filter(([path]) => path.startsWith(`${folder}/`)))
+  }
+
+  /** Replaces all files below a folder. */
+  restore(folder: string, backup: Backup): void {
+    for (const path of this.copy(folder).keys()) this.#files.delete(path)
+    for (const [path, file] of backup) this.#files.set(path, file)
+  }
+
+  /** Of what was appended and not flushed, only a share stays. */
+  losePower(share: number): void {
+    for (const [path, { content, flushed }] of this.#files) {
+      this.change(path, { content: content.subarray(0, flushed + Math.floor(share * (content.length - flushed))) })
+    }
+  }
+}
+
+export type Backup = ReadonlyMap<string, File>
+
+/** The files as a process reaches them. Writes take a moment, fail while the disk is full, and are steps at which it may die. */
+export function openDisk(files: Files, process: SimulatedProcess): Disk {
+  const read = (path: string): Buffer => files.get(path).content
+  const stat = (path: string): FileInfo => {
+    const { content, ino, changedAt } = files.get(path)
+    return { dev: 1, ino, size: content.length, mtimeMs: changedAt, ctimeMs: changedAt, isFile: () => true }
+  }
+  const change = (run: () => void): void => {
+    if (process.step()) run()
+  }
+  const grow = (path: string, run: () => void): void => {
+    if (process.network.has('full', process.member.name)) throw failure('ENOSPC', 'no space left on device', path)
+    change(run)
+  }
+  const later = async (run: () => void): Promise<void> => {
+    await process.clock.sleep(process.chance.between(1, WRITE_MS))
+    run()
+  }
+  return {
+    stat: async (path) => stat(path),
+    statSync: stat,
+    realPath: (path) => path,
+    list: async (folder) =>
+      [...files.copy(folder).keys()].flatMap((path) => (dirname(path) === folder ? basename(path) : [])),
+    read: async (path) => read(path),
+    readSync: read,
+    readRegularFile: (path) => {
+      try {
+        return read(path)
+      } catch (error) {
+        return { problem: reasonOf(error), code: (error as NodeJS.ErrnoException).code }
+      }
+    },
+    readText: (path) => read(path).toString(),
+    readSecret: (path) => read(path).toString().trimEnd(),
+    makeFolder: () => undefined,
+    makePrivateFolder: async () => undefined,
+    replace: async (path, content, _mode, signal) => {
+      const octets = typeof content === 'function' ? await collect(content) : content
+      await later(() => {
+        signal?.throwIfAborted()
+        grow(path, () => files.write(path, octets))
+      })
+    },
+    replaceSync: (path, content) => grow(path, () => files.write(path, content)),
+    append: (path, text) => later(() => grow(path, () => files.append(path, text))),
+    appendSync: (path, text) => grow(path, () => files.append(path, text)),
+    flush: (path) => later(() => change(() => files.change(path, { flushed: read(path).length }))),
+    touch: (path, changedAt) => later(() => change(() => files.change(path, { changedAt }))),
+    remove: (path) => later(() => change(() => files.remove(path))),
+  }
+}
+
+const WRITE_MS = 20
+
+async function collect(write: (draft: Draft) => Promise<void>): Promise<Buffer> {
+  let pieces: Buffer[] = []
+  await write({
+    writeFile: async (content) => void pieces.push(Buffer.from(content)),
+    write: async (text, position) => {
+      pieces = [Buffer.concat(pieces)]
+      pieces[0]!.write(text, position)
+    },
+  })
+  return Buffer.concat(pieces)
+}
+
+function failure(code: string, text: string, path: string): Error {
+  return Object.assign(new Error(`${code}: ${text}, open '${path}'`), { code, path })
+}

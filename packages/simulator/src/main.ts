@@ -1,0 +1,107 @@
+import { parseArgs } from 'node:util'
+import { drawHistory } from './draw-history.ts'
+import { type History, printTime } from './history.ts'
+import { play } from './play.ts'
+import { printFailure, shrink, withSteps } from './shrink.ts'
+import { SUBJECTS } from './subjects/subjects.ts'
+
+const USAGE = `usage: npm run simulate:fleet -- [--seed NUMBER] [--minutes NUMBER | --count NUMBER] [options]
+
+Plays the history of one seed, or searches the seeds from there on. Exits with 1 if a promise breaks.
+
+  --seed NUMBER      default: by the time of day
+  --minutes NUMBER   search for so long
+  --count NUMBER     search so many seeds
+  --subjects A,B     only these: ${SUBJECTS.map(({ name }) => name).join(', ')}
+  --keep-going       do not stop at a failure; print one line for each, without shrinking it
+  --steps 1,4,7      play only these steps of the seed
+  --trace            print what the callers send and what the servers log`
+
+interface Search {
+  readonly seed: number
+  readonly minutes: number
+  readonly count: number
+  readonly subjects: readonly string[] | undefined
+  readonly steps: readonly number[] | undefined
+  readonly keepsGoing: boolean
+  readonly isTraced: boolean
+}
+
+function readArguments(): Search {
+  const [text, flag] = [{ type: 'string' }, { type: 'boolean', default: false }] as const
+  const { values } = parseArgs({
+    options: {
+      seed: text,
+      minutes: text,
+      count: text,
+      subjects: text,
+      steps: text,
+      'keep-going': flag,
+      trace: flag,
+      help: flag,
+    },
+  })
+  if (values.help) {
+    console.log(USAGE)
+    process.exit(0)
+  }
+  const numberOf = (option: string, given: string): number => {
+    if (!/^\d{1,15}$/.test(given)) throw new Error(`--${option} ${JSON.stringify(given)}: expected a whole number`)
+    return Number(given)
+  }
+  const subjects = values.subjects?.split(',')
+  const unknown = subjects?.find((one) => !SUBJECTS.some(({ name }) => name === one))
+  if (unknown !== undefined) throw new Error(`there is no subject ${JSON.stringify(unknown)}`)
+  const { seed = `${Date.now() % 1e9}`, minutes, count = minutes === undefined ? '1' : undefined } = values
+  return {
+    seed: numberOf('seed', seed),
+    minutes: minutes === undefined ? Number.POSITIVE_INFINITY : numberOf('minutes', minutes),
+    count: count === undefined ? Number.POSITIVE_INFINITY : numberOf('count', count),
+    subjects,
+    steps: values.steps?.split(',').flatMap((step) => (step === '' ? [] : numberOf('steps', step))),
+    keepsGoing: values['keep-going'],
+    isTraced: values.trace,
+  }
+}
+
+/** Returns the number of histories that broke a promise. */
+async function search({ seed: first, minutes, count, subjects, steps, keepsGoing, isTraced }: Search): Promise<number> {
+  const trace = isTraced ? (at: number, text: string) => console.log(printTime(at).padStart(8), text) : undefined
+  const endsAt = performance.now() + minutes * 60_000
+  const speeds = new Map<number, { playedMs: number; realMs: number }>()
+  let [seed, broken] = [first, 0]
+  for (; seed < first + count && performance.now() < endsAt && (broken === 0 || keepsGoing); seed++) {
+    const draw = (): History => drawHistory(seed, subjects)
+    const history = steps === undefined ? draw() : withSteps(draw(), steps)
+    const startedAt = performance.now()
+    const { breach, playedMs } = await play(history, trace)
+    const speed = speeds.get(history.layout.servers.length) ?? { playedMs: 0, realMs: 0 }
+    speeds.set(history.layout.servers.length, {
+      playedMs: speed.playedMs + playedMs,
+      realMs: speed.realMs + performance.now() - startedAt,
+    })
+    if (breach === undefined) continue
+    broken++
+    console.log(`seed ${seed} breaks ${breach.promise} at ${printTime(breach.at)}: ${breach.text}`)
+    if (keepsGoing || isTraced || steps !== undefined) continue
+    const failure = await shrink(draw, breach)
+    const again = `--seed ${seed}${subjects === undefined ? '' : ` --subjects ${subjects}`} --steps ${failure.kept.join() || ','}`
+    console.log(`\n${printFailure(draw(), failure)}\n\nagain with: npm run simulate:fleet -- ${again} --trace\n`)
+  }
+  console.log(`seeds ${first} to ${seed - 1}: ${broken} of ${seed - first} histories broke a promise`)
+  for (const [servers, { playedMs, realMs }] of [...speeds].sort(([one], [other]) => one - other)) {
+    console.log(
+      `${servers} servers: ${Math.round(playedMs / 60_000)} simulated minutes, ${Math.round(playedMs / realMs)} times as fast as real time`,
+    )
+  }
+  return broken
+}
+
+let asked: Search
+try {
+  asked = readArguments()
+} catch (error) {
+  console.error(`${(error as Error).message}\n\n${USAGE}`)
+  process.exit(2)
+}
+process.exitCode = (await search(asked)) > 0 ? 1 : 0

@@ -1,0 +1,43 @@
+import { inspect } from 'node:util'
+import { Draw } from './draw.ts'
+import type { History } from './history.ts'
+import { type Breach, World } from './world/world.ts'
+
+export interface Outcome {
+  /** The first broken promise. */
+  readonly breach: Breach | undefined
+  /** How much time has passed in the world. */
+  readonly playedMs: number
+}
+
+/** Plays a history to its end, or until a promise breaks. Only one history may be played at a time. */
+export async function play(history: History, trace?: (at: number, text: string) => void): Promise<Outcome> {
+  const world = new World(history.layout, new Draw(history.seed).fork('world'), trace)
+  const { timeline, breaches } = world
+  const onBug = (error: unknown): void => world.breach('no bug', inspect(error, { depth: 3 }))
+  process.on('unhandledRejection', onBug)
+  try {
+    world.configure(history.settings)
+    for (const prepare of history.preparations) prepare(world)
+    for (const machine of world.machines) machine.start()
+    for (const { atMs, text, run } of history.steps) {
+      timeline.after(atMs, () => {
+        world.trace?.(`STEP ${text}`)
+        run(world)
+      })
+    }
+    while (timeline.now < history.endMs && breaches.length === 0) {
+      await timeline.runUntil(timeline.now + JUDGE_MS)
+      for (const judge of history.judges) await judge(world)
+    }
+  } catch (error) {
+    onBug(error)
+  } finally {
+    world.close()
+    await timeline.settle()
+    process.off('unhandledRejection', onBug)
+  }
+  return { breach: breaches[0], playedMs: timeline.now }
+}
+
+export const JUDGE_MS = 500

@@ -1,0 +1,43 @@
+import { type History, printTime } from './history.ts'
+import { play } from './play.ts'
+import { printLayout } from './world/layout.ts'
+import type { Breach } from './world/world.ts'
+
+/** A history that breaks a promise. `kept` are the numbers of the steps that it needs. */
+export interface Failure {
+  readonly kept: readonly number[]
+  readonly breach: Breach
+}
+
+export function withSteps(history: History, kept: readonly number[]): History {
+  return { ...history, steps: history.steps.filter((_, i) => kept.includes(i)) }
+}
+
+/** Leaves out steps while the same promise breaks, until none can go. `draw` gives the whole history anew. */
+export async function shrink(draw: () => History, breach: Breach): Promise<Failure> {
+  let failure: Failure = { kept: draw().steps.flatMap(({ atMs }, i) => (atMs <= breach.at ? i : [])), breach }
+  for (let size = Math.ceil(failure.kept.length / 2); size > 0; ) {
+    const before = failure.kept.length
+    for (let i = 0; i < failure.kept.length; ) {
+      const kept = failure.kept.toSpliced(i, size)
+      const history = withSteps(draw(), kept)
+      const found = (await play({ ...history, endMs: Math.min(history.endMs, failure.breach.at + LATER_MS) })).breach
+      if (found?.promise === breach.promise) failure = { kept, breach: found }
+      else i += size
+    }
+    size = size > 1 ? Math.ceil(size / 2) : Number(failure.kept.length < before)
+  }
+  return failure
+}
+
+/** Without some steps, the promise may break a little later. */
+const LATER_MS = 15_000
+
+export function printFailure(history: History, { kept, breach }: Failure): string {
+  const line = (at: number, text: string): string => `${printTime(at).padStart(8)}  ${text}`
+  return [
+    `seed ${history.seed} breaks ${breach.promise}: ${printLayout(history.layout)}`,
+    ...withSteps(history, kept).steps.map(({ atMs, text }) => line(atMs, text)),
+    line(breach.at, `${breach.promise}: ${breach.text}`),
+  ].join('\n')
+}

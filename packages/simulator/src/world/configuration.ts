@@ -1,0 +1,105 @@
+import { createHash, createPrivateKey, createPublicKey, type KeyObject } from 'node:crypto'
+import { resolve } from 'node:path'
+import { type Grant, hashToken } from '@windrose/config'
+import { printFleetKeys, writerKey } from '@windrose/system'
+import { STATE_DIR } from '../host/machine.ts'
+import { urlOf } from '../host/store.ts'
+import { addressAt, type Layout, type Member } from './layout.ts'
+
+/** Clients are placed by `geo.networks`, so the smallest database will do. The simulator runs in the root of the workspace. */
+const DATABASE = resolve('geo-data/test.mmdb')
+
+export const ZONE = 'gslb.test'
+export const CONTROL_SERVER = '192.0.2.1:53'
+
+/** The settings that all servers share, as in windrose.yaml. Each subject adds its own. */
+export interface Settings {
+  readonly sites: Record<string, object>
+  readonly checks: Record<string, object>
+  readonly services: Record<string, object>
+  /** The keys of ZONE beside `records`. */
+  readonly zone: { readonly steer: Record<string, string>; readonly updates?: object[]; [key: string]: unknown }
+  /** Further top-level keys. */
+  readonly more: Record<string, unknown>
+  /** Further files beside windrose.yaml, by name. */
+  readonly files: Record<string, string>
+  /** The grants of tokens.yaml, by name. `tokenOf` gives the secret. */
+  readonly tokens: Record<string, { readonly role: Grant['role']; [limit: string]: unknown }>
+}
+
+/** The check `tcp` takes an endpoint down within this time. */
+export const CHECK_MS = 5000
+
+export function baseSettings({ sites }: Layout): Settings {
+  return {
+    sites: Object.fromEntries(sites.map((site, i) => [site, { at: [0, 30 * i - 150] }])),
+    checks: { tcp: { type: 'tcp', port: 80, interval: '2s', timeout: '500ms', rise: 4, fall: 2 } },
+    services: {},
+    zone: { steer: {} },
+    more: {},
+    files: {},
+    tokens: { operator: { role: 'administer' } },
+  }
+}
+
+export function tokenOf(name: string): string {
+  return `the-secret-token-of-${name}`
+}
+
+/** The files in the folder of a server or an agent, by name. */
+export function filesOf(member: Member, layout: Layout, settings: Settings): Readonly<Record<string, string>> {
+  const writers = [...layout.servers, ...layout.agents].map((one): [string, KeyObject[]] => [
+    writerKey({ kind: one.role as 'server' | 'agent', vantage: one.site, name: one.name }),
+    [createPublicKey(keyOf(one))],
+  ])
+  const keys = {
+    'fleet.key': keyOf(member).export({ format: 'pem', type: 'pkcs8' }).toString(),
+    'fleet.yaml': printFleetKeys(new Map(writers)),
+  }
+  if (member.role === 'agent') return keys
+  const tokens = Object.entries(settings.tokens).map(([name, grant]) => [
+    name,
+    { ...grant, sha256: hashToken(tokenOf(name)) },
+  ])
+  return {
+    ...keys,
+    ...settings.files,
+    'windrose.yaml': JSON.stringify(configurationOf(member, layout, settings), undefined, 1),
+    'tokens.yaml': JSON.stringify(Object.fromEntries(tokens)),
+    'records.zone': '$TTL 300\n@ SOA ns1 hostmaster 1 3600 900 604800 30\n@ NS ns1\nns1 A 192.0.2.53\n',
+  }
+}
+
+function configurationOf({ name, site }: Member, layout: Layout, settings: Settings): object {
+  const { sites, checks, services, zone, more } = settings
+  const networks = layout.sites.map((one) => ({ prefix: `${addressAt(layout, one, 0, 0)}/16`, sites: [one] }))
+  return {
+    listen: ['192.0.2.53:53'],
+    state_dir: STATE_DIR,
+    control: { tokens: 'tokens.yaml' },
+    health: {
+      name,
+      vantage: site,
+      stores: layout.stores.map(urlOf),
+      control: [CONTROL_SERVER],
+      ...(layout.isSigned && { keys: 'fleet.yaml', signing_key: 'fleet.key' }),
+    },
+    ...(layout.isSigned && { revisions: 'on' }),
+    notify: [{ url: 'http://pager.invalid/' }],
+    geo: { databases: [DATABASE], networks },
+    sites,
+    checks,
+    services,
+    zones: { [ZONE]: { records: 'records.zone', ...zone } },
+    ...more,
+  }
+}
+
+/** The same key in each history. */
+function keyOf({ name }: Member): KeyObject {
+  const key = Buffer.concat([PRIVATE_DER, createHash('sha256').update(name).digest()])
+  return createPrivateKey({ key, format: 'der', type: 'pkcs8' })
+}
+
+/** The start of a private key for Ed25519, up to the key itself (RFC 8410). */
+const PRIVATE_DER = Buffer.from('302e020100300506032b657004220420', 'hex')

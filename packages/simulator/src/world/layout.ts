@@ -1,0 +1,80 @@
+import type { Draw } from '../draw.ts'
+
+/** Something that sends or receives packets. Callers, clients and endpoints are `other`. */
+export interface Member {
+  readonly role: 'server' | 'agent' | 'store' | 'other'
+  readonly name: string
+  /** One of the sites of its layout, or a place without endpoints. */
+  readonly site: string
+}
+
+/** What stands where. */
+export interface Layout {
+  readonly sites: readonly string[]
+  readonly servers: readonly Member[]
+  readonly agents: readonly Member[]
+  readonly stores: readonly Member[]
+  /** Whether entries are signed, as in the fleets of `init`. */
+  readonly isSigned: boolean
+}
+
+/** The rest of the Internet: users, operators, control servers and the receiver of notices. It never fails. */
+export const OUTSIDE: Member = { role: 'other', name: 'outside', site: 'outside' }
+
+const SITES = ['ams', 'ord', 'sin', 'gru', 'syd']
+
+/**
+ * `servers`, `agents` and `stores` are their sites. Each site with a server has endpoints. By default each server has a store
+ * beside it, as `init` writes it.
+ */
+export function layoutOf(
+  servers: readonly string[],
+  {
+    agents = [],
+    stores = servers,
+    isSigned = true,
+  }: { agents?: readonly string[]; stores?: readonly string[]; isSigned?: boolean } = {},
+): Layout {
+  const members = (role: Member['role'], stem: string, sites: readonly string[]): Member[] =>
+    sites.map((site, i) => ({ role, name: `${stem}${i + 1}`, site }))
+  return {
+    sites: [...new Set(servers)],
+    servers: members('server', 'ns', servers),
+    agents: members('agent', 'agent', agents),
+    stores: members('store', 'store', stores),
+    isSigned,
+  }
+}
+
+/** Small fleets are drawn most often: they are quicker to play, and have more ties. */
+export function drawLayout(draw: Draw): Layout {
+  const servers = SITES.slice(0, draw.pick([2, 2, 2, 3, 3, 3, 3, 3, 4, 5]))
+  const agents = draw.some(['nrt', 'jnb', servers[0]!], draw.pick([0, 0, 0, 1, 1, 2]))
+  const stores = draw.pick([
+    servers.slice(0, 3),
+    servers.slice(0, 3),
+    servers.slice(0, 2),
+    servers.slice(0, 1),
+    ['cloud'],
+  ])
+  return layoutOf(servers, { agents, stores, isSigned: draw.chance(0.5) })
+}
+
+export function printLayout({ servers, agents, stores, isSigned }: Layout): string {
+  const members = [...servers, ...agents, ...stores].map(({ name, site }) => `${name} at ${site}`)
+  return `${members.join(', ')}; entries are ${isSigned ? 'signed' : 'not signed'}`
+}
+
+/** Each site has a network of its own, in which each subject takes the subnets that it needs. */
+export function addressAt(layout: Layout, site: string, subnet: number, host: number): string {
+  return `10.${layout.sites.indexOf(site) + 1}.${subnet}.${host}`
+}
+
+export function siteOf(layout: Layout, address: string): string {
+  return layout.sites[Number(address.split('.')[1]) - 1] ?? OUTSIDE.site
+}
+
+/** A machine at a site that is no part of the fleet. */
+export function somebodyAt(site: string): Member {
+  return { role: 'other', name: `somebody at ${site}`, site }
+}

@@ -1,0 +1,123 @@
+import type { ProbeResult } from '@windrose/health'
+import type { Draw } from '../draw.ts'
+import type { Timeline } from '../host/timeline.ts'
+import { type Fault, type FaultKind, FLEET } from './faults.ts'
+import { type Layout, type Member, OUTSIDE, siteOf, somebodyAt } from './layout.ts'
+
+/** A fault with its times on the timeline. `to` is Infinity while it lasts. */
+export interface Episode {
+  readonly fault: Fault
+  readonly from: number
+  to: number
+}
+
+/** The truth: the faults until now, and what can reach what while they last. */
+export class Network {
+  readonly episodes: Episode[] = []
+  readonly #layout: Layout
+  readonly #timeline: Timeline
+  #faults: readonly Fault[] = []
+
+  constructor(layout: Layout, timeline: Timeline) {
+    this.#layout = layout
+    this.#timeline = timeline
+  }
+
+  /** Returns the function that ends it. */
+  add(fault: Fault): () => void {
+    const episode: Episode = { fault, from: this.#timeline.now, to: Number.POSITIVE_INFINITY }
+    this.episodes.push(episode)
+    this.#faults = [...this.#faults, fault]
+    return () => {
+      episode.to = this.#timeline.now
+      this.#faults = this.#faults.filter((other) => other !== fault)
+    }
+  }
+
+  /** The faults that last now. */
+  get faults(): readonly Fault[] {
+    return this.#faults
+  }
+
+  /** The faults that have lasted at some time in the last `ms`. */
+  faultsWithin(ms: number): readonly Fault[] {
+    return this.episodes.flatMap(({ fault, to }) => (to >= this.#timeline.now - ms ? fault : []))
+  }
+
+  has(kind: FaultKind, at: string): boolean {
+    for (const fault of this.#faults) if (fault.kind === kind && fault.at === at) return true
+    return false
+  }
+
+  /** The time of day that a machine shows, in epoch milliseconds. */
+  wallMs({ name }: Member): number {
+    let time = EPOCH_MS + this.#timeline.now
+    for (const { at, skewMs = 0 } of this.#faults) if (at === name) time += skewMs
+    return time
+  }
+
+  /** How long a process must wait for the processor. */
+  pauseMs({ name }: Member): number {
+    const phase = this.#timeline.now % STARVED_PERIOD_MS
+    return phase >= STARVED_RUN_MS && this.has('starved', name) ? STARVED_PERIOD_MS - phase : 0
+  }
+
+  /** How long a packet takes in one direction. */
+  delayMs(from: Member, to: Member, draw: Draw): number {
+    return (from.site === to.site ? 1 : draw.between(20, 120)) + (this.has('slow', to.name) ? SLOW_MS : 0)
+  }
+
+  /** Whether a connection over the Internet succeeds. */
+  reaches(from: Member, to: Member): boolean {
+    return (
+      this.#connects(from, to) && (from.site === to.site || !(this.has('nat', from.site) || this.has('nat', to.site)))
+    )
+  }
+
+  reachesStore(from: Member, store: Member): boolean {
+    if (this.has('lost', store.name) || this.has('old', store.name) || this.has('storeless', FLEET)) return false
+    if (this.has('unresolved', from.name)) return false
+    return this.#connects(from, store) && (from.site === store.site || !this.has('management', from.site))
+  }
+
+  /** What a probe of an address gives. */
+  probe(from: Member, address: string): ProbeResult['outcome'] {
+    const site = siteOf(this.#layout, address)
+    if (this.has('flatterer', from.name)) return 'success'
+    if (this.has('blind', from.name) || this.has('unresolved', from.name) || this.has('unprobed', site))
+      return 'inconclusive'
+    const isShut =
+      this.has('edge', site) || this.has('private', site) || this.has('deaf', from.name) || this.has('liar', from.name)
+    const isOpen = this.reaches(from, somebodyAt(site)) && (from.site === site || !isShut)
+    return isOpen && this.#lives(address, site) ? 'success' : 'failure'
+  }
+
+  /** Whether an endpoint works for users outside. */
+  isUp(address: string): boolean {
+    const site = siteOf(this.#layout, address)
+    return this.#lives(address, site) && !this.has('edge', site) && this.reaches(OUTSIDE, somebodyAt(site))
+  }
+
+  /** No machine has an address outside the sites. */
+  #lives(address: string, site: string): boolean {
+    return site !== OUTSIDE.site && !this.has('dead', site) && !this.has('sick', address)
+  }
+
+  #connects({ name, site: from }: Member, { site: to }: Member): boolean {
+    if (this.has('burn', from) || this.has('burn', to) || this.has('uplink', name)) return false
+    if (from === to) return true
+    if (this.has('cut', from) || this.has('cut', to) || this.has('filter', from)) return false
+    if (from === OUTSIDE.site || to === OUTSIDE.site) return true
+    if (this.has('isolated', from) || this.has('isolated', to)) return false
+    return !this.#faults.some(
+      (fault) =>
+        (fault.at === from && fault.to === to) || (fault.kind === 'link' && fault.at === to && fault.to === from),
+    )
+  }
+}
+
+/** The true time of day at the start of each history: shortly before a midnight, when daily work is done. */
+const EPOCH_MS = Date.UTC(2030, 0, 7, 23, 58)
+const STARVED_PERIOD_MS = 12_000
+const STARVED_RUN_MS = 2000
+const SLOW_MS = 1000

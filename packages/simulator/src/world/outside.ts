@@ -1,0 +1,61 @@
+import { type Message, printName, queryMessage, Rcode, type Rr } from '@windrose/dns'
+import { type DnsClient, NoResponse } from '@windrose/dns-client'
+import type { SimulatedProcess } from '../host/process.ts'
+import type { Timeline } from '../host/timeline.ts'
+import { type Member, OUTSIDE } from './layout.ts'
+
+/** What a resolver says about a name. `silent`: nothing. */
+export type Resolution = readonly Rr[] | 'nxdomain' | 'servfail' | 'silent'
+
+/** A notice that the receiver has got. `at` is on the timeline. */
+export interface ReceivedNotice {
+  readonly at: number
+  readonly from: Member
+  readonly body: object
+}
+
+/** The other programs that servers talk to: their resolvers, and the receiver of notices. */
+export class Outside {
+  /** By name with a final dot; all others get SERVFAIL. A subject decides what a resolver says while it is `misled`. */
+  readonly names: Map<string, (question: { from: Member; qtype: number; isTcp: boolean }) => Resolution> = new Map()
+  readonly notices: ReceivedNotice[] = []
+  /** Whether the receiver runs beside each server, so that it also gets the notices of one that is cut off. */
+  isReceiverLocal = false
+  readonly #timeline: Timeline
+
+  constructor(timeline: Timeline) {
+    this.#timeline = timeline
+  }
+
+  /** Each server has a resolver at its own site. */
+  dnsClientOf({ member: from, network, clock, chance }: SimulatedProcess): DnsClient {
+    return {
+      systemResolvers: () => [{ address: '192.0.2.53', port: 53 }],
+      ask: async (question): Promise<Message> => {
+        const { qname, qtype, tcp: isTcp = false, timeoutMs } = question
+        const isLost = network.has('unresolved', from.name) || network.has('uplink', from.name)
+        const said = isLost ? 'silent' : (this.names.get(printName(qname))?.({ from, qtype, isTcp }) ?? 'servfail')
+        await clock.sleep(said === 'silent' ? timeoutMs : chance.between(1, 50))
+        if (said === 'silent') throw new NoResponse(question, 'no answer')
+        const rcode = said === 'nxdomain' ? Rcode.NXDOMAIN : said === 'servfail' ? Rcode.SERVFAIL : Rcode.NOERROR
+        return {
+          ...queryMessage({ qname, qtype, id: 0 }),
+          qr: true,
+          rcode,
+          answers: typeof said === 'string' ? [] : said,
+        }
+      },
+    }
+  }
+
+  async receiveNotice(process: SimulatedProcess, body: object): Promise<number | undefined> {
+    const { member: from, network, clock, chance } = process
+    const isReached = this.isReceiverLocal || network.reaches(from, OUTSIDE)
+    if (isReached && process.isAlive) this.notices.push({ at: this.#timeline.now, from, body })
+    await clock.sleep(isReached ? 2 * network.delayMs(from, OUTSIDE, chance) : NOTICE_TIMEOUT_MS)
+    if (!isReached) throw new Error('no route')
+    return this.isReceiverLocal ? undefined : network.wallMs(OUTSIDE)
+  }
+}
+
+const NOTICE_TIMEOUT_MS = 10_000

@@ -1,0 +1,146 @@
+import type { Output, RouteKey } from '@windrose/api'
+import {
+  composeMessage,
+  type Message,
+  type Name,
+  parseMessage,
+  printRcode,
+  queryMessage,
+  Rtype,
+  readName,
+} from '@windrose/dns'
+import { printAddress, readAddress } from '@windrose/ip'
+import type { ServerMachine } from '../host/server-machine.ts'
+import { tokenOf, ZONE } from './configuration.ts'
+import { addressAt, type Member, OUTSIDE } from './layout.ts'
+import type { World } from './world.ts'
+
+/*
+ * All that callers and judges may know of a server: its answers and its responses.
+ */
+
+export interface Answer {
+  /** Such as NOERROR. */
+  readonly rcode: string
+  /** In ascending order. */
+  readonly addresses: readonly string[]
+}
+
+/**
+ * What a server answers at this moment for a name in the zone, to a client at a site, whether or not that client can reach it.
+ * Undefined if it does not answer.
+ */
+export function ask(
+  world: World,
+  server: ServerMachine,
+  label: string,
+  site: string = world.layout.sites[0]!,
+): Answer | undefined {
+  if (!server.process?.isRunning) return undefined
+  const client = readAddress(addressAt(world.layout, site, 255, 1))!
+  const response = server.dns?.respond(queryFor(label), client) as Uint8Array | undefined
+  if (response === undefined) return undefined
+  const { rcode, answers } = parseMessage(response) as Message
+  const addresses = answers.flatMap(({ rtype, rdata }) => (rtype === Rtype.A ? printAddress(rdata) : []))
+  return { rcode: printRcode(rcode), addresses: addresses.sort() }
+}
+
+export function printAnswer({ rcode, addresses }: Answer): string {
+  return addresses.length > 0 ? addresses.join(' ') : rcode === 'NOERROR' ? 'NODATA' : rcode
+}
+
+const queries = new Map<string, Uint8Array>()
+
+function queryFor(label: string): Uint8Array {
+  const known =
+    queries.get(label) ??
+    composeMessage(queryMessage({ qname: readName(`${label}.${ZONE}.`) as Name, qtype: Rtype.A, id: 1 }))
+  queries.set(label, known)
+  return known
+}
+
+export interface Request {
+  readonly method: 'GET' | 'PUT' | 'POST' | 'DELETE'
+  /** Below /api/v1, such as `sources`, unless it begins with a slash. */
+  readonly path: string
+  readonly body?: object
+  /** The name of the token. Default: operator. */
+  readonly token?: string
+}
+
+export interface Response<Body = unknown> {
+  readonly status: number
+  readonly body: Body
+}
+
+/** For judges: what a route returns at this moment, without the network. Undefined if the server does not respond. */
+export async function read<Key extends RouteKey & `GET ${string}`>(
+  world: World,
+  server: ServerMachine,
+  key: Key,
+): Promise<Response<Output<Key>> | undefined> {
+  if (!server.process?.isRunning || server.http === undefined) return undefined
+  return (await inject(world, server, { method: 'GET', path: key.slice('GET '.length) })) as Response<Output<Key>>
+}
+
+/** For callers: sends a request over the network. Undefined if no response arrives; the server may still have acted. */
+export async function call<Body>(
+  world: World,
+  server: ServerMachine,
+  request: Request,
+  from: Member = OUTSIDE,
+): Promise<Response<Body> | undefined> {
+  const response = await send(world, server, from, async () => server.http && inject(world, server, request))
+  world.trace?.(
+    `${request.method} ${request.path} at ${server.name} ${JSON.stringify(request.body ?? {})}: ${response?.status ?? 'no response'}`,
+  )
+  return response as Response<Body> | undefined
+}
+
+/** For callers: sends a DNS message over the network, such as an UPDATE. */
+export async function exchange(
+  world: World,
+  server: ServerMachine,
+  packet: Uint8Array,
+  from: Member = OUTSIDE,
+): Promise<Message | undefined> {
+  const source = readAddress(addressAt(world.layout, from.site, 255, 1))!
+  const response = await send(world, server, from, async () => server.dns?.respond(packet, source))
+  return response && (parseMessage(response) as Message)
+}
+
+/** A caller gives up after this time. */
+export const CALL_MS = 5000
+
+function send<T>(
+  { timeline, network }: World,
+  server: ServerMachine,
+  from: Member,
+  handle: () => Promise<T>,
+): Promise<T | undefined> {
+  return new Promise((resolve) => {
+    timeline.after(CALL_MS, () => resolve(undefined))
+    const { process, member } = server
+    if (process === undefined || !network.reaches(from, member)) return
+    const delayMs = network.delayMs(from, member, process.chance)
+    process.clock.after(delayMs, async () => {
+      const response = await handle()
+      if (process.isAlive && network.reaches(from, member)) timeline.after(delayMs, () => resolve(response))
+    })
+  })
+}
+
+async function inject(
+  world: World,
+  server: ServerMachine,
+  { method, path, body, token = 'operator' }: Request,
+): Promise<Response> {
+  const url = path.startsWith('/') ? path : `/api/v1/${path}`
+  const headers = { host: 'localhost', authorization: `Bearer ${tokenOf(token)}` }
+  const reply = await server.http!.inject({ method, url, headers, ...(body && { payload: body }) })
+  if (reply.statusCode === 500) world.breach('no bug', `${server.name} responds to ${method} ${url} with ${reply.body}`)
+  return {
+    status: reply.statusCode,
+    body: String(reply.headers['content-type']).includes('json') ? reply.json() : reply.body,
+  }
+}

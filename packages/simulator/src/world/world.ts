@@ -1,0 +1,160 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { type Logger, pino } from 'pino'
+import type { Draw } from '../draw.ts'
+import { AgentMachine } from '../host/agent-machine.ts'
+import type { Backup } from '../host/disk.ts'
+import { type Machine, STATE_DIR } from '../host/machine.ts'
+import type { SimulatedProcess } from '../host/process.ts'
+import { ServerMachine } from '../host/server-machine.ts'
+import { SimulatedStore } from '../host/store.ts'
+import { Timeline } from '../host/timeline.ts'
+import { filesOf, type Settings } from './configuration.ts'
+import type { Fault, FaultKind } from './faults.ts'
+import type { Layout, Member } from './layout.ts'
+import { Network } from './network.ts'
+import { Outside } from './outside.ts'
+
+/** A promise that did not hold. `at` is on the timeline. */
+export interface Breach {
+  readonly at: number
+  /** Such as `S1`. */
+  readonly promise: string
+  readonly text: string
+}
+
+/** All machines of a layout, and what faults do to them. */
+export class World {
+  readonly layout: Layout
+  readonly draw: Draw
+  readonly timeline: Timeline = new Timeline()
+  readonly network: Network
+  readonly outside: Outside = new Outside(this.timeline)
+  readonly servers: readonly ServerMachine[]
+  /** The servers, then the agents. */
+  readonly machines: readonly Machine[]
+  readonly stores: readonly SimulatedStore[]
+  readonly breaches: Breach[] = []
+  /** Gets what happens, for a person who replays a history. */
+  readonly trace: ((text: string) => void) | undefined
+  /** The compiler reads the real disk, so the folders of the configuration are there too. */
+  readonly #folder = mkdtempSync(join(tmpdir(), 'windrose-simulator-'))
+  readonly #backups = new Map<string, Backup>()
+  readonly #dumps = new Map<string, () => void>()
+  readonly #off = new Set<Machine>()
+
+  constructor(layout: Layout, draw: Draw, trace?: (at: number, text: string) => void) {
+    this.layout = layout
+    this.draw = draw
+    this.trace = trace && ((text) => trace(this.timeline.now, text))
+    this.network = new Network(layout, this.timeline)
+    this.stores = layout.stores.map((member) => new SimulatedStore(member, this.timeline))
+    this.servers = layout.servers.map((member) => new ServerMachine(member, this))
+    this.machines = [...this.servers, ...layout.agents.map((member) => new AgentMachine(member, this))]
+  }
+
+  server(name: string): ServerMachine {
+    return this.servers.find((one) => one.name === name)!
+  }
+
+  /** The folder with the configuration of a machine. */
+  folderOf({ name }: Member): string {
+    return join(this.#folder, name)
+  }
+
+  /** Writes the configuration of some machines. They read it at their next start or reload. */
+  configure(settings: Settings, machines: readonly Machine[] = this.machines): void {
+    for (const { member, files } of machines) {
+      mkdirSync(this.folderOf(member), { recursive: true })
+      for (const [name, text] of Object.entries(filesOf(member, this.layout, settings))) {
+        writeFileSync(join(this.folderOf(member), name), text, { mode: 0o600 })
+        files.write(join(this.folderOf(member), name), text)
+      }
+    }
+  }
+
+  /** Copies each state directory and each store, for the faults `restored` and `old`. */
+  backUp(): void {
+    for (const { name, files } of this.servers) this.#backups.set(name, files.copy(STATE_DIR))
+    for (const store of this.stores) this.#dumps.set(store.member.name, store.dump())
+  }
+
+  /** Begins a fault, and returns the function that ends it. */
+  begin(fault: Fault): () => void {
+    const { kind, at } = fault
+    const end = this.network.add(fault)
+    const isHit = ({ member }: { member: Member }): boolean => (kind === 'burn' ? member.site : member.name) === at
+    const [machines, stores] = [this.machines.filter(isHit), this.stores.filter(isHit)]
+    for (const machine of SWITCH_OFF.includes(kind) ? machines : []) {
+      this.#off.add(machine)
+      if (kind === 'stopped') machine.stop()
+      else if (kind === 'killed') this.#killSoon(machine)
+      else machine.losePower()
+    }
+    for (const store of stores) {
+      if (kind === 'frozen') store.freeze(true)
+      if (kind === 'burn') store.empty()
+      if (kind === 'emptied') this.#keepEmpty(store)
+    }
+    return () => {
+      end()
+      for (const store of stores) {
+        if (kind === 'frozen') store.freeze(this.network.has(kind, at))
+        if (kind === 'old') this.#dumps.get(at)?.()
+      }
+      for (const machine of kind === 'wiped' || kind === 'restored' ? machines : []) {
+        machine.files.restore(STATE_DIR, (kind === 'restored' && this.#backups.get(at)) || new Map())
+      }
+      for (const machine of this.#off) if (!this.isOff(machine.member) && this.#off.delete(machine)) machine.start()
+    }
+  }
+
+  /** Whether a fault keeps a machine from running. */
+  isOff({ name, site }: Member): boolean {
+    return SWITCH_OFF.some((kind) => this.network.has(kind, kind === 'burn' ? site : name))
+  }
+
+  /** A judge has found that a promise does not hold. The history ends with this. */
+  breach(promise: string, text: string): void {
+    this.breaches.push({ at: this.timeline.now, promise, text })
+  }
+
+  /** A server logs an exception only for a bug. */
+  logOf(process: SimulatedProcess): Logger {
+    const { name } = process.member
+    const write = (line: string): void => {
+      if (!process.isAlive || (this.trace === undefined && !line.includes('"err":'))) return
+      const { msg, err, event } = JSON.parse(line) as {
+        msg: string
+        event?: string
+        err?: { code?: string; stack: string }
+      }
+      this.trace?.(`${name} logs ${event}: ${msg}`)
+      if (err !== undefined && err.code !== 'ENOSPC') this.breach('no bug', `${name} logs ${msg}: ${err.stack}`)
+    }
+    return pino({ base: null, timestamp: false }, { write })
+  }
+
+  close(): void {
+    for (const { process } of this.machines) process?.kill()
+    rmSync(this.#folder, { recursive: true, force: true })
+  }
+
+  #killSoon({ process }: Machine): void {
+    process?.kill(process.chance.between(0, KILL_STEPS))
+    this.timeline.after(KILL_MS, () => process?.kill())
+  }
+
+  #keepEmpty(store: SimulatedStore): void {
+    if (!this.network.has('emptied', store.member.name)) return
+    store.empty()
+    this.timeline.after(EMPTIED_MS, () => this.#keepEmpty(store))
+  }
+}
+
+const SWITCH_OFF: readonly FaultKind[] = ['burn', 'killed', 'stopped', 'wiped', 'restored']
+/** A process dies after at most so many writes, or after this time. */
+const KILL_STEPS = 8
+const KILL_MS = 1000
+const EMPTIED_MS = 1900
