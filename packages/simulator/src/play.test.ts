@@ -1,9 +1,8 @@
-import { Draw } from './draw.ts'
 import { drawHistory } from './draw-history.ts'
 import { beginHistory, faultStep } from './history.ts'
 import { play } from './play.ts'
 import { printFailure, shrink } from './shrink.ts'
-import { HEALTH } from './subjects/health/health.ts'
+import { judgeHealth } from './subjects/health/health.ts'
 import { layoutOf } from './world/layout.ts'
 import { call, read } from './world/user.ts'
 
@@ -22,7 +21,7 @@ test('the same seed gives the same history, to the millisecond, and another seed
 
 function small() {
   const history = beginHistory(1, layoutOf(['ams', 'ord'], { isSigned: false }), 0)
-  HEALTH.add(history, new Draw(1))
+  judgeHealth(history)
   return { ...history, steps: [], judges: [], endMs: 20_000 }
 }
 

@@ -89,7 +89,8 @@ function configurationOf({ name, site }: Member, layout: Layout, settings: Setti
     geo: { databases: [DATABASE], networks },
     sites,
     checks,
-    services,
+    // The capacity of a site would move the clients of all subjects.
+    services: Object.fromEntries(Object.entries(services).map(([one, keys]) => [one, { capacity: 'off', ...keys }])),
     zones: { [ZONE]: { records: 'records.zone', ...zone } },
     ...more,
   }

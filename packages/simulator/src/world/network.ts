@@ -44,6 +44,16 @@ export class Network {
     return this.episodes.flatMap(({ fault, to }) => (to >= this.#timeline.now - ms ? fault : []))
   }
 
+  /** The network in each state that it has had since a time on the timeline. */
+  statesSince(since: number): readonly Network[] {
+    const changes = this.episodes.flatMap(({ from, to }) => [from, to])
+    return [Math.max(0, since), ...changes.filter((at) => at > since && at <= this.#timeline.now)].map((at) => {
+      const past = new Network(this.#layout, this.#timeline)
+      past.#faults = this.episodes.flatMap(({ fault, from, to }) => (from <= at && at < to ? fault : []))
+      return past
+    })
+  }
+
   has(kind: FaultKind, at: string): boolean {
     for (const fault of this.#faults) if (fault.kind === kind && fault.at === at) return true
     return false

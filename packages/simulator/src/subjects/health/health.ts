@@ -1,25 +1,49 @@
-import type { Subject } from '../../history.ts'
-import { addressAt } from '../../world/layout.ts'
-import { ask, printAnswer } from '../../world/user.ts'
+import { faultStep, type History, type Subject, WARM_MS } from '../../history.ts'
+import type { Fault } from '../../world/faults.ts'
+import { AnswerJudge } from './judge-answers.ts'
+import { judgeHolds } from './judge-holds.ts'
+import { NoticeJudge } from './judge-notices.ts'
+import { ALL_STORES, addLoss } from './judge-survival.ts'
+import { addApp, addHeld, addLeased, addWeb, type Steered } from './services.ts'
+import { crashStep, registerStep, restartAllStep } from './steps.ts'
 
-/** A service with one endpoint at each site. */
+/** Verdicts, manual failback, "survives the loss of" and notices. It uses subnet 0 of each site. */
 export const HEALTH: Subject = {
   name: 'health',
   share: 1,
-  fears: ['burn', 'dead', 'cut', 'link', 'isolated', 'killed', 'starved', 'liar'],
-  add: ({ layout, settings, addresses, judges }) => {
-    const own = layout.sites.map((site) => addressAt(layout, site, 0, 1))
-    for (const address of own) addresses.push(address)
-    const pools = Object.fromEntries(layout.sites.map((site, i) => [site, [own[i]]]))
-    settings.services['web'] = { policy: 'all', checks: ['tcp'], on_all_down: 'servfail', pools }
-    settings.zone.steer['web'] = 'web'
-    judges.push((world) => {
-      if (world.network.episodes.length > 0) return
-      for (const server of world.servers) {
-        const answer = ask(world, server, 'web')
-        if (answer === undefined || answer.addresses.length === own.length) continue
-        world.breach('calm', `${server.name} answers ${printAnswer(answer)} although nothing has happened`)
-      }
+  fears: ['burn', 'dead', 'sick', 'cut', 'link', 'isolated', 'killed', 'starved', 'liar', 'unprobed', 'uplink', 'edge'],
+  add: (history, draw) => {
+    const { layout, steps, busyMs } = history
+    const sometime = (): number => WARM_MS + draw.between(0, busyMs - 1000)
+    const server = (): string => draw.pick(layout.servers).name
+    judgeHealth(history, {
+      more: draw.chance(0.5) ? [addApp(history, draw.fork('app'))] : [],
+      isHeld: draw.chance(0.3),
     })
+    if (draw.chance(0.25))
+      steps.push(registerStep(addLeased(history, draw.pick(layout.sites)), draw.between(4000, 8000)))
+    if (draw.chance(0.1)) steps.push(restartAllStep(sometime()))
+    if (draw.chance(0.2)) steps.push(crashStep(server(), sometime()))
+    if (draw.chance(0.1)) {
+      const conditions: Fault[] = [
+        { kind: 'private', at: draw.pick(layout.sites) },
+        { kind: 'deaf', at: server() },
+      ]
+      steps.push(faultStep(draw.pick(conditions), 0))
+    }
+    if (draw.chance(0.35)) addLoss(history, server(), draw.pick([...layout.sites, ALL_STORES]))
+    const isReceiverLocal = draw.chance(0.5)
+    history.preparations.push(({ outside }) => Object.assign(outside, { isReceiverLocal }))
   },
+}
+
+/** Adds the service `web`, and the judges of health for it and for `more` services. `isHeld` adds one with manual failback. */
+export function judgeHealth(
+  history: History,
+  { more = [], isHeld = false }: { readonly more?: readonly Steered[]; readonly isHeld?: boolean } = {},
+): void {
+  history.judges.push(new AnswerJudge(history, [addWeb(history), ...more]).judge, new NoticeJudge(history).judge)
+  if (!isHeld) return
+  addHeld(history)
+  history.judges.push(judgeHolds)
 }

@@ -1,0 +1,28 @@
+import { read } from '../../world/user.ts'
+import type { World } from '../../world/world.ts'
+import { webAddresses } from './services.ts'
+import { membersOf, onlyEpisode, quietMs, SETTLE_MS, tally } from './truth.ts'
+
+/** After the repair of one fault, `held` waits for an operator at each site that was down, and at none that most places saw up. */
+export async function judgeHolds(world: World): Promise<void> {
+  const { layout, network, timeline } = world
+  const only = onlyEpisode(world)
+  if (only === undefined || only.to > timeline.now || timeline.now % EVERY_MS !== 0 || quietMs(world) < AGREED_MS)
+    return
+  const [during] = network.statesSince(only.from)
+  for (const server of world.servers) {
+    const overrides = (await read(world, server, 'GET /api/v1/overrides'))?.body.overrides
+    for (const [i, address] of overrides === undefined ? [] : webAddresses(world).entries()) {
+      const pool = `held/${layout.sites[i]}`
+      const isHeld = overrides!.some(({ target }) => target === pool)
+      if (isHeld && during!.isUp(address) && tally(world, membersOf(world), address, during) === 'up')
+        world.breach('holds', `${server.name} holds ${pool}, which most places saw up throughout`)
+      if (!isHeld && !during!.isUp(address) && only.to - only.from >= SETTLE_MS)
+        world.breach('holds', `${server.name} does not hold ${pool}, which was down`)
+    }
+  }
+}
+
+/** A server that could not ask the others has heard them by then. */
+const AGREED_MS = 40_000
+const EVERY_MS = 10_000

@@ -1,0 +1,162 @@
+import type { IncidentBody, StatusBody } from '@windrose/api'
+import type { History } from '../../history.ts'
+import type { FaultKind } from '../../world/faults.ts'
+import { type Member, OUTSIDE, siteOf } from '../../world/layout.ts'
+import type { Network } from '../../world/network.ts'
+import type { ReceivedNotice } from '../../world/outside.ts'
+import { read } from '../../world/user.ts'
+import type { World } from '../../world/world.ts'
+import { membersOf, onlyEpisode, placesOf, quietMs, SETTLE_ALL_MS, SETTLE_MS, statusOf } from './truth.ts'
+
+/** As docs/how-to/get-notified.md describes it, with its arrival. */
+interface Notice extends Omit<ReceivedNotice, 'body'> {
+  readonly status: 'down' | 'up'
+  readonly kind: 'site_down' | 'endpoints_unconfirmed' | 'cut_off'
+  readonly subject: string
+  readonly seenFrom: readonly string[]
+  readonly text: string
+  readonly incident: IncidentBody
+}
+
+/** S8: holds the notices about the services of all subjects to the truth. */
+export class NoticeJudge {
+  readonly #addresses: readonly string[]
+  /** By kind and subject, the oldest first. */
+  readonly #topics = new Map<string, readonly Notice[]>()
+  #judged = 0
+
+  constructor({ addresses }: History) {
+    this.#addresses = addresses
+  }
+
+  readonly judge = async (world: World): Promise<void> => {
+    for (const { body, ...arrival } of world.outside.notices.slice(this.#judged)) {
+      this.#judged++
+      const notice = { ...body, ...arrival } as Notice
+      const topic = `${notice.kind} ${notice.subject}`
+      const before = this.#topics.get(topic) ?? []
+      this.#topics.set(topic, [...before, notice])
+      const status = await statusOf(world, world.server(notice.from.name))
+      const flaw = findNeedless(world, notice, before, status) ?? this.#findUntrue(world, notice, status)
+      if (flaw !== undefined) world.breach('S8', `${notice.from.name} sends "${notice.text}", but ${flaw}`)
+    }
+    if (world.timeline.now % EVERY_MS === 0) await this.#judgeMissing(world)
+  }
+
+  /** `status` is that of the sender, if it still runs. */
+  #findUntrue(world: World, notice: Notice, status: StatusBody | undefined): string | undefined {
+    const { kind, subject, seenFrom, from, at, text, incident } = notice
+    const states = world.network.statesSince(at - lagMs(world))
+    const members = membersOf(world)
+    const sees = (some: readonly Member[], addresses: readonly string[], outcome: string): boolean =>
+      states.some((state) => some.some((one) => addresses.some((address) => state.probe(one, address) === outcome)))
+    if (kind === 'cut_off') {
+      const isSo = (state: Network): boolean => state.reaches(from, OUTSIDE) === (notice.status === 'up')
+      return states.some(isSo) ? undefined : 'its network says otherwise'
+    }
+    if (kind === 'endpoints_unconfirmed') return undefined
+    if (notice.status === 'down') {
+      const addresses = this.#addresses.filter((address) => siteOf(world.layout, address) === subject)
+      const places = placesOf(members)
+      const failing = places.filter((place) =>
+        sees(
+          members.filter(({ site }) => site === place),
+          addresses,
+          'failure',
+        ),
+      )
+      // A server that has never heard of a place cannot count it.
+      const known =
+        status === undefined ? 1 : new Set([...status.servers, ...status.agents].map((one) => one.vantage)).size
+      const isTrue =
+        seenFrom.length === 0 ? 2 * failing.length > known : seenFrom.every((place) => failing.includes(place))
+      return isTrue ? undefined : `only [${failing.join(' ')}] of ${places.length} places saw a failure`
+    }
+    const claimed = /is up again for (.*?), (after|and) /.exec(text)?.[1]?.split(', ') ?? []
+    const unseen = incident.services.find(({ service }) => {
+      const listed = status?.endpoints.filter((one) => one.service === service && one.site === subject)
+      const addresses = listed?.map(({ target }) => target)
+      // The addresses of an alias are not listed.
+      if (addresses === undefined || addresses.some((address) => !this.#addresses.includes(address))) return false
+      return claimed.includes(service) && !sees(members, addresses, 'success')
+    })
+    return unseen && `nobody has seen an endpoint of ${unseen.service} up there`
+  }
+
+  async #judgeMissing(world: World): Promise<void> {
+    const { network, timeline, servers } = world
+    const only = onlyEpisode(world)
+    const wanted = only && WANTED[only.fault.kind]
+    const lastedMs = only === undefined ? 0 : Math.min(only.to, timeline.now) - only.from
+    if (
+      wanted &&
+      network.episodes.length === 1 &&
+      lastedMs >= PAGED_MS &&
+      !this.#topics.has(`${wanted} ${only.fault.at}`)
+    )
+      world.breach('S8', `nobody has sent a notice of ${wanted} for ${only.fault.at}`)
+    const endedMs = SETTLE_MS + RANK_MS * (servers.length - 1)
+    if (network.faults.length > 0 || quietMs(world) < endedMs) return
+    for (const last of [...this.#topics.values()].map((notices) => notices.at(-1)!)) {
+      if (last.status === 'down' && (only !== undefined || !(await isRecent(world, last.subject, endedMs))))
+        world.breach('S8', `all is repaired, but nobody has ended "${last.text}"`)
+    }
+  }
+}
+
+const EVERY_MS = 2000
+/** Each server waits so long for the one before it. */
+const RANK_MS = 30_000
+const PAGED_MS = 42_000
+const WANTED: Partial<Record<FaultKind, Notice['kind']>> = {
+  burn: 'site_down',
+  dead: 'site_down',
+  unprobed: 'endpoints_unconfirmed',
+}
+
+/** A verdict describes this much of the past. */
+function lagMs(world: World): number {
+  return onlyEpisode(world) === undefined ? SETTLE_ALL_MS : SETTLE_MS
+}
+
+/** Whether some server has had an incident at a site in the last `ms`: one goes on while its endpoints flap. */
+async function isRecent(world: World, site: string, ms: number): Promise<boolean> {
+  for (const server of world.servers) {
+    const incidents = (await read(world, server, 'GET /api/v1/incidents'))?.body.incidents ?? []
+    const since = world.network.wallMs(server.member) - ms
+    if (incidents.some((one) => one.site === site && (one.upAt === null || Date.parse(one.upAt) > since))) return true
+  }
+  return false
+}
+
+/** Why a notice should not have been sent, true or not. `before` are the earlier ones of its topic. */
+function findNeedless(
+  world: World,
+  notice: Notice,
+  before: readonly Notice[],
+  status: StatusBody | undefined,
+): string | undefined {
+  const { kind, at, from, incident } = notice
+  const cut = status?.problems.find((one) => one.kind === 'cut_off')
+  if (
+    kind !== 'cut_off' &&
+    cut !== undefined &&
+    Date.parse(status!.now) - Date.parse(cut.since) > world.timeline.now - at
+  )
+    return 'it is cut off'
+  if (notice.status === 'up' && before.length === 0) return 'nobody has sent the beginning'
+  const only = onlyEpisode(world)
+  if (only === undefined) return undefined
+  if (notice.status === 'down' && only.to - only.from >= PAGED_MS && at > only.to + EVERY_MS)
+    return 'the fault is repaired'
+  const last = before.at(-1)
+  if (last?.status !== notice.status || last.incident.services.length < incident.services.length) return undefined
+  // The rule: "Servers without a store in common may each send one."
+  const sharesStore = (state: Network): boolean =>
+    world.layout.stores.some(
+      (store) => !state.has('frozen', store.name) && [from, last.from].every((one) => state.reachesStore(one, store)),
+    )
+  return last.from === from || world.network.statesSince(last.at).every(sharesStore)
+    ? `${last.from.name} has sent that before`
+    : undefined
+}

@@ -1,0 +1,60 @@
+import { type History, WARM_MS } from '../../history.ts'
+import { FLEET } from '../../world/faults.ts'
+import { ask, printAnswer } from '../../world/user.ts'
+import type { World } from '../../world/world.ts'
+import { isAsked, quietMs, SETTLE_ALL_MS, statusOf } from './truth.ts'
+
+export const ALL_STORES = 'all stores'
+
+/**
+ * S7: reads the status of a server, and if that says that the loss of a site or of all stores is survived, loses it. That happens
+ * after all other steps, so that only the loss can take a client's address away. It judges the names of all subjects.
+ */
+export function addLoss(history: History, asked: string, lost: string): void {
+  const atMs = WARM_MS + history.busyMs + SETTLE_ALL_MS + 4000
+  history.endMs = Math.max(history.endMs, atMs + SETTLE_ALL_MS + 10_000)
+  let served: readonly Client[] = []
+  history.steps.push({
+    atMs,
+    text: `if the status of ${asked} says that the loss of ${lost} is survived, that is lost`,
+    run: async (world) => {
+      const server = world.server(asked)
+      const status = await world.timeline.hold(statusOf(world, server))
+      const loss = status?.losses.find(({ of }) => of === lost)
+      if (loss === undefined || loss.missing.length > 0 || loss.unknown !== undefined) return
+      const clients = Object.keys(history.settings.zone.steer).flatMap((label) =>
+        world.layout.sites.map((site) => ({ label, site })),
+      )
+      // What a fault has taken before is not lost now.
+      served = clients.filter((client) => findUnserved(world, [client]) === undefined)
+      world.begin(lost === ALL_STORES ? { kind: 'storeless', at: FLEET } : { kind: 'burn', at: lost })
+    },
+  })
+  history.judges.push((world) => {
+    if (served.length === 0 || world.timeline.now % EVERY_MS !== 0 || quietMs(world) < SETTLE_ALL_MS) return
+    const unserved = findUnserved(world, served)
+    if (unserved !== undefined)
+      world.breach('S7', `${asked} said that the loss of ${lost} is survived, but ${unserved}`)
+  })
+}
+
+const EVERY_MS = 2000
+
+interface Client {
+  readonly label: string
+  readonly site: string
+}
+
+/** Describes a client that gets no address or a dead one from some server. */
+function findUnserved(world: World, clients: readonly Client[]): string | undefined {
+  const servers = world.servers.filter((server) => isAsked(world, server) && server.dns !== undefined)
+  if (servers.length === 0) return 'no server answers'
+  for (const server of servers) {
+    for (const { label, site } of clients) {
+      const answer = ask(world, server, label, site)
+      if (answer === undefined || answer.addresses.some((address) => world.network.isUp(address))) continue
+      return `${server.name} gives clients of ${label} at ${site} ${printAnswer(answer)}`
+    }
+  }
+  return undefined
+}

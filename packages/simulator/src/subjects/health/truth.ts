@@ -1,0 +1,124 @@
+import type { StatusBody } from '@windrose/api'
+import type { ServerMachine } from '../../host/server-machine.ts'
+import type { FaultKind } from '../../world/faults.ts'
+import { type Member, OUTSIDE } from '../../world/layout.ts'
+import type { Episode, Network } from '../../world/network.ts'
+import { read } from '../../world/user.ts'
+import type { World } from '../../world/world.ts'
+
+/*
+ * What the judges of health know from the world: when it last changed, and what each place could see.
+ */
+
+/** With the check `tcp` all servers have followed a change by then: its fall or rise, a control query, the silence, and two beats. */
+export const SETTLE_MS = 24_000
+/** The same for all checks of the simulator. */
+export const SETTLE_ALL_MS = 36_000
+
+/** For how long no fault has begun or ended, and no process has started. */
+export function quietMs({ network, machines, timeline: { now } }: World): number {
+  let changedAt = 0
+  for (const { from, to } of network.episodes) changedAt = Math.max(changedAt, to <= now ? to : from)
+  for (const { process } of machines) changedAt = Math.max(changedAt, process?.startedAt ?? 0)
+  return now - changedAt
+}
+
+/**
+ * The faults that have lasted in the last `ms`. A condition that has always been so, such as a firewall, is no fault by itself, nor
+ * when the site behind the firewall fails.
+ */
+export function episodesWithin({ network, timeline }: World, ms: number): readonly Episode[] {
+  const recent = network.episodes.filter(({ to }) => to >= timeline.now - ms)
+  const faults = recent.filter(({ from }) => from > 0)
+  const isBehind = ({ fault }: Episode): boolean =>
+    LOSSES.includes(fault.kind) && recent.every((one) => one.from > 0 || one.fault.at === fault.at)
+  return faults.every(isBehind) ? faults : recent
+}
+
+const LOSSES: readonly FaultKind[] = ['burn', 'cut', 'dead']
+
+/** The fault of a history that has had exactly one so far. */
+export function onlyEpisode(world: World): Episode | undefined {
+  const all = episodesWithin(world, Number.POSITIVE_INFINITY)
+  return all.length === 1 ? all[0] : undefined
+}
+
+/** Whether users outside reach a server. */
+export function isAsked({ network }: World, { member }: ServerMachine): boolean {
+  return network.reaches(OUTSIDE, member)
+}
+
+/** The stores that a machine reaches, as a text to compare; empty if there are none. */
+export function storesOf({ network, layout }: World, member: Member): string {
+  return layout.stores.flatMap((store) => (network.reachesStore(member, store) ? store.name : [])).join()
+}
+
+export async function statusOf(world: World, server: ServerMachine): Promise<StatusBody | undefined> {
+  const response = await read(world, server, 'GET /api/v1/status')
+  return response?.status === 200 ? response.body : undefined
+}
+
+/** The servers and agents whose votes a server counts. One that hears nobody uses its own checks. */
+export function votersIn(world: World, { servers, agents }: StatusBody): readonly Member[] {
+  const names = [...servers, ...agents].flatMap(({ name, state }) => (state === 'voting' ? name : []))
+  return membersOf(world).filter(({ name }) => (names.length > 0 ? names.includes(name) : name === servers[0]!.name))
+}
+
+export function membersOf({ layout }: World): readonly Member[] {
+  return [...layout.servers, ...layout.agents]
+}
+
+export function placesOf(members: readonly Member[]): readonly string[] {
+  return [...new Set(members.map(({ site }) => site))]
+}
+
+/** `disputed`: down, although some place sees it up. */
+export type Tally = 'up' | 'unseen' | 'disputed' | 'down'
+
+/** What the majority of the places of some voters sees of an address. Who has never seen it up does not vote. */
+export function tally(
+  world: World,
+  voters: readonly Member[],
+  address: string,
+  network: Network = world.network,
+): Tally {
+  const votes = placesOf(voters).flatMap((place) => {
+    const seen = voters
+      .filter((voter) => voter.site === place && hasSeenUp(world, voter, address))
+      .map((voter) => network.probe(voter, address))
+      .filter((outcome) => outcome !== 'inconclusive')
+    return seen.length === 0 ? [] : isMost(seen.map((outcome) => outcome === 'success'))
+  })
+  if (votes.length === 0) return 'unseen'
+  return isMost(votes) ? 'up' : votes.includes(true) ? 'disputed' : 'down'
+}
+
+function isMost(votes: readonly boolean[]): boolean {
+  return 2 * votes.filter(Boolean).length > votes.length
+}
+
+function hasSeenUp({ network, timeline }: World, voter: Member, address: string): boolean {
+  const forgotten = network.episodes.filter(
+    ({ fault: { kind, at }, to }) =>
+      at === voter.name && (kind === 'wiped' || kind === 'restored') && to <= timeline.now,
+  )
+  const since = forgotten.reduce((latest, { to }) => Math.max(latest, to), 0)
+  return network.statesSince(since).some((state) => state.probe(voter, address) === 'success')
+}
+
+/**
+ * Whether the votes that a server counts prefer one of the `living` addresses to a dead one. If not, this rule applies: "Under
+ * several faults a server follows the majority of the places that it hears."
+ */
+export function knowsBetter(
+  world: World,
+  status: StatusBody,
+  dead: readonly string[],
+  living: readonly string[],
+): boolean {
+  const voters = votersIn(world, status)
+  const [bad, good] = [dead, living].map((addresses) => addresses.map((address) => tally(world, voters, address)))
+  return (
+    (good!.includes('up') && bad!.some((one) => one !== 'up')) || (good!.includes('disputed') && bad!.includes('down'))
+  )
+}
