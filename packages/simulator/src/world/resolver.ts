@@ -1,0 +1,59 @@
+import { sendZone, sign } from '@windrose/answering'
+import {
+  composeMessage,
+  type Message,
+  type Name,
+  parseMessage,
+  printName,
+  printRcode,
+  queryMessage,
+  type Rr,
+  Rtype,
+  readName,
+} from '@windrose/dns'
+import { printAddress } from '@windrose/ip'
+import type { ServerMachine } from '../host/server-machine.ts'
+import { ZONE } from './configuration.ts'
+
+/*
+ * What other name servers see of a server: answers of any type, and the copy of the zone. Records are lines: `www 192.0.2.1`.
+ */
+
+/** Undefined if the server does not answer. */
+export function resolve(
+  server: ServerMachine,
+  label: string,
+  qtype: number,
+): { readonly rcode: string; readonly records: readonly string[] } | undefined {
+  if (!server.process?.isRunning) return undefined
+  const response = server.dns?.respond(queryFor(`${label}.${ZONE}.`, qtype), SECONDARY) as Uint8Array | undefined
+  if (response === undefined) return undefined
+  const { rcode, answers } = parseMessage(response) as Message
+  return { rcode: printRcode(rcode), records: answers.flatMap(printRecord) }
+}
+
+/** The A and TXT records that a secondary gets by AXFR. Undefined if it gets no copy. */
+export function transfer({ process, dns }: ServerMachine): readonly string[] | undefined {
+  if (!process?.isRunning || dns === undefined) return undefined
+  const { copies = [], settings } = dns.runtime.snapshot
+  const options = { copies, keys: settings.tsigKeys, sign, now: process.clock.wallMs, onTransfer: () => undefined }
+  const messages = sendZone(queryFor(`${ZONE}.`, Rtype.AXFR), { source: SECONDARY, family: 4 }, options)
+  if (messages === undefined) return undefined
+  return [...{ [Symbol.iterator]: () => messages }].flatMap((one) =>
+    (parseMessage(one) as Message).answers.flatMap(printRecord),
+  )
+}
+
+const SECONDARY = Uint8Array.of(198, 51, 100, 53)
+/** The setting that lets `transfer` succeed. */
+export const SECONDARIES: object = { allow: [`${printAddress(SECONDARY)}/32`] }
+
+function printRecord({ owner, rtype, rdata }: Rr): readonly string[] {
+  const label = printName(owner).slice(0, -ZONE.length - 2)
+  if (rtype === Rtype.A) return [`${label} ${printAddress(rdata)}`]
+  return rtype === Rtype.TXT ? [`${label} ${Buffer.from(rdata.subarray(1))}`] : []
+}
+
+function queryFor(name: string, qtype: number): Uint8Array {
+  return composeMessage(queryMessage({ qname: readName(name) as Name, qtype, id: 1 }))
+}
