@@ -12,6 +12,7 @@ export const PROBLEMS = {
   clock_wrong: 'Fix NTP on that machine. Scheduled drains depend on its clock.',
   cut_off: "Check this server's network. The other servers decide until it is back.",
   stores_lost: 'DNS keeps answering. Restart Redis, or restore the network to it.',
+  fleet_not_heard: 'Let this server reach a store. Until then resolvers ask the other servers.',
   store_refuses: 'Check the memory, disk and ACL of Redis.',
   witness_lost: 'Restart it. If it was decommissioned, it leaves this list after a day.',
   name_in_use: 'Give each server its own health.name, then restart it.',

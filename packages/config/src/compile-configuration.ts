@@ -124,5 +124,6 @@ export function compileConfiguration(
 }
 
 function summariseZone({ apex, records, steered }: ConfiguredZone): ZoneSummary {
-  return { apex: printName(apex), records, steered: steered.filter((name) => !isChallenge(name)).length }
+  const { length } = steered.filter((name) => !isChallenge(name))
+  return { apex: printName(apex), records, steered: length, ...(length < steered.length && { hasAcme: true }) }
 }

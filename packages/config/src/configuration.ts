@@ -201,6 +201,8 @@ export interface ZoneSummary {
   readonly records: number
   /** Number of steered names. */
   readonly steered: number
+  /** Whether it has names under `acme`. */
+  readonly hasAcme?: true
   readonly leftOut?: readonly LeftOutHost[]
 }
 

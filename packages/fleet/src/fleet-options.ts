@@ -17,6 +17,8 @@ export interface SavedFleet extends SavedInstructions {
   readonly shares: unknown
   readonly prober: ProberMemory | undefined
   readonly exchange: ReplicatorMemory | undefined
+  /** Only until the server has heard its fleet, so that the files of earlier releases count as heard. */
+  readonly unheard?: true
 }
 
 export interface FleetOptions {

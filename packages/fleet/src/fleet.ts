@@ -53,6 +53,7 @@ export class Fleet {
   readonly #table: TableUpdater
   readonly #saver: StateSaver
   readonly #stepAfterPush: () => void
+  readonly #onCaughtUp: (() => void)[] = []
   readonly clock: ProblemClock
   readonly overrides: FleetSet<Override>
   readonly challenges: FleetSet<Challenge>
@@ -62,6 +63,8 @@ export class Fleet {
   readonly problems: Problems
   readonly capacity: LoadSharing
   #endpointIndex: EndpointIndex
+  #hasHeard: boolean
+  #hasCaughtUp: boolean
   #beats = 0
   #refused = 0
 
@@ -73,6 +76,8 @@ export class Fleet {
     this.clock = { now, timeMs }
     this.#options = options
     this.#endpointIndex = endpointIndex
+    this.#hasCaughtUp = stores.length === 0
+    this.#hasHeard = this.#hasCaughtUp || (saved !== undefined && saved.unheard !== true)
     this.problems = new Problems(log, this.clock)
     this.capacity = new LoadSharing(options.counted ?? (() => NOTHING_COUNTED), saved?.shares)
     this.#saver = new StateSaver({ ...options, now, problems: this.problems, state: () => this.#saveInSteps() })
@@ -160,6 +165,30 @@ export class Fleet {
     await this.#replicator.beat()
     this.#beats++
     this.#saver.beat(this.capacity.state)
+    if (this.#hasCaughtUp || !this.#replicator.hasReadFleet) return
+    this.step()
+    this.#hasCaughtUp = true
+    for (const run of this.#onCaughtUp) run()
+  }
+
+  /** Whether this process has read all parts of the servers in a store, and their owners have got them. True without stores. */
+  get hasCaughtUp(): boolean {
+    return this.#hasCaughtUp
+  }
+
+  /** Calls `run` when `hasCaughtUp` turns true. */
+  onCaughtUp(run: () => void): void {
+    this.#onCaughtUp.push(run)
+  }
+
+  /** Whether this process or an earlier one has called `noteHeard`: then the disk has what the fleet knew at some time. */
+  get hasHeard(): boolean {
+    return this.#hasHeard
+  }
+
+  noteHeard(): Promise<void> {
+    this.#hasHeard = true
+    return this.save()
   }
 
   /** Computes the verdicts from everything that is known now. Cheap if nothing has changed. */
@@ -217,7 +246,7 @@ export class Fleet {
     return this.#parts
   }
   /** Data of other processes. */
-  get replicator(): Pick<Replicator, 'received' | 'hasReadStores' | 'isDisplaced'> {
+  get replicator(): Pick<Replicator, 'received' | 'hasReadStores' | 'reachesStore' | 'isDisplaced'> {
     return this.#replicator
   }
   get endpointIndex(): EndpointIndex {
@@ -291,6 +320,7 @@ export class Fleet {
       shares: this.capacity.state,
       prober: this.#prober.memory(),
       exchange: this.#replicator.memory(),
+      ...(this.#hasHeard ? {} : { unheard: true }),
     }
   }
 

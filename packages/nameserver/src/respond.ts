@@ -144,7 +144,7 @@ function answerClass(exchange: Exchange, runtime: Runtime): number {
     query.qtype = Rtype.SOA
   // Permitted zone transfers do not get here: TCP connections handle them.
   if (query.qtype === Rtype.AXFR || query.qtype === Rtype.IXFR) {
-    addExtendedError(exchange, InfoCode.PROHIBITED)
+    addExtendedError(exchange, runtime.snapshot.unheard === undefined ? InfoCode.PROHIBITED : InfoCode.NOT_READY)
     return writeEmpty(exchange, runtime, Rcode.REFUSED, 0)
   }
   if (query.qclass === Rclass.IN) return answer(exchange, runtime)

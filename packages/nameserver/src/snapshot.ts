@@ -3,6 +3,7 @@ import type { ClientMap, HealthTable, Service, SiteShares } from '@windrose/stee
 import type { BlockList, ZoneSet } from '@windrose/zone'
 import type { Signing } from './dnssec/signing.ts'
 import type { ResponseSettings } from './settings.ts'
+import type { Unheard } from './unheard.ts'
 import type { ZoneCopy } from './zone-copy.ts'
 
 /** The latest resolved addresses of a name outside our zones. */
@@ -46,6 +47,8 @@ export interface Snapshot {
   readonly awaited?: readonly Name[]
   /** By zone: whether its copy is older than its SOA allows. Undefined if none is. */
   readonly expired?: readonly boolean[]
+  /** Undefined once the server has heard its fleet. */
+  readonly unheard?: Unheard
   readonly settings: ResponseSettings
   /** Undefined if no zone is signed. */
   readonly signing?: Signing

@@ -31,6 +31,7 @@ import { Entry, EntryFlag, Variant, VariantKind } from './steered/answer-cache.t
 import { countLoad } from './steered/count-load.ts'
 import { steer } from './steered/steer.ts'
 import { variantRecords } from './steered/variant-records.ts'
+import { mayBeKnown } from './unheard.ts'
 import { addExtendedError, InfoCode } from './wire/extended-error.ts'
 import { HEADER_LENGTH } from './wire/parse-query.ts'
 import {
@@ -182,7 +183,7 @@ function visit(exchange: Exchange, runtime: Runtime, owner?: Name): void {
       part.answer = signatureAnswer(runtime, owner ?? qnameOf(exchange))
       if (part.answer !== undefined) return
   }
-  part.body = negativeBody(found.image)
+  deny(exchange, runtime, part.ttl, owner)
 }
 
 /** Records as in the zone, or with the addresses of the steered names that they point to. */
@@ -228,7 +229,7 @@ function visitSteered(exchange: Exchange, runtime: Runtime, owner?: Name): void 
     const recordsOf = service === WHOAMI_SERVICE ? whoamiRecords : challengeRecords
     const answers = recordsOf(exchange, runtime, owner ?? qnameOf(exchange))
     if (answers.length > 0) part.answer = answered({ answers })
-    else deny(runtime, 0)
+    else deny(exchange, runtime, 0)
     return
   }
   const variant = steer(exchange, runtime, snapshot.services[service]!, qtype === Rtype.AAAA)
@@ -237,7 +238,7 @@ function visitSteered(exchange: Exchange, runtime: Runtime, owner?: Name): void 
   const entry = variant < 0 ? ~variant : entries[variant + Variant.entry]!
   const flags = entries[entry + Entry.flags]!
   if (variant < 0) {
-    if ((flags & EntryFlag.servfail) === 0) deny(runtime, entries[entry + Entry.ttl]!)
+    if ((flags & EntryFlag.servfail) === 0) deny(exchange, runtime, entries[entry + Entry.ttl]!)
     else part.rcode = Rcode.SERVFAIL
     return
   }
@@ -257,7 +258,7 @@ function visitSteered(exchange: Exchange, runtime: Runtime, owner?: Name): void 
     part.mayShorten = (flags & EntryFlag.mayShorten) !== 0
   } else if (qtype === Rtype.ANY) {
     part.answer = answered({ answers: [anyRecord(owner ?? qnameOf(exchange), entries[entry + Entry.ttl]!)] })
-  } else deny(runtime, entries[entry + Entry.ttl]!)
+  } else deny(exchange, runtime, entries[entry + Entry.ttl]!)
 }
 
 /** Whether a CNAME itself is the answer, so that it is not followed. For ANY: RFC 8482 4.2. */
@@ -265,8 +266,13 @@ function isAnsweredByCname({ query }: Exchange): boolean {
   return query.qtype === Rtype.CNAME || query.qtype === Rtype.ANY
 }
 
-/** NODATA, with at most the TTL of the decision: an endpoint that recovers may bring addresses. */
-function deny({ found, part }: Runtime, ttl: number): void {
+/** A negative answer, with at most the TTL of the decision: an endpoint that recovers may bring addresses. */
+function deny(exchange: Exchange, { snapshot, found, part }: Runtime, ttl: number, owner?: Name): void {
+  if (snapshot.unheard !== undefined && mayBeKnown(exchange, found, snapshot.unheard, owner)) {
+    part.rcode = Rcode.SERVFAIL
+    addExtendedError(exchange, InfoCode.NOT_READY)
+    return
+  }
   part.body = negativeBody(found.image)
   part.ttl = ttl
 }

@@ -31,6 +31,8 @@ export interface ServedOptions extends FileSourceOptions, Pick<Machine, 'clock' 
   readonly endpoints: Source<readonly AddedEndpoint[]>
   /** Transferred zones that are older than their SOA allows. */
   readonly expired: Source<readonly string[]>
+  /** Whether the server has ever heard its fleet. */
+  readonly hasHeard: Source<boolean>
   readonly fleet: Pick<Fleet, 'adopt' | 'endpointIndex' | 'challenges'>
   /** Notifies the answering threads that compiling starts (true) or has ended (false). */
   readonly yieldCpu: (isBusy: boolean) => void
@@ -55,7 +57,7 @@ export interface OpenedSources {
 
 /** Opens all sources of the served state. Sources that depend on the configuration follow `files`, as aliases do. */
 export function openServed(options: ServedOptions, first: FirstGeneration): OpenedSources {
-  const { endpoints, expired, fleet, resolvers, log, clock, disk, dns } = options
+  const { endpoints, expired, hasHeard, fleet, resolvers, log, clock, disk, dns } = options
   const challenges = {
     get current() {
       return fleet.challenges.inForce
@@ -69,7 +71,13 @@ export function openServed(options: ServedOptions, first: FirstGeneration): Open
     () => namesOf(endpoints.current),
   )
   const aliases = new AliasResolver({ servers: resolvers, saved: options.savedAliases, clock, dns, log })
-  const served: Served = new Served({ files, aliases, endpoints, challenges, expired }, first, fleet, clock, log)
+  const served: Served = new Served(
+    { files, aliases, endpoints, challenges, expired, hasHeard },
+    first,
+    fleet,
+    clock,
+    log,
+  )
   const followNames = (): void => aliases.setNames(aliasNames(files.current.configuration, files.current.zones))
   files.follow(followNames)
   followNames()

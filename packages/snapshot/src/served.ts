@@ -10,6 +10,7 @@ import { buildSnapshot, continueSigning } from './build-snapshot.ts'
 import type { Compiled } from './compile/compiled.ts'
 import { type RunTimeRecords, runTimeRecordsOf } from './copy/run-time-records.ts'
 import { type MergedEndpoints, mergeEndpoints } from './merge-endpoints.ts'
+import { withoutFleet } from './unheard.ts'
 
 /** The served state, until a source changes. */
 export interface Generation {
@@ -64,6 +65,8 @@ export interface Sources {
   readonly challenges: Source<readonly Challenge[]>
   /** Transferred zones that are older than their SOA allows: `gslb.example.com.` */
   readonly expired: Source<readonly string[]>
+  /** Whether the server has ever heard its fleet. */
+  readonly hasHeard: Source<boolean>
 }
 
 /**
@@ -97,12 +100,17 @@ export class Served extends Value<Generation> {
     this.#joining = new TimeShare(clock, JOINING_SHARE, () => this.#makeNext())
     this.#aliasEndpoints = first.aliasEndpoints
     this.#merged = first.merged
-    const { files, aliases, endpoints, challenges, expired } = sources
+    const { files, aliases, endpoints, challenges, expired, hasHeard } = sources
     for (const source of [files, aliases]) source.follow(() => this.#makeNext())
     endpoints.follow(() => this.#joining.ask())
     for (const problem of first.merged.refused) log.warn({ event: 'endpoint_ignored' }, problem)
-    for (const source of [challenges, expired]) source.follow(() => this.#refreshRecords())
-    if (challenges.current.length > 0) this.#refreshRecords()
+    for (const source of [challenges, expired, hasHeard]) source.follow(() => this.#refreshRecords())
+    if (challenges.current.length > 0 || !hasHeard.current) this.#refreshRecords()
+  }
+
+  /** The configuration without the endpoints of sources and the addresses of aliases. */
+  get configured(): Compiled {
+    return this.#sources.files.current
   }
 
   /** What is answered to everybody, but is in no file. */
@@ -158,7 +166,7 @@ export class Served extends Value<Generation> {
     return (id) => (rows.has(id) ? cellVerdict(table.health.cells[rows.get(id)!]!) : Verdict.unknown)
   }
 
-  /** Updates only challenges and expired zones, and keeps everything that is expensive to make. */
+  /** Updates only challenges, expired zones and what is withheld, and keeps everything that is expensive to make. */
   #refreshRecords(): void {
     const { snapshot, compiled } = this.current
     this.set({ ...this.current, snapshot: this.#withRunTimeRecords(snapshot, compiled.configuration) })
@@ -166,10 +174,12 @@ export class Served extends Value<Generation> {
 
   /** The same snapshot with the present challenges and expired zones. */
   #withRunTimeRecords(snapshot: Snapshot, { zones }: Pick<Compiled['configuration'], 'zones'>): Snapshot {
-    const { challenges: _, expired: __, ...rest } = snapshot
+    const { challenges: _, expired: __, unheard, ...rest } = snapshot
     const [challenges, expired] = [this.#sources.challenges.current, this.#sources.expired.current]
     return {
       ...rest,
+      ...(unheard && { copies: this.configured.copies }),
+      ...(this.#sources.hasHeard.current ? {} : withoutFleet(this.configured)),
       ...(challenges.length === 0 ? {} : { challenges: recordsOf(challenges) }),
       ...(expired.length === 0 ? {} : { expired: zones.map(({ apex }) => expired.includes(apex)) }),
     }

@@ -85,6 +85,20 @@ export class PeerEntries {
     return this.#known
   }
 
+  /** Whether some server was seen to write, and all its parts are here. */
+  get hasLivingServer(): boolean {
+    return [...this.#known.values()].some(
+      (known) => known.kind === 'server' && Number.isFinite(known.receivedAt) && this.#isWhole(known),
+    )
+  }
+
+  /** Whether all parts are here, of all servers that a store has. */
+  hasServersOf(cache: StoreCache): boolean {
+    return [...this.#known.values()].every(
+      (known) => known.kind !== 'server' || cache.get(known.key)?.beat === undefined || this.#isWhole(known),
+    )
+  }
+
   /** Takes a value that was read under a writer's key. Returns the writer if the entry is new. */
   take(cache: StoreCache, key: string, value: ReadValue, now: number): PeerEntry | undefined {
     const known = this.#known.get(key)
@@ -263,6 +277,10 @@ export class PeerEntries {
     const part = known.parts.get(name)
     const isKnown = part?.incarnation === known.incarnation && part.part >= known.versions.get(name)!
     return known.versions.has(name) && !isKnown && this.#options.wants(name)
+  }
+
+  #isWhole(known: Known): boolean {
+    return ![...known.versions.keys()].some((name) => this.#lacks(known, name))
   }
 
   /** Whether a part may arrive soon. */

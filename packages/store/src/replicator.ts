@@ -114,6 +114,19 @@ export class Replicator {
     return this.#sessions.every(({ isReadOrLost }) => isReadOrLost)
   }
 
+  /**
+   * Whether some store was really read. It may be a new one, or come from a dump: so the others must be read or lost too, unless a
+   * living server is known in full.
+   */
+  get hasReadFleet(): boolean {
+    return this.#sessions.some(({ isRead }) => isRead) && (this.hasReadStores || this.#entries.hasLivingServer)
+  }
+
+  /** Whether some store is connected, and has not refused the last read. */
+  get reachesStore(): boolean {
+    return this.#sessions.some(({ isReached }) => isReached)
+  }
+
   /** Sets the body of the next beats. `isUrgent`: writes it at once and notifies others. */
   publish(body: object, isUrgent = false): void {
     this.#own.publish(body)

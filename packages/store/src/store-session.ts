@@ -1,8 +1,8 @@
-import { BEAT_MS } from '@windrose/health'
+import { BEAT_MS, SILENCE_MS } from '@windrose/health'
 import { Throttle, type Timing } from '@windrose/system'
 import { newOwnPlace, type OwnEntry } from './own-entry.ts'
 import type { PeerEntries, PeerEntry, StoreCache } from './peer-entries.ts'
-import { CONNECTING, type Store } from './store.ts'
+import { CONNECTING, type ReadValue, type Store } from './store.ts'
 
 /** What all sessions of one process share. */
 export interface SessionContext {
@@ -36,6 +36,10 @@ export class StoreSession {
   readonly #pollHinted: Throttle
   /** Number of beats for which hints may have been missed, because this process or the connection is new. */
   #newFor = NEW_BEATS
+  /** Since when the store has answered all reads. Milliseconds of LivedClock. */
+  #answersSince: number | undefined
+  #isListed = false
+  #isRefusing = false
   #isRead = false
   #isBusy = false
   #isReadingParts = false
@@ -55,12 +59,15 @@ export class StoreSession {
     let parts: Promise<void> | undefined
     try {
       const { own, isAgent, clock } = this.#context
+      const wasUp = this.#store.link.up
       const isThere = await this.#poll(await this.#findWriters(count))
       this.#newFor = isThere ? this.#newFor - 1 : NEW_BEATS
+      this.#isRefusing = wasUp && !isThere
       if (!isThere) return
       parts = this.#readParts()
       // An agent needs none of its earlier parts, and may not read them.
-      if (!isAgent && this.#place.written.incarnation === 0) await this.#readOwnParts()
+      if (!isAgent && this.#place.written.incarnation === 0 && !(await this.#readOwnParts())) return
+      this.#answersSince ??= clock.monotonicMs()
       // Send a hint at the first write and once a minute, for processes that missed the first hint.
       const sendsHint = this.#place.written.incarnation === 0 || count % LIST_BEATS === 0
       await Promise.all([own.claimName(clock.monotonicMs()) && this.#write(sendsHint), isAgent || this.#carry()])
@@ -69,19 +76,44 @@ export class StoreSession {
     }
     // The next beat can begin while parts are still being read.
     await parts
-    this.#isRead = true
+    this.#noteRead()
+  }
+
+  /** Whether all parts of the servers in the store were read once. */
+  get isRead(): boolean {
+    return this.#isRead
+  }
+
+  get isReached(): boolean {
+    return this.#store.link.up && !this.#isRefusing
   }
 
   /** Whether everything in the store was read once, or the store is lost. */
   get isReadOrLost(): boolean {
     const { up, reason } = this.#store.link
-    return this.#isRead || (!up && reason !== CONNECTING)
+    return this.#isRead || this.#isRefusing || (!up && reason !== CONNECTING)
   }
 
   /** Writes now, and sends a hint. Does nothing before the first beat, which makes the first write. */
   async publish(): Promise<void> {
     if (!this.#context.own.hasName || this.#place.written.incarnation === 0) return
     await this.#write(true)
+  }
+
+  /** What a store that answers has not given after SILENCE_MS, it does not have: it was evicted, is invalid or is too large. */
+  #noteRead(): void {
+    const { entries, clock } = this.#context
+    if (this.#isRead || this.#isReadingParts || this.#answersSince === undefined) return
+    const isLate = clock.monotonicMs() - this.#answersSince >= SILENCE_MS
+    this.#isRead = isLate || (this.#isListed && entries.hasServersOf(this.cache))
+  }
+
+  /** Undefined if the store does not answer. */
+  #read(keys: readonly string[], max: number): Promise<readonly ReadValue[] | undefined> {
+    return this.#store.read(keys, max).catch(() => {
+      this.#answersSince = undefined
+      return undefined
+    })
   }
 
   /** Keys of the writers to read. At the start and once a minute, searches the store for writers whose hints were missed. */
@@ -91,8 +123,9 @@ export class StoreSession {
     const known = trusted ?? [...entries.received.keys()]
     if (this.#newFor <= 0 && count % LIST_BEATS > 0)
       return isAgent ? known.slice(count % known.length).slice(0, 1) : known
-    if (trusted !== undefined) return trusted
-    const listed = await this.#store.list().catch(() => [])
+    const listed = trusted ?? (await this.#store.list().catch(() => undefined))
+    this.#isListed = listed !== undefined
+    if (trusted !== undefined || listed === undefined) return known
     return [...new Set([...known, ...listed.filter(isMember).slice(0, LISTED_MAX)])]
   }
 
@@ -101,7 +134,7 @@ export class StoreSession {
     const { key, own, entries, clock, onReceived } = this.#context
     const asked = this.#place.written
     const max = Math.min(BEAT_OCTETS, Math.floor(ALL_OCTETS / (writers.length + 1)))
-    const values = await this.#store.read([key, ...writers], max).catch(() => undefined)
+    const values = await this.#read([key, ...writers], max)
     if (values === undefined) return false
     own.check(this.#place, asked, values[0], clock.monotonicMs())
     const changed = writers.flatMap(
@@ -111,20 +144,21 @@ export class StoreSession {
     return true
   }
 
-  /** Before the first write replaces them: a process that has lost its disk finds its earlier parts only here. */
-  async #readOwnParts(): Promise<void> {
+  /** Before the first write replaces them: a process that has lost its disk finds its earlier parts only here. False if it fails. */
+  async #readOwnParts(): Promise<boolean> {
     const { key, own, onOwnPart, maxOctets } = this.#context
     const names = own.partNames
-    const values = await this.#store
-      .read(
-        names.map((name) => `${key}:${name}`),
-        Math.max(0, ...names.map(maxOctets)),
-      )
-      .catch(() => [])
+    if (names.length === 0) return true
+    const values = await this.#read(
+      names.map((name) => `${key}:${name}`),
+      Math.max(0, ...names.map(maxOctets)),
+    )
+    if (values === undefined) return false
     for (const [i, name] of names.entries()) {
       const part = own.openPart(name, values[i])
       if (part !== undefined) onOwnPart(name, part.body)
     }
+    return true
   }
 
   async #write(sendsHint: boolean): Promise<void> {
@@ -160,6 +194,7 @@ export class StoreSession {
     } finally {
       this.#isReadingParts = false
     }
+    this.#noteRead()
     if (mayReturn) this.#returnForParts()
   }
 
@@ -180,8 +215,8 @@ export class StoreSession {
 
   async #readPart(writer: string, name: string): Promise<void> {
     const { entries, clock, onReceived, maxOctets } = this.#context
-    const values = await this.#store.read([`${writer}:${name}`], maxOctets(name)).catch(() => [])
-    const received = entries.takePart(this.cache, writer, name, values[0], clock.monotonicMs())
+    const values = await this.#read([`${writer}:${name}`], maxOctets(name))
+    const received = entries.takePart(this.cache, writer, name, values?.[0], clock.monotonicMs())
     if (received !== undefined) onReceived([received])
   }
 

@@ -15,6 +15,7 @@ export interface RestoredFleet {
   readonly revoked?: unknown
   readonly pushes?: unknown
   readonly shares?: unknown
+  readonly unheard?: unknown
 }
 
 const TEXTS = z.array(z.string()).catch([])
@@ -49,6 +50,7 @@ const SAVED_FLEET = z.object({
   revoked: UNCHECKED,
   pushes: UNCHECKED,
   shares: UNCHECKED,
+  unheard: UNCHECKED,
 })
 
 /** Reads the content of the state file. A malformed field is dropped, and the others count. */

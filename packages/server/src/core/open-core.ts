@@ -4,6 +4,7 @@ import type { FileContents } from '@windrose/config'
 import { type Fleet, indexEndpoints } from '@windrose/fleet'
 import { type AddedEndpoint, createGeneration, openServed, type SavedAliases } from '@windrose/snapshot'
 import { type Source, StateFile, Value } from '@windrose/system'
+import { CatchUp } from './catch-up.ts'
 import { addCoreMetrics } from './metrics/core-metrics.ts'
 import { Metrics } from './metrics/metric.ts'
 import { openFleet } from './open-fleet.ts'
@@ -62,6 +63,7 @@ export function openCore(base: ServerBase, options: ServerOptions, restored: Res
 
   const pendingZones = new Value<FileContents>(new Map())
   const expiredZones = new Value<readonly string[]>([])
+  const hasHeard = new Value(fleet.hasHeard)
   const { served, stop, ...loader } = openServed(
     {
       ...host,
@@ -72,6 +74,7 @@ export function openCore(base: ServerBase, options: ServerOptions, restored: Res
       endpoints: restored.sources,
       pendingZones,
       expired: expiredZones,
+      hasHeard,
       fleet,
       log,
       stopping: lifecycle.stopping,
@@ -81,7 +84,7 @@ export function openCore(base: ServerBase, options: ServerOptions, restored: Res
   )
   lifecycle.onStop(stop)
 
-  const server: Server = {
+  const core = {
     ...base,
     self,
     id: `${self.vantage}/${self.name}`,
@@ -96,6 +99,7 @@ export function openCore(base: ServerBase, options: ServerOptions, restored: Res
     routes: new Routes(),
     metrics: new Metrics(),
   }
+  const server: Server = { ...core, catchUp: new CatchUp(core, hasHeard) }
   // After a takeover the verdicts of the previous process are used, so there is no wait.
   if (lifecycle.ownsState.current) server.readiness.waitFor('health', () => describeMissingHealth(fleet))
   followServed(server)

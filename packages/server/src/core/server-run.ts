@@ -79,6 +79,7 @@ export class ServerRun {
 /** Short enough not to delay the first answer. */
 const POLL_MS = 10
 const BEAT_POLLS = 10
+const CATCH_UP_MS = 15_000
 
 /** First probes are spread over a second at most; in addition, each may take its whole timeout. */
 const FIRST_SPREAD_MS = 1250
@@ -91,15 +92,19 @@ function firstVerdictsMs(probeTargets: Fleet['endpointIndex']['targets']): numbe
 }
 
 /**
- * Resolves when every target has a result and the stores were read, after a time limit, or when `isOver` returns true. Without its
- * disk, a server knows drains only from the stores. If another server disagrees with its checks, it also waits to hear that one.
+ * Resolves when every target has a result and the stores were read, after a time limit, or when `isOver` returns true. It waits
+ * longer to catch up with a store that answers. If another server disagrees with its checks, it also waits to hear that one.
  */
-async function firstVerdicts({ fleet, host: { clock } }: Server, isOver: () => boolean): Promise<void> {
+async function firstVerdicts({ fleet, catchUp, host: { clock } }: Server, isOver: () => boolean): Promise<void> {
   const end = clock.monotonicMs() + firstVerdictsMs(fleet.endpointIndex.targets)
-  const isWaiting = (): boolean => fleet.countUnseen() > 0 || !fleet.replicator.hasReadStores
-  for (let i = 1; ((clock.monotonicMs() < end && isWaiting()) || fleet.awaitsPeers) && !isOver(); i++) {
+  const catchUpEnd = clock.monotonicMs() + CATCH_UP_MS
+  const isWaiting = (): boolean =>
+    (clock.monotonicMs() < end && (fleet.countUnseen() > 0 || !fleet.replicator.hasReadStores)) ||
+    (clock.monotonicMs() < catchUpEnd && !catchUp.isServed && (fleet.hasCaughtUp || fleet.replicator.reachesStore))
+  for (let i = 1; (isWaiting() || fleet.awaitsPeers) && !isOver(); i++) {
     // The first beat came before the connections to the stores.
-    if (i % BEAT_POLLS === 0 && (!fleet.replicator.hasReadStores || fleet.awaitsPeers)) void fleet.beat()
+    if (i % BEAT_POLLS === 0 && (!fleet.replicator.hasReadStores || !fleet.hasCaughtUp || fleet.awaitsPeers))
+      void fleet.beat()
     await clock.sleep(POLL_MS)
   }
   // The first answers must know everything that has arrived.

@@ -5,6 +5,7 @@ import type { Compiled, OpenedSources, Served } from '@windrose/snapshot'
 import type { Store } from '@windrose/store'
 import type { Source, StateFile, Value } from '@windrose/system'
 import type { Logger } from 'pino'
+import type { CatchUp } from './catch-up.ts'
 import type { Host } from './host.ts'
 import type { Lifecycle } from './lifecycle.ts'
 import type { Metrics } from './metrics/metric.ts'
@@ -50,6 +51,8 @@ export interface Server extends ServerBase {
   /** Health, instructions, problems and shared parts, from this server and the others. */
   readonly fleet: Fleet
   readonly stores: readonly Store[]
+  /** Whether it serves what the fleet knew at its start. */
+  readonly catchUp: CatchUp
   readonly transitions: TransitionLog
   /** Undefined until queries are answered. */
   readonly answering: Source<Answering | undefined>

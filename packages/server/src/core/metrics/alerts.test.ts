@@ -75,6 +75,13 @@ const FAULTS: Readonly<Record<string, readonly [alert: string, metrics: Series]>
     'WindroseRestarted',
     { process_start_time_seconds: '100+0x10 700+0x20' },
   ],
+  'a server starts, and reaches a store': ['WindroseRestarted', { process_start_time_seconds: '100+0x10 700+0x20' }],
+  'a server starts with saved state, and reaches no store': ['WindroseProblem', problem('stores_lost')],
+  'a server starts with an empty disk, and reaches no store': ['WindroseProblem', problem('fleet_not_heard')],
+  'a server starts with an empty disk, and reaches only stores without its fleet': [
+    'WindroseProblem',
+    problem('stores_lost'),
+  ],
   'a reload has errors': ['WindroseReloadRefused', { windrose_config_last_reload_successful: ALWAYS(0) }],
   'two servers have different configurations': ['WindroseProblem', problem('servers_differ')],
   'two servers have one name': ['WindroseProblem', problem('name_in_use')],

@@ -24,6 +24,7 @@ export function startSources(server: Server, { registry, journal }: RestoredSour
   const withSources = { ...server, sources }
   shareSources(registry, fleet.parts, host.clock.wallMs)
   fleet.parts.onStep(() => registry.endLeases(host.clock.wallMs()))
+  server.catchUp.include(() => journal.flush())
   followDeclaredSources(withSources)
   addSourceRoutes(withSources)
   metrics.add(SOURCE_METRICS, withSources)

@@ -61,6 +61,7 @@ export function feedSecondaries({ host, served, loader, fleet, answering, stateD
   function notify(): void {
     if (answering.current === undefined) return
     for (const copy of served.current.compiled.copies) {
+      if (!served.current.snapshot.copies?.includes(copy)) continue
       // A copy that is being made again is not worth a transfer.
       if (notified.get(copy.apex) === copy.serial || isOutdated(copy, served.runTimeRecords)) continue
       notified.set(copy.apex, copy.serial)
@@ -87,6 +88,12 @@ export function feedSecondaries({ host, served, loader, fleet, answering, stateD
     notify()
   })
   answering.follow(notify)
+  let isHeard = served.current.snapshot.unheard === undefined
+  served.follow(() => {
+    if (isHeard || served.current.snapshot.unheard !== undefined) return
+    isHeard = true
+    notify()
+  })
   keepSerials()
 }
 

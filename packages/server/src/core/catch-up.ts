@@ -1,0 +1,77 @@
+import type { FoundProblem } from '@windrose/fleet'
+import { awaitsFleet, isOutdated } from '@windrose/snapshot'
+import { type Value, within } from '@windrose/system'
+import type { Server } from './server.ts'
+
+type Core = Pick<Server, 'host' | 'lifecycle' | 'fleet' | 'served' | 'loader' | 'readiness'>
+
+/**
+ * The way from reading the stores to answering with what they had:
+ *
+ *   fleet.hasCaughtUp ─▶ the work of `include` ─▶ the snapshot has it all ─▶ isServed, and `fleet.hasHeard` for good
+ *
+ * The first answer waits for this while a store is being read. Until a server has come this way once, it denies nothing that the
+ * fleet may know: see `Unheard`.
+ */
+export class CatchUp {
+  readonly #core: Core
+  readonly #hasHeard: Value<boolean>
+  readonly #works: (() => Promise<unknown>)[] = []
+  #isServed: boolean
+
+  /** `hasHeard` is the one that the snapshots follow. */
+  constructor(core: Core, hasHeard: Value<boolean>) {
+    const { fleet, served, readiness } = core
+    this.#core = core
+    this.#hasHeard = hasHeard
+    this.#isServed = fleet.hasCaughtUp
+    fleet.onCaughtUp(() => void this.#serve())
+    readiness.waitFor('fleet', () => (this.#isWithholding ? `fleet: ${NOT_HEARD}` : undefined))
+    core.lifecycle.onRunning(() => this.#report())
+    served.followFiles(() => this.#report())
+  }
+
+  /** Whether this process answers with what the stores had at its start. */
+  get isServed(): boolean {
+    return this.#isServed
+  }
+
+  /** Adds work that begins when the stores were read, such as serving or saving what they had. Works run in turn. */
+  include(work: () => Promise<unknown>): void {
+    this.#works.push(work)
+  }
+
+  get #isWithholding(): boolean {
+    return !this.#hasHeard.current && awaitsFleet(this.#core.served.configured.configuration)
+  }
+
+  async #serve(): Promise<void> {
+    const { host, lifecycle, fleet } = this.#core
+    await within(host.clock, SERVING_MS, this.#work())
+    if (lifecycle.stopping.aborted) return
+    this.#isServed = true
+    if (this.#hasHeard.current) return
+    this.#hasHeard.set(true)
+    this.#report()
+    await fleet.noteHeard()
+  }
+
+  async #work(): Promise<void> {
+    const { served, loader } = this.#core
+    for (const work of this.#works) await work()
+    await loader.templateCompiler.settled()
+    await served.joined()
+    const { copies } = served.current.compiled
+    if (copies.some((copy) => isOutdated(copy, served.runTimeRecords))) await loader.zoneRenewer.renewZones()
+  }
+
+  #report(): void {
+    const problem: FoundProblem = { level: 'error', subject: '', message: NOT_HEARD }
+    this.#core.fleet.problems.set('fleet_not_heard', this.#isWithholding ? [problem] : [])
+  }
+}
+
+/** Hosts that keep coming, or that cannot be compiled, must not hold back the others for ever. */
+const SERVING_MS = 30_000
+const NOT_HEARD =
+  'this server has not read a store yet, and answers SERVFAIL where sources, templates or challenges may have records'
