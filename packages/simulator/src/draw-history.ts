@@ -1,7 +1,7 @@
 import { Draw } from './draw.ts'
 import { beginHistory, faultStep, type History, type Subject, WARM_MS } from './history.ts'
 import { SUBJECTS } from './subjects/subjects.ts'
-import { drawFault, FAULTS, type FaultKind } from './world/faults.ts'
+import { COMMON_FAULTS, drawFault, type FaultKind } from './world/faults.ts'
 import { drawLayout } from './world/layout.ts'
 
 /**
@@ -11,9 +11,11 @@ import { drawLayout } from './world/layout.ts'
 export function drawHistory(seed: number, only?: readonly string[]): History {
   const draw = new Draw(seed)
   const history = beginHistory(seed, drawLayout(draw.fork('layout')), draw.pick([60_000, 90_000, 150_000]))
-  const subjects = SUBJECTS.filter(({ name, share }) =>
+  const drawn = SUBJECTS.filter(({ name, share }) =>
     only === undefined ? draw.fork(`has ${name}`).chance(share) : share === 1 || only.includes(name),
   )
+  const alone = drawn.find(({ isAlone }) => isAlone)
+  const subjects = drawn.filter((subject) => alone === undefined || subject === alone || subject.share === 1)
   for (const subject of subjects) subject.add(history, draw.fork(subject.name))
   addFaults(history, subjects, draw.fork('faults'))
   history.steps.sort((one, other) => one.atMs - other.atMs)
@@ -22,8 +24,7 @@ export function drawHistory(seed: number, only?: readonly string[]): History {
 
 function addFaults(history: History, subjects: readonly Subject[], draw: Draw): void {
   const { layout, addresses, steps, busyMs } = history
-  const drawKind = (): FaultKind =>
-    draw.pick(draw.chance(0.7) ? draw.pick(subjects).fears : (Object.keys(FAULTS) as FaultKind[]))
+  const drawKind = (): FaultKind => draw.pick(draw.chance(0.7) ? draw.pick(subjects).fears : COMMON_FAULTS)
   const kinds = Array.from({ length: draw.between(1, 4) }, drawKind)
   for (let left = draw.pick([1, 1, 2, 2, 3, 3, 4, 6]); left > 0; left--) {
     const atMs = WARM_MS + draw.between(0, busyMs - 1000)

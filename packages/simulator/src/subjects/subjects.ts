@@ -1,5 +1,6 @@
 import type { Subject } from '../history.ts'
 import { HEALTH } from './health/health.ts'
+import { DAYS, LEASES, LISTS, READINGS } from './sources/sources.ts'
 import { START } from './start/start.ts'
 
-export const SUBJECTS: readonly Subject[] = [HEALTH, START]
+export const SUBJECTS: readonly Subject[] = [HEALTH, LEASES, LISTS, READINGS, DAYS, START]

@@ -8,7 +8,7 @@ export interface Fault {
   readonly at: string
   /** The other end of a link. */
   readonly to?: string
-  /** How far a clock is ahead; negative if it is behind. */
+  /** How far a clock is ahead; negative if it is behind. For `days`, how much time passes. */
   readonly skewMs?: number
 }
 
@@ -47,9 +47,15 @@ export const FAULTS = {
   emptied: ['store', 'loses all entries, again and again'],
   old: ['store', 'fails, and returns with the entries of its last dump'],
   storeless: ['fleet', 'loses all its stores'],
+  days: ['fleet', 'is off while the true time jumps'],
 } as const
 
 export type FaultKind = keyof typeof FAULTS
+
+/** The kinds that any history may have. Days pass only where a subject says so. */
+export const COMMON_FAULTS: readonly FaultKind[] = (Object.keys(FAULTS) as FaultKind[]).filter(
+  (kind) => kind !== 'days',
+)
 
 export function printFault({ kind, at, to, skewMs }: Fault): string {
   const skew = skewMs === undefined ? '' : ` ${printSpan(Math.abs(skewMs))} ${skewMs > 0 ? 'ahead' : 'behind'}`

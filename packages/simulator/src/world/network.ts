@@ -17,6 +17,7 @@ export class Network {
   readonly #layout: Layout
   readonly #timeline: Timeline
   #faults: readonly Fault[] = []
+  #skippedMs = 0
 
   constructor(layout: Layout, timeline: Timeline) {
     this.#layout = layout
@@ -27,11 +28,17 @@ export class Network {
   add(fault: Fault): () => void {
     const episode: Episode = { fault, from: this.#timeline.now, to: Number.POSITIVE_INFINITY }
     this.episodes.push(episode)
+    if (fault.kind === 'days') this.#skippedMs += fault.skewMs!
     this.#faults = [...this.#faults, fault]
     return () => {
       episode.to = this.#timeline.now
       this.#faults = this.#faults.filter((other) => other !== fault)
     }
+  }
+
+  /** The true time that has passed beside the timeline, by the fault `days`. */
+  get skippedMs(): number {
+    return this.#skippedMs
   }
 
   /** The faults that last now. */
@@ -61,7 +68,7 @@ export class Network {
 
   /** The time of day that a machine shows, in epoch milliseconds. */
   wallMs({ name }: Member): number {
-    let time = EPOCH_MS + this.#timeline.now
+    let time = EPOCH_MS + this.#skippedMs + this.#timeline.now
     for (const { at, skewMs = 0 } of this.#faults) if (at === name) time += skewMs
     return time
   }

@@ -92,6 +92,7 @@ export class World {
       else if (kind === 'killed') this.#killSoon(machine)
       else machine.losePower()
     }
+    if (kind === 'days') this.#expireEntries()
     for (const store of stores) {
       if (kind === 'frozen') store.freeze(true)
       if (kind === 'burn') store.empty()
@@ -139,6 +140,14 @@ export class World {
   close(): void {
     for (const { process } of this.machines) process?.kill()
     rmSync(this.#folder, { recursive: true, force: true })
+  }
+
+  /** Entries last a day, also in a dump. */
+  #expireEntries(): void {
+    for (const store of this.stores) {
+      store.empty()
+      this.#dumps.set(store.member.name, store.dump())
+    }
   }
 
   #killSoon({ process }: Machine): void {

@@ -1,0 +1,38 @@
+import type { Moment } from './hearing.ts'
+import type { Pool } from './pool.ts'
+
+/** Which endpoints of a pool every server must take for up. What follows from a failed probe is for the judges of health. */
+export class Checks {
+  readonly #pool: Pool
+  readonly #doubts = new Map<string, { readonly at: number; readonly isRepeated: boolean }>()
+
+  constructor(pool: Pool) {
+    this.#pool = pool
+  }
+
+  observe({ world: { machines, network }, now }: Moment): void {
+    const { isChecked, living, fixed } = this.#pool
+    if (!isChecked || network.faults.length === 0) return
+    const probers = machines.filter(({ process }) => process?.isAlive)
+    const isStarved = probers.some(({ name }) => network.has('starved', name))
+    for (const address of fixed === undefined ? living : [...living, fixed]) {
+      if (!isStarved && probers.every(({ member }) => network.probe(member, address) === 'success')) continue
+      const last = this.#doubts.get(address)
+      this.#doubts.set(address, {
+        at: now,
+        isRepeated: last !== undefined && (last.isRepeated || now - last.at > 1000),
+      })
+    }
+  }
+
+  /** Since when it has surely been up; that may lie ahead. Rule: others are preferred to an endpoint that fails repeatedly. */
+  upSince(address: string): number {
+    if (!this.#pool.isChecked) return 0
+    const doubt = this.#doubts.get(address)
+    if (this.#pool.dead.includes(address) || doubt?.isRepeated) return Number.POSITIVE_INFINITY
+    return doubt === undefined ? 0 : doubt.at + RISE_MS
+  }
+}
+
+/** Four good probes, and the votes of the others. */
+const RISE_MS = 20_000

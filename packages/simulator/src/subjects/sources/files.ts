@@ -1,0 +1,133 @@
+import { join } from 'node:path'
+import type { Draw } from '../../draw.ts'
+import type { History } from '../../history.ts'
+import type { ServerMachine } from '../../host/server-machine.ts'
+import type { World } from '../../world/world.ts'
+import type { Moment } from './hearing.ts'
+import { addJudge } from './judge.ts'
+import {
+  addPool,
+  type Claim,
+  drawList,
+  drawPoolOptions,
+  drawTimes,
+  GRACE_MS,
+  type Pool,
+  type PoolOptions,
+  printList,
+} from './pool.ts'
+import { type Reading, Readings, votersOf } from './readings.ts'
+
+/** A file of endpoints, which some tool writes on all servers. */
+export class EndpointFile {
+  readonly pool: Pool
+  readonly #history: History
+  readonly #readings = new Readings()
+  readonly #contents = new Map<ServerMachine, Reading>()
+  /** The servers that have seen the last change while they ran, and remember it. */
+  readonly #witnesses = new Set<ServerMachine>()
+  /** The addresses that each process has had to list at the last moment. */
+  readonly #listed = new Map<ServerMachine['process'], Set<string>>()
+  /** What a server has when it is installed anew, until the next change. Default: the present file. */
+  #image: Reading
+  #hasUsedImage = false
+  #changedAt = 0
+
+  constructor(history: History, options: PoolOptions, count: number) {
+    this.pool = addPool(history, 'file', options, (name) => ({ file: `${name}.json` }))
+    this.#history = history
+    history.preparations.push((world) => this.#deploy(world, this.pool.living.slice(0, count)))
+    addJudge(history, this.pool, () => ({
+      observe: (moment) => this.#observe(moment),
+      claim: (moment, server, address) => this.#claim(moment, server, address),
+      savesUntil: (_, listedAt) => listedAt + GRACE_MS,
+      failure: (moment, server) => this.#readings.failure(moment, server),
+    }))
+  }
+
+  /** Undefined writes a file with a mistake. */
+  change(atMs: number, addresses: Reading): void {
+    const text = `the file of ${this.pool.name} ${addresses === undefined ? 'gets a mistake' : `lists ${printList(addresses)}`}`
+    this.#history.steps.push({ atMs, text, run: (world) => this.#deploy(world, addresses) })
+  }
+
+  installWith(addresses: readonly string[]): void {
+    this.#history.steps.push({
+      atMs: 0,
+      text: `on a server that is installed anew, the file of ${this.pool.name} lists ${printList(addresses)}`,
+      run: () => {
+        this.#image = addresses
+      },
+    })
+  }
+
+  #deploy(world: World, addresses: Reading): void {
+    const isChange = (server: ServerMachine): boolean => this.#contents.get(server)?.join() !== addresses?.join()
+    for (const server of world.servers.filter(isChange)) {
+      this.#write(world, server, addresses)
+      if (server.http !== undefined || world.timeline.now === 0) this.#witnesses.add(server)
+      else this.#witnesses.delete(server)
+    }
+    this.#changedAt = world.timeline.now
+  }
+
+  #write(world: World, server: ServerMachine, addresses: Reading): void {
+    const text =
+      addresses === undefined
+        ? '[{"targets": ]\n'
+        : `${JSON.stringify(addresses.length === 0 ? [] : [{ targets: addresses }])}\n`
+    server.files.write(join(world.folderOf(server.member), `${this.pool.name}.json`), text)
+    this.#contents.set(server, addresses)
+  }
+
+  #observe(moment: Moment): void {
+    const { world, hearing, now } = moment
+    for (const server of world.servers) {
+      if (this.#image !== undefined && world.network.has('wiped', server.name)) {
+        this.#write(world, server, this.#image)
+        this.#hasUsedImage = true
+      }
+      const hasMissed =
+        now > READ_MS && now - this.#changedAt < READ_MS && this.#changedAt > 0 && !server.process?.isRunning
+      if (hasMissed || hearing.forgetful.includes(server)) this.#witnesses.delete(server)
+      this.#readings.note(moment, server, this.#contents.get(server))
+    }
+  }
+
+  /**
+   * Rule: the last change that a running server saw counts, and the first reading of a new server does not replace what another living
+   * server still reads. A file that cannot be read keeps its last list.
+   */
+  #claim(moment: Moment, server: ServerMachine, address: string): Claim | undefined {
+    const { sure, possible } = votersOf(moment, server)
+    const recent = (one: ServerMachine): readonly Reading[] => this.#readings.recent(one)
+    const witnesses = sure.filter((one) => !this.#hasUsedImage || this.#witnesses.has(one))
+    const isRead = witnesses.some((one) => recent(one).every((reading) => reading?.includes(address)))
+    const listed = this.#listed.get(server.process) ?? new Set()
+    this.#listed.set(server.process, listed)
+    const isDenied = possible.some((one) => recent(one).some((reading) => reading?.includes(address) === false))
+    if (isRead || (listed.has(address) && !isDenied)) {
+      listed.add(address)
+      return 'listed'
+    }
+    listed.delete(address)
+    const isWanted = (reading: Reading): boolean => reading === undefined || reading.includes(address)
+    if (witnesses.some((one) => recent(one).every((reading) => reading?.length && !isWanted(reading)))) return 'dropped'
+    return witnesses.length > 0 && !possible.some((one) => recent(one).some(isWanted)) ? 'dropped' : undefined
+  }
+}
+
+/** A running server has read a changed file, and saved that. */
+const READ_MS = 2000
+
+export function drawFile(history: History, draw: Draw): void {
+  const count = draw.between(2, 4)
+  const file = new EndpointFile(history, drawPoolOptions(history, draw), count)
+  let addresses: readonly string[] = file.pool.living.slice(0, count)
+  if (draw.chance(0.8)) file.installWith(draw.pick([[], [], addresses, file.pool.living.slice(-2)]))
+  for (const atMs of drawTimes(history, draw, draw.between(0, 3))) {
+    const isBroken = draw.chance(0.2)
+    if (!isBroken) addresses = drawList(file.pool, addresses, draw)
+    file.change(atMs, isBroken ? undefined : addresses)
+  }
+}

@@ -1,0 +1,139 @@
+import { type History, printTime } from '../../history.ts'
+import type { SimulatedProcess } from '../../host/process.ts'
+import type { ServerMachine } from '../../host/server-machine.ts'
+import { type Answer, ask, printAnswer, read } from '../../world/user.ts'
+import { Checks } from './checks.ts'
+import { Hearing, hasHad, type Moment } from './hearing.ts'
+import { type Claim, GRACE_MS, type Owner, type Pool } from './pool.ts'
+
+/** Adds the judge of an owner's pool. `ownerOf` may ask the checks too. */
+export function addJudge({ judges }: History, pool: Pool, ownerOf: (checks: Checks) => Omit<Owner, 'pool'>): void {
+  const checks = new Checks(pool)
+  const owner = { pool, ...ownerOf(checks) }
+  const watches = new Map<SimulatedProcess, Watch>()
+  const hearing = HEARINGS.get(judges) ?? new Hearing()
+  if (!HEARINGS.has(judges)) judges.push((world) => hearing.observe(world))
+  HEARINGS.set(judges, hearing)
+  judges.push(async (world) => {
+    const moment = { world, hearing, now: world.timeline.now }
+    checks.observe(moment)
+    owner.observe(moment)
+    for (const server of world.servers) {
+      const { process, name } = server
+      if (process === undefined) continue
+      // S5 lets a wrong clock act on its own server while it is wrong. A starved server does everything late.
+      if (hasHad(world, 'clock', name, RECOVERY_MS) || hasHad(world, 'starved', name, RECOVERY_MS)) {
+        watches.delete(process)
+        continue
+      }
+      const answer = ask(world, server, pool.name)
+      if (answer === undefined) continue
+      if (!watches.has(process)) watches.set(process, new Watch(owner, checks, server))
+      await watches.get(process)!.judge(moment, answer)
+    }
+  })
+}
+
+/** One for all judges of a history. */
+const HEARINGS = new WeakMap<History['judges'], Hearing>()
+const RECOVERY_MS = 4000
+/** A new endpoint has had its first probes. */
+const FIRST_CHECK_MS = 6000
+/** Timers of a server are not exact. */
+const SLACK_MS = 2000
+const STATUS_MS = 10_000
+
+/** Holds the answers of one process for one pool against the claims of its owner. */
+class Watch {
+  readonly #owner: Owner
+  readonly #checks: Checks
+  readonly #server: ServerMachine
+  readonly #claims = new Map<string, { readonly claim: Claim | undefined; readonly since: number }>()
+  /** When each address was last listed and up. */
+  readonly #servedAt = new Map<string, number>()
+  readonly #askedAt = new Map<string, number>()
+  #lastResortSince = Number.POSITIVE_INFINITY
+
+  constructor(owner: Owner, checks: Checks, server: ServerMachine) {
+    this.#owner = owner
+    this.#checks = checks
+    this.#server = server
+  }
+
+  async judge(moment: Moment, answer: Answer): Promise<void> {
+    const { world, now } = moment
+    const { pool } = this.#owner
+    for (const address of [...pool.living, ...pool.dead]) {
+      const claim = this.#owner.claim(moment, this.#server, address)
+      const last = this.#claims.get(address)
+      if (last === undefined || last.claim !== claim) this.#claims.set(address, { claim, since: now })
+    }
+    if (pool.fixed !== undefined && !this.#claims.has(pool.fixed))
+      this.#claims.set(pool.fixed, { claim: 'listed', since: now })
+    const serving = [...this.#claims.keys()].filter((address) => this.#mustServe(address, now))
+    for (const address of serving) this.#servedAt.set(address, now)
+    const breach = (promise: string, why: string): void =>
+      world.breach(promise, `${this.#server.name} answers ${printAnswer(answer)} for ${pool.name}, although ${why}`)
+
+    const missing = serving.find((address) => !answer.addresses.includes(address))
+    if (missing !== undefined && missing !== pool.fixed) return breach('S1', `${missing} is up, and its owner wants it`)
+    for (const address of answer.addresses) {
+      const why = this.#whyNot(address, serving, now)
+      if (why !== undefined) return breach('S3', `${address} ${why}`)
+    }
+    const saviour = this.#findSaviour(moment, answer)
+    if (saviour !== undefined) return breach('S2', `${saviour} is up, and nobody has removed it by name or with force`)
+
+    const lapsed = answer.addresses.find((address) => this.#claims.get(address)?.claim === 'lapsed')
+    this.#lastResortSince = lapsed === undefined ? Number.POSITIVE_INFINITY : Math.min(this.#lastResortSince, now)
+    if (now - this.#lastResortSince > 2 * SLACK_MS)
+      await this.#demand(moment, 'lapsed_endpoints_answered', `it answers ${lapsed}, whose lease has ended`)
+    const failure = this.#owner.failure?.(moment, this.#server, answer.addresses)
+    if (failure !== undefined) await this.#demand(moment, 'source_failing', failure)
+  }
+
+  #mustServe(address: string, now: number): boolean {
+    const { claim, since } = this.#claims.get(address)!
+    if (claim !== 'listed' || this.#checks.upSince(address) > now) return false
+    return !this.#owner.pool.isChecked || now - since >= FIRST_CHECK_MS
+  }
+
+  /** Why an address must not be in the answer. */
+  #whyNot(address: string, serving: readonly string[], now: number): string | undefined {
+    const { claim, since } = this.#claims.get(address) ?? { claim: 'removed', since: 0 }
+    if (claim === 'removed') return 'is not wanted by its owner'
+    // Rule: lapsed endpoints with checks are answered while their service has no listed endpoint that is up.
+    if (claim === 'lapsed' && (!this.#owner.pool.isChecked || serving.length > 0)) return 'has no lease any more'
+    if (claim !== 'dropped') return undefined
+    // Rule: what a list drops stays for the grace period at most, if it was more than half, or no other endpoint is up.
+    if (now - since > GRACE_MS + SLACK_MS) return `was dropped before ${printTime(since)}, and its grace period is over`
+    const isAllUp = [...this.#claims].every(
+      ([other, { claim }]) => claim === 'dropped' || claim === 'removed' || serving.includes(other),
+    )
+    const isCalm = isAllUp && serving.length > 0 && this.#owner.mayBeSudden?.(address) === false
+    return isCalm && now - since > SLACK_MS ? 'was dropped from a list whose other endpoints are up' : undefined
+  }
+
+  /** An address that would give the service a healthy endpoint, if the answer has none. */
+  #findSaviour({ world, now }: Moment, { addresses }: Answer): string | undefined {
+    const { pool } = this.#owner
+    if (addresses.some((address) => !pool.isChecked || !pool.dead.includes(address))) return undefined
+    // To such a machine the dead addresses are up.
+    if (world.network.episodes.some(({ fault }) => fault.kind === 'flatterer')) return undefined
+    for (const [address, at] of this.#servedAt) {
+      if (address === pool.fixed) continue
+      if (this.#checks.upSince(address) <= at && now < this.#owner.savesUntil(address, at) - SLACK_MS) return address
+    }
+    return undefined
+  }
+
+  /** Status costs much, so it is read seldom. */
+  async #demand({ world, now }: Moment, kind: string, why: string): Promise<void> {
+    if (now - (this.#askedAt.get(kind) ?? -STATUS_MS) < STATUS_MS) return
+    this.#askedAt.set(kind, now)
+    const { name } = this.#owner.pool
+    const problems = (await read(world, this.#server, 'GET /api/v1/status'))?.body.problems
+    if (problems?.some((one) => one.kind === kind && `${one.subject} ${one.message}`.includes(name)) !== false) return
+    world.breach('sources in status', `${this.#server.name} has no problem ${kind} that names ${name}, although ${why}`)
+  }
+}

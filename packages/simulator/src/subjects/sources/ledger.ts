@@ -1,0 +1,118 @@
+import type { ServerMachine } from '../../host/server-machine.ts'
+import { type Member, OUTSIDE } from '../../world/layout.ts'
+import { CALL_MS, call, type Request } from '../../world/user.ts'
+import type { World } from '../../world/world.ts'
+import { hasHad, type Moment, REJOIN_MS } from './hearing.ts'
+import type { Claim } from './pool.ts'
+
+/** What a caller wants a list, or a single endpoint, to be. */
+export interface Wish {
+  readonly addresses: readonly string[]
+  /** With `force`, or by name. */
+  readonly isForced?: boolean
+  /** It replaces only what its server knows, as the deletion of an RRset does. */
+  readonly isRelative?: boolean
+}
+
+export interface Write extends Wish {
+  readonly sentAt: number
+  /** It has taken effect by then, or never will. */
+  doneAt: number
+  isAcknowledged: boolean
+  /** Whether this write or an earlier one has got its time from a wrong clock. */
+  readonly isSkewed: boolean
+  /** The writes that its server surely knew. */
+  readonly knew: ReadonlySet<Write>
+  /** Since when each server surely knows it. */
+  readonly knownAt: Map<ServerMachine, number>
+}
+
+export type Outcome = 'acknowledged' | 'refused' | 'unknown'
+
+/** A write has reached a server that hears its writer. */
+export const SPREAD_MS = 5000
+
+/** All writes to one thing, and which of them each server must know by now (S4). */
+export class Ledger {
+  writes: readonly Write[] = []
+
+  /** Notes a write that is being sent. */
+  async record(world: World, server: ServerMachine, from: Member, wish: Wish, sent: Promise<Outcome>): Promise<void> {
+    const { network, timeline } = world
+    if (!server.process?.isAlive || !network.reaches(from, server.member)) return
+    const write: Write = {
+      ...wish,
+      sentAt: timeline.now,
+      doneAt: Number.POSITIVE_INFINITY,
+      isAcknowledged: false,
+      isSkewed: false,
+      knew: new Set(this.writes.filter(({ knownAt }) => knownAt.has(server))),
+      knownAt: new Map(),
+    }
+    this.writes = [...this.writes, write]
+    const outcome = await sent
+    const isSkewed = hasHad(world, 'clock', server.name, CALL_MS) || this.writes.some((one) => one.isSkewed)
+    const lateMs = outcome === 'unknown' && hasHad(world, 'starved', server.name, CALL_MS) ? STARVED_MS : 0
+    Object.assign(write, { isSkewed, doneAt: timeline.now + lateMs, isAcknowledged: outcome === 'acknowledged' })
+    if (outcome === 'acknowledged') write.knownAt.set(server, timeline.now)
+    if (outcome === 'refused') this.writes = this.writes.filter((one) => one !== write)
+  }
+
+  /** Rule: a write that reached no other server before its server lost its disk is lost. */
+  spread({ world: { servers }, hearing, now }: Moment): void {
+    for (const { knownAt } of this.writes) {
+      for (const server of hearing.forgetful) knownAt.delete(server)
+      if (knownAt.size === servers.length) continue
+      for (const [knower, since] of knownAt) {
+        if (now - since < SPREAD_MS) continue
+        for (const server of servers) {
+          if (!knownAt.has(server) && now - hearing.sureSince(knower, server) >= REJOIN_MS) knownAt.set(server, now)
+        }
+      }
+    }
+  }
+
+  /** The writes of which one is in force at a server. Empty if it may know none. */
+  candidates(server: ServerMachine): readonly Write[] {
+    const known = this.writes.filter(({ knownAt }) => knownAt.has(server)).slice(-LATEST)
+    return known.length === 0 ? [] : this.writes.filter((write) => !known.some((later) => replaces(later, write)))
+  }
+
+  claim(server: ServerMachine, address: string): Claim | undefined {
+    if (!this.writes.some(({ addresses }) => addresses.includes(address))) return 'removed'
+    const candidates = this.candidates(server)
+    const listing = candidates.filter(({ addresses }) => addresses.includes(address))
+    if (candidates.length === 0) return undefined
+    if (listing.length > 0) return listing.length === candidates.length ? 'listed' : undefined
+    return candidates.every(({ isForced }) => isForced) ? 'removed' : 'dropped'
+  }
+
+  /** Whether a write with `force` or by name may have taken effect after this time. */
+  isForcedAfter(time: number): boolean {
+    return this.writes.some(({ isForced, doneAt }) => isForced && doneAt >= time)
+  }
+}
+
+/** Older writes seldom replace anything that these do not. */
+const LATEST = 3
+/** A starved server may take a request after its caller has given up. */
+const STARVED_MS = 10_000
+
+/** Rule: of two writes that did not know of each other, the later one by the clocks counts. */
+function replaces(later: Write, write: Write): boolean {
+  return later.knew.has(write) || (later.sentAt > write.doneAt && !later.isSkewed && !later.isRelative)
+}
+
+/** Sends a request that is in order, so no server may call it wrong. */
+export async function send(
+  world: World,
+  server: ServerMachine,
+  request: Request,
+  from: Member = OUTSIDE,
+): Promise<Outcome> {
+  const response = await call(world, server, request, from)
+  if (response === undefined || response.status >= 500) return 'unknown'
+  if (response.status < 300) return 'acknowledged'
+  world.breach('S4', `${server.name} refuses ${request.method} ${request.path}: ${JSON.stringify(response.body)}`)
+  return 'refused'
+}

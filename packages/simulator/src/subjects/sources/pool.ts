@@ -1,0 +1,109 @@
+import type { Draw } from '../../draw.ts'
+import { type History, WARM_MS } from '../../history.ts'
+import type { ServerMachine } from '../../host/server-machine.ts'
+import { addressAt, OUTSIDE } from '../../world/layout.ts'
+import type { Moment } from './hearing.ts'
+
+export const GRACE_MS = 20_000
+
+export interface PoolOptions {
+  readonly site: string
+  readonly isChecked?: boolean
+  /** Its name is steered to another service, whose pool is this one. */
+  readonly isNested?: boolean
+  /** The configuration gives it an endpoint too. */
+  readonly hasFixed?: boolean
+}
+
+/** A service with one pool and one owner. Its name is also that of its DNS name, its source, its token and its key. */
+export interface Pool extends PoolOptions {
+  readonly name: string
+  /** Addresses that work, unless a fault says otherwise. */
+  readonly living: readonly string[]
+  /** Addresses at which there is no machine. */
+  readonly dead: readonly string[]
+  readonly fixed: string | undefined
+  /** What its token or key may list. */
+  readonly networks: readonly string[]
+}
+
+/**
+ * What a server must know of an address by now. `listed`: its owner wants it. `dropped`: its owner has left it out, so it may have a
+ * grace period. `lapsed`: its lease has ended, so it may be a last resort. `removed`: it has no excuse.
+ */
+export type Claim = 'listed' | 'dropped' | 'lapsed' | 'removed'
+
+/** The truth about a source, from what its callers have sent and got back. */
+export interface Owner {
+  readonly pool: Pool
+  /** Called at each moment, before the others. */
+  observe(moment: Moment): void
+  /** Undefined if the server may or may not list the address. */
+  claim(moment: Moment, server: ServerMachine, address: string): Claim | undefined
+  /** Until when an address that was listed at `listedAt` must save its service from having no healthy one (S2). */
+  savesUntil(address: string, listedAt: number): number
+  /** Whether a dropped address may have been among more than half that went at once. Default: it may. */
+  mayBeSudden?(address: string): boolean
+  /** Why a server's status must name the source now, if it must. */
+  failure?(moment: Moment, server: ServerMachine, answered: readonly string[]): string | undefined
+}
+
+/** `declare` gives the source that the configuration names, for the name of the pool. */
+export function addPool(
+  history: History,
+  kind: string,
+  options: PoolOptions,
+  declare?: (name: string) => object,
+): Pool {
+  const { layout, settings, addresses } = history
+  const { site, isChecked, isNested, hasFixed } = options
+  const count = Object.keys(settings.tokens).filter((token) => token.endsWith('-pool')).length
+  const [name, subnet] = [`${kind}${count + 1}-pool`, FIRST_SUBNET + count]
+  const at = (where: string, host: number): string => addressAt(layout, where, subnet, host)
+  const living = [1, 2, 3, 4, 5].map((host) => at(site, host))
+  const networks = [site, OUTSIDE.site].map((where) => `${at(where, 0)}/24`)
+  const fixed = hasFixed ? at(site, 9) : undefined
+  const endpoints = fixed === undefined ? [] : [fixed]
+  const pools = { [site]: declare === undefined ? endpoints : { endpoints, sources: { [name]: declare(name) } } }
+  settings.services[name] = { policy: 'all', panic: 0, pools, ...(isChecked && { checks: ['tcp'] }) }
+  if (isNested) settings.services[`outer-${name}`] = { policy: 'failover', pools: { [site]: { service: name } } }
+  settings.zone.steer[name] = isNested ? `outer-${name}` : `${name}/${site}`
+  settings.tokens[name] = { role: 'register', sites: [site], services: [name], networks }
+  settings.more['sources'] = { grace: `${GRACE_MS / 1000}s` }
+  if (isChecked) addresses.push(living[0]!)
+  return { ...options, name, living, dead: [1, 2].map((host) => at(OUTSIDE.site, host)), fixed, networks }
+}
+
+const FIRST_SUBNET = 100
+
+export function drawPoolOptions({ layout }: History, draw: Draw): PoolOptions {
+  const [isChecked, isNested, hasFixed] = [draw.chance(0.55), draw.chance(0.2), draw.chance(0.25)]
+  return { site: draw.pick(layout.sites), isChecked, isNested, hasFixed }
+}
+
+/** The next list of an owner: it grows, shrinks, is suddenly empty, or is replaced by other or by dead addresses. */
+export function drawList({ living, dead }: Pool, before: readonly string[], draw: Draw): readonly string[] {
+  const others = living.filter((address) => !before.includes(address))
+  const grown = [...before, ...draw.some(others, draw.between(1, 3))]
+  if (before.length === 0) return grown.sort()
+  return [
+    ...draw.pick([grown, grown, draw.some(before, before.length - 1), before.slice(0, 1), [], others, dead]),
+  ].sort()
+}
+
+/** The times of some steps, in order, and at least a few seconds apart. */
+export function drawTimes({ busyMs }: History, draw: Draw, count: number): readonly number[] {
+  const slots = Array.from({ length: Math.floor(busyMs / SLOT_MS) }, (_, i) => WARM_MS + i * SLOT_MS)
+  return draw
+    .some(slots, count)
+    .map((atMs) => atMs + draw.between(0, 1999))
+    .sort((one, other) => one - other)
+}
+
+const SLOT_MS = 6000
+/** The servers have started. */
+export const FIRST_MS = 5000
+
+export function printList(addresses: readonly string[]): string {
+  return addresses.join(' ') || 'nothing'
+}

@@ -1,0 +1,49 @@
+import type { Draw } from '../../draw.ts'
+import type { History, Subject } from '../../history.ts'
+import { drawDays } from './days.ts'
+import { drawFile } from './files.ts'
+import { drawLists } from './lists.ts'
+import { drawMachines } from './machines.ts'
+import { drawSrvName } from './srv-names.ts'
+import { drawUpdates } from './updates.ts'
+
+/*
+ * S1 to S5 and S9, for endpoints. Each owner has a pool of its own (`pool.ts`), and says what each server must know of each address.
+ * `judge.ts` holds answers and status against that. A comment that begins with "Rule:" quotes docs/what-happens-when.md.
+ */
+
+/** Machines that register themselves. */
+export const LEASES: Subject = {
+  name: 'leases',
+  share: 0.35,
+  fears: ['burn', 'clock', 'clock', 'storeless', 'isolated', 'cut', 'killed', 'wiped', 'restored'],
+  add: drawMachines,
+}
+
+/** Whole lists through the API, and DNS UPDATE. */
+export const LISTS: Subject = {
+  name: 'lists',
+  share: 0.35,
+  fears: ['storeless', 'storeless', 'isolated', 'management', 'clock', 'killed', 'wiped', 'restored', 'old', 'full'],
+  add: (history, draw) => draw.pick([drawLists, drawUpdates])(history, draw),
+}
+
+/** Sources that the servers read themselves. */
+export const READINGS: Subject = {
+  name: 'readings',
+  share: 0.35,
+  fears: ['misled', 'misled', 'wiped', 'wiped', 'unresolved', 'storeless', 'slow', 'clock', 'restored'],
+  add: (history, draw) => draw.pick([drawFile, drawSrvName])(history, draw),
+}
+
+/** Owners whose removals, leases and backups grow old. */
+export const DAYS: Subject = {
+  name: 'days',
+  share: 0.06,
+  isAlone: true,
+  fears: ['restored', 'old', 'stopped', 'wiped'],
+  add: (history: History, draw: Draw) => {
+    for (const add of draw.some([drawMachines, drawLists, drawUpdates], 2)) add(history, draw)
+    drawDays(history, draw)
+  },
+}
