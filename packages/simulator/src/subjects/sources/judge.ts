@@ -28,6 +28,8 @@ export function addJudge({ judges }: History, pool: Pool, ownerOf: (checks: Chec
       }
       const answer = ask(world, server, pool.name)
       if (answer === undefined) continue
+      // Rule: a server with an empty disk that has not heard its fleet knows nothing. S6 has a judge of its own.
+      if (answer.rcode === 'SERVFAIL' && Number.isFinite(hearing.forgotAt)) continue
       if (!watches.has(process)) watches.set(process, new Watch(owner, checks, server))
       await watches.get(process)!.judge(moment, answer)
     }

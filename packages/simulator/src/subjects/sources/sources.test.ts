@@ -1,0 +1,124 @@
+import { beginHistory, faultStep } from '../../history.ts'
+import { play } from '../../play.ts'
+import { FLEET } from '../../world/faults.ts'
+import { layoutOf } from '../../world/layout.ts'
+import { passDays } from './days.ts'
+import { EndpointFile } from './files.ts'
+import { Lists } from './lists.ts'
+import { Machines } from './machines.ts'
+import { SrvName } from './srv-names.ts'
+import { Updates } from './updates.ts'
+
+/** Plays a written history, and returns what the judges have against it. */
+async function breachOf(seconds, write, sites = ['ams', 'ord']) {
+  const history = { ...beginHistory(1, layoutOf(sites, { isSigned: false }), 0), endMs: seconds * 1000 }
+  write(history, (fault, atMs, forMs) => history.steps.push(faultStep(fault, atMs, forMs)))
+  const { breach } = await play(history)
+  return breach && `${breach.promise} at ${breach.at}: ${breach.text}`
+}
+
+describe('leases', () => {
+  test('a machine that falls silent leaves, and one that renews stays', async () => {
+    const breach = await breachOf(50, (history) => {
+      const machines = new Machines(history, { site: 'ams', isChecked: true }, 12_000)
+      machines.register(5000, 0, 'ns1', 'at all servers in turn')
+      machines.register(5000, 1, 'ns2')
+      machines.fallSilent(12_000, 1)
+    })
+    expect(breach).toBeUndefined()
+  })
+
+  test.failing('they outlast the site of the server that took them', async () => {
+    const breach = await breachOf(60, (history, fail) => {
+      new Machines(history, { site: 'ord', isChecked: true }, 12_000).register(5000, 0, 'ns1')
+      fail({ kind: 'burn', at: 'ams' }, 20_000)
+    })
+    expect(breach).toBeUndefined()
+  })
+
+  test.failing('a server whose clock is behind does not end them on the others', async () => {
+    const breach = await breachOf(40, (history, fail) => {
+      new Machines(history, { site: 'ams' }, 12_000).register(5000, 0, 'ns1')
+      fail({ kind: 'clock', at: 'ns1', skewMs: -900_000 }, 16_000)
+    })
+    expect(breach).toBeUndefined()
+  })
+
+  test.failing('they are in force again when a clock that was ahead is corrected', async () => {
+    const breach = await breachOf(35, (history, fail) => {
+      new Machines(history, { site: 'ams' }, 600_000).register(5000, 0, 'ns1')
+      fail({ kind: 'clock', at: 'ns2', skewMs: 2 * 86_400_000 }, 16_000, 5000)
+    })
+    expect(breach).toBeUndefined()
+  })
+})
+
+describe('lists', () => {
+  test.failing('healthy endpoints stay for the grace period when dead ones replace them', async () => {
+    const breach = await breachOf(55, (history) => {
+      const lists = new Lists(history, { site: 'ams', isChecked: true })
+      lists.list(5000, 'ns1', lists.pool.living.slice(0, 2))
+      lists.list(24_000, 'ns1', lists.pool.dead)
+    })
+    expect(breach).toBeUndefined()
+  })
+
+  test.failing('a refused entry in the listing of a site is a problem that names the source', async () => {
+    const breach = await breachOf(20, (history) => {
+      const lists = new Lists(history, { site: 'ams' }, true)
+      lists.list(5000, 'ns1', lists.pool.living.slice(0, 1))
+      lists.listMistake(10_000, 'ns1')
+    })
+    expect(breach).toBeUndefined()
+  })
+
+  test.failing('UPDATEs of different addresses all count, also those at servers that shared no store', async () => {
+    const breach = await breachOf(50, (history, fail) => {
+      const updates = new Updates(history, { site: 'ams' })
+      updates.add(5000, 0, 'ns1')
+      fail({ kind: 'storeless', at: FLEET }, 15_000, 15_000)
+      updates.add(20_000, 1, 'ns1')
+      updates.delete(22_000, 0, 'ns1')
+      updates.add(24_000, 2, 'ns2')
+    })
+    expect(breach).toBeUndefined()
+  })
+
+  test.failing('a backup that is 32 days old does not bring a removed endpoint back', async () => {
+    const breach = await breachOf(70, (history, fail) => {
+      const machines = new Machines(history, { site: 'ams' })
+      machines.register(5000, 0, 'ns1')
+      history.steps.push({ atMs: 14_000, text: 'all is backed up', run: (world) => world.backUp() })
+      machines.remove(15_000, 0, 'ns1')
+      passDays(history, 25_000, 32)
+      fail({ kind: 'restored', at: 'ns2' }, 45_000, 3000)
+    })
+    expect(breach).toBeUndefined()
+  })
+})
+
+describe('files and SRV names', () => {
+  test.failing('the empty file of a new server takes no endpoint away', async () => {
+    const breach = await breachOf(85, (history, fail) => {
+      new EndpointFile(history, { site: 'ams', isChecked: true }, 2).installWith([])
+      fail({ kind: 'wiped', at: 'ns2' }, 20_000, 3000)
+      fail({ kind: 'storeless', at: FLEET }, 20_000, 12_000)
+    })
+    expect(breach).toBeUndefined()
+  })
+
+  test.failing('one resolver that says NXDOMAIN takes no endpoint away', async () => {
+    const write = (history, fail) => {
+      new SrvName(history, { site: 'ams' }, 2).mislead('says NXDOMAIN')
+      fail({ kind: 'misled', at: 'ns3' }, 20_000)
+    }
+    expect(await breachOf(70, write, ['ams', 'ord', 'sin'])).toBeUndefined()
+  })
+
+  test.failing('answers that are cut to three, without TCP, keep the last list and are a problem', async () => {
+    const breach = await breachOf(55, (history) => {
+      new SrvName(history, { site: 'ams' }, 5).fail(20_000, 'cuts answers to three and has no TCP')
+    })
+    expect(breach).toBeUndefined()
+  })
+})
