@@ -2,6 +2,7 @@ import { parseArgs } from 'node:util'
 import { drawHistory } from './draw-history.ts'
 import { type History, printTime } from './history.ts'
 import { play } from './play.ts'
+import { SETS } from './sets.ts'
 import { printFailure, shrink, withSteps } from './shrink.ts'
 import { SUBJECTS } from './subjects/subjects.ts'
 
@@ -13,6 +14,7 @@ Plays the history of one seed, or searches the seeds from there on. Exits with 1
   --minutes NUMBER   search for so long
   --count NUMBER     search so many seeds
   --subjects A,B     only these: ${SUBJECTS.map(({ name }) => name).join(', ')}
+  --set NAME         histories of health alone: single (each fault in turn), several, or written
   --keep-going       do not stop at a failure; print one line for each, without shrinking it
   --steps 1,4,7      play only these steps of the seed
   --trace            print what the callers send and what the servers log`
@@ -22,6 +24,7 @@ interface Search {
   readonly minutes: number
   readonly count: number
   readonly subjects: readonly string[] | undefined
+  readonly set: string | undefined
   readonly steps: readonly number[] | undefined
   readonly keepsGoing: boolean
   readonly isTraced: boolean
@@ -35,6 +38,7 @@ function readArguments(): Search {
       minutes: text,
       count: text,
       subjects: text,
+      set: text,
       steps: text,
       'keep-going': flag,
       trace: flag,
@@ -52,12 +56,15 @@ function readArguments(): Search {
   const subjects = values.subjects?.split(',')
   const unknown = subjects?.find((one) => !SUBJECTS.some(({ name }) => name === one))
   if (unknown !== undefined) throw new Error(`there is no subject ${JSON.stringify(unknown)}`)
+  const { set } = values
+  if (set !== undefined && !Object.hasOwn(SETS, set)) throw new Error(`there is no set ${JSON.stringify(set)}`)
   const { seed = `${Date.now() % 1e9}`, minutes, count = minutes === undefined ? '1' : undefined } = values
   return {
     seed: numberOf('seed', seed),
     minutes: minutes === undefined ? Number.POSITIVE_INFINITY : numberOf('minutes', minutes),
     count: count === undefined ? Number.POSITIVE_INFINITY : numberOf('count', count),
     subjects,
+    set,
     steps: values.steps?.split(',').flatMap((step) => (step === '' ? [] : numberOf('steps', step))),
     keepsGoing: values['keep-going'],
     isTraced: values.trace,
@@ -65,13 +72,22 @@ function readArguments(): Search {
 }
 
 /** Returns the number of histories that broke a promise. */
-async function search({ seed: first, minutes, count, subjects, steps, keepsGoing, isTraced }: Search): Promise<number> {
+async function search({
+  seed: first,
+  minutes,
+  count,
+  subjects,
+  set,
+  steps,
+  keepsGoing,
+  isTraced,
+}: Search): Promise<number> {
   const trace = isTraced ? (at: number, text: string) => console.log(printTime(at).padStart(8), text) : undefined
   const endsAt = performance.now() + minutes * 60_000
   const speeds = new Map<number, { playedMs: number; realMs: number }>()
   let [seed, broken] = [first, 0]
   for (; seed < first + count && performance.now() < endsAt && (broken === 0 || keepsGoing); seed++) {
-    const draw = (): History => drawHistory(seed, subjects)
+    const draw = (): History => (set === undefined ? drawHistory(seed, subjects) : SETS[set]!(seed))
     const history = steps === undefined ? draw() : withSteps(draw(), steps)
     const startedAt = performance.now()
     const { breach, playedMs } = await play(history, trace)
@@ -85,7 +101,8 @@ async function search({ seed: first, minutes, count, subjects, steps, keepsGoing
     console.log(`seed ${seed} breaks ${breach.promise} at ${printTime(breach.at)}: ${breach.text}`)
     if (keepsGoing || isTraced || steps !== undefined) continue
     const failure = await shrink(draw, breach)
-    const again = `--seed ${seed}${subjects === undefined ? '' : ` --subjects ${subjects}`} --steps ${failure.kept.join() || ','}`
+    const choice = set === undefined ? (subjects === undefined ? '' : ` --subjects ${subjects}`) : ` --set ${set}`
+    const again = `--seed ${seed}${choice} --steps ${failure.kept.join() || ','}`
     console.log(`\n${printFailure(draw(), failure)}\n\nagain with: npm run simulate:fleet -- ${again} --trace\n`)
   }
   console.log(`seeds ${first} to ${seed - 1}: ${broken} of ${seed - first} histories broke a promise`)

@@ -14,8 +14,7 @@ import {
   membersOf,
   onlyEpisode,
   placesOf,
-  quietMs,
-  SETTLE_MS,
+  quietMs, ROUND_MS, SETTLE_MS,
   statusOf,
   storesOf,
   tally,
@@ -46,6 +45,8 @@ interface Past {
   answer: readonly string[] | undefined
   /** The healthy addresses that it answered just before the only fault ended. */
   beforeRepair: readonly string[]
+  /** When it last answered with all of these. */
+  worseSince: number
   /** Those that it, or a server that it can reach, called dead before its start. Cleared as they come back. */
   knownDead: readonly string[]
   /** Its answer when the world had settled, and the addresses that were flapping then. */
@@ -111,7 +112,7 @@ export class AnswerJudge {
     this.#pasts.set(server, {
       process: server.process,
       answer: undefined,
-      beforeRepair: [],
+      beforeRepair: [], worseSince: 0,
       knownDead,
       settled: undefined,
     })
@@ -121,7 +122,6 @@ export class AnswerJudge {
     const past = this.#pasts.get(server)!
     past.knownDead = past.knownDead.filter((address) => !world.network.isUp(address))
     const answer = ask(world, server, 'web')?.addresses
-    // A server that is not ready refuses to answer for what it does not know.
     if (answer === undefined) return undefined
     past.answer = answer
     const recent = episodesWithin(world, SOON_MS)
@@ -148,17 +148,16 @@ export class AnswerJudge {
     const well = this.#web.filter((address) => timeline.now - (this.#unwellAt.get(address) ?? -Infinity) > SETTLE_MS)
     const only = onlyEpisode(world)
     if (only !== undefined && only.to > timeline.now) past.beforeRepair = answer.filter((one) => network.isUp(one))
-    else if (
-      only !== undefined &&
-      past.beforeRepair.some((one) => !answer.includes(one)) &&
-      only.to - only.from >= SETTLE_MS
-    )
+    const isRepaired = only !== undefined && only.to <= timeline.now && only.to - only.from >= SETTLE_MS
+    if (past.beforeRepair.every((address) => answer.includes(address))) past.worseSince = timeline.now
+    else if (isRepaired && timeline.now - past.worseSince > ROUND_MS)
       breaks('repair', `before the repair it had ${past.beforeRepair.join(' ')}`)
     if (well.length === 0) return
     if (isSimple && answer.length === 0) breaks('last', `${well[0]} is healthy`)
     const revived = answer.filter((address) => past.knownDead.includes(address))
     if (revived.length > 0 && (isSimple || knowsBetter(world, await look.status(), revived, well)))
       breaks('start', `${revived[0]} was known to be dead before its start`)
+    past.knownDead = past.knownDead.filter((address) => !revived.includes(address))
     for (const address of isSimple ? well : []) if (!answer.includes(address)) await judgeLeftOut(look, address)
   }
 
@@ -197,6 +196,8 @@ export class AnswerJudge {
 const LOSE_DISK: readonly FaultKind[] = ['burn', 'wiped', 'restored', 'full']
 /** A fault that has ended counts for so long. */
 const SOON_MS = 30_000
+/** A process has loaded, and has waited a silence for the others. */
+const STARTING_MS = 10_000
 const SETTLED_EVERY_MS = 2000
 
 /** The rule: "an endpoint, repeatedly: other endpoints are preferred for 15 s up to 10 minutes". One fault makes nothing flap. */
@@ -208,7 +209,7 @@ async function flappingIn({ world, status }: Look): Promise<readonly string[]> {
 }
 
 async function judgeLeftOut(look: Look, address: string): Promise<void> {
-  const { world, isOnly, breaks } = look
+  const { world, server, isOnly, breaks } = look
   const members = membersOf(world)
   const states = world.network.statesSince(world.timeline.now - SOON_MS)
   const isDoubted = states.some((state) =>
@@ -218,6 +219,9 @@ async function judgeLeftOut(look: Look, address: string): Promise<void> {
   if (promise === 'keeps' && isDoubted) {
     // The rules: an endpoint that most places cannot reach is down, and of two places one wrong report is enough.
     if (states.some((state) => tally(world, members, address, state) !== 'up')) return
+    // The rule: after a start, "an endpoint that it remembers as up goes down after one failed probe".
+    const isStarting = world.timeline.now - server.process!.startedAt < STARTING_MS
+    if (isStarting && states.some((state) => state.probe(server.member, address) === 'failure')) return
     const { servers, agents } = await look.status()
     const heard = [...servers, ...agents].filter(({ state }) => state !== 'silent')
     if (placesOf(members.filter(({ name }) => heard.some((one) => one.name === name))).length < 3) return

@@ -17,7 +17,8 @@ export async function judgeHolds(world: World): Promise<void> {
       const isHeld = overrides!.some(({ target }) => target === pool)
       if (isHeld && during!.isUp(address) && tally(world, membersOf(world), address, during) === 'up')
         world.breach('holds', `${server.name} holds ${pool}, which most places saw up throughout`)
-      if (!isHeld && !during!.isUp(address) && only.to - only.from >= SETTLE_MS)
+      // Behind a firewall, nobody sees it go down.
+ if (!isHeld && network.episodes.length === 1 && !during!.isUp(address) && only.to - only.from >= SETTLE_MS)
         world.breach('holds', `${server.name} does not hold ${pool}, which was down`)
     }
   }

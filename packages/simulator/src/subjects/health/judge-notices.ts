@@ -1,7 +1,7 @@
 import type { IncidentBody, StatusBody } from '@windrose/api'
 import type { History } from '../../history.ts'
 import type { FaultKind } from '../../world/faults.ts'
-import { type Member, OUTSIDE, siteOf } from '../../world/layout.ts'
+import { type Layout, type Member, OUTSIDE, siteOf } from '../../world/layout.ts'
 import type { Network } from '../../world/network.ts'
 import type { ReceivedNotice } from '../../world/outside.ts'
 import { read } from '../../world/user.ts'
@@ -84,7 +84,7 @@ export class NoticeJudge {
   }
 
   async #judgeMissing(world: World): Promise<void> {
-    const { network, timeline, servers } = world
+    const { network, timeline, layout } = world
     const only = onlyEpisode(world)
     const wanted = only && WANTED[only.fault.kind]
     const lastedMs = only === undefined ? 0 : Math.min(only.to, timeline.now) - only.from
@@ -95,10 +95,9 @@ export class NoticeJudge {
       !this.#topics.has(`${wanted} ${only.fault.at}`)
     )
       world.breach('S8', `nobody has sent a notice of ${wanted} for ${only.fault.at}`)
-    const endedMs = SETTLE_MS + RANK_MS * (servers.length - 1)
-    if (network.faults.length > 0 || quietMs(world) < endedMs) return
+    if (network.faults.length > 0 || quietMs(world) < endedMs(layout)) return
     for (const last of [...this.#topics.values()].map((notices) => notices.at(-1)!)) {
-      if (last.status === 'down' && (only !== undefined || !(await isRecent(world, last.subject, endedMs))))
+      if (last.status === 'down' && (only !== undefined || !(await isRecent(world, last.subject, endedMs(layout)))))
         world.breach('S8', `all is repaired, but nobody has ended "${last.text}"`)
     }
   }
@@ -112,6 +111,11 @@ const WANTED: Partial<Record<FaultKind, Notice['kind']>> = {
   burn: 'site_down',
   dead: 'site_down',
   unprobed: 'endpoints_unconfirmed',
+}
+
+/** The end of an incident is sent within this time after its repair, even by the last server. */
+export function endedMs({ servers }: Layout): number {
+  return SETTLE_MS + RANK_MS * (servers.length - 1)
 }
 
 /** A verdict describes this much of the past. */

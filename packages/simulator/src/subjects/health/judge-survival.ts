@@ -20,8 +20,12 @@ export function addLoss(history: History, asked: string, lost: string): void {
     run: async (world) => {
       const server = world.server(asked)
       const status = await world.timeline.hold(statusOf(world, server))
-      const loss = status?.losses.find(({ of }) => of === lost)
-      if (loss === undefined || loss.missing.length > 0 || loss.unknown !== undefined) return
+      const isSurvived = (what: string): boolean =>
+        status?.losses.some(({ of, missing, unknown }) => of === what && missing.length === 0 && !unknown) === true
+      // The rule: "windrose does not know where stores stand".
+      const left = world.layout.stores.filter(({ site }) => site !== lost)
+      const keepsStore = left.some((store) => world.layout.servers.every((one) => one.site === lost || world.network.reachesStore(one, store)))
+      if (!isSurvived(lost) || !(keepsStore || isSurvived(ALL_STORES))) return
       const clients = Object.keys(history.settings.zone.steer).flatMap((label) =>
         world.layout.sites.map((site) => ({ label, site })),
       )

@@ -15,6 +15,12 @@ export const SETTLE_MS = 24_000
 /** The same for all checks of the simulator. */
 export const SETTLE_ALL_MS = 36_000
 
+/**
+ * One interval of the check `tcp`, and the way of its result. The rule: after a repair "endpoints return one by one, within one
+ * interval".
+ */
+export const ROUND_MS = 3000
+
 /** For how long no fault has begun or ended, and no process has started. */
 export function quietMs({ network, machines, timeline: { now } }: World): number {
   let changedAt = 0

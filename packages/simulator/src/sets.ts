@@ -1,0 +1,10 @@
+import type { History } from './history.ts'
+import { severalFaults, singleFault } from './subjects/health/histories.ts'
+import { WRITTEN } from './subjects/health/written.ts'
+
+/** Histories that are not drawn from all subjects, by the name of their set and a seed. */
+export const SETS: Readonly<Record<string, (seed: number) => History>> = {
+  single: singleFault,
+  several: severalFaults,
+  written: (seed) => ({ ...Object.values(WRITTEN)[seed % Object.keys(WRITTEN).length]!(), seed }),
+}

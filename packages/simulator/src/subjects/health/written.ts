@@ -1,0 +1,79 @@
+import { faultStep, type History, type Step, WARM_MS } from '../../history.ts'
+import { type Layout, layoutOf } from '../../world/layout.ts'
+import { ask } from '../../world/user.ts'
+import { healthHistory, lasting } from './histories.ts'
+import { ALL_STORES, addLoss } from './judge-survival.ts'
+import { addLeased } from './services.ts'
+import { crashStep, registerStep } from './steps.ts'
+import { ROUND_MS } from './truth.ts'
+
+const TWO = layoutOf(['ams', 'ord'])
+const THREE = layoutOf(['ams', 'ord', 'sin'])
+const LINK = lasting({ kind: 'link', at: 'ams', to: 'ord' })
+const BURN = lasting({ kind: 'burn', at: 'ams' })
+
+function written(layout: Layout, ...steps: readonly Step[]): () => History {
+  return () => healthHistory(1, layout, steps)
+}
+
+/** Histories that once broke a promise of health. Each name continues "every promise holds when". */
+export const WRITTEN: Readonly<Record<string, () => History>> = {
+  'nobody can run a check': written(THREE, lasting({ kind: 'unprobed', at: 'ams' })),
+  'the only witness burns': written(TWO, faultStep({ kind: 'private', at: 'ams' }, 0), BURN),
+  'the link between two sites returns': written(TWO, LINK),
+  'two sites doubt each other': written(layoutOf(['ams', 'ord'], { stores: ['cloud'] }), LINK),
+  'the uplink of a server fails': written(THREE, lasting({ kind: 'uplink', at: 'ns1' })),
+  'a minority holds pools': written(THREE, lasting({ kind: 'isolated', at: 'sin' })),
+  'one of two sites burns and is held': written(TWO, BURN),
+  'a server is killed just after a verdict': written(TWO, BURN, crashStep('ns2', WARM_MS + 10_000)),
+  'a server returns before its endpoint': written(
+    TWO,
+    lasting({ kind: 'burn', at: 'ams' }, 30_000),
+    lasting({ kind: 'dead', at: 'ams' }),
+  ),
+  'a clock is ahead': written(THREE, lasting({ kind: 'clock', at: 'ns1', skewMs: 2 * 86_400_000 })),
+  'the lease of a dead machine ends': () => {
+    const history = written(TWO)()
+    const address = addLeased(history, 'ams')
+    history.steps.push(registerStep(address, 5000), lasting({ kind: 'sick', at: address }))
+    return history
+  },
+  'all stores are lost while another server sees only dead endpoints': () => {
+    const history = written(
+      THREE,
+      faultStep({ kind: 'dead', at: 'sin' }, WARM_MS),
+      faultStep({ kind: 'liar', at: 'ns3' }, WARM_MS),
+    )()
+    addLoss(history, 'ns1', ALL_STORES)
+    return history
+  },
+  ...Object.fromEntries(
+    [6, 14, 40].flatMap((seconds) =>
+      [false, true].map((hasLiar) => [
+        `a link fails and returns every ${seconds} s${hasLiar ? ', and a witness lies' : ''}: at most 3 changes a minute`,
+        () => flappingLink(seconds * 1000, hasLiar),
+      ]),
+    ),
+  ),
+}
+
+function flappingLink(periodMs: number, hasLiar: boolean): History {
+  const minutes = 5
+  const cuts = Array.from({ length: Math.floor((minutes * 60_000 - 20_000) / periodMs / 2) }, (_, i) =>
+    faultStep({ kind: 'cut', at: 'ams' }, WARM_MS + 2 * i * periodMs, periodMs),
+  )
+  const liars = hasLiar ? [faultStep({ kind: 'liar', at: 'ns2' }, WARM_MS)] : []
+  const history = healthHistory(1, layoutOf(THREE.sites, { stores: TWO.sites }), [...liars, ...cuts])
+  const answers = new Map<string, readonly string[]>()
+  history.judges.push((world) => {
+    const isCut = world.network.faultsWithin(ROUND_MS).some(({ kind }) => kind === 'cut')
+    for (const server of world.servers.slice(isCut ? 1 : 0)) {
+      const [known = [], answer] = [answers.get(server.name), ask(world, server, 'web')?.addresses.join()]
+      if (world.timeline.now < WARM_MS || answer === undefined || answer === known.at(-1)) continue
+      answers.set(server.name, [...known, answer])
+      if (known.length > 3 * minutes)
+        world.breach('still', `${server.name} has changed its answer ${known.length} times`)
+    }
+  })
+  return { ...history, endMs: minutes * 60_000 }
+}
