@@ -1,6 +1,6 @@
 import type { Override } from '@windrose/health'
 import { SharedMemory } from '../../store/src/testing/memory-store.ts'
-import { predictLosses } from './problems/survival.ts'
+import { predictLosses, predictLossOfStores } from './problems/survival.ts'
 import { EPOCH, passTogether, TCP, TestServer } from './testing/fleet.ts'
 import { createReporter } from './verdicts/endpoint-report.ts'
 
@@ -290,6 +290,16 @@ describe('servers that share a store', () => {
     ])
     expect(two.verdicts()).toBe('up up')
   })
+
+  test('servers that share a store do not claim that it could be lost while one of them confirms no healthy endpoint', async () => {
+    const [one, two] = await meet({ sites: ['ams', 'ord'] })
+    expect(predictLossOfStores(one.fleet)).toEqual([])
+    two.see('none', 'none')
+    await passTogether(4, one, two)
+    expect(predictLossOfStores(one.fleet)).toEqual(['the checks of ord/ord confirm no healthy endpoint of web'])
+    expect(predictLossOfStores(two.fleet)).toEqual(['this server sees no endpoint up with its own checks'])
+  })
+
   test('servers that share a store do not claim that a site could be lost while it is not known where name servers stand', async () => {
     const [{ fleet }] = await meet({ sites: ['fra', 'iad'] })
     const losses = predictLosses(fleet, { vantage: 'ams', name: 'ams' })

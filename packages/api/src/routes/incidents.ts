@@ -25,6 +25,12 @@ export const IncidentBody = named('IncidentBody', () =>
             })
             .optional()
             .describe('rerouted clients, as weighted shares; absent until computed'),
+          endedAs: z
+            .enum(['removed', 'emptied', 'forced'])
+            .exactOptional()
+            .describe(
+              'present if the incident ended although the service was not seen up: its pool was removed, had no endpoints for an hour, or was forced up',
+            ),
         }),
       ),
       reason: z.string().describe('the error of the endpoint that failed first'),
@@ -40,7 +46,9 @@ export const IncidentBody = named('IncidentBody', () =>
       full: z
         .array(z.object({ site: z.string(), since: time, until: time.nullable() }))
         .describe('sites that were over capacity during the incident'),
-      upAt: time.nullable().describe('when the site recovered; null while the incident is ongoing'),
+      upAt: time
+        .nullable()
+        .describe('when the site recovered, or the incident ended otherwise; null while the incident is ongoing'),
       isRemoved: z.boolean().describe('true if the incident ended because the site was removed from its services'),
     })
     .describe('A site outage: clients were rerouted because too few endpoints were up.'),

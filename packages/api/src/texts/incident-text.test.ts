@@ -1,5 +1,5 @@
 import { incidentAt } from '../testing/incident.ts'
-import { incidentText, largestMove } from './incident-text.ts'
+import { incidentEnd, incidentText, largestMove } from './incident-text.ts'
 
 const [web] = incidentAt().services
 const moved = [{ to: 'iad', share: 0.6 }]
@@ -24,4 +24,11 @@ test('the service that loses most queries speaks for incidents, not the one that
 test('an incident calls every site by its title if it is given titles', () => {
   const titleOf = (site) => ({ fra: 'Frankfurt', iad: 'Ashburn' })[site] ?? site
   expect(incidentText(incidentAt(), titleOf)).toMatch(/^site Frankfurt is down for web: .* go to Ashburn, sin$/)
+})
+
+test('the end of an incident calls only those services up that were seen up', () => {
+  const services = [{ ...web, service: 'old', endedAs: 'removed' }, web, { ...web, service: 'api', endedAs: 'emptied' }]
+  expect(incidentEnd(incidentAt('fra', { services }))).toBe(
+    'is up again for web, and has no endpoints left for api, and was removed from the configuration of old',
+  )
 })

@@ -7,15 +7,10 @@ import { WEIGHT_WORDS } from './traffic-words.ts'
  * names unless `titleOf` gives them others.
  */
 export function incidentText(incident: IncidentBody, titleOf: (site: string) => string = (site) => site): string {
-  const { services, reason, firstFailureAt, upAt, isRemoved } = incident
+  const { services, reason, firstFailureAt, upAt } = incident
   const site = titleOf(incident.site)
-  const names = printFirst(
-    services.map(({ service }) => service),
-    NAMED,
-  )
   if (upAt !== null) {
-    const end = isRemoved ? 'was removed from the configuration of' : 'is up again for'
-    return `site ${site} ${end} ${names}, after ${printRoughDuration(Date.parse(upAt) - Date.parse(firstFailureAt))}`
+    return `site ${site} ${incidentEnd(incident)}, after ${printRoughDuration(Date.parse(upAt) - Date.parse(firstFailureAt))}`
   }
   const moves = services.flatMap((one) => {
     const move = moveOf(one)
@@ -24,7 +19,31 @@ export function incidentText(incident: IncidentBody, titleOf: (site: string) => 
     const go = sites.length > 0 ? `go to ${sites.join(', ')}` : 'get no answer'
     return [`${printWholePercent(move.share)} of the ${WEIGHT_WORDS[move.by]} of ${one.service} ${go}`]
   })
-  return `site ${site} is down for ${names}: ${[reason, ...moves].join('; ')}`
+  return `site ${site} is down for ${namesOf(services)}: ${[reason, ...moves].join('; ')}`
+}
+
+/** How an incident ended for each service: `is up again for web, and has no endpoints left for api`. */
+export function incidentEnd({ services, isRemoved }: IncidentBody): string {
+  const parts = Object.entries(ENDS).flatMap(([end, words]) => {
+    // Earlier releases record only `isRemoved`.
+    const some = services.filter(({ endedAs = isRemoved ? 'removed' : 'up' }) => endedAs === end)
+    return some.length === 0 ? [] : `${words} ${namesOf(some)}`
+  })
+  return parts.join(', and ')
+}
+
+const ENDS = {
+  up: 'is up again for',
+  forced: 'was forced up for',
+  emptied: 'has no endpoints left for',
+  removed: 'was removed from the configuration of',
+} as const
+
+function namesOf(services: IncidentBody['services']): string {
+  return printFirst(
+    services.map(({ service }) => service),
+    NAMED,
+  )
 }
 
 const NAMED = 5

@@ -1,5 +1,5 @@
 import type { AuditBody, IncidentBody, TransitionBody } from '@windrose/api'
-import { clock, drainedWords, largestMove, targetName, WEIGHT_WORDS } from '@windrose/api'
+import { clock, drainedWords, incidentEnd, largestMove, targetName, WEIGHT_WORDS } from '@windrose/api'
 import { printCount, printList, printPercent } from '@windrose/text'
 
 /** One line in the list of events. */
@@ -103,8 +103,15 @@ function describeIncident(incident: IncidentBody, actions: Happened['actions']):
     ...full
       .filter(({ site: name }, i) => full.findIndex((one) => one.site === name) === i)
       .map((one) => change(one.since, one.site, 'is over capacity', true)),
-    ...(upAt === null ? [] : [change(upAt, site, isRemoved ? 'was removed from the configuration' : 'recovered')]),
+    ...(upAt === null
+      ? []
+      : [change(upAt, site, isRemoved ? 'was removed from the configuration' : recovery(incident))]),
   ]
+}
+
+/** `recovered`, or what has happened instead. */
+export function recovery(incident: IncidentBody): string {
+  return incident.services.some(({ endedAs }) => endedAs !== undefined) ? incidentEnd(incident) : 'recovered'
 }
 
 function describeSourceChange({ at, service, site, source, message }: AuditBody['sources'][number]): Change {

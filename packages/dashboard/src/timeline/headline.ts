@@ -1,7 +1,7 @@
 import type { AuditBody, IncidentBody, SourceChangeBody } from '@windrose/api'
 import { clock, targetName } from '@windrose/api'
 import { printRoughDuration } from '@windrose/text'
-import { isScheduled } from '../now/changes.ts'
+import { isScheduled, recovery } from '../now/changes.ts'
 
 interface Happened {
   readonly incidents: readonly IncidentBody[]
@@ -45,7 +45,7 @@ export function timelineHeadline(
   const end =
     last.upAt === null
       ? ''
-      : ` It ${last.isRemoved ? 'was removed' : 'recovered'} after ${printRoughDuration(Date.parse(last.upAt) - down)}.`
+      : ` It ${last.isRemoved ? 'was removed' : recovery(last)} after ${printRoughDuration(Date.parse(last.upAt) - down)}.`
   return {
     heading: `${titleOf(last.site)} went down at ${clock(down, now)}${after}.`,
     lead: `${before === undefined ? `No change was recorded in the ${span} before.` : `That change was ${describeAction(before)}.`}${end}`,

@@ -1,5 +1,5 @@
 import type { Configuration } from '@windrose/config'
-import { countVotes, isUpState, TargetState } from '@windrose/health'
+import { countVotes, isUpState, TargetState, type Vote } from '@windrose/health'
 import { cellVerdict, DRAINED, FORCED, listFences, type Service, Verdict } from '@windrose/steering'
 import { printFirst } from '@windrose/text'
 import type { Fleet } from '../fleet.ts'
@@ -26,11 +26,11 @@ export function predictLosses(fleet: Fleet, self: Standing): readonly SiteLoss[]
   // Without `health.vantage` the vantage is the server's name, which does not show where it stands.
   const unplaced = servers.filter(({ vantage, name }) => vantage === name && !siteNames.has(name))
   const placed = servers.filter((server) => !unplaced.includes(server))
-  const findMissing = prepareLosses(fleet)
+  const groups = findHealthy(fleet)
   return configuration.sites.map(({ name }, site) => {
     const isServed = placed.some(({ vantage }) => vantage !== name)
     const missing = [
-      ...findMissing(site),
+      ...findMissing(fleet, groups, site),
       ...(isServed || unplaced.length > 0 ? [] : ['no other site has a name server']),
     ]
     if (isServed || missing.length > 0) return { site: name, missing }
@@ -51,37 +51,70 @@ interface Dependants {
   readonly endpoints: readonly number[]
 }
 
-/** Returns a function that says which clients would get no healthy endpoint without a site, and without its votes. */
-function prepareLosses(fleet: Fleet): (site: number) => readonly string[] {
-  const { configuration, table, endpoints } = fleet.endpointIndex
-  const isInService = (index: number): boolean => {
-    const cell = table.health.cells[index]!
-    return cellVerdict(cell) === Verdict.up && (cell & DRAINED) === 0
-  }
+/** A group of dependants, the sites of its endpoints, and those endpoints that are in service. */
+interface Group {
+  readonly name: string
+  readonly sites: ReadonlySet<number>
+  readonly healthy: readonly number[]
+}
+
+function findHealthy(fleet: Fleet): readonly Group[] {
+  const { configuration } = fleet.endpointIndex
+  return listDependants(configuration).map(({ service, part, endpoints }) => ({
+    name: configuration.services[service]!.name + part,
+    sites: new Set(endpoints.map((index) => configuration.endpoints[index]!.site)),
+    healthy: endpoints.filter((index) => isInService(fleet, index)),
+  }))
+}
+
+function isInService({ endpointIndex }: Fleet, index: number): boolean {
+  const cell = endpointIndex.table.health.cells[index]!
+  return cellVerdict(cell) === Verdict.up && (cell & DRAINED) === 0
+}
+
+/** Says which clients would get no healthy endpoint without a site, and without its votes. */
+function findMissing(fleet: Fleet, groups: readonly Group[], site: number): readonly string[] {
+  const { configuration, endpoints } = fleet.endpointIndex
   const siteOf = (index: number): number => configuration.endpoints[index]!.site
-  const all = listDependants(configuration).map(({ service, part, endpoints: some }) => {
-    const name = configuration.services[service]!.name + part
-    return { name, sites: new Set(some.map(siteOf)), healthy: some.filter(isInService) }
+  const left = fleet.voters().filter(({ vantage }) => vantage !== configuration.sites[site]!.name)
+  const { lost, kept } = withVotesOf(fleet, left)
+  const isLeft = (index: number): boolean => siteOf(index) !== site && !lost.has(index)
+  const hurt = groups.filter(({ sites, healthy }) => (sites.has(site) || healthy.length > 0) && !healthy.some(isLeft))
+  const isElsewhere = ({ healthy }: Group): boolean => healthy.some((one) => siteOf(one) !== site)
+  const stuck = [...kept].filter((one) => siteOf(one) === site && isInService(fleet, one))
+  return [
+    ...describe(
+      'no other site has healthy endpoints for',
+      hurt.filter((one) => !isElsewhere(one)),
+    ),
+    ...describe('no other vantage confirms the remaining endpoints of', hurt.filter(isElsewhere)),
+    ...describe(
+      'no other vantage would notice the loss of',
+      stuck.map((one) => ({ name: endpoints[one]!.id })),
+    ),
+  ]
+}
+
+/** What users would miss without any store. Each server then has only its own checks. */
+export function predictLossOfStores(fleet: Fleet): readonly string[] {
+  const { targets, list } = fleet.endpointIndex
+  if (targets.length > 0 && !fleet.prober.states(list).some(isUpState))
+    return ['this server sees no endpoint up with its own checks']
+  const groups = findHealthy(fleet).filter(({ healthy }) => healthy.length > 0)
+  const agents = new Set<string | undefined>(fleet.peers.flatMap(({ kind, key }) => (kind === 'agent' ? key : [])))
+  return fleet.voters().flatMap((voter) => {
+    if (agents.has(voter.key)) return []
+    const { lost } = withVotesOf(fleet, [voter])
+    const who = voter.key === undefined ? 'this server' : `${voter.vantage}/${voter.name}`
+    return describe(
+      `the checks of ${who} confirm no healthy endpoint of`,
+      groups.filter(({ healthy }) => healthy.every((one) => lost.has(one))),
+    )
   })
-  return (site) => {
-    const { lost, stuck } = withoutVotesOf(fleet, site)
-    const isLeft = (index: number): boolean => siteOf(index) !== site && !lost.has(index)
-    const hurt = all.filter(({ sites, healthy }) => (sites.has(site) || healthy.length > 0) && !healthy.some(isLeft))
-    const isElsewhere = ({ healthy }: (typeof all)[number]): boolean => healthy.some((one) => siteOf(one) !== site)
-    const describe = (text: string, some: readonly { readonly name: string }[]): string[] =>
-      some.length === 0 ? [] : [`${text} ${printNames(some)}`]
-    return [
-      ...describe(
-        'no other site has healthy endpoints for',
-        hurt.filter((one) => !isElsewhere(one)),
-      ),
-      ...describe('no other vantage confirms the remaining endpoints of', hurt.filter(isElsewhere)),
-      ...describe(
-        'no other vantage would notice the loss of',
-        stuck.filter(isInService).map((one) => ({ name: endpoints[one]!.id })),
-      ),
-    ]
-  }
+}
+
+function describe(text: string, some: readonly { readonly name: string }[]): readonly string[] {
+  return some.length === 0 ? [] : [`${text} ${printNames(some)}`]
 }
 
 /** Lists the groups of clients that can be left without an endpoint. */
@@ -120,21 +153,12 @@ function behindFences(service: Service): readonly Dependants[] {
   }))
 }
 
-/**
- * Counts the votes that would be left. `lost` are endpoints that would no longer be confirmed; `stuck` are those at the site that
- * would keep their last verdict.
- */
-function withoutVotesOf(
-  fleet: Fleet,
-  site: number,
-): { readonly lost: ReadonlySet<number>; readonly stuck: readonly number[] } {
-  const { configuration, endpointsOf, targets, table } = fleet.endpointIndex
-  const voters = fleet.voters()
-  const left = voters.filter(({ vantage }) => vantage !== configuration.sites[site]!.name)
-  const lost = new Set<number>()
-  const stuck = new Set<number>()
+/** Counts the votes that would be `left`. `lost` endpoints would no longer be confirmed; `kept` ones would keep their last verdict. */
+function withVotesOf(fleet: Fleet, left: readonly Vote[]): Readonly<Record<'lost' | 'kept', ReadonlySet<number>>> {
+  const { endpointsOf, targets, table } = fleet.endpointIndex
+  const [lost, kept] = [new Set<number>(), new Set<number>()]
   // Without any voter there is no name server either.
-  if (left.length === 0) return { lost, stuck: [] }
+  if (left.length === 0) return { lost, kept }
   const { global } = countVotes(left, new Uint8Array(targets.length))
   const states = global.map((state, i) => (targets[i]!.check.type === 'push' ? TargetState.up : state))
   for (const [i, state] of states.entries()) {
@@ -143,11 +167,11 @@ function withoutVotesOf(
     for (const endpoint of endpointsOf[i]!) {
       const { index } = endpoint
       if (isUpState(stateOn(endpoint, states)) || (table.health.cells[index]! & FORCED) !== 0) continue
-      if (!isKept) lost.add(index)
-      else if (configuration.endpoints[index]!.site === site) stuck.add(index)
+      if (isKept) kept.add(index)
+      else lost.add(index)
     }
   }
-  return { lost, stuck: [...stuck] }
+  return { lost, kept }
 }
 
 function printNames(all: readonly { readonly name: string }[]): string {

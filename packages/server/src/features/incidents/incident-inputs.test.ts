@@ -1,6 +1,8 @@
+import { incidentText } from '@windrose/api'
+import { createTable, indexEndpoints } from '@windrose/fleet'
 import type { Override } from '@windrose/health'
-import { EPOCH, TestServer } from '../../../../fleet/src/testing/fleet.ts'
-import type { Incident } from './incident.ts'
+import { configurationFor, EPOCH, TestServer } from '../../../../fleet/src/testing/fleet.ts'
+import { type Incident, printIncident } from './incident.ts'
 import { IncidentInputsReader } from './incident-inputs.ts'
 import { stepIncidents } from './step-incidents.ts'
 
@@ -66,4 +68,48 @@ test('an incident lists a site as full when that is reported, and since it began
     ['fra', true],
     ['iad', true],
   ])
+})
+
+/** As when the endpoints of a source leave it. */
+function emptyFra({ fleet }: TestServer): void {
+  const configuration = configurationFor({ sites: ['iad', 'fra'] })
+  const [web] = configuration.services
+  const emptied = {
+    ...configuration,
+    services: [{ ...web, pools: [web.pools[0], { ...web.pools[1], endpoints: [] }] }],
+    endpoints: configuration.endpoints.slice(0, 1),
+    probeTargets: configuration.probeTargets.slice(0, 1),
+  }
+  fleet.adopt(indexEndpoints(emptied, createTable(emptied)))
+}
+
+async function loseAndEmptyFra() {
+  const lost = await loseFra()
+  emptyFra(lost.server)
+  lost.server.see('up')
+  return lost
+}
+
+test('a site whose dead endpoints have left is up again only when a new one is seen up', async () => {
+  const { server, poll } = await loseAndEmptyFra()
+  expect(poll().at(-1)).toMatchObject({ site: 'fra', upAt: undefined })
+  server.reload({ sites: ['iad', 'ord', 'fra'] })
+  expect(poll().at(-1)).toMatchObject({ site: 'fra', upAt: undefined })
+  server.see('up', 'up', 'up')
+  expect(incidentText(printIncident(poll().at(-1)))).toMatch(/^site fra is up again for web, after/)
+})
+
+test('the incident of a pool that stays empty ends after an hour, and says why', async () => {
+  const { server, poll } = await loseAndEmptyFra()
+  poll()
+  await server.pass(3598)
+  expect(poll().at(-1)).toMatchObject({ site: 'fra', upAt: undefined })
+  await server.pass(2)
+  expect(incidentText(printIncident(poll().at(-1)))).toMatch(/^site fra has no endpoints left for web, after/)
+})
+
+test('a site that is down and is forced up was forced, and is not up again', async () => {
+  const { server, poll } = await loseFra()
+  await server.fleet.override({ ...FORCED, action: 'up' })
+  expect(incidentText(printIncident(poll()[0]))).toMatch(/^site fra was forced up for web, after/)
 })

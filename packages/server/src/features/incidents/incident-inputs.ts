@@ -1,10 +1,12 @@
 import { hasSameSettings } from '@windrose/config'
 import type { Fleet, IndexedEndpoint } from '@windrose/fleet'
 import { createReporter } from '@windrose/fleet'
+import { isUpState } from '@windrose/health'
 import {
   avoidedPools,
   cellVerdict,
   DRAINED,
+  type Endpoint,
   FORCED,
   type Service,
   troubledPools,
@@ -24,6 +26,9 @@ export class IncidentInputsReader {
   readonly #server: string
   #evaluated: { readonly table: unknown; readonly mark: string; readonly avoided: readonly AvoidedPool[] } | undefined
 
+  /** Since when the pools of open incidents have no endpoints, in milliseconds of LivedClock. */
+  #emptySince = new Map<string, number>()
+
   /** `server` is the name of this one: `vantage/name`. */
   constructor(fleet: Fleet, server: string) {
     this.#fleet = fleet
@@ -40,6 +45,8 @@ export class IncidentInputsReader {
     if (this.#evaluated?.mark !== mark || this.#evaluated.table !== table) {
       this.#evaluated = { table, mark, avoided: findAvoided(fleet, at) }
     }
+    const wereEmpty = this.#emptySince
+    this.#emptySince = new Map()
     let services: ReadonlyMap<string, Service> | undefined
     const poolsOf = (service: string, site: string): Service['pools'] => {
       services ??= new Map(fleet.endpointIndex.configuration.services.map((one) => [one.name, one]))
@@ -49,12 +56,16 @@ export class IncidentInputsReader {
       at,
       avoided: this.#evaluated.avoided,
       servers: [{ server: this.#server, answersChangedAt: at }, ...otherServers(fleet, digest, at)],
-      isServed: (service, site) => poolsOf(service, site).length > 0,
-      isUnknown: (service, site) => {
-        const verdicts = poolsOf(service, site).flatMap(({ endpoints }) =>
-          endpoints.map(({ index }) => cellVerdict(table.health.cells[index]!)),
-        )
-        return verdicts.includes(Verdict.unknown) && !verdicts.includes(Verdict.up)
+      stateOf: (service, site) => {
+        const pools = poolsOf(service, site)
+        if (pools.length === 0) return 'removed'
+        if (pools.some(({ nested }) => nested !== undefined)) return 'up'
+        const endpoints = pools.flatMap((pool) => pool.endpoints)
+        if (endpoints.length > 0) return stateOfEndpoints(fleet, endpoints)
+        const [pool, now] = [`${service}/${site}`, fleet.clock.now()]
+        const since = wereEmpty.get(pool) ?? now
+        this.#emptySince.set(pool, since)
+        return now - since < EMPTY_MS ? 'unknown' : 'emptied'
       },
       isBlind: fleet.prober.isCut && fleet.votes.basis !== 'witnesses',
       full: fleet.problems.all.flatMap(({ kind, subject, since }) =>
@@ -62,6 +73,24 @@ export class IncidentInputsReader {
       ),
     }
   }
+}
+
+/**
+ * Dead machines leave their source, so an empty pool is no sign of recovery. But it may also be empty on purpose, and while its
+ * incident lasts, a new outage of the same services at the site pages nobody.
+ */
+const EMPTY_MS = 3_600_000
+
+function stateOfEndpoints(
+  { endpointIndex, verdicts }: Fleet,
+  endpoints: readonly Endpoint[],
+): 'up' | 'unknown' | 'forced' {
+  const { cells } = endpointIndex.table.health
+  const up = endpoints.filter(({ index }) => cellVerdict(cells[index]!) === Verdict.up)
+  if (up.length === 0) return 'unknown'
+  const isSeen = ({ index, id }: Endpoint): boolean =>
+    (cells[index]! & FORCED) === 0 || isUpState(verdicts.memoryOf(id).verdict)
+  return up.some(isSeen) ? 'up' : 'forced'
 }
 
 function otherServers({ endpointIndex, peers }: Fleet, digest: string, at: number): readonly ChangedServer[] {

@@ -29,11 +29,15 @@ export interface Incident {
 
 export interface HurtService {
   readonly service: string
+  /** Why the incident is over for this service, although nobody has seen it up at the site. Absent if somebody has. */
+  readonly endedAs?: EndWithoutRecovery
   /** The sites that the clients of this site get instead; undefined until they are computed. */
   readonly moved: readonly MovedClients[] | undefined
   /** The same, weighted by use; `moved` counts networks. Absent until it is computed. */
   readonly weighted?: { readonly by: ClientWeight; readonly units: number; readonly moved: readonly MovedClients[] }
 }
+
+export type EndWithoutRecovery = NonNullable<IncidentBody['services'][number]['endedAs']>
 
 /** What shares of clients are weighted by. */
 export type ClientWeight = 'queries' | 'population' | 'networks'

@@ -19,8 +19,7 @@ function play(steps: readonly Step[]): readonly Incident[] {
       avoided: [],
       full: [],
       moves: new Map(),
-      isServed: () => true,
-      isUnknown: () => false,
+      stateOf: () => 'up',
       isBlind: false,
     }
     return stepIncidents(known, { at, servers, ...nothing, ...inputs })
@@ -33,7 +32,7 @@ const FRA = { avoided: [pool('fra')] }
 test('a site whose endpoints become unknown is not up again', () => {
   const steps: Step[] = [
     [0, FRA],
-    [10, { isUnknown: () => true }],
+    [10, { stateOf: () => 'unknown' }],
   ]
   expect(play(steps)).toMatchObject([{ upAt: undefined }])
   expect(play([...steps, [20, {}]])).toMatchObject([{ upAt: after(20) }])
@@ -180,6 +179,6 @@ test('an incident keeps its moved clients and full sites after it is over', () =
 test('a step without a change returns the same list', () => {
   const known = play([[0, FRA]])
   const servers = [{ server: SELF, answersChangedAt: after(2) }]
-  const inputs = { at: after(2), servers, full: [], moves: new Map(), isServed: () => true }
+  const inputs = { at: after(2), servers, full: [], moves: new Map(), stateOf: () => 'up' }
   expect(stepIncidents(known, { ...inputs, ...FRA })).toBe(known)
 })

@@ -1,5 +1,13 @@
 import { maxOf } from '@windrose/system'
-import type { ChangedServer, ClientWeight, FullSite, HurtService, Incident, MovedClients } from './incident.ts'
+import type {
+  ChangedServer,
+  ClientWeight,
+  EndWithoutRecovery,
+  FullSite,
+  HurtService,
+  Incident,
+  MovedClients,
+} from './incident.ts'
 import { incidentId } from './incident.ts'
 
 /** What a server knows at one moment. Times are epoch milliseconds. */
@@ -9,10 +17,8 @@ export interface IncidentInputs {
   readonly avoided: readonly AvoidedPool[]
   /** All servers that answer, and when their verdicts last changed; undefined if they differ from those of this server. */
   readonly servers: readonly ChangedServer[]
-  /** Whether the configuration has the service at the site. */
-  readonly isServed: (service: string, site: string) => boolean
-  /** Whether the service has endpoints of unknown health at the site, and none that is up. */
-  readonly isUnknown: (service: string, site: string) => boolean
+  /** The state of a pool of an open incident that is no longer avoided. `unknown`: none of its endpoints is seen up. */
+  readonly stateOf: (service: string, site: string) => 'up' | 'unknown' | EndWithoutRecovery
   /** This server is cut off and has no other votes: its verdicts are no evidence about the sites. */
   readonly isBlind: boolean
   /** Sites that are too full, and since when: that is reported only some time later. */
@@ -45,7 +51,7 @@ export interface AvoidedPool {
 
 /**
  * Updates the list of incidents, newest first; returns the same list if nothing has changed. An incident begins when the first
- * pool of a site is avoided, and ends when all are seen up again.
+ * pool of a site is avoided, and ends when each is seen up again, or gone for good.
  */
 export function stepIncidents(known: readonly Incident[], inputs: IncidentInputs): readonly Incident[] {
   if (inputs.isBlind) return known
@@ -65,7 +71,7 @@ export function stepIncidents(known: readonly Incident[], inputs: IncidentInputs
     const hurt = new Set(incident.services.map(({ service }) => service))
     const pools = bySite.get(incident.site)?.filter(({ isKeptOut, service }) => !isKeptOut || hurt.has(service)) ?? []
     if (pools.length > 0) return goOn(incident, pools, inputs)
-    return [...hurt].some((service) => inputs.isUnknown(service, incident.site)) ? incident : end(incident, inputs)
+    return endIfOver(incident, inputs)
   })
   return begun.length === 0 && next.every((incident, i) => incident === known[i]) ? known : [...begun, ...next]
 }
@@ -78,9 +84,21 @@ function begin(site: string, pools: readonly AvoidedPool[], at: number): Inciden
   return { id: incidentId(site, at), site, reason, ...times, ...nothing }
 }
 
-function end(incident: Incident, { at, isServed }: IncidentInputs): Incident {
-  const isRemoved = !incident.services.some(({ service }) => isServed(service, incident.site))
-  return { ...incident, upAt: Math.max(at, incident.worseAt), isRemoved, full: followFull(incident.full, [], at) }
+function endIfOver(incident: Incident, { at, stateOf }: IncidentInputs): Incident {
+  const services: HurtService[] = []
+  for (const hurt of incident.services) {
+    const state = stateOf(hurt.service, incident.site)
+    if (state !== 'unknown') services.push(state === 'up' ? hurt : { ...hurt, endedAs: state })
+  }
+  if (services.length < incident.services.length) return incident
+  const isRemoved = services.every(({ endedAs }) => endedAs === 'removed')
+  return {
+    ...incident,
+    services,
+    upAt: Math.max(at, incident.worseAt),
+    isRemoved,
+    full: followFull(incident.full, [], at),
+  }
 }
 
 function goOn(incident: Incident, pools: readonly AvoidedPool[], inputs: IncidentInputs): Incident {

@@ -1,5 +1,5 @@
 import type { KnownAgentBody, KnownServerBody, StatusBody } from '@windrose/api'
-import { type Peer, predictLosses } from '@windrose/fleet'
+import { type Peer, predictLosses, predictLossOfStores } from '@windrose/fleet'
 import { isUpState, TargetState } from '@windrose/health'
 import { printTime } from '../../control/print-values.ts'
 import { findDiffering, peerState } from '../../core/fleet-summary.ts'
@@ -8,14 +8,13 @@ import { type Dashboards, openDashboardUrl } from './dashboard-url.ts'
 
 /** What users would miss without each site, and without all stores, when servers use only their own checks. */
 export function lossBodies({ fleet, self, stores }: Pick<Server, 'fleet' | 'self' | 'stores'>): StatusBody['losses'] {
-  const { endpointIndex, peers } = fleet
+  const { peers } = fleet
   const sites = predictLosses(fleet, self).map(({ site, ...loss }) => ({ of: site, ...loss }))
   if (stores.length === 0) return sites
   const hasOthers = peers.some(({ kind, isAlive }) => kind === 'server' && isAlive)
-  const canSee = endpointIndex.targets.length === 0 || fleet.prober.states(endpointIndex.list).some(isUpState)
   return [
     ...sites,
-    { of: 'all stores', missing: canSee ? [] : ['this server sees no endpoint up with its own checks'] },
+    { of: 'all stores', missing: predictLossOfStores(fleet) },
     ...(hasOthers ? [] : [{ of: 'this server', missing: ['no other name server shares its stores'] }]),
   ]
 }
