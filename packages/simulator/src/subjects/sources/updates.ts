@@ -127,5 +127,7 @@ export function drawUpdates(history: History, draw: Draw): void {
     if (draw.chance(0.1)) updates.deleteRrset(atMs, server())
     else if (draw.chance(0.35)) updates.delete(atMs, draw.between(0, 3), server())
     else updates.add(atMs, draw.between(0, 3), server())
+    // Machines are often started together.
+    if (draw.chance(0.5)) updates.add(atMs + draw.pick([30, 300, 2000]), draw.between(0, 4), server())
   }
 }
