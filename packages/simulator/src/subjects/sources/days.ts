@@ -5,7 +5,8 @@ import { STATE_DIR } from '../../host/machine.ts'
 import { FLEET } from '../../world/faults.ts'
 import { call } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
-import { addPool } from './pool.ts'
+import { Machines } from './machines.ts'
+import { addPool, drawPoolOptions, FIRST_MS } from './pool.ts'
 
 const DAY_MS = 86_400_000
 
@@ -82,6 +83,10 @@ export function drawDays(history: History, draw: Draw): void {
   const { busyMs, layout, steps } = history
   const atMs = WARM_MS + draw.between(0.6 * busyMs, busyMs - 25_000 + 1000)
   passDays(history, atMs, draw.pick([2, 4, 32, 32]))
+  // The backup has a machine that is gone when the days pass.
+  const machines = new Machines(history, drawPoolOptions(history, draw), draw.pick([undefined, undefined, 12_000]))
+  machines.register(FIRST_MS, 0, draw.pick(layout.servers).name)
+  machines.remove(atMs - 6000, 0, draw.pick(layout.servers).name)
   if (draw.chance(0.3)) addChurn(history, WARM_MS / 2, draw.chance(0.5))
   if (draw.chance(0.7))
     steps.push(faultStep({ kind: 'restored', at: draw.pick(layout.servers).name }, atMs + 20_000, 3000))

@@ -104,7 +104,7 @@ export class Machines {
 const RENEWALS = 2.5
 
 export function drawMachines(history: History, draw: Draw): void {
-  const leaseMs = draw.pick([undefined, 12_000, 12_000, 20_000, 30_000, 60_000])
+  const leaseMs = draw.pick([undefined, 12_000, 12_000, 20_000, 30_000, 60_000, 600_000])
   const machines = new Machines(history, drawPoolOptions(history, draw), leaseMs)
   const habit = draw.pick<Habit>(['at one server', 'at one server', 'at all servers in turn', 'with failover'])
   const server = (): string => draw.pick(history.layout.servers).name

@@ -43,7 +43,7 @@ export const DAYS: Subject = {
   isAlone: true,
   fears: ['restored', 'old', 'stopped', 'wiped'],
   add: (history: History, draw: Draw) => {
-    for (const add of draw.some([drawMachines, drawLists, drawUpdates], 2)) add(history, draw)
+    draw.pick([drawMachines, drawLists, drawUpdates])(history, draw)
     drawDays(history, draw)
   },
 }
