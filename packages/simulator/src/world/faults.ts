@@ -39,7 +39,7 @@ export const FAULTS = {
   clock: ['machine', 'has a clock that is'],
   misled: ['server', 'has a resolver that lies'],
   full: ['server', 'has a full disk'],
-  wiped: ['server', 'is lost, and is installed anew with an empty disk'],
+  wiped: ['server', 'is lost, and is installed again with an empty disk'],
   restored: ['server', 'is lost, and is restored from its last backup'],
   lost: ['store', 'answers nobody'],
   slow: ['store', 'takes two seconds for each command'],

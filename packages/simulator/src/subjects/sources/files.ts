@@ -28,7 +28,7 @@ export class EndpointFile {
   readonly #witnesses = new Set<ServerMachine>()
   /** The addresses that each process has had to list at the last moment. */
   readonly #listed = new Map<ServerMachine['process'], Set<string>>()
-  /** What a server has when it is installed anew, until the next change. Default: the present file. */
+  /** What a server has when it is installed again, until the next change. Default: the present file. */
   #image: Reading
   #hasUsedImage = false
   #changedAt = 0
@@ -54,7 +54,7 @@ export class EndpointFile {
   installWith(addresses: readonly string[]): void {
     this.#history.steps.push({
       atMs: 0,
-      text: `on a server that is installed anew, the file of ${this.pool.name} lists ${printList(addresses)}`,
+      text: `on a server that is installed again, the file of ${this.pool.name} lists ${printList(addresses)}`,
       run: () => {
         this.#image = addresses
       },
