@@ -4,6 +4,8 @@ export const PROBLEMS = {
   service_unresolved: 'Fix the resolver or the alias name, or add an endpoint to the service.',
   service_drained: 'Undrain the site or add endpoints elsewhere before you shut it down.',
   alias_failing: 'Fix the resolver or the alias name.',
+  lapsed_endpoints_answered:
+    'Let the machines renew their leases, or add endpoints. "windrose endpoint remove" takes one away at once.',
   source_failing: 'Fix the source. Its last list of endpoints is still in use.',
   host_left_out: 'Remove the name from the zone, or from the source that lists it.',
   server_lacks_endpoints: 'Upgrade that server.',

@@ -8,6 +8,8 @@ export interface SrvLookup {
   readonly targets: readonly { readonly address: Uint8Array; readonly weight: number }[]
   /** The shortest TTL of all records that were used, in seconds; Infinity without any. */
   readonly ttl: number
+  /** Why there may be more targets than these. */
+  readonly doubt?: string
 }
 
 /**
@@ -15,7 +17,7 @@ export interface SrvLookup {
  * ResolverFailure if any part is unknown, or if there are more than `targetsMax` targets.
  */
 export async function lookUpSrv(resolvers: Resolvers, name: Name, targetsMax: number): Promise<SrvLookup> {
-  const { answers, additionals } = await askForAll(resolvers, name)
+  const { answers, additionals, doubt } = await askForAll(resolvers, name)
   // The target "." says that there is no such service.
   const all = answers.flatMap((record) =>
     record.rtype === Rtype.SRV && record.rdata.length > 7 ? readSrv(record) : [],
@@ -51,16 +53,16 @@ export async function lookUpSrv(resolvers: Resolvers, name: Name, targetsMax: nu
   const targets = records.flatMap(({ target, weight }) =>
     addresses.get(nameKey(target))!.map((address) => ({ address, weight })),
   )
-  return { targets, ttl }
+  return { targets, ttl, ...(doubt !== undefined && { doubt }) }
 }
 
 /** Some servers, such as Consul by default, shorten an answer over UDP to as few as three records without saying so. */
-async function askForAll(resolvers: Resolvers, name: Name): Promise<Message> {
+async function askForAll(resolvers: Resolvers, name: Name): Promise<Message & Pick<SrvLookup, 'doubt'>> {
   const response = await resolvers.ask(name, Rtype.SRV)
   if (response.answers.length < 3) return response
   return resolvers.ask(name, Rtype.SRV, undefined, true).catch((error) => {
-    if (error instanceof ResolverFailure) return response
-    throw error
+    if (!(error instanceof ResolverFailure)) throw error
+    return { ...response, doubt: `the answer over UDP may be cut short, and TCP fails: ${error.message}` }
   })
 }
 

@@ -16,6 +16,8 @@ export type PartName =
   | 'revoked'
   | 'rollouts'
   | 'revisions'
+  | 'horizon'
+  | 'readings'
   | LevelName<'lists' | 'wants' | 'votes'>
 
 interface PartKind {
@@ -55,6 +57,10 @@ export const PARTS: Readonly<Record<PartName, PartKind>> = {
   rollouts: { writers: 'servers', maxOctets: 4 * MIB },
   // The revisions of the running rollout and of the last good one.
   revisions: { writers: 'servers', maxOctets: 12 * MIB },
+  // Up to when the server has forgotten removals of lists.
+  horizon: { writers: 'servers', maxOctets: MIB },
+  // What the server reads in files of endpoints and SRV names.
+  readings: { writers: 'servers', maxOctets: 32 * MIB },
   // The lists of sources, the targets that only their endpoints have, and the results of these.
   ...levelParts('lists', { writers: 'servers', maxOctets: 32 * MIB }),
   ...levelParts('wants', { writers: 'servers', ...AGENT_PARTS.wantsa }),

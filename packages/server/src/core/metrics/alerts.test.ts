@@ -22,6 +22,7 @@ const FRA_DOWN: Series = {
   'windrose_site_endpoints{site="fra",verdict="up"}': ALWAYS(0),
   'windrose_site_endpoints{site="fra",verdict="down"}': ALWAYS(3),
 }
+const SOURCE_FAILING = ['WindroseProblem', problem('source_failing')] as const
 const WEB = 'service="web"'
 
 /** The metrics during each fault of docs/what-happens-when.md, and the alert that must fire. */
@@ -92,6 +93,16 @@ const FAULTS: Readonly<Record<string, readonly [alert: string, metrics: Series]>
   'the port is in use': ['WindroseDown', { up: ALWAYS(0) }],
   'the clock is wrong': ['WindroseClockWrong', { windrose_time_seconds: '100+60x30' }],
   'a geo database is broken': ['WindroseGeoDatabaseRefused', { windrose_geo_last_reload_successful: ALWAYS(0) }],
+  'a lease is over while a server is not heard, or is cut off': SOURCE_FAILING,
+  'the last leases of a service end': ['WindroseProblem', problem('lapsed_endpoints_answered')],
+  'a list drops most of its endpoints': SOURCE_FAILING,
+  'a list replaces its healthy endpoints': SOURCE_FAILING,
+  'a source cannot be read, or its list is refused': SOURCE_FAILING,
+  'one resolver is wrong about an SRV name': SOURCE_FAILING,
+  'the servers have different files of endpoints': SOURCE_FAILING,
+  'two servers take writes to one list without hearing each other': ['WindroseProblem', problem('witness_lost')],
+  'a server loses its disk before a write has left it': ['WindroseProblem', problem('witness_lost')],
+  'a server is restored from a backup of any age': ['WindroseProblem', problem('witness_lost')],
   'the first server dies before its checks agree': ['WindroseProblem', problem('witness_lost')],
   'another server dies or is cut off': ['WindroseProblem', problem('witness_lost')],
   'a server that was away refuses the revision': ['WindroseProblem', problem('revision_not_served')],
@@ -105,6 +116,9 @@ const FAULTS: Readonly<Record<string, readonly [alert: string, metrics: Series]>
 /** The server cannot measure what clients' resolvers do. */
 const NOT_MEASURED = ['their resolver sends no client subnet', 'their resolver ignores the TTL', 'all servers are gone']
 
+/** That is how machines leave a pool that shrinks. */
+const SILENT_MACHINE = 'a machine stops renewing its lease'
+
 /** The fleet ends on a good revision by itself, and the person who applies is told. Nobody else has to get up. */
 const ENDED_BY_ROLLOUT = [
   'a changed check fails on healthy endpoints, or a service loses its last healthy one',
@@ -117,9 +131,11 @@ test('every fault of docs/what-happens-when.md has an alert', () => {
   const document = readFileSync(join(ROOT, 'docs/what-happens-when.md'), 'utf8')
   const faults = [...document.matchAll(/^\| ([^|]+) \|/gm)].map(([, fault]) => fault!)
   const rows = faults.filter((fault) => fault !== 'what fails' && fault !== 'what')
-  expect(rows.filter((fault) => !(fault in FAULTS) && ![...NOT_MEASURED, ...ENDED_BY_ROLLOUT].includes(fault))).toEqual(
-    [],
-  )
+  expect(
+    rows.filter(
+      (fault) => !(fault in FAULTS) && ![SILENT_MACHINE, ...NOT_MEASURED, ...ENDED_BY_ROLLOUT].includes(fault),
+    ),
+  ).toEqual([])
 })
 
 test('each alert fires for its fault, and none on a fresh installation', async () => {

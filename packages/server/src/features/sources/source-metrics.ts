@@ -1,6 +1,6 @@
 import type { Metric } from '../../core/metrics/metric.ts'
-import { presentEndpoints } from './lists/leases.ts'
-import type { SourceList } from './lists/source-list.ts'
+import { listKey } from './lists/source-list.ts'
+import { answeredOf, type Standing } from './lists/standing.ts'
 import type { WithSources } from './source-writer.ts'
 
 /** Metrics of sources. Callers choose the names of sources, so the series are by site and kind. */
@@ -9,29 +9,27 @@ export const SOURCE_METRICS: readonly Metric<WithSources>[] = [
     name: 'windrose_source_endpoints',
     type: 'gauge',
     help: 'Endpoints that sources list, including held ones.',
-    collect: (server) => sumLists(server, (list, timeMs) => presentEndpoints(list, timeMs).length),
+    collect: (server) => sumLists(server, (standing) => standing.listed.length + answeredOf(standing).length),
   },
   {
     name: 'windrose_source_held_endpoints',
     type: 'gauge',
     help: 'Healthy endpoints that their source no longer lists, kept until the grace period ends.',
-    collect: (server) =>
-      sumLists(server, (list, timeMs) => presentEndpoints(list, timeMs).filter((one) => 'heldUntil' in one).length),
+    collect: (server) => sumLists(server, (standing) => answeredOf(standing).length),
   },
 ]
 
 const KINDS = ['endpoint', 'file', 'srv', 'update']
 
 function sumLists(
-  { sources, served, host }: WithSources,
-  count: (list: SourceList, timeMs: number) => number,
+  { sources, served }: WithSources,
+  count: (standing: Standing) => number,
 ): ReturnType<Metric<WithSources>['collect']> {
-  const timeMs = host.clock.wallMs()
   const sums = new Map(served.current.compiled.configuration.sites.map(({ name }) => [name, new Map<string, number>()]))
   for (const list of sources.registry.lists) {
     const kind = KINDS.find((one) => list.source.startsWith(`${one}:`)) ?? 'api'
     const byKind = sums.get(list.site)
-    byKind?.set(kind, (byKind.get(kind) ?? 0) + count(list, timeMs))
+    byKind?.set(kind, (byKind.get(kind) ?? 0) + count(sources.registry.standingOf(listKey(list))!))
   }
   return [...sums].flatMap(([site, byKind]) => [...byKind].map(([kind, value]) => ({ labels: { site, kind }, value })))
 }

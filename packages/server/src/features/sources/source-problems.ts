@@ -1,62 +1,88 @@
 import type { ProblemKind } from '@windrose/api'
 import type { FoundProblem } from '@windrose/fleet'
 import { findOverflow } from '@windrose/system'
-import { printPlainCount, printSpan } from '@windrose/text'
-import { presentEndpoints } from './lists/leases.ts'
-import { listKey, type SourceList, WHOLE_SITE } from './lists/source-list.ts'
+import { printFirst, printPlainCount, printSpan } from '@windrose/text'
+import { GAP_MS } from './lists/hearing.ts'
+import { listKey, WHOLE_SITE } from './lists/source-list.ts'
 import { knowsSources } from './lists/source-sharing.ts'
+import { answeredOf, type Standing, staleAtOf } from './lists/standing.ts'
+import { printSource } from './source-failures.ts'
 import type { WithSources } from './source-writer.ts'
 
-/** Finds sources that fail or have dropped most of their endpoints, and servers whose release knows no sources. */
+/** Finds sources that fail or whose endpoints stay without them, and servers whose release knows no sources. */
 export function findSourceProblems(server: WithSources): ReadonlyMap<ProblemKind, readonly FoundProblem[]> {
-  const { sources, host } = server
-  const timeMs = host.clock.wallMs()
-  const found = new Map<string, { readonly author: string; readonly message: string }>()
-  const noteIfStale = (list: SourceList | undefined): void => {
-    if (list === undefined || (list.staleAt ?? Number.POSITIVE_INFINITY) > timeMs) return
-    found.set(listKey(list), { author: list.author, message: `has stopped reporting; ${printKept(list, timeMs)}` })
+  const { registry, failures } = server.sources
+  const now = registry.clock.now()
+  const found = new Map<string, { readonly author: string; readonly text: string; readonly afterMs?: number }>()
+  const noteIfStale = (standing: Standing | undefined): void => {
+    if (standing === undefined || (staleAtOf(standing) ?? Number.POSITIVE_INFINITY) > now) return
+    found.set(listKey(standing.list), {
+      author: standing.list.author,
+      text: `has stopped reporting; ${printKept(standing, now)}`,
+    })
   }
+  const lapsed = new Map<string, Standing[]>()
   // A silent source without endpoints has been retired.
-  for (const list of sources.registry.inForce) {
-    const present = presentEndpoints(list, timeMs)
-    if (present.length === 0) continue
-    noteIfStale(sources.registry.get(listKey({ service: WHOLE_SITE, site: list.site, source: list.source })))
-    noteIfStale(list)
-    const held = present.filter(({ heldUntil }) => heldUntil !== undefined)
-    if (held.length === 0) continue
-    const span = printSpan(held[0]!.heldUntil! - timeMs)
-    const message = `suddenly lists less than half as many endpoints; keeping ${held.length} healthy ones for ${span}`
-    found.set(listKey(list), { author: list.author, message })
+  for (const standing of registry.inForce) {
+    const { list } = standing
+    if (list.hasLapsed) {
+      if (answeredOf(standing).length > 0)
+        (lapsed.get(list.service) ?? lapsed.set(list.service, []).get(list.service)!).push(standing)
+      continue
+    }
+    noteIfStale(registry.standingOf(listKey({ service: WHOLE_SITE, site: list.site, source: list.source })))
+    noteIfStale(standing)
+    const kept = describeKept(standing, now)
+    if (kept !== undefined) found.set(listKey(list), { author: list.author, ...kept })
   }
-  for (const [key, { reason, author }] of sources.failures) {
-    const list = sources.registry.get(key)
-    // Other servers can read it.
-    const isFresh =
-      list?.staleAt !== undefined && list.staleAt > timeMs && list.source.includes(':') && !isOwn(list, server)
-    if (!isFresh) found.set(key, { author, message: `failed: ${reason}; ${printKept(list, timeMs)}` })
+  for (const [key, { reason, author, isSpare }] of failures.all) {
+    const standing = registry.standingOf(key)
+    const isReadElsewhere =
+      isSpare && standing !== undefined && standing.list.server !== server.id && (staleAtOf(standing) ?? 0) > now
+    if (!isReadElsewhere) found.set(key, { author, text: `failed: ${reason}; ${printKept(standing, now)}` })
   }
   for (const [key] of findOverflow([...found], LISTED_MAX, ([, { author }]) => author)) found.delete(key)
-  const failing = [...found].map(([subject, { message }]): FoundProblem => {
-    const [service, site, source] = subject.split('/')
-    const where = service === WHOLE_SITE ? `at ${site}` : `of ${service}/${site}`
-    return { level: 'warn', subject, message: `source ${source} ${where} ${message}` }
+  const failing = [...found].map(([subject, { text, afterMs = 0 }]): FoundProblem => {
+    return { level: 'warn', subject, message: `${printSource(subject)} ${text}`, afterMs }
   })
   return new Map([
     ['source_failing', failing],
+    [
+      'lapsed_endpoints_answered',
+      [...lapsed].slice(0, LISTED_MAX).map(([service, standings]) => describeLastResort(service, standings)),
+    ],
     ['server_lacks_endpoints', findLacking(server)],
   ])
 }
 
 const LISTED_MAX = 100
 
-function isOwn({ server }: SourceList, { fleet }: WithSources): boolean {
-  return !fleet.peers.some(({ vantage, name }) => `${vantage}/${name}` === server)
+/** Why endpoints stay that the source has not asked for. */
+function describeKept({ listed, endsAt, held }: Standing, now: number): { text: string; afterMs?: number } | undefined {
+  if (endsAt !== undefined && now - endsAt > GAP_MS) {
+    return {
+      text: `has not renewed its lease; keeping ${printPlainCount(listed.length, 'endpoint')} until all servers are heard, for a day at most`,
+    }
+  }
+  const [first] = held
+  if (first === undefined) return undefined
+  const keeping = `keeping ${held.length} healthy ones for ${printSpan(first.until - now)}`
+  if (first.why === 'sudden') return { text: `suddenly lists less than half as many endpoints; ${keeping}` }
+  // New endpoints need a moment for their first check.
+  return { text: `has dropped its endpoints, and none in their place is up; ${keeping}`, afterMs: 5000 }
 }
 
-function printKept(list: SourceList | undefined, timeMs: number): string {
-  return list === undefined
+function describeLastResort(service: string, standings: readonly Standing[]): FoundProblem {
+  const count = standings.reduce((sum, standing) => sum + answeredOf(standing).length, 0)
+  const sources = printFirst([...new Set(standings.map(({ list }) => list.source))], 3)
+  const message = `service ${service} has no listed endpoint that is up; answering ${printPlainCount(count, 'endpoint')} whose lease has ended, for a day at most (${sources})`
+  return { level: 'error', subject: service, message }
+}
+
+function printKept(standing: Standing | undefined, now: number): string {
+  return standing === undefined
     ? 'it has no list yet'
-    : `keeping its list of ${printSpan(Math.max(0, timeMs - list.at))} ago`
+    : `keeping its list of ${printSpan(Math.max(0, now - standing.seenAt))} ago`
 }
 
 function findLacking({ fleet, sources }: WithSources): readonly FoundProblem[] {

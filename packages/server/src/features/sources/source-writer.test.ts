@@ -26,8 +26,8 @@ const served = () =>
   server.served.current.compiled.configuration.endpoints
     .flatMap(({ endpoint: { source, id } }) => (source === undefined ? [] : id.replace('/fra/198.51.100.', ' ')))
     .sort()
-const problemsAfter = (ms: number) =>
-  findSourceProblems({ ...server, host: { clock: { wallMs: () => clock.wallMs() + ms } } })
+const problems = () =>
+  findSourceProblems(server)
     .get('source_failing')
     .map(({ message }) => message)
 
@@ -45,7 +45,7 @@ test('a source replaces its own list, and leaves those of other sources alone', 
 
 test('a list names the last version by another server that it follows', async () => {
   const other = { service: 'plain', site: 'fra', source: 'asg', endpoints: endpointsOf([1]), at: 7, server: 'a/b' }
-  server.sources.registry.merge([{ ...other, author: '', since: [5] }], 'received', clock.wallMs())
+  server.sources.registry.merge([{ ...other, author: '', since: [5] }], 'received')
   for (const _repeat of [1, 2]) await list({ plain: [1] })
   expect(server.sources.registry.get('plain/fra/asg')).toMatchObject({ knewAt: 7, since: [5] })
 })
@@ -88,7 +88,7 @@ describe('the limits that callers share', () => {
   function receive(count, listOf) {
     const usual = { site: 'fra', source: 'asg', endpoints: many(1), at: 1, server: 'a/b', author: 'me' }
     const lists = Array.from({ length: count }, (_, i) => ({ service: `gone${i}`, ...usual, ...listOf(i) }))
-    server.sources.registry.merge(lists, 'received', clock.wallMs())
+    server.sources.registry.merge(lists, 'received')
   }
 
   test.each([
@@ -122,17 +122,21 @@ describe('the limits that callers share', () => {
   })
 
   test('the failures of one caller hide no failure of another', () => {
-    const fail = (source, author) => server.sources.fail({ service: 'plain', site: 'fra', source }, 'garbage', author)
+    const fail = (source, author) =>
+      server.sources.failures.set({ service: 'plain', site: 'fra', source }, 'garbage', { author })
     for (let i = 0; i < 5000; i++) fail(i === 3000 ? 'real' : `s${i}`, i === 3000 ? 'quiet' : 'noisy')
-    expect(server.sources.failures.size).toBeLessThanOrEqual(2000)
-    expect(problemsAfter(0)).toHaveLength(100)
-    expect(problemsAfter(0)).toContainEqual(expect.stringContaining('source real of'))
+    expect(server.sources.failures.all.size).toBeLessThanOrEqual(2000)
+    expect(problems()).toHaveLength(100)
+    expect(problems()).toContainEqual(expect.stringContaining('source real of'))
   })
 
   test('the search for problems reads no source that has ended', () => {
     receive(5000, (i) => ({ service: '*', source: `s${i}`, endpoints: [], at: clock.wallMs(), staleAt: 1 }))
-    const reads = [jest.spyOn(server.sources.registry, 'lists', 'get'), jest.spyOn(server.sources.registry, 'get')]
-    expect(problemsAfter(0)).toEqual([])
+    const reads = [
+      jest.spyOn(server.sources.registry, 'lists', 'get'),
+      jest.spyOn(server.sources.registry, 'standingOf'),
+    ]
+    expect(problems()).toEqual([])
     for (const read of reads) expect(read).not.toHaveBeenCalled()
   })
 })
@@ -147,14 +151,14 @@ describe('a source that suddenly lists less than half', () => {
   test('healthy endpoints stay for one grace period, however often the source repeats itself', async () => {
     const { held } = await list({ web: [1] })
     expect(served()).toEqual(['web 1', 'web 2', 'web 3'])
-    expect(problemsAfter(0)).toEqual([
+    expect(problems()).toEqual([
       expect.stringMatching(/^source asg of web\/fra suddenly lists less .* keeping 2 healthy/),
     ])
     expect(await list({ web: [1] })).toMatchObject({ held, removed: [] })
-    server.sources.registry.endLeases(held[0].until)
+    await clock.advance(held[0].until - clock.wallMs() + 1000)
     await server.served.joined()
     expect(served()).toEqual(['web 1'])
-    expect(problemsAfter(301_000)).toEqual([])
+    expect(problems()).toEqual([])
   })
 
   test('the grace period ends when the source recovers', async () => {
@@ -191,17 +195,17 @@ test('a whole listing writes only what has changed, and one wrong list keeps its
 
 test('a silent or failing source keeps its list, with its age as a problem', async () => {
   await list({ plain: [1] }, { isWhole: true, staleAfterMs: 180_000 })
-  expect(problemsAfter(0)).toEqual([])
-  expect(problemsAfter(600_000)).toEqual([
+  expect(problems()).toEqual([])
+  await clock.advance(600_000)
+  expect(problems()).toEqual([
     expect.stringMatching(/^source asg at fra has stopped reporting; keeping its list of 1\d min ago/),
   ])
-  server.sources.fail({ service: 'plain', site: 'fra', source: 'asg' }, 'line 3 is wrong')
-  expect(problemsAfter(0)).toEqual([
-    expect.stringContaining('of plain/fra failed: line 3 is wrong; keeping its list of'),
-  ])
+  await list({ plain: [1] }, { isWhole: true })
+  server.sources.failures.set({ service: 'plain', site: 'fra', source: 'asg' }, 'line 3 is wrong')
+  expect(problems()).toEqual([expect.stringContaining('of plain/fra failed: line 3 is wrong; keeping its list of')])
   expect(served()).toEqual(['plain 1'])
   await list({ plain: [1] })
-  expect(problemsAfter(0)).toEqual([])
+  expect(problems()).toEqual([])
 })
 
 test('a lease ends by the clock of the server, and is logged', async () => {
@@ -212,4 +216,93 @@ test('a lease ends by the clock of the server, and is logged', async () => {
   await server.served.joined()
   expect(served()).toEqual([])
   expect(server.lines.map(({ msg }) => msg)).toContain('source asg of plain/fra removed 198.51.100.1 (expired)')
+})
+
+/** Lets the registry follow the verdicts, and the answers the registry. */
+async function report(hosts: number[], verdict: Verdict) {
+  for (const host of hosts) await server.report(`198.51.100.${host}`, verdict)
+  await clock.advance(1000)
+}
+
+describe('a source that replaces its healthy endpoints', () => {
+  beforeEach(async () => {
+    await list({ web: [1, 2] })
+    await report([1, 2], Verdict.up)
+  })
+
+  test('they stay until a new one is up', async () => {
+    expect((await list({ web: [3, 4] })).held).toHaveLength(2)
+    expect(problems()).toEqual([expect.stringContaining('none in their place is up; keeping 2 healthy ones for 5 min')])
+    await report([1], Verdict.down)
+    expect(served()).toEqual(['web 2', 'web 3', 'web 4'])
+    await report([4], Verdict.up)
+    expect([served(), problems()]).toEqual([['web 3', 'web 4'], []])
+  })
+
+  test('they go after the grace period, however often the source repeats itself', async () => {
+    for (const ms of [200_000, 101_000]) {
+      await list({ web: [3, 4] })
+      await clock.advance(ms)
+    }
+    expect(served()).toEqual(['web 3', 'web 4'])
+  })
+
+  test('they go at once with force', async () => {
+    await list({ web: [3, 4] })
+    await list({ web: [3, 4] }, { isForced: true })
+    expect(served()).toEqual(['web 3', 'web 4'])
+  })
+
+  test('a server that knew nothing of them takes none away, unless a version in between was forced', async () => {
+    const empty = { service: 'web', site: 'fra', source: 'asg', endpoints: [], server: 'a/b', author: '', writtenAt: 1 }
+    for (const [more, left] of [
+      [{ at: clock.wallMs() + 1 }, ['web 1', 'web 2']],
+      [{ at: clock.wallMs() + 3, forcedAt: clock.wallMs() + 2 }, []],
+    ]) {
+      server.sources.registry.merge([{ ...empty, ...more }], 'received')
+      await clock.advance(1000)
+      expect(served()).toEqual(left)
+    }
+  })
+})
+
+describe('endpoints whose lease has ended', () => {
+  const lastResort = () => server.fleet.problems.all.filter(({ kind }) => kind === 'lapsed_endpoints_answered')
+  beforeEach(async () => {
+    for (const host of [1, 2, 3]) await list({ web: [host] }, { source: `s${host}`, forMs: 10_000 * host })
+    await report([1, 3], Verdict.up)
+    await clock.advance(25_000)
+  })
+
+  test('those that were healthy return when the last one ends, until a listed one is up', async () => {
+    expect([served(), lastResort()]).toEqual([['web 3'], []])
+    await clock.advance(7000)
+    expect([served(), lastResort()]).toEqual([
+      ['web 1', 'web 3'],
+      [expect.objectContaining({ level: 'error', subject: 'web' })],
+    ])
+    await list({ web: [4] })
+    await report([4], Verdict.up)
+    await clock.advance(1000)
+    expect([served(), lastResort()]).toEqual([['web 4'], []])
+  })
+
+  test('they go when they fail or are removed by name', async () => {
+    await clock.advance(7000)
+    await report([1], Verdict.down)
+    await list({ web: [] }, { source: 's3', isForced: true })
+    expect(served()).toEqual([])
+  })
+})
+
+test('a step of the clock ends no lease, and extends none', async () => {
+  await list({ plain: [1] }, { forMs: 10_000 })
+  for (const [days, ms, left] of [
+    [2, 5000, ['plain 1']],
+    [-4, 7000, []],
+  ]) {
+    clock.setWall(clock.wallMs() + days * 86_400_000)
+    await clock.advance(ms)
+    expect(served()).toEqual(left)
+  }
 })

@@ -1,7 +1,6 @@
 import { cellVerdict, Verdict } from '@windrose/steering'
-import { findOverflow } from '@windrose/system'
 import type { Server } from '../../core/server.ts'
-import { presentEndpoints } from './lists/leases.ts'
+import { type Edit, editsAfter } from './lists/edits.ts'
 import type { SourceJournal } from './lists/source-journal.ts'
 import {
   type ListedContent,
@@ -13,7 +12,10 @@ import {
   WHOLE_SITE,
 } from './lists/source-list.ts'
 import type { SourceRegistry } from './lists/source-registry.ts'
+import { answeredOf } from './lists/standing.ts'
 import { type GivenEndpoint, readEndpoints } from './read-endpoints.ts'
+import { RecentListings } from './recent-listings.ts'
+import { SourceFailures } from './source-failures.ts'
 import { admitLists } from './template-hosts.ts'
 
 /** What a source lists now at one site. */
@@ -37,6 +39,8 @@ export interface Listing {
   readonly staleAfterMs?: number | undefined
   /** Takes endpoints away without a grace period. */
   readonly isForced?: boolean | undefined
+  /** By service, if the lists are the result of changes to single addresses. Other servers then apply only these changes. */
+  readonly edits?: ReadonlyMap<string, Edit>
 }
 
 /** What a listing has changed. Endpoints are `service/site/address`. */
@@ -58,12 +62,15 @@ export interface ListingRefusal {
 /** The one way by which the API, files, SRV names, DNS UPDATE and Kubernetes change endpoints. */
 export class SourceWriter {
   readonly registry: SourceRegistry
+  readonly failures: SourceFailures
+  readonly recent: RecentListings<Listing>
   readonly #server: Server
   readonly #journal: SourceJournal
-  readonly #failures = new Map<string, SourceFailure>()
 
   constructor(server: Server, registry: SourceRegistry, journal: SourceJournal) {
     this.registry = registry
+    this.failures = new SourceFailures(registry, server.log)
+    this.recent = new RecentListings(registry)
     this.#server = server
     this.#journal = journal
   }
@@ -74,55 +81,47 @@ export class SourceWriter {
     const { served, host } = this.#server
     const { source, site, isWhole = false } = listing
     const timeMs = host.clock.wallMs()
-    const read = this.#read(listing, timeMs)
+    const read = this.#read(listing)
     if ('problem' in read) return read
     const { lists, refused } = read
     const keyOf = (service: string): string => listKey({ service, site, source })
-    const before = new Map(
-      [...lists.keys()].map((service) => [service, presentEndpoints(this.registry.get(keyOf(service)), timeMs)]),
-    )
+    const before = new Map([...lists.keys()].map((service) => [service, this.#sharedEndpoints(keyOf(service))]))
     const after = listing.isForced ? lists : this.#hold(site, before, lists, timeMs)
     const next = [...after].flatMap(([service, endpoints]) => this.#next(listing, service, endpoints, timeMs) ?? [])
-    const overuse = this.#findOveruse(listing, next, timeMs)
+    const overuse = this.#findOveruse(listing, next)
     if (overuse !== undefined) return { kind: 'limit', problem: overuse }
     const whole = isWhole ? this.#next(listing, WHOLE_SITE, [], timeMs) : undefined
-    const changes = this.registry.merge(whole === undefined ? next : [...next, whole], 'taken', timeMs)
-    for (const service of isWhole ? [WHOLE_SITE] : lists.keys()) this.#failures.delete(keyOf(service))
+    const changes = this.registry.merge(whole === undefined ? next : [...next, whole], 'taken')
+    if (isWhole) this.recent.add(listing)
+    for (const service of [...lists.keys(), ...(isWhole ? [WHOLE_SITE] : [])])
+      if (!listing.isDeclared) this.failures.clear(keyOf(service))
+    const held = [...lists.keys()].flatMap((service) =>
+      answeredOf(this.registry.standingOf(keyOf(service)) ?? { held: [] }).map(({ address, until }) => ({
+        endpoint: `${service}/${site}/${address}`,
+        until: until + this.registry.clock.offsetMs,
+      })),
+    )
     await Promise.all([served.joined(), this.#journal.flush()])
     return {
       added: changes.flatMap(({ list, added }) => added.map((address) => `${list.service}/${site}/${address}`)),
       removed: changes.flatMap(({ list, removed }) => removed.map((address) => `${list.service}/${site}/${address}`)),
-      held: [...after].flatMap(([service, endpoints]) =>
-        endpoints.flatMap(({ address, heldUntil: until }) =>
-          until === undefined ? [] : { endpoint: `${service}/${site}/${address}`, until },
-        ),
-      ),
+      held,
       refused,
     }
   }
 
-  /** Notes that a source could not be read, or that `author` has sent garbage. It is a problem until its list is next replaced. */
-  fail(list: Pick<SourceList, 'service' | 'site' | 'source'>, reason: string, author = ''): void {
-    this.#failures.set(listKey(list), { reason, author, at: this.#server.host.clock.wallMs() })
-    if (this.#failures.size <= 2 * FAILURES_MAX) return
-    const overflow = findOverflow([...this.#failures], FAILURES_MAX, ([, failure]) => failure.author)
-    for (const [key] of overflow) this.#failures.delete(key)
-  }
-
-  /** The last failure of each source that this server has seen fail, by the key of its list. */
-  get failures(): ReadonlyMap<string, SourceFailure> {
-    const timeMs = this.#server.host.clock.wallMs()
-    for (const [key, { at }] of this.#failures) {
-      const list = this.registry.get(key)
-      // Another server has got a good list since, or there is no list that could be old.
-      const isOver = presentEndpoints(list, timeMs).length === 0 && timeMs - at > FAILURE_MS
-      if (isOver || (list !== undefined && list.at > at)) this.#failures.delete(key)
-    }
-    return this.#failures
+  /** The endpoints of a list as its next version would repeat them. */
+  #sharedEndpoints(key: string): readonly ListedEndpoint[] {
+    const { listed = [], held = [] } = this.registry.standingOf(key) ?? {}
+    const { offsetMs } = this.registry.clock
+    const sudden = held.flatMap(({ why, until, neededAt: _, ...endpoint }) =>
+      why === 'sudden' ? { ...endpoint, heldUntil: until + offsetMs } : [],
+    )
+    return [...listed, ...sudden]
   }
 
   /** The lists to replace, by service. One wrong list of a whole listing does not stop the others. */
-  #read(listing: Listing, timeMs: number): ReadLists | ListingRefusal {
+  #read(listing: Listing): ReadLists | ListingRefusal {
     const { source, site, author, lists: given, isWhole } = listing
     const { served } = this.#server
     const { configuration } = served.current.compiled
@@ -139,13 +138,13 @@ export class SourceWriter {
     const refused: ListingEffect['refused'][number][] = []
     const admit = admitLists(served, this.registry, author)
     const readList = (service: string, sent: readonly GivenEndpoint[]): readonly ListedEndpoint[] | ListingRefusal => {
-      const known = this.registry.get(listKey({ service, site, source }))
+      const key = listKey({ service, site, source })
       // A list can be emptied after its pool has left the configuration.
-      const pool = sent.length === 0 && known !== undefined ? undefined : admit(service, site)
+      const pool = sent.length === 0 && this.registry.get(key) !== undefined ? undefined : admit(service, site)
       if (pool !== undefined) return { kind: 'no_pool', problem: pool.problem }
       const endpoints = readEndpoints(sent)
       if ('problem' in endpoints) return { kind: 'invalid', ...endpoints }
-      const growth = listing.isDeclared ? 0 : endpoints.length - presentEndpoints(known, timeMs).length
+      const growth = listing.isDeclared ? 0 : endpoints.length - this.registry.endpointsOf(key).length
       const problem = this.registry.usage.findPoolOveruse({ service, site, author }, growth)
       return problem === undefined ? endpoints : { kind: 'limit', problem }
     }
@@ -155,7 +154,7 @@ export class SourceWriter {
       else if (isWhole) refused.push({ service, problem: read.problem })
       else return read
     }
-    for (const list of isWhole ? this.registry.inForce : []) {
+    for (const { list } of isWhole ? this.registry.inForce : []) {
       if (list.source === source && list.site === site && !given.has(list.service)) lists.set(list.service, [])
     }
     return { lists, refused }
@@ -163,7 +162,8 @@ export class SourceWriter {
 
   /**
    * A source that suddenly lists less than half as much may be broken, so the dropped endpoints that still pass their checks stay
-   * for a while. Those that are held already keep their time: a broken source repeats itself.
+   * for a while. Those that are held already keep their time: a broken source repeats itself. They are written into the list, because
+   * only this server sees all lists of a site change together, and release 3ca5e60c holds nothing else. `holdDropped` adds to them.
    */
   #hold(site: string, before: Lists, after: Lists, timeMs: number): Lists {
     const { configuration, table } = this.#server.fleet.endpointIndex
@@ -189,10 +189,10 @@ export class SourceWriter {
   }
 
   /** Why the author may not have these next versions of its lists. A listing that adds no endpoints is always taken. */
-  #findOveruse(listing: Listing, next: readonly SourceList[], timeMs: number): string | undefined {
+  #findOveruse(listing: Listing, next: readonly SourceList[]): string | undefined {
     const steps = next.map((list) => {
       const known = this.registry.get(listKey(list))
-      return { list, known, before: presentEndpoints(known, timeMs).length, after: list.endpoints.length }
+      return { list, known, before: this.registry.endpointsOf(listKey(list)).length, after: list.endpoints.length }
     })
     if (steps.every(({ before, after }) => after <= before)) return undefined
     const growth = { endpoints: 0, octets: 0 }
@@ -211,44 +211,42 @@ export class SourceWriter {
     timeMs: number,
   ): SourceList | undefined {
     const { source, site, author, content, forMs, isWhole } = listing
+    const { registry } = this
     const key = listKey({ service, site, source })
-    const known = this.registry.get(key)
-    const staleAfterMs = isWhole && service !== WHOLE_SITE ? undefined : listing.staleAfterMs
-    const times = {
-      ...(forMs === undefined ? {} : { expiresAt: timeMs + forMs }),
-      ...(staleAfterMs === undefined ? {} : { staleAt: timeMs + staleAfterMs }),
-    }
-    const isTimed = [times.expiresAt, times.staleAt, known?.expiresAt, known?.staleAt].some(
-      (time) => time !== undefined,
-    )
-    // A single list is written even if it looks unchanged: this server may not have the latest one.
+    const known = registry.get(key)
+    const isOfSite = isWhole === true && service !== WHOLE_SITE
+    // Only a listing of a whole site is large enough to leave out what is unchanged: `RecentListings` makes up for that.
+    const isTimed = (forMs ?? known?.expiresAt ?? known?.staleAt) !== undefined
     const isSame = JSON.stringify(known?.endpoints ?? []) === JSON.stringify(endpoints)
-    if (isWhole && isSame && !isTimed) return undefined
-    const at = Math.max(timeMs, (known?.at ?? 0) + 1)
+    if (isOfSite && isSame && !isTimed && !(listing.isForced && registry.standingOf(key)?.held.length)) return undefined
+    const at = registry.nextAt(key)
     const server = this.#server.id
     const knewAt = known?.server === server ? known.knewAt : known?.at
+    const forcedAt = listing.isForced ? at : known?.forcedAt
+    const staleAfterMs = isOfSite ? undefined : listing.staleAfterMs
+    const isLeasedOnly =
+      forMs === undefined ? endpoints.length === 0 && known?.isLeasedOnly : known === undefined || known.isLeasedOnly
+    const edit = listing.edits?.get(service)
     return {
       service,
       site,
       source,
       endpoints,
-      ...(endpoints.length > 0 && { since: this.registry.sinceOf(key, endpoints, timeMs) }),
+      ...(endpoints.length > 0 && { since: registry.sinceOf(key, endpoints) }),
       ...(knewAt !== undefined && { knewAt }),
       at,
+      writtenAt: timeMs,
       server,
       author,
       ...(content !== undefined && { content }),
-      ...times,
+      ...(forMs !== undefined && { expiresAt: timeMs + forMs }),
+      ...(staleAfterMs !== undefined && { staleAt: timeMs + staleAfterMs }),
+      ...(isLeasedOnly && { isLeasedOnly }),
+      ...(isOfSite && { isWhole: true }),
+      ...(forcedAt !== undefined && { forcedAt }),
+      ...(edit !== undefined && { edits: editsAfter(known, edit, { endpoints, at }, registry.horizon.floor) }),
     }
   }
-}
-
-export interface SourceFailure {
-  readonly reason: string
-  /** The caller that has sent it; empty if windrose reads the source itself. */
-  readonly author: string
-  /** Epoch milliseconds. */
-  readonly at: number
 }
 
 type Lists = ReadonlyMap<string, readonly ListedEndpoint[]>
@@ -256,9 +254,6 @@ type Lists = ReadonlyMap<string, readonly ListedEndpoint[]>
 interface ReadLists extends Pick<ListingEffect, 'refused'> {
   readonly lists: Lists
 }
-
-const FAILURES_MAX = 1000
-const FAILURE_MS = 600_000
 
 function sizeOf(lists: Lists): number {
   return [...lists.values()].reduce((sum, { length }) => sum + length, 0)

@@ -1,14 +1,17 @@
 import type { FoundProblem } from '@windrose/fleet'
+import { TimeShare } from '@windrose/system'
 import { printFirst } from '@windrose/text'
 import type { Server, ServerBase } from '../../core/server.ts'
 import { followDeclaredSources } from './declared/declared-sources.ts'
+import { Hearing } from './lists/hearing.ts'
 import { SourceJournal } from './lists/source-journal.ts'
 import { type ListChange, SourceRegistry } from './lists/source-registry.ts'
 import { shareSources } from './lists/source-sharing.ts'
+import { SteadyClock } from './lists/steady-clock.ts'
 import { addSourceRoutes } from './routes/source-routes.ts'
 import { SOURCE_METRICS } from './source-metrics.ts'
 import { findSourceProblems } from './source-problems.ts'
-import { SourceWriter } from './source-writer.ts'
+import { SourceWriter, type WithSources } from './source-writer.ts'
 import { findHostProblems } from './template-hosts.ts'
 
 /**
@@ -16,14 +19,19 @@ import { findHostProblems } from './template-hosts.ts'
  * (`routes/`), or as a file or an SRV name that the configuration declares (`declared/`).
  *
  * `SourceWriter.replace` decides whether a list is taken. `lists/` keeps the latest lists, on disk and among the servers. Leases end
- * in `lists/leases.ts`.
+ * in `lists/leases.ts`, and grace periods in `lists/grace.ts`.
  */
 export function startSources(server: Server, { registry, journal }: RestoredSources): SourceWriter {
   const { host, served, loader, fleet, metrics, log } = server
   const sources = new SourceWriter(server, registry, journal)
   const withSources = { ...server, sources }
-  shareSources(registry, fleet.parts, host.clock.wallMs)
-  fleet.parts.onStep(() => registry.endLeases(host.clock.wallMs()))
+  registry.server = {
+    id: server.id,
+    verdicts: fleet,
+    graceMs: () => served.current.compiled.configuration.sources.graceMs,
+  }
+  shareSources(registry, fleet, server.id)
+  passTime(withSources)
   server.catchUp.include(() => journal.flush())
   followDeclaredSources(withSources)
   addSourceRoutes(withSources)
@@ -34,13 +42,43 @@ export function startSources(server: Server, { registry, journal }: RestoredSour
   host.clock.every(POLL_MS, async () => {
     fleet.problems.setAll(findSourceProblems(withSources))
     fleet.problems.set('host_left_out', findHostProblems(served, loader.templateCompiler))
+    journal.keepTime()
     await journal.repair(server.lifecycle.stopping)
     fleet.problems.set('sources_not_saved', findJournalProblems(journal))
   })
   return sources
 }
 
+/** Ends leases, grace periods and the memory of removals. */
+function passTime({ host, fleet, served, transitions, sources }: WithSources): void {
+  const { registry } = sources
+  const hearing = new Hearing(fleet, registry.clock.now())
+  const review = (hasChanged: boolean): void => {
+    const silentMs = hearing.listen(registry.clock.now())
+    if (silentMs > 0) registry.extendLeases(silentMs)
+    registry.review(hearing.heardAt, hasChanged)
+  }
+  fleet.parts.onStep(() => review(false))
+  const afterChange = new TimeShare(host.clock, REVIEW_SHARE, () => review(true))
+  transitions.follow(() => afterChange.ask())
+  served.follow(() => afterChange.ask())
+  let lastWallMs = Number.NEGATIVE_INFINITY
+  host.clock.every(FORGET_MS, () => {
+    // A wrong clock would forget early. It becomes a problem between two of these calls.
+    if (!fleet.problems.all.some(({ kind }) => kind === 'clock_wrong'))
+      registry.forgetOld(Math.min(lastWallMs, host.clock.wallMs()))
+    lastWallMs = host.clock.wallMs()
+  })
+  host.clock.every(POLL_MS, async () => {
+    review(false)
+    for (const listing of sources.recent.takeOvertaken(hearing.heardAt)) await sources.replace(listing)
+  })
+}
+
 const POLL_MS = 1000
+const FORGET_MS = 10_000
+/** Of the main thread's time: thousands of verdicts may change one after the other. */
+const REVIEW_SHARE = 0.02
 
 interface RestoredSources {
   readonly registry: SourceRegistry
@@ -51,7 +89,7 @@ interface RestoredSources {
 export function restoreSources(server: ServerBase): RestoredSources {
   const { lifecycle } = server
   const { ownsState } = lifecycle
-  const registry = new SourceRegistry()
+  const registry = new SourceRegistry(new SteadyClock(server.host.clock))
   const journal = new SourceJournal(server, registry)
   if (ownsState.current) journal.own()
   ownsState.follow(() => (ownsState.current ? journal.own() : journal.leave()))
@@ -74,11 +112,17 @@ function logListChange(log: Server['log'], change: ListChange): void {
 }
 
 /** `source asg of web/fra added 192.0.2.12; removed 192.0.2.10 (deploy)` */
-export function describeListChange({ list, cause, added, removed }: Omit<ListChange, 'before' | 'after'>): string {
+export function describeListChange({
+  list,
+  cause,
+  added,
+  removed,
+}: Omit<ListChange, 'replaced' | 'before' | 'after'>): string {
   const some = (verb: string, addresses: readonly string[]): string[] =>
     addresses.length === 0 ? [] : [`${verb} ${printFirst(addresses, SHOWN_MAX)}`]
   const what = [...some('added', added), ...some('removed', removed)].join('; ')
-  return `source ${list.source} of ${list.service}/${list.site} ${what} (${cause === 'expired' ? 'expired' : list.author})`
+  const why = cause !== 'expired' ? list.author : added.length > 0 ? 'as a last resort' : 'expired'
+  return `source ${list.source} of ${list.service}/${list.site} ${what} (${why})`
 }
 
 const SHOWN_MAX = 5

@@ -59,7 +59,7 @@ export function admitLists(
     if (found.service !== name) return { problem: `${name} is steered to the service ${found.service}` }
     if (!pool.isOfTemplate) return undefined
     if (hosts === undefined) {
-      const lists = registry.inForce
+      const lists = registry.inForce.map(({ list }) => list)
       const hostsOf = (some: typeof lists): Set<string> =>
         new Set(
           chooseHosts(

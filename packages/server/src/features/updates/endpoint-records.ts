@@ -2,11 +2,11 @@ import { type Name, printName, Rcode, type Rr, Rtype } from '@windrose/dns'
 import { containsAddress, printAddress } from '@windrose/ip'
 import { findOpenPool } from '@windrose/snapshot'
 import { lookupName } from '@windrose/zone'
-import { presentEndpoints } from '../sources/lists/leases.ts'
-import { listKey, type SourceList } from '../sources/lists/source-list.ts'
+import type { Edit } from '../sources/lists/edits.ts'
+import { listKey } from '../sources/lists/source-list.ts'
 import type { WithSources } from '../sources/source-writer.ts'
 import type { KeyRecords, RecordList } from './apply-update.ts'
-import type { ReplayGuard } from './replay-guard.ts'
+import type { ListVersion, ReplayGuard } from './replay-guard.ts'
 import { checkOwner, type SignedUpdate } from './signed-update.ts'
 import { OUTDATED, prohibited, refusal, type UpdateOutcome, type UpdateRefusal } from './update-outcome.ts'
 
@@ -45,9 +45,7 @@ export class EndpointRecords implements KeyRecords {
 
   /** Without the endpoints that stay only for a grace period: the key has deleted those. */
   read(service: string): RecordList {
-    const listed = presentEndpoints(this.#list(service), this.#server.host.clock.wallMs()).filter(
-      ({ heldUntil }) => heldUntil === undefined,
-    )
+    const listed = this.#server.sources.registry.standingOf(this.#keyOf(service))?.listed ?? []
     return new Map(listed.map(({ address }) => [address, address.includes(':') ? Rtype.AAAA : Rtype.A]))
   }
 
@@ -64,7 +62,7 @@ export class EndpointRecords implements KeyRecords {
   async replace(lists: ReadonlyMap<string, RecordList>): Promise<UpdateOutcome> {
     const { rule, changes, signedBy } = this.#update
     const services = [...lists.keys()]
-    if (services.some((service) => this.#replays.changedElsewhereAt(this.#list(service)) > signedBy)) {
+    if (services.some((service) => this.#replays.changedElsewhereAt(this.#version(service)) > signedBy)) {
       // A client that got no response may have tried the next server.
       return services.every((service) => isSame(this.read(service), lists.get(service)!)) ? undefined : OUTDATED
     }
@@ -73,17 +71,47 @@ export class EndpointRecords implements KeyRecords {
       source: rule.source,
       site: this.#site,
       lists: new Map([...lists].map(([service, list]) => [service, [...list.keys()].map((address) => ({ address }))])),
+      edits: this.#edits(),
       author: rule.source,
       // A client that names an address means it. One that deletes the RRset and adds nothing may have lost its own list.
       isForced: kinds.has('delete') && !kinds.has('delete_rrset'),
     })
-    for (const service of services) this.#replays.noteOwn(this.#list(service))
+    for (const service of services) this.#replays.noteOwn(this.#version(service))
     const result = await effect
     return 'problem' in result ? refusal(Rcode.REFUSED, result.problem) : undefined
   }
 
-  #list(service: string): SourceList | undefined {
-    return this.#server.sources.registry.get(listKey({ service, site: this.#site, source: this.#update.rule.source }))
+  /** What the message says of each list, so that servers which know other addresses keep those. */
+  #edits(): ReadonlyMap<string, Edit> {
+    const edits = new Map<string, { named: string[]; cleared: (0 | 1)[] }>()
+    for (const change of this.#update.changes) {
+      const service = this.listOf(change.owner) as string
+      const edit = edits.get(service) ?? { named: [], cleared: [] }
+      edits.set(service, edit)
+      if (change.kind !== 'delete_rrset') edit.named.push(this.textOf(change))
+      else
+        for (const family of [0, 1] as const)
+          if (change.rtype === Rtype.ANY || change.rtype === this.types[family]) edit.cleared.push(family)
+    }
+    return edits
+  }
+
+  #keyOf(service: string): string {
+    return listKey({ service, site: this.#site, source: this.#update.rule.source })
+  }
+
+  /** A server whose clock is ahead must not make later messages look like replays. */
+  #version(service: string): ListVersion | undefined {
+    const { registry } = this.#server.sources
+    const key = this.#keyOf(service)
+    const standing = registry.standingOf(key)
+    return (
+      standing && {
+        key,
+        at: standing.list.at,
+        madeBy: Math.min(standing.list.at, standing.seenAt + registry.clock.offsetMs),
+      }
+    )
   }
 }
 

@@ -1,5 +1,4 @@
 import type { Challenge } from '@windrose/health'
-import { listKey, type SourceList } from '../sources/lists/source-list.ts'
 import { OUTDATED, type UpdateOutcome } from './update-outcome.ts'
 
 /**
@@ -43,15 +42,15 @@ export class ReplayGuard {
   }
 
   /** When another process last changed this list, in epoch milliseconds; 0 if none did. */
-  changedElsewhereAt(list: SourceList | undefined): number {
+  changedElsewhereAt(list: ListVersion | undefined): number {
     if (list === undefined) return 0
     const times = this.#timesOf(list)
-    if (list.at !== times.own) times.other = list.at
+    if (list.at !== times.own) times.other = list.madeBy
     return times.other
   }
 
   /** Call it with a list that this process has just replaced. */
-  noteOwn(list: SourceList | undefined): void {
+  noteOwn(list: ListVersion | undefined): void {
     if (list !== undefined) this.#timesOf(list).own = list.at
   }
 
@@ -64,11 +63,18 @@ export class ReplayGuard {
     this.#challenges = new Set([...inForce.filter(({ id }) => this.#challenges.has(id)), ...made].map(({ id }) => id))
   }
 
-  #timesOf(list: SourceList): { own: number; other: number } {
-    const times = this.#lists.get(listKey(list)) ?? { own: 0, other: 0 }
-    this.#lists.set(listKey(list), times)
+  #timesOf(list: ListVersion): { own: number; other: number } {
+    const times = this.#lists.get(list.key) ?? { own: 0, other: 0 }
+    this.#lists.set(list.key, times)
     return times
   }
+}
+
+/** A version of a list of endpoints. `madeBy` is the latest time at which it can have been made, in epoch milliseconds. */
+export interface ListVersion {
+  readonly key: string
+  readonly at: number
+  readonly madeBy: number
 }
 
 /** See SignedUpdate. */

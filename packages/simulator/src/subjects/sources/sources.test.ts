@@ -28,7 +28,7 @@ describe('leases', () => {
     expect(breach).toBeUndefined()
   })
 
-  test.failing('they outlast the site of the server that took them', async () => {
+  test('they outlast the site of the server that took them', async () => {
     const breach = await breachOf(60, (history, fail) => {
       new Machines(history, { site: 'ord', isChecked: true }, 12_000).register(5000, 0, 'ns1')
       fail({ kind: 'burn', at: 'ams' }, 20_000)
@@ -36,7 +36,7 @@ describe('leases', () => {
     expect(breach).toBeUndefined()
   })
 
-  test.failing('a server whose clock is behind does not end them on the others', async () => {
+  test('a server whose clock is behind does not end them on the others', async () => {
     const breach = await breachOf(40, (history, fail) => {
       new Machines(history, { site: 'ams' }, 12_000).register(5000, 0, 'ns1')
       fail({ kind: 'clock', at: 'ns1', skewMs: -900_000 }, 16_000)
@@ -44,7 +44,7 @@ describe('leases', () => {
     expect(breach).toBeUndefined()
   })
 
-  test.failing('they are in force again when a clock that was ahead is corrected', async () => {
+  test('they are in force again when a clock that was ahead is corrected', async () => {
     const breach = await breachOf(35, (history, fail) => {
       new Machines(history, { site: 'ams' }, 600_000).register(5000, 0, 'ns1')
       fail({ kind: 'clock', at: 'ns2', skewMs: 2 * 86_400_000 }, 16_000, 5000)
@@ -54,7 +54,7 @@ describe('leases', () => {
 })
 
 describe('lists', () => {
-  test.failing('healthy endpoints stay for the grace period when dead ones replace them', async () => {
+  test('healthy endpoints stay for the grace period when dead ones replace them', async () => {
     const breach = await breachOf(55, (history) => {
       const lists = new Lists(history, { site: 'ams', isChecked: true })
       lists.list(5000, 'ns1', lists.pool.living.slice(0, 2))
@@ -63,7 +63,7 @@ describe('lists', () => {
     expect(breach).toBeUndefined()
   })
 
-  test.failing('a refused entry in the listing of a site is a problem that names the source', async () => {
+  test('a refused entry in the listing of a site is a problem that names the source', async () => {
     const breach = await breachOf(20, (history) => {
       const lists = new Lists(history, { site: 'ams' }, true)
       lists.list(5000, 'ns1', lists.pool.living.slice(0, 1))
@@ -72,7 +72,7 @@ describe('lists', () => {
     expect(breach).toBeUndefined()
   })
 
-  test.failing('UPDATEs of different addresses all count, also those at servers that shared no store', async () => {
+  test('UPDATEs of different addresses all count, also those at servers that shared no store', async () => {
     const breach = await breachOf(50, (history, fail) => {
       const updates = new Updates(history, { site: 'ams' })
       updates.add(5000, 0, 'ns1')
@@ -84,7 +84,7 @@ describe('lists', () => {
     expect(breach).toBeUndefined()
   })
 
-  test.failing('a backup that is 32 days old does not bring a removed endpoint back', async () => {
+  test('a backup that is 32 days old does not bring a removed endpoint back', async () => {
     const breach = await breachOf(70, (history, fail) => {
       const machines = new Machines(history, { site: 'ams' })
       machines.register(5000, 0, 'ns1')
@@ -98,7 +98,7 @@ describe('lists', () => {
 })
 
 describe('files and SRV names', () => {
-  test.failing('the empty file of a new server takes no endpoint away', async () => {
+  test('the empty file of a new server takes no endpoint away', async () => {
     const breach = await breachOf(85, (history, fail) => {
       new EndpointFile(history, { site: 'ams', isChecked: true }, 2).installWith([])
       fail({ kind: 'wiped', at: 'ns2' }, 20_000, 3000)
@@ -107,7 +107,7 @@ describe('files and SRV names', () => {
     expect(breach).toBeUndefined()
   })
 
-  test.failing('one resolver that says NXDOMAIN takes no endpoint away', async () => {
+  test('one resolver that says NXDOMAIN takes no endpoint away', async () => {
     const write = (history, fail) => {
       new SrvName(history, { site: 'ams' }, 2).mislead('says NXDOMAIN')
       fail({ kind: 'misled', at: 'ns3' }, 20_000)
@@ -115,7 +115,7 @@ describe('files and SRV names', () => {
     expect(await breachOf(70, write, ['ams', 'ord', 'sin'])).toBeUndefined()
   })
 
-  test.failing('answers that are cut to three, without TCP, keep the last list and are a problem', async () => {
+  test('answers that are cut to three, without TCP, keep the last list and are a problem', async () => {
     const breach = await breachOf(55, (history) => {
       new SrvName(history, { site: 'ams' }, 5).fail(20_000, 'cuts answers to three and has no TCP')
     })

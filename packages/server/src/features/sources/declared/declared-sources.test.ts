@@ -41,7 +41,7 @@ async function open(config = OF_FILE, name = 'ns1', host = {}) {
     },
     pool: () =>
       server.served.current.snapshot.services[1].pools[0].endpoints.map(({ label, weight }) => `${label} ${weight}`),
-    failure: (key = KEY) => server.sources.failures.get(key)?.reason,
+    failure: (key = KEY) => server.sources.failures.all.get(key)?.reason,
   })
   servers.push(opened)
   return opened
@@ -53,7 +53,7 @@ async function pass(ms = 1000, among = servers) {
     await clock.advance(step)
     for (const server of among) {
       for (const poll of server.polls) await poll()
-      for (const other of among) other.sources.registry.merge(server.sources.registry.lists, 'received', clock.wallMs())
+      for (const other of among) other.sources.registry.merge(server.sources.registry.lists, 'received')
     }
   }
   for (const { served } of among) await served.joined()
@@ -137,7 +137,7 @@ test('a list has the time of its content in a field, and one of release 3ca5e60c
   async function poolAfter(version) {
     at += 60_000
     const other = { ...list, endpoints: [{ address: '192.0.2.11' }], at, server: 'iad/ns2', ...version }
-    server.sources.registry.merge([other], 'received', clock.wallMs())
+    server.sources.registry.merge([other], 'received')
     await pass()
     return server.pool()
   }

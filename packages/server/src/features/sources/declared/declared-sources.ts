@@ -1,9 +1,10 @@
 import { hasSameSettings, isUndeclared } from '@windrose/config'
 import { NameFollower } from '@windrose/dns-client'
-import type { SourceList } from '../lists/source-list.ts'
+import { type Standing, staleAtOf } from '../lists/standing.ts'
 import type { WithSources } from '../source-writer.ts'
 import { fileReader } from './file-reader.ts'
 import { Publisher, REMOVED, type SourceReading } from './publisher.ts'
+import { Readings } from './readings.ts'
 import { readSrv, SRV_WAITS } from './srv-reader.ts'
 
 interface Followed {
@@ -16,12 +17,13 @@ interface Followed {
 
 /** Follows the files and SRV names that pools declare, and empties the lists of those that have left the configuration. */
 export function followDeclaredSources(server: WithSources): void {
-  const { host, lifecycle, served, stores, fleet } = server
+  const { host, lifecycle, served, fleet } = server
   const { clock } = host
   /** By the declaration as JSON. */
   let followed = new Map<string, Followed>()
+  const readings = new Readings(fleet)
   let sweptAt = Number.NEGATIVE_INFINITY
-  let quietUntil = clock.monotonicMs() + STORES_MS
+  const quietUntil = clock.monotonicMs() + STORES_MS
   const srvNames = new NameFollower<SourceReading | undefined>({
     clock,
     ...SRV_WAITS,
@@ -44,7 +46,15 @@ export function followDeclaredSources(server: WithSources): void {
         declared.kind === 'file'
           ? { readFile: fileReader(host, declared.file, declared.labels) }
           : { lookUp: () => readSrv(host.dns, declared.name, declared.resolvers) }
-      followed.set(key, before.get(key) ?? { ...reader, publisher: new Publisher(server, declared), isBusy: false })
+      followed.set(
+        key,
+        before.get(key) ?? { ...reader, publisher: new Publisher(server, declared, readings), isBusy: false },
+      )
+    }
+    for (const [key, { publisher }] of before) {
+      if (followed.has(key)) continue
+      readings.set(publisher.key, undefined)
+      server.sources.failures.clear(publisher.key)
     }
     srvNames.follow(new Map([...followed].flatMap(([key, { lookUp }]) => (lookUp ? [[key, undefined]] : []))))
     sweptAt = Number.NEGATIVE_INFINITY
@@ -54,6 +64,7 @@ export function followDeclaredSources(server: WithSources): void {
   /** Reads what has changed, and publishes what is new or due. A source that hangs does not hold up the others. */
   async function poll(): Promise<void> {
     await Promise.all([sweep(), ...[...followed].map(([key, one]) => pollOne(key, one))])
+    readings.flush()
   }
 
   async function pollOne(key: string, one: Followed): Promise<void> {
@@ -63,6 +74,7 @@ export function followDeclaredSources(server: WithSources): void {
       const reading = await one.readFile?.()
       if (followed.get(key) !== one || lifecycle.stopping.aborted) return
       if (reading !== undefined) one.publisher.take(reading)
+      one.publisher.announce()
       if (knowsLists()) await one.publisher.publish()
     } finally {
       one.isBusy = false
@@ -77,9 +89,7 @@ export function followDeclaredSources(server: WithSources): void {
 
   /** A server that has just started must not overwrite lists that it has not read yet, nor wait for lost stores for ever. */
   function knowsLists(): boolean {
-    const time = clock.monotonicMs()
-    if (fleet.replicator.hasReadStores) quietUntil = Math.min(quietUntil, time + READING_MS)
-    return stores.length === 0 || time >= quietUntil
+    return fleet.hasCaughtUp || clock.monotonicMs() >= quietUntil
   }
 
   served.followFiles(adopt)
@@ -90,23 +100,21 @@ export function followDeclaredSources(server: WithSources): void {
 export const POLL_MS = 250
 const SWEEP_MS = 5000
 const STORES_MS = 5000
-/** The lists of a server are read a moment after its beat. */
-const READING_MS = 1000
 
 /** While servers reload one after the other, those that still have a source, or have it already, need its list. */
-async function emptyUndeclared({ host, served, fleet, sources, id }: WithSources): Promise<void> {
+async function emptyUndeclared({ served, fleet, sources, id }: WithSources): Promise<void> {
   const { configuration } = served.current.compiled
   const others = fleet.peers.filter(({ kind, isAlive }) => kind === 'server' && isAlive)
   if (others.some(({ body }) => !hasSameSettings(body, configuration))) return
-  const timeMs = host.clock.wallMs()
+  const now = sources.registry.clock.now()
   // A server that is cut off does not know whether the writer of a list has the source.
-  const isLeft = (list: SourceList): boolean =>
+  const isLeft = ({ list, seenAt }: Standing): boolean =>
     list.author !== REMOVED &&
     isUndeclared(configuration.declaredSources, list) &&
-    (list.server === id || (list.staleAt ?? 0) <= timeMs)
+    (list.server === id || (staleAtOf({ list, seenAt }) ?? 0) <= now)
   const emptied = sources.registry.inForce
     .filter(isLeft)
-    .map(({ service, site, source }) =>
+    .map(({ list: { service, site, source } }) =>
       sources.replace({ source, site, lists: new Map([[service, []]]), author: REMOVED, isForced: true }),
     )
   await Promise.all(emptied)

@@ -1,14 +1,20 @@
 import { readEarlierContent } from '@windrose/compat'
 import type { DeclaredSource } from '@windrose/config'
+import { printFirst } from '@windrose/text'
 import { printTime } from '../../../control/print-values.ts'
-import { type ListedEndpoint, listKey, type SourceList } from '../lists/source-list.ts'
+import { type ListedEndpoint, listedIn, listKey, type SourceList } from '../lists/source-list.ts'
+import { type Standing, staleAtOf } from '../lists/standing.ts'
 import { type GivenEndpoint, readEndpoints } from '../read-endpoints.ts'
 import type { Listing, WithSources } from '../source-writer.ts'
+import { digestOf, type Reading, type Readings, vote } from './readings.ts'
 
-/** What a file or an SRV name lists, or why that is unknown. `modifiedAt` is the time of a file, in epoch milliseconds. */
+/**
+ * What a file or an SRV name lists, or why that is unknown. `modifiedAt` is the time of a file, in epoch milliseconds. `lagMs` is
+ * how much later other servers may see a change. `part` are some of its endpoints, if the others are unknown.
+ */
 export type SourceReading =
-  | { readonly endpoints: readonly GivenEndpoint[]; readonly modifiedAt?: number }
-  | { readonly problem: string }
+  | { readonly endpoints: readonly GivenEndpoint[]; readonly modifiedAt?: number; readonly lagMs?: number }
+  | { readonly problem: string; readonly part?: readonly GivenEndpoint[] }
 
 /** A list that no server has renewed for so long counts as failing. */
 export const STALE_MS = 300_000
@@ -17,130 +23,222 @@ export const STALE_MS = 300_000
 export const REMOVED = 'removed from the configuration'
 
 /**
- * Makes this server's readings of one file or SRV name the list of the fleet. Other servers do the same, and may read something
- * else, so it writes only changes and renewals. Of two contents of a file the later one counts, whichever server wrote last.
+ * Makes the readings of one file or SRV name the list of the fleet. All servers do the same, and may read different things, so it
+ * writes only changes and renewals. The readings of an SRV name are votes. Of two contents of a file the later one counts. In both,
+ * a server that finds nothing, or that is new, takes nothing away from one that still reads the list.
  */
 export class Publisher {
+  readonly key: string
   readonly #server: WithSources
   readonly #declared: DeclaredSource
+  readonly #readings: Readings
   readonly #origin: string
   #own: OwnReading | undefined
   #problem: string | undefined
+  #part: readonly GivenEndpoint[] = []
   /** Whether the reading has changed, or has come back after a failure, since the last list from here. */
   #change: 'changed' | 'recovered' | undefined
-  /** The last comparison. Lists and readings change seldom, and are compared several times a second. */
-  #compared: { readonly own: OwnReading; readonly list: SourceList; readonly isSame: boolean } | undefined
-  #refusedAt = Number.NEGATIVE_INFINITY
+  /** Lists and readings change seldom, and are compared several times a second. */
+  #listed: { readonly list: SourceList | undefined; readonly reading: Known } | undefined
+  /** Why the last list from here was refused, and until when no other is tried. */
+  #refusal: { readonly problem: string; readonly until: number } | undefined
 
-  constructor(server: WithSources, declared: DeclaredSource) {
+  constructor(server: WithSources, declared: DeclaredSource, readings: Readings) {
+    this.key = listKey(declared)
     this.#server = server
     this.#declared = declared
+    this.#readings = readings
     this.#origin = declared.origin.slice(-150)
   }
 
   take(reading: SourceReading): void {
+    this.#part = ('part' in reading && reading.part) || []
     const endpoints = 'problem' in reading ? reading : readEndpoints(reading.endpoints)
     if ('problem' in endpoints) {
-      this.#fail(reading === endpoints ? endpoints.problem : `${this.#origin}: ${endpoints.problem}`)
+      this.#problem = reading === endpoints ? endpoints.problem : `${this.#origin}: ${endpoints.problem}`
       return
     }
     if (this.#problem !== undefined) this.#change ??= 'recovered'
     this.#problem = undefined
-    const { modifiedAt } = reading as { readonly modifiedAt?: number }
-    const [before, text] = [this.#own, JSON.stringify(endpoints)]
+    const { modifiedAt, lagMs = 0 } = reading as Exclude<SourceReading, { problem: string }>
+    const [before, digest] = [this.#own, digestOf(endpoints)]
     let contentAt = modifiedAt
-    if (before?.text === text) contentAt = before.contentAt
+    if (before?.digest === digest) contentAt = before.contentAt
     else if (before !== undefined) {
       this.#change = 'changed'
       // An older file was put back.
       if (modifiedAt !== undefined && modifiedAt <= before.contentAt!) contentAt = this.#server.host.clock.wallMs()
     }
-    this.#own = { endpoints, text, modifiedAt, contentAt }
+    // A placeholder is older than any list, whenever it was installed.
+    else if (modifiedAt !== undefined && endpoints.length === 0) contentAt = 0
+    const isFirst =
+      before === undefined || (before.isFirst && before.digest === digest && before.modifiedAt === modifiedAt)
+    this.#own = { endpoints, digest, modifiedAt, contentAt, isFirst, lagMs }
   }
 
+  /** Tells the other servers what this one reads, at the next `flush`. */
+  announce(): void {
+    const own = this.#problem === undefined ? this.#own : undefined
+    const isListed = own?.digest === this.#readingOfList().digest
+    this.#readings.set(this.key, own && { digest: own.digest, endpoints: isListed ? undefined : own.endpoints })
+  }
+
+  /** Writes the list if it has changed or is due, and reports what is wrong. */
   async publish(): Promise<void> {
-    const { sources, host } = this.#server
-    const timeMs = host.clock.wallMs()
-    const own = this.#own
-    if (this.#problem !== undefined) sources.fail(this.#declared, this.#problem)
-    if (own === undefined || this.#problem !== undefined || Math.abs(timeMs - this.#refusedAt) < RETRY_MS) return
-    const version = this.#decide(own, sources.registry.get(listKey(this.#declared)), timeMs)
+    const { sources, id } = this.#server
+    const { failures, registry } = sources
+    const [own, standing, listed] = [this.#own, registry.standingOf(this.key), this.#readingOfList()]
+    const known = this.#readings.ofOthers(this.key)
+    if (own === undefined || this.#problem !== undefined) {
+      if (known?.readings.size === 0) await this.#addPart()
+      // Not every server needs to have the file, or to know the name.
+      if (this.#problem !== undefined) failures.set(this.#declared, this.#problem, { isSpare: own === undefined })
+      return
+    }
+    if (known === undefined) return
+    const others = new Map(known.readings)
+    if (standing !== undefined && known.silent.includes(standing.list.server)) others.set(standing.list.server, listed)
+    const decision = this.#decide(own, standing, others)
+    const now = registry.clock.now()
+    if (decision === undefined) this.#refusal = undefined
+    const problem = decision !== undefined && 'problem' in decision ? decision.problem : this.#refusal?.problem
+    this.#report(problem, new Map([[id, own], ...others]), own.lagMs)
+    if (now < (this.#refusal?.until ?? now)) return
     const change = this.#change
     this.#change = undefined
-    if (version === undefined) return
+    if (decision === undefined || 'problem' in decision) return
+    const effect = await this.#write(decision)
+    this.#refusal = 'problem' in effect ? { problem: effect.problem, until: now + RETRY_MS } : undefined
+    if ('problem' in effect) this.#change ??= change
+  }
+
+  /** While no server has a whole reading, what is known to be there is added, and nothing is taken away. */
+  async #addPart(): Promise<void> {
+    const { endpoints } = this.#readingOfList()
+    const listed = new Set(this.#part.length === 0 ? [] : endpoints.map(({ address }) => address))
+    const added = this.#part.filter(({ address }) => !listed.has(address))
+    this.#part = []
+    if (added.length > 0) await this.#write({ endpoints: [...endpoints, ...added], author: this.#origin })
+  }
+
+  #write({
+    endpoints,
+    ...version
+  }: Omit<Version, 'endpoints'> & { readonly endpoints: readonly GivenEndpoint[] }): ReturnType<
+    WithSources['sources']['replace']
+  > {
     const { service, site, source } = this.#declared
-    const lists = new Map([[service, own.endpoints]])
-    const effect = await sources.replace({ source, site, lists, ...version, staleAfterMs: STALE_MS, isDeclared: true })
-    if (!('problem' in effect)) return
-    this.#change = change
-    this.#refusedAt = timeMs
-    sources.fail(this.#declared, effect.problem)
+    const lists = new Map([[service, endpoints]])
+    return this.#server.sources.replace({ source, site, lists, ...version, staleAfterMs: STALE_MS, isDeclared: true })
   }
 
   /** The version of the list to write; undefined if the present one stays. */
-  #decide(own: OwnReading, list: SourceList | undefined, timeMs: number): Version | undefined {
+  #decide(
+    own: OwnReading,
+    standing: Standing | undefined,
+    others: ReadonlyMap<string, Reading>,
+  ): Version | { readonly problem: string } | undefined {
     const { id, sources } = this.#server
-    if (list === undefined || list.author === REMOVED) return this.#versionOf(own.contentAt)
+    const listed = this.#readingOfList()
+    const endpoints = this.#declared.kind === 'srv' ? countVotes(own, listed, others) : own.endpoints
+    if (endpoints === undefined) return undefined
+    const version = (contentAt = own.contentAt): Version => ({ endpoints, ...this.#authorOf(contentAt) })
+    if (standing === undefined || standing.list.author === REMOVED) return endpoints.length > 0 ? version() : undefined
+    const { list } = standing
     const isOwn = list.server === id
-    const leftMs = (list.staleAt ?? 0) - timeMs
+    const leftMs = (staleAtOf(standing) ?? 0) - sources.registry.clock.now()
     const content = list.content ?? readEarlierContent(list.author)
-    const listAt = content?.file === this.#origin ? content.at : Number.NaN
-    const isDated = own.contentAt !== undefined && !Number.isNaN(listAt)
-    if (this.#isSame(own, list)) {
-      // The last writer renews first, so the others need not.
-      const isDue = this.#change === 'recovered' || leftMs < (isOwn ? 0.6 : 0.3) * STALE_MS
+    const listAt = content?.file === this.#origin ? content.at : undefined
+    if ((endpoints === own.endpoints ? own.digest : digestOf(endpoints)) === listed.digest) {
       // With an earlier time, the list could be undone by a file that is older than this one.
-      if (isDated && own.contentAt! > listAt) return this.#versionOf(own.contentAt)
-      return isDue ? this.#versionOf(isDated ? listAt : own.contentAt) : undefined
+      if (listAt !== undefined && own.contentAt! > listAt) return version()
+      // The last writer renews first, so the others need not.
+      return this.#change === 'recovered' || leftMs < (isOwn ? 0.6 : 0.3) * STALE_MS ? version(listAt) : undefined
     }
-    if (!isDated) return this.#change === 'changed' || isOwn || leftMs <= 0 ? this.#versionOf(own.contentAt) : undefined
-    if (own.contentAt! > listAt) return this.#versionOf(own.contentAt)
-    // The file was replaced while this server was down, or was touched to end a conflict.
-    if (isOwn || (leftMs <= 0 && own.modifiedAt! > listAt)) {
-      own.contentAt = Math.max(timeMs, listAt + 1)
-      return this.#versionOf(own.contentAt)
+    const isStillRead = [...others.values()].some(({ digest }) => digest === listed.digest)
+    if (endpoints.length === 0) {
+      // The server that wrote the list may be the only one that can read it.
+      if (isStillRead || (own.isFirst && !isOwn && !others.has(list.server))) return undefined
+      if (own.isFirst) return version()
     }
-    if (leftMs <= 0) {
-      sources.fail(this.#declared, `${this.#origin} is older than the list from ${list.server}: touch it to use it`)
+    if (this.#declared.kind === 'srv') return version()
+    const has = new Set(endpoints.map(({ address }) => address))
+    if (own.isFirst && isStillRead && listed.endpoints.some(({ address }) => !has.has(address))) return undefined
+    const wallMs = this.#server.host.clock.wallMs()
+    if (listAt === undefined) return this.#change === 'changed' || isOwn || leftMs <= 0 ? version() : undefined
+    if (own.contentAt! > listAt) return version()
+    // The file was replaced while this server was down, or was touched to end a conflict, or one of the two clocks is wrong.
+    if (isOwn || (leftMs <= 0 && own.modifiedAt! > listAt) || (this.#change === 'changed' && listAt > wallMs)) {
+      own.contentAt = Math.max(wallMs, listAt + 1)
+      return version()
     }
-    return undefined
+    return leftMs > 0
+      ? undefined
+      : { problem: `${this.#origin} is older than the list from ${list.server}: touch it to use it` }
   }
 
-  #isSame(own: OwnReading, list: SourceList): boolean {
-    if (this.#compared?.own !== own || this.#compared.list !== list) {
-      const listed = list.endpoints.filter(({ heldUntil }) => heldUntil === undefined)
-      this.#compared = { own, list, isSame: JSON.stringify(listed) === own.text }
+  #report(problem: string | undefined, readings: ReadonlyMap<string, Reading>, lagMs: number): void {
+    const { failures } = this.#server.sources
+    const { digest } = this.#readingOfList()
+    const differing = [...readings].flatMap(([server, reading]) => (reading.digest === digest ? [] : server))
+    if (problem !== undefined) failures.set(this.#declared, problem)
+    else if (differing.length === 0) failures.clear(this.key)
+    else {
+      const reason = `the servers disagree: ${this.#origin} has other endpoints than the list at ${printFirst(differing.sort(), SHOWN_MAX)}`
+      failures.set(this.#declared, reason, { afterMs: lagMs + DISAGREEMENT_MS })
     }
-    return this.#compared.isSame
+  }
+
+  #readingOfList(): Known {
+    const list = this.#server.sources.registry.get(this.key)
+    if (this.#listed === undefined || this.#listed.list !== list) {
+      const endpoints = list === undefined ? [] : listedIn(list)
+      this.#listed = { list, reading: { digest: digestOf(endpoints), endpoints } }
+    }
+    return this.#listed.reading
   }
 
   /** Release 3ca5e60c reads the time of the content in the author: keep this form while it may be in a fleet. */
-  #versionOf(contentAt: number | undefined): Version {
+  #authorOf(contentAt: number | undefined): Pick<Listing, 'author' | 'content'> {
     const file = this.#origin
     if (contentAt === undefined) return { author: file }
     return { author: `${file} of ${printTime(contentAt)}`, content: { file, at: contentAt } }
   }
-
-  #fail(problem: string): void {
-    const { service, site, source } = this.#declared
-    if (problem !== this.#problem) {
-      const message = `source ${source} of ${service}/${site} failed, its last list stays: ${problem}`
-      this.#server.log.warn({ event: 'source_failed', service, site, source }, message)
-    }
-    this.#problem = problem
-  }
 }
 
-type Version = Pick<Listing, 'author' | 'content'>
+/** Undefined for a moment after the list has changed, until the servers that agreed with the last one have said what they read. */
+function countVotes(
+  own: Known,
+  listed: Known,
+  others: ReadonlyMap<string, Reading>,
+): readonly ListedEndpoint[] | undefined {
+  const differing = [...others.values()].some(({ digest }) => digest !== own.digest)
+  if (!differing) return own.endpoints
+  const votes = [own, ...others.values()].map(
+    ({ digest, endpoints }) => endpoints ?? [own, listed].find((one) => one.digest === digest)?.endpoints,
+  )
+  return votes.includes(undefined) ? undefined : vote(votes as (readonly ListedEndpoint[])[])
+}
 
-interface OwnReading {
+interface Version extends Pick<Listing, 'author' | 'content'> {
   readonly endpoints: readonly ListedEndpoint[]
-  /** The endpoints as JSON. */
-  readonly text: string
+}
+
+/** A reading with its endpoints. */
+interface Known extends Reading {
+  readonly endpoints: readonly ListedEndpoint[]
+}
+
+interface OwnReading extends Known {
   readonly modifiedAt: number | undefined
   /** Since when the file has had these endpoints: writing the same ones again does not make it newer. */
   contentAt: number | undefined
+  /** This process has seen no change of it, not even a new write. */
+  readonly isFirst: boolean
+  readonly lagMs: number
 }
 
-/** After a list was refused for a limit. */
 const RETRY_MS = 5000
+/** Servers get a change at different times. */
+const DISAGREEMENT_MS = 25_000
+const SHOWN_MAX = 3

@@ -22,7 +22,7 @@ export async function readSrv(
 ): Promise<LookupResult<SourceReading>> {
   try {
     const resolvers = new Resolvers(dns, resolverAddresses(dns, servers), { timeoutMs: TIMEOUT_MS })
-    const { targets, ttl } = await lookUpSrv(resolvers, readName(name) as Name, SOURCE_LIMITS.endpoints)
+    const { targets, ttl, doubt } = await lookUpSrv(resolvers, readName(name) as Name, SOURCE_LIMITS.endpoints)
     const weights = new Map<string, number>()
     for (const { address, weight } of targets) {
       const text = printAddress(address)
@@ -30,7 +30,11 @@ export async function readSrv(
       weights.set(text, Math.min(65_535, (weights.get(text) ?? 0) + Math.max(1, weight)))
     }
     const endpoints = [...weights].map(([address, weight]) => ({ address, weight }))
-    return { known: { endpoints }, ttl: targets.length > 0 ? ttl : undefined }
+    if (doubt !== undefined) return { known: { problem: `SRV ${name}: ${doubt}`, part: endpoints }, ttl }
+    return {
+      known: { endpoints, lagMs: Math.min(SRV_WAITS.refreshMs[1], targets.length > 0 ? 1000 * ttl : 0) },
+      ttl: targets.length > 0 ? ttl : undefined,
+    }
   } catch (error) {
     if (!(error instanceof ResolverFailure)) throw error
     const rcode = /^[A-Z]/.test(error.code) ? ` (${error.code})` : ''

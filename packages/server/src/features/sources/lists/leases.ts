@@ -1,20 +1,54 @@
-import type { ListedEndpoint, SourceList } from './source-list.ts'
+import { DAY_MS, type SourceList, timeAfter } from './source-list.ts'
+import { answeredOf, type HeldEndpoint, type Sight, type Standing } from './standing.ts'
 
 /*
- * Where leases and grace periods end. Nothing is written then: each server computes the end from the list, by its own clock.
- * `SourceRegistry.endLeases` applies it in each step of the fleet. Times are in epoch milliseconds.
+ * Where leases end. A lease is a duration, which each server counts from the moment when it sees it. It ends only when all servers
+ * were heard after that: its owner may be renewing it at one that is not, or may be unable to reach it.
  */
 
-/** The endpoints of a list that count at this time. */
-export function presentEndpoints(list: SourceList | undefined, timeMs: number): readonly ListedEndpoint[] {
-  if (list === undefined || (list.expiresAt ?? Number.POSITIVE_INFINITY) <= timeMs) return []
-  return list.endpoints.filter(({ heldUntil = Number.POSITIVE_INFINITY }) => heldUntil > timeMs)
+/** The length of the lease of a list; undefined if it has none. */
+export function leaseOf(list: SourceList): number | undefined {
+  return list.expiresAt === undefined ? undefined : Math.max(0, timeAfter(list, list.expiresAt))
 }
 
-/** When time alone next changes the `present` endpoints of a list; Infinity if never. */
-export function nextEnd(
-  { expiresAt = Number.POSITIVE_INFINITY }: SourceList,
-  present: readonly ListedEndpoint[],
-): number {
-  return present.reduce((first, { heldUntil = first }) => Math.min(first, heldUntil), expiresAt)
+/**
+ * Starts the lease of a list. Release 3ca5e60c does not mark leases that have ended, so what it has taken or saved (`isByWall`) is
+ * judged by the time of day.
+ */
+export function startLease(standing: Standing, isByWall: boolean, wallMs: number): Standing {
+  const { list, listed, seenAt } = standing
+  if (list.expiresAt === undefined || listed.length === 0) return standing
+  const leftMs = isByWall ? list.expiresAt - wallMs : leaseOf(list)!
+  return leftMs > 0 ? { ...standing, endsAt: seenAt + leftMs } : { ...standing, listed: [] }
 }
+
+/** After a time in which its owner may have been unable to renew it, a lease gives it as long again to do so. */
+export function extendLease(standing: Standing, silentMs: number, now: number): Standing {
+  const { list, endsAt } = standing
+  const leastEnd = now + Math.min(leaseOf(list) ?? 0, silentMs)
+  return endsAt === undefined || endsAt >= leastEnd ? standing : { ...standing, endsAt: leastEnd }
+}
+
+/** `heardAt`: all servers have been heard since then. */
+export function reviewLease(standing: Standing, heardAt: number, sight: Sight): Standing {
+  const { list, listed, endsAt } = standing
+  if (endsAt === undefined || endsAt > sight.now) return standing
+  if (endsAt <= heardAt || endsAt + OVERDUE_MS <= sight.now) return lapse(standing, sight)
+  // Machines that are gone would pile up, until the pool is skipped as mostly dead.
+  const living = listed.filter(({ address }) => !sight.isDown(list, address))
+  return living.length === listed.length ? standing : { ...standing, listed: living }
+}
+
+/** Ends a lease. Its endpoints that pass a check are kept as a last resort. */
+export function lapse(standing: Standing, sight: Sight): Standing {
+  const { list, seenAt, listed } = standing
+  const until = Math.min(standing.endsAt ?? sight.now, sight.now) + OVERDUE_MS
+  const held = [...listed, ...answeredOf(standing)].flatMap(({ address, weight }): HeldEndpoint[] => {
+    if (!sight.hasChecks(list, address) || !sight.isHealthy(list, address)) return []
+    return [{ address, ...(weight !== undefined && { weight }), why: 'lapsed', until }]
+  })
+  return { list: { ...list, hasLapsed: true }, seenAt, listed: [], held }
+}
+
+/** No endpoint is answered for longer after the end of its lease. */
+const OVERDUE_MS = DAY_MS

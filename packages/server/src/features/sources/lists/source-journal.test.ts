@@ -6,6 +6,7 @@ import { TestClock } from '../../../../../system/src/testing/test-clock.ts'
 import { CONFIG, openFixture, type ServerFixture } from '../../../testing/server.ts'
 import { readSavedEndpoints, SourceJournal } from './source-journal.ts'
 import { SourceRegistry } from './source-registry.ts'
+import { SteadyClock } from './steady-clock.ts'
 
 let clock: TestClock
 let server: ServerFixture
@@ -48,11 +49,11 @@ const list = (addresses: string[]) => {
 const listOf = (source: string) => {
   return { service: 'a', site: 'b', source, endpoints: [{ address: '::1' }], at: 1, server: '', author: '' }
 }
-const receive = (lists) => server.sources.registry.merge(lists, 'received', clock.wallMs())
+const receive = (lists) => server.sources.registry.merge(lists, 'received')
 const saved = () => readSavedEndpoints(realMachine, server.stateDir, server.log)
 const isReported = () => server.fleet.problems.all.some(({ kind }) => kind === 'sources_not_saved')
 function reopen() {
-  const registry = new SourceRegistry()
+  const registry = new SourceRegistry(new SteadyClock(clock))
   return { registry, journal: new SourceJournal({ ...server, host: realMachine }, registry) }
 }
 
@@ -80,7 +81,7 @@ test('a file that cannot be written is a failure until it is repaired', async ()
   const { registry, journal } = reopen()
   journal.own()
   mkdirSync(file())
-  registry.merge([listOf('c')], 'taken', 1)
+  registry.merge([listOf('c')], 'taken')
   expect(journal.failure).toContain('not written')
   rmSync(file(), { recursive: true })
   await journal.repair(new AbortController().signal)

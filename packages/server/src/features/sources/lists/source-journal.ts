@@ -1,19 +1,22 @@
 import { join } from 'node:path'
 import type { AddedEndpoint } from '@windrose/snapshot'
 import type { Draft, Log, Machine } from '@windrose/system'
-import type { SourceList } from './source-list.ts'
+import type { Marks } from './horizon.ts'
+import { printSavedAt, printStanding, readJournal } from './journal-lines.ts'
+import { listKey } from './source-list.ts'
 import { SourceRegistry } from './source-registry.ts'
+import { SteadyClock } from './steady-clock.ts'
 
 /** The endpoints of sources that a server has left in its state directory, or has there now. Writes nothing. */
 export function readSavedEndpoints(host: Machine, stateDir: string, log: Log): readonly AddedEndpoint[] {
-  const registry = new SourceRegistry()
+  const registry = new SourceRegistry(new SteadyClock(host.clock))
   new SourceJournal({ host, stateDir, log }, registry).leave()
   return registry.current
 }
 
 /**
  * Keeps the lists of sources in the state directory, one JSON line for each change: writing all of them at each change would
- * cost too much. The order of the lines does not matter, and a line that a crash has cut short is skipped.
+ * cost too much. Of the lines of one list the latest version counts, and a line that a crash has cut short is skipped.
  */
 export class SourceJournal {
   readonly #host: Machine
@@ -23,8 +26,11 @@ export class SourceJournal {
   #isOwn = false
   /** The file is rewritten when this many more octets have been appended. Undefined until this process has written it. */
   #room: number | undefined
-  /** Only while a repair is running: the lists that have changed since it began. */
-  #missed: SourceList[] | undefined
+  /** Only while a repair is running: the keys of the lists that have changed since it began. */
+  #missed: string[] | undefined
+  /** What the file was written with. */
+  #written: { readonly marks: Marks; readonly offsetMs: number } | undefined
+  #savedAt = Number.NEGATIVE_INFINITY
   #flushed: Promise<void> = Promise.resolve()
   #nextFlush: Promise<void> | undefined
   /** Why the file lacks lists; undefined if it has all. */
@@ -37,9 +43,10 @@ export class SourceJournal {
     this.#file = join(stateDir, SOURCES_FILE)
     this.#registry = registry
     this.#read()
-    registry.followLists((changes) =>
-      this.#append(changes.flatMap(({ list, cause }) => (cause === 'expired' ? [] : list))),
-    )
+    registry.followLists((changes, forgotten) => {
+      if (forgotten.length > 0 && this.#isWritable) this.#rewrite()
+      else this.#append(changes.map(({ list }) => listKey(list)))
+    })
   }
 
   /** Lets this process write the file. The process that it has replaced may have added lists until now. */
@@ -47,6 +54,15 @@ export class SourceJournal {
     this.#read()
     this.#isOwn = true
     if (this.#registry.lists.length > 0) this.#rewrite()
+  }
+
+  /** Call it every moment. The next process must know how long none ran, and the times in the file must follow a step of the clock. */
+  keepTime(): void {
+    const { clock, horizon } = this.#registry
+    if (!this.#isWritable || this.#written === undefined) return
+    if (Math.abs(clock.offsetMs - this.#written.offsetMs) > STEP_MS || horizon.marks !== this.#written.marks)
+      this.#rewrite()
+    else if (clock.now() - this.#savedAt >= SAVED_AT_MS && this.#registry.hasLeases) this.#write('')
   }
 
   /** Ends all writing. */
@@ -61,7 +77,7 @@ export class SourceJournal {
    */
   async repair(leaving: AbortSignal): Promise<void> {
     if (!this.#isOwn || this.failure === undefined || this.#missed !== undefined) return
-    const missed: SourceList[] = []
+    const missed: string[] = []
     this.#missed = missed
     await this.#rewriteInPieces(leaving)
     this.#missed = undefined
@@ -80,7 +96,7 @@ export class SourceJournal {
   }
 
   #read(): void {
-    const { disk, clock } = this.#host
+    const { disk } = this.#host
     let text: string
     try {
       text = disk.readSync(this.#file).toString()
@@ -90,14 +106,24 @@ export class SourceJournal {
       this.#log.error({ event: 'sources_unreadable', file: this.#file }, message)
       return
     }
-    this.#registry.merge(text.split('\n').map(parseLine), 'received', clock.wallMs())
+    readJournal(text, this.#registry)
+  }
+
+  get #isWritable(): boolean {
+    return this.#isOwn && this.failure === undefined
   }
 
   /** Writes at once, so that neither kill -9 nor the next process can miss a change. */
-  #append(lists: readonly SourceList[]): void {
-    for (const list of lists) this.#missed?.push(list)
-    if (!this.#isOwn || lists.length === 0 || this.failure !== undefined) return
-    const text = printLines(lists)
+  #append(keys: readonly string[]): void {
+    for (const key of keys) this.#missed?.push(key)
+    if (this.#isWritable && keys.length > 0) this.#write([...this.#printPieces(keys)].join(''))
+  }
+
+  #write(lines: string): void {
+    const now = this.#registry.clock.now()
+    const isDue = now - this.#savedAt >= SAVED_AT_MS
+    const text = isDue ? lines + printSavedAt(this.#registry, false) : lines
+    if (isDue) this.#savedAt = now
     if (this.#room === undefined || this.#room < text.length) {
       this.#rewrite()
       return
@@ -112,7 +138,7 @@ export class SourceJournal {
 
   #rewrite(): void {
     try {
-      const text = printLines(this.#registry.lists)
+      const text = [...this.#printAll()].join('')
       this.#host.disk.replaceSync(this.#file, text, MODE)
       this.#noteRewritten(text.length)
     } catch (error) {
@@ -123,7 +149,7 @@ export class SourceJournal {
   async #rewriteInPieces(leaving: AbortSignal): Promise<void> {
     let octets = 0
     const write = async (draft: Draft): Promise<void> => {
-      for (const piece of printPieces(this.#registry.lists)) {
+      for (const piece of this.#printAll()) {
         await draft.writeFile(piece)
         octets += piece.length
       }
@@ -132,6 +158,27 @@ export class SourceJournal {
       () => this.#noteRewritten(octets),
       (error) => this.#fail(error),
     )
+  }
+
+  *#printAll(): Generator<string> {
+    const registry = this.#registry
+    this.#written = { marks: registry.horizon.marks, offsetMs: registry.clock.offsetMs }
+    this.#savedAt = registry.clock.now()
+    const head = printSavedAt(registry, true)
+    yield* this.#printPieces(registry.lists.map(listKey), head)
+  }
+
+  *#printPieces(keys: readonly string[], head = ''): Generator<string> {
+    const { offsetMs } = this.#registry.clock
+    let piece = head
+    for (const key of keys) {
+      const standing = this.#registry.standingOf(key)
+      if (standing !== undefined) piece += printStanding(standing, offsetMs)
+      if (piece.length < PIECE_OCTETS) continue
+      yield piece
+      piece = ''
+    }
+    yield piece
   }
 
   #noteRewritten(octets: number): void {
@@ -150,26 +197,6 @@ const MODE = 0o600
 const ROOM_OCTETS = 1024 * 1024
 /** So much JSON takes less than a millisecond to make. */
 const PIECE_OCTETS = 50_000
-
-function printLines(lists: readonly SourceList[]): string {
-  return [...printPieces(lists)].join('')
-}
-
-function* printPieces(lists: readonly SourceList[]): Generator<string> {
-  let piece = ''
-  for (const list of lists) {
-    piece += `${JSON.stringify(list)}\n`
-    if (piece.length < PIECE_OCTETS) continue
-    yield piece
-    piece = ''
-  }
-  yield piece
-}
-
-function parseLine(line: string): unknown {
-  try {
-    return JSON.parse(line)
-  } catch {
-    return undefined
-  }
-}
+const SAVED_AT_MS = 10_000
+/** Less is the rounding of the offset. */
+const STEP_MS = 1000

@@ -2,7 +2,10 @@ import { guardOf, TIME, type TypeGuard } from '@windrose/fleet'
 import { printAddress, readAddress } from '@windrose/ip'
 import * as z from 'zod'
 
-/** The endpoints that one source has in one pool. A source replaces its list as a whole. Times are in epoch milliseconds. */
+/**
+ * The endpoints that one source has in one pool, as servers share them. Times are in epoch milliseconds by the clock of the server
+ * that took it: `timeAfter` makes durations of them. What counts of a list on one server is its `Standing`.
+ */
 export interface SourceList {
   /** A service, a host name that a template allows, or WHOLE_SITE. */
   readonly service: string
@@ -19,15 +22,35 @@ export interface SourceList {
   readonly knewAt?: number
   /** When it was made, but always later than the list that it replaces. Of two lists, the later one counts. */
   readonly at: number
+  /** What the clock of its server showed. Release 3ca5e60c writes neither this nor the fields from `hasLapsed` on. */
+  readonly writtenAt?: number
   /** `VANTAGE/NAME` of the server that took it. */
   readonly server: string
   readonly author: string
   /** Only if it was read from a file. */
   readonly content?: ListedContent
-  /** The end of its lease: from then on it counts as empty. */
+  /** The end of its lease. */
   readonly expiresAt?: number
   /** If it is not replaced until then, its source counts as failing. The list still counts. */
   readonly staleAt?: number
+  /** A server has seen its lease end. The version stays the same, so any renewal replaces it. */
+  readonly hasLapsed?: true
+  /** It and all earlier versions that its server knew had a lease, or were empty. */
+  readonly isLeasedOnly?: true
+  /** It is part of a listing of a whole site, whose endpoints count together for the grace period. */
+  readonly isWhole?: true
+  /** The `at` of the last version that removed endpoints by name or with `force`. */
+  readonly forcedAt?: number
+  /** Only if it is changed address by address. */
+  readonly edits?: Edits
+}
+
+/** When each address of a list was last added or removed, as the `at` of that version. */
+export interface Edits {
+  /** By address. Those that the list does not have were removed by name. */
+  readonly at: Readonly<Record<string, number>>
+  /** All other addresses count as removed at this time: those of IPv4, and those of IPv6. */
+  readonly others: readonly [ipv4: number, ipv6: number]
 }
 
 /** A file, and since when it has had the endpoints of the list. Of two contents of a file, the later one counts. */
@@ -41,7 +64,7 @@ export interface ListedEndpoint {
   readonly address: string
   /** Default 1. */
   readonly weight?: number
-  /** The source has dropped it together with most others. It stays until this time. */
+  /** The source has dropped it, but it stays until this time. */
   readonly heldUntil?: number
 }
 
@@ -58,11 +81,29 @@ export const SOURCE_LIMITS = {
   octets: 10_485_760,
   /** Of the lists that have ended and are still remembered. With twice `octets`, they fit into one part of an entry. */
   endedOctets: 10_485_760,
+  /** Endpoints whose lease has ended, and that are remembered as a last resort. */
+  lapsedEndpoints: 10_000,
+  /** Addresses that were removed by name, and that one list remembers. */
+  removedAddresses: 1000,
 } as const
 
 /** `web/fra/asg` */
 export function listKey({ service, site, source }: Pick<SourceList, 'service' | 'site' | 'source'>): string {
   return `${service}/${site}/${source}`
+}
+
+/** The endpoints that the source wants, without those that stay for a grace period. */
+export function listedIn({ endpoints }: SourceList): readonly ListedEndpoint[] {
+  return endpoints.filter(({ heldUntil }) => heldUntil === undefined)
+}
+
+/** How long after the list was written one of its times comes. Only durations mean the same on all servers. */
+export function timeAfter({ at, writtenAt = at }: SourceList, time: number): number {
+  return time - writtenAt
+}
+
+export function familyOf(address: string): 0 | 1 {
+  return address.includes(':') ? 1 : 0
 }
 
 /** Its size on disk and in the stores. */
@@ -74,8 +115,18 @@ export function isLaterList(one: SourceList, other: SourceList): boolean {
   return one.at === other.at ? one.server > other.server : one.at > other.at
 }
 
+export const DAY_MS = 86_400_000
+
 const NAME = z.string().regex(/^[\w*.:-]{1,255}$/)
 const TEXT = z.string().max(512)
+const FLAG = z.literal(true).optional()
+const ADDRESS = z.string().refine(isCanonical)
+
+export const LISTED_ENDPOINT: z.ZodType = z.object({
+  address: ADDRESS,
+  weight: z.int().min(0).max(65_535).optional(),
+  heldUntil: TIME.optional(),
+})
 
 /** Whether another server, or the disk, has given a well-formed list. */
 export const isSourceList: TypeGuard<SourceList> = guardOf(
@@ -83,15 +134,7 @@ export const isSourceList: TypeGuard<SourceList> = guardOf(
     service: NAME,
     site: NAME,
     source: NAME,
-    endpoints: z
-      .array(
-        z.object({
-          address: z.string().refine(isCanonical),
-          weight: z.int().min(0).max(65_535).optional(),
-          heldUntil: TIME.optional(),
-        }),
-      )
-      .max(2 * SOURCE_LIMITS.endpoints),
+    endpoints: z.array(LISTED_ENDPOINT).max(2 * SOURCE_LIMITS.endpoints),
     since: z
       .array(TIME)
       .max(2 * SOURCE_LIMITS.endpoints)
@@ -103,6 +146,12 @@ export const isSourceList: TypeGuard<SourceList> = guardOf(
     content: z.object({ file: TEXT, at: TIME }).optional(),
     expiresAt: TIME.optional(),
     staleAt: TIME.optional(),
+    writtenAt: TIME.optional(),
+    hasLapsed: FLAG,
+    isLeasedOnly: FLAG,
+    isWhole: FLAG,
+    forcedAt: TIME.optional(),
+    edits: z.object({ at: z.record(ADDRESS, TIME), others: z.tuple([TIME, TIME]) }).optional(),
   }),
 )
 

@@ -1,12 +1,25 @@
 import fc from 'fast-check'
 import { SOURCE_LIMITS } from './source-list.ts'
 import { SourceRegistry } from './source-registry.ts'
+import { SteadyClock } from './steady-clock.ts'
 
 const EPOCH = 1_700_000_000_000
 const DAY = 86_400_000
 const listOf = (source: string, at: number, hosts: number[], more = {}) => {
   const endpoints = hosts.map((host) => ({ address: `192.0.2.${host}` }))
   return { service: 'web', site: 'fra', source, endpoints, at: EPOCH + at, server: 'a/a', author: 'me', ...more }
+}
+const clock = { wallMs: () => EPOCH + passedMs, monotonicMs: () => passedMs }
+let passedMs = 0
+beforeEach(() => {
+  passedMs = 0
+})
+const open = () => new SourceRegistry(new SteadyClock(clock))
+/** Lets time pass until `ms` after EPOCH, with all servers heard. */
+function passTo(ms: number, registry: SourceRegistry) {
+  passedMs = ms
+  registry.review(EPOCH + ms, false)
+  registry.forgetOld(EPOCH + ms)
 }
 const shown = ({ current }: SourceRegistry) => current.map(({ source, address }) => `${source} ${address}`).sort()
 
@@ -16,9 +29,9 @@ test('registries that get the same lists in any order are equal', () => {
   fc.assert(
     fc.property(versions, (made) => {
       const lists = made.map(({ source, at, server }, i) => listOf(source, at, i % 3 === 0 ? [] : [i], { server }))
-      const [one, other] = [new SourceRegistry(), new SourceRegistry()]
-      one.merge(lists, 'received', EPOCH)
-      for (const list of lists.toReversed()) other.merge([list, list], 'received', EPOCH)
+      const [one, other] = [open(), open()]
+      one.merge(lists, 'received')
+      for (const list of lists.toReversed()) other.merge([list, list], 'received')
       expect(shown(one)).toEqual(shown(other))
       expect(one.endpointCount).toBe(one.current.length)
     }),
@@ -27,15 +40,23 @@ test('registries that get the same lists in any order are equal', () => {
 })
 
 test('a list with any wrong field is skipped or well-formed, and the others count', () => {
-  const field = fc.constantFrom(...Object.keys(listOf('a', 0, [])), 'expiresAt', 'staleAt', 'since')
+  const field = fc.constantFrom(
+    ...Object.keys(listOf('a', 0, [])),
+    'expiresAt',
+    'staleAt',
+    'since',
+    'writtenAt',
+    'hasLapsed',
+    'forcedAt',
+    'edits',
+  )
   const value = fc.oneof(fc.jsonValue(), fc.array(fc.record({ address: fc.jsonValue(), weight: fc.jsonValue() })))
   fc.assert(
     fc.property(field, value, (key, wrong) => {
-      const registry = new SourceRegistry()
+      const registry = open()
       registry.merge(
         [listOf('a', 0, [1]), listOf('a', 1, [1], { [key]: wrong }), wrong, listOf('z', 0, [9])],
         'received',
-        EPOCH,
       )
       expect(shown(registry)).toContain('z 192.0.2.9')
       expect(registry.current.filter(({ address }) => !/^192\.0\.2\.\d$/.test(address))).toEqual([])
@@ -45,38 +66,34 @@ test('a list with any wrong field is skipped or well-formed, and the others coun
 })
 
 test('a list expires, held endpoints go at their time, and a renewal changes no endpoint', () => {
-  const registry = new SourceRegistry()
+  const registry = open()
   const held = [{ address: '192.0.2.2' }, { address: '192.0.2.3', heldUntil: EPOCH + 5 }]
-  registry.merge(
-    [listOf('a', 0, [1], { expiresAt: EPOCH + 10 }), listOf('b', 0, [], { endpoints: held })],
-    'taken',
-    EPOCH,
-  )
+  registry.merge([listOf('a', 0, [1], { expiresAt: EPOCH + 10 }), listOf('b', 0, [], { endpoints: held })], 'taken')
   const before = registry.current
-  registry.merge([listOf('a', 1, [1], { expiresAt: EPOCH + 20 })], 'taken', EPOCH)
+  registry.merge([listOf('a', 1, [1], { writtenAt: EPOCH, expiresAt: EPOCH + 20 })], 'taken')
   expect(registry.current).toBe(before)
-  registry.endLeases(EPOCH + 19)
+  passTo(19, registry)
   expect(shown(registry)).toEqual(['a 192.0.2.1', 'b 192.0.2.2'])
-  registry.endLeases(EPOCH + 20)
+  passTo(20, registry)
   expect(shown(registry)).toEqual(['b 192.0.2.2'])
 })
 
 test('an emptied list keeps an older one out for 30 days, and is then forgotten', () => {
-  const registry = new SourceRegistry()
-  registry.merge([listOf('a', 1, [])], 'taken', EPOCH)
-  registry.endLeases(EPOCH + 30 * DAY)
-  registry.merge([listOf('a', 0, [1])], 'received', EPOCH + 30 * DAY)
+  const registry = open()
+  registry.merge([listOf('a', 1, [])], 'taken')
+  passTo(30 * DAY, registry)
+  registry.merge([listOf('a', 0, [1])], 'received')
   expect(shown(registry)).toEqual([])
-  registry.endLeases(EPOCH + 32 * DAY)
-  registry.merge([listOf('a', 1, [])], 'received', EPOCH + 32 * DAY)
+  passTo(32 * DAY, registry)
+  registry.merge([listOf('a', 1, [])], 'received')
   expect(registry.lists).toEqual([])
 })
 
 test('past the limit of ended lists, the oldest ones of the author that has the most are forgotten', () => {
-  const registry = new SourceRegistry()
+  const registry = open()
   const hosts = Array.from({ length: 200 }, (_, i) => i)
   const expired = Array.from({ length: 2500 }, (_, i) => listOf(`gone${i}`, i, hosts, { expiresAt: EPOCH }))
-  registry.merge([listOf('a', 0, [1]), listOf('b', -1, [], { author: 'other' }), ...expired], 'received', EPOCH)
+  registry.merge([listOf('a', 0, [1]), listOf('b', -1, [], { author: 'other' }), ...expired], 'received')
   expect(JSON.stringify(registry.lists).length).toBeLessThanOrEqual(SOURCE_LIMITS.endedOctets)
   const kept = (source) => registry.get(`web/fra/${source}`) !== undefined
   expect(['b', 'gone0', 'gone2499'].map(kept)).toEqual([true, false, true])
@@ -85,18 +102,19 @@ test('past the limit of ended lists, the oldest ones of the author that has the 
 })
 
 test('a new address is later than all known ones, also if their clocks were ahead, and a listed one keeps its time', () => {
-  const registry = new SourceRegistry()
-  registry.merge([listOf('a', 0, [1], { since: [EPOCH + DAY] }), listOf('old', 0, [2])], 'received', EPOCH)
+  const registry = open()
+  registry.merge([listOf('a', 0, [1], { since: [EPOCH + DAY] }), listOf('old', 0, [2])], 'received')
   const { endpoints } = listOf('a', 0, [1, 2])
-  expect(registry.sinceOf('web/fra/a', endpoints, EPOCH)).toEqual([EPOCH + DAY, EPOCH + DAY + 1])
-  expect(registry.sinceOf('web/fra/old', endpoints, EPOCH + 2 * DAY)).toEqual([EPOCH + 2 * DAY, 0])
+  expect(registry.sinceOf('web/fra/a', endpoints)).toEqual([EPOCH + DAY, EPOCH + DAY + 1])
+  passedMs = 2 * DAY
+  expect(registry.sinceOf('web/fra/old', endpoints)).toEqual([EPOCH + 2 * DAY, 0])
 })
 
 describe('the time since which a source has had an address', () => {
   const first = listOf('a', 10, [1], { since: [10] })
   function sinceAfter(...lists) {
-    const registry = new SourceRegistry()
-    for (const list of lists) registry.merge([list], 'received', EPOCH)
+    const registry = open()
+    for (const list of lists) registry.merge([list], 'received')
     return [registry.current.map(({ since }) => since), registry.lists[0]]
   }
 

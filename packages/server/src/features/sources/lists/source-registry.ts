@@ -1,16 +1,30 @@
 import { fieldsOf } from '@windrose/fleet'
 import type { AddedEndpoint } from '@windrose/snapshot'
-import type { Source } from '@windrose/system'
+import { findOverflow, type Source } from '@windrose/system'
 import { EndedLists } from './ended-lists.ts'
-import { nextEnd, presentEndpoints } from './leases.ts'
-import { inheritSince, mayHaveEarlierSince, withEarlierSince } from './seniority.ts'
-import { isLaterList, isSourceList, type ListedEndpoint, listKey, type SourceList } from './source-list.ts'
+import { reviewHeld } from './grace.ts'
+import { covers, Horizon, type Marks } from './horizon.ts'
+import { extendLease, reviewLease } from './leases.ts'
+import { mayBeNews, receiveList } from './receive-list.ts'
+import { sightOf, type Verdicts } from './sight.ts'
+import {
+  isLaterList,
+  isSourceList,
+  type ListedEndpoint,
+  listKey,
+  SOURCE_LIMITS,
+  type SourceList,
+} from './source-list.ts'
 import { SourceUsage } from './source-usage.ts'
+import { endpointsOf, LAST, plainStanding, type SeenList, type Sight, type Standing } from './standing.ts'
+import type { SteadyClock } from './steady-clock.ts'
 
 /** What has happened to one list. */
 export interface ListChange {
   readonly list: SourceList
-  /** `taken`: this server has made it. `received`: it is from another server or the disk. `expired`: only time has passed. */
+  /** The version before. The same object if only its standing has changed. */
+  readonly replaced: SourceList | undefined
+  /** `taken`: this server has made it. `received`: it is from another server or the disk. `expired`: time and verdicts did it. */
   readonly cause: 'taken' | 'received' | 'expired'
   readonly before: readonly AddedEndpoint[]
   readonly after: readonly AddedEndpoint[]
@@ -19,28 +33,46 @@ export interface ListChange {
   readonly removed: readonly string[]
 }
 
-/** A list that has endpoints. */
-interface Entry {
-  readonly list: SourceList
-  readonly endpoints: readonly AddedEndpoint[]
-  /** When time alone next changes the endpoints. */
-  readonly dueAt: number
+/** What a registry needs of a running server. */
+export interface RegistryServer {
+  readonly id: string
+  readonly verdicts: Verdicts
+  readonly graceMs: () => number
 }
+
+/** A list with endpoints that count, or that may be needed again. */
+interface Entry {
+  readonly standing: Standing
+  readonly endpoints: readonly AddedEndpoint[]
+}
+
+/** New standings by key, before they take effect together. */
+type Batch = Map<string, Standing>
 
 /**
  * The latest list of every source, and the endpoints that they add. Servers that have seen the same lists, in any order, have the
- * same registry. Times are in epoch milliseconds.
+ * same lists here. The rules are in `leases.ts`, `grace.ts`, `edits.ts` and `horizon.ts`.
  */
 export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
+  readonly clock: SteadyClock
   readonly usage: SourceUsage = new SourceUsage()
+  readonly horizon: Horizon = new Horizon()
+  /** Until it is set, nothing is known of health. */
+  server: RegistryServer | undefined
   readonly #entries = new Map<string, Entry>()
   readonly #ended = new EndedLists()
   readonly #followers: (() => void)[] = []
   readonly #listeners: ((changes: readonly ListChange[], forgotten: readonly string[]) => void)[] = []
   #current: readonly AddedEndpoint[] | undefined
   #count = 0
+  #heldCount = 0
+  /** When `review` next has work even if no verdict changes. */
   #dueAt = Number.POSITIVE_INFINITY
   #latestSince = 0
+
+  constructor(clock: SteadyClock) {
+    this.clock = clock
+  }
 
   /** Endpoints that have not changed stay the same objects. */
   get current(): readonly AddedEndpoint[] {
@@ -56,27 +88,57 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
     return this.#count
   }
 
-  /** The lists that have endpoints. */
-  get inForce(): readonly SourceList[] {
-    return [...this.#entries.values()].map(({ list }) => list)
+  /** Whether any endpoint ends with time. */
+  get hasLeases(): boolean {
+    return Number.isFinite(this.#dueAt)
+  }
+
+  /** The lists that have endpoints, be it only as a last resort. */
+  get inForce(): readonly Standing[] {
+    return [...this.#entries.values()].map(({ standing }) => standing)
   }
 
   /** With those that have ended lately. There may be tens of thousands of those: what runs often reads `inForce`. */
   get lists(): readonly SourceList[] {
-    return [...this.inForce, ...this.#ended.lists]
+    return [...this.inForce.map(({ list }) => list), ...this.#ended.lists]
   }
 
   get(key: string): SourceList | undefined {
-    return this.#entries.get(key)?.list ?? this.#ended.get(key)
+    return this.#seen(key)?.list
+  }
+
+  standingOf(key: string): Standing | undefined {
+    const ended = this.#ended.get(key)
+    return ended === undefined
+      ? this.#entries.get(key)?.standing
+      : { list: ended.list, seenAt: ended.seenAt, listed: [], held: [] }
+  }
+
+  /** The endpoints of a list that count, also the held ones. */
+  endpointsOf(key: string): readonly AddedEndpoint[] {
+    return this.#entries.get(key)?.endpoints ?? NONE
+  }
+
+  /**
+   * The `at` of the next version of a list. If a clock that was ahead has made the last one, the time since then is added: so
+   * versions that do not know of each other are still in the order in which they were made.
+   */
+  nextAt(key: string): number {
+    const { list: { at } = { at: 0 }, seenAt = 0 } = this.#seen(key) ?? {}
+    const wasAhead = at > 0 && at > seenAt + this.clock.offsetMs + 1000
+    const after = at + Math.max(1, wasAhead ? this.clock.now() - seenAt : 0)
+    return Math.max(this.clock.wallMs(), after, this.horizon.floor + 1)
   }
 
   /**
    * The `since` of the next version of a list. That of a new address is later than all that this server knows, so clocks decide
    * only between listings that did not know of each other.
    */
-  sinceOf(key: string, endpoints: readonly ListedEndpoint[], timeMs: number): readonly number[] {
-    const known = new Map(this.#entries.get(key)?.endpoints.map(({ address, since }) => [address, since]))
-    return endpoints.map(({ address }) => known.get(address) ?? Math.max(timeMs, this.#latestSince + 1))
+  sinceOf(key: string, endpoints: readonly ListedEndpoint[]): readonly number[] {
+    const known = new Map(
+      this.endpointsOf(key).map(({ address, since }) => [address, since === LAST ? undefined : since]),
+    )
+    return endpoints.map(({ address }) => known.get(address) ?? Math.max(this.clock.wallMs(), this.#latestSince + 1))
   }
 
   follow(onChange: () => void): void {
@@ -88,67 +150,157 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
     this.#listeners.push(listener)
   }
 
-  /** Takes the lists that are well-formed and later than the known ones. */
-  merge(lists: readonly unknown[], cause: 'taken' | 'received', timeMs: number): readonly ListChange[] {
-    const changes: ListChange[] = []
-    for (const list of lists) {
+  /** Takes the lists that are well-formed and later than the known ones. `marks` are the horizon of the server that has sent them. */
+  merge(lists: readonly unknown[], cause: 'taken' | 'received', marks: Marks = {}): readonly ListChange[] {
+    const batch: Batch = new Map()
+    const sight = this.#sight(batch)
+    const { id = '', graceMs } = this.server ?? {}
+    const receiver = { id, graceMs: graceMs?.() ?? 0, wallMs: this.clock.wallMs() }
+    for (const sent of lists) {
       // Most are known, and cost less to look up than to check.
-      const unchecked = fieldsOf(list) as unknown as SourceList
-      const known = this.#find(unchecked)
-      if (known !== undefined && typeof unchecked.at === 'number' && unchecked.at < known.at) continue
-      const isCopy = known !== undefined && unchecked.at === known.at && unchecked.server === known.server
-      if ((isCopy && !mayHaveEarlierSince(unchecked, known)) || !isSourceList(list)) continue
-      if (known === undefined ? EndedLists.isForgotten(list, timeMs) : !isCopy && !isLaterList(list, known)) continue
-      const inForce = this.#entries.get(listKey(list))?.list
-      const next = isCopy ? withEarlierSince(known, list) : inheritSince(list, inForce)
-      if (next !== known) changes.push(this.#put(next, cause, timeMs))
+      const unchecked = fieldsOf(sent) as unknown as SourceList
+      const key = keyOf(unchecked)
+      const before = batch.get(key) ?? this.standingOf(key)
+      if ((before !== undefined && !mayBeNews(unchecked, before.list)) || !isSourceList(sent)) continue
+      if (before === undefined && this.#wasRemoved(sent, marks)) continue
+      this.horizon.note(sent)
+      const next = receiveList(before, sent, receiver, sight)
+      if (next !== before) batch.set(key, next)
     }
-    this.#notify(changes, timeMs)
+    return this.#apply(batch, cause)
+  }
+
+  /** Takes standings from the disk. A later one of the same version replaces an earlier one. */
+  restore(standings: readonly Standing[]): void {
+    const batch: Batch = new Map()
+    for (const standing of standings) {
+      const key = listKey(standing.list)
+      const known = (batch.get(key) ?? this.#seen(key))?.list
+      this.horizon.note(standing.list)
+      if (known === undefined || !isLaterList(known, standing.list)) batch.set(key, standing)
+    }
+    this.#apply(batch, 'received')
+  }
+
+  /**
+   * Ends leases and grace periods, and calls in the last resort. All servers have been heard since `heardAt`. Unless verdicts or
+   * endpoints have changed, it is cheap while no time is over.
+   */
+  review(heardAt: number, hasChanged: boolean): void {
+    const now = this.clock.now()
+    if (now < this.#dueAt && !(hasChanged && this.#heldCount > 0)) return
+    const batch: Batch = new Map()
+    const sight = this.#sight(batch)
+    this.#dueAt = Number.POSITIVE_INFINITY
+    for (const [key, { standing }] of this.#entries) {
+      const next = reviewLease(standing, heardAt, sight)
+      if (next !== standing || next.held.length > 0) batch.set(key, next)
+      else this.#dueAt = Math.min(this.#dueAt, dueAt(standing, now))
+    }
+    this.#dropExcessLapsed(batch)
+    this.#apply(batch, 'expired')
+  }
+
+  /** Call it when a time has ended in which owners may have been unable to renew their leases. */
+  extendLeases(silentMs: number): void {
+    const now = this.clock.now()
+    for (const [key, entry] of this.#entries)
+      this.#entries.set(key, { ...entry, standing: extendLease(entry.standing, silentMs, now) })
+  }
+
+  /** Forgets the lists that have ended long before this time of day. */
+  forgetOld(wallMs: number): void {
+    const old = this.#ended.forgetOld(wallMs)
+    if (old.length === 0) return
+    this.horizon.pass(old)
+    this.#notify([], old.map(listKey))
+  }
+
+  /** Drops the lists that another server has known, by its `marks`, and no longer has among all its `lists`. */
+  catchUp(marks: Marks, lists: readonly unknown[]): void {
+    const kept = new Set(lists.map((list) => keyOf(fieldsOf(list))))
+    const removed = this.lists.filter(
+      (list) => covers(marks, list) && !covers(this.horizon.marks, list) && !kept.has(listKey(list)),
+    )
+    const changes = removed.flatMap((list) => {
+      const change = this.#put({ list, seenAt: 0, listed: [], held: [] }, 'expired')
+      this.#ended.delete(listKey(list))
+      return change.removed.length > 0 ? change : []
+    })
+    this.horizon.adopt(marks)
+    this.#notify(changes, removed.map(listKey))
+  }
+
+  #seen(key: string): SeenList | undefined {
+    return this.#entries.get(key)?.standing ?? this.#ended.get(key)
+  }
+
+  /** Whether an unknown list was known here before. A server with the same horizon has only what is in force. */
+  #wasRemoved(list: SourceList, marks: Marks): boolean {
+    return covers(this.horizon.marks, list) && (!covers(marks, list) || plainStanding(list, 0).listed.length === 0)
+  }
+
+  /** What this server sees, with the standings of `batch` in place of the present ones. */
+  #sight(batch: Batch): Sight {
+    const listed = new Map<string, ReadonlySet<string>>()
+    const isListed = (key: string, address: string): boolean => {
+      const standing = batch.get(key) ?? this.#entries.get(key)?.standing
+      if (standing === undefined || standing.listed.length <= 1) return standing?.listed[0]?.address === address
+      if (!listed.has(key)) listed.set(key, new Set(standing.listed.map((one) => one.address)))
+      return listed.get(key)!.has(address)
+    }
+    return sightOf(this.server?.verdicts, isListed, this.clock.now())
+  }
+
+  /** Past the limit, the authors with the most lapsed endpoints lose their oldest. */
+  #dropExcessLapsed(batch: Batch): void {
+    if (this.#heldCount <= SOURCE_LIMITS.lapsedEndpoints) return
+    const lapsed = [...batch].filter(([, { list }]) => list.hasLapsed).sort(([, a], [, b]) => b.seenAt - a.seenAt)
+    const overflow = findOverflow(
+      lapsed,
+      SOURCE_LIMITS.lapsedEndpoints,
+      ([, { list }]) => list.author,
+      ([, { held }]) => held.length,
+    )
+    for (const [key, standing] of overflow) batch.set(key, { ...standing, held: [] })
+  }
+
+  /** Whether a held endpoint is needed depends on all other lists, so that is decided when all are known. */
+  #apply(batch: Batch, cause: ListChange['cause']): readonly ListChange[] {
+    const sight = this.#sight(batch)
+    const changes: ListChange[] = []
+    for (const [key, standing] of batch) {
+      const next = reviewHeld(standing, sight)
+      if (next !== this.#entries.get(key)?.standing) changes.push(this.#put(next, cause))
+      this.#dueAt = Math.min(this.#dueAt, dueAt(next, sight.now))
+    }
+    this.#notify(changes, this.#ended.forgetExcess())
     return changes
   }
 
-  /** Ends the lists whose lease is over, and the held endpoints whose grace period is. Cheap if there are none. */
-  endLeases(timeMs: number): void {
-    const changes: ListChange[] = []
-    if (timeMs >= this.#dueAt) {
-      this.#dueAt = Number.POSITIVE_INFINITY
-      for (const { list, dueAt } of this.#entries.values()) {
-        if (dueAt > timeMs) this.#dueAt = Math.min(this.#dueAt, dueAt)
-        else changes.push(this.#put(list, 'expired', timeMs))
-      }
-    }
-    this.#notify(changes, timeMs)
-  }
-
-  #find({ service, site, source }: SourceList): SourceList | undefined {
-    const isNamed = typeof service === 'string' && typeof site === 'string' && typeof source === 'string'
-    return isNamed ? this.get(listKey({ service, site, source })) : undefined
-  }
-
-  #put(list: SourceList, cause: ListChange['cause'], timeMs: number): ListChange {
+  #put(standing: Standing, cause: ListChange['cause']): ListChange {
+    const { list, listed, held } = standing
     const key = listKey(list)
-    const known = this.#entries.get(key)
+    const [known, replaced] = [this.#entries.get(key), this.get(key)]
     const before = known?.endpoints ?? NONE
-    const entry = entryOf(list, before, timeMs)
-    const after = entry?.endpoints ?? NONE
-    if (known !== undefined) this.usage.remove(known.list, before.length)
-    if (entry === undefined) {
+    const after = endpointsOf(standing, before)
+    if (before.length > 0) this.usage.remove(replaced!, before.length)
+    if (after.length > 0) this.usage.add(list, after.length)
+    if (listed.length + held.length === 0) {
       this.#entries.delete(key)
-      this.#ended.set(key, list)
+      this.#ended.set(key, standing)
     } else {
       this.#ended.delete(key)
-      this.#entries.set(key, entry)
-      this.usage.add(list, after.length)
-      this.#dueAt = Math.min(this.#dueAt, entry.dueAt)
+      this.#entries.set(key, { standing, endpoints: after })
     }
     this.#count += after.length - before.length
-    for (const { since = 0 } of after) this.#latestSince = Math.max(this.#latestSince, since)
+    this.#heldCount += held.length - (known?.standing.held.length ?? 0)
+    for (const { since = 0 } of after) if (since !== LAST) this.#latestSince = Math.max(this.#latestSince, since)
     const [added, removed] = [addressesOnlyIn(after, before), addressesOnlyIn(before, after)]
-    return { list, cause, before, after, added, removed }
+    return { list, replaced, cause, before, after, added, removed }
   }
 
-  #notify(changes: readonly ListChange[], timeMs: number): void {
-    const forgotten = this.#ended.forget(timeMs)
+  #notify(changes: readonly ListChange[], forgotten: readonly string[]): void {
     const isOther = changes.some(({ before, after }) => before !== after)
     if (isOther) this.#current = undefined
     if (changes.length + forgotten.length > 0) for (const listener of this.#listeners) listener(changes, forgotten)
@@ -157,20 +309,19 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
 }
 
 const NONE: readonly AddedEndpoint[] = []
+/** How often a lease that is overdue, or a last resort, is looked at again. */
+const REVIEW_MS = 250
 
-/** Undefined if the list has no endpoints at this time. */
-function entryOf(list: SourceList, known: readonly AddedEndpoint[], timeMs: number): Entry | undefined {
-  const { service, site, source } = list
-  const present = presentEndpoints(list, timeMs)
-  if (present.length === 0) return undefined
-  const before = new Map(known.map((one) => [one.address, one]))
-  const times = new Map(list.endpoints.map(({ address }, i) => [address, list.since?.[i] ?? 0]))
-  const endpoints = present.map(({ address, weight = 1 }) => {
-    const [same, since] = [before.get(address), times.get(address)!]
-    return same?.weight === weight && same.since === since ? same : { service, site, address, weight, source, since }
-  })
-  const isSame = known.length === endpoints.length && endpoints.every((one) => before.get(one.address) === one)
-  return { list, endpoints: isSame ? known : endpoints, dueAt: nextEnd(list, present) }
+/** Safe for a list that is not checked. */
+function keyOf({ service, site, source }: { service?: unknown; site?: unknown; source?: unknown }): string {
+  return typeof service === 'string' && typeof site === 'string' && typeof source === 'string'
+    ? listKey({ service, site, source })
+    : ''
+}
+
+function dueAt({ endsAt = Number.POSITIVE_INFINITY, held }: Standing, now: number): number {
+  const first = held.reduce((min, { until, neededAt }) => Math.min(min, neededAt === undefined ? until : now), endsAt)
+  return first > now ? first : now + REVIEW_MS
 }
 
 function addressesOnlyIn(endpoints: readonly AddedEndpoint[], others: readonly AddedEndpoint[]): string[] {

@@ -1,41 +1,107 @@
-import type { Sharing } from '@windrose/fleet'
-import { Levels, levelNames } from '@windrose/fleet'
+import { type Fleet, Levels } from '@windrose/fleet'
+import { SILENCE_MS } from '@windrose/health'
 import type { PeerEntry } from '@windrose/store'
-import { listKey, type SourceList } from './source-list.ts'
+import { hasCurrentParts, idOf, LIST_PARTS } from './hearing.ts'
+import { covers, type Marks, readMarks } from './horizon.ts'
+import { leaseOf } from './leases.ts'
+import { DAY_MS, listKey, type SourceList } from './source-list.ts'
 import type { SourceRegistry } from './source-registry.ts'
 
-const NAMES = levelNames('lists')
-
 /**
- * Exchanges the lists of sources with other servers. Each server publishes all that it knows, so a list outlives the server that
- * took it. That server writes it at once, the others with their next beat. Call it before the first beat. `timeMs` gives epoch
- * milliseconds.
+ * Exchanges the lists of sources with other servers. Call it before the first beat.
+ *
+ * The server that takes a list writes it at once, and a renewal with its next beat. The others pass it on with their
+ * next beat, so that it outlives that server. But they pass on renewals and short leases only when that server is lost: those are nearly all writes, and each server would read
+ * each of them from all others.
  */
-export function shareSources(registry: SourceRegistry, parts: Sharing, timeMs: () => number): void {
+export function shareSources(
+  registry: SourceRegistry,
+  fleet: Pick<Fleet, 'parts' | 'peers' | 'clock'>,
+  self: string,
+): void {
+  const { parts } = fleet
   const levels: Levels<SourceList> = new Levels((level, lists, isUrgent) => shared[level]!.publish(lists, isUrgent))
-  const merge = (lists: readonly unknown[]): void => void registry.merge(lists, 'received', timeMs())
-  const shared = NAMES.map((name) =>
+  const horizon = parts.share('horizon', { read: readMarks })
+  const shared = LIST_PARTS.map((name) =>
     parts.share(name, {
-      read: (body) => (Array.isArray(body) ? body : []),
-      onReceived: merge,
+      read: (body): readonly unknown[] => (Array.isArray(body) ? body : []),
+      onReceived: (lists, { key }) => registry.merge(lists, 'received', horizon.of(key)),
       onRecalled: (lists) => {
-        merge(lists)
+        registry.merge(lists, 'received')
         // The first write follows, and replaces that part.
         levels.flush(false)
       },
     }),
   )
-  for (const list of registry.lists) levels.set(listKey(list), list)
+  /** The keys of the lists that are left to their servers, by server. */
+  const left = new Map<string, Set<string>>()
+  let published: Marks | undefined
+
+  function share(list: SourceList, replaced: SourceList | undefined): void {
+    const key = listKey(list)
+    if (replaced !== undefined) left.get(replaced.server)?.delete(key)
+    if (list.server === self || !isLeftToServer(list, replaced)) levels.set(key, list)
+    else left.set(list.server, (left.get(list.server) ?? new Set<string>()).add(key))
+  }
+
+  function passOn(keys: Set<string>, isDue: (list: SourceList) => boolean): void {
+    for (const key of keys) {
+      const list = registry.get(key)
+      if (list !== undefined && !isDue(list)) continue
+      keys.delete(key)
+      if (list !== undefined) levels.set(key, list)
+    }
+  }
+
+  for (const list of registry.lists) share(list, undefined)
   levels.flush(false)
   registry.followLists((changes, forgotten) => {
-    for (const { list, cause } of changes) if (cause !== 'expired') levels.set(listKey(list), list)
+    for (const { list, replaced } of changes) if (list !== replaced) share(list, replaced)
     for (const key of forgotten) levels.forget(key)
-    if (changes.some(({ cause }) => cause === 'taken')) levels.flush(true)
+    if (changes.some(({ list, replaced, cause }) => cause === 'taken' && !isRenewal(list, replaced))) levels.flush(true)
   })
-  parts.beforeBeat(() => levels.flush(false))
+
+  parts.onStep(() => {
+    for (const { server, body: marks } of horizon.all()) {
+      if (!registry.horizon.isBehind(marks) || !hasCurrentParts(server)) continue
+      registry.catchUp(
+        marks,
+        shared.flatMap((part) => part.of(server.key) ?? []),
+      )
+    }
+  })
+
+  parts.beforeBeat(() => {
+    const living = new Set(fleet.peers.flatMap((peer) => (peer.kind === 'server' && peer.isAlive ? idOf(peer) : [])))
+    const { marks } = registry.horizon
+    for (const [server, keys] of left) {
+      if (!living.has(server) && fleet.clock.now() > SILENCE_MS) passOn(keys, () => true)
+      // Others take a list for removed if the marks cover it and it is not here.
+      else if (marks !== published) passOn(keys, (list) => covers(marks, list))
+      if (keys.size === 0) left.delete(server)
+    }
+    levels.flush(false)
+    if (marks !== published && Object.keys(marks).length > 0) horizon.publish(marks)
+    published = marks
+  })
+}
+
+function isLeftToServer(list: SourceList, replaced: SourceList | undefined): boolean {
+  if (isShortLease(list)) return replaced === undefined || isShortLease(replaced)
+  return isRenewal(list, replaced)
+}
+
+function isRenewal(list: SourceList, replaced: SourceList | undefined): boolean {
+  const contentOf = (one: SourceList): string =>
+    JSON.stringify([one.endpoints, one.since, leaseOf(one), one.hasLapsed, one.edits])
+  return replaced !== undefined && contentOf(replaced) === contentOf(list)
+}
+
+function isShortLease(list: SourceList): boolean {
+  return (leaseOf(list) ?? DAY_MS) < DAY_MS && !list.hasLapsed && list.endpoints.length > 0
 }
 
 /** Whether a server's release knows sources. */
 export function knowsSources(server: PeerEntry): boolean {
-  return server.parts.has(NAMES[0]!)
+  return server.parts.has(LIST_PARTS[0]!)
 }

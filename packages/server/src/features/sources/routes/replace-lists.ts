@@ -6,7 +6,6 @@ import { authorOf } from '../../../control/access/caller.ts'
 import { refuseExcess } from '../../../control/access/token-limits.ts'
 import { printTime } from '../../../control/print-values.ts'
 import { ApiError } from '../../../core/api-error.ts'
-import { presentEndpoints } from '../lists/leases.ts'
 import { listKey, SOURCE_LIMITS, type SourceList } from '../lists/source-list.ts'
 import type { GivenEndpoint } from '../read-endpoints.ts'
 import type { Listing, WithSources } from '../source-writer.ts'
@@ -25,12 +24,12 @@ export async function replacePool(
 ): Promise<ListingBody> {
   const { site, source } = listing
   const key = listKey({ service, site, source })
-  const before = addressesOf(server.sources.registry.get(key), server.host.clock.wallMs())
+  const before = addressesOf(server, key)
   // A token must not remove what it could not have added.
   refuseExcess(caller, { service, site, source, addresses: [...endpoints.map(({ address }) => address), ...before] })
   const body = await replaceLists(server, caller, { ...listing, lists: new Map([[service, endpoints]]) })
   const list = server.sources.registry.get(key)
-  const kept = addressesOf(list, server.host.clock.wallMs())
+  const kept = addressesOf(server, key)
   const gone = unwanted === undefined ? before.filter((address) => !kept.includes(address)) : [unwanted]
   const holders = holdersOf(server, { service, site }, gone)
   return {
@@ -72,13 +71,13 @@ export function givenEndpoints(sent: readonly (string | GivenEndpoint)[]): reado
 }
 
 /** The addresses of a list that count at this time. */
-export function addressesOf(list: SourceList | undefined, timeMs: number): readonly string[] {
-  return presentEndpoints(list, timeMs).map(({ address }) => address)
+export function addressesOf({ sources }: WithSources, key: string): readonly string[] {
+  return sources.registry.endpointsOf(key).map(({ address }) => address)
 }
 
 /** An address is in a service only once, so a listed one may be ignored. */
 function warnOfIgnored(server: WithSources, list: Pick<SourceList, 'service' | 'site' | 'source'>): readonly string[] {
-  const listed = presentEndpoints(server.sources.registry.get(listKey(list)), server.host.clock.wallMs())
+  const listed = server.sources.registry.standingOf(listKey(list))?.listed ?? []
   const weights = new Map(listed.map(({ address, weight = 1 }) => [address, weight]))
   return poolsOf(server, list.service).flatMap(({ siteName, endpoints }) =>
     endpoints.flatMap((holder) => {

@@ -1,8 +1,9 @@
 import type { ListingBody, ParsedInput } from '@windrose/api'
 import type { Grant } from '@windrose/config'
+import { printableText } from '@windrose/text'
+import { authorOf } from '../../../control/access/caller.ts'
 import { findExcess, refuseExcess } from '../../../control/access/token-limits.ts'
-import { presentEndpoints } from '../lists/leases.ts'
-import { listKey, type SourceList } from '../lists/source-list.ts'
+import { listKey, type SourceList, WHOLE_SITE } from '../lists/source-list.ts'
 import type { GivenEndpoint } from '../read-endpoints.ts'
 import type { WithSources } from '../source-writer.ts'
 import { serviceOfHost } from '../template-hosts.ts'
@@ -33,11 +34,7 @@ export async function replaceSite(
       continue
     }
     refuse(service, excess)
-    const last = presentEndpoints(
-      server.sources.registry.get(listKey({ service, site, source })),
-      server.host.clock.wallMs(),
-    )
-    const listed = last.filter(({ heldUntil }) => heldUntil === undefined)
+    const listed = server.sources.registry.standingOf(listKey({ service, site, source }))?.listed ?? []
     if (listed.length > 0) lists.set(service, listed)
   }
   const body = await replaceLists(server, caller, {
@@ -50,6 +47,14 @@ export async function replaceSite(
     isForced,
   })
   for (const { service, problem } of body.refused) refuse(service!, problem)
+  // Whoever runs the source may not read the response. A name that leads to no list is reported for the whole site.
+  const services = new Map([...byService].flatMap(([service, own]) => own.map((entry) => [entry, service])))
+  for (const [entry, problem] of problems) {
+    const list = { service: services.get(entry) ?? WHOLE_SITE, site, source }
+    if (server.sources.registry.endpointsOf(listKey(list)).length === 0) list.service = WHOLE_SITE
+    const reason = `the list of ${entry.service ?? entry.host} was refused: ${problem}`
+    server.sources.failures.set(list, printableText(reason, 500), { author: authorOf(caller, author) || source })
+  }
   return { ...body, refused: [...problems].map(([{ endpoints: _, ...name }, problem]) => ({ ...name, problem })) }
 }
 
@@ -68,11 +73,13 @@ export async function retireSource(
 }
 
 /** The present lists of a source at a site. The request may empty each of them, so the token must be allowed to. */
-function admitLists({ sources, host }: WithSources, caller: Grant | undefined, { site, source }: Owner): SourceList[] {
+function admitLists(server: WithSources, caller: Grant | undefined, { site, source }: Owner): SourceList[] {
   refuseExcess(caller, { site, source })
-  const own = sources.registry.inForce.filter((list) => list.source === source && list.site === site)
+  const own = server.sources.registry.inForce.flatMap(({ list }) =>
+    list.source === source && list.site === site ? list : [],
+  )
   for (const list of own) {
-    const addresses = addressesOf(list, host.clock.wallMs())
+    const addresses = addressesOf(server, listKey(list))
     if (addresses.length > 0) refuseExcess(caller, { service: list.service, addresses })
   }
   return own

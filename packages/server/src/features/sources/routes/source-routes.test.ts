@@ -149,7 +149,7 @@ test('garbage is no failure of a source if the caller may not write its list, or
   for (const token of ['wrong', 'reader', 'site', 'service', 'source', 'network']) await send('PUT', LIST, '{', token)
   await send('PUT', '/services/web/pools/sin/sources/asg', '{')
   await send('PUT', '/sites/ams/sources/asg', '{')
-  expect([...server.sources.failures]).toEqual([])
+  expect([...server.sources.failures.all]).toEqual([])
 })
 
 test('unknown pools, invalid addresses and reserved source names are refused', async () => {

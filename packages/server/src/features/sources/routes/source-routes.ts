@@ -9,8 +9,8 @@ import { explainError } from '../../../control/explain-error.ts'
 import { printTime } from '../../../control/print-values.ts'
 import { ApiError } from '../../../core/api-error.ts'
 import { urlOf } from '../../../core/routes.ts'
-import { presentEndpoints } from '../lists/leases.ts'
 import { listKey, WHOLE_SITE } from '../lists/source-list.ts'
+import { answeredOf } from '../lists/standing.ts'
 import type { WithSources } from '../source-writer.ts'
 import { givenEndpoints, replacePool } from './replace-lists.ts'
 import { replaceSite, retireSource } from './replace-site.ts'
@@ -99,7 +99,7 @@ function noteGarbage({ sources, served }: WithSources, request: FastifyRequest, 
     service === undefined
       ? configuration.sites.some(({ name }) => name === site)
       : !('problem' in findOpenPool(configuration, service, site))
-  if (exists) sources.fail(list, printableText(detail, 300), authorOf(caller, undefined))
+  if (exists) sources.failures.set(list, printableText(detail, 300), { author: authorOf(caller, undefined) || source })
 }
 
 /** The lists that have endpoints, by service, site and source. */
@@ -108,10 +108,11 @@ function listSources(
   only: { readonly service?: string | undefined; readonly site?: string | undefined },
 ): SourcesBody {
   const timeMs = host.clock.wallMs()
-  const { failures } = sources
-  const lists = sources.registry.inForce.flatMap((list): SourceListBody[] => {
+  const [failures, { offsetMs }] = [sources.failures.all, sources.registry.clock]
+  const lists = sources.registry.inForce.flatMap((standing): SourceListBody[] => {
+    const { list, listed } = standing
     const { service, site, source, author, server, expiresAt } = list
-    const present = presentEndpoints(list, timeMs)
+    const present = [...listed, ...answeredOf(standing).map((one) => ({ ...one, heldUntil: one.until + offsetMs }))]
     if (present.length === 0 || (only.service ?? service) !== service || (only.site ?? site) !== site) return []
     // A source that lists a whole site renews only this entry while its lists stay the same.
     const wholeKey = listKey({ service: WHOLE_SITE, site, source })
@@ -126,7 +127,7 @@ function listSources(
     return [
       {
         ...{ service, site, source, endpoints, author, server },
-        listedAt: printTime(Math.max(list.at, whole?.at ?? 0)),
+        listedAt: printTime(Math.max(list.writtenAt ?? list.at, whole?.writtenAt ?? whole?.at ?? 0)),
         ...(expiresAt === undefined ? {} : { expiresAt: printTime(expiresAt) }),
         ...(staleAt === undefined ? {} : { staleAt: printTime(staleAt) }),
         ...(failure === undefined ? {} : { failure }),

@@ -1,0 +1,18 @@
+import { vote } from './readings.ts'
+
+const reading = (text) => [...text].map((host) => ({ address: `192.0.2.${host}` }))
+
+test.each([
+  ['two of three outvote one', ['12', '12', '3'], '12'],
+  ['of two, both count', ['12', '23'], '123'],
+  ['empty answers have no vote', ['', '', '1'], '1'],
+  ['without a majority, all count', ['1', '2', '3'], '123'],
+  ['all are empty', ['', ''], ''],
+])('readings of an SRV name: %s', (_, readings, list) => {
+  expect(vote(readings.map(reading))).toEqual(reading(list))
+})
+
+test('the middle weight counts, whichever server counts', () => {
+  const readings = [9, 2, 4].map((weight) => [{ address: '192.0.2.1', weight }])
+  expect([vote(readings), vote(readings.toReversed())]).toEqual([readings[2], readings[2]])
+})

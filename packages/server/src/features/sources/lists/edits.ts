@@ -1,0 +1,88 @@
+import { REMEMBERED_MS } from './ended-lists.ts'
+import {
+  type Edits,
+  familyOf,
+  isLaterList,
+  type ListedEndpoint,
+  listedIn,
+  SOURCE_LIMITS,
+  type SourceList,
+} from './source-list.ts'
+
+/*
+ * Lists that are changed address by address, as by DNS UPDATE. The machines of a site share one such list, and reach different
+ * servers, so two versions are joined: for each address the later change counts. Any other version changes all addresses at once.
+ */
+
+/** What one message does to a list, besides giving its endpoints. */
+export interface Edit {
+  /** The addresses that it adds or removes by name, also if that changes nothing on this server. */
+  readonly named: readonly string[]
+  /** The families of which it first removes all addresses. */
+  readonly cleared: readonly (0 | 1)[]
+}
+
+/** The edits of the version `at` that follows `known`. Without that, all that is older than `floor` counts as removed. */
+export function editsAfter(
+  known: SourceList | undefined,
+  { named, cleared }: Edit,
+  { endpoints, at }: Pick<SourceList, 'endpoints' | 'at'>,
+  floor: number,
+): Edits {
+  const before = known === undefined ? { at: {}, others: [floor, floor] } : editsOf(known)
+  const others = ([0, 1] as const).map((family) => (cleared.includes(family) ? at : before.others[family]!))
+  const times = {
+    ...before.at,
+    ...Object.fromEntries(named.filter((address) => address !== '').map((address) => [address, at])),
+  }
+  return prune(times, others, endpoints, at)
+}
+
+/** Both versions together. One of them, if that has all changes; otherwise a new version by `server`. */
+export function joinLists(one: SourceList, other: SourceList, server: string): SourceList {
+  const [later, earlier] = isLaterList(other, one) ? [other, one] : [one, other]
+  const sides = [later, earlier].map((list) => {
+    const indexes = new Map(list.endpoints.map(({ address }, i) => [address, i]))
+    return { list, edits: editsOf(list), indexes }
+  })
+  const timeOf = ({ edits }: Side, address: string): number => edits.at[address] ?? edits.others[familyOf(address)]
+  type Side = (typeof sides)[number]
+  const [first, second] = sides as [Side, Side]
+  const times: Record<string, number> = {}
+  const kept: { readonly endpoint: ListedEndpoint; readonly since: number }[] = []
+  for (const address of new Set(sides.flatMap(({ edits, indexes }) => [...Object.keys(edits.at), ...indexes.keys()]))) {
+    const { list, edits, indexes } = timeOf(second, address) > timeOf(first, address) ? second : first
+    if (edits.at[address] !== undefined) times[address] = edits.at[address]
+    const i = indexes.get(address)
+    if (i !== undefined) kept.push({ endpoint: list.endpoints[i]!, since: list.since?.[i] ?? 0 })
+  }
+  // Each side may have filled the list. The latest additions go.
+  const fitting = kept
+    .sort((a, b) => a.since - b.since || (a.endpoint.address < b.endpoint.address ? -1 : 1))
+    .slice(0, 2 * SOURCE_LIMITS.endpoints)
+  const endpoints = fitting.map(({ endpoint }) => endpoint)
+  const others = first.edits.others.map((time, family) => Math.max(time, second.edits.others[family]!))
+  const edits = prune(times, others, endpoints, later.at)
+  if (JSON.stringify(edits) === JSON.stringify(prune(first.edits.at, first.edits.others, later.endpoints, later.at)))
+    return later
+  const { at, writtenAt = at } = later
+  return { ...later, endpoints, since: fitting.map(({ since }) => since), edits, at: at + 1, writtenAt, server }
+}
+
+function editsOf(list: SourceList): Edits {
+  const { at } = list
+  return list.edits ?? { at: Object.fromEntries(listedIn(list).map(({ address }) => [address, at])), others: [at, at] }
+}
+
+/** In one order, and without the removals that `others` implies. Old ones, and those past the limit, move into `others`. */
+function prune(times: Edits['at'], given: readonly number[], endpoints: readonly ListedEndpoint[], now: number): Edits {
+  const listed = new Set(endpoints.flatMap(({ address, heldUntil }) => (heldUntil === undefined ? address : [])))
+  const others: [number, number] = [given[0]!, given[1]!]
+  const newestFirst = Object.entries(times).sort(([a, one], [b, other]) => other - one || (a < b ? -1 : 1))
+  for (const [i, [address, at]] of newestFirst.filter(([address]) => !listed.has(address)).entries()) {
+    const family = familyOf(address)
+    if (i >= SOURCE_LIMITS.removedAddresses || at < now - REMEMBERED_MS) others[family] = Math.max(others[family], at)
+  }
+  const kept = newestFirst.filter(([address, at]) => listed.has(address) || at > others[familyOf(address)])
+  return { at: Object.fromEntries(kept), others }
+}

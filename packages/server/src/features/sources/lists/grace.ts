@@ -1,0 +1,88 @@
+import { type ListedEndpoint, SOURCE_LIMITS, type SourceList, timeAfter } from './source-list.ts'
+import { answeredOf, type HeldEndpoint, type Sight, type Standing } from './standing.ts'
+
+/*
+ * Where grace periods begin and end. The server that takes a list may know less than the others, so each server holds what it sees
+ * healthy itself. Only a removal by name or with `force` has no grace period.
+ */
+
+/** The endpoints to hold when `next` replaces `before`. `reviewHeld` then lets go of those that are not needed. */
+export function holdDropped(
+  before: Standing | undefined,
+  next: Standing,
+  { graceMs, wallMs }: { readonly graceMs: number; readonly wallMs: number },
+  sight: Sight,
+): readonly HeldEndpoint[] {
+  const { list, listed } = next
+  const heldBefore = before === undefined ? [] : answeredOf(before)
+  const present = new Map<string, ListedEndpoint | HeldEndpoint>(
+    [...(before?.listed ?? []), ...heldBefore].map((one) => [one.address, one]),
+  )
+  const held = new Map<string, HeldEndpoint>()
+  const hold = ({ address, weight }: ListedEndpoint, why: HeldEndpoint['why'], forMs: number): void => {
+    const known = present.get(address)
+    // A broken source repeats itself, which must not extend the grace period.
+    const until = Math.min(
+      sight.now + forMs,
+      known !== undefined && 'until' in known ? known.until : Number.POSITIVE_INFINITY,
+    )
+    if (until > sight.now) held.set(address, { address, ...(weight !== undefined && { weight }), why, until })
+  }
+  for (const one of list.hasLapsed ? [] : list.endpoints) {
+    if (one.heldUntil === undefined) continue
+    // A server that joins long after the version was written must not bring its held endpoints back.
+    hold(
+      one,
+      'sudden',
+      Math.min(
+        timeAfter(list, one.heldUntil),
+        present.has(one.address) ? Number.POSITIVE_INFINITY : one.heldUntil - wallMs,
+      ),
+    )
+  }
+  if (before === undefined || isForced(before.list, list)) return [...held.values()]
+
+  const wanted = new Set(listed.map(({ address }) => address))
+  const isSudden = !list.isWhole && listed.length < before.listed.length / 2
+  const hasRecovered = listed.length >= present.size / 2
+  for (const [address, one] of present) {
+    if (wanted.has(address) || held.has(address) || list.edits?.at[address] !== undefined) continue
+    const staysSudden = 'why' in one && one.why === 'sudden' && !hasRecovered
+    if ('why' in one || sight.isHealthy(list, address))
+      hold(one, isSudden || staysSudden ? 'sudden' : 'replaced', graceMs)
+  }
+  return [...held.values()].slice(0, SOURCE_LIMITS.endpoints)
+}
+
+/** Release 3ca5e60c does not say whether it was forced, so its lists hold only what they name. */
+function isForced(before: SourceList, { forcedAt, writtenAt }: SourceList): boolean {
+  return writtenAt === undefined || (forcedAt !== undefined && forcedAt > (before.forcedAt ?? 0))
+}
+
+/** Lets go of held endpoints that are dead, over or no longer needed, and calls in lapsed ones that are needed. */
+export function reviewHeld(standing: Standing, sight: Sight): Standing {
+  const held = standing.held.flatMap((one) => review(one, standing, sight) ?? [])
+  return held.length === standing.held.length && held.every((one, i) => one === standing.held[i])
+    ? standing
+    : { ...standing, held }
+}
+
+function review(one: HeldEndpoint, { list, listed }: Standing, sight: Sight): HeldEndpoint | undefined {
+  const { address, why, until, neededAt } = one
+  if (until <= sight.now || sight.isDown(list, address)) return undefined
+  if (why === 'sudden' || !sight.hasVerdicts) return one
+  if (why === 'replaced') {
+    // A list that has become empty awaits nothing, so its clients go to other pools if there are any.
+    const isAwaiting = listed.length > 0
+    const isNeeded =
+      (isAwaiting || sight.hasChecks(list, address)) &&
+      !sight.hasListedUp(list, address, isAwaiting ? 'pool' : 'service')
+    return isNeeded ? one : undefined
+  }
+  if (sight.hasListedUp(list, address, 'service')) return neededAt === undefined ? one : { ...one, neededAt: undefined }
+  if (neededAt === undefined) return { ...one, neededAt: sight.now }
+  return sight.isHealthy(list, address) || sight.now - neededAt < CONFIRM_MS ? one : undefined
+}
+
+/** An address that never passes its check is never called down, so a lapsed one that is called in has this long to pass it. */
+const CONFIRM_MS = 60_000

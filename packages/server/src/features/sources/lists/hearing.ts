@@ -1,0 +1,58 @@
+import { type Fleet, levelNames, type Peer } from '@windrose/fleet'
+import { BEAT_MS } from '@windrose/health'
+import type { PeerEntry } from '@windrose/store'
+
+export const LIST_PARTS: ReturnType<typeof levelNames<'lists'>> = levelNames('lists')
+const SOURCE_PARTS = [...LIST_PARTS, 'horizon', 'readings']
+
+type Heard = Pick<Fleet, 'peers' | 'replicator' | 'prober' | 'hasHeard'>
+
+/** Since when this server knows all that every other server knows of sources. Times are those of the SteadyClock. */
+export class Hearing {
+  readonly #fleet: Heard
+  /** By key: the last beat whose parts were all read, and when. */
+  #servers = new Map<string, { readonly beat: number; readonly at: number }>()
+  /** All servers have been heard since then. */
+  heardAt: number
+
+  constructor(fleet: Heard, now: number) {
+    this.#fleet = fleet
+    this.heardAt = now
+  }
+
+  /** Call it in each step of the fleet. Returns the length of a silence that has just ended, or 0. */
+  listen(now: number): number {
+    const { peers, replicator, prober, hasHeard } = this.#fleet
+    const before = this.#servers
+    this.#servers = new Map()
+    let heardAt = prober.isCut || !hasHeard ? this.heardAt : now
+    for (const { key, kind, isAlive, body } of peers) {
+      const entry = replicator.received.get(key)
+      if (kind !== 'server' || entry === undefined) continue
+      const last = before.get(key) ?? { beat: -1, at: this.heardAt }
+      // Owners cannot reach a server that is cut off, although its beats may arrive.
+      const isNew = isAlive && !body.cut && entry.beat !== last.beat && hasCurrentParts(entry)
+      this.#servers.set(key, isNew ? { beat: entry.beat, at: now } : last)
+      if (!isNew) heardAt = Math.min(heardAt, last.at)
+    }
+    const silentMs = heardAt - this.heardAt
+    this.heardAt = Math.max(this.heardAt, heardAt)
+    return silentMs > GAP_MS ? silentMs : 0
+  }
+}
+
+/** Longer than the time between two reads of a beat, even if one comes too early for it. */
+export const GAP_MS: number = 2.5 * BEAT_MS
+
+/** Whether all that a server publishes of sources was read in the versions that its beat names. */
+export function hasCurrentParts({ incarnation, versions, parts }: PeerEntry): boolean {
+  return SOURCE_PARTS.every((name) => {
+    const [named, part] = [versions.get(name), parts.get(name)]
+    return named === undefined || (part?.incarnation === incarnation && part.part >= named)
+  })
+}
+
+/** `VANTAGE/NAME`, as lists name their servers. */
+export function idOf({ vantage, name }: Pick<Peer, 'vantage' | 'name'>): string {
+  return `${vantage}/${name}`
+}

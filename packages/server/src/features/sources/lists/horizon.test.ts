@@ -1,0 +1,73 @@
+import fc from 'fast-check'
+import { readMarks } from './horizon.ts'
+import { SourceRegistry } from './source-registry.ts'
+import { SteadyClock } from './steady-clock.ts'
+
+const DAY = 86_400_000
+const open = (...lists) => {
+  const registry = new SourceRegistry(new SteadyClock({ wallMs: () => 0, monotonicMs: () => 0 }))
+  for (const list of lists) registry.merge([list], 'received')
+  return registry
+}
+const listOf = (source, at, more = {}) => {
+  return {
+    service: 'web',
+    site: 'fra',
+    source,
+    endpoints: [{ address: '192.0.2.1' }],
+    at,
+    writtenAt: at,
+    server: 'a/a',
+    author: '',
+    ...more,
+  }
+}
+const sourcesOf = ({ current }) => current.map(({ source }) => source).sort()
+const hear = (registry, other) => {
+  registry.merge(other.lists, 'received', other.horizon.marks)
+  if (registry.horizon.isBehind(other.horizon.marks)) registry.catchUp(other.horizon.marks, other.lists)
+}
+
+test('a backup from before a forgotten removal brings nothing back, and a new server gets the lists that are merely old', () => {
+  const backup = [listOf('old', 1), listOf('removed', 2)]
+  const fleet = open(...backup, listOf('removed', 3, { endpoints: [] }))
+  fleet.forgetOld(32 * DAY)
+  expect(fleet.lists).toEqual([backup[0]])
+  const [restored, added] = [open(...backup), open()]
+  for (const [one, other] of [
+    [fleet, restored],
+    [added, restored],
+    [restored, fleet],
+    [added, fleet],
+  ])
+    hear(one, other)
+  expect([fleet, restored, added].map(sourcesOf)).toEqual([['old'], ['old'], ['old']])
+})
+
+test('a server that has forgotten a removal covers no list of a server that it has not heard since', () => {
+  const shared = listOf('shared', 1)
+  const one = open(shared, listOf('own', 2))
+  const other = open(shared, listOf('gone', 3, { endpoints: [], server: 'b/b' }))
+  other.forgetOld(32 * DAY)
+  hear(one, other)
+  hear(other, one)
+  expect([one, other].map(sourcesOf)).toEqual([
+    ['own', 'shared'],
+    ['own', 'shared'],
+  ])
+})
+
+test('leases are forgotten after two days, and that covers no other list', () => {
+  const lease = listOf('leased', 2, { expiresAt: 1000, isLeasedOnly: true })
+  const fleet = open(lease, { ...lease, hasLapsed: true })
+  fleet.forgetOld(2 * DAY)
+  expect(fleet.lists).toHaveLength(1)
+  fleet.forgetOld(3 * DAY)
+  hear(fleet, open(lease, listOf('late', 1)))
+  expect(fleet.lists.map(({ source }) => source)).toEqual(['late'])
+  expect(fleet.nextAt('web/fra/new')).toBe(3)
+})
+
+test('marks of any form are read as numbers', () => {
+  fc.assert(fc.property(fc.jsonValue(), (body) => Object.values(readMarks(body)).every(Number.isSafeInteger)))
+})

@@ -1,0 +1,86 @@
+import { fieldsOf } from '@windrose/fleet'
+import type { SourceList } from './source-list.ts'
+
+/** Values of `at`, by `KIND SERVER`: see `Horizon`. */
+export type Marks = Readonly<Record<string, number>>
+
+/**
+ * What is left of the removals that a server has forgotten. For each server that has taken lists it has a mark: all its lists up to
+ * that `at` were known here, so one that is not known any more was removed. That keeps a backup of any age from bringing it back.
+ *
+ * A mark never passes what was really received from its server, so a new server, or one side of a long split, covers nothing that
+ * only the others have. Leases are forgotten sooner than other lists, and have marks of their own.
+ */
+export class Horizon {
+  #marks: Marks = {}
+  /** The latest `at` that was seen of each server. */
+  readonly #latest = new Map<string, number>()
+
+  /** Another object after each change. */
+  get marks(): Marks {
+    return this.#marks
+  }
+
+  /** A new list must be later than this. */
+  get floor(): number {
+    return Math.max(0, ...Object.values(this.#marks))
+  }
+
+  get saved(): { readonly marks: Marks; readonly latest: Marks } {
+    return { marks: this.#marks, latest: Object.fromEntries(this.#latest) }
+  }
+
+  restore(saved: unknown): void {
+    const { marks, latest } = fieldsOf(saved)
+    this.adopt(readMarks(marks))
+    for (const [server, at] of Object.entries(readMarks(latest))) this.note({ server, at })
+  }
+
+  note({ server, at }: Pick<SourceList, 'server' | 'at'>): void {
+    if (at <= (this.#latest.get(server) ?? 0)) return
+    // Servers that write stay at the end, and those that are long gone make room.
+    this.#latest.delete(server)
+    this.#latest.set(server, at)
+    if (this.#latest.size > SERVERS_MAX) this.#latest.delete(this.#latest.keys().next().value!)
+  }
+
+  /** Moves past ended lists that are now forgotten. */
+  pass(forgotten: readonly SourceList[]): void {
+    const upTo = (lists: readonly SourceList[]): number => lists.reduce((max, { at }) => Math.max(max, at), 0)
+    const ends = { lease: upTo(forgotten), list: upTo(forgotten.filter(({ isLeasedOnly }) => !isLeasedOnly)) }
+    const marks = Object.entries(ends).flatMap(([kind, end]) =>
+      [...this.#latest].map(([server, latest]) => [`${kind} ${server}`, Math.min(end, latest)] as const),
+    )
+    this.adopt(Object.fromEntries(marks))
+  }
+
+  isBehind(other: Marks): boolean {
+    return Object.entries(other).some(([key, at]) => at > (this.#marks[key] ?? 0))
+  }
+
+  /** Call it only when this server has all lists that the owner of the marks has, and none that they cover besides. */
+  adopt(other: Marks): void {
+    if (!this.isBehind(other)) return
+    const higher = Object.entries(other).filter(([key, at]) => at > (this.#marks[key] ?? 0))
+    const all = Object.entries({ ...this.#marks, ...Object.fromEntries(higher) })
+    this.#marks = Object.fromEntries(
+      all.sort(([a, one], [b, next]) => next - one || (a < b ? -1 : 1)).slice(0, MARKS_MAX),
+    )
+  }
+}
+
+/** Whether the owner of the marks has known this version. */
+export function covers(marks: Marks, { server, at, expiresAt, isLeasedOnly }: SourceList): boolean {
+  return at <= (marks[`${expiresAt !== undefined || isLeasedOnly ? 'lease' : 'list'} ${server}`] ?? -1)
+}
+
+/** Reads what another server or the disk has. */
+export function readMarks(body: unknown): Marks {
+  const good = Object.entries(fieldsOf(body)).filter((entry): entry is [string, number] =>
+    Number.isSafeInteger(entry[1]),
+  )
+  return Object.fromEntries(good.slice(0, MARKS_MAX))
+}
+
+const SERVERS_MAX = 500
+const MARKS_MAX = 2 * SERVERS_MAX

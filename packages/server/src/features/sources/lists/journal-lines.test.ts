@@ -1,0 +1,58 @@
+import fc from 'fast-check'
+import { printSavedAt, printStanding, readJournal } from './journal-lines.ts'
+import { SourceRegistry } from './source-registry.ts'
+import { SteadyClock } from './steady-clock.ts'
+
+const [EPOCH, MINUTE] = [1_700_000_000_000, 60_000]
+const KEY = 'web/fra/asg'
+const open = (wallMs) => new SourceRegistry(new SteadyClock({ wallMs: () => wallMs, monotonicMs: () => 0 }))
+const LIST = {
+  service: 'web',
+  site: 'fra',
+  source: 'asg',
+  endpoints: [{ address: '192.0.2.1' }],
+  at: EPOCH,
+  server: 'a/a',
+  author: '',
+  expiresAt: EPOCH + 10 * MINUTE,
+}
+
+function leftAfter(text, wallMs) {
+  const registry = open(wallMs)
+  readJournal(text, registry)
+  return registry.endpointCount === 0 ? 'ended' : (registry.standingOf(KEY).endsAt - wallMs) / MINUTE
+}
+
+function journalAt(savedAt) {
+  const registry = open(EPOCH)
+  registry.merge([{ ...LIST, writtenAt: EPOCH }], 'taken')
+  return printStanding(registry.standingOf(KEY), 0) + printSavedAt(open(savedAt), true)
+}
+
+test.each([
+  ['at once', 0, 2],
+  ['three minutes later', 3, 3],
+  ['with a clock that is a year ahead', 500_000, 10],
+  ['with a clock that is a year behind', -500_000, 10],
+])('a lease of ten minutes has two left when the server stops; it starts %s', (_, minutes, left) => {
+  const stop = EPOCH + 8 * MINUTE
+  expect(leftAfter(journalAt(stop), stop + minutes * MINUTE)).toBe(left)
+})
+
+test('a lease that release 3ca5e60c has saved ends by the time of day', () => {
+  expect([4, 11].map((minutes) => leftAfter(`${JSON.stringify(LIST)}\n`, EPOCH + minutes * MINUTE))).toEqual([
+    6,
+    'ended',
+  ])
+})
+
+test('a line with any wrong field is skipped or well-formed, and the others count', () => {
+  const own = fc.dictionary(fc.constantFrom('seenAt', 'endsAt', 'listed', 'held'), fc.oneof(fc.jsonValue(), fc.nat()))
+  const more = fc.dictionary(fc.constantFrom('own', 'horizon', 'savedAt'), fc.oneof(fc.jsonValue(), own))
+  fc.assert(
+    fc.property(more, fc.string(), (fields, garbage) => {
+      const lines = [JSON.stringify({ ...LIST, source: 'other', ...fields }), garbage, journalAt(EPOCH)]
+      expect(leftAfter(lines.join('\n'), EPOCH)).toBe(10)
+    }),
+  )
+})

@@ -1,0 +1,110 @@
+import { fieldsOf, guardOf, TIME, type TypeGuard } from '@windrose/fleet'
+import * as z from 'zod'
+import { holdDropped } from './grace.ts'
+import { extendLease, startLease } from './leases.ts'
+import { sightOf } from './sight.ts'
+import { isSourceList, LISTED_ENDPOINT, type SourceList } from './source-list.ts'
+import type { SourceRegistry } from './source-registry.ts'
+import { type HeldEndpoint, plainStanding, type Standing } from './standing.ts'
+
+/*
+ * The lines of `sources.jsonl`. Most are a list, with its standing on this server in the field `own`. The others have `savedAt`,
+ * the last time at which the server was known to run, and may have its horizon. Times are those of the day. Release 3ca5e60c skips
+ * the second kind, and needs nothing but the list.
+ */
+
+interface Own {
+  readonly seenAt: number
+  readonly endsAt?: number | undefined
+  /** Only if fewer than all count. */
+  readonly listed?: readonly string[] | undefined
+  readonly held?: readonly HeldEndpoint[] | undefined
+}
+
+export function printStanding(standing: Standing, offsetMs: number): string {
+  const { list, seenAt, listed, endsAt, held } = shift(standing, offsetMs)
+  const isWhole = listed.length === plainStanding(list, 0).listed.length
+  const own: Own = {
+    seenAt,
+    endsAt,
+    listed: isWhole ? undefined : listed.map(({ address }) => address),
+    held: held.length > 0 ? held : undefined,
+  }
+  return `${JSON.stringify({ ...list, own })}\n`
+}
+
+export function printSavedAt({ clock, horizon }: SourceRegistry, withHorizon: boolean): string {
+  return `${JSON.stringify({ savedAt: clock.wallMs(), horizon: withHorizon ? horizon.saved : undefined })}\n`
+}
+
+/** Reads the text of a journal into a registry. Lines that are damaged are skipped. */
+export function readJournal(text: string, registry: SourceRegistry): void {
+  const { clock } = registry
+  const lines = text.split('\n').map(parseLine)
+  const [now, wallMs] = [clock.now(), clock.wallMs()]
+  const savedAt = lines.findLast((line) => Number.isSafeInteger(line['savedAt']))?.['savedAt'] as number | undefined
+  const downMs = wallMs - (savedAt ?? wallMs)
+  for (const { horizon } of lines) if (horizon !== undefined) registry.horizon.restore(horizon)
+  const standings = lines.flatMap(({ own, ...list }): Standing[] => {
+    if (!isSourceList(list)) return []
+    if (savedAt === undefined || !isOwn(own)) return [standingByWall(list, now, wallMs)]
+    const { seenAt, endsAt, listed: addresses, held = [] } = own
+    const plain = plainStanding(list, seenAt)
+    const listed =
+      addresses === undefined ? plain.listed : plain.listed.filter(({ address }) => addresses.includes(address))
+    // If the clock is now behind, no time has passed. If it is ahead, the extension keeps the leases.
+    const standing = shift({ ...plain, listed, endsAt, held }, Math.min(0, downMs) - clock.offsetMs)
+    return [extendLease(standing, Math.abs(downMs), now)]
+  })
+  registry.restore(standings)
+}
+
+/** For a line that release 3ca5e60c has written. */
+function standingByWall(list: SourceList, now: number, wallMs: number): Standing {
+  const standing = startLease(plainStanding(list, now), true, wallMs)
+  const isOver = (list.expiresAt ?? Number.POSITIVE_INFINITY) <= wallMs
+  const held = isOver
+    ? []
+    : holdDropped(
+        undefined,
+        standing,
+        { graceMs: 0, wallMs },
+        sightOf(undefined, () => false, now),
+      )
+  return { ...standing, held, seenAt: now - Math.max(0, wallMs - list.at) }
+}
+
+function shift(standing: Standing, ms: number): Standing {
+  const { seenAt, endsAt, held } = standing
+  const later = (time: number | undefined): number | undefined => time && time + ms
+  return {
+    ...standing,
+    seenAt: seenAt + ms,
+    endsAt: later(endsAt),
+    held: held.map((one) => ({ ...one, until: one.until + ms, neededAt: later(one.neededAt) })),
+  }
+}
+
+function parseLine(line: string): Readonly<Record<string, unknown>> {
+  try {
+    return fieldsOf(JSON.parse(line))
+  } catch {
+    return {}
+  }
+}
+
+const isOwn: TypeGuard<Own> = guardOf(
+  z.object({
+    seenAt: TIME,
+    endsAt: TIME.optional(),
+    listed: z.array(z.string()).optional(),
+    held: z
+      .array(
+        z.intersection(
+          LISTED_ENDPOINT,
+          z.object({ why: z.enum(['sudden', 'replaced', 'lapsed']), until: TIME, neededAt: TIME.optional() }),
+        ),
+      )
+      .optional(),
+  }),
+)

@@ -1,0 +1,76 @@
+import type { AddedEndpoint } from '@windrose/snapshot'
+import { type ListedEndpoint, listedIn, type SourceList, timeAfter } from './source-list.ts'
+
+/** A version of a list, and when this server first saw it. All times in this file are those of the SteadyClock. */
+export interface SeenList {
+  readonly list: SourceList
+  readonly seenAt: number
+}
+
+/** What counts of a list on this server. Each server works that out by its own clock and its own verdicts. */
+export interface Standing extends SeenList {
+  /** The endpoints that count because the source wants them. */
+  readonly listed: readonly ListedEndpoint[]
+  /** The end of the lease, while one runs. */
+  readonly endsAt?: number | undefined
+  readonly held: readonly HeldEndpoint[]
+}
+
+/** An endpoint that its source no longer lists, but that was healthy when it left. */
+export interface HeldEndpoint extends Pick<ListedEndpoint, 'address' | 'weight'> {
+  /**
+   * `sudden`: the source has dropped most of its endpoints, and may be broken. `replaced`: nothing that is listed in its place is up
+   * yet. `lapsed`: its lease has ended, and it is the last resort of its service.
+   */
+  readonly why: 'sudden' | 'replaced' | 'lapsed'
+  readonly until: number
+  /** Only if `lapsed`: since when it is needed. Without this it is neither answered nor probed. */
+  readonly neededAt?: number | undefined
+}
+
+/** What this server sees of the endpoints of a list, and of those beside them. */
+export interface Sight {
+  readonly now: number
+  /** False while a server reads its disk: then only time ends anything. */
+  readonly hasVerdicts: boolean
+  readonly isHealthy: (list: SourceList, address: string) => boolean
+  readonly isDown: (list: SourceList, address: string) => boolean
+  readonly hasChecks: (list: SourceList, address: string) => boolean
+  /** Whether an endpoint of the same family is up that is not merely held: in the pool of the list, or in its whole service. */
+  readonly hasListedUp: (list: SourceList, address: string, where: 'pool' | 'service') => boolean
+}
+
+/** The held endpoints that are answered. */
+export function answeredOf({ held }: Pick<Standing, 'held'>): readonly HeldEndpoint[] {
+  return held.filter(({ why, neededAt }) => why !== 'lapsed' || neededAt !== undefined)
+}
+
+/** The standing of a list before its lease and its grace periods are looked at. */
+export function plainStanding(list: SourceList, seenAt: number): Standing {
+  return { list, seenAt, listed: list.hasLapsed ? [] : listedIn(list), held: [] }
+}
+
+/** From when its source counts as failing; undefined if never. */
+export function staleAtOf({ list, seenAt }: SeenList): number | undefined {
+  return list.staleAt === undefined ? undefined : seenAt + timeAfter(list, list.staleAt)
+}
+
+/** The `since` of an address that is held only until something better is there: any source that lists it takes it over. */
+export const LAST: number = Number.MAX_SAFE_INTEGER
+
+/** The endpoints that count. The same array as `known` if nothing has changed. */
+export function endpointsOf(standing: Standing, known: readonly AddedEndpoint[]): readonly AddedEndpoint[] {
+  const { list, listed } = standing
+  const { service, site, source } = list
+  const before = new Map(known.map((one) => [one.address, one]))
+  const times = new Map(list.endpoints.map(({ address }, i) => [address, list.since?.[i] ?? 0]))
+  const endpoints = [...listed, ...answeredOf(standing)].map((one) => {
+    const { address, weight = 1 } = one
+    const same = before.get(address)
+    const since = 'why' in one && one.why !== 'sudden' ? LAST : (times.get(address) ?? same?.since ?? 0)
+    return same?.weight === weight && same.since === since ? same : { service, site, address, weight, source, since }
+  })
+  return known.length === endpoints.length && endpoints.every((one) => before.get(one.address) === one)
+    ? known
+    : endpoints
+}

@@ -1,0 +1,79 @@
+import { findOverflow, type Log } from '@windrose/system'
+import { listKey, type SourceList, WHOLE_SITE } from './lists/source-list.ts'
+import type { SourceRegistry } from './lists/source-registry.ts'
+
+export interface SourceFailure {
+  readonly reason: string
+  /** The caller that has sent it; empty if windrose reads the source itself. */
+  readonly author: string
+  /** This server has never read the source, which is no problem while another one does. */
+  readonly isSpare: boolean
+  /** It is a failure only if it lasts for so long. */
+  readonly afterMs: number
+  /** When it was first and last seen, by the SteadyClock. */
+  readonly since: number
+  readonly at: number
+}
+
+type Source = Pick<SourceList, 'service' | 'site' | 'source'>
+
+/** The sources that this server cannot read, or whose lists it has refused. */
+export class SourceFailures {
+  readonly #registry: SourceRegistry
+  readonly #log: Log
+  readonly #failures = new Map<string, SourceFailure & Source & { isLogged: boolean }>()
+
+  constructor(registry: SourceRegistry, log: Log) {
+    this.#registry = registry
+    this.#log = log
+  }
+
+  /** Notes a failure. That of a caller lasts until its list is next replaced. */
+  set(
+    { service, site, source }: Source,
+    reason: string,
+    how: Partial<Pick<SourceFailure, 'author' | 'isSpare' | 'afterMs'>> = {},
+  ): void {
+    const { author = '', isSpare = false, afterMs = 0 } = how
+    const key = listKey({ service, site, source })
+    const [known, at] = [this.#failures.get(key), this.#registry.clock.now()]
+    const since = known?.afterMs === afterMs ? known.since : at
+    const isLogged = at - since >= afterMs
+    if (isLogged && !(known?.isLogged && known.reason === reason)) {
+      this.#log.warn(
+        { event: 'source_failed', service, site, source },
+        `${printSource(key)} failed, its last list stays: ${reason}`,
+      )
+    }
+    this.#failures.set(key, { service, site, source, reason, author, isSpare, afterMs, since, at, isLogged })
+    if (this.#failures.size <= 2 * FAILURES_MAX) return
+    for (const [excess] of findOverflow([...this.#failures], FAILURES_MAX, ([, failure]) => failure.author))
+      this.#failures.delete(excess)
+  }
+
+  clear(key: string): void {
+    this.#failures.delete(key)
+  }
+
+  /** The last failure of each source, by the key of its list. */
+  get all(): ReadonlyMap<string, SourceFailure> {
+    const registry = this.#registry
+    const now = registry.clock.now()
+    for (const [key, { site, source, author, at }] of this.#failures) {
+      const lists = [key, listKey({ service: WHOLE_SITE, site, source })].map((one) => registry.standingOf(one))
+      // A good list has come since, or there is no list that could be old.
+      const isReplaced = author !== '' && lists.some((standing) => standing !== undefined && standing.seenAt > at)
+      if (isReplaced || (registry.endpointsOf(key).length === 0 && now - at > FAILURE_MS)) this.#failures.delete(key)
+    }
+    return new Map([...this.#failures].filter(([, { since, afterMs }]) => now - since >= afterMs))
+  }
+}
+
+/** `source asg of web/fra`, from the key of a list. */
+export function printSource(key: string): string {
+  const [service, site, source] = key.split('/')
+  return `source ${source} ${service === WHOLE_SITE ? `at ${site}` : `of ${service}/${site}`}`
+}
+
+const FAILURES_MAX = 1000
+const FAILURE_MS = 600_000
