@@ -4,6 +4,7 @@ import { type History, printTime } from './history.ts'
 import { play } from './play.ts'
 import { SETS } from './sets.ts'
 import { printFailure, shrink, withSteps } from './shrink.ts'
+import { LARGE_FLEET, measureTraffic, printTraffic } from './store-traffic.ts'
 import { SUBJECTS } from './subjects/subjects.ts'
 
 const USAGE = `usage: npm run simulate:fleet -- [--seed NUMBER] [--minutes NUMBER | --count NUMBER] [options]
@@ -17,6 +18,7 @@ Plays the history of one seed, or searches the seeds from there on. Exits with 1
   --set NAME         histories of health alone: single (each fault in turn), several, or written
   --keep-going       do not stop at a failure; print one line for each, without shrinking it
   --steps 1,4,7      play only these steps of the seed
+  --traffic          instead, measure what a server of a large fleet reads from a store
   --trace            print what the callers send and what the servers log`
 
 interface Search {
@@ -28,6 +30,7 @@ interface Search {
   readonly steps: readonly number[] | undefined
   readonly keepsGoing: boolean
   readonly isTraced: boolean
+  readonly measuresTraffic: boolean
 }
 
 function readArguments(): Search {
@@ -42,6 +45,7 @@ function readArguments(): Search {
       steps: text,
       'keep-going': flag,
       trace: flag,
+      traffic: flag,
       help: flag,
     },
   })
@@ -68,6 +72,7 @@ function readArguments(): Search {
     steps: values.steps?.split(',').flatMap((step) => (step === '' ? [] : numberOf('steps', step))),
     keepsGoing: values['keep-going'],
     isTraced: values.trace,
+    measuresTraffic: values.traffic,
   }
 }
 
@@ -121,4 +126,5 @@ try {
   console.error(`${(error as Error).message}\n\n${USAGE}`)
   process.exit(2)
 }
-process.exitCode = (await search(asked)) > 0 ? 1 : 0
+if (asked.measuresTraffic) console.log(printTraffic(await measureTraffic(LARGE_FLEET)))
+else process.exitCode = (await search(asked)) > 0 ? 1 : 0

@@ -32,7 +32,7 @@ export const CHECK_MS = 5000
 
 export function baseSettings({ sites }: Layout): Settings {
   return {
-    sites: Object.fromEntries(sites.map((site, i) => [site, { at: [0, 30 * i - 150] }])),
+    sites: Object.fromEntries(sites.map((site, i) => [site, { at: [0, ((30 * i) % 330) - 150] }])),
     checks: { tcp: { type: 'tcp', port: 80, interval: '2s', timeout: '500ms', rise: 4, fall: 2 } },
     services: {},
     zone: { steer: {} },
