@@ -56,7 +56,7 @@ export function holdDropped(
 
 /** Release 3ca5e60c does not say whether it was forced, so its lists hold only what they name. */
 function isForced(before: SourceList, { forcedAt, writtenAt }: SourceList): boolean {
-  return writtenAt === undefined || (forcedAt !== undefined && forcedAt > (before.forcedAt ?? 0))
+  return writtenAt === undefined || (forcedAt !== undefined && forcedAt > before.at)
 }
 
 /** Lets go of held endpoints that are dead, over or no longer needed, and calls in lapsed ones that are needed. */
@@ -73,10 +73,8 @@ function review(one: HeldEndpoint, { list, listed }: Standing, sight: Sight): He
   if (why === 'sudden' || !sight.hasVerdicts) return one
   if (why === 'replaced') {
     // A list that has become empty awaits nothing, so its clients go to other pools if there are any.
-    const isAwaiting = listed.length > 0
     const isNeeded =
-      (isAwaiting || sight.hasChecks(list, address)) &&
-      !sight.hasListedUp(list, address, isAwaiting ? 'pool' : 'service')
+      sight.hasChecks(list, address) && !sight.hasListedUp(list, address, listed.length > 0 ? 'pool' : 'service')
     return isNeeded ? one : undefined
   }
   if (sight.hasListedUp(list, address, 'service')) return neededAt === undefined ? one : { ...one, neededAt: undefined }
