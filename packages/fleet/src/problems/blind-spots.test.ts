@@ -90,6 +90,16 @@ test('the failures that a returning server brings along count only after the tim
   expect(fra.verdicts()).toBe('down up')
 })
 
+test('a failure that a server had reported before it paused counts as soon as it returns', async () => {
+  const [fra, iad] = await meet()
+  iad.see('down', 'up')
+  await passTogether(2, iad, fra)
+  await fra.pass(12)
+  expect(fra.verdicts()).toBe('up up')
+  await passTogether(2, iad, fra)
+  expect(fra.verdicts()).toBe('flapping up')
+})
+
 test('a server that was lost before a restart is a problem after it', async () => {
   const memory = new SharedMemory()
   await new TestServer('fra', [memory]).pass(4)

@@ -7,13 +7,16 @@ interface Presence {
   readonly since: number | undefined
   /** The targets that it saw failing when it returned, by id, each with the time by which it must have seen them rise. */
   readonly outdated: Map<string, number>
+  /** Its votes when it last counted, and the targets that they are for. */
+  readonly last?: (Pick<Peer, 'states'> & Pick<EndpointIndex, 'targets'>) | undefined
   /** Some of the votes that it brings along have not arrived yet. */
   readonly isBehind?: boolean | undefined
 }
 
 /**
  * A peer that returns may have been behind a broken link, and calls everything on this side down until it has seen it rise. So
- * the failures that it brings along do not count against somebody's "up" for as long as a rise takes. New failures count at once.
+ * the failures that it brings along do not count against somebody's "up" for as long as a rise takes. New failures count at once,
+ * and so do those that it had reported before it left: a peer that pauses again and again would otherwise never be heard.
  */
 export class ReturningPeers {
   #presences: ReadonlyMap<string, Presence> = new Map()
@@ -22,15 +25,20 @@ export class ReturningPeers {
   see(peers: readonly Peer[], { targets }: EndpointIndex, now: number): void {
     const presenceOf = (peer: Peer): Presence => {
       const known = this.#presences.get(peer.key)
-      if (!isVoting(peer)) return { since: undefined, outdated: new Map() }
-      if (known?.since !== undefined && !(known.isBehind && !peer.isBehind)) return known
+      if (!isVoting(peer)) return { since: undefined, outdated: new Map(), last: known?.last }
+      const last = peer.isBehind ? known?.last : { states: peer.states, targets }
+      if (known?.since !== undefined && !(known.isBehind && !peer.isBehind)) return { ...known, last }
+      const reported = new Set(
+        known?.last?.targets.flatMap(({ id }, i) => (known.last!.states[i] === TargetState.down ? id : [])),
+      )
       // Those that are heard at the start were never away.
-      const failed = now < SILENCE_MS ? [] : targets.filter((_, i) => peer.states[i]! & TargetState.down)
+      const failed =
+        now < SILENCE_MS ? [] : targets.filter(({ id }, i) => peer.states[i]! & TargetState.down && !reported.has(id))
       // One interval more: the probe that was under way at the repair may still fail.
       const rises = failed.map(
         ({ id, check }) => [id, now + (check.rise + 1) * check.intervalMs + check.timeoutMs] as const,
       )
-      return { since: known?.since ?? now, outdated: new Map(rises), isBehind: peer.isBehind }
+      return { since: known?.since ?? now, outdated: new Map(rises), isBehind: peer.isBehind, last }
     }
     this.#presences = new Map(peers.map((peer) => [peer.key, presenceOf(peer)]))
   }

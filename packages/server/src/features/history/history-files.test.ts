@@ -109,3 +109,15 @@ test('a long read ends when its caller has left', async () => {
   expect(await read(files)).toHaveLength(20)
   await expect(read(files, { ...ALWAYS, signal: AbortSignal.abort(new Error('gone')) })).rejects.toThrow('gone')
 })
+
+test('incidents and sent notices are flushed to the disk, and other events are not', async () => {
+  const flush = jest.fn(async () => undefined)
+  const files = new HistoryFiles({ ...server, host: { ...realMachine, disk: { ...realMachine.disk, flush } } }, folder)
+  const counts = []
+  for (const kind of ['transition', 'incident', 'told']) {
+    files.add(line(1, NOON, kind))
+    await files.flush()
+    counts.push(flush.mock.calls.length)
+  }
+  expect(counts).toEqual([0, 1, 2])
+})

@@ -122,8 +122,10 @@ export class HistoryFiles {
       else this.#warnFull(day, line)
     }
     if (text === '') return
-    await this.#server.host.disk.append(this.#fileOf(day), text)
+    const { disk } = this.#server.host
+    await disk.append(this.#fileOf(day), text)
     this.#sizes.set(day, size + text.length)
+    if (lines.some((line) => DURABLE.test(line))) await disk.flush(this.#fileOf(day))
   }
 
   /** Logs once a day that verdict changes are missing, and once that others are. */
@@ -163,6 +165,9 @@ const DAY_OCTETS = 4 * 1024 * 1024
 /** About as many as a file has room for. */
 const WAITING_MAX = 30_000
 const TRANSITION = '{"kind":"transition",'
+
+/** A server that has lost these lines with its power would never send the end of a page. */
+const DURABLE = /^\{"kind":"(incident|told)",/
 
 /** The date of a time in UTC, which names the file of that day. */
 export function dayOf(timeMs: number): string {
