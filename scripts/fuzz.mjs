@@ -1,6 +1,6 @@
 /**
- * Asks random servers a million random questions and holds each answer against its trace; then plays histories of faults with
- * the real code of health and holds it to its promises; mutates packets, transfers, master files, configurations, store entries and
+ * Asks random servers a million random questions and holds each answer against its trace; then plays histories of faults in
+ * the simulator and holds them to the promises of health; mutates packets, transfers, master files, configurations, store entries and
  * HTTP responses; and tries the laws of the other tests with new cases, COUNT times as many as they state (the suites: a quarter):
  * `--queries COUNT --histories COUNT --inputs COUNT --laws COUNT --seed NUMBER`.
  */

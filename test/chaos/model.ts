@@ -1,8 +1,8 @@
 import { spawn } from 'node:child_process'
 import type { Section } from '../../bench/src/report/section.ts'
-import { surveyHistories } from '../../packages/fleet/src/testing/promises/survey.ts'
-
-const SEED = 1
+import type { History } from '../../packages/simulator/src/history.ts'
+import { play } from '../../packages/simulator/src/play.ts'
+import { SINGLE_COUNT, severalFaults, singleFault } from '../../packages/simulator/src/subjects/health/histories.ts'
 
 /** Runs `model` in a process that gets only the processor time that the worlds leave, because it computes for minutes. */
 export function modelAside(overlapping: number): Promise<Section> {
@@ -16,27 +16,32 @@ export function modelAside(overlapping: number): Promise<Section> {
   })
 }
 
-/** Plays histories of faults with the real code of health in simulated time: all with one fault, and `overlapping` with more. */
+/** Plays histories of health in the simulator: all with one fault, and `overlapping` with more. */
 export async function model(overlapping: number): Promise<Section> {
-  const survey = await surveyHistories({ overlapping, seed: SEED })
-  const { single, overlapping: several } = survey
-  for (const history of [...single.broken, ...several.broken]) console.error(`broken ${history}`)
+  const single = await countBroken('single', singleFault, SINGLE_COUNT)
+  const several = await countBroken('several', severalFaults, overlapping)
   return {
     title: 'Model histories',
-    text: 'The real code of health in simulated time, held to its promises.',
-    columns: ['faults at once', 'played', 'broke a promise', 'nobody in reach saw better'],
+    text: 'Real servers in simulated time, held to the promises of health and of notices.',
+    columns: ['faults at once', 'played', 'broke a promise'],
     rows: [
-      ['one', `${single.played}`, `${single.broken.length}`, `${single.uninformed}`],
-      ['two or three', `${several.played}`, `${several.broken.length}`, `${several.uninformed}`],
+      ['one', `${SINGLE_COUNT}`, `${single}`],
+      ['two or three', `${overlapping}`, `${several}`],
     ],
     goals: [
-      { what: 'model histories with one fault that break a promise', value: single.broken.length, max: 0, unit: '' },
-      {
-        what: 'model histories with two or three faults that break a promise',
-        value: (100 * several.broken.length) / Math.max(1, several.played),
-        max: 1,
-        unit: ' %',
-      },
+      { what: 'model histories with one fault that break a promise', value: single, max: 0, unit: '' },
+      { what: 'model histories with two or three faults that break a promise', value: several, max: 0, unit: '' },
     ],
   }
+}
+
+async function countBroken(set: string, historyOf: (seed: number) => History, count: number): Promise<number> {
+  let broken = 0
+  for (let seed = 0; seed < count; seed++) {
+    const { breach } = await play(historyOf(seed))
+    if (breach === undefined) continue
+    broken++
+    console.error(`broken ${breach.promise}: ${breach.text}; again with: npm run simulate:fleet -- --set ${set} --seed ${seed}`)
+  }
+  return broken
 }

@@ -2,7 +2,8 @@ import { Draw } from '../../draw.ts'
 import { beginHistory, faultStep, type History, type Step, WARM_MS } from '../../history.ts'
 import { FAULTS, type Fault, type FaultKind, FLEET } from '../../world/faults.ts'
 import { type Layout, layoutOf } from '../../world/layout.ts'
-import { judgeHealth } from './health.ts'
+import { SETTLE_ALL_MS } from './truth.ts'
+import { HEALTH, judgeHealth } from './health.ts'
 import { endedMs } from './judge-notices.ts'
 import { crashStep, restartAllStep } from './steps.ts'
 
@@ -44,7 +45,7 @@ function faultsOf({ sites, servers, stores }: Layout): readonly Fault[] {
   const names = { site: sites, machine: servers.map(({ name }) => name), store: stores.map(({ name }) => name) }
   return (Object.keys(FAULTS) as FaultKind[]).flatMap((kind): Fault[] => {
     const [subject] = FAULTS[kind]
-    if (subject === 'endpoint' || kind === 'misled') return []
+    if (subject === 'endpoint' || kind === 'misled' || kind === 'days') return []
     if (subject === 'fleet') return [{ kind, at: FLEET }]
     if (subject === 'link')
       return sites.flatMap((at) =>
@@ -100,15 +101,19 @@ export function singleFault(seed: number): History {
   return healthHistory(seed, layout, steps)
 }
 
-/** Two or three faults, which last from 10 seconds to two minutes. */
+/** Two or three faults that overlap. Most are those that change what a place sees, or whether it is heard. */
 export function severalFaults(seed: number): History {
   const draw = new Draw(seed)
-  const layout = draw.pick(LAYOUTS)
-  const faults = faultsOf(layout)
-  const spans = Array.from(
-    { length: draw.between(2, 3) },
-    () => [draw.between(0, 60_000), draw.between(10, 120) * 1000] as const,
-  )
-  const steps = spans.map(([afterMs, forMs]) => faultStep(draw.pick(faults), WARM_MS + afterMs, forMs))
-  return healthHistory(seed, layout, steps, Math.max(...spans.map(([afterMs, forMs]) => afterMs + forMs)))
+  const layout = draw.pick(LAYOUTS.filter(({ sites }) => sites.length < 4 || seed % 4 === 0))
+  const all = faultsOf(layout)
+  const feared = all.filter(({ kind }) => HEALTH.fears.includes(kind))
+  const busyMs = draw.pick([60_000, 60_000, 110_000])
+  const steps = Array.from({ length: draw.between(2, 3) }, () => {
+    const afterMs = draw.between(0, 30_000)
+    const forMs = draw.chance(0.6) ? busyMs - afterMs : draw.between(10, 30) * 1000
+    return faultStep(draw.pick(draw.chance(0.6) ? feared : all), WARM_MS + afterMs, forMs)
+  })
+  const history = healthHistory(seed, layout, steps, busyMs)
+  // The wait for the last notice takes as long as all the rest.
+  return draw.chance(0.3) ? history : { ...history, endMs: WARM_MS + busyMs + SETTLE_ALL_MS }
 }

@@ -155,8 +155,10 @@ export class AnswerJudge {
     if (well.length === 0) return
     if (isSimple && answer.length === 0) breaks('last', `${well[0]} is healthy`)
     const revived = answer.filter((address) => past.knownDead.includes(address))
-    if (revived.length > 0 && (isSimple || knowsBetter(world, await look.status(), revived, well)))
-      breaks('start', `${revived[0]} was known to be dead before its start`)
+    // The rule: what it remembers as up goes down after one failed probe, "unless another place sees it up".
+    const known = revived.filter((address) => isSimple || tally(world, membersOf(world), address) === 'down')
+    if (known.length > 0 && (isSimple || knowsBetter(world, await look.status(), known, well)))
+      breaks('start', `${known[0]} was known to be dead before its start`)
     past.knownDead = past.knownDead.filter((address) => !revived.includes(address))
     for (const address of isSimple ? well : []) if (!answer.includes(address)) await judgeLeftOut(look, address)
   }
@@ -185,6 +187,8 @@ export class AnswerJudge {
     }
     if (isOnly('clock') && network.faults.some(({ kind }) => kind === 'clock') && !(await hasProblem('clock_wrong')))
       breaks('clock', 'its status has no problem')
+    // The rule: votes that "come and go" make endpoints flap.
+    if (!isSimple && network.faults.some(({ kind }) => INTERMITTENT.includes(kind))) return
     past.settled ??= { answer, flapping: answer.length === this.#web.length && isSimple ? [] : await flappingIn(look) }
     if (past.settled.flapping.length === 0 && past.settled.answer.join() !== answer.join())
       breaks('still', `nothing has happened since it answered [${past.settled.answer.join(' ')}]`)
@@ -194,6 +198,7 @@ export class AnswerJudge {
 
 /** Faults after which a server may not have what it last knew. */
 const LOSE_DISK: readonly FaultKind[] = ['burn', 'wiped', 'restored', 'full']
+const INTERMITTENT: readonly FaultKind[] = ['starved', 'emptied']
 /** A fault that has ended counts for so long. */
 const SOON_MS = 30_000
 /** A process has loaded, and has waited a silence for the others. */
@@ -252,6 +257,8 @@ async function judgeAgreement(look: Look, other: Look): Promise<void> {
   if (answer.join() === other.answer.join() || stores === '' || stores !== storesOf(world, other.server.member)) return
   if ((await flappingIn(look)).length + (await flappingIn(other)).length > 0) return
   const [ours, theirs] = [votersIn(world, await look.status()), votersIn(world, await other.status())]
-  if (isSimple || (ours.length === theirs.length && ours.every((voter) => theirs.includes(voter))))
+  // The rule: where votes are missing, each server has its own checks and its last verdicts.
+  const hasVotes = webAddresses(world).every((address) => tally(world, ours, address) !== 'unseen')
+  if (isSimple || (hasVotes && ours.length === theirs.length && ours.every((voter) => theirs.includes(voter))))
     breaks('agree', `${other.server.name} reaches the same stores, and answers [${other.answer.join(' ')}]`)
 }

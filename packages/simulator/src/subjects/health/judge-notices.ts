@@ -97,7 +97,11 @@ export class NoticeJudge {
       world.breach('S8', `nobody has sent a notice of ${wanted} for ${only.fault.at}`)
     if (network.faults.length > 0 || quietMs(world) < endedMs(layout)) return
     for (const last of [...this.#topics.values()].map((notices) => notices.at(-1)!)) {
-      if (last.status === 'down' && (only !== undefined || !(await isRecent(world, last.subject, endedMs(layout)))))
+      // The rule: "a server that loses its disk may not send the end of what it alone has reported".
+      const isForgotten = network.episodes.some(
+        ({ fault: { kind, at }, to }) => (kind === 'wiped' || kind === 'restored') && at === last.from.name && to > last.at,
+      )
+      if (last.status === 'down' && !isForgotten && (only !== undefined || !(await isRecent(world, last.subject, endedMs(layout)))))
         world.breach('S8', `all is repaired, but nobody has ended "${last.text}"`)
     }
   }

@@ -26,15 +26,24 @@ export function quietMs({ network, machines, timeline: { now } }: World): number
   let changedAt = 0
   for (const { from, to } of network.episodes) changedAt = Math.max(changedAt, to <= now ? to : from)
   for (const { process } of machines) changedAt = Math.max(changedAt, process?.startedAt ?? 0)
-  return now - changedAt
+  // The rule: a starved process "counts only the time in which it runs".
+  const isSlow = network.episodes.length > 1 && network.faults.some(({ kind }) => kind === 'starved')
+  return (now - changedAt) / (isSlow ? STARVED_SLOWER : 1)
 }
 
+/** Of 12 seconds it runs for two, and its pause counts as one beat. */
+const STARVED_SLOWER = 3
+
 /**
- * The faults that have lasted in the last `ms`. A condition that has always been so, such as a firewall, is no fault by itself, nor
+ * The faults that have lasted in the last `ms`, or so shortly before one of these that it may have kept a server from learning
+ * of their end.
+ *
+ * A condition that has always been so, such as a firewall, is no fault by itself, nor
  * when the site behind the firewall fails.
  */
 export function episodesWithin({ network, timeline }: World, ms: number): readonly Episode[] {
-  const recent = network.episodes.filter(({ to }) => to >= timeline.now - ms)
+  const endedSince = (at: number): readonly Episode[] => network.episodes.filter(({ to }) => to >= at - ms)
+  const recent = endedSince(endedSince(timeline.now).reduce((first, { from }) => Math.min(first, from || first), timeline.now))
   const faults = recent.filter(({ from }) => from > 0)
   const isBehind = ({ fault }: Episode): boolean =>
     LOSSES.includes(fault.kind) && recent.every((one) => one.from > 0 || one.fault.at === fault.at)
@@ -113,8 +122,8 @@ function hasSeenUp({ network, timeline }: World, voter: Member, address: string)
 }
 
 /**
- * Whether the votes that a server counts prefer one of the `living` addresses to a dead one. If not, this rule applies: "Under
- * several faults a server follows the majority of the places that it hears."
+ * Whether the votes that a server counts prefer one of the `living` addresses to a dead one. If not, this rule applies: under
+ * several faults "a server follows the majority of the places that it hears".
  */
 export function knowsBetter(
   world: World,

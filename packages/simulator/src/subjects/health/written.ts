@@ -32,6 +32,18 @@ export const WRITTEN: Readonly<Record<string, () => History>> = {
     lasting({ kind: 'dead', at: 'ams' }),
   ),
   'a clock is ahead': written(THREE, lasting({ kind: 'clock', at: 'ns1', skewMs: 2 * 86_400_000 })),
+  'only a starved server sees that a site is unreachable': () =>
+    healthHistory(
+      1,
+      TWO,
+      [lasting({ kind: 'starved', at: 'ns2' }, 110_000), lasting({ kind: 'edge', at: 'ams' }, 110_000)],
+      110_000,
+    ),
+  'a server loses power just after it has sent a notice': written(
+    TWO,
+    BURN,
+    faultStep({ kind: 'burn', at: 'ord' }, WARM_MS + 13_000, 49_000),
+  ),
   'the lease of a dead machine ends': () => {
     const history = written(TWO)()
     const address = addLeased(history, 'ams')
